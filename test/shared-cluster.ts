@@ -48,7 +48,9 @@ export function sharedCluster(
   afterAll(async () => {
     const lines = cluster === undefined ? [] : await linesLogged(cluster);
     await cluster?.stop();
-    if (options?.expectsErrors !== true) expect(lines.filter(isError)).toEqual([]);
+    const errors = options?.expectsErrors === true ? [] : lines.filter(isError);
+    // With the first line in the message, the summary of a run shows the cause.
+    expect(errors, `a node logged ${errors[0]}`).toEqual([]);
     expect(lines.filter((line) => DECIMAL_ID.test(line))).toEqual([]);
   });
   return current;

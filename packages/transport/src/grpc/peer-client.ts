@@ -5,10 +5,13 @@ import {
   type IncomingHttpHeaders,
   type IncomingHttpStatusHeader,
 } from "node:http2";
+import { connect as connectTcp } from "node:net";
+import type { Duplex } from "node:stream";
 import { type MethodDefinition, status } from "@grpc/grpc-js";
 import type { Cancel, Clock, Millis } from "@holdfast/base";
 import { type CallStatus, encodeMessage, MessageError, MessageReader } from "@holdfast/grpc-server";
 import { endLater } from "@holdfast/protocol";
+import { parsePeerAddress } from "../peer-address.ts";
 import type { PeerLimits } from "../peer-limits.ts";
 import {
   PEER_SERVICE,
@@ -49,7 +52,7 @@ export interface OpenCall<Request> {
 export interface PeerClientParts {
   readonly limits: PeerLimits;
   readonly clock: Clock;
-  /** Opens the connection instead of Node's HTTP/2 client. */
+  /** Opens the connection instead of `net.connect`. */
   readonly connect?: Dial | undefined;
 }
 
@@ -61,21 +64,27 @@ export interface PeerClientParts {
 export class PeerClient {
   readonly #session: ClientHttp2Session;
   readonly #parts: PeerClientParts;
+  /** The socket, until it has connected. */
+  #connecting: Duplex | undefined;
   #cancelTimer: Cancel = () => undefined;
 
   constructor(address: string, parts: PeerClientParts) {
     this.#parts = parts;
-    const { connect: open } = parts;
+    const socket = parts.connect?.(address) ?? connectTcp(parsePeerAddress(address));
+    this.#connecting = socket;
     // The limits of the queues apply instead of Node's memory limit.
     const options = {
       maxSessionMemory: Number.MAX_SAFE_INTEGER,
       settings: { initialWindowSize: parts.limits.streamWindowBytes },
-      ...(open && { createConnection: () => open(address) }),
+      createConnection: () => socket,
     };
     this.#session = connect(`http://${address}`, options);
     // Each call reports the error.
     this.#session.on("error", () => undefined);
     this.#session.once("connect", () => {
+      // Node.js emits this event for destroyed sessions too, and their methods throw.
+      if (this.#session.destroyed) return;
+      this.#connecting = undefined;
       // Otherwise the connection's window would limit a snapshot to 64 KiB for each round trip.
       this.#session.setLocalWindowSize(parts.limits.streamWindowBytes);
       this.#pingLater();
@@ -104,7 +113,13 @@ export class PeerClient {
 
   /** Closes the connection soon, which ends all calls. */
   disconnect(): void {
-    endLater(() => this.#session.destroy());
+    endLater(() => this.#destroy());
+  }
+
+  #destroy(failure?: Error): void {
+    this.#session.destroy(failure);
+    // Node.js would keep the socket until it has connected, which takes minutes during a partition.
+    this.#connecting?.destroy();
   }
 
   #ask<Request extends object, Response extends object>(
@@ -199,7 +214,7 @@ export class PeerClient {
   #expectAnswer(): void {
     const { pingTimeoutMs } = this.#parts.limits;
     this.#cancelTimer = this.#parts.clock.timer(pingTimeoutMs, () =>
-      this.#session.destroy(new Error(`the peer did not respond within ${pingTimeoutMs} ms`)),
+      this.#destroy(new Error(`the peer did not respond within ${pingTimeoutMs} ms`)),
     );
   }
 }
