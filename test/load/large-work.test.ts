@@ -2,10 +2,11 @@ import type { Holdfast } from "@holdfast/client";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { sharedCluster } from "../shared-cluster.ts";
 import { show } from "../show.ts";
+import { PROBE_FLAGS } from "./event-loop-delays.ts";
 import { BIG, fill, largeWork, type WorkReport, whileWriting } from "./large-work.ts";
 
 const KEYS = 50_000;
-const cluster = sharedCluster();
+const cluster = sharedCluster({ nodeFlags: PROBE_FLAGS });
 
 const reports: WorkReport[] = [];
 let client: Holdfast;
@@ -24,12 +25,8 @@ afterAll(() => client?.close());
 test("no operation on 50,000 keys blocks an event loop or causes an election", () => {
   expect(reports).toHaveLength(7);
   for (const { what, delayP99Ms, elections, writes } of reports) {
-    expect({ what, isLate: delayP99Ms >= 50, elections, failures: writes.failures }).toEqual({
-      what,
-      isLate: false,
-      elections: 0,
-      failures: [],
-    });
+    expect(delayP99Ms, what).toBeLessThan(50);
+    expect({ elections, failures: writes.failures }, what).toEqual({ elections: 0, failures: [] });
   }
 });
 

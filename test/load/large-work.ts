@@ -1,12 +1,14 @@
 import { EtcdEndpoint, type Holdfast } from "@holdfast/client";
 import type { Cluster, NodeProcess } from "@holdfast/testkit";
+import { finishMeasurement } from "./event-loop-delays.ts";
 
 /** How a large operation affected the cluster and the writes of other clients. */
 export interface WorkReport {
   readonly what: string;
   readonly seconds: number;
-  /** The highest value of all nodes. */
+  /** The highest value of all nodes, without the time in which a node waited for a processor core. */
   readonly delayP99Ms: number;
+  /** The longest delay of all nodes, with that time. */
   readonly delayMaxMs: number;
   /** The number of new terms. */
   readonly elections: number;
@@ -17,7 +19,7 @@ export interface WorkReport {
  * prom-client resets this metric with each request for the metrics. It measures full
  * intervals, which must be subtracted.
  */
-const LAG = "nodejs_eventloop_lag";
+const LAG_MAX = "nodejs_eventloop_lag_max_seconds";
 const RESOLUTION_MS = 10;
 const VALUE = "v".repeat(200);
 const FILLERS = 2048;
@@ -45,7 +47,7 @@ export async function fill(
   await Promise.all(Array.from({ length: FILLERS }, loop));
 }
 
-/** Runs `work` while another client writes, and reports the delays of the nodes' event loops. */
+/** Runs `work` while another client writes, and reports the delays of the nodes' event loops. The nodes need `PROBE_FLAGS`. */
 export async function whileWriting(
   cluster: Cluster,
   what: string,
@@ -159,10 +161,9 @@ async function look(
     if (value === undefined) throw new Error(`${node.id} has no metric ${name}`);
     return value;
   };
-  const delayMs = (name: string): number => Math.max(0, of(name) * 1000 - RESOLUTION_MS);
   return {
-    p99Ms: delayMs(`${LAG}_p99_seconds`),
-    maxMs: delayMs(`${LAG}_max_seconds`),
+    p99Ms: (await finishMeasurement(node)).p99Ms,
+    maxMs: Math.max(0, of(LAG_MAX) * 1000 - RESOLUTION_MS),
     term: of("holdfast_raft_term"),
   };
 }

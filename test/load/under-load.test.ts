@@ -1,5 +1,3 @@
-import { fileURLToPath } from "node:url";
-import type { NodeProcess } from "@holdfast/testkit";
 import { beforeAll, expect, test } from "vitest";
 import {
   COLLECTOR_FLAGS,
@@ -8,6 +6,7 @@ import {
 } from "../collected-memory.ts";
 import { sharedCluster } from "../shared-cluster.ts";
 import { show } from "../show.ts";
+import { eventLoopDelays, PROBE_FLAGS } from "./event-loop-delays.ts";
 import { type LoadReport, loadCluster, type NodeReport } from "./loaded-cluster.ts";
 
 const MIB = 1024 * 1024;
@@ -21,10 +20,9 @@ const PHASE_MS = 8_000;
  * in each phase.
  */
 const PHASES_MAX = 4;
-const PROBE = fileURLToPath(new URL("event-loop-probe.mjs", import.meta.url));
 /** A measurement with fewer timers is one of an idle node. */
 const TIMERS_MIN = 200;
-const cluster = sharedCluster({ nodeFlags: [...COLLECTOR_FLAGS, "--import", PROBE] });
+const cluster = sharedCluster({ nodeFlags: [...COLLECTOR_FLAGS, ...PROBE_FLAGS] });
 
 interface Phase {
   readonly report: LoadReport;
@@ -51,7 +49,9 @@ test("1,024 puts in flight are all acknowledged", () => {
 test("the p99 delay of every node's event loop is below 30 ms", async () => {
   for (const node of cluster().nodes) {
     // Only the last phase counts, because V8 still compiles code in the first.
-    const delay = (await eventLoopDelays(node)).at(-1);
+    const delay = (await eventLoopDelays(node)).findLast(
+      ({ timers }) => timers >= TIMERS_MIN,
+    )?.p99Ms;
     expect(delay).toBeGreaterThan(0);
     expect(delay).toBeLessThan(30);
   }
@@ -71,15 +71,6 @@ test("resident memory stays below the sum of the cache limits", () => {
     expect(Math.max(...residentBytes)).toBeLessThan(448 * MIB);
   }
 });
-
-/** The 99th percentile of each phase, in ms. */
-async function eventLoopDelays(node: NodeProcess): Promise<readonly number[]> {
-  const lines = (await node.logs()).split("\n").filter((line) => line.includes("event-loop delay"));
-  return lines
-    .map((line) => JSON.parse(line) as { readonly p99Ms: number; readonly timers: number })
-    .filter(({ timers }) => timers >= TIMERS_MIN)
-    .map(({ p99Ms }) => p99Ms);
-}
 
 /** The reports of all nodes in all phases. */
 function nodes(): readonly NodeReport[] {

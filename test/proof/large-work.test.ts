@@ -1,13 +1,14 @@
 import type { Holdfast } from "@holdfast/client";
 import { eventually, type NodeProcess } from "@holdfast/testkit";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { PROBE_FLAGS } from "../load/event-loop-delays.ts";
 import { fill, largeWork, type WorkReport, whileWriting } from "../load/large-work.ts";
 import { sharedCluster, untilAllCaughtUp } from "../shared-cluster.ts";
 import { show } from "../show.ts";
 
 const KEYS = 1_000_000;
 const CATCH_UP_MS_MAX = 300_000;
-const cluster = sharedCluster();
+const cluster = sharedCluster({ nodeFlags: PROBE_FLAGS });
 
 let client: Holdfast;
 beforeAll(async () => {
