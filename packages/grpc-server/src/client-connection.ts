@@ -138,7 +138,7 @@ export class ClientConnection implements StreamConnection {
     this.peer = peer;
     this.certificateName = certificateName;
     this.#socket = socket;
-    this.#output = new FrameOutput(socket);
+    this.#output = new FrameOutput(socket, () => this.#drained());
     this.#responses = new ResponseData(this.#output, (stream, frames) => this.end(stream, frames));
     this.#pings = new PingAnswers(this.#output);
     this.#parts = parts;
@@ -148,7 +148,6 @@ export class ClientConnection implements StreamConnection {
     const more = CONNECTION_WINDOW_BYTES - INITIAL_CONNECTION_WINDOW_BYTES;
     this.write(encodeNumberFrame(WINDOW_UPDATE, 0, more));
     socket.on("data", (chunk) => this.#read(chunk));
-    socket.on("drain", () => this.#drained());
     socket.once("end", () => this.#end());
     socket.once("close", () => this.#closed());
   }

@@ -65,7 +65,7 @@ export const SOCKET_OPTIONS = {
   noDelay: true,
   /**
    * A paused socket reads once more, and then leaves all further data in the kernel. By default it would read many small packets
-   * of a refused client, and that is most of the cost of a refusal. Node.js uses the same value for writes: each emits "drain".
+   * of a refused client, and that is most of the cost of a refusal. Node.js uses the same value for writes.
    */
   highWaterMark: 1,
 } as const;

@@ -7,13 +7,17 @@ const UNREAD_BYTES_MAX = 1024 * 1024;
 /** Collects the frames of a connection and writes them to its socket together. */
 export class FrameOutput {
   readonly #socket: ClientSocket;
+  readonly #drained: () => void;
   #frames: Buffer[] = [];
   #bytes = 0;
   /** The last frame, if it is a DATA frame, which can still grow. */
   #data: { readonly header: Buffer; readonly streamId: number; length: number } | undefined;
 
-  constructor(socket: ClientSocket) {
+  /** @param drained called when the output may no longer be {@link isCongested} */
+  constructor(socket: ClientSocket, drained: () => void) {
     this.#socket = socket;
+    this.#drained = drained;
+    socket.on("drain", drained);
   }
 
   /** Whether the client has too many unread bytes. */
@@ -50,12 +54,15 @@ export class FrameOutput {
 
   /** Writes all frames now. */
   flush(): void {
+    const wasCongested = this.isCongested;
     const frames = this.#frames;
     this.#frames = [];
     this.#bytes = 0;
     this.#data = undefined;
     if (!this.#socket.writable || frames.length === 0) return;
-    this.#socket.write(frames.length === 1 ? (frames[0] as Buffer) : Buffer.concat(frames));
+    const bytes = frames.length === 1 ? (frames[0] as Buffer) : Buffer.concat(frames);
+    // Node.js emits no "drain" if the operating system takes all bytes at once, however many they are.
+    if (this.#socket.write(bytes) && wasCongested) setImmediate(this.#drained);
   }
 
   /** Returns the number of waiting buffers. */
