@@ -19,7 +19,9 @@ export interface CommandOptions {
   readonly program?: string;
 }
 
-const COMMAND_PATH = fileURLToPath(new URL("../packages/cli/bin/holdfast.mjs", import.meta.url));
+export const COMMAND_PATH: string = fileURLToPath(
+  new URL("../packages/cli/bin/holdfast.mjs", import.meta.url),
+);
 const ENDS_WITHIN_MS = 10_000;
 
 /** Runs `holdfast` and waits until it ends. */

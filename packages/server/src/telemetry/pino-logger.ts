@@ -2,6 +2,7 @@ import { isUtf8 } from "node:buffer";
 import { type ByteString, fromByteString, hexId, type Logger } from "@holdfast/base";
 import type { LogLevel } from "@holdfast/config";
 import { type DestinationStream, type LoggerOptions, pino } from "pino";
+import { logToStandardOutput } from "./log-output.ts";
 
 /** Fields with the id of a member or cluster. The log shows them in hexadecimal, like etcd's tools. */
 const ID_FIELDS = ["member", "leader", "formerLeader", "successor", "replaces", "clusterId"];
@@ -44,5 +45,5 @@ export function pinoLogger(minimum: () => LogLevel, destination?: DestinationStr
     },
     serializers: { failure: pino.stdSerializers.err, key: textOf },
   };
-  return destination === undefined ? pino(options) : pino(options, destination);
+  return pino(options, destination ?? logToStandardOutput());
 }
