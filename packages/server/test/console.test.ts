@@ -59,3 +59,14 @@ test("a secured node describes itself only to users, but serves the page for the
   expect((await fetch(`${url}/console/node`)).status).toBe(400);
   expect((await fetch(`${url}/console/node`, { headers: { authorization } })).status).toBe(200);
 });
+
+test("a node that cannot know yet whether authentication is on does not describe itself", async () => {
+  const { url, replica } = await openEdge();
+  replica.hasJoined = false;
+  replica.loseLeader();
+
+  expect((await fetch(`${url}/console/node`)).status).toBe(503);
+
+  replica.regainLeader();
+  expect((await fetch(`${url}/console/node`)).status).toBe(200);
+});

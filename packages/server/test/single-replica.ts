@@ -68,6 +68,7 @@ export class SingleReplica implements ReplicaApi {
   /** Its client address. */
   clientAddress = CLIENT_ADDRESS;
   isStopped = false;
+  hasJoined = true;
   /** Whether it reports a lost quorum while it has no leader. */
   lacksQuorum = false;
   /** The numbers of entries, reads, status calls and closed backups. */
@@ -261,7 +262,7 @@ export class SingleReplica implements ReplicaApi {
       rebuildReason: undefined,
       diskFullReason: this.diskFullReason,
       stateAgeMs: 0,
-      hasJoined: true,
+      hasJoined: this.hasJoined,
       writableLevel: NEWEST_LEVEL,
       alarms: this.#machine.alarms.all(),
       electionTimeoutMs: this.electionTimeoutMs,

@@ -60,6 +60,9 @@ export const RULES: Readonly<Record<string, Rule>> = {
   "/faults": "root",
 };
 
+/** Paths whose data does not come from the replica, which would refuse requests until it knows the users. */
+const OF_THIS_NODE: ReadonlySet<string> = new Set(["/events", "/console/node"]);
+
 function all(rule: Rule, service: string, methods: string): Readonly<Record<string, Rule>> {
   return Object.fromEntries(methods.split(" ").map((method) => [`/${service}/${method}`, rule]));
 }
@@ -83,7 +86,8 @@ export function authorization({
     const isEnabled = replica.auth?.isEnabled === true;
     // The client has logged in, so this node may have missed that authentication was enabled.
     const hasMissedUsers = !isEnabled && rule !== undefined && tokenOf(call.metadata) !== undefined;
-    const mustCatchUp = hasMissedUsers || (rule === "root" && !hasCaughtUp);
+    const lacksUsers = OF_THIS_NODE.has(path) && !replica.status().hasJoined;
+    const mustCatchUp = hasMissedUsers || lacksUsers || (rule === "root" && !hasCaughtUp);
     if (!isEnabled && !mustCatchUp) return undefined;
     if (rule === undefined) return statusOfFailure({ reason: "permission-denied" });
     if (rule === "anyone") return undefined;
