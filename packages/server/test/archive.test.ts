@@ -61,6 +61,7 @@ test("a restore to a time has no later entries, and needs all earlier ones", asy
 
   expect(state.applied).toBe(6);
   await state.close();
+  await expect(archive.rebuild({ time: 9 })).rejects.toMatchObject({ code: "NOT_RESTORABLE" });
   await expect(archive.rebuild({ time: 12 })).rejects.toMatchObject({ code: "NOT_RESTORABLE" });
   await expect(archive.rebuild({ time: 2 })).rejects.toMatchObject({ code: "NOT_RESTORABLE" });
 });

@@ -23,6 +23,8 @@ export class ReplayedState {
   readonly #clock: Clock;
   readonly #state: AppliedState;
   #entries: readonly Entry[] = [];
+  /** A write of the state may fail between two calls of {@link apply}. */
+  #failure: unknown;
   #settle: (failure?: unknown) => void = () => undefined;
 
   static async open(parts: ReplayedStateParts): Promise<ReplayedState> {
@@ -49,7 +51,10 @@ export class ReplayedState {
         advanced: (index) => {
           if (index >= (self.#entries.at(-1)?.index ?? 0)) self.#settle();
         },
-        fail: (failure) => self.#settle(failure),
+        fail: (failure) => {
+          self.#failure = failure;
+          self.#settle(failure);
+        },
       });
     });
   }
@@ -77,6 +82,7 @@ export class ReplayedState {
 
   /** Applies the next entries. Calls must not overlap. */
   apply(entries: readonly Entry[]): Promise<void> {
+    if (this.#failure !== undefined) return Promise.reject(this.#failure);
     const last = entries.at(-1);
     if (last === undefined) return Promise.resolve();
     return new Promise((resolve, reject) => {

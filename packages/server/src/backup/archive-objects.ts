@@ -178,6 +178,9 @@ export class ArchiveContents {
   #reaches(snapshot: ArchiveObject, { revision, time }: RestorePoint): boolean {
     const end = this.endOf(snapshot);
     if (revision !== undefined) return snapshot.revision <= revision && revision <= end.revision;
+    // The entries in a gap may have been committed at any time after the last object before it.
+    const isGapNext = this.objects.some(({ last }) => last > end.last);
+    if (time !== undefined && time > end.time && isGapNext) return false;
     // With a gap, later entries of the log cannot follow this snapshot.
     const wanted = this.#log.filter((object) => time === undefined || object.time <= time);
     return (

@@ -106,6 +106,8 @@ export class ArchiveWriter {
     this.#completeAt = startedAt;
     if (!this.#isStopped && !this.#isTending && startedAt >= this.#tendAt) {
       this.#isTending = true;
+      // Set before the work begins, because a gap during it needs another snapshot at once.
+      this.#tendAt = startedAt + TEND_EVERY_MS;
       void this.#tend(point);
     }
     return true;
@@ -160,7 +162,6 @@ export class ArchiveWriter {
       for (const object of contents.expired(Date.now() - config.retentionMs)) {
         await store.remove(nameOf(object));
       }
-      this.#tendAt = clock.now() + TEND_EVERY_MS;
     } catch (failure) {
       if (!this.#isStopped)
         logger.error(
@@ -176,7 +177,8 @@ export class ArchiveWriter {
   async #merge(contents: ArchiveContents): Promise<void> {
     const { store } = this.#parts;
     for (const run of contents.recentRuns()) {
-      const last = run.at(-1) as ArchiveObject;
+      // An object of a new leader may contain later-starting ones of the former leader.
+      const last = run.reduce((latest, object) => (object.last >= latest.last ? object : latest));
       const merged = { ...last, kind: "log", first: run[0]?.first ?? last.first } as const;
       await store.write(nameOf(merged), concatenated(store, run));
       for (const object of run) await store.remove(nameOf(object));

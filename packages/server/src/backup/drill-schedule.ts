@@ -27,6 +27,8 @@ export interface DrillScheduleParts {
 export const DRILL_CHECK_MS = 60_000;
 /** If a drill is not done in time, the next node begins it after this time, in ms. */
 const NEXT_NODE_MS = 3_600_000;
+/** The pause after a test that failed, in ms. Each test downloads the whole backup. */
+const DRILL_RETRY_MS = 3_600_000;
 /** How long hashing all data of this node may take, in ms. */
 const HASH_MS_MAX: Millis = 3_600_000;
 
@@ -36,6 +38,9 @@ export class DrillSchedule {
   readonly #stop = new AbortController();
   /** The time of the last test that passed, or of the first snapshot, in ms since 1970. */
   #provenAt: number | undefined;
+  /** The earliest time for the next test, in ms since 1970. */
+  #retryAt = 0;
+  #endPause: () => void = () => undefined;
   #running: Promise<void> = Promise.resolve();
 
   constructor(parts: DrillScheduleParts) {
@@ -48,6 +53,7 @@ export class DrillSchedule {
 
   async stop(): Promise<void> {
     this.#stop.abort();
+    this.#endPause();
     await this.#running;
   }
 
@@ -69,14 +75,10 @@ export class DrillSchedule {
       if (signal.aborted) return;
       await new Promise<void>((resume) => {
         const cancel = clock.timer(DRILL_CHECK_MS, resume);
-        signal.addEventListener(
-          "abort",
-          () => {
-            cancel();
-            resume();
-          },
-          { once: true },
-        );
+        this.#endPause = () => {
+          cancel();
+          resume();
+        };
       });
     }
   }
@@ -93,10 +95,15 @@ export class DrillSchedule {
     const dueAt =
       (drill === undefined ? this.#provenAt : drill.time + this.#parts.config().drillEveryMs) +
       rankOf(status) * NEXT_NODE_MS;
-    if (Date.now() < dueAt) return;
+    if (Date.now() < Math.max(dueAt, this.#retryAt)) return;
     const hashAt = (revision: Revision) => this.#hashAt(revision);
     const { signal } = this.#stop;
-    const passed = await runDrill({ store, cluster, logger, signal, hashAt });
+    const passed = await runDrill({ store, cluster, logger, signal, hashAt }).catch(
+      (failure: unknown) => {
+        this.#retryAt = Date.now() + DRILL_RETRY_MS;
+        throw failure;
+      },
+    );
     this.#provenAt = Date.now();
     logger.info(
       { ...passed },
