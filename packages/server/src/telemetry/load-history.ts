@@ -41,14 +41,19 @@ export class LoadHistory {
   }
 
   #sample(): void {
+    const second = Math.round(Date.now() / 1_000);
+    // A timer may end a millisecond early. The next one then ends at the same second.
+    if (second !== this.#samples.at(-1)?.[0]) this.#record(second);
+    this.#wait();
+  }
+
+  #record(second: number): void {
     const { reads, writes, readMs, writeMs, slowestMs } = this.#meter.takeLoad();
     const loopDelayMs = this.#delay.read().max * 1_000;
     this.#delay.reset();
     const durations = [readMs, writeMs, slowestMs, loopDelayMs].map(rounded) as Durations;
-    const second = Math.round(Date.now() / 1_000);
     this.#samples.push([second, reads, writes, ...durations, this.#revision()]);
     if (this.#samples.length > SECONDS_MAX) this.#samples.shift();
-    this.#wait();
   }
 }
 
