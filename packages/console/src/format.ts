@@ -1,4 +1,6 @@
 const BYTE_UNITS = ["B", "KiB", "MiB", "GiB", "TiB"];
+/** {@link ago} counts seconds and minutes up to this age. */
+export const AGO_MS_MAX = 3_600_000;
 
 /** Formats a size, such as `1.5 MiB`. */
 export function byteCount(bytes: number): string {
@@ -37,8 +39,8 @@ export function timeOfDay(ms: number): string {
 
 /** Formats the time since a moment, such as `5 s ago`; a moment of another day as its date. */
 export function ago(ms: number): string {
-  const seconds = Math.max(0, Math.round((Date.now() - ms) / 1_000));
+  const seconds = Math.max(0, Math.floor((Date.now() - ms) / 1_000));
   if (seconds < 60) return `${seconds} s ago`;
-  if (seconds < 3_600) return `${Math.floor(seconds / 60)} min ago`;
+  if (seconds * 1_000 < AGO_MS_MAX) return `${Math.floor(seconds / 60)} min ago`;
   return seconds < 86_400 ? `at ${timeOfDay(ms)}` : `on ${new Date(ms).toLocaleDateString()}`;
 }

@@ -7,7 +7,7 @@ import { differenceOf } from "./difference.ts";
 import { type KeyChange, useKeyHistory } from "./key-history.ts";
 import { writeKey } from "./key-writer.ts";
 import { leaseName } from "./leases.ts";
-import { whenCreated } from "./revision-time.ts";
+import { whenCreatedExactly } from "./revision-time.ts";
 import { readableValues } from "./value-format.ts";
 import { ValueView } from "./value-view.tsx";
 
@@ -31,8 +31,8 @@ export function KeyDetails({ id, close }: { readonly id: string; readonly close:
       {isRead && value === undefined && <p class="muted">This key does not exist.</p>}
       {latest !== undefined && (
         <p class="muted">
-          {value === undefined ? "Deleted" : "Changed"} {whenCreated(latest.revision, state)}, at
-          revision {number(latest.revision)}
+          {value === undefined ? "Deleted" : "Changed"} {whenCreatedExactly(latest.revision, state)}
+          , at revision {number(latest.revision)}
           {value !== undefined && ` · ${byteCount(value.length)}`}
           {latest.lease !== "0" && ` · with lease ${leaseName(latest.lease)}`}
         </p>
@@ -56,7 +56,7 @@ export function KeyDetails({ id, close }: { readonly id: string; readonly close:
         {changes.slice(0, shown).map((change, at) => (
           <li key={change.revision}>
             <small>
-              revision {number(change.revision)} · {whenCreated(change.revision, state)}
+              revision {number(change.revision)} · {whenCreatedExactly(change.revision, state)}
             </small>
             <ChangeText change={change} before={changes[at + 1]} />
           </li>

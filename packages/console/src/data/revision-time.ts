@@ -1,20 +1,34 @@
 import type { ClusterState } from "../cluster-state.ts";
-import { ago, timeOfDay } from "../format.ts";
+import { AGO_MS_MAX, ago, timeOfDay } from "../format.ts";
 
-/**
- * Says when a revision was created. The store does not record this, but each node remembers its revision in each second of the
- * last hour.
- */
-export function whenCreated(revision: number, { nodes }: ClusterState): string {
+/** Says when a revision was created, such as `5 min ago`. */
+export function whenCreated(revision: number, cluster: ClusterState): string {
+  return describeTime(revision, cluster, ago);
+}
+
+/** Says it with the time of day, such as `at 14:03:59 (5 min ago)`. */
+export function whenCreatedExactly(revision: number, cluster: ClusterState): string {
+  return describeTime(revision, cluster, (ms) =>
+    // After an hour, `ago` returns the time or the date itself.
+    Date.now() - ms < AGO_MS_MAX ? `at ${timeOfDay(ms)} (${ago(ms)})` : ago(ms),
+  );
+}
+
+/** The store does not record times, but each node remembers its revision at the end of each second of the last hour. */
+function describeTime(
+  revision: number,
+  { nodes }: ClusterState,
+  format: (ms: number) => string,
+): string {
   const seconds: number[] = [];
   let oldest = Number.POSITIVE_INFINITY;
   for (const { load } of nodes) {
     const at = load.findIndex((sample) => sample[7] >= revision);
     const [second = 0] = load[at] ?? [];
     // A node that has just started does not know when its revisions were created.
-    if (at > 0 && (load[at - 1]?.[7] ?? 0) > 0) seconds.push(second);
+    if (at > 0 && (load[at - 1]?.[7] ?? 0) > 0) seconds.push(second - 1);
     else if (at >= 0) oldest = Math.min(oldest, second);
   }
-  if (seconds.length > 0) return ago(Math.min(...seconds) * 1_000);
+  if (seconds.length > 0) return format(Math.min(...seconds) * 1_000);
   return Number.isFinite(oldest) ? `before ${timeOfDay(oldest * 1_000)}` : "just now";
 }
