@@ -64,6 +64,21 @@ test("shows the leader, and the next one after its death", async (context) => {
   await page.close();
 });
 
+test("the legend shows no old value for a node that is down", async (context) => {
+  requireTool("chromium", context);
+  const [served, other] = cluster().others(await cluster().leader()) as [NodeProcess, NodeProcess];
+  const page = await openPage(served);
+  const chart = page.getByRole("figure").filter({ hasText: "Event-loop delay" });
+  const value = chart.getByRole("listitem").filter({ hasText: other.id });
+  await value.getByText(/^[\d.]+ m?s$/).waitFor();
+
+  await other.kill();
+
+  await value.getByText("–").waitFor();
+  await repair(cluster());
+  await page.close();
+});
+
 test("the topology shows who led before", async (context) => {
   requireTool("chromium", context);
   const former = await cluster().leader();

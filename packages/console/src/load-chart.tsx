@@ -55,7 +55,7 @@ export function LoadChart({ title, seconds, series, format }: LoadChartProps) {
         <h3>{title}</h3>
         <ul class="legend">
           {series.map(({ label, colour, values }) => {
-            const value = at === null ? values.findLast((each) => each !== null) : values[at];
+            const value = values.at(at ?? -1);
             return (
               <li key={label}>
                 <i class={`swatch ${colour}`} />
