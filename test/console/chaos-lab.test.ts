@@ -10,6 +10,8 @@ import { openBrowser, openConsole } from "./open-browser.ts";
 const STARTS_WITHIN_MS = 60_000;
 /** A new leader is there after a fraction of a second. The rest is for busy machines. */
 const WITHIN_MS = 30_000;
+/** The file for the picture in the README. `npm run screenshot` sets it. */
+const SCREENSHOT = process.env["SCREENSHOT"];
 
 // Chromium draws without a graphics card, which takes long on a busy machine.
 vi.setConfig({ testTimeout: 180_000 });
@@ -43,6 +45,10 @@ async function open(path: string): Promise<Page> {
   return page;
 }
 
+async function acknowledgedOn(page: Page): Promise<number> {
+  return Number((await page.locator(".acknowledged").textContent())?.replaceAll(",", ""));
+}
+
 test("in the simulator, a user kills the leader, and the link repeats it", async (context) => {
   requireTool("chromium", context);
   const page = await open("simulator?seed=186");
@@ -67,6 +73,40 @@ test("in the simulator, a user kills the leader, and the link repeats it", async
   await Promise.all([page.close(), repeated.close()]);
 });
 
+test("in the chaos lab, the keyboard kills the leader and brings it back", async (context) => {
+  requireTool("chromium", context);
+  const page = await open("chaos-lab");
+  await page.setViewportSize({ width: 1100, height: 700 });
+  const healthy = page.getByRole("heading", { name: /^Healthy/ });
+  const focused = page.locator(":focus");
+  const untilWritten = async (more: number): Promise<void> => {
+    const count = (await acknowledgedOn(page)) + more;
+    await eventually(async () => (await acknowledgedOn(page)) >= count, { within: 3 * WITHIN_MS });
+  };
+  // The picture needs a chart that is full.
+  const writes = SCREENSHOT === undefined ? 10 : 380;
+  await healthy.waitFor();
+  await page.getByRole("button", { name: "Start the load" }).press("Enter");
+  await page.getByRole("button", { name: "Stop the load" }).and(focused).waitFor();
+  await untilWritten(writes);
+
+  const leader = page.getByRole("article").filter({ hasText: "leader" });
+  await leader.getByRole("button", { name: "Kill" }).press("Enter");
+  await page.getByRole("button", { name: "Bring it back" }).and(focused).waitFor();
+  await untilWritten(writes);
+  await page.keyboard.press("Enter");
+  await page.getByRole("button", { name: "Kill" }).and(focused).waitFor();
+  await healthy.waitFor();
+  await untilWritten(writes);
+
+  await page.getByText("Acknowledged writes lost: 0").waitFor();
+  await focused.blur();
+  await page.screenshot(SCREENSHOT === undefined ? {} : { path: SCREENSHOT });
+  await page.getByRole("button", { name: "Stop the load" }).click();
+  await page.getByRole("button", { name: "Start again" }).waitFor();
+  await page.close();
+});
+
 test("in the chaos lab, two of three nodes die, and no acknowledged write is lost", async (context) => {
   requireTool("chromium", context);
   const page = await open("chaos-lab");
@@ -89,8 +129,7 @@ test("in the chaos lab, two of three nodes die, and no acknowledged write is los
 
   await leaders.getByRole("button", { name: "Kill" }).click();
   await page.getByRole("heading", { name: /^No quorum/ }).waitFor();
-  const acknowledged = async () =>
-    Number((await page.locator(".acknowledged").textContent())?.replaceAll(",", ""));
+  const acknowledged = () => acknowledgedOn(page);
   const before = await acknowledged();
   await cardOf(second).getByRole("button", { name: "Bring it back" }).click();
   await eventually(async () => (await acknowledged()) > before + 20, { within: WITHIN_MS });

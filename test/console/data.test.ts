@@ -65,6 +65,29 @@ test("saves a value only if nobody has changed it meanwhile", async (context) =>
   await page.close();
 });
 
+test("the keyboard keeps its place while a user edits a key", async (context) => {
+  requireTool("chromium", context);
+  await using store = await cluster().connect();
+  await store.put("color", "red");
+  const page = await openData("data");
+  const focused = page.locator(":focus");
+  const edit = page.getByRole("button", { name: "Edit" });
+  const editor = page.getByRole("textbox", { name: "Value" });
+
+  await page.getByRole("link", { name: "color" }).press("Enter");
+  await page.getByRole("heading", { name: "color" }).and(focused).waitFor();
+  await edit.press("Enter");
+  await editor.and(focused).waitFor();
+  await editor.fill("blue");
+  await page.getByRole("button", { name: "Save" }).press("Enter");
+
+  await edit.and(focused).waitFor();
+  await page.locator("pre.value", { hasText: "blue" }).waitFor();
+  await page.getByRole("link", { name: "Close" }).press("Enter");
+  await page.getByRole("link", { name: "color" }).and(focused).waitFor();
+  await page.close();
+});
+
 test("shows who holds a lock, and who waits for it", async (context) => {
   requireTool("chromium", context);
   await using store = await cluster().connect();

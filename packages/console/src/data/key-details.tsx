@@ -1,7 +1,8 @@
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { cluster } from "../cluster-poller.ts";
 import { byteCount, number } from "../format.ts";
 import { useValue } from "../observable.ts";
+import { useKeptFocus } from "../use-kept-focus.ts";
 import { bytesOf, fromBase64, keyName, textOf } from "./bytes.ts";
 import { differenceOf } from "./difference.ts";
 import { type KeyChange, useKeyHistory } from "./key-history.ts";
@@ -21,10 +22,15 @@ export function KeyDetails({ id, close }: { readonly id: string; readonly close:
   const [shown, setShown] = useState(CHANGES_SHOWN);
   const [latest] = changes;
   const value = latest?.value;
+  const place = useKeptFocus(isEditing ? "textarea" : "button.edit");
+  // On a phone, the details replace the list with the link that had the focus.
+  useEffect(() => place.current?.querySelector("h2")?.focus(), []);
   return (
-    <article class="card details">
+    <article ref={place} class="card details">
       <header>
-        <h2 class="key">{keyName(fromBase64(id))}</h2>
+        <h2 class="key" tabIndex={-1}>
+          {keyName(fromBase64(id))}
+        </h2>
         <a href={close}>Close</a>
       </header>
       {failure !== "" && <p role="alert">{failure}</p>}
@@ -44,7 +50,7 @@ export function KeyDetails({ id, close }: { readonly id: string; readonly close:
           {value !== undefined && <ValueView value={value} />}
           {isRead && (value === undefined || textOf(value) !== undefined) && (
             <p>
-              <button type="button" class="quiet" onClick={() => setEditing(true)}>
+              <button type="button" class="quiet edit" onClick={() => setEditing(true)}>
                 {value === undefined ? "Create it" : "Edit"}
               </button>
             </p>

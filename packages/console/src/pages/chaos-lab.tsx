@@ -15,6 +15,7 @@ import { WriteLoad } from "../lab/write-load.ts";
 import { useValue } from "../observable.ts";
 import { RequestFailure } from "../requests.ts";
 import { StateIcon } from "../state-icon.tsx";
+import { useKeptFocus } from "../use-kept-focus.ts";
 
 const FRAME_MS = 100;
 const NO_FAULTS: OwnFaults = { isCutOff: false, isSlow: false };
@@ -102,6 +103,7 @@ function LoadPanel(props: {
   readonly start: () => void;
 }) {
   const { load, marks, start } = props;
+  const place = useKeptFocus("button");
   const [now, setNow] = useState(performance.now());
   useEffect(() => {
     const timer = setInterval(() => {
@@ -111,7 +113,7 @@ function LoadPanel(props: {
   }, [load]);
   if (load === undefined) {
     return (
-      <section class="card lab-start">
+      <section ref={place} class="card lab-start">
         <p>
           Start a load: this page writes 20 values a second, like an application. Then kill the
           leader, and see what your application would notice.
@@ -129,7 +131,7 @@ function LoadPanel(props: {
   const slowest = Math.max(0, ...acknowledged.map(({ tookMs }) => tookMs));
   const usual = median(acknowledged.slice(-100).map(({ tookMs }) => tookMs));
   return (
-    <section class="card lab-load">
+    <section ref={place} class="card lab-load">
       <div class="lab-figures">
         <p class={lost === 0 ? "is-good" : "is-bad"}>
           <strong>Acknowledged writes lost: {lost}</strong>
@@ -172,6 +174,7 @@ function NodeCard(props: {
 }) {
   const { node, role, isSupervised, inject } = props;
   const { name, isUp } = node;
+  const place = useKeptFocus("button");
   const [own, setOwn] = useState<OwnFaults>(NO_FAULTS);
   // Another browser may have injected faults, and they end by themselves.
   useEffect(() => {
@@ -185,12 +188,13 @@ function NodeCard(props: {
       inject(text, () => replaceProcessFault(name, { state, forMs }));
   const { isCutOff, isSlow } = own;
   return (
-    <article class="card victim">
+    <article ref={place} class="card victim">
       <h3>
         {name} <span class={`role ${role.replace(" ", "-")}`}>{role}</span>
       </h3>
       {isUp ? (
-        <div class="victim-buttons">
+        // With keys, a button that has the focus does not become another one.
+        <div key="up" class="victim-buttons">
           {isSupervised && (
             <>
               <button
@@ -232,7 +236,7 @@ function NodeCard(props: {
           </button>
         </div>
       ) : (
-        <div class="victim-buttons">
+        <div key="down" class="victim-buttons">
           {isSupervised && (
             <button
               type="button"

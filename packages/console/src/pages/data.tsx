@@ -1,4 +1,4 @@
-import { useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { address, linkTo } from "../address.ts";
 import { cluster } from "../cluster-poller.ts";
 import { bestReport } from "../cluster-state.ts";
@@ -79,6 +79,11 @@ function KeyList({ prefix, selected }: { readonly prefix: string; readonly selec
       }),
     [prefix, limit, hasLeader],
   );
+  const lastOpened = useRef<HTMLAnchorElement>(null);
+  useEffect(() => {
+    // "Close" has disappeared with the details.
+    if (selected === "" && document.activeElement === document.body) lastOpened.current?.focus();
+  }, [selected]);
   const kvs = answer?.kvs ?? [];
   const total = Number(answer?.count ?? 0);
   return (
@@ -96,6 +101,9 @@ function KeyList({ prefix, selected }: { readonly prefix: string; readonly selec
           // The revision in the key lets a changed row flash.
           <li key={`${key} ${mod_revision}`}>
             <a
+              ref={(link) => {
+                if (link !== null && key === selected) lastOpened.current = link;
+              }}
               href={linkTo("data", { prefix, key })}
               aria-current={key === selected ? "true" : undefined}
             >
