@@ -56,7 +56,7 @@ test("shows the leader, and the next one after its death", async (context) => {
 
   await untilRole(page, leader, "down");
   expect(await untilLeaderShown(page)).not.toBe(leader);
-  await untilStated(page, "Degraded. No more node may fail.");
+  await untilStated(page, "Degraded. No other node may fail.");
   await page.getByText(`${leader.id} is down`).waitFor();
   await page.getByRole("listitem").filter({ hasText: "became the leader" }).first().waitFor();
   await repair(cluster());

@@ -101,7 +101,7 @@ test("with one of three nodes down, no more may fail", () => {
 
   expect(summaryOf(cluster)).toEqual({
     state: "warning",
-    sentence: "Degraded. No more node may fail.",
+    sentence: "Degraded. No other node may fail.",
     detail: "n1 leads. If it fails, writes stop until it is back.",
   });
   expect(problemsOf(cluster).map(({ title }) => title)).toEqual(["n3 is down"]);
@@ -174,7 +174,7 @@ test("if no node responds, the state is unknown", () => {
 test("a node that responds only to this browser does not count", () => {
   const cluster = clusterOf({ cutOff: ["n3"] });
 
-  expect(summaryOf(cluster)).toMatchObject({ sentence: "Degraded. No more node may fail." });
+  expect(summaryOf(cluster)).toMatchObject({ sentence: "Degraded. No other node may fail." });
   expect(cluster.nodes.map((node) => roleOf(node, leaderOf(cluster)))).toEqual([
     "leader",
     "follower",

@@ -103,10 +103,10 @@ export function summaryOf(cluster: ClusterState): Summary {
   if (report.putsRefused !== "") {
     return bad("The cluster refuses writes.", "An alarm is active. Reads still work.");
   }
-  const more = tolerance.failedNodes.length === 0 ? "node" : "more node";
-  const may =
-    tolerance.nodes === 0 ? `No ${more} may fail.` : `${countOf(tolerance.nodes, more)} may fail.`;
   const isWhole = tolerance.failedNodes.length === 0;
+  const none = isWhole ? "No node" : "No other node";
+  const some = countOf(tolerance.nodes, isWhole ? "node" : "more node");
+  const may = `${tolerance.nodes === 0 ? none : some} may fail.`;
   return {
     state: isWhole ? "good" : "warning",
     sentence: `${isWhole ? "Healthy" : "Degraded"}. ${may}`,
