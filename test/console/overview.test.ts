@@ -108,6 +108,14 @@ test("continues with another node when the one that served it dies", async (cont
 
   await untilRole(page, served, "down");
   expect(await untilLeaderShown(page)).not.toBe(served);
+  for (const [name, heading] of [
+    ["Topology", "What happened"],
+    ["Data", "Data"],
+    ["Simulator", "Break it yourself"],
+  ] as const) {
+    await page.getByRole("link", { name }).click();
+    await page.getByRole("heading", { name: heading }).waitFor();
+  }
   await repair(cluster());
   await page.close();
 });

@@ -1,5 +1,4 @@
-import type { ComponentType } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import { address } from "./address.ts";
 import { ClusterPoller, cluster } from "./cluster-poller.ts";
 import { bestReport } from "./cluster-state.ts";
@@ -61,19 +60,10 @@ function Frame() {
         )}
       </header>
       <main>
-        <PageContent key={page.path} page={page} />
+        <page.Content />
       </main>
     </>
   );
-}
-
-function PageContent({ page }: { readonly page: Page }) {
-  const [Content, setContent] = useState<ComponentType>();
-  useEffect(() => {
-    // A function as state would be called.
-    void page.load().then((loaded) => setContent(() => loaded));
-  }, [page]);
-  return Content === undefined ? null : <Content />;
 }
 
 function useCurrentPage(): Page {

@@ -1,12 +1,17 @@
 import type { ComponentType } from "preact";
 import type { NodeReport } from "./node-report.ts";
+import { ChaosLab } from "./pages/chaos-lab.tsx";
+import { Data } from "./pages/data.tsx";
+import { Overview } from "./pages/overview.tsx";
+import { Simulator } from "./pages/simulator.tsx";
+import { Topology } from "./pages/topology.tsx";
 
 export interface Page {
   /** The address is `/console#/PATH`. */
   readonly path: string;
   readonly title: string;
-  /** Loads the page with its first visit. */
-  load(): Promise<ComponentType>;
+  /** Not loaded on demand: the node that served the console may be down at the first visit. */
+  readonly Content: ComponentType;
   /** Default: always shown. */
   isShown?(node: NodeReport): boolean;
 }
@@ -16,27 +21,27 @@ export const PAGES: readonly Page[] = [
   {
     path: "overview",
     title: "Overview",
-    load: async () => (await import("./pages/overview.tsx")).Overview,
+    Content: Overview,
   },
   {
     path: "topology",
     title: "Topology",
-    load: async () => (await import("./pages/topology.tsx")).Topology,
+    Content: Topology,
   },
   {
     path: "data",
     title: "Data",
-    load: async () => (await import("./pages/data.tsx")).Data,
+    Content: Data,
   },
   {
     path: "chaos-lab",
     title: "Chaos lab",
-    load: async () => (await import("./pages/chaos-lab.tsx")).ChaosLab,
+    Content: ChaosLab,
     isShown: ({ hasFaults }) => hasFaults,
   },
   {
     path: "simulator",
     title: "Simulator",
-    load: async () => (await import("./pages/simulator.tsx")).Simulator,
+    Content: Simulator,
   },
 ];
