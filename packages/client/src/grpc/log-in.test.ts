@@ -139,3 +139,20 @@ test("a watch fails if the node refuses the password", async () => {
     message: "authentication failed, invalid user ID or password",
   });
 });
+
+test("a token may end with a line break, like the content of a file", async () => {
+  const node = await AuthNode.start();
+
+  await node.call(new LogIn({ token: () => "abc.def\n" }));
+
+  expect(node.token).toBe("abc.def");
+});
+
+test("a token that does not fit into a header fails the call, and the error does not show it", async () => {
+  const node = await AuthNode.start();
+
+  const failure = await node.call(new LogIn({ token: "secret\nline" })).catch(String);
+
+  expect(failure).toContain("printable ASCII");
+  expect(failure).not.toContain("secret");
+});

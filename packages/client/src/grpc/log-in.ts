@@ -115,7 +115,9 @@ export class LogIn {
   /** Returns a token for the node at `address`; an empty text if the client has no user, or authentication is off. */
   async tokenFor(address: string, credentials: ChannelCredentials): Promise<string> {
     const provider = this.#provider;
-    if (provider !== undefined) return typeof provider === "string" ? provider : await provider();
+    if (provider !== undefined) {
+      return headerValueOf(typeof provider === "string" ? provider : await provider());
+    }
     if (this.#user === undefined) return "";
     const known = this.#token;
     const now = Date.now();
@@ -196,4 +198,15 @@ function expiryOf(token: string): number {
   } catch {
     return NEVER;
   }
+}
+
+/**
+ * Removes the white space around a token of the application, which may come from a file.
+ *
+ * @throws RequestError INVALID_ARGUMENT, without the token, because it is a secret
+ */
+function headerValueOf(token: string): string {
+  const trimmed = token.trim();
+  if (/^[ -~]*$/.test(trimmed)) return trimmed;
+  throw invalidArgument("the token must be one line of printable ASCII characters");
 }
