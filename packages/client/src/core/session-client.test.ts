@@ -208,6 +208,21 @@ describe("calls without a reply", () => {
     expect(other.value?.revision).toBe(3);
   });
 
+  test("a queued call is sent when the calls in flight are aborted", async () => {
+    const { time, cluster, client } = await connectedWithSession({ window: 2 });
+    cluster.delaysMs.set(N1, 50);
+    const abort = new AbortController();
+    for (const key of ["a", "b"]) track(client.put(key, "v", { signal: abort.signal }));
+    await time.settle();
+    const queued = track(client.put("c", "v"));
+    await time.settle();
+
+    abort.abort();
+    await time.pass(200);
+
+    expect(queued.value).toBeDefined();
+  });
+
   test("a write that is aborted in the same iteration is never sent", async () => {
     const { time, cluster, client } = await connectedWithSession();
     const abort = new AbortController();

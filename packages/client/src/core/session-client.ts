@@ -259,7 +259,11 @@ export class SessionClient {
   #begin(call: AnyCall): boolean {
     const { signal } = call.terms;
     if (signal !== undefined) {
-      const abort = (): void => this.#end(call, (outcome) => abortedError(outcome, signal.reason));
+      const abort = (): void => {
+        this.#end(call, (outcome) => abortedError(outcome, signal.reason));
+        // The call may have filled the window, and its reply will not cause the next send.
+        this.#dispatcher.scheduleSend();
+      };
       if (signal.aborted) {
         abort();
         return false;
