@@ -347,7 +347,9 @@ export class Member {
     this.stateAge.appliedTo(index);
     this.readIndex.appliedTo(index);
     this.#peers.appliedTo(index);
-    if (this.ownMembership.isRemovedAt(index)) this.#parts.removed();
+    if (!this.ownMembership.isRemovedAt(index)) return;
+    this.admin.removed();
+    this.#parts.removed();
   }
 
   /** The log now continues from the snapshot. */

@@ -15,7 +15,7 @@ const ADD = {
 } as const;
 
 /** The administration of a member, with a core that the test plays. */
-function createFixture(status: Partial<RaftStatus>) {
+function createFixture(status: Partial<RaftStatus>, leader: MemberId = SELF) {
   const time = new ManualTime();
   const sent: PeerMessage[] = [];
   const requests: ((outcome: Outcome) => void)[] = [];
@@ -26,7 +26,7 @@ function createFixture(status: Partial<RaftStatus>) {
     random: new SeededRandom(1),
     logger: silentLogger,
     core: {
-      leader: SELF,
+      leader,
       status: () => ({ id: SELF, membershipIndex: 1, lastIndex: 1, peers: [], ...status }) as never,
       request: (_input, settle) => {
         requests.push(settle);
@@ -93,6 +93,22 @@ test("a pending request gets an unknown outcome when the replica stops", async (
   admin.failAll();
 
   expect(await time.until(ended)).toMatchObject({ outcome: "unknown" });
+});
+
+test("a follower that applies its own removal before the leader responds reports success", async () => {
+  const { admin } = createFixture({ role: "follower" }, PEER);
+  const remove = (id: MemberId) =>
+    admin.request(
+      { kind: "change-membership", request: { kind: "remove", id } },
+      { deadline: 7_000 },
+    );
+  const [own, other] = [remove(SELF), remove(READER)];
+
+  admin.removed();
+  admin.failAll();
+
+  await expect(other).rejects.toMatchObject({ outcome: "unknown" });
+  expect(await own).toBe(SELF);
 });
 
 test("a read replica cannot be promoted", async () => {

@@ -76,6 +76,7 @@ function levelOf(request: LeaderRequest): FeatureLevel {
 
 interface PendingRequest {
   readonly to: MemberId;
+  readonly request: LeaderRequest;
   readonly cancel: Cancel;
   settle(response: LeaderResponse): void;
 }
@@ -178,6 +179,16 @@ export class MembershipAdmin {
     }
   }
 
+  /** Call this when this member has applied its own removal. It stops now, so it would miss the leader's response. */
+  removed(): void {
+    const { self } = this.#parts;
+    for (const [id, { to, request }] of this.#pending) {
+      const change = request.kind === "change-membership" ? request.request : undefined;
+      if (change?.kind !== "remove" || change.id !== self) continue;
+      this.#settle(to, id, { kind: "done", member: self });
+    }
+  }
+
   failAll(): void {
     this.clusterVersion.stop();
     this.healing.stop();
@@ -200,7 +211,7 @@ export class MembershipAdmin {
         this.#pending.delete(id);
         reject(new RequestTimedOutError("the leader did not respond in time", "unknown"));
       });
-      this.#pending.set(id, { to, cancel, settle: resolve });
+      this.#pending.set(id, { to, request, cancel, settle: resolve });
       network.send(to, [{ kind: "leader-request", from: self, id, withinMs, request }]);
     });
   }
