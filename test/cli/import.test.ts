@@ -11,6 +11,8 @@ import { sharedCluster } from "../shared-cluster.ts";
 const KEYS = 1500;
 const CALL = { timeoutMs: 30_000 };
 const COPIED_WITHIN_MS = 20_000;
+/** Long enough for busy machines to copy and renew a lease. */
+const TTL_SECONDS = 8;
 const target = sharedCluster({ nodes: 1 });
 let etcd: EtcdCluster;
 
@@ -108,6 +110,26 @@ test("--follow copies puts, deletions and leases until it is stopped", async () 
   ]);
   const [, , d, e] = entries;
   expect(d?.modRevision).toBe(e?.modRevision);
+});
+
+test("--follow keeps the leases in the target while the source does not respond", async () => {
+  await using source = await startEtcd();
+  await using store = await connect(target().endpoints);
+  const from = `etcd://${source.endpoints.join(",")}`;
+  await using importing = new RunningCommand([...command().slice(0, -1), from, "--follow"]);
+  await importing.prints(/copied and compared/, { within: COPIED_WITHIN_MS });
+  const granted = await etcdctl(source, ["lease", "grant", String(TTL_SECONDS)]);
+  const [, lease = ""] = granted.stdout.split(" ");
+  await etcdctl(source, ["put", `--lease=${lease}`, "leased", "1"]);
+  await eventually(async () => (await store.get("leased")) !== undefined, {
+    within: COPIED_WITHIN_MS,
+  });
+
+  process.kill(Number(source.nodes[0]?.pid), "SIGSTOP");
+
+  const end = performance.now() + 1.5 * TTL_SECONDS * 1000;
+  await eventually(() => performance.now() > end, { within: COPIED_WITHIN_MS });
+  expect(await store.get("leased")).toBeDefined();
 });
 
 test("an etcd with authentication is copied with --source-user", async () => {

@@ -1,9 +1,12 @@
+import { setTimeout as pause } from "node:timers/promises";
 import { type Holdfast, RequestError } from "@holdfast/client";
 import type { EtcdReader } from "./etcd-reader.ts";
 
 /** Interval for looking for leases to renew, in ms. The shortest time to live of etcd is 2 s. */
 const LOOK_MS = 250;
 const RENEWALS_PER_TTL = 3;
+/** How long renewals wait for the list of the source's leases, in ms. */
+const LIST_WAIT_MS = 500;
 
 interface LeaseCopy {
   readonly ttlMs: number;
@@ -21,6 +24,7 @@ export class LeaseCopies implements AsyncDisposable {
   readonly #copies = new Map<bigint, Promise<LeaseCopy | undefined>>();
   readonly #timer: NodeJS.Timeout;
   #renewing: Promise<void> | undefined;
+  #listing: Promise<void> | undefined;
 
   constructor(source: EtcdReader, target: Holdfast) {
     this.#source = source;
@@ -90,11 +94,18 @@ export class LeaseCopies implements AsyncDisposable {
       if (performance.now() - copy.renewedAt >= copy.ttlMs / RENEWALS_PER_TTL) due.push(id);
     }
     if (due.length === 0) return;
+    this.#listing ??= this.#forgetEnded(due).finally(() => {
+      this.#listing = undefined;
+    });
     // Without an answer it renews all: the source may have been stopped before the end of the import.
-    const existing = await this.#source.leases().catch(() => due);
-    const exists = new Set(existing);
-    for (const id of due) if (!exists.has(id)) this.#copies.delete(id);
-    await this.#renew(due.filter((id) => exists.has(id)));
+    await Promise.race([this.#listing, pause(LIST_WAIT_MS)]);
+    await this.#renew(due);
+  }
+
+  /** Forgets those of the leases that the source no longer has. */
+  async #forgetEnded(ids: readonly bigint[]): Promise<void> {
+    const existing = new Set(await this.#source.leases().catch(() => ids));
+    for (const id of ids) if (!existing.has(id)) this.#copies.delete(id);
   }
 
   async #renew(ids: readonly bigint[]): Promise<void> {
