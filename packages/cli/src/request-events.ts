@@ -55,7 +55,8 @@ async function requestJson(
       if (status === 200) return JSON.parse(text);
       const code = CODES[status];
       if (code !== undefined) throw new HttpRequestError(code, errorIn(text));
-      problems.push(`${endpoint}: ${status === 404 ? "its version does not know " : ""}${path}`);
+      const why = status === 404 ? `its version does not know ${path}` : errorIn(text);
+      problems.push(`${endpoint}: ${why}`);
     } catch (failure) {
       if (failure instanceof HoldfastError) throw failure;
       problems.push(`${endpoint}: ${messageOf(failure)}`);

@@ -1,4 +1,4 @@
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { address } from "./address.ts";
 import { ClusterPoller, cluster } from "./cluster-poller.ts";
 import { bestReport } from "./cluster-state.ts";
@@ -12,16 +12,21 @@ const RETRY_MS = 1_000;
 /** The frame of all pages. It shows nothing of the cluster before a log-in, if one is needed. */
 export function App() {
   const { kind } = useValue(visitor);
+  const [refusal, setRefusal] = useState<string>();
   useEffect(() => {
     const recognize = (): void => {
-      recognizeVisitor().catch(() => {
+      recognizeVisitor().catch((failure: unknown) => {
+        if (failure instanceof Error) setRefusal(failure.message);
         // A secured node refuses requests without a log-in, so there is nothing to repeat.
         if (visitor.value.kind === "unknown") setTimeout(recognize, RETRY_MS);
       });
     };
     recognize();
   }, []);
-  if (kind === "unknown") return <p class="waiting">Connecting…</p>;
+  if (kind === "unknown") {
+    const why = refusal === undefined ? "" : ` The last attempt failed: ${refusal}`;
+    return <p class="waiting">Connecting…{why}</p>;
+  }
   return kind === "must-log-in" ? <LogIn /> : <Frame />;
 }
 

@@ -81,7 +81,8 @@ function present(state: ClusterState): Shown {
     }
     const { applied } = node.report;
     const behind = Math.max(0, committed - applied);
-    const data = behind === 0 ? "has all entries" : `${number(behind)} entries behind`;
+    const entries = behind === 1 ? "1 entry" : `${number(behind)} entries`;
+    const data = behind === 0 ? "has all entries" : `${entries} behind`;
     return {
       name: node.name,
       role,
