@@ -43,7 +43,8 @@ test.for(TESTED)(
     await using watched = await WatchedWrites.onNode(first, load.writes);
     await changeMembers(cluster);
     await restartWith(cluster, second);
-    expect(await askForLease(second)).toContain(`upgrade or start ${third.id}`);
+    // Until it has connected to the first node, it names that one too.
+    await expect.poll(() => askForLease(second)).toContain(`upgrade or start ${third.id}`);
     await commitTransactions(cluster);
     await changeMembers(cluster);
     await restartWith(cluster, third);
