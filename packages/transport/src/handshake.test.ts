@@ -9,7 +9,7 @@ import { NO_MEMBERSHIP } from "@holdfast/raft";
 import type { PeerIdentity } from "@holdfast/replica";
 import { describe, expect, test } from "vitest";
 import { newIdentity } from "../test/conformance/peer-cluster.ts";
-import { refusalOfAnswer, refusalOfCaller } from "./handshake.ts";
+import { type ExpectedPeer, refusalOfAnswer, refusalOfCaller } from "./handshake.ts";
 
 test("a node that reaches itself does not report a copied data directory", () => {
   const own = newIdentity(1, 1);
@@ -17,6 +17,25 @@ test("a node that reaches itself does not report a copied data directory", () =>
 
   expect(refusalOfCaller(own, own)).toContain("has reached itself");
   expect(refusalOfCaller(own, copy)).toContain("two nodes use copies of one data directory");
+});
+
+describe("a node that responds with another store than expected", () => {
+  const levels = { readsLevel: undefined, clusterVersion: undefined };
+  const own = memberIdentity(1, levels);
+  const former = memberIdentity(2, levels);
+  const other = { ...former, memberId: 9 as MemberId, storeId: newIdentity(9, 9).storeId };
+
+  test("has a new data directory if it has the expected name", () => {
+    expect(refusalOfAnswer(own, expected(former), other)).toBe(
+      "node n2 has a new data directory, so it is no longer the same member",
+    );
+  });
+
+  test("is named if it is another node", () => {
+    expect(refusalOfAnswer(own, expected(former), { ...other, name: "n9" })).toBe(
+      "node n9 responded at this address instead of n2",
+    );
+  });
 });
 
 describe("a member whose build cannot read the cluster version", () => {
@@ -70,9 +89,6 @@ function memberIdentity(number: 1 | 2, { readsLevel, clusterVersion }: Levels): 
   };
 }
 
-function expected({ memberId, storeId }: PeerIdentity): {
-  id: MemberId;
-  storeId: PeerIdentity["storeId"];
-} {
-  return { id: memberId as MemberId, storeId };
+function expected({ memberId, name, storeId }: PeerIdentity): ExpectedPeer {
+  return { id: memberId as MemberId, name, storeId };
 }

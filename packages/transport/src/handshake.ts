@@ -14,6 +14,7 @@ export const PEER_PROTOCOL = 1;
 /** The member that a node wants to reach. */
 export interface ExpectedPeer {
   readonly id: MemberId;
+  readonly name: string;
   readonly storeId: StoreId;
 }
 
@@ -46,7 +47,7 @@ export function refusalOfCaller(own: PeerIdentity, caller: PeerIdentity): string
     return `member ${hexId(caller.memberId)} (${caller.name}) is not in the membership of node ${own.name}`;
   }
   if (profile.storeId !== caller.storeId) {
-    return `member ${hexId(caller.memberId)} (${caller.name}) has store ${profile.storeId} in the membership, not ${caller.storeId}`;
+    return `node ${caller.name} has another data directory than when it became a member`;
   }
   return undefined;
 }
@@ -132,7 +133,9 @@ export function refusalOfAnswer(
     return `node ${answer.name} belongs to cluster ${hexId(answer.clusterId)}, this one to ${own.clusterId === undefined ? "none yet" : hexId(own.clusterId)}`;
   }
   if (answer.memberId !== expected.id || answer.storeId !== expected.storeId) {
-    return `member ${hexId(answer.memberId)} (${answer.name}, store ${answer.storeId}) responded instead of member ${hexId(expected.id)} (store ${expected.storeId})`;
+    return answer.name === expected.name
+      ? `node ${answer.name} has a new data directory, so it is no longer the same member`
+      : `node ${answer.name} responded at this address instead of ${expected.name || `member ${hexId(expected.id)}`}`;
   }
   return versionProblem(own, answer) ?? versionProblem(answer, own);
 }

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { status } from "@grpc/grpc-js";
-import type { ClusterId, StoreId } from "@holdfast/base";
+import type { ClusterId, MemberId, StoreId } from "@holdfast/base";
 import type { PeerIdentity } from "@holdfast/replica";
 import { expect, test } from "vitest";
 import { encodeIdentity } from "../src/grpc/identity-codec.ts";
@@ -50,7 +50,7 @@ test.each<{
   {
     who: "a member with another store",
     changeIdentity: (wire) => ({ ...wire, store_id: OTHER_STORE }),
-    reason: /has store 0+2 in the membership, not e+/,
+    reason: /^node n2 has another data directory than when it became a member$/,
   },
   {
     who: "an uninitialized node",
@@ -92,6 +92,21 @@ test("an uninitialized node refuses messages with a reason", async () => {
 
   expect(end.code).toBe(status.FAILED_PRECONDITION);
   expect(end.details).toMatch(/n4 is uninitialized/);
+});
+
+test("a refusal is logged as a sentence, without the status of gRPC", async () => {
+  const { identity, address } = await clusterOf().start(4);
+  const { b } = await pair();
+  const lines: LogLine[] = [];
+  const { name, storeId, clientAddress } = identity;
+
+  networkOf(b.identity, lines).setPeers([
+    { id: 4 as MemberId, name, storeId, peerAddress: address, clientAddress },
+  ]);
+
+  const reasons = () => lines.map(({ fields }) => String(fields["reason"]));
+  await until(() => reasons().some((each) => each.includes("n4 is")), "the refusal is logged");
+  expect(reasons()).toContainEqual(expect.stringContaining(`${address}: node n4 is uninitialized`));
 });
 
 test.each<{

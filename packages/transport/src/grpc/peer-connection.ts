@@ -201,7 +201,8 @@ export class PeerConnection {
   #ended({ code, details }: CallStatus): void {
     this.#openStreams -= 1;
     if (this.#openStreams === 0) this.#onEnd();
-    this.#fail(`${status[code]}: ${details}`, code === status.FAILED_PRECONDITION);
+    const refused = code === status.FAILED_PRECONDITION;
+    this.#fail(refused ? details : `${status[code]}: ${details}`, refused);
   }
 
   #fail(reason: string, refused = false): void {

@@ -294,10 +294,9 @@ export class MemoryPeerHub implements MemoryWire {
     link: MemoryLink,
     answering: MemoryPeerNetwork,
   ): string | undefined {
-    const { id, storeId } = link.profile;
     return (
       refusalOfCaller(answering.identity, network.identity) ??
-      refusalOfAnswer(network.identity, { id, storeId }, answering.identity)
+      refusalOfAnswer(network.identity, link.profile, answering.identity)
     );
   }
 

@@ -137,7 +137,8 @@ export const WIRE_TARGETS: readonly FuzzTarget[] = [
         if (id !== undefined && !isWireId(id)) throw new Error(`an id of ${id}`);
       }
       refusalOfCaller(IDENTITY, caller);
-      refusalOfAnswer(IDENTITY, { id: 5 as MemberId, storeId: IDENTITY.storeId }, caller);
+      const { name, storeId } = IDENTITY;
+      refusalOfAnswer(IDENTITY, { id: 5 as MemberId, name, storeId }, caller);
       return encodeIdentity(caller);
     },
   }),
