@@ -12,7 +12,9 @@ export interface DescribedChange {
 export function describeChange(before: Membership, after: Membership): readonly DescribedChange[] {
   const profiles = new Map([...before.profiles, ...after.profiles].map((each) => [each.id, each]));
   const members = [...profiles].flatMap(([id, { name, peerAddress }]) => {
-    const text = changeOf(id, before, after);
+    const hasNamesake =
+      name !== "" && [...profiles.values()].some((each) => each.name === name && each.id !== id);
+    const text = (hasNamesake ? changeOfReturned : changeOf)(id, before, after);
     const shown = name || peerAddress || hexId(id);
     return text === undefined ? [] : [{ event: "member", text: `${shown} ${text}` } as const];
   });
@@ -28,10 +30,26 @@ export function describeChange(before: Membership, after: Membership): readonly 
 }
 
 function changeOf(id: MemberId, before: Membership, after: Membership): string | undefined {
-  const isIn = ({ profiles }: Membership): boolean => profiles.some((each) => each.id === id);
-  if (!isIn(after)) return "was removed";
+  if (!isIn(after, id)) return "was removed";
   const votes = after.voters.includes(id);
-  if (!isIn(before)) return `was added as a ${votes ? "voter" : "learner"}`;
+  if (!isIn(before, id)) return `was added as a ${votes ? "voter" : "learner"}`;
   if (votes === before.voters.includes(id)) return undefined;
   return votes ? "votes now" : "no longer votes";
+}
+
+/** A node that returns with a new store is two members for a while (decision 28). For an operator it stays one node. */
+function changeOfReturned(id: MemberId, before: Membership, after: Membership): string | undefined {
+  if (!isIn(before, id)) {
+    return "has returned without its data, and receives them from the other members";
+  }
+  if (!isIn(after, id)) {
+    if (before.promotions.some(({ learner }) => learner === id)) return "did not finish its return";
+    // A learner is replaced in the change that adds its new store.
+    return before.learners.includes(id) ? undefined : "has finished its return";
+  }
+  return after.voters.includes(id) && !before.voters.includes(id) ? "votes now" : undefined;
+}
+
+function isIn({ profiles }: Membership, id: MemberId): boolean {
+  return profiles.some((each) => each.id === id);
 }
