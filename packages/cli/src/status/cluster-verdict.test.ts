@@ -65,7 +65,7 @@ test.each([
   },
   {
     nodes: [up(1), down(2), up(3)],
-    says: "DEGRADED: can lose no node (critical: 127.0.0.1:1, 127.0.0.1:3); 2 of 3 nodes take part, leader 127.0.0.1:1, term 2",
+    says: "DEGRADED: can lose no node (critical: 127.0.0.1:1, 127.0.0.1:3); 2 of 3 nodes take part, leader 127.0.0.1:1, term 2; 127.0.0.1:2 is missing",
   },
   {
     nodes: [up(1), down(2), down(3)],
@@ -108,6 +108,14 @@ test.each([
 
   expect(verdict.sentence).toBe(says);
   expect(verdict.acceptsWrites).toBe(says.includes("can lose"));
+});
+
+test("the voters that are missing are named", () => {
+  const nodes = [up(1), down(2), up(3), down(4), up(5)];
+
+  const { sentence } = clusterVerdict({ nodes, known: known([1, 2, 3, 4, 5], [1, 3, 5]) });
+
+  expect(sentence).toMatch(/^DEGRADED: .*, term 2; n2, n4 are missing$/);
 });
 
 test("a node with two addresses counts once", () => {

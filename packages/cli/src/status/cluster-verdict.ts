@@ -79,7 +79,7 @@ export function clusterVerdict({ nodes, known, behind = NONE }: ClusterView): Ve
   const sentence = `${isWhole ? "HEALTHY" : "DEGRADED"}: can lose ${lossesOf(isWhole ? { ...tolerance, criticalNodes: [] } : tolerance)}; ${workingOfTotal} ${takePart}, leader ${leaderAddress}, term ${leader?.raftTerm ?? term}`;
   return {
     state: isWhole ? "good" : "degraded",
-    sentence: `${sentence}${problemsOf(answering, behind)}${outOfReach(answering, known)}`,
+    sentence: `${sentence}${missingOf(voters, answering)}${problemsOf(answering, behind)}${outOfReach(answering, known)}`,
     acceptsWrites: true,
   };
 }
@@ -229,6 +229,15 @@ function fullVoters(answering: readonly NodeUp[]): readonly NodeUp[] {
 
 function isFull({ errors }: NodeUp): boolean {
   return errors.some((error) => error.startsWith("NOSPACE"));
+}
+
+/** Lists the voters that neither work nor respond. */
+function missingOf(voters: readonly SeenMember[], answering: readonly NodeUp[]): string {
+  const names = voters
+    .filter(({ id, member }) => !member.isWorking && answering.every((up) => up.memberId !== id))
+    .map(({ member }) => member.name);
+  if (names.length === 0) return "";
+  return `; ${names.join(", ")} ${names.length === 1 ? "is" : "are"} missing`;
 }
 
 /** Lists the responding nodes that do not count as working, with the reason. */
