@@ -88,6 +88,9 @@ test("after another cluster has written to the same place, the data of the earli
   await archive.store.write(nameOf({ cluster: "def", ...object }), (async function* () {})());
 
   expect(await archive.contents()).toMatchObject({ cluster: "def", earlier: [CLUSTER] });
+  await expect(archive.rebuild()).rejects.toThrow(
+    `the target also has earlier clusters, for --cluster: ${CLUSTER}`,
+  );
 
   const { snapshots } = await ArchiveContents.read(archive.store, CLUSTER);
   expect(snapshots).toMatchObject([{ last: 3 }]);

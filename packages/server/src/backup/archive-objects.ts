@@ -135,10 +135,14 @@ export class ArchiveContents {
       ({ from, to }) =>
         `revisions ${from.revision} to ${to.revision}, written from ${isoTime(from.time)} to ${isoTime(to.time)}`,
     );
-    throw new NotRestorableError(
+    const problem =
       ranges.length === 0
         ? "the backup has no complete snapshot"
-        : `the backup of cluster ${this.cluster} does not have this state; it has ${ranges.join("; and ")}`,
+        : `the backup of cluster ${this.cluster} does not have this state; it has ${ranges.join("; and ")}`;
+    throw new NotRestorableError(
+      this.earlier.length === 0
+        ? problem
+        : `${problem}; the target also has earlier clusters, for --cluster: ${this.earlier.join(", ")}`,
     );
   }
 
