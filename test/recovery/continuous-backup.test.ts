@@ -1,5 +1,6 @@
+import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import type { Holdfast } from "@holdfast/client";
 import { type Cluster, eventually, startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
@@ -11,12 +12,15 @@ const TEST_MS = 180_000;
 const HOUR_MS = 3_600_000;
 const BUMP = 1_000_000_000;
 
-async function backedUp(options: {
-  readonly nodes: number;
-}): Promise<{ cluster: Cluster; target: string }> {
+/** @param prepare is called with the path of the target before the nodes start */
+async function backedUp(
+  options: { readonly nodes: number },
+  prepare?: (path: string) => Promise<void>,
+): Promise<{ cluster: Cluster; target: string }> {
   const directory = await temporaryDirectory();
   onTestFinished(() => directory.remove());
   const target = pathToFileURL(join(directory.path, "backup")).href;
+  await prepare?.(fileURLToPath(target));
   const backup = { target, snapshotEveryMs: HOUR_MS, retentionMs: HOUR_MS, drillEveryMs: HOUR_MS };
   return { cluster: await startCluster({ ...options, backup }), target };
 }
@@ -76,6 +80,27 @@ test(
     const { entries } = await store.range({ prefix: "k" });
     expect(entries.length).toBe(350);
     expect((await store.put("new", "")).revision).toBe(revision - 50 + BUMP + 1);
+  },
+  TEST_MS,
+);
+
+test(
+  "the events say when the backup stops, and when it continues",
+  async () => {
+    const { cluster: made, target } = await backedUp({ nodes: 1 }, (path) => writeFile(path, ""));
+    await using cluster = made;
+    const untilEvent = (event: RegExp) =>
+      eventually(
+        async () => {
+          const { stdout } = await holdfast(["--endpoints", cluster.endpoints.join(), "events"]);
+          return event.test(stdout);
+        },
+        { within: WITHIN_MS, what: `an event matches ${event}` },
+      );
+
+    await untilEvent(/ backup +the backup does not continue: .*not a directory/);
+    await rm(fileURLToPath(target));
+    await untilEvent(/ backup +the backup continues/);
   },
   TEST_MS,
 );

@@ -97,11 +97,12 @@ export class ArchiveWriter {
       if (point.index > this.#archived) await this.#append(point, this.#archived + 1);
     } catch (failure) {
       if (!this.#hasFailed)
-        logger.error({ why: messageOf(failure) }, "the backup does not continue");
+        logger.error({ event: "backup", why: messageOf(failure) }, "the backup does not continue");
       this.#hasFailed = true;
       return false;
     }
-    if (this.#hasFailed) logger.info({ index: point.index }, "the backup continues");
+    if (this.#hasFailed)
+      logger.info({ event: "backup", index: point.index }, "the backup continues");
     this.#hasFailed = false;
     this.#completeAt = startedAt;
     if (!this.#isStopped && !this.#isTending && startedAt >= this.#tendAt) {
