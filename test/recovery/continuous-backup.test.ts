@@ -104,3 +104,23 @@ test(
   },
   TEST_MS,
 );
+
+test(
+  "a drill without a running cluster says what it has tested",
+  async () => {
+    const { cluster: made, target } = await backedUp({ nodes: 1 });
+    await using cluster = made;
+    await untilArchived(target, 1);
+    await Promise.all(cluster.nodes.map((node) => node.kill()));
+
+    const endpoints = ["--endpoints", cluster.endpoints.join()];
+    const { code, stderr } = await holdfast([...endpoints, "backup", "drill", target]);
+
+    expect(code).toBe(4);
+    expect(stderr).toContain(
+      "the backup is undamaged and revision 1 can be restored, but no node responded to compare the data",
+    );
+    expect(stderr).not.toContain("effect");
+  },
+  TEST_MS,
+);

@@ -1,8 +1,9 @@
-import { codeOf, silentLogger } from "@holdfast/base";
+import { codeOf, HoldfastError, messageOf, silentLogger } from "@holdfast/base";
 import type { EndpointHash } from "@holdfast/client";
 import type { ArchiveObject } from "@holdfast/server";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GivenGlobals } from "../global-options.ts";
+import { countOf } from "../status/cluster-verdict.ts";
 import { type Terminal, write } from "../terminal.ts";
 
 /**
@@ -49,6 +50,12 @@ export async function backupStatus(
   return exitCode;
 }
 
+/** A drill has restored the backup, and found no cluster to compare it with. */
+class NotComparedError extends HoldfastError {
+  readonly code = "UNAVAILABLE";
+  readonly outcome = "not-applied";
+}
+
 /** How long a node may take to hash its data, in ms. */
 const HASH_MS_MAX = 600_000;
 
@@ -67,7 +74,7 @@ export async function backupDrill(
   const text =
     options.output === "json"
       ? JSON.stringify(passed)
-      : `PASSED: revision ${revision} was restored and equals the cluster; ${objects} objects with ${bytes} B are undamaged; ${seconds.toFixed(1)} s`;
+      : `PASSED: revision ${revision} was restored and equals the cluster; no damage in ${countOf(objects, "object")} with ${bytes} B; ${seconds.toFixed(1)} s`;
   await write(terminal.out, `${text}\n`);
   return EXIT.ok;
 }
@@ -84,7 +91,12 @@ async function hashOfCluster(
       return await node.hashKv(revision, { timeoutMs: HASH_MS_MAX });
     } catch (failure) {
       if (["COMPACTED", "FUTURE_REVISION"].includes(codeOf(failure))) return undefined;
-      if (at === endpoints.length - 1) throw failure;
+      if (at < endpoints.length - 1) continue;
+      if (codeOf(failure) !== "UNAVAILABLE") throw failure;
+      throw new NotComparedError(
+        `the backup is undamaged and revision ${revision} can be restored, but no node responded to compare the data: ${messageOf(failure)}`,
+        { cause: failure },
+      );
     }
   }
   return undefined;
