@@ -1,10 +1,12 @@
+import { once } from "node:events";
 import { rm, writeFile } from "node:fs/promises";
+import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { Holdfast } from "@holdfast/client";
 import { type Cluster, eventually, startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
-import { holdfast } from "../run-command.ts";
+import { holdfast, RunningCommand } from "../run-command.ts";
 
 const WITHIN_MS = 60_000;
 /** Starts seven nodes. */
@@ -121,6 +123,25 @@ test(
       "the backup is undamaged and revision 1 can be restored, but no node responded to compare the data",
     );
     expect(stderr).not.toContain("effect");
+  },
+  TEST_MS,
+);
+
+test(
+  "a drill does not wait for a node that never responds",
+  async () => {
+    const { cluster: made, target } = await backedUp({ nodes: 1 });
+    await using cluster = made;
+    await untilArchived(target, 1);
+    const silent = createServer((socket) => socket.resume().on("error", () => undefined));
+    onTestFinished(() => void silent.close());
+    await once(silent.listen(0, "127.0.0.1"), "listening");
+    const { port } = silent.address() as AddressInfo;
+
+    const endpoints = ["--endpoints", [`127.0.0.1:${port}`, ...cluster.endpoints].join()];
+    await using drill = new RunningCommand([...endpoints, "backup", "drill", target]);
+
+    await drill.prints(/^PASSED/, { within: WITHIN_MS });
   },
   TEST_MS,
 );

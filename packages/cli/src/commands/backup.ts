@@ -2,7 +2,8 @@ import { codeOf, HoldfastError, messageOf, silentLogger } from "@holdfast/base";
 import type { EndpointHash } from "@holdfast/client";
 import type { ArchiveObject } from "@holdfast/server";
 import { EXIT } from "../exit-codes.ts";
-import { endpointsOf, type GivenGlobals } from "../global-options.ts";
+import { endpointsOf, type GivenGlobals, timeoutOf } from "../global-options.ts";
+import { ask } from "../status/ask-cluster.ts";
 import { countOf } from "../status/cluster-verdict.ts";
 import { type Terminal, write } from "../terminal.ts";
 
@@ -67,7 +68,7 @@ export async function backupDrill(
 ): Promise<number> {
   const { openBackupStore, runDrill } = await import("@holdfast/server");
   const endpoints = endpointsOf(options, terminal);
-  const hashAt = (revision: number) => hashOfCluster(endpoints, revision);
+  const hashAt = (revision: number) => hashOfCluster(endpoints, revision, timeoutOf(options));
   const store = openBackupStore(target);
   const passed = await runDrill({ store, logger: silentLogger, hashAt });
   const { revision, objects, bytes, seconds } = passed;
@@ -81,18 +82,23 @@ export async function backupDrill(
 
 /** Returns the hash that the first responding node has at a revision; `undefined` if it does not have the revision any more, or not yet. */
 async function hashOfCluster(
-  endpoints: readonly string[],
+  given: readonly string[],
   revision: number,
+  respondsWithinMs: number,
 ): Promise<EndpointHash | undefined> {
   const { EtcdEndpoint } = await import("@holdfast/client");
+  // Only a node that responds gets the long time for a hash. If none does, their errors tell a refusal from an outage.
+  const nodes = await Promise.all(given.map((address) => ask(address, respondsWithinMs)));
+  const up = nodes.filter(({ kind }) => kind === "up").map(({ endpoint }) => endpoint);
+  const [endpoints, timeoutMs] = up.length > 0 ? [up, HASH_MS_MAX] : [given, respondsWithinMs];
   for (const [at, address] of endpoints.entries()) {
     using node = new EtcdEndpoint(address);
     try {
-      return await node.hashKv(revision, { timeoutMs: HASH_MS_MAX });
+      return await node.hashKv(revision, { timeoutMs });
     } catch (failure) {
       if (["COMPACTED", "FUTURE_REVISION"].includes(codeOf(failure))) return undefined;
       if (at < endpoints.length - 1) continue;
-      if (codeOf(failure) !== "UNAVAILABLE") throw failure;
+      if (!["UNAVAILABLE", "TIMEOUT"].includes(codeOf(failure))) throw failure;
       throw new NotComparedError(
         `the backup is undamaged and revision ${revision} can be restored, but no node responded to compare the data: ${messageOf(failure)}`,
         { cause: failure },
