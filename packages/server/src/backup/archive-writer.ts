@@ -132,7 +132,7 @@ export class ArchiveWriter {
     } catch (failure) {
       if (!(failure instanceof LogCompactedError)) throw failure;
       logger.warn(
-        { first, last },
+        { event: "backup", first, last },
         "the log no longer has all entries for the backup: it continues with a new snapshot",
       );
       this.#tendAt = 0;
@@ -166,7 +166,7 @@ export class ArchiveWriter {
     } catch (failure) {
       if (!this.#isStopped)
         logger.error(
-          { why: messageOf(failure) },
+          { event: "backup", why: messageOf(failure) },
           "the backup has no new snapshot, or keeps old data",
         );
       this.#tendAt = clock.now() + TEND_RETRY_MS;

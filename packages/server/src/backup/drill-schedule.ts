@@ -70,7 +70,10 @@ export class DrillSchedule {
         await this.#check();
       } catch (failure) {
         if (!signal.aborted)
-          logger.error({ why: messageOf(failure) }, "the test of the backup failed");
+          logger.error(
+            { event: "backup", why: messageOf(failure) },
+            "the test of the backup failed",
+          );
       }
       if (signal.aborted) return;
       await new Promise<void>((resume) => {
