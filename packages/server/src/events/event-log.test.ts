@@ -1,6 +1,9 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import { silentLogger } from "@holdfast/base";
 import { temporaryDirectory } from "@holdfast/testkit";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { EventLog } from "./event-log.ts";
 
 async function directory(): Promise<string> {
@@ -25,6 +28,22 @@ test("the events remain after a restart, which tells a crash from a stop", async
   expect(await run(START)).toEqual({ hasCrashed: false, kinds: ["start"] });
   expect(await run(START, STOP)).toEqual({ hasCrashed: true, kinds: ["start", "start", "stop"] });
   expect(await run()).toEqual({ hasCrashed: false, kinds: ["start", "start", "stop"] });
+});
+
+test("a start is written without a delay, so that a crash right after it is noticed", async () => {
+  const path = await directory();
+  const log = new EventLog("n1", silentLogger);
+  await log.open(path);
+  vi.useFakeTimers({ toFake: ["setTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+
+  log.record(START);
+
+  const deadline = performance.now() + 10_000;
+  while (!existsSync(join(path, "events.json")) && performance.now() < deadline) {
+    await setImmediate();
+  }
+  expect(await new EventLog("n1", silentLogger).open(path)).toBe(true);
 });
 
 test("frequent events do not displace rare ones", () => {

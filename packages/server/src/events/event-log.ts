@@ -65,6 +65,8 @@ export class EventLog {
     const text = event.text.slice(0, TEXT_MAX);
     const recorded = { node: this.#node, number: this.#lastNumber, at, ...event, text };
     this.merge([recorded]);
+    // The next process recognizes a crash by this event, also one in the first second.
+    if (event.kind === "start") this.#write();
     for (const listener of this.#listeners) listener(recorded);
   }
 
