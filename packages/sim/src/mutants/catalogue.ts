@@ -104,7 +104,8 @@ export const MUTANTS: readonly Mutant[] = [
     code: "const rows = await this.#cursor.next();",
     instead:
       "const rows = (await this.#cursor.next()).filter(({ key }) => ![2, 3].includes(key.charCodeAt(2)));",
-    seenBy: ["I17", "I20"],
+    // I22: a member without the session rejects the batch that ends a lease.
+    seenBy: ["I17", "I20", "I22"],
     seeds: 200,
   },
   {
