@@ -87,7 +87,7 @@ async function hashOfCluster(
   respondsWithinMs: number,
 ): Promise<EndpointHash | undefined> {
   const { EtcdEndpoint } = await import("@holdfast/client");
-  // Only a node that responds gets the long time for a hash. If none does, their errors tell a refusal from an outage.
+  // The long timeout applies only to nodes that are up. If none is, the command asks all nodes, to report why they fail.
   const nodes = await Promise.all(given.map((address) => ask(address, respondsWithinMs)));
   const up = nodes.filter(({ kind }) => kind === "up").map(({ endpoint }) => endpoint);
   const [endpoints, timeoutMs] = up.length > 0 ? [up, HASH_MS_MAX] : [given, respondsWithinMs];

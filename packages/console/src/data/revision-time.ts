@@ -6,7 +6,7 @@ export function whenCreated(revision: number, cluster: ClusterState): string {
   return describeTime(revision, cluster, ago);
 }
 
-/** Says it with the time of day, such as `at 14:03:59 (5 min ago)`. */
+/** Says when a revision was created, with the time of day, such as `at 14:03:59 (5 min ago)`. */
 export function whenCreatedExactly(revision: number, cluster: ClusterState): string {
   return describeTime(revision, cluster, (ms) =>
     // After an hour, `ago` returns the time or the date itself.

@@ -193,7 +193,7 @@ function NodeCard(props: {
         {name} <span class={`role ${role.replace(" ", "-")}`}>{role}</span>
       </h3>
       {isUp ? (
-        // With keys, a button that has the focus does not become another one.
+        // The `key` attributes keep Preact from reusing the focused button for another action.
         <div key="up" class="victim-buttons">
           {isSupervised && (
             <>

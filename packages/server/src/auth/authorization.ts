@@ -60,7 +60,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   "/faults": "root",
 };
 
-/** Paths whose data does not come from the replica, which would refuse requests until it knows the users. */
+/** The replica refuses requests until it knows the users. These paths do not ask the replica, so they need the same check here. */
 const OF_THIS_NODE: ReadonlySet<string> = new Set(["/events", "/console/node"]);
 
 function all(rule: Rule, service: string, methods: string): Readonly<Record<string, Rule>> {

@@ -178,7 +178,7 @@ export class ArchiveWriter {
   async #merge(contents: ArchiveContents): Promise<void> {
     const { store } = this.#parts;
     for (const run of contents.recentRuns()) {
-      // An object of a new leader may contain later-starting ones of the former leader.
+      // Objects of two leaders may overlap, so the last object need not have the last entry.
       const last = run.reduce((latest, object) => (object.last >= latest.last ? object : latest));
       const merged = { ...last, kind: "log", first: run[0]?.first ?? last.first } as const;
       await store.write(nameOf(merged), concatenated(store, run));
