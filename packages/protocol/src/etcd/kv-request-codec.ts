@@ -132,18 +132,37 @@ function decodeCompare(compare: Compare__Output): Compare {
   if (result === undefined) {
     throw new RefusedRequestError("UNKNOWN_COMPARE", `unknown compare result ${compare.result}`);
   }
-  const common = { key: compare.key, rangeEnd: compare.range_end, result };
+  // Not an object that each case spreads: that takes ten times as long.
+  const { key, range_end: rangeEnd } = compare;
   switch (compare.target) {
     case "VERSION":
-      return { ...common, target: "version", operand: bigintOf(compare.version ?? "0") };
+      return {
+        key,
+        rangeEnd,
+        result,
+        target: "version",
+        operand: bigintOf(compare.version ?? "0"),
+      };
     case "CREATE":
-      return { ...common, target: "create", operand: bigintOf(compare.create_revision ?? "0") };
+      return {
+        key,
+        rangeEnd,
+        result,
+        target: "create",
+        operand: bigintOf(compare.create_revision ?? "0"),
+      };
     case "MOD":
-      return { ...common, target: "mod", operand: bigintOf(compare.mod_revision ?? "0") };
+      return {
+        key,
+        rangeEnd,
+        result,
+        target: "mod",
+        operand: bigintOf(compare.mod_revision ?? "0"),
+      };
     case "LEASE":
-      return { ...common, target: "lease", operand: bigintOf(compare.lease ?? "0") };
+      return { key, rangeEnd, result, target: "lease", operand: bigintOf(compare.lease ?? "0") };
     case "VALUE":
-      return { ...common, target: "value", operand: compare.value ?? NO_BYTES };
+      return { key, rangeEnd, result, target: "value", operand: compare.value ?? NO_BYTES };
     default:
       throw new RefusedRequestError(
         "UNKNOWN_COMPARE",
