@@ -23,14 +23,25 @@ export interface CallParts {
   readonly deadline?: number;
 }
 
+/** A response that waits for the client. */
+export interface Delivery {
+  /** Resolves when the response is sent or discarded. */
+  readonly ended: Promise<void>;
+  /** Discards the rest of the response. The client gets an error. */
+  abort(): void;
+}
+
 /** A unary call. It has those members of grpc-js's `ServerUnaryCall` that the handlers use. */
 export class UnaryCall extends EventEmitter {
-  readonly request: object;
+  /** A {@link import("./served-methods.ts").HandlerWrapper} may replace it. */
+  request: object;
   readonly metadata: Metadata;
   readonly connection: CallConnection;
   /** The caller's identity, set by the {@link import("./served-methods.ts").Authorization}. */
   identity: unknown;
   cancelled = false;
+  /** Set during the handler's callback if the response cannot be sent at once. */
+  delivery: Delivery | undefined;
   readonly #deadline: number;
 
   constructor(
@@ -66,6 +77,8 @@ export interface ResponseWriter {
   write(message: object): Promise<void> | undefined;
   /** Ends the response, with an error if the call failed. */
   end(failure: CallStatus | undefined): void;
+  /** Discards the responses that wait for the client, and cancels the call. Optional. */
+  abort?(): void;
 }
 
 /** A streaming call. It has those members of grpc-js's `ServerDuplexStream` that the handlers use. */
@@ -127,6 +140,11 @@ export class StreamCall extends Duplex {
     this.#isOver = true;
     this.#onRead();
     this.#cancelHandler();
+  }
+
+  /** See {@link ResponseWriter.abort}. */
+  abort(): void {
+    this.#writer.abort?.();
   }
 
   override _read(): void {

@@ -12,6 +12,7 @@ import {
   ConnectionError,
   DATA,
   END_STREAM,
+  ENHANCE_YOUR_CALM,
   encodeFrame,
   encodeGoaway,
   encodeHeaderFrames,
@@ -52,6 +53,7 @@ import { RateCounter } from "./rate-counter.ts";
 import { RequestReader } from "./request-reader.ts";
 import { ResponseData } from "./response-data.ts";
 import { encodeSettings, readStreamWindow } from "./settings.ts";
+import { UnservedRequests } from "./unserved-requests.ts";
 
 /** The server sends a WINDOW_UPDATE for a stream after this many bytes of its DATA. */
 const CREDIT_BYTES = 16_384;
@@ -64,8 +66,6 @@ const CONNECTION_WINDOW_BYTES = 16 * 1024 * 1024;
 const INITIAL_CONNECTION_WINDOW_BYTES = 65_535;
 /** The server sends a WINDOW_UPDATE for the connection after this many bytes of DATA. */
 const CONNECTION_CREDIT_BYTES = 1024 * 1024;
-/** Maximum size of the incomplete requests of a connection, in bytes. The server refuses calls that exceed it. */
-const UNSERVED_BYTES_MAX = 128 * 1024 * 1024;
 /** If responses of this size wait for the client, in bytes, the server starts no further calls of the connection. */
 const WAITING_RESPONSE_BYTES_MAX = 32 * 1024 * 1024;
 /** Maximum number of streams that the server ended early and whose further DATA it ignores. */
@@ -104,13 +104,12 @@ export class ClientConnection implements StreamConnection {
   readonly #stopped = new Set<number>();
   readonly #controlFrames = new RateCounter();
   readonly #pings: PingAnswers;
+  readonly #unserved: UnservedRequests;
   /** The number of bytes of the connection preface received so far. */
   #prefaceBytes = 0;
   #lastStreamId = 0;
   /** Whether the client has enlarged a window or reset a stream, so that waiting data or waiting calls may continue. */
   #mayContinue = false;
-  /** The size of the incomplete requests of all streams, in bytes. */
-  #unservedBytes = 0;
   /** Bytes of DATA received since the last WINDOW_UPDATE for the connection. */
   #uncredited = 0;
   /** The headers that refuse a call because of overload. Encoded once, because an overloaded server sends them very often. */
@@ -139,7 +138,12 @@ export class ClientConnection implements StreamConnection {
     this.certificateName = certificateName;
     this.#socket = socket;
     this.#output = new FrameOutput(socket, () => this.#drained());
-    this.#responses = new ResponseData(this.#output, (stream, frames) => this.end(stream, frames));
+    this.#responses = new ResponseData(this.#output, (stream, frames) => this.end(stream, frames), {
+      memory: parts.shared?.responses.open(() => socket.destroy()),
+      writes: parts.shared?.writes,
+      resume: () => this.#sendWaiting(),
+    });
+    this.#unserved = new UnservedRequests(this.#streams, parts);
     this.#pings = new PingAnswers(this.#output);
     this.#parts = parts;
     this.#options = { ...CONNECTION_DEFAULTS, ...options };
@@ -175,7 +179,12 @@ export class ClientConnection implements StreamConnection {
     this.#hasAccepted = false;
     // The client sends, but does not read.
     if (this.#output.isCongested) this.#socket.pause();
+    else if (this.#unserved.mustWait(chunk, this.#resumeReading)) this.#socket.pause();
   }
+
+  readonly #resumeReading = (): void => {
+    if (this.#readPause === undefined && !this.#output.isCongested) this.#socket.resume();
+  };
 
   /**
    * Stops reading a client that sends more than its share. Reading the socket is most of the cost of a refusal, and after the
@@ -304,10 +313,7 @@ export class ClientConnection implements StreamConnection {
     if (stream.window < 0) return this.#breakStream(streamId, FLOW_CONTROL_ERROR);
     stream.receive(data, payload.length);
     if (ends) return this.#requestEnded(stream);
-    this.#countUnserved(stream);
-    if (this.#unservedBytes > UNSERVED_BYTES_MAX && stream.countedBytes > 0) {
-      stream.refuse(this.#parts.overload.status);
-    }
+    this.#unserved.count(stream);
   }
 
   /** Handles DATA on a closed stream. */
@@ -326,22 +332,17 @@ export class ClientConnection implements StreamConnection {
     this.#socket.pause();
   }
 
-  #countUnserved(stream: ClientStream): void {
-    const bytes = stream.unservedBytes;
-    this.#unservedBytes += bytes - stream.countedBytes;
-    stream.countedBytes = bytes;
-  }
-
   #requestEnded(stream: ClientStream): void {
     if (Math.abs(stream.missingBytes) > 0) return this.#breakStream(stream.id, PROTOCOL_ERROR);
     stream.hasWholeRequest = true;
-    if (this.#responses.waitingBytes < WAITING_RESPONSE_BYTES_MAX) this.#serve(stream);
-    else this.#held.add(stream);
+    if (this.#responses.waitingBytes < WAITING_RESPONSE_BYTES_MAX) return this.#serve(stream);
+    this.#held.add(stream);
+    this.#unserved.count(stream);
   }
 
   #serve(stream: ClientStream): void {
     stream.requestEnded();
-    this.#countUnserved(stream);
+    this.#unserved.count(stream);
   }
 
   /** Resets a stream because the client violated the protocol. */
@@ -349,6 +350,11 @@ export class ClientConnection implements StreamConnection {
     this.#countControl(1);
     this.write(encodeNumberFrame(RST_STREAM, streamId, code));
     this.#reset(streamId);
+  }
+
+  abort({ id }: ClientStream): void {
+    if (this.#streams.has(id)) this.#breakStream(id, ENHANCE_YOUR_CALM);
+    this.#sendWaiting();
   }
 
   consumed(stream: ClientStream, bytes: number): void {
@@ -446,8 +452,7 @@ export class ClientConnection implements StreamConnection {
   #remove(stream: ClientStream): void {
     this.#streams.delete(stream.id);
     this.#held.delete(stream);
-    this.#unservedBytes -= stream.countedBytes;
-    stream.countedBytes = 0;
+    this.#unserved.count(stream, 0);
   }
 
   #takeSettings({ flags, payload }: Frame): void {
@@ -564,6 +569,8 @@ export class ClientConnection implements StreamConnection {
     clearTimeout(this.#readPause);
     this.#pings.stop();
     clearTimeout(this.#timeout);
+    this.#unserved.close();
+    this.#responses.close();
     this.#cancelStreams();
   }
 

@@ -1,5 +1,7 @@
 import { type Metadata, type StatusObject, status } from "@grpc/grpc-js";
+import type { ByteTurns } from "./byte-turns.ts";
 import { INITIAL_WINDOW_BYTES } from "./frames.ts";
+import type { MemoryLimit } from "./memory-limit.ts";
 import type { ServedMethods } from "./served-methods.ts";
 
 /** Refuses calls as soon as their headers arrive, before the server reads the requests. */
@@ -20,10 +22,22 @@ export interface ErrorLog {
   error(fields: Readonly<Record<string, unknown>>, message: string): void;
 }
 
+/** The limits for all connections of a server together. */
+export interface SharedLimits {
+  /** Requests that are incomplete, or that wait until the client has read earlier responses. */
+  readonly requests: MemoryLimit;
+  /** Responses that the clients have not read. */
+  readonly responses: MemoryLimit;
+  readonly reads: ByteTurns;
+  readonly writes: ByteTurns;
+}
+
 export interface ConnectionParts {
   readonly methods: ServedMethods;
   readonly overload: Overload;
   readonly logger: ErrorLog;
+  /** Optional: without it, only the limits of each connection apply. */
+  readonly shared?: SharedLimits;
 }
 
 export interface ConnectionOptions {

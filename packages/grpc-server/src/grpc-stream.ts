@@ -43,6 +43,8 @@ export interface StreamConnection extends StreamOutput, CallConnection {
   mayWait(message: Buffer): boolean;
   /** Returns the encoded headers if this status refuses the call because of overload. The server then reads the connection less often. */
   refusal(failure: Partial<StatusObject>): Buffer | undefined;
+  /** Resets a stream and discards its waiting data. */
+  abort(stream: ClientStream): void;
   /** A handler threw an error, which is a bug. */
   handlerFailed(failure: unknown, path: string): void;
 }
@@ -121,12 +123,16 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     this.#call?.cancel();
   }
 
-  /** Writes one of several responses. */
+  abort(): void {
+    this.#connection.abort(this);
+  }
+
+  /** Writes one of several responses. The serializer may return a large one in parts, so that it need not copy them. */
   write(response: object): Promise<void> | undefined {
     if (this.#isOver) return undefined;
-    const message = this.#method.definition.responseSerialize(response);
+    const message = this.#method.definition.responseSerialize(response) as Buffer | Buffer[];
     this.#open();
-    return this.#send(message);
+    return Array.isArray(message) ? this.#sendParts(message) : this.#send(message);
   }
 
   /** Ends a stream of responses. */
@@ -174,7 +180,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
       this.#call = call;
       serve(call, (failure, response) => {
         if (failure) this.#fail(failure);
-        else this.#respond(response as object);
+        else this.#respond(call, response as object);
       });
     } catch (failure) {
       this.#connection.handlerFailed(failure, definition.path);
@@ -182,7 +188,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     }
   }
 
-  #respond(response: object): void {
+  #respond(call: UnaryCall, response: object): void {
     if (this.#isOver) return;
     const message = this.#method.definition.responseSerialize(response);
     if (!this.#connection.respond(this, message)) {
@@ -191,7 +197,11 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
         return this.#fail(UNREAD);
       }
       this.#open();
-      void this.#send(message);
+      const ended = this.#send(message);
+      if (ended !== undefined) call.delivery = { ended, abort: this.abort.bind(this) };
+      // No limit counts the request any longer, and the response may wait for a long time.
+      this.#request = undefined;
+      this.#call = undefined;
       this.#connection.end(this, encodeTrailers(this.id));
     }
     this.#isOver = true;
@@ -201,15 +211,26 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     if (message.length < COPIED_BYTES_MAX) {
       return this.#connection.send(this, encodeMessage(message));
     }
+    return this.#sendParts([message]);
+  }
+
+  #sendParts(parts: readonly Buffer[]): Promise<void> | undefined {
     const prefix = Buffer.allocUnsafe(PREFIX_BYTES);
-    writePrefix(prefix, 0, message.length);
-    void this.#connection.send(this, prefix);
-    return this.#connection.send(this, message);
+    writePrefix(
+      prefix,
+      0,
+      parts.reduce((bytes, { length }) => bytes + length, 0),
+    );
+    let sent = this.#connection.send(this, prefix);
+    for (const part of parts) sent = this.#connection.send(this, part);
+    return sent;
   }
 
   #fail(failure: Partial<StatusObject>): void {
     if (this.#isOver) return;
     this.#isOver = true;
+    // The status may have to wait behind responses that the client does not read.
+    this.#reader.clear();
     const refusal = this.#hasOpened ? undefined : this.#connection.refusal(failure);
     const block = refusal ?? encodeStatus(failure, this.#hasOpened);
     const frame = { streamId: this.id, flags: END_STREAM };

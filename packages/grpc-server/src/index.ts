@@ -1,6 +1,8 @@
+export { ByteTurns } from "./byte-turns.ts";
 export {
   type CallConnection,
   type CallStatus,
+  type Delivery,
   fullStatus,
   type ResponseWriter,
   StreamCall,
@@ -13,11 +15,13 @@ export {
   type ErrorLog,
   NEVER_OVERLOADED,
   type Overload,
+  type SharedLimits,
   SOCKET_OPTIONS,
 } from "./connection-options.ts";
 export { type ClientSocket, describeConnection } from "./describe-connection.ts";
 export { GrpcServer, type GrpcServerOptions } from "./grpc-server.ts";
 export { encodeMessage } from "./grpc-stream.ts";
+export { MemoryLimit } from "./memory-limit.ts";
 export { MessageError, MessageReader } from "./message-reader.ts";
 export {
   ALLOW_ALL,

@@ -57,6 +57,13 @@ export class MessageReader {
     if (at < rest.length) this.#continue(rest.subarray(at), take);
   }
 
+  /** Discards the incomplete message. */
+  clear(): void {
+    this.#part = NOTHING;
+    this.#partBytes = 0;
+    this.#messageBytes = undefined;
+  }
+
   /** Adds data to the incomplete message. Returns the data after its end. */
   #continue(data: Buffer, take: (message: Buffer) => void): Buffer {
     let rest = this.#append(data, PREFIX_BYTES);
@@ -65,9 +72,7 @@ export class MessageReader {
     rest = this.#append(rest, this.#messageBytes);
     if (this.#partBytes < this.#messageBytes) return rest;
     const part = this.#part;
-    this.#part = NOTHING;
-    this.#partBytes = 0;
-    this.#messageBytes = undefined;
+    this.clear();
     const message = part.subarray(PREFIX_BYTES);
     take(part[0] === 0 ? message : this.#decompressed(message));
     return rest;

@@ -1,6 +1,8 @@
+import type { ByteTurns } from "./byte-turns.ts";
 import type { ClientStream } from "./client-stream.ts";
 import type { FrameOutput } from "./frame-output.ts";
 import { FRAME_BYTES_MAX, INITIAL_WINDOW_BYTES, WINDOW_BYTES_MAX } from "./frames.ts";
+import type { MemoryAccount } from "./memory-limit.ts";
 
 /** Data that waits for the client's windows. */
 interface WaitingData {
@@ -16,6 +18,14 @@ interface Sending {
   end: Buffer | undefined;
 }
 
+/** The part of a connection in the limits of its server. */
+interface Shares {
+  readonly memory: MemoryAccount | undefined;
+  readonly writes: ByteTurns | undefined;
+  /** Called when it is the connection's turn to write again. */
+  readonly resume: () => void;
+}
+
 /** Sends the DATA frames of a connection within the client's flow-control windows (RFC 9113, section 5.2). */
 export class ResponseData {
   readonly #output: FrameOutput;
@@ -28,8 +38,14 @@ export class ResponseData {
   #window = INITIAL_WINDOW_BYTES;
   #streamWindow = INITIAL_WINDOW_BYTES;
   #waitingBytes = 0;
+  readonly #shares: Shares;
 
-  constructor(output: FrameOutput, end: (stream: ClientStream, frames: Buffer) => void) {
+  constructor(
+    output: FrameOutput,
+    end: (stream: ClientStream, frames: Buffer) => void,
+    shares: Shares,
+  ) {
+    this.#shares = shares;
     this.#output = output;
     this.#end = end;
   }
@@ -74,7 +90,7 @@ export class ResponseData {
     return new Promise((sent) => {
       const sending = before ?? { stream, data: [], end: undefined };
       sending.data.push({ bytes: data, sent });
-      this.#waitingBytes += data.length;
+      this.#count(data.length);
       if (before !== undefined) return;
       this.#sending.set(stream.id, sending);
       this.#ready.add(sending);
@@ -96,7 +112,7 @@ export class ResponseData {
     if (sending === undefined) return;
     this.#remove(sending);
     for (const { bytes, sent } of sending.data) {
-      this.#waitingBytes -= bytes.length;
+      this.#count(-bytes.length);
       sent();
     }
   }
@@ -105,14 +121,32 @@ export class ResponseData {
   sendWaiting(): void {
     // The loop moves a stream with more data to the end of the set, so that it visits the stream again.
     for (const sending of this.#ready) {
-      if (this.#window <= 0 || this.#output.isCongested) return;
+      if (this.#window <= 0 || !this.#mayWrite()) return;
       this.#ready.delete(sending);
       if (this.#sendPart(sending) && sending.data.length > 0) this.#ready.add(sending);
     }
   }
 
+  /** Call this when the connection is closed. */
+  close(): void {
+    this.#shares.memory?.close();
+  }
+
+  #count(bytes: number): void {
+    this.#waitingBytes += bytes;
+    this.#shares.memory?.set(this.#waitingBytes);
+  }
+
   #sendParts(sending: Sending): void {
-    while (!this.#output.isCongested && this.#sendPart(sending));
+    while (sending.data.length > 0 && this.#mayWrite() && this.#sendPart(sending));
+  }
+
+  #mayWrite(): boolean {
+    if (this.#output.isCongested) return false;
+    const { writes, resume } = this.#shares;
+    if (writes?.isUsedUp !== true) return true;
+    writes.wait(resume);
+    return false;
   }
 
   /** Sends one frame of a stream. Returns false if the windows are used up. */
@@ -122,8 +156,9 @@ export class ResponseData {
     const room = this.#room(stream);
     if (first === undefined || room <= 0) return false;
     const part = first.bytes.subarray(0, room);
-    this.#waitingBytes -= part.length;
+    this.#count(-part.length);
     this.#write(stream, part);
+    this.#shares.writes?.add(part.length);
     // Joining frames of this size with others would only copy them.
     if (part.length === FRAME_BYTES_MAX) this.#output.flush();
     if (part.length < first.bytes.length) {
