@@ -43,8 +43,8 @@ function temporaryDirectories(): { readonly TMPDIR?: string } {
 /** Long enough for busy machines. */
 const polling = { expect: { poll: { timeout: 10_000 } } };
 
-/** This unit test measures how long the event loop is blocked, so it runs alone, with its own modules. */
-const TIMED_UNIT = "packages/server/test/large-answers.test.ts";
+/** These unit tests measure how long the event loop is blocked, so each runs alone, with its own modules. */
+const TIMED_UNIT = "packages/server/test/large-{answers,requests}.test.ts";
 
 const unit: TestProjectInlineConfiguration = {
   ...fromSource,

@@ -45,6 +45,7 @@ export {
   unexpectedStatus,
   type WireStatus,
 } from "./etcd/status-codec.ts";
+export { txnRequestSteps } from "./etcd/txn-request-steps.ts";
 export {
   decodeWatchCreate,
   encodeEvent,

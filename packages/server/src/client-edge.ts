@@ -1,5 +1,6 @@
 import type { Clock, EventLoop, Logger, Random } from "@holdfast/base";
 import { CLUSTER_LIMITS } from "@holdfast/config";
+import type { SharedLimits } from "@holdfast/grpc-server";
 import type { ReplicaApi } from "@holdfast/replica";
 import {
   ADMISSION_LIMITS,
@@ -12,6 +13,7 @@ import {
   Headers,
   HealthService,
   KvService,
+  type LargeAnswerLimits,
   LeaseService,
   LockQueue,
   LockService,
@@ -34,6 +36,7 @@ import type { JwtTokens } from "./auth/jwt-tokens.ts";
 import type { ContinuousBackup } from "./backup/continuous-backup.ts";
 import { type ClientPings, ClientPort, type ClientPortOptions } from "./client-port/client-port.ts";
 import type { ListenAddress } from "./client-port/listen.ts";
+import { createSharedLimits } from "./client-port/shared-limits.ts";
 import type { EventLog } from "./events/event-log.ts";
 import type { FaultService } from "./faults/fault-service.ts";
 import { GrpcHealth } from "./grpc/grpc-health.ts";
@@ -95,6 +98,10 @@ export interface ClientEdgeOptions
   readonly operationLimits?: OperationLimits;
   /** @default ADMISSION_LIMITS */
   readonly admissionLimits?: AdmissionLimits;
+  /** @default LARGE_ANSWER_LIMITS */
+  readonly answerLimits?: LargeAnswerLimits;
+  /** @default the limits of {@link createSharedLimits} */
+  readonly shared?: SharedLimits;
   /** See {@link import("@holdfast/config").ClusterLimits.slowRequestMs}. */
   readonly slowRequestMs?: number;
 }
@@ -170,8 +177,8 @@ export class ClientEdge {
     const { replica, clock, random, logger, layout, zones = new Map() } = this.#ports;
     const { certificates = new NodeCertificates() } = this.#ports;
     const headers = new Headers(this.#ports);
-    const { admissionLimits = ADMISSION_LIMITS } = this.#options;
-    const calls = new ReplicaCalls({ clock, replica, limits: admissionLimits });
+    const { admissionLimits = ADMISSION_LIMITS, answerLimits } = this.#options;
+    const calls = new ReplicaCalls({ clock, replica, limits: admissionLimits, answerLimits });
     this.#admission = calls.admission;
     const limits = this.#options.operationLimits ?? DEFAULT_OPERATION_LIMITS;
     this.#sessions = new SessionService({
@@ -203,12 +210,14 @@ export class ClientEdge {
       load: this.#load,
     };
     const methods = createGrpcServices(parts);
+    const { shared = createSharedLimits() } = this.#options;
     const hasFaults = this.#ports.faults !== undefined;
     const http = await createHttpServers({
       health: new HealthService({ replica, calls }),
       headers,
       metrics: this.metrics,
       methods,
+      shared,
       logger,
       report: (since) => nodeReport({ ...parts, history: this.#history, hasFaults }, since),
       faults: this.#ports.faults,
@@ -219,6 +228,7 @@ export class ClientEdge {
         methods,
         overload: new OverloadedMethods(calls.admission, this.#ledger),
         http,
+        shared,
         calls: this.#ledger,
         certificates: certificates.client,
         logger,
@@ -230,6 +240,10 @@ export class ClientEdge {
       this.#metricsPort = new MetricsPort(http);
       await this.#metricsPort.start(this.#options.metrics);
     }
+    this.#startReports();
+  }
+
+  #startReports(): void {
     this.eventLoopDelay.start();
     this.#history.start();
     this.#endStallLog = logStalls(this.#ports.logger);

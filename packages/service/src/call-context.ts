@@ -2,6 +2,11 @@ import type { Clock, Millis } from "@holdfast/base";
 import type { ReadCall, ReplicaApi, ReplicaCall } from "@holdfast/replica";
 import { Admission, type Caller } from "./admission/admission.ts";
 import type { AdmissionLimits } from "./admission/admission-limits.ts";
+import {
+  type AnswerReceiver,
+  type LargeAnswerLimits,
+  LargeAnswers,
+} from "./admission/large-answers.ts";
 import type { Identity } from "./identity.ts";
 
 /** What the caller of a service specifies for a call. */
@@ -11,7 +16,7 @@ export interface CallContext {
   /** Fail instead of waiting if no leader is known (etcd's `hasleader`). */
   readonly requireLeader: boolean;
   /** The client. Requests of the node itself have none, and need no admission. */
-  readonly caller?: Caller;
+  readonly caller?: Caller & AnswerReceiver;
   /** The client's user while authentication is on. */
   readonly identity?: Identity | undefined;
 }
@@ -32,6 +37,7 @@ export function requestLimitMs(electionTimeoutMs: number): number {
 /** Sets the deadlines of the services' calls to the replica, and decides when the node admits a request. */
 export class ReplicaCalls {
   readonly admission: Admission;
+  readonly answers: LargeAnswers;
   readonly #clock: Clock;
   readonly #limitMs: number;
 
@@ -40,11 +46,14 @@ export class ReplicaCalls {
     readonly replica: ReplicaApi;
     /** @default ADMISSION_LIMITS */
     readonly limits?: AdmissionLimits;
+    /** @default LARGE_ANSWER_LIMITS */
+    readonly answerLimits?: LargeAnswerLimits | undefined;
   }) {
     const { clock, replica, limits } = ports;
     this.#clock = clock;
     this.#limitMs = requestLimitMs(replica.status().electionTimeoutMs);
     this.admission = new Admission({ clock, status: () => replica.status() }, limits);
+    this.answers = new LargeAnswers(clock, ports.answerLimits);
   }
 
   /**

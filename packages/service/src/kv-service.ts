@@ -14,7 +14,7 @@ import {
   type RangeQuery,
   type ReadRefusal,
   type RequestRefusal,
-  ResponseBudget,
+  type ResponseBudget,
   type RowLayout,
   rangeSteps,
   readOnlyTxnSteps,
@@ -67,9 +67,7 @@ export class KvService {
   range(query: RangeQuery, context: ReadContext): RequestRefusal | Promise<RangeAnswer> {
     return (
       validateQuery(query) ??
-      this.#read(context, query, (point) =>
-        rangeSteps(query, point, this.#layout, new ResponseBudget(this.#replyBytesMax)),
-      )
+      this.#read(context, query, (point, budget) => rangeSteps(query, point, this.#layout, budget))
     );
   }
 
@@ -101,8 +99,8 @@ export class KvService {
     if (!isReadOnlyTxn(operation)) return this.#propose(operation, context);
     return (
       validateOperation(operation, this.#limits) ??
-      this.#read(context, operation, (point) =>
-        readOnlyTxnSteps(operation, point, this.#layout, new ResponseBudget(this.#replyBytesMax)),
+      this.#read(context, operation, (point, budget) =>
+        readOnlyTxnSteps(operation, point, this.#layout, budget),
       )
     );
   }
@@ -128,10 +126,21 @@ export class KvService {
   #read<Answer>(
     context: ReadContext,
     request: RangeQuery | TxnOperation,
-    compute: (point: ReadPoint) => Steps<Answer>,
+    compute: (point: ReadPoint, budget: ResponseBudget) => Steps<Answer>,
   ): Promise<Answer> {
-    const call = this.#calls.read(context, !context.serializable, request);
-    return this.#calls.admit(context, call, 0, () => this.#replica.read(compute, call));
+    const calls = this.#calls;
+    const { timeoutMs, caller: receiver, serializable } = context;
+    const terms = { timeoutMs, bytesMax: this.#replyBytesMax, receiver };
+    return calls.answers.read(terms, (budget, leftMs) => {
+      const rest = leftMs === timeoutMs ? context : { ...context, timeoutMs: leftMs };
+      const call = calls.read(rest, !serializable, request);
+      const steps = (point: ReadPoint): Steps<Answer> => {
+        // The replica may begin a read again.
+        budget.reset();
+        return compute(point, budget);
+      };
+      return calls.admit(context, call, 0, () => this.#replica.read(steps, call));
+    });
   }
 
   #propose(operation: Operation, context: CallContext): RequestRefusal | Promise<OperationResult> {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { CLIENT_DEFINITION } from "../generated/definitions.ts";
-import { jsonMessage, jsonMethods, registryOf } from "./json-messages.ts";
+import { type JsonMessage, jsonMessage, jsonMethods, registryOf } from "./json-messages.ts";
 
 const REGISTRY = registryOf(CLIENT_DEFINITION);
 
@@ -9,7 +9,7 @@ function roundTrip(name: string, json: object): unknown {
   const described = REGISTRY.getMessage(name);
   if (described === undefined) throw new Error(`there is no ${name}`);
   const message = jsonMessage(described);
-  return JSON.parse([...message.piecesOf(message.bytesOf(json as never))].join(""));
+  return JSON.parse([...message.piecesOf(bytesOf(message, json))].join(""));
 }
 
 test("accepts field names in camel case and as in the .proto file, and returns the latter", () => {
@@ -82,7 +82,8 @@ test("finds methods by path, also in packages that use messages of others", () =
 
   const leader = methods.get("/v3electionpb.Election/Leader");
 
-  const bytes = leader?.response.bytesOf({ header: { revision: 3 }, kv: { key: "YQ==" } });
+  const bytes =
+    leader && bytesOf(leader.response, { header: { revision: 3 }, kv: { key: "YQ==" } });
   const pieces = leader?.response.piecesOf(bytes ?? new Uint8Array(0)) ?? [];
   expect(JSON.parse([...pieces].join(""))).toEqual({
     header: { revision: "3" },
@@ -91,3 +92,11 @@ test("finds methods by path, also in packages that use messages of others", () =
   expect(methods.get("/etcdserverpb.Watch/Watch")).toBeDefined();
   expect(methods.get("/etcdserverpb.KV/None")).toBeUndefined();
 });
+
+function bytesOf(message: JsonMessage, json: unknown): Uint8Array {
+  const steps = message.encode(json as never, Number.POSITIVE_INFINITY);
+  for (;;) {
+    const step = steps.next();
+    if (step.done === true) return step.value as Uint8Array;
+  }
+}

@@ -4,25 +4,23 @@ import {
   type DescMessage,
   type FileRegistry,
   fromBinary,
-  fromJson,
   type JsonValue,
-  toBinary,
 } from "@bufbuild/protobuf";
 import { FileDescriptorProtoSchema, FileDescriptorSetSchema } from "@bufbuild/protobuf/wkt";
 import type { MessageTypeDefinition, PackageDefinition } from "@grpc/proto-loader";
-import { NESTED_MESSAGES_MAX } from "../method-definition.ts";
 import { completeNames, inOrderOfUse } from "./complete-names.ts";
+import { JsonEncoder, TooManyMessagesError } from "./json-encoder.ts";
 import { jsonPieces } from "./json-pieces.ts";
 
 /** Converts one type of message from and to JSON, as Protocol Buffers define it. */
 export interface JsonMessage {
   /**
-   * Encodes a message. Fields may have their names from the `.proto` file or in camel case;
-   * unknown fields are ignored.
+   * Encodes a message in steps. Fields may have their names from the `.proto` file or in camel case;
+   * unknown fields are ignored. Returns `undefined` as soon as it finds more than `messagesMax` messages inside it.
    *
    * @throws Error that names the invalid field
    */
-  bytesOf(json: JsonValue): Uint8Array;
+  encode(json: JsonValue, messagesMax: number): Generator<void, Buffer | undefined>;
   /** See {@link jsonPieces}. */
   piecesOf(bytes: Uint8Array): Generator<string, void>;
 }
@@ -37,11 +35,16 @@ export function registryOf(definition: PackageDefinition): FileRegistry {
   return createFileRegistry(create(FileDescriptorSetSchema, { file: [...inOrderOfUse(files)] }));
 }
 
-const FROM_JSON = { ignoreUnknownFields: true, recursionLimit: NESTED_MESSAGES_MAX };
-
 export function jsonMessage(message: DescMessage): JsonMessage {
   return {
-    bytesOf: (json) => toBinary(message, fromJson(message, json, FROM_JSON)),
+    *encode(json, messagesMax) {
+      try {
+        return yield* new JsonEncoder(messagesMax).encode(message, json);
+      } catch (failure) {
+        if (failure instanceof TooManyMessagesError) return undefined;
+        throw failure;
+      }
+    },
     piecesOf: (bytes) => jsonPieces(message, bytes),
   };
 }

@@ -6,6 +6,7 @@ import {
   CONNECTION_DEFAULTS,
   type ConnectionOptions,
   type ServedMethods,
+  type SharedLimits,
   SOCKET_OPTIONS,
 } from "@holdfast/grpc-server";
 import { endLater } from "@holdfast/protocol";
@@ -52,6 +53,8 @@ export interface ClientPortParts {
   /** The servers for HTTP/1.1, which do not listen themselves. */
   readonly http: HttpServers;
   readonly calls: CallLedger;
+  /** Optional: without it, only the limits of each connection apply. */
+  readonly shared?: SharedLimits;
   /** Without certificates, the port does not use TLS. */
   readonly certificates?: CertificateFiles | undefined;
   readonly logger: Logger;

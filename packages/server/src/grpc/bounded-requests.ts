@@ -1,7 +1,8 @@
 import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
 import { messageOf } from "@holdfast/base";
-import { CLIENT_DEFINITION, checkParts, MessageForms } from "@holdfast/protocol";
+import { CLIENT_DEFINITION, checkParts, MessageForms, txnRequestSteps } from "@holdfast/protocol";
 import { DEFAULT_OPERATION_LIMITS, REQUEST_PARTS_MAX } from "@holdfast/state-machine";
+import { LongTransaction } from "./long-transactions.ts";
 
 /** A generated definition. It has the name of the request type, which the type of grpc-js lacks. */
 type Method = MethodDefinition<object, object> & {
@@ -9,7 +10,7 @@ type Method = MethodDefinition<object, object> & {
 };
 
 /** Each part of a transaction is two messages, one inside the other. */
-const MESSAGES_MAX: number = 2 * REQUEST_PARTS_MAX;
+export const MESSAGES_MAX: number = 2 * REQUEST_PARTS_MAX;
 /** Allows 8 fields per message on average, as many as a range request with revision bounds has. */
 const FIELDS_MAX: number = 8 * MESSAGES_MAX;
 const LIMITS = { messagesMax: MESSAGES_MAX, fieldsMax: FIELDS_MAX };
@@ -17,6 +18,10 @@ const LIMITS = { messagesMax: MESSAGES_MAX, fieldsMax: FIELDS_MAX };
 const TOO_DEEP = /depth exceeded/;
 /** Shorter requests cannot reach the limits, because a message takes at least 2 bytes and a field at least 1. */
 const UNCHECKED_BYTES_MAX = 16_384;
+/** The node decodes a transaction within these limits in one step, in about a millisecond. */
+const ONE_STEP = { messagesMax: 256, fieldsMax: 2_048 };
+
+export const TXN_PATH = "/etcdserverpb.KV/Txn";
 
 /** Prevents the decoding of requests with far too many messages or fields: see {@link checkParts}. */
 export class BoundedRequests {
@@ -32,6 +37,24 @@ export class BoundedRequests {
     return Object.fromEntries(bounded) as ServiceDefinition;
   }
 
+  /** Lets `Txn` of a bounded KV service return a {@link LongTransaction} if it cannot decode the request in one step. */
+  deferLongTransactions(kv: ServiceDefinition): ServiceDefinition {
+    const method = kv["Txn"] as Method;
+    const fields = this.#forms.fieldsOf("TxnRequest", "etcdserverpb");
+    const decode = method.requestDeserialize as Parameters<typeof txnRequestSteps>[1];
+    function* steps(bytes: Buffer): Generator<void, object> {
+      yield;
+      const verdict = checkParts(bytes, fields, LIMITS);
+      if (verdict === "too-many") return withTooManyParts(method);
+      return verdict === "few" ? yield* txnRequestSteps(bytes, decode) : decode(bytes);
+    }
+    const requestDeserialize = (bytes: Buffer): object =>
+      bytes.length > 2 * ONE_STEP.messagesMax && checkParts(bytes, fields, ONE_STEP) === "too-many"
+        ? new LongTransaction(steps(bytes), bytes.length)
+        : decode(bytes);
+    return { ...kv, Txn: { ...method, requestDeserialize } } as ServiceDefinition;
+  }
+
   #bounded(method: Method, scope: string): Method {
     const { name } = method.requestType.type;
     const fields = this.#forms.fieldsOf(name, scope);
@@ -41,10 +64,7 @@ export class BoundedRequests {
       const verdict = checkParts(bytes, fields, LIMITS);
       // For an error of this function, the gRPC server sends its status for undecodable requests.
       if (verdict === "unreadable") throw new Error("the request cannot be read");
-      if (verdict === "few") return decode(bytes);
-      if (name === "TxnRequest") return method.requestDeserialize(TOO_MANY_COMPARISONS);
-      const most = `${MESSAGES_MAX} messages, or ${FIELDS_MAX} fields`;
-      throw new Error(`the request has more than ${most}`);
+      return verdict === "few" ? decode(bytes) : withTooManyParts(method);
     };
     return { ...method, requestDeserialize };
 
@@ -57,6 +77,16 @@ export class BoundedRequests {
       }
     }
   }
+}
+
+/**
+ * Returns the request that replaces a transaction with too many parts.
+ *
+ * @throws Error for the requests of other methods
+ */
+export function withTooManyParts(method: MethodDefinition<object, object>): object {
+  if (method.path === TXN_PATH) return method.requestDeserialize(TOO_MANY_COMPARISONS);
+  throw new Error(`the request has more than ${MESSAGES_MAX} messages, or ${FIELDS_MAX} fields`);
 }
 
 /**

@@ -1,4 +1,6 @@
 import { type ServerDuplexStream, type StatusObject, status } from "@grpc/grpc-js";
+import type { StreamCall } from "@holdfast/grpc-server";
+import type { AnswerReservation } from "@holdfast/service";
 import type { MethodCalls } from "../requests/call-ledger.ts";
 
 /** Memory that a response needs in addition to its bytes, until it is sent. */
@@ -51,11 +53,14 @@ export class CallOutbox<Request, Response> {
     return this.#isHalfClosed;
   }
 
-  write(response: Response, bytes: number): void {
-    if (this.#isClosed) return;
+  /** Releases `reservation` when the response is sent or discarded. */
+  write(response: Response, bytes: number, reservation?: AnswerReservation): void {
+    if (this.#isClosed) return reservation?.release();
+    reservation?.sending(() => (this.#call as unknown as StreamCall).abort());
     const weight = bytes + RESPONSE_OVERHEAD_BYTES;
     this.#bytes += weight;
     this.#call.write(response, () => {
+      reservation?.release();
       this.#bytes -= weight;
       this.#updateFlow();
       this.#responseRead();

@@ -1,8 +1,5 @@
 import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
-import type { EventLoop } from "@holdfast/base";
-
-/** After copying this many bytes, waits for the next event-loop iteration. */
-const COPIED_BYTES_PER_ITERATION = 1024 * 1024;
+import { SLICES } from "../requests/shared-slices.ts";
 
 /** Lets the handlers of these methods return responses that are already encoded. */
 export function acceptEncoded(
@@ -19,36 +16,29 @@ export function acceptEncoded(
 }
 
 /**
- * Encodes a large response part by part, one in each event-loop iteration, so that other calls are not delayed (decision 4).
+ * Encodes a large response part by part, so that other calls are not delayed (decision 4).
  * Concatenated protobuf messages are one message: repeated fields are appended.
  */
 export async function encodeInSlices(
   parts: Iterable<object>,
   { service, method }: { readonly service: ServiceDefinition; readonly method: string },
-  eventLoop: EventLoop,
 ): Promise<Buffer> {
   const { responseSerialize } = service[method] as MethodDefinition<object, object>;
   const slices: Buffer[] = [];
   for (const part of parts) {
     slices.push(responseSerialize(part));
-    await eventLoop.next();
+    await SLICES.pause();
   }
-  return concatInSlices(slices, eventLoop);
+  return concatInSlices(slices);
 }
 
 /** Does the same as `Buffer.concat`, which would block the event loop too long for a large response. */
-export async function concatInSlices(
-  slices: readonly Buffer[],
-  eventLoop: EventLoop,
-): Promise<Buffer> {
+export async function concatInSlices(slices: readonly Buffer[]): Promise<Buffer> {
   const whole = Buffer.allocUnsafe(slices.reduce((bytes, { length }) => bytes + length, 0));
   let at = 0;
-  let pauseAt = COPIED_BYTES_PER_ITERATION;
   for (const slice of slices) {
     at += slice.copy(whole, at);
-    if (at < pauseAt) continue;
-    pauseAt = at + COPIED_BYTES_PER_ITERATION;
-    await eventLoop.next();
+    if (SLICES.isOver) await SLICES.next();
   }
   return whole;
 }

@@ -7,7 +7,7 @@ import { authorization } from "../auth/authorization.ts";
 import type { JwtTokens } from "../auth/jwt-tokens.ts";
 import { type AdminParts, adminHandlers } from "./admin-handlers.ts";
 import { type AuthParts, authHandlers } from "./auth-handlers.ts";
-import { BoundedRequests } from "./bounded-requests.ts";
+import { BoundedRequests, TXN_PATH } from "./bounded-requests.ts";
 import { type ClusterParts, clusterHandlers } from "./cluster-handlers.ts";
 import {
   type ElectionParts,
@@ -21,8 +21,9 @@ import { type KvParts, kvHandlers } from "./kv-handlers.ts";
 import { LARGE_KV_RESPONSES } from "./large-kv-responses.ts";
 import { addLazyReflection } from "./lazy-reflection.ts";
 import { LARGE_LEASE_RESPONSES, type LeaseParts, leaseHandlers } from "./lease-handlers.ts";
+import { decodingLongTransactions } from "./long-transactions.ts";
 import { type MaintenanceParts, maintenanceHandlers } from "./maintenance-handlers.ts";
-import { type SessionParts, sessionHandlers } from "./session-handlers.ts";
+import { type SessionParts, sessionHandlers, withoutLargeCopies } from "./session-handlers.ts";
 import { type WatchParts, watchHandlers } from "./watch-handlers.ts";
 import { EventEncoder } from "./watch-responses.ts";
 
@@ -45,8 +46,14 @@ export function createGrpcServices(
 ): ServedMethods {
   const bounded = new BoundedRequests();
   const authenticator = new Authenticator(parts);
-  const methods = new ServedMethods(authorization({ ...parts, authenticator }), parts.audit?.wrap);
-  const kv = service("etcdserverpb.KV");
+  const methods = new ServedMethods(
+    authorization({ ...parts, authenticator }),
+    (method, handler) => {
+      const audited = parts.audit?.wrap(method, handler) ?? handler;
+      return method.path === TXN_PATH ? decodingLongTransactions(audited) : audited;
+    },
+  );
+  const kv = bounded.deferLongTransactions(service("etcdserverpb.KV"));
   methods.addService(acceptEncoded(kv, LARGE_KV_RESPONSES), kvHandlers(parts, kv));
   methods.addService(service("etcdserverpb.Cluster"), clusterHandlers(parts));
   const lease = service("etcdserverpb.Lease");
@@ -66,7 +73,7 @@ export function createGrpcServices(
   methods.addService(service("v3electionpb.Election"), electionHandlers(parts));
   methods.addService(service("etcdserverpb.Auth"), authHandlers({ ...parts, authenticator }));
   methods.addService(service("holdfast.v1.Admin"), adminHandlers(parts));
-  methods.addService(service("holdfast.v1.Session"), sessionHandlers(parts));
+  methods.addService(withoutLargeCopies(service("holdfast.v1.Session")), sessionHandlers(parts));
   methods.addService(service("grpc.health.v1.Health"), parts.health.handlers);
   addLazyReflection(methods, parts.logger);
   return methods;

@@ -4,7 +4,7 @@ import {
   status,
   type UntypedServiceImplementation,
 } from "@grpc/grpc-js";
-import { assert, type EventLoop, type Logger } from "@holdfast/base";
+import { assert, type Logger } from "@holdfast/base";
 import {
   decodeCompaction,
   decodeDeleteRange,
@@ -41,7 +41,6 @@ export interface KvParts {
   readonly headers: Headers;
   readonly ledger: CallLedger;
   readonly logger: Logger;
-  readonly eventLoop: EventLoop;
 }
 
 type RangeResponse = ReturnType<typeof encodeRange>;
@@ -54,11 +53,10 @@ export function kvHandlers(
   parts: KvParts,
   service: ServiceDefinition,
 ): Served & UntypedServiceImplementation {
-  const { kv, headers, ledger, logger, eventLoop } = parts;
+  const { kv, headers, ledger, logger } = parts;
   const header = (revision: number): WireHeader => encodeHeader(headers.at(revision));
   const { encodeRangeIfLarge, encodeResultIfLarge } = encodersOfLarge({
     service,
-    eventLoop,
     header,
   });
   return {
@@ -144,24 +142,23 @@ export function kvHandlers(
 /** Returns functions that encode a large result in parts, and return a small one unchanged. */
 function encodersOfLarge(parts: {
   readonly service: ServiceDefinition;
-  readonly eventLoop: EventLoop;
   readonly header: (revision: number) => WireHeader;
 }) {
-  const { service, eventLoop, header } = parts;
-  const large = (): LargeKvResponse => new LargeKvResponse(service, eventLoop);
+  const { service, header } = parts;
+  const large = new LargeKvResponse(service);
   return {
     encodeRangeIfLarge: (answer: RangeAnswer): RangeAnswer | Promise<Buffer> =>
       isReadRefusal(answer) || !isLarge(answer)
         ? answer
-        : large().range(header(answer.revision), answer),
+        : large.range(header(answer.revision), answer),
     encodeResultIfLarge: <Result extends OperationResult | ReadRefusal>(
       result: Result,
     ): Result | Promise<Buffer> => {
       if (result.kind === "txn" && isLarge(result)) {
-        return large().txn(header(result.revision), result);
+        return large.txn(header(result.revision), result);
       }
       if (result.kind === "delete-range" && isLarge(result)) {
-        return large().deleteRange(header(result.revision), result);
+        return large.deleteRange(header(result.revision), result);
       }
       return result;
     },

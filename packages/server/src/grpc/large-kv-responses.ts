@@ -1,5 +1,4 @@
 import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
-import type { EventLoop } from "@holdfast/base";
 import {
   encodeDeleteRange,
   encodeKeyValue,
@@ -8,12 +7,15 @@ import {
   type WireHeader,
 } from "@holdfast/protocol";
 import type { DeleteRangeResult, KeyValue, RangeResult, TxnResult } from "@holdfast/state-machine";
+import { SLICES } from "../requests/shared-slices.ts";
 import { concatInSlices } from "./encode-in-slices.ts";
 
-/** How many pairs are encoded in one event-loop iteration. That takes about a millisecond. */
-const PAIRS_PER_ITERATION = 1000;
-/** The size of the keys and values that are encoded in one event-loop iteration, in bytes. The last pair may exceed it. */
-const BYTES_PER_ITERATION = 1024 * 1024;
+/** How many pairs are encoded in one step. That takes about a millisecond. */
+const PAIRS_PER_STEP = 1000;
+/** The size of the keys and values that are encoded in one step, in bytes. The last pair may exceed it. */
+const BYTES_PER_STEP = 1024 * 1024;
+/** A response inside a transaction takes as long to encode as this many pairs. */
+const PAIRS_PER_RESPONSE = 4;
 
 /** The numbers of fields in `etcdserverpb`. */
 const TXN_RESPONSES = 3;
@@ -27,7 +29,7 @@ const LENGTH_DELIMITED = 2;
 export const LARGE_KV_RESPONSES = ["Range", "DeleteRange", "Txn"] as const;
 type LargeMethod = (typeof LARGE_KV_RESPONSES)[number];
 
-/** Whether a result takes more than one event-loop iteration to encode. */
+/** Whether a result takes more than one step to encode. */
 export function isLarge(result: RangeResult | DeleteRangeResult | TxnResult): boolean {
   let pairs = 0;
   let bytes = 0;
@@ -36,6 +38,7 @@ export function isLarge(result: RangeResult | DeleteRangeResult | TxnResult): bo
     for (const { key, value } of kvs) bytes += key.length + value.length;
   };
   const addStep = (step: TxnResult["responses"][number]): void => {
+    pairs += PAIRS_PER_RESPONSE;
     if (step.kind === "range") add(step.range.kvs);
     else if (step.kind === "delete-range") add(step.prevKvs);
     else if (step.kind === "txn") step.responses.forEach(addStep);
@@ -43,34 +46,30 @@ export function isLarge(result: RangeResult | DeleteRangeResult | TxnResult): bo
   };
   if (!("kind" in result)) add(result.kvs);
   else addStep(result);
-  return pairs > PAIRS_PER_ITERATION || bytes > BYTES_PER_ITERATION;
+  return pairs > PAIRS_PER_STEP || bytes > BYTES_PER_STEP;
 }
 
 /**
- * Encodes one large response in parts, one in each event-loop iteration, so that other calls are not delayed (decision 4).
+ * Encodes large responses in parts, so that other calls are not delayed (decision 4).
  * Concatenated protobuf messages are one message: repeated fields are appended.
  */
 export class LargeKvResponse {
   readonly #service: ServiceDefinition;
-  readonly #eventLoop: EventLoop;
-  /** The cost of the small responses that were encoded since the last pause, in bytes. */
-  #costSincePause = 0;
 
-  constructor(service: ServiceDefinition, eventLoop: EventLoop) {
+  constructor(service: ServiceDefinition) {
     this.#service = service;
-    this.#eventLoop = eventLoop;
   }
 
   async range(header: WireHeader, range: RangeResult): Promise<Buffer> {
-    return concatInSlices(await this.#range(header, range), this.#eventLoop);
+    return concatInSlices(await this.#range(header, range));
   }
 
   async deleteRange(header: WireHeader, result: DeleteRangeResult): Promise<Buffer> {
-    return concatInSlices(await this.#deleteRange(header, result), this.#eventLoop);
+    return concatInSlices(await this.#deleteRange(header, result));
   }
 
   async txn(header: WireHeader, result: TxnResult): Promise<Buffer> {
-    return concatInSlices(await this.#txn(header, result), this.#eventLoop);
+    return concatInSlices(await this.#txn(header, result));
   }
 
   async #range(header: WireHeader, range: RangeResult): Promise<readonly Buffer[]> {
@@ -103,14 +102,9 @@ export class LargeKvResponse {
     if (step.kind === "txn" && isLarge(step)) {
       return response(RESPONSE_TXN, await this.#txn({}, step));
     }
+    await SLICES.pause();
     const { responses } = encodeTxn({}, { ...txn, responses: [step] });
-    const encoded = this.#encode("Txn", { responses });
-    this.#costSincePause += BYTES_PER_ITERATION / PAIRS_PER_ITERATION + encoded.length;
-    if (this.#costSincePause >= BYTES_PER_ITERATION) {
-      this.#costSincePause = 0;
-      await this.#eventLoop.next();
-    }
-    return [encoded];
+    return [this.#encode("Txn", { responses })];
   }
 
   async #pairs(
@@ -120,10 +114,10 @@ export class LargeKvResponse {
   ): Promise<readonly Buffer[]> {
     const parts: Buffer[] = [];
     for (let at = 0; at < kvs.length; ) {
+      await SLICES.pause();
       const end = sliceEnd(kvs, at);
       parts.push(this.#encode(method, { [field]: kvs.slice(at, end).map(encodeKeyValue) }));
       at = end;
-      await this.#eventLoop.next();
     }
     return parts;
   }
@@ -136,10 +130,10 @@ export class LargeKvResponse {
 
 /** Returns the end index of the pairs that are encoded together, starting at `from`. */
 function sliceEnd(kvs: readonly KeyValue[], from: number): number {
-  const most = Math.min(from + PAIRS_PER_ITERATION, kvs.length);
+  const most = Math.min(from + PAIRS_PER_STEP, kvs.length);
   let bytes = 0;
   let at = from;
-  for (; at < most && bytes < BYTES_PER_ITERATION; at++) {
+  for (; at < most && bytes < BYTES_PER_STEP; at++) {
     const { key, value } = kvs[at] as KeyValue;
     bytes += key.length + value.length;
   }
@@ -152,7 +146,7 @@ function response(field: number, parts: readonly Buffer[]): readonly Buffer[] {
 }
 
 /** Puts the tag and the length of a nested message before its parts. */
-function nested(field: number, parts: readonly Buffer[]): readonly Buffer[] {
+export function nested(field: number, parts: readonly Buffer[]): readonly Buffer[] {
   const head = [(field << 3) | LENGTH_DELIMITED];
   let length = parts.reduce((bytes, part) => bytes + part.length, 0);
   for (; length >= 0x80; length = Math.floor(length / 0x80)) head.push((length % 0x80) | 0x80);

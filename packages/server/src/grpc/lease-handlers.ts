@@ -1,5 +1,5 @@
 import type { ServiceDefinition, UntypedServiceImplementation } from "@grpc/grpc-js";
-import { assert, type EventLoop, type Logger } from "@holdfast/base";
+import { assert, type Logger } from "@holdfast/base";
 import {
   decodeLeaseGrant,
   decodeLeaseId,
@@ -22,7 +22,6 @@ export interface LeaseParts {
   readonly headers: Headers;
   readonly ledger: CallLedger;
   readonly logger: Logger;
-  readonly eventLoop: EventLoop;
 }
 
 /** Methods whose handlers may return an encoded response. */
@@ -36,7 +35,7 @@ export function leaseHandlers(
   parts: LeaseParts,
   service: ServiceDefinition,
 ): LeaseHandlers & UntypedServiceImplementation {
-  const { lease, keepAlives, headers, ledger, logger, eventLoop } = parts;
+  const { lease, keepAlives, headers, ledger, logger } = parts;
   const header = (revision: number): WireHeader => encodeHeader(headers.at(revision));
   const headerNow = (): WireHeader => header(headers.replicaStatus().revision);
   const keepAliveCalls = ledger.method({
@@ -77,7 +76,7 @@ export function leaseHandlers(
           (keys) => ({ keys }),
           () => encodeLeaseTimeToLive(headerNow(), { ...found, keys: [] }),
         );
-        return encodeInSlices(slices, { service, method: "LeaseTimeToLive" }, eventLoop);
+        return encodeInSlices(slices, { service, method: "LeaseTimeToLive" });
       },
       encode: (found) =>
         Buffer.isBuffer(found)
@@ -95,7 +94,7 @@ export function leaseHandlers(
           (some) => encodeLeases(null, some),
           () => encodeLeases(headerNow(), []),
         );
-        return encodeInSlices(slices, { service, method: "LeaseLeases" }, eventLoop);
+        return encodeInSlices(slices, { service, method: "LeaseLeases" });
       },
       encode: (ids) =>
         Buffer.isBuffer(ids) ? asEncoded<LeasesResponse>(ids) : encodeLeases(headerNow(), ids),

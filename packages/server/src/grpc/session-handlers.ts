@@ -1,4 +1,10 @@
-import { type ServerDuplexStream, status, type UntypedServiceImplementation } from "@grpc/grpc-js";
+import {
+  type MethodDefinition,
+  type ServerDuplexStream,
+  type ServiceDefinition,
+  status,
+  type UntypedServiceImplementation,
+} from "@grpc/grpc-js";
 import { type Logger, priorityOf } from "@holdfast/base";
 import type { AuthorizedCall } from "@holdfast/grpc-server";
 import {
@@ -9,10 +15,16 @@ import {
   unexpectedStatus,
   wholeNumberOf,
 } from "@holdfast/protocol";
-import type { SessionService, SessionSink, SessionStream } from "@holdfast/service";
+import type {
+  AnswerReservation,
+  SessionService,
+  SessionSink,
+  SessionStream,
+} from "@holdfast/service";
 import type { AuditLog } from "../audit/audit-log.ts";
 import type { CallLedger } from "../requests/call-ledger.ts";
 import { CallOutbox } from "./call-outbox.ts";
+import { nested } from "./large-kv-responses.ts";
 import { identityOf } from "./unary-call.ts";
 
 export interface SessionParts {
@@ -26,6 +38,29 @@ type Call = ServerDuplexStream<SessionFrame__Output, SessionReply>;
 
 /** Replies that the client has not read, in bytes. Above this size the node stops reading the stream. */
 const OUTBOX_BYTES_MAX = 8 * 1024 * 1024;
+
+/** The serializer copies the results of reads up to this size, in bytes. */
+const COPIED_BYTES_MAX = 256 * 1024;
+/** The numbers of the fields `SessionReply.read_results` and `SessionReadResults.results`. */
+const READ_RESULTS = 3;
+const RESULTS = 2;
+
+/** Lets the service send large results of reads without a copy, which would block the event loop for 2 ms per MB. */
+export function withoutLargeCopies(service: ServiceDefinition): ServiceDefinition {
+  const open = service["Open"] as MethodDefinition<object, SessionReply>;
+  const responseSerialize = (reply: SessionReply): Buffer | readonly Buffer[] => {
+    const results = reply.read_results?.results as Uint8Array | undefined;
+    if (results === undefined || results.length <= COPIED_BYTES_MAX) {
+      return open.responseSerialize(reply);
+    }
+    const { results: _, ...numbers } = reply.read_results ?? {};
+    // The numbers are short, so the tag and the length before them have one byte each.
+    const head = open.responseSerialize({ read_results: numbers }).subarray(2);
+    const bytes = Buffer.from(results.buffer, results.byteOffset, results.length);
+    return nested(READ_RESULTS, [head, ...nested(RESULTS, [bytes])]);
+  };
+  return { ...service, Open: { ...open, responseSerialize } } as ServiceDefinition;
+}
 
 /** holdfast.v1.Session */
 export function sessionHandlers({
@@ -120,9 +155,14 @@ class CallSink implements SessionSink {
     this.#outbox.write({ results: { first_sequence: firstSequence, results } }, results.length);
   }
 
-  readResults(readId: number, results: Uint8Array, ageMs: number): void {
+  readResults(
+    readId: number,
+    results: Uint8Array,
+    ageMs: number,
+    reservation?: AnswerReservation,
+  ): void {
     const reply = { read_id: readId, results, age_ms: ageMs };
-    this.#outbox.write({ read_results: reply }, results.length);
+    this.#outbox.write({ read_results: reply }, results.length, reservation);
   }
 
   failed(reply: Parameters<SessionSink["failed"]>[0]): void {

@@ -12,6 +12,7 @@ import {
   type Millis,
   type Priority,
 } from "@holdfast/base";
+import type { UnaryCall } from "@holdfast/grpc-server";
 import {
   statusOfAnswerGone,
   statusOfError,
@@ -21,7 +22,13 @@ import {
   type WireStatus,
 } from "@holdfast/protocol";
 import { OverloadedError, type RequestPhases } from "@holdfast/replica";
-import type { CallContext, Caller, Identity, LeaseGranted } from "@holdfast/service";
+import type {
+  AnswerReservation,
+  CallContext,
+  Caller,
+  Identity,
+  LeaseGranted,
+} from "@holdfast/service";
 import type { OperationResult, RangeAnswer, RequestRefusal } from "@holdfast/state-machine";
 import type { MeasuredCall, MethodCalls } from "../requests/call-ledger.ts";
 import { requestPriority } from "./request-priority.ts";
@@ -101,7 +108,8 @@ export function identityOf(call: object): Identity | undefined {
 type GrpcCall = Pick<
   ServerUnaryCall<unknown, unknown>,
   "cancelled" | "getPeer" | "metadata" | "on" | "off" | "request"
->;
+> &
+  Partial<Pick<UnaryCall, "delivery">>;
 
 /** The caller of a gRPC call. Each connection counts as one client, because an etcd client has one connection to a node. */
 class GrpcCaller implements Caller, MeasuredCall, AbortSignalLike {
@@ -109,6 +117,7 @@ class GrpcCaller implements Caller, MeasuredCall, AbortSignalLike {
   admittedAt: Millis | undefined;
   phases: RequestPhases | undefined;
   readonly #call: GrpcCall;
+  #reservation: AnswerReservation | undefined;
 
   constructor(call: GrpcCall, since: Millis) {
     this.#call = call;
@@ -138,6 +147,21 @@ class GrpcCaller implements Caller, MeasuredCall, AbortSignalLike {
 
   get aborted(): boolean {
     return this.#call.cancelled;
+  }
+
+  keep(reservation: AnswerReservation): void {
+    this.#reservation?.release();
+    this.#reservation = reservation;
+  }
+
+  /** Call this after the callback. A large answer keeps its reservation until the client has received it. */
+  responded(): void {
+    const reservation = this.#reservation;
+    if (reservation === undefined) return;
+    const { delivery } = this.#call;
+    if (delivery === undefined) return reservation.release();
+    reservation.sending(delivery.abort);
+    void delivery.ended.then(reservation.release);
   }
 
   addEventListener(_type: "abort", listener: () => void): void {
@@ -184,6 +208,7 @@ function answer<Request, Served, Response>(
     return;
   }
   callback(null, response);
+  caller.responded();
   method.calls.ended(status.OK, caller);
 }
 
@@ -217,5 +242,6 @@ function refuse<Request, Served, Response>(
   sent: Partial<StatusObject> = refused,
 ): void {
   callback(sent);
+  caller.responded();
   method.calls.ended(refused.code, caller, refused.details);
 }

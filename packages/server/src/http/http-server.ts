@@ -1,6 +1,6 @@
 import type { Server } from "node:http";
 import type { Logger } from "@holdfast/base";
-import type { ServedMethods } from "@holdfast/grpc-server";
+import type { ServedMethods, SharedLimits } from "@holdfast/grpc-server";
 import {
   ETCD_CLUSTER_VERSION,
   ETCD_VERSION,
@@ -37,6 +37,7 @@ export interface HttpParts extends NodeReportSource {
   readonly headers: Headers;
   readonly metrics: NodeMetrics;
   readonly methods: ServedMethods;
+  readonly shared: SharedLimits;
   readonly logger: Logger;
   /** Adds `/faults`. */
   readonly faults?: FaultService | undefined;
@@ -56,7 +57,7 @@ export interface HttpServers {
  * The servers do not listen. The client port passes its connections with `emit("connection", …)`.
  */
 export async function createHttpServers(parts: HttpParts): Promise<HttpServers> {
-  const methods = new GatewayMethods(parts.methods, await gatewayCodec());
+  const methods = new GatewayMethods(parts.methods, await gatewayCodec(), parts.shared);
   const app = fastify({
     bodyLimit: BODY_BYTES_MAX,
     requestTimeout: REQUEST_MS_MAX,

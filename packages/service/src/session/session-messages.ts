@@ -1,5 +1,6 @@
 import { HoldfastError, type Millis, type Outcome, type Priority } from "@holdfast/base";
 import type { Operation, OperationResult, Read } from "@holdfast/state-machine";
+import type { AnswerReservation } from "../admission/large-answers.ts";
 import type { DegradationLevel } from "../degradation-level.ts";
 
 /** The protocol version of holdfast.v1.Session (docs/formats/sessions.md). */
@@ -70,8 +71,16 @@ export interface SessionSink {
   /** Called at the start, and when the client addresses of the members or the degradation level have changed. */
   started(reply: SessionStartedReply): void;
   results(firstSequence: number, results: Uint8Array): void;
-  /** `ageMs` says how old the state may be that answered a serializable request; 0 if unknown or linearizable. */
-  readResults(readId: number, results: Uint8Array, ageMs: number): void;
+  /**
+   * `ageMs` says how old the state may be that answered a serializable request; 0 if unknown or linearizable.
+   * A large answer has a `reservation`, which the sink must release.
+   */
+  readResults(
+    readId: number,
+    results: Uint8Array,
+    ageMs: number,
+    reservation?: AnswerReservation,
+  ): void;
   failed(reply: SessionFailureReply): void;
   /** Stop reading from the client until `resume`. */
   pause(): void;

@@ -33,7 +33,7 @@ import {
   type RangeAnswer,
   type RangeQuery,
   type Read,
-  ResponseBudget,
+  type ResponseBudget,
   type RowLayout,
   rangeSteps,
   SESSION_ID_BYTES,
@@ -42,6 +42,7 @@ import {
   validateQuery,
 } from "@holdfast/state-machine";
 import type { Caller } from "../admission/admission.ts";
+import type { AnswerReservation } from "../admission/large-answers.ts";
 import type { ReplicaCalls } from "../call-context.ts";
 import { degradationLevel } from "../degradation-level.ts";
 import { type Identity, identityProblem, userInLog } from "../identity.ts";
@@ -311,25 +312,36 @@ export class SessionStream {
     try {
       const { read, answer } = answerTo(request.queries, layout, limits);
       if (!request.serializable) this.#checkQuorum();
-      const context = {
-        timeoutMs: request.timeoutMs || Number.POSITIVE_INFINITY,
-        requireLeader: false,
-        identity: this.#owner.identity,
-      };
       const caller = this.#callerOf(request, request.queryTraces);
-      const call = { ...calls.read(context, !request.serializable, read), progress: caller };
       const audited = this.#owner.audit?.([read]);
       let ageMs = 0;
       const ended = (why: string | undefined): void =>
         this.#ports.meter?.ended(caller, "read", countOf(read), why, () => describeRead(read));
-      this.#admit(caller, call, request.queries, () =>
-        replica.read((point) => {
-          if (request.serializable) ageMs = knownAge(replica.status().stateAgeMs);
-          return answer(point);
-        }, call),
-      ).then(
+      let reservation: AnswerReservation | undefined;
+      const keep = (kept: AnswerReservation): void => {
+        reservation = kept;
+      };
+      const terms = {
+        timeoutMs: request.timeoutMs || Number.POSITIVE_INFINITY,
+        bytesMax: limits.answerBytesMax,
+        receiver: { signal: this.#signal, keep },
+      };
+      const attempt = (budget: ResponseBudget, timeoutMs: number): Promise<Uint8Array> => {
+        const context = { timeoutMs, requireLeader: false, identity: this.#owner.identity };
+        const call = { ...calls.read(context, !request.serializable, read), progress: caller };
+        return this.#admit(caller, call, request.queries, () =>
+          replica.read((point) => {
+            if (request.serializable) ageMs = knownAge(replica.status().stateAgeMs);
+            // The replica may begin a read again.
+            budget.reset();
+            return answer(point, budget);
+          }, call),
+        );
+      };
+      calls.answers.read(terms, attempt).then(
         (answers) => {
-          if (this.#canReply()) this.#sink.readResults(request.readId, answers, ageMs);
+          if (this.#canReply()) this.#sink.readResults(request.readId, answers, ageMs, reservation);
+          else reservation?.release();
           this.#settle(inFlight);
           audited?.([]);
           ended(undefined);
@@ -487,8 +499,11 @@ function describe(failure: unknown) {
 function answerTo(
   bytes: Uint8Array,
   layout: RowLayout,
-  { queriesMax, answerBytesMax }: SessionLimits,
-): { readonly read: Read; readonly answer: (point: ReadPoint) => Steps<Uint8Array> } {
+  { queriesMax }: SessionLimits,
+): {
+  readonly read: Read;
+  readonly answer: (point: ReadPoint, budget: ResponseBudget) => Steps<Uint8Array>;
+} {
   const declared = declaredQueries(bytes);
   if (declared > queriesMax) {
     throw new SessionRefusedError(
@@ -500,7 +515,7 @@ function answerTo(
   if (keys !== undefined) {
     return {
       read: { kind: "keys", keys },
-      answer: (point) => pointReadsSteps(keys, point, layout, new ResponseBudget(answerBytesMax)),
+      answer: (point, budget) => pointReadsSteps(keys, point, layout, budget),
     };
   }
   const queries = decodeQueries(bytes, { queriesMax });
@@ -512,7 +527,7 @@ function answerTo(
   }
   return {
     read: queries,
-    answer: (point) => answerQueries(queries, point, layout, new ResponseBudget(answerBytesMax)),
+    answer: (point, budget) => answerQueries(queries, point, layout, budget),
   };
 }
 

@@ -31,6 +31,11 @@ export class ResponseBudget {
     this.bytesMax = bytesMax;
   }
 
+  /** The size of the response so far, in bytes. */
+  get spent(): number {
+    return this.#spent;
+  }
+
   /** The response is too large, so the read can stop. */
   get isExceeded(): boolean {
     return this.#spent > this.bytesMax;

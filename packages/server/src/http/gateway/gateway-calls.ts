@@ -1,6 +1,9 @@
 import { status } from "@grpc/grpc-js";
+import { messageOf } from "@holdfast/base";
 import type { WireStatus } from "@holdfast/protocol";
+import { OverloadedError } from "@holdfast/replica";
 import type { FastifyReply } from "fastify";
+import { TOO_MANY_REQUESTS } from "../../grpc/too-many-requests.ts";
 
 /** The HTTP status for each gRPC code, as in etcd's gateway. */
 const HTTP_STATUSES: ReadonlyMap<status, number> = new Map([
@@ -25,6 +28,12 @@ const HTTP_STATUSES: ReadonlyMap<status, number> = new Map([
 
 export function httpStatusOf(code: status): number {
   return HTTP_STATUSES.get(code) ?? 500;
+}
+
+/** Returns the status for a request that the node could not read. */
+export function statusOfUnread(failure: unknown): WireStatus {
+  if (failure instanceof OverloadedError) return TOO_MANY_REQUESTS;
+  return { code: status.INVALID_ARGUMENT, details: messageOf(failure) };
 }
 
 /** Returns the JSON body for a failed call. */

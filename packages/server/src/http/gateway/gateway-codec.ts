@@ -1,13 +1,20 @@
 import { Metadata, type MethodDefinition } from "@grpc/grpc-js";
-import { SystemEventLoop } from "@holdfast/base/node";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import type { JsonMethod } from "@holdfast/protocol/json";
+import { MESSAGES_MAX, withTooManyParts } from "../../grpc/bounded-requests.ts";
+import { decodeInSteps } from "../../requests/decode-in-steps.ts";
+import { SLICES } from "../../requests/shared-slices.ts";
 import { withFastBase64 } from "./fast-base64.ts";
+import { LongJson } from "./long-json.ts";
 
 /** Converts the requests and responses of one method between JSON and the messages of its handler. */
 export interface MethodCodec {
-  /** @throws Error with the reason if the request is malformed */
-  request(json: unknown): object;
+  /**
+   * Decodes parsed JSON or a {@link LongJson}. Returns a promise if that takes several steps.
+   *
+   * @throws Error with the reason if the request is malformed, or OverloadedError
+   */
+  request(json: unknown): object | Promise<object>;
   /** Returns the JSON text of a response in pieces. Other calls run between them. */
   response(message: object): AsyncGenerator<string, void>;
 }
@@ -21,33 +28,31 @@ export type GatewayCodec = (method: MethodDefinition<object, object>) => MethodC
 export async function gatewayCodec(): Promise<GatewayCodec> {
   const { jsonMethods } = await withFastBase64(() => import("@holdfast/protocol/json"));
   const methods = jsonMethods(CLIENT_DEFINITION);
-  const eventLoop = new SystemEventLoop();
   return (method) => {
     const json = methods.get(method.path) as JsonMethod;
+    function* steps(given: unknown): Generator<void, object> {
+      const parsed = given instanceof LongJson ? yield* given.parse() : given;
+      const bytes = yield* json.request.encode(parsed as Json, MESSAGES_MAX);
+      if (bytes === undefined) return withTooManyParts(method);
+      return method.requestDeserialize(bytes);
+    }
     return {
-      request: (given) => {
-        const bytes = json.request.bytesOf(given as Parameters<typeof json.request.bytesOf>[0]);
-        return method.requestDeserialize(Buffer.from(bytes));
-      },
-      response: (message) =>
-        paced(json.response.piecesOf(method.responseSerialize(message)), eventLoop),
+      request: (given) =>
+        decodeInSteps(steps(given), given instanceof LongJson ? given.text.length : 0),
+      response: (message) => paced(json.response.piecesOf(method.responseSerialize(message))),
     };
   };
 }
 
-/** The time for which one event-loop iteration encodes JSON, in ms. */
-const SLICE_MS = 3;
+type Json = Parameters<JsonMethod["request"]["encode"]>[0];
 
-async function* paced(
-  pieces: Iterable<string>,
-  eventLoop: SystemEventLoop,
-): AsyncGenerator<string, void> {
-  let since = performance.now();
+/** Most responses have one piece, and never wait. */
+async function* paced(pieces: Iterable<string>): AsyncGenerator<string, void> {
+  let isFirst = true;
   for (const piece of pieces) {
+    if (!isFirst && SLICES.isOver) await SLICES.next();
+    isFirst = false;
     yield piece;
-    if (performance.now() - since < SLICE_MS) continue;
-    await eventLoop.next();
-    since = performance.now();
   }
 }
 

@@ -1,4 +1,5 @@
-import type { ServedMethod, ServedMethods } from "@holdfast/grpc-server";
+import type { ServedMethod, ServedMethods, SharedLimits } from "@holdfast/grpc-server";
+import { createSharedLimits } from "../../client-port/shared-limits.ts";
 import { RECEIVE_BYTES_MAX } from "../../grpc/server-options.ts";
 import type { GatewayCodec } from "./gateway-codec.ts";
 
@@ -68,9 +69,15 @@ export const GATEWAY_BODY_BYTES_MAX: number = RECEIVE_BYTES_MAX;
 /** The methods of the JSON gateway, over HTTP and WebSockets. */
 export class GatewayMethods {
   readonly codecOf: GatewayCodec;
+  readonly shared: SharedLimits;
   readonly #methods: ServedMethods;
 
-  constructor(methods: ServedMethods, codecOf: GatewayCodec) {
+  constructor(
+    methods: ServedMethods,
+    codecOf: GatewayCodec,
+    shared: SharedLimits = createSharedLimits(),
+  ) {
+    this.shared = shared;
     this.#methods = methods;
     this.codecOf = codecOf;
   }

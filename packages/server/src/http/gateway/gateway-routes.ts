@@ -1,8 +1,12 @@
 import { status } from "@grpc/grpc-js";
+import type { SharedLimits } from "@holdfast/grpc-server";
+import { OverloadedError } from "@holdfast/replica";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { TOO_MANY_REQUESTS } from "../../grpc/too-many-requests.ts";
 import { GATEWAY_BODY_BYTES_MAX, GATEWAY_PATHS, type GatewayMethods } from "./gateway-methods.ts";
 import { serveStream } from "./gateway-stream.ts";
 import { refuse, serveUnary } from "./gateway-unary.ts";
+import { wholeBody } from "./whole-body.ts";
 
 /** Adds the routes of etcd's JSON gateway, to be registered below `/v3`. They run the gRPC handlers. */
 export async function gatewayRoutes(
@@ -10,6 +14,7 @@ export async function gatewayRoutes(
   { methods }: { readonly methods: GatewayMethods },
 ): Promise<void> {
   app.setErrorHandler((failure, _request, reply) => {
+    if (failure instanceof OverloadedError) return refuse(reply, TOO_MANY_REQUESTS);
     const { statusCode = 500, message } = failure as Error & { readonly statusCode?: number };
     const code = statusCode === 413 ? status.RESOURCE_EXHAUSTED : status.INTERNAL;
     return refuse(reply, { code, details: message }, statusCode);
@@ -29,9 +34,10 @@ export async function gatewayRoutes(
     const { definition: method, handler } = served;
     const { requestStream, responseStream } = method;
     const codec = methods.codecOf(method);
-    if (!responseStream) return serveUnary(handler, codec, { request, reply });
+    const exchange = { request, reply, shared: methods.shared };
+    if (!responseStream) return serveUnary(handler, codec, exchange);
     const requestBytesMax = GATEWAY_BODY_BYTES_MAX;
-    await serveStream(handler, codec, { request, reply, requestStream, requestBytesMax });
+    await serveStream(handler, codec, { ...exchange, requestStream, requestBytesMax });
     return reply;
   };
   const paths = new Map(
@@ -47,7 +53,7 @@ export async function gatewayRoutes(
     done();
   });
   await app.register((unary, _options, done) => {
-    bufferBodies(unary);
+    bufferBodies(unary, methods.shared);
     // A single route, because fastify would need 50 ms to create one for each method.
     unary.post<{ Params: { "*": string } }>("/*", (request, reply) => {
       const path = paths.get(`/${request.params["*"]}`);
@@ -67,13 +73,9 @@ export async function gatewayRoutes(
 }
 
 /** Passes whole bodies to the handlers, with any content type: curl sends JSON as a form. */
-function bufferBodies(app: FastifyInstance): void {
+function bufferBodies(app: FastifyInstance, shared: SharedLimits): void {
   app.removeAllContentTypeParsers();
-  app.addContentTypeParser(
-    "*",
-    { parseAs: "buffer", bodyLimit: GATEWAY_BODY_BYTES_MAX },
-    (_request, body, done) => done(null, body),
-  );
+  app.addContentTypeParser("*", (request: FastifyRequest) => wholeBody(request.raw, shared));
 }
 
 /** Passes the body to the handler while it arrives. */

@@ -1,11 +1,17 @@
 import { createServer, type IncomingMessage, type Server } from "node:http";
 import type { Duplex } from "node:stream";
-import { status, type UntypedHandleCall } from "@grpc/grpc-js";
-import { messageOf } from "@holdfast/base";
-import { describeConnection, type ResponseWriter, StreamCall } from "@holdfast/grpc-server";
+import { StringDecoder } from "node:string_decoder";
+import type { UntypedHandleCall } from "@grpc/grpc-js";
+import {
+  describeConnection,
+  type MemoryLimit,
+  type ResponseWriter,
+  StreamCall,
+} from "@holdfast/grpc-server";
 import type { WireStatus } from "@holdfast/protocol";
 import type { WebSocket, WebSocketServer } from "ws";
-import { failureBody } from "./gateway-calls.ts";
+import { TOO_MANY_REQUESTS } from "../../grpc/too-many-requests.ts";
+import { failureBody, statusOfUnread } from "./gateway-calls.ts";
 import { type MethodCodec, metadataOf, wholeText } from "./gateway-codec.ts";
 import {
   currentPath,
@@ -85,6 +91,7 @@ async function accept(
       requestStream: definition.requestStream,
       requestBytesMax: GATEWAY_BODY_BYTES_MAX,
       request,
+      memory: methods.shared.requests,
     }),
   );
 }
@@ -107,6 +114,8 @@ export interface SocketCall {
   readonly requestBytesMax: number;
   /** The request for the WebSocket. */
   readonly request: Pick<IncomingMessage, "headers" | "socket">;
+  /** Counts the incomplete request. Optional: without it, only `requestBytesMax` applies. */
+  readonly memory?: MemoryLimit;
 }
 
 /**
@@ -118,7 +127,16 @@ export function serveSocket(socket: WebSocket, call: SocketCall): void {
   const stream = new SocketStream(call, writer);
   const reader = new SocketReader(socket, { call, stream, writer });
   socket.on("error", () => undefined);
-  socket.once("close", () => stream.close());
+  const account = call.memory?.open(() => {
+    writer.end(TOO_MANY_REQUESTS);
+    socket.terminate();
+  });
+  reader.onProgress = () => account?.set(reader.heldBytes);
+  call.request.socket.on("data", reader.onProgress);
+  socket.once("close", () => {
+    account?.close();
+    stream.close();
+  });
   socket.on("message", (data: Buffer) => reader.received(data));
 }
 
@@ -130,6 +148,8 @@ interface SocketParts {
 
 /** Passes the requests to the handler one by one. While the handler is busy, the node does not read the socket. */
 class SocketReader {
+  /** Called when {@link heldBytes} may have fallen. */
+  onProgress: () => void = () => undefined;
   readonly #socket: WebSocket;
   readonly #parts: SocketParts;
   readonly #sequence: JsonSequence;
@@ -137,11 +157,19 @@ class SocketReader {
   /** Messages that arrived together, before the socket was paused. */
   #waiting: Buffer[] = [];
   #isReading = false;
+  readonly #decoder = new StringDecoder("utf8");
+  /** What the connection had received when the reader last had no messages, in bytes. */
+  #readBytes = 0;
 
   constructor(socket: WebSocket, parts: SocketParts) {
     this.#socket = socket;
     this.#parts = parts;
     this.#sequence = new JsonSequence(parts.call.requestBytesMax);
+  }
+
+  /** The approximate size of the requests that the handler has not got. The library does not report its incomplete message. */
+  get heldBytes(): number {
+    return this.#parts.call.request.socket.bytesRead - this.#readBytes + this.#sequence.begunLength;
   }
 
   received(data: Buffer): void {
@@ -162,10 +190,12 @@ class SocketReader {
         for (const message of messages) await this.#read(message);
       }
     } catch (failure) {
-      writer.end({ code: status.INVALID_ARGUMENT, details: messageOf(failure) });
+      writer.end(statusOfUnread(failure));
       stream.close();
     }
     this.#isReading = false;
+    this.#readBytes = this.#parts.call.request.socket.bytesRead;
+    this.onProgress();
     this.#socket.resume();
   }
 
@@ -173,10 +203,11 @@ class SocketReader {
     const { stream, call } = this.#parts;
     await this.#pacer.step();
     if (stream.isOver) return;
-    for (const json of this.#sequence.push(message.toString())) {
+    for await (const json of this.#sequence.read(message, (piece) => this.#decoder.write(piece))) {
       await this.#pacer.step();
       if (stream.isOver) return;
-      await stream.pushRequest(call.codec.request(json));
+      const request = await call.codec.request(json);
+      if (!stream.isOver) await stream.pushRequest(request);
     }
   }
 }
@@ -195,7 +226,7 @@ class SocketStream {
     try {
       this.#begin(undefined);
     } catch (failure) {
-      writer.end({ code: status.INVALID_ARGUMENT, details: messageOf(failure) });
+      writer.end(statusOfUnread(failure));
     }
   }
 

@@ -1,18 +1,31 @@
 import { once } from "node:events";
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { status, type UntypedHandleCall } from "@grpc/grpc-js";
-import { messageOf } from "@holdfast/base";
-import { describeConnection, type ResponseWriter, StreamCall } from "@holdfast/grpc-server";
+import type { UntypedHandleCall } from "@grpc/grpc-js";
+import {
+  describeConnection,
+  type ResponseWriter,
+  type SharedLimits,
+  StreamCall,
+} from "@holdfast/grpc-server";
 import type { WireStatus } from "@holdfast/protocol";
 import type { FastifyReply, FastifyRequest } from "fastify";
-import { failureBody, hasClientLeft, httpStatusOf, onResponseEnd } from "./gateway-calls.ts";
+import { TOO_MANY_REQUESTS } from "../../grpc/too-many-requests.ts";
+import {
+  failureBody,
+  hasClientLeft,
+  httpStatusOf,
+  onResponseEnd,
+  statusOfUnread,
+} from "./gateway-calls.ts";
 import { type MethodCodec, metadataOf, wholeText } from "./gateway-codec.ts";
 import { JSON_TYPE, oneObject } from "./gateway-unary.ts";
 import { JsonSequence, RequestPacer } from "./json-sequence.ts";
+import { wholeBody } from "./whole-body.ts";
 
 interface StreamLimits {
   /** The size limit of one request, in bytes. */
   readonly requestBytesMax: number;
+  readonly shared: SharedLimits;
 }
 
 interface Exchange {
@@ -32,6 +45,7 @@ export async function serveStream(
     reply,
     requestStream,
     requestBytesMax,
+    shared,
   }: Exchange & StreamLimits & { readonly requestStream: boolean },
 ): Promise<void> {
   // The handlers use only those members of a gRPC call that a StreamCall has.
@@ -44,15 +58,15 @@ export async function serveStream(
     const connection = describeConnection(request.socket);
     const first = requestStream
       ? undefined
-      : codec.request(await oneObject(await wholeBody(body, requestBytesMax)));
+      : await codec.request(await oneObject(body && (await wholeBody(body, shared))));
     // The client may have left while its request arrived. No later event would report that.
     if (hasClientLeft(reply)) return;
     const call = new StreamCall(first, writer, { metadata, connection });
     onResponseEnd(reply, () => call.cancel());
     serve(call);
-    if (requestStream) await readRequests(call, body, { codec, writer, requestBytesMax });
+    if (requestStream) await readRequests(call, body, { codec, writer, requestBytesMax, shared });
   } catch (failure) {
-    writer.end({ code: status.INVALID_ARGUMENT, details: messageOf(failure) });
+    writer.end(statusOfUnread(failure));
   }
 }
 
@@ -64,41 +78,37 @@ async function readRequests(
     codec,
     writer,
     requestBytesMax,
+    shared,
   }: StreamLimits & { readonly codec: MethodCodec; readonly writer: LineWriter },
 ): Promise<void> {
   const sequence = new JsonSequence(requestBytesMax);
   const decoder = new TextDecoder();
+  const decode = (piece: Buffer): string => decoder.decode(piece, { stream: true });
   const pacer = new RequestPacer();
+  const account = shared.requests.open(() => {
+    writer.end(TOO_MANY_REQUESTS);
+    call.cancel();
+    body?.destroy();
+  });
   try {
     for await (const piece of body ?? []) {
       if (call.isOver) continue;
-      for (const json of sequence.push(decoder.decode(piece as Buffer, { stream: true }))) {
+      for await (const json of sequence.read(piece as Buffer, decode)) {
         await pacer.step();
-        await call.pushRequest(codec.request(json));
+        await call.pushRequest(await codec.request(json));
       }
+      account.set(sequence.begunLength);
     }
     if (call.isOver) return;
     sequence.end();
     call.push(null);
   } catch (failure) {
     if (call.cancelled) return;
-    writer.end({ code: status.INVALID_ARGUMENT, details: messageOf(failure) });
+    writer.end(statusOfUnread(failure));
     call.cancel();
+  } finally {
+    account.close();
   }
-}
-
-async function wholeBody(
-  body: IncomingMessage | undefined,
-  bytesMax: number,
-): Promise<Buffer | undefined> {
-  const pieces: Buffer[] = [];
-  let bytes = 0;
-  for await (const piece of body ?? []) {
-    pieces.push(piece as Buffer);
-    bytes += (piece as Buffer).length;
-    if (bytes > bytesMax) throw new Error(`the request has more than ${bytesMax} bytes`);
-  }
-  return Buffer.concat(pieces);
 }
 
 /** Writes each response as a line. It sends the HTTP headers with the first line, so that a call that fails earlier gets the status of its error. */

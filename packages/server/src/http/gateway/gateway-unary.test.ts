@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
+import { decodeInSteps } from "../../requests/decode-in-steps.ts";
 import { oneObject } from "./gateway-unary.ts";
+import type { LongJson } from "./long-json.ts";
 
 test("a large body is parsed in several event-loop iterations", async () => {
   const text = "ä".repeat(1_000_000);
@@ -11,9 +13,10 @@ test("a large body is parsed in several event-loop iterations", async () => {
   let next = setImmediate(count);
 
   const parsed = await oneObject(Buffer.from(JSON.stringify({ text })));
+  const object = await decodeInSteps((parsed as LongJson).parse(), 0);
   clearImmediate(next);
 
-  expect(parsed).toEqual({ text });
+  expect(object).toEqual({ text });
   expect(iterations).toBeGreaterThanOrEqual(3);
 });
 

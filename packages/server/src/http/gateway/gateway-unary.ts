@@ -1,41 +1,70 @@
 import { Readable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
-import { type sendUnaryData, status, type UntypedHandleCall } from "@grpc/grpc-js";
-import { messageOf } from "@holdfast/base";
-import { SystemEventLoop } from "@holdfast/base/node";
-import { describeConnection, fullStatus, UnaryCall } from "@holdfast/grpc-server";
+import type { sendUnaryData, UntypedHandleCall } from "@grpc/grpc-js";
+import {
+  type Delivery,
+  describeConnection,
+  fullStatus,
+  type SharedLimits,
+  UnaryCall,
+} from "@holdfast/grpc-server";
 import { statusOfError, unexpectedStatus, type WireStatus } from "@holdfast/protocol";
 import type { FastifyReply, FastifyRequest } from "fastify";
-import { failureBody, hasClientLeft, httpStatusOf, onResponseEnd } from "./gateway-calls.ts";
+import { decodeInSteps } from "../../requests/decode-in-steps.ts";
+import {
+  failureBody,
+  hasClientLeft,
+  httpStatusOf,
+  onResponseEnd,
+  statusOfUnread,
+} from "./gateway-calls.ts";
 import { type MethodCodec, metadataOf } from "./gateway-codec.ts";
-import { JsonSequence } from "./json-sequence.ts";
+import { JsonSequence, SCANNED_BYTES_MAX } from "./json-sequence.ts";
 
 /** A gRPC handler that is called with a UnaryCall. This has all members of grpc-js's own call that our handlers use. */
 type Handler = (call: UnaryCall, callback: sendUnaryData<object>) => void;
+
+/** A response that its handler has not encoded counts with this size, in bytes. Handlers encode larger ones. */
+const UNENCODED_BYTES = 1024 * 1024;
+
+interface Exchange {
+  readonly request: FastifyRequest;
+  readonly reply: FastifyReply;
+  readonly shared: SharedLimits;
+}
 
 /** Runs the gRPC handler of a unary method for a JSON request. */
 export async function serveUnary(
   handler: UntypedHandleCall,
   codec: MethodCodec,
-  { request, reply }: { readonly request: FastifyRequest; readonly reply: FastifyReply },
+  { request, reply, shared }: Exchange,
 ): Promise<FastifyReply> {
   let call: UnaryCall;
   try {
-    const json = await oneObject(request.body as Buffer | undefined);
+    const decoded = await codec.request(await oneObject(request.body as Buffer | undefined));
+    request.body = undefined;
     // The client may have left while its request was parsed. No later event would report that.
     if (hasClientLeft(reply)) return reply.hijack();
     const metadata = metadataOf(request.headers);
     const connection = describeConnection(request.socket);
-    call = new UnaryCall(codec.request(json), { metadata, connection });
+    call = new UnaryCall(decoded, { metadata, connection });
   } catch (failure) {
-    return refuse(reply, { code: status.INVALID_ARGUMENT, details: messageOf(failure) });
+    return refuse(reply, statusOfUnread(failure));
   }
-  onResponseEnd(reply, () => {
-    if (!reply.raw.writableFinished) call.cancel();
+  const abort = (): void => void request.socket.destroy();
+  const unread = shared.responses.open(abort);
+  const ended = new Promise<void>((resolve) => {
+    onResponseEnd(reply, () => {
+      unread.close();
+      resolve();
+      if (!reply.raw.writableFinished) call.cancel();
+    });
   });
   try {
-    const answer = await answerOf(handler as unknown as Handler, call);
-    return await send(reply, codec.response(answer));
+    const answer = await answerOf(handler as unknown as Handler, call, { ended, abort });
+    return await send(reply, codec.response(answer), () =>
+      unread.set(Buffer.isBuffer(answer) ? answer.length : UNENCODED_BYTES),
+    );
   } catch (failure) {
     if (failure instanceof CallFailure) return refuse(reply, failure.status);
     return refuse(reply, statusOfError(failure) ?? unexpectedStatus(failure));
@@ -57,16 +86,18 @@ export function refuse(
 
 /**
  * Encodes the response while sending it, so that the node does not hold all of its JSON in memory for a slow client. Sends
- * bytes, because fastify would add a charset to the content type of a string, and etcd has none.
+ * bytes, because fastify would add a charset to the content type of a string, and etcd has none. Calls `onLong` if the response has several pieces.
  */
 async function send(
   reply: FastifyReply,
   pieces: AsyncGenerator<string, void>,
+  onLong: () => void,
 ): Promise<FastifyReply> {
   const first = await pieces.next();
   const second = await pieces.next();
   reply.header("content-type", JSON_TYPE);
   if (second.done === true) return reply.send(Buffer.from(first.value ?? ""));
+  onLong();
   return reply.send(Readable.from(bytesOf([first.value ?? "", second.value], pieces)));
 }
 
@@ -78,22 +109,21 @@ async function* bytesOf(
   for await (const piece of pieces) yield Buffer.from(piece);
 }
 
-/** The part of a body that is parsed in one event-loop iteration, in bytes. */
-const PARSED_BYTES_PER_ITERATION = 512 * 1024;
-
-/** Parses a body with one object. An empty body is an empty request. */
+/** Reads a body with one object, see {@link JsonSequence.push}. An empty body is an empty request. */
 export async function oneObject(body: Buffer = Buffer.alloc(0)): Promise<unknown> {
-  const eventLoop = new SystemEventLoop();
+  return decodeInSteps(scanSteps(body), body.length);
+}
+
+function* scanSteps(body: Buffer): Generator<void, unknown> {
   const sequence = new JsonSequence(Number.POSITIVE_INFINITY);
   const decoder = new StringDecoder("utf8");
   let request: unknown;
-  for (let at = 0; at < body.length; at += PARSED_BYTES_PER_ITERATION) {
-    const piece = body.subarray(at, at + PARSED_BYTES_PER_ITERATION);
-    for (const one of sequence.push(decoder.write(piece))) {
+  for (let at = 0; at < body.length; at += SCANNED_BYTES_MAX) {
+    if (at > 0) yield;
+    for (const one of sequence.push(decoder.write(body.subarray(at, at + SCANNED_BYTES_MAX)))) {
       if (request !== undefined) throw new Error("the body holds more than one request");
       request = one;
     }
-    if (body.length > PARSED_BYTES_PER_ITERATION) await eventLoop.next();
   }
   sequence.end();
   return request ?? {};
@@ -108,11 +138,12 @@ class CallFailure extends Error {
   }
 }
 
-function answerOf(handler: Handler, call: UnaryCall): Promise<object> {
+function answerOf(handler: Handler, call: UnaryCall, delivery: Delivery): Promise<object> {
   return new Promise((resolve, reject) => {
     handler(call, (failure, answer) => {
-      if (failure) reject(new CallFailure(fullStatus(failure)));
-      else resolve(answer ?? {});
+      if (failure) return reject(new CallFailure(fullStatus(failure)));
+      call.delivery = delivery;
+      resolve(answer ?? {});
     });
   });
 }

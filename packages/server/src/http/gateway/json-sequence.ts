@@ -1,10 +1,15 @@
-import { SystemEventLoop } from "@holdfast/base/node";
+import { SLICES } from "../../requests/shared-slices.ts";
+import { LongJson } from "./long-json.ts";
 
 /** The client has sent malformed JSON, or a request that is too large. */
 export class JsonSequenceError extends Error {}
 
 /** The maximum number of values in one request. Each takes a few microseconds to parse. The largest valid transaction has fewer. */
 const JSON_VALUES_MAX = 131_072;
+/** The longest request that is parsed in one step, in characters. */
+const PARSED_LENGTH_MAX = 16_384;
+/** The part of a body or a message that is scanned in one step, in bytes. */
+export const SCANNED_BYTES_MAX: number = 64 * 1024;
 
 const COMMA = 0x2c;
 const OPEN_ARRAY = 0x5b;
@@ -34,7 +39,7 @@ export class JsonSequence {
 
   /**
    * Parses the objects that end in this piece. The caller can pause between them, because a piece may contain very many. It
-   * must read all of them before it pushes the next piece.
+   * must read all of them before it pushes the next piece. A long object is not parsed yet, but a {@link LongJson}.
    *
    * @throws JsonSequenceError
    */
@@ -56,9 +61,22 @@ export class JsonSequence {
       const text = this.#begun.join("");
       this.#begun = [];
       this.#begunLength = 0;
-      yield parsed(text);
+      yield text.length > PARSED_LENGTH_MAX ? new LongJson(text) : parsed(text);
     }
     if (start < piece.length) this.#append(piece.slice(start));
+  }
+
+  /** The length of the incomplete object. */
+  get begunLength(): number {
+    return this.#begunLength;
+  }
+
+  /** Like {@link push}, for any number of bytes. Lets other calls run meanwhile. */
+  async *read(bytes: Buffer, decode: (piece: Buffer) => string): AsyncGenerator<unknown, void> {
+    for (let at = 0; at < bytes.length; at += SCANNED_BYTES_MAX) {
+      if (bytes.length > PARSED_LENGTH_MAX) await SLICES.pause();
+      yield* this.push(decode(bytes.subarray(at, at + SCANNED_BYTES_MAX)));
+    }
   }
 
   /** @throws JsonSequenceError if the last object is incomplete */
@@ -149,12 +167,11 @@ const REQUESTS_PER_ITERATION = 256;
 
 /** Lets other calls run while one client sends many small requests. */
 export class RequestPacer {
-  readonly #eventLoop = new SystemEventLoop();
   #steps = 0;
 
   /** Await this before each request. */
   async step(): Promise<void> {
     this.#steps += 1;
-    if (this.#steps % REQUESTS_PER_ITERATION === 0) await this.#eventLoop.next();
+    if (this.#steps % REQUESTS_PER_ITERATION === 0) await SLICES.next();
   }
 }

@@ -1,0 +1,18 @@
+import { ByteTurns, MemoryLimit, type SharedLimits } from "@holdfast/grpc-server";
+
+/** Maximum size of the incomplete requests of all clients, in bytes. */
+const INCOMPLETE_BYTES_MAX = 256 * 1024 * 1024;
+/** Maximum size of the responses that wait for all clients, in bytes. It is twice the limit of one gRPC connection. */
+const UNREAD_BYTES_MAX = 1024 * 1024 * 1024;
+/** The bytes of large requests that the node reads in one event-loop iteration, and likewise of large gRPC responses that it writes. */
+const TRANSFERRED_BYTES_MAX = 512 * 1024;
+
+/** Creates the limits that the gRPC connections and the JSON gateway of a node share. */
+export function createSharedLimits(): SharedLimits {
+  return {
+    requests: new MemoryLimit(INCOMPLETE_BYTES_MAX),
+    responses: new MemoryLimit(UNREAD_BYTES_MAX),
+    reads: new ByteTurns(TRANSFERRED_BYTES_MAX),
+    writes: new ByteTurns(TRANSFERRED_BYTES_MAX),
+  };
+}

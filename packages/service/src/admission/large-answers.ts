@@ -1,0 +1,228 @@
+import type { Cancel, Clock, Millis } from "@holdfast/base";
+import { CallAbortedError, OverloadedError } from "@holdfast/replica";
+import { AnswerTooLargeError, REPLY_BYTES_MAX, ResponseBudget } from "@holdfast/state-machine";
+
+export interface LargeAnswerLimits {
+  /** A larger answer needs a reservation, in bytes. The answer to a read of one key is never larger. */
+  readonly smallBytesMax: number;
+  /** All reservations of a node together, in bytes. */
+  readonly reservedBytesMax: number;
+  /** The number of reads that wait for a reservation. */
+  readonly waitingMax: number;
+  /** How long a read waits for a reservation, in ms. It is longer than `sendMs`, so that it outlasts stalled clients. */
+  readonly waitMs: Millis;
+  /** How long a client may take to receive its answer while other reads wait, in ms. */
+  readonly sendMs: Millis;
+}
+
+export const LARGE_ANSWER_LIMITS: LargeAnswerLimits = Object.freeze({
+  smallBytesMax: 2 * 1024 * 1024,
+  reservedBytesMax: 256 * 1024 * 1024,
+  waitingMax: 1_024,
+  waitMs: 15_000,
+  sendMs: 10_000,
+});
+
+/** The memory of one large answer. */
+export interface AnswerReservation {
+  /** Call this when the answer begins to wait for the client. `abort` must discard the answer. */
+  sending(abort: () => void): void;
+  /** Call this when the answer is sent or discarded. Further calls have no effect. */
+  release(): void;
+}
+
+/** The client of a read. */
+export interface AnswerReceiver {
+  readonly signal: { readonly aborted: boolean };
+  /** Takes over the reservation of a large answer. Without this method, the reservation ends with the read. */
+  keep?(reservation: AnswerReservation): void;
+}
+
+export interface AnswerTerms {
+  /** How long the client waits, in ms. */
+  readonly timeoutMs: number;
+  /** @default REPLY_BYTES_MAX */
+  readonly bytesMax?: number | undefined;
+  readonly receiver: AnswerReceiver | undefined;
+}
+
+/** One attempt of a read. It must count its answer in `budget`, and end within `timeoutMs`. */
+type Attempt<Answer> = (budget: ResponseBudget, timeoutMs: number) => Promise<Answer>;
+
+interface Waiter {
+  readonly bytes: number;
+  start(reservation: Reservation): void;
+}
+
+/**
+ * Limits the memory of the large answers that a node gathers, encodes and sends.
+ *
+ * The size of an answer is unknown before the read. So a read reserves the largest possible size as soon as its answer is no
+ * longer small, and returns the unused part at its end. If that much is not free, the read discards what it has gathered, waits
+ * for its turn, and starts again. It waits outside of the admission, so that it does not delay small requests.
+ */
+export class LargeAnswers {
+  readonly #clock: Clock;
+  readonly #limits: LargeAnswerLimits;
+  readonly #waiting = new Set<Waiter>();
+  /** The answers that have waited for their clients for longer than `sendMs`, oldest first, each with its `abort`. */
+  readonly #overdue = new Map<Reservation, () => void>();
+  #reservedBytes = 0;
+
+  constructor(clock: Clock, limits: LargeAnswerLimits = LARGE_ANSWER_LIMITS) {
+    this.#clock = clock;
+    this.#limits = limits;
+  }
+
+  /** Runs a read once or twice. Rejects with OverloadedError if its answer is large and gets no memory in time. */
+  read<Answer>(terms: AnswerTerms, attempt: Attempt<Answer>): Promise<Answer> {
+    const { timeoutMs, bytesMax = REPLY_BYTES_MAX } = terms;
+    const deadline = this.#clock.now() + timeoutMs;
+    const budget = new ReservingBudget(bytesMax, this.#limits.smallBytesMax, this.#reserveNow);
+    return attempt(budget, timeoutMs).then(
+      (answer) => budget.handOver(answer, terms.receiver),
+      (failure: unknown) => {
+        budget.reservation?.release();
+        if (!budget.isDenied || !(failure instanceof AnswerTooLargeError)) throw failure;
+        return this.#readLater({ ...terms, bytesMax, deadline }, attempt);
+      },
+    );
+  }
+
+  async #readLater<Answer>(
+    terms: AnswerTerms & { readonly bytesMax: number; readonly deadline: Millis },
+    attempt: Attempt<Answer>,
+  ): Promise<Answer> {
+    const { bytesMax, deadline, receiver } = terms;
+    const reservation = await this.#reserveLater(bytesMax, deadline);
+    try {
+      if (receiver?.signal.aborted === true) {
+        throw new CallAbortedError("the caller gave up before its turn", "not-applied");
+      }
+      const budget = new ReservingBudget(bytesMax, 0, () => reservation);
+      budget.reservation = reservation;
+      return budget.handOver(await attempt(budget, deadline - this.#clock.now()), receiver);
+    } catch (failure) {
+      reservation.release();
+      throw failure;
+    }
+  }
+
+  readonly #reserveNow = (bytes: number): Reservation | undefined =>
+    this.#waiting.size === 0 && this.#fits(bytes) ? this.#reserve(bytes) : undefined;
+
+  #reserveLater(bytes: number, deadline: Millis): Promise<Reservation> {
+    const { waitingMax, waitMs } = this.#limits;
+    if (this.#waiting.size >= waitingMax) throw overloaded();
+    return new Promise((resolve, reject) => {
+      const cancel = this.#clock.timer(Math.min(waitMs, deadline - this.#clock.now()), () => {
+        this.#waiting.delete(waiter);
+        reject(overloaded());
+      });
+      const start = (reservation: Reservation): void => {
+        cancel();
+        resolve(reservation);
+      };
+      const waiter = { bytes, start };
+      this.#waiting.add(waiter);
+      this.#startWaiting();
+    });
+  }
+
+  #fits(bytes: number): boolean {
+    return (
+      this.#reservedBytes === 0 || this.#reservedBytes + bytes <= this.#limits.reservedBytesMax
+    );
+  }
+
+  #reserve(reserved: number): Reservation {
+    let bytes = reserved;
+    let cancelTimer: Cancel | undefined;
+    this.#reservedBytes += bytes;
+    const reservation: Reservation = {
+      shrink: (to) => {
+        const freed = Math.max(0, bytes - to);
+        bytes -= freed;
+        this.#reservedBytes -= freed;
+        this.#startWaiting();
+      },
+      sending: (abort) => {
+        cancelTimer = this.#clock.timer(this.#limits.sendMs, () => {
+          this.#overdue.set(reservation, abort);
+          this.#startWaiting();
+        });
+      },
+      release: () => {
+        cancelTimer?.();
+        this.#overdue.delete(reservation);
+        reservation.shrink(0);
+      },
+    };
+    return reservation;
+  }
+
+  #startWaiting(): void {
+    for (const waiter of this.#waiting) {
+      if (!this.#fits(waiter.bytes)) return this.#abortOverdue();
+      this.#waiting.delete(waiter);
+      waiter.start(this.#reserve(waiter.bytes));
+    }
+  }
+
+  /** Aborts the oldest overdue answer. Its release starts the waiting reads, or aborts the next one. */
+  #abortOverdue(): void {
+    const [oldest] = this.#overdue;
+    if (oldest === undefined) return;
+    const [reservation, abort] = oldest;
+    this.#overdue.delete(reservation);
+    abort();
+    reservation.release();
+  }
+}
+
+function overloaded(): OverloadedError {
+  return new OverloadedError(
+    "this node has no memory for another large answer, because it is sending many: try again, or read in pages with a limit",
+  );
+}
+
+interface Reservation extends AnswerReservation {
+  shrink(bytes: number): void;
+}
+
+/** Counts as exceeded also if the answer is no longer small and gets no reservation. */
+class ReservingBudget extends ResponseBudget {
+  reservation: Reservation | undefined;
+  /** Stays true, because the read has skipped pairs since. */
+  isDenied = false;
+  readonly #smallBytesMax: number;
+  readonly #reserve: (bytes: number) => Reservation | undefined;
+
+  constructor(
+    bytesMax: number,
+    smallBytesMax: number,
+    reserve: (bytes: number) => Reservation | undefined,
+  ) {
+    super(bytesMax);
+    this.#smallBytesMax = smallBytesMax;
+    this.#reserve = reserve;
+  }
+
+  override get isExceeded(): boolean {
+    if (this.isDenied || this.spent > this.bytesMax) return true;
+    if (this.spent <= this.#smallBytesMax) return false;
+    this.reservation ??= this.#reserve(this.bytesMax);
+    this.isDenied = this.reservation === undefined;
+    return this.isDenied;
+  }
+
+  /** Passes the reservation on to the receiver of the finished answer. */
+  handOver<Answer>(answer: Answer, receiver: AnswerReceiver | undefined): Answer {
+    const { reservation } = this;
+    if (reservation === undefined) return answer;
+    reservation.shrink(this.spent);
+    if (receiver?.keep === undefined) reservation.release();
+    else receiver.keep(reservation);
+    return answer;
+  }
+}
