@@ -8,6 +8,7 @@ import { createCodeCache } from "./create-code-cache.mjs";
 import { findCommit } from "./find-commit.mjs";
 import { licencesOf } from "./licences-of.mjs";
 import { root } from "./source-files.mjs";
+import { withStableSpreads } from "./stable-spreads.mjs";
 
 const at = (path) => fileURLToPath(new URL(`../packages/cli/${path}`, import.meta.url));
 const DIRECTORY = at("bundle");
@@ -49,12 +50,11 @@ function withDirectory(code, expression) {
 /**
  * Escapes all other characters than ASCII. Node reads such a file several times faster, and V8 stores its text in half the memory.
  */
-function escapeNonAscii(path) {
-  const code = readFileSync(path, "utf8");
+function escapeNonAscii(code, path) {
   const escaped = /\\[^\0-\x7f]/.exec(code);
   if (escaped !== null) throw new Error(`${path}: remove the backslash of ${escaped[0]}`);
   const toEscape = (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
-  writeFileSync(path, code.replace(/[^\0-\x7f]/g, toEscape));
+  return code.replace(/[^\0-\x7f]/g, toEscape);
 }
 
 const { version } = JSON.parse(readFileSync(at("package.json"), "utf8"));
@@ -76,7 +76,10 @@ const { output } = await bundle.write({
 await bundle.close();
 for (const [copy, source] of copies) cpSync(source, copy, { recursive: true });
 writeFileSync(join(DIRECTORY, "THIRD-PARTY-LICENSES.txt"), licencesOf(output));
-for (const { fileName } of output) escapeNonAscii(join(DIRECTORY, fileName));
+for (const { fileName } of output) {
+  const path = join(DIRECTORY, fileName);
+  writeFileSync(path, withStableSpreads(escapeNonAscii(readFileSync(path, "utf8"), path)));
+}
 // The package consists of ES modules, the bundle of CommonJS modules.
 writeFileSync(join(DIRECTORY, "package.json"), '{ "type": "commonjs" }\n');
 await createCodeCache(join(DIRECTORY, "main.js"));

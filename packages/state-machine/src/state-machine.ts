@@ -445,12 +445,12 @@ export class StateMachine {
   #writeMeta(): void {
     const sessionsEndedUpTo = this.level < FENCES_LEVEL ? 0 : this.#meta.sessionsEndedUpTo;
     if (sessionsEndedUpTo === 0) this.#writeSessionsEnd();
-    const counts = {
+    const format = stateFormatOf({
       leases: this.#leases.count,
       alarms: this.#alarms.count,
       hasAuth: this.#auth.revision > FIRST_AUTH_REVISION,
-    };
-    const format = stateFormatOf({ ...counts, sessionsEndedUpTo });
+      sessionsEndedUpTo,
+    });
     this.#rows.put(this.layout.metaKey, encodeMeta(this.#encoder, this.#meta, format));
   }
 

@@ -150,7 +150,9 @@ export class Applier {
     store.markCommitPoint(entry.index);
     this.#applied = entry.index;
     const header = entry.kind === "commands" ? decodeBatchHeader(entry.payload) : undefined;
-    if (header !== undefined) proposer.applied({ ...header, index: entry.index, results });
+    if (header === undefined) return;
+    const { session, firstSequence } = header;
+    proposer.applied({ index: entry.index, session, firstSequence, results });
   }
 }
 

@@ -166,7 +166,8 @@ function decodePuts(bytes: Uint8Array, arraysMax: number): CommandBatch | undefi
       ignoreLease: false,
     });
   }
-  return reader.isAtEnd ? { ...header, ackedBelow, operations } : undefined;
+  if (!reader.isAtEnd) return undefined;
+  return { session: header.session, firstSequence, ackedBelow, operations };
 }
 
 /** The oldest format version that has all of `operations`. */

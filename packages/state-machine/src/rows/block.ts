@@ -207,7 +207,7 @@ export class OpenBlock {
     this.#id ??= { blockRevision: event.modRevision, blockSub: event.sub };
     const ordinal = this.#events.push(event) - 1;
     this.#bytes += eventBytesMax(event);
-    return { ...this.#id, ordinal };
+    return { blockRevision: this.#id.blockRevision, blockSub: this.#id.blockSub, ordinal };
   }
 
   /** The event of a reference; `undefined` if it is in another block. */

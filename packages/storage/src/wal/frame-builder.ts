@@ -1,16 +1,8 @@
-import { FRAME_HEADER_BYTES, type FrameKind, frameBytes, sealFrame } from "./frame.ts";
+import { FRAME_HEADER_BYTES, type FrameHeader, frameBytes, sealFrame } from "./frame.ts";
 import { SectorWriter } from "./sectors.ts";
 import { encodedWriteSize } from "./wal-codec.ts";
 import { LogWriteTooLargeError } from "./wal-errors.ts";
 import type { WalWrite } from "./wal-records.ts";
-
-/** The header fields of the next frame, except for those that depend on the payload. */
-export interface NextFrame {
-  readonly kind: FrameKind;
-  readonly segmentNumber: number;
-  readonly sequence: number;
-  readonly previousCrc: number;
-}
 
 /** Larger buffers are not reused. */
 const KEPT_BYTES = 1024 * 1024;
@@ -20,16 +12,15 @@ export class FrameBuilder {
   #buffer = new Uint8Array(64 * 1024);
 
   build(
-    next: NextFrame,
-    payloadBytes: number,
+    header: Omit<FrameHeader, "crc" | "version">,
     fill: (out: SectorWriter) => void,
   ): { readonly bytes: Uint8Array; readonly crc: number } {
-    const size = frameBytes(payloadBytes);
+    const size = frameBytes(header.payloadBytes);
     const bytes = this.#bufferOf(size);
     const out = new SectorWriter(bytes, FRAME_HEADER_BYTES);
     fill(out);
     bytes.fill(0, out.at);
-    return { bytes, crc: sealFrame(bytes, { ...next, payloadBytes }) };
+    return { bytes, crc: sealFrame(bytes, header) };
   }
 
   #bufferOf(size: number): Uint8Array {

@@ -245,8 +245,8 @@ export class WriteAheadLog {
       for (const write of frame.writes) encodeWrite(out, write);
     });
     for (const [group, state] of staged.groups) this.#groups.set(group, state);
-    for (const step of staged.steps) {
-      indexWrite(this.#index, { ...step, segment: segment.number, offset });
+    for (const { write, lastBefore, state } of staged.steps) {
+      indexWrite(this.#index, { write, lastBefore, state, segment: segment.number, offset });
     }
   }
 
@@ -288,11 +288,11 @@ export class WriteAheadLog {
     segment: Segment,
     kind: "segment" | "writes",
     payloadBytes: number,
-    fill: Parameters<FrameBuilder["build"]>[2],
+    fill: Parameters<FrameBuilder["build"]>[1],
   ): Promise<void> {
     const { sequence, previousCrc } = this.#expected;
-    const next = { kind, segmentNumber: segment.number, sequence, previousCrc };
-    const { bytes, crc } = this.#builder.build(next, payloadBytes, fill);
+    const header = { kind, segmentNumber: segment.number, sequence, payloadBytes, previousCrc };
+    const { bytes, crc } = this.#builder.build(header, fill);
     await segment.file.writeAt(segment.tail, bytes);
     segment.tail += bytes.length;
     this.#expected = { sequence: sequence + 1, previousCrc: crc };
