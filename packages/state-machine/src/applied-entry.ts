@@ -9,7 +9,6 @@ import { decodeBatch } from "./codec/command-codec.ts";
 import { MalformedCommandError } from "./codec/message-codec.ts";
 import type { CommandBatch, Operation, TxnBranchOperation } from "./command.ts";
 import { addCompareKeys } from "./read/compare-steps.ts";
-import { currentKey, type RowLayout } from "./rows/row-layout.ts";
 
 /**
  * A committed entry. `payload` is `undefined` if the entry has no commands, such as a leader's
@@ -30,18 +29,14 @@ export interface PreparedBatch {
   readonly batch: CommandBatch;
   /** The keys that applying the commands looks up. */
   readonly keys: ReadonlySet<ByteString>;
-  /** The `current` rows of those keys, to be prefetched. */
-  readonly rowKeys: readonly ByteString[];
 }
-
-export type Commands = Pick<PreparedBatch, "batch" | "keys">;
 
 /**
  * Decodes the payload of an entry; `undefined` if it is not a valid batch.
  *
  * @throws MalformedCommandError on a batch of an unknown version
  */
-export function commandsOf({ payload, prepared }: AppliedEntry): Commands | undefined {
+export function commandsOf({ payload, prepared }: AppliedEntry): PreparedBatch | undefined {
   if (prepared !== undefined) return prepared;
   if (payload === undefined) return undefined;
   try {
@@ -55,14 +50,13 @@ export function commandsOf({ payload, prepared }: AppliedEntry): Commands | unde
 }
 
 /**
- * Decodes a payload and names the rows to prefetch; `undefined` if it cannot be decoded.
+ * Decodes a payload and names the keys to prefetch; `undefined` if it cannot be decoded.
  * `StateMachine.apply` handles that error.
  */
-export function prepareBatch(payload: Uint8Array, layout: RowLayout): PreparedBatch | undefined {
+export function prepareBatch(payload: Uint8Array): PreparedBatch | undefined {
   try {
     const batch = decodeBatch(payload);
-    const keys = touchedKeys(batch.operations);
-    return { batch, keys, rowKeys: Array.from(keys, (key) => currentKey(layout, key)) };
+    return { batch, keys: touchedKeys(batch.operations) };
   } catch (failure) {
     if (failure instanceof MalformedCommandError) return undefined;
     throw failure;

@@ -35,6 +35,11 @@ export interface PutOperation {
   readonly ignoreLease: boolean;
 }
 
+/** Whether a put has no lease and no options, as most puts. */
+export function isPlainPut({ lease, prevKv, ignoreValue, ignoreLease }: PutOperation): boolean {
+  return lease === 0n && !prevKv && !ignoreValue && !ignoreLease;
+}
+
 export interface DeleteRangeOperation {
   readonly kind: "delete-range";
   readonly key: Uint8Array;

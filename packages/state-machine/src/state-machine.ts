@@ -17,14 +17,13 @@ import {
 import { AlarmTable } from "./alarms/alarm-table.ts";
 import {
   type AppliedEntry,
-  type Commands,
   commandsOf,
   type PreparedBatch,
   prepareBatch,
 } from "./applied-entry.ts";
 import { applyDeleteRange } from "./apply/apply-delete-range.ts";
 import { applyLease, type EntryPosition } from "./apply/apply-lease.ts";
-import { applyPut } from "./apply/apply-put.ts";
+import { applyPlainPut, applyPut } from "./apply/apply-put.ts";
 import { applyTxn } from "./apply/apply-txn.ts";
 import { CompactionPoint } from "./apply/compaction-point.ts";
 import { Publication } from "./apply/publication.ts";
@@ -32,7 +31,7 @@ import { RevisionWriter } from "./apply/revision-writer.ts";
 import { type Auth, AuthTable, FIRST_AUTH_REVISION } from "./auth/auth-table.ts";
 import { levelOfBatch } from "./codec/command-codec.ts";
 import { type CollectionPart, GarbageCollection } from "./collect/collection.ts";
-import type { AlarmOperation, ApplyFailure, Operation } from "./command.ts";
+import { type AlarmOperation, type ApplyFailure, isPlainPut, type Operation } from "./command.ts";
 import { nextRollingHash, RecentHashes } from "./hash/rolling-hash.ts";
 import { LeaseTable } from "./leases/lease-table.ts";
 import { fetchRecords } from "./read/find-latest.ts";
@@ -48,7 +47,7 @@ import {
   stateFormatOf,
 } from "./rows/meta-row.ts";
 import { RowEncoder } from "./rows/row-encoder.ts";
-import { type RowLayout, rowLayout } from "./rows/row-layout.ts";
+import { currentKey, type RowLayout, rowLayout } from "./rows/row-layout.ts";
 import { decodeSessionsEnd, encodeSessionsEnd } from "./rows/session-row.ts";
 import { EntryResults, STORED_RESULT_BYTES_MAX } from "./sessions/entry-results.ts";
 import { SessionBatch } from "./sessions/session-batch.ts";
@@ -237,7 +236,12 @@ export class StateMachine {
 
   /** Decodes a payload before it is applied, so that the caller can prefetch the rows. */
   prepare(payload: Uint8Array): PreparedBatch | undefined {
-    return prepareBatch(payload, this.layout);
+    return prepareBatch(payload);
+  }
+
+  /** The rows that a batch reads first. */
+  rowKeysOf({ keys }: PreparedBatch): readonly ByteString[] {
+    return Array.from(keys, (key) => currentKey(this.layout, key));
   }
 
   /**
@@ -301,14 +305,16 @@ export class StateMachine {
     return yield* this.#applyBatch(commands, entry.index);
   }
 
-  *#applyBatch({ batch, keys }: Commands, index: LogIndex): Steps<readonly OperationResult[]> {
+  *#applyBatch({ batch, keys }: PreparedBatch, index: LogIndex): Steps<readonly OperationResult[]> {
     this.#revision.begin(yield* fetchRecords(keys, this.layout));
     let sessionBatch = this.#sessionBatchOf(this.#sessions.enter(batch, index));
     // An entry can be made durable in parts only if it has a session from its first operation on: the
     // session tells a replay which operations are finished.
     const mayEndPart = sessionBatch !== undefined || batch.operations[0]?.kind === "session-open";
     const answers = new EntryResults(this.#options.entryResultsBytesMax);
-    for (const [position, operation] of batch.operations.entries()) {
+    let sequence = batch.firstSequence - 1;
+    for (const operation of batch.operations) {
+      sequence++;
       if (operation.kind === "session-open") {
         const opened = sessionBatch?.session ?? this.#sessions.open(batch, operation, index);
         if (typeof opened === "string") {
@@ -317,7 +323,10 @@ export class StateMachine {
         }
         sessionBatch ??= this.#sessionBatchOf(opened);
       }
-      answers.add(yield* this.#answer(operation, batch.firstSequence + position, sessionBatch));
+      answers.add(
+        this.#answerPlainPut(operation, sequence, sessionBatch) ??
+          (yield* this.#answer(operation, sequence, sessionBatch)),
+      );
       if (this.#revision.takePartEnd() && sessionBatch !== undefined && mayEndPart)
         yield* this.#endPart(sessionBatch);
       if (this.#revision.work.spend()) yield* pause();
@@ -345,6 +354,22 @@ export class StateMachine {
     yield* commitPart(this.#meta.appliedIndex);
   }
 
+  /**
+   * Like {@link #answer} for a new put without options, which most operations are; `undefined` for all others. The generators
+   * of the general case cost as much as such a put.
+   */
+  #answerPlainPut(
+    operation: Operation,
+    sequence: number,
+    sessionBatch: SessionBatch | undefined,
+  ): OperationResult | undefined {
+    if (operation.kind !== "put" || !isPlainPut(operation)) return undefined;
+    if (this.#auth.isEnabled || this.#alarms.refusal(operation) !== undefined) return undefined;
+    if (sessionBatch?.statusOf(sequence) !== "new") return undefined;
+    return this.#endOperation(applyPlainPut(operation, this.#revision), sequence, sessionBatch);
+  }
+
+  /** Applies an operation unless its session shows that it was applied before (decision 29). */
   *#answer(
     operation: Operation,
     sequence: number,
@@ -354,15 +379,6 @@ export class StateMachine {
       return { kind: "session-open", revision: this.#revision.revision };
     }
     if (sessionBatch === undefined) return this.#failed({ reason: "session-expired" });
-    return yield* this.#applyOnce(operation, sequence, sessionBatch);
-  }
-
-  /** Applies an operation unless its session shows that it was applied before (decision 29). */
-  *#applyOnce(
-    operation: Exclude<Operation, { readonly kind: "session-open" }>,
-    sequence: number,
-    sessionBatch: SessionBatch,
-  ): Steps<OperationResult> {
     switch (sessionBatch.statusOf(sequence)) {
       case "forgotten":
         return this.#failed({ reason: "sequence-forgotten" });
@@ -372,11 +388,19 @@ export class StateMachine {
         return yield* sessionBatch.recall(sequence);
       case "new": {
         const result = this.#answerTo(yield* this.#applyOperation(operation, sessionBatch));
-        sessionBatch.record(sequence, result);
-        if (this.#revision.endOperation()) this.#publishRevisions();
-        return result;
+        return this.#endOperation(result, sequence, sessionBatch);
       }
     }
+  }
+
+  #endOperation(
+    result: OperationResult,
+    sequence: number,
+    sessionBatch: SessionBatch,
+  ): OperationResult {
+    sessionBatch.record(sequence, result);
+    if (this.#revision.endOperation()) this.#publishRevisions();
+    return result;
   }
 
   *#applyOperation(

@@ -41,6 +41,15 @@ test("ten thousand ascending keys stay in order", () => {
   expect(walk(keys, { from: "", to: "z", reverse: false })).toEqual(all);
 });
 
+test("keys that wait to be sorted and those beyond their limit form one order", () => {
+  const keys = new SortedKeys();
+  const all = Array.from({ length: 10_007 }, (_, at) => String((at * 7_919) % 10_007));
+
+  for (const one of all) keys.add(one);
+
+  expect(walk(keys, { from: "", to: "z", reverse: false })).toEqual(all.toSorted());
+});
+
 function walk(
   keys: SortedKeys,
   range: { readonly from: string; readonly to: string; readonly reverse: boolean },

@@ -40,10 +40,14 @@ export class SplitMap<Value> {
     return isGone;
   }
 
-  /** Unordered. May miss entries that are added during the iteration. */
-  *entries(): IterableIterator<[ByteString, Value]> {
-    yield* this.#first.entries();
-    for (const part of this.#parts) yield* part.entries();
+  /** Unordered. May miss values that are added during the iteration. */
+  values(): IterableIterator<Value> {
+    return this.#parts.length === 0 ? this.#first.values() : this.#valuesOfAll();
+  }
+
+  *#valuesOfAll(): IterableIterator<Value> {
+    yield* this.#first.values();
+    for (const part of this.#parts) yield* part.values();
   }
 
   #homeOf(key: ByteString): Map<ByteString, Value> {

@@ -4,6 +4,7 @@ import { SplitMap } from "./split-map.ts";
 
 /** One version of a row. `value` is `undefined` for a deletion. */
 export interface RowVersion {
+  readonly key: ByteString;
   readonly value: Uint8Array | undefined;
   readonly sequence: number;
   /** The version before this one. The next write removes it unless a reader needs it; then it stays as long as the row. */
@@ -56,7 +57,7 @@ export class VersionedRows {
   ): void {
     const { sequence, readers } = write;
     const newest = this.#rows.get(key);
-    const version: RowVersion = { value, sequence, previous: undefined };
+    const version: RowVersion = { key: newest?.key ?? key, value, sequence, previous: undefined };
     this.bytes += cost(version);
     if (newest === undefined) {
       this.bytes += key.length;
@@ -85,8 +86,9 @@ export class VersionedRows {
     for (; version !== undefined; version = version.previous) this.bytes -= cost(version);
   }
 
-  entries(): IterableIterator<[ByteString, RowVersion]> {
-    return this.#rows.entries();
+  /** The newest version of each row, unordered. */
+  newestVersions(): IterableIterator<RowVersion> {
+    return this.#rows.values();
   }
 }
 

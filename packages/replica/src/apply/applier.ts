@@ -1,4 +1,4 @@
-import { assert, type Clock, type EventLoop, type LogIndex } from "@holdfast/base";
+import { assert, type ByteString, type Clock, type EventLoop, type LogIndex } from "@holdfast/base";
 import type { Entry, MembershipCodec } from "@holdfast/raft";
 import {
   decodeBatchHeader,
@@ -190,17 +190,24 @@ class EntryGroups {
   take(entries: readonly Entry[], at: number): EntryGroup | undefined {
     if (at >= entries.length) return undefined;
     const taken: PreparedEntry[] = [];
-    const keys: string[] = [];
+    let keys = 0;
     for (let next = at; next < entries.length; next++) {
-      if (taken.length > 0 && (keys.length >= GROUP_KEYS_MAX || this.#slices.checkOver())) break;
+      if (taken.length > 0 && (keys >= GROUP_KEYS_MAX || this.#slices.checkOver())) break;
       const entry = entries[next] as Entry;
       const prepared = entry.kind === "commands" ? this.#machine.prepare(entry.payload) : undefined;
-      for (const key of prepared?.rowKeys ?? []) keys.push(key);
+      keys += prepared?.keys.size ?? 0;
       taken.push({ entry, prepared });
     }
-    const prefetch = this.#rows.prefetch(keys);
+    const prefetch = this.#rows.prefetch(this.#rowKeysOf(taken));
     // The applier awaits `ready` and gets its failure, unless it has stopped before.
     prefetch?.ready.catch(() => undefined);
     return { entries: taken, prefetch };
+  }
+
+  /** Computes the keys only if they are needed, which they rarely are. */
+  *#rowKeysOf(entries: readonly PreparedEntry[]): Iterable<ByteString> {
+    for (const { prepared } of entries) {
+      if (prepared !== undefined) yield* this.#machine.rowKeysOf(prepared);
+    }
   }
 }

@@ -94,7 +94,7 @@ export class PrefetchedRows implements RowWriter, RowSource {
    * Reads the rows of `keys` that are not in memory. Returns `undefined` while the engine is fast:
    * then a synchronous read costs less than a round trip to another thread.
    */
-  prefetch(keys: readonly ByteString[]): Prefetch | undefined {
+  prefetch(keys: Iterable<ByteString>): Prefetch | undefined {
     if (!this.readsNeedThreadPool) return undefined;
     const fetch = new Fetch();
     for (const key of keys) {
@@ -108,11 +108,13 @@ export class PrefetchedRows implements RowWriter, RowSource {
   }
 
   #fetchOf(key: ByteString): Fetch | undefined {
+    if (this.#fetches.size === 0) return undefined;
     for (const fetch of this.#fetches) if (fetch.rows.has(key)) return fetch;
     return undefined;
   }
 
   #discard(key: ByteString): void {
+    if (this.#fetches.size === 0) return;
     for (const fetch of this.#fetches) {
       fetch.rows.delete(key);
       fetch.pending.delete(key);

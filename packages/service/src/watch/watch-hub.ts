@@ -118,7 +118,9 @@ export class WatchHub {
       }
     }
     this.#revision = revision;
-    this.#recent.add(revisions);
+    // Events that stay in memory slow the garbage collector down, so a node without watches keeps none.
+    if (this.watchers > 0) this.#recent.add(revisions);
+    else this.#recent.restartAfter(revision);
   }
 
   #fallBehind(watcher: Watcher, next: Revision): void {
@@ -185,18 +187,20 @@ class RecentRevisions {
 
   add({ revision, compactRevision, events }: PublishedRevisions): void {
     this.#first = Math.max(this.#first, compactRevision);
-    if (events === undefined) {
-      this.#events = [];
-      this.#begin = 0;
-      this.#bytes = 0;
-      this.#first = revision + 1;
-      return;
-    }
+    if (events === undefined) return this.restartAfter(revision);
     for (const event of events) {
       this.#events.push(event);
       this.#bytes += weightOf(event);
     }
     this.#dropOld();
+  }
+
+  /** Drops all events. The next ones follow `revision`. */
+  restartAfter(revision: Revision): void {
+    this.#events = [];
+    this.#begin = 0;
+    this.#bytes = 0;
+    this.#first = revision + 1;
   }
 
   /** Whether all events from a revision on are in memory. */

@@ -15,6 +15,13 @@ export function* applyPut(
   return yield* writePut(put, writer);
 }
 
+/** Like {@link applyPut}, for a put without options. It cannot fail, and reads no rows. */
+export function applyPlainPut(put: PutOperation, writer: RevisionWriter): PutResult {
+  const key = toByteString(put.key);
+  writer.put(key, writer.records.get(key), put);
+  return { kind: "put", revision: writer.revision, prevKv: undefined };
+}
+
 /** Why a put in a transaction fails, checked on the state before the transaction. */
 export function putFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | undefined {
   return keyFailure(put, writer) ?? leaseFailure(put, writer);

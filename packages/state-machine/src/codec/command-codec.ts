@@ -18,6 +18,7 @@ import type {
   TxnBranchOperation,
   TxnOperation,
 } from "../command.ts";
+import { isPlainPut } from "../command.ts";
 import { operationBytes } from "../validate/operation-limits.ts";
 import { alarmFields, readAlarmOperation } from "./alarm-codec.ts";
 import { authFields, readAuthOperation } from "./auth-codec.ts";
@@ -241,10 +242,6 @@ function operationFields(operation: Operation | TxnBranchOperation): MessageFiel
     default:
       return leaseFields(operation);
   }
-}
-
-function isPlainPut({ lease, prevKv, ignoreValue, ignoreLease }: PutOperation): boolean {
-  return lease === 0n && !prevKv && !ignoreValue && !ignoreLease;
 }
 
 function putFields(put: PutOperation): MessageField[] {

@@ -1,6 +1,9 @@
 import { crc32c, type LogIndex, type Term } from "@holdfast/base";
 
 const HEADER_BYTES = 16;
+/** Used for all entries, because a new buffer costs more than the hash of a small entry. */
+const HEADER = new Uint8Array(HEADER_BYTES);
+const HEADER_VIEW = new DataView(HEADER.buffer);
 const NO_PAYLOAD: Uint8Array = new Uint8Array(0);
 
 /**
@@ -16,12 +19,10 @@ export function nextRollingHash(
     readonly payload: Uint8Array | undefined;
   },
 ): number {
-  const header = new Uint8Array(HEADER_BYTES);
-  const view = new DataView(header.buffer);
-  view.setBigUint64(0, BigInt(entry.index));
-  view.setBigUint64(8, BigInt(entry.term));
+  HEADER_VIEW.setBigUint64(0, BigInt(entry.index));
+  HEADER_VIEW.setBigUint64(8, BigInt(entry.term));
   const payload = entry.payload ?? NO_PAYLOAD;
-  return crc32c(payload, 0, payload.length, crc32c(header, 0, HEADER_BYTES, previous));
+  return crc32c(payload, 0, payload.length, crc32c(HEADER, 0, HEADER_BYTES, previous));
 }
 
 /** Number of applied entries whose rolling hash is kept (decision 17). */

@@ -110,8 +110,9 @@ export function* fetchRecords(
     if (at > 0) yield* pause();
     const page = list.slice(at, at + KEYS_PER_READ);
     const rows = yield* needRows(page.map((key) => currentKey(layout, key)));
-    for (const [position, key] of page.entries()) {
-      const row = rows[position];
+    let position = 0;
+    for (const key of page) {
+      const row = rows[position++];
       records.set(key, row === undefined ? undefined : decodeCurrent(row));
     }
   }

@@ -58,9 +58,11 @@ export function encodeBlock(
     .byte(VERSION)
     .uint32(events.length)
     .skip(OFFSET_BYTES * events.length);
-  for (const [at, event] of events.entries()) {
+  let offsetAt = HEADER_BYTES;
+  for (const event of events) {
     writeEvent(encoder, id, event);
-    encoder.fill(HEADER_BYTES + OFFSET_BYTES * at, encoder.length - head);
+    encoder.fill(offsetAt, encoder.length - head);
+    offsetAt += OFFSET_BYTES;
   }
   return encoder.finish();
 }

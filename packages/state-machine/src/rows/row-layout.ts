@@ -226,7 +226,17 @@ function uint32Key(value: number): ByteString {
 }
 
 function uint64Key(value: number): ByteString {
-  return uint32Key(Math.floor(value / 0x1_0000_0000)) + uint32Key(value % 0x1_0000_0000);
+  const high = Math.floor(value / 0x1_0000_0000);
+  return String.fromCharCode(
+    high >>> 24,
+    (high >>> 16) & 0xff,
+    (high >>> 8) & 0xff,
+    high & 0xff,
+    value >>> 24,
+    (value >>> 16) & 0xff,
+    (value >>> 8) & 0xff,
+    value & 0xff,
+  );
 }
 
 function uint32At(key: ByteString, at: number): number {

@@ -7,6 +7,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import type { Engine } from "../engine.ts";
 import { DirectoryLockedError, StateDamagedError } from "../storage-errors.ts";
 import { openLevelEngine } from "./level-engine.ts";
+import { ScratchBuffer } from "./scratch-buffer.ts";
 import { CHECKED_VALUES } from "./stored-values.ts";
 
 const MIB = 1024 * 1024;
@@ -121,10 +122,14 @@ describe("a row whose value or key was changed on disk", () => {
   };
 
   test.each(Object.entries(reads))("is refused by %s", async (_, read) => {
-    const stored = CHECKED_VALUES.toStored(Buffer.from(key), Buffer.from("value"));
+    const stored = CHECKED_VALUES.toStored(
+      Buffer.from(key),
+      Buffer.from("value"),
+      new ScratchBuffer(),
+    );
     const damaged: readonly Buffer[] = [
       ...Array.from(stored, (_byte, at) => changedAt(stored, at)),
-      CHECKED_VALUES.toStored(Buffer.from("kez"), Buffer.from("value")),
+      CHECKED_VALUES.toStored(Buffer.from("kez"), Buffer.from("value"), new ScratchBuffer()),
       stored.subarray(0, 3),
     ];
     const directory = await newDirectory();

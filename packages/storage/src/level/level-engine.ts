@@ -3,7 +3,6 @@ import { join } from "node:path";
 import {
   type ByteString,
   emptyBytes,
-  fromByteString,
   type Row,
   type RowScan,
   Semaphore,
@@ -26,6 +25,7 @@ import {
   spaceLimitOf,
 } from "../storage-errors.ts";
 import { checkLevelFiles, checkLevelTablesInUse } from "./level-files.ts";
+import { ScratchBuffer } from "./scratch-buffer.ts";
 import { CHECKED_VALUES, PLAIN_VALUES, type StoredValues } from "./stored-values.ts";
 
 /** LevelDB's settings for the applied state. */
@@ -222,6 +222,8 @@ class LevelEngine extends LevelReads implements Engine {
   /** The failure of a batch; no other batch is written after it. */
   #failure: unknown;
   readonly #snapshots = new OpenSnapshots();
+  readonly #keys = new ScratchBuffer();
+  readonly #stored = new ScratchBuffer();
   /** Whether snapshots kept deleted rows on disk during the last compaction. */
   #keptDeletedRows = false;
   readonly #beforeWrite: LevelEngineOptions["beforeWrite"];
@@ -244,9 +246,10 @@ class LevelEngine extends LevelReads implements Engine {
       let left = BATCH_SLICE_ROWS;
       for (const { key, value } of changes) {
         deletes ||= value === undefined;
-        const keyBytes = toBuffer(key);
+        // The batch copies key and value before it returns.
+        const keyBytes = this.#keys.ofByteString(key);
         if (value === undefined) batch.del(keyBytes);
-        else batch.put(keyBytes, this.values.toStored(keyBytes, asBuffer(value)));
+        else batch.put(keyBytes, this.values.toStored(keyBytes, value, this.#stored));
         if (--left > 0) continue;
         await new Promise(setImmediate);
         left = BATCH_SLICE_ROWS;
@@ -350,14 +353,7 @@ async function otherBytes(directory: string): Promise<number> {
 }
 
 function toBuffer(key: ByteString): Buffer {
-  return asBuffer(fromByteString(key));
-}
-
-/** A Buffer over the same memory, for LevelDB's binding. */
-function asBuffer(bytes: Uint8Array): Buffer {
-  return Buffer.isBuffer(bytes)
-    ? bytes
-    : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  return Buffer.from(key, "latin1");
 }
 
 /** Some errors have a code, others only a message. */

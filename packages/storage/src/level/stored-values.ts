@@ -1,8 +1,10 @@
 import { crc32 } from "node:zlib";
+import type { ScratchBuffer } from "./scratch-buffer.ts";
 
 /** How the values of a LevelDB directory are stored. */
 export interface StoredValues {
-  toStored(key: Buffer, value: Buffer): Buffer;
+  /** The result may be in `scratch`. */
+  toStored(key: Buffer, value: Uint8Array, scratch: ScratchBuffer): Buffer;
   /** @throws {Error} with a message that begins with "corruption" if the row is damaged. */
   fromStored(key: Buffer, stored: Buffer): Buffer;
 }
@@ -11,7 +13,7 @@ const CHECKSUM_BYTES = 4;
 
 /** For directories without checksums of rows. */
 export const PLAIN_VALUES: StoredValues = {
-  toStored: (_key, value) => value,
+  toStored: (_key, value) => Buffer.from(value.buffer, value.byteOffset, value.length),
   fromStored: (_key, stored) => stored,
 };
 
@@ -20,8 +22,8 @@ export const PLAIN_VALUES: StoredValues = {
  * it reads or compacts.
  */
 export const CHECKED_VALUES: StoredValues = {
-  toStored: (key, value) => {
-    const stored = Buffer.allocUnsafe(value.length + CHECKSUM_BYTES);
+  toStored: (key, value, scratch) => {
+    const stored = scratch.ofLength(value.length + CHECKSUM_BYTES);
     stored.set(value);
     stored.writeUInt32BE(checksumOf(key, value), value.length);
     return stored;
@@ -38,6 +40,6 @@ export const CHECKED_VALUES: StoredValues = {
 };
 
 /** The non-empty key comes last: `crc32` ignores its second argument for some empty buffers. */
-function checksumOf(key: Buffer, value: Buffer): number {
+function checksumOf(key: Buffer, value: Uint8Array): number {
   return crc32(key, crc32(value));
 }

@@ -17,12 +17,8 @@ export class Generation {
 
   /** Iterates over the current rows without copying them first: there may be a million. */
   get changes(): Iterable<RowChange> {
-    return { [Symbol.iterator]: () => changesOf(this.rows) };
+    return { [Symbol.iterator]: () => this.rows.newestVersions() };
   }
-}
-
-function* changesOf(rows: VersionedRows): IterableIterator<RowChange> {
-  for (const [key, { value }] of rows.entries()) yield { key, value };
 }
 
 /** What a read sees: generations above the engine, at one sequence. */
