@@ -9,8 +9,9 @@ const [main] = process.argv.splice(2, 1);
 const scripts = new Map();
 
 function save() {
-  // A running node has changed this flag. Reset it to its default: V8 refuses a cache that was made with other flags.
+  // A running node has changed these flags. Reset them to their defaults: V8 refuses a cache that was made with other flags.
   setFlagsFromString("--heap-growing-percent=0");
+  if (process.versions.v8.startsWith("11.")) setFlagsFromString("--interrupt-budget=67584");
   for (const [file, script] of scripts) {
     const partial = `${cachePathOf(file)}.${process.pid}`;
     writeFileSync(partial, script.createCachedData());

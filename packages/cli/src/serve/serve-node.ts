@@ -84,8 +84,9 @@ export async function serveNode(
       supervisor: process.connected ? supervisorOf(config) : undefined,
       requestStop,
     });
-    // V8 refuses the compile cache after this flag has changed, so the node loads its files first.
+    // V8 refuses the compile cache after a flag has changed, so the node loads its files first.
     letHeapGrow();
+    optimizeEarlier();
     reload = () => void running.reload();
     // The signal may have arrived after the node had read its configuration.
     if (isReloadRequested) reload();
@@ -136,4 +137,16 @@ const GROWTH_PERCENT = 200;
  */
 function letHeapGrow(): void {
   setFlagsFromString(`--heap-growing-percent=${GROWTH_PERCENT}`);
+}
+
+/** The bytes of bytecode that a function runs between two checks whether to optimize it. V8's default is 67,584. */
+const INTERRUPT_BUDGET = 16_000;
+
+/**
+ * Lets Node 20 optimize functions after a quarter of the calls. It lacks the quick optimizer of later versions (Maglev), so the
+ * code that runs once for each log entry would stay slow for tens of thousands of entries (decision 44).
+ */
+function optimizeEarlier(): void {
+  if (process.versions.v8.startsWith("11."))
+    setFlagsFromString(`--interrupt-budget=${INTERRUPT_BUDGET}`);
 }
