@@ -203,7 +203,7 @@ export class Replica implements ReplicaApi {
     // The old state of a new member may not contain the users, so it answers no client.
     const isTooOld = call.request !== undefined && !member.hasJoined;
     const { state } = member;
-    const run = (): Promise<Result> =>
+    const run = (): Result | Promise<Result> =>
       state.read(
         (point) => permittedSteps(state.machine.auth, call, () => compute(point)),
         call.signal,
@@ -212,7 +212,9 @@ export class Replica implements ReplicaApi {
       await member.readIndex.wait(call);
       return run();
     }
-    return run().catch(async (failure: unknown) => {
+    const result = run();
+    if (!(result instanceof Promise)) return result;
+    return result.catch(async (failure: unknown) => {
       if (!(failure instanceof NotPermittedError)) throw failure;
       await untilUsersKnown(this, call);
       return run();

@@ -154,7 +154,7 @@ test("a read that began on the replaced state returns a result from the new one"
     yield { kind: "rows", keys: ["a row that is nowhere in memory"] };
     return revision;
   }
-  const reading = life.current.read(slow);
+  const reading = Promise.resolve(life.current.read(slow));
   for (let step = 0; step < 3; step++) await Promise.resolve();
 
   await life.install(leader.machine.applied);

@@ -140,17 +140,22 @@ export class AppliedState {
     store.onFailure(fail);
   }
 
-  /** Runs `compute` on one consistent state. Damage that the read finds stops this member. */
-  async read<Result>(
+  /** Runs `compute` on one consistent state, see {@link Reader.read}. Damage that the read finds stops this member. */
+  read<Result>(
     compute: (point: StatePoint) => Steps<Result>,
     signal?: Aborted,
-  ): Promise<Result> {
+  ): Result | Promise<Result> {
     try {
-      return await this.#reader.read(() => compute(this.files.machine.point), signal);
+      const result = this.#reader.read(() => compute(this.files.machine.point), signal);
+      return result instanceof Promise ? result.catch((why) => this.#readFailed(why)) : result;
     } catch (failure) {
-      if (damageIn(failure) !== undefined) this.#fail(failure);
-      throw failure;
+      return this.#readFailed(failure);
     }
+  }
+
+  #readFailed(failure: unknown): Promise<never> {
+    if (damageIn(failure) !== undefined) this.#fail(failure);
+    return Promise.reject(failure);
   }
 
   /** See {@link BackupSnapshots.open}. */
@@ -259,18 +264,21 @@ export class ActiveState {
       .catch((failure: unknown) => this.#parts.fail(failure));
   }
 
-  /** Runs `compute` on one consistent state. Starts again if it fails because the state was replaced. */
-  read<Result>(compute: (point: StatePoint) => Steps<Result>, signal?: Aborted): Promise<Result> {
+  /** See {@link AppliedState.read}. Starts again if it fails because the state was replaced. */
+  read<Result>(
+    compute: (point: StatePoint) => Steps<Result>,
+    signal?: Aborted,
+  ): Result | Promise<Result> {
     return this.#withCurrent((state) => state.read(compute, signal));
   }
 
   /** See {@link GarbageCollector.untilCollected}. */
-  untilCollected(revision: Revision, deadline: Millis): Promise<void> {
+  async untilCollected(revision: Revision, deadline: Millis): Promise<void> {
     return this.#withCurrent(({ collector }) => collector.untilCollected(revision, deadline));
   }
 
   /** See {@link AppliedState.openBackup}. */
-  openBackup(deadline: Millis): Promise<BackupSnapshot> {
+  async openBackup(deadline: Millis): Promise<BackupSnapshot> {
     return this.#withCurrent((state) => state.openBackup(deadline));
   }
 
@@ -284,15 +292,16 @@ export class ActiveState {
     await this.#removing;
   }
 
-  async #withCurrent<Result>(call: (state: AppliedState) => Promise<Result>): Promise<Result> {
-    for (;;) {
-      const state = this.#current;
-      try {
-        return await call(state);
-      } catch (failure) {
-        if (state === this.#current) throw failure;
-      }
-    }
+  #withCurrent<Result>(
+    call: (state: AppliedState) => Result | Promise<Result>,
+  ): Result | Promise<Result> {
+    const state = this.#current;
+    const result = call(state);
+    if (!(result instanceof Promise)) return result;
+    return result.catch((failure: unknown) => {
+      if (state === this.#current) throw failure;
+      return this.#withCurrent(call);
+    });
   }
 
   async #replaceBy(directory: string, { last, membership }: SnapshotMeta): Promise<void> {

@@ -2,7 +2,7 @@ import { type ByteString, needRows, needScan, pause, type Steps } from "@holdfas
 import { describe, expect, test } from "vitest";
 import { SlowStoreFixture } from "../../test/slow-store-fixture.ts";
 import { CallAbortedError, OverloadedError } from "../replica-errors.ts";
-import { Reader } from "./reader.ts";
+import { type Aborted, Reader } from "./reader.ts";
 
 const OPTIONS = { sliceMs: 5, pendingReadsMax: 100, longReadsMax: 10 };
 const KEYS: readonly ByteString[] = Array.from({ length: 200 }, (_, at) => `k${at}`);
@@ -169,7 +169,10 @@ async function opened(lag: { readonly syncReadMs: number }, options = OPTIONS) {
   await fixture.until(fixture.store.flush());
   fixture.lag.syncReadMs = lag.syncReadMs;
   const { store, clock, eventLoop } = fixture;
-  return { fixture, reader: new Reader({ store, clock, eventLoop, options }) };
+  const reader = new Reader({ store, clock, eventLoop, options });
+  const read = async <Result>(begin: () => Steps<Result>, signal?: Aborted): Promise<Result> =>
+    reader.read(begin, signal);
+  return { fixture, reader: { read } };
 }
 
 function write({ store }: SlowStoreFixture, key: ByteString, value: string, index: number): void {

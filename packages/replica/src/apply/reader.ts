@@ -44,39 +44,38 @@ export class Reader {
   }
 
   /**
-   * Calls `begin` in the iteration whose state the read sees.
+   * Calls `begin` in the iteration whose state the read sees. Returns a promise only if the read has to wait, because
+   * promises would cost more than most reads.
    *
    * @throws {OverloadedError} if too many reads wait or run.
    * @throws {CallAbortedError} if the read has to wait and `signal` is aborted meanwhile.
    */
-  async read<Result>(begin: () => Steps<Result>, signal?: Aborted): Promise<Result> {
-    if (this.#slices.waitingCount > 0 || this.#slices.checkOver()) {
-      await this.#wait();
-      checkWanted(signal);
+  read<Result>(begin: () => Steps<Result>, signal?: Aborted): Result | Promise<Result> {
+    const mustWait = this.#slices.waitingCount > 0 || this.#slices.checkOver();
+    return mustWait ? this.#readLater(begin, signal) : this.#readNow(begin, signal);
+  }
+
+  async #readLater<Result>(begin: () => Steps<Result>, signal?: Aborted): Promise<Result> {
+    const { pendingReadsMax } = this.#parts.options;
+    if (this.#slices.waitingCount >= pendingReadsMax) {
+      throw new OverloadedError(`${pendingReadsMax} reads are already waiting`);
     }
+    await this.#slices.next();
+    checkWanted(signal);
+    return this.#readNow(begin, signal);
+  }
+
+  #readNow<Result>(begin: () => Steps<Result>, signal?: Aborted): Result | Promise<Result> {
     const { store } = this.#parts;
-    const rows = new ReadRows({
-      store,
-      takeView: () => this.#takeView(),
-      turns: this.#turns,
-      signal,
-    });
+    const rows = new ReadRows({ store, takeView: this.#takeView, turns: this.#turns, signal });
     const result = runSteps(begin(), rows, this.#slices);
     if (!(result instanceof Promise)) return result;
-    try {
-      return await result;
-    } finally {
+    return result.finally(() => {
       if (rows.close()) this.#longReads--;
-    }
+    });
   }
 
-  #wait(): Promise<void> {
-    const { pendingReadsMax } = this.#parts.options;
-    if (this.#slices.waitingCount < pendingReadsMax) return this.#slices.next();
-    throw new OverloadedError(`${pendingReadsMax} reads are already waiting`);
-  }
-
-  #takeView(): View {
+  readonly #takeView = (): View => {
     const { longReadsMax } = this.#parts.options;
     if (this.#longReads >= longReadsMax) {
       throw new OverloadedError(`${longReadsMax} long reads are already under way`);
@@ -84,7 +83,7 @@ export class Reader {
     const view = this.#parts.store.view();
     this.#longReads++;
     return view;
-  }
+  };
 }
 
 function checkWanted(signal: Aborted | undefined): void {

@@ -1,7 +1,7 @@
 import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
 import type { Clock } from "@holdfast/base";
 import { ServedMethods } from "@holdfast/grpc-server";
-import { CLIENT_DEFINITION } from "@holdfast/protocol";
+import { CLIENT_DEFINITION, withCommonKvMessages } from "@holdfast/protocol";
 import { Authenticator } from "../auth/authenticator.ts";
 import { authorization } from "../auth/authorization.ts";
 import type { JwtTokens } from "../auth/jwt-tokens.ts";
@@ -79,6 +79,8 @@ export function createGrpcServices(
   return methods;
 
   function service(name: string): ServiceDefinition {
-    return bounded.boundService(name, CLIENT_DEFINITION[name] as ServiceDefinition);
+    const generated = CLIENT_DEFINITION[name] as ServiceDefinition;
+    const isKv = name === "etcdserverpb.KV";
+    return bounded.boundService(name, isKv ? withCommonKvMessages(generated) : generated);
   }
 }
