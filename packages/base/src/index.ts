@@ -55,6 +55,7 @@ export { arrayLength, checkMessagePack } from "./message-pack.ts";
 export { type Priority, priorityOf } from "./priority.ts";
 export { below, type Random, randomBytes, randomWireId, SeededRandom } from "./random.ts";
 export { RateLimiter } from "./rate-limiter.ts";
+export { RenewedMap, RenewedSet } from "./renewed-collections.ts";
 export {
   commitPart,
   needRows,

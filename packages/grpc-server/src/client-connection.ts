@@ -95,7 +95,9 @@ export class ClientConnection implements StreamConnection {
   readonly #frames = new FrameReader((frame) => this.#take(frame));
   readonly #headers = new HeaderFrames();
   readonly #requests = new RequestReader();
-  readonly #streams = new Map<number, ClientStream>();
+  #streams = new Map<number, ClientStream>();
+  /** The streams that may open before `#streams` is copied. */
+  #streamsUntilCopy = 0;
   readonly #output: FrameOutput;
   readonly #responses: ResponseData;
   /** Streams with complete requests that wait until the client has read earlier responses. */
@@ -143,7 +145,7 @@ export class ClientConnection implements StreamConnection {
       writes: parts.shared?.writes,
       resume: () => this.#sendWaiting(),
     });
-    this.#unserved = new UnservedRequests(this.#streams, parts);
+    this.#unserved = new UnservedRequests(() => this.#streams.values(), parts);
     this.#pings = new PingAnswers(this.#output);
     this.#parts = parts;
     this.#options = { ...CONNECTION_DEFAULTS, ...options };
@@ -419,6 +421,11 @@ export class ClientConnection implements StreamConnection {
   #add(stream: ClientStream, hasWholeRequest: boolean): void {
     stream.window = this.#options.streamWindowBytes;
     this.#streams.set(stream.id, stream);
+    if (--this.#streamsUntilCopy < 0) {
+      // The old tables of a long-lived Map would keep all ended streams alive until a full garbage collection (decision 44).
+      this.#streams = new Map(this.#streams);
+      this.#streamsUntilCopy = 32 + 8 * this.#streams.size;
+    }
     stream.start();
     if (hasWholeRequest) this.#requestEnded(stream);
   }

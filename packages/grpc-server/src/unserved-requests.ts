@@ -9,12 +9,12 @@ const SMALL_BYTES = 32 * 1024;
 
 /** Counts and limits the requests of a connection that are incomplete, or that wait before their handler runs. */
 export class UnservedRequests {
-  readonly #streams: ReadonlyMap<number, ClientStream>;
+  readonly #streams: () => Iterable<ClientStream>;
   readonly #parts: ConnectionParts;
   readonly #memory: MemoryAccount | undefined;
   #bytes = 0;
 
-  constructor(streams: ReadonlyMap<number, ClientStream>, parts: ConnectionParts) {
+  constructor(streams: () => Iterable<ClientStream>, parts: ConnectionParts) {
     this.#streams = streams;
     this.#parts = parts;
     this.#memory = parts.shared?.requests.open(() => this.#refuseAll());
@@ -49,7 +49,7 @@ export class UnservedRequests {
   }
 
   #refuseAll(): void {
-    const unserved = [...this.#streams.values()].filter((stream) => stream.countedBytes > 0);
+    const unserved = [...this.#streams()].filter((stream) => stream.countedBytes > 0);
     // All at once, because a part of them may still exceed the shared limit.
     for (const stream of unserved) stream.countedBytes = 0;
     this.#bytes = 0;

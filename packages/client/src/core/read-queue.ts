@@ -1,4 +1,4 @@
-import type { Millis } from "@holdfast/base";
+import { type Millis, RenewedMap, RenewedSet } from "@holdfast/base";
 import {
   encodeQueries,
   type PointQuery,
@@ -44,8 +44,11 @@ export class ReadGroup {
 /** The queued reads and those in flight. */
 export class ReadQueue {
   readonly #limits: ClientLimits;
-  readonly #waiting = { linearizable: new Set<ReadCall>(), serializable: new Set<ReadCall>() };
-  readonly #groups = new Map<number, ReadGroup>();
+  readonly #waiting = {
+    linearizable: new RenewedSet<ReadCall>(),
+    serializable: new RenewedSet<ReadCall>(),
+  };
+  readonly #groups = new RenewedMap<number, ReadGroup>();
   #nextReadId = 1;
   #waitingBytes = 0;
   /** The number of open calls in flight. */
@@ -143,7 +146,7 @@ export class ReadQueue {
     yield* this.#waiting.serializable;
   }
 
-  #waitingOf(call: ReadCall): Set<ReadCall> {
+  #waitingOf(call: ReadCall): RenewedSet<ReadCall> {
     return call.terms.serializable === true
       ? this.#waiting.serializable
       : this.#waiting.linearizable;

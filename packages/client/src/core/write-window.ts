@@ -1,4 +1,11 @@
-import { assert, type Millis, messageOf, type Outcome } from "@holdfast/base";
+import {
+  assert,
+  type Millis,
+  messageOf,
+  type Outcome,
+  RenewedMap,
+  RenewedSet,
+} from "@holdfast/base";
 import { encodeBatch, type Operation, type OperationResult } from "@holdfast/state-machine";
 import { Call, latestDeadline } from "./call.ts";
 import type { ClientLimits } from "./client-limits.ts";
@@ -67,8 +74,8 @@ export class WriteBatch {
  */
 export class WriteWindow {
   readonly #limits: ClientLimits;
-  readonly #waiting = new Set<WriteCall>();
-  readonly #batches = new Map<number, WriteBatch>();
+  readonly #waiting = new RenewedSet<WriteCall>();
+  readonly #batches = new RenewedMap<number, WriteBatch>();
   /**
    * Queued calls that must be sent in a batch of their own, because a batch with them was refused
    * or could not be encoded.
@@ -278,7 +285,7 @@ export class WriteWindow {
   }
 
   #ackedBelow(): number {
-    for (const firstSequence of this.#batches.keys()) return firstSequence;
+    for (const [firstSequence] of this.#batches) return firstSequence;
     return this.#nextSequence;
   }
 

@@ -1,4 +1,4 @@
-import type { Cancel, Clock, EventLoop, MemberId } from "@holdfast/base";
+import { type Cancel, type Clock, type EventLoop, type MemberId, RenewedMap } from "@holdfast/base";
 import type { Effects, Input, Outcome, Raft, RaftStatus, Token } from "@holdfast/raft";
 
 export interface CoreLoopParts {
@@ -23,7 +23,7 @@ export class CoreLoop {
    */
   leader: MemberId | undefined;
   readonly #parts: CoreLoopParts;
-  readonly #requests = new Map<Token, (outcome: Outcome) => void>();
+  readonly #requests = new RenewedMap<Token, (outcome: Outcome) => void>();
   #lastToken: Token = 0;
   #inputs: Input[] = [];
   #isScheduled = false;

@@ -1,4 +1,11 @@
-import type { Cancel, Clock, EventLoop, HoldfastError, LogIndex } from "@holdfast/base";
+import {
+  type Cancel,
+  type Clock,
+  type EventLoop,
+  type HoldfastError,
+  type LogIndex,
+  RenewedSet,
+} from "@holdfast/base";
 import type { Outcome } from "@holdfast/raft";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { ReplicaCall } from "../replica-api.ts";
@@ -37,7 +44,7 @@ export class ReadIndex {
   readonly #parts: ReadIndexParts;
   readonly #waiters = new IndexWaiters();
   /** All readers without a result. */
-  readonly #open = new Set<Reader>();
+  readonly #open = new RenewedSet<Reader>();
   /** Readers that are not yet included in a request to the core. */
   #unsent: Reader[] = [];
   #isScheduled = false;

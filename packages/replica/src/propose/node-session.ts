@@ -7,6 +7,7 @@ import {
   type HoldfastError,
   type Millis,
   type Random,
+  RenewedSet,
   randomBytes,
   toByteString,
 } from "@holdfast/base";
@@ -86,10 +87,10 @@ const BATCHES_IN_FLIGHT_MAX = 8;
  */
 export class NodeSession {
   readonly #parts: NodeSessionParts;
-  readonly #open = new Set<Caller>();
+  readonly #open = new RenewedSet<Caller>();
   #openBytes = 0;
   /** Callers without a batch, oldest first. Cancelled callers are removed. */
-  #waiting = new Set<Caller>();
+  #waiting = new RenewedSet<Caller>();
   #session: Session;
   #isScheduled = false;
   #cancelSweep: Cancel | undefined;
@@ -317,7 +318,7 @@ export class NodeSession {
     if (batch.timesSent <= 1) {
       const again = callers.filter((caller) => this.#open.has(caller));
       for (const caller of again) caller.batch = undefined;
-      this.#waiting = new Set([...again, ...this.#waiting]);
+      this.#waiting = new RenewedSet([...again, ...this.#waiting]);
       this.#schedule();
       return;
     }

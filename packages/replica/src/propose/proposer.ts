@@ -6,6 +6,7 @@ import {
   type LogIndex,
   type MemberId,
   type Millis,
+  RenewedMap,
   type Term,
   toByteString,
 } from "@holdfast/base";
@@ -95,7 +96,7 @@ const ALL_DISKS_FULL =
  */
 export class Proposer {
   readonly #parts: ProposerParts;
-  readonly #pending = new Map<string, PendingBatch>();
+  readonly #pending = new RenewedMap<string, PendingBatch>();
   #operations = 0;
   #bytes = 0;
   #cancelSweep: Cancel | undefined;
@@ -258,7 +259,7 @@ export class Proposer {
     }
     this.#propose(batch.bytes, (outcome) => {
       if (outcome.kind === "refused") this.#refused(key, forwardRefusal(outcome));
-      else this.#accepted(key);
+      else if (outcome.kind === "accepted") this.#accepted(key, outcome.id.term);
     });
   }
 
@@ -271,9 +272,9 @@ export class Proposer {
   }
 
   /** Call this when the batch is in the log of this leader. Its result follows when it is applied. */
-  #accepted(key: string): void {
+  #accepted(key: string, term: Term): void {
     const batch = this.#pending.get(key);
-    if (batch !== undefined) batch.acceptedInTerm = this.#parts.core.status().term;
+    if (batch !== undefined) batch.acceptedInTerm = term;
   }
 
   /** Call this when an attempt did not append the batch to a log. Earlier attempts may have appended it. */
