@@ -121,9 +121,9 @@ export class StreamCall extends Duplex {
     return this.#deadline;
   }
 
-  /** Passes a request to the handler. Resolves when the next one may follow. */
-  async pushRequest(request: object): Promise<void> {
-    if (this.#isOver || this.push(request)) return;
+  /** Passes a request to the handler. Returns a promise if the next one has to wait. */
+  pushRequest(request: object): Promise<void> | undefined {
+    if (this.#isOver || this.push(request)) return undefined;
     // All requests that wait share the promise: a client may send several before the handler reads.
     this.#nextRead ??= new Promise<void>((resolve) => {
       this.#onRead = () => {
@@ -131,7 +131,7 @@ export class StreamCall extends Duplex {
         resolve();
       };
     });
-    await this.#nextRead;
+    return this.#nextRead;
   }
 
   /** Call this when the client has cancelled the call or left. */

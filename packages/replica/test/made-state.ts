@@ -13,6 +13,7 @@ import {
   type PublishedRevisions,
   rowLayout,
 } from "@holdfast/state-machine";
+import { STATE_LIMITS } from "@holdfast/storage";
 import { type OpenState, openState } from "../src/apply/applied-state.ts";
 import { runSteps } from "../src/apply/run-steps.ts";
 import { Slices } from "../src/apply/slices.ts";
@@ -52,7 +53,7 @@ export function stateParts(
     published: ({ revision }: PublishedRevisions) => published(revision),
     clock: time,
     eventLoop: time,
-    options: resolveReplicaOptions({ raft: resolveRaftOptions() }),
+    options: resolveReplicaOptions({ raft: resolveRaftOptions(), state: { ...STATE_LIMITS, flushDelayMs: 50 } }),
     logger: silentLogger,
     openEngine: (directory: string) => disk.openEngine(directory),
     clusterVersionAt: () => NEWEST_LEVEL,

@@ -16,7 +16,7 @@ export interface CallContext {
   /** Fail instead of waiting if no leader is known (etcd's `hasleader`). */
   readonly requireLeader: boolean;
   /** The client. Requests of the node itself have none, and need no admission. */
-  readonly caller?: Caller & AnswerReceiver;
+  readonly caller?: (Caller & AnswerReceiver) | undefined;
   /** The client's user while authentication is on. */
   readonly identity?: Identity | undefined;
 }

@@ -57,8 +57,7 @@ export function unaryCall<Request, Served, Response>(
   return (call, callback) => {
     const caller = new GrpcCaller(call, method.calls.started());
     try {
-      const context = { ...contextOf(call), caller };
-      const served = method.serve(call.request, context, () => abortSignalOf(call));
+      const served = method.serve(call.request, contextOf(call, caller), () => abortSignalOf(call));
       if (!(served instanceof Promise)) {
         return answer(method, callback, served as Awaited<Served>, caller);
       }
@@ -92,8 +91,10 @@ export function refusalOf(
 /** Returns the time until the deadline of a call, and whether the call requires a leader. */
 export function contextOf(
   call: Pick<ServerUnaryCall<unknown, unknown>, "getDeadline" | "metadata">,
+  caller?: CallContext["caller"],
 ): CallContext {
   return {
+    caller,
     identity: identityOf(call),
     timeoutMs: remainingMs(call.getDeadline()),
     requireLeader: call.metadata.get("hasleader")[0] === "true",

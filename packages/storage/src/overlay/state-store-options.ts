@@ -19,7 +19,7 @@ export interface StateLimits {
    * The delay before applied rows are flushed together, in ms. A longer delay means fewer syncs,
    * but more log entries to replay after a crash.
    *
-   * @default 50
+   * @default 250
    */
   readonly flushDelayMs: number;
   /**
@@ -47,7 +47,7 @@ const MIB = 1024 * 1024;
 export const STATE_LIMITS: StateLimits = Object.freeze({
   overlayBytesMax: 64 * MIB,
   flushBytes: 4 * MIB,
-  flushDelayMs: 50,
+  flushDelayMs: 250,
   recentBytesMax: 32 * MIB,
   viewMillisMax: 60_000,
   viewsMax: 1_024,

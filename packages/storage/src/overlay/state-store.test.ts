@@ -39,7 +39,8 @@ class GatedEngine extends MemoryEngine {
   }
 }
 
-function openStore(limits: Partial<StateLimits> = {}) {
+function openStore(changed: Partial<StateLimits> = {}) {
+  const limits = { flushDelayMs: 50, ...changed };
   const engine = new GatedEngine();
   const clock = new ManualClock();
   const store = StateStore.open({ engine, clock, logger: silentLogger, limits });
@@ -102,7 +103,7 @@ test("the applier sees a write at once, and readers see it when it is published"
 });
 
 test("rows reach the engine after the delay, in one batch with their applied index", async () => {
-  const { store, engine, clock } = openStore({ flushDelayMs: 50 });
+  const { store, engine, clock } = openStore();
   const durable: number[] = [];
   store.onDurable((index) => durable.push(index));
   entry(store, 1, { a: "1" });

@@ -132,7 +132,7 @@ class CrashRun {
       engine,
       clock,
       logger: silentLogger,
-      limits: { flushBytes: 1_500 },
+      limits: { flushBytes: 1_500, flushDelayMs: 50 },
     });
     const rows = rowsOf(await engine.scan(ALL_ROWS));
     const applied = Number(rows.get(APPLIED_KEY) ?? 0);

@@ -99,7 +99,7 @@ class StoreRun {
 
   constructor(engine: Engine) {
     this.#engine = engine;
-    const limits = { flushBytes: 600, viewMillisMax: 1e9, recentBytesMax: 1_000 };
+    const limits = { flushBytes: 600, flushDelayMs: 50, viewMillisMax: 1e9, recentBytesMax: 1_000 };
     const { clock, logger } = { clock: this.#clock, logger: silentLogger };
     this.#store = StateStore.open({ engine, clock, logger, limits });
   }
