@@ -79,6 +79,8 @@ export interface ResponseWriter {
   end(failure: CallStatus | undefined): void;
   /** Discards the responses that wait for the client, and cancels the call. Optional. */
   abort?(): void;
+  /** Called when {@link StreamCall.unreadBytes} has fallen. Optional. */
+  requestRead?(): void;
 }
 
 /** A streaming call. It has those members of grpc-js's `ServerDuplexStream` that the handlers use. */
@@ -90,6 +92,9 @@ export class StreamCall extends Duplex {
   /** See {@link UnaryCall.identity}. */
   identity: unknown;
   cancelled = false;
+  /** The sum of the `bytes` of those requests that the handler has not read. */
+  unreadBytes = 0;
+  #unread: Map<object, number> | undefined;
   readonly #writer: ResponseWriter;
   readonly #deadline: number;
   /** Resolves when the handler reads the next request; `undefined` if no request waits for that. */
@@ -122,8 +127,16 @@ export class StreamCall extends Duplex {
   }
 
   /** Passes a request to the handler. Returns a promise if the next one has to wait. */
-  pushRequest(request: object): Promise<void> | undefined {
-    if (this.#isOver || this.push(request)) return undefined;
+  pushRequest(request: object, bytes = 0): Promise<void> | undefined {
+    if (this.#isOver) return undefined;
+    const unread = this.readableLength;
+    const hasRoom = this.push(request);
+    if (bytes > 0 && this.readableLength > unread) {
+      this.#unread ??= new Map();
+      this.#unread.set(request, bytes);
+      this.unreadBytes += bytes;
+    }
+    if (hasRoom) return undefined;
     // All requests that wait share the promise: a client may send several before the handler reads.
     this.#nextRead ??= new Promise<void>((resolve) => {
       this.#onRead = () => {
@@ -145,6 +158,16 @@ export class StreamCall extends Duplex {
   /** See {@link ResponseWriter.abort}. */
   abort(): void {
     this.#writer.abort?.();
+  }
+
+  override read(size?: number): object | null {
+    const request = super.read(size);
+    const bytes = this.#unread?.get(request);
+    if (bytes === undefined) return request;
+    this.#unread?.delete(request);
+    this.unreadBytes -= bytes;
+    this.#writer.requestRead?.();
+    return request;
   }
 
   override _read(): void {

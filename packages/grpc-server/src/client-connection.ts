@@ -73,6 +73,7 @@ const STOPPED_STREAMS_MAX = 1_024;
 /** A SETTINGS frame counts as this many control frames, because it may change the windows of all streams. */
 const SETTINGS_COST = 100;
 const GRPC_TYPE = "application/grpc";
+const NOTHING: Buffer = Buffer.alloc(0);
 
 /**
  * After the server has refused a call because of overload, it stops reading the connection for this time on average, in ms.
@@ -166,11 +167,13 @@ export class ClientConnection implements StreamConnection {
     this.#endIfIdle();
   }
 
-  #read(chunk: Buffer): void {
+  /** @param first handles data that arrived before all stored frames */
+  #read(chunk: Buffer, first?: () => void): void {
     if (this.#isEnded) return;
     clearTimeout(this.#timeout);
     this.#pingTimer.refresh();
     try {
+      first?.();
       this.#frames.push(this.#prefaceBytes < PREFACE.length ? this.#withoutPreface(chunk) : chunk);
       if (this.#mayContinue) this.#sendWaiting();
     } catch (failure) {
@@ -179,14 +182,18 @@ export class ClientConnection implements StreamConnection {
     if (this.#hasRefused) this.#pauseReading();
     else if (this.#hasAccepted) this.#pauseMs = Math.max(this.#pauseMs / 2, REFUSED_PAUSE_MS);
     this.#hasAccepted = false;
-    // The client sends, but does not read.
-    if (this.#output.isCongested) this.#socket.pause();
+    // If the output is congested, the client sends, but does not read.
+    if (this.#output.isCongested || this.#frames.isPaused) this.#socket.pause();
     else if (this.#unserved.mustWait(chunk, this.#resumeReading)) this.#socket.pause();
   }
 
   readonly #resumeReading = (): void => {
-    if (this.#readPause === undefined && !this.#output.isCongested) this.#socket.resume();
+    if (!this.#isPaused && !this.#output.isCongested) this.#socket.resume();
   };
+
+  get #isPaused(): boolean {
+    return this.#readPause !== undefined || this.#frames.isPaused;
+  }
 
   /**
    * Stops reading a client that sends more than its share. Reading the socket is most of the cost of a refusal, and after the
@@ -202,7 +209,7 @@ export class ClientConnection implements StreamConnection {
     this.#pauseMs = Math.min(2 * this.#pauseMs, REFUSED_PAUSE_MS_MAX);
     this.#readPause = setTimeout(() => {
       this.#readPause = undefined;
-      if (!this.#output.isCongested) this.#socket.resume();
+      this.#resumeReading();
     }, pauseMs).unref();
     // Reads first what has already arrived: after the pause, those calls would be too old.
     setImmediate(() => {
@@ -211,7 +218,7 @@ export class ClientConnection implements StreamConnection {
   }
 
   #drained(): void {
-    if (this.#readPause === undefined) this.#socket.resume();
+    if (!this.#isPaused) this.#socket.resume();
     this.#sendWaiting();
   }
 
@@ -313,8 +320,27 @@ export class ClientConnection implements StreamConnection {
     stream.missingBytes -= data.length;
     if (stream.hasWholeRequest) return this.#breakStream(streamId, STREAM_CLOSED);
     if (stream.window < 0) return this.#breakStream(streamId, FLOW_CONTROL_ERROR);
-    stream.receive(data, payload.length);
-    if (ends) return this.#requestEnded(stream);
+    this.#receive(stream, data, payload.length, ends);
+  }
+
+  #receive(stream: ClientStream, data: Buffer, bytes: number, ends: boolean): void {
+    const left = stream.receive(data, bytes);
+    if (left > 0) this.#receiveLater(stream, data.subarray(-left), ends);
+    else if (ends) return this.#requestEnded(stream);
+    this.#unserved.count(stream);
+  }
+
+  /** The server has decompressed enough in this iteration. All later frames wait too, so that they keep their order. */
+  #receiveLater(stream: ClientStream, data: Buffer, ends: boolean): void {
+    this.#frames.isPaused = true;
+    this.#parts.shared?.reads.wait(() => {
+      this.#frames.isPaused = false;
+      this.#resumeReading();
+      this.#read(NOTHING, () => this.#receive(stream, data, data.length, ends));
+    });
+  }
+
+  recount(stream: ClientStream): void {
     this.#unserved.count(stream);
   }
 
@@ -414,6 +440,7 @@ export class ClientConnection implements StreamConnection {
       method,
       headers: request,
       messageBytesMax: this.#options.messageBytesMax,
+      reads: this.#parts.shared?.reads,
     });
     this.#add(stream, ends);
   }
@@ -586,4 +613,4 @@ export class ClientConnection implements StreamConnection {
   }
 }
 
-const SETTINGS_ACK: Buffer = encodeFrame(SETTINGS, { flags: ACK }, Buffer.alloc(0));
+const SETTINGS_ACK: Buffer = encodeFrame(SETTINGS, { flags: ACK }, NOTHING);

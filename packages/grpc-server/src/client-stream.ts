@@ -29,12 +29,15 @@ export abstract class ClientStream {
     this.missingBytes = contentLength;
   }
 
-  /** The size of the incomplete request, in bytes. */
+  /** The size of the incomplete request, and of decompressed requests that the handler has not read, in bytes. */
   abstract get unservedBytes(): number;
   /** Runs the handler, unless it needs the request first. */
   abstract start(): void;
-  /** Receives DATA from the client. `bytes` is its size with the padding. */
-  abstract receive(data: Buffer, bytes: number): void;
+  /**
+   * Receives DATA from the client. `bytes` is its size with the padding. Returns the number of bytes at its end that must wait
+   * for a later event-loop iteration.
+   */
+  abstract receive(data: Buffer, bytes: number): number;
   /** The client has sent all requests. */
   abstract requestEnded(): void;
   /** Ends the call with a status, and cancels its handler. */
@@ -72,8 +75,9 @@ export class ForeignStream extends ClientStream {
     // The answer follows the request.
   }
 
-  receive(_data: Buffer, bytes: number): void {
+  receive(_data: Buffer, bytes: number): number {
     this.#connection.consumed(this, bytes);
+    return 0;
   }
 
   requestEnded(): void {

@@ -28,6 +28,7 @@ export interface SharedLimits {
   readonly requests: MemoryLimit;
   /** Responses that the clients have not read. */
   readonly responses: MemoryLimit;
+  /** Large requests that are read, and messages that are decompressed. */
   readonly reads: ByteTurns;
   readonly writes: ByteTurns;
 }
@@ -37,7 +38,7 @@ export interface ConnectionParts {
   readonly overload: Overload;
   readonly logger: ErrorLog;
   /** Optional: without it, only the limits of each connection apply. */
-  readonly shared?: SharedLimits;
+  readonly shared?: SharedLimits | undefined;
 }
 
 export interface ConnectionOptions {

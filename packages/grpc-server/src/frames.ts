@@ -64,6 +64,8 @@ const NOTHING: Buffer = Buffer.alloc(0);
 
 /** Splits the bytes of a connection into frames. */
 export class FrameReader {
+  /** While this is set, the reader only stores bytes. The first `push` afterwards continues with them. */
+  isPaused = false;
   #rest: Buffer = NOTHING;
   readonly #take: (frame: Frame) => void;
 
@@ -75,7 +77,7 @@ export class FrameReader {
   push(chunk: Buffer): void {
     const bytes = this.#rest.length === 0 ? chunk : Buffer.concat([this.#rest, chunk]);
     let at = 0;
-    while (bytes.length - at >= FRAME_HEADER_BYTES) {
+    while (bytes.length - at >= FRAME_HEADER_BYTES && !this.isPaused) {
       const length = bytes.readUIntBE(at, 3);
       if (length > FRAME_BYTES_MAX) {
         throw new ConnectionError(FRAME_SIZE_ERROR, `a frame has ${length} bytes`);

@@ -8,6 +8,7 @@ import {
   type ErrorLog,
   NEVER_OVERLOADED,
   type Overload,
+  type SharedLimits,
   SOCKET_OPTIONS,
 } from "./connection-options.ts";
 import { type Authorization, ServedMethods } from "./served-methods.ts";
@@ -17,6 +18,8 @@ export interface GrpcServerOptions extends Partial<ConnectionOptions> {
   readonly authorize?: Authorization;
   /** @default no call is refused */
   readonly overload?: Overload;
+  /** @default only the limits of each connection apply */
+  readonly shared?: SharedLimits;
   /** @default the console */
   readonly logger?: ErrorLog;
   /** The options of `tls.createServer`. @default no TLS */
@@ -34,10 +37,11 @@ export class GrpcServer {
     overload = NEVER_OVERLOADED,
     logger = console,
     tls,
+    shared,
     ...options
   }: GrpcServerOptions = {}) {
     this.#methods = new ServedMethods(authorize);
-    const parts = { methods: this.#methods, overload, logger };
+    const parts = { methods: this.#methods, overload, logger, shared };
     const accept = (socket: Socket): void => {
       // The "close" event follows an error.
       socket.on("error", () => undefined);

@@ -1,4 +1,5 @@
 import { type StatusObject, type sendUnaryData, status } from "@grpc/grpc-js";
+import type { ByteTurns } from "./byte-turns.ts";
 import {
   type CallConnection,
   type CallStatus,
@@ -45,6 +46,8 @@ export interface StreamConnection extends StreamOutput, CallConnection {
   refusal(failure: Partial<StatusObject>): Buffer | undefined;
   /** Resets a stream and discards its waiting data. */
   abort(stream: ClientStream): void;
+  /** Call this when `unservedBytes` has changed without a frame. */
+  recount(stream: ClientStream): void;
   /** A handler threw an error, which is a bug. */
   handlerFailed(failure: unknown, path: string): void;
 }
@@ -71,37 +74,46 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
       readonly method: ServedMethod;
       readonly headers: RequestHeaders;
       readonly messageBytesMax: number;
+      readonly reads: ByteTurns | undefined;
     },
   ) {
     super(id, parts.headers.contentLength);
     this.#connection = parts.connection;
     this.#method = parts.method;
     this.#headers = parts.headers;
-    this.#reader = new MessageReader(parts.headers.encoding, parts.messageBytesMax);
+    this.#reader = new MessageReader(parts.headers.encoding, parts.messageBytesMax, parts.reads);
   }
 
   get unservedBytes(): number {
-    return this.#isOver ? 0 : this.#reader.partBytes + this.#requestBytes;
+    if (this.#isOver) return 0;
+    const unread = this.#call instanceof StreamCall ? this.#call.unreadBytes : 0;
+    return this.#reader.partBytes + this.#requestBytes + unread;
   }
 
   start(): void {
     if (this.#method.definition.requestStream) this.#run();
   }
 
-  receive(data: Buffer, bytes: number): void {
-    if (this.#isOver) return;
+  receive(data: Buffer, bytes: number): number {
+    if (this.#isOver) return 0;
     let reading: Promise<void> | undefined;
+    let left: number;
     try {
-      this.#reader.push(data, (message) => {
-        reading = this.#take(message) ?? reading;
+      left = this.#reader.push(data, (message, wasCompressed) => {
+        reading = this.#take(message, wasCompressed) ?? reading;
       });
     } catch (failure) {
       if (!(failure instanceof MessageError)) throw failure;
       this.refuse(failure.status);
-      return;
+      return 0;
     }
-    if (reading === undefined) this.#connection.consumed(this, bytes);
-    else void reading.then(() => this.#connection.consumed(this, bytes));
+    if (reading === undefined) this.#connection.consumed(this, bytes - left);
+    else void reading.then(() => this.#connection.consumed(this, bytes - left));
+    return left;
+  }
+
+  requestRead(): void {
+    this.#connection.recount(this);
   }
 
   refuse(failure: Partial<StatusObject>): void {
@@ -146,7 +158,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
   }
 
   /** If the method takes several requests, returns a promise that resolves when the next one may follow. */
-  #take(message: Buffer): Promise<void> | undefined {
+  #take(message: Buffer, wasCompressed: boolean): Promise<void> | undefined {
     const { definition } = this.#method;
     let request: object;
     try {
@@ -154,7 +166,10 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     } catch {
       throw new MessageError(status.INTERNAL, "Error deserializing request");
     }
-    if (this.#call instanceof StreamCall) return this.#call.pushRequest(request);
+    if (this.#call instanceof StreamCall) {
+      // The stream's window limits the other requests that wait for the handler.
+      return this.#call.pushRequest(request, wasCompressed ? message.length : 0);
+    }
     if (this.#request !== undefined) {
       throw new MessageError(status.INTERNAL, "the call has more than one request");
     }

@@ -1,10 +1,13 @@
 import { gunzipSync, inflateSync } from "node:zlib";
 import { status } from "@grpc/grpc-js";
+import type { ByteTurns } from "./byte-turns.ts";
 import type { CallStatus } from "./calls.ts";
 
 /** Before each message, gRPC sends a compression flag (1 byte) and the length (4 bytes). */
 export const PREFIX_BYTES = 5;
 const NOTHING: Buffer = Buffer.alloc(0);
+/** Added to the size of each decompressed message, in bytes, because even an empty one takes time. */
+const DECOMPRESSION_OVERHEAD_BYTES = 8 * 1024;
 
 /** The server cannot read a request, and ends the call with this status. */
 export class MessageError extends Error {
@@ -21,18 +24,25 @@ const DECOMPRESSIONS: ReadonlyMap<string, typeof gunzipSync> = new Map([
   ["deflate", inflateSync],
 ]);
 
+type Take = (message: Buffer, wasCompressed: boolean) => void;
+
 /** Reads the messages in the DATA frames of one stream. */
 export class MessageReader {
   readonly #encoding: string;
   readonly #bytesMax: number;
+  readonly #turns: ByteTurns | undefined;
   /** The first part of an incomplete message, with its prefix. A copy, so that the received chunk can be freed. */
   #part: Buffer = NOTHING;
   #partBytes = 0;
   /** The size of the incomplete message with its prefix; `undefined` while the prefix is incomplete. */
   #messageBytes: number | undefined;
 
-  /** @param encoding the call's `grpc-encoding` */
-  constructor(encoding: string, bytesMax: number) {
+  /**
+   * @param encoding the call's `grpc-encoding`
+   * @param turns limits the bytes that are decompressed in one event-loop iteration
+   */
+  constructor(encoding: string, bytesMax: number, turns?: ByteTurns) {
+    this.#turns = turns;
     this.#encoding = encoding;
     this.#bytesMax = bytesMax;
   }
@@ -42,19 +52,32 @@ export class MessageReader {
     return this.#partBytes;
   }
 
-  /** Adds data, and calls `take` with each complete message. @throws MessageError */
-  push(data: Buffer, take: (message: Buffer) => void): void {
+  /**
+   * Adds data, and calls `take` with each complete message. Stops at a compressed message that must wait for its turn.
+   * Returns the number of bytes at the end of `data` that the caller must push again then.
+   *
+   * @throws MessageError
+   */
+  push(data: Buffer, take: Take): number {
+    if (this.#partBytes > 0 && this.#mustWait(this.#part, 0)) return data.length;
     const rest = this.#partBytes > 0 ? this.#continue(data, take) : data;
     let at = 0;
     while (rest.length - at >= PREFIX_BYTES) {
       const from = at + PREFIX_BYTES;
       const end = at + this.#sizeOf(rest, at);
       if (end > rest.length) break;
+      if (this.#mustWait(rest, at)) return rest.length - at;
       // A copy, because a handler may store parts of the message, which would keep the received chunk in memory.
-      take(rest[at] === 0 ? copyOf(rest, from, end) : this.#decompressed(rest.subarray(from, end)));
+      if (rest[at] === 0) take(copyOf(rest, from, end), false);
+      else take(this.#decompressed(rest.subarray(from, end)), true);
       at = end;
     }
     if (at < rest.length) this.#continue(rest.subarray(at), take);
+    return 0;
+  }
+
+  #mustWait(data: Buffer, prefixAt: number): boolean {
+    return data[prefixAt] !== 0 && this.#turns?.isUsedUp === true;
   }
 
   /** Discards the incomplete message. */
@@ -65,7 +88,7 @@ export class MessageReader {
   }
 
   /** Adds data to the incomplete message. Returns the data after its end. */
-  #continue(data: Buffer, take: (message: Buffer) => void): Buffer {
+  #continue(data: Buffer, take: Take): Buffer {
     let rest = this.#append(data, PREFIX_BYTES);
     if (this.#partBytes < PREFIX_BYTES) return rest;
     this.#messageBytes ??= this.#sizeOf(this.#part);
@@ -74,7 +97,7 @@ export class MessageReader {
     const part = this.#part;
     this.clear();
     const message = part.subarray(PREFIX_BYTES);
-    take(part[0] === 0 ? message : this.#decompressed(message));
+    take(part[0] === 0 ? message : this.#decompressed(message), part[0] !== 0);
     return rest;
   }
 
@@ -116,8 +139,12 @@ export class MessageReader {
         `Received message compressed with unsupported encoding "${this.#encoding}"`,
       );
     }
+    // An attempt that fails may have produced this much.
+    let bytes = this.#bytesMax;
     try {
-      return decompress(message, { maxOutputLength: this.#bytesMax });
+      const decompressed = decompress(message, { maxOutputLength: this.#bytesMax });
+      bytes = decompressed.length;
+      return decompressed;
     } catch (failure) {
       if ((failure as NodeJS.ErrnoException).code !== "ERR_BUFFER_TOO_LARGE") {
         throw new MessageError(status.INTERNAL, "Failed to decompress message");
@@ -126,6 +153,8 @@ export class MessageReader {
         status.RESOURCE_EXHAUSTED,
         `Received message that decompresses to a size larger than ${this.#bytesMax}`,
       );
+    } finally {
+      this.#turns?.add(bytes + DECOMPRESSION_OVERHEAD_BYTES);
     }
   }
 }

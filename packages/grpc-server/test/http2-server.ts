@@ -7,8 +7,7 @@ import { type ServiceDefinition, status, type UntypedServiceImplementation } fro
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { onTestFinished } from "vitest";
 import type { StreamCall, UnaryCall } from "../src/calls.ts";
-import type { ConnectionOptions } from "../src/connection-options.ts";
-import { GrpcServer } from "../src/grpc-server.ts";
+import { GrpcServer, type GrpcServerOptions } from "../src/grpc-server.ts";
 
 export const KV = "etcdserverpb.KV";
 export const HOST = "127.0.0.1";
@@ -20,7 +19,7 @@ type Answer = (failure: object | null, response?: object) => void;
  * returns, its DeleteRange returns 100 kB asynchronously, and its LeaseKeepAlive reads no requests.
  */
 export async function openServer(
-  options: Partial<ConnectionOptions> = {},
+  options: GrpcServerOptions = {},
   refuses: (path: string) => boolean = () => false,
 ) {
   const overload = { refuses, status: { code: status.RESOURCE_EXHAUSTED, details: "overloaded" } };

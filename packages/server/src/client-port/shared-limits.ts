@@ -4,7 +4,7 @@ import { ByteTurns, MemoryLimit, type SharedLimits } from "@holdfast/grpc-server
 const INCOMPLETE_BYTES_MAX = 256 * 1024 * 1024;
 /** Maximum size of the responses that wait for all clients, in bytes. It is twice the limit of one gRPC connection. */
 const UNREAD_BYTES_MAX = 1024 * 1024 * 1024;
-/** The bytes of large requests that the node reads in one event-loop iteration, and likewise of large gRPC responses that it writes. */
+/** The bytes of large requests that the node reads or decompresses in one event-loop iteration, and likewise of large gRPC responses that it writes. */
 const TRANSFERRED_BYTES_MAX = 512 * 1024;
 
 /** Creates the limits that the gRPC connections and the JSON gateway of a node share. */
