@@ -93,3 +93,35 @@ test("reads that fail or are cancelled keep no reservation", async () => {
   await expect(read(101)).rejects.toMatchObject({ code: "ANSWER_TOO_LARGE" });
   expect(await Promise.all([read(100), read(100)])).toEqual([100, 100]);
 });
+
+test("a cancelled read does not cost a slow client its answer", async () => {
+  const { read, kept, pass, fill } = setUp();
+  await fill();
+  const aborted: number[] = [];
+  for (const [at, one] of kept.entries()) one.sending(() => aborted.push(at));
+  const signal = { aborted: false };
+  const cancelled = read(60, { signal }).catch((failure: unknown) => failure);
+  await pass(1);
+
+  signal.aborted = true;
+  await pass(LIMITS.sendMs);
+
+  expect(aborted).toEqual([]);
+  expect(await cancelled).toMatchObject({ outcome: "not-applied" });
+});
+
+test("a cancelled read gives its place in the queue to another one", async () => {
+  const { read, kept, pass, fill } = setUp();
+  await fill();
+  const signal = { aborted: false };
+  const first = read(60);
+  read(60, { signal }).catch(() => undefined);
+  await pass(1);
+
+  signal.aborted = true;
+  const third = read(60);
+  await pass(1);
+  for (const one of kept.splice(0)) one.release();
+
+  expect(await Promise.all([first, third])).toEqual([60, 60]);
+});

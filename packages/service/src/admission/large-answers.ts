@@ -51,7 +51,9 @@ type Attempt<Answer> = (budget: ResponseBudget, timeoutMs: number) => Promise<An
 
 interface Waiter {
   readonly bytes: number;
+  readonly receiver: AnswerReceiver | undefined;
   start(reservation: Reservation): void;
+  refuse(failure: Error): void;
 }
 
 /**
@@ -94,11 +96,8 @@ export class LargeAnswers {
     attempt: Attempt<Answer>,
   ): Promise<Answer> {
     const { bytesMax, deadline, receiver } = terms;
-    const reservation = await this.#reserveLater(bytesMax, deadline);
+    const reservation = await this.#reserveLater(bytesMax, deadline, receiver);
     try {
-      if (receiver?.signal.aborted === true) {
-        throw new CallAbortedError("the caller gave up before its turn", "not-applied");
-      }
       const budget = new ReservingBudget(bytesMax, 0, () => reservation);
       budget.reservation = reservation;
       return budget.handOver(await attempt(budget, deadline - this.#clock.now()), receiver);
@@ -111,19 +110,27 @@ export class LargeAnswers {
   readonly #reserveNow = (bytes: number): Reservation | undefined =>
     this.#waiting.size === 0 && this.#fits(bytes) ? this.#reserve(bytes) : undefined;
 
-  #reserveLater(bytes: number, deadline: Millis): Promise<Reservation> {
+  #reserveLater(
+    bytes: number,
+    deadline: Millis,
+    receiver: AnswerReceiver | undefined,
+  ): Promise<Reservation> {
     const { waitingMax, waitMs } = this.#limits;
+    if (this.#waiting.size >= waitingMax) this.#removeCancelled();
     if (this.#waiting.size >= waitingMax) throw overloaded();
     return new Promise((resolve, reject) => {
-      const cancel = this.#clock.timer(Math.min(waitMs, deadline - this.#clock.now()), () => {
+      const waitedMs = Math.min(waitMs, deadline - this.#clock.now());
+      const cancel = this.#clock.timer(waitedMs, () => refuse(overloaded()));
+      const refuse = (failure: Error): void => {
+        cancel();
         this.#waiting.delete(waiter);
-        reject(overloaded());
-      });
+        reject(failure);
+      };
       const start = (reservation: Reservation): void => {
         cancel();
         resolve(reservation);
       };
-      const waiter = { bytes, start };
+      const waiter = { bytes, receiver, start, refuse };
       this.#waiting.add(waiter);
       this.#startWaiting();
     });
@@ -161,7 +168,15 @@ export class LargeAnswers {
     return reservation;
   }
 
+  #removeCancelled(): void {
+    for (const { receiver, refuse } of this.#waiting) {
+      if (receiver?.signal.aborted !== true) continue;
+      refuse(new CallAbortedError("the caller gave up before its turn", "not-applied"));
+    }
+  }
+
   #startWaiting(): void {
+    this.#removeCancelled();
     for (const waiter of this.#waiting) {
       if (!this.#fits(waiter.bytes)) return this.#abortOverdue();
       this.#waiting.delete(waiter);
