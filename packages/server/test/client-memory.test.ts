@@ -183,3 +183,30 @@ test.each(Object.entries(STALLED_SENDERS))(
       await kv("Put", { key: bytes(key), value: Buffer.alloc(400_000) });
   },
 );
+
+test("the pings of a WebSocket do not count as an incomplete request", async () => {
+  const requests = new MemoryLimit(1_000);
+  const { target } = await openEdge({ shared: { ...createSharedLimits(), requests } });
+  const client = new RawWebSocket(target, "/v3/watch");
+  await client.waitFor("101 Switching Protocols");
+
+  for (let at = 0; at < 20; at++) {
+    const text = `ping ${at}`.padEnd(100, ".");
+    const head = Uint8Array.of(0x89, 0x80 | text.length, 0, 0, 0, 0);
+    client.socket.write(Buffer.concat([head, Buffer.from(text)]));
+    await client.waitFor(text);
+  }
+
+  client.send('{"create_request":{"key":"YQ=="}}');
+  await client.waitFor('"created":true');
+});
+
+test("a JSON response counts with its own size", async () => {
+  const responses = new MemoryLimit(400_000);
+  const { kv, url } = await openEdge({ shared: { ...createSharedLimits(), responses } });
+  await kv("Put", { key: bytes("a"), value: Buffer.alloc(300_000) });
+
+  const response = await fetch(`${url}/v3/kv/range`, { method: "POST", body: '{"key":"YQ=="}' });
+
+  expect(await response.json()).toHaveProperty("kvs.0.value.length", 400_000);
+});

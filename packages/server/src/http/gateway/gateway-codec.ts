@@ -15,8 +15,8 @@ export interface MethodCodec {
    * @throws Error with the reason if the request is malformed, or OverloadedError
    */
   request(json: unknown): object | Promise<object>;
-  /** Returns the JSON text of a response in pieces. Other calls run between them. */
-  response(message: object): AsyncGenerator<string, void>;
+  /** Returns the JSON text of a response in pieces. Other calls run between them. `onEncoded` gets its size in memory, in bytes. */
+  response(message: object, onEncoded?: (bytes: number) => void): AsyncGenerator<string, void>;
 }
 
 export type GatewayCodec = (method: MethodDefinition<object, object>) => MethodCodec;
@@ -39,7 +39,11 @@ export async function gatewayCodec(): Promise<GatewayCodec> {
     return {
       request: (given) =>
         decodeInSteps(steps(given), given instanceof LongJson ? given.text.length : 0),
-      response: (message) => paced(json.response.piecesOf(method.responseSerialize(message))),
+      response: (message, onEncoded) => {
+        const bytes = method.responseSerialize(message);
+        onEncoded?.(bytes.length);
+        return paced(json.response.piecesOf(bytes));
+      },
     };
   };
 }

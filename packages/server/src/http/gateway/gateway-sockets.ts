@@ -146,6 +146,9 @@ interface SocketParts {
   readonly writer: SocketWriter;
 }
 
+/** The header of a ping or a pong of a client, in bytes (RFC 6455, section 5.2). */
+const CONTROL_HEADER_BYTES = 6;
+
 /** Passes the requests to the handler one by one. While the handler is busy, the node does not read the socket. */
 class SocketReader {
   /** Called when {@link heldBytes} may have fallen. */
@@ -158,18 +161,25 @@ class SocketReader {
   #waiting: Buffer[] = [];
   #isReading = false;
   readonly #decoder = new StringDecoder("utf8");
-  /** What the connection had received when the reader last had no messages, in bytes. */
-  #readBytes = 0;
+  /** What the connection had received when the reader last had no messages, plus later pings and pongs, in bytes. */
+  #readBytes: number;
 
   constructor(socket: WebSocket, parts: SocketParts) {
     this.#socket = socket;
     this.#parts = parts;
     this.#sequence = new JsonSequence(parts.call.requestBytesMax);
+    this.#readBytes = parts.call.request.socket.bytesRead;
+    // A watch may get no further message for months, while its client pings.
+    const skip = ({ length }: Buffer): void => {
+      this.#readBytes += CONTROL_HEADER_BYTES + length;
+    };
+    socket.on("ping", skip).on("pong", skip);
   }
 
   /** The approximate size of the requests that the handler has not got. The library does not report its incomplete message. */
   get heldBytes(): number {
-    return this.#parts.call.request.socket.bytesRead - this.#readBytes + this.#sequence.begunLength;
+    const unread = this.#parts.call.request.socket.bytesRead - this.#readBytes;
+    return Math.max(0, unread) + this.#sequence.begunLength;
   }
 
   received(data: Buffer): void {

@@ -24,9 +24,6 @@ import { JsonSequence, SCANNED_BYTES_MAX } from "./json-sequence.ts";
 /** A gRPC handler that is called with a UnaryCall. This has all members of grpc-js's own call that our handlers use. */
 type Handler = (call: UnaryCall, callback: sendUnaryData<object>) => void;
 
-/** A response that its handler has not encoded counts with this size, in bytes. Handlers encode larger ones. */
-const UNENCODED_BYTES = 1024 * 1024;
-
 interface Exchange {
   readonly request: FastifyRequest;
   readonly reply: FastifyReply;
@@ -62,9 +59,7 @@ export async function serveUnary(
   });
   try {
     const answer = await answerOf(handler as unknown as Handler, call, { ended, abort });
-    return await send(reply, codec.response(answer), () =>
-      unread.set(Buffer.isBuffer(answer) ? answer.length : UNENCODED_BYTES),
-    );
+    return await send(reply, codec.response(answer, unread.set));
   } catch (failure) {
     if (failure instanceof CallFailure) return refuse(reply, failure.status);
     return refuse(reply, statusOfError(failure) ?? unexpectedStatus(failure));
@@ -86,18 +81,16 @@ export function refuse(
 
 /**
  * Encodes the response while sending it, so that the node does not hold all of its JSON in memory for a slow client. Sends
- * bytes, because fastify would add a charset to the content type of a string, and etcd has none. Calls `onLong` if the response has several pieces.
+ * bytes, because fastify would add a charset to the content type of a string, and etcd has none.
  */
 async function send(
   reply: FastifyReply,
   pieces: AsyncGenerator<string, void>,
-  onLong: () => void,
 ): Promise<FastifyReply> {
   const first = await pieces.next();
   const second = await pieces.next();
   reply.header("content-type", JSON_TYPE);
   if (second.done === true) return reply.send(Buffer.from(first.value ?? ""));
-  onLong();
   return reply.send(Readable.from(bytesOf([first.value ?? "", second.value], pieces)));
 }
 
