@@ -67,6 +67,16 @@ export class MessageWriter {
 
   /** Writes any value. */
   field(value: MessageField): this {
+    if (typeof value === "number" && value >>> 0 === value) return this.whole(value);
+    if (typeof value === "boolean") return this.boolean(value);
+    if (typeof value !== "object") return this.#rareNumber(value);
+    if (!Array.isArray(value)) return this.bytes(value as Uint8Array);
+    this.array(value.length);
+    for (const element of value) this.field(element);
+    return this;
+  }
+
+  #rareNumber(value: number | bigint): this {
     // An array of one element has a head of one byte.
     const packed = packFields([value]).subarray(1);
     this.#reserve(packed.length);

@@ -97,7 +97,8 @@ function isPointQuery(query: RangeQuery): boolean {
 /** Encodes one query, without default values at the end. */
 export function queryFields(query: RangeQuery): MessageField[] {
   const flags = (query.keysOnly ? KEYS_ONLY : 0) | (query.countOnly ? COUNT_ONLY : 0);
-  const optional: MessageField[] = [
+  const fields: MessageField[] = [
+    query.key,
     query.rangeEnd,
     flags,
     wholeNumber(query.limit),
@@ -109,10 +110,9 @@ export function queryFields(query: RangeQuery): MessageField[] {
     wholeNumber(query.minCreateRevision),
     wholeNumber(query.maxCreateRevision),
   ];
-  let used = optional.length;
-  while (used > 1 && optional[used - 1] === 0) used -= 1;
-  if (used === 1 && query.rangeEnd.length === 0) used = 0;
-  return [query.key, ...optional.slice(0, used)];
+  while (fields.at(-1) === 0) fields.pop();
+  if (fields.length === 2 && query.rangeEnd.length === 0) fields.pop();
+  return fields;
 }
 
 export function readQuery(value: unknown): RangeQuery {
