@@ -1,16 +1,19 @@
 import { type ByteString, toByteString } from "@holdfast/base";
-import type { DeleteRangeOperation, TxnBranchOperation, TxnOperation } from "../command.ts";
+import type { TxnBranchOperation, TxnOperation } from "../command.ts";
 
 interface DeletedRange {
   readonly from: ByteString;
   readonly to: ByteString;
 }
 
+/** Sorted and without overlaps, for binary search. */
+type Ranges = readonly DeletedRange[];
+
 /** The keys that a list of operations may change, in all branches. */
 interface Touched {
-  readonly puts: Set<ByteString>;
-  /** Sorted and without overlaps, for binary search. */
-  deletes: readonly DeletedRange[];
+  puts: Set<ByteString>;
+  /** A few lists, see {@link fewLists}. */
+  deletes: readonly Ranges[];
 }
 
 /**
@@ -27,17 +30,15 @@ export function hasDuplicateKeys(txn: TxnOperation): boolean {
 
 /** The keys that `operations` change; `undefined` if there is a conflict. */
 function touchedBy(operations: readonly TxnBranchOperation[]): Touched | undefined {
-  const touched: Touched = {
-    puts: new Set(),
-    deletes: mergeRanges(operations.flatMap(deletedRanges)),
-  };
+  const ranges = deletedRanges(operations);
+  const touched: Touched = { puts: new Set(), deletes: ranges.length > 0 ? [ranges] : [] };
   for (const operation of operations) {
     if (operation.kind === "txn" && !addNested(touched, operation)) return undefined;
   }
   for (const operation of operations) {
     if (operation.kind !== "put") continue;
     const key = toByteString(operation.key);
-    if (isTouched(touched, key)) return undefined;
+    if (touched.puts.has(key) || isDeleted(touched, key)) return undefined;
     touched.puts.add(key);
   }
   return touched;
@@ -48,30 +49,50 @@ function addNested(touched: Touched, txn: TxnOperation): boolean {
   const success = touchedBy(txn.success);
   const failure = touchedBy(txn.failure);
   if (success === undefined || failure === undefined) return false;
-  for (const branch of [success, failure]) {
-    for (const key of branch.puts) {
-      if (isTouched(touched, key)) return false;
-    }
+  const puts = merged(success.puts, failure.puts);
+  if (touched.deletes.length > 0) {
+    for (const key of puts) if (isDeleted(touched, key)) return false;
   }
-  for (const key of success.puts) touched.puts.add(key);
-  for (const key of failure.puts) touched.puts.add(key);
+  const count = touched.puts.size + puts.size;
+  touched.puts = merged(touched.puts, puts);
+  if (touched.puts.size < count) return false;
   const deletes = [...success.deletes, ...failure.deletes];
-  if (deletes.length > 0) touched.deletes = mergeRanges([...touched.deletes, ...deletes]);
+  if (deletes.length > 0) touched.deletes = fewLists([...touched.deletes, ...deletes]);
   return true;
 }
 
-function deletedRanges(operation: TxnBranchOperation): readonly DeletedRange[] {
-  return operation.kind === "delete-range" ? rangeOf(operation) : [];
+/** Adds the smaller set to the larger one. Otherwise each level of a deep transaction would copy all keys below it. */
+function merged(one: Set<ByteString>, other: Set<ByteString>): Set<ByteString> {
+  if (one.size < other.size) return merged(other, one);
+  for (const key of other) one.add(key);
+  return one;
 }
 
-function rangeOf({ key, rangeEnd }: DeleteRangeOperation): readonly DeletedRange[] {
-  const from = toByteString(key);
-  const to = rangeEnd.length === 0 ? `${from}\0` : toByteString(rangeEnd);
-  return from < to ? [{ from, to }] : [];
+/** Merges only lists of similar length. With a single list, each nested transaction would sort all earlier deletions again. */
+function fewLists(lists: Ranges[]): readonly Ranges[] {
+  const few: Ranges[] = [];
+  for (let list of lists.sort((a, b) => b.length - a.length)) {
+    while ((few.at(-1)?.length ?? Number.POSITIVE_INFINITY) < 2 * list.length) {
+      list = mergeRanges(list.concat(few.pop() as Ranges));
+    }
+    few.push(list);
+  }
+  return few;
+}
+
+function deletedRanges(operations: readonly TxnBranchOperation[]): Ranges {
+  const ranges: DeletedRange[] = [];
+  for (const operation of operations) {
+    if (operation.kind !== "delete-range") continue;
+    const from = toByteString(operation.key);
+    const to = operation.rangeEnd.length === 0 ? `${from}\0` : toByteString(operation.rangeEnd);
+    if (from < to) ranges.push({ from, to });
+  }
+  return mergeRanges(ranges);
 }
 
 /** Sorts the ranges and merges those that overlap or touch. */
-function mergeRanges(ranges: readonly DeletedRange[]): readonly DeletedRange[] {
+function mergeRanges(ranges: readonly DeletedRange[]): Ranges {
   if (ranges.length < 2) return ranges;
   const merged: DeletedRange[] = [];
   for (const range of ranges.toSorted((a, b) => (a.from < b.from ? -1 : 1))) {
@@ -82,9 +103,12 @@ function mergeRanges(ranges: readonly DeletedRange[]): readonly DeletedRange[] {
   return merged;
 }
 
-function isTouched(touched: Touched, key: ByteString): boolean {
-  if (touched.puts.has(key)) return true;
-  const { deletes } = touched;
+function isDeleted({ deletes }: Touched, key: ByteString): boolean {
+  for (const ranges of deletes) if (contains(ranges, key)) return true;
+  return false;
+}
+
+function contains(deletes: Ranges, key: ByteString): boolean {
   let low = 0;
   let high = deletes.length;
   while (low < high) {
