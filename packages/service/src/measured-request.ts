@@ -1,6 +1,11 @@
-import type { ByteString, Millis } from "@holdfast/base";
+import { type ByteString, type Millis, toByteString } from "@holdfast/base";
 import type { RequestProgress } from "@holdfast/replica";
-import type { Access } from "@holdfast/state-machine";
+import {
+  accessOf,
+  type Operation,
+  type Read,
+  type TxnBranchOperation,
+} from "@holdfast/state-machine";
 
 /** When a request began and ended its phases. */
 export interface RequestTimes extends RequestProgress {
@@ -49,6 +54,24 @@ export interface RequestDescription {
 }
 
 /** Returns the first key that an operation writes, or else the first one that it reads. */
-export function firstKey({ writes, reads }: Access): ByteString | undefined {
+export function firstKey(request: Operation | Read): ByteString | undefined {
+  if ("kind" in request && request.kind === "txn") {
+    // `accessOf` would convert all keys, which takes milliseconds for a large transaction.
+    const key = firstKeyIn(request, "written") ?? firstKeyIn(request, "read");
+    return key && toByteString(key);
+  }
+  const { writes, reads } = accessOf(request);
   return (writes[0] ?? reads[0])?.from;
+}
+
+function firstKeyIn(
+  operation: TxnBranchOperation,
+  use: "written" | "read",
+): Uint8Array | undefined {
+  if (operation.kind === "range") return use === "read" ? operation.query.key : undefined;
+  if (operation.kind !== "txn") return operation.key;
+  let key = use === "read" ? operation.compares[0]?.key : undefined;
+  for (const inner of operation.success) key ??= firstKeyIn(inner, use);
+  for (const inner of operation.failure) key ??= firstKeyIn(inner, use);
+  return key;
 }

@@ -1,6 +1,6 @@
 import { status } from "@grpc/grpc-js";
 import { firstKey, type RequestMeter, type RequestTimes } from "@holdfast/service";
-import { requestedKeys } from "./requested-keys.ts";
+import { requestedOperation } from "./requested-keys.ts";
 
 export type MethodType = "unary" | "server_stream" | "bidi_stream";
 
@@ -103,8 +103,8 @@ export class MethodCalls {
 
   #describe({ request }: MeasuredCall) {
     const method = `${this.name.service}/${this.name.method}`;
-    const access = requestedKeys(`/${method}`, request);
-    return { method, keyOf: () => access && firstKey(access) };
+    const operation = requestedOperation(`/${method}`, request);
+    return { method, keyOf: () => operation && firstKey(operation) };
   }
 
   #measure(seconds: number): void {

@@ -39,12 +39,21 @@ const REQUESTS = {
 
 /** Returns what a request reads and writes; `undefined` if the method touches no keys, or the request is malformed. */
 export function requestedKeys(path: string, request: object | undefined): Access | undefined {
+  const decoded = requestedOperation(path, request);
+  return decoded && accessOf(decoded);
+}
+
+/** Like {@link requestedKeys}, but returns the operation or the read. */
+export function requestedOperation(
+  path: string,
+  request: object | undefined,
+): Operation | Read | undefined {
   const decode = (REQUESTS as Readonly<Record<string, (request: object) => Operation | Read>>)[
     path
   ];
   if (decode === undefined || request === undefined) return undefined;
   try {
-    return accessOf(decode(request));
+    return decode(request);
   } catch {
     return undefined;
   }

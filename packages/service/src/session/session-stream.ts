@@ -28,6 +28,7 @@ import {
   encodeRangeResultsSteps,
   encodeResults,
   needsNoUser,
+  type Operation,
   type OperationLimits,
   pointReadsSteps,
   type RangeAnswer,
@@ -232,10 +233,9 @@ export class SessionStream {
       const bytes = opens ? this.#fencedOpening(batch) : this.#withUser(batch, request.commands);
       const audited = this.#owner.audit?.(batch.operations);
       const caller = this.#callerOf(request, request.commandTraces);
+      const describeBatch = describerOf(batch, request.commands);
       const ended = (why: string | undefined): void =>
-        this.#ports.meter?.ended(caller, "write", count, why, () =>
-          describeBatch(request.commands),
-        );
+        this.#ports.meter?.ended(caller, "write", count, why, describeBatch);
       this.#propose({ bytes, session: this.#session, firstSequence, count }, request, caller).then(
         (results) => {
           if (this.#canReply()) this.#sink.results(firstSequence, encodeResults(results));
@@ -460,13 +460,20 @@ type RequestCaller = RequestTimes &
     readonly signal: { readonly aborted: boolean };
   };
 
-function describeBatch(commands: Uint8Array): RequestDescription {
-  const { operations } = decodeBatch(commands);
-  return {
-    method: `holdfast.v1.Session/${operations[0]?.kind}`,
-    operations: operations.length,
-    keyOf: (at) => operations[at] && firstKey(accessOf(operations[at])),
+/** The result does not keep the decoded batch in memory. It decodes it again, unless a large transaction could make that slow. */
+function describerOf(batch: CommandBatch, commands: Uint8Array): () => RequestDescription {
+  const method = `holdfast.v1.Session/${batch.operations[0]?.kind}`;
+  const count = batch.operations.length;
+  const keys = batch.operations.some(isTxn) ? batch.operations.map(firstKey) : undefined;
+  return () => {
+    if (keys !== undefined) return { method, operations: count, keyOf: (at) => keys[at] };
+    const { operations } = decodeBatch(commands);
+    return { method, operations: count, keyOf: (at) => operations[at] && firstKey(operations[at]) };
   };
+}
+
+function isTxn({ kind }: Operation): boolean {
+  return kind === "txn";
 }
 
 function describeRead(read: Read): RequestDescription {
