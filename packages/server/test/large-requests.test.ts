@@ -1,8 +1,15 @@
+import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
 import { connect } from "node:http2";
-import { status } from "@grpc/grpc-js";
+import { type ServiceDefinition, status } from "@grpc/grpc-js";
+import { silentLogger } from "@holdfast/base";
+import { type NodeConfig, parseClusterConfig } from "@holdfast/config";
 import { encodeMessage } from "@holdfast/grpc-server";
+import { CLIENT_DEFINITION } from "@holdfast/protocol";
+import { freePorts, temporaryDirectory } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
+import { EventLog } from "../src/events/event-log.ts";
+import { Node } from "../src/node.ts";
 import { bytes, openEdge } from "./open-edge.ts";
 
 /** The client runs in this process too, and the machine may be busy. In one step, each of these requests took 60 ms or more. */
@@ -41,6 +48,11 @@ function times<Item>(length: number, item: (at: number) => Item): Item[] {
 }
 
 const key = "YQ==";
+const TXN_HEADERS = {
+  ":method": "POST",
+  ":path": "/etcdserverpb.KV/Txn",
+  "content-type": "application/grpc",
+};
 const TOO_MANY = "etcdserver: too many operations in txn request";
 /** The node decodes all of it, and then refuses the empty operation. The replica of this test would apply it in one step. */
 const NESTED_TXN = {
@@ -81,15 +93,10 @@ timed("a gRPC transaction with 16,000 comparisons does not block the event loop"
   const session = connect(url);
   onTestFinished(() => session.destroy());
   const message = encodeMessage(Buffer.alloc(5 * 16_000, Uint8Array.of(0x0a, 3, 0x1a, 1, 0x61)));
-  const headers = {
-    ":method": "POST",
-    ":path": "/etcdserverpb.KV/Txn",
-    "content-type": "application/grpc",
-  };
 
   const longest = await longestMs(async () => {
     const response = await new Promise((resolve) => {
-      session.request(headers).on("response", resolve).end(message);
+      session.request(TXN_HEADERS).on("response", resolve).end(message);
     });
     expect(response).toMatchObject({
       "grpc-status": String(status.INVALID_ARGUMENT),
@@ -98,6 +105,72 @@ timed("a gRPC transaction with 16,000 comparisons does not block the event loop"
   });
 
   expect(longest).toBeLessThan(ITERATION_MS_MAX);
+});
+
+/** Starts a whole node, because the replica of `openEdge` applies an entry in one step. Returns its URL. */
+async function startNode(): Promise<string> {
+  const directory = await temporaryDirectory();
+  onTestFinished(() => directory.remove());
+  const [client, peer] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
+  const nodes = [{ id: "n1", client, peer, data: directory.path }];
+  const config = parseClusterConfig(JSON.stringify({ cluster: "test", nodes }), "cluster.yaml");
+  const events = new EventLog("n1", silentLogger);
+  const node = await Node.open({
+    config,
+    settings: () => config,
+    node: config.nodes[0] as NodeConfig,
+    bootstrap: true,
+    logger: silentLogger,
+    events,
+    requestStop: () => undefined,
+  });
+  onTestFinished(() => node.stop().then(() => events.close()));
+  await node.start(peer as string);
+  await expect.poll(() => node.replica.status().role, { timeout: 10_000 }).toBe("leader");
+  return `http://${client}`;
+}
+
+/** 7,686 operations, nearly as many as the size limit allows. */
+function largestTxn(operation: (key: string) => object): object {
+  const branch = (prefix: string) => times(63, (at) => operation(btoa(`${prefix}/${at}`)));
+  const nested = (at: number) => ({ success: branch(`s${at}`), failure: branch(`f${at}`) });
+  return { success: times(61, (at) => ({ request_txn: nested(at) })) };
+}
+
+function inLevels(levels: number, txn: object): object {
+  return levels === 0 ? txn : inLevels(levels - 1, { success: [{ request_txn: txn }] });
+}
+
+const DEEP_TXN = inLevels(68, {
+  success: times(19, (outer) => ({
+    request_txn: {
+      success: times(20, (inner) => ({
+        request_txn: {
+          success: times(19, (at) => ({ request_put: { key: btoa(`${outer}/${inner}/${at}`) } })),
+        },
+      })),
+    },
+  })),
+});
+
+timed.each([
+  ["puts", largestTxn((key) => ({ request_put: { key, prev_kv: true } }))],
+  ["deletions", largestTxn((key) => ({ request_delete_range: { key } }))],
+  ["ranges", largestTxn((key) => ({ request_range: { key, limit: 1 } }))],
+  ["puts below 70 levels", DEEP_TXN],
+])("a valid transaction with 7,000 %s does not block the event loop", async (_, txn) => {
+  const session = connect(await startNode());
+  onTestFinished(() => session.destroy());
+  const { Txn } = CLIENT_DEFINITION["etcdserverpb.KV"] as ServiceDefinition;
+  const message = encodeMessage(Txn?.requestSerialize(txn) as Buffer);
+  const run = async (): Promise<void> => {
+    const [trailers] = await once(session.request(TXN_HEADERS).end(message).resume(), "trailers");
+    expect(trailers["grpc-status"]).toBe(String(status.OK));
+  };
+  // Until the code is compiled.
+  for (let round = 0; round < 4; round++) await run();
+
+  expect(await longestMs(run)).toBeLessThan(ITERATION_MS_MAX);
 });
 
 test("a transaction with thousands of operations runs all of them in order", async () => {

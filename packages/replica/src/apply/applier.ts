@@ -192,7 +192,8 @@ class EntryGroups {
     const taken: PreparedEntry[] = [];
     let keys = 0;
     for (let next = at; next < entries.length; next++) {
-      if (taken.length > 0 && (keys >= GROUP_KEYS_MAX || this.#slices.checkOver())) break;
+      // The first check starts the slice, so that the time for decoding counts too.
+      if ((this.#slices.checkOver() || keys >= GROUP_KEYS_MAX) && taken.length > 0) break;
       const entry = entries[next] as Entry;
       const prepared = entry.kind === "commands" ? this.#machine.prepare(entry.payload) : undefined;
       keys += prepared?.keys.size ?? 0;

@@ -33,20 +33,21 @@ type LargeMethod = (typeof LARGE_KV_RESPONSES)[number];
 export function isLarge(result: RangeResult | DeleteRangeResult | TxnResult): boolean {
   let pairs = 0;
   let bytes = 0;
-  const add = (kvs: readonly KeyValue[]): void => {
+  // Both functions return whether the result is large. They stop then, because each level of a transaction is checked again.
+  const add = (kvs: readonly KeyValue[]): boolean => {
     pairs += kvs.length;
+    if (pairs > PAIRS_PER_STEP) return true;
     for (const { key, value } of kvs) bytes += key.length + value.length;
+    return bytes > BYTES_PER_STEP;
   };
-  const addStep = (step: TxnResult["responses"][number]): void => {
+  const addStep = (step: TxnResult["responses"][number]): boolean => {
     pairs += PAIRS_PER_RESPONSE;
-    if (step.kind === "range") add(step.range.kvs);
-    else if (step.kind === "delete-range") add(step.prevKvs);
-    else if (step.kind === "txn") step.responses.forEach(addStep);
-    else if (step.prevKv !== undefined) add([step.prevKv]);
+    if (step.kind === "range") return add(step.range.kvs);
+    if (step.kind === "delete-range") return add(step.prevKvs);
+    if (step.kind === "txn") return pairs > PAIRS_PER_STEP || step.responses.some(addStep);
+    return add(step.prevKv === undefined ? [] : [step.prevKv]);
   };
-  if (!("kind" in result)) add(result.kvs);
-  else addStep(result);
-  return pairs > PAIRS_PER_STEP || bytes > BYTES_PER_STEP;
+  return "kind" in result ? addStep(result) : add(result.kvs);
 }
 
 /**
