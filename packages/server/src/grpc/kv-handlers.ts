@@ -26,6 +26,7 @@ import {
 } from "@holdfast/protocol";
 import { type Headers, type KvService, whyUnstreamable } from "@holdfast/service";
 import {
+  isReadOnlyTxn,
   isReadRefusal,
   type OperationResult,
   type RangeAnswer,
@@ -35,6 +36,7 @@ import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { isLarge, LargeKvResponse } from "./large-kv-responses.ts";
 import { RefusedCallError, serverStream } from "./server-stream.ts";
 import { refusalOf, unaryCall } from "./unary-call.ts";
+import { WriteAnswers } from "./write-answers.ts";
 
 export interface KvParts {
   readonly kv: KvService;
@@ -55,7 +57,7 @@ export function kvHandlers(
 ): Served & UntypedServiceImplementation {
   const { kv, headers, ledger, logger } = parts;
   const header = (revision: number): WireHeader => encodeHeader(headers.at(revision));
-  const { encodeRangeIfLarge, encodeResultIfLarge } = encodersOfLarge({
+  const { encodeRangeIfLarge, encodeReadsIfLarge, encodeResultIfLarge } = encodersOfLarge({
     service,
     header,
   });
@@ -111,9 +113,11 @@ export function kvHandlers(
       logger,
       serve: (request, context) => {
         const serializable = isSerializableTxn(request);
-        const result = kv.txn(decodeTxn(request), { ...context, serializable });
+        const txn = decodeTxn(request);
+        const result = kv.txn(txn, { ...context, serializable });
+        const encode = isReadOnlyTxn(txn) ? encodeReadsIfLarge : encodeResultIfLarge;
         return result instanceof Promise
-          ? result.then<OperationResult | ReadRefusal | Buffer>(encodeResultIfLarge)
+          ? result.then<OperationResult | ReadRefusal | Buffer>(encode)
           : result;
       },
       refusal: (result) => (Buffer.isBuffer(result) ? undefined : refusalOf(result)),
@@ -146,19 +150,24 @@ function encodersOfLarge(parts: {
 }) {
   const { service, header } = parts;
   const large = new LargeKvResponse(service);
+  const writes = new WriteAnswers();
   return {
     encodeRangeIfLarge: (answer: RangeAnswer): RangeAnswer | Promise<Buffer> =>
       isReadRefusal(answer) || !isLarge(answer)
         ? answer
         : large.range(header(answer.revision), answer),
+    encodeReadsIfLarge: (result: OperationResult | ReadRefusal) =>
+      result.kind === "txn" && isLarge(result)
+        ? large.txn(header(result.revision), result)
+        : result,
     encodeResultIfLarge: <Result extends OperationResult | ReadRefusal>(
       result: Result,
-    ): Result | Promise<Buffer> => {
+    ): Result | OperationResult | Promise<Buffer> => {
       if (result.kind === "txn" && isLarge(result)) {
-        return large.txn(header(result.revision), result);
+        return writes.encode(result, () => large.txn(header(result.revision), result));
       }
       if (result.kind === "delete-range" && isLarge(result)) {
-        return large.deleteRange(header(result.revision), result);
+        return writes.encode(result, () => large.deleteRange(header(result.revision), result));
       }
       return result;
     },
