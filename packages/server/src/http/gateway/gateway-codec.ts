@@ -42,7 +42,7 @@ export async function gatewayCodec(): Promise<GatewayCodec> {
       response: (message, onEncoded) => {
         const bytes = method.responseSerialize(message);
         onEncoded?.(bytes.length);
-        return paced(json.response.piecesOf(bytes));
+        return paced(json.response.piecesOf(bytes), bytes.length > SMALL_RESPONSE_BYTES);
       },
     };
   };
@@ -50,13 +50,15 @@ export async function gatewayCodec(): Promise<GatewayCodec> {
 
 type Json = Parameters<JsonMethod["request"]["encode"]>[0];
 
-/** Most responses have one piece, and never wait. */
-async function* paced(pieces: Iterable<string>): AsyncGenerator<string, void> {
-  let isFirst = true;
+/** A response up to this size never waits for a slice, in bytes. Its JSON takes about a millisecond. */
+const SMALL_RESPONSE_BYTES = 16 * 1024;
+
+/** Waits before the first piece too, because the handler of a large response has used this iteration already. */
+async function* paced(pieces: Iterable<string>, isLarge: boolean): AsyncGenerator<string, void> {
+  if (isLarge) await SLICES.pause();
   for (const piece of pieces) {
-    if (!isFirst && SLICES.isOver) await SLICES.next();
-    isFirst = false;
     yield piece;
+    if (isLarge) await SLICES.pause();
   }
 }
 
