@@ -6,13 +6,13 @@ import { type MethodDefinition, type ServiceDefinition, status } from "@grpc/grp
 import { encodeMessage, MemoryLimit } from "@holdfast/grpc-server";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { LARGE_ANSWER_LIMITS } from "@holdfast/service";
-import { encodeQueries, pointQuery } from "@holdfast/state-machine";
+import { encodeQueries, type Operation, pointQuery } from "@holdfast/state-machine";
 import { expect, onTestFinished, test } from "vitest";
 import type { ClientEdgeOptions } from "../src/client-edge.ts";
 import { createSharedLimits } from "../src/client-port/shared-limits.ts";
 import { bytes, openEdge } from "./open-edge.ts";
 import { RawWebSocket } from "./raw-web-socket.ts";
-import { SESSION, started, valuesOf } from "./session-call.ts";
+import { commands, inSession, put, resultsOf, SESSION, started, valuesOf } from "./session-call.ts";
 
 const VALUE = Buffer.alloc(1_000_000, "x");
 /** More than the operating system buffers for a client that does not read. */
@@ -144,6 +144,21 @@ test.each(READERS)(
     await untilClosed(stalled);
   },
 );
+
+test("the large result of a write arrives whole on a session stream", async () => {
+  const { kv, session } = await openEdge();
+  await kv("Put", { key: bytes("a"), value: VALUE });
+  const stream = await inSession(session());
+
+  stream.send({
+    request: { commands: commands(2, { ...put("a", ""), prevKv: true } as Operation) },
+  });
+
+  const reply = await stream.next();
+  expect(reply.results?.first_sequence).toBe("2");
+  const [result] = resultsOf(reply);
+  expect(result?.kind === "put" && VALUE.equals(result.prevKv?.value as Uint8Array)).toBe(true);
+});
 
 const PART = " ".repeat(1_000_000);
 

@@ -39,25 +39,26 @@ type Call = ServerDuplexStream<SessionFrame__Output, SessionReply>;
 /** Replies that the client has not read, in bytes. Above this size the node stops reading the stream. */
 const OUTBOX_BYTES_MAX = 8 * 1024 * 1024;
 
-/** The serializer copies the results of reads up to this size, in bytes. */
+/** The serializer copies results up to this size, in bytes. */
 const COPIED_BYTES_MAX = 256 * 1024;
-/** The numbers of the fields `SessionReply.read_results` and `SessionReadResults.results`. */
-const READ_RESULTS = 3;
+/** The numbers of the fields of `SessionReply` that have results, and of the field `results` in both. */
+const REPLY_FIELDS = { results: 2, read_results: 3 } as const;
 const RESULTS = 2;
 
-/** Lets the service send large results of reads without a copy, which would block the event loop for 2 ms per MB. */
+/** Lets the service send large results without a copy, which would block the event loop for 2 ms per MB. */
 export function withoutLargeCopies(service: ServiceDefinition): ServiceDefinition {
   const open = service["Open"] as MethodDefinition<object, SessionReply>;
   const responseSerialize = (reply: SessionReply): Buffer | readonly Buffer[] => {
-    const results = reply.read_results?.results as Uint8Array | undefined;
+    const name = reply.results ? "results" : "read_results";
+    const results = reply[name]?.results as Uint8Array | undefined;
     if (results === undefined || results.length <= COPIED_BYTES_MAX) {
       return open.responseSerialize(reply);
     }
-    const { results: _, ...numbers } = reply.read_results ?? {};
+    const { results: _, ...numbers } = reply[name] ?? {};
     // The numbers are short, so the tag and the length before them have one byte each.
-    const head = open.responseSerialize({ read_results: numbers }).subarray(2);
+    const head = open.responseSerialize({ [name]: numbers }).subarray(2);
     const bytes = Buffer.from(results.buffer, results.byteOffset, results.length);
-    return nested(READ_RESULTS, [head, ...nested(RESULTS, [bytes])]);
+    return nested(REPLY_FIELDS[name], [head, ...nested(RESULTS, [bytes])]);
   };
   return { ...service, Open: { ...open, responseSerialize } } as ServiceDefinition;
 }

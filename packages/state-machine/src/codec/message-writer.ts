@@ -24,6 +24,12 @@ export class MessageWriter {
     return this.#at;
   }
 
+  /** Makes room for about `bytes` more, so that a large value is not copied each time the buffer grows. */
+  expect(bytes: number): this {
+    this.#reserve(bytes);
+    return this;
+  }
+
   /** Starts an array. Its `length` elements must follow. */
   array(length: number): this {
     this.#reserve(0);

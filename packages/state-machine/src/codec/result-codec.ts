@@ -2,6 +2,7 @@ import type { ApplyFailure } from "../command.ts";
 import type { KeyValue, RangeResult } from "../query.ts";
 import { compactedRefusal, futureRefusal, type ReadRefusal } from "../refusal.ts";
 import type { OperationResult, RangeOperationResult, TxnResult } from "../result.ts";
+import { resultBytes } from "../sessions/entry-results.ts";
 import { alarmResultFields, readAlarmResult } from "./alarm-codec.ts";
 import { isLeaseResult, leaseResultFields, readLeaseResult } from "./lease-codec.ts";
 import {
@@ -106,7 +107,7 @@ export function encodeResults(results: readonly OperationResult[]): Uint8Array {
   for (const result of results) {
     if (result.kind === "put" && result.prevKv === undefined) {
       writer.array(2).whole(PUT).whole(result.revision);
-    } else writer.field(resultFields(result));
+    } else writer.expect(resultBytes(result)).field(resultFields(result));
   }
   return writer.finish();
 }
