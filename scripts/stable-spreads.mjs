@@ -1,7 +1,7 @@
 import { parseSync, Visitor } from "rolldown/utils";
 
 /**
- * Rewrites each `{ ...a, b }` of a script as `{ ...null, ...a, b }`, which has the same value (decision 12).
+ * Rewrites each `{ ...a, b }` of a script as `{ ...null, ...a, b }`, which has the same value (decision 44).
  *
  * Node 20 clones the first object of such a literal, and gives the clone a new hidden class each time that it adds a property.
  * That takes a microsecond, and every function that reads the object misses its inline caches.

@@ -54,6 +54,12 @@ export class Raft {
     return nextDeadline(this.#state);
   }
 
+  /** Whether this member leads and has entries that are not yet both committed and on its disk. */
+  get hasEntriesUnderWay(): boolean {
+    const { role, log } = this.#state;
+    return role.kind === "leader" && log.applicable < log.last.index;
+  }
+
   /** Entries from memory; `undefined` if the caller must read them from the log on disk. */
   entriesInMemory(from: LogIndex, to: LogIndex, bytesMax: number): readonly Entry[] | undefined {
     return this.#state.log.slice(from, to, bytesMax);

@@ -53,7 +53,10 @@ export function stateParts(
     published: ({ revision }: PublishedRevisions) => published(revision),
     clock: time,
     eventLoop: time,
-    options: resolveReplicaOptions({ raft: resolveRaftOptions(), state: { ...STATE_LIMITS, flushDelayMs: 50 } }),
+    options: resolveReplicaOptions({
+      raft: resolveRaftOptions(),
+      state: { ...STATE_LIMITS, flushDelayMs: 50 },
+    }),
     logger: silentLogger,
     openEngine: (directory: string) => disk.openEngine(directory),
     clusterVersionAt: () => NEWEST_LEVEL,

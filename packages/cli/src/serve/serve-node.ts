@@ -144,7 +144,7 @@ const INTERRUPT_BUDGET = 16_000;
 
 /**
  * Lets Node 20 optimize functions after a quarter of the calls. It lacks the quick optimizer of later versions (Maglev), so the
- * code that runs once for each log entry would stay slow for tens of thousands of entries.
+ * code that runs once for each log entry would stay slow for tens of thousands of entries (decision 44).
  */
 function optimizeEarlier(): void {
   if (process.versions.v8.startsWith("11."))

@@ -1,5 +1,6 @@
 import { type Cancel, type Clock, type EventLoop, type MemberId, RenewedMap } from "@holdfast/base";
 import type { Effects, Input, Outcome, Raft, RaftStatus, Token } from "@holdfast/raft";
+import { GroupCommit } from "./group-commit.ts";
 
 export interface CoreLoopParts {
   readonly self: MemberId;
@@ -24,6 +25,7 @@ export class CoreLoop {
   leader: MemberId | undefined;
   readonly #parts: CoreLoopParts;
   readonly #requests = new RenewedMap<Token, (outcome: Outcome) => void>();
+  readonly #group = new GroupCommit();
   #lastToken: Token = 0;
   #inputs: Input[] = [];
   #isScheduled = false;
@@ -49,7 +51,8 @@ export class CoreLoop {
 
   enqueue(input: Input): void {
     if (this.#isStopped) return;
-    this.#inputs.push(input);
+    if (input.kind !== "propose") this.#inputs.push(input);
+    else for (const proposal of input.proposals) this.#group.add(proposal);
     if (this.#isScheduled) return;
     this.#isScheduled = true;
     this.#parts.eventLoop.defer(() => this.#run());
@@ -86,6 +89,8 @@ export class CoreLoop {
     try {
       const now = clock.now();
       for (const input of inputs) raft.step(now, input);
+      const proposals = this.#group.take(now, raft.hasEntriesUnderWay);
+      if (proposals.length > 0) raft.step(now, { kind: "propose", proposals });
       if (now >= raft.nextDeadline()) raft.step(now, { kind: "tick" });
       const effects = raft.takeEffects();
       if (effects !== undefined) carryOut(effects);
@@ -99,7 +104,7 @@ export class CoreLoop {
   /** Leaves an earlier timer as it is: one needless tick costs less than a new timer per message. */
   #setTimer(): void {
     const { raft, clock } = this.#parts;
-    const at = raft.nextDeadline();
+    const at = Math.min(raft.nextDeadline(), this.#group.deadline);
     if (this.#timerAt <= at) return;
     this.#cancelTimer();
     this.#timerAt = at;
