@@ -12,8 +12,11 @@ import { EventLog } from "../src/events/event-log.ts";
 import { Node } from "../src/node.ts";
 import { bytes, openEdge } from "./open-edge.ts";
 
-/** The client runs in this process too, and the machine may be busy. In one step, each of these requests took 60 ms or more. */
-const ITERATION_MS_MAX = 20;
+/**
+ * These requests take 4 to 13 ms at a time, and took 50 ms or more in one step. The limit leaves room for a machine that is
+ * half as fast, and for the client, which runs in this process too.
+ */
+const ITERATION_MS_MAX = 40;
 const SCHEDSTAT = "/proc/thread-self/schedstat";
 const timed = test.skipIf(!existsSync(SCHEDSTAT));
 
