@@ -43,6 +43,7 @@ import { GrpcHealth } from "./grpc/grpc-health.ts";
 import { createGrpcServices } from "./grpc/grpc-server.ts";
 import { KeepAliveStreams } from "./grpc/keep-alive-streams.ts";
 import { OverloadedMethods } from "./grpc/overloaded-methods.ts";
+import { WriteAnswers } from "./grpc/write-answers.ts";
 import { createHttpServers } from "./http/http-server.ts";
 import { MetricsPort } from "./http/metrics-port.ts";
 import { NodeCertificates } from "./node-certificates.ts";
@@ -181,12 +182,14 @@ export class ClientEdge {
     const calls = new ReplicaCalls({ clock, replica, limits: admissionLimits, answerLimits });
     this.#admission = calls.admission;
     const limits = this.#options.operationLimits ?? DEFAULT_OPERATION_LIMITS;
+    const writeAnswers = new WriteAnswers();
     this.#sessions = new SessionService({
       ...this.#ports,
       calls,
       operationLimits: limits,
       limits: SESSION_LIMITS,
       meter: this.#meter,
+      encode: (results) => writeAnswers.encodeBatch(results),
     });
     this.#watches = new WatchService(this.#ports);
     const kv = new KvService({ replica, calls, limits, layout });
@@ -195,6 +198,7 @@ export class ClientEdge {
       ...this.#ports,
       certificates,
       calls,
+      writeAnswers,
       kv,
       lease,
       ...createClaimServices({ kv, lease, watches: this.#watches }),

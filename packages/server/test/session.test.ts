@@ -42,6 +42,20 @@ describe("a session", () => {
     });
   });
 
+  test("returns a result that it encodes in slices, also if the client has ended the stream", async () => {
+    const stream = await inSession(client);
+    const value = "v".repeat(1_000_000);
+    stream.send({ request: { commands: commands(2, put("a", value)) } });
+    await stream.next();
+
+    const replacing = { ...put("a", "new"), prevKv: true };
+    stream.send({ request: { commands: commands(3, replacing) } });
+    stream.end();
+    const [result] = resultsOf(await stream.next());
+
+    expect(result?.kind === "put" && result.prevKv?.value.length).toBe(value.length);
+  });
+
   test("writes the commands of a request as one entry and returns a result for each", async () => {
     const stream = await inSession(client);
     const before = replica.counts.entries;

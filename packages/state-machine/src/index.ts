@@ -18,6 +18,7 @@ export {
   decodeResults,
   encodeRangeResults,
   encodeResults,
+  encodeResultsInSteps,
   isReadRefusal,
   type RangeAnswer,
 } from "./codec/result-codec.ts";
@@ -94,7 +95,7 @@ export {
   type RowLayout,
   rowLayout,
 } from "./rows/row-layout.ts";
-export { resultBytes } from "./sessions/entry-results.ts";
+export { resultBytes, storedResult } from "./sessions/entry-results.ts";
 export { SESSIONS_MAX } from "./sessions/session-table.ts";
 export { StateMachine } from "./state-machine.ts";
 export type { StateMachineOptions } from "./state-machine-options.ts";

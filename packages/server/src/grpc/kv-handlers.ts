@@ -36,13 +36,14 @@ import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { isLarge, LargeKvResponse } from "./large-kv-responses.ts";
 import { RefusedCallError, serverStream } from "./server-stream.ts";
 import { refusalOf, unaryCall } from "./unary-call.ts";
-import { WriteAnswers } from "./write-answers.ts";
+import type { WriteAnswers } from "./write-answers.ts";
 
 export interface KvParts {
   readonly kv: KvService;
   readonly headers: Headers;
   readonly ledger: CallLedger;
   readonly logger: Logger;
+  readonly writeAnswers: WriteAnswers;
 }
 
 type RangeResponse = ReturnType<typeof encodeRange>;
@@ -60,6 +61,7 @@ export function kvHandlers(
   const { encodeRangeIfLarge, encodeReadsIfLarge, encodeResultIfLarge } = encodersOfLarge({
     service,
     header,
+    writes: parts.writeAnswers,
   });
   return {
     Range: unaryCall({
@@ -147,10 +149,10 @@ export function kvHandlers(
 function encodersOfLarge(parts: {
   readonly service: ServiceDefinition;
   readonly header: (revision: number) => WireHeader;
+  readonly writes: WriteAnswers;
 }) {
-  const { service, header } = parts;
+  const { service, header, writes } = parts;
   const large = new LargeKvResponse(service);
-  const writes = new WriteAnswers();
   return {
     encodeRangeIfLarge: (answer: RangeAnswer): RangeAnswer | Promise<Buffer> =>
       isReadRefusal(answer) || !isLarge(answer)

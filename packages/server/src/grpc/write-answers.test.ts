@@ -1,4 +1,4 @@
-import type { OperationResult } from "@holdfast/state-machine";
+import { decodeResults, encodeResults, type OperationResult } from "@holdfast/state-machine";
 import { expect, test } from "vitest";
 import { WriteAnswers } from "./write-answers.ts";
 
@@ -23,4 +23,42 @@ test("a result is replaced by its revision only while others use the memory", as
 
   await expect(answers.encode(RESULT, () => Promise.reject(new Error("bug")))).rejects.toThrow();
   expect(await encode()).toBe(ENCODED);
+});
+
+const PAIRS = Array.from({ length: 5_000 }, (_, at) => ({ ...PAIR, lease: BigInt(at % 2) }));
+const DELETION = { ...RESULT, deleted: PAIRS.length, prevKvs: PAIRS } as const;
+const RANGE = { revision: 2 ** 40, count: 9_000, more: true, kvs: PAIRS };
+const PUT = { kind: "put", revision: 4, prevKv: PAIR } as const;
+const BATCH: readonly OperationResult[] = [
+  PUT,
+  DELETION,
+  { kind: "compact", revision: 4 },
+  {
+    kind: "txn",
+    revision: 5,
+    succeeded: true,
+    responses: [
+      { kind: "range", range: RANGE },
+      {
+        kind: "txn",
+        revision: 5,
+        succeeded: false,
+        responses: [{ ...DELETION, prevKvs: [] }, PUT],
+      },
+    ],
+  },
+];
+
+test("the large results of a batch are encoded in later iterations, to the same bytes", async () => {
+  const encoding = new WriteAnswers().encodeBatch(BATCH);
+
+  expect(encoding).toBeInstanceOf(Promise);
+  expect(Buffer.from(await encoding).equals(encodeResults(BATCH))).toBe(true);
+});
+
+test("without memory, only the large results of a batch are replaced", async () => {
+  const encoded = await new WriteAnswers(1_000_000).encodeBatch(BATCH);
+
+  const kinds = decodeResults(encoded).map(({ kind }) => kind);
+  expect(kinds).toEqual(["put", "answer-gone", "compact", "answer-gone"]);
 });

@@ -1,7 +1,16 @@
-import { type OperationResult, resultBytes } from "@holdfast/state-machine";
+import {
+  encodeResults,
+  encodeResultsInSteps,
+  type OperationResult,
+  resultBytes,
+  storedResult,
+} from "@holdfast/state-machine";
+import { SLICES } from "../requests/shared-slices.ts";
 
 /** Maximum size of the large results of writes that are being encoded, in bytes. The results of two entries always fit. */
 const ENCODING_BYTES_MAX = 512 * 1024 * 1024;
+/** The results of a batch of the SDK are encoded in one step up to this size, in bytes. */
+const ONE_STEP_BYTES_MAX = 256 * 1024;
 
 /**
  * Limits the memory of the results of writes while they are encoded. A write cannot wait for memory as a read does, because the
@@ -21,11 +30,31 @@ export class WriteAnswers {
     encode: () => Promise<Buffer>,
   ): OperationResult | Promise<Buffer> {
     const bytes = resultBytes(result);
-    if (this.#bytes + bytes > this.#bytesMax)
-      return { kind: "answer-gone", revision: result.revision };
+    return this.#withMemory(bytes, encode) ?? { kind: "answer-gone", revision: result.revision };
+  }
+
+  /** Encodes the results of a batch of the SDK. If they do not fit, the large ones get only their revision. */
+  encodeBatch(results: readonly OperationResult[]): Uint8Array | Promise<Uint8Array> {
+    const bytes = results.reduce((sum, result) => sum + resultBytes(result), 0);
+    if (bytes <= ONE_STEP_BYTES_MAX) return encodeResults(results);
+    const encoding = this.#withMemory(bytes, () => inSlices(encodeResultsInSteps(results, bytes)));
+    return encoding ?? encodeResults(results.map(storedResult));
+  }
+
+  /** Returns `undefined` if `bytes` do not fit. */
+  #withMemory<Bytes>(bytes: number, encode: () => Promise<Bytes>): Promise<Bytes> | undefined {
+    if (this.#bytes + bytes > this.#bytesMax) return undefined;
     this.#bytes += bytes;
     return encode().finally(() => {
       this.#bytes -= bytes;
     });
+  }
+}
+
+async function inSlices(steps: Iterator<void, Uint8Array>): Promise<Uint8Array> {
+  for (;;) {
+    await SLICES.pause();
+    const step = steps.next();
+    if (step.done === true) return step.value;
   }
 }

@@ -30,6 +30,7 @@ import {
   needsNoUser,
   type Operation,
   type OperationLimits,
+  type OperationResult,
   pointReadsSteps,
   type RangeAnswer,
   type RangeQuery,
@@ -71,6 +72,12 @@ export interface SessionPorts {
   readonly layout: RowLayout;
   /** Optional: without it, requests are not measured. */
   readonly meter?: Pick<RequestMeter, "ended">;
+  /**
+   * Encodes the results of a batch. Returns a promise if that takes several event-loop iterations.
+   *
+   * @default encodeResults, in one step
+   */
+  readonly encode?: (results: readonly OperationResult[]) => Uint8Array | Promise<Uint8Array>;
 }
 
 interface StreamOwner {
@@ -236,9 +243,12 @@ export class SessionStream {
       const describeBatch = describerOf(batch, request.commands);
       const ended = (why: string | undefined): void =>
         this.#ports.meter?.ended(caller, "write", count, why, describeBatch);
+      const { encode = encodeResults } = this.#ports;
       this.#propose({ bytes, session: this.#session, firstSequence, count }, request, caller).then(
-        (results) => {
-          if (this.#canReply()) this.#sink.results(firstSequence, encodeResults(results));
+        async (results) => {
+          const encoding = encode(results);
+          const encoded = encoding instanceof Promise ? await encoding : encoding;
+          if (this.#canReply()) this.#sink.results(firstSequence, encoded);
           this.#settle(inFlight);
           audited?.(results);
           ended(undefined);

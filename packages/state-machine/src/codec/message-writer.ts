@@ -91,8 +91,13 @@ export class MessageWriter {
     return this;
   }
 
+  /** The message, as a view of a buffer that may be much larger. */
+  written(): Uint8Array {
+    return this.#bytes.subarray(0, this.#at);
+  }
+
   finish(): Uint8Array {
-    const written = this.#bytes.subarray(0, this.#at);
+    const written = this.written();
     return this.#at < this.#bytes.length * WORTH_KEEPING ? written.slice() : written;
   }
 

@@ -11,6 +11,7 @@ import {
   encodeRangeResults,
   encodeRangeResultsSteps,
   encodeResults,
+  encodeResultsInSteps,
   isReadRefusal,
   MalformedCommandError,
   type OperationResult,
@@ -62,6 +63,17 @@ const shapes = fc.array(
   ),
   { maxLength: 20 },
 );
+
+test("a step encodes at most 1,000 pairs of a write's result, or about 1 MiB", () => {
+  const stepsFor = (shape: { pairs: number; bytes: number }): number => {
+    const prevKvs = rangeOf(shape).kvs;
+    const deletion = { kind: "delete-range", revision: 2, deleted: shape.pairs, prevKvs } as const;
+    return [...encodeResultsInSteps([deletion], 0)].length;
+  };
+
+  expect(stepsFor({ pairs: 10_000, bytes: 1 })).toBe(10);
+  expect(stepsFor({ pairs: 40, bytes: 300_000 })).toBe(10);
+});
 
 test("encoding in slices gives the same bytes, and no slice is long", () => {
   fc.assert(

@@ -112,6 +112,56 @@ export function encodeResults(results: readonly OperationResult[]): Uint8Array {
   return writer.finish();
 }
 
+/** Between two pauses, {@link encodeResultsInSteps} writes this many pairs and results, or this many bytes. */
+const PARTS_PER_STEP = 1_000;
+const BYTES_PER_STEP = 1024 * 1024;
+
+/** Like {@link encodeResults}, for results of about `bytes` that take long to encode. It yields between steps (decision 4). */
+export function* encodeResultsInSteps(
+  results: readonly OperationResult[],
+  bytes: number,
+): Generator<void, Uint8Array> {
+  const writer = new MessageWriter(bytes, resultsVersion(results)).array(results.length);
+  let parts = 0;
+  let stepEnd = BYTES_PER_STEP;
+  for (const _ of writeResults(writer, results)) {
+    if (++parts < PARTS_PER_STEP && writer.length < stepEnd) continue;
+    parts = 0;
+    stepEnd = writer.length + BYTES_PER_STEP;
+    yield;
+  }
+  return writer.written();
+}
+
+/** Writes the same as {@link resultFields} returns, and yields after each pair and each result. */
+function* writeResults(
+  writer: MessageWriter,
+  results: readonly (OperationResult | RangeOperationResult)[],
+): Generator<void, void> {
+  for (const result of results) {
+    if (result.kind === "txn") {
+      writer.array(4).whole(TXN).whole(result.revision).boolean(result.succeeded);
+      yield* writeResults(writer.array(result.responses.length), result.responses);
+    } else if (result.kind === "range") {
+      writer.array(2).whole(RANGE).array(4);
+      for (const field of rangeHead(result.range)) writer.field(field);
+      yield* writePairs(writer, result.range.kvs);
+    } else if (result.kind === "delete-range" && result.prevKvs.length > 0) {
+      writer.array(4).whole(DELETE_RANGE).whole(result.revision).whole(result.deleted);
+      yield* writePairs(writer, result.prevKvs);
+    } else writer.field(resultFields(result));
+    yield;
+  }
+}
+
+function* writePairs(writer: MessageWriter, pairs: readonly KeyValue[]): Generator<void, void> {
+  writer.array(pairs.length);
+  for (const pair of pairs) {
+    writer.field(keyValueFields(pair));
+    yield;
+  }
+}
+
 /**
  * Decodes the results of a batch. Keys and values are views of `bytes`.
  *
