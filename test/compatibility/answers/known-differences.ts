@@ -218,6 +218,13 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     why: "Decoding it would block all other clients. Not compared.",
   },
   {
+    where: "Many reads at once whose answers have more than 2 MiB",
+    etcd: "all run at once",
+    holdfast:
+      "they take turns; after 15 s `too many requests`; a client that needs more than 10 s for its answer loses it if others wait",
+    why: "A node limits the memory of large answers. Not compared.",
+  },
+  {
     where: "A put that would exceed the quota",
     etcd: "checked with its size (256 B, key and value); applied, but the client gets an error",
     holdfast: "applied; puts after the next measurement are refused",
