@@ -12,11 +12,8 @@ import { EventLog } from "../src/events/event-log.ts";
 import { Node } from "../src/node.ts";
 import { bytes, openEdge } from "./open-edge.ts";
 
-/**
- * These requests take 4 to 13 ms at a time, and took 50 ms or more in one step. The limit leaves room for a machine that is
- * half as fast, and for the client, which runs in this process too.
- */
-const ITERATION_MS_MAX = 40;
+/** The client runs in this process too. These requests take 4 to 12 ms at a time, and took 30 ms or more in one step. */
+const ITERATION_MS_MAX = 20;
 const SCHEDSTAT = "/proc/thread-self/schedstat";
 const timed = test.skipIf(!existsSync(SCHEDSTAT));
 
