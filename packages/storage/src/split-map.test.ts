@@ -24,6 +24,7 @@ test.each([0, 65_530, 200_000])("with %i entries it behaves like a Map", (filled
     found.push([map.get(other), model.get(other)], [map.size, model.size]);
   }
   expect(found.filter(([actual, expected]) => actual !== expected)).toEqual([]);
+  expect([...model].filter(([key, value]) => map.get(key) !== value)).toEqual([]);
   expect([...map.values()].sort()).toEqual([...model.values()].sort());
 });
 
