@@ -132,35 +132,24 @@ function decodeCompare(compare: Compare__Output): Compare {
   if (result === undefined) {
     throw new RefusedRequestError("UNKNOWN_COMPARE", `unknown compare result ${compare.result}`);
   }
-  // Not an object that each case spreads: that takes ten times as long.
+  // The cases do not spread a common object, because that takes ten times as long (decision 44).
   const { key, range_end: rangeEnd } = compare;
+  const ofNumber = (target: Exclude<Compare["target"], "value">, text = "0"): Compare => ({
+    key,
+    rangeEnd,
+    result,
+    target,
+    operand: bigintOf(text),
+  });
   switch (compare.target) {
     case "VERSION":
-      return {
-        key,
-        rangeEnd,
-        result,
-        target: "version",
-        operand: bigintOf(compare.version ?? "0"),
-      };
+      return ofNumber("version", compare.version);
     case "CREATE":
-      return {
-        key,
-        rangeEnd,
-        result,
-        target: "create",
-        operand: bigintOf(compare.create_revision ?? "0"),
-      };
+      return ofNumber("create", compare.create_revision);
     case "MOD":
-      return {
-        key,
-        rangeEnd,
-        result,
-        target: "mod",
-        operand: bigintOf(compare.mod_revision ?? "0"),
-      };
+      return ofNumber("mod", compare.mod_revision);
     case "LEASE":
-      return { key, rangeEnd, result, target: "lease", operand: bigintOf(compare.lease ?? "0") };
+      return ofNumber("lease", compare.lease);
     case "VALUE":
       return { key, rangeEnd, result, target: "value", operand: compare.value ?? NO_BYTES };
     default:
