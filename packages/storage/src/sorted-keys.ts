@@ -9,7 +9,7 @@ const UNSORTED_KEYS_MAX = 4_096;
  * A set of keys in bytewise order, stored in buckets. With a hundred thousand keys an insertion or
  * a removal takes about a microsecond; ascending insertions take much less.
  *
- * New keys are sorted only when their order is needed, because most generations are written before anybody scans them.
+ * The set sorts new keys only when a caller needs their order, because the store writes most generations before a read scans them.
  */
 export class SortedKeys {
   readonly #buckets: ByteString[][] = [];

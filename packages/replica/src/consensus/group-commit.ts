@@ -1,7 +1,7 @@
 import type { Millis } from "@holdfast/base";
 import type { Proposal } from "@holdfast/raft";
 
-/** Proposals wait at most this long after the previous group, in ms. Then several groups are under way at once. */
+/** Proposals wait at most this long after the previous group, in ms. The leader then appends them without waiting for the commit. */
 export const GROUP_WAIT_MS_MAX = 10;
 /** A group of this size does not wait, in bytes. */
 export const GROUP_BYTES_MAX: number = 256 * 1024;
