@@ -415,3 +415,12 @@ test("a watch with a deadline in 30 days lasts longer than one with a deadline i
   const received = stream.answer(1).then(({ events }) => events.length);
   expect(await Promise.race([received, stream.ended])).toBe(1);
 });
+
+test("a stream that creates more watches than the node handles in one iteration gets all of them in order", async () => {
+  const stream = (await openWatch()).open();
+  const ids = Array.from({ length: 1_000 }, (_, at) => String(at + 1));
+
+  for (const watch_id of ids) stream.create({ key: bytes("a"), watch_id });
+
+  expect((await stream.first(ids.length)).map(({ watch_id }) => watch_id)).toEqual(ids);
+});

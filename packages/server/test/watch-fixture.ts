@@ -1,4 +1,5 @@
 import {
+  type Clock,
   fromByteString,
   type HoldfastError,
   SeededRandom,
@@ -16,7 +17,6 @@ import {
 } from "@holdfast/service";
 import { SingleReplica } from "./single-replica.ts";
 
-const clock = new SystemClock();
 const CALL = { deadline: Number.POSITIVE_INFINITY };
 
 export const eventLoop: SystemEventLoop = new SystemEventLoop();
@@ -97,7 +97,11 @@ export class WatchFixture {
   readonly #values = new Map<string, string>();
   #count = 0;
 
-  constructor(limits: Partial<WatchLimits> = {}, replica: SingleReplica = new SingleReplica()) {
+  constructor(
+    limits: Partial<WatchLimits> = {},
+    replica: SingleReplica = new SingleReplica(),
+    clock: Clock = new SystemClock(),
+  ) {
     this.replica = replica;
     const { layout } = replica;
     const random = new SeededRandom(1);

@@ -142,6 +142,8 @@ test("responses that differ in one field are encoded correctly after each other"
     { ...first, fragment: true },
     { ...first, events: [put("b")] },
     { ...first, events: [put("b"), put("c")] },
+    { ...first, events: [...first.events, put("b")] },
+    { ...first, events: [...first.events, put("c")] },
     first,
   ];
 

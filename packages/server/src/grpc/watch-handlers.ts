@@ -30,6 +30,9 @@ type Call = ServerDuplexStream<WireWatchRequest, WireWatchResponse>;
 /** Maximum bytes of responses that a client has not read. Above it, the node stops reading the client's requests. */
 const OUTBOX_BYTES_MAX = 8 * 1024 * 1024;
 
+/** A client that reconnects creates all its watches at once. The node handles this many requests of a stream at a time. */
+const REQUESTS_PER_ITERATION = 128;
+
 /** etcdserverpb.Watch */
 export function watchHandlers(
   { watches, headers, ledger, logger, eventLoop, audit }: WatchParts,
@@ -46,7 +49,7 @@ export function watchHandlers(
       const sink = new WatchResponses(outbox, { headers, eventLoop, encoder });
       try {
         stream = watches.open(sink, contextOf(call));
-        forwardRequests(call, stream, { outbox, audit });
+        forwardRequests(call, stream, { outbox, audit, eventLoop });
       } catch (failure) {
         const known = statusOfError(failure);
         if (known === undefined) logger.error({ failure }, "a watch stream failed unexpectedly");
@@ -70,10 +73,16 @@ function forwardRequests(
   parts: {
     readonly outbox: CallOutbox<WireWatchRequest, WireWatchResponse>;
     readonly audit: AuditLog | undefined;
+    readonly eventLoop: EventLoop;
   },
 ): void {
-  const { outbox, audit } = parts;
+  const { outbox, audit, eventLoop } = parts;
+  let requests = 0;
   call.on("data", ({ create_request, cancel_request, progress_request }: WireWatchRequest) => {
+    if (++requests % REQUESTS_PER_ITERATION === 0) {
+      outbox.pause();
+      void eventLoop.next().then(() => outbox.resume());
+    }
     if (create_request) {
       const request = decodeWatchCreate(create_request);
       const note = (refusal: WatchRefusal | undefined): void =>

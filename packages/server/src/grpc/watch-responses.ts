@@ -28,7 +28,7 @@ export class EventEncoder {
   /** Indexed by the previous pair: the node may keep the change longer, which would keep the encoded pair in memory. */
   readonly #withPrevious = new WeakMap<KeyValue, WireEvent>();
   readonly #bytes = new WeakMap<WireEvent, Buffer>();
-  /** The last response with one event, and its bytes without the watch's id. Most changes go to many watches. */
+  /** The last small response with events, and its bytes without the watch's id. Most changes go to many watches. */
   #last: WireWatchResponse = {};
   #lastBytes: Buffer = Buffer.alloc(0);
 
@@ -58,24 +58,27 @@ export class EventEncoder {
 
   /** Replaces the serializer of the gRPC method. */
   readonly serialize: WatchSerializer = (response) => {
-    const { events = [], watch_id = 0, ...rest } = response;
+    const { events = [], watch_id = 0 } = response;
     if (events.length === 0) return this.#serialize(response);
     const id = this.#serialize({ watch_id });
-    if (events.length === 1 && differsOnlyInWatch(response, this.#last)) {
-      return Buffer.concat([id, this.#lastBytes]);
-    }
+    if (differsOnlyInWatch(response, this.#last)) return Buffer.concat([id, this.#lastBytes]);
+    const { events: _, watch_id: __, ...rest } = response;
     const parts = [this.#serialize(rest), ...events.map((event) => this.bytesOf(event))];
-    if (events.length > 1) return Buffer.concat([id, ...parts]);
+    if (events.length > SHARED_EVENTS_MAX) return Buffer.concat([id, ...parts]);
     this.#last = response;
     this.#lastBytes = Buffer.concat(parts);
     return Buffer.concat([id, this.#lastBytes]);
   };
 }
 
-/** Compares responses that have one event each. */
+/** The encoder does not keep a response with more events, because that would keep much memory. */
+const SHARED_EVENTS_MAX = 16;
+
 function differsOnlyInWatch(one: WireWatchResponse, other: WireWatchResponse): boolean {
+  const { events = [] } = one;
   return (
-    one.events?.[0] === other.events?.[0] &&
+    events.length === other.events?.length &&
+    events.every((event, at) => event === other.events?.[at]) &&
     one.fragment === other.fragment &&
     one.header?.revision === other.header?.revision &&
     one.header?.raft_term === other.header?.raft_term
@@ -189,7 +192,7 @@ export class WatchResponses implements WatchSink {
       : [answer.events.map((event) => encoder.wireOf(event))];
     return messages.map((events, at) => () => {
       const fragment = at < messages.length - 1 || answer.isPart;
-      const response = encodeWatchEvents(header, { ...answer, fragment, events });
+      const response = encodeWatchEvents(header, { watchId: answer.watchId, fragment, events });
       this.#outbox.write(response, this.#bytesOf(events));
     });
   }

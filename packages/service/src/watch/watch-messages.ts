@@ -101,6 +101,11 @@ export interface WatchLimits {
   readonly pageBytes: number;
   /** The number of events that are offered to watches per event-loop iteration, in about a millisecond. */
   readonly sliceEvents: number;
+  /** The number of messages with events that all streams together send per event-loop iteration. */
+  readonly sliceMessages: number;
+  /** How long a stream pauses for each message with events that it has just sent, and at most. */
+  readonly pauseMsPerMessage: Millis;
+  readonly pauseMsMax: Millis;
   /** The interval of progress notifications for watches without events. Up to a tenth is added at random. */
   readonly progressMs: Millis;
 }
@@ -114,6 +119,9 @@ export const WATCH_LIMITS: WatchLimits = {
   pageEvents: 1_000,
   pageBytes: 1024 * 1024,
   sliceEvents: 1_000,
+  sliceMessages: 500,
+  pauseMsPerMessage: 0.05,
+  pauseMsMax: 20,
   progressMs: 600_000,
 };
 

@@ -8,6 +8,7 @@ import {
 } from "@holdfast/replica";
 import type { RowLayout } from "@holdfast/state-machine";
 import type { Identity } from "../identity.ts";
+import { FlushQueue } from "./flush-queue.ts";
 import { PrevKvLoader } from "./prev-kv-loader.ts";
 import { WatchHub } from "./watch-hub.ts";
 import { WATCH_LIMITS, type WatchLimits, type WatchSink } from "./watch-messages.ts";
@@ -34,6 +35,7 @@ export interface WatchOptions {
 export class WatchService {
   readonly hub: WatchHub;
   readonly #ports: WatchPorts;
+  readonly #flushes: FlushQueue;
   readonly #limits: WatchLimits;
   readonly #prevKvs: PrevKvLoader;
   /** Each stream with the function that ends its registration at `#leaderMonitor`. */
@@ -45,6 +47,7 @@ export class WatchService {
   constructor(ports: WatchPorts) {
     this.#ports = ports;
     this.#limits = { ...WATCH_LIMITS, ...ports.limits };
+    this.#flushes = new FlushQueue(ports.eventLoop, this.#limits.sliceMessages);
     // Registered before the hub: a watch without a permission must not get the events of this call.
     ports.replica.onRevisions(({ isAuthChanged }) => {
       if (isAuthChanged) for (const stream of [...this.#streams.keys()]) stream.checkPermissions();
@@ -90,6 +93,7 @@ export class WatchService {
       ...this.#ports,
       hub: this.hub,
       prevKvs: this.#prevKvs,
+      flushes: this.#flushes,
       limits: this.#limits,
       sink,
       identity,

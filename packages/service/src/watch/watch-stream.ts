@@ -2,8 +2,8 @@ import {
   below,
   type Cancel,
   type Clock,
-  type EventLoop,
   HoldfastError,
+  type Millis,
   messageOf,
   type Random,
   type Revision,
@@ -17,6 +17,7 @@ import {
 } from "@holdfast/state-machine";
 import { requestLimitMs } from "../call-context.ts";
 import { type Identity, identityProblem } from "../identity.ts";
+import type { Flush, FlushQueue } from "./flush-queue.ts";
 import { type PrevKvLoader, StreamPrevKvs } from "./prev-kv-loader.ts";
 import type { WatchHub } from "./watch-hub.ts";
 import {
@@ -33,7 +34,7 @@ export interface WatchStreamParts {
   readonly hub: WatchHub;
   readonly prevKvs: PrevKvLoader;
   readonly clock: Clock;
-  readonly eventLoop: EventLoop;
+  readonly flushes: FlushQueue;
   readonly random: Random;
   readonly limits: WatchLimits;
   readonly sink: WatchSink;
@@ -47,6 +48,9 @@ export interface WatchStreamParts {
 
 type WatchCreated = WatchRefusal | undefined;
 
+/** Timers are not more exact. */
+const PAUSE_MS_MIN = 1;
+
 const COMPACTED = "etcdserver: mvcc: required revision has been compacted";
 const EMPTY_RANGE = "mvcc: watcher range is empty";
 const ID_TAKEN = "mvcc: duplicate watch ID provided on the WatchStream";
@@ -55,6 +59,9 @@ const ID_TAKEN = "mvcc: duplicate watch ID provided on the WatchStream";
  * A watch stream: any number of watches of one client. The events of an event-loop iteration are sent
  * as one message per watch. If the client reads too slowly, events are not kept for it, but read from
  * disk later.
+ *
+ * A message costs a client several times as much as a further event in it. So a stream that has sent many
+ * messages pauses, and each watch collects its events meanwhile (decision 45).
  *
  * Invariant: before a progress notification is sent, all events up to its revision were sent.
  */
@@ -71,6 +78,12 @@ export class WatchStream implements WatcherStream {
   #nextId = 0n;
   #pendingBytes = 0;
   #isFlushDue = false;
+  /** The end of the pause after the last flush. */
+  #pausedUntil: Millis = 0;
+  /** Set while a flush waits for the end of the pause. */
+  #cancelPause: Cancel | undefined;
+  /** The number of messages with events since the last pause. */
+  #messages = 0;
   #isProgressWanted = false;
   #cancelTimer: Cancel | undefined;
   #isClosed = false;
@@ -181,6 +194,7 @@ export class WatchStream implements WatcherStream {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#cancelTimer?.();
+    this.#cancelPause?.();
     for (const watcher of this.#watchers.values()) this.#parts.hub.remove(watcher);
     this.#watchers.clear();
     this.#busy.clear();
@@ -196,6 +210,7 @@ export class WatchStream implements WatcherStream {
   offered(watcher: Watcher, event: EventWithBefore): void {
     this.#pendingBytes += weightOf(event);
     this.#busy.add(watcher);
+    if (this.#cancelPause !== undefined && this.#isHalfFull) this.#endPause();
     this.#flushSoon();
   }
 
@@ -250,17 +265,48 @@ export class WatchStream implements WatcherStream {
     return sink.outboxBytes >= limits.streamBytesMax;
   }
 
-  #flushSoon(): void {
-    if (this.#isFlushDue || this.#isClosed) return;
-    this.#isFlushDue = true;
-    this.#parts.eventLoop.defer(() => {
-      this.#isFlushDue = false;
-      if (!this.#isClosed) this.#flush();
-    });
+  /** A pause must not fill the stream, because its watches would fall behind. */
+  get #isHalfFull(): boolean {
+    return this.#pendingBytes >= this.#parts.limits.streamBytesMax / 2;
   }
 
-  #flush(): void {
-    this.#sendAll();
+  #startPause(): void {
+    const { clock, limits } = this.#parts;
+    const pauseMs = Math.min(limits.pauseMsMax, this.#messages * limits.pauseMsPerMessage);
+    this.#pausedUntil = clock.now() + pauseMs;
+    this.#messages = 0;
+  }
+
+  #endPause(): void {
+    this.#cancelPause?.();
+    this.#cancelPause = undefined;
+    this.#pausedUntil = 0;
+  }
+
+  #flushSoon(): void {
+    if (this.#isFlushDue || this.#cancelPause !== undefined || this.#isClosed) return;
+    const { clock, flushes } = this.#parts;
+    const pauseMs = this.#pausedUntil - clock.now();
+    if (pauseMs >= PAUSE_MS_MIN && !this.#isHalfFull) {
+      this.#cancelPause = clock.timer(pauseMs, () => {
+        this.#endPause();
+        this.#flushSoon();
+      });
+      return;
+    }
+    this.#isFlushDue = true;
+    flushes.add(this.#flush);
+  }
+
+  readonly #flush: Flush = (messagesMax) => {
+    this.#isFlushDue = false;
+    if (this.#isClosed) return 0;
+    const before = this.#messages;
+    const isComplete = this.#sendAll(before + messagesMax);
+    const sent = this.#messages - before;
+    if (isComplete) this.#startPause();
+    else this.#flushSoon();
+    this.#prevKvs.discardLoaded();
     this.#loadPrevKvs();
     if (this.#isProgressWanted && this.#isUpToDate()) {
       this.#isProgressWanted = false;
@@ -268,15 +314,18 @@ export class WatchStream implements WatcherStream {
       sink.send({ kind: "progress", watchId: undefined, revision: hub.revision });
     }
     this.#resume();
-  }
+    return sent;
+  };
 
-  #sendAll(): void {
+  /** Returns false if it has stopped at `messagesMax`. */
+  #sendAll(messagesMax: number): boolean {
     if (this.#split !== undefined) this.#send(this.#split);
     for (const watcher of this.#busy) {
       if (this.#split !== undefined) break;
+      if (this.#messages >= messagesMax) return false;
       this.#send(watcher);
     }
-    this.#prevKvs.discardLoaded();
+    return true;
   }
 
   /** Sends the pending events whose previous pairs are known: whole revisions, or parts if the client accepts them. */
@@ -312,6 +361,7 @@ export class WatchStream implements WatcherStream {
   #sendEvents(watcher: Watcher, events: readonly WatchedEvent[], isPart: boolean): void {
     for (const { event } of events) this.#pendingBytes -= weightOf(event);
     this.#active.add(watcher);
+    this.#messages++;
     this.#parts.sent(events.length);
     const { id: watchId, request } = watcher;
     const revision = events.at(-1)?.event.modRevision ?? this.#parts.hub.revision;
