@@ -4,6 +4,8 @@ import type { ByteString, Row, RowScan } from "@holdfast/base";
 export interface RowChange {
   /** Not empty. */
   readonly key: ByteString;
+  /** The same key. Set if it costs less to read than `key`. */
+  readonly keyBytes?: Uint8Array;
   readonly value: Uint8Array | undefined;
 }
 

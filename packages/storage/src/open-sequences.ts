@@ -1,4 +1,4 @@
-import type { Readers } from "./versioned-rows.ts";
+import type { Readers } from "./row-version.ts";
 
 /** The sequence numbers at which reads are open, ascending, each with the number of its readers. */
 export class OpenSequences implements Readers {

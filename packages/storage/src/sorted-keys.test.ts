@@ -41,7 +41,7 @@ test("ten thousand ascending keys stay in order", () => {
   expect(walk(keys, { from: "", to: "z", reverse: false })).toEqual(all);
 });
 
-test("keys that wait to be sorted and those beyond their limit form one order", () => {
+test("ten thousand keys that arrive in another order are sorted", () => {
   const keys = new SortedKeys();
   const all = Array.from({ length: 10_007 }, (_, at) => String((at * 7_919) % 10_007));
 

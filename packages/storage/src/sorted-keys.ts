@@ -2,18 +2,13 @@ import type { ByteString } from "@holdfast/base";
 
 /** A larger bucket is split. An insertion moves half a bucket on average. */
 const BUCKET_KEYS = 512;
-/** The maximum number of keys that wait to be sorted. Sorting them takes less than a slice (decision 4). */
-const UNSORTED_KEYS_MAX = 4_096;
 
 /**
  * A set of keys in bytewise order, stored in buckets. With a hundred thousand keys an insertion or
  * a removal takes about a microsecond; ascending insertions take much less.
- *
- * The set sorts new keys only when a caller needs their order, because the store writes most generations before a read scans them.
  */
 export class SortedKeys {
   readonly #buckets: ByteString[][] = [];
-  #unsorted: ByteString[] = [];
   #size = 0;
 
   get size(): number {
@@ -23,17 +18,6 @@ export class SortedKeys {
   /** Adds a key. It must not be in the set yet. */
   add(key: ByteString): void {
     this.#size++;
-    if (this.#unsorted.length < UNSORTED_KEYS_MAX) this.#unsorted.push(key);
-    else this.#insert(key);
-  }
-
-  #sort(): void {
-    if (this.#unsorted.length === 0) return;
-    for (const key of this.#unsorted) this.#insert(key);
-    this.#unsorted = [];
-  }
-
-  #insert(key: ByteString): void {
     const last = this.#buckets.at(-1);
     if (last === undefined) {
       this.#buckets.push([key]);
@@ -51,7 +35,6 @@ export class SortedKeys {
   }
 
   remove(key: ByteString): void {
-    this.#sort();
     const at = this.#bucketOf(key);
     const bucket = this.#buckets[at];
     if (bucket === undefined) return;
@@ -68,7 +51,6 @@ export class SortedKeys {
     readonly to: ByteString;
     readonly reverse: boolean;
   }): KeyCursor {
-    this.#sort();
     return new KeyCursor(this.#buckets, start, this.#place(start.reverse ? start.to : start.from));
   }
 

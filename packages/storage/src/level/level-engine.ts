@@ -244,10 +244,11 @@ class LevelEngine extends LevelReads implements Engine {
     try {
       await this.#beforeWrite?.();
       let left = BATCH_SLICE_ROWS;
-      for (const { key, value } of changes) {
+      for (const change of changes) {
+        const { value } = change;
         deletes ||= value === undefined;
         // The batch copies key and value before it returns.
-        const keyBytes = this.#keys.ofByteString(key);
+        const keyBytes = this.#keys.copyOf(change.keyBytes ?? toBuffer(change.key));
         if (value === undefined) batch.del(keyBytes);
         else batch.put(keyBytes, this.values.toStored(keyBytes, value, this.#stored));
         if (--left > 0) continue;

@@ -1,5 +1,3 @@
-import type { ByteString } from "@holdfast/base";
-
 /** Longer contents get a buffer of their own. */
 const SCRATCH_BYTES = 512;
 
@@ -19,10 +17,9 @@ export class ScratchBuffer {
     return this.#views[length];
   }
 
-  ofByteString(text: ByteString): Buffer {
-    if (text.length > SCRATCH_BYTES) return Buffer.from(text, "latin1");
-    const bytes = this.ofLength(text.length);
-    for (let at = 0; at < text.length; at++) bytes[at] = text.charCodeAt(at);
-    return bytes;
+  copyOf(bytes: Uint8Array): Buffer {
+    const copy = this.ofLength(bytes.length);
+    copy.set(bytes);
+    return copy;
   }
 }

@@ -1,7 +1,7 @@
 import { assert, type ByteString, emptyBytes, type Row, type RowScan } from "@holdfast/base";
 import type { Engine, EngineCursor, EngineSnapshot, RowChange } from "../engine.ts";
 import { OpenSequences } from "../open-sequences.ts";
-import { VersionedRows } from "../versioned-rows.ts";
+import { VersionedRows } from "./versioned-rows.ts";
 
 /** Above all keys of rows. */
 const LAST_KEY: ByteString = "\xff".repeat(64);

@@ -1,6 +1,7 @@
 import type { ByteString, LogIndex } from "@holdfast/base";
-import type { EngineReads, RowChange } from "../engine.ts";
-import { type RowVersion, VersionedRows } from "../versioned-rows.ts";
+import type { EngineReads } from "../engine.ts";
+import { GenerationRows, type KnownValue, type StoredChange } from "./generation-rows.ts";
+import { RowKey } from "./row-key.ts";
 
 /**
  * Rows that are written to the engine in one batch.
@@ -9,14 +10,14 @@ import { type RowVersion, VersionedRows } from "../versioned-rows.ts";
  * change again. When it is durable, it is kept only for the open views that captured it.
  */
 export class Generation {
-  readonly rows: VersionedRows = new VersionedRows();
+  readonly rows: GenerationRows = new GenerationRows();
   /** The last log entry that the generation contains completely. */
   appliedIndex: LogIndex = 0;
   /** The number of open views that captured it. */
   pins = 0;
 
   /** Iterates over the current rows without copying them first: there may be a million. */
-  get changes(): Iterable<RowChange> {
+  get changes(): Iterable<StoredChange> {
     return { [Symbol.iterator]: () => this.rows.newestVersions() };
   }
 }
@@ -29,15 +30,21 @@ export interface Layers {
   readonly sequence: number;
 }
 
-/** Returns the row or its deletion from memory; `undefined` if the engine must be asked. */
+const KEY = new RowKey();
+
+/** Converts a key for lookups in memory. The result is valid until the next call. */
+export function rowKeyOf(key: ByteString): RowKey {
+  return KEY.set(key);
+}
+
 export function findInMemory(
   generations: readonly Generation[],
-  key: ByteString,
+  key: RowKey,
   sequence: number,
-): RowVersion | undefined {
+): KnownValue {
   for (const { rows } of generations) {
-    const version = rows.at(key, sequence);
-    if (version !== undefined) return version;
+    const value = rows.at(key, sequence);
+    if (value !== undefined) return value;
   }
   return undefined;
 }
@@ -51,8 +58,8 @@ export async function readRows(
   const missingKeys: ByteString[] = [];
   const missingAt: number[] = [];
   for (const [at, key] of keys.entries()) {
-    const version = findInMemory(layers.generations, key, layers.sequence);
-    if (version !== undefined) values[at] = version.value;
+    const value = findInMemory(layers.generations, rowKeyOf(key), layers.sequence);
+    if (value !== undefined) values[at] = value ?? undefined;
     else {
       missingKeys.push(key);
       missingAt.push(at);

@@ -1,6 +1,6 @@
 import { type ByteString, emptyBytes, type Row, type RowScan } from "@holdfast/base";
 import type { KeyCursor } from "../sorted-keys.ts";
-import { findInMemory, type Layers } from "./generation.ts";
+import { findInMemory, type Layers, rowKeyOf } from "./generation.ts";
 
 /**
  * Deletions in memory can hide rows of the engine. After a step with too few visible rows, the scan
@@ -80,10 +80,9 @@ function visibleRow(
   key: ByteString,
   below: { readonly engineRow: Row | undefined; readonly keysOnly: boolean },
 ): Row | undefined {
-  const version = findInMemory(layers.generations, key, layers.sequence);
-  if (version === undefined) return below.engineRow;
-  const { value } = version;
-  return value === undefined ? undefined : { key, value: below.keysOnly ? emptyBytes() : value };
+  const value = findInMemory(layers.generations, rowKeyOf(key), layers.sequence);
+  if (value === undefined) return below.engineRow;
+  return value === null ? undefined : { key, value: below.keysOnly ? emptyBytes() : value };
 }
 
 function advance(cursors: readonly KeyCursor[], key: ByteString): void {
@@ -96,7 +95,7 @@ function cursorsOf(layers: Layers, step: Step): readonly KeyCursor[] {
   const last = engineDone ? undefined : engineRows.at(-1)?.key;
   const from = reverse ? (last ?? step.from) : step.from;
   const to = reverse || last === undefined ? step.to : successor(last);
-  return layers.generations.map(({ rows }) => rows.keys.cursor({ from, to, reverse }));
+  return layers.generations.map(({ rows }) => rows.cursor({ from, to, reverse }));
 }
 
 function endOf(step: Step): ByteString | undefined {

@@ -1,60 +1,69 @@
 import { expect, test } from "vitest";
+import { OpenSequences } from "../open-sequences.ts";
+import { Generation, rowKeyOf } from "./generation.ts";
 import { RecentRows } from "./recent-rows.ts";
 
-const VALUE = new Uint8Array(100);
+const VALUE = new Uint8Array(100).fill(1);
+
+function recentRows(prefix = "") {
+  const rows = new RecentRows(prefix, 10_000);
+  return {
+    rows,
+    add: (key: string, value: Uint8Array | undefined) => rows.add(rowKeyOf(key), value),
+    find: (key: string) => rows.find(rowKeyOf(key)),
+  };
+}
 
 test("knows which rows exist, and only those with the prefix", () => {
-  const rows = new RecentRows("a", 10_000);
-  rows.add("a1", VALUE);
-  rows.add("a2", undefined);
-  rows.add("b1", VALUE);
+  const { add, find } = recentRows("a");
+  add("a1", VALUE);
+  add("a2", undefined);
+  add("b1", VALUE);
 
-  expect(["a1", "a2", "a3", "b1"].map((key) => rows.find(key))).toEqual([
-    VALUE,
-    null,
-    undefined,
-    undefined,
-  ]);
+  expect(["a1", "a2", "a3", "b1"].map(find)).toEqual([VALUE, null, undefined, undefined]);
 });
 
 test("keeps a row that is read again and again, and forgets the others", () => {
-  const rows = new RecentRows("", 10_000);
-  rows.add("read", VALUE);
-  rows.add("unread", VALUE);
+  const { add, find } = recentRows();
+  add("read", VALUE);
+  add("unread", VALUE);
 
   for (let at = 0; at < 1_000; at++) {
-    rows.add(`new ${at}`, VALUE);
-    expect(rows.find("read")).toBe(VALUE);
+    add(`new ${at}`, VALUE);
+    expect(find("read")).toEqual(VALUE);
   }
 
-  expect(rows.find("unread")).toBeUndefined();
-  expect(rows.find("new 999")).toBe(VALUE);
+  expect(find("unread")).toBeUndefined();
+  expect(find("new 999")).toEqual(VALUE);
 });
 
-test("a row that is kept does not keep the buffer that it shared with other rows", () => {
-  const rows = new RecentRows("", 10_000);
-  rows.add("read", new Uint8Array(32_768).fill(7).subarray(100, 200));
+test("a row that is kept keeps neither the buffer in which it arrived nor that of an old table", () => {
+  const { add, find } = recentRows();
+  const shared = new Uint8Array(32_768).fill(7);
+  add("read", shared.subarray(100, 200));
+  const first = find("read");
 
   for (let at = 0; at < 100; at++) {
-    rows.add(`new ${at}`, VALUE);
-    rows.find("read");
+    add(`new ${at}`, VALUE);
+    find("read");
   }
 
-  expect(rows.find("read")).toEqual(new Uint8Array(100).fill(7));
-  expect(rows.find("read")?.buffer.byteLength).toBe(100);
+  expect(find("read")).toEqual(new Uint8Array(100).fill(7));
+  expect(first?.buffer).not.toBe(shared.buffer);
+  expect(find("read")?.buffer).not.toBe(first?.buffer);
 });
 
 test("adds the rows of a batch one by one, when the engine takes them", () => {
-  const rows = new RecentRows("", 10_000);
-  rows.add("a", VALUE);
-  const changes = [
-    { key: "a", value: undefined },
-    { key: "b", value: VALUE },
-  ];
+  const { rows, add, find } = recentRows();
+  add("a", VALUE);
+  const generation = new Generation();
+  const write = { sequence: 1, readers: new OpenSequences() };
+  generation.rows.set(rowKeyOf("a"), undefined, write);
+  generation.rows.set(rowKeyOf("b"), VALUE, write);
 
-  const taken = rows.adding(changes)[Symbol.iterator]();
+  const taken = rows.adding(generation.changes)[Symbol.iterator]();
   taken.next();
-  expect([rows.find("a"), rows.find("b")]).toEqual([null, undefined]);
+  expect([find("a"), find("b")]).toEqual([null, undefined]);
   taken.next();
-  expect(rows.find("b")).toBe(VALUE);
+  expect(find("b")).toEqual(VALUE);
 });

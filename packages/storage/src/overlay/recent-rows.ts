@@ -1,21 +1,23 @@
 import type { ByteString } from "@holdfast/base";
 import type { RowChange } from "../engine.ts";
+import type { KnownValue, StoredChange } from "./generation-rows.ts";
+import { RowKey } from "./row-key.ts";
+import { NO_RECORD, RowTable } from "./row-table.ts";
 
 /** The memory of a row apart from its key and value. */
-const ROW_BYTES = 100;
+const ROW_BYTES = 60;
 
 /**
- * Durable rows that were written or read recently, so that the engine need not be asked again.
+ * Copies of durable rows that were written or read recently, so that the engine need not be asked again.
  *
- * The rows are in two maps. When the newer one is full, it replaces the older one. A row that is found in the older map
+ * The rows are in two tables. When the newer one is full, it replaces the older one. A row that is found in the older table
  * moves to the newer one.
  */
 export class RecentRows {
   readonly #prefix: ByteString;
   readonly #halfBytesMax: number;
-  /** `null` for a row that does not exist. */
-  #newer = new Map<ByteString, Uint8Array | null>();
-  #older: ReadonlyMap<ByteString, Uint8Array | null> = new Map();
+  #newer = new RowTable();
+  #older = new RowTable();
   #newerBytes = 0;
 
   /** Keeps only rows whose key begins with `prefix`. */
@@ -24,20 +26,19 @@ export class RecentRows {
     this.#halfBytesMax = bytesMax / 2;
   }
 
-  /** Returns `null` for a row that does not exist, and `undefined` if the engine must be asked. */
-  find(key: ByteString): Uint8Array | null | undefined {
-    const found = this.#newer.get(key);
-    if (found !== undefined) return found;
-    const older = this.#older.get(key);
-    if (older === undefined) return undefined;
-    const kept = older === null ? null : withOwnBuffer(older);
-    this.#set(key, kept);
-    return kept;
+  find(key: RowKey): KnownValue {
+    const newer = this.#newer.find(key);
+    if (newer !== NO_RECORD) return this.#newer.value(newer) ?? null;
+    const older = this.#older.find(key);
+    if (older === NO_RECORD) return undefined;
+    const value = this.#older.value(older);
+    this.#set(key, value);
+    return value ?? null;
   }
 
   /** Adds a row as it is in the engine now. */
-  add(key: ByteString, value: Uint8Array | undefined): void {
-    if (key.startsWith(this.#prefix)) this.#set(key, value ?? null);
+  add(key: RowKey, value: Uint8Array | undefined): void {
+    if (key.startsWith(this.#prefix)) this.#set(key, value);
   }
 
   /**
@@ -46,28 +47,24 @@ export class RecentRows {
    *
    * Until the batch is durable, the caller must find its rows elsewhere.
    */
-  adding(changes: Iterable<RowChange>): Iterable<RowChange> {
+  adding(changes: Iterable<StoredChange>): Iterable<RowChange> {
     return { [Symbol.iterator]: () => this.#addEach(changes) };
   }
 
-  *#addEach(changes: Iterable<RowChange>): IterableIterator<RowChange> {
+  *#addEach(changes: Iterable<StoredChange>): IterableIterator<RowChange> {
+    const key = new RowKey();
     for (const change of changes) {
-      this.add(change.key, change.value);
+      this.add(change.readKey(key), change.value);
       yield change;
     }
   }
 
-  #set(key: ByteString, value: Uint8Array | null): void {
-    this.#newer.set(key, value);
+  #set(key: RowKey, value: Uint8Array | undefined): void {
+    this.#newer.add(key, value);
     this.#newerBytes += ROW_BYTES + key.length + (value?.length ?? 0);
     if (this.#newerBytes < this.#halfBytesMax) return;
     this.#older = this.#newer;
-    this.#newer = new Map();
+    this.#newer = new RowTable();
     this.#newerBytes = 0;
   }
-}
-
-/** Rows that are written together share a buffer. A row that is kept for longer would keep all of it in memory. */
-function withOwnBuffer(value: Uint8Array): Uint8Array {
-  return value.length === value.buffer.byteLength ? value : new Uint8Array(value);
 }

@@ -3,15 +3,14 @@ import {
   type ByteString,
   type Cancel,
   type Clock,
-  fromByteString,
   type LogIndex,
   type RowWriter,
-  toByteString,
 } from "@holdfast/base";
 import type { Engine } from "../engine.ts";
 import type { OpenSequences } from "../open-sequences.ts";
 import { StateFailedError } from "../storage-errors.ts";
-import { findInMemory, Generation, type Layers, readRows } from "./generation.ts";
+import { findInMemory, Generation, type Layers, readRows, rowKeyOf } from "./generation.ts";
+import type { KnownValue } from "./generation-rows.ts";
 import { layeredScan } from "./layered-scan.ts";
 import { RecentRows } from "./recent-rows.ts";
 import { SlowReadDetector } from "./slow-read-detector.ts";
@@ -118,12 +117,12 @@ export class StateStore implements RowWriter {
   /** The value must not change afterwards. */
   put(key: ByteString, value: Uint8Array): void {
     this.#uncommitted = true;
-    this.#active.rows.set(key, value, this.#write);
+    this.#active.rows.set(rowKeyOf(key), value, this.#write);
   }
 
   delete(key: ByteString): void {
     this.#uncommitted = true;
-    this.#active.rows.set(key, undefined, this.#write);
+    this.#active.rows.set(rowKeyOf(key), undefined, this.#write);
   }
 
   publish(): void {
@@ -155,18 +154,14 @@ export class StateStore implements RowWriter {
 
   /** Reads the published state synchronously. */
   get(key: ByteString): Uint8Array | undefined {
-    const version = findInMemory(this.#generations, key, this.#write.sequence - 1);
-    return version === undefined ? this.#getSync(key) : version.value;
+    return this.#get(key, this.#write.sequence - 1);
   }
 
   /** The reads of the applier: see {@link RowReads}. */
   applyReads(): RowReads {
     return {
       isInMemory: (key) => this.#isInMemory(key, this.#write.sequence),
-      peek: (key) => {
-        const version = findInMemory(this.#generations, key, this.#write.sequence);
-        return version === undefined ? this.#getSync(key) : version.value;
-      },
+      peek: (key) => this.#get(key, this.#write.sequence),
       rows: (keys) => this.#read((layers) => readRows(layers, keys)),
       scan: (scan) => this.#read((layers) => layeredScan(layers, scan, () => undefined)),
     };
@@ -211,19 +206,20 @@ export class StateStore implements RowWriter {
   }
 
   #isInMemory(key: ByteString, sequence: number): boolean {
-    return (
-      findInMemory(this.#generations, key, sequence) !== undefined ||
-      this.#recent.find(key) !== undefined
-    );
+    return this.#findKnown(key, sequence) !== undefined;
   }
 
-  /** Reads the latest durable row. */
-  #getSync(key: ByteString): Uint8Array | undefined {
-    const recent = this.#recent.find(key);
-    if (recent !== undefined) return recent ?? undefined;
+  #findKnown(key: ByteString, sequence: number): KnownValue {
+    const rowKey = rowKeyOf(key);
+    const written = findInMemory(this.#generations, rowKey, sequence);
+    return written === undefined ? this.#recent.find(rowKey) : written;
+  }
+
+  #get(key: ByteString, sequence: number): Uint8Array | undefined {
+    const known = this.#findKnown(key, sequence);
+    if (known !== undefined) return known ?? undefined;
     const value = this.#slowReads.measure(() => this.#engine.getSync(key));
-    // A copy of the key, because a key that was cut from a request would keep all of that text in memory.
-    this.#recent.add(toByteString(fromByteString(key)), value);
+    this.#recent.add(rowKeyOf(key), value);
     return value;
   }
 

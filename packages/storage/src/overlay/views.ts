@@ -12,7 +12,7 @@ import {
 import type { Engine, EngineSnapshot } from "../engine.ts";
 import { OpenSequences } from "../open-sequences.ts";
 import { TooManyViewsError, ViewExpiredError } from "../storage-errors.ts";
-import { findInMemory, type Generation, type Layers, readRows } from "./generation.ts";
+import { findInMemory, type Generation, type Layers, readRows, rowKeyOf } from "./generation.ts";
 import { layeredScan } from "./layered-scan.ts";
 import type { StateLimits } from "./state-store-options.ts";
 
@@ -54,8 +54,8 @@ export class StoreView implements View {
   get(key: ByteString): Uint8Array | undefined {
     this.#check();
     const { generations, engine, sequence } = this.layers;
-    const version = findInMemory(generations, key, sequence);
-    return version === undefined ? engine.getSync(key) : version.value;
+    const value = findInMemory(generations, rowKeyOf(key), sequence);
+    return value === undefined ? engine.getSync(key) : (value ?? undefined);
   }
 
   async rows(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]> {

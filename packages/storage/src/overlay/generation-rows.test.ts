@@ -1,0 +1,68 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { OpenSequences } from "../open-sequences.ts";
+import { rowKeyOf } from "./generation.ts";
+import { GenerationRows } from "./generation-rows.ts";
+
+/** Generations of a long-running node start at high sequences. */
+const FIRST_SEQUENCE = 2 ** 40;
+const KEYS = ["a", "b", "c"];
+
+test("each reader sees the last write at or below its sequence, for small values, large values and deletions", () => {
+  const write = fc.record({
+    key: fc.constantFrom(...KEYS),
+    length: fc.constantFrom(undefined, 0, 5, 2_048, 2_049),
+    after: fc.constantFrom("nothing", "publish", "publish and read"),
+  });
+  fc.assert(
+    fc.property(fc.array(write, { maxLength: 30 }), (writes) => {
+      const rows = new GenerationRows();
+      const readers = new OpenSequences();
+      const model = new Map<string, Buffer | null>();
+      const seen = new Map([[FIRST_SEQUENCE - 1, new Map(model)]]);
+      readers.open(FIRST_SEQUENCE - 1);
+      let sequence = FIRST_SEQUENCE;
+      for (const [at, { key, length, after }] of writes.entries()) {
+        const value = length === undefined ? undefined : Buffer.alloc(length, at);
+        rows.set(rowKeyOf(key), value, { sequence, readers });
+        model.set(key, value ?? null);
+        if (after === "publish and read") {
+          readers.open(sequence);
+          seen.set(sequence, new Map(model));
+        }
+        if (after !== "nothing") sequence++;
+      }
+
+      for (const [readAt, expected] of seen.set(sequence, model)) {
+        const found = KEYS.map((key) => hex(rows.at(rowKeyOf(key), readAt)));
+        expect(found).toEqual(KEYS.map((key) => hex(expected.get(key))));
+      }
+      const newest = [...rows.newestVersions()].map(({ key, value }) => [key, hex(value ?? null)]);
+      expect(newest).toEqual([...model].map(([key, value]) => [key, hex(value)]));
+    }),
+  );
+});
+
+function hex(value: Uint8Array | null | undefined): string | null | undefined {
+  return value && Buffer.from(value).toString("hex");
+}
+
+test("scans return their ranges in order while other keys wait to be sorted, also beyond the limit of such keys", () => {
+  const rows = new GenerationRows();
+  const write = { sequence: 1, readers: new OpenSequences() };
+  const all = Array.from({ length: 20_011 }, (_, at) => String((at * 7_919) % 20_011));
+  for (const key of all) rows.set(rowKeyOf(key), undefined, write);
+
+  for (const [from = "", to = ""] of [
+    ["3", "31"],
+    ["77", "9"],
+    ["1", "1000"],
+    ["", "z"],
+  ]) {
+    const found: string[] = [];
+    const cursor = rows.cursor({ from, to, reverse: false });
+    for (; cursor.key !== undefined; cursor.next()) found.push(cursor.key);
+
+    expect(found).toEqual(all.filter((key) => key >= from && key < to).sort());
+  }
+});

@@ -1,0 +1,202 @@
+import { assert, type ByteString, toByteString } from "@holdfast/base";
+import { type RowKey, wordsOf } from "./row-key.ts";
+
+/** The position of a record in its table: the number of its chunk, then that of its first word in the chunk. */
+export type RecordId = number;
+export const NO_RECORD: RecordId = 0;
+
+/** A chunk has 32 KiB, unless one record needs more. A value that a reader keeps also keeps its chunk in memory. */
+const OFFSET_BITS = 13;
+const CHUNK_WORDS = 1 << OFFSET_BITS;
+const CHUNKS_MAX = 2 ** (31 - OFFSET_BITS);
+
+// The words of a record. The key follows them, then the value, each from the start of a word on.
+const HASH = 0;
+const KEY_LENGTH = 1;
+/** -1 for a record without a value. */
+const VALUE_LENGTH = 2;
+const FIELDS = 3;
+const HEADER_WORDS = 5;
+
+/** One of the two numbers that each record has for the table's owner. Both are 0 in a new record. */
+export type Field = 0 | 1;
+
+/** The index consists of 64 parts that grow one by one, so that a table of millions of rows never blocks the event loop. */
+const PART_BITS = 6;
+const SLOTS_INITIAL = 64;
+
+class Chunk {
+  readonly buffer: ArrayBuffer;
+  readonly words: Int32Array;
+  readonly bytes: Uint8Array;
+
+  constructor(words: number) {
+    this.buffer = new ArrayBuffer(4 * words);
+    this.words = new Int32Array(this.buffer);
+    this.bytes = new Uint8Array(this.buffer);
+  }
+}
+
+/**
+ * A hash table of rows that is stored in a few large buffers (decision 46). It holds no object for a row, so the garbage
+ * collector has no work with it. Keys and values never change, and are freed only with the whole table.
+ */
+export class RowTable {
+  /** The first chunk is empty, so that no record has the id 0. */
+  readonly #chunks: Chunk[] = [new Chunk(0)];
+  /** The number of used words in the last chunk. */
+  #used = 0;
+  /** Each slot has two words: the hash of a key and its record. A key is in the first free slot from its own on. */
+  readonly #parts = new Array<Int32Array | undefined>(1 << PART_BITS).fill(undefined);
+  readonly #partSizes = new Int32Array(1 << PART_BITS);
+
+  /** Returns the last record of a key, or {@link NO_RECORD}. */
+  find(key: RowKey): RecordId {
+    const slots = this.#parts[key.hash >>> (32 - PART_BITS)];
+    return slots === undefined ? NO_RECORD : (slots[this.#slotOf(slots, key) + 1] as RecordId);
+  }
+
+  /** Copies a row into a new record. It hides an earlier record of the key. */
+  add(key: RowKey, value: Uint8Array | undefined): RecordId {
+    const record = this.#append(key, value);
+    const part = key.hash >>> (32 - PART_BITS);
+    const slots = this.#slotsWithRoom(part);
+    const at = this.#slotOf(slots, key);
+    if (slots[at + 1] === NO_RECORD) (this.#partSizes[part] as number)++;
+    slots[at] = key.hash;
+    slots[at + 1] = record;
+    return record;
+  }
+
+  /** Returns a view of the value; `undefined` if the record has none. */
+  value(record: RecordId): Uint8Array | undefined {
+    const { buffer, words } = this.#chunkOf(record);
+    const at = offsetOf(record);
+    const length = words[at + VALUE_LENGTH] as number;
+    if (length < 0) return undefined;
+    const start = at + HEADER_WORDS + wordsOf(words[at + KEY_LENGTH] as number);
+    return new Uint8Array(buffer, 4 * start, length);
+  }
+
+  /** Returns a view of the key. */
+  keyBytes(record: RecordId): Uint8Array {
+    const { buffer, words } = this.#chunkOf(record);
+    const at = offsetOf(record);
+    return new Uint8Array(buffer, 4 * (at + HEADER_WORDS), words[at + KEY_LENGTH]);
+  }
+
+  key(record: RecordId): ByteString {
+    return toByteString(this.keyBytes(record));
+  }
+
+  /** Sets `key` to the key of a record. */
+  readKey(record: RecordId, key: RowKey): RowKey {
+    const { words } = this.#chunkOf(record);
+    const at = offsetOf(record);
+    key.resize(words[at + KEY_LENGTH] as number);
+    key.hash = words[at + HASH] as number;
+    const count = wordsOf(key.length);
+    for (let word = 0; word < count; word++) {
+      key.words[word] = words[at + HEADER_WORDS + word] as number;
+    }
+    return key;
+  }
+
+  /** Whether the key of a record sorts before `bound`. */
+  isBelow(record: RecordId, bound: ByteString): boolean {
+    const { words, bytes } = this.#chunkOf(record);
+    const length = words[offsetOf(record) + KEY_LENGTH] as number;
+    const start = 4 * (offsetOf(record) + HEADER_WORDS);
+    const shared = Math.min(length, bound.length);
+    for (let at = 0; at < shared; at++) {
+      const difference = (bytes[start + at] as number) - bound.charCodeAt(at);
+      if (difference !== 0) return difference < 0;
+    }
+    return length < bound.length;
+  }
+
+  field(record: RecordId, field: Field): number {
+    return this.#chunkOf(record).words[offsetOf(record) + FIELDS + field] as number;
+  }
+
+  /** `value` is a signed 32-bit number. */
+  setField(record: RecordId, field: Field, value: number): void {
+    this.#chunkOf(record).words[offsetOf(record) + FIELDS + field] = value;
+  }
+
+  #chunkOf(record: RecordId): Chunk {
+    return this.#chunks[record >>> OFFSET_BITS] as Chunk;
+  }
+
+  #append(key: RowKey, value: Uint8Array | undefined): RecordId {
+    const keyWords = wordsOf(key.length);
+    const size = HEADER_WORDS + keyWords + wordsOf(value?.length ?? 0);
+    let chunk = this.#chunks[this.#chunks.length - 1] as Chunk;
+    if (this.#used + size > chunk.words.length) {
+      assert(this.#chunks.length < CHUNKS_MAX, "a table of rows has at most 8 GiB");
+      chunk = new Chunk(Math.max(size, CHUNK_WORDS));
+      this.#chunks.push(chunk);
+      this.#used = 0;
+    }
+    const at = this.#used;
+    this.#used += size;
+    const { words } = chunk;
+    words[at + HASH] = key.hash;
+    words[at + KEY_LENGTH] = key.length;
+    words[at + VALUE_LENGTH] = value === undefined ? -1 : value.length;
+    const keyAt = at + HEADER_WORDS;
+    for (let word = 0; word < keyWords; word++) words[keyAt + word] = key.words[word] as number;
+    if (value !== undefined) chunk.bytes.set(value, 4 * (keyAt + keyWords));
+    return ((this.#chunks.length - 1) << OFFSET_BITS) | at;
+  }
+
+  /** The position of the key's slot, or of the free slot that it would get. */
+  #slotOf(slots: Int32Array, key: RowKey): number {
+    const mask = slots.length - 2;
+    for (let at = firstSlot(key.hash, mask); ; at = (at + 2) & mask) {
+      const record = slots[at + 1] as RecordId;
+      if (record === NO_RECORD || (slots[at] === key.hash && this.#hasKey(record, key))) return at;
+    }
+  }
+
+  #hasKey(record: RecordId, key: RowKey): boolean {
+    const { words } = this.#chunkOf(record);
+    const at = offsetOf(record);
+    if (words[at + KEY_LENGTH] !== key.length) return false;
+    for (let word = wordsOf(key.length) - 1; word >= 0; word--) {
+      if (words[at + HEADER_WORDS + word] !== key.words[word]) return false;
+    }
+    return true;
+  }
+
+  /** Returns the slots of a part. At most half of them are used. */
+  #slotsWithRoom(part: number): Int32Array {
+    const old = this.#parts[part];
+    if (old !== undefined && 4 * (this.#partSizes[part] as number) < old.length) return old;
+    const slots = old === undefined ? new Int32Array(2 * SLOTS_INITIAL) : doubled(old);
+    this.#parts[part] = slots;
+    return slots;
+  }
+}
+
+function doubled(old: Int32Array): Int32Array {
+  const slots = new Int32Array(2 * old.length);
+  const mask = slots.length - 2;
+  for (let from = 0; from < old.length; from += 2) {
+    if (old[from + 1] === NO_RECORD) continue;
+    let at = firstSlot(old[from] as number, mask);
+    while (slots[at + 1] !== NO_RECORD) at = (at + 2) & mask;
+    slots[at] = old[from] as number;
+    slots[at + 1] = old[from + 1] as RecordId;
+  }
+  return slots;
+}
+
+/** Omits the lowest bits of the hash, which depend on the fewest bytes of the key. */
+function firstSlot(hash: number, mask: number): number {
+  return (hash >>> 4) & mask;
+}
+
+function offsetOf(record: RecordId): number {
+  return record & (CHUNK_WORDS - 1);
+}
