@@ -24,6 +24,7 @@ Without arguments: measures how many entries three Raft cores commit per second,
   --html FILE  also write a page that shows the latency of both stores over their throughput`;
 
 const WARM_UP_SECONDS = 5;
+const KILLS = 20;
 const LARGE = { memoryKeys: 1_000_000, manyKeys: 10_000_000 };
 const KEY_COUNTS = [10_000, 100_000, 1_000_000];
 const USAGE_ERROR = 64;
@@ -76,7 +77,7 @@ export async function main(args: readonly string[]): Promise<number> {
   const options = { rounds, seconds, warmUpSeconds: WARM_UP_SECONDS };
   const { etcd, holdfast } = await (given.large
     ? measureLarge({ ...options, ...LARGE })
-    : measure(options));
+    : measure({ ...options, kills: KILLS }));
   const { table, misses } = compare(given.large ? LARGE_CASES : CASES, etcd, holdfast);
   show(table);
   if (given.html !== undefined) await writeFile(given.html, chartPage(etcd, holdfast, { notes }));

@@ -22,7 +22,6 @@ const GO_MODULE = fileURLToPath(new URL("../overload/clients/", import.meta.url)
 const SDK_PROGRAM = fileURLToPath(new URL("./sdk-load.mjs", import.meta.url));
 const NODES = 3;
 export const WARM_UP = "mixed:256";
-const KILLS = 3;
 /** Long enough for busy machines. */
 export const START_WITHIN_MS = 60_000;
 const CAUGHT_UP_WITHIN_MS = 60_000;
@@ -36,6 +35,11 @@ export interface MeasureOptions {
   readonly seconds: number;
   /** How long a new cluster gets load that does not count. */
   readonly warmUpSeconds: number;
+}
+
+export interface MeasureCasesOptions extends MeasureOptions {
+  /** How often the leader of each store is killed, at least. The kills are spread over the rounds. */
+  readonly kills: number;
 }
 
 /** A cluster of etcd or Holdfast. */
@@ -64,8 +68,11 @@ export async function measure({
   rounds,
   seconds,
   warmUpSeconds,
-}: MeasureOptions): Promise<Measured> {
+  kills,
+}: MeasureCasesOptions): Promise<Measured> {
   await using program = await goProgram();
+  const failover = (store: Store): Promise<Figures> =>
+    killLeaders(store, program, Math.ceil(kills / rounds));
   const goLoads = [...new Set(CASES.map(({ load }) => load))].filter((load) => load !== FAILOVER);
   const sdkLoads = CASES.flatMap(({ holdfast }) => holdfast ?? []);
 
@@ -80,13 +87,13 @@ export async function measure({
     {
       await using store = await startEtcd({ nodes: NODES });
       const figures = await loadStore(store);
-      etcd.push(figures.set(FAILOVER, await killLeaders(store, program)));
+      etcd.push(figures.set(FAILOVER, await failover(store)));
     }
     await using store = await startCluster({ nodes: NODES, within: START_WITHIN_MS });
     const figures = await loadStore(store);
     const reports = await loadWithSdk(store, sdkLoads, { seconds, warmUpSeconds });
     for (const [at, load] of sdkLoads.entries()) figures.set(load, reports[at] ?? NOTHING);
-    holdfast.push(figures.set(FAILOVER, await killLeaders(store, program)));
+    holdfast.push(figures.set(FAILOVER, await failover(store)));
   }
   return { etcd, holdfast };
 }
@@ -144,9 +151,9 @@ async function reportsOf(program: string, args: string[]): Promise<readonly Load
 }
 
 /** Kills the leader several times. Each time, the killed node starts again and catches up. */
-async function killLeaders(store: Store, program: GoProgram): Promise<Figures> {
+async function killLeaders(store: Store, program: GoProgram, kills: number): Promise<Figures> {
   const times: number[] = [];
-  while (times.length < KILLS) {
+  while (times.length < kills) {
     const leader = await leaderOfEqualNodes(store);
     const [report] = await program.load(store, [`failover:${leader.pid}`], {});
     times.push(report?.p50Ms ?? Number.NaN);

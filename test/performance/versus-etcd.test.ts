@@ -13,7 +13,7 @@ test("both stores answer requests of each case", { timeout: TIMEOUT_MS }, async 
   requireTool("go", context);
   requireTool("etcd", context);
 
-  expectFigures(CASES, await measure(SHORT));
+  expectFigures(CASES, await measure({ ...SHORT, kills: 3 }));
 });
 
 test("both stores are measured with many keys", { timeout: TIMEOUT_MS }, async (context) => {
