@@ -92,3 +92,36 @@ test.each([false, true])(
     }
   },
 );
+
+/** Puts once in each event-loop iteration, so that watches get new events before all have sent the last ones. */
+async function putSteadily(fixture: WatchFixture, iterations: number): Promise<void> {
+  for (let iteration = 0; iteration < iterations; iteration++) {
+    void fixture.put("a");
+    await eventLoop.next();
+  }
+}
+
+test("a stream with more watches than one iteration serves pauses during steady writes", async () => {
+  const { fixture, sizes } = openWatches({ watches: 100 }, { sliceMessages: 30 });
+
+  await putSteadily(fixture, 30);
+
+  expect(sizes()).toHaveLength(1);
+});
+
+test("such a stream answers a progress request during steady writes, after all earlier events", async () => {
+  const limits = { sliceMessages: 30, pauseMsMax: 0 };
+  const { fixture, clients } = openWatches({ watches: 100 }, limits);
+  const [{ client, stream }] = clients as [OpenClient];
+  await putSteadily(fixture, 5);
+
+  stream.progress();
+  await putSteadily(fixture, 5);
+
+  const at = client.answers.findIndex(({ kind }) => kind === "progress");
+  const before = client.answers.slice(0, at).filter((answer) => answer.kind === "events");
+  const lastRevisions = new Map(before.map(({ watchId, revision }) => [watchId, revision]));
+  const [revision, ...others] = new Set(lastRevisions.values());
+  expect(client.answers[at]).toEqual({ kind: "progress", watchId: undefined, revision });
+  expect([lastRevisions.size, others]).toEqual([100, []]);
+});

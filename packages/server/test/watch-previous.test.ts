@@ -102,3 +102,17 @@ test("at most 16 streams read previous pairs at a time, and all of them make pro
     expect(client.received(0n)).toEqual([[`${fixture.revision} delete k${at}  v${at + 1}`]]);
   }
 });
+
+test("a previous value that the node keeps for watches does not keep the buffer of other rows", async () => {
+  const fixture = new WatchFixture();
+  const open = fixture.open();
+  open.stream.create(watch("a", { prevKv: true }));
+
+  await fixture.put("a");
+  await fixture.put("a");
+  await settle([open]);
+
+  const events = open.client.answers.flatMap((one) => (one.kind === "events" ? one.events : []));
+  expect(open.client.received(0n).flat().at(-1)).toBe("3 put a v2 v1");
+  expect(events.at(-1)?.previous?.value.buffer.byteLength).toBe("v1".length);
+});

@@ -64,15 +64,16 @@ export class EventEncoder {
     if (differsOnlyInWatch(response, this.#last)) return Buffer.concat([id, this.#lastBytes]);
     const { events: _, watch_id: __, ...rest } = response;
     const parts = [this.#serialize(rest), ...events.map((event) => this.bytesOf(event))];
-    if (events.length > SHARED_EVENTS_MAX) return Buffer.concat([id, ...parts]);
+    const bytes = parts.reduce((sum, part) => sum + part.length, 0);
+    if (bytes > SHARED_BYTES_MAX) return Buffer.concat([id, ...parts]);
     this.#last = response;
     this.#lastBytes = Buffer.concat(parts);
     return Buffer.concat([id, this.#lastBytes]);
   };
 }
 
-/** The encoder does not keep a response with more events, because that would keep much memory. */
-const SHARED_EVENTS_MAX = 16;
+/** The encoder does not keep a larger response for the next watch, because it may stay in memory for long. */
+const SHARED_BYTES_MAX = 64 * 1024;
 
 function differsOnlyInWatch(one: WireWatchResponse, other: WireWatchResponse): boolean {
   const { events = [] } = one;

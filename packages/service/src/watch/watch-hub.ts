@@ -101,7 +101,8 @@ export class WatchHub {
     this.#catchUp.stop();
   }
 
-  #published(revisions: PublishedRevisions): void {
+  #published(published: PublishedRevisions): void {
+    const revisions = this.watchers > 0 ? withOwnPreviousValues(published) : published;
     const { revision, events } = revisions;
     if (events === undefined) {
       const firstMissing = this.#revision + 1;
@@ -159,6 +160,27 @@ export class WatchHub {
     this.#live.remove(watcher.range, watcher);
     this.#liveWatchers.delete(watcher);
   }
+}
+
+/**
+ * Copies the previous values into one buffer. Each is a view of a much larger buffer of the store, which the limits of
+ * watches do not count.
+ */
+function withOwnPreviousValues(revisions: PublishedRevisions): PublishedRevisions {
+  const { events = [] } = revisions;
+  const bytes = events.reduce((sum, { before }) => sum + (before?.value?.length ?? 0), 0);
+  if (bytes === 0) return revisions;
+  const values = new Uint8Array(bytes);
+  let end = 0;
+  const copies = events.map((event) => {
+    const { before } = event;
+    if (before?.value === undefined) return event;
+    values.set(before.value, end);
+    end += before.value.length;
+    const value = values.subarray(end - before.value.length, end);
+    return { ...event, before: { ...before, value } };
+  });
+  return { ...revisions, events: copies };
 }
 
 function keyBytesOf({ from, to = "" }: KeyRange): number {

@@ -84,6 +84,8 @@ export class WatchStream implements WatcherStream {
   #cancelPause: Cancel | undefined;
   /** The number of messages with events since the last pause. */
   #messages = 0;
+  /** The number of watches that had events after the last pause. The next pause starts when each has had its turn. */
+  #messagesBeforePause = 0;
   #isProgressWanted = false;
   #cancelTimer: Cancel | undefined;
   #isClosed = false;
@@ -302,10 +304,13 @@ export class WatchStream implements WatcherStream {
     this.#isFlushDue = false;
     if (this.#isClosed) return 0;
     const before = this.#messages;
-    const isComplete = this.#sendAll(before + messagesMax);
+    if (before === 0) this.#messagesBeforePause = this.#busy.size;
+    // Progress needs a moment in which no watch has events. During steady writes, slices would never reach one.
+    const limit = this.#isProgressWanted ? Number.POSITIVE_INFINITY : before + messagesMax;
+    const isComplete = this.#sendAll(limit);
     const sent = this.#messages - before;
-    if (isComplete) this.#startPause();
-    else this.#flushSoon();
+    if (isComplete || this.#messages >= this.#messagesBeforePause) this.#startPause();
+    if (!isComplete) this.#flushSoon();
     this.#prevKvs.discardLoaded();
     this.#loadPrevKvs();
     if (this.#isProgressWanted && this.#isUpToDate()) {
