@@ -1,8 +1,10 @@
-import type { ByteString } from "@holdfast/base";
+import { type ByteString, fromByteString } from "@holdfast/base";
 
 /** Clients cannot choose keys with equal hashes if they do not know the seed. No result or order depends on it. */
 const SEED = (Math.random() * 2 ** 32) | 0;
 const BYTES_INITIAL = 256;
+/** Hashing a whole key of a megabyte would block the event loop. V8 limits the hashes of strings in the same way. */
+const HASHED_BYTES_MAX = 16 * 1024;
 
 /** A key in the form in which a `RowTable` finds it. One object serves for one key after the other. */
 export class RowKey {
@@ -17,7 +19,9 @@ export class RowKey {
     this.resize(length);
     const { bytes } = this;
     let hash = SEED ^ length;
-    for (let at = 0; at < length; at++) {
+    if (length > HASHED_BYTES_MAX) bytes.set(fromByteString(key));
+    const hashed = Math.min(length, HASHED_BYTES_MAX);
+    for (let at = 0; at < hashed; at++) {
       const byte = key.charCodeAt(at);
       bytes[at] = byte;
       hash = Math.imul(hash ^ byte, 0x9e37_79b1);

@@ -58,3 +58,13 @@ test("keeps 200,000 rows and their fields while its index grows", () => {
   expect(wrong).toEqual([]);
   expect(table.find(KEY.set("key 200000"))).toBe(NO_RECORD);
 });
+
+test("distinguishes long keys that differ only after the hashed bytes", () => {
+  const table = new RowTable();
+  const long = ["a", "b"].map((end) => "k".repeat(20_000) + end);
+
+  const records = long.map((key) => table.add(KEY.set(key), undefined));
+
+  expect(long.map((key) => table.find(KEY.set(key)))).toEqual(records);
+  expect(records.map((record) => table.key(record))).toEqual(long);
+});
