@@ -16,8 +16,11 @@ export type KnownValue = Uint8Array | null | undefined;
 
 /** A larger value has a buffer of its own, which costs less to keep than to copy. */
 const COPIED_BYTES_MAX = 2 * 1024;
-/** The maximum number of keys that wait to be sorted. The store writes most generations before a read scans them. */
-const UNSORTED_KEYS_MAX = 10_240;
+/**
+ * The maximum number of keys that wait to be sorted, because the store writes most generations before a read scans them.
+ * Sorting them takes less than a slice (decision 4).
+ */
+const UNSORTED_KEYS_MAX = 4_096;
 /** A scan sorts this many keys outside of its range, so that later scans find fewer unsorted ones. */
 const SORTED_AHEAD = 1_024;
 
