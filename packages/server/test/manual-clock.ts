@@ -15,10 +15,19 @@ export class ManualClock implements Clock {
     return () => this.#timers.delete(timer);
   }
 
-  /** Fires the timers that are due after this time, and returns their number. */
-  advance(ms: Millis): number {
+  /** Advances the time, and fires the timers that are due then. */
+  advance(ms: Millis): void {
     this.#now += ms;
-    const due = [...this.#timers].filter((timer) => timer.due <= this.#now);
+    this.#fireUntil(this.#now);
+  }
+
+  /** Fires all timers without advancing the time, and returns their number. */
+  fireAll(): number {
+    return this.#fireUntil(Number.POSITIVE_INFINITY);
+  }
+
+  #fireUntil(time: Millis): number {
+    const due = [...this.#timers].filter((timer) => timer.due <= time);
     for (const timer of due) if (this.#timers.delete(timer)) timer.fire();
     return due.length;
   }

@@ -1,4 +1,4 @@
-import { type Cancel, type Clock, type Logger, type Millis, silentLogger } from "@holdfast/base";
+import { type Logger, silentLogger } from "@holdfast/base";
 import { SystemClock } from "@holdfast/base/node";
 import { OverloadedError } from "@holdfast/replica";
 import {
@@ -15,6 +15,7 @@ import {
   pointQuery,
 } from "@holdfast/state-machine";
 import { expect, test } from "vitest";
+import { ManualClock } from "./manual-clock.ts";
 import { bytes } from "./open-edge.ts";
 import { SingleReplica } from "./single-replica.ts";
 
@@ -64,30 +65,6 @@ class Transcript implements SessionSink {
 
   #check(): void {
     for (const { count, reached } of this.#expected) if (this.replies.length >= count) reached();
-  }
-}
-
-/** A clock whose timers fire when the test says so, once each. */
-class ManualClock implements Clock {
-  #timers: (() => void)[] = [];
-
-  now(): Millis {
-    return 0;
-  }
-
-  timer(_delayMs: Millis, fire: () => void): Cancel {
-    this.#timers.push(fire);
-    return () => {
-      this.#timers = this.#timers.filter((other) => other !== fire);
-    };
-  }
-
-  /** Fires all timers and returns their number. */
-  fire(): number {
-    const due = this.#timers;
-    this.#timers = [];
-    for (const fire of due) fire();
-    return due.length;
   }
 }
 
@@ -162,24 +139,24 @@ test("a stream starts at once, even without a leader, and needs no log entry", (
 test("streams receive new endpoints after a change of the membership, and a node without streams does not poll it", () => {
   const { replica, sessions, clock } = service();
   const [sink, unstarted] = [new Transcript(), new Transcript()];
-  expect(clock.fire()).toBe(0);
+  expect(clock.fireAll()).toBe(0);
   const stream = sessions.open(sink);
   const other = sessions.open(unstarted);
   stream.start(start);
 
-  clock.fire();
+  clock.fireAll();
   expect(sink.replies).toEqual(["started"]);
   replica.clientAddress = "10.0.0.9:2379";
-  clock.fire();
-  clock.fire();
+  clock.fireAll();
+  clock.fireAll();
 
   expect(sink.replies).toEqual(["started", "started"]);
   expect(sink.endpoints).toEqual(["10.0.0.9:2379"]);
   expect(unstarted.replies).toEqual([]);
   stream.disconnected();
-  expect(clock.fire()).toBe(1);
+  expect(clock.fireAll()).toBe(1);
   other.disconnected();
-  expect(clock.fire()).toBe(0);
+  expect(clock.fireAll()).toBe(0);
 });
 
 test("a stopped node sends the last endpoints, ends its streams and refuses new ones", async () => {
@@ -190,7 +167,7 @@ test("a stopped node sends the last endpoints, ends its streams and refuses new 
 
   replica.isStopped = true;
   replica.clientAddress = "10.0.0.9:2379";
-  clock.fire();
+  clock.fireAll();
   sessions.open(late).start(start);
 
   expect(sink.replies).toEqual(["started", "ended"]);
@@ -223,14 +200,14 @@ test("a session ends some time after its client has closed it, not at once", asy
   await sink.until(2);
   expect(sink.replies).toEqual(["results 2", "ended on request"]);
   expect(sessions.streams).toBe(0);
-  clock.fire();
+  clock.fireAll();
   await settled();
   expect(replica.sessions).toBe(before + 1);
-  clock.fire();
+  clock.fireAll();
   await settled();
 
   expect(replica.sessions).toBe(before);
-  expect(clock.fire()).toBe(0);
+  expect(clock.fireAll()).toBe(0);
 });
 
 test("a stopping node ends closed sessions at once", async () => {
@@ -243,7 +220,7 @@ test("a stopping node ends closed sessions at once", async () => {
   await settled();
 
   expect(served.replica.sessions).toBe(before);
-  expect(served.clock.fire()).toBe(0);
+  expect(served.clock.fireAll()).toBe(0);
 });
 
 test("the node does not read the stream while the number of requests is at the limit", async () => {
