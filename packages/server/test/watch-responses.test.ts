@@ -152,3 +152,24 @@ test("responses that differ in one field are encoded correctly after each other"
     expect(watch.responseDeserialize(encoder.serialize(response))).toEqual(whole);
   }
 });
+
+test.each([
+  { valueBytes: 1_000, headers: 1 },
+  { valueBytes: 40_000, headers: 2 },
+])(
+  "the encoder keeps only a small response for the next watch: two values of $valueBytes bytes",
+  ({ valueBytes, headers }) => {
+    const service = CLIENT_DEFINITION["etcdserverpb.Watch"] as ServiceDefinition;
+    const watch = service["Watch"] as MethodDefinition<WireWatchRequest, WireWatchResponse>;
+    let encodedHeaders = 0;
+    const encoder = new EventEncoder((response) => {
+      if (response.header !== undefined) encodedHeaders++;
+      return watch.responseSerialize(response);
+    });
+    const events = [1, 2].map((fill) => ({ kv: { value: Buffer.alloc(valueBytes, fill) } }));
+
+    for (const watch_id of [1, 2]) encoder.serialize({ header: { revision: 5 }, watch_id, events });
+
+    expect(encodedHeaders).toBe(headers);
+  },
+);
