@@ -103,8 +103,9 @@ export interface WatchLimits {
   readonly sliceEvents: number;
   /** The number of messages with events that all streams together send per event-loop iteration. */
   readonly sliceMessages: number;
-  /** How long a stream pauses for each message with events that it has just sent, and at most. */
+  /** How long a stream pauses for each message with events that it has just sent (decision 45). */
   readonly pauseMsPerMessage: Millis;
+  /** The longest such pause. */
   readonly pauseMsMax: Millis;
   /** The interval of progress notifications for watches without events. Up to a tenth is added at random. */
   readonly progressMs: Millis;

@@ -48,7 +48,7 @@ export interface WatchStreamParts {
 
 type WatchCreated = WatchRefusal | undefined;
 
-/** Timers are not more exact. */
+/** The stream omits a shorter pause, because timers have a resolution of 1 ms. */
 const PAUSE_MS_MIN = 1;
 
 const COMPACTED = "etcdserver: mvcc: required revision has been compacted";
@@ -305,7 +305,7 @@ export class WatchStream implements WatcherStream {
     if (this.#isClosed) return 0;
     const before = this.#messages;
     if (before === 0) this.#messagesBeforePause = this.#busy.size;
-    // Progress needs a moment in which no watch has events. During steady writes, slices would never reach one.
+    // A progress notification must follow all events. With a limit, steady writes would delay it without end.
     const limit = this.#isProgressWanted ? Number.POSITIVE_INFINITY : before + messagesMax;
     const isComplete = this.#sendAll(limit);
     const sent = this.#messages - before;
@@ -322,7 +322,7 @@ export class WatchStream implements WatcherStream {
     return sent;
   };
 
-  /** Returns false if it has stopped at `messagesMax`. */
+  /** Returns false if it has stopped because `#messages` has reached `messagesMax`. */
   #sendAll(messagesMax: number): boolean {
     if (this.#split !== undefined) this.#send(this.#split);
     for (const watcher of this.#busy) {

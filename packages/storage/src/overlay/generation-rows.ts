@@ -127,7 +127,7 @@ export class GenerationRows {
   }
 }
 
-/** A change whose key is in a table. It creates the key's string only for those who ask for it. */
+/** A change whose key is in a table. It creates the key's string only when a caller reads `key`. */
 export class StoredChange implements RowChange {
   readonly #table: RowTable;
   readonly #record: RecordId;
