@@ -52,7 +52,7 @@ import { PingAnswers } from "./ping-answers.ts";
 import { RateCounter } from "./rate-counter.ts";
 import { RequestReader } from "./request-reader.ts";
 import { ResponseData } from "./response-data.ts";
-import { encodeSettings, readStreamWindow } from "./settings.ts";
+import { encodeSettings, readStreamWindow, SETTINGS_ACK } from "./settings.ts";
 import { UnservedRequests } from "./unserved-requests.ts";
 
 /** The server sends a WINDOW_UPDATE for a stream after this many bytes of its DATA. */
@@ -612,5 +612,3 @@ export class ClientConnection implements StreamConnection {
     for (const streamId of [...this.#streams.keys()]) this.#reset(streamId);
   }
 }
-
-const SETTINGS_ACK: Buffer = encodeFrame(SETTINGS, { flags: ACK }, NOTHING);

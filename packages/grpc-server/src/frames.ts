@@ -25,6 +25,7 @@ export const FLOW_CONTROL_ERROR = 0x3;
 export const STREAM_CLOSED = 0x5;
 export const FRAME_SIZE_ERROR = 0x6;
 export const REFUSED_STREAM = 0x7;
+export const CANCEL = 0x8;
 export const COMPRESSION_ERROR = 0x9;
 export const ENHANCE_YOUR_CALM = 0xb;
 
@@ -50,7 +51,7 @@ export interface Frame {
   readonly payload: Buffer;
 }
 
-/** The client violated the protocol. The server sends this error code and closes the connection. */
+/** The other side violated the protocol, so the connection ends. A server sends this error code first. */
 export class ConnectionError extends Error {
   readonly code: number;
 

@@ -23,6 +23,8 @@ export { GrpcServer, type GrpcServerOptions } from "./grpc-server.ts";
 export { encodeMessage } from "./grpc-stream.ts";
 export { MemoryLimit } from "./memory-limit.ts";
 export { MessageError, MessageReader } from "./message-reader.ts";
+export type { CallEvents } from "./outgoing-call.ts";
+export { type OpenCall, OutgoingConnection, type OutgoingOptions } from "./outgoing-connection.ts";
 export {
   ALLOW_ALL,
   type Authorization,

@@ -1,5 +1,6 @@
 import type { ConnectionOptions } from "./connection-options.ts";
 import {
+  ACK,
   ConnectionError,
   ENABLE_PUSH,
   encodeFrame,
@@ -16,6 +17,8 @@ import {
 } from "./frames.ts";
 import { HEADER_LIST_BYTES_MAX } from "./header-blocks.ts";
 
+export const SETTINGS_ACK: Buffer = encodeFrame(SETTINGS, { flags: ACK }, Buffer.alloc(0));
+
 /** Encodes the SETTINGS frame that the server sends first. */
 export function encodeSettings({ streamsMax, streamWindowBytes }: ConnectionOptions): Buffer {
   const settings = Buffer.alloc(18);
@@ -28,7 +31,16 @@ export function encodeSettings({ streamsMax, streamWindowBytes }: ConnectionOpti
   return encodeFrame(SETTINGS, {}, settings);
 }
 
-/** Checks the settings of a client, and returns its initial window for streams if it has set one. @throws ConnectionError */
+/** Encodes the SETTINGS frame that a client sends first. It turns pushes off. */
+export function encodeClientSettings(streamWindowBytes: number): Buffer {
+  const settings = Buffer.alloc(12);
+  settings.writeUInt16BE(ENABLE_PUSH);
+  settings.writeUInt16BE(INITIAL_WINDOW_SIZE, 6);
+  settings.writeUInt32BE(streamWindowBytes, 8);
+  return encodeFrame(SETTINGS, {}, settings);
+}
+
+/** Checks the settings of the other side, and returns its initial window for streams if it has set one. @throws ConnectionError */
 export function readStreamWindow(settings: Buffer): number | undefined {
   if (settings.length % 6 !== 0) throw new ConnectionError(FRAME_SIZE_ERROR, "SETTINGS is cut off");
   let window: number | undefined;

@@ -1,11 +1,11 @@
 import { status } from "@grpc/grpc-js";
 import { type BootId, type Cancel, type Clock, type Logger, messageOf } from "@holdfast/base";
-import type { CallStatus } from "@holdfast/grpc-server";
+import type { CallStatus, OpenCall } from "@holdfast/grpc-server";
 import type { PeerIdentity, PeerMessage } from "@holdfast/replica";
 import type { PeerLimits } from "../peer-limits.ts";
 import type { PeerCounters } from "../peer-stats.ts";
 import { decodeIdentity } from "./identity-codec.ts";
-import { type OpenCall, PeerClient } from "./peer-client.ts";
+import { PeerClient } from "./peer-client.ts";
 import type { WireFrame, WireIdentity } from "./peer-wire.ts";
 import { StreamWriter } from "./stream-writer.ts";
 import type { Dial } from "./tcp-probe.ts";

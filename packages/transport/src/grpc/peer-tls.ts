@@ -19,7 +19,7 @@ export function dialWithTls({ files, allowedNames }: PeerTls, dial: Dial | undef
       ...(dial === undefined ? { port } : { socket: dial(address) }),
       host,
       ALPNProtocols: ["h2"],
-      // The names are checked here, not in a listener of "secureConnect": Node's HTTP/2 client does not allow that it closes the socket.
+      // The names are checked here, so that a peer with another name gets none of the requests that wait for the handshake.
       checkServerIdentity: (name, certificate) => {
         if (hasAllowedName(certificate, allowedNames))
           return checkServerIdentity(name, certificate);

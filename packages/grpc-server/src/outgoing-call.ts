@@ -1,0 +1,61 @@
+import { status } from "@grpc/grpc-js";
+import type { CallStatus } from "./calls.ts";
+import type { HeaderField } from "./header-blocks.ts";
+import { MessageReader } from "./message-reader.ts";
+
+export interface CallEvents<Response> {
+  received(response: Response): void;
+  /** Called once. */
+  ended(end: CallStatus): void;
+}
+
+/** A request with its prefix, or the part of it that is not sent yet. */
+export interface UnsentRequest {
+  bytes: Buffer;
+  readonly taken: (() => void) | undefined;
+}
+
+/** The state of one call of an {@link import("./outgoing-connection.ts").OutgoingConnection}. */
+export class OutgoingCall {
+  readonly id: number;
+  readonly events: CallEvents<Buffer>;
+  readonly reader: MessageReader;
+  readonly unsent: UnsentRequest[] = [];
+  /** `ending`: no request follows those in {@link unsent}. `ended`: the server knows that. */
+  requests: "open" | "ending" | "ended" = "open";
+  /** How far the server's window for this stream differs from its initial window, in bytes. */
+  credit = 0;
+  /** Bytes of DATA received since the last WINDOW_UPDATE for this stream. */
+  uncredited = 0;
+  /** The status if the server ends the stream now. */
+  status: CallStatus = { code: status.UNAVAILABLE, details: "the response has no status" };
+
+  constructor(id: number, events: CallEvents<Buffer>, messageBytesMax: number) {
+    this.id = id;
+    this.events = events;
+    this.reader = new MessageReader("identity", messageBytesMax);
+  }
+
+  /** Takes the status from the headers or trailers of the response, if they have one. */
+  readStatus(fields: readonly HeaderField[]): void {
+    const [http = "200", code, message = ""] = [":status", "grpc-status", "grpc-message"].map(
+      (wanted) => fields.find(({ name }) => name === wanted)?.value,
+    );
+    if (code !== undefined) {
+      const known = /^\d+$/.test(code) && Number(code) in status;
+      this.status = { code: known ? Number(code) : status.UNKNOWN, details: decoded(message) };
+    } else if (http !== "200") {
+      const details = `the server responded with HTTP status ${http}`;
+      this.status = { code: status.UNAVAILABLE, details };
+    }
+  }
+}
+
+/** gRPC percent-encodes messages. An invalid one is used as it is. */
+function decoded(message: string): string {
+  try {
+    return decodeURIComponent(message);
+  } catch {
+    return message;
+  }
+}
