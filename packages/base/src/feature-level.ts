@@ -28,8 +28,10 @@ export const AUTH_LEVEL: FeatureLevel = 9;
 export const EARLY_COMMIT_LEVEL: FeatureLevel = 10;
 /** The peer messages with the events of the nodes. */
 export const EVENTS_LEVEL: FeatureLevel = 11;
+/** State format 6, in which the row of a key lists its earlier versions. */
+export const EARLIER_VERSIONS_LEVEL: FeatureLevel = 12;
 /** The highest level that this build reads. */
-export const NEWEST_LEVEL: FeatureLevel = 11;
+export const NEWEST_LEVEL: FeatureLevel = 12;
 
 /** Tells an operator that a build is too old for the formats of its cluster. */
 export function newerBuildMessage(reads: FeatureLevel, written: FeatureLevel): string {

@@ -27,6 +27,12 @@ export interface StateMachineOptions {
    */
   readonly inlineBytesMax?: number;
   /**
+   * A key's `current` row lists earlier versions in up to this many bytes. It changes no result and no hash. Only tests set it.
+   *
+   * @default EARLIER_BYTES_MAX
+   */
+  readonly earlierBytesMax?: number;
+  /**
    * Maximum number of keys that one revision may delete. An operation that would delete more fails. Every member
    * must use the same number, so only tests set it.
    *

@@ -2,6 +2,7 @@ import {
   assert,
   type ByteString,
   commitPart,
+  EARLIER_VERSIONS_LEVEL,
   FENCES_LEVEL,
   type FeatureLevel,
   type LogIndex,
@@ -42,7 +43,9 @@ import {
   encodeMeta,
   FRESH_STATE,
   formatOfMeta,
+  LISTS_STATE_FORMAT_VERSION,
   levelOfState,
+  STATE_FORMAT_VERSION,
   type StateMeta,
   stateFormatOf,
 } from "./rows/meta-row.ts";
@@ -84,6 +87,8 @@ export class StateMachine {
   #state: "closed" | "ready" | "busy" = "closed";
   #clusterVersion: FeatureLevel | undefined;
   #level: FeatureLevel = OLDEST_LEVEL;
+  /** The state format in the meta row. */
+  #format = STATE_FORMAT_VERSION;
   /** The value in the `sessionsEndKey` row. */
   #sessionsEnd: LogIndex = 0;
 
@@ -198,7 +203,8 @@ export class StateMachine {
     this.#sessionsEnd = sessionsEnd === undefined ? 0 : decodeSessionsEnd(sessionsEnd);
     const sessionsEndedUpTo = Math.max(this.#meta.sessionsEndedUpTo, this.#sessionsEnd);
     this.#meta = { ...this.#meta, sessionsEndedUpTo };
-    this.#level = row === undefined ? OLDEST_LEVEL : levelOfState(formatOfMeta(row));
+    this.#format = row === undefined ? STATE_FORMAT_VERSION : formatOfMeta(row);
+    this.#level = levelOfState(this.#format);
     const { clusterVersionAt = () => NEWEST_LEVEL } = this.#options;
     this.#clusterVersion = clusterVersionAt(this.#meta.appliedIndex);
     this.#leases = new LeaseTable(this.#rows, this.layout);
@@ -224,7 +230,10 @@ export class StateMachine {
    * writeCollection} before you plan the next one.
    */
   planCollection(): Steps<CollectionPart | undefined> {
-    return this.#collection.plan(this.#meta.compactRevision);
+    // A build that reads only older formats may continue this collection, and expects `history` rows.
+    const { currentPrefix, historyPrefix } = this.layout;
+    const from = this.#format >= LISTS_STATE_FORMAT_VERSION ? currentPrefix : historyPrefix;
+    return this.#collection.plan({ compactRevision: this.#meta.compactRevision, from });
   }
 
   /** Writes and publishes a planned part, between two entries. It changes neither what can be read nor any hash. */
@@ -266,6 +275,7 @@ export class StateMachine {
     this.#state = "busy";
     this.#entry = entry;
     this.#followVersion(entry);
+    this.#revision.listsVersions = this.level >= EARLIER_VERSIONS_LEVEL;
     const results = entry.payload === undefined ? [] : yield* this.#applyCommands(entry);
     yield* this.#leases.write(this.#revision.work);
     this.#revision.writeBlock();
@@ -474,7 +484,9 @@ export class StateMachine {
       alarms: this.#alarms.count,
       hasAuth: this.#auth.revision > FIRST_AUTH_REVISION,
       sessionsEndedUpTo,
+      listsVersions: this.#revision.listsVersions,
     });
+    this.#format = format;
     this.#rows.put(this.layout.metaKey, encodeMeta(this.#encoder, this.#meta, format));
   }
 

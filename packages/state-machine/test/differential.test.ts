@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { type Row, toByteString } from "@holdfast/base";
+import { EARLIER_VERSIONS_LEVEL, type Row, toByteString } from "@holdfast/base";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import {
@@ -28,7 +28,15 @@ import {
   type RandomAction,
   randomActions,
 } from "./random-actions.ts";
-import { plain, put, queryOf, sessionId, TestStore, type TestStoreOptions } from "./test-store.ts";
+import {
+  plain,
+  put,
+  queryOf,
+  sessionId,
+  TestStore,
+  type TestStoreOptions,
+  WITHOUT_LISTS,
+} from "./test-store.ts";
 
 /** Command sequences in one run. `npm run test:slow` runs more. */
 const RUNS = process.env["TESTS"] === "slow" ? 1_000 : 60;
@@ -37,16 +45,31 @@ const PASS_REFERENCES = 20;
 const seed = Number(process.env["HOLDFAST_SEED"] ?? Math.floor(Math.random() * 0x7fff_ffff));
 process.stdout.write(`state-machine, random commands: HOLDFAST_SEED=${seed}\n`);
 
+interface Lists {
+  readonly earlierBytesMax: number;
+  readonly upgradeAt: number;
+}
+
+/** A listed version has 4 bytes in these tests. */
+const listOptions: fc.Arbitrary<Lists> = fc.record({
+  earlierBytesMax: fc.constantFrom(0, 4, 8, 64),
+  upgradeAt: fc.oneof(fc.constant(0), fc.nat({ max: 20 })),
+});
+
 /**
  * Runs the state machine and a naive model with the same input and compares them after each step. A
  * second state machine never restarts, collects garbage at other times and has other inline values.
- * The first one also restarts in the middle of entries, from the durable parts.
+ * The first one also restarts in the middle of entries, from the durable parts. Both begin to list versions after some entries;
+ * a third one never does.
  */
 class Pair {
   store: TestStore;
   readonly other: TestStore;
+  readonly withoutLists: TestStore;
   readonly naive: NaiveStore;
-  readonly #limits: Pick<TestStoreOptions, "revisionDeletionsMax" | "partDeletions">;
+  readonly #limits: TestStoreOptions;
+  /** The index of the last entry before the cluster version rises. */
+  readonly #upgradeAt: number;
   readonly #sent: CommandBatch[] = [];
   readonly #next = new Map<number, number>();
 
@@ -54,11 +77,17 @@ class Pair {
     readonly inlineBytesMax: number;
     readonly revisionDeletionsMax: number;
     readonly partDeletions: number;
+    readonly lists: Lists;
   }) {
-    const { revisionDeletionsMax, partDeletions } = options;
-    this.#limits = { revisionDeletionsMax, partDeletions };
+    const { inlineBytesMax, revisionDeletionsMax, partDeletions, lists } = options;
+    const { earlierBytesMax, upgradeAt } = lists;
+    const clusterVersionAt = (index: number): number =>
+      EARLIER_VERSIONS_LEVEL - (index < upgradeAt ? 1 : 0);
+    this.#upgradeAt = upgradeAt;
+    this.#limits = { revisionDeletionsMax, partDeletions, earlierBytesMax, clusterVersionAt };
     this.store = new TestStore(undefined, this.#limits);
-    this.other = new TestStore(undefined, options);
+    this.other = new TestStore(undefined, { ...this.#limits, inlineBytesMax });
+    this.withoutLists = new TestStore(undefined, { ...this.#limits, ...WITHOUT_LISTS });
     this.naive = new NaiveStore(revisionDeletionsMax);
     for (const session of [1, 2]) this.perform({ kind: "open", session });
   }
@@ -112,16 +141,14 @@ class Pair {
   /** Compares everything readable before and after the garbage collection, and then the rows. */
   compareEverything(): void {
     this.#readEverything();
-    for (const store of [this.store, this.other]) store.collect();
+    for (const store of [this.store, this.other, this.withoutLists]) store.collect();
     this.#readEverything();
     expect(this.store.machine.collected).toBe(this.naive.compacted);
-    const all = rowsWithoutInlineValues(this.store);
-    const historyRows: string[] = [];
-    expectSame(all, rowsWithoutInlineValues(this.other));
-    const { historyPrefix } = this.store.machine.layout;
-    for (const { key } of all) if (key.startsWith(historyPrefix)) historyRows.push(key);
-    expect(historyRows).toHaveLength(this.naive.versionsLeft());
-    this.store = this.store.restarted();
+    expectSame(rowsWithoutInlineValues(this.store), rowsWithoutInlineValues(this.other));
+    expect(this.withoutLists.rowsOf("history")).toHaveLength(this.naive.versionsLeft());
+    expectSame(this.store.rowsOf("block"), this.withoutLists.rowsOf("block"));
+    expect(this.store.rowsOf("history").length).toBeLessThanOrEqual(this.naive.versionsLeft());
+    this.store = this.store.restarted(this.#limits);
     this.#readEverything();
   }
 
@@ -130,11 +157,16 @@ class Pair {
     for (let at = Math.max(1, compacted); at <= revision; at++) {
       const query = queryOf({ from: "\0", to: "\0", revision: at });
       const expected = this.naive.range(query);
-      for (const store of [this.store, this.other]) {
+      for (const store of [this.store, this.other, this.withoutLists]) {
         const { machine, rows } = store;
         expectSame(rows.read(rangeSteps(query, machine.point, machine.layout)), expected);
       }
+      for (const key of new Set(this.naive.versions.map((version) => version.key))) {
+        const one = { from: key, revision: at };
+        expectSame(this.store.range(one), this.naive.range(queryOf(one)));
+      }
       expectSame(this.store.hashKv(at), this.other.hashKv(at, PASS_REFERENCES));
+      expectSame(this.store.hashKv(at), this.withoutLists.hashKv(at));
     }
   }
 
@@ -191,7 +223,10 @@ class Pair {
     const expected = this.naive.apply(batch);
 
     const results = this.#applyInterrupted(encodeBatch(batch));
-    this.other.applyBytes(encodeBatch(batch));
+    for (const store of [this.other, this.withoutLists]) store.applyBytes(encodeBatch(batch));
+    if (this.store.machine.applied.index === this.#upgradeAt) {
+      for (const { rows, machine } of [this.store, this.other]) rows.drive(machine.open());
+    }
 
     expectSame(results, expected);
     expectSame(this.store.hashKv(), this.other.hashKv());
@@ -277,8 +312,9 @@ test("the state machine returns the same results as the naive model", () => {
       inlineLimits,
       deletionLimits,
       partLimits,
-      (list, inlineBytesMax, revisionDeletionsMax, partDeletions) => {
-        const pair = new Pair({ inlineBytesMax, revisionDeletionsMax, partDeletions });
+      listOptions,
+      (list, inlineBytesMax, revisionDeletionsMax, partDeletions, lists) => {
+        const pair = new Pair({ inlineBytesMax, revisionDeletionsMax, partDeletions, lists });
         for (const action of list) pair.perform(action);
         pair.compareEverything();
       },
@@ -294,8 +330,9 @@ test("the results are also the same with operations on many keys and a low limit
       fc.array(fc.tuple(fills, fc.oneof(deletes, txns, txns)), { minLength: 1, maxLength: 6 }),
       fc.integer({ min: 1, max: 4 }),
       partLimits,
-      (list, revisionDeletionsMax, partDeletions) => {
-        const pair = new Pair({ inlineBytesMax: 0, revisionDeletionsMax, partDeletions });
+      listOptions,
+      (list, revisionDeletionsMax, partDeletions, lists) => {
+        const pair = new Pair({ inlineBytesMax: 0, revisionDeletionsMax, partDeletions, lists });
         for (const [fill, operation] of list) {
           pair.perform(fill);
           pair.perform({ ...next, operations: [operation] });

@@ -250,6 +250,18 @@ export const LEASE_LOG: readonly CommandBatch[] = [
   ]),
 ];
 
+/** A log whose lists of versions stay with their key, or move to `history` rows because of their size, a deletion or a lease. */
+export const LISTS_LOG: readonly CommandBatch[] = [
+  batch(0, 0, [{ kind: "session-open" }]),
+  batch(1, 0, [
+    { kind: "lease-grant", id: 7n, ttlSeconds: 60 },
+    ...["1", "2", "3", "4", "5"].map((value) => put("a", value)),
+    ...[put("b", "1"), put("b", "2"), del("b")],
+    ...[put("c", "1"), put("c", "2", { lease: 7n }), put("c", "3")],
+    put("d", "1", { lease: 7n }),
+  ]),
+];
+
 /** A log with alarms and operations that they block. Member 5's alarm remains: only a client can end it. */
 export const ALARM_LOG: readonly CommandBatch[] = [
   batch(0, 0, [{ kind: "session-open" }]),

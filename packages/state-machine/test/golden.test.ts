@@ -18,6 +18,7 @@ import {
   BATCHES,
   COMPACTION,
   LEASE_LOG,
+  LISTS_LOG,
   LOG,
   QUERIES,
   RANGE_RESULTS,
@@ -25,7 +26,7 @@ import {
   USER_LOG,
 } from "./golden-samples.ts";
 import { MemoryRows } from "./memory-rows.ts";
-import { plain } from "./test-store.ts";
+import { plain, type TestStoreOptions, WITHOUT_LISTS } from "./test-store.ts";
 
 const FORMATS = [
   { file: "batches.hex", samples: BATCHES, encode: encodeBatch, decode: decodeBatch },
@@ -62,9 +63,10 @@ describe.each(FORMATS)("$file", ({ file, samples, encode, decode }) => {
   });
 });
 
-function applied(log: readonly CommandBatch[]) {
+/** By default, in the formats before state format 6. */
+function applied(log: readonly CommandBatch[], options: TestStoreOptions = WITHOUT_LISTS) {
   const rows = new MemoryRows();
-  const machine = new StateMachine({ group: FIRST_GROUP, writer: rows });
+  const machine = new StateMachine({ group: FIRST_GROUP, writer: rows, ...options });
   rows.drive(machine.open());
   for (const [at, batch] of log.entries()) {
     rows.drive(machine.apply({ index: at + 1, term: 3, payload: encodeBatch(batch) }));
@@ -95,6 +97,12 @@ test("the rows of a log with alarms never change", () => {
 
 test("the rows of a log with users and roles never change", () => {
   expect(inHex(applied(USER_LOG).rows.published.all())).toEqual([...readGolden("user-rows.hex")]);
+});
+
+test("the rows of a log with lists of versions never change", () => {
+  const { rows } = applied(LISTS_LOG, { earlierBytesMax: 8 });
+
+  expect(inHex(rows.published.all())).toEqual([...readGolden("list-rows.hex")]);
 });
 
 test("the rows of marked garbage never change", () => {

@@ -1,8 +1,10 @@
 import {
   type ByteString,
+  EARLIER_VERSIONS_LEVEL,
   type FeatureLevel,
   FIRST_GROUP,
   fromByteString,
+  type Row,
   toByteString,
 } from "@holdfast/base";
 import {
@@ -30,11 +32,17 @@ export type TestStoreOptions = Pick<
   | "resultBytesMax"
   | "entryResultsBytesMax"
   | "inlineBytesMax"
+  | "earlierBytesMax"
   | "revisionDeletionsMax"
   | "partDeletions"
   | "published"
   | "clusterVersionAt"
 >;
+
+/** For a store in which each version has a `history` row, as in state formats 1 to 5. */
+export const WITHOUT_LISTS: TestStoreOptions = {
+  clusterVersionAt: () => EARLIER_VERSIONS_LEVEL - 1,
+};
 
 /** A state machine with rows in memory, and one client session, which only {@link withSession} opens. */
 export class TestStore {
@@ -99,6 +107,12 @@ export class TestStore {
       this.machine.writeCollection(part);
     }
     return true;
+  }
+
+  /** The published rows of one kind. */
+  rowsOf(kind: "current" | "history" | "garbage" | "block"): readonly Row[] {
+    const prefix = this.machine.layout[`${kind}Prefix`];
+    return this.rows.published.all().filter(({ key }) => key.startsWith(prefix));
   }
 
   hashKv(revision = 0, deadEventKeysMax?: number) {

@@ -1,5 +1,5 @@
 import { FIRST_GROUP } from "@holdfast/base";
-import { encodeBatch, type Operation, StateMachine } from "@holdfast/state-machine";
+import { encodeBatch, exportedRow, type Operation, StateMachine } from "@holdfast/state-machine";
 import { expect, onTestFinished, test } from "vitest";
 import { SlowStoreFixture, silent } from "../../test/slow-store-fixture.ts";
 import { ReplicaStoppedError, RequestTimedOutError } from "../replica-errors.ts";
@@ -60,12 +60,14 @@ async function filled(node: Awaited<ReturnType<typeof opened>>): Promise<void> {
   }
 }
 
-async function historyRows({ fixture, store, machine }: Awaited<ReturnType<typeof opened>>) {
+/** The number of events in all blocks. */
+async function eventsOf({ fixture, store, machine }: Awaited<ReturnType<typeof opened>>) {
   const view = store.view();
-  const { historyPrefix: from, historyEnd: to } = machine.layout;
+  const { blockPrefix: from, blockEnd: to } = machine.layout;
   const rows = await fixture.until(view.scan({ from, to, limit: 10_000 }));
   view.close();
-  return rows.length;
+  const blocks = rows.map((row) => exportedRow(row, machine.layout));
+  return blocks.flatMap((block) => (block?.kind === "events" ? block.events : [])).length;
 }
 
 test("compacted history is deleted in the background, and callers can wait for it", async () => {
@@ -77,7 +79,7 @@ test("compacted history is deleted in the background, and callers can wait for i
   await node.fixture.until(node.collector.untilCollected(3_001, 60_000));
 
   expect(node.machine.collected).toBe(3_001);
-  expect(await historyRows(node)).toBe(10);
+  expect(await eventsOf(node)).toBe(10);
   expect(node.store.stats().views).toBe(0);
 });
 
@@ -92,7 +94,7 @@ test("the collector writes nothing while an entry is being applied", async () =>
 
   expect(node.machine.isReady).toBe(false);
   expect(node.machine.collected).toBe(-1);
-  expect(await historyRows(node)).toBe(3_000);
+  expect(await eventsOf(node)).toBe(3_000);
 });
 
 test("entries can be applied during a collection", async () => {
@@ -104,7 +106,7 @@ test("entries can be applied during a collection", async () => {
   for (let at = 0; at < 20; at++) await node.apply(put(`later${at}`));
   await node.fixture.until(collected);
 
-  expect(await historyRows(node)).toBe(30);
+  expect(await eventsOf(node)).toBe(30);
 });
 
 test("a compaction during a collection is collected too", async () => {
@@ -115,7 +117,7 @@ test("a compaction during a collection is collected too", async () => {
 
   await node.fixture.until(node.collector.untilCollected(3_001, 60_000));
 
-  expect(await historyRows(node)).toBe(10);
+  expect(await eventsOf(node)).toBe(10);
 });
 
 test("a wait that times out reports that the compaction was applied", async () => {

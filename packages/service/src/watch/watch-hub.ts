@@ -163,22 +163,22 @@ export class WatchHub {
 }
 
 /**
- * Copies the previous values into one buffer. Each is a view of a much larger buffer of the store, which the limits of
- * watches do not count.
+ * Copies the previous values into one buffer, and drops the lists of earlier versions. Both are views of a much larger buffer
+ * of the store, which the limits of watches do not count.
  */
 function withOwnPreviousValues(revisions: PublishedRevisions): PublishedRevisions {
   const { events = [] } = revisions;
+  if (events.every(({ before }) => before === undefined)) return revisions;
   const bytes = events.reduce((sum, { before }) => sum + (before?.value?.length ?? 0), 0);
-  if (bytes === 0) return revisions;
   const values = new Uint8Array(bytes);
   let end = 0;
   const copies = events.map((event) => {
     const { before } = event;
-    if (before?.value === undefined) return event;
-    values.set(before.value, end);
-    end += before.value.length;
-    const value = values.subarray(end - before.value.length, end);
-    return { ...event, before: { ...before, value } };
+    if (before === undefined) return event;
+    const value = before.value && values.subarray(end, end + before.value.length);
+    value?.set(before.value ?? []);
+    end += value?.length ?? 0;
+    return { ...event, before: { ...before, value, earlier: undefined } };
   });
   return { ...revisions, events: copies };
 }

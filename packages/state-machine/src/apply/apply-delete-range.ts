@@ -1,7 +1,6 @@
 import {
   type ByteString,
   emptyBytes,
-  fromByteString,
   needScan,
   pause,
   type Row,
@@ -13,7 +12,7 @@ import type { KeyValue } from "../query.ts";
 import { valuesInto } from "../read/load-events.ts";
 import { toPair, withValues } from "../read/range-steps.ts";
 import type { DeleteRangeResult, FailedResult } from "../result.ts";
-import { type CurrentRecord, decodeCurrent, leaseOfCurrent } from "../rows/current-row.ts";
+import { type CurrentRecord, decodeCurrent } from "../rows/current-row.ts";
 import { currentBounds, isEmptyRange, keyOfCurrent, keyRange } from "../rows/row-layout.ts";
 import { countRows, type RowBounds } from "./revision-deletions.ts";
 import type { RevisionWriter } from "./revision-writer.ts";
@@ -57,17 +56,11 @@ export function* deleteRangeInTxn(
 function* firstPage(operation: DeleteRangeOperation, writer: RevisionWriter): Steps<Page> {
   const range = keyRange(operation);
   if (operation.rangeEnd.length === 0 || isEmptyRange(range)) return NOTHING;
-  const keysOnly = !operation.prevKv && hasNoLeases(writer);
-  return yield* readPage(currentBounds(writer.layout, range), keysOnly);
+  return yield* readPage(currentBounds(writer.layout, range));
 }
 
-/** Without leases, a deletion does not need the rows' values. */
-function hasNoLeases({ leases }: RevisionWriter): boolean {
-  return leases.count === 0;
-}
-
-function* readPage({ from, to }: RowBounds, keysOnly: boolean): Steps<Page> {
-  const rows = yield* needScan({ from, to, limit: PAGE_ROWS, keysOnly });
+function* readPage({ from, to }: RowBounds): Steps<Page> {
+  const rows = yield* needScan({ from, to, limit: PAGE_ROWS });
   if (rows.length < PAGE_ROWS) return { rows, rest: undefined };
   return { rows, rest: { from: `${rows.at(-1)?.key}\0`, to } };
 }
@@ -96,7 +89,7 @@ function* deleteKey(
   const record = writer.records.get(key);
   if (record === undefined) return 0;
   if (into !== undefined) yield* addPrevKvs([{ ...record, key }], writer, into);
-  writer.remove(key, fromByteString(key), record.lease);
+  writer.remove(key, record);
   return 1;
 }
 
@@ -109,22 +102,18 @@ function* deletePages(
   let deleted = 0;
   while (true) {
     const { rows, rest } = page;
-    const keys = rows.map((row) => keyOfCurrent(writer.layout, row.key));
-    if (into !== undefined) {
-      const found = rows.map((row, at) => ({
-        ...decodeCurrent(row.value),
-        key: keys[at] as ByteString,
-      }));
-      yield* addPrevKvs(found, writer, into);
-    }
-    for (const [at, { value }] of rows.entries()) {
-      const key = keys[at] as ByteString;
-      writer.remove(key, fromByteString(key), leaseOfCurrent(value));
+    const found = rows.map((row) => ({
+      key: keyOfCurrent(writer.layout, row.key),
+      ...decodeCurrent(row.value),
+    }));
+    if (into !== undefined) yield* addPrevKvs(found, writer, into);
+    for (const record of found) {
+      writer.remove(record.key, record);
       if (writer.work.spend(UNITS_PER_KEY)) yield* pause();
     }
     deleted += rows.length;
     if (rest === undefined) return deleted;
-    page = yield* readPage(rest, into === undefined && hasNoLeases(writer));
+    page = yield* readPage(rest);
   }
 }
 

@@ -1,11 +1,4 @@
-import {
-  fromByteString,
-  type LogIndex,
-  needScan,
-  pause,
-  type Steps,
-  type Term,
-} from "@holdfast/base";
+import { type LogIndex, needScan, pause, type Steps, type Term } from "@holdfast/base";
 import type {
   ApplyFailure,
   LeaseOperation,
@@ -90,8 +83,7 @@ function* deleteAttached(id: bigint, writer: RevisionWriter): Steps<number> {
   while (true) {
     const rows = yield* needScan({ from, to, limit: PAGE_ROWS, keysOnly: true });
     for (const row of rows) {
-      const key = keyOfAttachment(writer.layout, row.key);
-      writer.remove(key, fromByteString(key), id);
+      writer.removeAttached(keyOfAttachment(writer.layout, row.key), id);
       if (writer.work.spend(UNITS_PER_KEY)) yield* pause();
     }
     deleted += rows.length;

@@ -1,26 +1,20 @@
-import type { ByteString, Revision, RowWriter } from "@holdfast/base";
+import { type ByteString, fromByteString, type Revision, type RowWriter } from "@holdfast/base";
 import type { LeaseTable } from "../leases/lease-table.ts";
 import { ResponseBudget } from "../read/response-budget.ts";
 import type { RowSource } from "../read/state-point.ts";
 import { BLOCK_BYTES_TARGET, OpenBlock, rowBytesOf, tombstone } from "../rows/block.ts";
 import { type CurrentRecord, encodeCurrent, INLINE_VALUE_BYTES } from "../rows/current-row.ts";
-import { encodeHistory } from "../rows/history-row.ts";
 import { RowEncoder } from "../rows/row-encoder.ts";
-import {
-  blockKey,
-  currentKey,
-  type EventReference,
-  historyKey,
-  type RowLayout,
-} from "../rows/row-layout.ts";
+import { blockKey, currentKey, type EventReference, type RowLayout } from "../rows/row-layout.ts";
 import type { StateMachineOptions } from "../state-machine-options.ts";
 import { PART_DELETIONS, REVISION_DELETIONS_MAX } from "../validate/operation-limits.ts";
+import { HistoryWriter } from "./history-writer.ts";
 import { type AppliedEvent, UnpublishedChanges } from "./publication.ts";
 import { WorkMeter } from "./work-meter.ts";
 
 type RevisionLimits = Pick<
   StateMachineOptions,
-  "resultBytesMax" | "inlineBytesMax" | "revisionDeletionsMax" | "partDeletions"
+  "resultBytesMax" | "inlineBytesMax" | "earlierBytesMax" | "revisionDeletionsMax" | "partDeletions"
 >;
 
 export interface NewVersion {
@@ -46,6 +40,7 @@ export class RevisionWriter implements RowSource {
   readonly deletionsMax: number;
   readonly #partDeletions: number;
   readonly #rows: RowWriter;
+  readonly #history: HistoryWriter;
   readonly #encoder = new RowEncoder();
   readonly #inlineBytesMax: number;
   #records = new Map<ByteString, CurrentRecord | undefined>();
@@ -56,6 +51,8 @@ export class RevisionWriter implements RowSource {
   #deletions = 0;
   /** The approximate size of all rows written so far, see {@link rowBytesOf}. */
   writtenBytes = 0;
+  /** Whether all members can read rows that list earlier versions (decision 48). */
+  listsVersions = false;
 
   constructor(
     rows: RowWriter,
@@ -66,6 +63,7 @@ export class RevisionWriter implements RowSource {
     },
   ) {
     this.#rows = rows;
+    this.#history = new HistoryWriter(rows, start.layout, start.earlierBytesMax);
     this.leases = start.leases;
     this.budget = new ResponseBudget(start.resultBytesMax);
     this.deletionsMax = start.revisionDeletionsMax ?? REVISION_DELETIONS_MAX;
@@ -114,12 +112,20 @@ export class RevisionWriter implements RowSource {
     };
     this.changes.add(event);
     const { blockRevision, blockSub, ordinal } = this.#addToBlock(event);
+    const change = { key, revision: modRevision, previous, mayRepeat: true };
+    // The end of a lease deletes keys without reading their rows, so these rows must not list versions.
+    const earlier =
+      this.listsVersions && lease === 0n ? this.#history.addListed(change) : undefined;
+    if (earlier === undefined) {
+      this.#history.addWithRow(change, { tombstone: false, blockRevision, blockSub, ordinal });
+    }
     const record: CurrentRecord = {
       createRevision,
       modRevision,
       version,
       lease,
       value: value.length <= this.#inlineBytesMax ? value : undefined,
+      earlier,
       blockRevision,
       blockSub,
       ordinal,
@@ -127,26 +133,24 @@ export class RevisionWriter implements RowSource {
     this.#records.set(key, record);
     this.#rows.put(currentKey(this.layout, key), encodeCurrent(this.#encoder, record));
     this.leases.moveKey(key, previous?.lease ?? 0n, lease);
-    this.#addHistory(key, { tombstone: false, blockRevision, blockSub, ordinal });
+    this.#writeFullBlock();
   }
 
-  /** Deletes an existing key. `lease` is the lease to which it is attached; 0n: none. */
-  remove(key: ByteString, keyBytes: Uint8Array, lease: bigint): void {
-    this.#deletions++;
-    const at = { key: keyBytes, modRevision: this.#lastRevision + 1, sub: this.#sub++ };
-    const event: AppliedEvent = { ...tombstone(at), before: this.#records.get(key) };
-    this.changes.add(event);
-    const reference = this.#addToBlock(event);
-    if (this.#records.has(key)) this.#records.set(key, undefined);
-    this.#rows.delete(currentKey(this.layout, key));
-    this.leases.moveKey(key, lease, 0n);
-    this.#addHistory(key, { tombstone: true, ...reference });
+  /** Deletes an existing key; `previous` is its latest version. */
+  remove(key: ByteString, previous: CurrentRecord): void {
+    this.#remove(key, previous, previous.lease);
+  }
+
+  /** Deletes a key that is attached to a lease. */
+  removeAttached(key: ByteString, lease: bigint): void {
+    this.#remove(key, undefined, lease);
   }
 
   /** Ends the running operation and its revision. Returns true if a block was filled. */
   endOperation(): boolean {
     this.#lastRevision = this.revision;
     this.#sub = 0;
+    this.#history.endRevision();
     this.budget.reset();
     const filled = this.#filled;
     this.#filled = false;
@@ -172,13 +176,25 @@ export class RevisionWriter implements RowSource {
     return this.openBlock.add(event);
   }
 
-  #addHistory(key: ByteString, record: Parameters<typeof encodeHistory>[2]): void {
+  #remove(key: ByteString, previous: CurrentRecord | undefined, lease: bigint): void {
+    this.#deletions++;
     const revision = this.#lastRevision + 1;
-    this.#rows.put(
-      historyKey(this.layout, key, revision),
-      encodeHistory(this.#encoder, revision, record),
-    );
-    // A large revision fills several blocks. None of them is published before the revision ends.
+    const at = { key: fromByteString(key), modRevision: revision, sub: this.#sub++ };
+    const event: AppliedEvent = { ...tombstone(at), before: this.#records.get(key) };
+    this.changes.add(event);
+    const reference = this.#addToBlock(event);
+    // Only prefetched keys can be put.
+    const mayRepeat = this.#records.has(key);
+    if (mayRepeat) this.#records.set(key, undefined);
+    this.#rows.delete(currentKey(this.layout, key));
+    this.leases.moveKey(key, lease, 0n);
+    const change = { key, revision, previous, mayRepeat };
+    this.#history.addWithRow(change, { tombstone: true, ...reference });
+    this.#writeFullBlock();
+  }
+
+  /** A large revision fills several blocks. None of them is published before the revision ends. */
+  #writeFullBlock(): void {
     if (this.openBlock.bytes < BLOCK_BYTES_TARGET) return;
     this.writeBlock();
     this.#filled = true;

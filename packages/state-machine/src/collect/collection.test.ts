@@ -1,22 +1,21 @@
 import type { ByteString } from "@holdfast/base";
 import { describe, expect, test } from "vitest";
-import { del, keysOf, put, TestStore, txn } from "../../test/test-store.ts";
-import { isReadRefusal, type OperationResult } from "../index.ts";
+import { del, keysOf, put, TestStore, txn, WITHOUT_LISTS } from "../../test/test-store.ts";
+import { exportedRow, isReadRefusal, type OperationResult } from "../index.ts";
 
 function compact(store: TestStore, revision: number): OperationResult {
   return store.do({ kind: "compact", revision });
 }
 
-function rowsOf(store: TestStore, kind: "history" | "block" | "garbage"): number {
-  const prefix = store.machine.layout[`${kind}Prefix`];
-  return store.rows.published.all().filter(({ key }) => key.startsWith(prefix)).length;
+/** The number of events in all blocks. */
+function eventsOf(store: TestStore): number {
+  const blocks = store.rowsOf("block").map((row) => exportedRow(row, store.machine.layout));
+  return blocks.flatMap((block) => (block?.kind === "events" ? block.events : [])).length;
 }
 
 /** The size of all blocks. */
 function blockBytes(store: TestStore): number {
-  const { blockPrefix } = store.machine.layout;
-  const blocks = store.rows.published.all().filter(({ key }) => key.startsWith(blockPrefix));
-  return blocks.reduce((bytes, { value }) => bytes + value.length, 0);
+  return store.rowsOf("block").reduce((bytes, { value }) => bytes + value.length, 0);
 }
 
 function keysAt(store: TestStore, revision: number): readonly ByteString[] {
@@ -34,7 +33,7 @@ describe("a compaction", () => {
     expect(store.machine.collected).toBe(-1);
     expect(keysAt(store, 2)).toEqual(["compacted"]);
     expect(keysAt(store, 3)).toEqual(["a"]);
-    expect(rowsOf(store, "history")).toBe(3);
+    expect(eventsOf(store)).toBe(3);
   });
 
   test("of a compacted or future revision changes nothing", () => {
@@ -73,37 +72,46 @@ describe("a compaction", () => {
   });
 });
 
-describe("the garbage collection", () => {
+describe.each([
+  ["with lists of versions", {}],
+  ["with a history row for each version", WITHOUT_LISTS],
+])("the garbage collection %s", (_, options) => {
+  /** Checks the number of versions that are left. */
+  function expectVersions(store: TestStore, count: number): void {
+    expect(eventsOf(store)).toBe(count);
+    if (options === WITHOUT_LISTS) expect(store.rowsOf("history")).toHaveLength(count);
+  }
+
   test("keeps the last version up to the compacted revision and all later ones", () => {
-    const store = TestStore.withSession();
+    const store = TestStore.withSession(options);
     for (const value of ["1", "2", "3", "4"]) store.do(put("a", value));
     compact(store, 4);
 
     store.collect();
 
-    expect(rowsOf(store, "history")).toBe(2);
-    expect(rowsOf(store, "block")).toBe(2);
+    expectVersions(store, 2);
+    expect(store.rowsOf("block").length).toBe(2);
     expect(store.range({ from: "a", revision: 4 })).toMatchObject({ count: 1 });
     expect(store.machine.collected).toBe(4);
   });
 
   test("removes a key that was deleted before the revision, and keeps a deletion at the revision", () => {
-    const store = TestStore.withSession();
+    const store = TestStore.withSession(options);
     store.send([put("a", "1"), del("a"), put("b", "1"), del("b")]);
     compact(store, 5);
 
     store.collect();
 
-    expect(rowsOf(store, "history")).toBe(1);
+    expectVersions(store, 1);
     expect(keysAt(store, 5)).toEqual([]);
     store.do(put("c"));
     compact(store, 6);
     store.collect();
-    expect(rowsOf(store, "history")).toBe(1);
+    expectVersions(store, 1);
   });
 
   test("shrinks a block with live events, and references to them stay valid", () => {
-    const store = TestStore.withSession();
+    const store = TestStore.withSession(options);
     const large = "x".repeat(1000);
     store.send([put("a", large), put("b", large), put("c", large), put("a", "2"), put("c", "3")]);
     const before = blockBytes(store);
@@ -117,7 +125,7 @@ describe("the garbage collection", () => {
   });
 
   test("reduces the size of the live rows to that of a new store with the same data", () => {
-    const store = TestStore.withSession();
+    const store = TestStore.withSession(options);
     const large = "x".repeat(10_000);
     store.send([put("a", large), put("b", large), put("b", "2"), put("c", large), del("c")]);
     const before = store.machine.grownBytes;
@@ -125,15 +133,15 @@ describe("the garbage collection", () => {
     compact(store, 7);
     store.collect();
 
-    const fresh = TestStore.withSession();
+    const fresh = TestStore.withSession(options);
     fresh.send([put("a", large), put("b", "2"), put("d")]);
     expect(before).toBeGreaterThan(30_000);
     expect(store.machine.grownBytes).toBe(fresh.machine.grownBytes);
-    expect(store.restarted().machine.grownBytes).toBe(0);
+    expect(store.restarted(options).machine.grownBytes).toBe(0);
   });
 
   test("removes all changes of a key that one transaction created and deleted", () => {
-    const store = TestStore.withSession();
+    const store = TestStore.withSession(options);
     // As in etcd, the check for duplicate keys ignores ranges with an open end.
     store.do(txn([], [put("a", "x".repeat(500)), del("a", "\0")]));
     store.do(put("b"));
@@ -141,34 +149,34 @@ describe("the garbage collection", () => {
 
     store.collect();
 
-    expect(rowsOf(store, "history")).toBe(1);
+    expectVersions(store, 1);
     expect(blockBytes(store)).toBeLessThan(100);
   });
 
   test("does nothing before the first compaction", () => {
-    const store = TestStore.withSession();
+    const store = TestStore.withSession(options);
     store.do(put("a"));
 
     expect(store.rows.read(store.machine.planCollection())).toBeUndefined();
   });
 
   test("continues after a restart", () => {
-    const store = TestStore.withSession();
+    const store = TestStore.withSession(options);
     for (let n = 0; n < 3_000; n++) store.do(put(`k${n % 1_500}`, String(n)));
     compact(store, 3_001);
     store.collect(2);
 
-    const restarted = store.restarted();
+    const restarted = store.restarted(options);
 
-    expect(rowsOf(restarted, "garbage")).toBeGreaterThan(0);
-    expect(rowsOf(restarted, "history")).toBeLessThan(3_000);
+    expect(restarted.rowsOf("garbage").length).toBeGreaterThan(0);
+    expect(restarted.rowsOf("history").length).toBeLessThan(3_000);
     restarted.collect();
-    expect(rowsOf(restarted, "garbage")).toBe(0);
-    expect(rowsOf(restarted, "history")).toBe(1_500);
+    expect(restarted.rowsOf("garbage").length).toBe(0);
+    expectVersions(restarted, 1_500);
   });
 
   test("collects the garbage of a later compaction afterwards", () => {
-    const store = TestStore.withSession();
+    const store = TestStore.withSession(options);
     for (let n = 0; n < 2_500; n++) store.do(put("k", String(n)));
     compact(store, 1_000);
     store.collect(1);
@@ -177,11 +185,11 @@ describe("the garbage collection", () => {
     store.collect();
 
     expect(store.machine.collected).toBe(2_000);
-    expect(rowsOf(store, "history")).toBe(502);
+    expectVersions(store, 502);
   });
 
   test("writes a planned part once", () => {
-    const store = TestStore.withSession();
+    const store = TestStore.withSession(options);
     store.send([put("a"), put("a")]);
     compact(store, 3);
     const part = store.rows.read(store.machine.planCollection());

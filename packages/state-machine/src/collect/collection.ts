@@ -60,8 +60,8 @@ export class GarbageCollection {
   }
 
   /** Plans the next part; `undefined` if nothing is left. */
-  plan(compactRevision: Revision): Steps<CollectionPart | undefined> {
-    return collectionPart(this.#state, compactRevision, this.#layout);
+  plan(goal: CollectionGoal): Steps<CollectionPart | undefined> {
+    return collectionPart(this.#state, goal, this.#layout);
   }
 
   /** Writes a planned part. The caller publishes it. */
@@ -75,7 +75,14 @@ export class GarbageCollection {
   }
 }
 
-/** `history` rows read in one part. */
+/** What the next collection removes. */
+export interface CollectionGoal {
+  readonly compactRevision: Revision;
+  /** The first row that may refer to garbage. */
+  readonly from: ByteString;
+}
+
+/** `current` and `history` rows read in one part. */
 const HISTORY_ROWS = 1000;
 /** `garbage` rows read in one part. */
 const GARBAGE_ROWS = 1000;
@@ -102,20 +109,20 @@ const GARBAGE_VALUE: Uint8Array = Uint8Array.of(1);
  * if nothing is left. It only reads.
  *
  * The collection has two phases, so that it rewrites each block once. The first phase reads the
- * `history` rows in key order and turns the dead ones into `garbage` rows, which sort by block. The
+ * `current` and `history` rows in key order and writes a `garbage` row for each dead version. These
+ * sort by block. Versions move only from `current` to `history` rows, so it misses none. The
  * second phase removes the events of those rows, block by block. Entries that are applied meanwhile
  * cannot make garbage readable again, so a plan stays valid (decision 26).
  */
 export function* collectionPart(
   state: CollectionState,
-  compactRevision: Revision,
+  { compactRevision, from: resume }: CollectionGoal,
   layout: RowLayout,
 ): Steps<CollectionPart | undefined> {
   switch (state.phase) {
     case "idle": {
       if (compactRevision <= state.collected) return undefined;
       const { collected } = state;
-      const resume = layout.historyPrefix;
       const begun: CollectionState = {
         collected,
         phase: "history",
@@ -132,18 +139,18 @@ export function* collectionPart(
 }
 
 function* historyPart(state: CollectionState, layout: RowLayout): Steps<CollectionPart> {
-  const { target, resume: from } = state;
+  const { target, collected, resume: from } = state;
   const rows = yield* needScan({ from, to: layout.historyEnd, limit: HISTORY_ROWS });
-  const bounds = { compactRevision: target, limit: HISTORY_ROWS };
-  const { dead, resume } = historyGarbage(layout, rows, bounds);
+  const bounds = { compactRevision: target, collected, limit: HISTORY_ROWS };
+  const { events, rowKeys, resume } = historyGarbage(layout, rows, bounds);
   return {
     from: state,
     to:
       resume === undefined
         ? { ...state, phase: "blocks", resume: layout.garbagePrefix }
         : { ...state, resume },
-    puts: dead.map(({ event }) => ({ key: garbageKey(layout, event), value: GARBAGE_VALUE })),
-    deletes: dead.map(({ rowKey }) => rowKey),
+    puts: events.map((event) => ({ key: garbageKey(layout, event), value: GARBAGE_VALUE })),
+    deletes: rowKeys,
     removedBytes: 0,
   };
 }

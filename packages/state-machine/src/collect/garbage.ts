@@ -1,25 +1,38 @@
 import { type ByteString, type Revision, type Row, toByteString } from "@holdfast/base";
 import { type BlockEvent, BlockTable, readBlockEvent } from "../rows/block.ts";
-import { decodeHistory, type HistoryRecord } from "../rows/history-row.ts";
-import { type BlockId, partsOfHistory, type RowLayout } from "../rows/row-layout.ts";
+import { decodeCurrent } from "../rows/current-row.ts";
+import { decodeEarlierVersions } from "../rows/earlier-versions.ts";
+import { decodeHistory } from "../rows/history-row.ts";
+import {
+  type BlockId,
+  type EventReference,
+  partsOfHistory,
+  type RowLayout,
+} from "../rows/row-layout.ts";
 
-/** A `history` row that no read can reach, and the event that it refers to. */
-export interface DeadHistory {
-  readonly rowKey: ByteString;
-  readonly event: HistoryRecord;
+/** A page ends early after about this many dead events, because one row may list many. */
+const PAGE_EVENTS_MAX = 2000;
+
+/** The garbage of one page. */
+export interface HistoryGarbage {
+  /** The events that no read can reach. */
+  readonly events: EventReference[];
+  /** The `history` rows that refer to no other events. */
+  readonly rowKeys: ByteString[];
+  /** Where the next page starts; `undefined` after the last page. */
+  resume: ByteString | undefined;
 }
 
-/** The dead rows of one page. */
-export interface HistoryGarbage {
-  readonly dead: readonly DeadHistory[];
-  /** Where the next page starts; `undefined` after the last page. */
-  readonly resume: ByteString | undefined;
+interface Compactions {
+  readonly compactRevision: Revision;
+  /** The garbage of compactions up to this revision is removed already. */
+  readonly collected: Revision;
 }
 
 /**
- * Finds the rows of a page that a compaction at `compactRevision` released. Of a key's rows up to
- * that revision, only the last one stays. If that row is a deletion, it stays only if it is at
- * exactly that revision, for watches that start there.
+ * Finds what a compaction at `compactRevision` released in a page of `current` and `history` rows.
+ * Of a key's versions up to that revision, only the last one stays. If that is a deletion, it stays
+ * only if it is at exactly that revision, for watches that start there.
  *
  * `rows` are sorted, start at the first row or at `resume` of the previous page, and were read with
  * `limit`.
@@ -27,39 +40,67 @@ export interface HistoryGarbage {
 export function historyGarbage(
   layout: RowLayout,
   rows: readonly Row[],
-  bounds: { readonly compactRevision: Revision; readonly limit: number },
+  bounds: Compactions & { readonly limit: number },
 ): HistoryGarbage {
-  const { compactRevision, limit } = bounds;
-  const isLastPage = rows.length < limit;
-  const dead: DeadHistory[] = [];
-  let last: (Row & { readonly userKey: ByteString; readonly revision: Revision }) | undefined;
-  for (const row of rows) {
-    const { key: userKey, revision } = partsOfHistory(layout, row.key);
-    const isSuperseded = last?.userKey === userKey && revision <= compactRevision;
-    if (last !== undefined) addDead(dead, last, { isSuperseded, compactRevision });
-    last = { ...row, userKey, revision };
+  const garbage: HistoryGarbage = { events: [], rowKeys: [], resume: undefined };
+  for (const [at, row] of rows.entries()) {
+    // The next row decides whether the version of a `history` row is dead.
+    const needsNextPage = at === bounds.limit - 1;
+    if (needsNextPage || garbage.events.length >= PAGE_EVENTS_MAX) {
+      garbage.resume = row.key;
+      break;
+    }
+    if (row.key >= layout.historyPrefix) {
+      addHistory(garbage, { layout, row, next: rows[at + 1] }, bounds);
+      continue;
+    }
+    const { earlier, modRevision } = decodeCurrent(row.value);
+    if (earlier !== undefined) addListed(garbage, { earlier, until: modRevision }, bounds);
   }
-  if (last === undefined) return { dead, resume: undefined };
-  // The next row decides whether the last one is dead.
-  if (!isLastPage) return { dead, resume: last.key };
-  addDead(dead, last, { isSuperseded: false, compactRevision });
-  return { dead, resume: undefined };
+  return garbage;
 }
 
-function addDead(
-  dead: DeadHistory[],
-  row: Row & { readonly revision: Revision },
-  known: { readonly isSuperseded: boolean; readonly compactRevision: Revision },
+function addHistory(
+  garbage: HistoryGarbage,
+  found: { readonly layout: RowLayout; readonly row: Row; readonly next: Row | undefined },
+  compactions: Compactions,
 ): void {
-  if (row.revision > known.compactRevision) return;
-  const event = decodeHistory(row.value, row.revision);
-  const isOldDeletion = event.tombstone && row.revision < known.compactRevision;
-  if (known.isSuperseded || isOldDeletion) dead.push({ rowKey: row.key, event });
+  const { layout, row, next } = found;
+  const { compactRevision } = compactions;
+  const { key, revision } = partsOfHistory(layout, row.key);
+  const { event, earlier } = decodeHistory(row.value, revision);
+  addListed(garbage, { earlier, until: revision }, compactions);
+  if (revision > compactRevision) return;
+  if (event !== undefined) {
+    const later = next && partsOfHistory(layout, next.key);
+    const isSuperseded = later?.key === key && later.revision <= compactRevision;
+    const isOldDeletion = event.tombstone && revision < compactRevision;
+    if (!isSuperseded && !isOldDeletion) return;
+    garbage.events.push(event);
+  }
+  garbage.rowKeys.push(row.key);
+}
+
+/**
+ * Adds the dead versions of a list, whose last version was replaced at `until`. The collection does not change lists, so they
+ * also name versions that it has removed before.
+ */
+function addListed(
+  garbage: HistoryGarbage,
+  { earlier, until }: { readonly earlier: Uint8Array; readonly until: Revision },
+  { compactRevision, collected }: Compactions,
+): void {
+  if (until <= collected || earlier.length === 0) return;
+  const versions = decodeEarlierVersions(earlier);
+  for (const [at, version] of versions.entries()) {
+    const replacedAt = versions[at + 1]?.modRevision ?? until;
+    if (replacedAt > collected && replacedAt <= compactRevision) garbage.events.push(version);
+  }
 }
 
 /**
  * All dead events of a block: the `marked` ones, and earlier changes of the same key in the same
- * revision, which have no `history` row. The garbage collection and the hash both use this rule.
+ * revision, to which no row refers. The garbage collection and the hash both use this rule.
  *
  * @throws DamagedRowError
  */

@@ -3,7 +3,7 @@ import { historyGarbage } from "../collect/garbage.ts";
 import { sortSteps } from "../read/sort-steps.ts";
 import { garbageKey, type RowLayout } from "../rows/row-layout.ts";
 
-/** The most keys of dead events that a hash keeps in memory, about 16 MiB. For more, it scans `history` again. */
+/** The most keys of dead events that a hash keeps in memory, about 16 MiB. For more, it scans the rows again. */
 export const DEAD_EVENT_KEYS_MAX = 131_072;
 
 const PAGE_ROWS = 1000;
@@ -16,17 +16,21 @@ export interface DeadEventKeys {
 }
 
 /**
- * Finds the first dead events from the garbage key `from` on, in order. They may still have
- * `history` rows or already have `garbage` rows.
+ * Finds the first dead events from the garbage key `from` on, in order. The collection may have
+ * written `garbage` rows for some of them.
  */
 export function* deadEventKeys(
   layout: RowLayout,
   from: ByteString,
-  bounds: { readonly compactRevision: Revision; readonly max: number },
+  bounds: {
+    readonly compactRevision: Revision;
+    readonly collected: Revision;
+    readonly max: number;
+  },
 ): Steps<DeadEventKeys> {
   const smallest = new SmallestKeys(from, bounds.max);
   yield* addGarbageRows(layout, from, smallest);
-  yield* addDeadHistory(layout, bounds.compactRevision, smallest);
+  yield* addDeadHistory(layout, bounds, smallest);
   return yield* smallest.finish();
 }
 
@@ -43,15 +47,22 @@ function* addGarbageRows(layout: RowLayout, from: ByteString, into: SmallestKeys
 
 function* addDeadHistory(
   layout: RowLayout,
-  compactRevision: Revision,
+  {
+    compactRevision,
+    collected,
+  }: { readonly compactRevision: Revision; readonly collected: Revision },
   into: SmallestKeys,
 ): Steps<void> {
   if (compactRevision < 0) return;
-  let from: ByteString | undefined = layout.historyPrefix;
+  let from: ByteString | undefined = layout.currentPrefix;
   while (from !== undefined) {
     const rows = yield* needScan({ from, to: layout.historyEnd, limit: PAGE_ROWS });
-    const { dead, resume } = historyGarbage(layout, rows, { compactRevision, limit: PAGE_ROWS });
-    for (const { event } of dead) into.add(garbageKey(layout, event));
+    const { events, resume } = historyGarbage(layout, rows, {
+      compactRevision,
+      collected,
+      limit: PAGE_ROWS,
+    });
+    for (const event of events) into.add(garbageKey(layout, event));
     yield* into.shrink();
     from = resume;
   }
@@ -90,7 +101,9 @@ class SmallestKeys {
   }
 
   *#cut(): Steps<void> {
-    this.#keys = yield* sortSteps(this.#keys, (a, b) => (a < b ? -1 : 1));
+    const sorted = yield* sortSteps(this.#keys, (a, b) => (a < b ? -1 : 1));
+    // A list still names a version that has a `garbage` row.
+    this.#keys = sorted.filter((key, at) => key !== sorted[at + 1]);
     if (this.#keys.length <= this.#max) return;
     this.#below = this.#keys[this.#max];
     this.#keys = this.#keys.slice(0, this.#max);

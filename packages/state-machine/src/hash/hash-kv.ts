@@ -67,7 +67,11 @@ export function* hashKvSteps(
   while (from !== undefined) {
     const dead: DeadEventKeys = isGarbageCollected
       ? { keys: [], more: undefined }
-      : yield* deadEventKeys(layout, deadFrom, { compactRevision, max });
+      : yield* deadEventKeys(layout, deadFrom, {
+          compactRevision,
+          collected: collection.collected,
+          max,
+        });
     const end: ByteString =
       dead.more === undefined
         ? layout.blockEnd

@@ -1,33 +1,14 @@
-import {
-  type ByteString,
-  needScan,
-  pause,
-  type Revision,
-  type Row,
-  type Steps,
-} from "@holdfast/base";
+import { type ByteString, pause, type Revision, type Steps } from "@holdfast/base";
 import type { BlockEvent } from "../rows/block.ts";
-import { decodeHistory } from "../rows/history-row.ts";
-import {
-  type EventReference,
-  historyBounds,
-  historyKey,
-  type KeyRange,
-  partsOfHistory,
-} from "../rows/row-layout.ts";
+import type { KeyRange } from "../rows/row-layout.ts";
 import { isEnough } from "./find-latest.ts";
 import { loadEvents, type Weigh } from "./load-events.ts";
-import { type FoundKey, type FoundKeys, PAGE_ROWS, type RangePlan } from "./range-plan.ts";
+import type { FoundKey, FoundKeys, RangePlan } from "./range-plan.ts";
 import { keepFirst } from "./sort-steps.ts";
 import type { RowSource } from "./state-point.ts";
+import { type VersionAt, VersionsAt, versionAt } from "./versions-at.ts";
 
 type HistoricPlan = RangePlan & { readonly revision: Revision };
-
-/** The newest version of a key, up to the revision that is read, among the rows seen so far. */
-interface Candidate extends EventReference {
-  readonly key: ByteString;
-  readonly tombstone: boolean;
-}
 
 /** Finds the keys of a range at an earlier revision, in key order, page by page. */
 export function* findHistoric(
@@ -36,20 +17,16 @@ export function* findHistoric(
   plan: HistoricPlan,
 ): Steps<FoundKeys> {
   if (range.to === `${range.from}\0`) return yield* findOneHistoric(source, range.from, plan);
-  const walk = new HistoryWalk(source, plan.revision);
+  const versions = new VersionsAt(source.layout, range, plan.revision);
   const found: FoundKey[] = [];
   let count = 0;
-  let { from, to } = historyBounds(source.layout, range);
   while (true) {
-    const rows = yield* needScan({ from, to, limit: PAGE_ROWS });
-    const isLast = rows.length < PAGE_ROWS;
-    const live = walk.add(rows, isLast);
+    const live = yield* versions.next();
     count += live.length;
     if (plan.take > 0) yield* takeLive(source, live, plan, found);
     yield* keepFirst(found, plan);
-    if (isLast || (!isLimitedDescending(plan) && isEnough(plan, found))) break;
+    if (versions.isAtEnd || (!isLimitedDescending(plan) && isEnough(plan, found))) break;
     if (source.budget.isExceeded) return { found: [], count };
-    from = `${rows.at(-1)?.key}\0`;
     yield* pause();
   }
   if (isLimitedDescending(plan)) source.budget.spendPairs(found, false);
@@ -70,13 +47,8 @@ function* findOneHistoric(
   key: ByteString,
   plan: HistoricPlan,
 ): Steps<FoundKeys> {
-  const rows = yield* needScan({
-    from: historyKey(source.layout, key, 0),
-    to: historyKey(source.layout, key, plan.revision + 1),
-    limit: 1,
-    reverse: true,
-  });
-  const live = new HistoryWalk(source, plan.revision).add(rows, true);
+  const version = yield* versionAt(source.layout, key, plan.revision);
+  const live = version === undefined ? [] : [version];
   const found: FoundKey[] = [];
   if (plan.take > 0) yield* takeLive(source, live, plan, found);
   if (isLimitedDescending(plan)) source.budget.spendPairs(found, false);
@@ -86,7 +58,7 @@ function* findOneHistoric(
 /** Loads the events of those `live` keys that may be in the result, and adds them. */
 function* takeLive(
   source: RowSource,
-  live: readonly Candidate[],
+  live: readonly VersionAt[],
   plan: HistoricPlan,
   found: FoundKey[],
 ): Steps<void> {
@@ -107,23 +79,23 @@ function returnsAllLoaded(plan: RangePlan): boolean {
 
 function* loadWithValues(
   source: RowSource,
-  wanted: readonly Candidate[],
+  wanted: readonly VersionAt[],
   plan: HistoricPlan,
 ): Steps<readonly FoundKey[]> {
   const withValues = plan.withValues || plan.sort?.target === "value";
   const weigh: Weigh = ({ key, value }) => source.budget.spendPair(key.length, value.length);
   const events = yield* loadEvents(source, wanted, { withValues, weigh });
-  return events.map((event, at) => toFoundKey(wanted[at] as Candidate, event, event.value));
+  return events.map((event, at) => toFoundKey(wanted[at] as VersionAt, event, event.value));
 }
 
 /** Loads keys without values, which are loaded later, for the result or to sort by them. */
 function* loadMatching(
   source: RowSource,
-  wanted: readonly Candidate[],
+  wanted: readonly VersionAt[],
   plan: HistoricPlan,
 ): Steps<readonly FoundKey[]> {
   const events = yield* loadEvents(source, wanted, { withValues: false });
-  const all = events.map((event, at) => toFoundKey(wanted[at] as Candidate, event, undefined));
+  const all = events.map((event, at) => toFoundKey(wanted[at] as VersionAt, event, undefined));
   const { matches } = plan;
   const matching = matches === undefined ? all : all.filter((one) => matches(one));
   if (plan.keepsAllFound && !isLimitedDescending(plan)) source.budget.spendPairs(matching, false);
@@ -131,51 +103,20 @@ function* loadMatching(
 }
 
 function toFoundKey(
-  { key, blockRevision, blockSub, ordinal }: Candidate,
+  { key, blockRevision, blockSub, ordinal }: VersionAt,
   { createRevision, modRevision, version, lease }: BlockEvent,
   value: Uint8Array | undefined,
 ): FoundKey {
-  const record = { createRevision, modRevision, version, lease, value };
+  const record = { createRevision, modRevision, version, lease, value, earlier: undefined };
   return { key, ...record, blockRevision, blockSub, ordinal };
 }
 
 /** The keys that may still be in the result, which has `taken` keys already. */
 function candidatesOf(
-  live: readonly Candidate[],
+  live: readonly VersionAt[],
   plan: HistoricPlan,
   taken: number,
-): readonly Candidate[] {
+): readonly VersionAt[] {
   if (plan.matches !== undefined) return live;
   return isLimitedDescending(plan) ? live.slice(-plan.take) : live.slice(0, plan.take - taken);
-}
-
-/** Selects the version of each key at a revision, from sorted `history` rows. */
-class HistoryWalk {
-  readonly #source: RowSource;
-  readonly #revision: Revision;
-  #candidate: Candidate | undefined;
-
-  constructor(source: RowSource, revision: Revision) {
-    this.#source = source;
-    this.#revision = revision;
-  }
-
-  /** Adds rows; returns the existing keys whose version is now known. */
-  add(rows: readonly Row[], isLast: boolean): readonly Candidate[] {
-    const live: Candidate[] = [];
-    for (const row of rows) {
-      const { key, revision } = partsOfHistory(this.#source.layout, row.key);
-      if (this.#candidate?.key !== key) this.#settle(live);
-      if (revision <= this.#revision) {
-        this.#candidate = { key, ...decodeHistory(row.value, revision) };
-      }
-    }
-    if (isLast) this.#settle(live);
-    return live;
-  }
-
-  #settle(live: Candidate[]): void {
-    if (this.#candidate !== undefined && !this.#candidate.tombstone) live.push(this.#candidate);
-    this.#candidate = undefined;
-  }
 }

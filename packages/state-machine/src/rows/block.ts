@@ -21,7 +21,7 @@ export interface BlockEvent {
 }
 
 const VERSION = 1;
-/** The bytes of an event's three rows besides its key and its value. */
+/** The bytes of an event's rows besides its key and its value. */
 const ROWS_OVERHEAD = 100;
 const HEADER_BYTES = 5;
 const OFFSET_BYTES = 4;

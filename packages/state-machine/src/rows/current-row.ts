@@ -19,19 +19,26 @@ export interface CurrentRecord extends EventReference {
   readonly lease: bigint;
   /** `undefined` if the value is only in the block. */
   readonly value: Uint8Array | undefined;
+  /** The encoded versions since the key's last `history` row; `undefined` if this version has a `history` row. */
+  readonly earlier: Uint8Array | undefined;
 }
 
 const VERSION = 1;
 const INLINE = 1;
 const LEASED = 2;
-const HEADER_BYTES_MAX = 2 + 6 * 8 + 8;
+const LISTS_EARLIER = 4;
+const HEADER_BYTES_MAX = 2 + 7 * 8 + 8;
 
 export function encodeCurrent(encoder: RowEncoder, record: CurrentRecord): Uint8Array {
-  const { value, lease } = record;
+  const { value, lease, earlier } = record;
+  const flags =
+    (value === undefined ? 0 : INLINE) |
+    (lease === 0n ? 0 : LEASED) |
+    (earlier === undefined ? 0 : LISTS_EARLIER);
   encoder
-    .begin(HEADER_BYTES_MAX + (value?.length ?? 0))
+    .begin(HEADER_BYTES_MAX + (earlier?.length ?? 0) + (value?.length ?? 0))
     .byte(VERSION)
-    .byte((value === undefined ? 0 : INLINE) | (lease === 0n ? 0 : LEASED))
+    .byte(flags)
     .varint(record.modRevision)
     .varint(record.modRevision - record.createRevision)
     .varint(record.version)
@@ -39,13 +46,9 @@ export function encodeCurrent(encoder: RowEncoder, record: CurrentRecord): Uint8
     .varint(record.blockSub)
     .varint(record.ordinal);
   if (lease !== 0n) encoder.int64(lease);
+  if (earlier !== undefined) encoder.varint(earlier.length).raw(earlier);
   if (value !== undefined) encoder.raw(value);
   return encoder.finish();
-}
-
-/** The lease of a row. Fast for rows without a lease, as it reads only the flags. */
-export function leaseOfCurrent(row: Uint8Array): bigint {
-  return ((row[1] ?? 0) & LEASED) === 0 ? 0n : decodeCurrent(row).lease;
 }
 
 /** @throws DamagedRowError on bytes that {@link encodeCurrent} never makes */
@@ -59,6 +62,7 @@ export function decodeCurrent(row: Uint8Array): CurrentRecord {
   const blockSub = decoder.varint();
   const ordinal = decoder.varint();
   const lease = (flags & LEASED) === 0 ? 0n : decoder.int64();
+  const earlier = (flags & LISTS_EARLIER) === 0 ? undefined : decoder.raw(decoder.varint());
   const value = (flags & INLINE) === 0 ? undefined : decoder.rest();
   return {
     createRevision,
@@ -66,6 +70,7 @@ export function decodeCurrent(row: Uint8Array): CurrentRecord {
     version,
     lease,
     value,
+    earlier,
     blockRevision,
     blockSub,
     ordinal,

@@ -4,37 +4,50 @@ import type { RowEncoder } from "./row-encoder.ts";
 import type { EventReference } from "./row-layout.ts";
 
 /** Refers to the event of a key at one revision. */
-export interface HistoryRecord extends EventReference {
+export interface HistoryEvent extends EventReference {
   readonly tombstone: boolean;
+}
+
+/** The row for the change of a key at one revision. */
+export interface HistoryRecord {
+  /** `undefined` if the key's `current` row has this version, or the list of the next `history` row. */
+  readonly event: HistoryEvent | undefined;
+  /** The encoded versions before this change that have no rows of their own. */
+  readonly earlier: Uint8Array;
 }
 
 const VERSION = 1;
 const TOMBSTONE = 1;
-const BYTES_MAX = 2 + 3 * 8;
+const NO_EVENT = 2;
+const HEADER_BYTES_MAX = 2 + 3 * 8;
 
 export function encodeHistory(
   encoder: RowEncoder,
   revision: Revision,
-  record: HistoryRecord,
+  { event, earlier }: HistoryRecord,
 ): Uint8Array {
-  return encoder
-    .begin(BYTES_MAX)
-    .byte(VERSION)
-    .byte(record.tombstone ? TOMBSTONE : 0)
-    .varint(revision - record.blockRevision)
-    .varint(record.blockSub)
-    .varint(record.ordinal)
-    .finish();
+  encoder.begin(HEADER_BYTES_MAX + earlier.length).byte(VERSION);
+  if (event === undefined) encoder.byte(NO_EVENT);
+  else {
+    encoder
+      .byte(event.tombstone ? TOMBSTONE : 0)
+      .varint(revision - event.blockRevision)
+      .varint(event.blockSub)
+      .varint(event.ordinal);
+  }
+  return encoder.raw(earlier).finish();
 }
 
 /** @throws DamagedRowError on bytes that {@link encodeHistory} never makes */
 export function decodeHistory(row: Uint8Array, revision: Revision): HistoryRecord {
   const decoder = new RowDecoder(row, "history").version(VERSION);
-  const tombstone = (decoder.byte() & TOMBSTONE) !== 0;
-  return {
-    tombstone,
+  const flags = decoder.byte();
+  if ((flags & NO_EVENT) !== 0) return { event: undefined, earlier: decoder.rest() };
+  const event = {
+    tombstone: (flags & TOMBSTONE) !== 0,
     blockRevision: revision - decoder.varint(),
     blockSub: decoder.varint(),
     ordinal: decoder.varint(),
   };
+  return { event, earlier: decoder.rest() };
 }

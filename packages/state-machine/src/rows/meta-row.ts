@@ -1,6 +1,7 @@
 import {
   ALARMS_LEVEL,
   AUTH_LEVEL,
+  EARLIER_VERSIONS_LEVEL,
   FENCES_LEVEL,
   type FeatureLevel,
   HoldfastError,
@@ -53,6 +54,9 @@ export const SESSIONS_STATE_FORMAT_VERSION = 4;
 /** The format of a state with users or roles, which older builds would ignore. */
 export const AUTH_STATE_FORMAT_VERSION = 5;
 
+/** The format of a state whose rows may list earlier versions, which older builds would not find. */
+export const LISTS_STATE_FORMAT_VERSION = 6;
+
 const VERSION = 1;
 const BYTES = 2 + 4 * 8 + 4;
 /** With `sessionsEndedUpTo`. */
@@ -64,7 +68,9 @@ export function stateFormatOf(state: {
   readonly alarms: number;
   readonly sessionsEndedUpTo: LogIndex;
   readonly hasAuth: boolean;
+  readonly listsVersions: boolean;
 }): number {
+  if (state.listsVersions) return LISTS_STATE_FORMAT_VERSION;
   if (state.hasAuth) return AUTH_STATE_FORMAT_VERSION;
   if (state.sessionsEndedUpTo > 0) return SESSIONS_STATE_FORMAT_VERSION;
   if (state.alarms > 0) return ALARMS_STATE_FORMAT_VERSION;
@@ -74,6 +80,8 @@ export function stateFormatOf(state: {
 /** The feature level that a build needs to read a state of this format. */
 export function levelOfState(format: number): FeatureLevel {
   switch (format) {
+    case LISTS_STATE_FORMAT_VERSION:
+      return EARLIER_VERSIONS_LEVEL;
     case AUTH_STATE_FORMAT_VERSION:
       return AUTH_LEVEL;
     case SESSIONS_STATE_FORMAT_VERSION:
@@ -127,9 +135,9 @@ export function decodeMeta(row: Uint8Array): StateMeta {
   const decoder = new RowDecoder(row, "meta").version(VERSION);
   const format = decoder.byte();
   if (format < STATE_FORMAT_VERSION) throw new DamagedRowError("there is no state of format 0");
-  if (format > AUTH_STATE_FORMAT_VERSION) {
+  if (format > LISTS_STATE_FORMAT_VERSION) {
     throw new NewerStateError(
-      `the state has format ${format}, but this build reads only ${STATE_FORMAT_VERSION} to ${AUTH_STATE_FORMAT_VERSION}: start the newer software that wrote it`,
+      `the state has format ${format}, but this build reads only ${STATE_FORMAT_VERSION} to ${LISTS_STATE_FORMAT_VERSION}: start the newer software that wrote it`,
     );
   }
   return {

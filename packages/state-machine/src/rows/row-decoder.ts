@@ -15,6 +15,10 @@ export class RowDecoder {
     if (start > end || end > bytes.length) throw this.#damage();
   }
 
+  get isAtEnd(): boolean {
+    return this.#at === this.#end;
+  }
+
   byte(): number {
     const value = this.#at < this.#end ? this.#bytes[this.#at] : undefined;
     if (value === undefined) throw this.#damage();

@@ -104,6 +104,7 @@ test.each([undefined, "", "inline"])("a current row keeps its fields with value 
     version: 2 ** 40,
     lease: -5n,
     value: value === undefined ? undefined : bytes(value),
+    earlier: value === "" ? undefined : Uint8Array.of(2, 0, 0, 1),
     blockRevision: 2 ** 50 - 7,
     blockSub: 1_000_000,
     ordinal: 70_000,
@@ -165,7 +166,7 @@ test("detects any damage to a row", () => {
 test("the meta row of a store without compactions can be decoded", () => {
   expect(decodeMeta(encodeMeta(new RowEncoder(), FRESH_STATE))).toEqual(FRESH_STATE);
   const newer = Uint8Array.from(encodeMeta(new RowEncoder(), FRESH_STATE));
-  newer[1] = 6;
+  newer[1] = 7;
   expect(() => decodeMeta(newer)).toThrow("start the newer software");
   const meta = { ...FRESH_STATE, sessionsEndedUpTo: 300 };
   expect(decodeMeta(encodeMeta(new RowEncoder(), meta, 4))).toEqual(meta);

@@ -44,8 +44,8 @@ describe("a session", () => {
 
     expect(forgotten).toMatchObject({ failure: { reason: "sequence-forgotten" } });
     expect(applied).toMatchObject({ kind: "put", revision: 4 });
-    // One `answers` row is replaced by another. The key adds two rows and a block.
-    expect(store.rows.published.size).toBe(rows + 3);
+    // One `answers` row is replaced by another. The key adds a row and a block.
+    expect(store.rows.published.size).toBe(rows + 2);
   });
 
   test("keeps the results of a batch that is acknowledged in part", () => {

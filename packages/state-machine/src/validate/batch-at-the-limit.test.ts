@@ -52,9 +52,9 @@ describe("the largest batch of the smallest operations", () => {
       rows = store.rows.own.size;
     });
 
-    expect(store.rows.own.size).toBeGreaterThan(2 * 62 * INNER);
-    // Two rows for each put, and sometimes a block.
-    expect(most).toBeLessThan(1100);
+    expect(store.rows.own.size).toBeGreaterThan(62 * INNER);
+    // One row for each put, and sometimes a block.
+    expect(most).toBeLessThan(550);
   });
 });
 

@@ -9,6 +9,7 @@ import {
 } from "../../src/rows/block.ts";
 import { decodeCollection, encodeCollection } from "../../src/rows/collection-row.ts";
 import { decodeCurrent, encodeCurrent } from "../../src/rows/current-row.ts";
+import { decodeEarlierVersions } from "../../src/rows/earlier-versions.ts";
 import { decodeHistory } from "../../src/rows/history-row.ts";
 import { decodeLease, encodeLease } from "../../src/rows/lease-row.ts";
 import { decodeMeta, encodeMeta, NewerStateError } from "../../src/rows/meta-row.ts";
@@ -16,7 +17,7 @@ import { DamagedRowError } from "../../src/rows/row-decoder.ts";
 import { RowEncoder } from "../../src/rows/row-encoder.ts";
 import { rowLayout } from "../../src/rows/row-layout.ts";
 import { decodeSessionHead, encodeSessionHead } from "../../src/rows/session-row.ts";
-import { LOG } from "../golden-samples.ts";
+import { LISTS_LOG, LOG } from "../golden-samples.ts";
 import { TestStore } from "../test-store.ts";
 
 const refusals = [DamagedRowError];
@@ -28,8 +29,8 @@ const encoder = new RowEncoder();
 
 /** The rows with this key prefix that a log creates, without their keys. */
 function rowsOf(prefix: string): readonly Uint8Array[] {
-  const store = TestStore.withSession();
-  for (const { operations } of LOG) store.send(operations);
+  const store = TestStore.withSession({ earlierBytesMax: 8 });
+  for (const { operations } of [...LOG, ...LISTS_LOG]) store.send(operations);
   const found = store.rows.published.all().filter(({ key }) => key.startsWith(prefix));
   return found.map(({ value }) => value);
 }
@@ -60,6 +61,13 @@ export const ROW_TARGETS: readonly FuzzTarget[] = [
     refusals,
     examples: rowsOf(layout.historyPrefix),
     read: (row) => decodeHistory(row, 5),
+  }),
+  bytesTarget({
+    name: "earlier-versions",
+    inputCount,
+    refusals,
+    examples: rowsOf(layout.historyPrefix).map((row) => decodeHistory(row, 5).earlier),
+    read: decodeEarlierVersions,
   }),
   bytesTarget({
     name: "block-row",
