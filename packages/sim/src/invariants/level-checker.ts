@@ -19,6 +19,8 @@ export class LevelChecker {
   readonly #machines: readonly Machine[];
   /** The newest cluster version that any node has had. */
   #newest: FeatureLevel = 0;
+  /** The newest level of any message that a node has received. */
+  #received: FeatureLevel = 0;
 
   constructor(machines: readonly Machine[]) {
     this.#machines = machines;
@@ -29,9 +31,18 @@ export class LevelChecker {
     return readsLevel < this.#newest;
   }
 
+  /**
+   * Whether the cluster has used formats above a level, but has no cluster version. Nothing can then make a build of that level
+   * refuse to run, so an operator must not start one (decision 20).
+   */
+  isUnprotectedFrom(level: FeatureLevel): boolean {
+    return this.#newest === 0 && level < this.#received;
+  }
+
   received({ slot, readsLevel }: Machine, messages: readonly PeerMessage[]): void {
     for (const message of messages) {
       const needed = levelNeeded(message);
+      this.#received = Math.max(this.#received, needed);
       ensure(needed <= readsLevel, "I26", () => {
         const what = message.kind === "raft" ? message.message.kind : message.kind;
         return `node ${slot} reads level ${readsLevel}, but receives ${what} of level ${needed}`;
