@@ -99,6 +99,25 @@ describe("the session of a node", () => {
     expect(log.map(({ bytes }) => keysOf(bytes))).toEqual([["lease-grant"]]);
   });
 
+  test("does not send a batch again while a member has an older build that cannot read it", async () => {
+    const { time, state, forwarded, proposer, session, opened } = createFixture();
+    state.clusterVersion = undefined;
+    state.shown = LEASES_LEVEL;
+    await opened();
+    state.leader = OTHER;
+    session.propose(GRANT, { deadline: 50_000 }).catch(() => undefined);
+    await time.runDeferred();
+
+    state.shown = OLDEST_LEVEL;
+    proposer.sendAgain();
+    await time.advance(3_000);
+    expect(forwarded).toHaveLength(1);
+
+    state.shown = LEASES_LEVEL;
+    await time.advance(200);
+    expect(forwarded).toHaveLength(2);
+  });
+
   test("is opened in a format that every member reads", async () => {
     const { time, state, log, session } = createFixture();
     state.clusterVersion = undefined;

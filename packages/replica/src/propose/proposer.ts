@@ -218,7 +218,7 @@ export class Proposer {
 
   /** Sends all pending batches again. Call this when the leader, the connection to it or the applied state is new. */
   sendAgain(): void {
-    for (const [key, batch] of this.#pending) this.#send(key, batch);
+    for (const [key, batch] of this.#pending) this.#sendIfReadable(key, batch);
   }
 
   failAll(failure: HoldfastError): void {
@@ -241,6 +241,11 @@ export class Proposer {
       return new NoLeaderError("no leader is known");
     }
     return this.diskFullError ?? this.#parts.levels.refusal(levelOfBatch(bytes));
+  }
+
+  /** Without a cluster version, a member may have got an older build since the batch was added (decision 20). */
+  #sendIfReadable(key: string, batch: PendingBatch): void {
+    if (this.#parts.levels.refusal(levelOfBatch(batch.bytes)) === undefined) this.#send(key, batch);
   }
 
   #send(key: string, batch: PendingBatch): void {
@@ -321,7 +326,7 @@ export class Proposer {
         this.#remove(key, batch);
         batch.fail(this.#timedOut(batch));
       } else if (this.#isDue(batch, now)) {
-        this.#send(key, batch);
+        this.#sendIfReadable(key, batch);
       }
     }
   }
