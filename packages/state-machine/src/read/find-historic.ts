@@ -66,7 +66,7 @@ function* takeLive(
   const wanted = candidatesOf(live, plan, found.length);
   const loaded = returnsAllLoaded(plan)
     ? yield* loadWithValues(source, wanted, plan)
-    : yield* loadMatching(source, wanted, plan);
+    : yield* loadMatching(source, wanted, plan, found.length);
   for (const one of loaded) found.push(one);
   const tooMany = Math.max(0, found.length - plan.take);
   found.splice(isLimitedDescending(plan) ? 0 : plan.take, tooMany);
@@ -93,12 +93,16 @@ function* loadMatching(
   source: RowSource,
   wanted: readonly VersionAt[],
   plan: HistoricPlan,
+  taken: number,
 ): Steps<readonly FoundKey[]> {
   const events = yield* loadEvents(source, wanted, { withValues: false });
   const all = events.map((event, at) => toFoundKey(wanted[at] as VersionAt, event, undefined));
   const { matches } = plan;
   const matching = matches === undefined ? all : all.filter((one) => matches(one));
-  if (plan.keepsAllFound && !isLimitedDescending(plan)) source.budget.spendPairs(matching, false);
+  if (plan.keepsAllFound && !isLimitedDescending(plan)) {
+    // Pages differ between members, so keys beyond the limit must not count.
+    source.budget.spendPairs(matching.slice(0, plan.take - taken), false);
+  }
   return matching;
 }
 
