@@ -43,9 +43,7 @@ import {
   encodeMeta,
   FRESH_STATE,
   formatOfMeta,
-  LISTS_STATE_FORMAT_VERSION,
   levelOfState,
-  STATE_FORMAT_VERSION,
   type StateMeta,
   stateFormatOf,
 } from "./rows/meta-row.ts";
@@ -61,8 +59,8 @@ import type { StateMachineOptions } from "./state-machine-options.ts";
 const IDLE_SESSIONS_MAX = 1000;
 
 /**
- * The replicated key-value store. It turns committed entries into rows and results. The rows depend
- * only on the log, so equal logs give equal rows on every member.
+ * The replicated key-value store. It turns committed entries into rows and results. Equal logs give
+ * equal results, reads and hashes on every member.
  *
  * Call {@link open} first, then {@link apply} for each entry in order. Run each call to its end
  * before the next one. If a step throws or is abandoned, discard the machine with its unpublished
@@ -87,8 +85,6 @@ export class StateMachine {
   #state: "closed" | "ready" | "busy" = "closed";
   #clusterVersion: FeatureLevel | undefined;
   #level: FeatureLevel = OLDEST_LEVEL;
-  /** The state format in the meta row. */
-  #format = STATE_FORMAT_VERSION;
   /** The value in the `sessionsEndKey` row. */
   #sessionsEnd: LogIndex = 0;
 
@@ -203,8 +199,7 @@ export class StateMachine {
     this.#sessionsEnd = sessionsEnd === undefined ? 0 : decodeSessionsEnd(sessionsEnd);
     const sessionsEndedUpTo = Math.max(this.#meta.sessionsEndedUpTo, this.#sessionsEnd);
     this.#meta = { ...this.#meta, sessionsEndedUpTo };
-    this.#format = row === undefined ? STATE_FORMAT_VERSION : formatOfMeta(row);
-    this.#level = levelOfState(this.#format);
+    this.#level = row === undefined ? OLDEST_LEVEL : levelOfState(formatOfMeta(row));
     const { clusterVersionAt = () => NEWEST_LEVEL } = this.#options;
     this.#clusterVersion = clusterVersionAt(this.#meta.appliedIndex);
     this.#leases = new LeaseTable(this.#rows, this.layout);
@@ -232,7 +227,7 @@ export class StateMachine {
   planCollection(): Steps<CollectionPart | undefined> {
     // A build that reads only older formats may continue this collection, and expects `history` rows.
     const { currentPrefix, historyPrefix } = this.layout;
-    const from = this.#format >= LISTS_STATE_FORMAT_VERSION ? currentPrefix : historyPrefix;
+    const from = this.#level >= EARLIER_VERSIONS_LEVEL ? currentPrefix : historyPrefix;
     return this.#collection.plan({ compactRevision: this.#meta.compactRevision, from });
   }
 
@@ -486,7 +481,8 @@ export class StateMachine {
       sessionsEndedUpTo,
       listsVersions: this.#revision.listsVersions,
     });
-    this.#format = format;
+    // A member that was added later replays entries with older cluster versions, but its rows keep their format.
+    this.#level = Math.max(this.#level, levelOfState(format));
     this.#rows.put(this.layout.metaKey, encodeMeta(this.#encoder, this.#meta, format));
   }
 

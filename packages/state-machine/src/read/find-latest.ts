@@ -69,7 +69,8 @@ function takeRows(
     const record = decodeCurrent(row.value);
     if (plan.matches !== undefined && !plan.matches(record)) continue;
     const key = keyOfCurrent(source.layout, row.key);
-    found.push({ ...record, key });
+    // The list of earlier versions would keep its buffer in memory.
+    found.push({ ...record, earlier: undefined, key });
     weigh(source, plan, { keyBytes: key.length, valueBytes: record.value?.length ?? 0, found });
   }
 }

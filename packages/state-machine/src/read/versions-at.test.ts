@@ -2,7 +2,7 @@ import { deepStrictEqual } from "node:assert";
 import { EARLIER_VERSIONS_LEVEL } from "@holdfast/base";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { del, plain, put, TestStore, txn, WITHOUT_LISTS } from "../../test/test-store.ts";
+import { del, plain, put, range, TestStore, txn, WITHOUT_LISTS } from "../../test/test-store.ts";
 import type { Operation } from "../index.ts";
 import { PAGE_ROWS } from "./range-plan.ts";
 
@@ -51,6 +51,26 @@ test("a store lists versions only after the cluster version has risen", () => {
   expect(store.restarted(WITHOUT_LISTS).machine.level).toBe(EARLIER_VERSIONS_LEVEL);
 });
 
+test("a member that was added later collects its lists after it has replayed an older cluster version", () => {
+  const { lists, rows, send } = stores(64);
+  send([put("a", "1"), put("a", "2"), put("a", "3")]);
+
+  for (const store of [lists, rows]) store.raiseVersion(EARLIER_VERSIONS_LEVEL - 1);
+  send([{ kind: "compact", revision: 4 }]);
+  for (const store of [lists, rows]) store.collect();
+
+  expect(lists.hashKv()).toEqual(rows.hashKv());
+  expect(lists.restarted(WITHOUT_LISTS).machine.level).toBe(EARLIER_VERSIONS_LEVEL);
+});
+
+test("an old range with a filter and a limit counts only the keys that it keeps, however many a page has", () => {
+  const store = TestStore.withSession({ resultBytesMax: 4_096 });
+  store.send(Array.from({ length: 500 }, (_, at) => put(`k${at}`)));
+  const first = range({ ...ALL, revision: 500, limit: 1, minModRevision: 1 });
+
+  expect(store.do(txn([], [put("k0"), first])).kind).toBe("txn");
+});
+
 test("an old range is complete if its keys and their history each fill several pages", () => {
   const { lists, rows, send } = stores(0);
   const keys = Array.from(
@@ -72,8 +92,8 @@ test("an old range is complete if its keys and their history each fill several p
 
   for (const revision of revisions) {
     for (const query of [{}, { limit: 1_200 }, { limit: 5, sortOrder: "descend" as const }]) {
-      const range = { ...ALL, revision, ...query };
-      deepStrictEqual(plain(lists.range(range)), plain(rows.range(range)));
+      const request = { ...ALL, revision, ...query };
+      deepStrictEqual(plain(lists.range(request)), plain(rows.range(request)));
     }
   }
   expect(lists.range({ ...ALL, revision: 2_501 })).toMatchObject({ count: 2_500 });
