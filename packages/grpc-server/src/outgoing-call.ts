@@ -36,6 +36,11 @@ export class OutgoingCall {
     this.reader = new MessageReader("identity", messageBytesMax);
   }
 
+  /** The size of the next request to send; 0 if there is none. */
+  get nextBytes(): number {
+    return this.unsent[0]?.bytes.length ?? 0;
+  }
+
   /** Takes the status from the headers or trailers of the response, if they have one. */
   readStatus(fields: readonly HeaderField[]): void {
     const [http = "200", code, message = ""] = [":status", "grpc-status", "grpc-message"].map(

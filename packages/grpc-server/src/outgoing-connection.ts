@@ -206,8 +206,10 @@ export class OutgoingConnection {
         throw failure;
       this.close(`the server violated HTTP/2: ${failure.message}`);
     }
-    // Once for all frames of the chunk, which may have enlarged the windows in small steps.
-    for (const call of this.#calls.values()) this.#send(call);
+    // Once for all frames of the chunk, which may have enlarged the windows in small steps. Short requests come first, so
+    // that a stream of long ones cannot use the whole window of the connection.
+    const calls = [...this.#calls.values()].sort((a, b) => a.nextBytes - b.nextBytes);
+    for (const call of calls) this.#send(call);
   }
 
   #take(frame: Frame): void {

@@ -170,6 +170,17 @@ describe("with single frames", () => {
     expect([dataBytes(3), isTaken]).toEqual([15, false]);
   });
 
+  test("a short request does not wait behind a long one for the connection's window", () => {
+    const { connection, receive, dataBytes } = openConnection();
+    receive(encodeClientSettings(MIB));
+    callOn(connection).write(Buffer.alloc(MIB));
+    callOn(connection).write(Buffer.alloc(10));
+
+    receive(encodeNumberFrame(WINDOW_UPDATE, 0, 100));
+
+    expect([dataBytes(1), dataBytes(3)]).toEqual([INITIAL_WINDOW_BYTES + 85, 15]);
+  });
+
   test("a cancelled call resets its stream, ends once and gets no further responses", async () => {
     const { connection, socket, sent, receive, dataBytes } = openConnection();
     const call = callOn(connection);
