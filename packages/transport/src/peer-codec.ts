@@ -59,7 +59,7 @@ const DISK_SPACE = 6;
 
 const REASONS: readonly ForwardRefusal[] = ["not-leader", "overloaded", "no-space"];
 
-/** A received frame: messages of one event-loop iteration of the sender. */
+/** A received frame: messages that the sender has sent together. */
 export interface PeerFrame {
   readonly groupId: GroupId;
   readonly messages: readonly PeerMessage[];

@@ -47,6 +47,17 @@ test("24 MiB of one event-loop iteration arrive in order in several frames", asy
   expect(payloadsOf(b).map((payload) => payload[0])).toEqual(sent.map((payload) => payload[0]));
 });
 
+test("more messages than frames may be in flight arrive, although the sender stops at once", async () => {
+  const { a, b } = await pair();
+  const sent = Array.from({ length: 50 }, (_, at) => at);
+
+  for (const at of sent) a.network.send(b.id, [append(a, b, [Uint8Array.of(at)])]);
+  await (a.network as GrpcPeerNetwork).stop();
+  await until(() => payloadsOf(b).length === sent.length, "all arrived");
+
+  expect(payloadsOf(b).map((payload) => payload[0])).toEqual(sent);
+});
+
 test("a heartbeat arrives before appends that were sent earlier", async () => {
   const { a, b } = await pair();
   const payload = new Uint8Array(MEBIBYTE);

@@ -106,12 +106,14 @@ export class PeerConnection {
     }
   }
 
-  /** Queues messages on their streams. Returns how many were dropped. */
+  /** Sends messages on their streams, or queues them. Returns how many were dropped. */
   send(messages: readonly PeerMessage[]): number {
     let dropped = 0;
     for (const message of messages) {
       if (this.#writers.get(streamNameOf(message))?.push(message) !== true) dropped += 1;
     }
+    // At once, so that the peer works while this node writes its log and applies entries.
+    for (const writer of this.#writers.values()) writer.flush();
     return dropped;
   }
 
@@ -151,8 +153,8 @@ export class PeerConnection {
       };
       const cancel = clock.timer(limits.stopGraceMs, done);
       this.#onEnd = done;
-      // The writers flush in an earlier microtask of this event-loop iteration.
-      queueMicrotask(() => {
+      // The socket accepts the frames in flight in an earlier tick, and the writers then send their queues.
+      process.nextTick(() => {
         this.#retire();
         for (const stream of this.#streams.values()) stream.end();
       });

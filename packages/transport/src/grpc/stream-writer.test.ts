@@ -8,30 +8,30 @@ import { StreamWriter } from "./stream-writer.ts";
 
 const from = 1 as MemberId;
 
-test("messages of one event-loop iteration share a frame", async () => {
+test("messages that are queued together share a frame", () => {
   const { writer, frames } = writerOf({});
 
   for (let size = 1; size <= 10; size++) writer.push(forward(size));
-  await nextIteration();
+  writer.flush();
 
   expect(frames.map(sizes)).toEqual([[1, 2, 3, 4, 5, 6, 7, 8, 9, 10]]);
 });
 
-test("messages that exceed a frame are split in order; a large message gets a frame of its own", async () => {
+test("messages that exceed a frame are split in order; a large message gets a frame of its own", () => {
   const { writer, frames } = writerOf({ frameBytesMax: 1_000 });
 
   for (const size of [300, 300, 300, 2_000, 10]) writer.push(forward(size));
-  await nextIteration();
+  writer.flush();
   for (let taken = 0; taken < frames.length; taken++) frames[taken]?.taken();
 
   expect(frames.map(sizes)).toEqual([[300, 300], [300], [2_000], [10]]);
 });
 
-test("the number of frames in flight is limited; the next frame follows when the socket accepts one", async () => {
+test("the number of frames in flight is limited; the next frame follows when the socket accepts one", () => {
   const { writer, frames } = writerOf({ frameBytesMax: 1_000, framesInFlightMax: 2 });
   for (let count = 0; count < 6; count++) {
     writer.push(forward(10));
-    await nextIteration();
+    writer.flush();
   }
 
   expect(frames.map(sizes)).toEqual([[10], [10]]);
@@ -39,10 +39,10 @@ test("the number of frames in flight is limited; the next frame follows when the
   expect(frames.map(sizes)).toEqual([[10], [10], [10, 10, 10, 10]]);
 });
 
-test("a full queue drops new messages, not queued ones", async () => {
+test("a full queue drops new messages, not queued ones", () => {
   const { writer, frames } = writerOf({ framesInFlightMax: 1, queueMessagesMax: 3 });
   writer.push(forward(1));
-  await nextIteration();
+  writer.flush();
 
   const taken = [2, 3, 4, 5, 6].map((size) => writer.push(forward(size)));
   frames[0]?.taken();
@@ -51,11 +51,11 @@ test("a full queue drops new messages, not queued ones", async () => {
   expect(frames.map(sizes)).toEqual([[1], [2, 3, 4]]);
 });
 
-test("a queue is limited in bytes as well as in messages", async () => {
+test("a queue is limited in bytes as well as in messages", () => {
   const each = peerMessageBytes(forward(1_000));
   const { writer } = writerOf({ framesInFlightMax: 1, queueBytesMax: 2 * each });
   writer.push(forward(1));
-  await nextIteration();
+  writer.flush();
 
   expect([1, 2, 3].map(() => writer.push(forward(1_000)))).toEqual([true, true, false]);
 });
@@ -66,13 +66,13 @@ test("a message that exceeds the frame limit is dropped", () => {
   expect(writer.push(forward(8 * 1024 * 1024))).toBe(false);
 });
 
-test("a closed writer returns the number of lost messages and accepts no more", async () => {
+test("a closed writer returns the number of lost messages and accepts no more", () => {
   const { writer, frames } = writerOf({});
   writer.push(forward(1));
   writer.push(forward(2));
 
   expect(writer.close()).toBe(2);
-  await nextIteration();
+  writer.flush();
 
   expect(writer.push(forward(3))).toBe(false);
   expect(frames).toEqual([]);
@@ -105,8 +105,4 @@ function sizes({ frame }: Written): readonly number[] {
   return decodePeerFrame(frame).messages.map((message) =>
     message.kind === "forward" ? message.batch.length : 0,
   );
-}
-
-function nextIteration(): Promise<void> {
-  return new Promise((resolve) => setImmediate(resolve));
 }

@@ -13,7 +13,7 @@ export interface StreamWriterParts {
 }
 
 /**
- * Writes messages to one stream. All messages of an event-loop iteration share a frame.
+ * Writes messages to one stream. Messages that are queued together share a frame.
  *
  * 1. Messages keep their order.
  * 2. The queue stays within its limits. A new message that does not fit is dropped, never a queued
@@ -27,7 +27,6 @@ export class StreamWriter {
   #queuedBytes = 0;
   #framesInFlight = 0;
   #bytesInFlight = 0;
-  #flushScheduled = false;
   #closed = false;
 
   constructor(parts: StreamWriterParts) {
@@ -50,10 +49,6 @@ export class StreamWriter {
     if (this.#queuedBytes + bytes > limits.queueBytesMax) return false;
     this.#queue.push(message);
     this.#queuedBytes += bytes;
-    if (!this.#flushScheduled) {
-      this.#flushScheduled = true;
-      queueMicrotask(() => this.#flush());
-    }
     return true;
   }
 
@@ -66,8 +61,8 @@ export class StreamWriter {
     return lost;
   }
 
-  #flush(): void {
-    this.#flushScheduled = false;
+  /** Writes the queued messages, as far as the limits allow. The others follow when the socket has accepted earlier frames. */
+  flush(): void {
     while (this.#queue.length > 0 && this.#mayWrite()) this.#writeFrame();
   }
 
@@ -87,7 +82,7 @@ export class StreamWriter {
     write(frame, () => {
       this.#framesInFlight -= 1;
       this.#bytesInFlight -= frame.length;
-      this.#flush();
+      this.flush();
     });
   }
 
