@@ -102,13 +102,15 @@ function* deletePages(
   let deleted = 0;
   while (true) {
     const { rows, rest } = page;
-    const found = rows.map((row) => ({
-      key: keyOfCurrent(writer.layout, row.key),
-      ...decodeCurrent(row.value),
-    }));
-    if (into !== undefined) yield* addPrevKvs(found, writer, into);
-    for (const record of found) {
-      writer.remove(record.key, record);
+    if (into !== undefined) {
+      const found = rows.map((row) => ({
+        ...decodeCurrent(row.value),
+        key: keyOfCurrent(writer.layout, row.key),
+      }));
+      yield* addPrevKvs(found, writer, into);
+    }
+    for (const { key, value } of rows) {
+      writer.remove(keyOfCurrent(writer.layout, key), decodeCurrent(value));
       if (writer.work.spend(UNITS_PER_KEY)) yield* pause();
     }
     deleted += rows.length;
