@@ -8,6 +8,7 @@ import type { CallStatus } from "../src/calls.ts";
 import {
   ACK,
   DATA,
+  END_STREAM,
   encodeFrame,
   encodeGoaway,
   encodeNumberFrame,
@@ -195,6 +196,16 @@ describe("with single frames", () => {
 
     expect(sent.at(-1)).toMatchObject({ type: RST_STREAM, streamId: 1 });
     expect([call.responses.map(String), call.ends, dataBytes(1)]).toEqual([["early"], [reason], 0]);
+  });
+
+  test("a call whose response ends before its requests resets its stream", async () => {
+    const { connection, sent, receive } = openConnection();
+    const call = callOn(connection);
+
+    receive(encodeFrame(DATA, { streamId: 1, flags: END_STREAM }, Buffer.alloc(0)));
+    await call.ended;
+
+    expect(sent.at(-1)).toMatchObject({ type: RST_STREAM, streamId: 1 });
   });
 
   test("after GOAWAY, earlier calls continue, and the last one closes the socket", async () => {

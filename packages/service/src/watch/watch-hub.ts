@@ -13,6 +13,7 @@ import type {
   RowLayout,
 } from "@holdfast/state-machine";
 import { CatchUp } from "./catch-up.ts";
+import { withOwnPreviousValues } from "./previous-values.ts";
 import { RangeIndex } from "./range-index.ts";
 import { type WatchLimits, weightOf } from "./watch-messages.ts";
 import type { Watcher } from "./watcher.ts";
@@ -160,27 +161,6 @@ export class WatchHub {
     this.#live.remove(watcher.range, watcher);
     this.#liveWatchers.delete(watcher);
   }
-}
-
-/**
- * Copies the previous values into one buffer, and drops the lists of earlier versions. Both are views of a much larger buffer
- * of the store, which the limits of watches do not count.
- */
-function withOwnPreviousValues(revisions: PublishedRevisions): PublishedRevisions {
-  const { events = [] } = revisions;
-  if (events.every(({ before }) => before === undefined)) return revisions;
-  const bytes = events.reduce((sum, { before }) => sum + (before?.value?.length ?? 0), 0);
-  const values = new Uint8Array(bytes);
-  let end = 0;
-  const copies = events.map((event) => {
-    const { before } = event;
-    if (before === undefined) return event;
-    const value = before.value && values.subarray(end, end + before.value.length);
-    value?.set(before.value ?? []);
-    end += value?.length ?? 0;
-    return { ...event, before: { ...before, value, earlier: undefined } };
-  });
-  return { ...revisions, events: copies };
 }
 
 function keyBytesOf({ from, to = "" }: KeyRange): number {

@@ -115,8 +115,62 @@ test("the garbage collection finds versions that move to history rows while it r
   expect(plain(lists.rowsOf("block"))).toEqual(plain(rows.rowsOf("block")));
 });
 
-test("any changes of one key, also in one revision, give the same reads and garbage as without lists", () => {
+test("the garbage collection keeps a key that one revision deleted and put again", () => {
+  const { lists, rows, send } = stores(64);
   // As in etcd, the check for duplicate keys ignores ranges with an open end.
+  send([put("a", "1"), txn([], [put("0"), del("a", "\0"), put("a", "2")]), put("0")]);
+  send([{ kind: "compact", revision: 4 }]);
+
+  for (const store of [lists, rows]) store.collect();
+
+  expect(lists.range({ from: "a" })).toMatchObject({ kvs: [{ modRevision: 3 }] });
+  expect(plain(lists.rowsOf("block"))).toEqual(plain(rows.rowsOf("block")));
+});
+
+test("a part of a collection marks a limited number of versions, and none that was collected before", () => {
+  const store = TestStore.withSession();
+  for (let version = 0; version < 6; version++) {
+    store.send(Array.from({ length: 900 }, (_, at) => put(`k${at}`)));
+  }
+  const compact = () => store.do({ kind: "compact", revision: store.machine.revision });
+
+  compact();
+  store.collect(1);
+  expect(store.rowsOf("garbage")).toHaveLength(2_000);
+  store.collect();
+  store.do(put("other"));
+  for (let at = 0; at < 900; at++) store.do(put(`k${at}`));
+  compact();
+  store.collect(1);
+
+  expect(store.rowsOf("garbage")).toHaveLength(900);
+});
+
+test("a collection without lists continues only at history rows, as older builds expect", () => {
+  const store = TestStore.withSession(WITHOUT_LISTS);
+  store.send(Array.from({ length: 1_500 }, (_, at) => put(`k${at}`)));
+  store.do({ kind: "compact", revision: 1_000 });
+
+  const part = store.rows.read(store.machine.planCollection());
+
+  expect(part?.to.resume.startsWith(store.machine.layout.historyPrefix)).toBe(true);
+});
+
+test("a hash counts a version once, although a list and a garbage row name it", () => {
+  const store = TestStore.withSession();
+  for (let version = 0; version < 3; version++) {
+    store.send(Array.from({ length: 10 }, (_, at) => put(`k${at}`)));
+  }
+  store.do({ kind: "compact", revision: store.machine.revision });
+  const expected = store.hashKv();
+
+  store.collect(1);
+
+  // Each pass has room for the ten dead events of one block.
+  expect(store.hashKv(0, 10)).toEqual(expected);
+});
+
+test("any changes of one key, also in one revision, give the same reads and garbage as without lists", () => {
   const change = fc.constantFrom(put("a"), put("a", "", { lease: 1n }), del("a"), del("a", "\0"));
   const step = fc.oneof(
     { weight: 6, arbitrary: change },
