@@ -1,6 +1,7 @@
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { below, SeededRandom } from "@holdfast/base";
 import { filesOf, flipBytes, kindOf, UniqueWrites } from "@holdfast/chaos";
+import { readLevelManifest } from "@holdfast/storage";
 import { eventually, type NodeProcess } from "@holdfast/testkit";
 import { beforeAll, expect, test } from "vitest";
 import { untilVoter } from "../membership/operator.ts";
@@ -81,9 +82,19 @@ async function damageRunning(node: NodeProcess, path: string): Promise<void> {
     using _hidden = known.allowMissingKeys(node);
     const found = await damageCount(node);
     await flipBytes(file, random);
-    // LevelDB ends the process if it reads a key that is too short. The next start then finds the
-    // damage.
-    await eventually(async () => !node.isRunning || (await damageCount(node)) > found, {
+    let table = path;
+    const isFound = async (): Promise<boolean> => {
+      const tables = await tablesInUse(node, dirname(path));
+      // LevelDB ends the process if it reads a key that is too short. The next start then finds the
+      // damage.
+      if (!node.isRunning || (await damageCount(node)) > found) return true;
+      if (tables.includes(table)) return false;
+      // A compaction has replaced the table. Its file may stay until the next one, but nobody reads it.
+      table = pickRandom(tables);
+      await flipBytes(join(node.data, table), random);
+      return false;
+    };
+    await eventually(isFound, {
       within: FOUND_WITHIN_MS,
       what: `${node.id} finds the damage in ${path}`,
     });
@@ -93,6 +104,12 @@ async function damageRunning(node: NodeProcess, path: string): Promise<void> {
   await answersCorrectly(node);
   if (below(random, 2) === 0) await node.kill();
   else await node.stop();
+}
+
+async function tablesInUse(node: NodeProcess, state: string): Promise<readonly string[]> {
+  const manifest = await readLevelManifest(join(node.data, state));
+  const numbers = [...(manifest?.tables.keys() ?? [])];
+  return numbers.map((number) => `${state}/${String(number).padStart(6, "0")}.ldb`);
 }
 
 /** How many times the node has stopped serving clients because of a damaged store. */
