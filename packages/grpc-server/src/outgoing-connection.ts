@@ -65,7 +65,7 @@ export interface OpenCall<Request> {
 
 /** Maximum number of answers to control frames that the socket has not accepted. Above it, the connection is closed. */
 export const UNSENT_ANSWERS_MAX = 1_024;
-/** This side sends a WINDOW_UPDATE after this part of a window. */
+/** The client sends a WINDOW_UPDATE when the server has used this share of a window. */
 const CREDIT_SHARE = 1 / 4;
 const NOTHING: Buffer = Buffer.alloc(0);
 
@@ -111,7 +111,7 @@ export class OutgoingConnection {
     return this.#isDraining || this.#reason !== undefined;
   }
 
-  /** Opens a call of the method `/package.Service/Method`. Calls no event before it returns. */
+  /** Opens a call of the method `/package.Service/Method`. Its callbacks run only after this method has returned. */
   call(path: string, events: CallEvents<Buffer>): OpenCall<Buffer> {
     const call = new OutgoingCall(this.#nextStreamId, events, this.#options.messageBytesMax);
     if (this.isClosed) {
@@ -206,8 +206,8 @@ export class OutgoingConnection {
         throw failure;
       this.close(`the server violated HTTP/2: ${failure.message}`);
     }
-    // Once for all frames of the chunk, which may have enlarged the windows in small steps. Short requests come first, so
-    // that a stream of long ones cannot use the whole window of the connection.
+    // The frames may have enlarged the windows. Short requests go first, so that long ones cannot use the whole window of the
+    // connection.
     const calls = [...this.#calls.values()].sort((a, b) => a.nextBytes - b.nextBytes);
     for (const call of calls) this.#send(call);
   }
@@ -221,7 +221,7 @@ export class OutgoingConnection {
         return this.#takeData(frame, call);
       case HEADERS:
       case CONTINUATION:
-        // Also for a cancelled call, because later headers may refer to these.
+        // The client also decodes the headers of a cancelled call, because later headers may refer to them.
         return this.#takeHeaders(this.#headers.add(frame), call);
       case RST_STREAM:
         checkLength(frame, 4);

@@ -32,8 +32,8 @@ export class LevelChecker {
   }
 
   /**
-   * Whether the cluster has used formats above a level, but has no cluster version. Nothing can then make a build of that level
-   * refuse to run, so an operator must not start one (decision 20).
+   * Whether the cluster has used formats above a level, but has no cluster version. A build of that level then cannot
+   * detect that it is too old, so an operator must not start one (decision 20).
    */
   isUnprotectedFrom(level: FeatureLevel): boolean {
     return this.#newest === 0 && level < this.#received;

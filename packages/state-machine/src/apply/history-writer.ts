@@ -19,7 +19,7 @@ export interface KeyChange {
  * Keeps each version of a key where reads at old revisions and the garbage collection find it: in the key's `current` row, in
  * a `history` row of its own, or in the list of one of these rows (decision 48).
  *
- * 1. If a version has a row of its own, the next change of its key also has a row, so that the collection sees it end.
+ * 1. If a version has a row of its own, the next change of its key also has a row, which tells the collection when it was replaced.
  * 2. Only the last change of a key in a revision is a version.
  */
 export class HistoryWriter {
@@ -36,9 +36,7 @@ export class HistoryWriter {
     this.#earlierBytesMax = earlierBytesMax;
   }
 
-  /**
-   * Adds a put whose version needs no row of its own. Returns the list for the key's `current` row.
-   */
+  /** Adds a put whose version needs no row of its own. Returns the list for the key's `current` row. */
   addListed(change: KeyChange): Uint8Array {
     const { key, previous } = change;
     const earlier = this.#earlierOf(change);
@@ -58,7 +56,7 @@ export class HistoryWriter {
     if (this.#written.size > 0) this.#written.clear();
   }
 
-  /** The versions before a change that no row of an earlier revision has. */
+  /** Lists the key's earlier versions that are in no `history` row of an earlier revision. */
   #earlierOf({ key, revision, previous }: KeyChange): Uint8Array {
     if (previous?.earlier === undefined || previous.modRevision === revision) {
       return this.#written.get(key) ?? previous?.earlier ?? NO_EARLIER_VERSIONS;

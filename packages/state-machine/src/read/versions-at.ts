@@ -93,7 +93,7 @@ export class VersionsAt {
 }
 
 const DELETED = "deleted";
-/** What one row says about its key at the revision that is read; `undefined`: all its versions are later. */
+/** A row's version at the revision that is read; `undefined` if all its versions are later. */
 type Found = EventReference | typeof DELETED | undefined;
 
 interface KeyFound {
@@ -136,7 +136,7 @@ function merged(current: readonly KeyFound[], history: readonly KeyFound[]): Ver
   return versions;
 }
 
-/** The scan of one kind of rows, and what its rows have said about keys that are not returned yet. */
+/** Scans one kind of rows, and keeps the versions that the caller has not taken yet. */
 class PagedRows {
   #from: ByteString;
   readonly #to: ByteString;

@@ -112,7 +112,7 @@ export class PeerConnection {
     for (const message of messages) {
       if (this.#writers.get(streamNameOf(message))?.push(message) !== true) dropped += 1;
     }
-    // At once, so that the peer works while this node writes its log and applies entries.
+    // The writers flush now, so that the peer works while this node writes its log and applies entries.
     for (const writer of this.#writers.values()) writer.flush();
     return dropped;
   }
