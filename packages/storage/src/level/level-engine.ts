@@ -24,6 +24,7 @@ import {
   StateDamagedError,
   spaceLimitOf,
 } from "../storage-errors.ts";
+import { LevelBatch } from "./level-batch.ts";
 import { checkLevelFiles, checkLevelTablesInUse } from "./level-files.ts";
 import { ScratchBuffer } from "./scratch-buffer.ts";
 import { CHECKED_VALUES, PLAIN_VALUES, type StoredValues } from "./stored-values.ts";
@@ -222,7 +223,7 @@ class LevelEngine extends LevelReads implements Engine {
   /** The failure of a batch; no other batch is written after it. */
   #failure: unknown;
   readonly #snapshots = new OpenSnapshots();
-  readonly #keys = new ScratchBuffer();
+  readonly #batch: LevelBatch;
   readonly #stored = new ScratchBuffer();
   /** Whether snapshots kept deleted rows on disk during the last compaction. */
   #keptDeletedRows = false;
@@ -230,6 +231,7 @@ class LevelEngine extends LevelReads implements Engine {
 
   constructor(parts: LevelParts, { beforeWrite }: LevelEngineOptions) {
     super(parts);
+    this.#batch = new LevelBatch(parts.database);
     this.#beforeWrite = beforeWrite;
   }
 
@@ -239,7 +241,7 @@ class LevelEngine extends LevelReads implements Engine {
    */
   async writeDurably(changes: Iterable<RowChange>): Promise<void> {
     if (this.#failure !== undefined) throw this.#failure;
-    const batch = this.database.batch();
+    const batch = this.#batch;
     let deletes = false;
     try {
       await this.#beforeWrite?.();
@@ -247,18 +249,16 @@ class LevelEngine extends LevelReads implements Engine {
       for (const change of changes) {
         const { value } = change;
         deletes ||= value === undefined;
-        // The batch copies key and value before it returns.
-        const keyBytes = this.#keys.copyOf(change.keyBytes ?? toBuffer(change.key));
-        if (value === undefined) batch.del(keyBytes);
+        const keyBytes = change.keyBytes ?? toBuffer(change.key);
+        if (value === undefined) batch.delete(keyBytes);
         else batch.put(keyBytes, this.values.toStored(keyBytes, value, this.#stored));
         if (--left > 0) continue;
         await new Promise(setImmediate);
         left = BATCH_SLICE_ROWS;
       }
-      await this.gate.run(() => batch.write({ sync: true }));
+      await this.gate.run(() => batch.writeDurably());
       if (deletes) this.#snapshots.deleted();
     } catch (failure) {
-      await batch.close();
       this.#failure = toStorageError(failure, this.directory);
       throw this.#failure;
     }

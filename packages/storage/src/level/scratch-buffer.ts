@@ -1,25 +1,19 @@
-/** Longer contents get a buffer of their own. */
-const SCRATCH_BYTES = 512;
+/** Longer contents get a buffer of their own. Enough for a block of events. */
+const SCRATCH_BYTES = 320 * 1024;
+/** Views up to this length are kept. Most rows are so short that a new view would cost more than their copy. */
+const KEPT_VIEW_BYTES_MAX = 1024;
 
-/**
- * Memory for bytes that are needed only until the next call. Most rows are so short that a new Buffer for each would cost
- * more than LevelDB's copy of it.
- */
+/** Memory for bytes that are needed only until the next call. */
 export class ScratchBuffer {
   readonly #bytes = Buffer.allocUnsafeSlow(SCRATCH_BYTES);
   /** The first bytes, by their number. */
-  readonly #views = new Array<Buffer | undefined>(SCRATCH_BYTES + 1).fill(undefined);
+  readonly #views = new Array<Buffer | undefined>(KEPT_VIEW_BYTES_MAX + 1).fill(undefined);
 
   /** Returns a buffer with arbitrary contents. */
   ofLength(length: number): Buffer {
     if (length > SCRATCH_BYTES) return Buffer.allocUnsafe(length);
+    if (length > KEPT_VIEW_BYTES_MAX) return this.#bytes.subarray(0, length);
     this.#views[length] ??= this.#bytes.subarray(0, length);
     return this.#views[length];
-  }
-
-  copyOf(bytes: Uint8Array): Buffer {
-    const copy = this.ofLength(bytes.length);
-    copy.set(bytes);
-    return copy;
   }
 }

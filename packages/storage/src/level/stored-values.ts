@@ -4,7 +4,7 @@ import type { ScratchBuffer } from "./scratch-buffer.ts";
 /** How the values of a LevelDB directory are stored. */
 export interface StoredValues {
   /** The result may be in `scratch`. */
-  toStored(key: Buffer, value: Uint8Array, scratch: ScratchBuffer): Buffer;
+  toStored(key: Uint8Array, value: Uint8Array, scratch: ScratchBuffer): Buffer;
   /** @throws {Error} with a message that begins with "corruption" if the row is damaged. */
   fromStored(key: Buffer, stored: Buffer): Buffer;
 }
@@ -40,6 +40,6 @@ export const CHECKED_VALUES: StoredValues = {
 };
 
 /** The non-empty key comes last: `crc32` ignores its second argument for some empty buffers. */
-function checksumOf(key: Buffer, value: Uint8Array): number {
+function checksumOf(key: Uint8Array, value: Uint8Array): number {
   return crc32(key, crc32(value));
 }

@@ -11,9 +11,9 @@ import { type Mutant, storageWith } from "../power-cut/mutant.ts";
  * binding. The simulated disk shows the consequences.
  */
 const UNSYNCED: Mutant = {
-  file: "packages/storage/src/level/level-engine.ts",
-  line: "batch.write({ sync: true })",
-  instead: "batch.write({ sync: false })",
+  file: "packages/storage/src/level/level-batch.ts",
+  line: "batch._write({ sync: true })",
+  instead: "batch._write({ sync: false })",
 };
 
 /** Whether each batch was passed to LevelDB with `sync`, for every way to write one. */
@@ -23,9 +23,9 @@ async function synced({ openLevelEngine }: Pick<typeof storage, "openLevelEngine
   const options: unknown[] = [];
   const begin = Level.prototype.batch;
   const spied = vi.spyOn(Level.prototype, "batch").mockImplementation(function (this: Level) {
-    const batch = begin.call(this);
-    const write = batch.write.bind(batch);
-    batch.write = (given: object = {}) => {
+    const batch = begin.call(this) as unknown as { _write(options: object): Promise<void> };
+    const write = batch._write.bind(batch);
+    batch._write = (given: object = {}) => {
       options.push("sync" in given && given.sync === true);
       return write(given);
     };
