@@ -19,7 +19,7 @@ export interface RowChange {
 export interface Engine extends EngineReads {
   /**
    * Writes one batch; resolves when it is durable. Do not modify `changes` until then: the engine
-   * may iterate over them several times, across event-loop iterations. Calls do not overlap, and
+   * may iterate over them several times, across event-loop iterations, but must copy the bytes that it keeps. Calls do not overlap, and
    * none follows a failed one.
    */
   writeDurably(changes: Iterable<RowChange>): Promise<void>;

@@ -31,7 +31,7 @@ export class FullDisk {
         await memory.writeDurably(changes);
         for (const { key, value } of changes) {
           if (value === undefined) this.#rows.delete(key);
-          else this.#rows.set(key, value);
+          else this.#rows.set(key, value.slice());
         }
       },
       getSync: (key) => memory.getSync(key),

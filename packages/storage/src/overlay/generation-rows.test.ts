@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { ChunkPool } from "./chunk-pool.ts";
 import { OpenSequences } from "../open-sequences.ts";
 import { rowKeyOf } from "./generation.ts";
 import { GenerationRows } from "./generation-rows.ts";
@@ -16,7 +17,7 @@ test("each reader sees the last write at or below its sequence, for small values
   });
   fc.assert(
     fc.property(fc.array(write, { maxLength: 30 }), (writes) => {
-      const rows = new GenerationRows();
+      const rows = new GenerationRows(new ChunkPool());
       const readers = new OpenSequences();
       const model = new Map<string, Buffer | null>();
       const seen = new Map([[FIRST_SEQUENCE - 1, new Map(model)]]);
@@ -48,7 +49,7 @@ function hex(value: Uint8Array | null | undefined): string | null | undefined {
 }
 
 test("scans return their ranges in order while other keys wait to be sorted, also beyond the limit of such keys", () => {
-  const rows = new GenerationRows();
+  const rows = new GenerationRows(new ChunkPool());
   const write = { sequence: 1, readers: new OpenSequences() };
   const all = Array.from({ length: 20_011 }, (_, at) => String((at * 7_919) % 20_011));
   for (const key of all) rows.set(rowKeyOf(key), undefined, write);

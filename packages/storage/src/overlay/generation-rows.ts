@@ -1,13 +1,8 @@
 import type { ByteString } from "@holdfast/base";
 import type { RowChange } from "../engine.ts";
-import {
-  addVersion,
-  type RowVersion,
-  type RowWrite,
-  VERSION_BYTES,
-  versionAt,
-} from "../row-version.ts";
+import type { RowWrite } from "../row-version.ts";
 import { type KeyCursor, SortedKeys } from "../sorted-keys.ts";
+import type { ChunkPool } from "./chunk-pool.ts";
 import type { RowKey } from "./row-key.ts";
 import { NO_RECORD, type RecordId, RowTable } from "./row-table.ts";
 
@@ -24,64 +19,87 @@ const UNSORTED_KEYS_MAX = 4_096;
 /** A scan sorts this many keys outside of its range, so that later scans find fewer unsorted ones. */
 const SORTED_AHEAD = 1_024;
 
-/** The sequence of the version in a record, counted from 1 at the first write; 0 if the record holds only the key. */
+/** The memory of a row in addition to its records: its entries in the index and in the sorted keys. */
+const ROW_BYTES = 92;
+
+// The fields of a record, which is one version of a row.
+/** Counted from 1 at the first write. */
 const SEQUENCE = 0;
-/** The position of the row's later versions, counted from 1; 0 if it has none. */
-const LATER = 1;
+/** The record of the version before; {@link NO_RECORD} if there is none. */
+const PREVIOUS = 1;
+/** The number of the row in the order of first writes. */
+const ROW = 2;
 
 /**
  * The rows of one generation, with several versions. A reader at sequence s sees the last write at or below s.
  *
- * Most rows are small and written once, so the first version is in a {@link RowTable}. Large values and later versions are objects,
- * which the store frees when no reader needs them.
+ * Each version is a record of a {@link RowTable}. A write overwrites a version that no reader needs, so a row that changes often
+ * does not fill the memory.
  */
 export class GenerationRows {
-  readonly #table = new RowTable();
-  /** One for each row, in the order of their first writes. */
+  readonly #table: RowTable;
+  /** The newest version of each row, in the order of their first writes. */
   readonly #records: RecordId[] = [];
-  readonly #later: RowVersion[] = [];
+  /** The values that are too large for their records. */
+  readonly #large = new Map<RecordId, Uint8Array>();
+  #largeBytes = 0;
   readonly #sorted = new SortedKeys();
   #unsorted: RecordId[] = [];
   /** The sequence before that of the first write. */
   #base = 0;
-  /** The approximate memory. */
-  bytes = 0;
+
+  constructor(pool: ChunkPool) {
+    this.#table = new RowTable(pool);
+  }
 
   /** The number of rows, including deletions. */
   get size(): number {
     return this.#records.length;
   }
 
+  /** The approximate memory. */
+  get bytes(): number {
+    return this.#table.bytes + this.#largeBytes + ROW_BYTES * this.#records.length;
+  }
+
   /** The value that a reader at `sequence` sees. */
   at(key: RowKey, sequence: number): KnownValue {
     const table = this.#table;
-    const record = table.find(key);
+    let record = table.find(key);
+    while (record !== NO_RECORD && this.#sequenceOf(record) > sequence) {
+      record = table.field(record, PREVIOUS);
+    }
     if (record === NO_RECORD) return undefined;
-    const later = versionAt(this.#laterOf(record), sequence);
-    if (later !== undefined) return later.value ?? null;
-    const written = table.field(record, SEQUENCE);
-    if (written === 0 || this.#base + written > sequence) return undefined;
-    return table.value(record) ?? null;
+    return table.value(record) ?? this.#large.get(record) ?? null;
   }
 
   /** `value` is `undefined` for a deletion. It must not change afterwards. */
-  set(key: RowKey, value: Uint8Array | undefined, { sequence, readers }: RowWrite): void {
+  set(key: RowKey, value: Uint8Array | undefined, write: RowWrite): void {
     const table = this.#table;
-    let record = table.find(key);
-    if (record === NO_RECORD) {
-      if (this.#records.length === 0) this.#base = sequence - 1;
-      if (value === undefined || value.length <= COPIED_BYTES_MAX) {
-        table.setField(this.#addRow(key, value), SEQUENCE, sequence - this.#base);
-        this.bytes += VERSION_BYTES + (value?.length ?? 0);
-        return;
-      }
-      record = this.#addRow(key, undefined);
+    if (this.#records.length === 0) this.#base = write.sequence - 1;
+    const newest = table.find(key);
+    const isNew = newest === NO_RECORD;
+    const row = isNew ? this.#records.length : table.field(newest, ROW);
+    const unused = isNew ? NO_RECORD : this.#takeUnused(newest, write);
+    const previous = !isNew && unused === newest ? table.field(newest, PREVIOUS) : newest;
+    const isLarge = value !== undefined && value.length > COPIED_BYTES_MAX;
+    const record = table.add(key, isLarge ? undefined : value, unused);
+    table.setField(record, SEQUENCE, write.sequence - this.#base);
+    table.setField(record, PREVIOUS, previous);
+    table.setField(record, ROW, row);
+    this.#records[row] = record;
+    if (isLarge) {
+      this.#large.set(record, value);
+      this.#largeBytes += value.length;
     }
-    const newest = this.#laterOf(record);
-    const version: RowVersion = { value, sequence, previous: undefined };
-    this.bytes += addVersion(version, newest, readers);
-    if (newest === undefined) table.setField(record, LATER, this.#later.push(version));
-    else this.#later[table.field(record, LATER) - 1] = version;
+    if (!isNew) return;
+    if (this.#unsorted.length < UNSORTED_KEYS_MAX) this.#unsorted.push(record);
+    else this.#sorted.add(table.key(record));
+  }
+
+  /** Call this when nothing reads the rows any more. */
+  release(): void {
+    this.#table.release();
   }
 
   /** Iterates over the keys in `[from, to)`. A write invalidates the cursor, and so does another call of this method. */
@@ -99,31 +117,34 @@ export class GenerationRows {
     return this.#sorted.cursor(range);
   }
 
-  /** The newest version of each row, in the order of their first writes. */
+  /** The newest version of each row, in the order of their first writes. The bytes are valid until the next write or the release. */
   *newestVersions(): IterableIterator<StoredChange> {
     const table = this.#table;
     for (const record of this.#records) {
-      const later = this.#laterOf(record);
-      yield new StoredChange(
-        table,
-        record,
-        later === undefined ? table.value(record) : later.value,
-      );
+      yield new StoredChange(table, record, table.valueView(record) ?? this.#large.get(record));
     }
   }
 
-  #laterOf(record: RecordId): RowVersion | undefined {
-    const position = this.#table.field(record, LATER);
-    return position === 0 ? undefined : this.#later[position - 1];
+  #sequenceOf(record: RecordId): number {
+    return this.#base + this.#table.field(record, SEQUENCE);
   }
 
-  #addRow(key: RowKey, value: Uint8Array | undefined): RecordId {
-    const record = this.#table.add(key, value);
-    this.#records.push(record);
-    this.bytes += key.length;
-    if (this.#unsorted.length < UNSORTED_KEYS_MAX) this.#unsorted.push(record);
-    else this.#sorted.add(this.#table.key(record));
-    return record;
+  /**
+   * Returns the version of a row that no reader needs after the next write, or {@link NO_RECORD}. Readers see `newest` until
+   * that write is published, unless both have the same sequence.
+   */
+  #takeUnused(newest: RecordId, { sequence, readers }: RowWrite): RecordId {
+    const table = this.#table;
+    let unused = newest;
+    if (this.#sequenceOf(newest) !== sequence) {
+      unused = table.field(newest, PREVIOUS);
+      if (unused === NO_RECORD) return NO_RECORD;
+      if (readers.readsBetween(this.#sequenceOf(unused), this.#sequenceOf(newest))) return NO_RECORD;
+      table.setField(newest, PREVIOUS, table.field(unused, PREVIOUS));
+    }
+    this.#largeBytes -= this.#large.get(unused)?.length ?? 0;
+    this.#large.delete(unused);
+    return unused;
   }
 }
 

@@ -1,5 +1,6 @@
 import type { ByteString, LogIndex } from "@holdfast/base";
 import type { EngineReads } from "../engine.ts";
+import type { ChunkPool } from "./chunk-pool.ts";
 import { GenerationRows, type KnownValue, type StoredChange } from "./generation-rows.ts";
 import { RowKey } from "./row-key.ts";
 
@@ -10,11 +11,15 @@ import { RowKey } from "./row-key.ts";
  * change again. When it is durable, it is kept only for the open views that captured it.
  */
 export class Generation {
-  readonly rows: GenerationRows = new GenerationRows();
+  readonly rows: GenerationRows;
   /** The last log entry that the generation contains completely. */
   appliedIndex: LogIndex = 0;
-  /** The number of open views that captured it. */
+  /** The number of open views and running reads that captured it. */
   pins = 0;
+
+  constructor(pool: ChunkPool) {
+    this.rows = new GenerationRows(pool);
+  }
 
   /** Iterates over the current rows without copying them first: there may be a million. */
   get changes(): Iterable<StoredChange> {

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { ChunkPool } from "./chunk-pool.ts";
 import { OpenSequences } from "../open-sequences.ts";
 import { Generation, rowKeyOf } from "./generation.ts";
 import { RecentRows } from "./recent-rows.ts";
@@ -6,7 +7,7 @@ import { RecentRows } from "./recent-rows.ts";
 const VALUE = new Uint8Array(100).fill(1);
 
 function recentRows(prefix = "") {
-  const rows = new RecentRows(prefix, 10_000);
+  const rows = new RecentRows(prefix, 10_000, new ChunkPool());
   return {
     rows,
     add: (key: string, value: Uint8Array | undefined) => rows.add(rowKeyOf(key), value),
@@ -37,26 +38,23 @@ test("keeps a row that is read again and again, and forgets the others", () => {
   expect(find("new 999")).toEqual(VALUE);
 });
 
-test("a row that is kept keeps neither the buffer in which it arrived nor that of an old table", () => {
+test("a value that was found does not change when its memory is used for other rows", () => {
   const { add, find } = recentRows();
-  const shared = new Uint8Array(32_768).fill(7);
-  add("read", shared.subarray(100, 200));
+  const arrived = new Uint8Array(100).fill(7);
+  add("read", arrived);
+  arrived.fill(8);
   const first = find("read");
 
-  for (let at = 0; at < 100; at++) {
-    add(`new ${at}`, VALUE);
-    find("read");
-  }
+  add("read", VALUE);
+  for (let at = 0; at < 1_000; at++) add(`new ${at}`, VALUE);
 
-  expect(find("read")).toEqual(new Uint8Array(100).fill(7));
-  expect(first?.buffer).not.toBe(shared.buffer);
-  expect(find("read")?.buffer).not.toBe(first?.buffer);
+  expect(first).toEqual(new Uint8Array(100).fill(7));
 });
 
 test("adds the rows of a batch one by one, when the engine takes them", () => {
   const { rows, add, find } = recentRows();
   add("a", VALUE);
-  const generation = new Generation();
+  const generation = new Generation(new ChunkPool());
   const write = { sequence: 1, readers: new OpenSequences() };
   generation.rows.set(rowKeyOf("a"), undefined, write);
   generation.rows.set(rowKeyOf("b"), VALUE, write);

@@ -1,11 +1,12 @@
 import type { ByteString } from "@holdfast/base";
 import type { RowChange } from "../engine.ts";
+import type { ChunkPool } from "./chunk-pool.ts";
 import type { KnownValue, StoredChange } from "./generation-rows.ts";
 import { RowKey } from "./row-key.ts";
 import { NO_RECORD, RowTable } from "./row-table.ts";
 
-/** The memory of a row apart from its key and value. */
-const ROW_BYTES = 60;
+/** The memory of a row in addition to its record: its entry in the index. */
+const ROW_BYTES = 32;
 
 /**
  * Copies of durable rows that were written or read recently, so that the engine need not be asked again.
@@ -16,14 +17,18 @@ const ROW_BYTES = 60;
 export class RecentRows {
   readonly #prefix: ByteString;
   readonly #halfBytesMax: number;
-  #newer = new RowTable();
-  #older = new RowTable();
-  #newerBytes = 0;
+  readonly #pool: ChunkPool;
+  #newer: RowTable;
+  #older: RowTable;
+  #newerRows = 0;
 
   /** Keeps only rows whose key begins with `prefix`. */
-  constructor(prefix: ByteString, bytesMax: number) {
+  constructor(prefix: ByteString, bytesMax: number, pool: ChunkPool) {
     this.#prefix = prefix;
     this.#halfBytesMax = bytesMax / 2;
+    this.#pool = pool;
+    this.#newer = new RowTable(pool);
+    this.#older = new RowTable(pool);
   }
 
   find(key: RowKey): KnownValue {
@@ -60,11 +65,13 @@ export class RecentRows {
   }
 
   #set(key: RowKey, value: Uint8Array | undefined): void {
-    this.#newer.add(key, value);
-    this.#newerBytes += ROW_BYTES + key.length + (value?.length ?? 0);
-    if (this.#newerBytes < this.#halfBytesMax) return;
+    const replaced = this.#newer.find(key);
+    this.#newer.add(key, value, replaced);
+    if (replaced === NO_RECORD) this.#newerRows++;
+    if (this.#newer.bytes + ROW_BYTES * this.#newerRows < this.#halfBytesMax) return;
+    this.#older.release();
     this.#older = this.#newer;
-    this.#newer = new RowTable();
-    this.#newerBytes = 0;
+    this.#newer = new RowTable(this.#pool);
+    this.#newerRows = 0;
   }
 }

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { ChunkPool } from "./chunk-pool.ts";
 import { RowKey } from "./row-key.ts";
 import { NO_RECORD, RowTable } from "./row-table.ts";
 
@@ -18,7 +19,7 @@ test.each([
   const rows = fc.array(fc.tuple(keys, lengths), { minLength: 50, maxLength: 200 });
   fc.assert(
     fc.property(rows, fc.array(keys), keys, (added, others, bound) => {
-      const table = new RowTable();
+      const table = new RowTable(new ChunkPool());
       const model = new Map<string, Buffer | undefined>();
       for (const [at, [key, length]] of added.entries()) {
         const value = length === undefined ? undefined : Buffer.alloc(length, at + 1);
@@ -41,7 +42,7 @@ test.each([
 });
 
 test("keeps 200,000 rows and their fields while its index grows", () => {
-  const table = new RowTable();
+  const table = new RowTable(new ChunkPool());
   const numbers = Array.from({ length: 200_000 }, (_, at) => at);
   for (const at of numbers) {
     const record = table.add(KEY.set(`key ${at}`), Uint8Array.of(at));
@@ -60,7 +61,7 @@ test("keeps 200,000 rows and their fields while its index grows", () => {
 });
 
 test("distinguishes long keys that differ only after the hashed bytes", () => {
-  const table = new RowTable();
+  const table = new RowTable(new ChunkPool());
   const long = ["a", "b"].map((end) => "k".repeat(20_000) + end);
 
   const records = long.map((key) => table.add(KEY.set(key), undefined));

@@ -1,13 +1,12 @@
 import { assert, type ByteString, toByteString } from "@holdfast/base";
+import { CHUNK_WORDS, Chunk, type ChunkPool } from "./chunk-pool.ts";
 import { type RowKey, wordsOf } from "./row-key.ts";
 
 /** The position of a record in its table: the number of its chunk, then that of its first word in the chunk. */
 export type RecordId = number;
 export const NO_RECORD: RecordId = 0;
 
-/** A chunk has 32 KiB, unless one record needs more. A value that a reader keeps also keeps its chunk in memory. */
-const OFFSET_BITS = 13;
-const CHUNK_WORDS = 1 << OFFSET_BITS;
+const OFFSET_BITS = Math.log2(CHUNK_WORDS);
 const CHUNKS_MAX = 2 ** (31 - OFFSET_BITS);
 
 // The words of a record. The key follows them, then the value, each from the start of a word on.
@@ -15,33 +14,32 @@ const HASH = 0;
 const KEY_LENGTH = 1;
 /** -1 for a record without a value. */
 const VALUE_LENGTH = 2;
-const FIELDS = 3;
-const HEADER_WORDS = 5;
+/** The number of words for the value. */
+const VALUE_ROOM = 3;
+const FIELDS = 4;
+const HEADER_WORDS = 7;
 
-/** One of the two numbers that each record has for the table's owner. Both are 0 in a new record. */
-export type Field = 0 | 1;
+/** One of the three numbers that each record has for the table's owner, who sets them after each {@link RowTable.add}. */
+export type Field = 0 | 1 | 2;
 
 /** The index consists of 64 parts that grow one by one, so that a table of millions of rows never blocks the event loop. */
 const PART_BITS = 6;
 const SLOTS_INITIAL = 64;
 
-class Chunk {
-  readonly buffer: ArrayBuffer;
-  readonly words: Int32Array;
-  readonly bytes: Uint8Array;
+/** A record that replaces a smaller one gets this many more words, because a row often grows a little with each write. */
+const SPARE_WORDS = 16;
 
-  constructor(words: number) {
-    this.buffer = new ArrayBuffer(4 * words);
-    this.words = new Int32Array(this.buffer);
-    this.bytes = new Uint8Array(this.buffer);
-  }
-}
+/** Copies of values share a buffer of this size, because an allocation for each would cost more than the copy. */
+const COPIES_WORDS = 4 * 1024;
+let copies = new Chunk(COPIES_WORDS);
+let copiesUsed = 0;
 
 /**
- * A hash table of rows that is stored in a few large buffers (decision 46). It holds no object for a row, so the garbage
- * collector has no work with it. Keys and values never change, and are freed only with the whole table.
+ * A hash table of rows that is stored in a few large buffers (decisions 46 and 49). It holds no object for a row, so the garbage
+ * collector has no work with it. The table uses its memory again, so readers get copies of values.
  */
 export class RowTable {
+  readonly #pool: ChunkPool;
   /** The first chunk is empty, so that no record has the id 0. */
   readonly #chunks: Chunk[] = [new Chunk(0)];
   /** The number of used words in the last chunk. */
@@ -50,32 +48,74 @@ export class RowTable {
   readonly #parts = new Array<Int32Array | undefined>(1 << PART_BITS).fill(undefined);
   readonly #partSizes = new Int32Array(1 << PART_BITS);
 
+  /** The memory of the records, in bytes. */
+  bytes = 0;
+
+  constructor(pool: ChunkPool) {
+    this.#pool = pool;
+  }
+
   /** Returns the last record of a key, or {@link NO_RECORD}. */
   find(key: RowKey): RecordId {
     const slots = this.#parts[key.hash >>> (32 - PART_BITS)];
     return slots === undefined ? NO_RECORD : (slots[this.#slotOf(slots, key) + 1] as RecordId);
   }
 
-  /** Copies a row into a new record. It hides an earlier record of the key. */
-  add(key: RowKey, value: Uint8Array | undefined): RecordId {
-    const record = this.#append(key, value);
+  /**
+   * Copies a row into a record, which hides earlier records of the key. `unused` is a record of the same key that the caller no
+   * longer needs: the table overwrites it if the value fits.
+   */
+  add(key: RowKey, value: Uint8Array | undefined, unused: RecordId = NO_RECORD): RecordId {
+    const valueWords = wordsOf(value?.length ?? 0);
+    let record = unused;
+    if (unused === NO_RECORD) record = this.#append(key, valueWords);
+    else if (this.#word(unused, VALUE_ROOM) < valueWords) {
+      record = this.#append(key, valueWords + SPARE_WORDS);
+    }
+    const { words, bytes } = this.#chunkOf(record);
+    const at = offsetOf(record);
+    words[at + VALUE_LENGTH] = value === undefined ? -1 : value.length;
+    if (value !== undefined) bytes.set(value, 4 * valueStart(words, at));
+
     const part = key.hash >>> (32 - PART_BITS);
     const slots = this.#slotsWithRoom(part);
-    const at = this.#slotOf(slots, key);
-    if (slots[at + 1] === NO_RECORD) (this.#partSizes[part] as number)++;
-    slots[at] = key.hash;
-    slots[at + 1] = record;
+    const slot = this.#slotOf(slots, key);
+    if (slots[slot + 1] === NO_RECORD) (this.#partSizes[part] as number)++;
+    slots[slot] = key.hash;
+    slots[slot + 1] = record;
     return record;
   }
 
-  /** Returns a view of the value; `undefined` if the record has none. */
+  /** Returns a copy of the value; `undefined` if the record has none. */
   value(record: RecordId): Uint8Array | undefined {
-    const { buffer, words } = this.#chunkOf(record);
+    const { words } = this.#chunkOf(record);
     const at = offsetOf(record);
     const length = words[at + VALUE_LENGTH] as number;
     if (length < 0) return undefined;
-    const start = at + HEADER_WORDS + wordsOf(words[at + KEY_LENGTH] as number);
-    return new Uint8Array(buffer, 4 * start, length);
+    const count = wordsOf(length);
+    if (copiesUsed + count > copies.words.length) {
+      copies = new Chunk(Math.max(count, COPIES_WORDS));
+      copiesUsed = 0;
+    }
+    const from = valueStart(words, at);
+    const to = copiesUsed;
+    const copy = copies.words;
+    for (let word = 0; word < count; word++) copy[to + word] = words[from + word] as number;
+    copiesUsed += count;
+    return new Uint8Array(copies.buffer, 4 * to, length);
+  }
+
+  /** Like {@link value}, but returns a view, which is valid until the table changes or is released. */
+  valueView(record: RecordId): Uint8Array | undefined {
+    const { buffer, words } = this.#chunkOf(record);
+    const at = offsetOf(record);
+    const length = words[at + VALUE_LENGTH] as number;
+    return length < 0 ? undefined : new Uint8Array(buffer, 4 * valueStart(words, at), length);
+  }
+
+  /** Returns the memory to the pool. A later read of a record throws. */
+  release(): void {
+    for (const chunk of this.#chunks.splice(0)) this.#pool.give(chunk);
   }
 
   /** Returns a view of the key. */
@@ -116,7 +156,7 @@ export class RowTable {
   }
 
   field(record: RecordId, field: Field): number {
-    return this.#chunkOf(record).words[offsetOf(record) + FIELDS + field] as number;
+    return this.#word(record, FIELDS + field);
   }
 
   /** `value` is a signed 32-bit number. */
@@ -128,25 +168,30 @@ export class RowTable {
     return this.#chunks[record >>> OFFSET_BITS] as Chunk;
   }
 
-  #append(key: RowKey, value: Uint8Array | undefined): RecordId {
+  #word(record: RecordId, word: number): number {
+    return this.#chunkOf(record).words[offsetOf(record) + word] as number;
+  }
+
+  /** Appends a record with a key, and room for a value of `valueWords`. */
+  #append(key: RowKey, valueWords: number): RecordId {
     const keyWords = wordsOf(key.length);
-    const size = HEADER_WORDS + keyWords + wordsOf(value?.length ?? 0);
+    const size = HEADER_WORDS + keyWords + valueWords;
     let chunk = this.#chunks[this.#chunks.length - 1] as Chunk;
     if (this.#used + size > chunk.words.length) {
       assert(this.#chunks.length < CHUNKS_MAX, "a table of rows has at most 8 GiB");
-      chunk = new Chunk(Math.max(size, CHUNK_WORDS));
+      chunk = this.#pool.take(size);
       this.#chunks.push(chunk);
       this.#used = 0;
     }
     const at = this.#used;
     this.#used += size;
+    this.bytes += 4 * size;
     const { words } = chunk;
     words[at + HASH] = key.hash;
     words[at + KEY_LENGTH] = key.length;
-    words[at + VALUE_LENGTH] = value === undefined ? -1 : value.length;
+    words[at + VALUE_ROOM] = valueWords;
     const keyAt = at + HEADER_WORDS;
     for (let word = 0; word < keyWords; word++) words[keyAt + word] = key.words[word] as number;
-    if (value !== undefined) chunk.bytes.set(value, 4 * (keyAt + keyWords));
     return ((this.#chunks.length - 1) << OFFSET_BITS) | at;
   }
 
@@ -195,6 +240,11 @@ function doubled(old: Int32Array): Int32Array {
 /** Omits the lowest bits of the hash, which depend on the fewest bytes of the key. */
 function firstSlot(hash: number, mask: number): number {
   return (hash >>> 4) & mask;
+}
+
+/** The first word of the value of the record at `at`. */
+function valueStart(words: Int32Array, at: number): number {
+  return at + HEADER_WORDS + wordsOf(words[at + KEY_LENGTH] as number);
 }
 
 function offsetOf(record: RecordId): number {

@@ -34,7 +34,7 @@ class GatedEngine extends MemoryEngine {
   override async writeDurably(changes: Iterable<RowChange>): Promise<void> {
     await this.#gate;
     if (this.failWith !== undefined) throw this.failWith;
-    this.batches.push([...changes]);
+    this.batches.push(Array.from(changes, ({ key, value }) => ({ key, value: value?.slice() })));
     await super.writeDurably(changes);
   }
 }

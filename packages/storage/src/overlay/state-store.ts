@@ -9,6 +9,7 @@ import {
 import type { Engine } from "../engine.ts";
 import type { OpenSequences } from "../open-sequences.ts";
 import { StateFailedError } from "../storage-errors.ts";
+import { ChunkPool } from "./chunk-pool.ts";
 import { findInMemory, Generation, type Layers, readRows, rowKeyOf } from "./generation.ts";
 import type { KnownValue } from "./generation-rows.ts";
 import { layeredScan } from "./layered-scan.ts";
@@ -40,7 +41,8 @@ export class StateStore implements RowWriter {
   readonly #failureListeners: ((failure: unknown) => void)[] = [];
   /** The sequence of the next write. All lower ones are published. */
   readonly #write: { sequence: number; readonly readers: OpenSequences };
-  #active = new Generation();
+  readonly #pool = new ChunkPool();
+  #active = new Generation(this.#pool);
   #generations: readonly Generation[] = [this.#active];
   #uncommitted = false;
   #flushing: Promise<void> | undefined;
@@ -57,7 +59,7 @@ export class StateStore implements RowWriter {
     this.#clock = options.clock;
     this.#slowReads = new SlowReadDetector(options.clock);
     this.#limits = Object.freeze({ ...STATE_LIMITS, ...options.limits });
-    this.#recent = new RecentRows(options.recentPrefix ?? "", this.#limits.recentBytesMax);
+    this.#recent = new RecentRows(options.recentPrefix ?? "", this.#limits.recentBytesMax, this.#pool);
     this.#views = new OpenViews({
       ...options,
       limits: this.#limits,
@@ -238,7 +240,7 @@ export class StateStore implements RowWriter {
     if (this.#flushing !== undefined || this.#uncommitted || this.#closed) return;
     if (this.#failure !== undefined || this.#active.rows.size === 0) return;
     const cut = this.#active;
-    this.#active = new Generation();
+    this.#active = new Generation(this.#pool);
     this.#generations = [this.#active, cut];
     this.#flushDue = false;
     this.#flushTimer?.();

@@ -105,7 +105,7 @@ export interface OpenViewsOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly limits: StateLimits;
-  /** Called when a view has closed. */
+  /** Called when a view has closed, or a generation was released. */
   readonly released: () => void;
 }
 
@@ -148,7 +148,7 @@ export class OpenViews {
       openedAt: this.#options.clock.now(),
       release: (closed) => this.#released(closed),
     });
-    for (const generation of generations) generation.pins++;
+    pin(generations);
     this.openSequences.open(sequence);
     this.#views.set(view, shared);
     if (this.#timer === undefined) this.#armExpiry(viewMillisMax);
@@ -160,15 +160,20 @@ export class OpenViews {
     layers: Omit<Layers, "engine">,
     read: (layers: Layers) => Promise<Result>,
   ): Promise<Result> {
-    for (;;) {
-      const shared = this.#snapshots.acquire();
-      try {
-        return await read({ ...layers, engine: shared.snapshot });
-      } catch (failure) {
-        if (shared.snapshot.isInvalid !== true) throw failure;
-      } finally {
-        this.#snapshots.release(shared);
+    pin(layers.generations);
+    try {
+      for (;;) {
+        const shared = this.#snapshots.acquire();
+        try {
+          return await read({ ...layers, engine: shared.snapshot });
+        } catch (failure) {
+          if (shared.snapshot.isInvalid !== true) throw failure;
+        } finally {
+          this.#snapshots.release(shared);
+        }
       }
+    } finally {
+      if (this.#unpin(layers.generations)) this.#options.released();
     }
   }
 
@@ -176,6 +181,7 @@ export class OpenViews {
   becameDurable(generation: Generation): void {
     this.#snapshots.renew();
     if (generation.pins > 0) this.#kept.add(generation);
+    else generation.rows.release();
   }
 
   /** Closes the oldest views while `isNeeded` returns true and views still hold memory. */
@@ -197,12 +203,21 @@ export class OpenViews {
     if (shared === undefined) return;
     this.#views.delete(view);
     this.openSequences.close(view.layers.sequence);
-    for (const generation of view.layers.generations) {
-      generation.pins--;
-      if (generation.pins === 0) this.#kept.delete(generation);
-    }
+    this.#unpin(view.layers.generations);
     this.#snapshots.release(shared);
     this.#options.released();
+  }
+
+  /** Returns whether a generation was released. */
+  #unpin(generations: readonly Generation[]): boolean {
+    let isReleased = false;
+    for (const generation of generations) {
+      generation.pins--;
+      if (generation.pins > 0 || !this.#kept.delete(generation)) continue;
+      generation.rows.release();
+      isReleased = true;
+    }
+    return isReleased;
   }
 
   #armExpiry(delayMs: number): void {
@@ -222,6 +237,10 @@ export class OpenViews {
       view.expire(`it was open for longer than ${viewMillisMax} ms`);
     }
   }
+}
+
+function pin(generations: readonly Generation[]): void {
+  for (const generation of generations) generation.pins++;
 }
 
 /** A snapshot of the engine that several views share. */
