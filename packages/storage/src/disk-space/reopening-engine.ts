@@ -53,7 +53,7 @@ export interface ReopeningLimits {
 }
 
 export const REOPENING_LIMITS: ReopeningLimits = Object.freeze({
-  openBytes: 24 * 1024 * 1024,
+  openBytes: 28 * 1024 * 1024,
   retryMs: 1_000,
   attemptsMax: 600,
 });

@@ -26,7 +26,7 @@ export type Field = 0 | 1 | 2;
 const PART_BITS = 6;
 const SLOTS_INITIAL = 64;
 
-/** A record that replaces a smaller one gets this many more words, because a row often grows a little with each write. */
+/** A record has room for this many more words, because a row often grows a little with each write (decision 48). */
 const SPARE_WORDS = 16;
 
 /** Copies of values share a buffer of this size, because an allocation for each would cost more than the copy. */
@@ -67,11 +67,8 @@ export class RowTable {
    */
   add(key: RowKey, value: Uint8Array | undefined, unused: RecordId = NO_RECORD): RecordId {
     const valueWords = wordsOf(value?.length ?? 0);
-    let record = unused;
-    if (unused === NO_RECORD) record = this.#append(key, valueWords);
-    else if (this.#word(unused, VALUE_ROOM) < valueWords) {
-      record = this.#append(key, valueWords + SPARE_WORDS);
-    }
+    const fits = unused !== NO_RECORD && this.#word(unused, VALUE_ROOM) >= valueWords;
+    const record = fits ? unused : this.#append(key, valueWords + SPARE_WORDS);
     const { words, bytes } = this.#chunkOf(record);
     const at = offsetOf(record);
     words[at + VALUE_LENGTH] = value === undefined ? -1 : value.length;

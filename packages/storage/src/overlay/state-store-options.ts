@@ -12,14 +12,14 @@ export interface StateLimits {
   /**
    * The store flushes at once when applied rows of this size have accumulated.
    *
-   * @default 4 MiB
+   * @default 12 MiB
    */
   readonly flushBytes: number;
   /**
-   * The delay before applied rows are flushed together, in ms. A longer delay means fewer syncs,
-   * but more log entries to replay after a crash.
+   * The delay before applied rows are flushed together, in ms. A longer delay means fewer syncs, and fewer
+   * writes of rows that change often, but more log entries to replay after a crash.
    *
-   * @default 250
+   * @default 1000
    */
   readonly flushDelayMs: number;
   /**
@@ -46,8 +46,8 @@ const MIB = 1024 * 1024;
 
 export const STATE_LIMITS: StateLimits = Object.freeze({
   overlayBytesMax: 64 * MIB,
-  flushBytes: 4 * MIB,
-  flushDelayMs: 250,
+  flushBytes: 12 * MIB,
+  flushDelayMs: 1_000,
   recentBytesMax: 32 * MIB,
   viewMillisMax: 60_000,
   viewsMax: 1_024,
