@@ -1,7 +1,7 @@
 import { dirname, join } from "node:path";
 import { below, SeededRandom } from "@holdfast/base";
 import { filesOf, flipBytes, kindOf, UniqueWrites } from "@holdfast/chaos";
-import { readLevelManifest } from "@holdfast/storage";
+import { LevelManifest } from "@holdfast/storage";
 import { eventually, type NodeProcess } from "@holdfast/testkit";
 import { beforeAll, expect, test } from "vitest";
 import { untilVoter } from "../membership/operator.ts";
@@ -107,7 +107,7 @@ async function damageRunning(node: NodeProcess, path: string): Promise<void> {
 }
 
 async function tablesInUse(node: NodeProcess, state: string): Promise<readonly string[]> {
-  const manifest = await readLevelManifest(join(node.data, state));
+  const manifest = await LevelManifest.read(join(node.data, state));
   const numbers = [...(manifest?.tables.keys() ?? [])];
   return numbers.map((number) => `${state}/${String(number).padStart(6, "0")}.ldb`);
 }

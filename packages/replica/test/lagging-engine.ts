@@ -15,6 +15,8 @@ export class LaggingEngine implements Engine {
   readonly #lag: Lag;
   syncReads = 0;
   asyncReads = 0;
+  /** Whether new snapshots behave like LevelDB's old ones. */
+  pinsSnapshots = false;
 
   constructor(lag: Lag) {
     this.#lag = lag;
@@ -37,6 +39,7 @@ export class LaggingEngine implements Engine {
   snapshot(): EngineSnapshot {
     const frozen = this.#rows.snapshot();
     return {
+      readsNeedThreadPool: this.pinsSnapshots,
       getSync: (key) => {
         this.syncReads++;
         this.#lag.onSyncRead();

@@ -68,6 +68,11 @@ export interface EngineSnapshot extends EngineReads {
    * Absent if the engine is never reopened.
    */
   readonly isInvalid?: boolean;
+  /**
+   * Whether {@link getSync} must not be called any more. That can begin with the second batch or the first compaction after the
+   * snapshot was taken (decision 50). Absent if synchronous reads always work.
+   */
+  readonly readsNeedThreadPool?: boolean;
   /** Iterates over all rows in key order, with about `stepBytes` per step, without evicting cached blocks. */
   cursor(stepBytes: number): EngineCursor;
   close(): Promise<void>;

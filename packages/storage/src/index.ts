@@ -19,7 +19,7 @@ export { explainIfUnusable, FilesUnusableError } from "./files/files-unusable.ts
 export { nodeFiles } from "./files/node-files.ts";
 export type { Files, OpenOptions, StoreFile } from "./files.ts";
 export { type LevelEngineOptions, openLevelEngine } from "./level/level-engine.ts";
-export { readLevelManifest } from "./level/level-manifest.ts";
+export { LevelManifest } from "./level/level-manifest.ts";
 export { MemoryEngine } from "./memory/memory-engine.ts";
 export { MemoryFiles } from "./memory/memory-files.ts";
 export { StateStore } from "./overlay/state-store.ts";

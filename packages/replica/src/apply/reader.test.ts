@@ -97,6 +97,19 @@ test("a read that pauses first still sees the state at its beginning", async () 
   expect(await fixture.until(reading)).toEqual(["before"]);
 });
 
+test("a long read leaves the event loop if its snapshot has no synchronous reads", async () => {
+  const { fixture, reader } = await opened({ syncReadMs: 0.005 });
+  fixture.engine.pinsSnapshots = true;
+
+  const reading = reader.read(function* () {
+    yield* pause();
+    return yield* valuesOf(["k1"]);
+  });
+
+  expect(await fixture.until(reading)).toEqual(["before"]);
+  expect(fixture.engine).toMatchObject({ syncReads: 0, asyncReads: 1 });
+});
+
 test("a long read ends early after its caller has cancelled it", async () => {
   const { fixture, reader } = await opened({ syncReadMs: 0.5 });
   const signal = { aborted: false };

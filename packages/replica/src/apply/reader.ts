@@ -135,7 +135,7 @@ class ReadRows implements RowSource {
   }
 
   get readsNeedThreadPool(): boolean {
-    return this.#parts.store.readsNeedThreadPool;
+    return this.#parts.store.readsNeedThreadPool || this.#view?.readsNeedThreadPool === true;
   }
 
   isInMemory(key: ByteString): boolean {

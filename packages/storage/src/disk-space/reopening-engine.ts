@@ -35,7 +35,7 @@ export interface ReopeningLimits {
    * With less free space the engine is not closed for reopening, because an open engine is still
    * readable.
    *
-   * @default 24 MiB
+   * @default 28 MiB
    */
   readonly openBytes: number;
   /**
@@ -276,6 +276,10 @@ export class ReopeningSnapshot implements EngineSnapshot {
 
   get isInvalid(): boolean {
     return this.#isInvalid;
+  }
+
+  get readsNeedThreadPool(): boolean {
+    return this.#inner?.readsNeedThreadPool === true;
   }
 
   take(engine: Engine): void {

@@ -1,31 +1,13 @@
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import {
-  type ByteString,
-  emptyBytes,
-  type Row,
-  type RowScan,
-  Semaphore,
-  toByteString,
-} from "@holdfast/base";
+import { setTimeout } from "node:timers/promises";
+import { type ByteString, type Row, type RowScan, Semaphore } from "@holdfast/base";
 import { Level } from "level";
-import type {
-  CompactionResult,
-  Engine,
-  EngineCursor,
-  EngineReads,
-  EngineSnapshot,
-  RowChange,
-} from "../engine.ts";
-import { explainLevelFailure } from "../files/files-unusable.ts";
-import {
-  DirectoryLockedError,
-  DiskFullError,
-  StateDamagedError,
-  spaceLimitOf,
-} from "../storage-errors.ts";
+import type { CompactionResult, Engine, EngineSnapshot, RowChange } from "../engine.ts";
 import { LevelBatch } from "./level-batch.ts";
-import { checkLevelFiles, checkLevelTablesInUse } from "./level-files.ts";
+import { toOpeningError, toStorageError } from "./level-errors.ts";
+import { checkLevelFiles, checkLevelTablesInUse, currentLog } from "./level-files.ts";
+import { type LevelParts, LevelSnapshot, toBuffer } from "./level-snapshot.ts";
 import { ScratchBuffer } from "./scratch-buffer.ts";
 import { CHECKED_VALUES, PLAIN_VALUES, type StoredValues } from "./stored-values.ts";
 
@@ -73,11 +55,9 @@ const MIB = 1024 * 1024;
 const JOBS_MAX = 2;
 /** A batch is passed to LevelDB in slices of this many rows, so that a large one does not block the event loop. */
 const BATCH_SLICE_ROWS = 1_000;
-/** A scan reads this many rows per call of its iterator. */
-const SCAN_STEP_ROWS = 1_000;
+/** How often a compaction checks whether LevelDB has begun it, in ms. Batches wait until then. */
+const NEW_LOG_POLL_MS = 2;
 const BINARY = { keyEncoding: "buffer", valueEncoding: "buffer" } as const;
-/** Below all keys of rows, and above the empty {@link MARKER_KEY}. */
-const FIRST_KEY = Buffer.alloc(1);
 /** Above all keys. */
 const LAST_KEY = Buffer.alloc(64, 255);
 /**
@@ -88,7 +68,6 @@ const MARKER_KEY = Buffer.alloc(0);
 const MARKER = Buffer.from("row checksums 1");
 
 type Database = Level<Buffer, Buffer>;
-type Snapshot = ReturnType<Database["snapshot"]>;
 
 /**
  * Opens or creates a LevelDB directory and takes its lock.
@@ -135,102 +114,23 @@ async function storedValuesOf(database: Database, rowChecksums: boolean): Promis
   return CHECKED_VALUES;
 }
 
-interface LevelParts {
-  readonly database: Database;
-  readonly directory: string;
-  readonly gate: Semaphore;
-  readonly values: StoredValues;
-}
-
-/** Reads from the database or from one of its snapshots. */
-class LevelReads implements EngineReads {
-  protected readonly database: Database;
-  protected readonly directory: string;
-  protected readonly gate: Semaphore;
-  protected readonly values: StoredValues;
-  readonly #at: { readonly snapshot?: Snapshot };
-
-  constructor({ database, directory, gate, values }: LevelParts, snapshot?: Snapshot) {
-    this.database = database;
-    this.directory = directory;
-    this.gate = gate;
-    this.values = values;
-    this.#at = snapshot === undefined ? {} : { snapshot };
-  }
-
-  getSync(key: ByteString): Uint8Array | undefined {
-    try {
-      const keyBytes = toBuffer(key);
-      const stored = this.database.getSync(keyBytes, this.#at);
-      return stored && this.values.fromStored(keyBytes, stored);
-    } catch (failure) {
-      throw toStorageError(failure, this.directory);
-    }
-  }
-
-  async getMany(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]> {
-    try {
-      const keyBytes = keys.map(toBuffer);
-      const found = await this.gate.run(() => this.database.getMany(keyBytes, this.#at));
-      return keyBytes.map((key, at) => {
-        const stored = found[at];
-        return stored && this.values.fromStored(key, stored);
-      });
-    } catch (failure) {
-      throw toStorageError(failure, this.directory);
-    }
-  }
-
-  async scan(scan: RowScan): Promise<readonly Row[]> {
-    if (scan.from >= scan.to || scan.limit <= 0) return [];
-    const { keysOnly = false } = scan;
-    const { values } = this;
-    const iterator = this.database.iterator({
-      ...toLevelRange(scan),
-      // Reading values of 16 KiB only to verify their checksums would take ten times as long.
-      values: !keysOnly,
-      ...this.#at,
-    });
-    const rows: Row[] = [];
-    try {
-      for (;;) {
-        const most = Math.min(SCAN_STEP_ROWS, scan.limit - rows.length);
-        const step = await this.gate.run(() => iterator.nextv(most));
-        for (const [key, stored] of step) {
-          const value = keysOnly ? emptyBytes() : values.fromStored(key, stored);
-          rows.push({ key: toByteString(key), value });
-        }
-        if (step.length === 0 || rows.length >= scan.limit) return rows;
-      }
-    } catch (failure) {
-      throw toStorageError(failure, this.directory);
-    } finally {
-      await iterator.close();
-    }
-  }
-}
-
-function toLevelRange({ from, to, limit, reverse = false }: RowScan) {
-  return {
-    ...(from === "" ? { gt: MARKER_KEY } : { gte: toBuffer(from) }),
-    lt: toBuffer(to),
-    limit: Number.isFinite(limit) ? limit : -1,
-    reverse,
-  };
-}
-
-class LevelEngine extends LevelReads implements Engine {
+class LevelEngine implements Engine {
+  readonly #parts: LevelParts;
   /** The failure of a batch; no other batch is written after it. */
   #failure: unknown;
-  readonly #snapshots = new OpenSnapshots();
+  readonly #snapshots = new Set<LevelSnapshot>();
   readonly #batch: LevelBatch;
   readonly #stored = new ScratchBuffer();
-  /** Whether snapshots kept deleted rows on disk during the last compaction. */
-  #keptDeletedRows = false;
+  /** A batch and a compaction can both end LevelDB's memory table. They take turns: see {@link #pinSnapshots}. */
+  readonly #turns = new Semaphore(1);
+  /** The number of batches that were written. */
+  #batches = 0;
+  /** That number after the last batch with deletions. */
+  #lastDeletion = 0;
   readonly #beforeWrite: LevelEngineOptions["beforeWrite"];
 
   constructor(parts: LevelParts, { beforeWrite }: LevelEngineOptions) {
-    super(parts);
+    this.#parts = parts;
     this.#batch = new LevelBatch(parts.database);
     this.#beforeWrite = beforeWrite;
   }
@@ -241,6 +141,7 @@ class LevelEngine extends LevelReads implements Engine {
    */
   async writeDurably(changes: Iterable<RowChange>): Promise<void> {
     if (this.#failure !== undefined) throw this.#failure;
+    const { directory, gate, values } = this.#parts;
     const batch = this.#batch;
     let deletes = false;
     try {
@@ -251,36 +152,47 @@ class LevelEngine extends LevelReads implements Engine {
         deletes ||= value === undefined;
         const keyBytes = change.keyBytes ?? toBuffer(change.key);
         if (value === undefined) batch.delete(keyBytes);
-        else batch.put(keyBytes, this.values.toStored(keyBytes, value, this.#stored));
+        else batch.put(keyBytes, values.toStored(keyBytes, value, this.#stored));
         if (--left > 0) continue;
         await new Promise(setImmediate);
         left = BATCH_SLICE_ROWS;
       }
-      await this.gate.run(() => batch.writeDurably());
-      if (deletes) this.#snapshots.deleted();
+      await this.#turns.run(async () => {
+        await this.#pinSnapshots();
+        await gate.run(() => batch.writeDurably());
+        this.#batches++;
+      });
+      if (deletes) this.#lastDeletion = this.#batches;
     } catch (failure) {
-      this.#failure = toStorageError(failure, this.directory);
+      this.#failure = toStorageError(failure, directory);
       throw this.#failure;
     }
   }
 
+  getSync(key: ByteString): Uint8Array | undefined {
+    const { database, directory, values } = this.#parts;
+    try {
+      const keyBytes = toBuffer(key);
+      const stored = database.getSync(keyBytes);
+      return stored && values.fromStored(keyBytes, stored);
+    } catch (failure) {
+      throw toStorageError(failure, directory);
+    }
+  }
+
+  getMany(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]> {
+    return this.#read((snapshot) => snapshot.getMany(keys));
+  }
+
+  scan(scan: RowScan): Promise<readonly Row[]> {
+    return this.#read((snapshot) => snapshot.scan(scan));
+  }
+
   snapshot(): EngineSnapshot {
-    const { database, gate, directory, values } = this;
-    const snapshot = database.snapshot();
-    const closed = this.#snapshots.taken();
-    const reads = new LevelReads({ database, directory, gate, values }, snapshot);
-    const convert = (failure: unknown): unknown => toStorageError(failure, directory);
-    return {
-      getSync: (key) => reads.getSync(key),
-      getMany: (keys) => reads.getMany(keys),
-      scan: (scan) => reads.scan(scan),
-      cursor: (stepBytes) =>
-        levelCursor({ database, gate, values, snapshot, stepBytes, toStorageError: convert }),
-      close: async () => {
-        await snapshot.close();
-        closed();
-      },
-    };
+    const snapshot = new LevelSnapshot(this.#parts, this.#batches);
+    this.#snapshots.add(snapshot);
+    void snapshot.closed.then(() => this.#snapshots.delete(snapshot));
+    return snapshot;
   }
 
   /**
@@ -288,11 +200,12 @@ class LevelEngine extends LevelReads implements Engine {
    * table yet, and the manifest. Never 0.
    */
   async approximateBytes(): Promise<number> {
-    const database = this.database as unknown as {
+    const { directory, gate } = this.#parts;
+    const database = this.#parts.database as unknown as {
       approximateSize(from: Buffer, to: Buffer): Promise<number>;
     };
-    const tables = this.gate.run(() => database.approximateSize(Buffer.alloc(0), LAST_KEY));
-    return (await tables) + (await this.gate.run(() => otherBytes(this.directory)));
+    const tables = gate.run(() => database.approximateSize(Buffer.alloc(0), LAST_KEY));
+    return (await tables) + (await gate.run(() => otherBytes(directory)));
   }
 
   /**
@@ -301,36 +214,60 @@ class LevelEngine extends LevelReads implements Engine {
    */
   async compact(): Promise<CompactionResult> {
     await this.verify(nextIteration);
-    const database = this.database as unknown as {
+    const { directory, gate } = this.#parts;
+    const database = this.#parts.database as unknown as {
       compactRange(from: Buffer, to: Buffer): Promise<void>;
     };
-    const heldUntil = this.#snapshots.holding();
-    if (this.#keptDeletedRows) await this.#coverAllTables();
-    this.#keptDeletedRows = heldUntil !== undefined;
-    await this.gate.run(() => database.compactRange(Buffer.alloc(0), LAST_KEY));
-    return { heldUntil };
-  }
-
-  /**
-   * LevelDB rewrites its last level only where an earlier level overlaps it, and all rows that a
-   * snapshot kept may be there. These two deletions create a table that overlaps everything.
-   */
-  async #coverAllTables(): Promise<void> {
-    const bounds = [FIRST_KEY, LAST_KEY].map((key) => ({ type: "del", key }) as const);
-    await this.gate.run(() => this.database.batch(bounds));
+    const holding = [...this.#snapshots].filter(({ batches }) => batches < this.#lastDeletion);
+    const { compacted } = await this.#turns.run(async () => {
+      await this.#pinSnapshots();
+      const log = await currentLog(directory);
+      const compacting = gate.run(() => database.compactRange(Buffer.alloc(0), LAST_KEY));
+      const ended = compacting.then(
+        () => true,
+        () => true,
+      );
+      // LevelDB begins a new log together with the new memory table.
+      while (!(await Promise.race([ended, setTimeout(NEW_LOG_POLL_MS, false)]))) {
+        if ((await currentLog(directory)) > log) break;
+      }
+      return { compacted: compacting };
+    });
+    await compacted;
+    const closed = Promise.all(holding.map((snapshot) => snapshot.closed)).then(() => undefined);
+    return { heldUntil: holding.length === 0 ? undefined : closed };
   }
 
   async verify(pace: (bytes: number) => Promise<void>): Promise<void> {
     try {
-      await checkLevelTablesInUse(this.directory, pace);
+      await checkLevelTablesInUse(this.#parts.directory, pace);
     } catch (failure) {
-      throw toStorageError(failure, this.directory);
+      throw toStorageError(failure, this.#parts.directory);
     }
   }
 
   async close(): Promise<void> {
-    await this.database.close();
-    this.#snapshots.closeAll();
+    await this.#parts.database.close();
+    await Promise.all(Array.from(this.#snapshots, (snapshot) => snapshot.close()));
+  }
+
+  /** LevelDB's own reads would take a snapshot that {@link #pinSnapshots} does not know. */
+  async #read<Result>(read: (snapshot: EngineSnapshot) => Promise<Result>): Promise<Result> {
+    const snapshot = this.snapshot();
+    try {
+      return await read(snapshot);
+    } finally {
+      await snapshot.close();
+    }
+  }
+
+  /**
+   * Call this before LevelDB may turn its memory table into a table. No table may have a row that is newer than an open snapshot
+   * of LevelDB: compactions would keep two versions of the row, and LevelDB 1.20 can later swap them (decision 50).
+   */
+  async #pinSnapshots(): Promise<void> {
+    const old = [...this.#snapshots].filter(({ batches }) => batches < this.#batches);
+    await Promise.all(old.map((snapshot) => snapshot.pin()));
   }
 }
 
@@ -351,126 +288,4 @@ async function otherBytes(directory: string): Promise<number> {
     ),
   );
   return (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0);
-}
-
-function toBuffer(key: ByteString): Buffer {
-  return Buffer.from(key, "latin1");
-}
-
-/** Some errors have a code, others only a message. */
-function toStorageError(failure: unknown, directory: string): unknown {
-  const causes = causesOf(failure);
-  const has = (test: (cause: CodedError) => boolean): boolean => causes.some(test);
-  if (has(({ code }) => code === "LEVEL_LOCKED")) {
-    return new DirectoryLockedError(directory, { cause: failure });
-  }
-  if (spaceLimitOf(failure) !== undefined) return new DiskFullError(directory, { cause: failure });
-  if (has(({ code, message }) => code === "LEVEL_CORRUPTION" || /^corruption/i.test(message))) {
-    return new StateDamagedError(directory, { cause: failure });
-  }
-  // LevelDB also reports an I/O error for a position after the end of a table.
-  if (has(({ code, message }) => code === "LEVEL_IO_ERROR" || /^io error/i.test(message))) {
-    return explainLevelFailure(failure, directory);
-  }
-  return failure;
-}
-
-/** An operator reads this error when a node starts, so it names the directory. */
-function toOpeningError(failure: unknown, directory: string): unknown {
-  const known = toStorageError(failure, directory);
-  return known === failure ? explainLevelFailure(failure, directory) : known;
-}
-
-type CodedError = Error & { readonly code?: unknown };
-
-function causesOf(failure: unknown): readonly CodedError[] {
-  const causes: CodedError[] = [];
-  for (let cause = failure; cause instanceof Error; cause = cause.cause) causes.push(cause);
-  return causes;
-}
-
-export interface LevelCursorParts {
-  readonly database: Level<Buffer, Buffer>;
-  readonly snapshot: ReturnType<Level<Buffer, Buffer>["snapshot"]>;
-  readonly gate: Semaphore;
-  readonly values: StoredValues;
-  readonly stepBytes: number;
-  /** Converts LevelDB's errors. */
-  toStorageError(failure: unknown): unknown;
-}
-
-/** Maximum number of rows per step, however small they are. */
-const STEP_ROWS_MAX = 4_096;
-
-/** Iterates over a snapshot with one LevelDB iterator. The blocks that it reads do not enter the cache. */
-export function levelCursor(parts: LevelCursorParts): EngineCursor {
-  const { database, snapshot, gate, values, stepBytes, toStorageError } = parts;
-  const iterator = database.iterator({
-    gt: MARKER_KEY,
-    snapshot,
-    fillCache: false,
-    highWaterMarkBytes: stepBytes,
-    // The iterator's type does not know the encoding of its database.
-    keyEncoding: "buffer",
-    valueEncoding: "buffer",
-  } as Parameters<typeof database.iterator>[0]);
-  return {
-    next: async () => {
-      try {
-        const rows = await gate.run(() => iterator.nextv(STEP_ROWS_MAX));
-        return rows.map(([key, value]) => ({
-          key: toByteString(key as Buffer),
-          value: values.fromStored(key as Buffer, value as Buffer),
-        }));
-      } catch (failure) {
-        throw toStorageError(failure);
-      }
-    },
-    close: () => iterator.close(),
-  };
-}
-
-interface OpenSnapshot {
-  /** The number of batches with deletions before the snapshot. */
-  readonly after: number;
-  readonly closed: Promise<void>;
-  close(): void;
-}
-
-/** The open snapshots of a database, to find out which of them keep deleted rows on disk. */
-export class OpenSnapshots {
-  readonly #open = new Set<OpenSnapshot>();
-  #deletions = 0;
-
-  /** Call this when a batch with deletions has been written or is being written. */
-  deleted(): void {
-    this.#deletions++;
-  }
-
-  /** Adds a snapshot. The caller calls the returned function when the snapshot is closed. */
-  taken(): () => void {
-    let resolveClosed: () => void = () => undefined;
-    const closed = new Promise<void>((resolve) => {
-      resolveClosed = resolve;
-    });
-    const close = (): void => {
-      this.#open.delete(one);
-      resolveClosed();
-    };
-    const one: OpenSnapshot = { after: this.#deletions, closed, close };
-    this.#open.add(one);
-    return close;
-  }
-
-  /** Resolves when all snapshots that keep deleted rows are closed; `undefined` if there are none. */
-  holding(): Promise<void> | undefined {
-    const holding = [...this.#open].filter(({ after }) => after < this.#deletions);
-    if (holding.length === 0) return undefined;
-    return Promise.all(holding.map(({ closed }) => closed)).then(() => undefined);
-  }
-
-  /** Call this when the database has been closed with all its snapshots. */
-  closeAll(): void {
-    for (const { close } of [...this.#open]) close();
-  }
 }

@@ -2,7 +2,7 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { codeOf } from "@holdfast/base";
 import { checkLevelLogs } from "./level-logs.ts";
-import { readLevelManifest } from "./level-manifest.ts";
+import { LevelManifest } from "./level-manifest.ts";
 import { checkLevelTable, type TablePace } from "./level-table.ts";
 
 /**
@@ -15,7 +15,7 @@ import { checkLevelTable, type TablePace } from "./level-table.ts";
  */
 export async function checkLevelFiles(directory: string): Promise<void> {
   const names = new Set(await readdir(directory).catch(emptyIfMissing));
-  const manifest = await readLevelManifest(directory);
+  const manifest = await LevelManifest.read(directory);
   if (manifest === undefined) {
     const rows = [...names].find((name) => /\.(ldb|sst)$|^0*[1-9]\d*\.log$/.test(name));
     if (rows === undefined) return;
@@ -40,7 +40,7 @@ export async function checkLevelFiles(directory: string): Promise<void> {
 export async function checkLevelTablesInUse(directory: string, pace: TablePace): Promise<void> {
   // The manifest is read first: the tables in it are complete and never change. LevelDB may still
   // be writing the others, and name them in the manifest a moment later.
-  const tables = (await readLevelManifest(directory))?.tables;
+  const tables = (await LevelManifest.read(directory))?.tables;
   for (const name of await readdir(directory)) {
     if (!/^\d+\.(ldb|sst)$/.test(name) || tables?.has(Number.parseInt(name, 10)) !== true) continue;
     await checkLevelTable(join(directory, name), pace).catch((failure: unknown) => {
@@ -62,7 +62,13 @@ async function checkTable(
   await checkLevelTable(join(directory, name), pace);
 }
 
-function fileName(number: number, kind: string): string {
+/** The number of the log that LevelDB writes to. */
+export async function currentLog(directory: string): Promise<number> {
+  const logs = (await readdir(directory)).filter((name) => /^\d+\.log$/.test(name));
+  return Math.max(...logs.map((name) => Number.parseInt(name, 10)));
+}
+
+export function fileName(number: number, kind: string): string {
   return `${String(number).padStart(6, "0")}.${kind}`;
 }
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { crc32c } from "@holdfast/base";
 
 // LevelDB's log format consists of blocks of records. No record crosses the end of a block.
-const BLOCK_BYTES = 32 * 1024;
+export const BLOCK_BYTES: number = 32 * 1024;
 export const HEADER_BYTES = 7;
 const MASK_DELTA = 0xa282ead8;
 /**

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { ChunkPool } from "./chunk-pool.ts";
 import { OpenSequences } from "../open-sequences.ts";
+import { ChunkPool } from "./chunk-pool.ts";
 import { rowKeyOf } from "./generation.ts";
 import { GenerationRows } from "./generation-rows.ts";
 

@@ -139,7 +139,8 @@ export class GenerationRows {
     if (this.#sequenceOf(newest) !== sequence) {
       unused = table.field(newest, PREVIOUS);
       if (unused === NO_RECORD) return NO_RECORD;
-      if (readers.readsBetween(this.#sequenceOf(unused), this.#sequenceOf(newest))) return NO_RECORD;
+      if (readers.readsBetween(this.#sequenceOf(unused), this.#sequenceOf(newest)))
+        return NO_RECORD;
       table.setField(newest, PREVIOUS, table.field(unused, PREVIOUS));
     }
     this.#largeBytes -= this.#large.get(unused)?.length ?? 0;

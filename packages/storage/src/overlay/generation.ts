@@ -1,5 +1,5 @@
 import type { ByteString, LogIndex } from "@holdfast/base";
-import type { EngineReads } from "../engine.ts";
+import type { EngineSnapshot } from "../engine.ts";
 import type { ChunkPool } from "./chunk-pool.ts";
 import { GenerationRows, type KnownValue, type StoredChange } from "./generation-rows.ts";
 import { RowKey } from "./row-key.ts";
@@ -31,7 +31,7 @@ export class Generation {
 export interface Layers {
   /** Newest first. */
   readonly generations: readonly Generation[];
-  readonly engine: EngineReads;
+  readonly engine: EngineSnapshot;
   readonly sequence: number;
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { ChunkPool } from "./chunk-pool.ts";
 import { OpenSequences } from "../open-sequences.ts";
+import { ChunkPool } from "./chunk-pool.ts";
 import { Generation, rowKeyOf } from "./generation.ts";
 import { RecentRows } from "./recent-rows.ts";
 

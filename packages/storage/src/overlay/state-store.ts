@@ -59,7 +59,11 @@ export class StateStore implements RowWriter {
     this.#clock = options.clock;
     this.#slowReads = new SlowReadDetector(options.clock);
     this.#limits = Object.freeze({ ...STATE_LIMITS, ...options.limits });
-    this.#recent = new RecentRows(options.recentPrefix ?? "", this.#limits.recentBytesMax, this.#pool);
+    this.#recent = new RecentRows(
+      options.recentPrefix ?? "",
+      this.#limits.recentBytesMax,
+      this.#pool,
+    );
     this.#views = new OpenViews({
       ...options,
       limits: this.#limits,

@@ -23,7 +23,9 @@ import type { StateLimits } from "./state-store-options.ts";
  * its reads then throw {@link ViewExpiredError}.
  */
 export interface View {
-  /** Reads synchronously. */
+  /** Whether the view is too old for {@link get}. */
+  readonly readsNeedThreadPool: boolean;
+  /** Reads synchronously. Check {@link readsNeedThreadPool} first. */
   get(key: ByteString): Uint8Array | undefined;
   rows(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]>;
   scan(scan: RowScan): Promise<readonly Row[]>;
@@ -49,6 +51,10 @@ export class StoreView implements View {
     this.layers = options.layers;
     this.openedAt = options.openedAt;
     this.#release = options.release;
+  }
+
+  get readsNeedThreadPool(): boolean {
+    return this.layers.engine.readsNeedThreadPool === true;
   }
 
   get(key: ByteString): Uint8Array | undefined {

@@ -138,7 +138,7 @@ export const ENGINE_PROPERTIES: readonly EngineProperty[] = [
       await engine.writeDurably([put("a", "2")]);
       const second = engine.snapshot();
       await engine.writeDurably([remove("a")]);
-      const seen = [text(first.getSync("a")), text(second.getSync("a"))];
+      const seen = [...(await first.getMany(["a"])), second.getSync("a")].map(text);
       await first.close();
       await first.close();
       const still = text(second.getSync("a"));

@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, readdir, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { toByteString } from "@holdfast/base";
@@ -9,20 +9,27 @@ import { expect, test } from "vitest";
 const MIB = 1024 * 1024;
 const ROWS = 64;
 
+async function bytesIn(directory: string): Promise<number> {
+  const files = await Promise.all(
+    (await readdir(directory)).map((name) => stat(join(directory, name))),
+  );
+  return files.reduce((sum, { size }) => sum + size, 0);
+}
+
 test("LevelDB frees the space of deleted rows when no snapshot needs them", async () => {
   const directory = await mkdtemp(join(tmpdir(), "compact-"));
   const engine = await openLevelEngine(directory, { writeBufferSize: MIB });
   try {
     const keys = Array.from({ length: ROWS }, (_, at) => toByteString(Buffer.from(`key ${at}`)));
     await engine.writeDurably(keys.map((key) => ({ key, value: randomBytes(MIB / 8) })));
+    await engine.compact?.();
     const before = engine.snapshot();
     await engine.writeDurably(keys.map((key): RowChange => ({ key, value: undefined })));
 
     const later = engine.snapshot();
     const held = await engine.compact?.();
-    // Now all rows are on LevelDB's last level, which it does not compact by itself.
     await engine.compact?.();
-    expect(await engine.approximateBytes()).toBeGreaterThan((ROWS / 8) * MIB * 0.9);
+    expect(await bytesIn(directory)).toBeGreaterThan((ROWS / 8) * MIB * 0.9);
 
     await before.close();
     await held?.heldUntil;
@@ -30,6 +37,7 @@ test("LevelDB frees the space of deleted rows when no snapshot needs them", asyn
     expect(await engine.compact?.()).toEqual({ heldUntil: undefined });
     await later.close();
     expect(await engine.approximateBytes()).toBeLessThan(MIB);
+    expect(await bytesIn(directory)).toBeLessThan(MIB);
   } finally {
     await engine.close();
     await rm(directory, { recursive: true });

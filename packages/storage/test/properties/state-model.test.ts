@@ -142,7 +142,9 @@ class StoreRun {
     expect(text(reads.peek(one.key))).toBe(this.#applied.get(one.key));
     expect(shown(await reads.scan(one.scan))).toEqual(scanned(this.#applied, one.scan));
     if (held === undefined) return;
-    expect(text(held.view.get(one.key))).toBe(held.model.get(one.key));
+    if (!held.view.readsNeedThreadPool) {
+      expect(text(held.view.get(one.key))).toBe(held.model.get(one.key));
+    }
     expect((await held.view.rows([one.key])).map(text)).toEqual([held.model.get(one.key)]);
     expect(shown(await held.view.scan(one.scan))).toEqual(scanned(held.model, one.scan));
   }

@@ -1,0 +1,253 @@
+import {
+  assert,
+  type ByteString,
+  emptyBytes,
+  type Row,
+  type RowScan,
+  Semaphore,
+  toByteString,
+} from "@holdfast/base";
+import type { Level } from "level";
+import type { EngineCursor, EngineSnapshot } from "../engine.ts";
+import { toStorageError } from "./level-errors.ts";
+import type { StoredValues } from "./stored-values.ts";
+
+export interface LevelParts {
+  readonly database: Level<Buffer, Buffer>;
+  readonly directory: string;
+  /** Limits LevelDB's jobs in the thread pool. */
+  readonly gate: Semaphore;
+  readonly values: StoredValues;
+}
+
+type Snapshot = ReturnType<LevelParts["database"]["snapshot"]>;
+type StoredRow = readonly [key: Buffer, stored: Buffer];
+
+/** The methods of LevelDB's iterator that this file uses. */
+interface LevelIterator {
+  seek(key: Buffer): void;
+  nextv(rows: number): Promise<readonly StoredRow[]>;
+  close(): Promise<void>;
+}
+
+/** A scan reads this many rows per call of its iterator. */
+const SCAN_STEP_ROWS = 1_000;
+/** Maximum number of rows per step of a cursor, however small they are. */
+const CURSOR_STEP_ROWS_MAX = 4_096;
+/** The empty key is not that of a row. */
+const ALL_ROWS = { gt: Buffer.alloc(0) };
+
+/**
+ * The rows of a LevelDB directory at one moment. At first it reads from a snapshot of LevelDB. After {@link pin} it reads from
+ * iterators, which keep the files of that moment and have no effect on compactions (decision 50).
+ */
+export class LevelSnapshot implements EngineSnapshot {
+  /** The number of batches that the engine had written when it took the snapshot. */
+  readonly batches: number;
+  readonly closed: Promise<void>;
+  readonly #parts: LevelParts;
+  readonly #snapshot: Snapshot;
+  /** The iterators by {@link kindOf}; empty before {@link pin}. */
+  readonly #pinned = new Map<string, LevelIterator>();
+  /** An iterator has one position, so reads of the pinned ones take turns. */
+  readonly #turns = new Semaphore(1);
+  #isClosed = false;
+  #resolveClosed: () => void = () => undefined;
+
+  constructor(parts: LevelParts, batches: number) {
+    this.batches = batches;
+    this.#parts = parts;
+    this.#snapshot = parts.database.snapshot();
+    this.closed = new Promise((resolve) => {
+      this.#resolveClosed = resolve;
+    });
+  }
+
+  get readsNeedThreadPool(): boolean {
+    return this.#isPinned;
+  }
+
+  /** Replaces LevelDB's snapshot with iterators. Resolves when that snapshot is closed. May be repeated. */
+  async pin(): Promise<void> {
+    if (!this.#isPinned && !this.#isClosed) {
+      for (const reverse of [false, true]) {
+        for (const keysOnly of [false, true]) {
+          const iterator = this.#iterator({ ...ALL_ROWS, reverse, values: !keysOnly });
+          this.#pinned.set(kindOf({ reverse, keysOnly }), iterator);
+        }
+      }
+    }
+    await this.#snapshot.close();
+  }
+
+  getSync(key: ByteString): Uint8Array | undefined {
+    assert(!this.#isPinned, "a pinned snapshot is read in the thread pool");
+    const { database, directory, values } = this.#parts;
+    try {
+      const keyBytes = toBuffer(key);
+      const stored = database.getSync(keyBytes, { snapshot: this.#snapshot });
+      return stored && values.fromStored(keyBytes, stored);
+    } catch (failure) {
+      throw toStorageError(failure, directory);
+    }
+  }
+
+  async getMany(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]> {
+    const { database, directory, gate, values } = this.#parts;
+    try {
+      const keyBytes = keys.map(toBuffer);
+      // The snapshot may be pinned while this read waits at the gate.
+      const direct = await gate.run(async () =>
+        this.#isPinned ? undefined : database.getMany(keyBytes, { snapshot: this.#snapshot }),
+      );
+      const found = direct ?? (await this.#getPinned(keyBytes));
+      return keyBytes.map((key, at) => {
+        const stored = found[at];
+        return stored && values.fromStored(key, stored);
+      });
+    } catch (failure) {
+      throw toStorageError(failure, directory);
+    }
+  }
+
+  async scan(scan: RowScan): Promise<readonly Row[]> {
+    if (scan.from >= scan.to || scan.limit <= 0) return [];
+    try {
+      if (this.#isPinned) return await this.#scanPinned(scan);
+      const { from, to, limit, reverse = false, keysOnly = false } = scan;
+      const iterator = this.#iterator({
+        ...(from === "" ? ALL_ROWS : { gte: toBuffer(from) }),
+        lt: toBuffer(to),
+        limit: Number.isFinite(limit) ? limit : -1,
+        reverse,
+        // Reading values of 16 KiB only to verify their checksums would take ten times as long.
+        values: !keysOnly,
+      });
+      return await this.#readRange(iterator, scan).finally(() => iterator.close());
+    } catch (failure) {
+      throw toStorageError(failure, this.#parts.directory);
+    }
+  }
+
+  cursor(stepBytes: number): EngineCursor {
+    const own = this.#isPinned
+      ? undefined
+      : this.#iterator({ ...ALL_ROWS, fillCache: false, highWaterMarkBytes: stepBytes });
+    let from = "\0";
+    const step = (): Promise<readonly StoredRow[]> =>
+      own === undefined
+        ? this.#readPinned({}, toBuffer(from), (iterator) => this.#readBytes(iterator, stepBytes))
+        : this.#next(own, CURSOR_STEP_ROWS_MAX);
+    return {
+      next: async () => {
+        try {
+          const rows = (await step()).map((row) => this.#toRow(row, false));
+          const last = rows.at(-1);
+          if (last !== undefined) from = `${last.key}\0`;
+          return rows;
+        } catch (failure) {
+          throw toStorageError(failure, this.#parts.directory);
+        }
+      },
+      close: async () => own?.close(),
+    };
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.all([this.#snapshot, ...this.#pinned.values()].map((open) => open.close()));
+    this.#resolveClosed();
+  }
+
+  get #isPinned(): boolean {
+    return this.#pinned.size > 0;
+  }
+
+  /**
+   * Creates an iterator that stays readable when the snapshot is closed. LevelDB needs the snapshot only to create the iterator,
+   * but `abstract-level` would check and hold it during each read.
+   */
+  #iterator(options: object): LevelIterator {
+    // Throws if the snapshot is closed, which the native code does not check.
+    this.#snapshot.ref();
+    try {
+      const ignored = { value: () => undefined };
+      const snapshot: Snapshot = Object.create(this.#snapshot, { ref: ignored, unref: ignored });
+      return this.#parts.database.iterator({ ...options, snapshot });
+    } finally {
+      this.#snapshot.unref();
+    }
+  }
+
+  async #getPinned(keys: readonly Buffer[]): Promise<readonly (Buffer | undefined)[]> {
+    const found: (Buffer | undefined)[] = [];
+    for (const key of keys) {
+      const [row] = await this.#readPinned({}, key, (iterator) => this.#next(iterator, 1));
+      found.push(row?.[0].equals(key) === true ? row[1] : undefined);
+    }
+    return found;
+  }
+
+  #scanPinned(scan: RowScan): Promise<readonly Row[]> {
+    // An iterator finds no rows from a key that is out of its range, as the empty one is.
+    const start = scan.reverse === true ? scan.to : scan.from || "\0";
+    return this.#readPinned(scan, toBuffer(start), (iterator) => this.#readRange(iterator, scan));
+  }
+
+  #readPinned<Result>(
+    kind: IteratorKind,
+    start: Buffer,
+    read: (iterator: LevelIterator) => Promise<Result>,
+  ): Promise<Result> {
+    const iterator = this.#pinned.get(kindOf(kind)) as LevelIterator;
+    return this.#turns.run(() => {
+      iterator.seek(start);
+      return read(iterator);
+    });
+  }
+
+  /** Reads from the iterator's position on, which may be the scan's upper bound, until the scan's range or limit ends. */
+  async #readRange(iterator: LevelIterator, scan: RowScan): Promise<readonly Row[]> {
+    const { from, to, limit, reverse = false, keysOnly = false } = scan;
+    const rows: Row[] = [];
+    for (;;) {
+      const step = await this.#next(iterator, Math.min(SCAN_STEP_ROWS, limit - rows.length));
+      for (const stored of step) {
+        const row = this.#toRow(stored, keysOnly);
+        if (reverse ? row.key < from : row.key >= to) return rows;
+        if (row.key !== to) rows.push(row);
+      }
+      if (step.length === 0 || rows.length >= limit) return rows;
+    }
+  }
+
+  async #readBytes(iterator: LevelIterator, bytesMin: number): Promise<readonly StoredRow[]> {
+    const rows: StoredRow[] = [];
+    for (let bytes = 0; bytes < bytesMin && rows.length < CURSOR_STEP_ROWS_MAX; ) {
+      const step = await this.#next(iterator, CURSOR_STEP_ROWS_MAX - rows.length);
+      if (step.length === 0) break;
+      for (const [key, stored] of step) bytes += key.length + stored.length;
+      rows.push(...step);
+    }
+    return rows;
+  }
+
+  #next(iterator: LevelIterator, rowsMax: number): Promise<readonly StoredRow[]> {
+    return this.#parts.gate.run(() => iterator.nextv(rowsMax));
+  }
+
+  #toRow([key, stored]: StoredRow, keysOnly: boolean): Row {
+    const value = keysOnly ? emptyBytes() : this.#parts.values.fromStored(key, stored);
+    return { key: toByteString(key), value };
+  }
+}
+
+type IteratorKind = Pick<RowScan, "reverse" | "keysOnly">;
+
+function kindOf({ reverse = false, keysOnly = false }: IteratorKind): string {
+  return `${reverse} ${keysOnly}`;
+}
+
+export function toBuffer(key: ByteString): Buffer {
+  return Buffer.from(key, "latin1");
+}
