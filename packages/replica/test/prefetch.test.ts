@@ -59,6 +59,18 @@ test("rows of a slow engine are read in the thread pool, except for a few synchr
   expect(longestIterationMs).toBeLessThan(5 + 3);
 });
 
+test("rows of a fast engine are read on the event loop, also if that takes several slices", async () => {
+  const wide = [Array.from({ length: 400 }, (_, at) => at)];
+
+  const { engine, longestIterationMs } = await replayed(wide, {
+    syncReadMs: 0.25,
+    asyncReadIterations: 1,
+  });
+
+  expect(engine.asyncReads).toBe(0);
+  expect(longestIterationMs).toBeLessThanOrEqual(5.25);
+});
+
 test("an entry blocks the event loop for one slice and one read at most, however slow the engine is", async () => {
   const wide = Array.from({ length: 30 }, (_, at) =>
     Array.from({ length: 1 + ((at * 37) % 60) }, (_unused, key) => (at * 61 + key * 7) % 401),

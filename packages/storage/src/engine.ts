@@ -41,6 +41,10 @@ export interface Engine extends EngineReads {
    * wait. Absent if the engine is never reopened.
    */
   readonly isReopening?: boolean;
+  /**
+   * The total time that synchronous reads have spent in calls that can wait for the disk, in ms. Absent if all their time counts.
+   */
+  readonly waitedMs?: number | undefined;
   /** Batches no longer wait for disk space but fail without it. Absent if batches never wait. */
   stopWaiting?(): void;
   /** Closes open snapshots and scans, and releases the lock. May be repeated. */

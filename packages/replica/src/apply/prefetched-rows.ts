@@ -16,6 +16,8 @@ export interface Prefetch {
  * so that a later read finds the new value in the store.
  */
 export class PrefetchedRows implements RowWriter, RowSource {
+  /** Reads in the thread pool make LevelDB compact its tables (decision 51). */
+  readonly readsInSlices = true;
   readonly #store: StateStore;
   readonly #reads: RowReads;
   readonly #fetches = new Set<Fetch>();

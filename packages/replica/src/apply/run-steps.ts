@@ -28,6 +28,8 @@ export interface RowSource {
   commit?(appliedIndex: LogIndex): Promise<void> | undefined;
   /** Whether rows that are not in memory should be read off the event loop. */
   readonly readsNeedThreadPool: boolean;
+  /** Whether fast reads that do not fit into a slice wait for the next one, instead of using the thread pool. */
+  readonly readsInSlices?: boolean;
 }
 
 /**
@@ -99,8 +101,13 @@ async function complete(
   switch (need.kind) {
     case "rows": {
       const { keys } = need;
-      if (found.length === keys.length) return found;
-      return [...found, ...(await source.rows(keys.slice(found.length)))];
+      let values = found;
+      while (values.length < keys.length && source.readsInSlices && !source.readsNeedThreadPool) {
+        await slices.next();
+        values = [...values, ...readSync(keys.slice(values.length), source, slices)];
+      }
+      if (values.length === keys.length) return values;
+      return [...values, ...(await source.rows(keys.slice(values.length)))];
     }
     case "scan":
       return source.scan(need.scan);

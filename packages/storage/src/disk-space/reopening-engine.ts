@@ -102,6 +102,10 @@ export class ReopeningEngine implements Engine {
     return this.#reopening !== undefined;
   }
 
+  get waitedMs(): number | undefined {
+    return this.#inner.waitedMs;
+  }
+
   getSync(key: ByteString): Uint8Array | undefined {
     assert(this.#reopening === undefined, "no synchronous read during a reopening");
     return this.#inner.getSync(key);

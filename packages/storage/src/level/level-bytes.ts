@@ -1,10 +1,15 @@
 /** Reads the numbers and strings of LevelDB's file formats. Every method throws at the end of the bytes. */
 export class LevelBytes {
   readonly #bytes: Uint8Array;
-  #at = 0;
+  #at: number;
 
-  constructor(bytes: Uint8Array) {
+  constructor(bytes: Uint8Array, at = 0) {
     this.#bytes = bytes;
+    this.#at = at;
+  }
+
+  get at(): number {
+    return this.#at;
   }
 
   get isAtEnd(): boolean {
@@ -21,8 +26,8 @@ export class LevelBytes {
   /** A little-endian number of 1 to 4 bytes. */
   fixed(length: number): number {
     let value = 0;
-    for (let at = 0; at < length; at++) value += this.byte() * 2 ** (8 * at);
-    return value;
+    for (let at = 0; at < length; at++) value |= this.byte() << (8 * at);
+    return value >>> 0;
   }
 
   /** Exact up to 2^53. Sequence numbers and file numbers are lower. */
@@ -39,15 +44,20 @@ export class LevelBytes {
     throw new Error("corruption: a LevelDB file contains an invalid number");
   }
 
-  /** A view of the next `length` bytes. */
-  take(length: number): Uint8Array {
-    const end = this.#at + length;
-    if (end > this.#bytes.length) {
+  /** Skips `length` bytes, and returns the position of the first one. */
+  skip(length: number): number {
+    const start = this.#at;
+    if (start + length > this.#bytes.length) {
       throw new Error("corruption: a LevelDB file ends inside a field");
     }
-    const taken = this.#bytes.subarray(this.#at, end);
-    this.#at = end;
-    return taken;
+    this.#at = start + length;
+    return start;
+  }
+
+  /** A view of the next `length` bytes. */
+  take(length: number): Uint8Array {
+    const start = this.skip(length);
+    return this.#bytes.subarray(start, this.#at);
   }
 
   /** A string with its length before it. */

@@ -7,9 +7,10 @@ import type { CompactionResult, Engine, EngineSnapshot, RowChange } from "../eng
 import { LevelBatch } from "./level-batch.ts";
 import { toOpeningError, toStorageError } from "./level-errors.ts";
 import { checkLevelFiles, checkLevelTablesInUse, currentLog } from "./level-files.ts";
-import { type LevelParts, LevelSnapshot, toBuffer } from "./level-snapshot.ts";
+import { type LevelParts, LevelSnapshot, readRow, toBuffer } from "./level-snapshot.ts";
 import { ScratchBuffer } from "./scratch-buffer.ts";
 import { CHECKED_VALUES, PLAIN_VALUES, type StoredValues } from "./stored-values.ts";
+import { TableReader } from "./table-reader.ts";
 
 /** LevelDB's settings for the applied state. */
 export interface LevelEngineOptions {
@@ -95,7 +96,8 @@ export async function openLevelEngine(
     await database.open();
     const values = await storedValuesOf(database, options.rowChecksums ?? false);
     const gate = new Semaphore(options.jobsMax ?? JOBS_MAX);
-    return new LevelEngine({ database, directory, gate, values }, options);
+    const tables = await TableReader.open(directory);
+    return new LevelEngine({ database, directory, gate, values, tables }, options);
   } catch (failure) {
     await database.close();
     throw toOpeningError(failure, directory);
@@ -141,7 +143,7 @@ class LevelEngine implements Engine {
    */
   async writeDurably(changes: Iterable<RowChange>): Promise<void> {
     if (this.#failure !== undefined) throw this.#failure;
-    const { directory, gate, values } = this.#parts;
+    const { directory, gate, values, tables } = this.#parts;
     const batch = this.#batch;
     let deletes = false;
     try {
@@ -151,6 +153,7 @@ class LevelEngine implements Engine {
         const { value } = change;
         deletes ||= value === undefined;
         const keyBytes = change.keyBytes ?? toBuffer(change.key);
+        tables.willWrite(keyBytes);
         if (value === undefined) batch.delete(keyBytes);
         else batch.put(keyBytes, values.toStored(keyBytes, value, this.#stored));
         if (--left > 0) continue;
@@ -163,6 +166,7 @@ class LevelEngine implements Engine {
         this.#batches++;
       });
       if (deletes) this.#lastDeletion = this.#batches;
+      await gate.run(() => tables.written());
     } catch (failure) {
       this.#failure = toStorageError(failure, directory);
       throw this.#failure;
@@ -170,14 +174,7 @@ class LevelEngine implements Engine {
   }
 
   getSync(key: ByteString): Uint8Array | undefined {
-    const { database, directory, values } = this.#parts;
-    try {
-      const keyBytes = toBuffer(key);
-      const stored = database.getSync(keyBytes);
-      return stored && values.fromStored(keyBytes, stored);
-    } catch (failure) {
-      throw toStorageError(failure, directory);
-    }
+    return readRow(this.#parts, key);
   }
 
   getMany(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]> {
@@ -193,6 +190,10 @@ class LevelEngine implements Engine {
     this.#snapshots.add(snapshot);
     void snapshot.closed.then(() => this.#snapshots.delete(snapshot));
     return snapshot;
+  }
+
+  get waitedMs(): number {
+    return this.#parts.tables.files.waitedMs;
   }
 
   /**
@@ -247,6 +248,7 @@ class LevelEngine implements Engine {
   }
 
   async close(): Promise<void> {
+    this.#parts.tables.files.closeAll();
     await this.#parts.database.close();
     await Promise.all(Array.from(this.#snapshots, (snapshot) => snapshot.close()));
   }

@@ -1,6 +1,6 @@
 import { open, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { codeOf } from "@holdfast/base";
+import { type ByteString, codeOf, toByteString } from "@holdfast/base";
 import { LevelBytes } from "./level-bytes.ts";
 import { BLOCK_BYTES, HEADER_BYTES, recordsOf } from "./level-logs.ts";
 
@@ -10,8 +10,8 @@ export interface ManifestTable {
   readonly level: number;
   readonly bytes: number;
   /** Its first and its last key. */
-  readonly smallest: Uint8Array;
-  readonly largest: Uint8Array;
+  readonly smallest: ByteString;
+  readonly largest: ByteString;
 }
 
 /** LevelDB appends a sequence number and a type to each key. */
@@ -146,7 +146,6 @@ function applyEdit(edit: LevelBytes, tables: Map<number, ManifestTable>): number
   return log;
 }
 
-/** Returns a copy, which does not keep the edit in memory. */
-function keyIn(edit: LevelBytes): Uint8Array {
-  return new Uint8Array(edit.string().subarray(0, -KEY_TRAILER_BYTES));
+function keyIn(edit: LevelBytes): ByteString {
+  return toByteString(edit.string().subarray(0, -KEY_TRAILER_BYTES));
 }

@@ -11,6 +11,8 @@ import type { Level } from "level";
 import type { EngineCursor, EngineSnapshot } from "../engine.ts";
 import { toStorageError } from "./level-errors.ts";
 import type { StoredValues } from "./stored-values.ts";
+import { ASK_LEVELDB } from "./table-index.ts";
+import type { TableReader } from "./table-reader.ts";
 
 export interface LevelParts {
   readonly database: Level<Buffer, Buffer>;
@@ -18,6 +20,27 @@ export interface LevelParts {
   /** Limits LevelDB's jobs in the thread pool. */
   readonly gate: Semaphore;
   readonly values: StoredValues;
+  readonly tables: TableReader;
+}
+
+/** Reads a row synchronously. At most one batch may follow `snapshot`: `tables` leaves the keys of that batch to LevelDB. */
+export function readRow(
+  { database, directory, values, tables }: LevelParts,
+  key: ByteString,
+  snapshot?: Snapshot,
+): Uint8Array | undefined {
+  assert(database.status === "open", "only an open engine is read");
+  try {
+    const keyBytes = toBuffer(key);
+    const found = tables.get(keyBytes);
+    const stored =
+      found === ASK_LEVELDB
+        ? tables.files.timed(() => database.getSync(keyBytes, { snapshot }))
+        : found;
+    return stored && values.fromStored(keyBytes, stored);
+  } catch (failure) {
+    throw toStorageError(failure, directory);
+  }
 }
 
 type Snapshot = ReturnType<LevelParts["database"]["snapshot"]>;
@@ -82,14 +105,8 @@ export class LevelSnapshot implements EngineSnapshot {
 
   getSync(key: ByteString): Uint8Array | undefined {
     assert(!this.#isPinned, "a pinned snapshot is read in the thread pool");
-    const { database, directory, values } = this.#parts;
-    try {
-      const keyBytes = toBuffer(key);
-      const stored = database.getSync(keyBytes, { snapshot: this.#snapshot });
-      return stored && values.fromStored(keyBytes, stored);
-    } catch (failure) {
-      throw toStorageError(failure, directory);
-    }
+    assert(!this.#isClosed, "only an open snapshot is read");
+    return readRow(this.#parts, key, this.#snapshot);
   }
 
   async getMany(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]> {
@@ -209,12 +226,13 @@ export class LevelSnapshot implements EngineSnapshot {
   /** Reads from the iterator's position on, which may be the scan's upper bound, until the scan's range or limit ends. */
   async #readRange(iterator: LevelIterator, scan: RowScan): Promise<readonly Row[]> {
     const { from, to, limit, reverse = false, keysOnly = false } = scan;
+    const isAfterRange = (key: ByteString): boolean => (reverse ? key < from : key >= to);
     const rows: Row[] = [];
     for (;;) {
       const step = await this.#next(iterator, Math.min(SCAN_STEP_ROWS, limit - rows.length));
       for (const stored of step) {
         const row = this.#toRow(stored, keysOnly);
-        if (reverse ? row.key < from : row.key >= to) return rows;
+        if (isAfterRange(row.key)) return rows;
         if (row.key !== to) rows.push(row);
       }
       if (step.length === 0 || rows.length >= limit) return rows;

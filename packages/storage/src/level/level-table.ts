@@ -4,17 +4,17 @@ import { levelChecksum } from "./level-logs.ts";
 import { unsnappy } from "./snappy.ts";
 
 // LevelDB's table format: blocks with trailers, and a footer that points to the last two blocks.
-const FOOTER_BYTES = 48;
+export const FOOTER_BYTES = 48;
 const MAGIC = Uint8Array.of(0x57, 0xfb, 0x80, 0x8b, 0x24, 0x75, 0x47, 0xdb);
 /** One byte for the compression and four for the checksum, which also covers that byte. */
-const TRAILER_BYTES = 5;
-const SNAPPY = 1;
+export const TRAILER_BYTES = 5;
+export const SNAPPY = 1;
 /** A block ends with its restart points and their count. */
-const RESTART_BYTES = 4;
+export const RESTART_BYTES = 4;
 /** This much is read and verified in one event-loop iteration. */
 const STEP_BYTES = 256 * 1024;
 
-interface BlockPlace {
+export interface BlockPlace {
   readonly offset: number;
   /** Without the trailer. */
   readonly size: number;
@@ -53,11 +53,8 @@ class TableCheck {
     const { size } = await this.#file.stat();
     const footerAt = size - FOOTER_BYTES;
     if (footerAt < 0) throw this.#damage(0, "the table is too short");
-    const { metaIndex, index } = this.#footer(await this.#read(footerAt, FOOTER_BYTES), footerAt);
-    // The last blocks are adjacent, so no byte remains unverified.
-    if (index.offset !== endOf(metaIndex) || endOf(index) !== footerAt) {
-      throw this.#damage(footerAt, "the footer does not match the blocks of the table");
-    }
+    const footer = await this.#read(footerAt, FOOTER_BYTES);
+    const { metaIndex, index } = readFooter(this.#path, footer, footerAt);
     const blocks = placesIn(await this.#block(index));
     const dataEnd = blocks.reduce((end, block) => {
       if (block.offset !== end)
@@ -72,21 +69,6 @@ class TableCheck {
     await this.#checkAll([...blocks, metaIndex]);
   }
 
-  #footer(
-    bytes: Uint8Array,
-    at: number,
-  ): { readonly metaIndex: BlockPlace; readonly index: BlockPlace } {
-    const magicAt = FOOTER_BYTES - MAGIC.length;
-    if (!MAGIC.every((byte, place) => byte === bytes[magicAt + place])) {
-      throw this.#damage(at, "the footer is invalid");
-    }
-    const fields = new LevelBytes(bytes.subarray(0, magicAt));
-    const places = { metaIndex: placeIn(fields), index: placeIn(fields) };
-    while (!fields.isAtEnd)
-      if (fields.byte() !== 0) throw this.#damage(at, "the footer is damaged");
-    return places;
-  }
-
   /** Reads adjacent blocks together, up to the step size. */
   async #checkAll(blocks: readonly BlockPlace[]): Promise<void> {
     for (let first = 0; first < blocks.length; ) {
@@ -95,7 +77,7 @@ class TableCheck {
       while (last + 1 < blocks.length && endOf(blocks[last + 1]) - from <= STEP_BYTES) last++;
       const step = blocks.slice(first, last + 1);
       const bytes = await this.#read(from, endOf(step.at(-1)) - from);
-      for (const block of step) this.#check(bytes, block, from);
+      for (const block of step) checkBlock(this.#path, bytes, block, from);
       await this.#pace(bytes.length);
       first = last + 1;
     }
@@ -103,17 +85,9 @@ class TableCheck {
 
   async #block(place: BlockPlace): Promise<Uint8Array> {
     const bytes = await this.#read(place.offset, place.size + TRAILER_BYTES);
-    this.#check(bytes, place, place.offset);
+    checkBlock(this.#path, bytes, place, place.offset);
     const content = bytes.subarray(0, place.size);
     return bytes[place.size] === SNAPPY ? unsnappy(content) : content;
-  }
-
-  #check(bytes: Uint8Array, { offset, size }: BlockPlace, from: number): void {
-    const typeAt = offset - from + size;
-    const stored = new DataView(bytes.buffer, bytes.byteOffset).getUint32(typeAt + 1, true);
-    if (stored !== levelChecksum(bytes, offset - from, typeAt + 1)) {
-      throw this.#damage(offset, "a block's checksum does not match");
-    }
   }
 
   async #read(offset: number, length: number): Promise<Uint8Array> {
@@ -130,22 +104,65 @@ class TableCheck {
   }
 
   #damage(offset: number, found: string): Error {
-    return new Error(`corruption: ${this.#path} is damaged at offset ${offset}: ${found}`);
+    return damage(this.#path, offset, found);
   }
+}
+
+/** Returns the places that the footer at offset `at` names. */
+export function readFooter(
+  path: string,
+  bytes: Uint8Array,
+  at: number,
+): { readonly metaIndex: BlockPlace; readonly index: BlockPlace } {
+  const magicAt = FOOTER_BYTES - MAGIC.length;
+  if (!MAGIC.every((byte, place) => byte === bytes[magicAt + place])) {
+    throw damage(path, at, "the footer is invalid");
+  }
+  const fields = new LevelBytes(bytes.subarray(0, magicAt));
+  const places = { metaIndex: placeIn(fields), index: placeIn(fields) };
+  while (!fields.isAtEnd) if (fields.byte() !== 0) throw damage(path, at, "the footer is damaged");
+  // The last blocks are adjacent, so no byte remains unverified.
+  if (places.index.offset !== endOf(places.metaIndex) || endOf(places.index) !== at) {
+    throw damage(path, at, "the footer does not match the blocks of the table");
+  }
+  return places;
+}
+
+/** Verifies the checksum of a block. `bytes` are those of the table from offset `from` on. */
+export function checkBlock(
+  path: string,
+  bytes: Uint8Array,
+  { offset, size }: BlockPlace,
+  from: number,
+): void {
+  const typeAt = offset - from + size;
+  const stored = new LevelBytes(bytes, typeAt + 1).fixed(TRAILER_BYTES - 1);
+  if (stored !== levelChecksum(bytes, offset - from, typeAt + 1)) {
+    throw damage(path, offset, "a block's checksum does not match");
+  }
+}
+
+/** The end of a block's entries, where its restart points begin. */
+export function entriesEnd(block: Uint8Array): number {
+  const restarts = new LevelBytes(block, block.length - RESTART_BYTES).fixed(RESTART_BYTES);
+  return block.length - RESTART_BYTES * (restarts + 1);
+}
+
+function damage(path: string, offset: number, found: string): Error {
+  return new Error(`corruption: ${path} is damaged at offset ${offset}: ${found}`);
 }
 
 function endOf(block: BlockPlace | undefined): number {
   return block === undefined ? 0 : block.offset + block.size + TRAILER_BYTES;
 }
 
-function placeIn(fields: LevelBytes): BlockPlace {
+export function placeIn(fields: LevelBytes): BlockPlace {
   return { offset: fields.varint(), size: fields.varint() };
 }
 
 /** The blocks that an index block lists, in order. */
 function placesIn(index: Uint8Array): BlockPlace[] {
-  const restarts = new LevelBytes(index.subarray(-RESTART_BYTES)).fixed(RESTART_BYTES);
-  const entries = new LevelBytes(index.subarray(0, index.length - RESTART_BYTES * (restarts + 1)));
+  const entries = new LevelBytes(index.subarray(0, entriesEnd(index)));
   const places: BlockPlace[] = [];
   while (!entries.isAtEnd) {
     entries.varint();

@@ -1,4 +1,5 @@
 import type { Clock, Millis } from "@holdfast/base";
+import type { Engine } from "../engine.ts";
 
 /** A point read of the engine is slow if it takes at least this long, in ms (decision 4). */
 export const SLOW_READ_MS: Millis = 1;
@@ -17,6 +18,7 @@ const FAST_PROBES_MIN = 32;
  */
 export class SlowReadDetector {
   readonly #clock: Clock;
+  readonly #engine: Pick<Engine, "waitedMs">;
   readonly #wasSlow: Uint8Array = new Uint8Array(WINDOW_READS);
   #at = 0;
   #slowReads = 0;
@@ -24,8 +26,9 @@ export class SlowReadDetector {
   #quickProbes = 0;
   #nextProbeAt: Millis = 0;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, engine: Pick<Engine, "waitedMs"> = {}) {
     this.#clock = clock;
+    this.#engine = engine;
   }
 
   /**
@@ -38,10 +41,15 @@ export class SlowReadDetector {
 
   /** Runs a read and records its duration. */
   measure<Result>(read: () => Result): Result {
-    const start = this.#clock.now();
+    const start = this.#waitedMs();
     const result = read();
-    this.#record(this.#clock.now() - start >= SLOW_READ_MS);
+    this.#record(this.#waitedMs() - start >= SLOW_READ_MS);
     return result;
+  }
+
+  /** Leaves out the computation of a read if possible: a busy machine interrupts it, and would interrupt the thread pool too. */
+  #waitedMs(): Millis {
+    return this.#engine.waitedMs ?? this.#clock.now();
   }
 
   #record(slow: boolean): void {

@@ -57,7 +57,7 @@ export class StateStore implements RowWriter {
   private constructor(options: StateStoreOptions) {
     this.#engine = options.engine;
     this.#clock = options.clock;
-    this.#slowReads = new SlowReadDetector(options.clock);
+    this.#slowReads = new SlowReadDetector(options.clock, options.engine);
     this.#limits = Object.freeze({ ...STATE_LIMITS, ...options.limits });
     this.#recent = new RecentRows(
       options.recentPrefix ?? "",

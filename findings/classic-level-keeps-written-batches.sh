@@ -1,0 +1,39 @@
+#!/usr/bin/env bash
+# classic-level 3.0.0: a chained batch keeps its native memory after `write()` has closed it.
+#
+# Only the garbage collector frees the batch, and V8 does not know its size. So a program that allocates few JavaScript objects
+# keeps many written batches in memory. The array form of `batch` frees its memory when it has been written.
+#
+# Seen on Node 20.20, after 100 batches of 4 MiB:
+#   array: resident memory grew by 61 MiB
+#   chained: resident memory grew by 403 MiB
+#
+# Needs node and npm. Exit status 0: the behaviour is as described; 1: it has changed.
+set -euo pipefail
+folder=$(mktemp -d)
+trap 'rm -rf "$folder"' EXIT
+cd "$folder"
+npm init -y >/dev/null
+npm install --silent --no-audit --no-fund classic-level@3.0.0 >/dev/null 2>&1
+cat >check.mjs <<'JS'
+import { ClassicLevel } from "classic-level";
+
+const MIB = 1024 * 1024;
+const db = new ClassicLevel("db", { valueEncoding: "buffer" });
+await db.open();
+const value = Buffer.alloc(4 * MIB);
+
+async function growth(name, write) {
+  const before = process.memoryUsage.rss();
+  for (let count = 0; count < 100; count++) await write();
+  const grown = Math.round((process.memoryUsage.rss() - before) / MIB);
+  console.log(`${name}: resident memory grew by ${grown} MiB`);
+  return grown;
+}
+
+const array = await growth("array", () => db.batch([{ type: "put", key: "k", value }]));
+const chained = await growth("chained", () => db.batch().put("k", value).write());
+await db.close();
+process.exit(chained > 2 * array && chained > 200 ? 0 : 1);
+JS
+node check.mjs

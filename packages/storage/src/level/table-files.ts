@@ -1,0 +1,56 @@
+import { close, closeSync, openSync, readSync } from "node:fs";
+
+/** Maximum number of open tables. Further ones are opened for each read. */
+export const OPEN_TABLES_MAX = 256;
+/** The time after which all tables are closed, in ms. An open file keeps its disk space after LevelDB has removed it. */
+export const OPEN_TABLE_MS = 1_000;
+
+/** Reads table files synchronously. Opening a file costs twice as much as reading a block, so it keeps them open for a moment. */
+export class TableFiles {
+  /** The total duration of the calls that could wait for the disk, in ms. */
+  waitedMs = 0;
+  readonly #open = new Map<string, number>();
+  #timer: NodeJS.Timeout | undefined;
+
+  /**
+   * Fills `bytes` from `offset` on.
+   *
+   * @throws {Error} with a message that begins with "corruption" if the file is too short, or the system's error.
+   */
+  read(path: string, offset: number, bytes: Uint8Array): void {
+    const count = this.timed(() => {
+      const file = this.#open.get(path) ?? this.#openFile(path);
+      try {
+        return readSync(file, bytes, 0, bytes.length, offset);
+      } finally {
+        if (!this.#open.has(path)) closeSync(file);
+      }
+    });
+    if (count < bytes.length) {
+      throw new Error(`corruption: ${path} ends inside the block at offset ${offset}`);
+    }
+  }
+
+  /** Adds the duration of a call to {@link waitedMs}. */
+  timed<Result>(call: () => Result): Result {
+    const start = performance.now();
+    const result = call();
+    this.waitedMs += performance.now() - start;
+    return result;
+  }
+
+  closeAll(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    // Closing a removed file frees its blocks, which can wait for the disk. Nothing was written, so no error matters.
+    for (const file of this.#open.values()) close(file, () => undefined);
+    this.#open.clear();
+  }
+
+  #openFile(path: string): number {
+    const file = openSync(path, "r");
+    if (this.#open.size < OPEN_TABLES_MAX) this.#open.set(path, file);
+    this.#timer ??= setTimeout(() => this.closeAll(), OPEN_TABLE_MS).unref();
+    return file;
+  }
+}
