@@ -35,7 +35,7 @@ export interface ReopeningLimits {
    * With less free space the engine is not closed for reopening, because an open engine is still
    * readable.
    *
-   * @default 28 MiB
+   * @default 40 MiB
    */
   readonly openBytes: number;
   /**
@@ -53,7 +53,7 @@ export interface ReopeningLimits {
 }
 
 export const REOPENING_LIMITS: ReopeningLimits = Object.freeze({
-  openBytes: 28 * 1024 * 1024,
+  openBytes: 40 * 1024 * 1024,
   retryMs: 1_000,
   attemptsMax: 600,
 });
@@ -308,7 +308,8 @@ export class ReopeningSnapshot implements EngineSnapshot {
   }
 
   cursor(stepBytes: number): EngineCursor {
-    let cursor: EngineCursor | undefined;
+    // A cursor that is created late is slower (decision 50).
+    let cursor = this.#isInvalid ? undefined : this.#inner?.cursor(stepBytes);
     return {
       next: () =>
         this.#read((inner) => {

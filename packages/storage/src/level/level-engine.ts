@@ -15,14 +15,14 @@ import { TableReader } from "./table-reader.ts";
 /** LevelDB's settings for the applied state. */
 export interface LevelEngineOptions {
   /**
-   * The size of LevelDB's block cache. Point reads of cached rows take a few microseconds.
+   * The size of LevelDB's block cache. It serves scans and reads of large rows.
    *
    * @default 32 MiB
    */
   readonly cacheSize?: number;
   /**
    * The maximum size of LevelDB's log and of each of its one or two memory tables. A larger size
-   * means fewer but longer compactions and a slower start. The default fits four overlay flushes.
+   * means fewer but longer compactions and a slower start.
    *
    * @default 16 MiB
    */
@@ -127,8 +127,6 @@ class LevelEngine implements Engine {
   readonly #turns = new Semaphore(1);
   /** The number of batches that were written. */
   #batches = 0;
-  /** That number after the last batch with deletions. */
-  #lastDeletion = 0;
   readonly #beforeWrite: LevelEngineOptions["beforeWrite"];
 
   constructor(parts: LevelParts, { beforeWrite }: LevelEngineOptions) {
@@ -145,13 +143,11 @@ class LevelEngine implements Engine {
     if (this.#failure !== undefined) throw this.#failure;
     const { directory, gate, values, tables } = this.#parts;
     const batch = this.#batch;
-    let deletes = false;
     try {
       await this.#beforeWrite?.();
       let left = BATCH_SLICE_ROWS;
       for (const change of changes) {
         const { value } = change;
-        deletes ||= value === undefined;
         const keyBytes = change.keyBytes ?? toBuffer(change.key);
         tables.willWrite(keyBytes);
         if (value === undefined) batch.delete(keyBytes);
@@ -165,7 +161,6 @@ class LevelEngine implements Engine {
         await gate.run(() => batch.writeDurably());
         this.#batches++;
       });
-      if (deletes) this.#lastDeletion = this.#batches;
       await gate.run(() => tables.written());
     } catch (failure) {
       this.#failure = toStorageError(failure, directory);
@@ -219,7 +214,7 @@ class LevelEngine implements Engine {
     const database = this.#parts.database as unknown as {
       compactRange(from: Buffer, to: Buffer): Promise<void>;
     };
-    const holding = [...this.#snapshots].filter(({ batches }) => batches < this.#lastDeletion);
+    const before = [...this.#snapshots];
     const { compacted } = await this.#turns.run(async () => {
       await this.#pinSnapshots();
       const log = await currentLog(directory);
@@ -230,11 +225,12 @@ class LevelEngine implements Engine {
       );
       // LevelDB begins a new log together with the new memory table.
       while (!(await Promise.race([ended, setTimeout(NEW_LOG_POLL_MS, false)]))) {
-        if ((await currentLog(directory)) > log) break;
+        if ((await currentLog(directory).catch(() => log)) > log) break;
       }
       return { compacted: compacting };
     });
     await compacted;
+    const holding = [...before, ...this.#snapshots].filter(({ holdsTables }) => holdsTables);
     const closed = Promise.all(holding.map((snapshot) => snapshot.closed)).then(() => undefined);
     return { heldUntil: holding.length === 0 ? undefined : closed };
   }

@@ -1,9 +1,9 @@
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Row, toByteString } from "@holdfast/base";
 import fc from "fast-check";
-import { expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import type { Engine, EngineSnapshot } from "../engine.ts";
 import { MemoryEngine } from "../memory/memory-engine.ts";
 import { openLevelEngine } from "./level-engine.ts";
@@ -26,8 +26,8 @@ const scan = fc.record({
   keysOnly: fc.boolean(),
 });
 
-async function openEngine(): Promise<Engine> {
-  const directory = await mkdtemp(join(tmpdir(), "holdfast-snapshot-"));
+async function openEngine(existing?: string): Promise<Engine> {
+  const directory = existing ?? (await mkdtemp(join(tmpdir(), "holdfast-snapshot-")));
   const engine = await openLevelEngine(directory, {
     rowChecksums: true,
     writeBufferSize: 64 * 1024,
@@ -113,3 +113,35 @@ test.each([0, 2])(
     await expect(allRows(snapshot)).rejects.toThrow("not open");
   },
 );
+
+const READS: Record<string, (snapshot: EngineSnapshot) => Promise<unknown>> = {
+  getMany: (snapshot) => snapshot.getMany(["a"]),
+  "a scan that reaches its limit": (snapshot) => snapshot.scan({ from: "a", to: "z", limit: 1 }),
+  "a scan that reaches its bound": (snapshot) => snapshot.scan({ from: "a", to: "b", limit: 2 }),
+  "a descending scan": (snapshot) => snapshot.scan({ from: "a", to: "b", limit: 1, reverse: true }),
+  "a cursor": allRows,
+};
+
+describe.each([0, 2])("after %i batches, a table that cannot be opened fails", (batches) => {
+  test.each(Object.entries(READS))("%s", async (_, read) => {
+    const directory = await mkdtemp(join(tmpdir(), "holdfast-snapshot-"));
+    const first = await openLevelEngine(directory, { rowChecksums: true });
+    // The marker of the checksums gets a table of its own, which is the only one that the next engine opens.
+    await first.compact?.();
+    await first.writeDurably([{ key: "a", value: Uint8Array.of(1) }]);
+    await first.compact?.();
+    await first.close();
+    const engine = await openEngine(directory);
+    await engine.writeDurably(
+      ["0", "c", "d", "e"].map((other) => ({ key: other, value: Uint8Array.of(1) })),
+    );
+    const snapshot = engine.snapshot();
+    for (let at = 0; at < batches; at++)
+      await engine.writeDurably([{ key: "x", value: undefined }]);
+
+    for (const name of await readdir(directory))
+      if (name.endsWith(".ldb")) await rm(join(directory, name));
+
+    await expect(read(snapshot)).rejects.toThrow("No such file");
+  });
+});

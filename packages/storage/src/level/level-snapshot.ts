@@ -23,7 +23,10 @@ export interface LevelParts {
   readonly tables: TableReader;
 }
 
-/** Reads a row synchronously. At most one batch may follow `snapshot`: `tables` leaves the keys of that batch to LevelDB. */
+/**
+ * Reads a row synchronously. At most one batch follows `snapshot`, because the second one pins it. `tables` leaves the keys of
+ * that batch to LevelDB.
+ */
 export function readRow(
   { database, directory, values, tables }: LevelParts,
   key: ByteString,
@@ -74,6 +77,7 @@ export class LevelSnapshot implements EngineSnapshot {
   readonly #pinned = new Map<string, LevelIterator>();
   /** An iterator has one position, so reads of the pinned ones take turns. */
   readonly #turns = new Semaphore(1);
+  #hasCursor = false;
   #isClosed = false;
   #resolveClosed: () => void = () => undefined;
 
@@ -88,6 +92,11 @@ export class LevelSnapshot implements EngineSnapshot {
 
   get readsNeedThreadPool(): boolean {
     return this.#isPinned;
+  }
+
+  /** Whether it has long-lived iterators, which keep replaced tables on disk. */
+  get holdsTables(): boolean {
+    return this.#isPinned || this.#hasCursor;
   }
 
   /** Replaces LevelDB's snapshot with iterators. Resolves when that snapshot is closed. May be repeated. */
@@ -131,11 +140,10 @@ export class LevelSnapshot implements EngineSnapshot {
     if (scan.from >= scan.to || scan.limit <= 0) return [];
     try {
       if (this.#isPinned) return await this.#scanPinned(scan);
-      const { from, to, limit, reverse = false, keysOnly = false } = scan;
+      const { from, to, reverse = false, keysOnly = false } = scan;
       const iterator = this.#iterator({
         ...(from === "" ? ALL_ROWS : { gte: toBuffer(from) }),
         lt: toBuffer(to),
-        limit: Number.isFinite(limit) ? limit : -1,
         reverse,
         // Reading values of 16 KiB only to verify their checksums would take ten times as long.
         values: !keysOnly,
@@ -150,6 +158,7 @@ export class LevelSnapshot implements EngineSnapshot {
     const own = this.#isPinned
       ? undefined
       : this.#iterator({ ...ALL_ROWS, fillCache: false, highWaterMarkBytes: stepBytes });
+    this.#hasCursor = true;
     let from = "\0";
     const step = (): Promise<readonly StoredRow[]> =>
       own === undefined
@@ -190,7 +199,7 @@ export class LevelSnapshot implements EngineSnapshot {
     try {
       const ignored = { value: () => undefined };
       const snapshot: Snapshot = Object.create(this.#snapshot, { ref: ignored, unref: ignored });
-      return this.#parts.database.iterator({ ...options, snapshot });
+      return this.#parts.database.iterator({ fillCache: true, ...options, snapshot });
     } finally {
       this.#snapshot.unref();
     }
@@ -202,7 +211,7 @@ export class LevelSnapshot implements EngineSnapshot {
       const [row] = await this.#readPinned({}, key, (iterator) => this.#next(iterator, 1));
       found.push(row?.[0].equals(key) === true ? row[1] : undefined);
     }
-    return found;
+    return this.#readPinned({}, undefined, (iterator) => this.#unlessFailed(iterator, found));
   }
 
   #scanPinned(scan: RowScan): Promise<readonly Row[]> {
@@ -213,12 +222,12 @@ export class LevelSnapshot implements EngineSnapshot {
 
   #readPinned<Result>(
     kind: IteratorKind,
-    start: Buffer,
+    start: Buffer | undefined,
     read: (iterator: LevelIterator) => Promise<Result>,
   ): Promise<Result> {
     const iterator = this.#pinned.get(kindOf(kind)) as LevelIterator;
     return this.#turns.run(() => {
-      iterator.seek(start);
+      if (start !== undefined) iterator.seek(start);
       return read(iterator);
     });
   }
@@ -232,10 +241,11 @@ export class LevelSnapshot implements EngineSnapshot {
       const step = await this.#next(iterator, Math.min(SCAN_STEP_ROWS, limit - rows.length));
       for (const stored of step) {
         const row = this.#toRow(stored, keysOnly);
-        if (isAfterRange(row.key)) return rows;
+        if (isAfterRange(row.key)) return this.#unlessFailed(iterator, rows);
         if (row.key !== to) rows.push(row);
       }
-      if (step.length === 0 || rows.length >= limit) return rows;
+      if (step.length === 0) return rows;
+      if (rows.length >= limit) return this.#unlessFailed(iterator, rows);
     }
   }
 
@@ -247,7 +257,17 @@ export class LevelSnapshot implements EngineSnapshot {
       for (const [key, stored] of step) bytes += key.length + stored.length;
       rows.push(...step);
     }
-    return rows;
+    return this.#unlessFailed(iterator, rows);
+  }
+
+  /**
+   * An iterator skips a table that it cannot read, and so finds old rows or none. It keeps the error, but `classic-level` reports
+   * it only at the iterator's end. So this moves the iterator there, with a key that is out of every range.
+   */
+  async #unlessFailed<Result>(iterator: LevelIterator, result: Result): Promise<Result> {
+    iterator.seek(ALL_ROWS.gt);
+    await this.#next(iterator, 1);
+    return result;
   }
 
   #next(iterator: LevelIterator, rowsMax: number): Promise<readonly StoredRow[]> {

@@ -1,5 +1,5 @@
 import { closeSync, openSync, writeSync } from "node:fs";
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, rename, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { below, SeededRandom } from "@holdfast/base";
@@ -119,6 +119,18 @@ test("leaves a read to LevelDB if a compaction has removed its table, and then f
 
   expect(reader.get(KEY)).toBe(ASK_LEVELDB);
   await vi.waitFor(() => expect(reader.get(KEY)).toEqual(VALUE));
+});
+
+test("keeps leaving written keys to LevelDB while it cannot read the manifest", async () => {
+  const { directory, reader, write, compact } = await opened();
+  await write([[KEY, VALUE]]);
+  await compact();
+  await rename(directory, `${directory}-away`);
+
+  for (let count = 0; count < 3; count++) await reader.written();
+
+  await rename(`${directory}-away`, directory);
+  expect(reader.get(KEY)).toBe(ASK_LEVELDB);
 });
 
 test("follows a manifest of several blocks", async () => {

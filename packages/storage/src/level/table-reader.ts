@@ -55,9 +55,15 @@ export class TableReader {
 
   /** Call this after a batch, and wait for it before the next {@link willWrite}. Forgets the keys that are in tables now. */
   async written(): Promise<void> {
-    await this.#update();
-    if (this.#manifest.log <= this.#olderLog) return;
-    this.#olderLog = await currentLog(this.#directory);
+    try {
+      await this.#update();
+      if (this.#manifest.log <= this.#olderLog) return;
+      this.#olderLog = await currentLog(this.#directory);
+    } catch (failure) {
+      if (codeOf(failure) === "") throw failure;
+      // The process may lack file descriptors for a moment. It is safe to keep the keys until the next batch.
+      return;
+    }
     this.#older = this.#newer;
     this.#newer = new KeyFilter();
   }
@@ -80,7 +86,7 @@ export class TableReader {
       return undefined;
     } catch (failure) {
       if (codeOf(failure) === "") throw failure;
-      // Usually a compaction has removed the table. LevelDB's own read, or the next batch, reports a lasting failure.
+      // Usually a compaction has removed the table. LevelDB's own read reports a lasting failure.
       if (this.#updates.isIdle) this.#update().catch(() => undefined);
       return ASK_LEVELDB;
     }

@@ -41,7 +41,7 @@ export class RecentRows {
     return value ?? null;
   }
 
-  /** Adds a row as it is in the engine now. */
+  /** Copies a row as it is in the engine now. */
   add(key: RowKey, value: Uint8Array | undefined): void {
     if (key.startsWith(this.#prefix)) this.#set(key, value);
   }

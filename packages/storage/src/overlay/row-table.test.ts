@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { ChunkPool } from "./chunk-pool.ts";
+import { CHUNK_WORDS, ChunkPool, FREE_CHUNKS_BYTES_MAX } from "./chunk-pool.ts";
 import { RowKey } from "./row-key.ts";
 import { NO_RECORD, RowTable } from "./row-table.ts";
 
@@ -68,4 +68,32 @@ test("distinguishes long keys that differ only after the hashed bytes", () => {
 
   expect(long.map((key) => table.find(KEY.set(key)))).toEqual(records);
   expect(records.map((record) => table.key(record))).toEqual(long);
+});
+
+test("a new table uses the memory of a released one, up to the limit of the pool", () => {
+  const pool = new ChunkPool();
+  const buffersOf = (table: RowTable): readonly unknown[] =>
+    Array.from({ length: 1_100 }, (_, at) => {
+      const record = table.add(KEY.set(`key ${at}`), new Uint8Array(30_000));
+      return table.valueView(record)?.buffer;
+    });
+  const first = new RowTable(pool);
+  const released = new Set(buffersOf(first));
+
+  first.release();
+
+  const reused = buffersOf(new RowTable(pool)).filter((buffer) => released.has(buffer));
+  expect(4 * CHUNK_WORDS * reused.length).toBe(FREE_CHUNKS_BYTES_MAX);
+});
+
+test("overwrites an unused record only if the value fits", () => {
+  const table = new RowTable(new ChunkPool());
+  const first = table.add(KEY.set("a"), new Uint8Array(100));
+  const neighbour = table.add(KEY.set("b"), Uint8Array.of(1));
+
+  expect(table.add(KEY.set("a"), new Uint8Array(164).fill(7), first)).toBe(first);
+  expect(table.add(KEY.set("a"), new Uint8Array(165).fill(8), first)).not.toBe(first);
+
+  expect(table.value(table.find(KEY.set("a")))).toEqual(new Uint8Array(165).fill(8));
+  expect(table.find(KEY.set("b"))).toBe(neighbour);
 });

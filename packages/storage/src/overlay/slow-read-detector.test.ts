@@ -64,3 +64,19 @@ function newDetector() {
       }),
   };
 }
+
+test("only the time in which the engine could wait for the disk counts, if it reports that time", () => {
+  let now = 0;
+  const engine = { waitedMs: 0 };
+  const detector = new SlowReadDetector({ now: () => now, timer: () => () => undefined }, engine);
+  const read = (waitedMs: number): void =>
+    detector.measure(() => {
+      now += 5;
+      engine.waitedMs += waitedMs;
+    });
+
+  for (let at = 0; at < 100; at++) read(0.25);
+  expect(detector.readsNeedThreadPool).toBe(false);
+  for (let at = 0; at < 11; at++) read(1);
+  expect(detector.readsNeedThreadPool).toBe(true);
+});

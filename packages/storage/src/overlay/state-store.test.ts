@@ -185,6 +185,25 @@ test("a view does not change when its rows are flushed and overwritten", async (
   expect(store.stats()).toMatchObject({ keptForViewsBytes: 0, views: 0 });
 });
 
+test("a scan of the applier finds the rows of a generation that becomes durable meanwhile", async () => {
+  const { store, engine } = openStore();
+  entry(store, 1, { a: "1" });
+  const frozen = engine.snapshot();
+  let resume = (): void => undefined;
+  const resumed = new Promise<void>((resolve) => {
+    resume = resolve;
+  });
+  engine.snapshot = () => ({ ...frozen, scan: (scan) => resumed.then(() => frozen.scan(scan)) });
+
+  const scanned = store.applyReads().scan(ALL);
+  await store.flush();
+  entry(store, 2, { b: "2" });
+  resume();
+
+  expect(shown(await scanned)).toBe("a=1");
+  expect(store.stats().keptForViewsBytes).toBe(0);
+});
+
 test("a scan finds enough rows despite deletions in memory", async () => {
   const { store } = openStore();
   const keys = Array.from({ length: 300 }, (_, at) => `k${at.toString().padStart(3, "0")}`);

@@ -16,6 +16,30 @@ async function bytesIn(directory: string): Promise<number> {
   return files.reduce((sum, { size }) => sum + size, 0);
 }
 
+test.each(["is pinned", "has a cursor"])(
+  "a compaction reports a snapshot from after the deletion that %s",
+  async (state) => {
+    const directory = await mkdtemp(join(tmpdir(), "compact-"));
+    const engine = await openLevelEngine(directory);
+    try {
+      await engine.writeDurably([{ key: "a", value: randomBytes(2 * MIB) }]);
+      await engine.compact?.();
+      await engine.writeDurably([{ key: "a", value: undefined }]);
+      const snapshot = engine.snapshot();
+      if (state === "has a cursor") snapshot.cursor(1);
+      else await engine.writeDurably([{ key: "b", value: Uint8Array.of(1) }]);
+
+      const result = await engine.compact?.();
+
+      expect(await bytesIn(directory)).toBeGreaterThan(MIB);
+      expect(result?.heldUntil).toBeDefined();
+    } finally {
+      await engine.close();
+      await rm(directory, { recursive: true });
+    }
+  },
+);
+
 test("LevelDB frees the space of deleted rows when no snapshot needs them", async () => {
   const directory = await mkdtemp(join(tmpdir(), "compact-"));
   const engine = await openLevelEngine(directory, { writeBufferSize: MIB });
