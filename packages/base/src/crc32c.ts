@@ -1,42 +1,53 @@
 const POLYNOMIAL = 0x82f63b78;
-const SLICES = 8;
+const SLICES = 16;
+/** For fewer bytes, a `DataView` costs more than it saves. */
+const VIEWED_BYTES_MIN = 128;
 const tables = makeTables();
 
-/**
- * The CRC-32C (Castagnoli) of `bytes[start, end)`, continued from `previous`.
- *
- * Processes eight bytes per step with eight tables ("slicing by 8").
- */
+/** The CRC-32C (Castagnoli) of `bytes[start, end)`, continued from `previous`. */
 export function crc32c(
   bytes: Uint8Array,
   start = 0,
   end: number = bytes.length,
   previous = 0,
 ): number {
-  let crc = ~previous;
-  let at = start;
-  for (; at + SLICES <= end; at += SLICES) {
-    crc ^=
-      byteAt(bytes, at) |
-      (byteAt(bytes, at + 1) << 8) |
-      (byteAt(bytes, at + 2) << 16) |
-      (byteAt(bytes, at + 3) << 24);
-    crc =
-      table(7, crc & 255) ^
-      table(6, (crc >>> 8) & 255) ^
-      table(5, (crc >>> 16) & 255) ^
-      table(4, crc >>> 24) ^
-      table(3, byteAt(bytes, at + 4)) ^
-      table(2, byteAt(bytes, at + 5)) ^
-      table(1, byteAt(bytes, at + 6)) ^
-      table(0, byteAt(bytes, at + 7));
+  if (end - start >= VIEWED_BYTES_MIN) {
+    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+    return crc32cOfView(view, start, end, previous);
   }
-  for (; at < end; at++) crc = table(0, (crc ^ byteAt(bytes, at)) & 255) ^ (crc >>> 8);
+  let crc = ~previous;
+  for (let at = start; at < end; at++) crc = withByte(crc, bytes[at] as number);
   return ~crc >>> 0;
 }
 
-function byteAt(bytes: Uint8Array, at: number): number {
-  return bytes[at] as number;
+/** Like {@link crc32c}. Processes 16 bytes per step with 16 tables ("slicing by 16"). */
+export function crc32cOfView(view: DataView, start: number, end: number, previous: number): number {
+  let crc = ~previous;
+  let at = start;
+  for (; at + SLICES <= end; at += SLICES) {
+    crc =
+      ofWord(12, view.getInt32(at, true) ^ crc) ^
+      ofWord(8, view.getInt32(at + 4, true)) ^
+      ofWord(4, view.getInt32(at + 8, true)) ^
+      ofWord(0, view.getInt32(at + 12, true));
+  }
+  for (; at + 4 <= end; at += 4) crc = ofWord(0, view.getInt32(at, true) ^ crc);
+  for (; at < end; at++) crc = withByte(crc, view.getUint8(at));
+  return ~crc >>> 0;
+}
+
+/** The contribution of four bytes that are followed by `after` more bytes of their step. */
+function ofWord(after: number, word: number): number {
+  return (
+    table(after + 3, word & 255) ^
+    table(after + 2, (word >>> 8) & 255) ^
+    table(after + 1, (word >>> 16) & 255) ^
+    table(after, word >>> 24)
+  );
+}
+
+function withByte(crc: number, byte: number): number {
+  return table(0, (crc ^ byte) & 255) ^ (crc >>> 8);
 }
 
 function table(slice: number, byte: number): number {

@@ -12,7 +12,7 @@ export {
   toHex,
 } from "./bytes.ts";
 export type { Cancel, Clock, EventLoop } from "./clock.ts";
-export { crc32c } from "./crc32c.ts";
+export { crc32c, crc32cOfView } from "./crc32c.ts";
 export {
   codeOf,
   DamagedStoreError,

@@ -1,4 +1,4 @@
-import { crc32c } from "@holdfast/base";
+import { crc32c, crc32cOfView } from "@holdfast/base";
 import { markerOf, SECTOR_BYTES, SECTOR_ROOM } from "./sectors.ts";
 
 /** The version of the format of frames and payloads. */
@@ -85,10 +85,11 @@ export function readFrameHeader(sector: Uint8Array): FrameHeader | undefined {
 
 /** The CRC-32C of a frame without its markers: if all other bytes are correct, the markers prove nothing more. */
 export function frameCrc(frame: Uint8Array): number {
-  let crc = crc32c(frame, AT.version, AT.crc);
-  crc = crc32c(frame, FRAME_HEADER_BYTES, SECTOR_BYTES, crc);
+  const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
+  let crc = crc32cOfView(view, AT.version, AT.crc, 0);
+  crc = crc32cOfView(view, FRAME_HEADER_BYTES, SECTOR_BYTES, crc);
   for (let at = SECTOR_BYTES; at < frame.length; at += SECTOR_BYTES) {
-    crc = crc32c(frame, at + 1, at + SECTOR_BYTES, crc);
+    crc = crc32cOfView(view, at + 1, at + SECTOR_BYTES, crc);
   }
   return crc;
 }
