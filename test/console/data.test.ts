@@ -88,6 +88,22 @@ test("the keyboard keeps its place while a user edits a key", async (context) =>
   await page.close();
 });
 
+test("the link of a key keeps the focus when the key changes", async (context) => {
+  requireTool("chromium", context);
+  await using store = await cluster().connect();
+  await store.put("focused/a", "1");
+  const page = await openData("data?prefix=focused/");
+  const link = page.getByRole("link", { name: "focused/a" });
+  await link.focus();
+
+  await store.put("focused/a", "2");
+  await store.put("focused/b", "1");
+  await page.getByRole("link", { name: "focused/b" }).waitFor();
+
+  expect(await link.and(page.locator(":focus")).count()).toBe(1);
+  await page.close();
+});
+
 test("shows who holds a lock, and who waits for it", async (context) => {
   requireTool("chromium", context);
   await using store = await cluster().connect();

@@ -98,8 +98,9 @@ function KeyList({ prefix, selected }: { readonly prefix: string; readonly selec
       )}
       <ul>
         {kvs.map(({ key, mod_revision }) => (
-          // The revision in the key lets a changed row flash.
-          <li key={`${key} ${mod_revision}`}>
+          <li key={key}>
+            {/* A new element flashes. The link stays, because it may have the focus. */}
+            <div key={mod_revision} class="flash" />
             <a
               ref={(link) => {
                 if (link !== null && key === selected) lastOpened.current = link;
