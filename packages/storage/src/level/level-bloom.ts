@@ -1,4 +1,4 @@
-// LevelDB's Bloom filters (its util/hash.cc, util/bloom.cc and doc/table_format.md).
+// LevelDB's Bloom filters (its hash.cc, bloom.cc and filter_block.cc).
 const SEED = 0xbc9f1d34;
 const FACTOR = 0xc6a4a793;
 /** LevelDB reserves higher numbers of probes for other kinds of filters. */
