@@ -17,6 +17,9 @@ class Fixture {
   isLeader = true;
   /** Resolves when an open snapshot is closed, which keeps the engine from freeing space. */
   reading: Promise<void> | undefined;
+  /** Resolves when the rows in the overlay have reached the engine. */
+  flushing = Promise.resolve();
+  readonly files = { store: { whenDurable: () => this.flushing } };
   automatic: Alarm[] = [];
   byClients: Alarm[] = [];
   readonly revisions = { revision: 1, compactRevision: -1, collected: -1 };
@@ -225,6 +228,22 @@ describe("a full state", () => {
 
     expect(fixture.done).toEqual(["leader-clear 3"]);
   });
+});
+
+test("the engine is compacted only when it has the deletions of the garbage collection", async () => {
+  const fixture = new Fixture();
+  let flushed = (): void => undefined;
+  fixture.flushing = new Promise((resolve) => {
+    flushed = resolve;
+  });
+  await fixture.write(950, 100);
+
+  await fixture.checks(10);
+  expect([fixture.revisions.collected > 0, fixture.bytes]).toEqual([true, 950]);
+  flushed();
+  await fixture.checks(1);
+
+  expect(fixture.bytes).toBe(100);
 });
 
 test("without a quota nothing is compacted, and an alarm from an earlier quota ends", async () => {

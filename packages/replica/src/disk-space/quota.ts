@@ -13,7 +13,7 @@ import type {
   CompactOperation,
   StateMachine,
 } from "@holdfast/state-machine";
-import type { CompactionResult, Engine } from "@holdfast/storage";
+import type { CompactionResult, Engine, StateStore } from "@holdfast/storage";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
@@ -116,6 +116,7 @@ export interface QuotaWatchParts {
   readonly core: Pick<CoreLoop, "isLeader">;
   readonly session: Pick<NodeSession, "propose">;
   readonly state: {
+    readonly files: { readonly store: Pick<StateStore, "whenDurable"> };
     readonly machine: Pick<StateMachine, "revision" | "compactRevision" | "collected"> & {
       readonly alarms: Pick<StateMachine["alarms"], "all" | "automatic">;
     };
@@ -254,8 +255,10 @@ export class QuotaWatch {
       return;
     }
     this.#isCompactingEngine = true;
-    size
-      .compact()
+    // The garbage collection has deleted the rows only in the overlay so far.
+    state.files.store
+      .whenDurable()
+      .then(() => size.compact())
       .then(
         ({ heldUntil }) => {
           this.#freedUpTo = collected;

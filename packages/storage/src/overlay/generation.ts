@@ -16,6 +16,8 @@ export class Generation {
   appliedIndex: LogIndex = 0;
   /** The number of open views and running reads that captured it. */
   pins = 0;
+  /** Called when it is durable. */
+  readonly waiting: (() => void)[] = [];
 
   constructor(pool: ChunkPool) {
     this.rows = new GenerationRows(pool);

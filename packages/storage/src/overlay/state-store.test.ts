@@ -204,6 +204,23 @@ test("a scan of the applier finds the rows of a generation that becomes durable 
   expect(store.stats().keptForViewsBytes).toBe(0);
 });
 
+test("whenDurable() waits for the running batch and for the rows after it", async () => {
+  const { store, engine, clock } = openStore();
+  await store.whenDurable();
+  engine.hold();
+  entry(store, 1, { a: "1" });
+  clock.advance(50);
+  const first = store.whenDurable().then(() => store.durableIndex);
+  entry(store, 2, { b: "2" });
+  const second = store.whenDurable().then(() => store.durableIndex);
+
+  engine.release();
+  expect(await first).toBe(1);
+  clock.advance(50);
+
+  expect(await second).toBe(2);
+});
+
 test("a scan finds enough rows despite deletions in memory", async () => {
   const { store } = openStore();
   const keys = Array.from({ length: 300 }, (_, at) => `k${at.toString().padStart(3, "0")}`);

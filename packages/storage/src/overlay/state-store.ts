@@ -198,6 +198,14 @@ export class StateStore implements RowWriter {
     }
   }
 
+  /** Resolves when the rows that were written so far are in the engine. Starts no flush, and never resolves if one fails. */
+  whenDurable(): Promise<void> {
+    const newest = this.#generations.find(({ rows }) => rows.size > 0);
+    return new Promise((resolve) =>
+      newest === undefined ? resolve() : newest.waiting.push(resolve),
+    );
+  }
+
   /** Closes all views and waits for a running flush, but does not start one. May be repeated. */
   async close(): Promise<void> {
     this.#closed = true;
@@ -274,6 +282,7 @@ export class StateStore implements RowWriter {
       this.#startFlush();
     } else this.#armFlush();
     this.#checkFull();
+    for (const resume of generation.waiting) resume();
     for (const listener of this.#durableListeners) listener(this.#durableIndex);
   }
 
