@@ -194,3 +194,14 @@ test("a read of the applier is repeated on the reopened engine", async () => {
   await flushing;
   view.close();
 });
+
+test("reports the waits of its engine, and whether a snapshot needs the thread pool", async () => {
+  const disk = new FullDisk();
+  const inner = await disk.open();
+  const snapshot = () => ({ ...inner.snapshot(), readsNeedThreadPool: true });
+  disk.open = async () => ({ ...inner, waitedMs: 7, snapshot });
+
+  const { engine } = await openOn(disk);
+
+  expect([engine.waitedMs, engine.snapshot().readsNeedThreadPool]).toEqual([7, true]);
+});

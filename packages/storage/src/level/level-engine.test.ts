@@ -3,7 +3,7 @@ import { mkdtemp, open, readdir, readFile, rm, writeFile } from "node:fs/promise
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Level } from "level";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { Engine } from "../engine.ts";
 import { DirectoryLockedError, StateDamagedError } from "../storage-errors.ts";
 import { openLevelEngine } from "./level-engine.ts";
@@ -173,3 +173,30 @@ test("verification finds no damage in a table that LevelDB is writing", async ()
 function nextIteration(): Promise<void> {
   return new Promise((resume) => setImmediate(resume));
 }
+
+test("LevelDB does not read rows that have been in its tables for a while", async () => {
+  const engine = await openLevelEngine(await newDirectory());
+  onTestFinished(() => engine.close());
+  for (const key of ["a", "b", "c"]) {
+    await engine.writeDurably([{ key, value: Uint8Array.of(1) }]);
+    await engine.compact?.();
+  }
+  const reads = vi.spyOn(Level.prototype, "getSync");
+  onTestFinished(() => reads.mockRestore());
+
+  expect([engine.getSync("a")?.[0], reads.mock.calls.length]).toEqual([1, 0]);
+  expect([engine.getSync("c")?.[0], reads.mock.calls.length]).toEqual([1, 1]);
+});
+
+test("a batch does not repeat the rows of earlier ones, and fails when the engine is closed", async () => {
+  const engine = await openLevelEngine(await newDirectory());
+  await engine.writeDurably([{ key: "a", value: new Uint8Array(MIB) }]);
+  await engine.writeDurably([{ key: "b", value: undefined }]);
+  expect(await engine.approximateBytes()).toBeLessThan(1.5 * MIB);
+
+  await engine.close();
+
+  await expect(engine.writeDurably([{ key: "b", value: undefined }])).rejects.toThrow(
+    "the engine is closed",
+  );
+});

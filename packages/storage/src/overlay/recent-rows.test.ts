@@ -65,3 +65,12 @@ test("adds the rows of a batch one by one, when the engine takes them", () => {
   taken.next();
   expect(find("b")).toEqual(VALUE);
 });
+
+test("a row that changes often does not displace the others", () => {
+  const { add, find } = recentRows();
+  add("other", VALUE);
+
+  for (let at = 0; at < 1_000; at++) add("changing", VALUE);
+
+  expect(find("other")).toEqual(VALUE);
+});

@@ -349,3 +349,29 @@ test("close() closes the views and waits for the running batch", async () => {
   expect(engine.batches).toHaveLength(1);
   expect(() => view.get("a")).toThrow(ViewExpiredError);
 });
+
+test("later batches use the memory of durable ones", async () => {
+  const { store, engine } = openStore({ recentBytesMax: 1e9 });
+  const buffers = new Set<unknown>();
+  const write = engine.writeDurably.bind(engine);
+  engine.writeDurably = (changes) => {
+    for (const { value } of changes) buffers.add(value?.buffer);
+    return write(changes);
+  };
+
+  for (let index = 1; index <= 10; index++) {
+    entry(store, index, { a: "1" });
+    await store.flush();
+  }
+
+  expect(buffers.size).toBeLessThanOrEqual(2);
+});
+
+test("a deletion replaces a large value that was written in the same revision", () => {
+  const { store } = openStore();
+
+  store.put("a", new Uint8Array(3_000));
+  entry(store, 1, { a: undefined });
+
+  expect(store.get("a")).toBeUndefined();
+});
