@@ -123,7 +123,7 @@ export function drawPlan(dice: Dice, faultsMs: Millis): Plan {
     writeMs: dice.logarithmic(0.1, 8),
     faults: drawFaults(dice, raft.electionTimeoutMs),
     workload: drawWorkload(dice),
-    flushDelayMs: dice.pick([50, STATE_LIMITS.flushDelayMs, 1_000]),
+    flushDelayMs: dice.pick([50, 250, STATE_LIMITS.flushDelayMs]),
     rowsMs: dice.chance(0.5) ? dice.logarithmic(10, 1_000) : 0,
     faultsMs,
     watchLimits: {
