@@ -5,7 +5,7 @@ export const OPEN_TABLES_MAX = 256;
 /** The time after which all tables are closed, in ms. An open file keeps its disk space after LevelDB has removed it. */
 export const OPEN_TABLE_MS = 1_000;
 
-/** Reads table files synchronously. Opening a file costs twice as much as reading a block, so it keeps them open for a moment. */
+/** Reads table files synchronously. Opening a file costs twice as much as reading a block, so this class keeps files open for a moment. */
 export class TableFiles {
   /** The total duration of the calls that could wait for the disk, in ms. */
   waitedMs = 0;
