@@ -32,16 +32,9 @@ export class LevelBytes {
 
   /** Exact up to 2^53. Sequence numbers and file numbers are lower. */
   varint(): number {
-    let value = 0;
-    for (let scale = 1; scale <= 2 ** 63; scale *= 128) {
-      const byte = this.byte();
-      value += (byte & 127) * scale;
-      if (byte >= 128) continue;
-      // LevelDB always uses the shortest encoding.
-      if (byte > 0 || scale === 1) return value;
-      break;
-    }
-    throw new Error("corruption: a LevelDB file contains an invalid number");
+    const first = this.byte();
+    // Most numbers have one byte, and V8 inlines only short methods.
+    return first < 128 ? first : this.#restOfVarint(first);
   }
 
   /** Skips `length` bytes, and returns the position of the first one. */
@@ -63,5 +56,18 @@ export class LevelBytes {
   /** A string with its length before it. */
   string(): Uint8Array {
     return this.take(this.varint());
+  }
+
+  #restOfVarint(first: number): number {
+    let value = first & 127;
+    for (let scale = 128; scale <= 2 ** 63; scale *= 128) {
+      const byte = this.byte();
+      value += (byte & 127) * scale;
+      if (byte >= 128) continue;
+      // LevelDB always uses the shortest encoding.
+      if (byte > 0) return value;
+      break;
+    }
+    throw new Error("corruption: a LevelDB file contains an invalid number");
   }
 }

@@ -1,7 +1,13 @@
 import { LevelBytes } from "./level-bytes.ts";
 
+// The kinds of elements, in the two lowest bits of their first byte.
+const LITERAL = 0;
+const COPY_1 = 1;
+/** A literal's first byte has its length minus one. From this number on, it tells how many further bytes have the length. */
+const LONG_LITERAL = 60;
 /** Up to this many bytes, a loop copies faster than a call of a native function. */
-const LOOP_BYTES_MAX = 16;
+const LOOP_BYTES_MAX = 64;
+const WORD_BYTES = 4;
 
 /**
  * The length of a block after decompression.
@@ -25,43 +31,61 @@ export function unsnappy(
   input: Uint8Array,
   output: Uint8Array = new Uint8Array(unsnappyLength(input)),
 ): Uint8Array {
-  const reader = new LevelBytes(input);
-  const length = reader.varint();
+  const elements = new LevelBytes(input);
+  const length = elements.varint();
+  const [source, target] = [viewOf(input), viewOf(output)];
   let filled = 0;
-  while (!reader.isAtEnd) {
-    const tag = reader.byte();
-    filled +=
-      (tag & 3) === 0 ? literal(tag, reader, output, filled) : copy(tag, reader, output, filled);
+  while (!elements.isAtEnd) {
+    const tag = elements.byte();
+    const size = sizeOf(tag, elements);
+    if (filled + size > length) throw malformed();
+    if ((tag & 3) !== LITERAL) repeat(target, filled, offsetOf(tag, elements), size);
+    else if (size > LOOP_BYTES_MAX) output.set(elements.take(size), filled);
+    else copy(source, elements.skip(size), target, filled, size);
+    filled += size;
   }
-  if (filled !== length) throw overrun();
+  if (filled !== length) throw malformed();
   return output;
 }
 
-/** Writes bytes of the input from `to` on, and returns their number. */
-function literal(tag: number, reader: LevelBytes, output: Uint8Array, to: number): number {
-  // Up to 60 bytes the tag contains the length minus one, for more bytes the size of the length field that follows.
+/** The number of bytes that an element produces. */
+function sizeOf(tag: number, fields: LevelBytes): number {
   const code = tag >>> 2;
-  const size = (code < 60 ? code : reader.fixed(code - 59)) + 1;
-  if (to + size > output.length) throw overrun();
-  if (size > LOOP_BYTES_MAX) output.set(reader.take(size), to);
-  else for (let at = 0; at < size; at++) output[to + at] = reader.byte();
-  return size;
+  if ((tag & 3) === COPY_1) return (code & 7) + 4;
+  const isLong = (tag & 3) === LITERAL && code >= LONG_LITERAL;
+  return (isLong ? fields.fixed(code + 1 - LONG_LITERAL) : code) + 1;
 }
 
-/** Repeats earlier bytes of the output from `to` on, and returns their number. Source and target may overlap. */
-function copy(tag: number, reader: LevelBytes, output: Uint8Array, to: number): number {
+/** How far back a copy begins. */
+function offsetOf(tag: number, fields: LevelBytes): number {
   const kind = tag & 3;
-  const size = kind === 1 ? ((tag >>> 2) & 7) + 4 : (tag >>> 2) + 1;
-  const offset = kind === 1 ? ((tag >>> 5) << 8) | reader.byte() : reader.fixed(2 * kind - 2);
-  const from = to - offset;
-  if (offset === 0 || from < 0 || to + size > output.length) throw overrun();
-  if (size > LOOP_BYTES_MAX && offset >= size) output.copyWithin(to, from, from + size);
-  else if (size > LOOP_BYTES_MAX && offset === 1)
-    output.fill(output[from] as number, to, to + size);
-  else for (let at = 0; at < size; at++) output[to + at] = output[from + at] as number;
-  return size;
+  return kind === COPY_1 ? ((tag >>> 5) << 8) | fields.byte() : fields.fixed(2 * kind - 2);
 }
 
-function overrun(): Error {
+/** Repeats the bytes that begin `offset` before `to`. They may overlap the new bytes. */
+function repeat(bytes: DataView, to: number, offset: number, size: number): void {
+  if (offset === 0 || offset > to) throw malformed();
+  if (offset >= WORD_BYTES) return copy(bytes, to - offset, bytes, to, size);
+  // A short pattern also repeats at a multiple of its length, which is far enough for whole words.
+  const distance = WORD_BYTES * offset;
+  const single = Math.min(size, distance);
+  for (let at = to; at < to + single; at++) bytes.setUint8(at, bytes.getUint8(at - offset));
+  copy(bytes, to + single - distance, bytes, to + single, size - single);
+}
+
+/** Copies word by word, in ascending order. */
+function copy(source: DataView, from: number, target: DataView, to: number, size: number): void {
+  let at = 0;
+  for (; at + WORD_BYTES <= size; at += WORD_BYTES) {
+    target.setInt32(to + at, source.getInt32(from + at, true), true);
+  }
+  for (; at < size; at++) target.setUint8(to + at, source.getUint8(from + at));
+}
+
+function viewOf(bytes: Uint8Array): DataView {
+  return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+}
+
+function malformed(): Error {
   return new Error("corruption: a compressed block is malformed");
 }

@@ -1,13 +1,12 @@
+import { BlockIndex, compareKey } from "./block-index.ts";
 import { BLOOM_FILTER_NAME, BloomFilters } from "./level-bloom.ts";
 import { LevelBytes } from "./level-bytes.ts";
-import { KEY_TRAILER_BYTES } from "./level-manifest.ts";
 import {
   type BlockPlace,
   checkBlock,
   entriesEnd,
   FOOTER_BYTES,
   placeIn,
-  RESTART_BYTES,
   readFooter,
   SNAPPY,
   TRAILER_BYTES,
@@ -43,8 +42,7 @@ export class TableIndex {
   readonly bytes: number;
   readonly #files: TableFiles;
   readonly #path: string;
-  /** One entry for each data block, with a key at or above the block's last one. No entry shares bytes with another. */
-  readonly #index: Buffer;
+  readonly #index: BlockIndex;
   readonly #filters: BloomFilters | undefined;
 
   constructor(files: TableFiles, path: string, fileBytes: number) {
@@ -52,16 +50,16 @@ export class TableIndex {
     this.#path = path;
     const footerAt = fileBytes - FOOTER_BYTES;
     const { metaIndex, index } = readFooter(path, this.#read(footerAt, FOOTER_BYTES), footerAt);
-    this.#index = Buffer.from(this.#content(this.#stored(index)));
+    this.#index = new BlockIndex(this.#content(this.#stored(index)));
     const filterPlace = filterPlaceIn(this.#content(this.#stored(metaIndex)));
     const filters = filterPlace && Buffer.from(this.#content(this.#stored(filterPlace)));
     this.#filters = filters && new BloomFilters(filters);
-    this.bytes = this.#index.length + (filters?.length ?? 0);
+    this.bytes = this.#index.bytes + (filters?.length ?? 0);
   }
 
   /** Returns the table's newest version of a row. `hash` is the key's `bloomHash`. */
   find(key: Uint8Array, hash: number): TableRow {
-    const place = this.#placeOf(key);
+    const place = this.#index.placeOf(key);
     if (place === undefined || this.#filters?.mayContain(place.offset, hash) === false) {
       return undefined;
     }
@@ -69,28 +67,6 @@ export class TableIndex {
     const stored = this.#stored(place);
     if (isCompressed(stored) && unsnappyLength(stored) > OWN_BLOCK_BYTES_MAX) return ASK_LEVELDB;
     return findInBlock(this.#content(stored), key);
-  }
-
-  /** The only data block that can have the newest version of a key. */
-  #placeOf(key: Uint8Array): BlockPlace | undefined {
-    const index = this.#index;
-    const restartsAt = entriesEnd(index);
-    let low = 0;
-    let high = index.readUInt32LE(index.length - RESTART_BYTES);
-    let found: LevelBytes | undefined;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      const entry = new LevelBytes(index, index.readUInt32LE(restartsAt + RESTART_BYTES * middle));
-      entry.varint();
-      const keyBytes = entry.varint();
-      entry.varint();
-      if (compareKey(index, entry.skip(keyBytes), keyBytes, key) < 0) low = middle + 1;
-      else {
-        high = middle;
-        found = entry;
-      }
-    }
-    return found && placeIn(found);
   }
 
   /** Returns a block with its trailer. The result is valid until the next call. */
@@ -144,15 +120,4 @@ function findInBlock(block: Uint8Array, key: Uint8Array): TableRow {
     else return ENTRY_KEY[key.length] === DELETION ? null : Buffer.from(entries.take(valueBytes));
   }
   return undefined;
-}
-
-/** Compares the key of an entry, without its trailer, with `key`. */
-function compareKey(bytes: Uint8Array, start: number, keyBytes: number, key: Uint8Array): number {
-  const length = keyBytes - KEY_TRAILER_BYTES;
-  const shared = Math.min(length, key.length);
-  for (let at = 0; at < shared; at++) {
-    const difference = (bytes[start + at] as number) - (key[at] as number);
-    if (difference !== 0) return difference;
-  }
-  return length - key.length;
 }
