@@ -76,7 +76,22 @@ export class FrameReader {
 
   /** @throws ConnectionError for a frame that is too large, and what `take` throws */
   push(chunk: Buffer): void {
-    const bytes = this.#rest.length === 0 ? chunk : Buffer.concat([this.#rest, chunk]);
+    if (this.#rest.length === 0) return this.#split(chunk);
+    // Copies only the bytes that complete the stored frame.
+    const missing = this.#missingBytes() ?? chunk.length;
+    this.#split(Buffer.concat([this.#rest, chunk.subarray(0, missing)]));
+    if (missing < chunk.length) this.push(chunk.subarray(missing));
+  }
+
+  /** `undefined` unless the stored bytes are the header of a frame and a part of its payload. */
+  #missingBytes(): number | undefined {
+    const rest = this.#rest;
+    if (rest.length < FRAME_HEADER_BYTES) return undefined;
+    const missing = FRAME_HEADER_BYTES + rest.readUIntBE(0, 3) - rest.length;
+    return missing > 0 ? missing : undefined;
+  }
+
+  #split(bytes: Buffer): void {
     let at = 0;
     while (bytes.length - at >= FRAME_HEADER_BYTES && !this.isPaused) {
       const length = bytes.readUIntBE(at, 3);

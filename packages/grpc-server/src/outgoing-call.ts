@@ -2,17 +2,12 @@ import { status } from "@grpc/grpc-js";
 import type { CallStatus } from "./calls.ts";
 import type { HeaderField } from "./header-blocks.ts";
 import { MessageReader } from "./message-reader.ts";
+import type { UnsentRequest } from "./unsent-request.ts";
 
 export interface CallEvents<Response> {
   received(response: Response): void;
   /** Called once. */
   ended(end: CallStatus): void;
-}
-
-/** A request with its prefix, or the part of it that is not sent yet. */
-export interface UnsentRequest {
-  bytes: Buffer;
-  readonly taken: (() => void) | undefined;
 }
 
 /** The state of one call of an {@link import("./outgoing-connection.ts").OutgoingConnection}. */
@@ -38,7 +33,7 @@ export class OutgoingCall {
 
   /** The size of the next request to send; 0 if there is none. */
   get nextBytes(): number {
-    return this.unsent[0]?.bytes.length ?? 0;
+    return this.unsent[0]?.length ?? 0;
   }
 
   /** Takes the status from the headers or trailers of the response, if they have one. */

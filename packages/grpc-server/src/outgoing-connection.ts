@@ -14,8 +14,6 @@ import {
   encodeFrame,
   encodeHeaderFrames,
   encodeNumberFrame,
-  FRAME_BYTES_MAX,
-  FRAME_HEADER_BYTES,
   FRAME_SIZE_ERROR,
   type Frame,
   FrameReader,
@@ -32,14 +30,13 @@ import {
   WINDOW_BYTES_MAX,
   WINDOW_UPDATE,
   withoutPadding,
-  writeFrameHeader,
 } from "./frames.ts";
-import { encodeMessage } from "./grpc-stream.ts";
 import { encodeHeaders, HeaderBlockError } from "./header-blocks.ts";
 import { HeaderFrames, type StreamHeaders } from "./header-frames.ts";
 import { MessageError } from "./message-reader.ts";
 import { type CallEvents, OutgoingCall } from "./outgoing-call.ts";
 import { encodeClientSettings, readStreamWindow, SETTINGS_ACK } from "./settings.ts";
+import { UnsentRequest } from "./unsent-request.ts";
 
 export interface OutgoingOptions {
   /** The server's `host:port`. */
@@ -111,8 +108,11 @@ export class OutgoingConnection {
     return this.#isDraining || this.#reason !== undefined;
   }
 
-  /** Opens a call of the method `/package.Service/Method`. Its callbacks run only after this method has returned. */
-  call(path: string, events: CallEvents<Buffer>): OpenCall<Buffer> {
+  /**
+   * Opens a call of the method `/package.Service/Method`. Its callbacks run only after this method has returned. A request may
+   * consist of parts, which the connection joins. Its bytes must not change until it is taken.
+   */
+  call(path: string, events: CallEvents<Buffer>): OpenCall<Uint8Array | readonly Uint8Array[]> {
     const call = new OutgoingCall(this.#nextStreamId, events, this.#options.messageBytesMax);
     if (this.isClosed) {
       const details = this.#reason ?? "the server is closing the connection";
@@ -121,7 +121,9 @@ export class OutgoingConnection {
     return {
       write: (request, taken) => {
         if (!this.#calls.has(call.id) || call.requests !== "open") return;
-        call.unsent.push({ bytes: encodeMessage(request), taken });
+        call.unsent.push(
+          new UnsentRequest(request instanceof Uint8Array ? [request] : request, taken),
+        );
         this.#send(call);
       },
       end: () => {
@@ -164,19 +166,17 @@ export class OutgoingConnection {
   /** Sends as much of a call's requests as the server's windows allow. */
   #send(call: OutgoingCall): void {
     for (let next = call.unsent[0]; next !== undefined; next = call.unsent[0]) {
-      const { bytes, taken } = next;
-      const length = Math.min(bytes.length, this.#window, this.#streamWindow + call.credit);
+      const length = Math.min(next.length, this.#window, this.#streamWindow + call.credit);
       if (length <= 0) return;
       this.#window -= length;
       call.credit -= length;
-      const frames = encodeData(call.id, bytes, length);
-      if (length < bytes.length) {
-        next.bytes = bytes.subarray(length);
+      const frames = next.takeFrames(call.id, length);
+      if (next.length > 0) {
         this.#write(frames);
         return;
       }
       call.unsent.shift();
-      this.#write(frames, taken);
+      this.#write(frames, next.taken);
     }
     if (call.requests !== "ending") return;
     call.requests = "ended";
@@ -331,17 +331,4 @@ export class OutgoingConnection {
     const end = { code: status.UNAVAILABLE, details: this.#reason };
     for (const call of this.#calls.values()) this.#end(call, end);
   }
-}
-
-/** Encodes the first `length` bytes of `data` as DATA frames. */
-function encodeData(streamId: number, data: Buffer, length: number): Buffer {
-  const frames = Buffer.allocUnsafe(
-    length + FRAME_HEADER_BYTES * Math.ceil(length / FRAME_BYTES_MAX),
-  );
-  for (let from = 0, at = 0; from < length; from += FRAME_BYTES_MAX) {
-    const part = Math.min(FRAME_BYTES_MAX, length - from);
-    at = writeFrameHeader(frames, at, { type: DATA, flags: 0, streamId, length: part });
-    at += data.copy(frames, at, from, from + part);
-  }
-  return frames;
 }

@@ -107,6 +107,7 @@ export {
   MalformedPeerDataError,
   memberIdAt,
   packPeerData,
+  packVersionedPeerData,
   textAt,
   unpackPeerData,
 } from "./peer/message-pack.ts";

@@ -9,7 +9,7 @@ import {
   flagAt,
   MalformedPeerDataError,
   memberIdAt,
-  packPeerData,
+  packVersionedPeerData,
   unpackPeerData,
 } from "@holdfast/protocol";
 import { ENTRY_OVERHEAD_BYTES, entryBytes } from "@holdfast/raft";
@@ -67,11 +67,8 @@ export interface PeerFrame {
 
 /** Encodes a frame: a version byte, then MessagePack of `[groupId, [message, …]]` (docs/formats/peer-messages.md). */
 export function encodePeerFrame(frame: PeerFrame): Uint8Array {
-  const packed = packPeerData([frame.groupId, frame.messages.map(fieldsOfMessage)]);
-  const bytes = new Uint8Array(1 + packed.length);
-  bytes[0] = PEER_FORMAT_VERSION;
-  bytes.set(packed, 1);
-  return bytes;
+  const fields = [frame.groupId, frame.messages.map(fieldsOfMessage)];
+  return packVersionedPeerData(PEER_FORMAT_VERSION, fields);
 }
 
 /**

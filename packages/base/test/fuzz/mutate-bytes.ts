@@ -75,7 +75,8 @@ export function mutateBytes(random: Random, examples: readonly Uint8Array[]): Ui
 
 /** Replaces the bytes from `at` on without changing the length. */
 function overwrite(bytes: Uint8Array, at: number, others: readonly number[]): Uint8Array {
-  const changed = bytes.slice();
+  // The `slice` of a Buffer would not be a copy.
+  const changed = Uint8Array.from(bytes);
   changed.set(others.slice(0, bytes.length - at), at);
   return changed;
 }

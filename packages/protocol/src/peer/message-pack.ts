@@ -5,7 +5,7 @@ import {
   type MemberId,
   messageOf,
 } from "@holdfast/base";
-import { Packr } from "msgpackr";
+import { Packr, RESERVE_START_SPACE } from "msgpackr";
 
 // Without msgpackr's record extension, so that other implementations can read the bytes and
 // messages are independent.
@@ -14,6 +14,13 @@ const packr = new Packr({ useRecords: false, copyBuffers: false, encodeUndefined
 /** Encodes data for peers: arrays of numbers, strings, booleans and bytes. `undefined` becomes null. */
 export function packPeerData(value: readonly unknown[]): Uint8Array {
   return packr.pack(value);
+}
+
+/** Like {@link packPeerData}, with a version byte before the data. The result is a view of a buffer that may be much larger. */
+export function packVersionedPeerData(version: number, value: readonly unknown[]): Uint8Array {
+  const bytes = packr.pack(value, RESERVE_START_SPACE | 1);
+  bytes[0] = version;
+  return bytes;
 }
 
 /**

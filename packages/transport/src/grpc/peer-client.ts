@@ -11,6 +11,7 @@ import {
 import { parsePeerAddress } from "../peer-address.ts";
 import type { PeerLimits } from "../peer-limits.ts";
 import {
+  encodeWireFrame,
   PEER_SERVICE,
   type WireFrame,
   type WireIdentity,
@@ -75,7 +76,7 @@ export class PeerClient {
   }
 
   exchange(events: CallEvents<WireFrame>): OpenCall<WireFrame> {
-    return this.#open("Exchange", events);
+    return this.#open("Exchange", events, encodeWireFrame);
   }
 
   /** Closes the connection, which ends all calls. */
@@ -111,6 +112,7 @@ export class PeerClient {
   #open<Request extends object, Response extends object>(
     method: string,
     { received, ended }: CallEvents<Response>,
+    encode?: (request: Request) => readonly Uint8Array[],
   ): OpenCall<Request> {
     const definition = PEER_SERVICE[method] as MethodDefinition<Request, Response>;
     const decode = (message: Buffer): void => {
@@ -124,8 +126,9 @@ export class PeerClient {
       received(response);
     };
     const call = this.#connection.call(definition.path, { received: decode, ended });
+    const serialize = encode ?? definition.requestSerialize;
     return {
-      write: (request, taken) => call.write(definition.requestSerialize(request), taken),
+      write: (request, taken) => call.write(serialize(request), taken),
       end: call.end,
       cancel: call.cancel,
     };

@@ -1,4 +1,4 @@
-import type { Clock, Logger } from "@holdfast/base";
+import type { Clock, Logger, MemberId } from "@holdfast/base";
 import type { PeerEvents, PeerIdentity, PeerMessage } from "@holdfast/replica";
 import { isAddressed, refusalOfCaller, wantsAnswer } from "../handshake.ts";
 import { decodeIdentity } from "./identity-codec.ts";
@@ -23,6 +23,8 @@ const REFUSALS_KEPT_MAX = 64;
 export class PeerReceiver {
   readonly #parts: PeerReceiverParts;
   readonly #links: PeerLinks;
+  /** It never changes once it is known, and building the identity for each frame would take long. */
+  #ownId: MemberId | undefined;
   #misaddressedLogAt = 0;
   #misaddressed = 0;
   readonly #refusalLogAt = new Map<string, number>();
@@ -43,7 +45,8 @@ export class PeerReceiver {
   received(caller: PeerIdentity, messages: readonly PeerMessage[], bytes: number): void {
     if (this.#links.isClosed) return;
     this.#links.get(caller.memberId)?.countReceived(bytes);
-    const own = this.#parts.identity().memberId;
+    this.#ownId ??= this.#parts.identity().memberId;
+    const own = this.#ownId;
     const mine = messages.filter((message) => isAddressed(message, caller.memberId, own));
     if (mine.length < messages.length) this.#logMisaddressed(caller, messages.length - mine.length);
     if (mine.some(wantsAnswer)) this.#links.addUnknownPeer(caller);

@@ -1,10 +1,40 @@
-import type { ServiceDefinition } from "@grpc/grpc-js";
+import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
 import { PEER_DEFINITION } from "@holdfast/protocol";
 
+const GENERATED = PEER_DEFINITION["holdfast.v1.Peer"] as ServiceDefinition;
+const EXCHANGE = GENERATED["Exchange"] as MethodDefinition<WireFrame, WireFrame>;
+/** The key of the field `messages` in protobuf's encoding: number 2, followed by a length. */
+const MESSAGES_KEY = (2 << 3) | 2;
+
 /** The methods of the `Peer` service. */
-export const PEER_SERVICE: ServiceDefinition = PEER_DEFINITION[
-  "holdfast.v1.Peer"
-] as ServiceDefinition;
+export const PEER_SERVICE: ServiceDefinition = {
+  ...GENERATED,
+  Exchange: { ...EXCHANGE, requestDeserialize: decodeWireFrame },
+};
+
+/** Encodes a frame in parts. The generated code would copy the messages. */
+export function encodeWireFrame(frame: WireFrame): readonly Uint8Array[] {
+  const { messages } = frame;
+  if (messages === undefined || messages === null) return [EXCHANGE.requestSerialize(frame)];
+  const head = [MESSAGES_KEY];
+  let length = messages.length;
+  for (; length >= 0x80; length >>>= 7) head.push((length & 0x7f) | 0x80);
+  head.push(length);
+  return [new Uint8Array(head), messages];
+}
+
+/** Decodes a frame that has only `messages`, as nearly all have, without the generated code. */
+function decodeWireFrame(bytes: Buffer): WireFrame {
+  let length = 0;
+  for (let at = 1; bytes[0] === MESSAGES_KEY && at <= 4 && at < bytes.length; at++) {
+    const byte = bytes[at] as number;
+    length |= (byte & 0x7f) << (7 * (at - 1));
+    if (byte >= 0x80) continue;
+    if (at + 1 + length === bytes.length) return { messages: bytes.subarray(at + 1) };
+    break;
+  }
+  return EXCHANGE.requestDeserialize(bytes);
+}
 
 /** `PeerIdentity` of `peer.proto`, with 64-bit numbers as decimal strings. */
 export interface WireIdentity {
