@@ -1,5 +1,6 @@
 import { status } from "@grpc/grpc-js";
 import { firstKey, type RequestMeter, type RequestTimes } from "@holdfast/service";
+import { DurationCounts } from "../telemetry/duration-counts.ts";
 import { requestedOperation } from "./requested-keys.ts";
 
 export type MethodType = "unary" | "server_stream" | "bidi_stream";
@@ -13,9 +14,7 @@ export interface MethodName {
 
 const CODES = 17;
 /** Upper bounds of the duration histogram, seconds, as in gRPC's metrics for Go. */
-export const CALL_BUCKETS: readonly number[] = [
-  0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10,
-];
+const CALL_BUCKETS: readonly number[] = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 
 /** Methods that wait for other clients. Their calls are not measured as requests. */
 const WAITING: ReadonlySet<string> = new Set(["Lock", "Campaign"]);
@@ -35,12 +34,11 @@ export interface MeasuredCall extends RequestTimes {
 /** Counts the calls of one method, for metrics and for the drain. */
 export class MethodCalls {
   readonly name: MethodName;
+  /** The durations of the calls that were passed to {@link ended}. */
+  readonly durations: DurationCounts = new DurationCounts(CALL_BUCKETS);
   #inFlight = 0;
   #streamedMessages = 0;
   readonly #handled = new Float64Array(CODES);
-  /** The number of calls in each bucket; the last one has those above all bounds. */
-  readonly #durations = new Float64Array(CALL_BUCKETS.length + 1);
-  #seconds = 0;
   readonly #kind: "read" | "write" | undefined;
   readonly #meter: RequestMeter | undefined;
   readonly #ended: () => void;
@@ -70,11 +68,6 @@ export class MethodCalls {
     return this.name.type === "bidi_stream" ? this.#streamedMessages : this.startedCalls;
   }
 
-  /** The durations of the calls that were passed to {@link ended}: by bucket, and their sum in seconds. */
-  get durations(): { readonly counts: Float64Array; readonly seconds: number } {
-    return { counts: this.#durations, seconds: this.#seconds };
-  }
-
   /** Counts a new call. Returns its start time, for {@link ended}. */
   started(): number {
     this.#inFlight += 1;
@@ -93,7 +86,7 @@ export class MethodCalls {
   ended(code: status, call?: MeasuredCall, failure?: string): void {
     this.#inFlight -= 1;
     if (call !== undefined) {
-      this.#measure((performance.now() - call.since) / 1000);
+      this.durations.add((performance.now() - call.since) / 1000);
       this.#meter?.ended(call, this.#kind, 1, failure, () => this.#describe(call));
     }
     const known = code >= 0 && code < CODES ? code : status.UNKNOWN;
@@ -105,13 +98,6 @@ export class MethodCalls {
     const method = `${this.name.service}/${this.name.method}`;
     const operation = requestedOperation(`/${method}`, request);
     return { method, keyOf: () => operation && firstKey(operation) };
-  }
-
-  #measure(seconds: number): void {
-    const found = CALL_BUCKETS.findIndex((bound) => seconds <= bound);
-    const bucket = found < 0 ? CALL_BUCKETS.length : found;
-    this.#durations[bucket] = (this.#durations[bucket] ?? 0) + 1;
-    this.#seconds += seconds;
   }
 }
 

@@ -10,18 +10,12 @@ import {
 } from "@holdfast/service";
 import type { DiskSpaceStatus } from "@holdfast/storage";
 import type { PeerStats } from "@holdfast/transport";
-import {
-  Counter,
-  collectDefaultMetrics,
-  Gauge,
-  Histogram,
-  type Metric,
-  Registry,
-} from "prom-client";
+import { Counter, collectDefaultMetrics, Gauge, type Metric, Registry } from "prom-client";
 import type { AuditLog } from "../audit/audit-log.ts";
 import type { ContinuousBackup } from "../backup/continuous-backup.ts";
 import type { NodeCertificates } from "../node-certificates.ts";
-import { CALL_BUCKETS, type CallLedger, type MethodCalls } from "../requests/call-ledger.ts";
+import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
+import { DurationCounts } from "./duration-counts.ts";
 import type { EventLoopDelay } from "./event-loop-delay.ts";
 import { PeerMetrics } from "./peer-metrics.ts";
 import { SnapshotMetrics } from "./snapshot-metrics.ts";
@@ -67,8 +61,8 @@ const DISK_BUCKETS = Array.from({ length: 14 }, (_, power) => 0.001 * 2 ** power
 export class NodeMetrics {
   readonly #registry = new Registry();
   readonly #leaderChanges: Counter;
-  readonly #walFsync: Histogram;
-  readonly #stateCommit: Histogram;
+  readonly #walFsync: DurationCounts;
+  readonly #stateCommit: DurationCounts;
   readonly #slowApplies: Counter;
   readonly #healthChecks: { readonly good: Counter; readonly bad: Counter };
   readonly snapshots: SnapshotMetrics;
@@ -161,11 +155,11 @@ export class NodeMetrics {
   }
 
   noteWalWrite(seconds: number): void {
-    this.#walFsync.observe(seconds);
+    this.#walFsync.add(seconds);
   }
 
   noteStateCommit(seconds: number): void {
-    this.#stateCommit.observe(seconds);
+    this.#stateCommit.add(seconds);
   }
 
   noteSlowApply(): void {
@@ -342,7 +336,8 @@ export class NodeMetrics {
     this.#histograms(OPERATION_DURATIONS, "Duration of operations of all clients.", () =>
       (["read", "write"] as const).flatMap((kind) => {
         const { buckets, seconds } = meter[`${kind}s`];
-        return histogramValues(OPERATION_DURATIONS, { kind }, DURATION_BUCKETS, buckets, seconds);
+        const durations = { bounds: DURATION_BUCKETS, counts: buckets, seconds };
+        return histogramValues(OPERATION_DURATIONS, { kind }, durations);
       }),
     );
     this.#total(
@@ -446,7 +441,7 @@ export class NodeMetrics {
     );
   }
 
-  /** Adds histograms that are counted elsewhere, because one of prom-client would build a key from the labels for each call. */
+  /** Adds histograms that are counted elsewhere. */
   #histograms(name: string, help: string, read: () => readonly HistogramValue[]): void {
     const get = async () => ({ name, help, type: "histogram", aggregator: "sum", values: read() });
     this.#registry.registerMetric({ name, get } as unknown as Metric);
@@ -489,8 +484,10 @@ export class NodeMetrics {
     return new Counter({ name, help, registers: [this.#registry] });
   }
 
-  #seconds(name: string, help: string): Histogram {
-    return new Histogram({ name, help, buckets: DISK_BUCKETS, registers: [this.#registry] });
+  #seconds(name: string, help: string): DurationCounts {
+    const durations = new DurationCounts(DISK_BUCKETS);
+    this.#histograms(name, help, () => histogramValues(name, {}, durations));
+    return durations;
   }
 }
 
@@ -523,16 +520,13 @@ function durationsOfCalls({ name, durations }: MethodCalls): readonly HistogramV
     grpc_service: name.service,
     grpc_method: name.method,
   };
-  const { counts, seconds } = durations;
-  return histogramValues(CALL_DURATIONS, labels, CALL_BUCKETS, counts, seconds);
+  return histogramValues(CALL_DURATIONS, labels, durations);
 }
 
 function histogramValues(
   name: string,
   labels: Readonly<Record<string, string>>,
-  bounds: readonly number[],
-  counts: Float64Array,
-  seconds: number,
+  { bounds, counts, seconds }: Omit<DurationCounts, "add">,
 ): readonly HistogramValue[] {
   let count = 0;
   const buckets = [...counts].map((inBucket, at) => {
