@@ -1,4 +1,4 @@
-import { EARLY_COMMIT_LEVEL, type MemberId, type Millis } from "@holdfast/base";
+import { EARLY_COMMIT_LEVEL, type MemberId } from "@holdfast/base";
 import { followLeader } from "./follower/append.ts";
 import type { LeaderRole } from "./leader/leader-role.ts";
 import type { PeerProgress } from "./progress/peer-progress.ts";
@@ -7,11 +7,12 @@ import { knownLeader, type RaftState } from "./raft-state.ts";
 import type { LeaderDurable } from "./types/message.ts";
 
 /**
- * Reads wait until announced entries are committed. If that takes longer than this, in ms, the disks of the followers are slow,
- * and the leader announces nothing for `ANNOUNCE_PAUSE_MS`.
+ * Reads wait until announced entries are committed. If the commit follows the leader's write later than this, in ms, the
+ * followers are slow, and the leader stops announcing entries.
  */
 const SLOW_COMMIT_MS = 50;
-const ANNOUNCE_PAUSE_MS = 60_000;
+/** The leader announces entries again after this many faster commits in a row. */
+export const FAST_COMMITS_MIN = 64;
 
 /**
  * Tells a follower what this leader has on disk if the two form a quorum: the follower commits as soon as its own disk has
@@ -26,9 +27,9 @@ export function announceDurable(state: RaftState, role: LeaderRole, peer: PeerPr
   const { effective } = memberships;
   if ((effective.clusterVersion ?? 0) < EARLY_COMMIT_LEVEL) return;
   if (!areQuorum(effective, [from, peer.id])) return;
+  if (index > log.commit) role.measuredCommit ??= { index, since: state.now };
   measureCommits(state, role);
-  if (state.now < role.announcesFrom) return;
-  role.announcedAt ??= state.now;
+  if (role.missingFastCommits > 0) return;
   outbox.messages.push({ kind: "leader-durable", from, to: peer.id, term, index });
   peer.sentCommit = index;
   role.announcedDurable = Math.max(role.announcedDurable, index);
@@ -36,9 +37,13 @@ export function announceDurable(state: RaftState, role: LeaderRole, peer: PeerPr
 
 /** Call this also when the commit index has increased. */
 export function measureCommits({ now, log }: RaftState, role: LeaderRole): void {
-  const waitedMs: Millis = role.announcedAt === undefined ? 0 : now - role.announcedAt;
-  if (waitedMs > SLOW_COMMIT_MS) role.announcesFrom = now + ANNOUNCE_PAUSE_MS;
-  if (log.commit >= role.announcedDurable) role.announcedAt = undefined;
+  const { measuredCommit: measured } = role;
+  if (measured === undefined) return;
+  const isSlow = now - measured.since > SLOW_COMMIT_MS;
+  if (isSlow) role.missingFastCommits = FAST_COMMITS_MIN;
+  if (log.commit < measured.index) return;
+  role.measuredCommit = undefined;
+  if (!isSlow && role.missingFastCommits > 0) role.missingFastCommits--;
 }
 
 /** The caller has checked that the message has this member's term. */

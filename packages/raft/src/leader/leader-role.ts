@@ -15,10 +15,10 @@ export interface LeaderRole {
   readonly noopIndex: LogIndex;
   /** The highest index in a `leader-durable` message: followers may have committed up to here. */
   announcedDurable: LogIndex;
-  /** When the oldest announcement was sent whose entries are not committed yet. */
-  announcedAt: Millis | undefined;
-  /** The leader announces nothing before this time. */
-  announcesFrom: Millis;
+  /** An entry that is not committed yet, and since when the leader could announce it. */
+  measuredCommit: { readonly index: LogIndex; readonly since: Millis } | undefined;
+  /** The leader announces nothing until this many further commits were fast. */
+  missingFastCommits: number;
   /** Proposals of this leadership that are not committed yet, or not durable on this member. */
   readonly uncommitted: UncommittedQuota;
   nextHeartbeatAt: number;

@@ -1,0 +1,53 @@
+import { expect, test } from "vitest";
+import { FAST_COMMITS_MIN } from "../../src/early-commit.ts";
+import { newCommandRunner } from "../scenarios/commands.ts";
+
+/** Returns a function that commits an entry `waitMs` after the leader's write, and tells whether the leader announced it. */
+function committer(): (waitMs: number) => boolean {
+  const run = newCommandRunner();
+  run("cluster n1 n2 n3 version=10");
+  run("elect n1");
+  let entries = 0;
+  return (waitMs) => {
+    const sent = run(`propose n1 x${entries++}`);
+    run(`wait ${waitMs}`);
+    run("settle");
+    return sent.some((line) => line.includes("leader-durable"));
+  };
+}
+
+function countAnnounced(commit: (waitMs: number) => boolean, entries: number): number {
+  return Array.from({ length: entries }, () => commit(1)).filter(Boolean).length;
+}
+
+test("after one slow commit, the leader announces its entries again when commits are fast", () => {
+  const commit = committer();
+  expect([commit(50), commit(51)]).toEqual([true, true]);
+
+  expect(countAnnounced(commit, FAST_COMMITS_MIN)).toBe(0);
+  expect(countAnnounced(commit, 3)).toBe(3);
+});
+
+test("a slow commit during the pause starts the count again", () => {
+  const commit = committer();
+  commit(51);
+  countAnnounced(commit, FAST_COMMITS_MIN - 1);
+  commit(51);
+
+  expect(countAnnounced(commit, FAST_COMMITS_MIN + 1)).toBe(1);
+});
+
+test("the leader announces nothing for as long as its followers are slow", () => {
+  const commit = committer();
+
+  expect(Array.from({ length: 1_000 }, () => commit(100)).filter(Boolean)).toHaveLength(1);
+});
+
+test("entries that only the second follower lacks do not end the pause", () => {
+  const run = newCommandRunner();
+  for (const command of ["cluster n1 n2 n3 version=10", "elect n1", "stall n3"]) run(command);
+  for (const command of ["propose n1 slow", "wait 51", "settle"]) run(command);
+  for (let step = 0; step < 2 * FAST_COMMITS_MIN; step++) run("tick n1");
+
+  expect(run("propose n1 next").join("\n")).not.toContain("leader-durable");
+});
