@@ -23,10 +23,14 @@ test("each reader sees the last write at or below its sequence, for small values
       const seen = new Map([[FIRST_SEQUENCE - 1, new Map(model)]]);
       readers.open(FIRST_SEQUENCE - 1);
       let sequence = FIRST_SEQUENCE;
+      let published = new Map(model);
       for (const [at, { key, length, after }] of writes.entries()) {
         const value = length === undefined ? undefined : Buffer.alloc(length, at);
         rows.set(rowKeyOf(key), value, { sequence, readers });
         model.set(key, value ?? null);
+        const visible = KEYS.map((one) => hex(rows.at(rowKeyOf(one), sequence - 1)));
+        expect(visible).toEqual(KEYS.map((one) => hex(published.get(one))));
+        if (after !== "nothing") published = new Map(model);
         if (after === "publish and read") {
           readers.open(sequence);
           seen.set(sequence, new Map(model));
@@ -42,6 +46,32 @@ test("each reader sees the last write at or below its sequence, for small values
       expect(newest).toEqual([...model].map(([key, value]) => [key, hex(value)]));
     }),
   );
+});
+
+test.each([300, 3_000])("rows of %i bytes that change often need one version each", (bytes) => {
+  const rows = new GenerationRows(new ChunkPool());
+  const readers = new OpenSequences();
+  const writeAll = (round: number): number => {
+    for (let at = 0; at < 1_000; at++) {
+      const sequence = 1 + 100 * round + Math.floor(at / 10);
+      rows.set(rowKeyOf(`key ${at}`), new Uint8Array(bytes), { sequence, readers });
+    }
+    return rows.bytes;
+  };
+
+  const [first = 0, ...later] = [0, 1, 2, 3].map(writeAll);
+
+  expect(Math.max(...later)).toBeLessThan(1.02 * first);
+});
+
+test("a scan finds a key whose first record was used for another one", () => {
+  const rows = new GenerationRows(new ChunkPool());
+  const readers = new OpenSequences();
+  for (const [at, key] of [..."aab"].entries()) {
+    rows.set(rowKeyOf(key), undefined, { sequence: at + 1, readers });
+  }
+
+  expect(rows.cursor({ from: "", to: "z", reverse: false }).key).toBe("a");
 });
 
 function hex(value: Uint8Array | null | undefined): string | null | undefined {

@@ -19,6 +19,9 @@ const UNSORTED_KEYS_MAX = 4_096;
 /** A scan sorts this many keys outside of its range, so that later scans find fewer unsorted ones. */
 const SORTED_AHEAD = 1_024;
 
+/** A write frees at most this many versions, so that it stays short after a large entry. It replaces at most one. */
+const FREED_PER_WRITE = 2;
+
 /** The memory of a row in addition to its records: its entries in the index and in the sorted keys. */
 const ROW_BYTES = 92;
 
@@ -33,8 +36,8 @@ const ROW = 2;
 /**
  * The rows of one generation, with several versions. A reader at sequence s sees the last write at or below s.
  *
- * Each version is a record of a {@link RowTable}. A write overwrites a version that no reader needs, so a row that changes often
- * does not fill the memory.
+ * Each version is a record of a {@link RowTable}. Writes use the records of versions that no reader needs, so rows that change
+ * often do not fill the memory, and their records are still in the processor's caches.
  */
 export class GenerationRows {
   readonly #table: RowTable;
@@ -44,7 +47,11 @@ export class GenerationRows {
   readonly #large = new Map<RecordId, Uint8Array>();
   #largeBytes = 0;
   readonly #sorted = new SortedKeys();
-  #unsorted: RecordId[] = [];
+  /** Rows by their numbers. */
+  #unsorted: number[] = [];
+  /** Versions that have replaced another one, in the order of their writes. Those before `#checked` are done. */
+  #replacing: RecordId[] = [];
+  #checked = 0;
   /** The sequence before that of the first write. */
   #base = 0;
 
@@ -77,13 +84,12 @@ export class GenerationRows {
   set(key: RowKey, value: Uint8Array | undefined, write: RowWrite): void {
     const table = this.#table;
     if (this.#records.length === 0) this.#base = write.sequence - 1;
-    const newest = table.find(key);
-    const isNew = newest === NO_RECORD;
-    const row = isNew ? this.#records.length : table.field(newest, ROW);
-    const unused = isNew ? NO_RECORD : this.#takeUnused(newest, write);
-    const previous = !isNew && unused === newest ? table.field(newest, PREVIOUS) : newest;
+    this.#freeReplaced(write);
+    const previous = table.find(key);
+    const isNew = previous === NO_RECORD;
+    const row = isNew ? this.#records.length : table.field(previous, ROW);
     const isLarge = value !== undefined && value.length > COPIED_BYTES_MAX;
-    const record = table.add(key, isLarge ? undefined : value, unused);
+    const record = table.add(key, isLarge ? undefined : value);
     table.setField(record, SEQUENCE, write.sequence - this.#base);
     table.setField(record, PREVIOUS, previous);
     table.setField(record, ROW, row);
@@ -92,8 +98,8 @@ export class GenerationRows {
       this.#large.set(record, value);
       this.#largeBytes += value.length;
     }
-    if (!isNew) return;
-    if (this.#unsorted.length < UNSORTED_KEYS_MAX) this.#unsorted.push(record);
+    if (!isNew) this.#replacing.push(record);
+    else if (this.#unsorted.length < UNSORTED_KEYS_MAX) this.#unsorted.push(row);
     else this.#sorted.add(table.key(record));
   }
 
@@ -105,13 +111,14 @@ export class GenerationRows {
   /** Iterates over the keys in `[from, to)`. A write invalidates the cursor, and so does another call of this method. */
   cursor(range: Parameters<SortedKeys["cursor"]>[0]): KeyCursor {
     const table = this.#table;
-    const unsorted: RecordId[] = [];
+    const unsorted: number[] = [];
     let ahead = SORTED_AHEAD;
-    for (const record of this.#unsorted) {
+    for (const row of this.#unsorted) {
+      const record = this.#records[row] as RecordId;
       const isDue =
         ahead-- > 0 || (table.isBelow(record, range.to) && !table.isBelow(record, range.from));
       if (isDue) this.#sorted.add(table.key(record));
-      else unsorted.push(record);
+      else unsorted.push(row);
     }
     this.#unsorted = unsorted;
     return this.#sorted.cursor(range);
@@ -129,23 +136,25 @@ export class GenerationRows {
     return this.#base + this.#table.field(record, SEQUENCE);
   }
 
-  /**
-   * Returns the version of a row that no reader needs after the next write, or {@link NO_RECORD}. Readers see `newest` until
-   * that write is published, unless both have the same sequence.
-   */
-  #takeUnused(newest: RecordId, { sequence, readers }: RowWrite): RecordId {
+  /** Readers see a replaced version until the next one is published. One that an open view needs then stays until the release. */
+  #freeReplaced({ sequence, readers }: RowWrite): void {
     const table = this.#table;
-    let unused = newest;
-    if (this.#sequenceOf(newest) !== sequence) {
-      unused = table.field(newest, PREVIOUS);
-      if (unused === NO_RECORD) return NO_RECORD;
-      if (readers.readsBetween(this.#sequenceOf(unused), this.#sequenceOf(newest)))
-        return NO_RECORD;
-      table.setField(newest, PREVIOUS, table.field(unused, PREVIOUS));
+    const end = Math.min(this.#checked + FREED_PER_WRITE, this.#replacing.length);
+    for (; this.#checked < end; this.#checked++) {
+      const newer = this.#replacing[this.#checked] as RecordId;
+      if (this.#sequenceOf(newer) >= sequence) break;
+      const older = table.field(newer, PREVIOUS);
+      if (readers.readsBetween(this.#sequenceOf(older), this.#sequenceOf(newer))) continue;
+      table.setField(newer, PREVIOUS, table.field(older, PREVIOUS));
+      if (table.isWithoutValue(older)) {
+        this.#largeBytes -= this.#large.get(older)?.length ?? 0;
+        this.#large.delete(older);
+      }
+      table.free(older);
     }
-    this.#largeBytes -= this.#large.get(unused)?.length ?? 0;
-    this.#large.delete(unused);
-    return unused;
+    if (2 * this.#checked <= this.#replacing.length) return;
+    this.#replacing = this.#replacing.slice(this.#checked);
+    this.#checked = 0;
   }
 }
 

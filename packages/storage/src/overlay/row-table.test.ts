@@ -86,14 +86,21 @@ test("a new table uses the memory of a released one, up to the limit of the pool
   expect(4 * CHUNK_WORDS * reused.length).toBe(FREE_CHUNKS_BYTES_MAX);
 });
 
-test("overwrites an unused record only if the value fits", () => {
+test("rows of about the same size use the free records, each once", () => {
   const table = new RowTable(new ChunkPool());
-  const first = table.add(KEY.set("a"), new Uint8Array(100));
-  const neighbour = table.add(KEY.set("b"), Uint8Array.of(1));
+  const add = (key: string, bytes: number): number =>
+    table.add(KEY.set(key), new Uint8Array(bytes).fill(bytes));
+  const hidden = [add("a", 100), add("a", 100)];
+  add("a", 100);
+  for (const record of hidden) table.free(record);
 
-  expect(table.add(KEY.set("a"), new Uint8Array(164).fill(7), first)).toBe(first);
-  expect(table.add(KEY.set("a"), new Uint8Array(165).fill(8), first)).not.toBe(first);
+  const others = [add("b", 96), add("c", 161)];
+  const reused = [add("d", 160), add("e", 97)];
+  others.push(add("f", 100));
 
-  expect(table.value(table.find(KEY.set("a")))).toEqual(new Uint8Array(165).fill(8));
-  expect(table.find(KEY.set("b"))).toBe(neighbour);
+  expect(reused).toEqual(hidden.toReversed());
+  expect(others.filter((record) => hidden.includes(record))).toEqual([]);
+  expect([..."abcdef"].map((key) => table.value(table.find(KEY.set(key))))).toEqual(
+    [100, 96, 161, 160, 97, 100].map((bytes) => new Uint8Array(bytes).fill(bytes)),
+  );
 });

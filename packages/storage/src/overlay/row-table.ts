@@ -14,8 +14,8 @@ const HASH = 0;
 const KEY_LENGTH = 1;
 /** -1 for a record without a value. */
 const VALUE_LENGTH = 2;
-/** The number of words for the value. */
-const VALUE_ROOM = 3;
+/** The number of words of the record. */
+const SIZE = 3;
 const FIELDS = 4;
 const HEADER_WORDS = 7;
 
@@ -26,8 +26,10 @@ export type Field = 0 | 1 | 2;
 const PART_BITS = 6;
 const SLOTS_INITIAL = 64;
 
-/** A record has room for this many more words, because a row often grows a little with each write (decision 48). */
-const SPARE_WORDS = 16;
+/** The size of a record is a multiple of this many words, so that a free record fits rows of about the same size. */
+const SIZE_STEP = 16;
+/** Larger records are not used again. */
+const FREE_SIZE_MAX = 1_024;
 
 /** Copies of values share a buffer of this size, because an allocation for each would cost more than the copy. */
 const COPIES_WORDS = 4 * 1024;
@@ -47,8 +49,10 @@ export class RowTable {
   /** Each slot has two words: the hash of a key and its record. A key is in the first free slot from its own on. */
   readonly #parts = new Array<Int32Array | undefined>(1 << PART_BITS).fill(undefined);
   readonly #partSizes = new Int32Array(1 << PART_BITS);
+  /** The first free record of each size. The first field of a free record has the next one. */
+  readonly #free = new Int32Array(FREE_SIZE_MAX / SIZE_STEP + 1);
 
-  /** The memory of the records, in bytes. */
+  /** The memory of the records, including free ones, in bytes. */
   bytes = 0;
 
   constructor(pool: ChunkPool) {
@@ -61,14 +65,9 @@ export class RowTable {
     return slots === undefined ? NO_RECORD : (slots[this.#slotOf(slots, key) + 1] as RecordId);
   }
 
-  /**
-   * Copies a row into a record, which hides earlier records of the key. `unused` is a record of the same key that the caller no
-   * longer needs: the table overwrites it if the value fits.
-   */
-  add(key: RowKey, value: Uint8Array | undefined, unused: RecordId = NO_RECORD): RecordId {
-    const valueWords = wordsOf(value?.length ?? 0);
-    const fits = unused !== NO_RECORD && this.#word(unused, VALUE_ROOM) >= valueWords;
-    const record = fits ? unused : this.#append(key, valueWords + SPARE_WORDS);
+  /** Copies a row into a record, which hides earlier records of the key. */
+  add(key: RowKey, value: Uint8Array | undefined): RecordId {
+    const record = this.#newRecord(key, wordsOf(value?.length ?? 0));
     const { words, bytes } = this.#chunkOf(record);
     const at = offsetOf(record);
     words[at + VALUE_LENGTH] = value === undefined ? -1 : value.length;
@@ -81,6 +80,14 @@ export class RowTable {
     slots[slot] = key.hash;
     slots[slot + 1] = record;
     return record;
+  }
+
+  /** Lets a later row overwrite a record. The record must be hidden, or the next call must {@link add} its key. */
+  free(record: RecordId): void {
+    const size = this.#word(record, SIZE);
+    if (size > FREE_SIZE_MAX) return;
+    this.setField(record, 0, this.#free[size / SIZE_STEP] as RecordId);
+    this.#free[size / SIZE_STEP] = record;
   }
 
   /** Returns a copy of the value; `undefined` if the record has none. */
@@ -100,6 +107,10 @@ export class RowTable {
     for (let word = 0; word < count; word++) copy[to + word] = words[from + word] as number;
     copiesUsed += count;
     return new Uint8Array(copies.buffer, 4 * to, length);
+  }
+
+  isWithoutValue(record: RecordId): boolean {
+    return this.#word(record, VALUE_LENGTH) < 0;
   }
 
   /** Like {@link value}, but returns a view, which is valid until the table changes or is released. */
@@ -169,27 +180,32 @@ export class RowTable {
     return this.#chunkOf(record).words[offsetOf(record) + word] as number;
   }
 
-  /** Appends a record with a key, and room for a value of `valueWords`. */
-  #append(key: RowKey, valueWords: number): RecordId {
+  /** Returns a record with a key, and room for a value of `valueWords`. */
+  #newRecord(key: RowKey, valueWords: number): RecordId {
     const keyWords = wordsOf(key.length);
-    const size = HEADER_WORDS + keyWords + valueWords;
-    let chunk = this.#chunks[this.#chunks.length - 1] as Chunk;
-    if (this.#used + size > chunk.words.length) {
-      assert(this.#chunks.length < CHUNKS_MAX, "a table of rows has at most 8 GiB");
-      chunk = this.#pool.take(size);
-      this.#chunks.push(chunk);
-      this.#used = 0;
-    }
-    const at = this.#used;
-    this.#used += size;
-    this.bytes += 4 * size;
-    const { words } = chunk;
+    const size = (HEADER_WORDS + keyWords + valueWords + SIZE_STEP - 1) & -SIZE_STEP;
+    let record = size > FREE_SIZE_MAX ? NO_RECORD : (this.#free[size / SIZE_STEP] as RecordId);
+    if (record === NO_RECORD) record = this.#append(size);
+    else this.#free[size / SIZE_STEP] = this.field(record, 0);
+    const { words } = this.#chunkOf(record);
+    const at = offsetOf(record);
     words[at + HASH] = key.hash;
     words[at + KEY_LENGTH] = key.length;
-    words[at + VALUE_ROOM] = valueWords;
+    words[at + SIZE] = size;
     const keyAt = at + HEADER_WORDS;
     for (let word = 0; word < keyWords; word++) words[keyAt + word] = key.words[word] as number;
-    return ((this.#chunks.length - 1) << OFFSET_BITS) | at;
+    return record;
+  }
+
+  #append(size: number): RecordId {
+    if (this.#used + size > (this.#chunks.at(-1) as Chunk).words.length) {
+      assert(this.#chunks.length < CHUNKS_MAX, "a table of rows has at most 8 GiB");
+      this.#chunks.push(this.#pool.take(size));
+      this.#used = 0;
+    }
+    this.#used += size;
+    this.bytes += 4 * size;
+    return ((this.#chunks.length - 1) << OFFSET_BITS) | (this.#used - size);
   }
 
   /** The position of the key's slot, or of the free slot that it would get. */
