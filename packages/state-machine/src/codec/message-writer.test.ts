@@ -27,12 +27,3 @@ test("the writer gives the same bytes as the general encoder", () => {
     }),
   );
 });
-
-test("small messages that are written at the same time keep their bytes, also if they grow", () => {
-  const values = Array.from({ length: 200 }, (_, at) => new Uint8Array(at).fill(at));
-  const writers = values.map(() => new MessageWriter(100).array(1));
-
-  const messages = writers.map((writer, at) => writer.bytes(values[at] as Uint8Array).finish());
-
-  expect(messages).toEqual(values.map((value) => encodeMessage([value])));
-});

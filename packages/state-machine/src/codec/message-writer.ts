@@ -5,22 +5,6 @@ const INT64 = 0xd3;
 const HEAD_BYTES_MAX = 9;
 /** If a message uses less than this share of its buffer, the used part is copied. */
 const WORTH_KEEPING = 0.8;
-/** Messages up to this size share a buffer, because an allocation for each would cost more than writing it. */
-const SHARING_BYTES_MAX = 1024;
-const SHARED_BYTES = 8 * 1024;
-
-let shared = new ArrayBuffer(SHARED_BYTES);
-let sharedUsed = 0;
-
-function allocate(bytes: number): Uint8Array {
-  if (bytes > SHARING_BYTES_MAX) return new Uint8Array(bytes);
-  if (sharedUsed + bytes > SHARED_BYTES) {
-    shared = new ArrayBuffer(SHARED_BYTES);
-    sharedUsed = 0;
-  }
-  sharedUsed += bytes;
-  return new Uint8Array(shared, sharedUsed - bytes, bytes);
-}
 
 /**
  * Writes a message value by value. It needs no array for the fields of each value, which makes large messages several
@@ -32,7 +16,7 @@ export class MessageWriter {
 
   /** Starts a message of about `bytesExpected` bytes. */
   constructor(bytesExpected: number, version: number = FORMAT_VERSION) {
-    this.#bytes = allocate(bytesExpected + HEAD_BYTES_MAX);
+    this.#bytes = new Uint8Array(bytesExpected + HEAD_BYTES_MAX);
     this.#bytes[0] = version;
   }
 
@@ -114,9 +98,7 @@ export class MessageWriter {
 
   finish(): Uint8Array {
     const written = this.written();
-    const { length } = this.#bytes;
-    const isWasteful = length > SHARING_BYTES_MAX && this.#at < length * WORTH_KEEPING;
-    return isWasteful ? written.slice() : written;
+    return this.#at < this.#bytes.length * WORTH_KEEPING ? written.slice() : written;
   }
 
   #bytesHead(length: number): this {
