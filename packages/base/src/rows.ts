@@ -25,8 +25,11 @@ export interface RowScan {
  * that the same code runs on LevelDB, in memory and in the simulator.
  */
 export type RowNeed =
-  /** Requests single rows. The answer has one value per key, `undefined` for a missing row. */
-  | { readonly kind: "rows"; readonly keys: readonly ByteString[] }
+  /**
+   * Requests single rows. The answer has one value per key, `undefined` for a missing row. With `mayBeShort`, it may have the
+   * short forms of rows (decision 52).
+   */
+  | { readonly kind: "rows"; readonly keys: readonly ByteString[]; readonly mayBeShort: boolean }
   /** Requests a range of rows. */
   | { readonly kind: "scan"; readonly scan: RowScan }
   /** Ends a slice of work. The driver resumes the computation after the event loop has polled its sockets. */
@@ -48,8 +51,11 @@ export type RowAnswer = readonly (Uint8Array | undefined)[] | readonly Row[] | u
 export type Steps<Result> = Generator<RowNeed, Result, RowAnswer>;
 
 /** Requests single rows inside {@link Steps}: `const values = yield* needRows(keys)`. */
-export function* needRows(keys: readonly ByteString[]): Steps<readonly (Uint8Array | undefined)[]> {
-  return (yield { kind: "rows", keys }) as readonly (Uint8Array | undefined)[];
+export function* needRows(
+  keys: readonly ByteString[],
+  mayBeShort = false,
+): Steps<readonly (Uint8Array | undefined)[]> {
+  return (yield { kind: "rows", keys, mayBeShort }) as readonly (Uint8Array | undefined)[];
 }
 
 /** Requests a range of rows inside {@link Steps}. */

@@ -71,6 +71,13 @@ export interface ClusterLimits {
    * @default 300 (as in etcd)
    */
   readonly slowRequestMs: number;
+  /**
+   * Maximum memory of a node's key cache, in bytes. Most puts of cached keys read nothing from
+   * the disk (decision 52). The node uses at most a quarter of its memory for it. 0: no cache.
+   *
+   * @default 536870912 (512 MiB, for 5 to 10 M short keys)
+   */
+  readonly keyCacheBytes: number;
 }
 
 const MIB = 1024 * 1024;
@@ -83,6 +90,7 @@ export const CLUSTER_LIMITS: ClusterLimits = Object.freeze({
   hashCheckMs: 600_000,
   stallLimitMs: 30_000,
   slowRequestMs: 300,
+  keyCacheBytes: 512 * MIB,
 });
 
 /** How the leader replaces voters that have failed (decision 37). */

@@ -145,6 +145,7 @@ function withDefaults(
       hashCheckMs: limits?.hashCheckMs ?? CLUSTER_LIMITS.hashCheckMs,
       stallLimitMs: limits?.stallLimitMs ?? CLUSTER_LIMITS.stallLimitMs,
       slowRequestMs: limits?.slowRequestMs ?? CLUSTER_LIMITS.slowRequestMs,
+      keyCacheBytes: limits?.keyCacheBytes ?? CLUSTER_LIMITS.keyCacheBytes,
       quotaBytes: limits?.quotaBytes || CLUSTER_LIMITS.quotaBytes,
     }),
     compaction: Object.freeze(compaction),

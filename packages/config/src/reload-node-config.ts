@@ -19,12 +19,12 @@ export function reloadNodeConfig(
 ): ReloadedNodeConfig {
   const { config, node } = running;
   const { limits, backup, compaction, healing } = read.config;
-  const { diskReserveBytes, stallLimitMs } = config.limits;
+  const { diskReserveBytes, stallLimitMs, keyCacheBytes } = config.limits;
   const { logLevel } = read;
   const next: ClusterConfig = Object.freeze({
     ...config,
     logLevel: read.config.logLevel,
-    limits: Object.freeze({ ...limits, diskReserveBytes, stallLimitMs }),
+    limits: Object.freeze({ ...limits, diskReserveBytes, stallLimitMs, keyCacheBytes }),
     compaction,
     healing,
     backup:

@@ -20,6 +20,7 @@ import {
   resolveReplicaOptions,
 } from "@holdfast/replica";
 import { rowLayout } from "@holdfast/state-machine";
+import { STATE_LIMITS } from "@holdfast/storage";
 import { GrpcPeerNetwork } from "@holdfast/transport";
 import { AuditLog } from "./audit/audit-log.ts";
 import { JwtTokens } from "./auth/jwt-tokens.ts";
@@ -32,6 +33,7 @@ import { DataDirectory } from "./data-directory.ts";
 import { EventExchange } from "./events/event-exchange.ts";
 import type { EventLog } from "./events/event-log.ts";
 import { FaultService, type NodeSupervisor } from "./faults/fault-service.ts";
+import { keyCacheBytesMax } from "./key-cache-size.ts";
 import { NodeCertificates } from "./node-certificates.ts";
 import { NodeDisk, type NodeDiskParts } from "./node-disk.ts";
 import { connectionLimits, openFilesLimit } from "./open-files.ts";
@@ -329,10 +331,17 @@ function checkedConnectionLimits(logger: Logger): ReturnType<typeof connectionLi
 }
 
 function replicaOptions({ raft, limits, compaction, healing }: ClusterConfig): ReplicaOptions {
-  const { diskReserveBytes: _, stallLimitMs: __, slowRequestMs: ___, ...others } = limits;
+  const {
+    diskReserveBytes: _,
+    stallLimitMs: __,
+    slowRequestMs: ___,
+    keyCacheBytes,
+    ...others
+  } = limits;
   const { leaderZone, ...timings } = raft;
   return resolveReplicaOptions({
     ...others,
+    state: { ...STATE_LIMITS, keyCacheBytesMax: keyCacheBytesMax(keyCacheBytes) },
     raft: resolveRaftOptions(timings),
     compaction,
     healing: { ...healing, leaderZone },

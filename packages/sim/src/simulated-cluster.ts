@@ -172,7 +172,9 @@ export class SimulatedCluster {
     machine.diskFailed = false;
     this.trace.note(this.timeline.now, "starts", machine.slot, machine.lives);
     const { raft, batchOperationsMax, readBytesMax, sessionIdleMs, segmentBytes } = this.plan;
-    const state = { ...STATE_LIMITS, flushDelayMs: this.plan.flushDelayMs };
+    // Every second member forgets its recent rows, and applies entries with the short rows of its key cache.
+    const recentBytesMax = machine.slot % 2 === 0 ? STATE_LIMITS.recentBytesMax : 1;
+    const state = { ...STATE_LIMITS, flushDelayMs: this.plan.flushDelayMs, recentBytesMax };
     const { readsLevel } = machine;
     const limits = {
       ...{ raft, batchOperationsMax, readBytesMax, sessionIdleMs, state, readsLevel },

@@ -29,6 +29,8 @@ export interface PreparedBatch {
   readonly batch: CommandBatch;
   /** The keys that applying the commands looks up. */
   readonly keys: ReadonlySet<ByteString>;
+  /** Whether the commands need no stored value, so that the short rows of these keys are enough (decision 52). */
+  readonly mayBeShort: boolean;
 }
 
 /**
@@ -40,8 +42,7 @@ export function commandsOf({ payload, prepared }: AppliedEntry): PreparedBatch |
   if (prepared !== undefined) return prepared;
   if (payload === undefined) return undefined;
   try {
-    const batch = decodeBatch(payload);
-    return { batch, keys: touchedKeys(batch.operations) };
+    return decodeAndPrepare(payload);
   } catch (failure) {
     if (!(failure instanceof MalformedCommandError)) throw failure;
     if (failure.unknownVersion !== undefined) throw failure;
@@ -55,11 +56,36 @@ export function commandsOf({ payload, prepared }: AppliedEntry): PreparedBatch |
  */
 export function prepareBatch(payload: Uint8Array): PreparedBatch | undefined {
   try {
-    const batch = decodeBatch(payload);
-    return { batch, keys: touchedKeys(batch.operations) };
+    return decodeAndPrepare(payload);
   } catch (failure) {
     if (failure instanceof MalformedCommandError) return undefined;
     throw failure;
+  }
+}
+
+function decodeAndPrepare(payload: Uint8Array): PreparedBatch {
+  const batch = decodeBatch(payload);
+  const { operations } = batch;
+  return { batch, keys: touchedKeys(operations), mayBeShort: !operations.some(readsValue) };
+}
+
+/** A wrong answer costs only time: a short row tells which block has the value. */
+function readsValue(operation: Operation | TxnBranchOperation): boolean {
+  switch (operation.kind) {
+    case "put":
+      return operation.prevKv || operation.ignoreValue;
+    case "delete-range":
+      return operation.prevKv;
+    case "range":
+      return true;
+    case "txn":
+      return (
+        operation.compares.some(({ target }) => target === "value") ||
+        operation.success.some(readsValue) ||
+        operation.failure.some(readsValue)
+      );
+    default:
+      return false;
   }
 }
 

@@ -84,6 +84,7 @@ export type {
   TxnResult,
 } from "./result.ts";
 export type { BlockEvent } from "./rows/block.ts";
+export { shortCurrentRow } from "./rows/current-row.ts";
 export { exportedRow } from "./rows/exported-row.ts";
 export { decodeMeta, type StateMeta } from "./rows/meta-row.ts";
 export { restoredRow } from "./rows/restored-row.ts";

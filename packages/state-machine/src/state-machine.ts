@@ -310,8 +310,9 @@ export class StateMachine {
     return yield* this.#applyBatch(commands, entry.index);
   }
 
-  *#applyBatch({ batch, keys }: PreparedBatch, index: LogIndex): Steps<readonly OperationResult[]> {
-    this.#revision.begin(yield* fetchRecords(keys, this.layout));
+  *#applyBatch(prepared: PreparedBatch, index: LogIndex): Steps<readonly OperationResult[]> {
+    const { batch, keys, mayBeShort } = prepared;
+    this.#revision.begin(yield* fetchRecords(keys, this.layout, mayBeShort));
     let sessionBatch = this.#sessionBatchOf(this.#sessions.enter(batch, index));
     // An entry can be made durable in parts only if it has a session from its first operation on: the
     // session tells a replay which operations are finished.

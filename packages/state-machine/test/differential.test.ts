@@ -87,6 +87,7 @@ class Pair {
     this.#limits = { revisionDeletionsMax, partDeletions, earlierBytesMax, clusterVersionAt };
     this.store = new TestStore(undefined, this.#limits);
     this.other = new TestStore(undefined, { ...this.#limits, inlineBytesMax });
+    this.other.rows.givesShortRows = true;
     this.withoutLists = new TestStore(undefined, { ...this.#limits, ...WITHOUT_LISTS });
     this.naive = new NaiveStore(revisionDeletionsMax);
     for (const session of [1, 2]) this.perform({ kind: "open", session });

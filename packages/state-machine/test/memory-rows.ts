@@ -7,6 +7,7 @@ import type {
   RowWriter,
   Steps,
 } from "@holdfast/base";
+import { shortCurrentRow } from "../src/index.ts";
 
 /** Sorted rows in memory. */
 export class SortedRows {
@@ -67,6 +68,8 @@ export class MemoryRows implements RowWriter {
   readonly own: SortedRows;
   readonly published: SortedRows;
   publishes = 0;
+  /** Whether the state machine gets short rows wherever it accepts them. */
+  givesShortRows = false;
   #pending: { readonly key: ByteString; readonly value: Uint8Array | undefined }[] = [];
 
   constructor(rows: SortedRows = new SortedRows()) {
@@ -97,7 +100,7 @@ export class MemoryRows implements RowWriter {
 
   /** Runs steps of the state machine, which see unpublished writes. */
   drive<Result>(steps: Steps<Result>): Result {
-    return drive(steps, this.own);
+    return drive(this.givesShortRows ? withShortRows(steps) : steps, this.own);
   }
 
   /** Runs steps of a reader, which see published rows. */
@@ -119,6 +122,18 @@ export function drive<Result>(
     onNeed(step.value);
     answer = answerOf(step.value, rows);
   }
+}
+
+function* withShortRows<Result>(steps: Steps<Result>): Steps<Result> {
+  let step = steps.next();
+  while (step.done !== true) {
+    const need = step.value;
+    const answer = yield need;
+    const isShort = need.kind === "rows" && need.mayBeShort;
+    const rows = answer as readonly (Uint8Array | undefined)[];
+    step = steps.next(isShort ? rows.map((row) => row && shortCurrentRow(row)) : answer);
+  }
+  return step.value;
 }
 
 function answerOf(need: RowNeed, rows: SortedRows): RowAnswer {

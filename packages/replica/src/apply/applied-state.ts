@@ -18,6 +18,7 @@ import {
   rowLayout,
   StateMachine,
   type StatePoint,
+  shortCurrentRow,
 } from "@holdfast/state-machine";
 import {
   DiskFullError,
@@ -69,7 +70,13 @@ export async function openState(directory: string, parts: OpenStateParts): Promi
     const group = FIRST_GROUP;
     // Keep only the latest versions of keys in memory: each put reads one. Other rows are rarely read again.
     const recentPrefix = rowLayout(group).currentPrefix;
-    const store = StateStore.open({ ...parts, engine, limits, recentPrefix });
+    const store = StateStore.open({
+      ...parts,
+      engine,
+      limits,
+      recentPrefix,
+      shortRowOf: shortCurrentRow,
+    });
     const rows = new PrefetchedRows(store);
     const { published, clusterVersionAt } = parts;
     const machine = new StateMachine({ group, writer: rows, published, clusterVersionAt });

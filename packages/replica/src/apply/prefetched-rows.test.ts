@@ -2,13 +2,14 @@ import type { ByteString } from "@holdfast/base";
 import { expect, test } from "vitest";
 import { SlowStoreFixture } from "../../test/slow-store-fixture.ts";
 import { PrefetchedRows } from "./prefetched-rows.ts";
+import type { RowsNeed } from "./run-steps.ts";
 
 const KEYS: readonly ByteString[] = Array.from({ length: 100 }, (_, at) => `k${at}`);
 
 test("a row that is written during a prefetch is read with its new value", async () => {
   const { fixture, rows } = await opened();
 
-  const prefetch = rows.prefetch(KEYS);
+  const prefetch = rows.prefetch(needing(KEYS));
   write(fixture, rows, "k1", "new");
   await fixture.until(prefetch?.ready ?? Promise.reject());
   await fixture.until(fixture.store.flush());
@@ -21,13 +22,13 @@ test("a row that is written during a prefetch is read with its new value", async
 test("a late result of an ended prefetch does not affect a later prefetch of the same rows", async () => {
   const { fixture, rows } = await opened();
   fixture.lag.asyncReadIterations = 20;
-  const late = rows.prefetch(KEYS);
+  const late = rows.prefetch(needing(KEYS));
   late?.end();
   write(fixture, rows, "k1", "new");
   await fixture.until(fixture.store.flush());
   fixture.lag.asyncReadIterations = 40;
 
-  const again = rows.prefetch(KEYS);
+  const again = rows.prefetch(needing(KEYS));
   await fixture.until(late?.ready ?? Promise.reject());
   expect(text(rows.get("k1"))).toBe("new");
   await fixture.until(again?.ready ?? Promise.reject());
@@ -38,9 +39,9 @@ test("a late result of an ended prefetch does not affect a later prefetch of the
 
 test("rows that the next entries need too are kept until those are applied", async () => {
   const { fixture, rows } = await opened();
-  const first = rows.prefetch(KEYS);
+  const first = rows.prefetch(needing(KEYS));
   await fixture.until(first?.ready ?? Promise.reject());
-  const second = rows.prefetch([...KEYS, ...KEYS.map((key) => `${key}!`)]);
+  const second = rows.prefetch(needing([...KEYS, ...KEYS.map((key) => `${key}!`)]));
   first?.end();
   await fixture.until(second?.ready ?? Promise.reject());
   const { asyncReads } = fixture.engine;
@@ -55,7 +56,7 @@ test("rows that the next entries need too are kept until those are applied", asy
 
 test("rows of one request come from the prefetch, the store's memory and the engine", async () => {
   const { fixture, rows } = await opened();
-  await fixture.until(rows.prefetch(KEYS)?.ready ?? Promise.reject());
+  await fixture.until(rows.prefetch(needing(KEYS))?.ready ?? Promise.reject());
   write(fixture, rows, "k1", "new");
   write(fixture, rows, "added", "x");
   const { asyncReads } = fixture.engine;
@@ -73,7 +74,7 @@ test("nothing is prefetched while the engine is fast", () => {
 
   for (const key of KEYS) rows.get(key);
 
-  expect(rows.prefetch(KEYS)).toBeUndefined();
+  expect(rows.prefetch(needing(KEYS))).toBeUndefined();
 });
 
 async function opened() {
@@ -105,4 +106,8 @@ function bytes(value: string): Uint8Array {
 
 function text(value: Uint8Array | undefined): string | undefined {
   return value === undefined ? undefined : new TextDecoder().decode(value);
+}
+
+function needing(keys: readonly string[]): readonly RowsNeed[] {
+  return [{ keys, mayBeShort: false }];
 }

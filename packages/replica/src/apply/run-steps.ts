@@ -11,14 +11,17 @@ import {
 } from "@holdfast/base";
 import type { Slices } from "./slices.ts";
 
+export type RowsNeed = Omit<Extract<RowNeed, { readonly kind: "rows" }>, "kind">;
+
 /** Supplies the rows of a resumable computation. */
 export interface RowSource {
-  get(key: ByteString): Uint8Array | undefined;
+  /** With `mayBeShort`, it may return the short form of the row (decision 52). */
+  get(key: ByteString, mayBeShort?: boolean): Uint8Array | undefined;
   /** Reads off the event loop. */
   rows(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]>;
   scan(scan: RowScan): Promise<readonly Row[]>;
   /** Whether {@link get} finds the row in memory. Absent if the source does not know. */
-  isInMemory?(key: ByteString): boolean;
+  isInMemory?(key: ByteString, mayBeShort?: boolean): boolean;
   /** Called once, before the first wait, so that the source can preserve the state of this moment for later reads. */
   beforeWait?(): void;
   /**
@@ -46,7 +49,7 @@ export function runSteps<Result>(
   let step = steps.next();
   while (step.done !== true) {
     const { value: need } = step;
-    const found = need.kind === "rows" ? readSync(need.keys, source, slices) : undefined;
+    const found = need.kind === "rows" ? readSync(need, source, slices) : undefined;
     if (need.kind !== "rows" || found?.length !== need.keys.length) {
       return runAsync(steps, { need, found }, source, slices);
     }
@@ -77,18 +80,18 @@ async function runAsync<Result>(
     const step = steps.next(answer);
     if (step.done === true) return step.value;
     const { value: need } = step;
-    const found = need.kind === "rows" ? readSync(need.keys, source, slices) : undefined;
+    const found = need.kind === "rows" ? readSync(need, source, slices) : undefined;
     answer = await complete({ need, found }, source, slices);
   }
 }
 
 /** Reads rows, in order, until the slice ends or a read would be slow. */
-function readSync(keys: readonly ByteString[], source: RowSource, slices: Slices): Values {
+function readSync({ keys, mayBeShort }: RowsNeed, source: RowSource, slices: Slices): Values {
   const found: (Uint8Array | undefined)[] = [];
   for (const key of keys) {
-    if (slices.checkOver() || (source.readsNeedThreadPool && source.isInMemory?.(key) !== true))
-      break;
-    found.push(source.get(key));
+    if (slices.checkOver()) break;
+    if (source.readsNeedThreadPool && source.isInMemory?.(key, mayBeShort) !== true) break;
+    found.push(source.get(key, mayBeShort));
   }
   return found;
 }
@@ -100,11 +103,12 @@ async function complete(
 ): Promise<RowAnswer> {
   switch (need.kind) {
     case "rows": {
-      const { keys } = need;
+      const { keys, mayBeShort } = need;
       let values = found;
       while (values.length < keys.length && source.readsInSlices && !source.readsNeedThreadPool) {
         await slices.next();
-        values = [...values, ...readSync(keys.slice(values.length), source, slices)];
+        const rest = { keys: keys.slice(values.length), mayBeShort };
+        values = [...values, ...readSync(rest, source, slices)];
       }
       if (values.length === keys.length) return values;
       return [...values, ...(await source.rows(keys.slice(values.length)))];

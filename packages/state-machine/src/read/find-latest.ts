@@ -100,17 +100,21 @@ function weigh(
 /** Rows that are read together. Reading and decoding them fits into one slice. */
 const KEYS_PER_READ = 1000;
 
-/** Reads the latest versions of keys; `undefined` for a missing key. */
+/** Reads the latest versions of keys; `undefined` for a missing key. With `mayBeShort`, small values may be missing too. */
 export function* fetchRecords(
   keys: ReadonlySet<ByteString>,
   layout: RowLayout,
+  mayBeShort = false,
 ): Steps<Map<ByteString, CurrentRecord | undefined>> {
   const records = new Map<ByteString, CurrentRecord | undefined>();
   const list = [...keys];
   for (let at = 0; at < list.length; at += KEYS_PER_READ) {
     if (at > 0) yield* pause();
     const page = list.slice(at, at + KEYS_PER_READ);
-    const rows = yield* needRows(page.map((key) => currentKey(layout, key)));
+    const rows = yield* needRows(
+      page.map((key) => currentKey(layout, key)),
+      mayBeShort,
+    );
     let position = 0;
     for (const key of page) {
       const row = rows[position++];

@@ -1,6 +1,6 @@
 import type { Revision } from "@holdfast/base";
 import { RowDecoder } from "./row-decoder.ts";
-import type { RowEncoder } from "./row-encoder.ts";
+import { RowEncoder } from "./row-encoder.ts";
 import type { EventReference } from "./row-layout.ts";
 
 /**
@@ -49,6 +49,16 @@ export function encodeCurrent(encoder: RowEncoder, record: CurrentRecord): Uint8
   if (earlier !== undefined) encoder.varint(earlier.length).raw(earlier);
   if (value !== undefined) encoder.raw(value);
   return encoder.finish();
+}
+
+const SHORT_ROWS = new RowEncoder();
+
+/** Returns a `current` row without its value. Both rows describe the same version, whose block has the value too (decision 52). */
+export function shortCurrentRow(row: Uint8Array): Uint8Array {
+  const record = decodeCurrent(row);
+  return record.value === undefined
+    ? row
+    : encodeCurrent(SHORT_ROWS, { ...record, value: undefined });
 }
 
 /** @throws DamagedRowError on bytes that {@link encodeCurrent} never makes */

@@ -25,17 +25,18 @@ test("each reader sees the last write at or below its sequence, for small values
       let sequence = FIRST_SEQUENCE;
       let published = new Map(model);
       for (const [at, { key, length, after }] of writes.entries()) {
-        const value = length === undefined ? undefined : Buffer.alloc(length, at);
+        const value = filled(length, at);
         rows.set(rowKeyOf(key), value, { sequence, readers });
         model.set(key, value ?? null);
         const visible = KEYS.map((one) => hex(rows.at(rowKeyOf(one), sequence - 1)));
         expect(visible).toEqual(KEYS.map((one) => hex(published.get(one))));
-        if (after !== "nothing") published = new Map(model);
         if (after === "publish and read") {
           readers.open(sequence);
           seen.set(sequence, new Map(model));
         }
-        if (after !== "nothing") sequence++;
+        if (after === "nothing") continue;
+        published = new Map(model);
+        sequence++;
       }
 
       for (const [readAt, expected] of seen.set(sequence, model)) {
@@ -73,6 +74,10 @@ test("a scan finds a key whose first record was used for another one", () => {
 
   expect(rows.cursor({ from: "", to: "z", reverse: false }).key).toBe("a");
 });
+
+function filled(length: number | undefined, byte: number): Buffer | undefined {
+  return length === undefined ? undefined : Buffer.alloc(length, byte);
+}
 
 function hex(value: Uint8Array | null | undefined): string | null | undefined {
   return value && Buffer.from(value).toString("hex");

@@ -59,11 +59,7 @@ export class StateStore implements RowWriter {
     this.#clock = options.clock;
     this.#slowReads = new SlowReadDetector(options.clock, options.engine);
     this.#limits = Object.freeze({ ...STATE_LIMITS, ...options.limits });
-    this.#recent = new RecentRows(
-      options.recentPrefix ?? "",
-      this.#limits.recentBytesMax,
-      this.#pool,
-    );
+    this.#recent = new RecentRows({ ...options, ...this.#limits }, this.#pool);
     this.#views = new OpenViews({
       ...options,
       limits: this.#limits,
@@ -166,8 +162,8 @@ export class StateStore implements RowWriter {
   /** The reads of the applier: see {@link RowReads}. */
   applyReads(): RowReads {
     return {
-      isInMemory: (key) => this.#isInMemory(key, this.#write.sequence),
-      peek: (key) => this.#get(key, this.#write.sequence),
+      isInMemory: (key, mayBeShort) => this.#isInMemory(key, this.#write.sequence, mayBeShort),
+      peek: (key, mayBeShort) => this.#get(key, this.#write.sequence, mayBeShort),
       rows: (keys) => this.#read((layers) => readRows(layers, keys)),
       scan: (scan) => this.#read((layers) => layeredScan(layers, scan, () => undefined)),
     };
@@ -219,18 +215,19 @@ export class StateStore implements RowWriter {
     return this.#views.read({ generations: this.#generations, sequence }, read);
   }
 
-  #isInMemory(key: ByteString, sequence: number): boolean {
-    return this.#findKnown(key, sequence) !== undefined;
+  #isInMemory(key: ByteString, sequence: number, mayBeShort = false): boolean {
+    return this.#findKnown(key, sequence, mayBeShort) !== undefined;
   }
 
-  #findKnown(key: ByteString, sequence: number): KnownValue {
+  #findKnown(key: ByteString, sequence: number, mayBeShort: boolean): KnownValue {
     const rowKey = rowKeyOf(key);
     const written = findInMemory(this.#generations, rowKey, sequence);
-    return written === undefined ? this.#recent.find(rowKey) : written;
+    const known = written === undefined ? this.#recent.find(rowKey) : written;
+    return known === undefined && mayBeShort ? this.#recent.findShort(rowKey) : known;
   }
 
-  #get(key: ByteString, sequence: number): Uint8Array | undefined {
-    const known = this.#findKnown(key, sequence);
+  #get(key: ByteString, sequence: number, mayBeShort = false): Uint8Array | undefined {
+    const known = this.#findKnown(key, sequence, mayBeShort);
     if (known !== undefined) return known ?? undefined;
     const value = this.#slowReads.measure(() => this.#engine.getSync(key));
     this.#recent.add(rowKeyOf(key), value);
