@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { OpenSequences } from "../open-sequences.ts";
 import { ChunkPool } from "./chunk-pool.ts";
 import { rowKeyOf } from "./generation.ts";
-import { GenerationRows } from "./generation-rows.ts";
+import { GenerationRows, SORTING_GENERATIONS, UNSORTED_KEYS_MAX } from "./generation-rows.ts";
 
 /** Generations of a long-running node start at high sequences. */
 const FIRST_SEQUENCE = 2 ** 40;
@@ -87,7 +87,10 @@ test("scans return their ranges in order while other keys wait to be sorted, als
   const rows = new GenerationRows(new ChunkPool());
   const write = { sequence: 1, readers: new OpenSequences() };
   const all = Array.from({ length: 20_011 }, (_, at) => String((at * 7_919) % 20_011));
-  for (const key of all) rows.set(rowKeyOf(key), undefined, write);
+  for (const key of all.slice(0, 10_000)) rows.set(rowKeyOf(key), undefined, write);
+  expect(slicesBeforeScan(rows)).toBe(2);
+  for (const key of all.slice(10_000)) rows.set(rowKeyOf(key), undefined, write);
+  expect(slicesBeforeScan(rows)).toBe(0);
 
   for (const [from = "", to = ""] of [
     ["3", "31"],
@@ -102,3 +105,23 @@ test("scans return their ranges in order while other keys wait to be sorted, als
     expect(found).toEqual(all.filter((key) => key >= from && key < to).sort());
   }
 });
+
+test("writes sort their keys only for some generations after a scan", () => {
+  const pool = new ChunkPool();
+  const write = { sequence: 1, readers: new OpenSequences() };
+  const slicesIn = (generation: number): number => {
+    let rows = new GenerationRows(pool);
+    rows.prepareScan();
+    for (let count = 0; count < generation; count++) rows = new GenerationRows(pool, rows);
+    for (let at = 0; at <= UNSORTED_KEYS_MAX; at++) rows.set(rowKeyOf(`${at}`), undefined, write);
+    return slicesBeforeScan(rows);
+  };
+
+  expect([SORTING_GENERATIONS - 1, SORTING_GENERATIONS].map(slicesIn)).toEqual([0, 1]);
+});
+
+function slicesBeforeScan(rows: GenerationRows): number {
+  let slices = 0;
+  while (!rows.prepareScan()) slices++;
+  return slices;
+}

@@ -11,11 +11,13 @@ export type KnownValue = Uint8Array | null | undefined;
 
 /** A larger value has a buffer of its own, which costs less to keep than to copy. */
 const COPIED_BYTES_MAX = 2 * 1024;
+/** The maximum number of unsorted keys that a scan accepts. Sorting them takes less than a slice (decision 4). */
+export const UNSORTED_KEYS_MAX = 4_096;
 /**
- * The maximum number of keys that wait to be sorted, because the store writes most generations before a read scans them.
- * Sorting them takes less than a slice (decision 4).
+ * After a scan, writes sort the further keys of this many generations, so that the next scan need not wait. Otherwise they sort
+ * nothing, because the store writes most generations before a read scans them.
  */
-const UNSORTED_KEYS_MAX = 4_096;
+export const SORTING_GENERATIONS = 8;
 /** A scan sorts this many keys outside of its range, so that later scans find fewer unsorted ones. */
 const SORTED_AHEAD = 1_024;
 
@@ -54,9 +56,12 @@ export class GenerationRows {
   #checked = 0;
   /** The sequence before that of the first write. */
   #base = 0;
+  /** The number of generations, from this one on, whose writes sort keys. */
+  #sorting: number;
 
-  constructor(pool: ChunkPool) {
+  constructor(pool: ChunkPool, before?: GenerationRows) {
     this.#table = new RowTable(pool);
+    this.#sorting = before === undefined ? 0 : Math.max(0, before.#sorting - 1);
   }
 
   /** The number of rows, including deletions. */
@@ -99,13 +104,24 @@ export class GenerationRows {
       this.#largeBytes += value.length;
     }
     if (!isNew) this.#replacing.push(record);
-    else if (this.#unsorted.length < UNSORTED_KEYS_MAX) this.#unsorted.push(row);
+    else if (this.#sorting === 0 || this.#unsorted.length < UNSORTED_KEYS_MAX)
+      this.#unsorted.push(row);
     else this.#sorted.add(table.key(record));
   }
 
   /** Call this when nothing reads the rows any more. */
   release(): void {
     this.#table.release();
+  }
+
+  /** Call this before a scan until it returns true. Each call that returns false has sorted keys for one slice. */
+  prepareScan(): boolean {
+    this.#sorting = SORTING_GENERATIONS;
+    if (this.#unsorted.length <= UNSORTED_KEYS_MAX) return true;
+    for (const row of this.#unsorted.splice(-UNSORTED_KEYS_MAX)) {
+      this.#sorted.add(this.#table.key(this.#records[row] as RecordId));
+    }
+    return false;
   }
 
   /** Iterates over the keys in `[from, to)`. A write invalidates the cursor, and so does another call of this method. */

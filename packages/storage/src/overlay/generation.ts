@@ -19,8 +19,8 @@ export class Generation {
   /** Called when it is durable. */
   readonly waiting: (() => void)[] = [];
 
-  constructor(pool: ChunkPool) {
-    this.rows = new GenerationRows(pool);
+  constructor(pool: ChunkPool, before?: Generation) {
+    this.rows = new GenerationRows(pool, before?.rows);
   }
 
   /** Iterates over the current rows without copying them first: there may be a million. */

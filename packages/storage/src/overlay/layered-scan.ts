@@ -38,6 +38,12 @@ export async function layeredScan(
   let ahead = 0;
   const rows: Row[] = [];
   while (rows.length < limit && from < to) {
+    if (layers.generations.some((generation) => !generation.rows.prepareScan())) {
+      // The event loop runs during this read.
+      await layers.engine.scan({ from, to, limit: 1, keysOnly: true });
+      check();
+      continue;
+    }
     const stepRows = Math.min(STEP_ROWS_MAX, Math.max(limit - rows.length, ahead));
     const engineRows = await layers.engine.scan({ from, to, limit: stepRows, reverse, keysOnly });
     check();

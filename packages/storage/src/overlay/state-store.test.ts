@@ -375,3 +375,25 @@ test("a deletion replaces a large value that was written in the same revision", 
 
   expect(store.get("a")).toBeUndefined();
 });
+
+test("the first scan of many new rows sorts them in slices, with a read of the engine between two", async () => {
+  const { store, engine } = openStore();
+  const keys = Array.from({ length: 13_001 }, (_, at) => String((at * 7_919) % 13_001));
+  entry(store, 1, Object.fromEntries(keys.map((key) => [`k${key}`, ""])));
+  const snapshot = engine.snapshot.bind(engine);
+  const limits: number[] = [];
+  engine.snapshot = () => {
+    const taken = snapshot();
+    const scan = taken.scan.bind(taken);
+    taken.scan = (wanted) => {
+      limits.push(wanted.limit);
+      return scan(wanted);
+    };
+    return taken;
+  };
+
+  const rows = await store.view().scan({ from: "k5", to: "k6", limit: 3 });
+
+  expect(shown(rows)).toBe("k5=,k50=,k500=");
+  expect(limits).toEqual([1, 1, 1, 3]);
+});

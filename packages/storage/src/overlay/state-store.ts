@@ -249,7 +249,7 @@ export class StateStore implements RowWriter {
     if (this.#flushing !== undefined || this.#uncommitted || this.#closed) return;
     if (this.#failure !== undefined || this.#active.rows.size === 0) return;
     const cut = this.#active;
-    this.#active = new Generation(this.#pool);
+    this.#active = new Generation(this.#pool, cut);
     this.#generations = [this.#active, cut];
     this.#flushDue = false;
     this.#flushTimer?.();
