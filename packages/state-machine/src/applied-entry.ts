@@ -29,6 +29,8 @@ export interface PreparedBatch {
   readonly batch: CommandBatch;
   /** The keys that applying the commands looks up. */
   readonly keys: ReadonlySet<ByteString>;
+  /** For each operation, its key if it is a put. */
+  readonly putKeys: readonly (ByteString | undefined)[];
   /** Whether the commands need no stored value, so that the short rows of these keys are enough (decision 52). */
   readonly mayBeShort: boolean;
 }
@@ -66,7 +68,14 @@ export function prepareBatch(payload: Uint8Array): PreparedBatch | undefined {
 function decodeAndPrepare(payload: Uint8Array): PreparedBatch {
   const batch = decodeBatch(payload);
   const { operations } = batch;
-  return { batch, keys: touchedKeys(operations), mayBeShort: !operations.some(readsValue) };
+  const keys = new Set<ByteString>();
+  const putKeys = operations.map((operation) => {
+    const key = operation.kind === "put" ? toByteString(operation.key) : undefined;
+    if (key === undefined) touchedKeys([operation], keys);
+    else keys.add(key);
+    return key;
+  });
+  return { batch, keys, putKeys, mayBeShort: !operations.some(readsValue) };
 }
 
 /** A wrong answer costs only time: a short row tells which block has the value. */

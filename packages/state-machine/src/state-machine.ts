@@ -311,7 +311,7 @@ export class StateMachine {
   }
 
   *#applyBatch(prepared: PreparedBatch, index: LogIndex): Steps<readonly OperationResult[]> {
-    const { batch, keys, mayBeShort } = prepared;
+    const { batch, keys, putKeys, mayBeShort } = prepared;
     this.#revision.begin(yield* fetchRecords(keys, this.layout, mayBeShort));
     let sessionBatch = this.#sessionBatchOf(this.#sessions.enter(batch, index));
     // An entry can be made durable in parts only if it has a session from its first operation on: the
@@ -330,8 +330,12 @@ export class StateMachine {
         sessionBatch ??= this.#sessionBatchOf(opened);
       }
       answers.add(
-        this.#answerPlainPut(operation, sequence, sessionBatch) ??
-          (yield* this.#answer(operation, sequence, sessionBatch)),
+        this.#answerPlainPut(
+          operation,
+          putKeys[sequence - batch.firstSequence],
+          sequence,
+          sessionBatch,
+        ) ?? (yield* this.#answer(operation, sequence, sessionBatch)),
       );
       if (this.#revision.takePartEnd() && sessionBatch !== undefined && mayEndPart)
         yield* this.#endPart(sessionBatch);
@@ -366,13 +370,18 @@ export class StateMachine {
    */
   #answerPlainPut(
     operation: Operation,
+    key: ByteString | undefined,
     sequence: number,
     sessionBatch: SessionBatch | undefined,
   ): OperationResult | undefined {
-    if (operation.kind !== "put" || !isPlainPut(operation)) return undefined;
+    if (key === undefined || operation.kind !== "put" || !isPlainPut(operation)) return undefined;
     if (this.#auth.isEnabled || this.#alarms.refusal(operation) !== undefined) return undefined;
     if (sessionBatch?.statusOf(sequence) !== "new") return undefined;
-    return this.#endOperation(applyPlainPut(operation, this.#revision), sequence, sessionBatch);
+    return this.#endOperation(
+      applyPlainPut(key, operation, this.#revision),
+      sequence,
+      sessionBatch,
+    );
   }
 
   /** Applies an operation unless its session shows that it was applied before (decision 29). */

@@ -1,4 +1,4 @@
-import { emptyBytes, type Steps, toByteString } from "@holdfast/base";
+import { type ByteString, emptyBytes, type Steps, toByteString } from "@holdfast/base";
 import type { ApplyFailure, PutOperation } from "../command.ts";
 import type { KeyValue } from "../query.ts";
 import { toPair, withValues } from "../read/range-steps.ts";
@@ -16,8 +16,11 @@ export function* applyPut(
 }
 
 /** Like {@link applyPut}, for a put without options. It cannot fail, and reads no rows. */
-export function applyPlainPut(put: PutOperation, writer: RevisionWriter): PutResult {
-  const key = toByteString(put.key);
+export function applyPlainPut(
+  key: ByteString,
+  put: PutOperation,
+  writer: RevisionWriter,
+): PutResult {
   writer.put(key, writer.records.get(key), put);
   return { kind: "put", revision: writer.revision, prevKv: undefined };
 }

@@ -21,10 +21,11 @@ export class AnsweredRuns {
   /** The run that contains a sequence number. */
   find(sequence: number): AnsweredRun | undefined {
     const at = this.#firstAbove(sequence) - 2;
-    const first = this.#flat[at];
-    const count = this.#flat[at + 1];
-    if (first === undefined || count === undefined || sequence >= first + count) return undefined;
-    return { first, count };
+    // V8 would look a negative index up as the name of a property, which takes longer than the rest of this method.
+    if (at < 0) return undefined;
+    const first = this.#flat[at] as number;
+    const count = this.#flat[at + 1] as number;
+    return sequence < first + count ? { first, count } : undefined;
   }
 
   /** Removes and returns the runs that end below `sequence`. */
