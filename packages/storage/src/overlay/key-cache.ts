@@ -16,8 +16,8 @@ const SIZE = 0;
 const TAG = 1;
 const KEY_LENGTH = 3;
 const HEADER_BYTES = 4;
-/** The cache does not keep a longer key and row. */
-export const CACHED_BYTES_MAX: number = 255 - HEADER_BYTES;
+/** The cache does not keep a longer key and row, because the size of an entry has one byte. */
+export const CACHED_BYTES_MAX = 251;
 const NO_ENTRY = -1;
 
 /** Copies of rows share a buffer of this size, because an allocation for each would cost more than the copy. */
