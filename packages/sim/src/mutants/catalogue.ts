@@ -502,7 +502,8 @@ export const MUTANTS: readonly Mutant[] = [
     instead: "",
     seenBy: ["I30", "I17"],
     seeds: 10,
-    focus: USERS,
+    // The writes of other clients would first show that the members' revisions differ.
+    focus: { ...USERS, workload: { ...USERS?.workload, clients: 0, etcdClients: 0 } },
     quick: true,
   },
   {
