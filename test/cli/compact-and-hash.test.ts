@@ -43,12 +43,17 @@ test("after a compaction, deleted data no longer counts as in use, although the 
   const value = "x".repeat(1_000_000);
   for (let count = 0; count < 4; count++) await client.put("large", value);
   await client.delete("large");
-
-  await run("compact", String(await lastRevision()), "--physical");
-
   const [node] = cluster().nodes;
   if (node === undefined) throw new Error("the cluster has no node");
   const size = async (name: string) => (await node.metrics()).get(`etcd_mvcc_db_total_${name}`);
+  // Values that are collected while they are in the overlay never reach the files.
+  await eventually(async () => Number(await size("size_in_bytes")) > 4 * value.length, {
+    within: 15_000,
+    what: "the values in the files",
+  });
+
+  await run("compact", String(await lastRevision()), "--physical");
+
   await eventually(
     async () =>
       Number(await size("size_in_bytes")) > 4 * value.length &&
