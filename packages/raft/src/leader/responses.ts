@@ -41,7 +41,7 @@ export function onAppendAccepted(
   response: AppendAccepted,
 ): void {
   const { match } = response;
-  if (match > state.log.last.index) return;
+  if (match > state.log.last.index) return probeWithEntries(role, response);
   const peer = noteResponse(state, role, response);
   if (peer === undefined) return;
   countRound(state, role, peer, response.round);
@@ -53,6 +53,15 @@ export function onAppendAccepted(
     if (peer.leaving !== undefined) informLeaving(state, role, peer);
   }
   promoteIfReady(state, role, peer);
+}
+
+/**
+ * The peer has committed entries that this leader lacks, so it has their last copy. Only entries show it the conflict: it would
+ * accept empty probes for ever.
+ */
+function probeWithEntries(role: LeaderRole, { from, epoch }: AppendAccepted): void {
+  const peer = peerOf(role, from);
+  if (peer?.epoch === epoch) peer.probedAt = undefined;
 }
 
 /** Call this when a leaving peer has received entries: perhaps it can now learn that it was removed. */
