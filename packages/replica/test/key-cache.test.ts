@@ -53,12 +53,14 @@ async function stateWithKey(keyCacheBytesMax = STATE_LIMITS.keyCacheBytesMax) {
     const batch = { session: SESSION, firstSequence: ++index, ackedBelow: 0 };
     const payload = encodeBatch({ ...batch, operations: [operation] });
     const before = engine.syncReads + engine.asyncReads;
+    const prepared = machine.prepare(payload);
     const slices = new Slices({ clock, eventLoop, sliceMs: 5 });
-    const applying = runSteps(machine.apply({ index, term: 1, payload }), rows, slices);
+    const applying = runSteps(machine.apply({ index, term: 1, payload, prepared }), rows, slices);
     const [result] = await fixture.until(Promise.resolve(applying));
     store.markCommitPoint(index);
     await fixture.until(store.flush());
-    return { result, reads: engine.syncReads + engine.asyncReads - before };
+    const reads = engine.syncReads + engine.asyncReads - before;
+    return { result, reads, mayBeShort: prepared?.mayBeShort };
   };
   await apply({ kind: "session-open" });
   await apply(PUT);
@@ -81,7 +83,11 @@ test.each<[string, Operation, number]>([
   const expected = await uncached.apply(operation);
 
   expect(expected.reads).toBe(1);
-  expect(await cached.apply(operation)).toEqual({ result: expected.result, reads });
+  expect(await cached.apply(operation)).toEqual({
+    result: expected.result,
+    reads,
+    mayBeShort: reads === 0,
+  });
   const [key = ""] = cached.machine.rowKeysOf(prepared(cached.machine));
   expect(cached.store.get(key)).toEqual(uncached.store.get(key));
 });
