@@ -142,7 +142,7 @@ test("a node with the directory of another cluster answers no reads and says why
     body: JSON.stringify({ key: Buffer.from("whose").toString("base64"), serializable: true }),
   });
   expect(await read.json()).toMatchObject({ message: expect.stringMatching(reason) });
-  expect(await follower.logs()).toMatch(reason);
+  await follower.untilLogged(reason);
   const { stdout } = await holdfast(["--endpoints", cluster().endpoints.join(","), "status"]);
   expect(stdout).toMatch(new RegExp(`${follower.client} .* other cluster .*${reason.source}`));
   expect((await client.get("whose"))?.text()).toBe("this cluster's");

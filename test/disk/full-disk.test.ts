@@ -6,7 +6,7 @@ import { expectLinearizable } from "../histories/history-checks.ts";
 import { requireTool } from "../require-tool.ts";
 import { untilAllCaughtUp } from "../shared-cluster.ts";
 import { ClusterOnSmallDisks } from "./cluster-on-small-disks.ts";
-import { diskSpaceOf, untilDiskSpaceIs, untilLogged } from "./node-disk-space.ts";
+import { diskSpaceOf, untilDiskSpaceIs } from "./node-disk-space.ts";
 
 const MIB = 1024 * 1024;
 const WITHIN = { within: 15_000 };
@@ -41,7 +41,7 @@ test("a leader with a full disk transfers leadership, stores its state in the re
 
   // With no free byte, the node can write its state only after it has deleted the reserved space.
   await disk.fill({ leaving: 0 });
-  await untilLogged(full, "the applied state accepts writes again");
+  await full.untilLogged("the applied state accepts writes again");
   // Now the reserved space is full as well.
   await disk.fill({ leaving: 0 });
   await writes.untilMore(500);

@@ -30,11 +30,3 @@ export async function untilDiskSpaceIs(node: NodeProcess, is: "short" | "enough"
     { within: WITHIN_MS, what: `disk space of ${node.id}: ${is}` },
   );
 }
-
-/** Resolves when the node's log has a line with this message. */
-export async function untilLogged(node: NodeProcess, message: string): Promise<void> {
-  await eventually(async () => (await node.logs()).includes(message), {
-    within: WITHIN_MS,
-    what: `"${message}" in the log of ${node.id}`,
-  });
-}

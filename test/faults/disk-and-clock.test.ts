@@ -40,7 +40,7 @@ test("a leader whose disk is slower than the others transfers its leadership", a
   await former.injectFaults({ disk: { delayMs: 200 } });
 
   await nextLeader(cluster(), former);
-  expect(await former.logs()).toContain("because this disk is slower than the others");
+  await former.untilLogged("because this disk is slower than the others");
   expect(writes.failed).toEqual([]);
 });
 
@@ -49,8 +49,7 @@ test("a shifted wall clock changes the time in the log, and not the leader", asy
 
   await leader.injectFaults({ clockOffsetMs: HOUR_MS });
 
-  const logged = (await leader.logs()).split("\n").find((line) => line.includes('"clockOffsetMs"'));
-  const { time } = JSON.parse(logged ?? "{}");
+  const { time } = JSON.parse(await leader.untilLogged('"clockOffsetMs"'));
   expect(Date.parse(time) - Date.now()).toBeGreaterThan(HOUR_MS / 2);
   expect(await cluster().leader()).toBe(leader);
 });

@@ -1,5 +1,4 @@
 import { connect } from "@holdfast/client";
-import { eventually } from "@holdfast/testkit";
 import { afterEach, expect, test } from "vitest";
 import { repair, sharedCluster } from "../shared-cluster.ts";
 import { nextLeader } from "./next-leader.ts";
@@ -37,9 +36,7 @@ test("a fault ends by itself after its time", async () => {
 
   await leader.injectFaults({ links: { "*": { send: BLOCKED, receive: BLOCKED } }, forMs: 1_000 });
 
-  await eventually(async () => (await leader.logs()).includes("their time is over"), {
-    within: 20_000,
-  });
+  await leader.untilLogged("their time is over");
   await using client = await connect([leader.client]);
   await client.put("after", "1");
 });

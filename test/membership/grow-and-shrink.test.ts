@@ -38,7 +38,7 @@ test(
       expect(await untilRemoved(node, ELECTION_TIMEOUT_MS)).toContain(
         "this node was removed from its cluster: stop it, and remove its directory",
       );
-      expect(await node.logs()).toContain("this node was removed from its cluster");
+      await node.untilLogged("this node was removed from its cluster");
     }
     await writes.untilMore(200);
     const shrunk = performance.now();

@@ -51,7 +51,7 @@ test("an incomplete last write is removed, and all writes before it remain", asy
   await node.start();
   await cluster().leader();
 
-  expect(await node.logs()).toContain("removed an incomplete last write of the log");
+  await node.untilLogged("removed an incomplete last write of the log");
   await using client = await cluster().connect();
   const { entries } = await client.range({ prefix: "key/" });
   expect(entries.map((entry) => entry.text())).toEqual(
@@ -83,7 +83,7 @@ test("a write whose first sector never reached the disk is removed as incomplete
   await node.start();
   await cluster().leader();
 
-  expect(await node.logs()).toContain("removed an incomplete last write of the log");
+  await node.untilLogged("removed an incomplete last write of the log");
   await using client = await cluster().connect();
   expect((await client.get("last"))?.text()).toBe(LONG_VALUE);
 });

@@ -1,4 +1,5 @@
 import { EtcdEndpoint } from "@holdfast/client";
+import { eventually } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { untilVoter } from "../membership/operator.ts";
 import { sharedCluster, untilAllCaughtUp } from "../shared-cluster.ts";
@@ -47,11 +48,18 @@ test("a wiped node receives a snapshot, at the rate that the cluster file sets",
   await untilVoter(cluster(), n3);
   await untilAllCaughtUp(cluster());
 
-  const logs = await Promise.all(cluster().nodes.map((node) => node.logs()));
+  const message = '"sent a snapshot to a peer"';
+  const logs = await eventually(
+    async () => {
+      const texts = await Promise.all(cluster().nodes.map((node) => node.logs()));
+      return texts.some((text) => text.includes(message)) && texts;
+    },
+    { within: 15_000, what: `${message} in a log` },
+  );
   const sent = logs.flatMap((text) =>
     text
       .split("\n")
-      .filter((line) => line.includes('"sent a snapshot to a peer"'))
+      .filter((line) => line.includes(message))
       .map((line) => JSON.parse(line) as { readonly bytes: number; readonly seconds: number }),
   );
   expect(sent).toHaveLength(1);

@@ -4,7 +4,6 @@ import { UniqueWrites } from "@holdfast/chaos";
 import { EtcdEndpoint } from "@holdfast/client";
 import type { NodeProcess } from "@holdfast/testkit";
 import { beforeAll, expect, test } from "vitest";
-import { untilLogged } from "../disk/node-disk-space.ts";
 import { untilVoter } from "../membership/operator.ts";
 import { sharedCluster } from "../shared-cluster.ts";
 
@@ -32,8 +31,8 @@ test("a node that has lost its log does not take part, and keeps its store while
   const n2 = cluster().node("n2");
   await n2.start();
 
-  await untilLogged(n2, "that needs 2 other voters, and 1 responded");
-  await untilLogged(n2, "LOG_LOST");
+  await n2.untilLogged("that needs 2 other voters, and 1 responded");
+  await n2.untilLogged("LOG_LOST");
   expect(await readdir(n2.data)).not.toContain("damaged");
 });
 
@@ -54,7 +53,7 @@ test("when the other nodes are a majority, they rebuild the node, and no acknowl
   await using client = await cluster().connect({ timeoutMs: 15_000 });
   expect(await late.lost(client)).toEqual([]);
   const n2 = cluster().node("n2");
-  await untilLogged(n2, "this node votes again, and has removed its damaged store");
+  await n2.untilLogged("this node votes again, and has removed its damaged store");
   expect(await readdir(n2.data)).not.toContain("damaged");
 });
 

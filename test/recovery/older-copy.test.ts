@@ -3,7 +3,6 @@ import { UniqueWrites } from "@holdfast/chaos";
 import { connect } from "@holdfast/client";
 import { eventually, type NodeProcess } from "@holdfast/testkit";
 import { expect, test } from "vitest";
-import { untilLogged } from "../disk/node-disk-space.ts";
 import { untilVoter } from "../membership/operator.ts";
 import { holdfast } from "../run-command.ts";
 import { sharedCluster, untilAllCaughtUp } from "../shared-cluster.ts";
@@ -47,7 +46,7 @@ test("a follower with an older copy of its directory is rebuilt, and the cluster
 
   await restored.start();
 
-  await untilLogged(restored, "an older copy of its directory was put back");
+  await restored.untilLogged("an older copy of its directory was put back");
   await untilVoter(cluster(), restored);
   await other.kill();
   await writes.untilMore(100);
@@ -87,7 +86,7 @@ test("a member with writes that the others have lost reports that it has the las
   const { stdout } = await holdfast(["status", "--endpoints", endpoints.join(",")]);
   expect(stdout).toMatch(/n1: it has the last copy .* Copy its directory now/);
   for (const node of others) {
-    expect(await node.logs()).toContain("another member takes no part in the cluster");
+    await node.untilLogged("another member takes no part in the cluster");
   }
 });
 

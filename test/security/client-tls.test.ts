@@ -84,8 +84,8 @@ test("clients without a certificate, and clients without TLS, are told that ther
     run("curl", ["-sS", "--cacert", caFile, `https://${endpoint}/health`]),
   ).rejects.toThrow();
 
-  await expect.poll(() => cluster().nodes[0]?.logs()).toContain('"reason":"no certificate"');
-  expect(await cluster().nodes[0]?.logs()).toContain('"reason":"the other side does not use TLS"');
+  await cluster().node("n1").untilLogged('"reason":"no certificate"');
+  await cluster().node("n1").untilLogged('"reason":"the other side does not use TLS"');
 });
 
 test("the CommonName of a certificate is the user, unless the client has a token", async () => {

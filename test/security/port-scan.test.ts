@@ -113,9 +113,8 @@ test(`${2 * CONNECTIONS} connections of strangers are refused with their reasons
   // The node closes the last connections a moment later.
   await expect.poll(() => openSockets(running)).toBeLessThanOrEqual(sockets + 2);
   expect((after?.liveBytes ?? 0) - (before?.liveBytes ?? 0)).toBeLessThan(GROWTH_BYTES_MAX);
-  const logs = await running.logs();
   for (const port of ["client", "peer"]) {
-    for (const reason of REASONS) expect(logs).toContain(`"port":"${port}",${reason}`);
+    for (const reason of REASONS) await running.untilLogged(`"port":"${port}",${reason}`);
   }
-  expect(logs).toContain('"reason":"a certificate without an allowed name"');
+  await running.untilLogged('"reason":"a certificate without an allowed name"');
 });

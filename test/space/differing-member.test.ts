@@ -2,7 +2,6 @@ import { UniqueWrites } from "@holdfast/chaos";
 import { EtcdEndpoint } from "@holdfast/client";
 import type { NodeProcess } from "@holdfast/testkit";
 import { expect, test } from "vitest";
-import { untilLogged } from "../disk/node-disk-space.ts";
 import { untilVoter } from "../membership/operator.ts";
 import { sharedCluster, untilAllCaughtUp } from "../shared-cluster.ts";
 import { damageState } from "./damage-state.ts";
@@ -26,7 +25,7 @@ test("a member with a value that differs from the others is rebuilt, while clien
 
   await damaged.start();
 
-  await untilLogged(damaged, "the state of this member differs from that of a majority");
+  await damaged.untilLogged("the state of this member differs from that of a majority");
   const member = await untilVoter(cluster(), damaged);
   expect(member.id).not.toBe(id);
   await writes.stop();

@@ -11,6 +11,7 @@ import {
   requestNode,
 } from "@holdfast/client";
 import type { Faults, NodeConfig } from "@holdfast/config";
+import { eventually } from "./eventually.ts";
 
 /** How a process ended. */
 export interface ExitStatus {
@@ -46,6 +47,7 @@ export interface NodeProcessOptions {
 const COMMAND_PATH = fileURLToPath(new URL("../../cli/bin/holdfast.mjs", import.meta.url));
 /** Long enough for busy machines. */
 const REQUEST_MS = 10_000;
+const LOGGED_MS = 15_000;
 const LIBUV_THREADS = "8";
 
 /** The process of one node. Tests kill, pause, stop and restart it. */
@@ -145,9 +147,26 @@ export class NodeProcess {
     await rm(this.data, { recursive: true, force: true });
   }
 
-  /** The node's output since its first start. */
+  /**
+   * The node's output since its first start. A node writes its log in the background, so the line about an event can appear
+   * after the event's effects. Use {@link untilLogged} to expect a line from a running node.
+   */
   async logs(): Promise<string> {
     return readFile(this.#options.logPath, "utf8").catch(() => "");
+  }
+
+  /**
+   * Waits for a complete line of the log that contains the text or matches the pattern, and returns the first such line.
+   *
+   * @throws Error if the log has no such line after 15 seconds.
+   */
+  async untilLogged(expected: string | RegExp): Promise<string> {
+    const matches = (line: string): boolean =>
+      typeof expected === "string" ? line.includes(expected) : expected.test(line);
+    return eventually(async () => (await this.logs()).split("\n").slice(0, -1).find(matches), {
+      within: LOGGED_MS,
+      what: `"${expected}" in the log of ${this.id}`,
+    });
   }
 
   /** Its status, which is `down` if it does not respond in time. */
