@@ -390,9 +390,6 @@ importers:
       '@holdfast/state-machine':
         specifier: workspace:*
         version: link:../state-machine
-      msgpackr:
-        specifier: 'catalog:'
-        version: 2.1.3
       protobufjs:
         specifier: 'catalog:'
         version: 7.6.6
@@ -400,6 +397,9 @@ importers:
       '@grpc/proto-loader':
         specifier: 'catalog:'
         version: 0.8.1
+      msgpackr:
+        specifier: 'catalog:'
+        version: 2.1.3
 
   packages/raft:
     dependencies:
@@ -611,6 +611,10 @@ importers:
       '@holdfast/replica':
         specifier: workspace:*
         version: link:../replica
+    devDependencies:
+      msgpackr:
+        specifier: 'catalog:'
+        version: 2.1.3
 
 packages:
 

@@ -1,7 +1,5 @@
-/** What a message may contain. Byte strings, booleans and whole numbers are always allowed. */
+/** What a message may contain. */
 export interface MessagePackLimits {
-  /** Whether texts, floats and nil are allowed. */
-  readonly texts: boolean;
   /** The maximum number of nested arrays. */
   readonly depthMax: number;
   /** @default Infinity */
@@ -9,7 +7,7 @@ export interface MessagePackLimits {
 }
 
 /**
- * Checks that the bytes from `start` on are one MessagePack value without maps and extensions.
+ * Checks that the bytes from `start` on are one MessagePack value of arrays, byte strings, booleans and whole numbers.
  *
  * The general decoder can then decode them safely: it allocates no memory for missing elements,
  * because no length exceeds the remaining bytes, and nested arrays cannot exhaust its stack.
@@ -19,7 +17,7 @@ export interface MessagePackLimits {
 export function checkMessagePack(
   bytes: Uint8Array,
   start: number,
-  { texts, depthMax, arraysMax = Number.POSITIVE_INFINITY }: MessagePackLimits,
+  { depthMax, arraysMax = Number.POSITIVE_INFINITY }: MessagePackLimits,
 ): void {
   /** How many elements of each outer array are still to come. */
   const open: number[] = [];
@@ -29,7 +27,7 @@ export function checkMessagePack(
   while (left > 0) {
     left -= 1;
     const elements = arrayLength(bytes, at);
-    at = afterToken(bytes, at, texts);
+    at = afterToken(bytes, at);
     if (elements >= 0) {
       arrays += 1;
       if (arrays > arraysMax) throw malformed(at, `more arrays than ${arraysMax}`);
@@ -43,8 +41,8 @@ export function checkMessagePack(
 }
 
 /** The position after the value that starts at `at`; for an array, that of its first element. */
-function afterToken(bytes: Uint8Array, at: number, texts: boolean): number {
-  const next = at < bytes.length ? at + tokenBytes(bytes, at, texts) : Number.POSITIVE_INFINITY;
+function afterToken(bytes: Uint8Array, at: number): number {
+  const next = at < bytes.length ? at + tokenBytes(bytes, at) : Number.POSITIVE_INFINITY;
   if (next > bytes.length) throw malformed(bytes.length, "the bytes end too early");
   return next;
 }
@@ -58,30 +56,19 @@ export function arrayLength(bytes: Uint8Array, at: number): number {
   return -1;
 }
 
-function isTextFloatOrNil(token: number): boolean {
-  if (token >= 0xa0 && token <= 0xc0) return true;
-  return token === 0xca || token === 0xcb || (token >= 0xd9 && token <= 0xdb);
-}
-
 /** The size of the value that starts at `at`; for an array, without its elements. */
-function tokenBytes(bytes: Uint8Array, at: number, texts: boolean): number {
+function tokenBytes(bytes: Uint8Array, at: number): number {
   const token = bytes[at] as number;
   if (token < 0x80 || token >= 0xe0 || (token >= 0x90 && token <= 0x9f)) return 1;
-  if (!texts && isTextFloatOrNil(token)) throw malformed(at, "a type that is not allowed");
-  if (token >= 0xa0 && token <= 0xbf) return 1 + (token & 0x1f); // short text
   switch (token) {
-    case 0xc0: // nil
     case 0xc2: // false
     case 0xc3: // true
       return 1;
     case 0xc4: // bytes
-    case 0xd9: // text
       return 2 + unsigned(bytes, at + 1, 1);
     case 0xc5:
-    case 0xda:
       return 3 + unsigned(bytes, at + 1, 2);
     case 0xc6:
-    case 0xdb:
       return 5 + unsigned(bytes, at + 1, 4);
     case 0xcc: // whole numbers
     case 0xd0:
@@ -90,12 +77,10 @@ function tokenBytes(bytes: Uint8Array, at: number, texts: boolean): number {
     case 0xd1:
     case 0xdc: // array
       return 3;
-    case 0xca: // float
     case 0xce:
     case 0xd2:
     case 0xdd: // array
       return 5;
-    case 0xcb: // float
     case 0xcf:
     case 0xd3:
       return 9;

@@ -98,6 +98,8 @@ export type { LeaderKey__Output as WireLeaderKey } from "./generated/v3electionp
 export type { LeaderResponse as WireLeaderResponse } from "./generated/v3electionpb/LeaderResponse.ts";
 export type { LockHandlers } from "./generated/v3lockpb/Lock.ts";
 export { decodeMembership, encodeMembership } from "./peer/membership-codec.ts";
+export { unpackPeerData } from "./peer/peer-data-reader.ts";
+export { packPeerData, packVersionedPeerData } from "./peer/peer-data-writer.ts";
 export {
   bytesAt,
   countAt,
@@ -106,9 +108,6 @@ export {
   flagAt,
   MalformedPeerDataError,
   memberIdAt,
-  packPeerData,
-  packVersionedPeerData,
   textAt,
-  unpackPeerData,
-} from "./peer/message-pack.ts";
+} from "./peer/peer-fields.ts";
 export { decodeMessage, encodeMessage } from "./peer/raft-message-codec.ts";

@@ -297,7 +297,11 @@ describe("an invalid frame is rejected with a reason", () => {
     { what: "an empty frame", bytes: new Uint8Array(0), reason: /format none/ },
     { what: "another format", bytes: Uint8Array.of(2, 0x92, 1, 0x90), reason: /format 2/ },
     { what: "only a version", bytes: Uint8Array.of(1), reason: /peer data/ },
-    { what: "a truncated frame", bytes: body([1, golden]).subarray(0, 9), reason: /peer data/ },
+    {
+      what: "a truncated frame",
+      bytes: body([1, [[2, 5, session]]]).subarray(0, 9),
+      reason: /peer data/,
+    },
     { what: "a number instead of an array", bytes: Uint8Array.of(1, 7), reason: /not an array/ },
     { what: "another group", bytes: body([2, []]), reason: /group 2/ },
     { what: "an unknown kind", bytes: body([1, [[99, 1]]]), reason: /kind 99/ },

@@ -83,7 +83,7 @@ export function decodePeerFrame(bytes: Uint8Array): PeerFrame {
       `unknown peer frame format ${version ?? "none"}; this build reads format ${PEER_FORMAT_VERSION}`,
     );
   }
-  const fields = exactFields(unpackPeerData(bytes.subarray(1)), 2, "peer frame");
+  const fields = exactFields(unpackPeerData(bytes, 1), 2, "peer frame");
   const groupId = countAt(fields, 0, "peer frame");
   if (groupId !== FIRST_GROUP) {
     throw new MalformedPeerDataError(`unknown group ${groupId} in a peer frame`);

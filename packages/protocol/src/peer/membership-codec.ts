@@ -1,5 +1,7 @@
 import { type MemberId, NEWEST_LEVEL, newerBuildMessage, type StoreId } from "@holdfast/base";
 import type { MemberProfile, Membership, Promotion } from "@holdfast/raft";
+import { unpackPeerData } from "./peer-data-reader.ts";
+import { packPeerData } from "./peer-data-writer.ts";
 import {
   countAt,
   exactFields,
@@ -7,10 +9,8 @@ import {
   flagAt,
   MalformedPeerDataError,
   memberIdAt,
-  packPeerData,
   textAt,
-  unpackPeerData,
-} from "./message-pack.ts";
+} from "./peer-fields.ts";
 
 /** Without promotions. */
 const PLAIN_FORMAT = 1;
@@ -55,7 +55,7 @@ function formatOf({ clusterVersion, promotions, healingPaused }: Membership): nu
 /** @throws MalformedPeerDataError if the bytes have a newer format or are not a membership */
 export function decodeMembership(bytes: Uint8Array): Membership {
   const format = bytes[0] ?? 0;
-  const unpacked = unpackPeerData(bytes.subarray(1));
+  const unpacked = unpackPeerData(bytes, 1);
   if (format > HEALING_PAUSED_FORMAT) {
     const written = countAt(fieldsOf(unpacked, "membership"), 0, "membership");
     throw new MalformedPeerDataError(newerBuildMessage(NEWEST_LEVEL, written));

@@ -9,7 +9,7 @@ import {
   flagAt,
   MalformedPeerDataError,
   memberIdAt,
-} from "./message-pack.ts";
+} from "./peer-fields.ts";
 
 type Kind = Message["kind"];
 
@@ -129,8 +129,10 @@ export function decodeMessage(value: unknown): Message {
     case "pre-vote-response":
     case "vote-response":
       return { kind, ...envelope, granted: flagAt(fields, 4, kind) };
-    case "leader-durable":
-      return { kind, ...envelope, index: countAt(fields, 4, kind) };
+    case "leader-durable": {
+      const { from, to, term } = envelope;
+      return { kind, from, to, term, index: countAt(fields, 4, kind) };
+    }
     case "read-index-request":
       return { kind, ...envelope, id: countAt(fields, 4, kind) };
     case "read-index-response": {

@@ -86,7 +86,6 @@ export function decodeMessage(bytes: Uint8Array, arraysMax?: number): readonly u
   }
   try {
     checkMessagePack(bytes, AFTER_VERSION.start, {
-      texts: false,
       depthMax: NESTING_MAX,
       arraysMax,
     });

@@ -1,9 +1,12 @@
 import { below, FIRST_GROUP, type Random } from "@holdfast/base";
 import { bytesTarget, editValue, type FuzzTarget, mutateBytes, pick } from "@holdfast/base/fuzz";
-import { MalformedPeerDataError, packPeerData, unpackPeerData } from "@holdfast/protocol";
+import { MalformedPeerDataError, unpackPeerData } from "@holdfast/protocol";
+import { Packr } from "msgpackr";
 import { decodePeerFrame, encodePeerFrame, peerMessageBytes } from "../../src/peer-codec.ts";
 import { PEER_MESSAGES } from "./peer-examples.ts";
 
+/** Also encodes the types that peer data must not contain. */
+const packr = new Packr({ useRecords: false, encodeUndefinedAsNil: true });
 const frames = [PEER_MESSAGES, ...PEER_MESSAGES.map((message) => [message])].map((messages) =>
   encodePeerFrame({ groupId: FIRST_GROUP, messages }),
 );
@@ -13,7 +16,7 @@ function editedFrame(random: Random): Uint8Array {
   if (below(random, 2) === 0) return mutateBytes(random, frames);
   let fields = unpackPeerData(pick(random, frames).subarray(1));
   for (let edits = 1 + below(random, 2); edits > 0; edits--) fields = editValue(random, fields);
-  return Uint8Array.of(1, ...packPeerData(Array.isArray(fields) ? fields : [fields]));
+  return Uint8Array.of(1, ...packr.pack(Array.isArray(fields) ? fields : [fields]));
 }
 
 export const PEER_FRAME_TARGETS: readonly FuzzTarget[] = [

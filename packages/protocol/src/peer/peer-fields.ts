@@ -1,46 +1,4 @@
-import {
-  checkMessagePack,
-  HoldfastError,
-  isWireId,
-  type MemberId,
-  messageOf,
-} from "@holdfast/base";
-import { Packr, RESERVE_START_SPACE } from "msgpackr";
-
-// Without msgpackr's record extension, so that other implementations can read the bytes and
-// messages are independent.
-const packr = new Packr({ useRecords: false, copyBuffers: false, encodeUndefinedAsNil: true });
-
-/** Encodes data for peers: arrays of numbers, strings, booleans and bytes. `undefined` becomes null. */
-export function packPeerData(value: readonly unknown[]): Uint8Array {
-  return packr.pack(value);
-}
-
-/** Like {@link packPeerData}, with a version byte before the data. The result is a view of a buffer that may be much larger. */
-export function packVersionedPeerData(version: number, value: readonly unknown[]): Uint8Array {
-  const bytes = packr.pack(value, RESERVE_START_SPACE | 1);
-  bytes[0] = version;
-  return bytes;
-}
-
-/**
- * Decodes data from peers. Byte strings are views of `bytes`.
- *
- * @throws MalformedPeerDataError if the bytes are not exactly one valid value
- */
-export function unpackPeerData(bytes: Uint8Array): unknown {
-  try {
-    checkMessagePack(bytes, 0, { texts: true, depthMax: DEPTH_MAX });
-    return packr.unpack(bytes);
-  } catch (failure) {
-    throw new MalformedPeerDataError(`peer data cannot be read: ${messageOf(failure)}`, {
-      cause: failure,
-    });
-  }
-}
-
-/** Limit for nested arrays. The formats in use need four. */
-const DEPTH_MAX = 16;
+import { HoldfastError, isWireId, type MemberId } from "@holdfast/base";
 
 /** Checks that `value` is an array. Errors contain `what`. */
 export function fieldsOf(value: unknown, what: string): readonly unknown[] {

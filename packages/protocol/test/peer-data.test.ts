@@ -1,0 +1,98 @@
+import fc from "fast-check";
+import { Packr } from "msgpackr";
+import { expect, test } from "vitest";
+import {
+  MalformedPeerDataError,
+  packPeerData,
+  packVersionedPeerData,
+  unpackPeerData,
+} from "../src/index.ts";
+
+/** Earlier builds read and write peer data with these options. */
+const msgpackr = new Packr({ useRecords: false, encodeUndefinedAsNil: true });
+
+/** Where a number or a length needs the next larger form. */
+const LENGTHS = [0, 15, 16, 31, 32, 127, 128, 255, 256, 65_535, 65_536];
+const COUNTS = [...LENGTHS, 2 ** 31, 2 ** 32 - 1, 2 ** 32, Number.MAX_SAFE_INTEGER];
+const NEGATIVE = [-1, -32, -33, -128, -129, -32_768, -32_769, -(2 ** 31), -(2 ** 31) - 1];
+
+const { fields } = fc.letrec<{ fields: unknown[] }>((tie) => ({
+  fields: fc.array(
+    fc.oneof(
+      { maxDepth: 4 },
+      fc.maxSafeInteger(),
+      fc.integer({ min: -300, max: 70_000 }),
+      fc.constantFrom(true, false, null, 0.5),
+      fc.string({ unit: "grapheme" }),
+      fc.uint8Array().map((bytes) => Buffer.from(bytes)),
+      tie("fields"),
+    ),
+  ),
+}));
+
+test("msgpackr reads what a node writes, and a node reads what msgpackr writes", () => {
+  fc.assert(
+    fc.property(fields, (value) => {
+      expect(msgpackr.unpack(packPeerData(value))).toEqual(value);
+      expect(unpackPeerData(msgpackr.pack(value))).toEqual(value);
+    }),
+  );
+});
+
+test.each([
+  ...COUNTS.map((count) => ({ name: `the number ${count}`, value: count })),
+  ...LENGTHS.flatMap((length) => [
+    { name: `${length} bytes`, value: Buffer.alloc(length, 7) },
+    { name: `a text of ${length} bytes`, value: "t".repeat(length) },
+    { name: `an array of ${length} elements`, value: Array.from({ length }, () => true) },
+  ]),
+])("$name: the bytes are those of msgpackr", ({ value }) => {
+  const bytes = packPeerData([value, undefined]);
+
+  expect(msgpackr.pack([value, undefined]).equals(bytes)).toBe(true);
+  expect(JSON.stringify(unpackPeerData(bytes))).toBe(JSON.stringify([value, null]));
+});
+
+test("a node reads negative numbers of each size", () => {
+  expect(unpackPeerData(msgpackr.pack(NEGATIVE))).toEqual(NEGATIVE);
+  expect(unpackPeerData(packPeerData(NEGATIVE))).toEqual(NEGATIVE);
+});
+
+test("the data of a frame follows its version", () => {
+  const frame = packVersionedPeerData(7, [1, "two"]);
+
+  expect(frame[0]).toBe(7);
+  expect(unpackPeerData(frame, 1)).toEqual([1, "two"]);
+});
+
+test("a node refuses data that ends too early, at any position", () => {
+  fc.assert(
+    fc.property(fields, fc.nat(), (value, cut) => {
+      const bytes = packPeerData(value);
+      const start = bytes.subarray(0, cut % bytes.length);
+      expect(() => unpackPeerData(start)).toThrow(
+        `at byte ${start.length}: the bytes end too early`,
+      );
+    }),
+  );
+});
+
+const nested = (depth: number): unknown[] => (depth === 1 ? [] : [nested(depth - 1)]);
+
+test.each([
+  { bytes: msgpackr.pack([{ a: 1 }]), reason: "at byte 1: a type that is not allowed" },
+  { bytes: msgpackr.pack([new Date(0)]), reason: "at byte 1: a type that is not allowed" },
+  { bytes: Uint8Array.of(0x90, 1, 2), reason: "at byte 1: 2 bytes too many" },
+  { bytes: packPeerData(nested(17)), reason: "at byte 17: nested deeper than 16 arrays" },
+])("a node refuses data with the reason: $reason", ({ bytes, reason }) => {
+  expect(() => unpackPeerData(bytes)).toThrow(MalformedPeerDataError);
+  expect(() => unpackPeerData(bytes)).toThrow(`peer data cannot be read: ${reason}`);
+});
+
+test("a node reads 16 nested arrays", () => {
+  expect(unpackPeerData(packPeerData(nested(16)))).toEqual(nested(16));
+});
+
+test("the writer refuses a value that peer data cannot contain", () => {
+  expect(() => packPeerData([1n])).toThrow("peer data cannot contain the type bigint");
+});
