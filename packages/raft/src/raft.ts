@@ -1,4 +1,4 @@
-import { assert, type LogIndex, type Millis } from "@holdfast/base";
+import { assert, type LogIndex, type Millis, type Term } from "@holdfast/base";
 import { createState, type RaftParts } from "./create-state.ts";
 import { handle } from "./handle.ts";
 import { checkDeeply, checkInvariants } from "./invariants.ts";
@@ -52,6 +52,10 @@ export class Raft {
   /** Latest time for the next `tick`. */
   nextDeadline(): Millis {
     return nextDeadline(this.#state);
+  }
+
+  get term(): Term {
+    return this.#state.term;
   }
 
   /** Whether this member leads and has entries that are not yet both committed and on its disk. */

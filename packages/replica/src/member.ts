@@ -95,6 +95,7 @@ export class Member {
   /** The last entry after which none was being applied, and the store's revision there. */
   #settledIndex: LogIndex = 0;
   #settledRevision: Revision = 0;
+  #lastForwarder: MemberId | undefined;
 
   static async open(parts: MemberParts): Promise<Member> {
     return new Member(parts, await recoverMember(parts));
@@ -248,9 +249,13 @@ export class Member {
   }
 
   #carryOut(effects: Effects): void {
-    if (effects.messages.length > 0) this.#send(effects.messages);
+    const { messages } = effects;
+    // A client waits for this member's write and for that of one peer, so those begin before the messages to other peers are sent.
+    const first = this.#firstReceiver(messages);
+    const later = first === undefined ? messages : this.#sendTo(first, messages);
     if (effects.persist?.install !== undefined) this.state.hold();
     if (effects.persist !== undefined) this.#logWriter.write(effects.persist);
+    for (let rest = later; rest[0] !== undefined; ) rest = this.#sendTo(rest[0].to, rest);
     for (const transition of effects.transitions) this.#changed(transition);
     for (const outcome of effects.outcomes) this.core.settle(outcome);
     for (const fetch of effects.fetches) this.#logReader.fetch(fetch);
@@ -259,20 +264,22 @@ export class Member {
     this.state.applyTo(effects.applyTo);
   }
 
-  /** Sends the messages for each peer together, in order. */
-  #send(messages: readonly Message[]): void {
-    const [first, second] = messages;
-    // The usual case on a follower: one response to its leader.
-    if (first !== undefined && second === undefined) {
-      return this.#network.send(first.to, [{ kind: "raft", message: first }]);
-    }
-    const byPeer = new Map<MemberId, PeerMessage[]>();
+  /** Prefers the peer that has forwarded the latest batch, because its client waits. */
+  #firstReceiver(messages: readonly Message[]): MemberId | undefined {
+    for (const { to } of messages) if (to === this.#lastForwarder) return to;
+    return messages[0]?.to;
+  }
+
+  /** Sends the messages for one peer together, in order. Returns the other messages. */
+  #sendTo(peer: MemberId, messages: readonly Message[]): readonly Message[] {
+    const batch: PeerMessage[] = [];
+    const others: Message[] = [];
     for (const message of messages) {
-      const batch = byPeer.get(message.to);
-      if (batch === undefined) byPeer.set(message.to, [{ kind: "raft", message }]);
-      else batch.push({ kind: "raft", message });
+      if (message.to === peer) batch.push({ kind: "raft", message });
+      else others.push(message);
     }
-    for (const [to, batch] of byPeer) this.#network.send(to, batch);
+    this.#network.send(peer, batch);
+    return others;
   }
 
   #received(message: PeerMessage): void {
@@ -303,6 +310,7 @@ export class Member {
   }
 
   #forwarded(from: MemberId, batch: Uint8Array): void {
+    this.#lastForwarder = from;
     const header = decodeBatchHeader(batch);
     if (header !== undefined) this.proposer.forwarded(from, header, batch);
     else

@@ -162,7 +162,11 @@ export interface ReplicaApi {
   /** Whether the member must never vote. False if this node was never connected to it. */
   isReadReplica(member: MemberId): boolean;
   status(): ReplicaStatus;
+  /** The part of the status that each response contains. It takes much less time than the whole status. */
+  responder(): Responder;
 }
+
+export type Responder = Pick<ReplicaStatus, "clusterId" | "memberId" | "term">;
 
 export type ReplicaRole =
   | "uninitialized"

@@ -31,6 +31,7 @@ import type {
   ReplicaCall,
   ReplicaLeases,
   ReplicaStatus,
+  Responder,
   SessionBatch,
 } from "./replica-api.ts";
 import {
@@ -318,6 +319,13 @@ export class Replica implements ReplicaApi {
         raft.leader === undefined &&
         !this.#presence.reachesQuorum(raft.id, raft.membership, electionTimeoutMs),
     });
+  }
+
+  responder(): Responder {
+    const member = this.#member;
+    if (member === undefined) return this.status();
+    const { clusterId } = this.#parts.log.head(FIRST_GROUP);
+    return { clusterId, memberId: member.id, term: member.core.term };
   }
 
   isConnected(member: MemberId): boolean {

@@ -18,19 +18,20 @@ const clock = new SystemClock();
 const eventLoop = new SystemEventLoop();
 const ANY = { timeoutMs: Number.POSITIVE_INFINITY, requireLeader: false };
 
-test("all headers of one event-loop iteration share one status of the replica", async () => {
+test("a header does not read the status of the replica, and calls of one event-loop iteration share one status", async () => {
   const replica = new SingleReplica();
   const headers = new Headers({ replica, eventLoop });
 
-  const first = headers.at(5);
-  headers.at(6);
-  const statusReads = replica.counts.statuses;
+  const header = headers.at(5);
+  const readsForHeader = replica.counts.statuses;
+  headers.replicaStatus();
+  headers.replicaStatus();
+  const readsInIteration = replica.counts.statuses;
   await eventLoop.next();
-  headers.at(7);
+  headers.replicaStatus();
 
-  expect(first).toMatchObject({ revision: 5, term: 2 });
-  expect(statusReads).toBe(1);
-  expect(replica.counts.statuses).toBe(2);
+  expect(header).toMatchObject({ revision: 5, term: 2 });
+  expect([readsForHeader, readsInIteration, replica.counts.statuses]).toEqual([0, 1, 2]);
 });
 
 test("a call ends at the client's deadline or the server's timeout, whichever is earlier", () => {

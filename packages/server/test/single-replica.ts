@@ -219,6 +219,10 @@ export class SingleReplica implements ReplicaApi {
     return false;
   }
 
+  responder(): ReturnType<ReplicaApi["responder"]> {
+    return { clusterId: CLUSTER, memberId: MEMBER, term: 2 };
+  }
+
   status(): ReplicaStatus {
     this.counts.statuses += 1;
     return {

@@ -25,13 +25,8 @@ export class Headers {
   }
 
   at(revision: Revision): Header {
-    const status = this.replicaStatus();
-    return {
-      clusterId: status.clusterId ?? 0,
-      memberId: status.memberId ?? 0,
-      revision,
-      term: status.term,
-    };
+    const { clusterId = 0, memberId = 0, term } = this.#replica.responder();
+    return { clusterId, memberId, revision, term };
   }
 
   /** The status of the replica, read at most once per event-loop iteration. */

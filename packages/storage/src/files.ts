@@ -27,6 +27,8 @@ export interface OpenOptions {
   readonly create: boolean;
   /** Each write resolves only when it is durable (`O_DSYNC` on Linux). */
   readonly durableWrites: boolean;
+  /** Longer writes reach the operating system in parts of this size, in bytes. @default no limit */
+  readonly partBytesMax?: number;
 }
 
 /** An open file. Concurrent writes must not overlap in the file. */

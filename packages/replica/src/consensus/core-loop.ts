@@ -1,4 +1,11 @@
-import { type Cancel, type Clock, type EventLoop, type MemberId, RenewedMap } from "@holdfast/base";
+import {
+  type Cancel,
+  type Clock,
+  type EventLoop,
+  type MemberId,
+  RenewedMap,
+  type Term,
+} from "@holdfast/base";
 import type { Effects, Input, Outcome, Raft, RaftStatus, Token } from "@holdfast/raft";
 import { GroupCommit } from "./group-commit.ts";
 
@@ -43,6 +50,10 @@ export class CoreLoop {
 
   get isLeader(): boolean {
     return this.leader === this.#parts.self;
+  }
+
+  get term(): Term {
+    return this.#parts.raft.term;
   }
 
   status(): RaftStatus {

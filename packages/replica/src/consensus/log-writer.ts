@@ -68,7 +68,7 @@ export class LogWriter {
         const batches = this.#queue;
         this.#queue = [];
         const start = clock.now();
-        await log.append(batches.flatMap((batch) => this.#walWrites(batch)));
+        await log.append(this.#allWalWrites(batches));
         observe.logWritten((clock.now() - start) / 1000);
         for (const { install } of batches) if (install !== undefined) installed(install);
         const last = batches.at(-1);
@@ -80,6 +80,13 @@ export class LogWriter {
     } finally {
       this.#writing = undefined;
     }
+  }
+
+  /** Like `flatMap`, which V8 does not optimize. */
+  #allWalWrites(batches: readonly PersistBatch[]): readonly WalWrite[] {
+    const writes: WalWrite[] = [];
+    for (const batch of batches) for (const write of this.#walWrites(batch)) writes.push(write);
+    return writes;
   }
 
   /**
@@ -95,20 +102,18 @@ export class LogWriter {
     return runs.map((run, at) => ({
       group: FIRST_GROUP,
       entries: run,
-      ...(hardState === undefined
-        ? {}
-        : { hardState: at < last ? limitCommit(hardState, run) : hardState }),
-      ...(compact === undefined || at < last
-        ? {}
-        : { compact: this.#logStart(compact.upTo, compact.membership) }),
-      ...(install === undefined || at > 0
-        ? {}
-        : {
-            reset: {
+      hardState: hardState === undefined || at === last ? hardState : limitCommit(hardState, run),
+      compact:
+        compact === undefined || at < last
+          ? undefined
+          : this.#logStart(compact.upTo, compact.membership),
+      reset:
+        install === undefined || at > 0
+          ? undefined
+          : {
               ...this.#logStart(install.last, install.membership),
               stateDirectory: directoryOf(install),
             },
-          }),
     }));
   }
 

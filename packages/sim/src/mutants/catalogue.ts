@@ -52,8 +52,8 @@ export const MUTANTS: readonly Mutant[] = [
   {
     name: "votes-are-not-written",
     file: "replica/dist/consensus/log-writer.js",
-    code: "(hardState === undefined",
-    instead: "(true",
+    code: "hardState: hardState === undefined",
+    instead: "hardState: true ? undefined : false",
     seenBy: ["I1", "I12", "I17", "stop"],
     seeds: 200,
   },

@@ -49,19 +49,31 @@ async function openNodeFile(path: string, options: OpenOptions): Promise<StoreFi
       cause === null ? resolve(opened) : reject(toStorageError(cause, path)),
     );
   });
-  return new NodeFile(path, descriptor, options.durableWrites && through === 0);
+  return new NodeFile(
+    path,
+    descriptor,
+    options.durableWrites && through === 0,
+    options.partBytesMax,
+  );
 }
 
 class NodeFile implements StoreFile {
   readonly name: string;
   readonly #descriptor: number;
   readonly #syncAfterWrite: boolean;
+  readonly #partBytesMax: number;
   #closing: Promise<void> | undefined;
 
-  constructor(path: string, descriptor: number, syncAfterWrite: boolean) {
+  constructor(
+    path: string,
+    descriptor: number,
+    syncAfterWrite: boolean,
+    partBytesMax = Number.POSITIVE_INFINITY,
+  ) {
     this.name = path;
     this.#descriptor = descriptor;
     this.#syncAfterWrite = syncAfterWrite;
+    this.#partBytesMax = partBytesMax;
   }
 
   async size(): Promise<number> {
@@ -116,8 +128,9 @@ class NodeFile implements StoreFile {
   }
 
   #writeOnce(bytes: Uint8Array, from: number, offset: number): Promise<number> {
+    const length = Math.min(bytes.length - from, this.#partBytesMax);
     return new Promise((resolve, reject) => {
-      fs.write(this.#descriptor, bytes, from, bytes.length - from, offset, (cause, written) =>
+      fs.write(this.#descriptor, bytes, from, length, offset, (cause, written) =>
         cause === null ? resolve(written) : reject(toStorageError(cause, this.name)),
       );
     });

@@ -44,8 +44,8 @@ export class GroupState {
   clone(): GroupState {
     const copy = new GroupState(this.segmentGroup());
     copy.#firstKnown = this.#firstKnown;
-    copy.#runs = [...this.#runs];
-    copy.#memberships = [...this.#memberships];
+    copy.#runs = this.#runs.slice();
+    copy.#memberships = this.#memberships.slice();
     return copy;
   }
 
@@ -117,7 +117,8 @@ export class GroupState {
     if (hardState === undefined) return undefined;
     const { term } = this.#head.hardState;
     if (hardState.term < term) return `the term decreases from ${term} to ${hardState.term}`;
-    this.#head = { ...this.#head, hardState };
+    const { group, clusterId, compacted, membership, stateDirectory } = this.#head;
+    this.#head = { group, clusterId, hardState, compacted, membership, stateDirectory };
     return undefined;
   }
 

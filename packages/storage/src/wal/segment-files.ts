@@ -41,6 +41,11 @@ export const FIRST_SEGMENT_BYTES: number = 4 * 1024 * 1024;
 
 const SPARES_MAX = 2;
 const ZEROS = new Uint8Array(1024 * 1024);
+/**
+ * Linux may cache a file in pages as large as its first writes (large folios). Each later write to such a page visits all of its
+ * blocks, which takes about 30 µs for a page of 1 MiB.
+ */
+const ZEROS_PART_BYTES = 64 * 1024;
 const SYNC_BYTES = 4 * 1024 * 1024;
 /** After a failure to create a spare this many calls of `prepare` do nothing. */
 const PREPARE_PAUSE_CALLS = 256;
@@ -284,7 +289,11 @@ export class SegmentFiles {
     const unfinished = `${directory}/spare-${hex(0)}.tmp`;
     const path = `${directory}/spare-${hex(0)}.wal`;
     await files.unlink(unfinished);
-    const file = await files.open(unfinished, { create: true, durableWrites: false });
+    const file = await files.open(unfinished, {
+      create: true,
+      durableWrites: false,
+      partBytesMax: ZEROS_PART_BYTES,
+    });
     try {
       // Writes the end first, to detect a limit on the size of files at once.
       await file.writeAt(size - SECTOR_BYTES, ZEROS.subarray(0, SECTOR_BYTES));

@@ -35,23 +35,27 @@ export interface WalGroupHead {
  */
 export interface WalWrite {
   readonly group: GroupId;
-  readonly hardState?: WalHardState;
+  readonly hardState?: WalHardState | undefined;
   readonly entries?: readonly WalEntry[];
   /** Entries up to `index` are no longer needed. `membership` is the membership at that index. */
-  readonly compact?: {
-    readonly index: LogIndex;
-    readonly term: Term;
-    readonly membership: Uint8Array;
-  };
+  readonly compact?:
+    | {
+        readonly index: LogIndex;
+        readonly term: Term;
+        readonly membership: Uint8Array;
+      }
+    | undefined;
   /** The store becomes part of a cluster; only once. */
   readonly initialize?: { readonly clusterId: ClusterId; readonly membership: Uint8Array };
   /** A snapshot was installed. The log continues after it (decision 7). */
-  readonly reset?: {
-    readonly index: LogIndex;
-    readonly term: Term;
-    readonly membership: Uint8Array;
-    readonly stateDirectory: string;
-  };
+  readonly reset?:
+    | {
+        readonly index: LogIndex;
+        readonly term: Term;
+        readonly membership: Uint8Array;
+        readonly stateDirectory: string;
+      }
+    | undefined;
 }
 
 /** The content of a group's log after recovery. */
