@@ -1,6 +1,7 @@
 import { EventEmitter } from "node:events";
 import { Duplex } from "node:stream";
 import { type Metadata, status } from "@grpc/grpc-js";
+import { isCaughtUp } from "./read-socket.ts";
 
 /** How a call ended. */
 export interface CallStatus {
@@ -129,6 +130,7 @@ export class StreamCall extends Duplex {
   /** Passes a request to the handler. Returns a promise if the next one has to wait. */
   pushRequest(request: object, bytes = 0): Promise<void> | undefined {
     if (this.#isOver) return undefined;
+    if (isCaughtUp(this) && this.emit("data", request)) return undefined;
     const unread = this.readableLength;
     const hasRoom = this.push(request);
     if (bytes > 0 && this.readableLength > unread) {

@@ -50,6 +50,7 @@ import { HeaderFrames, type StreamHeaders } from "./header-frames.ts";
 import { PREFIX_BYTES } from "./message-reader.ts";
 import { PingAnswers } from "./ping-answers.ts";
 import { RateCounter } from "./rate-counter.ts";
+import { readSocket } from "./read-socket.ts";
 import { RequestReader } from "./request-reader.ts";
 import { ResponseData } from "./response-data.ts";
 import { encodeSettings, readStreamWindow, SETTINGS_ACK } from "./settings.ts";
@@ -154,7 +155,7 @@ export class ClientConnection implements StreamConnection {
     this.write(encodeSettings(this.#options));
     const more = CONNECTION_WINDOW_BYTES - INITIAL_CONNECTION_WINDOW_BYTES;
     this.write(encodeNumberFrame(WINDOW_UPDATE, 0, more));
-    socket.on("data", (chunk) => this.#read(chunk));
+    readSocket(socket, (chunk) => this.#read(chunk));
     socket.once("end", () => this.#end());
     socket.once("close", () => this.#closed());
   }

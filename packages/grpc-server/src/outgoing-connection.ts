@@ -50,8 +50,8 @@ export interface OutgoingOptions {
 /** The caller's side of an open call. Its methods do nothing once the call has ended. */
 export interface OpenCall<Request> {
   /**
-   * Sends a request as soon as the server's windows allow it, and calls `taken` when the socket has accepted it. The caller
-   * must limit the requests that are not taken yet.
+   * Sends a request as soon as the server's windows allow it, and calls `taken` when the socket has accepted it, which may be
+   * before this method returns. The caller must limit the requests that are not taken yet.
    */
   write(request: Request, taken?: () => void): void;
   /** Sends no more requests. */
@@ -185,8 +185,12 @@ export class OutgoingConnection {
 
   #write(frames: Buffer, taken?: () => void): void {
     if (this.#reason !== undefined) return;
-    this.#socket.write(frames, (failure) => {
-      if (!failure) taken?.();
+    // Node.js would run a callback in a task of its own, although the operating system usually takes all bytes at once.
+    this.#socket.write(frames);
+    if (taken === undefined || !this.#socket.writable) return;
+    if (this.#socket.writableLength === 0) return taken();
+    this.#socket.write(NOTHING, (failure) => {
+      if (!failure) taken();
     });
   }
 

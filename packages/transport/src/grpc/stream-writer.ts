@@ -8,7 +8,7 @@ export interface StreamWriterParts {
   readonly limits: PeerLimits;
   readonly counters: PeerCounters;
   readonly logger: Logger;
-  /** Writes a frame to the stream and calls `taken` when the socket has accepted it. */
+  /** Writes a frame to the stream and calls `taken` when the socket has accepted it, possibly at once. */
   write(frame: Uint8Array, taken: () => void): void;
 }
 
