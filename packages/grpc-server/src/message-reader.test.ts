@@ -49,3 +49,16 @@ test("a message that is not complete keeps only its own bytes in memory", async 
     undefined,
   ]);
 });
+
+test("a stream reserves at most twice the size of its last message for the next one, and counts half of that", () => {
+  const reader = new MessageReader("identity", 100_000);
+  const push = (bytes: Buffer) => reader.push(bytes, () => undefined);
+  const first = withPrefix(Buffer.alloc(995));
+
+  push(first.subarray(0, 10));
+  const withoutHistory = reader.partBytes;
+  push(first.subarray(10));
+  push(withPrefix(Buffer.alloc(100_000)).subarray(0, 10));
+
+  expect([withoutHistory, reader.partBytes]).toEqual([10, 1_000]);
+});

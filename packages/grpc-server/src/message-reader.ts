@@ -36,6 +36,8 @@ export class MessageReader {
   #partBytes = 0;
   /** The size of the incomplete message with its prefix; `undefined` while the prefix is incomplete. */
   #messageBytes: number | undefined;
+  /** The size of the last message that arrived in parts. */
+  #lastBytes = 0;
 
   /**
    * @param encoding the call's `grpc-encoding`
@@ -47,9 +49,9 @@ export class MessageReader {
     this.#bytesMax = bytesMax;
   }
 
-  /** The size of the received part of an incomplete message, in bytes. */
+  /** The size of the received part of an incomplete message, or half of its buffer if that is more, in bytes. */
   get partBytes(): number {
-    return this.#partBytes;
+    return Math.max(this.#partBytes, this.#part.length >>> 1);
   }
 
   /**
@@ -95,6 +97,7 @@ export class MessageReader {
     rest = this.#append(rest, this.#messageBytes);
     if (this.#partBytes < this.#messageBytes) return rest;
     const part = this.#part;
+    this.#lastBytes = part.length;
     this.clear();
     const message = part.subarray(PREFIX_BYTES);
     take(part[0] === 0 ? message : this.#decompressed(message), part[0] !== 0);
@@ -107,7 +110,9 @@ export class MessageReader {
     if (bytes <= 0) return data;
     const end = this.#partBytes + bytes;
     if (end > this.#part.length) {
-      const larger = Buffer.allocUnsafe(Math.min(partBytes, Math.max(end, 2 * this.#part.length)));
+      // The prefix alone must not reserve much memory. But the messages of a stream are often alike, and each step copies the part.
+      const proven = Math.max(this.#part.length, this.#lastBytes);
+      const larger = Buffer.allocUnsafe(Math.min(partBytes, Math.max(end, 2 * proven)));
       this.#part.copy(larger, 0, 0, this.#partBytes);
       this.#part = larger;
     }
