@@ -3,6 +3,7 @@ import { createState, type RaftParts } from "./create-state.ts";
 import { handle } from "./handle.ts";
 import { checkDeeply, checkInvariants } from "./invariants.ts";
 import { replicate } from "./leader/replicate.ts";
+import { releaseApplied } from "./log/retention.ts";
 import type { RaftState } from "./raft-state.ts";
 import { type RaftStatus, statusOf } from "./status.ts";
 import { takeEffects } from "./take-effects.ts";
@@ -67,6 +68,11 @@ export class Raft {
   /** Entries from memory; `undefined` if the caller must read them from the log on disk. */
   entriesInMemory(from: LogIndex, to: LogIndex, bytesMax: number): readonly Entry[] | undefined {
     return this.#state.log.slice(from, to, bytesMax);
+  }
+
+  /** Lets the core free the memory of entries up to `index`, which the caller has applied. It has no effects. */
+  applied(index: LogIndex): void {
+    releaseApplied(this.#state, index);
   }
 
   status(): RaftStatus {

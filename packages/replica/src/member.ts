@@ -351,6 +351,7 @@ export class Member {
   #advanced(index: LogIndex): void {
     this.#settledIndex = index;
     this.#settledRevision = this.state.machine.revision;
+    this.core.applied(index);
     this.state.advanced();
     this.stateAge.appliedTo(index);
     this.readIndex.appliedTo(index);

@@ -109,6 +109,11 @@ export class RaftLog {
     this.#tail.evict(this.#durable);
   }
 
+  /** Lets entries up to `upTo` leave the memory early. They stay in the log. */
+  release(upTo: LogIndex): void {
+    this.#tail.release(Math.min(upTo, this.#durable));
+  }
+
   /** Removes the entries up to `upTo` and returns the id of the last one. */
   compact(upTo: LogIndex): EntryId {
     assert(upTo <= this.applicable, "only committed and durable entries are compacted");

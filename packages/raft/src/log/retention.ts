@@ -8,18 +8,27 @@ import { isVoter, membersOf } from "../types/membership.ts";
  * it stays for members that return soon, and what live members lack stays up to a hard limit (decision 6).
  */
 export function onStateDurable(state: RaftState, applied: LogIndex): void {
-  const { log, options, role } = state;
+  const { log, options } = state;
   const ready = Math.min(applied, log.applicable);
   const beyondBytes = Math.min(ready, log.beyondTrailing(options.trailingBytes));
   const trailing = Math.max(ready - options.trailingEntries, beyondBytes);
-  const floor = role.kind === "leader" ? heldByLive(state, role) : state.floor;
   const hardLimit = Math.min(ready, log.beyondTrailing(options.retainBytesMax));
-  const upTo = Math.max(Math.min(trailing, floor), hardLimit);
+  const upTo = Math.max(Math.min(trailing, floorOf(state)), hardLimit);
   // Compacts in steps, because each compaction is written to the log.
   const step = upTo <= beyondBytes ? 1 : Math.max(1, Math.floor(options.trailingEntries / 4));
   if (upTo < log.compacted.index + step || !identifiesThisMember(state, upTo)) return;
   const membership = state.memberships.compact(upTo);
   state.outbox.compact = { upTo: log.compact(upTo), membership };
+}
+
+/** Call this when the entries up to `applied` are applied. Those that all live members have are then rarely read again. */
+export function releaseApplied(state: RaftState, applied: LogIndex): void {
+  state.log.release(Math.min(applied, floorOf(state)));
+}
+
+/** See {@link heldByLive}. A follower knows it from its leader. */
+function floorOf(state: RaftState): LogIndex {
+  return state.role.kind === "leader" ? heldByLive(state, state.role) : state.floor;
 }
 
 /**

@@ -3,6 +3,11 @@ import { type Entry, entryBytes } from "../types/entry.ts";
 
 /** Removes evicted slots from the array only when there are more than this many, or no other slots. */
 const TRIM_AT = 1024;
+/**
+ * Entries that nobody needs stay in memory up to this size, in bytes. More of them would live long enough to cause full garbage
+ * collections (decision 49).
+ */
+export const UNNEEDED_BYTES_MAX: number = 1024 * 1024;
 
 /**
  * The end of the log in memory: all entries that are not durable yet, and as many earlier ones as the limit allows.
@@ -51,7 +56,16 @@ export class Tail {
 
   /** Drops the oldest durable entries while the tail exceeds its limit. */
   evict(durable: LogIndex): void {
-    while (this.#bytes > this.#bytesMax && this.first <= durable) {
+    this.#drop(durable, this.#bytesMax);
+  }
+
+  /** Drops the oldest entries up to `unneeded`, which are durable, while the tail exceeds {@link UNNEEDED_BYTES_MAX}. */
+  release(unneeded: LogIndex): void {
+    this.#drop(unneeded, UNNEEDED_BYTES_MAX);
+  }
+
+  #drop(upTo: LogIndex, bytesMax: number): void {
+    while (this.#bytes > bytesMax && this.first <= upTo) {
       const entry = this.#entries[this.#head];
       if (entry === undefined) break;
       this.#bytes -= entryBytes(entry);

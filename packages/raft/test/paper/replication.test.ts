@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { UNNEEDED_BYTES_MAX } from "../../src/log/tail.ts";
 import { RaftCluster } from "../harness/raft-cluster.ts";
 
 const noBytes = new Uint8Array();
@@ -157,6 +158,32 @@ describe("log replication (Raft, section 5.3)", () => {
     cluster.advance(2_000);
 
     expect(cluster.applied(late.id)).toHaveLength(50);
+  });
+
+  test("large entries leave the memory early only if they are applied and all live members have them", () => {
+    const cluster = new RaftCluster();
+    const leader = cluster.elect();
+    const { raft } = leader;
+    const slow = cluster.nodes.find(({ id }) => id !== leader.id);
+    const first = raft.status().lastIndex + 1;
+    const inMemory = (): readonly boolean[] =>
+      [0, 1, 2, 3].map((at) => raft.entriesInMemory(first + at, first + at, 1) !== undefined);
+    cluster.delivers = ({ to }) => to !== slow?.id;
+    for (let at = 0; at < 4; at++) {
+      cluster.propose(leader.id, "v".repeat(0.6 * UNNEEDED_BYTES_MAX));
+      cluster.settle();
+    }
+
+    raft.applied(first);
+    expect(inMemory()).toEqual([true, true, true, true]);
+
+    cluster.delivers = () => true;
+    cluster.advance(2_000);
+    raft.applied(first);
+    expect(inMemory()).toEqual([false, true, true, true]);
+
+    raft.applied(first + 3);
+    expect(inMemory()).toEqual([false, false, false, true]);
   });
 
   test("proposals beyond the quota are refused as busy until entries are committed", () => {

@@ -2,6 +2,7 @@ import {
   type Cancel,
   type Clock,
   type EventLoop,
+  type LogIndex,
   type MemberId,
   RenewedMap,
   type Term,
@@ -58,6 +59,11 @@ export class CoreLoop {
 
   status(): RaftStatus {
     return this.#parts.raft.status();
+  }
+
+  /** See {@link Raft.applied}. */
+  applied(index: LogIndex): void {
+    this.#parts.raft.applied(index);
   }
 
   enqueue(input: Input): void {

@@ -16,13 +16,18 @@ export class Chunk {
 
 /** Maximum memory of the free chunks of a store. The garbage collector frees the others. */
 export const FREE_CHUNKS_BYTES_MAX: number = 32 * 1024 * 1024;
+/** The size of a slab, which holds several large values. */
+export const SLAB_BYTES: number = 1024 * 1024;
+/** Maximum number of free slabs of a store. */
+export const FREE_SLABS_MAX = 16;
 
 /**
- * Keeps the chunks of old tables for new ones. V8 runs a full garbage collection for every 64 MiB of buffers that have
+ * Keeps the chunks and slabs of old tables for new ones. V8 runs a full garbage collection for every 64 MiB of buffers that have
  * reached its old generation, which was about once a second under load (decision 49).
  */
 export class ChunkPool {
   readonly #free: Chunk[] = [];
+  readonly #freeSlabs: Uint8Array[] = [];
 
   /** Returns a chunk with at least this many words, and with arbitrary contents. */
   take(words: number): Chunk {
@@ -34,5 +39,15 @@ export class ChunkPool {
   give(chunk: Chunk): void {
     const hasRoom = 4 * CHUNK_WORDS * this.#free.length < FREE_CHUNKS_BYTES_MAX;
     if (hasRoom && chunk.words.length === CHUNK_WORDS) this.#free.push(chunk);
+  }
+
+  /** Returns a slab with arbitrary contents. */
+  takeSlab(): Uint8Array {
+    return this.#freeSlabs.pop() ?? new Uint8Array(SLAB_BYTES);
+  }
+
+  /** Nothing may read the slab or a view of it afterwards. */
+  giveSlab(slab: Uint8Array): void {
+    if (this.#freeSlabs.length < FREE_SLABS_MAX) this.#freeSlabs.push(slab);
   }
 }

@@ -3,13 +3,14 @@ import type { RowChange } from "../engine.ts";
 import type { RowWrite } from "../row-version.ts";
 import { type KeyCursor, SortedKeys } from "../sorted-keys.ts";
 import type { ChunkPool } from "./chunk-pool.ts";
+import { LargeValues } from "./large-values.ts";
 import type { RowKey } from "./row-key.ts";
 import { NO_RECORD, type RecordId, RowTable } from "./row-table.ts";
 
 /** The value of a row in memory; `null` if the row does not exist, and `undefined` if a lower layer must be asked. */
 export type KnownValue = Uint8Array | null | undefined;
 
-/** A larger value has a buffer of its own, which costs less to keep than to copy. */
+/** A larger value is not in its record, because each read would copy it. */
 const COPIED_BYTES_MAX = 2 * 1024;
 /** The maximum number of unsorted keys that a scan accepts. Sorting them takes less than a slice (decision 4). */
 export const UNSORTED_KEYS_MAX = 4_096;
@@ -45,9 +46,7 @@ export class GenerationRows {
   readonly #table: RowTable;
   /** The newest version of each row, in the order of their first writes. */
   readonly #records: RecordId[] = [];
-  /** The values that are too large for their records. */
-  readonly #large = new Map<RecordId, Uint8Array>();
-  #largeBytes = 0;
+  readonly #large: LargeValues;
   readonly #sorted = new SortedKeys();
   /** Rows by their numbers. */
   #unsorted: number[] = [];
@@ -61,6 +60,7 @@ export class GenerationRows {
 
   constructor(pool: ChunkPool, before?: GenerationRows) {
     this.#table = new RowTable(pool);
+    this.#large = new LargeValues(pool);
     this.#sorting = before === undefined ? 0 : Math.max(0, before.#sorting - 1);
   }
 
@@ -71,7 +71,7 @@ export class GenerationRows {
 
   /** The approximate memory. */
   get bytes(): number {
-    return this.#table.bytes + this.#largeBytes + ROW_BYTES * this.#records.length;
+    return this.#table.bytes + this.#large.bytes + ROW_BYTES * this.#records.length;
   }
 
   /** The value that a reader at `sequence` sees. */
@@ -99,10 +99,7 @@ export class GenerationRows {
     table.setField(record, PREVIOUS, previous);
     table.setField(record, ROW, row);
     this.#records[row] = record;
-    if (isLarge) {
-      this.#large.set(record, value);
-      this.#largeBytes += value.length;
-    }
+    if (isLarge) this.#large.set(record, value);
     if (!isNew) this.#replacing.push(record);
     else if (this.#sorting === 0 || this.#unsorted.length < UNSORTED_KEYS_MAX)
       this.#unsorted.push(row);
@@ -112,6 +109,7 @@ export class GenerationRows {
   /** Call this when nothing reads the rows any more. */
   release(): void {
     this.#table.release();
+    this.#large.release();
   }
 
   /** Call this before a scan until it returns true. Each call that returns false has sorted keys for one slice. */
@@ -144,7 +142,7 @@ export class GenerationRows {
   *newestVersions(): IterableIterator<StoredChange> {
     const table = this.#table;
     for (const record of this.#records) {
-      yield new StoredChange(table, record, table.valueView(record) ?? this.#large.get(record));
+      yield new StoredChange(table, record, table.valueView(record) ?? this.#large.view(record));
     }
   }
 
@@ -162,10 +160,7 @@ export class GenerationRows {
       const older = table.field(newer, PREVIOUS);
       if (readers.readsBetween(this.#sequenceOf(older), this.#sequenceOf(newer))) continue;
       table.setField(newer, PREVIOUS, table.field(older, PREVIOUS));
-      if (table.isWithoutValue(older)) {
-        this.#largeBytes -= this.#large.get(older)?.length ?? 0;
-        this.#large.delete(older);
-      }
+      if (table.isWithoutValue(older)) this.#large.delete(older);
       table.free(older);
     }
     if (2 * this.#checked <= this.#replacing.length) return;
