@@ -1,5 +1,5 @@
 import { crc32 } from "node:zlib";
-import type { ScratchBuffer } from "./scratch-buffer.ts";
+import { KEPT_VIEW_BYTES_MAX, type ScratchBuffer } from "./scratch-buffer.ts";
 
 /** How the values of a LevelDB directory are stored. */
 export interface StoredValues {
@@ -25,7 +25,14 @@ export const CHECKED_VALUES: StoredValues = {
   toStored: (key, value, scratch) => {
     const stored = scratch.ofLength(value.length + CHECKSUM_BYTES);
     stored.set(value);
-    stored.writeUInt32BE(checksumOf(key, value), value.length);
+    if (value.length + key.length > KEPT_VIEW_BYTES_MAX) {
+      stored.writeUInt32BE(checksumOf(key, value), value.length);
+      return stored;
+    }
+    // For a short row, a call of `crc32` costs more than its bytes. So the key follows the value until the checksum replaces it.
+    const withKey = scratch.ofLength(value.length + key.length);
+    withKey.set(key, value.length);
+    stored.writeUInt32BE(crc32(withKey), value.length);
     return stored;
   },
   fromStored: (key, stored) => {
