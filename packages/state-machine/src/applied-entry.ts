@@ -31,6 +31,7 @@ export interface PreparedBatch {
   readonly keys: ReadonlySet<ByteString>;
   /** For each operation, its key if it is a put. */
   readonly putKeys: readonly (ByteString | undefined)[];
+  readonly hasOnlyPuts: boolean;
   /** Whether the commands need no stored value, so that the short rows of these keys are enough (decision 52). */
   readonly mayBeShort: boolean;
 }
@@ -75,7 +76,24 @@ function decodeAndPrepare(payload: Uint8Array): PreparedBatch {
     else keys.add(key);
     return key;
   });
-  return { batch, keys, putKeys, mayBeShort: !operations.some(readsValue) };
+  const hasOnlyPuts = !putKeys.includes(undefined);
+  return { batch, keys, putKeys, hasOnlyPuts, mayBeShort: !operations.some(readsValue) };
+}
+
+/** The rows of this many puts are still in the processor's caches when the puts replace them. */
+export const PUTS_PER_FETCH = 64;
+
+/**
+ * Returns the keys to read before the operation at this position; `undefined` if those of the last fetch suffice. A put needs
+ * only its own key, so a batch of puts reads its keys in parts.
+ */
+export function keysToFetch(
+  { keys, putKeys, hasOnlyPuts }: PreparedBatch,
+  position: number,
+): Iterable<ByteString> | undefined {
+  if (!hasOnlyPuts) return position === 0 ? keys : undefined;
+  if (position % PUTS_PER_FETCH !== 0) return undefined;
+  return putKeys.slice(position, position + PUTS_PER_FETCH) as ByteString[];
 }
 
 /** A wrong answer costs only time: a short row tells which block has the value. */

@@ -19,6 +19,7 @@ import { AlarmTable } from "./alarms/alarm-table.ts";
 import {
   type AppliedEntry,
   commandsOf,
+  keysToFetch,
   type PreparedBatch,
   prepareBatch,
 } from "./applied-entry.ts";
@@ -311,23 +312,22 @@ export class StateMachine {
   }
 
   *#applyBatch(prepared: PreparedBatch, index: LogIndex): Steps<readonly OperationResult[]> {
-    const { batch, keys, putKeys, mayBeShort } = prepared;
-    this.#revision.begin(yield* fetchRecords(keys, this.layout, mayBeShort));
+    const { batch, putKeys, mayBeShort } = prepared;
     let sessionBatch = this.#sessionBatchOf(this.#sessions.enter(batch, index));
-    // An entry can be made durable in parts only if it has a session from its first operation on: the
-    // session tells a replay which operations are finished.
-    const mayEndPart = sessionBatch !== undefined || batch.operations[0]?.kind === "session-open";
+    const mayEndPart = hasSessionFromStart(prepared, sessionBatch);
     const answers = new EntryResults(this.#options.entryResultsBytesMax);
     let sequence = batch.firstSequence - 1;
     for (const operation of batch.operations) {
       sequence++;
-      if (operation.kind === "session-open") {
-        const opened = sessionBatch?.session ?? this.#sessions.open(batch, operation, index);
+      const keys = keysToFetch(prepared, sequence - batch.firstSequence);
+      if (keys) this.#revision.begin(yield* fetchRecords(keys, this.layout, mayBeShort));
+      if (operation.kind === "session-open" && sessionBatch === undefined) {
+        const opened = this.#sessions.open(batch, operation, index);
         if (typeof opened === "string") {
           answers.add(this.#failed({ reason: opened }));
           continue;
         }
-        sessionBatch ??= this.#sessionBatchOf(opened);
+        sessionBatch = this.#sessionBatchOf(opened);
       }
       answers.add(
         this.#answerPlainPut(
@@ -341,11 +341,12 @@ export class StateMachine {
         yield* this.#endPart(sessionBatch);
       if (this.#revision.work.spend()) yield* pause();
     }
-    if (sessionBatch !== undefined) this.#writeSession(sessionBatch);
+    this.#writeSession(sessionBatch);
     return answers.all;
   }
 
-  #writeSession(sessionBatch: SessionBatch): void {
+  #writeSession(sessionBatch: SessionBatch | undefined): void {
+    if (sessionBatch === undefined) return;
     sessionBatch.writeAnswers();
     this.#sessions.writeHead(sessionBatch.session);
   }
@@ -519,4 +520,9 @@ export class StateMachine {
     const start = { layout: this.layout, leases: this.#leases, revision };
     return new RevisionWriter(this.#rows, { ...this.#options, ...start });
   }
+}
+
+/** Only such an entry can be made durable in parts: the session tells a replay which operations are finished. */
+function hasSessionFromStart({ batch }: PreparedBatch, entered: SessionBatch | undefined): boolean {
+  return entered !== undefined || batch.operations[0]?.kind === "session-open";
 }

@@ -86,7 +86,7 @@ export class RevisionWriter implements RowSource {
     return this.#records;
   }
 
-  /** Starts an entry with its prefetched records. */
+  /** Starts an entry, or a part of an entry of puts, with its prefetched records. */
   begin(records: Map<ByteString, CurrentRecord | undefined>): void {
     this.#records = records;
     this.#deletions = 0;

@@ -102,7 +102,7 @@ const KEYS_PER_READ = 1000;
 
 /** Reads the latest versions of keys; `undefined` for a missing key. With `mayBeShort`, small values may be missing too. */
 export function* fetchRecords(
-  keys: ReadonlySet<ByteString>,
+  keys: Iterable<ByteString>,
   layout: RowLayout,
   mayBeShort = false,
 ): Steps<Map<ByteString, CurrentRecord | undefined>> {
