@@ -185,12 +185,16 @@ export class OutgoingConnection {
 
   #write(frames: Buffer, taken?: () => void): void {
     if (this.#reason !== undefined) return;
-    // Node.js would run a callback in a task of its own, although the operating system usually takes all bytes at once.
-    this.#socket.write(frames);
-    if (taken === undefined || !this.#socket.writable) return;
-    if (this.#socket.writableLength === 0) return taken();
-    this.#socket.write(NOTHING, (failure) => {
-      if (!failure) taken();
+    const socket = this.#socket;
+    // Node.js runs a callback in a task of its own, even if the operating system takes all bytes at once. Only plain TCP does.
+    const mayEndAtOnce = !(socket instanceof TLSSocket) && socket.writableLength === 0;
+    if (mayEndAtOnce) {
+      socket.write(frames);
+      if (socket.writable && socket.writableLength === 0) return taken?.();
+      if (!socket.writable || taken === undefined) return;
+    }
+    socket.write(mayEndAtOnce ? NOTHING : frames, (failure) => {
+      if (!failure) taken?.();
     });
   }
 

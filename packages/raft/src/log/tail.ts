@@ -8,9 +8,14 @@ const TRIM_AT = 1024;
  * collections (decision 49).
  */
 export const UNNEEDED_BYTES_MAX: number = 1024 * 1024;
+/**
+ * Entries that are smaller on average never leave early. The log on disk keeps fewer of those than the memory does
+ * (`trailingEntries`), and a backup that is late needs them.
+ */
+const LARGE_ENTRY_BYTES = 4 * 1024;
 
 /**
- * The end of the log in memory: all entries that are not durable yet, and as many earlier ones as the limit allows.
+ * The end of the log in memory: all entries that are not durable yet, and as many earlier ones as the limits allow.
  * Contiguous; may be empty.
  */
 export class Tail {
@@ -59,9 +64,10 @@ export class Tail {
     this.#drop(durable, this.#bytesMax);
   }
 
-  /** Drops the oldest entries up to `unneeded`, which are durable, while the tail exceeds {@link UNNEEDED_BYTES_MAX}. */
+  /** Drops the oldest large entries up to `unneeded`, which are durable, while the tail exceeds {@link UNNEEDED_BYTES_MAX}. */
   release(unneeded: LogIndex): void {
-    this.#drop(unneeded, UNNEEDED_BYTES_MAX);
+    const count = this.#entries.length - this.#head;
+    if (this.#bytes >= count * LARGE_ENTRY_BYTES) this.#drop(unneeded, UNNEEDED_BYTES_MAX);
   }
 
   #drop(upTo: LogIndex, bytesMax: number): void {

@@ -186,6 +186,17 @@ describe("log replication (Raft, section 5.3)", () => {
     expect(inMemory()).toEqual([false, false, false, true]);
   });
 
+  test("small entries stay in memory, where a late backup finds them after their compaction", () => {
+    const cluster = new RaftCluster();
+    const { id, raft } = cluster.elect();
+    for (let at = 0; at < 700; at++) cluster.propose(id, "v".repeat(UNNEEDED_BYTES_MAX / 512));
+    cluster.advance(1_000);
+
+    raft.applied(raft.status().commit);
+
+    expect(raft.entriesInMemory(1, 1, 1)).toHaveLength(1);
+  });
+
   test("proposals beyond the quota are refused as busy until entries are committed", () => {
     const cluster = new RaftCluster({ uncommittedBytesMax: 100 });
     const leader = cluster.elect();

@@ -37,17 +37,17 @@ test("only the first read of a value in a slab copies it, and the copy counts", 
   const first = values.get(12);
 
   expect(values.get(12) === first).toBe(true);
-  expect(values.bytes).toBe(14 * BYTES);
+  expect(values.bytes).toBe(5 * BYTES + 3 * SLAB_BYTES);
 });
 
-test("a deleted value is gone, but its part of a slab still counts", () => {
+test("a deleted value is gone, but its slab still counts", () => {
   const values = filled(new ChunkPool(), 0);
 
   values.delete(1);
   values.delete(12);
 
   expect([values.get(1), values.get(12)]).toEqual([undefined, undefined]);
-  expect(values.bytes).toBe(12 * BYTES);
+  expect(values.bytes).toBe(3 * BYTES + 3 * SLAB_BYTES);
 });
 
 test.each([SLAB_VALUE_BYTES.min - 1, BYTES + 1])("a value of %i bytes is not copied", (bytes) => {

@@ -20,7 +20,7 @@ export class LargeValues {
   /** The unused end of the last slab. */
   #room: Uint8Array = new Uint8Array(0);
 
-  /** The size of the values. Those in slabs count even after they are deleted. */
+  /** The memory of the values, including whole slabs. */
   bytes = 0;
 
   constructor(pool: ChunkPool) {
@@ -32,8 +32,7 @@ export class LargeValues {
     const { length } = value;
     const fits = length >= SLAB_VALUE_BYTES.min && length <= SLAB_VALUE_BYTES.max;
     if (fits && this.bytes >= SLAB_BYTES) this.#inSlabs.set(record, this.#copyToSlab(value));
-    else this.#own.set(record, value);
-    this.bytes += length;
+    else this.#keep(record, value);
   }
 
   /** Returns bytes that never change. Only the first read of a value in a slab copies it. */
@@ -41,8 +40,7 @@ export class LargeValues {
     const inSlab = this.#inSlabs.get(record);
     if (inSlab !== undefined) {
       this.#inSlabs.delete(record);
-      this.#own.set(record, inSlab.slice());
-      this.bytes += inSlab.length;
+      this.#keep(record, inSlab.slice());
     }
     return this.#own.get(record);
   }
@@ -64,10 +62,16 @@ export class LargeValues {
     for (const slab of this.#slabs.splice(0)) this.#pool.giveSlab(slab);
   }
 
+  #keep(record: RecordId, value: Uint8Array): void {
+    this.#own.set(record, value);
+    this.bytes += value.length;
+  }
+
   #copyToSlab(value: Uint8Array): Uint8Array {
     if (this.#room.length < value.length) {
       this.#room = this.#pool.takeSlab();
       this.#slabs.push(this.#room);
+      this.bytes += SLAB_BYTES;
     }
     const copy = this.#room.subarray(0, value.length);
     copy.set(value);

@@ -153,7 +153,7 @@ export class PeerConnection {
       };
       const cancel = clock.timer(limits.stopGraceMs, done);
       this.#onEnd = done;
-      // The socket accepts the frames in flight in an earlier tick, and the writers then send their queues.
+      // The socket accepts the frames in flight before this tick, and the writers then send their queues.
       process.nextTick(() => {
         this.#retire();
         for (const stream of this.#streams.values()) stream.end();
