@@ -35,7 +35,7 @@ export interface ReopeningLimits {
    * With less free space the engine is not closed for reopening, because an open engine is still
    * readable.
    *
-   * @default 40 MiB
+   * @default 56 MiB
    */
   readonly openBytes: number;
   /**
@@ -53,7 +53,7 @@ export interface ReopeningLimits {
 }
 
 export const REOPENING_LIMITS: ReopeningLimits = Object.freeze({
-  openBytes: 40 * 1024 * 1024,
+  openBytes: 56 * 1024 * 1024,
   retryMs: 1_000,
   attemptsMax: 600,
 });

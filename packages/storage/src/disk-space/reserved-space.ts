@@ -12,7 +12,7 @@ export interface ReservedSpaceOptions {
  * Enough for LevelDB to open. It then turns up to two logs into tables: one with its write buffer and
  * a batch, and one with another batch.
  */
-export const RESERVED_SPACE_BYTES: number = 48 * 1024 * 1024;
+export const RESERVED_SPACE_BYTES: number = 64 * 1024 * 1024;
 export const RESERVED_SPACE_PATH = "ballast";
 
 const PIECE_BYTES = 1024 * 1024;

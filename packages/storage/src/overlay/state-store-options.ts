@@ -12,7 +12,7 @@ export interface StateLimits {
   /**
    * The store flushes at once when applied rows of this size have accumulated.
    *
-   * @default 12 MiB
+   * @default 20 MiB
    */
   readonly flushBytes: number;
   /**
@@ -52,7 +52,7 @@ const MIB = 1024 * 1024;
 
 export const STATE_LIMITS: StateLimits = Object.freeze({
   overlayBytesMax: 64 * MIB,
-  flushBytes: 12 * MIB,
+  flushBytes: 20 * MIB,
   flushDelayMs: 1_000,
   recentBytesMax: 32 * MIB,
   keyCacheBytesMax: 512 * MIB,
