@@ -253,7 +253,9 @@ describe("an entry", () => {
       expect(store.rows.published.all()).toEqual(before);
     });
 
-    expect(needs).toEqual(["rows", "pause", "rows", "pause", "pause"]);
+    // Eight fetches of 64 keys precede each pause.
+    const half = [...Array.from({ length: 8 }, () => "rows"), "pause"];
+    expect(needs).toEqual([...half, ...half]);
     expect(store.machine.revision).toBe(1026);
   });
 
