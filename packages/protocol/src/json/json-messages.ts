@@ -72,3 +72,11 @@ export function jsonMethods(definition: PackageDefinition): ReadonlyMap<string, 
   }
   return methods;
 }
+
+/** Both names of each field of all messages in a definition. {@link JsonMessage.encode} ignores other keys, except in maps. */
+export function fieldNames(definition: PackageDefinition): ReadonlySet<string> {
+  const fields = [...registryOf(definition)].flatMap((type) =>
+    type.kind === "message" ? type.fields : [],
+  );
+  return new Set(fields.flatMap(({ name, jsonName }) => [name, jsonName]));
+}

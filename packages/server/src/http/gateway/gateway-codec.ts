@@ -26,12 +26,13 @@ export type GatewayCodec = (method: MethodDefinition<object, object>) => MethodC
  * message from both protocols.
  */
 export async function gatewayCodec(): Promise<GatewayCodec> {
-  const { jsonMethods } = await withFastBase64(() => import("@holdfast/protocol/json"));
+  const { fieldNames, jsonMethods } = await withFastBase64(() => import("@holdfast/protocol/json"));
   const methods = jsonMethods(CLIENT_DEFINITION);
+  const names = fieldNames(CLIENT_DEFINITION);
   return (method) => {
     const json = methods.get(method.path) as JsonMethod;
     function* steps(given: unknown): Generator<void, object> {
-      const parsed = given instanceof LongJson ? yield* given.parse() : given;
+      const parsed = given instanceof LongJson ? yield* given.parse(names) : given;
       const bytes = yield* json.request.encode(parsed as Json, MESSAGES_MAX);
       if (bytes === undefined) return withTooManyParts(method);
       return method.requestDeserialize(bytes);

@@ -57,3 +57,9 @@ test("parses deeply nested arrays", () => {
     "b",
   );
 });
+
+test("keeps only the given keys, at each level", () => {
+  const parsing = new LongJson('{"a":[{"b":1,"a":2}],"b":{"a":3}}').parse(new Set(["a"]));
+
+  expect(parsing.next()).toEqual({ done: true, value: { a: [{ a: 2 }] } });
+});

@@ -25,9 +25,10 @@ export class LongJson {
   /**
    * Parses the text in steps. Long integers become strings. It has no recursion, because the text may be nested very deeply.
    *
+   * @param keys objects get only these keys, because V8 needs one long step to enlarge an object with very many. Default: all
    * @throws SyntaxError
    */
-  *parse(): Generator<void, unknown> {
+  *parse(keys?: ReadonlySet<string>): Generator<void, unknown> {
     const root: unknown[] = [];
     const outer: Container[] = [];
     let container: Container = root;
@@ -35,7 +36,7 @@ export class LongJson {
       const key: string = Array.isArray(container) ? "" : yield* this.#key();
       const value = this.#take('"') ? yield* this.#string() : this.#otherValue();
       if (Array.isArray(container)) container.push(value);
-      else container[key] = value;
+      else if (keys?.has(key) !== false) container[key] = value;
       if (isContainer(value) && !this.#take(endOf(value))) {
         outer.push(container);
         container = value;
