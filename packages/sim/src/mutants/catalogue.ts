@@ -319,6 +319,8 @@ export const MUTANTS: readonly Mutant[] = [
     code: "if (this.#session === session)",
     instead: "if (false)",
     seenBy: ["liveness"],
+    // Sessions end between the requests of clients.
+    focus: { sessionIdleMs: 2_000, workload: { etcdClients: 2, thinkMs: 10_000 } },
     seeds: 10,
     quick: true,
   },

@@ -238,6 +238,7 @@ export interface PlanFocus {
   readonly deadAfterMs?: Millis;
   readonly hasLeaderZone?: boolean;
   readonly underWayMax?: number;
+  readonly sessionIdleMs?: Millis;
   readonly faults?: Partial<FaultPlan>;
   readonly workload?: Partial<WorkloadPlan>;
   /** The first feature level of all builds, and the mean time between changes of builds. */
@@ -247,10 +248,10 @@ export interface PlanFocus {
 export function focused(plan: Plan, focus: PlanFocus): Plan {
   const { nodes = plan.nodes, underWayMax = plan.underWayMax, faults, workload, builds } = focus;
   const { standbys = plan.standbys, deadAfterMs = plan.deadAfterMs } = focus;
-  const { hasLeaderZone = plan.hasLeaderZone } = focus;
+  const { hasLeaderZone = plan.hasLeaderZone, sessionIdleMs = plan.sessionIdleMs } = focus;
   const changed = {
     ...plan,
-    ...{ nodes, standbys, deadAfterMs, hasLeaderZone, underWayMax },
+    ...{ nodes, standbys, deadAfterMs, hasLeaderZone, underWayMax, sessionIdleMs },
     faults: { ...plan.faults, ...faults },
     workload: { ...plan.workload, ...workload },
   };
