@@ -464,7 +464,7 @@ export const MUTANTS: readonly Mutant[] = [
     instead: "if (false)",
     seenBy: ["I28"],
     seeds: 60,
-    focus: ABSENCES,
+    focus: { ...ABSENCES, faults: { absence: 2_000 } },
   },
   {
     name: "a-replaced-voter-is-no-standby",
