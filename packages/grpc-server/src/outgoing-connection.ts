@@ -186,7 +186,7 @@ export class OutgoingConnection {
   #write(frames: Buffer, taken?: () => void): void {
     if (this.#reason !== undefined) return;
     const socket = this.#socket;
-    // Node.js runs a callback in a task of its own, even if the operating system takes all bytes at once. Only plain TCP does.
+    // Node.js runs a callback in a task of its own. Without TLS, a write usually ends at once and needs no callback.
     const mayEndAtOnce = !(socket instanceof TLSSocket) && socket.writableLength === 0;
     if (mayEndAtOnce) {
       socket.write(frames);
