@@ -46,8 +46,8 @@ function opened(): PrivateNetwork {
 }
 
 /**
- * Starts the counter at n1. `send` sends a packet to it. `ask` returns the number of packets,
- * including its own; it rejects if there is no answer.
+ * Starts the counter at n1. `send` sends a packet to it, and resolves when the kernel has taken the
+ * packet. `ask` returns the number of packets, including its own; it rejects if there is no answer.
  */
 async function counterAtN1() {
   const [host] = opened().hosts;
@@ -61,13 +61,16 @@ async function counterAtN1() {
   onTestFinished(() => {
     socket.close();
   });
-  const send = (something: string | Buffer): void => socket.send(something, COUNTER_PORT, host?.ip);
+  const send = (packet: string | Buffer): Promise<void> =>
+    new Promise((resolve, reject) => {
+      socket.send(packet, COUNTER_PORT, host?.ip, (error) => (error ? reject(error) : resolve()));
+    });
   const ask = async (withinMs = WITHIN.within): Promise<number> => {
-    send("how many?");
-    const [message] = await once(socket, "message", { signal: AbortSignal.timeout(withinMs) });
+    const answer = once(socket, "message", { signal: AbortSignal.timeout(withinMs) });
+    const [[message]] = await Promise.all([answer, send("how many?")]);
     return Number(message);
   };
-  return { send, ask, socket };
+  return { send, ask };
 }
 
 test("a link can be cut in one direction only", async () => {
@@ -91,12 +94,11 @@ test("a link can be cut in one direction only", async () => {
 
 test("a link can lose a share of its packets, or have little bandwidth", async (context) => {
   requireTool("tbf", context);
-  const { send, ask, socket } = await counterAtN1();
+  const { send, ask } = await counterAtN1();
   const countReceived = async (packets: number, addFault: () => Promise<void>): Promise<number> => {
     const before = await ask();
     await addFault();
-    for (let packet = 0; packet < packets; packet++) send(Buffer.alloc(1000));
-    await eventually(() => socket.getSendQueueCount() === 0, WITHIN);
+    for (let packet = 0; packet < packets; packet++) await send(Buffer.alloc(1000));
     await opened().heal();
     return (await ask()) - before - 1;
   };
