@@ -78,7 +78,7 @@ test.each([
 });
 
 test("finds methods by path, also in packages that use messages of others", () => {
-  const methods = jsonMethods(CLIENT_DEFINITION);
+  const methods = jsonMethods(REGISTRY);
 
   const leader = methods.get("/v3electionpb.Election/Leader");
 

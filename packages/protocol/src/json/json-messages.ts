@@ -60,10 +60,10 @@ export interface JsonMethod {
   readonly response: JsonMessage;
 }
 
-/** All methods of a definition by their path, such as `/etcdserverpb.KV/Range`. */
-export function jsonMethods(definition: PackageDefinition): ReadonlyMap<string, JsonMethod> {
+/** All methods of a registry by their path, such as `/etcdserverpb.KV/Range`. */
+export function jsonMethods(registry: FileRegistry): ReadonlyMap<string, JsonMethod> {
   const methods = new Map<string, JsonMethod>();
-  for (const type of registryOf(definition)) {
+  for (const type of registry) {
     if (type.kind !== "service") continue;
     for (const { name, input, output } of type.methods) {
       const method = { request: jsonMessage(input), response: jsonMessage(output) };
@@ -73,10 +73,8 @@ export function jsonMethods(definition: PackageDefinition): ReadonlyMap<string, 
   return methods;
 }
 
-/** Both names of each field of all messages in a definition. {@link JsonMessage.encode} ignores other keys, except in maps. */
-export function fieldNames(definition: PackageDefinition): ReadonlySet<string> {
-  const fields = [...registryOf(definition)].flatMap((type) =>
-    type.kind === "message" ? type.fields : [],
-  );
+/** Both names of each field of all messages in a registry. {@link JsonMessage.encode} ignores other keys, except in maps. */
+export function fieldNames(registry: FileRegistry): ReadonlySet<string> {
+  const fields = [...registry].flatMap((type) => (type.kind === "message" ? type.fields : []));
   return new Set(fields.flatMap(({ name, jsonName }) => [name, jsonName]));
 }

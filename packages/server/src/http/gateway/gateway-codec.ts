@@ -26,9 +26,12 @@ export type GatewayCodec = (method: MethodDefinition<object, object>) => MethodC
  * message from both protocols.
  */
 export async function gatewayCodec(): Promise<GatewayCodec> {
-  const { fieldNames, jsonMethods } = await withFastBase64(() => import("@holdfast/protocol/json"));
-  const methods = jsonMethods(CLIENT_DEFINITION);
-  const names = fieldNames(CLIENT_DEFINITION);
+  const { fieldNames, jsonMethods, registryOf } = await withFastBase64(
+    () => import("@holdfast/protocol/json"),
+  );
+  const registry = registryOf(CLIENT_DEFINITION);
+  const methods = jsonMethods(registry);
+  const names = fieldNames(registry);
   return (method) => {
     const json = methods.get(method.path) as JsonMethod;
     function* steps(given: unknown): Generator<void, object> {
