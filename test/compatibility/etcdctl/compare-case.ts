@@ -20,6 +20,8 @@ export class EtcdctlSide {
   /** Runs a case. The results of both stores are equal if the stores behave alike. */
   async run(one: EtcdctlCase): Promise<object> {
     const { until, untilOther } = one;
+    if (until?.test("") === true)
+      throw new Error(`${until} would stop etcdctl before it prints, so nothing would be compared`);
     const enough =
       until === undefined && untilOther === undefined
         ? undefined

@@ -27,8 +27,6 @@ export const LEASE_CASES: readonly EtcdctlCase[] = [
   line("lease keep-alive 123"),
   line("lease grant"),
   line("lease grant nonsense"),
-  line("lease grant 0"),
-  line("lease grant -- -5"),
   line("lease grant 9000000001"),
   line("lease revoke 123"),
   line("lease revoke {lease}"),
@@ -38,6 +36,9 @@ export const LEASE_CASES: readonly EtcdctlCase[] = [
   ...inAllFormats("lease revoke {lease}", "Lease.LeaseRevoke"),
   line("get leased/ --prefix -w json"),
   line("lease list"),
+  // These leases expire after 2 s, at different times in the two stores. So no later case lists leases.
+  line("lease grant 0"),
+  line("lease grant -- -5"),
   line("lock held -- echo inside"),
   { args: ["lock", "held", "--ttl=5", "--", "sh", "-c", "echo $ETCD_LOCK_KEY; exit 3"] },
   line("lock held", { until: /held\/\w+/ }),
