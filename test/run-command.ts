@@ -57,7 +57,8 @@ export class RunningCommand implements AsyncDisposable {
     this.#child.stderr?.setEncoding("utf8").on("data", (text: string) => {
       this.#stderr += text;
     });
-    this.#child.stdin?.end(input ?? "");
+    // The command may have ended without reading its input.
+    this.#child.stdin?.on("error", () => undefined).end(input ?? "");
     this.exited = once(this.#child, "close").then(([code]) => {
       this.#isOver = true;
       return typeof code === "number" ? code : undefined;

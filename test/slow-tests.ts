@@ -47,6 +47,7 @@ export const SLOW_TESTS: FilesByProject = {
     "test/disk/full-disk.test.ts",
     "test/failover/leader-stopped.test.ts",
     "test/load/**/*.test.ts",
+    "test/membership/{grow-and-shrink,second-voter}.test.ts",
     "test/network/{partitions,rolling-restart}.test.ts",
     "test/performance/**/*.test.ts",
   ],

@@ -69,7 +69,14 @@ const unit: TestProjectInlineConfiguration = {
   },
 };
 
-const processes = { ...polling, testTimeout: 60_000, hookTimeout: 60_000 };
+const STALLS = ["--import", new URL("random-stalls.mjs", import.meta.url).href];
+
+const processes = {
+  ...polling,
+  testTimeout: 60_000,
+  hookTimeout: 60_000,
+  execArgv: process.env["STALLS"] === undefined ? [] : STALLS,
+};
 
 /** Tests that measure times, run at full speed, or rebuild nodes many times. They run one at a time. */
 const TIMED = [
@@ -80,6 +87,7 @@ const TIMED = [
   "test/disk/full-disk.test.ts",
   "test/load/**/*.test.ts",
   "test/failover/{all-killed,leader-stopped,one-node-killed}.test.ts",
+  "test/membership/{grow-and-shrink,second-voter}.test.ts",
   "test/network/{partitions,rolling-restart}.test.ts",
   "test/performance/**/*.test.ts",
 ];

@@ -112,6 +112,7 @@ function runTool(
         else resolve({ code: Number(error?.code ?? 0), stdout, stderr });
       },
     );
-    child.stdin?.end(options.input ?? "");
+    // The tool may have ended without reading its input.
+    child.stdin?.on("error", () => undefined).end(options.input ?? "");
   });
 }
