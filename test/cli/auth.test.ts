@@ -50,6 +50,7 @@ test("an SDK client continues on other nodes when the node where it logged in di
   const watching = (async () => {
     for await (const change of watch) changes.push(change.key);
   })();
+  await watch.startRevision;
   await store.put("shop/b", "1");
   await expect(store.put("other", "1")).rejects.toMatchObject({ code: "PERMISSION_DENIED" });
   await expect(store.get("other")).rejects.toMatchObject({ code: "PERMISSION_DENIED" });

@@ -84,7 +84,7 @@ test("--follow copies puts, deletions and leases until it is stopped", async () 
 
   await etcdctl(etcd, ["put", "a", "after"]);
   await etcdctl(etcd, ["del", "b"]);
-  const granted = await etcdctl(etcd, ["lease", "grant", "2"]);
+  const granted = await etcdctl(etcd, ["lease", "grant", String(TTL_SECONDS)]);
   const [, lease = ""] = granted.stdout.split(" ");
   await etcdctl(etcd, ["put", `--lease=${lease}`, "leased", "1"]);
   await etcdctl(etcd, ["txn"], { input: "\nput d 1\nput e 1\n\n\n" });

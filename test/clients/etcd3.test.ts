@@ -138,6 +138,8 @@ test("an election has one leader at a time, and observers see each of them", asy
   observer.on("change", (value) => seen.push(value ?? "nobody"));
   const first = election.campaign("one");
   await new Promise((resolve) => first.once("elected", resolve));
+  // The observer would skip the first leader if both keys arrived in one response.
+  await expect.poll(() => seen).toEqual(["one"]);
   const second = election.campaign("two");
   const elected = new Promise((resolve) => second.once("elected", resolve));
 

@@ -91,11 +91,13 @@ test("a missing lease is reported as not found", async () => {
   }
 });
 
+test("a lease has a time to live of at least 2 s", async () => {
+  expect(await succeeds("lease", "grant", "1")).toContain("TTL(2s)");
+});
+
 test("a lease that is not renewed expires and deletes its key", async () => {
-  const id = await granted(1);
+  const id = await granted(4);
   await succeeds("put", `--lease=${id}`, "short", "1");
-  // The shortest time to live that a leader grants.
-  expect(await succeeds("lease", "timetolive", id)).toContain("TTL(2s)");
 
   await eventually(async () => (await succeeds("get", "short")) === "", {
     within: 10_000,

@@ -88,7 +88,8 @@ test("with two of three nodes killed, serializable reads of an SDK client say ho
   const first = await read();
   const since = performance.now();
 
-  await eventually(async () => ((await read()).stateAgeMs ?? 0) > (first.stateAgeMs ?? 0) + 300, {
+  // The age includes the duration of the call, so it grows at most twice as fast as the time.
+  await eventually(async () => ((await read()).stateAgeMs ?? 0) > (first.stateAgeMs ?? 0) + 610, {
     within: 5000,
   });
 

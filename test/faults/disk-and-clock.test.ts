@@ -30,6 +30,8 @@ test.each<{ readonly name: string; readonly faults: Faults }>([
   await client.put(name, "after");
 
   expect((await client.get(name))?.text()).toBe("after");
+  // Until then it counts as running, but has already closed its ports.
+  if (faults.disk?.failing === true) await former.exited();
 });
 
 test("a leader whose disk is slower than the others transfers its leadership", async () => {

@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { createSocket } from "node:dgram";
+import { createSocket, type Socket } from "node:dgram";
 import { once } from "node:events";
 import { networkInterfaces } from "node:os";
 import { join } from "node:path";
@@ -45,6 +45,14 @@ function opened(): PrivateNetwork {
   return found;
 }
 
+function newSocket(): Socket {
+  const socket = createSocket("udp4");
+  onTestFinished(() => {
+    socket.close();
+  });
+  return socket;
+}
+
 /**
  * Starts the counter at n1. `send` sends a packet to it, and resolves when the kernel has taken the
  * packet. `ask` returns the number of packets, including its own; it rejects if there is no answer.
@@ -57,17 +65,15 @@ async function counterAtN1() {
     counter.kill("SIGKILL");
   });
   await once(counter.stdout, "data");
-  const socket = createSocket("udp4");
-  onTestFinished(() => {
-    socket.close();
-  });
-  const send = (packet: string | Buffer): Promise<void> =>
+  const send = (packet: string | Buffer, socket = newSocket()): Promise<void> =>
     new Promise((resolve, reject) => {
       socket.send(packet, COUNTER_PORT, host?.ip, (error) => (error ? reject(error) : resolve()));
     });
   const ask = async (withinMs = WITHIN.within): Promise<number> => {
+    // The socket of an earlier question could still receive a late answer.
+    const socket = newSocket();
     const answer = once(socket, "message", { signal: AbortSignal.timeout(withinMs) });
-    const [[message]] = await Promise.all([answer, send("how many?")]);
+    const [[message]] = await Promise.all([answer, send("how many?", socket)]);
     return Number(message);
   };
   return { send, ask };

@@ -4,6 +4,7 @@ import { connect } from "@holdfast/client";
 import { eventually, type NodeProcess } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { untilVoter } from "../membership/operator.ts";
+import { caughtUp } from "../network/checked-load.ts";
 import { holdfast } from "../run-command.ts";
 import { sharedCluster, untilAllCaughtUp } from "../shared-cluster.ts";
 
@@ -118,4 +119,6 @@ function termOf(node: NodeProcess): Promise<number> {
 async function writeMoreThanCopied(writes: UniqueWrites): Promise<void> {
   await cluster().leader();
   await writes.untilMore(200);
+  // Two members are enough for these writes.
+  for (const node of cluster().nodes) await caughtUp(cluster(), node, performance.now());
 }

@@ -47,11 +47,14 @@ test("only the user of a node can read and write its files", async () => {
   // When LevelDB starts, it writes the rows of its log to tables.
   await leader.stop();
   await repair(cluster());
+  // A running node renames and deletes files.
+  await leader.stop();
 
   const paths = await readdir(leader.data, { recursive: true });
   const modes = await Promise.all(
     paths.map(async (path) => [path, (await stat(join(leader.data, path))).mode & 0o077]),
   );
+  await repair(cluster());
 
   expect(paths).toContainEqual(expect.stringMatching(/\.ldb$/));
   expect(modes.filter(([, others]) => others !== 0)).toEqual([]);

@@ -11,7 +11,9 @@ import { sharedCluster } from "../shared-cluster.ts";
 const QUOTA_BYTES = 3 * 1024 * 1024;
 const VALUE_BYTES = 64 * 1024;
 /** Ten times the quota, because nodes only measure the size of the store from time to time. */
-const WRITES_MAX = (10 * QUOTA_BYTES) / VALUE_BYTES;
+const LARGE_WRITES_MAX = (10 * QUOTA_BYTES) / VALUE_BYTES;
+/** A fast machine finishes the large writes before the alarm. Small ones follow. */
+const WRITES_MAX = 10_000;
 const HEALS_WITHIN_MS = 30_000;
 
 const cluster = sharedCluster({ limits: { quotaBytes: QUOTA_BYTES } });
@@ -27,7 +29,7 @@ async function fill(
 ): Promise<{ readonly written: number; readonly refusal: unknown }> {
   for (let written = 0; written < WRITES_MAX; written++) {
     try {
-      await store.put(`fill/${written}`, randomBytes(VALUE_BYTES));
+      await store.put(`fill/${written}`, randomBytes(written < LARGE_WRITES_MAX ? VALUE_BYTES : 1));
     } catch (refusal) {
       return { written, refusal };
     }

@@ -6,8 +6,9 @@ import { transactionModel } from "./transaction-model.ts";
 import { TransactionWorkload } from "./transaction-workload.ts";
 
 const PATIENT = { timeoutMs: 5000 };
-/** Shorter than any election, so that transactions sent to the killed leader have an unknown outcome. */
+/** Shorter than most elections, so that transactions sent to the killed leader have an unknown outcome. */
 const HASTY = { timeoutMs: 40, readsLocally: true };
+const KILLS_MAX = 5;
 const cluster = sharedCluster();
 
 test("transactions over several keys are strictly serializable while the leader is killed and restarted", async () => {
@@ -15,11 +16,14 @@ test("transactions over several keys are strictly serializable while the leader 
   await workload.add(cluster(), 5, PATIENT);
   await workload.add(cluster(), 3, HASTY);
   await workload.untilMore(40);
-  const leader = await cluster().leader();
-  await leader.kill();
-  await workload.untilMore(50);
-  await leader.start();
-  await workload.untilMore(30);
+  let kills = 0;
+  do {
+    const leader = await cluster().leader();
+    await leader.kill();
+    await workload.untilMore(50);
+    await leader.start();
+    await workload.untilMore(30);
+  } while (++kills < KILLS_MAX && workload.count(undefined) === 0);
   await workload.stop();
   await repair(cluster());
   await using client = await cluster().connect();
