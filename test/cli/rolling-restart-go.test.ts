@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { LoadReport } from "../overload/find-peak.ts";
-import { goProgram } from "../performance/measure.ts";
+import { goProgram } from "../performance/load-process.ts";
 import { requireTool } from "../require-tool.ts";
 import { show } from "../show.ts";
 import { localCluster } from "./local-cluster.ts";
@@ -18,9 +18,8 @@ test("a rolling restart fails no request of etcd's Go client, and its watches lo
     });
   const reports: LoadReport[] = [];
   while (!isOver) {
-    reports.push(
-      ...(await program.load(cluster(), ["follow:100/s", "mixed:100/s"], { seconds: 3 })),
-    );
+    using clients = program.connect(cluster());
+    reports.push(await clients.run("follow:100/s", 3), await clients.run("mixed:100/s", 3));
   }
 
   expect(await restart).toMatchObject({ code: 0, stderr: "" });

@@ -8,20 +8,32 @@ export interface Figures {
   readonly failed: number;
 }
 
-interface Case {
+/** The figures of one case, which were measured together. */
+export interface Pair {
+  /** Those of etcd, unless the title of the case names another baseline. */
+  readonly baseline: Figures;
+  /** Those of Holdfast. */
+  readonly candidate: Figures;
+}
+
+export interface Case {
   readonly title: string;
   /** For the load program: the kind of request, and how many are in flight. */
   readonly load: string;
-  /** What Holdfast is loaded with instead; `sdk-` stands for its SDK instead of etcd's client. */
-  readonly holdfast?: string;
+  /** Whether Holdfast gets this load from its SDK instead of etcd's client. */
+  readonly usesSdk?: true;
   /** What is compared. A higher rate is better, a lower latency, and less memory. */
   readonly figure: "answered" | "p50Ms" | "residentMiB";
   /** The worst accepted ratio of Holdfast's figure to etcd's. */
   readonly target?: number;
 }
 
-/** Kills of the leader. */
-export const FAILOVER = "failover";
+export const FAILOVER: Case = {
+  title: "`kill -9` of the leader to the next accepted put: median ms",
+  load: "failover",
+  figure: "p50Ms",
+  target: 0.1,
+};
 
 export const CASES: readonly Case[] = [
   { title: "put, 1 in flight: median ms", load: "put:1", figure: "p50Ms", target: 1.2 },
@@ -31,7 +43,7 @@ export const CASES: readonly Case[] = [
   {
     title: "puts/s, 1024 in flight, Holdfast's SDK",
     load: "put:1024",
-    holdfast: "sdk-put:1024",
+    usesSdk: true,
     figure: "answered",
     target: 4,
   },
@@ -46,7 +58,7 @@ export const CASES: readonly Case[] = [
   {
     title: "linearizable gets/s, 1024 in flight, Holdfast's SDK",
     load: "get:1024",
-    holdfast: "sdk-get:1024",
+    usesSdk: true,
     figure: "answered",
     target: 10,
   },
@@ -62,37 +74,28 @@ export const CASES: readonly Case[] = [
     figure: "answered",
     target: 1.5,
   },
-  {
-    title: "`kill -9` of the leader to the next accepted put: median ms",
-    load: FAILOVER,
-    figure: "p50Ms",
-    target: 0.1,
-  },
+  FAILOVER,
 ];
 
-export const MEMORY = "memory";
-export const FEW_KEYS = "few-keys";
-export const MANY_KEYS = "many-keys";
+export const MEMORY: Case = {
+  title: "resident memory of a node with 1 M keys: MiB",
+  load: "fill",
+  figure: "residentMiB",
+  target: 1,
+};
+
+export const MANY_KEYS: Case = {
+  title: "Holdfast's puts/s, 256 in flight, with 10 k keys (first figure) and 10 M keys",
+  load: "put:256",
+  figure: "answered",
+  target: 0.6,
+};
 
 /** The cases of `--large`. */
-export const LARGE_CASES: readonly Case[] = [
-  {
-    title: "resident memory of a node with 1 M keys: MiB",
-    load: MEMORY,
-    figure: "residentMiB",
-    target: 1,
-  },
-  {
-    title: "Holdfast's puts/s, 256 in flight, with 10 k keys (first figure) and 10 M keys",
-    load: FEW_KEYS,
-    holdfast: MANY_KEYS,
-    figure: "answered",
-    target: 0.6,
-  },
-];
+export const LARGE_CASES: readonly Case[] = [MEMORY, MANY_KEYS];
 
-/** For each round, the figures of all loads. */
-export type Rounds = readonly ReadonlyMap<string, Figures>[];
+/** For each case, the figures of all rounds. */
+export type Measured = ReadonlyMap<Case, readonly Pair[]>;
 
 export interface Comparison {
   /** A Markdown table. */
@@ -101,14 +104,9 @@ export interface Comparison {
   readonly misses: number;
 }
 
-export function compare(cases: readonly Case[], etcd: Rounds, holdfast: Rounds): Comparison {
-  const rows = cases.map((one) =>
-    rowOf(
-      one,
-      summary(etcd, one.load, one.figure),
-      summary(holdfast, one.holdfast ?? one.load, one.figure),
-    ),
-  );
+/** The ratio of a case is the median of its rounds' ratios, because only the two figures of one round are measured together. */
+export function compare(measured: Measured): Comparison {
+  const rows = [...measured].map(([one, rounds]) => rowOf(one, rounds));
   const head = ["case", "etcd", "Holdfast", "ratio", "target", ""];
   const lines = [head, head.map(() => "---"), ...rows].map((cells) => `| ${cells.join(" | ")} |`);
   return {
@@ -117,31 +115,31 @@ export function compare(cases: readonly Case[], etcd: Rounds, holdfast: Rounds):
   };
 }
 
-function rowOf({ title, figure, target }: Case, etcd: Summary, holdfast: Summary): string[] {
-  const ratio = holdfast.median / etcd.median;
-  const cells = [title, etcd.text, holdfast.text, ratio.toFixed(2)];
+function rowOf({ title, figure, target }: Case, rounds: readonly Pair[]): string[] {
+  const figureOf = (figures: Figures): number => figures[figure] ?? Number.NaN;
+  const failedOf = (side: keyof Pair): number =>
+    rounds.reduce((sum, round) => sum + round[side].failed, 0);
+  const cellOf = (side: keyof Pair): string =>
+    summary(
+      rounds.map((round) => figureOf(round[side])),
+      figure === "p50Ms" ? 2 : 0,
+      failedOf(side),
+    );
+  const ratios = rounds.map(({ baseline, candidate }) => figureOf(candidate) / figureOf(baseline));
+  const cells = [title, cellOf("baseline"), cellOf("candidate"), summary(ratios, 2)];
   if (target === undefined) return [...cells, "", ""];
   const isRate = figure === "answered";
-  const isReached = holdfast.failed === 0 && (isRate ? ratio >= target : ratio <= target);
+  const ratio = median(ratios);
+  const isReached = failedOf("candidate") === 0 && (isRate ? ratio >= target : ratio <= target);
   return [...cells, `${isRate ? "≥" : "≤"} ${target}`, isReached ? "PASS" : "MISS"];
 }
 
-interface Summary {
-  readonly median: number;
-  readonly failed: number;
-  /** The median, the lowest and the highest value, and the number of failed requests. */
-  readonly text: string;
-}
-
-function summary(rounds: Rounds, load: string, figure: Case["figure"]): Summary {
-  const reports = rounds.flatMap((round) => round.get(load) ?? []);
-  const values = reports.map((report) => report[figure] ?? Number.NaN);
-  const failed = reports.reduce((sum, report) => sum + report.failed, 0);
+/** The median, the lowest and the highest value, and the number of failed requests. */
+function summary(values: readonly number[], digits: number, failed = 0): string {
   const [shown, low, high] = [median(values), Math.min(...values), Math.max(...values)].map(
-    (value) => value.toFixed(figure === "p50Ms" ? 2 : 0),
+    (value) => value.toFixed(digits),
   );
-  const failures = failed === 0 ? "" : `, ${failed} failed`;
-  return { median: median(values), failed, text: `${shown} (${low}–${high}${failures})` };
+  return `${shown} (${low}–${high}${failed === 0 ? "" : `, ${failed} failed`})`;
 }
 
 export function median(values: readonly number[]): number {

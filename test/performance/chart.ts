@@ -1,4 +1,4 @@
-import { median, type Rounds } from "./cases.ts";
+import { type Measured, median, type Pair } from "./cases.ts";
 
 const PANELS = [
   { title: "Puts", kind: "put" },
@@ -30,14 +30,23 @@ const ABOVE_LEFT = { anchor: "end", dx: -7, dy: -6 } as const;
 
 /** Returns an HTML page that shows the latency of both stores over their throughput. */
 export function chartPage(
-  etcd: Rounds,
-  holdfast: Rounds,
+  measured: Measured,
   { notes }: { readonly notes: readonly string[] },
 ): string {
   const figures = PANELS.map(({ title, kind }) => {
     const series = [
-      { name: "etcd", style: "etcd", label: BELOW_RIGHT, points: pointsOf(etcd, kind) },
-      { name: "Holdfast", style: "holdfast", label: ABOVE_LEFT, points: pointsOf(holdfast, kind) },
+      {
+        name: "etcd",
+        style: "etcd",
+        label: BELOW_RIGHT,
+        points: pointsOf(measured, "baseline", kind),
+      },
+      {
+        name: "Holdfast",
+        style: "holdfast",
+        label: ABOVE_LEFT,
+        points: pointsOf(measured, "candidate", kind),
+      },
     ];
     return `<figure><figcaption>${title}</figcaption>${panel(title, series)}</figure>`;
   });
@@ -56,17 +65,14 @@ ${notes.map((note) => `<p class="note">${note}</p>`).join("\n")}
 `;
 }
 
-function pointsOf(rounds: Rounds, kind: string): readonly Point[] {
-  const loads = [...(rounds[0]?.keys() ?? [])].filter((load) => load.startsWith(`${kind}:`));
-  return loads
-    .map((load) => {
-      const reports = rounds.flatMap((round) => round.get(load) ?? []);
-      return {
-        inFlight: Number(load.slice(kind.length + 1)),
-        perSecond: median(reports.map(({ answered = 0 }) => answered)),
-        ms: median(reports.map(({ p50Ms = 0 }) => p50Ms)),
-      };
-    })
+function pointsOf(measured: Measured, side: keyof Pair, kind: string): readonly Point[] {
+  return [...measured]
+    .filter(([{ load, usesSdk }]) => load.startsWith(`${kind}:`) && !usesSdk)
+    .map(([{ load }, rounds]) => ({
+      inFlight: Number(load.slice(kind.length + 1)),
+      perSecond: median(rounds.map((pair) => pair[side].answered ?? 0)),
+      ms: median(rounds.map((pair) => pair[side].p50Ms ?? 0)),
+    }))
     .filter(({ ms }) => ms > 0)
     .sort((a, b) => a.inFlight - b.inFlight);
 }

@@ -1,6 +1,6 @@
 import { type Cluster, startCluster } from "@holdfast/testkit";
-import type { MeasureOptions } from "./measure.ts";
-import { goProgram, START_WITHIN_MS, WARM_UP } from "./measure.ts";
+import { goProgram } from "./load-process.ts";
+import { type MeasureOptions, START_WITHIN_MS, WARM_UP } from "./measure.ts";
 
 interface Step {
   readonly title: string;
@@ -55,13 +55,12 @@ export async function measureGrowth(
   const rows = ["| work | per second | CPU time each, µs |", "| --- | --- | --- |"];
   for (const { nodes, steps } of [VALUES, keysOf(keyCounts), WATCHERS, ...NODES]) {
     await using cluster = await startCluster({ nodes, within: START_WITHIN_MS });
-    await program.load(cluster, [WARM_UP], { seconds: warmUpSeconds });
+    await program.load(cluster, WARM_UP, { seconds: warmUpSeconds });
     for (const { title, load, keys, valueBytes } of steps) {
-      if (keys !== undefined) await program.load(cluster, [`fill:${keys}`], {});
+      if (keys !== undefined) await program.load(cluster, `fill:${keys}`);
       const before = await cpuSeconds(cluster);
-      const [report] = await program.load(cluster, [load], { seconds, keys, valueBytes });
+      const report = await program.load(cluster, load, { seconds, keys, valueBytes });
       const used = (await cpuSeconds(cluster)) - before;
-      if (report === undefined) throw new Error(`${title}: no report`);
       const each = (used * MICROSECONDS) / (report.answered * report.seconds);
       rows.push(
         `| ${title} | ${report.answered.toFixed(0)} | ${each.toFixed(each < 10 ? 1 : 0)} |`,

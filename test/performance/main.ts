@@ -4,7 +4,7 @@ import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { buildEtcdTools, etcdTool } from "../etcd/etcd-tools.ts";
-import { CASES, compare, LARGE_CASES } from "./cases.ts";
+import { compare } from "./cases.ts";
 import { chartPage } from "./chart.ts";
 import { measureGrowth } from "./growth.ts";
 import { measure, measureLarge } from "./measure.ts";
@@ -15,7 +15,7 @@ Without arguments: measures how many entries three Raft cores commit per second,
 
   --growth     measure how the cost of Holdfast's work grows with the size of values, and the numbers of keys, watchers and nodes.
                Needs Go and the built command.
-  --vs etcd    load three nodes of etcd and three of Holdfast in turn with etcd's Go client, and compare.
+  --vs etcd    load three nodes of etcd and three of Holdfast in short turns with etcd's Go client, and compare.
                Ends with status 1 if a case misses its target. Needs Go and the built command (npm run build).
   --large      compare the memory for 1 M keys, and Holdfast's puts with 10 k and 10 M keys, instead of the other
                cases. Needs Linux, about 20 GB of memory, and much time.
@@ -70,17 +70,17 @@ export async function main(args: readonly string[]): Promise<number> {
   const [version] = execFileSync(etcdTool("etcd"), ["--version"], { encoding: "utf8" }).split("\n");
   const notes = [
     `${version}, Node.js ${process.version}, ${availableParallelism()} cores`,
-    `median (lowest–highest) of ${rounds} rounds, ${seconds} s for each case`,
+    `median (lowest–highest) of ${rounds} rounds, ${seconds} s for each case and store, in turns`,
     `Each new cluster first gets ${WARM_UP_SECONDS} s of puts and gets that do not count, because V8 compiles code at the start.`,
   ];
   show(`${notes.join("\n")}\n`);
   const options = { rounds, seconds, warmUpSeconds: WARM_UP_SECONDS };
-  const { etcd, holdfast } = await (given.large
+  const measured = await (given.large
     ? measureLarge({ ...options, ...LARGE })
     : measure({ ...options, kills: KILLS }));
-  const { table, misses } = compare(given.large ? LARGE_CASES : CASES, etcd, holdfast);
+  const { table, misses } = compare(measured);
   show(table);
-  if (given.html !== undefined) await writeFile(given.html, chartPage(etcd, holdfast, { notes }));
+  if (given.html !== undefined) await writeFile(given.html, chartPage(measured, { notes }));
   return misses === 0 ? 0 : 1;
 }
 

@@ -1,33 +1,34 @@
-import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
-import { join } from "node:path";
-import { fileURLToPath } from "node:url";
-import { promisify } from "node:util";
 import { EtcdEndpoint, type NodeUp } from "@holdfast/client";
-import { eventually, startCluster, temporaryDirectory } from "@holdfast/testkit";
+import { eventually, startCluster } from "@holdfast/testkit";
 import { startEtcd } from "../etcd/etcd-cluster.ts";
-import type { LoadReport } from "../overload/find-peak.ts";
 import {
   CASES,
+  type Case,
   FAILOVER,
-  FEW_KEYS,
   type Figures,
   MANY_KEYS,
   MEMORY,
+  type Measured,
   median,
-  type Rounds,
+  type Pair,
 } from "./cases.ts";
+import { connectSdk, type GoProgram, goProgram, type LoadProcess } from "./load-process.ts";
+import { type Side, TURNS_ELECTION_TIMEOUT_MS, takeTurns } from "./take-turns.ts";
 
-const GO_MODULE = fileURLToPath(new URL("../overload/clients/", import.meta.url));
-const SDK_PROGRAM = fileURLToPath(new URL("./sdk-load.mjs", import.meta.url));
 const NODES = 3;
 export const WARM_UP = "mixed:256";
+const SDK_WARM_UP = "mixed:1024";
 /** Long enough for busy machines. */
 export const START_WITHIN_MS = 60_000;
 const CAUGHT_UP_WITHIN_MS = 60_000;
 const STATUS_MS = 1000;
+const QUOTA_BYTES = 16 * 1024 ** 3;
+const KIB_PER_MIB = 1024;
 
-const run = promisify(execFile);
+const HOLDFAST = { nodes: NODES, within: START_WITHIN_MS };
+const HOLDFAST_IN_TURNS = { ...HOLDFAST, electionTimeoutMs: TURNS_ELECTION_TIMEOUT_MS };
+const ETCD_IN_TURNS = { nodes: NODES, flags: [`--election-timeout=${TURNS_ELECTION_TIMEOUT_MS}`] };
 
 export interface MeasureOptions {
   readonly rounds: number;
@@ -55,99 +56,61 @@ interface StoreNode {
   exited(): Promise<unknown>;
 }
 
-export interface Measured {
-  readonly etcd: Rounds;
-  readonly holdfast: Rounds;
-}
-
-/**
- * Loads new clusters of etcd and Holdfast in turn, so that other work on the machine affects both. Needs Go,
- * etcd (`etcdTool`) and the built command (`npm run build`).
- */
-export async function measure({
-  rounds,
-  seconds,
-  warmUpSeconds,
-  kills,
-}: MeasureCasesOptions): Promise<Measured> {
+/** Measures `CASES`, with new clusters in each round. Needs Go, etcd (`etcdTool`) and the built command (`npm run build`). */
+export async function measure(options: MeasureCasesOptions): Promise<Measured> {
   await using program = await goProgram();
-  const failover = (store: Store): Promise<Figures> =>
-    killLeaders(store, program, Math.ceil(kills / rounds));
-  const goLoads = [...new Set(CASES.map(({ load }) => load))].filter((load) => load !== FAILOVER);
-  const sdkLoads = CASES.flatMap(({ holdfast }) => holdfast ?? []);
-
-  const loadStore = async (store: Store): Promise<Map<string, Figures>> => {
-    await program.load(store, [WARM_UP], { seconds: warmUpSeconds });
-    const reports = await program.load(store, goLoads, { seconds });
-    return new Map(goLoads.map((load, at) => [load, reports[at] ?? NOTHING]));
-  };
-  const etcd: Map<string, Figures>[] = [];
-  const holdfast: Map<string, Figures>[] = [];
-  for (let round = 0; round < rounds; round++) {
-    {
-      await using store = await startEtcd({ nodes: NODES });
-      const figures = await loadStore(store);
-      etcd.push(figures.set(FAILOVER, await failover(store)));
-    }
-    await using store = await startCluster({ nodes: NODES, within: START_WITHIN_MS });
-    const figures = await loadStore(store);
-    const reports = await loadWithSdk(store, sdkLoads, { seconds, warmUpSeconds });
-    for (const [at, load] of sdkLoads.entries()) figures.set(load, reports[at] ?? NOTHING);
-    holdfast.push(figures.set(FAILOVER, await failover(store)));
+  const kills = Math.ceil(options.kills / options.rounds);
+  const measured = new Map(CASES.map((one) => [one, [] as Pair[]]));
+  for (let round = 0; round < options.rounds; round++) {
+    for await (const [one, pair] of measureLoads(program, options)) measured.get(one)?.push(pair);
+    const failover = await oneAfterTheOther(program, options, (store) =>
+      killLeaders(store, program, kills),
+    );
+    measured.get(FAILOVER)?.push(failover);
   }
-  return { etcd, holdfast };
+  return measured;
 }
 
-const NOTHING: Figures = { failed: 0 };
-
-interface GoProgram extends AsyncDisposable {
-  /** Runs one load after the other. */
-  load(
-    store: Pick<Store, "endpoints">,
-    loads: readonly string[],
-    options: {
-      readonly seconds?: number | undefined;
-      readonly keys?: number | undefined;
-      readonly valueBytes?: number | undefined;
-    },
-  ): Promise<readonly LoadReport[]>;
+/** One round of all cases except the failover. */
+async function* measureLoads(
+  program: GoProgram,
+  { seconds, warmUpSeconds }: MeasureOptions,
+): AsyncGenerator<[Case, Pair]> {
+  await using etcd = await startEtcd(ETCD_IN_TURNS);
+  await using holdfast = await startCluster(HOLDFAST_IN_TURNS);
+  using etcdClients = program.connect(etcd);
+  const sidesWith = (clients: LoadProcess): [Side, Side] => [
+    { nodes: etcd.nodes, clients: etcdClients },
+    { nodes: holdfast.nodes, clients },
+  ];
+  const loads = CASES.filter((one) => one !== FAILOVER);
+  {
+    using clients = program.connect(holdfast);
+    await takeTurns(sidesWith(clients), WARM_UP, warmUpSeconds);
+    for (const one of loads.filter(({ usesSdk }) => !usesSdk))
+      yield [one, await takeTurns(sidesWith(clients), one.load, seconds)];
+  }
+  using sdk = connectSdk(holdfast);
+  await takeTurns(sidesWith(sdk), SDK_WARM_UP, warmUpSeconds);
+  for (const one of loads.filter(({ usesSdk }) => usesSdk))
+    yield [one, await takeTurns(sidesWith(sdk), one.load, seconds)];
 }
 
-/** Builds the program that loads a store with etcd's Go client. */
-export async function goProgram(): Promise<GoProgram> {
-  const directory = await temporaryDirectory();
-  const path = join(directory.path, "clients");
-  await run("go", ["build", "-mod=readonly", "-o", path, "."], { cwd: GO_MODULE });
-  return {
-    load: async ({ endpoints }, loads, { seconds = 0, keys = KEYS_FEW, valueBytes = 256 }) =>
-      reportsOf(path, [
-        `-endpoints=${endpoints.join(",")}`,
-        `-runs=${loads.join(",")}`,
-        `-duration=${seconds}s`,
-        `-keys=${keys}`,
-        `-value=${valueBytes}`,
-      ]),
-    [Symbol.asyncDispose]: () => directory.remove(),
+/** Measures a new cluster of etcd, and then one of Holdfast, both with their default settings. */
+async function oneAfterTheOther(
+  program: GoProgram,
+  { warmUpSeconds }: MeasureOptions,
+  measureStore: (store: Store) => Promise<Figures>,
+): Promise<Pair> {
+  const figuresOf = async (starting: Promise<Store>): Promise<Figures> => {
+    await using store = await starting;
+    await program.load(store, WARM_UP, { seconds: warmUpSeconds });
+    return await measureStore(store);
   };
-}
-
-function loadWithSdk(
-  { endpoints }: Store,
-  loads: readonly string[],
-  { seconds, warmUpSeconds }: Omit<MeasureOptions, "rounds">,
-): Promise<readonly Figures[]> {
-  const runs = loads.map((load) => load.replace("sdk-", "")).join(",");
-  const times = [String(seconds), String(warmUpSeconds)];
-  return reportsOf(process.execPath, [SDK_PROGRAM, endpoints.join(","), runs, ...times]);
-}
-
-async function reportsOf(program: string, args: string[]): Promise<readonly LoadReport[]> {
-  const { stdout, stderr } = await run(program, args);
-  process.stderr.write(stderr);
-  return stdout
-    .trimEnd()
-    .split("\n")
-    .map((line): LoadReport => JSON.parse(line));
+  return {
+    baseline: await figuresOf(startEtcd({ nodes: NODES })),
+    candidate: await figuresOf(startCluster(HOLDFAST)),
+  };
 }
 
 /** Kills the leader several times. Each time, the killed node starts again and catches up. */
@@ -155,8 +118,8 @@ async function killLeaders(store: Store, program: GoProgram, kills: number): Pro
   const times: number[] = [];
   while (times.length < kills) {
     const leader = await leaderOfEqualNodes(store);
-    const [report] = await program.load(store, [`failover:${leader.pid}`], {});
-    times.push(report?.p50Ms ?? Number.NaN);
+    const { p50Ms } = await program.load(store, `${FAILOVER.load}:${leader.pid}`);
+    times.push(p50Ms);
     await leader.exited();
     await leader.start();
   }
@@ -190,9 +153,6 @@ async function statusOf(client: string): Promise<NodeUp> {
   }
 }
 
-const KEYS_FEW = 10_000;
-const LARGE_LOAD = "put:256";
-
 export interface MeasureLargeOptions extends MeasureOptions {
   /** The number of keys for the case about memory. */
   readonly memoryKeys: number;
@@ -200,57 +160,48 @@ export interface MeasureLargeOptions extends MeasureOptions {
   readonly manyKeys: number;
 }
 
-/** Measures stores with many keys, which takes long. */
-export async function measureLarge({
-  rounds,
-  seconds,
-  warmUpSeconds,
-  memoryKeys,
-  manyKeys,
-}: MeasureLargeOptions): Promise<Measured> {
+/** Measures `LARGE_CASES`, which takes long. */
+export async function measureLarge(options: MeasureLargeOptions): Promise<Measured> {
   await using program = await goProgram();
-  const etcd: Map<string, Figures>[] = [];
-  const holdfast: Map<string, Figures>[] = [];
-  const fill = async (store: Store, keys: number): Promise<void> => {
-    const [report] = await program.load(store, [`fill:${keys}`], {});
-    if (report?.failed !== 0) throw new Error(`${report?.failed} transactions failed`);
-  };
-  const put = async (store: Store, keys: number): Promise<Figures> => {
-    const [report] = await program.load(store, [LARGE_LOAD], { seconds, keys });
-    return report ?? NOTHING;
-  };
-  for (let round = 0; round < rounds; round++) {
-    const etcdFigures = new Map<string, Figures>();
-    {
-      await using store = await startEtcd({ nodes: NODES });
-      await program.load(store, [WARM_UP], { seconds: warmUpSeconds });
-      await fill(store, memoryKeys);
-      etcdFigures.set(MEMORY, await residentMemory(store));
-    }
-    await using store = await startCluster({
-      nodes: NODES,
-      within: START_WITHIN_MS,
-      limits: { quotaBytes: QUOTA_BYTES },
+  const memory: Pair[] = [];
+  while (memory.length < options.rounds) {
+    const pair = await oneAfterTheOther(program, options, async (store) => {
+      await fill(store, program, options.memoryKeys);
+      return residentMemory(store);
     });
-    await program.load(store, [WARM_UP], { seconds: warmUpSeconds });
-    const putsWithFewKeys = await put(store, KEYS_FEW);
-    await fill(store, memoryKeys);
-    const memory = await residentMemory(store);
-    await fill(store, manyKeys);
-    const putsWithManyKeys = await put(store, manyKeys);
-    etcd.push(etcdFigures.set(FEW_KEYS, putsWithFewKeys));
-    holdfast.push(
-      new Map([
-        [MEMORY, memory],
-        [MANY_KEYS, putsWithManyKeys],
-      ]),
-    );
+    memory.push(pair);
   }
-  return { etcd, holdfast };
+  return new Map([
+    [MEMORY, memory],
+    [MANY_KEYS, await measureManyKeys(program, options)],
+  ]);
 }
 
-const QUOTA_BYTES = 16 * 1024 ** 3;
-const KIB_PER_MIB = 1024;
+/** A cluster with few keys and one with many keys take turns. All rounds use these two, because loading the keys takes minutes. */
+async function measureManyKeys(
+  program: GoProgram,
+  { rounds, seconds, warmUpSeconds, manyKeys }: MeasureLargeOptions,
+): Promise<Pair[]> {
+  const cluster = { ...HOLDFAST_IN_TURNS, limits: { quotaBytes: QUOTA_BYTES } };
+  await using small = await startCluster(cluster);
+  await using large = await startCluster(cluster);
+  await fill(large, program, manyKeys);
+  using smallClients = program.connect(small);
+  using largeClients = program.connect(large, { keys: manyKeys });
+  const sides: [Side, Side] = [
+    { nodes: small.nodes, clients: smallClients },
+    { nodes: large.nodes, clients: largeClients },
+  ];
+  await takeTurns(sides, WARM_UP, warmUpSeconds);
+  const pairs: Pair[] = [];
+  while (pairs.length < rounds) pairs.push(await takeTurns(sides, MANY_KEYS.load, seconds));
+  return pairs;
+}
+
+async function fill(store: Store, program: GoProgram, keys: number): Promise<void> {
+  const { failed } = await program.load(store, `fill:${keys}`);
+  if (failed > 0) throw new Error(`${failed} transactions failed while loading ${keys} keys`);
+}
 
 /** Linux only. */
 async function residentMemory({ nodes }: Store): Promise<Figures> {

@@ -1,7 +1,8 @@
-// node test/performance/sdk-load.mjs ENDPOINTS RUNS SECONDS WARM_UP_SECONDS
+// node test/performance/sdk-load.mjs ENDPOINTS
 //
-// Loads a cluster through the SDK from this one process. It takes the endpoints, the runs and the seconds for each run as the Go
-// program in test/overload/clients does, and reports each run in the same way.
+// Loads a cluster through the SDK from this one process. Like the Go program in test/overload/clients with `-runs=-`, it reads
+// a run and its seconds from each line of standard input, and reports each run as one line of JSON.
+import { createInterface } from "node:readline";
 import { connect } from "@holdfast/client";
 
 const KEYS = 10_000;
@@ -9,7 +10,7 @@ const KEYS = 10_000;
 const DEADLINE_MS = 10_000;
 const VALUE = "v".repeat(256);
 
-const [endpoints = "", runs = "", seconds = "", warmUpSeconds = ""] = process.argv.slice(2);
+const [endpoints = ""] = process.argv.slice(2);
 const client = await connect(endpoints.split(","), { callTimeoutMs: DEADLINE_MS });
 
 const REQUESTS = {
@@ -44,14 +45,15 @@ async function load(run, forSeconds) {
   const tookMs = performance.now() - start;
   latencies.sort((a, b) => a - b);
   return {
+    seconds: tookMs / 1000,
     answered: (latencies.length * 1000) / tookMs,
     failed,
     p50Ms: latencies[Math.floor(latencies.length / 2)] ?? 0,
   };
 }
 
-await load("mixed:1024", Number(warmUpSeconds));
-for (const run of runs.split(",")) {
+for await (const line of createInterface({ input: process.stdin })) {
+  const [run, seconds] = line.split(" ");
   process.stdout.write(`${JSON.stringify(await load(run, Number(seconds)))}\n`);
 }
 await client.close();

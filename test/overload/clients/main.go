@@ -5,6 +5,7 @@
 package main
 
 import (
+	"bufio"
 	"context"
 	"encoding/json"
 	"errors"
@@ -67,7 +68,8 @@ func main() {
 	endpoints := flag.String("endpoints", "127.0.0.1:2379", "client addresses, separated by commas")
 	runs := flag.String("runs", "put:32,put:1000/s",
 		"separated by commas: put, get, serializable or mixed (puts and gets), and the number in flight or the rate per second; "+
-			"watch and the number of watchers; follow and the rate of puts whose changes are watched; failover and the process id of the leader; fill and the number of keys")
+			"watch and the number of watchers; follow and the rate of puts whose changes are watched; failover and the process id of the leader; fill and the number of keys. "+
+			"With -, each line of standard input has one run and its length in seconds")
 	keys := flag.Int("keys", 10000, "number of keys that requests choose from")
 	valueBytes := flag.Int("value", 256, "size of each value, in bytes")
 	clients := flag.Int("clients", 2, "clients, each with connections of its own")
@@ -82,10 +84,10 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	for _, name := range strings.Split(*runs, ",") {
+	perform := func(name string, duration time.Duration) {
 		kind, amount, _ := strings.Cut(name, ":")
 		run := &load{name: name, kind: kind, keys: *keys, deadline: *deadline, outcomes: map[string]int{}}
-		seconds, err := run.on(connected, amount, *duration)
+		seconds, err := run.on(connected, amount, duration)
 		if err != nil {
 			log.Fatalf("-runs: %v", err)
 		}
@@ -94,6 +96,20 @@ func main() {
 			log.Fatal(err)
 		}
 		fmt.Fprintln(os.Stdout, string(line))
+	}
+	if *runs != "-" {
+		for _, name := range strings.Split(*runs, ",") {
+			perform(name, *duration)
+		}
+		return
+	}
+	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
+		var name string
+		var seconds float64
+		if _, err := fmt.Sscan(lines.Text(), &name, &seconds); err != nil {
+			log.Fatalf("expected a run and its seconds, found %q: %v", lines.Text(), err)
+		}
+		perform(name, time.Duration(seconds*float64(time.Second)))
 	}
 }
 

@@ -1,0 +1,90 @@
+import { type ChildProcessByStdio, execFile, spawn } from "node:child_process";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import type { Readable, Writable } from "node:stream";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+import { temporaryDirectory } from "@holdfast/testkit";
+import type { LoadReport } from "../overload/find-peak.ts";
+
+const GO_MODULE = fileURLToPath(new URL("../overload/clients/", import.meta.url));
+const SDK_PROGRAM = fileURLToPath(new URL("./sdk-load.mjs", import.meta.url));
+
+/** The number of keys that requests choose from, by default. */
+const KEYS_DEFAULT = 10_000;
+const VALUE_BYTES_DEFAULT = 256;
+
+/** A program that stays connected to a store. It reads one load from each line of its input, and prints a report for each. */
+export class LoadProcess implements Disposable {
+  readonly #child: ChildProcessByStdio<Writable, Readable, null>;
+  readonly #reports: AsyncIterator<string>;
+
+  constructor(program: string, args: readonly string[]) {
+    this.#child = spawn(program, args, { stdio: ["pipe", "pipe", "inherit"] });
+    // If the program has ended, `run` reports that.
+    this.#child.stdin.on("error", () => undefined);
+    this.#reports = createInterface({ input: this.#child.stdout })[Symbol.asyncIterator]();
+  }
+
+  get pid(): number | undefined {
+    return this.#child.pid;
+  }
+
+  /**
+   * Runs a load such as `put:32`, and waits for the answers to all its requests.
+   *
+   * @throws Error if the program has ended. It prints the reason to standard error.
+   */
+  async run(load: string, seconds = 0): Promise<LoadReport> {
+    this.#child.stdin.write(`${load} ${seconds}\n`);
+    const { done, value } = await this.#reports.next();
+    if (done) throw new Error(`the load program ended without a report for ${load}`);
+    return JSON.parse(value);
+  }
+
+  [Symbol.dispose](): void {
+    this.#child.kill("SIGKILL");
+  }
+}
+
+interface Reachable {
+  readonly endpoints: readonly string[];
+}
+
+interface Data {
+  readonly keys?: number | undefined;
+  readonly valueBytes?: number | undefined;
+}
+
+export interface GoProgram extends AsyncDisposable {
+  connect(store: Reachable, data?: Data): LoadProcess;
+  /** Runs one load in a new process. */
+  load(store: Reachable, load: string, options?: Data & { seconds?: number }): Promise<LoadReport>;
+}
+
+/** Builds the program that loads a store with etcd's Go client. */
+export async function goProgram(): Promise<GoProgram> {
+  const directory = await temporaryDirectory();
+  const path = join(directory.path, "clients");
+  await promisify(execFile)("go", ["build", "-mod=readonly", "-o", path, "."], { cwd: GO_MODULE });
+  const connect: GoProgram["connect"] = ({ endpoints }, data = {}) =>
+    new LoadProcess(path, [
+      `-endpoints=${endpoints.join(",")}`,
+      `-keys=${data.keys ?? KEYS_DEFAULT}`,
+      `-value=${data.valueBytes ?? VALUE_BYTES_DEFAULT}`,
+      "-runs=-",
+    ]);
+  return {
+    connect,
+    load: async (store, load, options = {}) => {
+      using clients = connect(store, options);
+      return await clients.run(load, options.seconds);
+    },
+    [Symbol.asyncDispose]: () => directory.remove(),
+  };
+}
+
+/** Starts the program that loads Holdfast with its SDK. */
+export function connectSdk({ endpoints }: Reachable): LoadProcess {
+  return new LoadProcess(process.execPath, [SDK_PROGRAM, endpoints.join(",")]);
+}
