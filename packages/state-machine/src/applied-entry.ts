@@ -27,8 +27,8 @@ export interface AppliedEntry {
 /** The decoded commands of an entry. */
 export interface PreparedBatch {
   readonly batch: CommandBatch;
-  /** The keys that applying the commands looks up. */
-  readonly keys: ReadonlySet<ByteString>;
+  /** The keys that applying the commands looks up. A batch of puts may repeat a key. */
+  readonly keys: readonly ByteString[];
   /** For each operation, its key if it is a put. */
   readonly putKeys: readonly (ByteString | undefined)[];
   readonly hasOnlyPuts: boolean;
@@ -69,14 +69,11 @@ export function prepareBatch(payload: Uint8Array): PreparedBatch | undefined {
 function decodeAndPrepare(payload: Uint8Array): PreparedBatch {
   const batch = decodeBatch(payload);
   const { operations } = batch;
-  const keys = new Set<ByteString>();
-  const putKeys = operations.map((operation) => {
-    const key = operation.kind === "put" ? toByteString(operation.key) : undefined;
-    if (key === undefined) touchedKeys([operation], keys);
-    else keys.add(key);
-    return key;
-  });
+  const putKeys = operations.map((operation) =>
+    operation.kind === "put" ? toByteString(operation.key) : undefined,
+  );
   const hasOnlyPuts = !putKeys.includes(undefined);
+  const keys = hasOnlyPuts ? (putKeys as ByteString[]) : [...touchedKeys(operations)];
   return { batch, keys, putKeys, hasOnlyPuts, mayBeShort: !operations.some(readsValue) };
 }
 
@@ -88,12 +85,12 @@ export const PUTS_PER_FETCH = 64;
  * only its own key, so a batch of puts reads its keys in parts.
  */
 export function keysToFetch(
-  { keys, putKeys, hasOnlyPuts }: PreparedBatch,
+  { keys, hasOnlyPuts }: PreparedBatch,
   position: number,
 ): Iterable<ByteString> | undefined {
   if (!hasOnlyPuts) return position === 0 ? keys : undefined;
   if (position % PUTS_PER_FETCH !== 0) return undefined;
-  return putKeys.slice(position, position + PUTS_PER_FETCH) as ByteString[];
+  return keys.slice(position, position + PUTS_PER_FETCH);
 }
 
 /** A wrong answer costs only time: a short row tells which block has the value. */

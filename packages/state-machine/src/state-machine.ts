@@ -246,7 +246,7 @@ export class StateMachine {
 
   /** The rows that a batch reads first. */
   rowKeysOf({ keys }: PreparedBatch): readonly ByteString[] {
-    return Array.from(keys, (key) => currentKey(this.layout, key));
+    return keys.map((key) => currentKey(this.layout, key));
   }
 
   /**

@@ -196,7 +196,7 @@ class EntryGroups {
       if ((this.#slices.checkOver() || keys >= GROUP_KEYS_MAX) && taken.length > 0) break;
       const entry = entries[next] as Entry;
       const prepared = entry.kind === "commands" ? this.#machine.prepare(entry.payload) : undefined;
-      keys += prepared?.keys.size ?? 0;
+      keys += prepared?.keys.length ?? 0;
       taken.push({ entry, prepared });
     }
     const prefetch = this.#rows.prefetch(this.#needsOf(taken));

@@ -17,7 +17,8 @@ export interface StateLimits {
   readonly flushBytes: number;
   /**
    * The delay before applied rows are flushed together, in ms. A longer delay means fewer syncs, and fewer
-   * writes of rows that change often, but more log entries to replay after a crash.
+   * writes of rows that change often, but more log entries to replay after a crash. The delay is twice as long if
+   * the rows have a quarter of `flushBytes` by then.
    *
    * @default 1000
    */

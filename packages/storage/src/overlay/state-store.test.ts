@@ -112,7 +112,7 @@ test("rows reach the engine after the delay, in one batch with their applied ind
   clock.advance(49);
   expect(engine.batches).toHaveLength(0);
   clock.advance(1);
-  await store.flush();
+  await store.whenDurable();
 
   expect(engine.batches).toHaveLength(1);
   expect(durable).toEqual([2]);
@@ -141,9 +141,22 @@ test("a large amount is flushed without the delay", async () => {
   const { store, engine } = openStore({ flushBytes: 1_000 });
 
   entry(store, 1, { a: "x".repeat(2_000) });
-  await store.flush();
+  await store.whenDurable();
 
   expect(engine.batches).toHaveLength(1);
+});
+
+test("rows that have a quarter of the flush size after the delay wait once more", async () => {
+  const { store, engine, clock } = openStore({ flushBytes: 4_000 });
+  entry(store, 1, { a: "x".repeat(1_000) });
+
+  clock.advance(50);
+  clock.advance(49);
+  entry(store, 2, { b: "2" });
+  clock.advance(1);
+  await store.whenDurable();
+
+  expect(engine.batches.map((batch) => batch.map(({ key }) => key).join())).toEqual(["a,b"]);
 });
 
 test("one batch is written at a time, and later rows are in the next one", async () => {

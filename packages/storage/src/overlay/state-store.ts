@@ -20,6 +20,9 @@ import { STATE_LIMITS, type StateLimits } from "./state-store-options.ts";
 import type { View } from "./views.ts";
 import { OpenViews } from "./views.ts";
 
+/** A generation grows fast if it reaches this share of `flushBytes` within `flushDelayMs`. */
+const FAST_GROWTH_SHARE = 0.25;
+
 /**
  * The rows of the applied state. A write is visible at once in memory (the overlay), and reaches
  * the engine a little later in a durable batch (decision 26). There is one writer.
@@ -234,11 +237,14 @@ export class StateStore implements RowWriter {
     return value;
   }
 
-  #armFlush(): void {
+  /** A generation that grows fast gets the delay twice, so that more writes of a row replace each other (decision 54). */
+  #armFlush(mayWaitAgain = true): void {
     if (this.#flushTimer !== undefined || this.#flushing !== undefined) return;
     if (this.#active.rows.size === 0 || this.#closed) return;
     this.#flushTimer = this.#clock.timer(this.#limits.flushDelayMs, () => {
       this.#flushTimer = undefined;
+      const growsFast = this.#active.rows.bytes >= FAST_GROWTH_SHARE * this.#limits.flushBytes;
+      if (mayWaitAgain && growsFast) return this.#armFlush(false);
       this.#flushDue = true;
       this.#startFlush();
     });
