@@ -23,16 +23,13 @@ test("each reader sees the last write at or below its sequence, for small values
       const model = new Map<string, Buffer | null>();
       let sequence = FIRST_SEQUENCE;
       let published = { readAt: sequence - 1, expected: new Map(model) };
-      const open: (typeof published)[] = [];
+      const open: Reading[] = [];
       for (const [at, { key, length, after }] of writes.entries()) {
         const value = filled(length, at);
         rows.set(rowKeyOf(key), value, { sequence, readers });
         model.set(key, value ?? null);
         const own = { readAt: sequence, expected: new Map(model) };
-        for (const { readAt, expected } of [...open, published, own]) {
-          const found = KEYS.map((one) => hex(rows.at(rowKeyOf(one), readAt)));
-          expect(found).toEqual(KEYS.map((one) => hex(expected.get(one))));
-        }
+        expectValues(rows, [...open, published, own]);
         if (after === "publish") {
           published = own;
           sequence++;
@@ -118,6 +115,19 @@ test("a scan finds a key whose first record was used for another one", () => {
 
   expect(rows.cursor({ from: "", to: "z", reverse: false }).key).toBe("a");
 });
+
+/** What a reader at a sequence must see. */
+interface Reading {
+  readonly readAt: number;
+  readonly expected: ReadonlyMap<string, Buffer | null>;
+}
+
+function expectValues(rows: GenerationRows, readings: readonly Reading[]): void {
+  for (const { readAt, expected } of readings) {
+    const found = KEYS.map((key) => hex(rows.at(rowKeyOf(key), readAt)));
+    expect(found).toEqual(KEYS.map((key) => hex(expected.get(key))));
+  }
+}
 
 function filled(length: number | undefined, byte: number): Buffer | undefined {
   return length === undefined ? undefined : Buffer.alloc(length, byte);
