@@ -19,7 +19,7 @@ Without arguments: measures how many entries three Raft cores commit per second,
                Ends with status 1 if a case misses its target. Needs Go and the built command (npm run build).
   --large      compare the memory for 1 M keys, and Holdfast's puts with 10 k and 10 M keys, instead of the other
                cases. Needs Linux, about 20 GB of memory, and much time.
-  --rounds N   how often each store is loaded (default 3)
+  --rounds N   how often each store is loaded (default 5)
   --seconds S  length of each case (default 5)
   --html FILE  also write a page that shows the latency of both stores over their throughput`;
 
@@ -40,7 +40,7 @@ export async function main(args: readonly string[]): Promise<number> {
       growth: { type: "boolean", default: false },
       vs: { type: "string" },
       large: { type: "boolean", default: false },
-      rounds: { type: "string", default: "3" },
+      rounds: { type: "string", default: "5" },
       seconds: { type: "string", default: "5" },
       html: { type: "string" },
       help: { type: "boolean", default: false },
