@@ -90,6 +90,8 @@ const TIMED = [
   "test/membership/{grow-and-shrink,second-voter}.test.ts",
   "test/network/{partitions,rolling-restart}.test.ts",
   "test/performance/**/*.test.ts",
+  // Its compilers would take the processors from other tests.
+  "test/http2/**/*.test.ts",
 ];
 
 // Tests with real processes. Two files run at the same time: with more, clusters on a slow machine with two

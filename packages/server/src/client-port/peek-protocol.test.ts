@@ -15,6 +15,9 @@ test.each([
   ["GET /v3/watch HTTP/1.1\r\n", "websocket"],
   ["POST /v3/watch HTTP/1.1\r\n", "http1"],
   ["PRI * HTTP/1.1\r\n\r\n", "http1"],
+  ["\r\nGET / HTTP/1.1\r\n", "http1"],
+  ["GET / HT\r\n", "http1"],
+  ["hello\r\n", "unknown"],
   ["\u0016\u0003\u0001", "tls"],
 ])("%j is %s", (bytes, protocol) => {
   expect(protocolOf(Buffer.from(bytes, "latin1"))).toBe(protocol);

@@ -1,13 +1,14 @@
+import { METHODS } from "node:http";
 import type { Socket } from "node:net";
 
 /**
- * The protocol of a connection, judged by its first bytes. The HTTP/1.1 parser gets everything else.
+ * The protocol of a connection, judged by its first bytes. If in doubt, the HTTP/1.1 parser gets them.
  * `websocket`: HTTP/1.1 that may be upgraded to a WebSocket of the gateway.
  */
 export type ClientProtocol = "http2" | "http1" | "websocket" | "tls";
 
-/** Why the protocol could not be determined. */
-export type PeekFailure = "closed" | "too-slow";
+/** Why the protocol could not be determined. `unknown`: the first line belongs to no version of HTTP. */
+export type PeekFailure = "closed" | "too-slow" | "unknown";
 
 const BEGINNINGS: readonly (readonly [ClientProtocol, Buffer])[] = [
   // How every HTTP/2 connection begins (RFC 9113, section 3.4); no HTTP/1.1 request begins like this.
@@ -62,11 +63,20 @@ export function peekProtocol(
 }
 
 /** Returns `undefined` while more bytes are needed to tell. */
-export function protocolOf(seen: Buffer): ClientProtocol | undefined {
+export function protocolOf(seen: Buffer): ClientProtocol | "unknown" | undefined {
   for (const [protocol, beginning] of BEGINNINGS) {
     const shared = Math.min(seen.length, beginning.length);
     if (beginning.compare(seen, 0, shared, 0, shared) !== 0) continue;
     return shared === beginning.length ? protocol : undefined;
   }
-  return "http1";
+  // HTTP/2 requires that a wrong preface closes the connection (RFC 9113, section 3.4). etcd does not answer it either.
+  return mayBeHttp1(seen.toString("latin1")) ? "http1" : "unknown";
+}
+
+/** False if the first line is complete, and has neither a method nor a version of HTTP. */
+function mayBeHttp1(text: string): boolean {
+  const [line] = /^[^\r\n]+\r?\n/.exec(text) ?? [];
+  return (
+    line === undefined || line.includes(" HTTP/") || METHODS.some((one) => line.startsWith(one))
+  );
 }
