@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util";
-import { buildEtcdTools } from "../etcd/etcd-tools.ts";
+import { buildEtcdTools, hasPinnedEtcd } from "../etcd/etcd-tools.ts";
 import { compareCommands } from "./compare-commands.ts";
 import { compareRequests } from "./compare-requests.ts";
 import { compareUsers } from "./compare-users.ts";
@@ -42,15 +42,15 @@ export async function main(args: readonly string[]): Promise<number> {
     return USAGE_ERROR;
   }
   const { requests, watches, users, etcdctl } = plan;
-  const isBuilt = await buildEtcdTools((tool, directory) =>
-    show(`building ${tool} from its Go module into ${directory}; the first time takes minutes`),
-  );
+  const isBuilt = await buildEtcdTools();
   if (!isBuilt) show("Go is not installed: comparing with the etcd on the PATH");
   show(`seed ${plan.seed}, ${plan.nodes} nodes of each`);
   let isEqual = true;
   if (requests > 0) isEqual = (await timed(() => compareAllRequests(plan))) && isEqual;
   if (watches > 0) isEqual = (await timed(() => compareAllWatches(plan))) && isEqual;
-  if (users > 0) isEqual = (await timed(() => compareAllUsers(plan))) && isEqual;
+  if (users > 0 && !hasPinnedEtcd())
+    show("users are only compared with the pinned release of etcd");
+  else if (users > 0) isEqual = (await timed(() => compareAllUsers(plan))) && isEqual;
   if (etcdctl) isEqual = (await timed(compareCommands)) && isEqual;
   return isEqual ? 0 : 1;
 }

@@ -1,4 +1,5 @@
 import { beforeEach, expect, test } from "vitest";
+import { hasPinnedEtcd } from "../etcd/etcd-tools.ts";
 import { compareRequests } from "./compare-requests.ts";
 import { compareUsers } from "./compare-users.ts";
 import { compareWatches } from "./compare-watches.ts";
@@ -30,7 +31,9 @@ test("random watches receive the same events as in etcd", async () => {
   expect(report.events).toBeGreaterThan(STEPS / 4);
 });
 
-test("random users with random permissions get the same responses as in etcd", async () => {
+test("random users with random permissions get the same responses as in etcd", async (context) => {
+  // Authentication differs between releases of etcd, and Holdfast follows the pinned one.
+  context.skip(!hasPinnedEtcd(), "needs the pinned release of etcd: npm run test:etcd");
   await using pair = await startPair(1);
 
   const report = await compareUsers(pair, { seed: 20_262, requests: 2 * REQUESTS });

@@ -1,4 +1,4 @@
-import { execFile } from "node:child_process";
+import { execFile, execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { mkdir, rename } from "node:fs/promises";
 import { homedir } from "node:os";
@@ -30,15 +30,12 @@ export function etcdTool(name: EtcdTool): string {
 
 /**
  * Builds etcd, etcdctl and etcdutl from their Go modules into the user's cache, unless they are there. The first
- * build takes minutes and downloads the modules.
+ * build takes minutes and downloads the modules, so each is announced on standard output.
  *
- * @param starting Called with each tool before it is built.
  * @returns false if Go is not installed.
  * @throws Error with the compiler's messages.
  */
-export async function buildEtcdTools(
-  starting: (tool: EtcdTool, directory: string) => void,
-): Promise<boolean> {
+export async function buildEtcdTools(): Promise<boolean> {
   const run = promisify(execFile);
   const hasGo = await run("go", ["version"]).then(
     () => true,
@@ -50,13 +47,21 @@ export async function buildEtcdTools(
   for (const tool of ["etcd", "etcdctl", "etcdutl"] as const) {
     const path = join(directory, tool);
     if (existsSync(path)) continue;
-    starting(tool, directory);
+    process.stdout.write(
+      `building ${tool} from its Go module into ${directory}; the first time takes minutes\n`,
+    );
     // Another process may build the same tool.
     const partial = `${path}.${process.pid}`;
     await run("go", ["build", "-mod=readonly", "-o", partial, PACKAGES[tool]], { cwd: MODULE });
     await rename(partial, path);
   }
   return true;
+}
+
+/** Whether {@link etcdTool} finds the release of etcd that {@link buildEtcdTools} builds. */
+export function hasPinnedEtcd(): boolean {
+  const printed = execFileSync(etcdTool("etcd"), ["--version"], { encoding: "utf8" });
+  return `v${/^etcd Version: (\S+)/.exec(printed)?.[1]}` === pinnedVersion();
 }
 
 function cacheDirectory(): string {

@@ -64,9 +64,7 @@ export async function main(args: readonly string[]): Promise<number> {
     show(await measureGrowth({ seconds, warmUpSeconds: WARM_UP_SECONDS }, KEY_COUNTS));
     return 0;
   }
-  await buildEtcdTools((tool, directory) =>
-    show(`building ${tool} from its Go module into ${directory}; the first time takes minutes`),
-  );
+  await buildEtcdTools();
   const [version] = execFileSync(etcdTool("etcd"), ["--version"], { encoding: "utf8" }).split("\n");
   const notes = [
     `${version}, Node.js ${process.version}, ${availableParallelism()} cores`,

@@ -40,7 +40,8 @@ test("etcdctl reads and writes, and finds all members at https URLs", async (con
     endpoints: [cluster().endpoints[0] ?? ""],
   });
 
-  expect(health.stdout.match(/^https:.* is healthy/gm)).toHaveLength(3);
+  // etcdctl 3.4 prints these lines to standard error.
+  expect((health.stdout + health.stderr).match(/^https:.* is healthy/gm)).toHaveLength(3);
 });
 
 test("the members have URLs that fit the configuration", async () => {
