@@ -74,6 +74,8 @@ export const CASES: readonly Case[] = [
     figure: "answered",
     target: 1.5,
   },
+  { title: "lease renewals/s, 1024 in flight", load: "renew:1024", figure: "answered" },
+  { title: "lease renewal, 1 in flight: median ms", load: "renew:1", figure: "p50Ms" },
   FAILOVER,
 ];
 

@@ -17,6 +17,9 @@ interface Series {
 
 const PUTS = "put:256";
 
+const counted = (count: number, noun: string): string =>
+  `${count} ${noun}${count === 1 ? "" : "s"}`;
+
 const VALUES: Series = {
   nodes: 3,
   steps: [256, 1_024, 4_096, 16_384, 65_536].map((valueBytes) => ({
@@ -28,13 +31,13 @@ const VALUES: Series = {
 const WATCHERS: Series = {
   nodes: 3,
   steps: [1, 10, 100, 1_000, 5_000].map((watchers) => ({
-    title: `events to ${watchers} watchers of one key`,
+    title: `events to ${counted(watchers, "watcher")} of one key`,
     load: `watch:${watchers}`,
   })),
 };
 const NODES: readonly Series[] = [1, 3, 5, 7].map((nodes) => ({
   nodes,
-  steps: [{ title: `puts with ${nodes} nodes`, load: PUTS }],
+  steps: [{ title: `puts with ${counted(nodes, "node")}`, load: PUTS }],
 }));
 const keysOf = (counts: readonly number[]): Series => ({
   nodes: 3,

@@ -67,7 +67,7 @@ type load struct {
 func main() {
 	endpoints := flag.String("endpoints", "127.0.0.1:2379", "client addresses, separated by commas")
 	runs := flag.String("runs", "put:32,put:1000/s",
-		"separated by commas: put, get, serializable or mixed (puts and gets), and the number in flight or the rate per second; "+
+		"separated by commas: put, get, serializable, mixed (puts and gets) or renew (leases), and the number in flight or the rate per second; "+
 			"watch and the number of watchers; follow and the rate of puts whose changes are watched; failover and the process id of the leader; fill and the number of keys. "+
 			"With -, each line of standard input has one run and its length in seconds")
 	keys := flag.Int("keys", 10000, "number of keys that requests choose from")
@@ -149,6 +149,11 @@ func (run *load) on(connected []*clientv3.Client, amount string, duration time.D
 	if err != nil {
 		return 0, err
 	}
+	if run.kind == "renew" && leases == nil {
+		if err := grantLeases(connected[0]); err != nil {
+			return 0, err
+		}
+	}
 	start, used := time.Now(), cpuTime()
 	run.end = start.Add(duration)
 	clients := len(connected)
@@ -220,6 +225,8 @@ func (run *load) ask(client *clientv3.Client) {
 			_, err = client.Get(ctx, key)
 		case "serializable":
 			_, err = client.Get(ctx, key, clientv3.WithSerializable())
+		case "renew":
+			_, err = client.KeepAliveOnce(ctx, leases[rand.IntN(len(leases))])
 		default:
 			log.Fatalf("-runs: unknown request %q", run.kind)
 		}
