@@ -13,6 +13,8 @@ test.each([
   { seed: 1795952721018, faultsMs: 40_000 },
   // A member got an older build while it was disconnected and the cluster version rose. It received entries that it cannot read.
   { seed: 1798044208154, faultsMs: 60_000 },
+  // A response that was seconds old made the leader count a member as connected. The checker of I28 did not allow for that.
+  { seed: 1798355429300, faultsMs: 40_000 },
 ])("seed $seed violates no invariant", { timeout: 60_000 }, async ({ seed, faultsMs }) => {
   const run = await runSeed({ seed, faultsMs, settle });
 

@@ -28,7 +28,11 @@ interface Link {
   /** The number of the current connection. Messages of earlier ones do not arrive. */
   connection: number;
   lastArrival: Millis;
+  lastLateArrival: Millis;
 }
+
+/** A message is late if it takes this multiple of the usual latency. */
+const LATE_FACTOR = 10;
 
 /** The links between all machines. They can be cut, and they delay or lose messages, but never reorder them. */
 export class Network {
@@ -46,6 +50,7 @@ export class Network {
       cutUntil: 0,
       connection: 0,
       lastArrival: 0,
+      lastLateArrival: Number.NEGATIVE_INFINITY,
     }));
   }
 
@@ -56,6 +61,11 @@ export class Network {
   /** How long a message would wait for the slow one before it. */
   delay(from: number, to: number): Millis {
     return Math.max(0, this.#link(from, to).lastArrival - this.#parts.timeline.now);
+  }
+
+  /** The last time at which a slow message, or one that waited for it, has arrived. */
+  lastLateArrival(from: number, to: number): Millis {
+    return this.#link(from, to).lastLateArrival;
   }
 
   cut(from: number, to: number, until: Millis): void {
@@ -90,9 +100,11 @@ export class Network {
     const at = Math.max(timeline.now + this.#latency(), link.lastArrival);
     link.lastArrival = at;
     const { connection } = link;
+    const isLate = at - timeline.now > LATE_FACTOR * plan.latencyMs;
     timeline.at(at, () => {
-      if (connection === link.connection) delivery.arrive();
-      else delivery.fails?.("connection");
+      if (connection !== link.connection) return delivery.fails?.("connection");
+      if (isLate) link.lastLateArrival = at;
+      delivery.arrive();
     });
     // An unused draw: the recorded seeds depend on the number of draws.
     if (this.faulty) dice.fraction();
