@@ -158,12 +158,18 @@ export class UserClients {
     const [key, type] = [dice.pick(KEYS) as string, dice.pick(RIGHTS) as (typeof RIGHTS)[number]];
     const permission = { type, key: fromByteString(key), rangeEnd: new Uint8Array(0) };
     checker.changing(user, key);
-    const revision = await this.#change({ action: "role-grant", role: user, permission });
+    const revision = await this.#change({ action: "role-grant", role: user, permission }, () =>
+      checker.grantUnknown(user, key, type),
+    );
     checker.changed(user, key, { type, revision });
   }
 
-  /** Repeats a change until a node confirms it. Returns the revision of the store. */
-  async #change(change: AuthChange): Promise<Revision> {
+  /**
+   * Repeats a change until a node confirms it. Returns the revision of the store.
+   *
+   * @param outcomeUnknown called for each attempt that the cluster may still apply
+   */
+  async #change(change: AuthChange, outcomeUnknown?: () => void): Promise<Revision> {
     while (true) {
       try {
         const result = await this.#propose(change);
@@ -174,6 +180,7 @@ export class UserClients {
         return result.revision;
       } catch (failure) {
         if (!(failure instanceof HoldfastError) || failure.code === "VIOLATION") throw failure;
+        if (failure.outcome === "unknown") outcomeUnknown?.();
         await this.#parts.timeline.pause(PAUSE_MS);
       }
     }
