@@ -3,6 +3,8 @@ import { DATA, FRAME_BYTES_MAX, FRAME_HEADER_BYTES, writeFrameHeader } from "./f
 
 /** If the client has not read this many bytes, the server sends no further data. */
 const UNREAD_BYTES_MAX = 1024 * 1024;
+/** A write to a socket costs as much as copying tens of kilobytes. So large responses are written in parts of this size. */
+const LARGE_WRITE_BYTES = 96 * 1024;
 
 /** Collects the frames of a connection and writes them to its socket together. */
 export class FrameOutput {
@@ -50,6 +52,11 @@ export class FrameOutput {
     writeFrameHeader(frame.header, 0, { type: DATA, flags: 0, streamId, length: frame.length });
     this.#bytes += data.length;
     this.#frames.push(data);
+  }
+
+  /** Writes the frames now if they are enough for one write to the socket. */
+  flushIfLarge(): void {
+    if (this.#bytes >= LARGE_WRITE_BYTES) this.flush();
   }
 
   /** Writes all frames now. */

@@ -159,8 +159,7 @@ export class ResponseData {
     this.#count(-part.length);
     this.#write(stream, part);
     this.#shares.writes?.add(part.length);
-    // Joining frames of this size with others would only copy them.
-    if (part.length === FRAME_BYTES_MAX) this.#output.flush();
+    this.#output.flushIfLarge();
     if (part.length < first.bytes.length) {
       data[0] = { ...first, bytes: first.bytes.subarray(room) };
       return true;
