@@ -30,7 +30,7 @@ export class EventEncoder {
   readonly #bytes = new WeakMap<WireEvent, Buffer>();
   /** The last small response with events, and its bytes without the watch's id. Most changes go to many watches. */
   #last: WireWatchResponse = {};
-  #lastBytes: Buffer = Buffer.alloc(0);
+  #lastParts: readonly Buffer[] = [];
 
   constructor(serialize: WatchSerializer) {
     this.#serialize = serialize;
@@ -61,14 +61,16 @@ export class EventEncoder {
     const { events = [], watch_id = 0 } = response;
     if (events.length === 0) return this.#serialize(response);
     const id = this.#serialize({ watch_id });
-    if (differsOnlyInWatch(response, this.#last)) return Buffer.concat([id, this.#lastBytes]);
+    if (differsOnlyInWatch(response, this.#last)) {
+      // Watches that catch up each get other events, so the parts are only joined for a second watch.
+      if (this.#lastParts.length > 1) this.#lastParts = [Buffer.concat(this.#lastParts)];
+      return Buffer.concat([id, ...this.#lastParts]);
+    }
     const { events: _, watch_id: __, ...rest } = response;
     const parts = [this.#serialize(rest), ...events.map((event) => this.bytesOf(event))];
     const bytes = parts.reduce((sum, part) => sum + part.length, 0);
-    if (bytes > SHARED_BYTES_MAX) return Buffer.concat([id, ...parts]);
-    this.#last = response;
-    this.#lastBytes = Buffer.concat(parts);
-    return Buffer.concat([id, this.#lastBytes]);
+    if (bytes <= SHARED_BYTES_MAX) [this.#last, this.#lastParts] = [response, parts];
+    return Buffer.concat([id, ...parts]);
   };
 }
 
