@@ -12,8 +12,9 @@ import (
 const (
 	watchedKey = "watched"
 	// undeliveredMax limits the puts whose events have not reached all watchers. Without it, a fast writer would only make the
-	// queues of the cluster longer.
-	undeliveredMax = 16
+	// queues of the cluster longer. etcd serves watchers that are behind every 100 ms, so a small limit would decide its rate:
+	// 16 puts allow 1,000 watchers only 160,000 events per second.
+	undeliveredMax = 256
 )
 
 // watch puts one key and counts the events that its watchers receive. Returns the seconds that this took.
