@@ -15,7 +15,7 @@ test.each([
   { seed: 1798044208154, faultsMs: 60_000 },
   // A response that was seconds old made the leader count a member as connected. The checker of I28 did not allow for that.
   { seed: 1798355429300, faultsMs: 40_000 },
-  // A grant of a permission timed out, and was applied after later grants. The checker of I30 did not allow for that.
+  // A grant of a permission timed out, reached a node 16 s after it was sent, and replaced a later grant (I30).
   { seed: 1798355427547, faultsMs: 40_000 },
 ])("seed $seed violates no invariant", { timeout: 60_000 }, async ({ seed, faultsMs }) => {
   const run = await runSeed({ seed, faultsMs, settle });

@@ -158,18 +158,12 @@ export class UserClients {
     const [key, type] = [dice.pick(KEYS) as string, dice.pick(RIGHTS) as (typeof RIGHTS)[number]];
     const permission = { type, key: fromByteString(key), rangeEnd: new Uint8Array(0) };
     checker.changing(user, key);
-    const revision = await this.#change({ action: "role-grant", role: user, permission }, () =>
-      checker.grantUnknown(user, key, type),
-    );
+    const revision = await this.#change({ action: "role-grant", role: user, permission });
     checker.changed(user, key, { type, revision });
   }
 
-  /**
-   * Repeats a change until a node confirms it. Returns the revision of the store.
-   *
-   * @param outcomeUnknown called for each attempt that the cluster may still apply
-   */
-  async #change(change: AuthChange, outcomeUnknown?: () => void): Promise<Revision> {
+  /** Repeats a change until a node confirms it. Returns the revision of the store. */
+  async #change(change: AuthChange): Promise<Revision> {
     while (true) {
       try {
         const result = await this.#propose(change);
@@ -180,16 +174,18 @@ export class UserClients {
         return result.revision;
       } catch (failure) {
         if (!(failure instanceof HoldfastError) || failure.code === "VIOLATION") throw failure;
-        if (failure.outcome === "unknown") outcomeUnknown?.();
         await this.#parts.timeline.pause(PAUSE_MS);
       }
     }
   }
 
   #propose(change: AuthChange): Promise<OperationResult> {
-    const { dice, machines, unary } = this.#parts;
+    const { dice, machines, timeline, unary } = this.#parts;
+    const timeoutAt = timeline.now + CALL_MS;
     const machine = dice.pick(machines) as Machine;
     return unary.call(machine, CALL_MS, async () => {
+      // The caller has repeated this change already, so it would overwrite later ones.
+      if (timeline.now >= timeoutAt) throw new CallLostError("the call timed out", "not-applied");
       const { replica, time } = machine.process ?? {};
       if (replica === undefined || time === undefined)
         throw new CallLostError("connection refused", "not-applied");

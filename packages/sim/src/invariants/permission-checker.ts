@@ -20,7 +20,6 @@ const NO_RIGHT: Right = { type: "none", revision: 0 };
 /** A naive model of the permissions of all users (I30). */
 export class PermissionChecker {
   readonly #rights = new Map<string, Right>();
-  readonly #unknownGrants = new Map<string, Set<PermissionType>>();
 
   /** Call this before a change is requested. */
   changing(user: string, key: string): void {
@@ -29,12 +28,6 @@ export class PermissionChecker {
 
   changed(user: string, key: string, right: Right): void {
     this.#rights.set(`${user} ${key}`, right);
-  }
-
-  /** Call this if the outcome of a grant is unknown. The cluster may apply it at any later time, also after later grants. */
-  grantUnknown(user: string, key: string, type: PermissionType): void {
-    const types = this.#unknownGrants.get(`${user} ${key}`) ?? new Set();
-    this.#unknownGrants.set(`${user} ${key}`, types.add(type));
   }
 
   /**
@@ -48,10 +41,8 @@ export class PermissionChecker {
     return (isPermitted) => {
       const hasChanged = rightsNow().some((right, at) => right !== rights[at]);
       if (hasChanged || rights.some(({ type }) => type === "changing")) return;
-      const isPossible = isPermitted
-        ? needs.every((need) => this.#answersTo(user, need).includes(true))
-        : needs.some((need) => this.#answersTo(user, need).includes(false));
-      ensure(isPossible, "I30", () => {
+      const expected = rights.every((right, at) => includes(right, needs[at]?.type));
+      ensure(isPermitted === expected, "I30", () => {
         const what = needs.map(({ type, key }, at) => `${type} ${key} (${rights[at]?.type})`);
         return `${user} was ${isPermitted ? "permitted" : "refused"} to ${what.join(", ")}`;
       });
@@ -61,22 +52,17 @@ export class PermissionChecker {
   /** Checks an event of a watch. A node that is behind may still send events from before the user lost the permission. */
   received(user: string, key: string, revision: Revision): void {
     const right = this.#rightOf(user, key);
-    const mayRead = this.#answersTo(user, { key, type: "read" }).includes(true);
-    const isLate = right.type !== "changing" && !mayRead;
+    const isLate = right.type !== "changing" && !includes(right, "read");
     ensure(!isLate || revision <= right.revision, "I30", () => {
       return `${user} received ${key} at revision ${revision}, but lost the permission at ${right.revision}`;
     });
   }
 
-  /** For each permission that the user may have now, whether it meets the need. */
-  #answersTo(user: string, { key, type: needed }: Need): readonly boolean[] {
-    const unknown = this.#unknownGrants.get(`${user} ${key}`) ?? [];
-    return [this.#rightOf(user, key).type, ...unknown].map(
-      (type) => type === needed || type === "readwrite",
-    );
-  }
-
   #rightOf(user: string, key: string): Right {
     return this.#rights.get(`${user} ${key}`) ?? NO_RIGHT;
   }
+}
+
+function includes({ type }: Right, needed: Need["type"] | undefined): boolean {
+  return type === needed || type === "readwrite";
 }
