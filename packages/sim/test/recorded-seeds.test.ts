@@ -13,7 +13,7 @@ test.each([
   { seed: 1795952721018, faultsMs: 40_000 },
   // A member got an older build while it was disconnected and the cluster version rose. It received entries that it cannot read.
   { seed: 1798044208154, faultsMs: 60_000 },
-  // A response that was seconds old made the leader count a member as connected. The checker of I28 did not allow for that.
+  // A response that was seconds old made the leader count a member as connected, so it replaced a voter (I28).
   { seed: 1798355429300, faultsMs: 40_000 },
   // A grant of a permission timed out, reached a node 16 s after it was sent, and replaced a later grant (I30).
   { seed: 1798355427547, faultsMs: 40_000 },

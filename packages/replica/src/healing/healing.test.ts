@@ -201,6 +201,22 @@ describe("no voter is replaced", () => {
     expect(healing.explain()?.[0]).toBe(`n${lost[0]} is not replaced: ${reason}`);
   });
 
+  test("until a missing member has responded for longer than an election timeout", async () => {
+    const { time, lose, restore, proposed } = leaderOf({
+      voters: [1, 2, 3, 4, 5],
+      standbys: [6, 7],
+    });
+    lose(4, 5, 7);
+    await time.advance(2 * DEAD_AFTER_MS);
+
+    restore(7);
+    await time.advance(1_000);
+    expect(proposed).toEqual([]);
+    await time.advance(1_000);
+
+    expect(proposed).toHaveLength(1);
+  });
+
   test("while the last change is not committed", async () => {
     const { time, raft, lose, proposed } = leaderOf({});
     raft.membershipIndex = 2;

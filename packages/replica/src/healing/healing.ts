@@ -40,6 +40,8 @@ export const BEHIND_ENTRIES = 1_000;
 export class Healing {
   readonly #parts: HealingParts;
   readonly #observed = new Map<MemberId, Observed>();
+  /** The last check that found each member disconnected. */
+  readonly #missedAt = new Map<MemberId, Millis>();
   readonly #leaderZone: LeaderZone;
   #checkedAt: Millis = 0;
   #replacedAt: Millis | undefined;
@@ -58,6 +60,7 @@ export class Healing {
   leaderChanged(leader: MemberId | undefined): void {
     this.stop();
     this.#observed.clear();
+    this.#missedAt.clear();
     this.#replacedAt = undefined;
     if (leader !== undefined) this.#leaderZone.leaderChanged(leader, this.#parts.clock.now());
     if (leader !== this.#parts.self) return;
@@ -128,6 +131,7 @@ export class Healing {
       const before = this.#observed.get(id);
       const forMs = before?.condition === condition ? before.forMs + elapsed : 0;
       this.#observed.set(id, { condition, forMs });
+      if (condition === "disconnected") this.#missedAt.set(id, now);
     }
   }
 
@@ -151,6 +155,9 @@ export class Healing {
       sinceReplacementMs: replacedAt === undefined ? undefined : clock.now() - replacedAt,
       observed: (id) =>
         this.#observed.get(id) ?? { condition: this.#conditionOf(id, status), forMs: 0 },
+      wasJustMissing: (id) =>
+        clock.now() - (this.#missedAt.get(id) ?? Number.NEGATIVE_INFINITY) <=
+        electionTimeoutMs + CHECK_MS,
       zoneOf: (name) => this.#zoneOf(name),
     };
   }

@@ -19,6 +19,8 @@ export interface HealingView {
   /** The time since this leader last replaced a voter; `undefined` if it has not. */
   readonly sinceReplacementMs: Millis | undefined;
   observed(id: MemberId): Observed;
+  /** One delayed response makes a member look connected for an election timeout. True until that time has passed. */
+  wasJustMissing(id: MemberId): boolean;
   /** `undefined` if the node has no zone. */
   zoneOf(name: string): string | undefined;
 }
@@ -104,7 +106,8 @@ function whyNotReplaced(
   const { deadAfterMs, sinceReplacementMs } = view;
   if (healingPaused === true) return "healing is paused";
   if (view.isChanging) return "another change of the membership is in progress";
-  const isMissing = (id: MemberId): boolean => view.observed(id).condition === "disconnected";
+  const isMissing = (id: MemberId): boolean =>
+    view.observed(id).condition === "disconnected" || view.wasJustMissing(id);
   const connected = voters.filter((id) => !isMissing(id)).length;
   const needed = majority(voters.length);
   if (connected < needed) return `only ${connected} of ${voters.length} voters are connected`;

@@ -20,7 +20,7 @@ export interface HealingCheckerParts {
   readonly machines: readonly Machine[];
   readonly plan: Plan;
   readonly marks: Marks;
-  readonly network: Pick<Network, "delay" | "isCut" | "lastLateArrival">;
+  readonly network: Pick<Network, "delay" | "isCut">;
 }
 
 interface Leadership {
@@ -57,9 +57,6 @@ export class HealingChecker {
       const observed = this.#observedOf(machine);
       if (!this.#works(machine, leader)) {
         observed.since = undefined;
-        if (leader !== undefined) {
-          observed.until = Math.max(observed.until, this.#lastLateArrival(machine, leader));
-        }
         continue;
       }
       // With a stalled disk, a member may or may not respond to the leader. It counts as working, but not as steady.
@@ -142,15 +139,6 @@ export class HealingChecker {
       !network.isCut(from.slot, to.slot) &&
       network.delay(from.slot, to.slot) < plan.raft.electionTimeoutMs / 4;
     return isFast(leader, machine) && isFast(machine, leader);
-  }
-
-  /** The leader cannot tell the age of a response, so a member counts as working when a late request or response arrives. */
-  #lastLateArrival({ slot }: Machine, leader: Machine): Millis {
-    const { network } = this.#parts;
-    return Math.max(
-      network.lastLateArrival(slot, leader.slot),
-      network.lastLateArrival(leader.slot, slot),
-    );
   }
 
   get #steadyMs(): Millis {

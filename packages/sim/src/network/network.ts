@@ -28,11 +28,7 @@ interface Link {
   /** The number of the current connection. Messages of earlier ones do not arrive. */
   connection: number;
   lastArrival: Millis;
-  lastLateArrival: Millis;
 }
-
-/** A message is late if it takes this multiple of the usual latency. */
-const LATE_FACTOR = 10;
 
 /** The links between all machines. They can be cut, and they delay or lose messages, but never reorder them. */
 export class Network {
@@ -50,7 +46,6 @@ export class Network {
       cutUntil: 0,
       connection: 0,
       lastArrival: 0,
-      lastLateArrival: Number.NEGATIVE_INFINITY,
     }));
   }
 
@@ -61,11 +56,6 @@ export class Network {
   /** How long a message would wait for the slow one before it. */
   delay(from: number, to: number): Millis {
     return Math.max(0, this.#link(from, to).lastArrival - this.#parts.timeline.now);
-  }
-
-  /** The last time at which a slow message, or one that waited for it, has arrived. */
-  lastLateArrival(from: number, to: number): Millis {
-    return this.#link(from, to).lastLateArrival;
   }
 
   cut(from: number, to: number, until: Millis): void {
@@ -100,11 +90,9 @@ export class Network {
     const at = Math.max(timeline.now + this.#latency(), link.lastArrival);
     link.lastArrival = at;
     const { connection } = link;
-    const isLate = at - timeline.now > LATE_FACTOR * plan.latencyMs;
     timeline.at(at, () => {
-      if (connection !== link.connection) return delivery.fails?.("connection");
-      if (isLate) link.lastLateArrival = at;
-      delivery.arrive();
+      if (connection === link.connection) delivery.arrive();
+      else delivery.fails?.("connection");
     });
     // An unused draw: the recorded seeds depend on the number of draws.
     if (this.faulty) dice.fraction();
