@@ -30,7 +30,7 @@ export function etcdTool(name: EtcdTool): string {
 
 /**
  * Builds etcd, etcdctl and etcdutl from their Go modules into the user's cache, unless they are there. The first
- * build takes minutes and downloads the modules, so each is announced on standard output.
+ * build takes minutes and downloads the modules, so this function prints the name of each tool first.
  *
  * @returns false if Go is not installed.
  * @throws Error with the compiler's messages.

@@ -3,7 +3,7 @@ import { DATA, FRAME_BYTES_MAX, FRAME_HEADER_BYTES, writeFrameHeader } from "./f
 
 /** If the client has not read this many bytes, the server sends no further data. */
 const UNREAD_BYTES_MAX = 1024 * 1024;
-/** A write to a socket costs as much as copying tens of kilobytes. So large responses are written in parts of this size. */
+/** A write to a socket costs as much as copying tens of kilobytes. So the server writes large responses in parts of this size. */
 const LARGE_WRITE_BYTES = 96 * 1024;
 
 /** Collects the frames of a connection and writes them to its socket together. */
@@ -54,7 +54,7 @@ export class FrameOutput {
     this.#frames.push(data);
   }
 
-  /** Writes the frames now if they are enough for one write to the socket. */
+  /** Writes the frames now if they have {@link LARGE_WRITE_BYTES}. */
   flushIfLarge(): void {
     if (this.#bytes >= LARGE_WRITE_BYTES) this.flush();
   }

@@ -62,7 +62,7 @@ export class EventEncoder {
     if (events.length === 0) return this.#serialize(response);
     const id = this.#serialize({ watch_id });
     if (differsOnlyInWatch(response, this.#last)) {
-      // Watches that catch up each get other events, so the parts are only joined for a second watch.
+      // Watches that catch up get different events, so the encoder joins the parts only when a second watch needs them.
       if (this.#lastParts.length > 1) this.#lastParts = [Buffer.concat(this.#lastParts)];
       return Buffer.concat([id, ...this.#lastParts]);
     }
