@@ -11,15 +11,21 @@ import { type LoadReport, loadCluster, type NodeReport } from "./loaded-cluster.
 
 const MIB = 1024 * 1024;
 /**
- * The maximum growth in one phase. If nodes kept all written data, it would be six times as much.
+ * The test counts puts instead of seconds, because a slow machine needs longer to fill the caches,
+ * and would hide a leak.
+ */
+const PUTS_PER_UNIT = 250_000;
+/**
+ * The maximum growth for each unit of puts. If nodes kept all written data, it would be six times
+ * as much.
  */
 const GROWN_MIB_MAX = 8;
-const PHASE_MS = 8_000;
 /**
- * Caches and buffers of limited size, about 12 MiB, may take several phases to fill. A leak grows
- * in each phase.
+ * Pools of buffers grow in steps of several MiB whenever the disk is slower than before, up to
+ * their limits. So the test takes the average of several units.
  */
-const PHASES_MAX = 4;
+const MEASURED_UNITS = 3;
+const PHASE_MS = 8_000;
 /** A measurement with fewer timers is one of an idle node. */
 const TIMERS_MIN = 200;
 const cluster = sharedCluster({ nodeFlags: [...COLLECTOR_FLAGS, ...PROBE_FLAGS] });
@@ -29,18 +35,16 @@ interface Phase {
   readonly memory: readonly CollectedMemory[];
 }
 
-const phases: Phase[] = [];
+/** The phases that fill the caches, and those after them. */
+let filling: readonly Phase[];
+let measured: readonly Phase[];
 beforeAll(async () => {
-  await using client = await cluster().connect();
-  // The first phase fills the caches.
-  do {
-    const report = await loadCluster(cluster(), client, { inFlight: 1024, forMs: PHASE_MS });
-    phases.push({ report, memory: await memoryAfterCollection(cluster()) });
-  } while (phases.length < PHASES_MAX && !grownMib().every((grown) => grown < GROWN_MIB_MAX));
-}, 120_000);
+  filling = await load(PUTS_PER_UNIT);
+  measured = await load(MEASURED_UNITS * PUTS_PER_UNIT);
+}, 300_000);
 
 test("1,024 puts in flight are all acknowledged", () => {
-  for (const { report } of phases) {
+  for (const { report } of phases()) {
     expect(report.failed).toBe(0);
     expect(report.acknowledged).toBeGreaterThan(10_000);
   }
@@ -62,8 +66,14 @@ test("there is no election", () => {
 });
 
 test("live memory does not grow with the amount of written data", () => {
-  show("reachable MiB", { phases: phases.map(({ memory }) => memory.map(inMib)) });
-  for (const grown of grownMib()) expect(grown).toBeLessThan(GROWN_MIB_MAX);
+  show("reachable MiB", {
+    phases: phases().map(({ memory }) => memory.map((one) => Math.round(inMib(one)))),
+  });
+  const units = putsOf(measured) / PUTS_PER_UNIT;
+  for (const at of cluster().nodes.keys()) {
+    const grown = inMib(measured.at(-1)?.memory[at]) - inMib(filling.at(-1)?.memory[at]);
+    expect(grown / units).toBeLessThan(GROWN_MIB_MAX);
+  }
 });
 
 test("resident memory stays below the sum of the cache limits", () => {
@@ -72,21 +82,30 @@ test("resident memory stays below the sum of the cache limits", () => {
   }
 });
 
-/** The reports of all nodes in all phases. */
-function nodes(): readonly NodeReport[] {
-  return phases.flatMap(({ report }) => report.nodes);
+/** Runs phases until the nodes have acknowledged at least `puts` puts. */
+async function load(puts: number): Promise<readonly Phase[]> {
+  await using client = await cluster().connect();
+  const done: Phase[] = [];
+  while (putsOf(done) < puts) {
+    const report = await loadCluster(cluster(), client, { inFlight: 1024, forMs: PHASE_MS });
+    done.push({ report, memory: await memoryAfterCollection(cluster()) });
+  }
+  return done;
 }
 
-/**
- * Returns how much the live memory of each node grew in the last phase; infinity after only one
- * phase.
- */
-function grownMib(): readonly number[] {
-  const [before, after] = phases.slice(-2).map(({ memory }) => memory);
-  if (before === undefined || after === undefined) return [Number.POSITIVE_INFINITY];
-  return after.map((one, at) => inMib(one) - inMib(before[at]));
+function putsOf(some: readonly Phase[]): number {
+  return some.reduce((sum, { report }) => sum + report.acknowledged, 0);
+}
+
+function phases(): readonly Phase[] {
+  return [...filling, ...measured];
+}
+
+/** The reports of all nodes in all phases. */
+function nodes(): readonly NodeReport[] {
+  return phases().flatMap(({ report }) => report.nodes);
 }
 
 function inMib(memory: CollectedMemory | undefined): number {
-  return Math.round((memory?.liveBytes ?? Number.NaN) / MIB);
+  return (memory?.liveBytes ?? Number.NaN) / MIB;
 }
