@@ -49,11 +49,10 @@ export {
 export { txnRequestSteps } from "./etcd/txn-request-steps.ts";
 export {
   decodeWatchCreate,
-  encodeEvent,
   encodeWatchAnswer,
-  encodeWatchEvents,
   isNodeFull,
 } from "./etcd/watch-codec.ts";
+export { encodeEvent, encodeWatchHead } from "./etcd/watch-events.ts";
 export { CLIENT_DEFINITION, PEER_DEFINITION } from "./generated/definitions.ts";
 export type { AuthHandlers } from "./generated/etcdserverpb/Auth.ts";
 export type { ClusterHandlers } from "./generated/etcdserverpb/Cluster.ts";
@@ -91,7 +90,6 @@ export type {
 export type { SessionClient, SessionHandlers } from "./generated/holdfast/v1/Session.ts";
 export type { SessionFrame, SessionFrame__Output } from "./generated/holdfast/v1/SessionFrame.ts";
 export type { SessionReply, SessionReply__Output } from "./generated/holdfast/v1/SessionReply.ts";
-export type { Event as WireEvent } from "./generated/mvccpb/Event.ts";
 export type { ProtoGrpcType as EtcdProtocol } from "./generated/rpc.ts";
 export type { ElectionHandlers } from "./generated/v3electionpb/Election.ts";
 export type { LeaderKey__Output as WireLeaderKey } from "./generated/v3electionpb/LeaderKey.ts";

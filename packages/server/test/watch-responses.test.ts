@@ -3,20 +3,25 @@ import type { MethodDefinition, ServerDuplexStream, ServiceDefinition } from "@g
 import { SystemEventLoop } from "@holdfast/base/node";
 import {
   CLIENT_DEFINITION,
+  encodeEvent,
   type WireWatchRequest,
   type WireWatchResponse,
 } from "@holdfast/protocol";
+import type { WatchedEvent } from "@holdfast/service";
 import { expect, test } from "vitest";
 import { CallOutbox } from "../src/grpc/call-outbox.ts";
-import { EventEncoder, WatchResponses } from "../src/grpc/watch-responses.ts";
+import { EventEncoder } from "../src/grpc/event-encoder.ts";
+import { type WatchResponse, WatchResponses } from "../src/grpc/watch-responses.ts";
 import { CallLedger } from "../src/requests/call-ledger.ts";
 
+const SERVICE = CLIENT_DEFINITION["etcdserverpb.Watch"] as ServiceDefinition;
+const WATCH = SERVICE["Watch"] as MethodDefinition<WireWatchRequest, WireWatchResponse>;
 const VALUE = Buffer.alloc(1_000_000);
 const COUNT = 40;
 const METHOD = { service: "etcdserverpb.Watch", method: "Watch", type: "bidi_stream" } as const;
 
 /** Deletions of 1 MB values, with the previous value. */
-const deletions = Array.from({ length: COUNT }, () => {
+const deletions: readonly WatchedEvent[] = Array.from({ length: COUNT }, () => {
   const key = Buffer.from("k");
   const pair = { key, createRevision: 2, modRevision: 2, version: 1, lease: 0n };
   return {
@@ -42,22 +47,29 @@ function opened() {
       inIteration = 0;
     },
   };
-  const encoder = new EventEncoder((response) => {
-    const [event] = response.events ?? [];
-    return counted(Buffer.from(event?.prev_kv?.value ?? []));
-  });
+  const encoder = new (class extends EventEncoder {
+    readonly #seen = new Set<Buffer>();
+
+    override bytesOf(event: WatchedEvent): Buffer {
+      const bytes = super.bytesOf(event);
+      if (!this.#seen.has(bytes)) this.#seen.add(counted(bytes));
+      return bytes;
+    }
+  })();
   const call = new PassThrough({ objectMode: true });
   const outbox = new CallOutbox(
-    call as unknown as ServerDuplexStream<WireWatchRequest, WireWatchResponse>,
+    call as unknown as ServerDuplexStream<WireWatchRequest, WatchResponse>,
     { calls: new CallLedger().method(METHOD), bytesMax: Number.POSITIVE_INFINITY },
   );
   const header = { clusterId: 1, memberId: 1, revision: 3, term: 1 };
   const parts = { headers: { at: () => header }, eventLoop, encoder };
   const responses = new WatchResponses(outbox, parts);
   const received: WireWatchResponse[] = [];
-  call.on("data", (response: WireWatchResponse) => {
-    counted(encoder.serialize(response));
-    received.push(response);
+  call.on("data", (response: WatchResponse) => {
+    const bytes = Array.isArray(response)
+      ? Buffer.concat(response)
+      : WATCH.responseSerialize(response as WireWatchResponse);
+    received.push(WATCH.responseDeserialize(counted(bytes)));
   });
   return { responses, call, received, maxBytes: () => maxBytes };
 }
@@ -128,48 +140,49 @@ test("the node stops reading a client when 1,024 responses wait behind an incomp
   expect(call.isPaused()).toBe(false);
 });
 
-test("responses that differ in one field are encoded correctly after each other", () => {
-  const service = CLIENT_DEFINITION["etcdserverpb.Watch"] as ServiceDefinition;
-  const watch = service["Watch"] as MethodDefinition<WireWatchRequest, WireWatchResponse>;
-  const encoder = new EventEncoder(watch.responseSerialize);
-  const put = (key: string) => ({ type: "PUT" as const, kv: { key: Buffer.from(key) } });
-  const first = { header: { revision: 5, raft_term: 2 }, watch_id: 1, events: [put("a")] };
-  const responses: WireWatchResponse[] = [
-    first,
-    { ...first, watch_id: 2 },
-    { ...first, header: { revision: 6, raft_term: 2 } },
-    { ...first, header: { revision: 6, raft_term: 3 } },
-    { ...first, fragment: true },
-    { ...first, events: [put("b")] },
-    { ...first, events: [put("b"), put("c")] },
-    { ...first, events: [...first.events, put("b")] },
-    { ...first, events: [...first.events, put("c")] },
-    first,
-  ];
+test("watches share the bytes of an event, unless only one of them wants the previous pair", () => {
+  const encoder = new EventEncoder();
+  const [{ event, previous }] = deletions as readonly [WatchedEvent];
+  const plain = encoder.bytesOf({ event, previous: undefined });
+  const withPrevious = encoder.bytesOf({ event, previous });
 
-  for (const response of responses) {
-    const whole = watch.responseDeserialize(watch.responseSerialize(response));
-    expect(watch.responseDeserialize(encoder.serialize(response))).toEqual(whole);
+  expect(encoder.bytesOf({ event, previous: undefined })).toBe(plain);
+  expect(encoder.bytesOf({ event, previous })).toBe(withPrevious);
+  expect(withPrevious.length - plain.length).toBeGreaterThan(VALUE.length);
+});
+
+test("a response gets its own events after a response with other events", () => {
+  const encoder = new EventEncoder();
+  const [a, b, c] = ["a", "b", "c"].map((key) => smallEvent(key)) as [
+    WatchedEvent,
+    WatchedEvent,
+    WatchedEvent,
+  ];
+  const withPrevious = { ...a, previous: b.event };
+
+  for (const events of [[a], [a], [withPrevious], [a], [b], [a, b], [a, c], [b, c], [b]]) {
+    const expected = events.map(({ event, previous }) => encodeEvent(event, previous));
+    expect(encoder.joined(events)).toEqual(Buffer.concat(expected));
   }
 });
 
 test.each([
-  { valueBytes: 1_000, headers: 1 },
-  { valueBytes: 40_000, headers: 2 },
+  { count: 1, isShared: true },
+  { count: 2, isShared: false },
 ])(
-  "the encoder keeps only a small response for the next watch: two values of $valueBytes bytes",
-  ({ valueBytes, headers }) => {
-    const service = CLIENT_DEFINITION["etcdserverpb.Watch"] as ServiceDefinition;
-    const watch = service["Watch"] as MethodDefinition<WireWatchRequest, WireWatchResponse>;
-    let encodedHeaders = 0;
-    const encoder = new EventEncoder((response) => {
-      if (response.header !== undefined) encodedHeaders++;
-      return watch.responseSerialize(response);
-    });
-    const events = [1, 2].map((fill) => ({ kv: { value: Buffer.alloc(valueBytes, fill) } }));
+  "the encoder keeps only a small response for the next watch: $count MB",
+  ({ count, isShared }) => {
+    const encoder = new EventEncoder();
 
-    for (const watch_id of [1, 2]) encoder.serialize({ header: { revision: 5 }, watch_id, events });
+    const [first, second] = [1, 2].map(() =>
+      encoder.joined(deletions.slice(0, count).map((one) => ({ ...one }))),
+    );
 
-    expect(encodedHeaders).toBe(headers);
+    expect(first === second).toBe(isShared);
   },
 );
+
+function smallEvent(key: string): WatchedEvent {
+  const [{ event }] = deletions as readonly [WatchedEvent];
+  return { event: { ...event, key: Buffer.from(key) }, previous: undefined };
+}

@@ -1,10 +1,8 @@
 import { status } from "@grpc/grpc-js";
 import type { HoldfastError } from "@holdfast/base";
-import type { BlockEvent, KeyValue } from "@holdfast/state-machine";
 import type { WatchCreateRequest__Output } from "../generated/etcdserverpb/WatchCreateRequest.ts";
 import type { WatchResponse } from "../generated/etcdserverpb/WatchResponse.ts";
-import type { Event } from "../generated/mvccpb/Event.ts";
-import { encodeHeader, encodeKeyValue, type HeaderFields } from "./kv-response-codec.ts";
+import { encodeHeader, type HeaderFields } from "./kv-response-codec.ts";
 import { bigintOf, wireNumber } from "./safe-integer.ts";
 import { statusOfError, unexpectedStatus } from "./status-codec.ts";
 
@@ -99,22 +97,4 @@ const GO_CODES: Readonly<Record<number, string>> = {
 function encodeRefused(header: HeaderFields, reason: string): WatchResponse {
   const head = { header: encodeHeader(header), watch_id: NO_WATCH };
   return { ...head, created: true, canceled: true, cancel_reason: reason };
-}
-
-export function encodeWatchEvents(
-  header: HeaderFields,
-  answer: { readonly watchId: bigint; readonly fragment: boolean; readonly events: Event[] },
-): WatchResponse {
-  const { watchId, fragment, events } = answer;
-  return { header: encodeHeader(header), watch_id: wireNumber(watchId), fragment, events };
-}
-
-/** Encodes a change. A deletion has only the key and the revision. */
-export function encodeEvent(event: BlockEvent, previous: KeyValue | undefined): Event {
-  const { kind, key, modRevision } = event;
-  const wire: Event =
-    kind === "put"
-      ? { type: "PUT", kv: encodeKeyValue(event) }
-      : { type: "DELETE", kv: { key, mod_revision: modRevision } };
-  return previous === undefined ? wire : { ...wire, prev_kv: encodeKeyValue(previous) };
 }

@@ -1,15 +1,17 @@
 import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
 import { SLICES } from "../requests/shared-slices.ts";
 
-/** Lets the handlers of these methods return responses that are already encoded. */
+/** Lets the handlers of these methods return responses that are already encoded: a buffer, or in a stream also its parts. */
 export function acceptEncoded(
   service: ServiceDefinition,
   names: readonly string[],
 ): ServiceDefinition {
   const methods = names.map((name) => {
     const method = service[name] as MethodDefinition<object, object>;
-    const responseSerialize = (response: object): Buffer =>
-      Buffer.isBuffer(response) ? response : method.responseSerialize(response);
+    const responseSerialize = (response: object): Buffer | readonly Buffer[] =>
+      Buffer.isBuffer(response) || Array.isArray(response)
+        ? response
+        : method.responseSerialize(response);
     return [name, { ...method, responseSerialize }];
   });
   return { ...service, ...Object.fromEntries(methods) } as ServiceDefinition;

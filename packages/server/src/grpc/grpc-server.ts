@@ -1,4 +1,4 @@
-import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
+import type { ServiceDefinition } from "@grpc/grpc-js";
 import type { Clock } from "@holdfast/base";
 import { ServedMethods } from "@holdfast/grpc-server";
 import { CLIENT_DEFINITION, withCommonKvMessages } from "@holdfast/protocol";
@@ -25,7 +25,6 @@ import { decodingLongTransactions } from "./long-transactions.ts";
 import { type MaintenanceParts, maintenanceHandlers } from "./maintenance-handlers.ts";
 import { type SessionParts, sessionHandlers, withoutLargeCopies } from "./session-handlers.ts";
 import { type WatchParts, watchHandlers } from "./watch-handlers.ts";
-import { EventEncoder } from "./watch-responses.ts";
 
 /** Creates the gRPC services of the client port. */
 export function createGrpcServices(
@@ -60,15 +59,7 @@ export function createGrpcServices(
   methods.addService(acceptEncoded(lease, LARGE_LEASE_RESPONSES), leaseHandlers(parts, lease));
   methods.addService(service("etcdserverpb.Maintenance"), maintenanceHandlers(parts));
   const watch = service("etcdserverpb.Watch");
-  const watchMethod = watch["Watch"] as MethodDefinition<object, object>;
-  const encoder = new EventEncoder(watchMethod.responseSerialize);
-  methods.addService(
-    {
-      ...watch,
-      Watch: { ...watchMethod, responseSerialize: encoder.serialize },
-    } as ServiceDefinition,
-    watchHandlers(parts, encoder),
-  );
+  methods.addService(acceptEncoded(watch, ["Watch"]), watchHandlers(parts));
   methods.addService(service("v3lockpb.Lock"), lockHandlers(parts));
   methods.addService(service("v3electionpb.Election"), electionHandlers(parts));
   methods.addService(service("etcdserverpb.Auth"), authHandlers({ ...parts, authenticator }));

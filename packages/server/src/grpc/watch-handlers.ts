@@ -7,14 +7,14 @@ import {
   unexpectedStatus,
   type WatchHandlers,
   type WireWatchRequest,
-  type WireWatchResponse,
 } from "@holdfast/protocol";
 import type { Headers, WatchRefusal, WatchService, WatchStream } from "@holdfast/service";
 import type { AuditLog } from "../audit/audit-log.ts";
 import type { CallLedger } from "../requests/call-ledger.ts";
 import { CallOutbox } from "./call-outbox.ts";
+import { EventEncoder } from "./event-encoder.ts";
 import { contextOf } from "./unary-call.ts";
-import { type EventEncoder, WatchResponses } from "./watch-responses.ts";
+import { type WatchOutbox, type WatchResponse, WatchResponses } from "./watch-responses.ts";
 
 export interface WatchParts {
   readonly watches: WatchService;
@@ -25,7 +25,7 @@ export interface WatchParts {
   readonly audit?: AuditLog | undefined;
 }
 
-type Call = ServerDuplexStream<WireWatchRequest, WireWatchResponse>;
+type Call = ServerDuplexStream<WireWatchRequest, WatchResponse>;
 
 /** Maximum bytes of responses that a client has not read. Above it, the node stops reading the client's requests. */
 const OUTBOX_BYTES_MAX = 8 * 1024 * 1024;
@@ -34,14 +34,19 @@ const OUTBOX_BYTES_MAX = 8 * 1024 * 1024;
 const REQUESTS_PER_ITERATION = 128;
 
 /** etcdserverpb.Watch */
-export function watchHandlers(
-  { watches, headers, ledger, logger, eventLoop, audit }: WatchParts,
-  encoder: EventEncoder,
-): WatchHandlers & UntypedServiceImplementation {
+export function watchHandlers({
+  watches,
+  headers,
+  ledger,
+  logger,
+  eventLoop,
+  audit,
+}: WatchParts): WatchHandlers & UntypedServiceImplementation {
   const name = { service: "etcdserverpb.Watch", method: "Watch", type: "bidi_stream" } as const;
   const calls = ledger.method(name);
+  const encoder = new EventEncoder();
   return {
-    Watch: (call) => {
+    Watch: (call: Call) => {
       calls.streamStarted(call);
       let stream: WatchStream | undefined;
       const responseRead = (): void => stream?.responsesRead();
@@ -71,7 +76,7 @@ function forwardRequests(
   call: Call,
   stream: WatchStream,
   parts: {
-    readonly outbox: CallOutbox<WireWatchRequest, WireWatchResponse>;
+    readonly outbox: WatchOutbox;
     readonly audit: AuditLog | undefined;
     readonly eventLoop: EventLoop;
   },

@@ -1,92 +1,22 @@
 import type { EventLoop, HoldfastError } from "@holdfast/base";
 import {
-  encodeEvent,
   encodeWatchAnswer,
-  encodeWatchEvents,
+  encodeWatchHead,
   statusOfError,
   unexpectedStatus,
-  type WireEvent,
   type WireWatchRequest,
   type WireWatchResponse,
 } from "@holdfast/protocol";
 import type { Headers, WatchAnswer, WatchedEvent, WatchSink } from "@holdfast/service";
-import type { KeyValue } from "@holdfast/state-machine";
 import type { CallOutbox } from "./call-outbox.ts";
+import type { EventEncoder } from "./event-encoder.ts";
 import { RECEIVE_BYTES_MAX } from "./server-options.ts";
 
 type EventsAnswer = Extract<WatchAnswer, { readonly kind: "events" }>;
 
-export type WatchSerializer = (response: WireWatchResponse) => Buffer;
-
-/**
- * Encodes each change once for all watches that receive it. Concatenated protobuf messages are one message, so the encoded
- * events are appended to each response.
- */
-export class EventEncoder {
-  readonly #serialize: WatchSerializer;
-  readonly #plain = new WeakMap<WatchedEvent["event"], WireEvent>();
-  /** Indexed by the previous pair: the node may keep the change longer, which would keep the encoded pair in memory. */
-  readonly #withPrevious = new WeakMap<KeyValue, WireEvent>();
-  readonly #bytes = new WeakMap<WireEvent, Buffer>();
-  /** The last small response with events, and its bytes without the watch's id. Most changes go to many watches. */
-  #last: WireWatchResponse = {};
-  #lastParts: readonly Buffer[] = [];
-
-  constructor(serialize: WatchSerializer) {
-    this.#serialize = serialize;
-  }
-
-  wireOf({ event, previous }: WatchedEvent): WireEvent {
-    const known =
-      previous === undefined ? this.#plain.get(event) : this.#withPrevious.get(previous);
-    if (known !== undefined) return known;
-    const wire = encodeEvent(event, previous);
-    if (previous === undefined) this.#plain.set(event, wire);
-    else this.#withPrevious.set(previous, wire);
-    return wire;
-  }
-
-  /** Returns the event as a part of an encoded response. */
-  bytesOf(event: WireEvent): Buffer {
-    let bytes = this.#bytes.get(event);
-    if (bytes === undefined) {
-      bytes = this.#serialize({ events: [event] });
-      this.#bytes.set(event, bytes);
-    }
-    return bytes;
-  }
-
-  /** Replaces the serializer of the gRPC method. */
-  readonly serialize: WatchSerializer = (response) => {
-    const { events = [], watch_id = 0 } = response;
-    if (events.length === 0) return this.#serialize(response);
-    const id = this.#serialize({ watch_id });
-    if (differsOnlyInWatch(response, this.#last)) {
-      // Watches that catch up get different events, so the encoder joins the parts only when a second watch needs them.
-      if (this.#lastParts.length > 1) this.#lastParts = [Buffer.concat(this.#lastParts)];
-      return Buffer.concat([id, ...this.#lastParts]);
-    }
-    const { events: _, watch_id: __, ...rest } = response;
-    const parts = [this.#serialize(rest), ...events.map((event) => this.bytesOf(event))];
-    const bytes = parts.reduce((sum, part) => sum + part.length, 0);
-    if (bytes <= SHARED_BYTES_MAX) [this.#last, this.#lastParts] = [response, parts];
-    return Buffer.concat([id, ...parts]);
-  };
-}
-
-/** The encoder does not keep a larger response for the next watch, because it may stay in memory for long. */
-const SHARED_BYTES_MAX = 64 * 1024;
-
-function differsOnlyInWatch(one: WireWatchResponse, other: WireWatchResponse): boolean {
-  const { events = [] } = one;
-  return (
-    events.length === other.events?.length &&
-    events.every((event, at) => event === other.events?.[at]) &&
-    one.fragment === other.fragment &&
-    one.header?.revision === other.header?.revision &&
-    one.header?.raft_term === other.header?.raft_term
-  );
-}
+/** A response with events is encoded already, and in parts, so that watches can share its events without a copy. */
+export type WatchResponse = WireWatchResponse | readonly Buffer[];
+export type WatchOutbox = CallOutbox<WireWatchRequest, WatchResponse>;
 
 export interface WatchResponseParts {
   readonly headers: Pick<Headers, "at">;
@@ -103,7 +33,7 @@ const BEHIND_MAX = 1_024;
 
 /** Writes the responses of one watch stream, in order. */
 export class WatchResponses implements WatchSink {
-  readonly #outbox: CallOutbox<WireWatchRequest, WireWatchResponse>;
+  readonly #outbox: WatchOutbox;
   readonly #parts: WatchResponseParts;
   /** A large response is being encoded over several event-loop iterations. */
   #isEncoding = false;
@@ -113,7 +43,7 @@ export class WatchResponses implements WatchSink {
   #behind: WatchAnswer[] = [];
   #behindBytes = 0;
 
-  constructor(outbox: CallOutbox<WireWatchRequest, WireWatchResponse>, parts: WatchResponseParts) {
+  constructor(outbox: WatchOutbox, parts: WatchResponseParts) {
     this.#outbox = outbox;
     this.#parts = parts;
   }
@@ -134,7 +64,7 @@ export class WatchResponses implements WatchSink {
     this.#incomplete = answer.kind === "events" && answer.isPart ? answer.watchId : undefined;
     if (answer.kind !== "events") this.#write(answer);
     else if (isLarge(answer)) this.#sendInSlices(answer).catch(fail);
-    else for (const write of this.#writes(answer)) write();
+    else this.#sendEvents(answer);
     if (wasIncomplete && this.#incomplete === undefined) this.#sendQueued();
   }
 
@@ -172,54 +102,52 @@ export class WatchResponses implements WatchSink {
     for (const event of answer.events) {
       if (this.#outbox.isClosed) break;
       count += 1;
-      bytes += encoder.bytesOf(encoder.wireOf(event)).length;
+      bytes += encoder.bytesOf(event).length;
       if (count < EVENTS_PER_ITERATION && bytes < BYTES_PER_ITERATION) continue;
       count = 0;
       bytes = 0;
       await eventLoop.next();
     }
-    for (const write of this.#writes(answer)) {
-      write();
+    const messages = this.#messagesOf(answer);
+    for (const events of messages) {
+      this.#writeEvents(answer, events, events === messages.at(-1));
       await eventLoop.next();
     }
     this.#isEncoding = false;
     this.#sendQueued();
   }
 
-  /** Returns one function for each message, which writes the message. */
-  #writes(answer: EventsAnswer): readonly (() => void)[] {
+  #sendEvents(answer: EventsAnswer): void {
+    const messages = this.#messagesOf(answer);
+    for (const events of messages) this.#writeEvents(answer, events, events === messages.at(-1));
+  }
+
+  #writeEvents(answer: EventsAnswer, events: readonly WatchedEvent[], isLast: boolean): void {
     const { headers, encoder } = this.#parts;
-    const header = headers.at(answer.revision);
-    const messages = answer.fragment
-      ? this.#fragments(answer)
-      : [answer.events.map((event) => encoder.wireOf(event))];
-    return messages.map((events, at) => () => {
-      const fragment = at < messages.length - 1 || answer.isPart;
-      const response = encodeWatchEvents(header, { watchId: answer.watchId, fragment, events });
-      this.#outbox.write(response, this.#bytesOf(events));
-    });
+    const { watchId, revision, isPart } = answer;
+    const head = encodeWatchHead(headers.at(revision), watchId, !isLast || isPart);
+    const body = encoder.joined(events);
+    this.#outbox.write([head, body], body.length);
   }
 
-  /** Divides the events into messages below half of the size that gRPC clients accept by default. A single event may exceed it. */
-  #fragments(answer: EventsAnswer): WireEvent[][] {
-    const { encoder } = this.#parts;
-    const fragments: WireEvent[][] = [];
+  /**
+   * Returns the events of each message. If the client accepts fragments, each message is below half of the size that gRPC
+   * clients accept by default. A single event may exceed it.
+   */
+  #messagesOf({ events, fragment }: EventsAnswer): readonly (readonly WatchedEvent[])[] {
+    if (!fragment) return [events];
+    const messages: WatchedEvent[][] = [];
     let bytes = Number.POSITIVE_INFINITY;
-    for (const watched of answer.events) {
-      const wire = encoder.wireOf(watched);
-      bytes += encoder.bytesOf(wire).length;
+    for (const event of events) {
+      const { length } = this.#parts.encoder.bytesOf(event);
+      bytes += length;
       if (bytes >= RECEIVE_BYTES_MAX) {
-        fragments.push([]);
-        bytes = encoder.bytesOf(wire).length;
+        messages.push([]);
+        bytes = length;
       }
-      fragments.at(-1)?.push(wire);
+      messages.at(-1)?.push(event);
     }
-    return fragments;
-  }
-
-  #bytesOf(events: readonly WireEvent[]): number {
-    const { encoder } = this.#parts;
-    return events.reduce((sum, event) => sum + encoder.bytesOf(event).length, 0);
+    return messages;
   }
 }
 

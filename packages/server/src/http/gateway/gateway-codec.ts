@@ -44,7 +44,8 @@ export async function gatewayCodec(): Promise<GatewayCodec> {
       request: (given) =>
         decodeInSteps(steps(given), given instanceof LongJson ? given.text.length : 0),
       response: (message, onEncoded) => {
-        const bytes = method.responseSerialize(message);
+        const encoded = method.responseSerialize(message) as Buffer | Buffer[];
+        const bytes = Array.isArray(encoded) ? Buffer.concat(encoded) : encoded;
         onEncoded?.(bytes.length);
         return paced(json.response.piecesOf(bytes), bytes.length > SMALL_RESPONSE_BYTES);
       },
