@@ -4,6 +4,8 @@ import { ManualClock } from "./manual-clock.ts";
 import { SingleReplica } from "./single-replica.ts";
 import { eventLoop, type OpenClient, settle, WatchFixture, watch } from "./watch-fixture.ts";
 
+const MIB = 1024 * 1024;
+
 /** Opens streams with watches of the key `a`. Their time passes only when the test advances it. */
 function openWatches(
   { streams = 1, watches, prevKv = false }: { streams?: number; watches: number; prevKv?: boolean },
@@ -17,7 +19,7 @@ function openWatches(
   const put = async (times = 1): Promise<void> => {
     for (let at = 0; at < times; at++) {
       await fixture.put("a");
-      await settle(clients, 10);
+      await settle(clients, 30);
     }
   };
   /** The number of events in each message to the last watch. */
@@ -58,8 +60,8 @@ test("a stream with few watches sends each event at once", async () => {
 });
 
 test("a pause ends when the stream is half full, so that no watch falls behind", async () => {
-  // The events of one put weigh about 51,500 bytes.
-  const { put, sizes } = openWatches({ watches: 100 }, { streamBytesMax: 300_000 });
+  // The events of one put weigh about 2,100 bytes.
+  const { put, sizes } = openWatches({ watches: 100 }, { streamBytesMax: 12_000 });
 
   await put(7);
 
@@ -124,4 +126,83 @@ test("such a stream answers a progress request during steady writes, after all e
   const [revision, ...others] = new Set(lastRevisions.values());
   expect(client.answers[at]).toEqual({ kind: "progress", watchId: undefined, revision });
   expect([lastRevisions.size, others]).toEqual([100, []]);
+});
+
+/** Puts without reading any response. */
+async function putUnread(fixture: WatchFixture, times: number): Promise<void> {
+  for (let at = 0; at < times; at++) {
+    await fixture.put("a");
+    await eventLoop.next();
+  }
+}
+
+test("1,000 watches of one key keep 100 events for a slow client without falling behind", async () => {
+  const { fixture, clients, request, sizes } = openWatches({ watches: 1_000 }, { pauseMsMax: 0 });
+  const [{ client }] = clients as [OpenClient];
+  const from = fixture.revision + 1;
+
+  await putUnread(fixture, 100);
+
+  expect(fixture.watches.counts().behind).toBe(0);
+  // The outbox gets a quarter of the stream's 4 MiB.
+  expect(client.outboxBytes / MIB).toBeCloseTo(1, 1);
+  await settle(clients);
+  for (const id of [0n, 999n]) {
+    expect(client.received(id).flat()).toEqual(fixture.expected(request, from));
+  }
+  expect(sizes().at(-1)).toBeGreaterThan(90);
+});
+
+test("each further watch of an event counts, so that a client that never reads cannot fill the memory", async () => {
+  const { fixture } = openWatches({ watches: 1_000 }, { pauseMsMax: 0 });
+
+  // 3 MiB hold 16 bytes for 1,000 watches of 190 events.
+  await putUnread(fixture, 210);
+
+  expect(fixture.watches.counts().behind).toBe(1_000);
+});
+
+test("the events of cancelled watches no longer count", async () => {
+  // The events of one put weigh about 2,100 bytes.
+  const limits = { streamBytesMax: 12_000, pauseMsMax: 0 };
+  const { fixture, clients } = openWatches({ watches: 100 }, limits);
+  const [{ client, stream }] = clients as [OpenClient];
+  await putUnread(fixture, 6);
+  expect(stream.isFull).toBe(true);
+
+  for (let id = 0n; id < 100n; id++) stream.cancel(id);
+  client.take();
+
+  for (let id = 0; id < 100; id++) stream.create(watch("a"));
+  await putUnread(fixture, 4);
+  expect(fixture.watches.counts().behind).toBe(0);
+});
+
+test("a progress request lets the outbox take the whole limit, so that the answer does not wait for later events", async () => {
+  const limits = { streamBytesMax: 40_000, pauseMsMax: 0 };
+  const { fixture, clients } = openWatches({ watches: 100 }, limits);
+  const [{ client, stream }] = clients as [OpenClient];
+  await putUnread(fixture, 1);
+  expect(client.received(99n)).toEqual([]);
+
+  stream.progress();
+  await eventLoop.next();
+  await eventLoop.next();
+
+  expect(client.answers.at(-1)).toEqual({
+    kind: "progress",
+    watchId: undefined,
+    revision: fixture.revision,
+  });
+});
+
+test("a message ends with the revision in which its events reach a quarter of the stream's limit", async () => {
+  // An event weighs 515 or 516 bytes.
+  const { clock, clients, put, sizes } = openWatches({ watches: 20 }, { streamBytesMax: 20_000 });
+
+  await put(13);
+  clock.advance(1);
+  await settle(clients);
+
+  expect(sizes().slice(0, 2)).toEqual([1, 10]);
 });

@@ -146,11 +146,14 @@ test("every watch receives each event of its range once, in order, with whole re
 
 test("watches that have waited for a slow client get recent events from memory, many at once", async () => {
   const watches = 200;
-  // Half of them can take an event before the client reads.
-  const fixture = new WatchFixture({ streamBytesMax: 200 * (watches / 2) });
+  // The client has not read these events of another key, which fill the stream.
+  const unread = 100;
+  const fixture = new WatchFixture({ streamBytesMax: 200 * unread });
   const one = fixture.open();
   for (let at = 0; at < watches; at++) one.stream.create(watch("k"));
+  one.stream.create(watch("x"));
   await settle([one], 5);
+  for (let at = 0; at < unread; at++) await fixture.put("x");
   const { reads } = fixture.replica.counts;
   await fixture.put("k");
   await fixture.put("k");
@@ -158,6 +161,6 @@ test("watches that have waited for a slow client get recent events from memory, 
 
   await settle([one], watches / 4);
 
-  expect(fixture.watches.counts()).toMatchObject({ behind: 0, events: 2 * watches });
+  expect(fixture.watches.counts()).toMatchObject({ behind: 0, events: unread + 2 * watches });
   expect(fixture.replica.counts.reads).toBe(reads);
 });

@@ -7,6 +7,7 @@ import {
   prevKvSteps,
   type RowLayout,
 } from "@holdfast/state-machine";
+import type { PendingEvent } from "./pending-events.ts";
 import { type WatchedEvent, weightOf } from "./watch-messages.ts";
 import type { Watcher } from "./watcher.ts";
 
@@ -148,7 +149,7 @@ export class StreamPrevKvs {
   completeEvents(watcher: Watcher, count: number): readonly WatchedEvent[] {
     const complete = this.#complete.get(watcher) ?? [];
     for (let at = complete.length; at < count; at++) {
-      const event = watcher.pending[at] as EventWithBefore;
+      const { event } = watcher.pending[at] as PendingEvent;
       if (createsKey(event)) complete.push({ event, previous: undefined });
       else {
         const pairs = [this.#loaded, this.#loader.known].find((known) => known.has(event));
@@ -183,7 +184,7 @@ export class StreamPrevKvs {
       const count = LOAD_EVENTS_MAX - events.length;
       if (count === 0) break;
       const from = this.#complete.get(watcher)?.length ?? 0;
-      events.push(...watcher.pending.slice(from, from + count));
+      for (const { event } of watcher.pending.slice(from, from + count)) events.push(event);
     }
     return events.length === 0 ? undefined : this.#load(events);
   }

@@ -18,16 +18,10 @@ import {
 import { requestLimitMs } from "../call-context.ts";
 import { type Identity, identityProblem } from "../identity.ts";
 import type { Flush, FlushQueue } from "./flush-queue.ts";
+import { type PendingEvent, PendingEvents } from "./pending-events.ts";
 import { type PrevKvLoader, StreamPrevKvs } from "./prev-kv-loader.ts";
 import type { WatchHub } from "./watch-hub.ts";
-import {
-  type WatchCreateRequest,
-  type WatchedEvent,
-  type WatchLimits,
-  type WatchRefusal,
-  type WatchSink,
-  weightOf,
-} from "./watch-messages.ts";
+import type { WatchCreateRequest, WatchLimits, WatchRefusal, WatchSink } from "./watch-messages.ts";
 import { firstOf, Watcher, type WatcherStream } from "./watcher.ts";
 
 export interface WatchStreamParts {
@@ -50,6 +44,11 @@ type WatchCreated = WatchRefusal | undefined;
 
 /** The stream omits a shorter pause, because timers have a resolution of 1 ms. */
 const PAUSE_MS_MIN = 1;
+
+/** The share of `streamBytesMax` for messages that the client has not read, while watches share pending events. */
+const OUTBOX_SHARE = 0.25;
+/** A message takes no further revision when its events have this share of `streamBytesMax`. Many gRPC clients accept only 4 MiB. */
+const MESSAGE_SHARE = 0.25;
 
 const COMPACTED = "etcdserver: mvcc: required revision has been compacted";
 const EMPTY_RANGE = "mvcc: watcher range is empty";
@@ -76,10 +75,10 @@ export class WatchStream implements WatcherStream {
   /** Watches whose events were sent since the last check for quiet watches. */
   readonly #active = new Set<Watcher>();
   #nextId = 0n;
-  #pendingBytes = 0;
+  readonly #pending = new PendingEvents();
   #isFlushDue = false;
   /** The end of the pause after the last flush. */
-  #pausedUntil: Millis = 0;
+  #pausedUntil: Millis = Number.NEGATIVE_INFINITY;
   /** Set while a flush waits for the end of the pause. */
   #cancelPause: Cancel | undefined;
   /** The number of messages with events since the last pause. */
@@ -97,7 +96,7 @@ export class WatchStream implements WatcherStream {
 
   get isFull(): boolean {
     const { sink, limits } = this.#parts;
-    return this.#pendingBytes + sink.outboxBytes >= limits.streamBytesMax;
+    return this.#pending.bytes + sink.outboxBytes >= limits.streamBytesMax;
   }
 
   /**
@@ -209,9 +208,8 @@ export class WatchStream implements WatcherStream {
     this.#parts.sink.fail(failure);
   }
 
-  offered(watcher: Watcher, event: EventWithBefore): void {
-    this.#pendingBytes += weightOf(event);
-    this.#busy.add(watcher);
+  enqueue(watcher: Watcher, event: EventWithBefore): void {
+    if (watcher.pending.push(this.#pending.hold(event)) === 1) this.#busy.add(watcher);
     if (this.#cancelPause !== undefined && this.#isHalfFull) this.#endPause();
     this.#flushSoon();
   }
@@ -252,7 +250,7 @@ export class WatchStream implements WatcherStream {
     this.#busy.delete(watcher);
     this.#active.delete(watcher);
     if (this.#split === watcher) this.#split = undefined;
-    for (const event of watcher.pending) this.#pendingBytes -= weightOf(event);
+    this.#pending.release(watcher.pending);
     this.#prevKvs.remove(watcher);
     watcher.pending = [];
     if (this.#busy.size > 0) this.#flushSoon();
@@ -262,14 +260,19 @@ export class WatchStream implements WatcherStream {
     if (!this.#isClosed && !this.isFull) this.#parts.hub.resume();
   }
 
+  /**
+   * A shared event needs memory once while it is pending, but for each watch in the outbox. So the outbox then gets only a part
+   * of the stream's limit, unless a progress notification waits, which must follow all events.
+   */
   get #isOutboxFull(): boolean {
     const { sink, limits } = this.#parts;
-    return sink.outboxBytes >= limits.streamBytesMax;
+    const share = this.#pending.areShared && !this.#isProgressWanted ? OUTBOX_SHARE : 1;
+    return sink.outboxBytes >= limits.streamBytesMax * share;
   }
 
   /** A pause must not fill the stream, because its watches would fall behind. */
   get #isHalfFull(): boolean {
-    return this.#pendingBytes >= this.#parts.limits.streamBytesMax / 2;
+    return this.#pending.bytes >= this.#parts.limits.streamBytesMax / 2;
   }
 
   #startPause(): void {
@@ -282,7 +285,7 @@ export class WatchStream implements WatcherStream {
   #endPause(): void {
     this.#cancelPause?.();
     this.#cancelPause = undefined;
-    this.#pausedUntil = 0;
+    this.#pausedUntil = Number.NEGATIVE_INFINITY;
   }
 
   #flushSoon(): void {
@@ -310,7 +313,7 @@ export class WatchStream implements WatcherStream {
     const isComplete = this.#sendAll(limit);
     const sent = this.#messages - before;
     if (isComplete || this.#messages >= this.#messagesBeforePause) this.#startPause();
-    if (!isComplete) this.#flushSoon();
+    if (!isComplete && !this.#isOutboxFull) this.#flushSoon();
     this.#prevKvs.discardLoaded();
     this.#loadPrevKvs();
     if (this.#isProgressWanted && this.#isUpToDate()) {
@@ -322,12 +325,12 @@ export class WatchStream implements WatcherStream {
     return sent;
   };
 
-  /** Returns false if it has stopped because `#messages` has reached `messagesMax`. */
+  /** Returns false if it has stopped because `#messages` has reached `messagesMax`, or the outbox is full. */
   #sendAll(messagesMax: number): boolean {
     if (this.#split !== undefined) this.#send(this.#split);
     for (const watcher of this.#busy) {
       if (this.#split !== undefined) break;
-      if (this.#messages >= messagesMax) return false;
+      if (this.#messages >= messagesMax || this.#isOutboxFull) return false;
       this.#send(watcher);
     }
     return true;
@@ -335,21 +338,27 @@ export class WatchStream implements WatcherStream {
 
   /** Sends the pending events whose previous pairs are known: whole revisions, or parts if the client accepts them. */
   #send(watcher: Watcher): void {
-    const { pending, ready, request } = watcher;
-    const known = request.prevKv
-      ? this.#prevKvs.completeEvents(watcher, ready)
-      : pending.slice(0, ready).map((event) => ({ event, previous: undefined }));
-    const count = request.fragment ? known.length : wholeRevisions(pending, known.length);
+    const { pending, ready, request, id: watchId } = watcher;
+    const { limits, sink } = this.#parts;
+    const complete = request.prevKv ? this.#prevKvs.completeEvents(watcher, ready) : undefined;
+    const known = complete?.length ?? ready;
+    const sendable = request.fragment ? known : wholeRevisions(pending, known);
+    const count = countWithin(pending, sendable, limits.streamBytesMax * MESSAGE_SHARE);
     if (count === 0) return;
-    const events = known.slice(0, count);
-    this.#prevKvs.sent(watcher, count);
-    watcher.pending = pending.slice(count);
+    const taken = pending.splice(0, count);
+    this.#pending.release(taken);
+    const events = complete?.slice(0, count) ?? taken;
+    if (complete !== undefined) this.#prevKvs.sent(watcher, count);
     this.#busy.delete(watcher);
     // Moves the watch to the end of the queue.
-    if (watcher.pending.length > 0) this.#busy.add(watcher);
-    const isPart = watcher.pending[0]?.modRevision === pending[count - 1]?.modRevision;
+    if (pending.length > 0) this.#busy.add(watcher);
+    const revision = (taken[count - 1] as PendingEvent).event.modRevision;
+    const isPart = pending[0]?.event.modRevision === revision;
     this.#split = isPart ? watcher : undefined;
-    this.#sendEvents(watcher, events, isPart);
+    this.#active.add(watcher);
+    this.#messages++;
+    this.#parts.sent(count);
+    sink.send({ kind: "events", watchId, revision, events, fragment: request.fragment, isPart });
   }
 
   /** Loads missing previous pairs, unless the client does not read. */
@@ -361,17 +370,6 @@ export class WatchStream implements WatcherStream {
       () => this.#flushSoon(),
       (failure: unknown) => this.failed(asHoldfastError(failure)),
     );
-  }
-
-  #sendEvents(watcher: Watcher, events: readonly WatchedEvent[], isPart: boolean): void {
-    for (const { event } of events) this.#pendingBytes -= weightOf(event);
-    this.#active.add(watcher);
-    this.#messages++;
-    this.#parts.sent(events.length);
-    const { id: watchId, request } = watcher;
-    const revision = events.at(-1)?.event.modRevision ?? this.#parts.hub.revision;
-    const { fragment } = request;
-    this.#parts.sink.send({ kind: "events", watchId, revision, events, fragment, isPart });
   }
 
   /** Whether all events up to the hub's revision were sent. */
@@ -418,9 +416,20 @@ function watchedRange({ key, rangeEnd }: WatchCreateRequest): KeyRange {
 const FIRST_KEY: Uint8Array = Uint8Array.of(0);
 
 /** How many of the first `count` events belong to complete revisions. */
-function wholeRevisions(events: readonly EventWithBefore[], count: number): number {
-  const next = events[count];
-  return next === undefined ? count : Math.min(count, firstOf(events, next.modRevision));
+function wholeRevisions(events: readonly PendingEvent[], count: number): number {
+  if (count === events.length) return count;
+  return firstOf(events, (events[count] as PendingEvent).event.modRevision);
+}
+
+/** How many of the first `count` events belong to revisions that begin within `bytesMax`. */
+function countWithin(events: readonly PendingEvent[], count: number, bytesMax: number): number {
+  let bytes = 0;
+  for (let at = 0; at < count; at++) {
+    const { weight, event } = events[at] as PendingEvent;
+    bytes += weight;
+    if (bytes >= bytesMax) return Math.min(count, firstOf(events, event.modRevision + 1));
+  }
+  return count;
 }
 
 /** A read failed with an unexpected error. */

@@ -1,13 +1,14 @@
 import type { HoldfastError, Revision } from "@holdfast/base";
 import type { EventWithBefore, KeyRange } from "@holdfast/state-machine";
+import type { PendingEvent } from "./pending-events.ts";
 import type { WatchTerms } from "./watch-messages.ts";
 
 /** The stream of a watch, as the hub and the watch see it. */
 export interface WatcherStream {
   /** Whether the stream takes no more events, because too many already wait for the client. */
   readonly isFull: boolean;
-  /** Called when the watch has taken an event, which is to be sent. */
-  offered(watcher: Watcher, event: EventWithBefore): void;
+  /** Adds an event to the pending events of a watch. */
+  enqueue(watcher: Watcher, event: EventWithBefore): void;
   /** Called when the watch has become live. */
   caughtUp(): void;
   /** Called when a page of the history has been offered completely. */
@@ -39,7 +40,7 @@ export class Watcher {
   /** The first revision whose events the watch has not taken. Not updated while the watch is live. */
   nextRevision: Revision;
   /** The events that are to be sent, in order. */
-  pending: EventWithBefore[] = [];
+  pending: PendingEvent[] = [];
   /** The page that is being offered while the watch is behind. */
   page: PageDelivery | undefined;
   /** The revision whose events the watch is taking. */
@@ -65,7 +66,7 @@ export class Watcher {
    */
   get ready(): number {
     const split = this.page?.splitRevision;
-    if (split === undefined || this.pending.at(-1)?.modRevision !== split) {
+    if (split === undefined || this.pending.at(-1)?.event.modRevision !== split) {
       return this.pending.length;
     }
     return firstOf(this.pending, split);
@@ -84,18 +85,17 @@ export class Watcher {
       if (this.stream.isFull) return false;
       this.#taking = modRevision;
     }
-    this.pending.push(event);
-    this.stream.offered(this, event);
+    this.stream.enqueue(this, event);
     return true;
   }
 }
 
 /** Returns the position of the first event of a revision, or of a later one. The events are in order. */
-export function firstOf(events: readonly EventWithBefore[], revision: Revision): number {
+export function firstOf(events: readonly PendingEvent[], revision: Revision): number {
   let [low, high] = [0, events.length];
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((events[middle] as EventWithBefore).modRevision < revision) low = middle + 1;
+    if ((events[middle] as PendingEvent).event.modRevision < revision) low = middle + 1;
     else high = middle;
   }
   return low;
