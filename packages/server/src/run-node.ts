@@ -45,6 +45,8 @@ export interface RunningNode {
   readonly stopped: Promise<NodeEnd>;
   /** Calls `listener` with the current status, then after each change. */
   onStatus(listener: (status: NodeStatus) => void): void;
+  /** Calls `listener` each time the node has applied one or more entries with new revisions. */
+  onApplied(listener: () => void): void;
 }
 
 export interface RunOptions extends ResolvedNodeConfig {
@@ -101,6 +103,7 @@ class NodeRun implements RunningNode {
   readonly #logger: Logger;
   readonly #events: EventLog;
   readonly #listeners: ((status: NodeStatus) => void)[] = [];
+  readonly #appliedListeners: (() => void)[] = [];
   #resolveStopped: (end: NodeEnd) => void = () => undefined;
   #node: Node | undefined;
   #status: NodeStatus = {
@@ -136,6 +139,10 @@ class NodeRun implements RunningNode {
     listener(this.#status);
   }
 
+  onApplied(listener: () => void): void {
+    this.#appliedListeners.push(listener);
+  }
+
   stop(): Promise<void> {
     this.#stopping ??= this.#stop();
     return this.#stopping;
@@ -168,6 +175,9 @@ class NodeRun implements RunningNode {
       });
       this.#node = node;
       node.replica.onChange((status) => this.#setStatus(statusOf(status)));
+      node.replica.onRevisions(() => {
+        for (const listener of this.#appliedListeners) listener();
+      });
       node.replica.onFailure((failure) => void this.#failed(node, failure));
       await node.start(listen.peer);
       const version = buildName(BUILD);

@@ -1,4 +1,3 @@
-import { setFlagsFromString } from "node:v8";
 import { HoldfastError, messageOf, type Outcome } from "@holdfast/base";
 import type { ClusterConfig, ResolvedNodeConfig } from "@holdfast/config";
 import type { NodeSupervisor, RunningNode } from "@holdfast/server";
@@ -6,6 +5,7 @@ import { EXIT } from "../exit-codes.ts";
 import { watchStopSignals } from "../stop-signals.ts";
 import type { NodeMessage } from "../up/supervised-node.ts";
 import { watchForStalls } from "./stall-watch.ts";
+import { letHeapGrow, optimizeEarlier } from "./v8-flags.ts";
 
 /** How long the node may take to stop before the process exits anyway, in ms. */
 const STOP_MS_MAX = 10_000;
@@ -86,7 +86,7 @@ export async function serveNode(
     });
     // V8 refuses the compile cache after a flag has changed, so the node loads its files first.
     letHeapGrow();
-    optimizeEarlier();
+    optimizeEarlier(running);
     reload = () => void running.reload();
     // The signal may have arrived after the node had read its configuration.
     if (isReloadRequested) reload();
@@ -123,30 +123,4 @@ async function ended(running: RunningNode): Promise<void> {
 function send(message: NodeMessage): void {
   // Errors are ignored, because the "disconnect" event stops the node when the channel is closed.
   if (process.connected) process.send?.(message, undefined, undefined, () => {});
-}
-
-/** Growth of the heap until the next full garbage collection, in per cent of its size after the last one. */
-const GROWTH_PERCENT = 200;
-
-/**
- * Lets the heap grow to three times its live size before a full garbage collection (decision 11).
- *
- * The heap of a node is small, some 25 MiB, but V8 also counts the large buffers of a snapshot. With its default of 1.5 times, V8
- * would run six full collections a second while the node sends a snapshot. This setting costs some 50 MiB of memory. V8 reads the
- * setting again after each collection.
- */
-function letHeapGrow(): void {
-  setFlagsFromString(`--heap-growing-percent=${GROWTH_PERCENT}`);
-}
-
-/** The bytes of bytecode that a function runs between two checks whether to optimize it. V8's default is 67,584. */
-const INTERRUPT_BUDGET = 16_000;
-
-/**
- * Lets Node 20 optimize functions after a quarter of the calls. It lacks the quick optimizer of later versions (Maglev), so the
- * code that runs once for each log entry would stay slow for tens of thousands of entries (decision 44).
- */
-function optimizeEarlier(): void {
-  if (process.versions.v8.startsWith("11."))
-    setFlagsFromString(`--interrupt-budget=${INTERRUPT_BUDGET}`);
 }

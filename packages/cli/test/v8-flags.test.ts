@@ -1,0 +1,20 @@
+import { cachedDataVersionTag } from "node:v8";
+import { expect, test } from "vitest";
+import { optimizeEarlier } from "../src/serve/v8-flags.ts";
+
+test("Node.js 20 gets its default budget back when the node has applied entries 5,000 times", () => {
+  // The tag includes a hash of all flags that differ from their defaults.
+  const withDefaults = cachedDataVersionTag();
+  let applied = (): void => undefined;
+
+  optimizeEarlier({
+    onApplied: (listener) => {
+      applied = listener;
+    },
+  });
+  for (let times = 0; times < 4_999; times++) applied();
+  expect(cachedDataVersionTag() !== withDefaults).toBe(process.versions.node.startsWith("20."));
+
+  applied();
+  expect(cachedDataVersionTag()).toBe(withDefaults);
+});
