@@ -43,12 +43,13 @@ export class ForwardedReads {
     return this.#lastId;
   }
 
-  /** Removes and returns the reads of an answered request. */
+  /**
+   * Removes and returns the reads of an answered request, and those of earlier requests, whose responses may be lost. All of
+   * them began before the request was sent, so the response is valid for them too.
+   */
   takeAnswered(id: number): readonly Token[] {
-    const question = this.#asked.find((asked) => asked.id === id);
-    if (question === undefined) return [];
-    this.#asked = this.#asked.filter((asked) => asked !== question);
-    return question.tokens;
+    const answered = this.#asked.splice(0, this.#asked.findIndex((asked) => asked.id === id) + 1);
+    return answered.flatMap(({ tokens }) => tokens);
   }
 
   takeAll(): readonly Token[] {
