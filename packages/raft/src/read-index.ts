@@ -19,12 +19,10 @@ export function onReadIndex(state: RaftState, token: Token): void {
 
 export function onReadIndexResponse(state: RaftState, message: ReadIndexResponse): void {
   const { index } = message;
-  const fromLeader = knownLeader(state) === message.from;
-  for (const token of state.reads.takeAnswered(message.id)) {
+  const isConfirmed = knownLeader(state) === message.from && index !== undefined;
+  for (const token of state.reads.takeAnswered(message.id, isConfirmed)) {
     state.outbox.outcomes.push(
-      fromLeader && index !== undefined
-        ? { kind: "read-ready", token, index }
-        : { kind: "read-failed", token },
+      isConfirmed ? { kind: "read-ready", token, index } : { kind: "read-failed", token },
     );
   }
 }

@@ -44,11 +44,13 @@ export class ForwardedReads {
   }
 
   /**
-   * Removes and returns the reads of an answered request, and those of earlier requests, whose responses may be lost. All of
-   * them began before the request was sent, so the response is valid for them too.
+   * Removes and returns the reads of an answered request. A confirmation includes the reads of earlier requests, whose responses
+   * may be lost, because they began before this request was sent. A refusal does not: the leader may still confirm them.
    */
-  takeAnswered(id: number): readonly Token[] {
-    const answered = this.#asked.splice(0, this.#asked.findIndex((asked) => asked.id === id) + 1);
+  takeAnswered(id: number, isConfirmed: boolean): readonly Token[] {
+    const at = this.#asked.findIndex((asked) => asked.id === id);
+    if (at < 0) return [];
+    const answered = isConfirmed ? this.#asked.splice(0, at + 1) : this.#asked.splice(at, 1);
     return answered.flatMap(({ tokens }) => tokens);
   }
 
