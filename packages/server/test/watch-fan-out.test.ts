@@ -178,23 +178,91 @@ test("the events of cancelled watches no longer count", async () => {
   expect(fixture.watches.counts().behind).toBe(0);
 });
 
-test("a progress request lets the outbox take the whole limit, so that the answer does not wait for later events", async () => {
-  const limits = { streamBytesMax: 40_000, pauseMsMax: 0 };
-  const { fixture, clients } = openWatches({ watches: 100 }, limits);
-  const [{ client, stream }] = clients as [OpenClient];
-  await putUnread(fixture, 1);
-  expect(client.received(99n)).toEqual([]);
+/** Lets the client read its responses and puts once, in each event-loop iteration. */
+async function putAndRead(
+  fixture: WatchFixture,
+  open: OpenClient,
+  iterations: number,
+): Promise<void> {
+  for (let iteration = 0; iteration < iterations; iteration++) {
+    void fixture.put("a");
+    await settle([open], 1);
+  }
+}
 
-  stream.progress();
-  await eventLoop.next();
-  await eventLoop.next();
-
-  expect(client.answers.at(-1)).toEqual({
-    kind: "progress",
-    watchId: undefined,
-    revision: fixture.revision,
+/** The progress notifications of a stream, each with the last revisions that the watches had received before it. */
+function progressOf({ client }: OpenClient): readonly { revision: number; received: number[] }[] {
+  const last = new Map<bigint, number>();
+  return client.answers.flatMap((answer) => {
+    if (answer.kind === "events") last.set(answer.watchId, answer.revision);
+    return answer.kind === "progress"
+      ? [{ revision: answer.revision, received: [...new Set(last.values())] }]
+      : [];
   });
+}
+
+/** The outbox takes the messages of only some watches at once. */
+const SMALL_OUTBOX = { streamBytesMax: 400_000, pauseMsMax: 0 };
+
+test("a stream answers progress requests during steady writes, although its events never fit into its outbox", async () => {
+  const { fixture, clients, request } = openWatches({ watches: 300 }, SMALL_OUTBOX);
+  const [open] = clients as [OpenClient];
+  const from = fixture.revision + 1;
+  await putUnread(fixture, 12);
+
+  const first = fixture.revision;
+  open.stream.progress();
+  await putAndRead(fixture, open, 3);
+  const second = fixture.revision;
+  expect(progressOf(open)).toEqual([]);
+  open.stream.progress();
+  await putAndRead(fixture, open, 30);
+
+  const answers = progressOf(open);
+  expect(answers).toEqual(answers.map(({ revision }) => ({ revision, received: [revision] })));
+  expect(answers.map(({ revision }) => [revision >= first, revision >= second])).toEqual([
+    [true, false],
+    [true, true],
+  ]);
+  await settle(clients);
+  expect(open.client.received(299n).flat()).toEqual(fixture.expected(request, from));
 });
+
+test("a watch that is created while a progress notification waits gets its events before it", async () => {
+  const { fixture, clients } = openWatches({ watches: 300 }, SMALL_OUTBOX);
+  const [open] = clients as [OpenClient];
+  const startRevision = fixture.revision + 1;
+  await putUnread(fixture, 12);
+  open.stream.progress();
+  await putAndRead(fixture, open, 2);
+
+  open.stream.create(watch("a", { startRevision }));
+  const created = fixture.revision;
+  await settle(clients);
+
+  const [{ revision, received }] = progressOf(open) as [{ revision: number; received: number[] }];
+  expect(received).toEqual([revision]);
+  expect(revision).toBeGreaterThanOrEqual(created);
+});
+
+test.each(["live", "behind"])(
+  "only a limited number of %s watches take a large revision at once",
+  async (state) => {
+    const fixture = new WatchFixture({ streamBytesMax: 20_000, recentEventsMax: 0 });
+    for (let at = 0; at < 100; at++) await fixture.put(`k${at}`);
+    const open = fixture.open();
+    const request = watch("k", { rangeEnd: Buffer.from("l"), startRevision: fixture.revision + 1 });
+    if (state === "behind") await fixture.remove("k", "l");
+    for (let at = 0; at < 1_000; at++) open.stream.create(request);
+
+    if (state === "live") await fixture.remove("k", "l");
+    for (let round = 0; round < 20; round++) await eventLoop.next();
+
+    // The first event weighs about 515 bytes for each watch.
+    expect(1_000 - fixture.watches.counts().behind).toBeGreaterThan(0);
+    expect(1_000 - fixture.watches.counts().behind).toBeLessThan(40);
+  },
+);
 
 test("a message ends with the revision in which its events reach a quarter of the stream's limit", async () => {
   // An event weighs 515 or 516 bytes.

@@ -167,3 +167,46 @@ test("the cancellation of a watch between its parts does not block the other wat
 
   expect(answersOf(open).at(-1)).toMatchObject({ watchId: 1n, count: 1 });
 });
+
+test("previous values count for the size of a message", async () => {
+  const fixture = await filled();
+  const startRevision = fixture.revision + 1;
+  await putAll(fixture, Buffer.alloc(1));
+  const open = fixture.open();
+  const request = watch("a", {
+    rangeEnd: b,
+    prevKv: true,
+    startRevision: startRevision + KEYS / 2,
+  });
+  open.stream.create(request);
+  await settle([open]);
+
+  // The node still has the previous values that it has loaded for the first watch.
+  open.stream.create(request);
+  await settle([open]);
+
+  const sizes = answersOf(open).map(({ bytes }) => bytes);
+  expect(sizes.reduce((sum, bytes) => sum + bytes, 0)).toBe(KEYS * VALUE.length);
+  expect(Math.max(...sizes)).toBeLessThanOrEqual(MIB + VALUE.length);
+});
+
+test("events that wait for a progress notification do not take the loads of earlier events", async () => {
+  const fixture = await filled();
+  const open = fixture.open();
+  open.client.countsPreviousValues = true;
+  // Two watches share the events, so the stream stops sending before it is full.
+  for (const key of ["a", "a", "c"]) {
+    const rangeEnd = key === "a" ? b : Buffer.alloc(0);
+    open.stream.create(watch(key, { rangeEnd, prevKv: true }));
+  }
+  await putAll(fixture, Buffer.alloc(1));
+  open.stream.progress();
+  await eventLoop.next();
+  // More events than one load takes.
+  for (let at = 0; at < 1_100; at++) await fixture.put("c");
+
+  await settle([open]);
+
+  expect(open.client.answers.filter(({ kind }) => kind === "progress")).toHaveLength(1);
+  expect(open.client.received(2n).flat()).toHaveLength(1_100);
+});

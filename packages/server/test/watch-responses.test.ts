@@ -57,13 +57,18 @@ function opened() {
     }
   })();
   const call = new PassThrough({ objectMode: true });
+  const outboxAfterRead: number[] = [];
   const outbox = new CallOutbox(
     call as unknown as ServerDuplexStream<WireWatchRequest, WatchResponse>,
-    { calls: new CallLedger().method(METHOD), bytesMax: Number.POSITIVE_INFINITY },
+    {
+      calls: new CallLedger().method(METHOD),
+      bytesMax: Number.POSITIVE_INFINITY,
+      responseRead: () => outboxAfterRead.push(responses.outboxBytes),
+    },
   );
   const header = { clusterId: 1, memberId: 1, revision: 3, term: 1 };
   const parts = { headers: { at: () => header }, eventLoop, encoder };
-  const responses = new WatchResponses(outbox, parts);
+  const responses: WatchResponses = new WatchResponses(outbox, parts);
   const received: WireWatchResponse[] = [];
   call.on("data", (response: WatchResponse) => {
     const bytes = Array.isArray(response)
@@ -71,7 +76,7 @@ function opened() {
       : WATCH.responseSerialize(response as WireWatchResponse);
     received.push(WATCH.responseDeserialize(counted(bytes)));
   });
-  return { responses, call, received, maxBytes: () => maxBytes };
+  return { responses, call, received, outboxAfterRead, maxBytes: () => maxBytes };
 }
 
 test("a response with large events is encoded over several event-loop iterations, and later responses wait", async () => {
@@ -88,6 +93,39 @@ test("a response with large events is encoded over several event-loop iterations
     received.slice(0, -1).map((_, at) => at < received.length - 2),
   );
   expect(maxBytes()).toBeLessThan(8 * VALUE.length);
+});
+
+test("the outbox is empty when the stream hears that the client has read a large response", async () => {
+  const { responses, outboxAfterRead } = opened();
+  const events = deletions.slice(0, 3);
+
+  responses.send({
+    kind: "events",
+    watchId: 0n,
+    revision: 3,
+    events,
+    fragment: false,
+    isPart: false,
+  });
+
+  await expect.poll(() => outboxAfterRead).toEqual([0]);
+});
+
+test("a response that waits behind a large one counts with its keys", () => {
+  const { responses } = opened();
+  const whole = {
+    kind: "events",
+    watchId: 0n,
+    revision: 3,
+    fragment: false,
+    isPart: false,
+  } as const;
+  responses.send({ ...whole, events: deletions.slice(0, 3) });
+  const before = responses.outboxBytes;
+
+  responses.send({ ...whole, events: [smallEvent("k".repeat(10_000))] });
+
+  expect(responses.outboxBytes - before).toBeGreaterThan(10_000);
 });
 
 test("nothing is sent between the parts of a response, and later responses keep their order", async () => {

@@ -18,7 +18,7 @@ type Act =
       readonly range: { readonly at: number; readonly end: string };
       readonly options: Pick<WatchCreateRequest, "noPut" | "noDelete" | "prevKv">;
     }
-  | { readonly kind: "take"; readonly client: number }
+  | { readonly kind: "take" | "progress"; readonly client: number }
   | { readonly kind: "compact"; readonly back: number }
   | { readonly kind: "turn" };
 
@@ -43,6 +43,10 @@ const acts: fc.Arbitrary<Act> = fc.oneof(
     }),
   },
   { weight: 1, arbitrary: fc.record({ kind: fc.constant("take" as const), client: fc.nat(1) }) },
+  {
+    weight: 1,
+    arbitrary: fc.record({ kind: fc.constant("progress" as const), client: fc.nat(1) }),
+  },
   { weight: 2, arbitrary: fc.record({ kind: fc.constant("turn" as const) }) },
   {
     weight: 1,
@@ -51,7 +55,8 @@ const acts: fc.Arbitrary<Act> = fc.oneof(
 );
 
 const limits = fc.record({
-  streamBytesMax: fc.constantFrom(1, 500, 100_000),
+  streamBytesMax: fc.constantFrom(1, 500, 3_000, 100_000),
+  sliceMessages: fc.constantFrom(1, 500),
   recentEventsMax: fc.constantFrom(0, 2, 1000),
   recentBytesMax: fc.constant(1_000_000),
   pageEvents: fc.constantFrom(1, 3, 1000),
@@ -89,6 +94,8 @@ class Play {
         client.take();
         return stream.responsesRead();
       }
+      case "progress":
+        return this.clients[act.client]?.stream.progress();
       case "compact":
         this.hasCompacted = true;
         return this.fixture.compact(Math.max(1, this.fixture.revision - act.back));
@@ -119,6 +126,20 @@ function sharedRevisions(received: readonly (readonly string[])[]): readonly str
   return revisions.flatMap((own, at) => [...own].filter((one) => revisions[at - 1]?.has(one)));
 }
 
+/** Checks that each progress notification follows exactly the events up to its revision, of the watches that exist then. */
+function expectExactProgress({ client: { answers } }: OpenClient): void {
+  for (const [at, progress] of answers.entries()) {
+    if (progress.kind !== "progress") continue;
+    const earlier = answers.slice(0, at);
+    const ids = earlier.flatMap((answer) => (answer.kind === "created" ? [answer.watchId] : []));
+    for (const [position, answer] of answers.entries()) {
+      if (answer.kind !== "events" || !ids.includes(answer.watchId)) continue;
+      for (const { event } of answer.events)
+        expect(event.modRevision <= progress.revision).toBe(position < at);
+    }
+  }
+}
+
 test("every watch receives each event of its range once, in order, with whole revisions in one response", async () => {
   await fc.assert(
     fc.asyncProperty(
@@ -128,6 +149,7 @@ test("every watch receives each event of its range once, in order, with whole re
         const play = new Play(given);
         for (const act of all) await play.act(act);
         await settle(play.clients);
+        for (const open of play.clients) expectExactProgress(open);
         for (const { client, id, from, request } of play.watched) {
           const received = client.received(id);
           expect(sharedRevisions(received)).toEqual([]);

@@ -7,7 +7,13 @@ import {
   type WireWatchRequest,
   type WireWatchResponse,
 } from "@holdfast/protocol";
-import type { Headers, WatchAnswer, WatchedEvent, WatchSink } from "@holdfast/service";
+import {
+  type Headers,
+  type WatchAnswer,
+  type WatchedEvent,
+  type WatchSink,
+  weightOf,
+} from "@holdfast/service";
 import type { CallOutbox } from "./call-outbox.ts";
 import type { EventEncoder } from "./event-encoder.ts";
 import { RECEIVE_BYTES_MAX } from "./server-options.ts";
@@ -37,6 +43,8 @@ export class WatchResponses implements WatchSink {
   readonly #parts: WatchResponseParts;
   /** A large response is being encoded over several event-loop iterations. */
   #isEncoding = false;
+  /** Its size, until its last message is in the outbox. */
+  #encodingBytes = 0;
   /** The watch whose last response is incomplete. Nothing may come between its parts. */
   #incomplete: bigint | undefined;
   /** Responses that wait behind the one that is being encoded or is incomplete. */
@@ -49,7 +57,7 @@ export class WatchResponses implements WatchSink {
   }
 
   get outboxBytes(): number {
-    return this.#outbox.bytes + this.#behindBytes;
+    return this.#outbox.bytes + this.#encodingBytes + this.#behindBytes;
   }
 
   send(answer: WatchAnswer): void {
@@ -69,7 +77,7 @@ export class WatchResponses implements WatchSink {
   }
 
   #queue(answer: WatchAnswer): void {
-    this.#behindBytes += valueBytes(answer);
+    if (answer.kind === "events") this.#behindBytes += weightOfAll(answer.events);
     this.#behind.push(answer);
     if (this.#behind.length === BEHIND_MAX) this.#outbox.pause();
   }
@@ -95,7 +103,7 @@ export class WatchResponses implements WatchSink {
   /** Encodes the events first. The encoder keeps the bytes until they are written. */
   async #sendInSlices(answer: EventsAnswer): Promise<void> {
     this.#isEncoding = true;
-    this.#behindBytes += valueBytes(answer);
+    this.#encodingBytes = weightOfAll(answer.events);
     const { encoder, eventLoop } = this.#parts;
     let count = 0;
     let bytes = 0;
@@ -110,7 +118,10 @@ export class WatchResponses implements WatchSink {
     }
     const messages = this.#messagesOf(answer);
     for (const events of messages) {
-      this.#writeEvents(answer, events, events === messages.at(-1));
+      const isLast = events === messages.at(-1);
+      // The stream looks at the outbox again only when a message has been sent.
+      if (isLast) this.#encodingBytes = 0;
+      this.#writeEvents(answer, events, isLast);
       await eventLoop.next();
     }
     this.#isEncoding = false;
@@ -159,14 +170,12 @@ function belongsTo(watchId: bigint, answer: WatchAnswer): boolean {
   );
 }
 
-function isLarge(answer: EventsAnswer): boolean {
-  return answer.events.length > EVENTS_PER_ITERATION || valueBytes(answer) > BYTES_PER_ITERATION;
+function isLarge({ events }: EventsAnswer): boolean {
+  return events.length > EVENTS_PER_ITERATION || weightOfAll(events) > BYTES_PER_ITERATION;
 }
 
-function valueBytes(answer: WatchAnswer): number {
-  if (answer.kind !== "events") return 0;
-  return answer.events.reduce(
-    (sum, { event, previous }) => sum + event.value.length + (previous?.value.length ?? 0),
-    0,
-  );
+function weightOfAll(events: readonly WatchedEvent[]): number {
+  let bytes = 0;
+  for (const { event, previous } of events) bytes += weightOf(event, previous);
+  return bytes;
 }

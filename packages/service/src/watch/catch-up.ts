@@ -14,6 +14,7 @@ import {
   type ReadRefusal,
   type RowLayout,
 } from "@holdfast/state-machine";
+import { mayShareAt } from "./pending-events.ts";
 import { isTemporary, pauseBeforeRetry } from "./prev-kv-loader.ts";
 import { RangeIndex } from "./range-index.ts";
 import type { WatchLimits } from "./watch-messages.ts";
@@ -134,8 +135,9 @@ export class CatchUp {
         page.splitRevision = isSplit ? modRevision : undefined;
         await this.#parts.eventLoop.next();
       }
+      const mayShare = mayShareAt(events, at);
       this.#ranges.visit(toByteString(event.key), (watcher) => {
-        if (!receivers.has(watcher) || watcher.offer(event)) return;
+        if (!receivers.has(watcher) || watcher.offer(event, mayShare)) return;
         watcher.nextRevision = event.modRevision;
         receivers.delete(watcher);
       });

@@ -13,7 +13,7 @@ const event: EventWithBefore = {
 
 test("a shared event counts once, until its last watch has released it", () => {
   const pending = new PendingEvents();
-  const held = [pending.hold(event), pending.hold(event), pending.hold(event)];
+  const held = [pending.hold(event, true), pending.hold(event, true), pending.hold(event, true)];
   const states = [[pending.bytes, pending.areShared]];
 
   for (const one of held) {
@@ -31,9 +31,9 @@ test("a shared event counts once, until its last watch has released it", () => {
 
 test("an event that was sent counts fully when another watch takes it", () => {
   const pending = new PendingEvents();
-  pending.release([pending.hold(event)]);
+  pending.release([pending.hold(event, true)]);
 
-  pending.hold(event);
+  pending.hold(event, true);
 
   expect(pending.bytes).toBe(1_513);
 });

@@ -12,6 +12,17 @@ export interface PendingEvent extends WatchedEvent {
 
 /** The memory that each further watch needs for an event: an element of an array, which grows in steps. */
 const REFERENCE_BYTES = 16;
+/** The references to this many events weigh as much as the smallest event. */
+const SHARED_EVENTS_MAX = 32;
+
+/**
+ * Whether watches may share the event at a position: only the last events of a revision. A watch that takes one event takes the rest
+ * of its revision, however full the stream is. So the first event of a large revision must fill the stream after few watches.
+ */
+export function mayShareAt(events: readonly EventWithBefore[], at: number): boolean {
+  const later = at + SHARED_EVENTS_MAX;
+  return later >= events.length || events[later]?.modRevision !== events[at]?.modRevision;
+}
 
 /**
  * Counts the memory of the pending events of one stream. The hub offers an event to all its watches in a row. Those watches
@@ -32,9 +43,9 @@ export class PendingEvents {
     return this.#references > 0;
   }
 
-  /** Call this when a watch takes an event. */
-  hold(event: EventWithBefore): PendingEvent {
-    if (this.#last?.event === event) {
+  /** Call this when a watch takes an event. See {@link mayShareAt}. */
+  hold(event: EventWithBefore, mayShare: boolean): PendingEvent {
+    if (mayShare && this.#last?.event === event) {
       this.#last.holders++;
       this.#references++;
     } else {

@@ -13,6 +13,7 @@ import type {
   RowLayout,
 } from "@holdfast/state-machine";
 import { CatchUp } from "./catch-up.ts";
+import { mayShareAt } from "./pending-events.ts";
 import { withOwnPreviousValues } from "./previous-values.ts";
 import { RangeIndex } from "./range-index.ts";
 import { type WatchLimits, weightOf } from "./watch-messages.ts";
@@ -113,9 +114,10 @@ export class WatchHub {
         this.#fallBehind(watcher, Math.max(watcher.nextRevision, firstMissing));
       }
     } else if (this.#liveWatchers.size > 0) {
-      for (const event of events) {
+      for (const [at, event] of events.entries()) {
+        const mayShare = mayShareAt(events, at);
         this.#live.visit(toByteString(event.key), (watcher) => {
-          if (!watcher.offer(event)) this.#fallBehind(watcher, event.modRevision);
+          if (!watcher.offer(event, mayShare)) this.#fallBehind(watcher, event.modRevision);
         });
       }
     }

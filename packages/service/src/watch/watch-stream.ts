@@ -21,7 +21,13 @@ import type { Flush, FlushQueue } from "./flush-queue.ts";
 import { type PendingEvent, PendingEvents } from "./pending-events.ts";
 import { type PrevKvLoader, StreamPrevKvs } from "./prev-kv-loader.ts";
 import type { WatchHub } from "./watch-hub.ts";
-import type { WatchCreateRequest, WatchLimits, WatchRefusal, WatchSink } from "./watch-messages.ts";
+import type {
+  WatchCreateRequest,
+  WatchedEvent,
+  WatchLimits,
+  WatchRefusal,
+  WatchSink,
+} from "./watch-messages.ts";
 import { firstOf, Watcher, type WatcherStream } from "./watcher.ts";
 
 export interface WatchStreamParts {
@@ -62,7 +68,7 @@ const ID_TAKEN = "mvcc: duplicate watch ID provided on the WatchStream";
  * A message costs a client several times as much as a further event in it. So a stream that has sent many
  * messages pauses, and each watch collects its events meanwhile (decision 45).
  *
- * Invariant: before a progress notification is sent, all events up to its revision were sent.
+ * Invariant: before a progress notification is sent, all events up to its revision were sent, and no later ones.
  */
 export class WatchStream implements WatcherStream {
   readonly #parts: WatchStreamParts;
@@ -86,6 +92,8 @@ export class WatchStream implements WatcherStream {
   /** The number of watches that had events after the last pause. The next pause starts when each has had its turn. */
   #messagesBeforePause = 0;
   #isProgressWanted = false;
+  /** The revision of the progress notification that waits for earlier events. Later events wait for the notification. */
+  #progressAt: Revision | undefined;
   #cancelTimer: Cancel | undefined;
   #isClosed = false;
 
@@ -128,6 +136,9 @@ export class WatchStream implements WatcherStream {
     const watcher = new Watcher({ id, range, stream: this, request: terms, nextRevision });
     this.#watchers.set(id, watcher);
     sink.send({ kind: "created", watchId: id, revision });
+    // The revision of a waiting progress notification is not valid for the new watch.
+    this.#isProgressWanted ||= this.#progressAt !== undefined;
+    this.#progressAt = undefined;
     hub.add(watcher);
     if (terms.progressNotify) this.#setTimer();
     return undefined;
@@ -208,8 +219,8 @@ export class WatchStream implements WatcherStream {
     this.#parts.sink.fail(failure);
   }
 
-  enqueue(watcher: Watcher, event: EventWithBefore): void {
-    if (watcher.pending.push(this.#pending.hold(event)) === 1) this.#busy.add(watcher);
+  enqueue(watcher: Watcher, event: EventWithBefore, mayShare: boolean): void {
+    if (watcher.pending.push(this.#pending.hold(event, mayShare)) === 1) this.#busy.add(watcher);
     if (this.#cancelPause !== undefined && this.#isHalfFull) this.#endPause();
     this.#flushSoon();
   }
@@ -262,11 +273,11 @@ export class WatchStream implements WatcherStream {
 
   /**
    * A shared event needs memory once while it is pending, but for each watch in the outbox. So the outbox then gets only a part
-   * of the stream's limit, unless a progress notification waits, which must follow all events.
+   * of the stream's limit.
    */
   get #isOutboxFull(): boolean {
     const { sink, limits } = this.#parts;
-    const share = this.#pending.areShared && !this.#isProgressWanted ? OUTBOX_SHARE : 1;
+    const share = this.#pending.areShared ? OUTBOX_SHARE : 1;
     return sink.outboxBytes >= limits.streamBytesMax * share;
   }
 
@@ -308,22 +319,34 @@ export class WatchStream implements WatcherStream {
     if (this.#isClosed) return 0;
     const before = this.#messages;
     if (before === 0) this.#messagesBeforePause = this.#busy.size;
-    // A progress notification must follow all events. With a limit, steady writes would delay it without end.
-    const limit = this.#isProgressWanted ? Number.POSITIVE_INFINITY : before + messagesMax;
-    const isComplete = this.#sendAll(limit);
+    if (this.#isProgressWanted) this.#beginProgress();
+    const isComplete = this.#sendAll(before + messagesMax);
     const sent = this.#messages - before;
     if (isComplete || this.#messages >= this.#messagesBeforePause) this.#startPause();
     if (!isComplete && !this.#isOutboxFull) this.#flushSoon();
     this.#prevKvs.discardLoaded();
     this.#loadPrevKvs();
-    if (this.#isProgressWanted && this.#isUpToDate()) {
-      this.#isProgressWanted = false;
-      const { hub, sink } = this.#parts;
-      sink.send({ kind: "progress", watchId: undefined, revision: hub.revision });
-    }
+    if (this.#progressAt !== undefined) this.#finishProgress(this.#progressAt);
     this.#resume();
     return sent;
   };
+
+  /** Chooses the revision of the next progress notification, if all watches have taken their events up to the newest one. */
+  #beginProgress(): void {
+    if (this.#progressAt !== undefined) return;
+    for (const watcher of this.#watchers.values()) if (!this.#hasTakenAll(watcher)) return;
+    this.#isProgressWanted = false;
+    this.#progressAt = this.#parts.hub.revision;
+  }
+
+  /** Sends the progress notification if all events up to its revision were sent. */
+  #finishProgress(revision: Revision): void {
+    for (const { pending } of this.#busy) if (firstOf(pending, revision + 1) > 0) return;
+    this.#progressAt = undefined;
+    if (this.#watchers.size === 0) return;
+    this.#parts.sink.send({ kind: "progress", watchId: undefined, revision });
+    if (this.#busy.size > 0 || this.#isProgressWanted) this.#flushSoon();
+  }
 
   /** Returns false if it has stopped because `#messages` has reached `messagesMax`, or the outbox is full. */
   #sendAll(messagesMax: number): boolean {
@@ -338,13 +361,15 @@ export class WatchStream implements WatcherStream {
 
   /** Sends the pending events whose previous pairs are known: whole revisions, or parts if the client accepts them. */
   #send(watcher: Watcher): void {
-    const { pending, ready, request, id: watchId } = watcher;
+    const { pending, request, id: watchId } = watcher;
     const { limits, sink } = this.#parts;
+    const ready = this.#readyEvents(watcher);
     const complete = request.prevKv ? this.#prevKvs.completeEvents(watcher, ready) : undefined;
-    const known = complete?.length ?? ready;
+    const known = Math.min(complete?.length ?? ready, ready);
     const sendable = request.fragment ? known : wholeRevisions(pending, known);
-    const count = countWithin(pending, sendable, limits.streamBytesMax * MESSAGE_SHARE);
-    if (count === 0) return;
+    if (sendable === 0) return;
+    const within = countWithin(pending, complete, limits.streamBytesMax * MESSAGE_SHARE);
+    const count = Math.min(sendable, within);
     const taken = pending.splice(0, count);
     this.#pending.release(taken);
     const events = complete?.slice(0, count) ?? taken;
@@ -361,28 +386,29 @@ export class WatchStream implements WatcherStream {
     sink.send({ kind: "events", watchId, revision, events, fragment: request.fragment, isPart });
   }
 
+  /** The number of pending events of a watch that may be sent before the next progress notification. */
+  #readyEvents({ pending, ready }: Watcher): number {
+    if (this.#progressAt === undefined) return ready;
+    return Math.min(ready, firstOf(pending, this.#progressAt + 1));
+  }
+
   /** Loads missing previous pairs, unless the client does not read. */
   #loadPrevKvs(): void {
     if (this.#prevKvs.isLoading || this.#isOutboxFull) return;
     const watchers = this.#split === undefined ? this.#busy : [this.#split];
-    const load = this.#prevKvs.load([...watchers].filter(({ request }) => request.prevKv));
+    const mayLoad = (watcher: Watcher): boolean =>
+      watcher.request.prevKv && (this.#progressAt === undefined || this.#readyEvents(watcher) > 0);
+    const load = this.#prevKvs.load([...watchers].filter(mayLoad));
     load?.then(
       () => this.#flushSoon(),
       (failure: unknown) => this.failed(asHoldfastError(failure)),
     );
   }
 
-  /** Whether all events up to the hub's revision were sent. */
-  #isUpToDate(): boolean {
-    if (this.#busy.size > 0) return false;
-    for (const watcher of this.#watchers.values()) if (!this.#hasAllEvents(watcher)) return false;
-    return this.#watchers.size > 0;
-  }
-
-  #hasAllEvents(watcher: Watcher): boolean {
-    if (watcher.state !== "live" || this.#busy.has(watcher)) return false;
+  /** Whether a watch has taken all events up to the hub's revision. */
+  #hasTakenAll(watcher: Watcher): boolean {
     // A watch that starts at a later revision gets no progress notification before that revision.
-    return watcher.nextRevision <= this.#parts.hub.revision + 1;
+    return watcher.state === "live" && watcher.nextRevision <= this.#parts.hub.revision + 1;
   }
 
   #setTimer(): void {
@@ -398,10 +424,12 @@ export class WatchStream implements WatcherStream {
   }
 
   #notifyQuietWatches(): void {
+    // The waiting notification for the stream would go back to an earlier revision.
+    if (this.#progressAt !== undefined) return;
     const { hub, sink } = this.#parts;
     for (const watcher of this.#watchers.values()) {
       const isDue = watcher.request.progressNotify && !this.#active.has(watcher);
-      if (!isDue || !this.#hasAllEvents(watcher) || this.isFull) continue;
+      if (!isDue || this.#busy.has(watcher) || !this.#hasTakenAll(watcher) || this.isFull) continue;
       sink.send({ kind: "progress", watchId: watcher.id, revision: hub.revision });
     }
     this.#active.clear();
@@ -421,15 +449,19 @@ function wholeRevisions(events: readonly PendingEvent[], count: number): number 
   return firstOf(events, (events[count] as PendingEvent).event.modRevision);
 }
 
-/** How many of the first `count` events belong to revisions that begin within `bytesMax`. */
-function countWithin(events: readonly PendingEvent[], count: number, bytesMax: number): number {
+/** How many events belong to revisions that begin within `bytesMax`, with the previous values in `complete`. */
+function countWithin(
+  events: readonly PendingEvent[],
+  complete: readonly WatchedEvent[] | undefined,
+  bytesMax: number,
+): number {
   let bytes = 0;
-  for (let at = 0; at < count; at++) {
+  for (let at = 0; at < events.length; at++) {
     const { weight, event } = events[at] as PendingEvent;
-    bytes += weight;
-    if (bytes >= bytesMax) return Math.min(count, firstOf(events, event.modRevision + 1));
+    bytes += weight + (complete?.[at]?.previous?.value.length ?? 0);
+    if (bytes >= bytesMax) return firstOf(events, event.modRevision + 1);
   }
-  return count;
+  return events.length;
 }
 
 /** A read failed with an unexpected error. */

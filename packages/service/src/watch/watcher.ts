@@ -8,7 +8,7 @@ export interface WatcherStream {
   /** Whether the stream takes no more events, because too many already wait for the client. */
   readonly isFull: boolean;
   /** Adds an event to the pending events of a watch. */
-  enqueue(watcher: Watcher, event: EventWithBefore): void;
+  enqueue(watcher: Watcher, event: EventWithBefore, mayShare: boolean): void;
   /** Called when the watch has become live. */
   caughtUp(): void;
   /** Called when a page of the history has been offered completely. */
@@ -75,9 +75,9 @@ export class Watcher {
   /**
    * Takes an event of its range, or ignores it if the client does not want it. Returns false if the
    * stream is full. Then the watch has taken no event of this revision, because the stream is checked
-   * only at the first event of a revision.
+   * only at the first event of a revision. With `mayShare`, the event counts only once for the watches of a stream.
    */
-  offer(event: EventWithBefore): boolean {
+  offer(event: EventWithBefore, mayShare = false): boolean {
     const { modRevision, kind } = event;
     if (modRevision < this.nextRevision) return true;
     if (kind === "put" ? this.request.noPut : this.request.noDelete) return true;
@@ -85,7 +85,7 @@ export class Watcher {
       if (this.stream.isFull) return false;
       this.#taking = modRevision;
     }
-    this.stream.enqueue(this, event);
+    this.stream.enqueue(this, event, mayShare);
     return true;
   }
 }
