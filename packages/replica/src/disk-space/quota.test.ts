@@ -19,6 +19,8 @@ class Fixture {
   reading: Promise<void> | undefined;
   /** Resolves when the rows in the overlay have reached the engine. */
   flushing = Promise.resolve();
+  /** Resolves when a compaction of the engine ends. */
+  compacting = Promise.resolve();
   readonly files = { store: { whenDurable: () => this.flushing } };
   automatic: Alarm[] = [];
   byClients: Alarm[] = [];
@@ -48,11 +50,12 @@ class Fixture {
     return { ...this.revisions, alarms };
   }
 
-  compact() {
+  async compact() {
     this.done.push("freed space");
-    if (this.reading !== undefined) return Promise.resolve({ heldUntil: this.reading });
+    await this.compacting;
+    if (this.reading !== undefined) return { heldUntil: this.reading };
     this.bytes = Math.min(this.bytes, this.liveBytes);
-    return Promise.resolve({ heldUntil: undefined });
+    return { heldUntil: undefined };
   }
 
   /** Writes or deletes keys, which takes `bytes` more on disk. */
@@ -245,6 +248,28 @@ test("the engine is compacted only when it has the deletions of the garbage coll
 
   expect(fixture.bytes).toBe(100);
 });
+
+test.each([
+  { what: "a slow compaction", slow: "compacting", bytes: 850, isRepeated: false },
+  { what: "a slow compaction of a full state", slow: "compacting", bytes: 1200, isRepeated: true },
+  { what: "a long wait for the overlay", slow: "flushing", bytes: 850, isRepeated: true },
+] as const)(
+  "after $what, the engine is compacted again within 5 s: $isRepeated",
+  async ({ slow, bytes, isRepeated }) => {
+    const fixture = new Fixture();
+    const compactions = (): number => fixture.done.filter((one) => one === "freed space").length;
+    fixture[slow] = new Promise((resolve) => fixture.time.timer(3_000, resolve));
+    fixture.revisions.collected = 0;
+    await fixture.write(bytes, bytes);
+    await fixture.checks(6);
+    expect(compactions()).toBe(1);
+
+    fixture.revisions.collected = fixture.revisions.revision;
+    await fixture.checks(10);
+
+    expect(compactions() > 1).toBe(isRepeated);
+  },
+);
 
 test("without a quota nothing is compacted, and an alarm from an earlier quota ends", async () => {
   const fixture = new Fixture(-1);

@@ -140,7 +140,7 @@ const CLEAR_BELOW = 0.85;
 const NONE_FREED: Revision = -1;
 /** The minimum time between two compactions of the history, and of the engine, in ms. */
 const PAUSE_MS = 2_000;
-/** The pause after a compaction of the engine is at least this many times as long as the compaction. */
+/** The pause after a compaction of the engine is at least this many times as long as the compaction, unless an alarm stops the writes. */
 const PAUSE_PER_COMPACTION = 20;
 const PROPOSAL_MS = 10_000;
 
@@ -162,7 +162,8 @@ export class QuotaWatch {
   /** Whether open snapshots keep the engine from freeing all space. */
   #isHeld = false;
   #isCompactingEngine = false;
-  #engineRestsUntil: Millis = Number.NEGATIVE_INFINITY;
+  /** The end and the duration of the last compaction of the engine. */
+  #engineCompacted = { at: Number.NEGATIVE_INFINITY, tookMs: 0 };
   #historyCompactedAt: Millis = Number.NEGATIVE_INFINITY;
   #isProposing = false;
   #cancel: Cancel = () => undefined;
@@ -249,16 +250,19 @@ export class QuotaWatch {
     const { clock, state, logger } = this.#parts;
     const size = this.#parts.size();
     const { collected } = state.machine;
-    const now = clock.now();
     const isDone = collected <= this.#freedUpTo;
-    if (size === undefined || isDone || this.#isCompactingEngine || now < this.#engineRestsUntil) {
+    if (size === undefined || isDone || this.#isCompactingEngine || this.#isEngineResting()) {
       return;
     }
     this.#isCompactingEngine = true;
+    let startedAt: Millis | undefined;
     // The garbage collection has deleted the rows only in the overlay so far.
     state.files.store
       .whenDurable()
-      .then(() => size.compact())
+      .then(() => {
+        startedAt = clock.now();
+        return size.compact();
+      })
       .then(
         ({ heldUntil }) => {
           this.#freedUpTo = collected;
@@ -274,9 +278,17 @@ export class QuotaWatch {
       )
       .finally(() => {
         this.#isCompactingEngine = false;
-        const tookMs = clock.now() - now;
-        this.#engineRestsUntil = clock.now() + Math.max(PAUSE_MS, PAUSE_PER_COMPACTION * tookMs);
+        const at = clock.now();
+        this.#engineCompacted = { at, tookMs: at - (startedAt ?? at) };
       });
+  }
+
+  /** The long pause leaves the disk to the clients' writes. During an alarm it would only delay their return. */
+  #isEngineResting(): boolean {
+    const { clock, state } = this.#parts;
+    const { at, tookMs } = this.#engineCompacted;
+    const isFull = state.machine.alarms.all().some(({ kind }) => kind === "nospace");
+    return clock.now() - at < Math.max(PAUSE_MS, isFull ? 0 : PAUSE_PER_COMPACTION * tookMs);
   }
 
   async #propose(operation: CompactOperation | AlarmOperation): Promise<void> {
