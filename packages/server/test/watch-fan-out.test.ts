@@ -16,10 +16,10 @@ function openWatches(
   const clients = Array.from({ length: streams }, () => fixture.open());
   const request = watch("a", { prevKv });
   for (const { stream } of clients) for (let at = 0; at < watches; at++) stream.create(request);
-  const put = async (times = 1): Promise<void> => {
+  const put = async (times = 1, rounds = 10): Promise<void> => {
     for (let at = 0; at < times; at++) {
       await fixture.put("a");
-      await settle(clients, 30);
+      await settle(clients, rounds);
     }
   };
   /** The number of events in each message to the last watch. */
@@ -63,7 +63,8 @@ test("a pause ends when the stream is half full, so that no watch falls behind",
   // The events of one put weigh about 2,100 bytes.
   const { put, sizes } = openWatches({ watches: 100 }, { streamBytesMax: 12_000 });
 
-  await put(7);
+  // The outbox takes only five messages of three events in each iteration.
+  await put(7, 30);
 
   expect(sizes()).toEqual([1, 3, 3]);
 });
