@@ -275,3 +275,20 @@ test("a message ends with the revision in which its events reach a quarter of th
 
   expect(sizes().slice(0, 2)).toEqual([1, 10]);
 });
+
+test("a quiet watch gets no later revision before a waiting progress notification", async () => {
+  const limits = { ...SMALL_OUTBOX, progressMs: 1_000 };
+  const { clock, fixture, clients } = openWatches({ watches: 300 }, limits);
+  const [open] = clients as [OpenClient];
+  open.stream.create(watch("quiet", { progressNotify: true }));
+  await putUnread(fixture, 12);
+  const requestedAt = fixture.revision;
+  open.stream.progress();
+  await eventLoop.next();
+  await putUnread(fixture, 2);
+
+  clock.advance(1_100);
+  await settle(clients);
+
+  expect(progressOf(open).map(({ revision }) => revision)).toEqual([requestedAt]);
+});

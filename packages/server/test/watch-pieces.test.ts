@@ -170,23 +170,19 @@ test("the cancellation of a watch between its parts does not block the other wat
 
 test("previous values count for the size of a message", async () => {
   const fixture = await filled();
-  const startRevision = fixture.revision + 1;
+  const [first, second] = [fixture.open(), fixture.open()];
+  const request = watch("a", { rangeEnd: b, prevKv: true });
+  first.stream.create(request);
   await putAll(fixture, Buffer.alloc(1));
-  const open = fixture.open();
-  const request = watch("a", {
-    rangeEnd: b,
-    prevKv: true,
-    startRevision: startRevision + KEYS / 2,
-  });
-  open.stream.create(request);
-  await settle([open]);
+  await settle([first]);
 
-  // The node still has the previous values that it has loaded for the first watch.
-  open.stream.create(request);
-  await settle([open]);
+  // The node still has the last previous values that it has loaded for the first watch.
+  const count = 15;
+  second.stream.create({ ...request, startRevision: fixture.revision - count + 1 });
+  await settle([second]);
 
-  const sizes = answersOf(open).map(({ bytes }) => bytes);
-  expect(sizes.reduce((sum, bytes) => sum + bytes, 0)).toBe(KEYS * VALUE.length);
+  const sizes = answersOf(second).map(({ bytes }) => bytes);
+  expect(sizes.reduce((sum, bytes) => sum + bytes, 0)).toBe(count * VALUE.length);
   expect(Math.max(...sizes)).toBeLessThanOrEqual(MIB + VALUE.length);
 });
 
