@@ -6,6 +6,12 @@ metadata: { name: holdfast }
 data:
   cluster.yaml: |
     cluster: holdfast
+    http:
+      allowedHosts:
+        - holdfast-client
+        - holdfast-client.default
+        - holdfast-client.default.svc
+        - holdfast-client.default.svc.cluster.local
     nodes:
       - id: holdfast-0
         client: "holdfast-0.holdfast.default.svc:2379"

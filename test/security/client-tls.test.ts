@@ -12,7 +12,7 @@ import { sharedCluster } from "../shared-cluster.ts";
 import { TrialCertificates } from "./trial-certificates.ts";
 
 const certificates = await TrialCertificates.create();
-const node = await certificates.issue("node");
+const node = await certificates.issue("node", { hosts: ["127.0.0.1", "db.example"] });
 const alice = await certificates.issue("alice");
 const stranger = await certificates.issue("stranger");
 const { caFile } = certificates;
@@ -66,6 +66,14 @@ test("curl gets the metrics, the health and the gateway on the same port", async
   );
   const range = [...CURL, `${url}/v3/kv/range`, "-d", '{"key":"AA==","range_end":"AA=="}'];
   expect(JSON.parse((await run("curl", range)).stdout)).toHaveProperty("header.revision");
+});
+
+test("a node accepts the host names in its certificate", async () => {
+  const url = `https://${cluster().endpoints[0]}/events`;
+  const get = async (host: string) => (await run("curl", [...CURL, url, `-HHost:${host}`])).stdout;
+
+  expect(await get("db.example")).toContain('"events"');
+  expect(await get("other.example")).toContain("http.allowedHosts");
 });
 
 test("the SDK and the command connect with the files that the environment names", async () => {

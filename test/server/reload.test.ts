@@ -49,6 +49,17 @@ test("SIGHUP applies changed settings, and names those that need a restart", asy
   expect(needRestart).toMatchObject({ level: "warn", settings: ["raft.heartbeatMs"] });
 });
 
+test("SIGHUP applies the list of allowed origins", async () => {
+  const headers = { origin: "https://app.example" };
+  const send = () => fetch(`http://${cluster().nodes[0]?.client}/events`, { headers });
+  expect((await send()).status).toBe(403);
+
+  const http = `http: { allowedOrigins: [${headers.origin}] }`;
+  await reload((text) => `${http}\n${text.replace("logLevel: warn", "")}`, "http.allowedOrigins");
+
+  expect((await send()).status).toBe(200);
+});
+
 test("an invalid file is refused, and the node continues with the old settings", async () => {
   const before = await quota();
 

@@ -17,6 +17,7 @@ import {
   retentionSchema,
   type WrittenCompaction,
 } from "./compaction-config.ts";
+import { httpSchema } from "./http-config.ts";
 import { LOG_LEVELS } from "./log-levels.ts";
 
 /** Maximum number of nodes in one file. The leader sends every entry to every other node. */
@@ -81,7 +82,7 @@ export const quotaSchema: z.ZodType<number> = z
 type Optional<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | undefined };
 
 /** The contents of a cluster file. Fields with a default are optional. */
-export interface WrittenConfig extends Pick<ClusterConfig, "cluster" | "logLevel"> {
+export interface WrittenConfig extends Pick<ClusterConfig, "cluster" | "logLevel" | "http"> {
   readonly raft?: Optional<RaftConfig> | undefined;
   readonly limits?: Optional<ClusterLimits> | undefined;
   readonly compaction?: WrittenCompaction | undefined;
@@ -191,6 +192,7 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
         { error: onlyFields("client, peer") },
       )
       .optional(),
+    http: httpSchema.optional(),
     audit: z
       .strictObject(
         { file, include: keyPatterns.optional(), exclude: keyPatterns.optional() },
@@ -238,7 +240,7 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
   },
   {
     error: onlyFields(
-      "cluster, logLevel, raft, limits, compaction, healing, tls, audit, jwt, backup, nodes",
+      "cluster, logLevel, raft, limits, compaction, healing, tls, http, audit, jwt, backup, nodes",
     ),
   },
 );

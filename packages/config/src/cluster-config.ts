@@ -1,5 +1,6 @@
 import type { BackupConfig } from "./backup-config.ts";
 import type { CompactionConfig } from "./compaction-config.ts";
+import type { HttpConfig } from "./http-config.ts";
 import type { LogLevel } from "./log-levels.ts";
 
 /** The settings of Raft. They must be the same on every node. */
@@ -204,6 +205,7 @@ export interface ClusterConfig {
   readonly compaction: CompactionConfig;
   readonly healing: HealingConfig;
   readonly tls: TlsPorts;
+  readonly http?: HttpConfig | undefined;
   /** @default no audit log */
   readonly audit?: AuditConfig | undefined;
   readonly jwt?: JwtConfig | undefined;

@@ -127,7 +127,7 @@ function unreadable(path: string, expected: string, found: string): ConfigError 
 }
 
 function withDefaults(
-  { cluster, logLevel, raft, limits, healing, tls, audit, jwt, backup, nodes }: WrittenConfig,
+  { cluster, logLevel, raft, limits, healing, tls, http, audit, jwt, backup, nodes }: WrittenConfig,
   compaction: CompactionConfig,
 ): ClusterConfig {
   return Object.freeze({
@@ -151,6 +151,7 @@ function withDefaults(
     compaction: Object.freeze(compaction),
     healing: Object.freeze({ deadAfterMs: healing?.deadAfterMs ?? HEALING_DEFAULT.deadAfterMs }),
     tls: Object.freeze(tls ?? {}),
+    http,
     audit,
     jwt,
     backup: backup && readBackupConfig(backup),

@@ -18,7 +18,7 @@ export function reloadNodeConfig(
   read: ResolvedNodeConfig,
 ): ReloadedNodeConfig {
   const { config, node } = running;
-  const { limits, backup, compaction, healing } = read.config;
+  const { limits, backup, compaction, healing, http } = read.config;
   const { diskReserveBytes, stallLimitMs, keyCacheBytes } = config.limits;
   const { logLevel } = read;
   const next: ClusterConfig = Object.freeze({
@@ -27,6 +27,7 @@ export function reloadNodeConfig(
     limits: Object.freeze({ ...limits, diskReserveBytes, stallLimitMs, keyCacheBytes }),
     compaction,
     healing,
+    http,
     backup:
       config.backup &&
       Object.freeze({ ...(backup ?? config.backup), target: config.backup.target }),

@@ -85,16 +85,10 @@ export function resolveNodeConfig(given: {
   );
   const node = Object.freeze({ ...inFile, client, peer, listen, data });
   const resolved: ClusterConfig = Object.freeze({
-    cluster: config.cluster,
-    logLevel: config.logLevel,
+    ...config,
     raft: Object.freeze({ ...config.raft, heartbeatMs, electionTimeoutMs }),
     limits: Object.freeze({ ...config.limits, quotaBytes }),
     compaction: resolveCompaction(config.compaction, flags, env),
-    healing: config.healing,
-    tls: config.tls,
-    audit: config.audit,
-    jwt: config.jwt,
-    backup: config.backup,
     nodes: Object.freeze(config.nodes.map((one) => (one.id === nodeId ? node : one))),
   });
   checkRules(resolved);

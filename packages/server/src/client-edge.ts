@@ -46,6 +46,7 @@ import { OverloadedMethods } from "./grpc/overloaded-methods.ts";
 import { WriteAnswers } from "./grpc/write-answers.ts";
 import { createHttpServers } from "./http/http-server.ts";
 import { MetricsPort } from "./http/metrics-port.ts";
+import { WebAccess, type WebSettings } from "./http/web-access.ts";
 import { NodeCertificates } from "./node-certificates.ts";
 import { CallLedger } from "./requests/call-ledger.ts";
 import { EventLoopDelay } from "./telemetry/event-loop-delay.ts";
@@ -81,6 +82,8 @@ export interface ClientEdgePorts {
   readonly backup?: ContinuousBackup | undefined;
   /** Optional: without it, the node exports no traces. */
   readonly traces?: RequestTraces | undefined;
+  /** Default: the node allows only the origins and host names of the members. */
+  readonly settings?: WebSettings;
   /** Begins to stop the process of this node, for an operator. */
   stopNode(): void;
   /** Returns a cluster file for a node that joins. */
@@ -222,6 +225,7 @@ export class ClientEdge {
       metrics: this.metrics,
       methods,
       shared,
+      access: new WebAccess(replica, logger, this.#ports.settings),
       logger,
       report: (since) => nodeReport({ ...parts, history: this.#history, hasFaults }, since),
       faults: this.#ports.faults,

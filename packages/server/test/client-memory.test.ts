@@ -45,7 +45,9 @@ function post(target: string, path: string, body: string, length = body.length):
   const [host, port] = target.split(":");
   const socket = connect(Number(port), host as string).on("error", () => undefined);
   onTestFinished(() => void socket.destroy());
-  socket.write(`POST ${path} HTTP/1.1\r\nHost: node\r\nContent-Length: ${length}\r\n\r\n${body}`);
+  socket.write(
+    `POST ${path} HTTP/1.1\r\nHost: localhost\r\nContent-Length: ${length}\r\n\r\n${body}`,
+  );
   return socket;
 }
 

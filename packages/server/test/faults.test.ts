@@ -73,7 +73,8 @@ test("PUT replaces all faults, GET returns them, DELETE ends them, and each chan
 
 test("only web pages of the cluster's own nodes may inject faults", async () => {
   const { faults } = faultService();
-  const { url, target } = await openEdge({}, { faults });
+  const settings = () => ({ http: { allowedOrigins: ["*"] }, nodes: [] });
+  const { url, target } = await openEdge({}, { faults, settings });
   const port = Number(target.split(":")[1]);
   const statusFor = async (origin: string, host = target): Promise<number | undefined> => {
     const change = request(`${url}/faults`, { method: "DELETE", headers: { origin, host } });
@@ -97,8 +98,7 @@ test("only web pages of the cluster's own nodes may inject faults", async () => 
   expect(await statusFor(`http://example.com:${port}`, `example.com:${port}`)).toBe(403);
   const refused = await fetch(`${url}/faults`, { headers: { origin: "http://example.com" } });
   expect(await refused.json()).toEqual({
-    error:
-      "the web page of http://example.com may not inject faults. Use the console at http://127.0.0.1:2379/console, or a client outside the browser",
+    error: "this web page may not inject faults. Use the console, or a client outside the browser",
   });
 });
 

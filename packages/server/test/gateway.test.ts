@@ -148,17 +148,6 @@ test("a body above the size limit is refused", async () => {
   expect(refused).toMatchObject({ status: 413, json: { code: 8 } });
 });
 
-test("pages of all origins may send requests", async () => {
-  const { url, post } = await opened();
-
-  const preflight = await fetch(`${url}/v3/kv/put`, { method: "OPTIONS" });
-  const { headers } = await post("/v3/kv/range", { key: KEY });
-
-  expect(preflight.status).toBe(200);
-  expect(preflight.headers.get("access-control-allow-methods")).toContain("POST");
-  expect(headers.get("access-control-allow-origin")).toBe("*");
-});
-
 test("ids above 2^53 are not rounded when they are JSON numbers", async () => {
   const { post } = await opened();
   const lease = "7587848390000000001";
@@ -336,7 +325,7 @@ test("all pipelined calls are cancelled when their client leaves", async () => {
   for (const [path, request] of calls) {
     const body = JSON.stringify(request);
     client.write(
-      `POST ${path} HTTP/1.1\r\nhost: a\r\ncontent-length: ${body.length}\r\n\r\n${body}`,
+      `POST ${path} HTTP/1.1\r\nhost: localhost\r\ncontent-length: ${body.length}\r\n\r\n${body}`,
     );
   }
   const waiters = async (): Promise<number> =>

@@ -34,7 +34,9 @@ export type CallMethod = (
   },
 ) => Promise<Answer>;
 
-type EdgeParts = Pick<ClientEdgePorts, "faults" | "audit" | "jwt"> & {
+type EdgeParts = Partial<
+  Pick<ClientEdgePorts, "faults" | "audit" | "jwt" | "settings" | "logger">
+> & {
   readonly replica?: SingleReplica;
   readonly stopNode?: () => void;
 };

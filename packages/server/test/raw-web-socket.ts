@@ -43,7 +43,7 @@ export class RawWebSocket {
 export function upgradeOf(path: string, headers: readonly string[] = []): string {
   return [
     `GET ${path} HTTP/1.1`,
-    "Host: node",
+    "Host: localhost",
     "Connection: Upgrade",
     "Upgrade: websocket",
     "Sec-WebSocket-Version: 13",

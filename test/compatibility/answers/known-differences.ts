@@ -101,6 +101,12 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     why: "etcd issue 21432. Compared on one member only.",
   },
   {
+    where: "HTTP requests with a foreign `Origin` or `Host`",
+    etcd: "served by default",
+    holdfast: "refused, unless `http.allowedOrigins` or `http.allowedHosts` lists them",
+    why: "Any web page could otherwise change the keys of a local cluster. Not compared.",
+  },
+  {
     where: "An empty `range_end` that is present in the encoded message",
     etcd: "means all following keys",
     holdfast: "means no range end",

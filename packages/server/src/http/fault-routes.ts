@@ -2,10 +2,11 @@ import { ConfigError } from "@holdfast/config";
 import type { Authorization } from "@holdfast/grpc-server";
 import type { FastifyInstance } from "fastify";
 import type { FaultService } from "../faults/fault-service.ts";
-import type { NodeReportSource } from "./console-routes.ts";
 import { requirePermission } from "./require-permission.ts";
+import type { WebAccess } from "./web-access.ts";
 
-export interface FaultRouteParts extends NodeReportSource {
+export interface FaultRouteParts {
+  readonly access: WebAccess;
   readonly faults: FaultService;
   readonly authorize: Authorization;
 }
@@ -16,13 +17,13 @@ export interface FaultRouteParts extends NodeReportSource {
  */
 export async function faultRoutes(
   app: FastifyInstance,
-  { faults, authorize, report }: FaultRouteParts,
+  { faults, authorize, access }: FaultRouteParts,
 ): Promise<void> {
-  app.addHook("onRequest", async ({ headers: { origin, host = "" } }, reply) => {
-    const urls = report(Number.MAX_VALUE).members.flatMap(({ clientUrl }) => clientUrl || []);
-    if (origin === undefined || isConsole(origin, { host, urls })) return undefined;
-    const [url = `http://${host}`] = urls;
-    const error = `the web page of ${origin} may not inject faults. Use the console at ${url}/console, or a client outside the browser`;
+  // A page that `http.allowedOrigins` lets use the keys may still not kill the nodes.
+  app.addHook("onRequest", async ({ headers, raw }, reply) => {
+    if (headers.origin === undefined || access.isFromConsole(raw)) return undefined;
+    const error =
+      "this web page may not inject faults. Use the console, or a client outside the browser";
     return reply.code(403).send({ error });
   });
   requirePermission(app, "/faults", authorize);
@@ -57,28 +58,6 @@ export async function faultRoutes(
 
 interface OfNode {
   readonly Params: { readonly node: string };
-}
-
-/**
- * Whether a web page comes from a node of this cluster. Any other page that a user opens could kill the nodes on the user's machine.
- *
- * Equal host names prove nothing, because every owner of a name can let it point to this machine. Only addresses and `localhost` count.
- */
-function isConsole(
-  origin: string,
-  { host, urls }: { readonly host: string; readonly urls: readonly string[] },
-): boolean {
-  if (!URL.canParse(origin)) return false;
-  const page = new URL(origin);
-  const isAddress = /^(localhost|[\d.]+|\[.+\])$/.test(page.hostname);
-  if (isAddress && page.host === host) return true;
-  return urls.some((url) => local(new URL(url)) === local(page));
-}
-
-/** All names of this machine are one. */
-function local({ protocol, hostname, port }: URL): string {
-  const isLocal = /^(localhost|127\.[\d.]+|\[::1\])$/.test(hostname);
-  return `${protocol}//${isLocal ? "localhost" : hostname}:${port}`;
 }
 
 /** Blocks the event loop without using the CPU. */

@@ -1,4 +1,5 @@
 import type { Server } from "node:http";
+import { status } from "@grpc/grpc-js";
 import type { Logger } from "@holdfast/base";
 import type { ServedMethods, SharedLimits } from "@holdfast/grpc-server";
 import {
@@ -14,22 +15,26 @@ import type { NodeMetrics } from "../telemetry/node-metrics.ts";
 import { consoleRoutes, type NodeReportSource, nodeReportRoute } from "./console-routes.ts";
 import { eventRoutes } from "./event-routes.ts";
 import { faultRoutes } from "./fault-routes.ts";
+import { failureBody } from "./gateway/gateway-calls.ts";
 import { gatewayCodec } from "./gateway/gateway-codec.ts";
 import { currentPath, GatewayMethods } from "./gateway/gateway-methods.ts";
 import { gatewayRoutes } from "./gateway/gateway-routes.ts";
 import { gatewaySocketServer } from "./gateway/gateway-sockets.ts";
 import { healthRoutes } from "./health-routes.ts";
+import type { WebAccess } from "./web-access.ts";
 
 /** The size limit of a request body outside the gateway, in bytes. */
 const BODY_BYTES_MAX = 1024 * 1024;
 /** The time in which a whole request must arrive, in ms. */
 const REQUEST_MS_MAX = 30_000;
 
-/** Allows requests from all origins, like the default of etcd's `--cors`. */
+/** Probes and scrapers use these routes under names that the node cannot know. The routes return no keys. */
+const ROUTES_FOR_ANY_HOST = /^\/(health|livez|readyz|metrics|version)\b/;
+
 const CORS_HEADERS: Readonly<Record<string, string>> = {
   "access-control-allow-headers": "accept, content-type, authorization",
   "access-control-allow-methods": "POST, GET, OPTIONS, PUT, DELETE",
-  "access-control-allow-origin": "*",
+  vary: "origin",
 };
 
 export interface HttpParts extends NodeReportSource {
@@ -38,6 +43,7 @@ export interface HttpParts extends NodeReportSource {
   readonly metrics: NodeMetrics;
   readonly methods: ServedMethods;
   readonly shared: SharedLimits;
+  readonly access: WebAccess;
   readonly logger: Logger;
   /** Adds `/faults`. */
   readonly faults?: FaultService | undefined;
@@ -66,8 +72,9 @@ export async function createHttpServers(parts: HttpParts): Promise<HttpServers> 
     },
     rewriteUrl: ({ url = "/" }) => currentPath(url),
   });
-  allowEveryOrigin(app);
   closeLateUpgrades(app);
+  refuseForeignPages(app, parts.access);
+  refuseUnknownPaths(app, parts.logger);
   app.setErrorHandler((failure, request, reply) => {
     const { statusCode } = failure as { readonly statusCode?: number };
     if (statusCode !== undefined && statusCode < 500) {
@@ -93,10 +100,10 @@ export async function createHttpServers(parts: HttpParts): Promise<HttpServers> 
   consoleRoutes(app, parts);
   await app.register(nodeReportRoute, { report: parts.report, authorize });
   if (faults !== undefined) {
-    await app.register(faultRoutes, { faults, authorize, report: parts.report });
+    await app.register(faultRoutes, { faults, authorize, access: parts.access });
   }
   await app.ready();
-  return { http: app.server, sockets: gatewaySocketServer(app.server, methods) };
+  return { http: app.server, sockets: gatewaySocketServer(app.server, methods, parts.access) };
 }
 
 /** fastify would otherwise load its compilers for schemas at once, and delay the first response by their start. */
@@ -104,13 +111,44 @@ function withoutSchemas(): never {
   throw new Error("the routes have no schemas");
 }
 
-/** Adds the CORS headers, and answers the preflight requests of browsers. */
-function allowEveryOrigin(app: FastifyInstance): void {
-  app.addHook("onRequest", async (request, reply) => {
-    reply.headers(CORS_HEADERS);
-    if (request.method === "OPTIONS") return reply.code(200).send();
-    return undefined;
+/** Refuses foreign web pages. Other pages get the CORS headers, and answers to their preflight requests. */
+function refuseForeignPages(app: FastifyInstance, access: WebAccess): void {
+  app.addHook("onRequest", async ({ raw, url, method, headers, is404 }, reply) => {
+    const isForAnyHost = is404 || ROUTES_FOR_ANY_HOST.test(url);
+    const details = access.checkOrigin(raw) ?? (isForAnyHost ? undefined : access.checkHost(raw));
+    if (details !== undefined) {
+      const failure = { code: status.PERMISSION_DENIED, details };
+      return reply.code(403).send(isOfGateway(url) ? failureBody(failure) : { error: details });
+    }
+    if (headers.origin !== undefined) {
+      reply.headers(CORS_HEADERS).header("access-control-allow-origin", headers.origin);
+    }
+    return method === "OPTIONS" ? reply.code(200).send() : undefined;
   });
+}
+
+/**
+ * Answers unknown paths with plain text, as etcd does. Clients of API v2 take a 404 with JSON for a missing key.
+ *
+ * A not-found handler would run too late: fastify first parses the body, and reports its errors as JSON.
+ */
+function refuseUnknownPaths(app: FastifyInstance, logger: Logger): void {
+  let hasWarned = false;
+  app.addHook("onRequest", ({ is404, url, socket }, reply, next) => {
+    if (!is404 || isOfGateway(url)) return next();
+    if (!hasWarned && url.startsWith("/v2/")) {
+      hasWarned = true;
+      logger.warn(
+        { from: socket.remoteAddress },
+        "a client uses etcd's API v2, which Holdfast does not serve: change the client to API v3",
+      );
+    }
+    void reply.code(404).send("404 page not found\n");
+  });
+}
+
+function isOfGateway(url: string): boolean {
+  return url.startsWith("/v3/");
 }
 
 /**

@@ -11,6 +11,7 @@ import {
 import type { WireStatus } from "@holdfast/protocol";
 import type { WebSocket, WebSocketServer } from "ws";
 import { TOO_MANY_REQUESTS } from "../../grpc/too-many-requests.ts";
+import type { WebAccess } from "../web-access.ts";
 import { failureBody, statusOfUnread } from "./gateway-calls.ts";
 import { type MethodCodec, metadataOf, wholeText } from "./gateway-codec.ts";
 import {
@@ -20,8 +21,6 @@ import {
   type GatewayMethods,
 } from "./gateway-methods.ts";
 import { JsonSequence, RequestPacer } from "./json-sequence.ts";
-
-const NO_SUCH_SOCKET = "HTTP/1.1 404 Not Found\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
 
 /** The close codes of a WebSocket after the last response and after an error (RFC 6455, section 7.4.1). */
 const ENDED = 1000;
@@ -34,13 +33,19 @@ const FAILED = 1011;
  * `http` does not listen to upgrades itself, because Node.js would then emit `upgrade` instead of `request` for every request that
  * offers an upgrade, and some clients offer HTTP/2 with each one.
  */
-export function gatewaySocketServer(http: Server, methods: GatewayMethods): Server {
+export function gatewaySocketServer(
+  http: Server,
+  methods: GatewayMethods,
+  access: WebAccess,
+): Server {
   const { requestTimeout } = http;
   const server = createServer({ requestTimeout }, (request, response) =>
     http.emit("request", request, response),
   );
   let loading: Promise<WebSocketServer> | undefined;
   server.on("upgrade", (request, connection, head) => {
+    const refusal = access.checkOrigin(request) ?? access.checkHost(request);
+    if (refusal !== undefined) return refuse(connection, "403 Forbidden", refusal);
     const path = requestedMethod(request, methods);
     if (path === undefined) return refuse(connection);
     loading ??= socketServer();
@@ -50,8 +55,9 @@ export function gatewaySocketServer(http: Server, methods: GatewayMethods): Serv
 }
 
 /** Destroys the connection after the response. Unread data would keep it open. */
-function refuse(connection: Duplex): void {
-  connection.end(NO_SUCH_SOCKET, () => connection.destroy());
+function refuse(connection: Duplex, status = "404 Not Found", text = ""): void {
+  const head = `HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: ${text.length}`;
+  connection.end(`${head}\r\n\r\n${text}`, () => connection.destroy());
 }
 
 /** Returns the path of the streaming method that a WebSocket request names. */
