@@ -36,7 +36,8 @@ catalog:
   yaml: 2.9.1
   zod: 4.6.7
 # All ship prebuilt binaries or need none; running their install scripts would only invite a compiler.
-allowBuilds: { classic-level: false, msgpackr-extract: false, protobufjs: false }
+allowBuilds:
+  { "@bufbuild/buf": false, classic-level: false, msgpackr-extract: false, protobufjs: false }
 strictDepBuilds: true
 confirmModulesPurge: false # without a terminal pnpm 10 otherwise stops and asks
 verifyDepsBeforeRun: false

@@ -2,6 +2,8 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { fromBinary, toBinary } from "@bufbuild/protobuf";
+import { FileDescriptorProtoSchema, FileDescriptorSetSchema } from "@bufbuild/protobuf/wkt";
 import { loadSync } from "@grpc/proto-loader";
 import protobuf from "protobufjs";
 import { root } from "./source-files.mjs";
@@ -100,8 +102,7 @@ function definitionCode(name, files) {
   const entries = Object.entries(
     loadSync(files, { keepCase: true, includeDirs: [join(root, "proto")] }),
   );
-  const { fileDescriptorProtos } = entries.map(([, entry]) => entry).find(({ format }) => format);
-  const encoded = fileDescriptorProtos.map((bytes) => bytes.toString("base64"));
+  const encoded = compile(files).map((bytes) => Buffer.from(bytes).toString("base64"));
   const members = entries.map(([path, { format, type, ...methods }]) => {
     if (format === undefined) return `  "${path}": {${methodsCode(path, methods)}},\n`;
     const field = type.field?.map(({ name, number, label, type, typeName }) => {
@@ -113,6 +114,27 @@ function definitionCode(name, files) {
   return `
 const ${name}_FILES = ${JSON.stringify(encoded)}.map((text) => Buffer.from(text, "base64"));
 export const ${name}: PackageDefinition = {\n${members.join("")}};`;
+}
+
+/**
+ * Returns the encoded descriptors of the files, each after its imports. Reflection and the JSON gateway use them.
+ *
+ * Strict readers such as grpcurl refuse the descriptors of `@grpc/proto-loader`: they list no imports, and their map
+ * entries have invalid names.
+ */
+function compile(files) {
+  const flags = ["--as-file-descriptor-set", "--exclude-source-info", "--output=-"];
+  const compiled = execFileSync(
+    join(root, "node_modules/.bin/buf"),
+    ["build", ...flags, ...files.map((path) => `--path=${path}`)],
+    {
+      cwd: join(root, "proto"),
+      // The default is in the home directory, which may be read-only.
+      env: { ...process.env, BUF_CACHE_DIR: join(root, "node_modules/.cache/buf") },
+    },
+  );
+  const { file: descriptors } = fromBinary(FileDescriptorSetSchema, compiled);
+  return descriptors.map((descriptor) => toBinary(FileDescriptorProtoSchema, descriptor));
 }
 
 function methodsCode(service, methods) {

@@ -53,6 +53,7 @@ const TOOLS: Readonly<Record<string, Tool>> = {
     remedy: "clone the repository with its history: git fetch --unshallow",
   },
   go: { probe: ["go", "version"], remedy: "install Go" },
+  grpcurl: { probe: ["grpcurl", "--version"], remedy: "micromamba install -c conda-forge grpcurl" },
   promtool: { probe: ["promtool", "--version"], remedy: "apt-get install prometheus" },
   chromium: { probe: ["chromium", "--version"], remedy: "apt-get install chromium" },
   prlimit: { probe: ["prlimit", "--version"], remedy: "apt-get install util-linux" },

@@ -8,7 +8,6 @@ import {
 } from "@bufbuild/protobuf";
 import { FileDescriptorProtoSchema, FileDescriptorSetSchema } from "@bufbuild/protobuf/wkt";
 import type { MessageTypeDefinition, PackageDefinition } from "@grpc/proto-loader";
-import { completeNames, inOrderOfUse } from "./complete-names.ts";
 import { JsonEncoder, TooManyMessagesError } from "./json-encoder.ts";
 import { jsonPieces } from "./json-pieces.ts";
 
@@ -31,8 +30,7 @@ export function registryOf(definition: PackageDefinition): FileRegistry {
   const files = descriptors.map((bytes: Uint8Array) =>
     fromBinary(FileDescriptorProtoSchema, bytes),
   );
-  completeNames(files);
-  return createFileRegistry(create(FileDescriptorSetSchema, { file: [...inOrderOfUse(files)] }));
+  return createFileRegistry(create(FileDescriptorSetSchema, { file: files }));
 }
 
 export function jsonMessage(message: DescMessage): JsonMessage {
