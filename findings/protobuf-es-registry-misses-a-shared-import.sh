@@ -1,0 +1,35 @@
+#!/usr/bin/env bash
+# @bufbuild/protobuf 2.17.0: `createFileRegistry(file, resolve)` depends on the order of the imports in a valid file.
+#
+# a.proto imports b.proto and c.proto, and c.proto imports b.proto too. The resolver returns every file, so one would
+# expect a registry. The function reports b.proto as missing, unless a.proto names c.proto first.
+#
+# Seen with Node.js 20.20:
+#   c.proto,b.proto: resolved
+#   b.proto,c.proto: Cannot find b.proto, imported by c.proto
+#
+# Exit status 0: the behaviour is as described; 1: it has changed; 2: the package could not be installed.
+set -euo pipefail
+folder=$(mktemp -d)
+trap 'rm -rf "$folder"' EXIT
+cd "$folder"
+cat >check.mjs <<'JS'
+import { create, createFileRegistry } from "@bufbuild/protobuf";
+import { FileDescriptorProtoSchema } from "@bufbuild/protobuf/wkt";
+
+const file = (name, dependency) => create(FileDescriptorProtoSchema, { name, dependency, syntax: "proto3" });
+const files = { "b.proto": file("b.proto", []), "c.proto": file("c.proto", ["b.proto"]) };
+const resolves = (...imports) => {
+  try {
+    createFileRegistry(file("a.proto", imports), (name) => files[name]);
+    console.log(`${imports}: resolved`);
+    return true;
+  } catch (failure) {
+    console.log(`${imports}: ${failure.message}`);
+    return false;
+  }
+};
+process.exitCode = resolves("c.proto", "b.proto") && !resolves("b.proto", "c.proto") ? 0 : 1;
+JS
+npm install --silent --no-audit --no-fund @bufbuild/protobuf@2.17.0 >log 2>&1 || { cat log; exit 2; }
+node check.mjs
