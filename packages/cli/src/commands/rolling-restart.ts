@@ -1,4 +1,4 @@
-import type { NodeUp } from "@holdfast/client";
+import type { ClusterMember, NodeUp } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GivenGlobals, timeoutOf } from "../global-options.ts";
 import { nameOf } from "../members/find-member.ts";
@@ -16,8 +16,16 @@ interface Restarted {
   readonly ms: number;
 }
 
+interface Plan {
+  /** The leader is the last one, because each transfer of the leadership delays writes. */
+  readonly waiting: readonly { readonly name: string; readonly node: NodeUp }[];
+  /** The names of the members that neither respond nor vote. */
+  readonly skipped: readonly string[];
+}
+
 /**
  * Restarts all nodes, one at a time and the leader last, each only when the cluster does not need it.
+ * Skips nodes that are down and do not vote.
  *
  * A node ends its process when it gets the request. Its supervisor, such as `holdfast up` or systemd, starts it again.
  */
@@ -27,53 +35,85 @@ export async function rollingRestart(
 ): Promise<number> {
   const force = options.force === true;
   const isJson = options.output === "json";
+  const show = (line: string) => (isJson ? undefined : write(terminal.out, `${line}\n`));
   const timeoutMs = timeoutOf(options);
   const askAll = () => askCluster(endpointsOf(options, terminal), timeoutMs);
   const restarted: Restarted[] = [];
-  const waiting = new Set(respondingNodes(await askAll()).map(({ memberId }) => memberId));
-  const total = waiting.size;
-  while (waiting.size > 0) {
-    const view = await askAll();
-    const next = nextNode(respondingNodes(view), waiting);
-    const name = nodeName(next, view);
+  const done = new Set<number>();
+  let view = await askAll();
+  let plan = planRestarts(view, done);
+  while (plan.waiting[0] !== undefined) {
+    const { name, node } = plan.waiting[0];
     if (!force) await untilSafeToStop(name, askAll);
     const startedAt = performance.now();
-    await restart(next, name, { timeoutMs, force });
-    await untilReady(`${name} has restarted, but did not catch up`, async () => {
-      const { nodes, behind } = await askAll();
-      return behind?.size === 0 && nodes.every(({ kind }) => kind === "up");
+    await restart(node, name, { timeoutMs, force });
+    await untilReady(`${name} has restarted, but it or a voter did not catch up`, async () => {
+      view = await askAll();
+      return haveCaughtUp(view, node);
     });
-    waiting.delete(next.memberId);
     const ms = Math.round(performance.now() - startedAt);
+    const progress = `${done.size + 1} of ${done.size + plan.waiting.length}`;
+    done.add(node.memberId);
     restarted.push({ node: name, ms });
-    if (!isJson) {
-      const progress = `${restarted.length} of ${total}`;
-      await write(terminal.out, `${name} has restarted and caught up in ${ms} ms (${progress})\n`);
-    }
+    await show(`${name} has restarted and caught up in ${ms} ms (${progress})`);
+    plan = planRestarts(view, done);
   }
-  if (isJson) await write(terminal.out, `${JSON.stringify({ restarted })}\n`);
+  const { skipped } = plan;
+  for (const name of skipped)
+    await show(`${name} was skipped: it does not respond, and it does not vote`);
+  if (isJson) await write(terminal.out, `${JSON.stringify({ restarted, skipped })}\n`);
   return EXIT.ok;
 }
 
-/** @throws NodesNotReadyError if a node does not respond */
-function respondingNodes({ nodes }: ClusterView): readonly NodeUp[] {
-  return nodes.map((node) => {
-    if (node.kind === "up") return node;
-    throw new NodesNotReadyError(`${node.endpoint} does not respond: ${node.reason}`);
-  });
+/**
+ * Returns what to do with the members whose ids are not in `done`.
+ *
+ * @throws NodesNotReadyError if a voter does not respond
+ */
+function planRestarts(view: ClusterView, done: ReadonlySet<number>): Plan {
+  if (view.known === undefined) {
+    throw new NodesNotReadyError(`no node lists the members${reasonsOfSilence(view)}`);
+  }
+  const members = view.known.members.map((member) => ({
+    member,
+    name: nameOf(member),
+    node: nodeOf(member, view),
+  }));
+  const missing = members.find(({ member, node }) => node === undefined && votes(member));
+  if (missing !== undefined) {
+    throw new NodesNotReadyError(
+      `the voter ${missing.name} does not respond${reasonsOfSilence(view)}`,
+    );
+  }
+  const left = members.filter(({ member }) => !done.has(member.id));
+  return {
+    waiting: left
+      .flatMap(({ name, node }) => (node === undefined ? [] : { name, node }))
+      .sort((a, b) => Number(a.node.isLeader) - Number(b.node.isLeader)),
+    skipped: left.flatMap(({ name, node }) => (node === undefined ? name : [])).sort(),
+  };
 }
 
-/** Returns a follower, or the leader if only that is left: each transfer of the leadership delays writes. */
-function nextNode(nodes: readonly NodeUp[], waiting: ReadonlySet<number>): NodeUp {
-  const left = nodes.filter(({ memberId }) => waiting.has(memberId));
-  const next = left.find(({ isLeader }) => !isLeader) ?? left[0];
-  if (next !== undefined) return next;
-  throw new NodesNotReadyError("the members have changed: run the command again");
+/** Whether the restarted node and all voters respond and are up to date. */
+function haveCaughtUp(view: ClusterView, restarted: NodeUp): boolean {
+  const needed = view.known?.members.filter(
+    (member) => votes(member) || member.id === restarted.memberId,
+  );
+  return needed?.every((member) => nodeOf(member, view) && !view.behind?.has(member.id)) === true;
 }
 
-function nodeName({ memberId, endpoint }: NodeUp, { known }: ClusterView): string {
-  const member = known?.members.find(({ id }) => id === memberId);
-  return member === undefined ? endpoint : nameOf(member);
+function votes({ isLearner, becomesVoter }: ClusterMember): boolean {
+  return !isLearner && !becomesVoter;
+}
+
+function nodeOf({ id }: ClusterMember, { nodes }: ClusterView): NodeUp | undefined {
+  return nodes.filter((node) => node.kind === "up").find(({ memberId }) => memberId === id);
+}
+
+function reasonsOfSilence({ nodes }: ClusterView): string {
+  return nodes
+    .map((node) => (node.kind === "down" ? `\n${node.endpoint}: ${node.reason}` : ""))
+    .join("");
 }
 
 /** Stops the process of a node. Resolves when the next process serves and knows a leader. */
