@@ -35,7 +35,7 @@ export const SLOW_TESTS: FilesByProject = {
     "test/membership/**/*.test.ts",
     "test/network/**/*.test.ts",
     "test/recovery/**/*.test.ts",
-    "test/security/{nodes-behind,port-scan}.test.ts",
+    "test/security/{company-ca,nodes-behind,port-scan}.test.ts",
     "test/server/process.test.ts",
     "test/space/{differing-member,quota}.test.ts",
     "test/transactions/leader-killed.test.ts",

@@ -2,6 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import {
+  type AuthorityRequest,
+  type CertificateRequest,
   createAuthority,
   type IssuedCertificate,
   issueCertificate,
@@ -21,9 +23,9 @@ export class TrialCertificates {
   readonly caFile: string;
   readonly #authority: IssuedCertificate;
 
-  static async create(): Promise<TrialCertificates> {
+  static async create(request: Partial<AuthorityRequest> = {}): Promise<TrialCertificates> {
     const notAfter = new Date(Date.now() + 90 * DAY_MS);
-    return new TrialCertificates(await createAuthority({ name: "test CA", notAfter }));
+    return new TrialCertificates(await createAuthority({ name: "test CA", notAfter, ...request }));
   }
 
   private constructor(authority: IssuedCertificate) {
@@ -43,16 +45,14 @@ export class TrialCertificates {
   /** Writes a certificate for clients and for servers on this machine. */
   async issue(
     name: string,
-    {
-      days = 60,
-      hosts = ["127.0.0.1"],
-    }: { readonly days?: number; readonly hosts?: readonly string[] } = {},
+    { days = 60, ...request }: { readonly days?: number } & Partial<CertificateRequest> = {},
   ): Promise<CertificateFile> {
     const { certificate, key } = await issueCertificate(this.#authority, {
       name,
-      hosts,
+      hosts: ["127.0.0.1"],
       notBefore: new Date(Date.now() - 90 * DAY_MS),
       notAfter: new Date(Date.now() + days * DAY_MS),
+      ...request,
     });
     const certFile = join(this.directory, `${name}.crt`);
     const keyFile = join(this.directory, `${name}.key`);

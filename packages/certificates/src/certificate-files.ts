@@ -1,8 +1,14 @@
-import { X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import { createSecureContext, type SecureContextOptions } from "node:tls";
+import type { SecureContextOptions } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
 import { HoldfastError, type Logger, messageOf } from "@holdfast/base";
+import { type CertificateUse, findProblems } from "./find-problems.ts";
+import {
+  type CertificateTexts,
+  endOf,
+  type PortCertificates,
+  parseCertificates,
+} from "./port-certificates.ts";
 
 /** The paths of PEM files. */
 export interface CertificatePaths {
@@ -20,17 +26,14 @@ export class CertificateError extends HoldfastError {
   readonly outcome = "not-applied";
 }
 
-interface Certificates {
-  /** For Node's TLS functions. */
-  readonly options: SecureContextOptions;
-  /** The earliest expiry of all certificates in `certFile`, in ms since the epoch. */
-  readonly expiresAt: number;
+interface OpenOptions extends CertificateUse {
+  readonly logger: Logger;
+  readonly checkMs?: number;
 }
 
 /** The time between two checks for changed files, in ms. */
 const CHECK_MS = 5_000;
 const DAY_MS = 24 * 3_600_000;
-const CERTIFICATE = /-----BEGIN CERTIFICATE-----.+?-----END CERTIFICATE-----/gs;
 
 /**
  * The certificate, key, CAs and revocation list of a port. It uses changed files without a restart, unless they are invalid.
@@ -42,17 +45,27 @@ export class CertificateFiles {
   readonly #logger: Logger;
   readonly #listeners: ((options: SecureContextOptions) => void)[] = [];
   readonly #timer: NodeJS.Timeout;
-  #used: Certificates;
+  readonly #use: CertificateUse;
+  #used: PortCertificates;
+  #problems: readonly string[] = [];
   /** The texts of the files at the last check, or why they could not be read. */
-  #found: Texts | string;
+  #found: CertificateTexts | string;
+  #refusal: string | undefined;
+  #checking: Promise<void> | undefined;
 
-  /** @throws CertificateError */
-  static async open(
-    paths: CertificatePaths,
-    { logger, checkMs = CHECK_MS }: { readonly logger: Logger; readonly checkMs?: number },
-  ): Promise<CertificateFiles> {
+  /**
+   * Reads the files. It logs their {@link problems} and uses them anyway, because it has no others.
+   *
+   * @throws CertificateError
+   */
+  static async open(paths: CertificatePaths, options: OpenOptions): Promise<CertificateFiles> {
     try {
-      return new CertificateFiles(paths, { texts: await readTexts(paths), logger, checkMs });
+      const files = new CertificateFiles(paths, await readTexts(paths), options);
+      files.#problems = await findProblems(files.#used, options);
+      for (const reason of files.#problems) {
+        files.#logger.error({ reason }, "connections will fail with these certificate files");
+      }
+      return files;
     } catch (cause) {
       throw new CertificateError(`cannot use ${paths.certFile}: ${messageOf(cause)}`, { cause });
     }
@@ -60,14 +73,15 @@ export class CertificateFiles {
 
   private constructor(
     paths: CertificatePaths,
-    parts: { readonly texts: Texts; readonly logger: Logger; readonly checkMs: number },
+    texts: CertificateTexts,
+    { logger, checkMs = CHECK_MS, ...use }: OpenOptions,
   ) {
     this.#paths = paths;
-    this.#logger = parts.logger.child({ certFile: paths.certFile });
-    this.#used = parse(parts.texts);
-    this.#found = parts.texts;
-    if (this.daysLeft <= 0) this.#logger.error({}, "the certificate has expired");
-    this.#timer = setInterval(() => void this.#check(), parts.checkMs).unref();
+    this.#logger = logger.child({ certFile: paths.certFile });
+    this.#use = use;
+    this.#used = parseCertificates(texts);
+    this.#found = texts;
+    this.#timer = setInterval(() => void this.refresh({ retry: true }), checkMs).unref();
   }
 
   /** For Node's TLS functions. */
@@ -75,9 +89,26 @@ export class CertificateFiles {
     return this.#used.options;
   }
 
-  /** The time until the certificate expires, in days; negative if it has expired. */
+  /** The time until the certificate or a CA that it needs expires, in days; negative if one has expired. */
   get daysLeft(): number {
-    return (this.#used.expiresAt - Date.now()) / DAY_MS;
+    return (endOf(this.#used.firstToExpire) - Date.now()) / DAY_MS;
+  }
+
+  /** What expires after {@link daysLeft}: `the certificate`, or a text such as `the CA "CN=company"`. */
+  get firstToExpire(): string {
+    const { own, firstToExpire } = this.#used;
+    const { subject = "" } = firstToExpire;
+    return firstToExpire === own ? "the certificate" : `the CA "${subject.replaceAll("\n", ", ")}"`;
+  }
+
+  /** Why connections failed with the files in use, at their last check. */
+  get problems(): readonly string[] {
+    return this.#problems;
+  }
+
+  /** Why the files on the disk are not in use; `undefined` if they are. */
+  get refusal(): string | undefined {
+    return this.#refusal;
   }
 
   /** Calls `listener` after each change. */
@@ -89,22 +120,47 @@ export class CertificateFiles {
     clearInterval(this.#timer);
   }
 
-  async #check(): Promise<void> {
+  /**
+   * Reads the files now, and uses them if they have changed and are valid. Never rejects.
+   *
+   * `retry` also checks unchanged files that had a problem, because a certificate may have become valid.
+   */
+  refresh({ retry = false }: { readonly retry?: boolean } = {}): Promise<void> {
+    this.#checking ??= this.#check(retry).finally(() => {
+      this.#checking = undefined;
+    });
+    return this.#checking;
+  }
+
+  async #check(retry: boolean): Promise<void> {
     const found = await readTexts(this.#paths).catch(messageOf);
-    if (isDeepStrictEqual(found, this.#found)) return;
+    const hasChanged = !isDeepStrictEqual(found, this.#found);
     this.#found = found;
     try {
-      if (typeof found === "string") throw new Error(found);
-      const changed = parse(found);
-      if (changed.expiresAt < Date.now()) throw new Error("the new certificate has expired");
-      this.#used = changed;
+      if (retry && this.#problems.length > 0)
+        this.#problems = await findProblems(this.#used, this.#use);
+      if (hasChanged || (retry && this.#refusal !== undefined)) await this.#replace(found);
     } catch (failure) {
+      this.#refusal = messageOf(failure);
+      if (!hasChanged) return;
       this.#logger.error(
-        { reason: messageOf(failure) },
+        { reason: this.#refusal },
         "the certificate files have changed and are invalid; the old ones stay in use",
       );
-      return;
     }
+  }
+
+  /** @throws Error with the reason to keep the old files */
+  async #replace(found: CertificateTexts | string): Promise<void> {
+    if (typeof found === "string") throw new Error(found);
+    const changed = parseCertificates(found);
+    const problems = await findProblems(changed, this.#use);
+    // A problem of the old files must not stop their renewal: the clients may use another host name, for example.
+    const added = problems.filter((problem) => !this.#problems.includes(problem));
+    if (added.length > 0) throw new Error(added.join("; "));
+    this.#used = changed;
+    this.#problems = problems;
+    this.#refusal = undefined;
     this.#logger.info(
       { daysLeft: Math.floor(this.daysLeft) },
       "uses the changed certificate files",
@@ -113,14 +169,7 @@ export class CertificateFiles {
   }
 }
 
-interface Texts {
-  readonly cert: string;
-  readonly key: string;
-  readonly ca: string | undefined;
-  readonly crl: string | undefined;
-}
-
-async function readTexts(paths: CertificatePaths): Promise<Texts> {
+async function readTexts(paths: CertificatePaths): Promise<CertificateTexts> {
   const { certFile, keyFile, trustedCaFile, crlFile } = paths;
   // This encoding keeps all bytes of a file in DER.
   const read = (path: string): Promise<string> => readFile(path, "latin1");
@@ -131,30 +180,4 @@ async function readTexts(paths: CertificatePaths): Promise<Texts> {
     crlFile === undefined ? undefined : read(crlFile),
   ]);
   return { cert, key, ca, crl };
-}
-
-/** @throws Error if OpenSSL does not accept the files, or if the key does not belong to the certificate */
-function parse({ cert, key, ca, crl }: Texts): Certificates {
-  // Node.js ignores empty texts. Without `ca` it would trust the public CAs.
-  for (const text of [cert, key, ca]) {
-    if (text?.includes("-----BEGIN") === false) throw new Error("a file has no PEM text");
-  }
-  const options: SecureContextOptions = {
-    cert,
-    key,
-    ...(ca !== undefined && { ca }),
-    ...(crl !== undefined && { crl: asPem(crl) }),
-    minVersion: "TLSv1.2",
-  };
-  createSecureContext(options);
-  const chain = cert.match(CERTIFICATE) ?? [];
-  const ends = chain.map((one) => Date.parse(new X509Certificate(one).validTo));
-  return { options, expiresAt: Math.min(...ends) };
-}
-
-/** etcd reads revocation lists as DER, Node.js as PEM. */
-function asPem(crl: string): string {
-  if (crl.includes("-----BEGIN")) return crl;
-  const base64 = Buffer.from(crl, "latin1").toString("base64");
-  return `-----BEGIN X509 CRL-----\n${base64.replace(/.{64}/g, "$&\n")}\n-----END X509 CRL-----\n`;
 }

@@ -230,6 +230,24 @@ test("a revoked certificate is refused, also after a change of the list, and in 
   expect(await received(dial(credentials(await issue("carol"))))).toBe("welcome");
 });
 
+test("a trusted intermediate CA counts, but not its root, and not after its end", async () => {
+  const parent = await createAuthority({ name: "root", notAfter: inDays(90), pathLength: 1 });
+  const below = (name: string, days: number) =>
+    createAuthority({ name, parent, notBefore: inDays(-2), notAfter: inDays(days) });
+  const [ours, other, ended] = await Promise.all([below("a", 9), below("b", 9), below("c", -1)]);
+  const { dial, paths, files } = await openPort();
+  const greeting = async (by: IssuedCertificate) => {
+    const { certificate, key } = await issue("alice", 5, by);
+    return received(dial({ cert: certificate + by.certificate + parent.certificate, key }));
+  };
+
+  await writeFile(paths.trustedCaFile, ours.certificate + ended.certificate);
+  await expect.poll(() => files.options.ca, { timeout: 10_000 }).toContain(ours.certificate);
+
+  expect(await greeting(ours)).toBe("welcome");
+  for (const by of [other, parent, ended]) expect(await greeting(by)).toBe("");
+});
+
 test("missing files are named", async () => {
   const paths = { certFile: "/missing/node.crt", keyFile: "/missing/node.key" };
 

@@ -51,6 +51,7 @@ const CONFLICT_CODES = new Set([
   "LAST_VOTER",
   "BAD_TRANSFER_TARGET",
   "NODE_CRITICAL",
+  "RESTART_UNSAFE",
   // Refused changes of users and roles.
   "FAILED_PRECONDITION",
 ]);

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import type { ClusterConfig } from "@holdfast/config";
+import { CertificateError } from "@holdfast/certificates";
+import type { ClusterConfig, NodeConfig } from "@holdfast/config";
 import { JwtTokens } from "./auth/jwt-tokens.ts";
 import { NodeCertificates } from "./node-certificates.ts";
 import { pinoLogger } from "./telemetry/pino-logger.ts";
@@ -9,13 +10,19 @@ import { pinoLogger } from "./telemetry/pino-logger.ts";
  * Reads the certificates and public keys that the configuration names. Returns warnings of certificates that expire soon, and of a
  * missing backup directory.
  *
- * @throws CertificateError, JwtKeysError
+ * @throws CertificateError also if clients or peers would refuse the certificates of `node`
+ * @throws JwtKeysError
  */
-export async function checkFiles({ tls, jwt, backup }: ClusterConfig): Promise<readonly string[]> {
+export async function checkFiles(
+  { tls, jwt, backup }: ClusterConfig,
+  node: NodeConfig,
+): Promise<readonly string[]> {
   const logger = pinoLogger(() => "silent");
   if (jwt !== undefined) await JwtTokens.open(jwt, { logger });
-  const certificates = await NodeCertificates.open(tls, logger);
+  const certificates = await NodeCertificates.open(tls, node, logger);
   certificates.close();
+  const problems = certificates.problems();
+  if (problems.length > 0) throw new CertificateError(problems.join("\n"));
   return [...certificates.warnings(), ...missingDirectory(backup?.target)];
 }
 

@@ -1,6 +1,6 @@
 import type { Logger } from "@holdfast/base";
 import { CertificateFiles } from "@holdfast/certificates";
-import type { TlsPorts } from "@holdfast/config";
+import { type NodeConfig, parseAddress, type TlsPorts } from "@holdfast/config";
 import type { PeerTls } from "@holdfast/transport";
 
 /** `holdfast status` warns of a certificate that expires in less than this time, in days. */
@@ -19,16 +19,17 @@ export class NodeCertificates {
   }
 
   /** @throws CertificateError */
-  static async open(tls: TlsPorts, logger: Logger): Promise<NodeCertificates> {
+  static async open(tls: TlsPorts, node: NodeConfig, logger: Logger): Promise<NodeCertificates> {
     if (tls.peer === undefined) {
       logger.warn(
         {},
         "peers are not authenticated: each program that can connect to the peer port can act as a member; see tls.peer in the cluster file",
       );
     }
-    const client = tls.client && (await CertificateFiles.open(tls.client, { logger }));
+    const host = parseAddress(node.client)?.host;
+    const client = tls.client && (await CertificateFiles.open(tls.client, { logger, host }));
     try {
-      return new NodeCertificates(client, tls.peer && (await openPeerTls(tls.peer, logger)));
+      return new NodeCertificates(client, tls.peer && (await openPeerTls(tls.peer, node, logger)));
     } catch (failure) {
       client?.close();
       throw failure;
@@ -43,22 +44,45 @@ export class NodeCertificates {
 
   /** Returns the days until the certificates of the ports expire. */
   daysLeft(): readonly { readonly port: Port; readonly days: number }[] {
-    const files = { client: this.client, peer: this.peer?.files };
-    return (["client", "peer"] as const).flatMap((port) => {
-      const days = files[port]?.daysLeft;
-      return days === undefined ? [] : [{ port, days }];
-    });
+    return this.#ports().map(({ port, files }) => ({ port, days: files.daysLeft }));
   }
 
-  /** Returns a warning for each certificate that expires soon. */
+  /** Returns why connections fail with the files in use. */
+  problems(): readonly string[] {
+    return this.#ports().flatMap(({ port, files }) =>
+      files.problems.map((problem) => `tls.${port}: ${problem}`),
+    );
+  }
+
+  /** Returns why the node does not use changed files. After a restart it would have only these. */
+  refusals(): readonly string[] {
+    return this.#ports().flatMap(({ port, files: { refusal } }) =>
+      refusal === undefined ? [] : `the changed files of tls.${port} are invalid: ${refusal}`,
+    );
+  }
+
+  /** Returns a warning for each certificate that expires soon, and the {@link problems} and {@link refusals}. */
   warnings(): readonly string[] {
-    return this.daysLeft()
-      .filter(({ days }) => days < WARNING_DAYS)
-      .map(({ port, days }) =>
-        days <= 0
-          ? `the certificate of the ${port} port has expired`
-          : `the certificate of the ${port} port expires in ${Math.floor(days)} days`,
+    const expiring = this.#ports()
+      .filter(({ files }) => files.daysLeft < WARNING_DAYS)
+      .map(({ port, files: { firstToExpire, daysLeft } }) =>
+        daysLeft <= 0
+          ? `${firstToExpire} of the ${port} port has expired`
+          : `${firstToExpire} of the ${port} port expires in ${Math.floor(daysLeft)} days`,
       );
+    return [...expiring, ...this.problems(), ...this.refusals()];
+  }
+
+  /** Looks for changed files now. */
+  async refresh(): Promise<void> {
+    await Promise.all(this.#ports().map(({ files }) => files.refresh()));
+  }
+
+  #ports(): readonly { readonly port: Port; readonly files: CertificateFiles }[] {
+    return (["client", "peer"] as const).flatMap((port) => {
+      const files = port === "client" ? this.client : this.peer?.files;
+      return files === undefined ? [] : { port, files };
+    });
   }
 
   close(): void {
@@ -70,7 +94,9 @@ export class NodeCertificates {
 /** @throws CertificateError */
 export async function openPeerTls(
   { allowedNames, ...paths }: NonNullable<TlsPorts["peer"]>,
+  node: NodeConfig,
   logger: Logger,
 ): Promise<PeerTls> {
-  return { files: await CertificateFiles.open(paths, { logger }), allowedNames };
+  const use = { isPeer: true, host: parseAddress(node.peer)?.host, allowedNames };
+  return { files: await CertificateFiles.open(paths, { ...use, logger }), allowedNames };
 }

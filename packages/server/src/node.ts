@@ -94,7 +94,7 @@ export class Node {
         parts.logger.warn({ event: "crash" }, "the last process of this node ended without a stop");
       }
       await audit?.open();
-      certificates = await NodeCertificates.open(config.tls, parts.logger);
+      certificates = await NodeCertificates.open(config.tls, node, parts.logger);
       traces = await openTraces(node.id, parts.logger);
       const jwt = config.jwt && (await JwtTokens.open(config.jwt, parts));
       return await openOn(directory, { ...parts, certificates, audit, jwt, traces }, random);

@@ -27,25 +27,35 @@ export interface CertificateRequest {
   readonly name: string;
   /** The host names and IP addresses of a server. Without them the certificate is only valid for a client. */
   readonly hosts?: readonly string[];
+  /** Default: `clientAuth`, and with `hosts` also `serverAuth`. */
+  readonly usages?: readonly ("serverAuth" | "clientAuth")[];
   readonly notBefore?: Date;
   readonly notAfter: Date;
 }
 
+export interface AuthorityRequest extends Omit<CertificateRequest, "hosts" | "usages"> {
+  /** The authority that signs the certificate. Default: the new one itself. */
+  readonly parent?: IssuedCertificate;
+  /** The number of levels of authorities that may follow below it. Default: 0. */
+  readonly pathLength?: number;
+}
+
 const ALGORITHM = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" } as const;
 
-/** Creates the certificate of a certificate authority, signed by itself. */
-export async function createAuthority(
-  request: Omit<CertificateRequest, "hosts">,
-): Promise<IssuedCertificate> {
+/** Creates the certificate of a certificate authority. */
+export async function createAuthority(request: AuthorityRequest): Promise<IssuedCertificate> {
   const keys = await generateKeys();
+  const { parent, pathLength = 0 } = request;
   const { subject, ...validity } = subjectAndValidity(request);
-  const certificate = await X509CertificateGenerator.createSelfSigned({
-    name: subject,
+  const certificate = await X509CertificateGenerator.create({
+    subject,
     ...validity,
-    keys,
+    issuer: parent === undefined ? subject : new X509Certificate(parent.certificate).subjectName,
+    publicKey: keys.publicKey,
+    signingKey: parent === undefined ? keys.privateKey : await signingKeyOf(parent),
     signingAlgorithm: ALGORITHM,
     extensions: [
-      new BasicConstraintsExtension(true, 0, true),
+      new BasicConstraintsExtension(true, pathLength, true),
       new KeyUsagesExtension(KeyUsageFlags.keyCertSign | KeyUsageFlags.cRLSign, true),
       await SubjectKeyIdentifierExtension.create(keys.publicKey),
     ],
@@ -61,8 +71,8 @@ export async function issueCertificate(
   const { hosts = [] } = request;
   const issuer = new X509Certificate(authority.certificate);
   const keys = await generateKeys();
-  const usages = [ExtendedKeyUsage.clientAuth];
-  if (hosts.length > 0) usages.unshift(ExtendedKeyUsage.serverAuth);
+  const usages =
+    request.usages ?? (hosts.length > 0 ? ["serverAuth", "clientAuth"] : ["clientAuth"]);
   const certificate = await X509CertificateGenerator.create({
     ...subjectAndValidity(request),
     issuer: issuer.subjectName,
@@ -72,7 +82,7 @@ export async function issueCertificate(
     extensions: [
       new BasicConstraintsExtension(false, undefined, true),
       new KeyUsagesExtension(KeyUsageFlags.digitalSignature, true),
-      new ExtendedKeyUsageExtension(usages),
+      new ExtendedKeyUsageExtension(usages.map((usage) => ExtendedKeyUsage[usage])),
       await SubjectKeyIdentifierExtension.create(keys.publicKey),
       await AuthorityKeyIdentifierExtension.create(issuer),
       ...(hosts.length === 0 ? [] : [new SubjectAlternativeNameExtension(hosts.map(hostName))]),

@@ -49,7 +49,7 @@ async function reportCheck(
   { config, node, logLevel }: ResolvedNodeConfig,
 ): Promise<number> {
   const { checkFiles } = await import("@holdfast/server");
-  const warnings = (await checkFiles(config)).map((warning) => `warning: ${warning}\n`);
+  const warnings = (await checkFiles(config, node)).map((warning) => `warning: ${warning}\n`);
   const head = `the configuration is valid; ${node.id} would use, with log level ${logLevel}:\n\n`;
   await write(terminal.out, `${warnings.join("")}${head}${formatClusterConfig(config)}`);
   return EXIT.ok;

@@ -70,12 +70,22 @@ function certificates({ name, after }: NodeObservation): readonly Finding[] {
         severity: isOver ? "error" : "warning",
         problem: `the certificate of the ${port} port of ${name} ${isOver ? "has expired" : "expires soon"}`,
         cause: isOver
-          ? "clients and nodes refuse it"
-          : `it is valid for ${Math.floor(days)} more days`,
+          ? "it or its CA has ended, so clients and nodes refuse it"
+          : `it or its CA is valid for ${Math.floor(days)} more days`,
         next: "replace the files; no restart is needed: docs/security.md#how-to-rotate-certificates",
       },
     ];
   });
+}
+
+function restart({ name, status }: NodeObservation): readonly Finding[] {
+  return (status.description?.restartProblems ?? []).map((cause) => ({
+    code: "restart",
+    severity: "error",
+    problem: `${name} would not work after a restart`,
+    cause,
+    next: "correct the files; holdfast serve --check on its machine tests them",
+  }));
 }
 
 function overload({ name, status }: NodeObservation): readonly Finding[] {
@@ -135,4 +145,4 @@ function backup({ name, after }: NodeObservation): readonly Finding[] {
   ];
 }
 
-const RULES = [disk, space, certificates, overload, problems, audit, backup];
+const RULES = [disk, space, certificates, restart, overload, problems, audit, backup];

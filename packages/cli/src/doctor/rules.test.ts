@@ -112,6 +112,7 @@ const build = (version: string) => ({
       degradationLevel: 0,
       bootId: "",
       warnings: [],
+      restartProblems: [],
     },
   },
 });

@@ -1,6 +1,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { HoldfastError, type Outcome } from "@holdfast/base";
 import { type ClusterView, clusterTolerance } from "../status/cluster-verdict.ts";
+import { nameOf } from "./find-member.ts";
 
 /** How long a command waits for nodes that start or catch up, in ms. */
 export const NODES_WAIT_MS = 60_000;
@@ -9,6 +10,12 @@ const POLL_MS = 50;
 /** The cluster would lose its quorum without the node. */
 export class CriticalNodeError extends HoldfastError {
   readonly code = "NODE_CRITICAL";
+  readonly outcome: Outcome = "not-applied";
+}
+
+/** The node would not work after a restart. */
+class RestartUnsafeError extends HoldfastError {
+  readonly code = "RESTART_UNSAFE";
   readonly outcome: Outcome = "not-applied";
 }
 
@@ -22,6 +29,7 @@ export class NodesNotReadyError extends HoldfastError {
  * Waits until the cluster would keep its quorum without the node `name`. Other nodes may have to catch up first.
  *
  * @throws CriticalNodeError immediately if the node is critical because others are down
+ * @throws RestartUnsafeError immediately if the node reports that it could not return
  */
 export async function untilSafeToStop(
   name: string,
@@ -29,6 +37,7 @@ export async function untilSafeToStop(
 ): Promise<void> {
   await untilReady(`the other nodes did not catch up, so ${name} is still critical`, async () => {
     const view = await askCluster();
+    checkRestart(name, view);
     // A node that is only behind catches up by itself.
     const { missing, criticalNodes, failedNodes } = clusterTolerance({
       ...view,
@@ -42,6 +51,14 @@ export async function untilSafeToStop(
     }
     return !clusterTolerance(view).criticalNodes.includes(name);
   });
+}
+
+function checkRestart(name: string, { nodes, known }: ClusterView): void {
+  const id = known?.members.find((member) => nameOf(member) === name)?.id;
+  const node = nodes.filter((one) => one.kind === "up").find(({ memberId }) => memberId === id);
+  const problems = node?.description?.restartProblems ?? [];
+  if (problems.length === 0) return;
+  throw new RestartUnsafeError(`${name} would not work after a restart: ${problems.join("; ")}`);
 }
 
 /**

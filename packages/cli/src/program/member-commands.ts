@@ -150,7 +150,7 @@ function addRollingRestart({ program, action }: Context): void {
   program
     .command("rolling-restart")
     .description("restart all nodes one after the other, without failed requests")
-    .option("--force", "restart critical nodes too, such as the only voter")
+    .option("--force", "restart critical nodes too, and those with invalid certificate files")
     .addHelpText(
       "after",
       examples([

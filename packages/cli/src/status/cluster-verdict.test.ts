@@ -15,6 +15,7 @@ function up(memberId: number, given: Partial<NodeUp> = {}): NodeUp {
       degradationLevel: 0,
       bootId: "b1",
       warnings: [],
+      restartProblems: [],
     },
     clusterId: 9,
     memberId,
@@ -276,6 +277,7 @@ test("a row shows that the node is overloaded", () => {
       degradationLevel,
       bootId: "b1",
       warnings: [],
+      restartProblems: [],
     };
     return statusRow(up(1, { description, errors: ["slow"] }), []).at(-1);
   };
@@ -310,6 +312,7 @@ test("a cluster with an alarm that refuses puts is not healthy", () => {
     degradationLevel: 3,
     bootId: "b1",
     warnings: [],
+    restartProblems: [],
   };
 
   const verdict = clusterVerdict({ nodes: [up(1), up(2, { description }), up(3)] });

@@ -38,6 +38,8 @@ export interface NodeDescription {
   readonly bootId: string;
   /** What an operator should do something about soon, such as a certificate that expires. */
   readonly warnings: readonly string[];
+  /** Why the node would not work after a restart, such as invalid certificate files. */
+  readonly restartProblems: readonly string[];
 }
 
 export interface NodeDown {

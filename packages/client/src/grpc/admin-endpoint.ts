@@ -109,17 +109,17 @@ export class AdminEndpoint implements AdminNode {
    * @throws RequestError; `retryable` is false if the node is not a Holdfast node.
    */
   async describe(call: EndpointCall): Promise<NodeDescription> {
-    const { version, commit, puts_refused, degradation_level, boot_id, warnings } =
-      await this.#ask<WireNodeDescription>((settle) =>
-        this.#client.DescribeNode({}, new Metadata(), deadlineOf(call), settle),
-      );
+    const wire = await this.#ask<WireNodeDescription>((settle) =>
+      this.#client.DescribeNode({}, new Metadata(), deadlineOf(call), settle),
+    );
     return {
-      version,
-      commit,
-      putsRefusedReason: puts_refused,
-      degradationLevel: degradation_level,
-      bootId: boot_id,
-      warnings,
+      version: wire.version,
+      commit: wire.commit,
+      putsRefusedReason: wire.puts_refused,
+      degradationLevel: wire.degradation_level,
+      bootId: wire.boot_id,
+      warnings: wire.warnings,
+      restartProblems: wire.restart_problems,
     };
   }
 
@@ -214,6 +214,7 @@ interface WireNodeDescription {
   readonly degradation_level: number;
   readonly boot_id: string;
   readonly warnings: readonly string[];
+  readonly restart_problems: readonly string[];
 }
 
 function memberOf(wire: WireAdminMemberRead): ClusterMember {

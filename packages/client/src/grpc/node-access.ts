@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import type { SecureContextOptions } from "node:tls";
+import { createSecureContext, type SecureContextOptions } from "node:tls";
 import { type ChannelCredentials, type ClientOptions, credentials } from "@grpc/grpc-js";
 import { messageOf } from "@holdfast/base";
 import { invalidArgument } from "../core/request-error.ts";
@@ -9,7 +9,7 @@ import { LogIn, type LogInOptions } from "./log-in.ts";
 /** Certificates and keys as PEM. */
 export interface ClientTls {
   /**
-   * The CAs that the client trusts.
+   * The CAs that the client trusts. An intermediate CA counts without its root.
    *
    * @default the CAs that Node.js trusts
    */
@@ -33,7 +33,7 @@ export interface AccessOptions extends LogInOptions {
 
 export interface HttpAccess {
   /** `undefined`: no TLS. */
-  readonly tls: Pick<SecureContextOptions, "ca" | "cert" | "key"> | undefined;
+  readonly tls: SecureContextOptions | undefined;
   readonly headers: { readonly authorization?: string };
 }
 
@@ -66,9 +66,7 @@ export class NodeAccess {
     const token = await this.logIn.tokenFor(address, this.#newCredentials());
     const headers = token === "" ? {} : { authorization: token };
     const tls = typeof this.#tls === "function" ? this.#tls() : this.#tls;
-    if (!tls) return { tls: undefined, headers };
-    const [ca, cert, key] = [tls.ca, tls.cert, tls.key].map((pem) => bufferOf(pem) ?? undefined);
-    return { tls: { ca, cert, key }, headers };
+    return { tls: tls ? tlsOptions(tls) : undefined, headers };
   }
 
   /** The credentials for a new connection. */
@@ -87,11 +85,16 @@ export class NodeAccess {
 function create(tls: AccessOptions["tls"]): ChannelCredentials {
   if (!tls) return credentials.createInsecure();
   const { ca, key, cert } = typeof tls === "function" ? tls() : tls;
-  return credentials.createSsl(bufferOf(ca), bufferOf(key), bufferOf(cert));
+  if ((cert === undefined) !== (key === undefined))
+    throw new Error("give both cert and key, or neither");
+  return credentials.createFromSecureContext(createSecureContext(tlsOptions({ ca, key, cert })));
 }
 
-function bufferOf(pem: string | Uint8Array | undefined): Buffer | null {
-  return pem === undefined ? null : Buffer.from(pem);
+function tlsOptions(tls: ClientTls): SecureContextOptions {
+  const [ca, cert, key] = [tls.ca, tls.cert, tls.key].map((pem) =>
+    pem === undefined ? undefined : Buffer.from(pem),
+  );
+  return { ca, cert, key, allowPartialTrustChain: ca !== undefined };
 }
 
 function filesIn(env: NodeJS.ProcessEnv): (() => ClientTls) | undefined {

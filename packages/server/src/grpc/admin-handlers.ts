@@ -81,14 +81,16 @@ export function adminHandlers({
       calls: method("DescribeNode"),
       logger,
       failed: detailedStatus,
-      serve: () => ({
+      // An operator may restart the node right after a change of its files.
+      serve: () => certificates.refresh(),
+      encode: () => ({
         ...BUILD,
         puts_refused: maintenance.putsRefusedReason() ?? "",
         degradation_level: maintenance.degradationLevel(),
         boot_id: headers.replicaStatus().bootId,
         warnings: [...certificates.warnings()],
+        restart_problems: [...certificates.refusals()],
       }),
-      encode: (description) => description,
     }),
     DescribeLoad: unaryCall({
       calls: method("DescribeLoad"),

@@ -52,7 +52,7 @@ export async function whyCannotRebuild(parts: CheckParts): Promise<string | unde
 export async function askOthers(parts: CheckParts): Promise<readonly (PeerIdentity | string)[]> {
   const { config, node } = parts;
   const others = config.nodes.filter(({ id }) => id !== node.id);
-  const tls = config.tls.peer && (await openPeerTls(config.tls.peer, parts.logger));
+  const tls = config.tls.peer && (await openPeerTls(config.tls.peer, node, parts.logger));
   const network = openNetwork(parts, tls);
   const answers = await Promise.all(
     others.map(({ peer }) =>

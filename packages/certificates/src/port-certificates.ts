@@ -1,0 +1,88 @@
+import { X509Certificate } from "node:crypto";
+import { createSecureContext, type SecureContextOptions } from "node:tls";
+
+/** The contents of the files of a port. */
+export interface CertificateTexts {
+  readonly cert: string;
+  readonly key: string;
+  readonly ca: string | undefined;
+  readonly crl: string | undefined;
+}
+
+export interface PortCertificates {
+  /** For Node's TLS functions. */
+  readonly options: SecureContextOptions;
+  readonly own: X509Certificate;
+  /** The last certificate of the own chain that the files contain. */
+  readonly top: X509Certificate;
+  readonly trusted: readonly X509Certificate[];
+  /** The first certificate to expire among those that connections need. */
+  readonly firstToExpire: X509Certificate;
+}
+
+const CERTIFICATE = /-----BEGIN [A-Z0-9 ]*CERTIFICATE-----.+?-----END [A-Z0-9 ]*CERTIFICATE-----/gs;
+const REVOCATION_LIST = /-----BEGIN X509 CRL-----.+?-----END X509 CRL-----/gs;
+
+/** @throws Error if OpenSSL does not accept the files, or if the key does not belong to the certificate */
+export function parseCertificates({ cert, key, ca, crl }: CertificateTexts): PortCertificates {
+  // Node.js ignores empty texts. Without `ca` it would trust the public CAs.
+  for (const text of [cert, key, ca]) {
+    if (text?.includes("-----BEGIN") === false) throw new Error("a file has no PEM text");
+  }
+  const options: SecureContextOptions = {
+    cert,
+    key,
+    // Like etcd, a node trusts each CA in the file, also without its root. But OpenSSL checks lists up to a root.
+    ...(ca !== undefined && { ca, allowPartialTrustChain: crl === undefined }),
+    ...(crl !== undefined && { crl: revocationListsIn(crl) }),
+    minVersion: "TLSv1.2",
+  };
+  createSecureContext(options);
+  const own = new X509Certificate(cert);
+  const sent = certificatesIn(cert);
+  const trusted = certificatesIn(ca ?? "");
+  if (ca !== undefined && trusted.length === 0) throw new Error("trustedCaFile has no certificate");
+  const chain = chainOf(own, [...sent, ...trusted]);
+  // The other side may have any of the trusted CAs. It is certainly refused when the last one has expired.
+  const needed = [...sent, ...chain, ...trusted.slice(0, 1)];
+  const firstToExpire = needed.reduce(
+    (first, one) => (endOf(one) < endOf(first) ? one : first),
+    own,
+  );
+  return { options, own, top: chain.at(-1) ?? own, trusted, firstToExpire };
+}
+
+/** Returns when a certificate expires, in ms since the epoch. */
+export function endOf({ validTo }: X509Certificate): number {
+  return Date.parse(validTo);
+}
+
+/** Returns the certificates in a file, the last one to expire first: a renewed CA counts instead of its old certificate. */
+function certificatesIn(text: string): readonly X509Certificate[] {
+  const certificates = (text.match(CERTIFICATE) ?? []).map((pem) => new X509Certificate(pem));
+  return certificates.sort((a, b) => endOf(b) - endOf(a));
+}
+
+/** Returns a certificate, followed by its issuers among `known`. */
+function chainOf(
+  first: X509Certificate,
+  known: readonly X509Certificate[],
+): readonly X509Certificate[] {
+  if (isIssuedBy(first, first)) return [first];
+  const issuer = known.find((one) => isIssuedBy(first, one));
+  const others = known.filter((one) => one !== issuer);
+  return issuer === undefined ? [first] : [first, ...chainOf(issuer, others)];
+}
+
+function isIssuedBy(certificate: X509Certificate, issuer: X509Certificate): boolean {
+  return certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey);
+}
+
+/** etcd reads a revocation list as DER. Node.js reads PEM, and only the first list of each text. */
+function revocationListsIn(crl: string): string[] {
+  if (crl.includes("-----BEGIN")) return crl.match(REVOCATION_LIST) ?? [crl];
+  const base64 = Buffer.from(crl, "latin1").toString("base64");
+  return [
+    `-----BEGIN X509 CRL-----\n${base64.replace(/.{64}/g, "$&\n")}\n-----END X509 CRL-----\n`,
+  ];
+}

@@ -1,0 +1,55 @@
+// What the handshakes of a port share with the trial handshake that checks new files.
+import {
+  checkServerIdentity,
+  createSecureContext,
+  type PeerCertificate,
+  type SecureContextOptions,
+  type Server,
+} from "node:tls";
+
+/**
+ * Sets the certificates for the new connections of a server.
+ *
+ * `setSecureContext` ignores `allowPartialTrustChain`, and a server has no public way to take a finished context. So this
+ * function replaces the private one. If Node.js renames it, the server only stops trusting intermediate CAs.
+ */
+export function setCertificates(server: Server, options: SecureContextOptions): void {
+  server.setSecureContext(options);
+  if (options.allowPartialTrustChain !== true) return;
+  const ofServers = { honorCipherOrder: true, sessionIdContext: "holdfast" };
+  Reflect.set(server, "_sharedCreds", createSecureContext({ ...ofServers, ...options }));
+}
+
+/** What the errors of OpenSSL mean for an operator. The logs show all others as they are. */
+export const REASONS: Readonly<Record<string, string>> = {
+  ERR_SSL_HTTP_REQUEST: "the other side does not use TLS",
+  ERR_SSL_WRONG_VERSION_NUMBER: "the other side does not use TLS",
+  ERR_SSL_PACKET_LENGTH_TOO_LONG: "the other side does not use TLS",
+  ERR_SSL_UNSUPPORTED_PROTOCOL: "the other side only supports versions of TLS below 1.2",
+  ERR_SSL_TLSV1_ALERT_UNKNOWN_CA: "the other side does not trust the certificate of this node",
+  ERR_SSL_SSLV3_ALERT_BAD_CERTIFICATE: "the other side rejects the certificate of this node",
+  ERR_TLS_HANDSHAKE_TIMEOUT: "the handshake took too long",
+  UNABLE_TO_GET_ISSUER_CERT: "a certificate of a CA that is not trusted",
+  UNABLE_TO_GET_ISSUER_CERT_LOCALLY: "a certificate of a CA that is not trusted",
+  UNABLE_TO_VERIFY_LEAF_SIGNATURE: "a certificate of a CA that is not trusted",
+  SELF_SIGNED_CERT_IN_CHAIN: "a certificate of a CA that is not trusted",
+  DEPTH_ZERO_SELF_SIGNED_CERT: "a certificate that no CA has signed",
+  CERT_HAS_EXPIRED: "an expired certificate",
+  CERT_NOT_YET_VALID: "a certificate that is not valid yet",
+  INVALID_PURPOSE: "a certificate without the usage clientAuth",
+  CERT_REVOKED: "a revoked certificate",
+  CRL_HAS_EXPIRED: "the revocation list has expired; replace the file",
+  UNABLE_TO_GET_CRL: "the revocation list of the certificate's CA is missing",
+};
+
+/** Whether a certificate has one of the names, as CommonName or host name. */
+export function hasAllowedName(
+  certificate: PeerCertificate,
+  allowedNames: readonly string[] | undefined,
+): boolean {
+  if (allowedNames === undefined) return true;
+  const commonNames = [certificate.subject.CN].flat();
+  return allowedNames.some(
+    (name) => commonNames.includes(name) || checkServerIdentity(name, certificate) === undefined,
+  );
+}
