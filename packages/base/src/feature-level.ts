@@ -30,8 +30,10 @@ export const EARLY_COMMIT_LEVEL: FeatureLevel = 10;
 export const EVENTS_LEVEL: FeatureLevel = 11;
 /** State format 6, in which the row of a key lists its earlier versions. */
 export const EARLIER_VERSIONS_LEVEL: FeatureLevel = 12;
+/** Command format 13, which binds a session to its user and can raise the revision. */
+export const OWNERS_LEVEL: FeatureLevel = 13;
 /** The highest level that this build reads. */
-export const NEWEST_LEVEL: FeatureLevel = 12;
+export const NEWEST_LEVEL: FeatureLevel = 13;
 
 /** Tells an operator that a build is too old for the formats of its cluster. */
 export function newerBuildMessage(reads: FeatureLevel, written: FeatureLevel): string {

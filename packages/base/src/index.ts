@@ -35,6 +35,7 @@ export {
   NEWEST_LEVEL,
   newerBuildMessage,
   OLDEST_LEVEL,
+  OWNERS_LEVEL,
   ROW_CHECKSUMS_LEVEL,
 } from "./feature-level.ts";
 export {

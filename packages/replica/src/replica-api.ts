@@ -59,6 +59,8 @@ export interface SessionBatch {
   readonly session: Uint8Array;
   readonly firstSequence: number;
   readonly count: number;
+  /** See `CommandBatch.user`. */
+  readonly user?: UserName | undefined;
 }
 
 /** The revisions of the state that a read sees. */

@@ -141,7 +141,7 @@ export function createFixture() {
         if (reason !== undefined) return { kind: "failed", revision: 1, failure: { reason } };
         return { kind: "put", revision: 2, prevKv: undefined };
       });
-      proposer.applied({ ...header, index: 0, results });
+      proposer.applied({ ...header, index: 0, results, user: decodeBatch(bytes).user });
     }
     await time.runDeferred();
   };

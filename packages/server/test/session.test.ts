@@ -1,5 +1,7 @@
 import type { Client } from "@grpc/grpc-js";
 import { status } from "@grpc/grpc-js";
+import { SeededRandom } from "@holdfast/base";
+import { encodeBatch, newNodeSessionId } from "@holdfast/state-machine";
 import { beforeEach, describe, expect, test } from "vitest";
 import type { ClientEdge } from "../src/client-edge.ts";
 import { openEdge } from "./open-edge.ts";
@@ -40,6 +42,28 @@ describe("a session", () => {
       request_bytes_max: 1_572_864,
       endpoints: ["127.0.0.1:2379"],
     });
+  });
+
+  test("of a node is refused to clients", async () => {
+    const stream = new SessionCall(client);
+
+    stream.send({ start: { protocol: 1, session_id: newNodeSessionId(new SeededRandom(1)) } });
+
+    expect((await stream.next()).failure?.message).toContain("reserved for nodes");
+  });
+
+  test("refuses a batch in which the client names a user", async () => {
+    const stream = await inSession(client);
+    const batch = {
+      session: SESSION,
+      firstSequence: 2,
+      ackedBelow: 2,
+      operations: [put("a", "1")],
+    };
+
+    stream.send({ request: { commands: encodeBatch({ ...batch, user: "root" }) } });
+
+    expect((await stream.next()).failure?.message).toBe("only a node may name the user");
   });
 
   test("returns a result that it encodes in slices, also if the client has ended the stream", async () => {

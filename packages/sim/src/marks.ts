@@ -46,6 +46,7 @@ export const SITUATIONS = [
   "watch read events from disk",
   "watch needed compacted events",
   "user refused",
+  "foreign session refused",
   "watch of a user refused",
   "history compacted",
   "history checked completely",

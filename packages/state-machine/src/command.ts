@@ -13,6 +13,7 @@ export type Operation = { readonly user?: UserName | undefined } & (
   | DeleteRangeOperation
   | TxnOperation
   | CompactOperation
+  | RaiseRevisionOperation
   | SessionOpenOperation
   | SessionExpireOperation
   | LeaseOperation
@@ -86,6 +87,12 @@ export interface CompactOperation {
   readonly revision: Revision;
 }
 
+/** Sets the store's revision to `revision`, unless it is higher already. The skipped revisions have no changes. */
+export interface RaiseRevisionOperation {
+  readonly kind: "raise-revision";
+  readonly revision: Revision;
+}
+
 /**
  * Creates the session of its batch, which has no other operation. It does nothing if the session
  * exists, and fails if the session may have ended (decision 18).
@@ -99,10 +106,18 @@ export interface SessionOpenOperation {
   readonly appliedIndex?: LogIndex | undefined;
 }
 
-/** Ends idle sessions. A session stays if it has a batch after entry `idleSince`. */
+/** Ends sessions that are idle, or that their clients have closed. */
 export interface SessionExpireOperation {
   readonly kind: "session-expire";
-  readonly sessions: readonly { readonly session: Uint8Array; readonly idleSince: number }[];
+  readonly sessions: readonly SessionEnd[];
+}
+
+export interface SessionEnd {
+  readonly session: Uint8Array;
+  /** The session stays if it has a batch after this entry. */
+  readonly idleSince: LogIndex;
+  /** The user of the client that has closed the session. The session stays if it belongs to another user. */
+  readonly closedBy?: UserName | undefined;
 }
 
 /** Operations on leases (decision 13). A lease id is any 64-bit number except 0n. */
@@ -209,6 +224,11 @@ export interface CommandBatch {
   /** The client has received all results below this sequence number, so they can be deleted. */
   readonly ackedBelow: number;
   readonly operations: readonly Operation[];
+  /**
+   * The user of the client that has sent the batch. Missing if the client has no user, and in a node's own session,
+   * whose operations come from many users.
+   */
+  readonly user?: UserName | undefined;
 }
 
 /** Why an operation is not permitted, or a change of users and roles is invalid. */
@@ -244,6 +264,8 @@ type StateFailure =
   | "future-revision"
   /** The batch's session does not exist or has ended. */
   | "session-expired"
+  /** The batch's session belongs to another user, or to a node. */
+  | "foreign-session"
   /** The limit of sessions is reached. */
   | "too-many-sessions"
   /** The sequence number is below `ackedBelow`, so the session no longer knows whether it was applied. */

@@ -45,6 +45,7 @@ export type {
   PutOperation,
   RangeOperation,
   RoleName,
+  SessionEnd,
   SessionExpireOperation,
   TxnBranchOperation,
   TxnOperation,
@@ -97,6 +98,7 @@ export {
   rowLayout,
 } from "./rows/row-layout.ts";
 export { resultBytes, storedResult } from "./sessions/entry-results.ts";
+export { isNodeSession, newNodeSessionId } from "./sessions/node-session-id.ts";
 export { SESSIONS_MAX } from "./sessions/session-table.ts";
 export { StateMachine } from "./state-machine.ts";
 export type { StateMachineOptions } from "./state-machine-options.ts";
@@ -108,6 +110,7 @@ export {
   LEASE_TTL_SECONDS_MAX,
   type OperationLimits,
   operationBytes,
+  RAISED_REVISION_MAX,
   REQUEST_PARTS_MAX,
   REVISION_DELETIONS_MAX,
   SESSION_WINDOW,

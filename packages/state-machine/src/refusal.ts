@@ -109,6 +109,10 @@ const FAILURES: Readonly<Record<ApplyFailure["reason"], readonly [RefusalCode, s
   compacted: ["OUT_OF_RANGE", COMPACTED_TEXT],
   "future-revision": ["OUT_OF_RANGE", FUTURE_TEXT],
   "session-expired": ["FAILED_PRECONDITION", "holdfast: the session does not exist"],
+  "foreign-session": [
+    "PERMISSION_DENIED",
+    "holdfast: the session belongs to another user: open a new session",
+  ],
   "too-many-sessions": ["RESOURCE_EXHAUSTED", "holdfast: too many sessions are open"],
   "sequence-forgotten": [
     "ABORTED",

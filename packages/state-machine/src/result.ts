@@ -11,6 +11,7 @@ export type OperationResult =
   | DeleteRangeResult
   | TxnResult
   | { readonly kind: "compact"; readonly revision: Revision }
+  | { readonly kind: "raise-revision"; readonly revision: Revision }
   | { readonly kind: "session-open"; readonly revision: Revision }
   | { readonly kind: "session-expire"; readonly revision: Revision }
   | LeaseResult

@@ -102,7 +102,7 @@ export class StateMachine {
     this.#alarms = new AlarmTable(this.#rows, this.layout);
     this.#auth = new AuthTable(this.#rows, this.layout, this.#leases);
     this.#revision = this.#revisionWriter();
-    this.#sessions = new SessionTable(this.#rows, this.layout);
+    this.#sessions = new SessionTable(this.#rows, this.layout, this.#auth);
     this.#collection = new GarbageCollection(this.#rows, this.layout);
   }
 
@@ -210,7 +210,7 @@ export class StateMachine {
     this.#auth = new AuthTable(this.#rows, this.layout, this.#leases);
     yield* this.#auth.load();
     this.#revision = this.#revisionWriter();
-    this.#sessions = new SessionTable(this.#rows, this.layout);
+    this.#sessions = new SessionTable(this.#rows, this.layout, this.#auth);
     yield* this.#sessions.load(this.#meta.sessionsEndedUpTo);
     this.#collection = new GarbageCollection(this.#rows, this.layout);
     yield* this.#collection.load();
@@ -307,6 +307,10 @@ export class StateMachine {
     if (commands === undefined) return [this.#failed({ reason: "malformed" })];
     if (entry.payload !== undefined) {
       this.#level = Math.max(this.#level, levelOfBatch(entry.payload));
+    }
+    const { session, user, operations } = commands.batch;
+    if (this.#sessions.isForeign(session, user)) {
+      return operations.map(() => this.#failed({ reason: "foreign-session" }));
     }
     return yield* this.#applyBatch(commands, entry.index);
   }
@@ -436,6 +440,9 @@ export class StateMachine {
         return yield* applyTxn(operation, this.#revision, this.#compacted.revision);
       case "compact":
         return this.#compacted.apply(operation, this.#revision.revision);
+      case "raise-revision":
+        this.#revision.raiseTo(operation.revision);
+        return { kind: "raise-revision", revision: this.#revision.revision };
       case "alarm":
         return this.#alarm(operation);
       case "auth": {

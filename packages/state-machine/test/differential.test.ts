@@ -146,7 +146,11 @@ class Pair {
     this.#readEverything();
     expect(this.store.machine.collected).toBe(this.naive.compacted);
     expectSame(rowsWithoutInlineValues(this.store), rowsWithoutInlineValues(this.other));
-    expect(this.withoutLists.rowsOf("history")).toHaveLength(this.naive.versionsLeft());
+    // The format of this operation shows each machine that all members can read lists.
+    const sent = this.#sent.flatMap(({ operations }) => operations);
+    if (!sent.some(({ kind }) => kind === "raise-revision")) {
+      expect(this.withoutLists.rowsOf("history")).toHaveLength(this.naive.versionsLeft());
+    }
     expectSame(this.store.rowsOf("block"), this.withoutLists.rowsOf("block"));
     expect(this.store.rowsOf("history").length).toBeLessThanOrEqual(this.naive.versionsLeft());
     this.store = this.store.restarted(this.#limits);
@@ -342,6 +346,34 @@ test("the results are also the same with operations on many keys and a low limit
       },
     ),
     { numRuns: 100, seed },
+  );
+}, 120_000);
+
+test("the results are also the same if revisions are skipped", () => {
+  const next = { kind: "batch", session: 1, shift: 0, acknowledges: 0 } as const;
+  const steps = fc.tuple(randomActions, txns, fc.integer({ min: -1, max: 6 }), txns);
+  fc.assert(
+    fc.property(
+      fc.array(steps, { minLength: 1, maxLength: 8 }),
+      partLimits,
+      (list, partDeletions) => {
+        // A cluster that can raise its revision always lists versions.
+        const lists = { earlierBytesMax: 8, upgradeAt: 0 };
+        const pair = new Pair({
+          inlineBytesMax: 0,
+          revisionDeletionsMax: 100,
+          partDeletions,
+          lists,
+        });
+        for (const [action, before, by, after] of list) {
+          const raise = { kind: "raise-revision", revision: pair.naive.revision + by } as const;
+          pair.perform({ ...next, operations: [before, raise, after] });
+          pair.perform(action);
+        }
+        pair.compareEverything();
+      },
+    ),
+    { numRuns: RUNS, seed },
   );
 }, 120_000);
 

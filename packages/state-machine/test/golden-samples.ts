@@ -93,6 +93,16 @@ export const BATCHES: Readonly<Record<string, CommandBatch>> = {
     { kind: "compact", revision: 3 },
   ]),
   users: batch(4, 3, [{ ...put("k", "v"), user: "ali\u00c3\u00a7e" }, ...USERS_AND_ROLES]),
+  owners: {
+    ...batch(4, 3, [
+      { kind: "raise-revision", revision: 2 ** 50 },
+      {
+        kind: "session-expire",
+        sessions: [{ session: sessionId(9), idleSince: 7, closedBy: "b" }],
+      },
+    ]),
+    user: "a",
+  },
 };
 
 export const QUERIES: Readonly<Record<string, readonly RangeQuery[]>> = {
@@ -181,6 +191,10 @@ export const RESULTS: Readonly<Record<string, readonly OperationResult[]>> = {
   compact: [
     { kind: "compact", revision: 5_000_000_000 },
     { kind: "put", revision: 2, prevKv: undefined },
+  ],
+  owners: [
+    { kind: "raise-revision", revision: 2 ** 50 },
+    { kind: "failed", revision: 4, failure: { reason: "foreign-session" } },
   ],
   "too-many-deletions": [
     { kind: "failed", revision: 5_000_000_000, failure: { reason: "too-many-deletions" } },

@@ -136,6 +136,10 @@ export class NaiveStore {
     const refused = refusedByAlarm(this.alarms, operation);
     if (refused !== undefined) return this.#failed({ reason: refused });
     if (operation.kind === "compact") return this.#compact(operation.revision);
+    if (operation.kind === "raise-revision") {
+      this.revision = Math.max(this.revision, operation.revision);
+      return { kind: "raise-revision", revision: this.revision } as const;
+    }
     if (isOfLeases(operation)) return applyToLeases(this, operation);
     const trial = new Trial(this);
     const result = trial.run(operation);

@@ -85,13 +85,16 @@ export class TestStore {
       readonly session?: Uint8Array;
       readonly firstSequence?: number;
       readonly ackedBelow?: number;
+      readonly user?: string | undefined;
     } = {},
   ): readonly OperationResult[] {
     const firstSequence = given.firstSequence ?? this.#sequence;
     if (given.firstSequence === undefined) this.#sequence += operations.length;
     const ackedBelow = given.ackedBelow ?? 0;
     const session = given.session ?? this.session;
-    return this.applyBytes(encodeBatch({ session, firstSequence, ackedBelow, operations }));
+    return this.applyBytes(
+      encodeBatch({ session, firstSequence, ackedBelow, operations, user: given.user }),
+    );
   }
 
   /** Applies one operation of the session. */

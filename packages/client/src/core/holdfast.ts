@@ -47,6 +47,7 @@ import {
   toPointQuery,
   toPut,
   toQuery,
+  toRaiseRevision,
   toTxn,
 } from "./transaction.ts";
 import { Watch, type WatchOptions, type WatchPorts } from "./watch/watch.ts";
@@ -176,6 +177,18 @@ export class Holdfast implements AsyncDisposable {
    */
   async compact(revision: number, options: CallOptions = {}): Promise<CompactAnswer> {
     return this.#write(toCompact(revision), options, compactAnswer);
+  }
+
+  /**
+   * Raises the store's revision to `revision`, unless it is higher already, and returns the store's revision. The
+   * skipped revisions have no changes. This is for tools that move data in from another store; it cannot be undone.
+   *
+   * @throws RequestError `PERMISSION_DENIED` without the role `root`; `INVALID_ARGUMENT` above 8 × 10^15.
+   */
+  async raiseRevision(revision: number, options: CallOptions = {}): Promise<number> {
+    const raised = await this.#write(toRaiseRevision(revision), options, same);
+    if (raised.kind !== "raise-revision") throw resultError(raised, "raise-revision");
+    return raised.revision;
   }
 
   /**

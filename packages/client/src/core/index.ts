@@ -9,11 +9,13 @@ export { Holdfast } from "./holdfast.ts";
 export { RequestError } from "./request-error.ts";
 export { SessionClient } from "./session-client.ts";
 export type {
+  RequestFrame,
   SessionFrame,
   SessionReply,
   SessionStream,
   SessionStreamHandlers,
   SessionTransport,
+  StartFrame,
 } from "./session-transport.ts";
 export type { TxnRequestOperation } from "./transaction.ts";
 export type { Change } from "./watch/watch.ts";

@@ -367,6 +367,12 @@ export class RequestDispatcher {
 
   #batchRefused(batch: WriteBatch, reply: FailureReply): void {
     batch.awaitsReply = false;
+    if (reply.code === "PERMISSION_DENIED") {
+      // The client's token or certificate now names another user, who needs a session of its own.
+      if (batch.isOpening || !batch.isUncertain) this.#writes.split(batch);
+      this.#sessionExpired();
+      return;
+    }
     const mayConcernOneOperation = !reply.retryable || reply.code === "CLUSTER_VERSION";
     if (
       mayConcernOneOperation &&

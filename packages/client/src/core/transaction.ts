@@ -4,9 +4,11 @@ import {
   type Compare,
   type CompareResult,
   type DeleteRangeOperation,
+  type Operation,
   type PointQuery,
   type PutOperation,
   pointQuery,
+  RAISED_REVISION_MAX,
   type RangeQuery,
   type TxnBranchOperation,
   type TxnOperation,
@@ -106,6 +108,16 @@ export function toPut(key: BytesLike, value: BytesLike, settings: PutSettings): 
 /** @throws RequestError `INVALID_ARGUMENT` */
 export function toDelete(keys: KeySelector, previous: boolean): DeleteRangeOperation {
   return { kind: "delete-range", ...toKeyRange(keys), prevKv: previous };
+}
+
+/** @throws RequestError `INVALID_ARGUMENT` */
+export function toRaiseRevision(revision: number): Operation {
+  if (Number.isInteger(revision) && revision >= 0 && revision <= RAISED_REVISION_MAX) {
+    return { kind: "raise-revision", revision };
+  }
+  throw invalidArgument(
+    `the revision must be a whole number from 0 to ${RAISED_REVISION_MAX}, got ${revision}`,
+  );
 }
 
 /** @throws RequestError `INVALID_ARGUMENT` */

@@ -5,6 +5,7 @@ import {
   type OperationResult,
   type PreparedBatch,
   type StateMachine,
+  type UserName,
 } from "@holdfast/state-machine";
 import type { StateStore } from "@holdfast/storage";
 import type { LogReader } from "../consensus/log-reader.ts";
@@ -140,19 +141,21 @@ export class Applier {
         : undefined;
     const applied = { index, term, payload, prepared, clusterVersion };
     const result = runSteps(machine.apply(applied), rows, this.#slices);
-    if (result instanceof Promise) return result.then((results) => this.#finish(entry, results));
-    this.#finish(entry, result);
+    const user = prepared?.batch.user;
+    if (result instanceof Promise)
+      return result.then((results) => this.#finish(entry, results, user));
+    this.#finish(entry, result, user);
     return undefined;
   }
 
-  #finish(entry: Entry, results: readonly OperationResult[]): void {
+  #finish(entry: Entry, results: readonly OperationResult[], user: UserName | undefined): void {
     const { store, proposer } = this.#parts;
     store.markCommitPoint(entry.index);
     this.#applied = entry.index;
     const header = entry.kind === "commands" ? decodeBatchHeader(entry.payload) : undefined;
     if (header === undefined) return;
     const { session, firstSequence } = header;
-    proposer.applied({ index: entry.index, session, firstSequence, results });
+    proposer.applied({ index: entry.index, session, firstSequence, results, user });
   }
 }
 

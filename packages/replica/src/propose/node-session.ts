@@ -8,12 +8,12 @@ import {
   type Millis,
   type Random,
   RenewedSet,
-  randomBytes,
   toByteString,
 } from "@holdfast/base";
 import {
   encodeBatch,
   levelOfOperation,
+  newNodeSessionId,
   type Operation,
   type OperationResult,
   operationBytes,
@@ -368,7 +368,7 @@ export class NodeSession {
 }
 
 function newSession(random: Random): Session {
-  const id = randomBytes(random, 16);
+  const id = newNodeSessionId(random);
   const key = toByteString(id);
   return { id, key, state: "new", nextSequence: OPENING_SEQUENCE, inFlight: new Set() };
 }

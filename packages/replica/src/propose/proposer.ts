@@ -11,7 +11,7 @@ import {
   toByteString,
 } from "@holdfast/base";
 import type { Outcome } from "@holdfast/raft";
-import { levelOfBatch, type OperationResult } from "@holdfast/state-machine";
+import { levelOfBatch, type OperationResult, type UserName } from "@holdfast/state-machine";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { DiskSpaceWatch } from "../disk-space/disk-space-watch.ts";
 import type { MemberLevels } from "../levels/member-levels.ts";
@@ -50,6 +50,8 @@ export interface PendingBatch {
   readonly session: ByteString;
   readonly firstSequence: number;
   readonly count: number;
+  /** See `CommandBatch.user`. */
+  readonly user?: UserName | undefined;
   readonly bytes: Uint8Array;
   /** The latest deadline of its callers. */
   readonly deadline: Millis;
@@ -74,6 +76,8 @@ export interface AppliedBatch {
   readonly session: Uint8Array;
   readonly firstSequence: number;
   readonly results: readonly OperationResult[];
+  /** See `CommandBatch.user`. */
+  readonly user?: UserName | undefined;
 }
 
 /** Identifies a batch: the session, and the sequence number of its first operation. */
@@ -84,6 +88,7 @@ interface BatchHeader {
 
 const RETRY_DOUBLINGS_MAX = 4;
 const LEADER_OVERLOADED = "the leader has too many uncommitted entries";
+const SEQUENCE_IN_USE = "a batch of another user with the same session and sequence is under way";
 const ALL_DISKS_FULL =
   "the disks of the leader and of all voters that could replace it are nearly full: free disk space there";
 
@@ -136,7 +141,7 @@ export class Proposer {
   submit(batch: SessionBatch, call: ReplicaCall): Promise<readonly OperationResult[]> {
     const refusal = this.#refusal(batch, call);
     if (refusal !== undefined) return Promise.reject(refusal);
-    const { bytes, session, firstSequence, count } = batch;
+    const { bytes, session, firstSequence, count, user } = batch;
     return new Promise((resolve, reject) => {
       const abort = (): void => {
         reject(new CallAbortedError("the batch was cancelled", "unknown"));
@@ -147,6 +152,7 @@ export class Proposer {
         session: toByteString(session),
         firstSequence,
         count,
+        user,
         bytes,
         deadline: call.deadline,
         timesSent: 0,
@@ -174,6 +180,8 @@ export class Proposer {
     const key = batchKey(batch.session, batch.firstSequence);
     const older = this.#pending.get(key);
     if (older !== undefined) {
+      // Only the state machine knows which of the two users owns the session.
+      if (older.user !== batch.user) return batch.fail(new OverloadedError(SEQUENCE_IN_USE));
       this.#remove(key, older);
       batch.timesSent = older.timesSent;
       batch.timesRefused = older.timesRefused;
@@ -190,10 +198,11 @@ export class Proposer {
   }
 
   /** Call this when this member has applied a batch of any session. */
-  applied({ index, session, firstSequence, results }: AppliedBatch): void {
+  applied({ index, session, firstSequence, results, user }: AppliedBatch): void {
     const key = batchKey(toByteString(session), firstSequence);
     const batch = this.#pending.get(key);
-    if (batch === undefined) return;
+    // The results of one user must not answer the batch of another.
+    if (batch === undefined || batch.user !== user) return;
     this.#remove(key, batch);
     batch.settle(results, this.#parts.phases.applied(index, batch.writtenBefore ?? 0));
   }

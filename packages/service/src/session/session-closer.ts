@@ -1,6 +1,7 @@
 import type { Cancel, Clock, Logger, Millis } from "@holdfast/base";
 import { HoldfastError, messageOf } from "@holdfast/base";
 import type { ReplicaApi } from "@holdfast/replica";
+import { NOBODY, type SessionEnd, type UserName } from "@holdfast/state-machine";
 
 export interface SessionCloserParts {
   readonly clock: Clock;
@@ -25,10 +26,10 @@ const ALWAYS_IDLE = Number.MAX_SAFE_INTEGER;
 export class SessionCloser {
   readonly #parts: SessionCloserParts;
   /** The sessions that were closed since the last round. */
-  #recent: Uint8Array[] = [];
+  #recent: SessionEnd[] = [];
   /** The sessions that were closed in the round before. The next round ends them. */
-  #due: Uint8Array[] = [];
-  #ending: Uint8Array[] = [];
+  #due: SessionEnd[] = [];
+  #ending: SessionEnd[] = [];
   #cancel: Cancel | undefined;
   #isEnding = false;
   #isStopped = false;
@@ -37,12 +38,12 @@ export class SessionCloser {
     this.#parts = parts;
   }
 
-  /** Call this when a client has closed its session. */
-  add(session: Uint8Array): void {
+  /** Call this when a client has closed its session. The state machine checks that the session is that of its user. */
+  add(session: Uint8Array, closedBy: UserName = NOBODY): void {
     const waiting = this.#recent.length + this.#due.length + this.#ending.length;
     if (this.#isStopped || waiting >= WAITING_MAX) return;
     // Copies the id, because the view would keep the whole message in memory.
-    this.#enqueue([Uint8Array.from(session)]);
+    this.#enqueue([{ session: Uint8Array.from(session), idleSince: ALWAYS_IDLE, closedBy }]);
   }
 
   /** Call this when the node stops. Ends as many waiting sessions as time allows. */
@@ -54,7 +55,7 @@ export class SessionCloser {
     if (!this.#isEnding) void this.#endAll();
   }
 
-  #enqueue(sessions: readonly Uint8Array[]): void {
+  #enqueue(sessions: readonly SessionEnd[]): void {
     this.#recent.push(...sessions);
     if (this.#cancel === undefined) this.#setTimer();
   }
@@ -79,12 +80,11 @@ export class SessionCloser {
     this.#isEnding = false;
   }
 
-  async #end(closed: readonly Uint8Array[]): Promise<void> {
+  async #end(closed: readonly SessionEnd[]): Promise<void> {
     const { clock, logger, replica } = this.#parts;
-    const sessions = closed.map((session) => ({ session, idleSince: ALWAYS_IDLE }));
     try {
       const deadline = clock.now() + PROPOSAL_MS;
-      await replica.propose({ kind: "session-expire", sessions }, { deadline });
+      await replica.propose({ kind: "session-expire", sessions: closed }, { deadline });
     } catch (failure) {
       const mayRetry = failure instanceof HoldfastError && failure.outcome === "not-applied";
       if (mayRetry && !this.#isStopped) return this.#enqueue(closed);

@@ -150,6 +150,7 @@ export const SESSION_LIMITS: SessionLimits = Object.freeze({
 export type SessionRefusalCode =
   | "SESSION_PROTOCOL"
   | "SESSION_MISMATCH"
+  | "PERMISSION_DENIED"
   | "INVALID_REQUEST"
   | "TOO_MANY_QUERIES";
 

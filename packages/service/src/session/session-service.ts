@@ -48,7 +48,7 @@ export class SessionService {
     }
     const stream = new SessionStream(this.#ports, sink, {
       members: () => this.#members.members(),
-      closed: (session) => this.#closer.add(session),
+      closed: (session) => this.#closer.add(session, identity?.name),
       ended: (ended) => this.#remove(ended),
       identity,
       audit,

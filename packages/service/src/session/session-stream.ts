@@ -5,6 +5,7 @@ import {
   HoldfastError,
   type Logger,
   messageOf,
+  OWNERS_LEVEL,
   type Steps,
   toHex,
 } from "@holdfast/base";
@@ -24,9 +25,11 @@ import {
   decodeBatchHeader,
   decodePointQueries,
   decodeQueries,
+  describeFailure,
   encodeBatch,
   encodeRangeResultsSteps,
   encodeResults,
+  isNodeSession,
   needsNoUser,
   type Operation,
   type OperationLimits,
@@ -40,6 +43,7 @@ import {
   rangeSteps,
   SESSION_ID_BYTES,
   SESSION_WINDOW,
+  type UserName,
   validateBatch,
   validateQuery,
 } from "@holdfast/state-machine";
@@ -224,6 +228,8 @@ export class SessionStream {
     if (request.sessionId.length !== SESSION_ID_BYTES) {
       return `a session id has ${SESSION_ID_BYTES} bytes`;
     }
+    if (isNodeSession(request.sessionId))
+      return "this session id is reserved for nodes: use random bytes";
     return undefined;
   }
 
@@ -237,49 +243,60 @@ export class SessionStream {
       this.#checkQuorum();
       const count = batch.operations.length;
       const opens = firstSequence === OPENING_SEQUENCE;
-      const bytes = opens ? this.#fencedOpening(batch) : this.#withUser(batch, request.commands);
+      const user = this.#userOfBatches();
+      const bytes = opens
+        ? this.#fencedOpening(batch, user)
+        : this.#withUser(batch, user, request.commands);
       const audited = this.#owner.audit?.(batch.operations);
       const caller = this.#callerOf(request, request.commandTraces);
       const describeBatch = describerOf(batch, request.commands);
       const ended = (why: string | undefined): void =>
         this.#ports.meter?.ended(caller, "write", count, why, describeBatch);
       const { encode = encodeResults } = this.#ports;
-      this.#propose({ bytes, session: this.#session, firstSequence, count }, request, caller).then(
-        async (results) => {
-          const encoding = encode(results);
-          const encoded = encoding instanceof Promise ? await encoding : encoding;
-          if (this.#canReply()) this.#sink.results(firstSequence, encoded);
-          this.#settle(inFlight);
-          audited?.(results);
-          ended(undefined);
-        },
-        (failure: unknown) => {
-          this.#settleFailed(inFlight, part, failure);
-          audited?.([], failure);
-          ended(messageOf(failure));
-        },
-      );
+      const failed = (failure: unknown): void => {
+        this.#settleFailed(inFlight, part, failure);
+        audited?.([], failure);
+        ended(messageOf(failure));
+      };
+      const proposed = { bytes, session: this.#session, firstSequence, count, user };
+      this.#propose(proposed, request, caller).then(async (results) => {
+        const refusal = foreignSessionError(results);
+        if (refusal !== undefined) return failed(refusal);
+        const encoding = encode(results);
+        const encoded = encoding instanceof Promise ? await encoding : encoding;
+        if (this.#canReply()) this.#sink.results(firstSequence, encoded);
+        this.#settle(inFlight);
+        audited?.(results);
+        ended(undefined);
+      }, failed);
     } catch (failure) {
       this.#settleFailed(inFlight, part, failure);
     }
   }
 
+  /** The client's user, if it has one and all members can read the user of a batch. */
+  #userOfBatches(): UserName | undefined {
+    const { identity } = this.#owner;
+    if (identity === undefined) return undefined;
+    return this.#ports.replica.status().writableLevel < OWNERS_LEVEL ? undefined : identity.name;
+  }
+
   /** Adds the users of the operations. Without authentication, the bytes of most batches stay as they are. */
-  #withUser(batch: CommandBatch, bytes: Uint8Array): Uint8Array {
+  #withUser(batch: CommandBatch, user: UserName | undefined, bytes: Uint8Array): Uint8Array {
     const { identity } = this.#owner;
     if (identity === undefined && !batch.operations.some(needsNoUser)) return bytes;
     const operations = batch.operations.map((operation) => ({
       ...operation,
       user: userInLog(operation, identity, this.#ports.replica),
     }));
-    return encodeBatch({ ...batch, operations });
+    return encodeBatch({ ...batch, user, operations });
   }
 
   /** Adds the applied index if all members can read it, so that a late copy cannot reopen an ended session (decision 18). */
-  #fencedOpening(batch: CommandBatch): Uint8Array {
+  #fencedOpening(batch: CommandBatch, user: UserName | undefined): Uint8Array {
     const { applied, writableLevel } = this.#ports.replica.status();
     const appliedIndex = writableLevel < FENCES_LEVEL ? undefined : applied;
-    return encodeBatch({ ...batch, operations: [{ kind: "session-open", appliedIndex }] });
+    return encodeBatch({ ...batch, user, operations: [{ kind: "session-open", appliedIndex }] });
   }
 
   /** @throws {SessionRefusedError} if the batch may not be proposed on this stream. */
@@ -293,7 +310,7 @@ export class SessionStream {
         "the batch belongs to a different session than the stream",
       );
     }
-    if (batch.operations.some(({ user }) => user !== undefined)) {
+    if (batch.user !== undefined || batch.operations.some(({ user }) => user !== undefined)) {
       throw new SessionRefusedError("INVALID_REQUEST", "only a node may name the user");
     }
     const refusal = validateBatch(batch, this.#ports.operationLimits);
@@ -446,6 +463,13 @@ export class SessionStream {
     if (full) this.#sink.pause();
     else this.#sink.resume();
   }
+}
+
+/** Refuses the batch as a whole, because such results say nothing about earlier copies of it. */
+function foreignSessionError(results: readonly OperationResult[]): SessionRefusedError | undefined {
+  const first = results[0];
+  if (first?.kind !== "failed" || first.failure.reason !== "foreign-session") return undefined;
+  return new SessionRefusedError("PERMISSION_DENIED", describeFailure(first.failure).message);
 }
 
 /** In whole ms, at least 1; 0 if unknown. */

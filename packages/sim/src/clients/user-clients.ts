@@ -11,6 +11,7 @@ import { CallLostError, type UnaryWire } from "../wire/unary-wire.ts";
 import type { WatchWire } from "../wire/watch-wire.ts";
 import { CallLoops, type CallLoopsParts } from "./call-loop.ts";
 import { connectClient } from "./connect.ts";
+import { withIntruder } from "./session-intruder.ts";
 
 export interface UserClientsParts extends CallLoopsParts {
   readonly wire: SessionWire;
@@ -90,7 +91,7 @@ export class UserClients {
 
   #connect(user: string): Holdfast {
     const { wire, watchWire } = this.#parts;
-    const wires = { wire: wire.as(user), watchWire: watchWire.as(user) };
+    const wires = { wire: withIntruder(wire, user, this.#parts), watchWire: watchWire.as(user) };
     return connectClient({ ...this.#parts, ...wires, time: this.#time }, CALL_MS);
   }
 

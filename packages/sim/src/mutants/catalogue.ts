@@ -497,6 +497,16 @@ export const MUTANTS: readonly Mutant[] = [
     focus: { nodes: 3, hasLeaderZone: true },
   },
   {
+    name: "a-session-serves-every-user",
+    from: "decision 41",
+    file: "state-machine/dist/sessions/session-table.js",
+    code: "return owner !== NOBODY && owner !== user;",
+    instead: "return false;",
+    seenBy: ["I30"],
+    seeds: 60,
+    focus: USERS,
+  },
+  {
     name: "users-are-not-loaded",
     from: "decision 41",
     file: "state-machine/dist/state-machine.js",

@@ -120,6 +120,7 @@ export function alarmFailure(
       return refusal(alarms, mayPut(operation));
     case "delete-range":
     case "compact":
+    case "raise-revision":
     case "lease-revoke":
       return refusal(alarms, false);
     case "session-open":

@@ -146,6 +146,11 @@ export class RevisionWriter implements RowSource {
     this.#remove(key, undefined, lease);
   }
 
+  /** Skips the revisions up to `revision`. The running operation must change nothing else. */
+  raiseTo(revision: Revision): void {
+    this.#lastRevision = Math.max(this.#lastRevision, revision);
+  }
+
   /** Ends the running operation and its revision. Returns true if a block was filled. */
   endOperation(): boolean {
     this.#lastRevision = this.revision;

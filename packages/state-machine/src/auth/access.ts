@@ -100,6 +100,7 @@ function addOperation(operation: Operation | TxnBranchOperation, access: Access)
     case "auth":
     case "alarm":
     case "compact":
+    case "raise-revision":
     case "session-expire":
     case "lease-checkpoint":
       access.isRootOnly = true;

@@ -1,7 +1,8 @@
 import { below, SeededRandom } from "@holdfast/base";
 import { describe, expect, test } from "vitest";
-import { bytes, del, put, range, TestStore, txn } from "../../test/test-store.ts";
+import { bytes, del, put, range, sessionId, TestStore, txn } from "../../test/test-store.ts";
 import type { AuthChange, Operation, Permission, PermissionType, PutOperation } from "../index.ts";
+import { newNodeSessionId } from "../sessions/node-session-id.ts";
 
 const PASSWORD = bytes("hash");
 const SECRET = bytes("secret");
@@ -101,6 +102,12 @@ describe("while authentication is on", () => {
       "permission-denied",
     ],
     ["a nested put", txn([], [txn([], [put("z")])]), "permission-denied", "permission-denied"],
+    [
+      "a higher revision",
+      { kind: "raise-revision", revision: 9 },
+      "permission-denied",
+      "permission-denied",
+    ],
     ["a compaction", { kind: "compact", revision: 1 }, "permission-denied", "permission-denied"],
   ])("%s needs the permission", (_, operation, writer, reader) => {
     expect(outcome(secured(["write", "a", "c"]), alice(operation))).toBe(writer);
@@ -254,4 +261,79 @@ test("each change of users is published, also after a snapshot has replaced the 
   store.rows.drive(store.machine.open());
   expect(added("b")).toBe(2);
   expect(added("b")).toBe(2);
+});
+
+describe("the owner of a session", () => {
+  const session = sessionId(2);
+  const FOREIGN = [{ kind: "failed", failure: { reason: "foreign-session" } }];
+
+  function openedBy(user: string | undefined, id = session): TestStore {
+    const store = secured(["readwrite", "a", "z"]);
+    store.send([{ kind: "session-open" }], { session: id, firstSequence: 1, user });
+    return store;
+  }
+
+  function write(store: TestStore, user: string | undefined, firstSequence: number) {
+    const given = { session, firstSequence, ackedBelow: firstSequence, user };
+    return store.send([{ ...put("a"), user }], given);
+  }
+
+  test.each(["root", undefined])(
+    "keeps its results from the user %s, also after a restart",
+    (other) => {
+      const before = openedBy("alice");
+      expect(write(before, other, 2)).toMatchObject(FOREIGN);
+      const results = write(before, "alice", 2);
+      const store = before.restarted();
+
+      expect(write(store, other, 2)).toMatchObject(FOREIGN);
+      expect(write(store, other, 3)).toMatchObject(FOREIGN);
+
+      expect(write(store, "alice", 2)).toEqual(results);
+      expect(write(store, "alice", 3)).toMatchObject([{ kind: "put", revision: 4 }]);
+    },
+  );
+
+  test("is the first user of a session that was opened without one", () => {
+    const store = openedBy(undefined);
+
+    expect(write(store, "alice", 2)).toMatchObject([{ kind: "put" }]);
+    expect(write(store, "root", 2)).toMatchObject(FOREIGN);
+  });
+
+  test("continues without a user while authentication is off, and stays the owner", () => {
+    const store = openedBy("alice");
+
+    store.do(as("root", { kind: "auth", change: { action: "disable" } }));
+    expect(write(store, undefined, 2)).toMatchObject([{ kind: "put" }]);
+    store.do({ kind: "auth", change: { action: "enable", secret: SECRET } });
+
+    expect(write(store, "root", 2)).toMatchObject(FOREIGN);
+  });
+
+  test("is never a client if a node has opened the session", () => {
+    const id = newNodeSessionId(new SeededRandom(1));
+    const store = openedBy(undefined, id);
+    const given = { session: id, firstSequence: 2 };
+
+    expect(store.send([alice(put("a"))], { ...given, user: "alice" })).toMatchObject(FOREIGN);
+    expect(store.send([alice(put("a")), as("root", put("b"))], given)).toMatchObject([
+      { kind: "put" },
+      { kind: "put" },
+    ]);
+  });
+
+  test.each([
+    { closedBy: "root", ended: 0 },
+    { closedBy: "", ended: 0 },
+    { closedBy: "alice", ended: 1 },
+    { closedBy: undefined, ended: 1 },
+  ])("loses $ended sessions by an end with the user $closedBy", ({ closedBy, ended }) => {
+    const store = openedBy("alice");
+    const before = store.machine.sessionCount;
+
+    store.do({ kind: "session-expire", sessions: [{ session, idleSince: 100, closedBy }] });
+
+    expect(before - store.machine.sessionCount).toBe(ended);
+  });
 });

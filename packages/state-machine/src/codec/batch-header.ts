@@ -1,4 +1,4 @@
-import { isKnownVersion } from "./message-codec.ts";
+import { isKnownVersion, OWNER_FORMAT_VERSION } from "./message-codec.ts";
 
 export const SESSION_ID_BYTES = 16;
 
@@ -9,6 +9,8 @@ export interface BatchHeader {
 }
 
 const ARRAY_OF_4 = 0x94;
+/** A batch with a user. */
+const ARRAY_OF_5 = 0x95;
 const BIN_8 = 0xc4;
 /** The codes for 8, 16, 32 and 64 bits are consecutive, first unsigned, then signed. */
 const UINT_8 = 0xcc;
@@ -24,7 +26,7 @@ const SEQUENCE_AT: number = SESSION_AT + SESSION_ID_BYTES;
 export function decodeBatchHeader(bytes: Uint8Array): BatchHeader | undefined {
   const begins =
     isKnownVersion(bytes[0]) &&
-    bytes[1] === ARRAY_OF_4 &&
+    (bytes[1] === ARRAY_OF_4 || (bytes[1] === ARRAY_OF_5 && bytes[0] === OWNER_FORMAT_VERSION)) &&
     bytes[2] === BIN_8 &&
     bytes[3] === SESSION_ID_BYTES;
   const firstSequence = begins ? unsignedAt(bytes, SEQUENCE_AT) : undefined;

@@ -13,13 +13,16 @@ import type {
   DeleteRangeOperation,
   Operation,
   PutOperation,
+  RaiseRevisionOperation,
+  SessionEnd,
   SessionExpireOperation,
   SessionOpenOperation,
   TxnBranchOperation,
   TxnOperation,
+  UserName,
 } from "../command.ts";
 import { isPlainPut } from "../command.ts";
-import { operationBytes } from "../validate/operation-limits.ts";
+import { operationBytes, RAISED_REVISION_MAX } from "../validate/operation-limits.ts";
 import { alarmFields, readAlarmOperation } from "./alarm-codec.ts";
 import { authFields, readAuthOperation } from "./auth-codec.ts";
 import { decodeBatchHeader } from "./batch-header.ts";
@@ -33,6 +36,7 @@ import {
   LEASE_FORMAT_VERSION,
   MalformedCommandError,
   type MessageField,
+  OWNER_FORMAT_VERSION,
   SESSION_FENCE_FORMAT_VERSION,
   wholeBigint,
   wholeNumber,
@@ -61,6 +65,7 @@ const SESSION_OPEN = 4;
 const SESSION_EXPIRE = 5;
 const COMPACT = 6;
 const BY_USER = 13;
+const RAISE_REVISION = 14;
 
 const PUT_PREV_KV = 1;
 const PUT_IGNORE_VALUE = 2;
@@ -81,11 +86,11 @@ const PLAIN_PUT = 0x93;
 
 /** Encodes a `CommandBatch` of docs/formats/commands.md. */
 export function encodeBatch(batch: CommandBatch): Uint8Array {
-  const { session, firstSequence, ackedBelow, operations } = batch;
-  let bytes = HEADER_BYTES;
+  const { session, firstSequence, ackedBelow, operations, user } = batch;
+  let bytes = HEADER_BYTES + (user?.length ?? 0);
   for (const operation of operations) bytes += operationBytes(operation);
-  const writer = new MessageWriter(bytes, batchVersion(operations))
-    .array(4)
+  const writer = new MessageWriter(bytes, batchVersion(operations, user))
+    .array(user === undefined ? 4 : 5)
     .bytes(session)
     .whole(firstSequence)
     .whole(ackedBelow)
@@ -95,6 +100,7 @@ export function encodeBatch(batch: CommandBatch): Uint8Array {
       writer.array(3).whole(PUT).bytes(operation.key).bytes(operation.value);
     } else writer.field(userAndOperationFields(operation));
   }
+  if (user !== undefined) writer.bytes(fromByteString(user));
   return writer.finish();
 }
 
@@ -113,7 +119,7 @@ export function decodeBatch(
 ): CommandBatch {
   const puts = decodePuts(bytes, bounds.arraysMax ?? Number.POSITIVE_INFINITY);
   if (puts !== undefined) return puts;
-  const fields = fieldsOf(decodeMessage(bytes, bounds.arraysMax), "batch", 4);
+  const fields = fieldsOf(decodeMessage(bytes, bounds.arraysMax), "batch", 4, 5);
   const header = decodeBatchHeader(bytes);
   if (header === undefined) {
     throw new MalformedCommandError(
@@ -131,7 +137,13 @@ export function decodeBatch(
   if (version < batchVersion(operations)) {
     throw new MalformedCommandError(`version ${version} does not have all of these operations`);
   }
-  return { session, firstSequence, ackedBelow: countAt(fields, 2, "acked below"), operations };
+  const batch = {
+    session,
+    firstSequence,
+    ackedBelow: countAt(fields, 2, "acked below"),
+    operations,
+  };
+  return fields.length === 4 ? batch : { ...batch, user: toByteString(bytesAt(fields, 4, "user")) };
 }
 
 /** The arrays of a batch in addition to those of its operations. */
@@ -171,16 +183,26 @@ function decodePuts(bytes: Uint8Array, arraysMax: number): CommandBatch | undefi
   return { session: header.session, firstSequence, ackedBelow, operations };
 }
 
-/** The oldest format version that has all of `operations`. */
-function batchVersion(operations: readonly Operation[]): number {
-  let version = FORMAT_VERSION;
+/** The oldest format version that has all of `operations`, and the user of their batch. */
+function batchVersion(operations: readonly Operation[], user?: UserName): number {
+  let version = user === undefined ? FORMAT_VERSION : OWNER_FORMAT_VERSION;
   for (const operation of operations) version = Math.max(version, operationVersion(operation));
   return version;
 }
 
 function operationVersion(operation: Operation): number {
-  if (operation.user !== undefined) return AUTH_FORMAT_VERSION;
+  const version = versionWithoutUser(operation);
+  return operation.user === undefined ? version : Math.max(version, AUTH_FORMAT_VERSION);
+}
+
+function versionWithoutUser(operation: Operation): number {
   switch (operation.kind) {
+    case "raise-revision":
+      return OWNER_FORMAT_VERSION;
+    case "session-expire":
+      return operation.sessions.some(({ closedBy }) => closedBy !== undefined)
+        ? OWNER_FORMAT_VERSION
+        : FORMAT_VERSION;
     case "session-open":
       return operation.appliedIndex === undefined ? FORMAT_VERSION : SESSION_FENCE_FORMAT_VERSION;
     case "alarm":
@@ -226,15 +248,14 @@ function operationFields(operation: Operation | TxnBranchOperation): MessageFiel
       ];
     case "compact":
       return [COMPACT, wholeNumber(operation.revision)];
+    case "raise-revision":
+      return [RAISE_REVISION, wholeNumber(operation.revision)];
     case "session-open":
       return operation.appliedIndex === undefined
         ? [SESSION_OPEN]
         : [SESSION_OPEN, wholeNumber(operation.appliedIndex)];
     case "session-expire":
-      return [
-        SESSION_EXPIRE,
-        operation.sessions.map((one) => [one.session, wholeNumber(one.idleSince)]),
-      ];
+      return [SESSION_EXPIRE, operation.sessions.map(sessionEndFields)];
     case "alarm":
       return alarmFields(operation);
     case "auth":
@@ -242,6 +263,11 @@ function operationFields(operation: Operation | TxnBranchOperation): MessageFiel
     default:
       return leaseFields(operation);
   }
+}
+
+function sessionEndFields({ session, idleSince, closedBy }: SessionEnd): MessageField[] {
+  const fields = [session, wholeNumber(idleSince)];
+  return closedBy === undefined ? fields : [...fields, fromByteString(closedBy)];
 }
 
 function putFields(put: PutOperation): MessageField[] {
@@ -288,6 +314,8 @@ function readPlainOperation(fields: Fields): Operation {
       return readTxn(fields);
     case COMPACT:
       return readCompact(fields);
+    case RAISE_REVISION:
+      return readRaiseRevision(fields);
     case SESSION_OPEN:
       return readSessionOpen(fieldsOf(fields, "session-open", 1, 2));
     case SESSION_EXPIRE:
@@ -372,6 +400,12 @@ function readCompact(fields: Fields): CompactOperation {
   return { kind: "compact", revision: countAt(fields, 1, "revision") };
 }
 
+function readRaiseRevision(fields: Fields): RaiseRevisionOperation {
+  const revision = countAt(fieldsOf(fields, "raise-revision", 2), 1, "revision");
+  if (revision <= RAISED_REVISION_MAX) return { kind: "raise-revision", revision };
+  throw new MalformedCommandError(`revision: expected at most ${RAISED_REVISION_MAX}`);
+}
+
 function readSessionOpen(fields: Fields): SessionOpenOperation {
   if (fields.length === 1) return { kind: "session-open" };
   return { kind: "session-open", appliedIndex: countAt(fields, 1, "applied index") };
@@ -380,8 +414,11 @@ function readSessionOpen(fields: Fields): SessionOpenOperation {
 function readSessionExpire(fields: Fields): SessionExpireOperation {
   fieldsOf(fields, "session-expire", 2);
   const sessions = listOf(fields[1], "sessions").map((value) => {
-    const one = fieldsOf(value, "idle session", 2);
-    return { session: bytesAt(one, 0, "session"), idleSince: countAt(one, 1, "idle since") };
+    const one = fieldsOf(value, "idle session", 2, 3);
+    const end = { session: bytesAt(one, 0, "session"), idleSince: countAt(one, 1, "idle since") };
+    return one.length === 2
+      ? end
+      : { ...end, closedBy: toByteString(bytesAt(one, 2, "closed by")) };
   });
   return { kind: "session-expire", sessions };
 }

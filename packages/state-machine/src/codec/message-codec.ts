@@ -25,7 +25,18 @@ export const SESSION_FENCE_FORMAT_VERSION = 5;
  */
 export const AUTH_FORMAT_VERSION = 9;
 
-const VERSIONS: ReadonlySet<number | undefined> = new Set([1, 2, 3, 4, 5, AUTH_FORMAT_VERSION]);
+/** Version 13 adds the user of a batch and of a session's end, the failure `foreign-session`, and `raise-revision`. */
+export const OWNER_FORMAT_VERSION = 13;
+
+const VERSIONS: ReadonlySet<number | undefined> = new Set([
+  1,
+  2,
+  3,
+  4,
+  5,
+  AUTH_FORMAT_VERSION,
+  OWNER_FORMAT_VERSION,
+]);
 
 export function isKnownVersion(version: number | undefined): boolean {
   return VERSIONS.has(version);
@@ -80,7 +91,7 @@ export function decodeMessage(bytes: Uint8Array, arraysMax?: number): readonly u
   if (version === undefined) throw new MalformedCommandError("the message is empty");
   if (!isKnownVersion(version)) {
     throw new MalformedCommandError(
-      `this build reads format versions up to ${AUTH_FORMAT_VERSION}, not ${version}`,
+      `this build reads format versions up to ${OWNER_FORMAT_VERSION}, not ${version}`,
       { unknownVersion: version },
     );
   }

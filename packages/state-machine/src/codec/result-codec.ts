@@ -15,6 +15,7 @@ import {
   LEASE_FORMAT_VERSION,
   MalformedCommandError,
   type MessageField,
+  OWNER_FORMAT_VERSION,
   wholeBigint,
   wholeNumber,
 } from "./message-codec.ts";
@@ -49,6 +50,7 @@ const FAILED = 6;
 const ANSWER_GONE = 7;
 const COMPACT = 8;
 const AUTH = 14;
+const RAISE_REVISION = 15;
 
 /** The first bytes of values. */
 const ARRAY_OF_2 = 0x92;
@@ -90,9 +92,11 @@ const FAILURE_REASONS: readonly ApplyFailure["reason"][] = [
   "role-not-granted",
   "permission-not-granted",
   "too-many-names",
+  "foreign-session",
 ];
 /** The first new reason of each format version, newest version first. */
 const FIRST_REASONS: readonly (readonly [ApplyFailure["reason"], number])[] = [
+  ["foreign-session", OWNER_FORMAT_VERSION],
   ["user-missing", AUTH_FORMAT_VERSION],
   ["no-space", ALARM_FORMAT_VERSION],
   ["lease-exists", LEASE_FORMAT_VERSION],
@@ -204,6 +208,7 @@ function resultVersion(result: OperationResult): number {
   if (result.kind === "failed") return reasonVersion(result.failure.reason);
   if (result.kind === "alarm") return ALARM_FORMAT_VERSION;
   if (result.kind === "auth") return AUTH_FORMAT_VERSION;
+  if (result.kind === "raise-revision") return OWNER_FORMAT_VERSION;
   if (isLeaseResult(result)) return LEASE_FORMAT_VERSION;
   return result.kind === "compact" ? COMPACT_FORMAT_VERSION : FORMAT_VERSION;
 }
@@ -291,6 +296,8 @@ function resultFields(result: OperationResult | RangeOperationResult): MessageFi
       ];
     case "compact":
       return [COMPACT, wholeNumber(result.revision)];
+    case "raise-revision":
+      return [RAISE_REVISION, wholeNumber(result.revision)];
     case "session-open":
       return [SESSION_OPEN, wholeNumber(result.revision)];
     case "session-expire":
@@ -345,6 +352,8 @@ function readResult(value: unknown): OperationResult {
   switch (fields[0]) {
     case COMPACT:
       return { kind: "compact", revision: countAt(fields, 1, "revision") };
+    case RAISE_REVISION:
+      return { kind: "raise-revision", revision: countAt(fields, 1, "revision") };
     case SESSION_OPEN:
       return { kind: "session-open", revision: countAt(fields, 1, "revision") };
     case SESSION_EXPIRE:

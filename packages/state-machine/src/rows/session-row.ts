@@ -1,4 +1,5 @@
-import type { LogIndex } from "@holdfast/base";
+import { fromByteString, type LogIndex, toByteString } from "@holdfast/base";
+import type { UserName } from "../command.ts";
 import { RowDecoder } from "./row-decoder.ts";
 import type { RowEncoder } from "./row-encoder.ts";
 
@@ -8,24 +9,32 @@ export interface SessionHead {
   readonly ackedBelow: number;
   /** The last entry with a batch of this session. */
   readonly lastIndex: LogIndex;
+  /** Empty until a user has sent a batch. */
+  readonly owner: UserName;
 }
 
 const VERSION = 1;
 const BYTES_MAX = 1 + 2 * 8;
 
 export function encodeSessionHead(encoder: RowEncoder, head: SessionHead): Uint8Array {
-  return encoder
-    .begin(BYTES_MAX)
+  const { owner } = head;
+  encoder
+    .begin(BYTES_MAX + owner.length)
     .byte(VERSION)
     .varint(head.ackedBelow)
-    .varint(head.lastIndex)
-    .finish();
+    .varint(head.lastIndex);
+  if (owner !== "") encoder.raw(fromByteString(owner));
+  return encoder.finish();
 }
 
 /** @throws DamagedRowError on bytes that {@link encodeSessionHead} never makes */
 export function decodeSessionHead(row: Uint8Array): SessionHead {
   const decoder = new RowDecoder(row, "session").version(VERSION);
-  return { ackedBelow: decoder.varint(), lastIndex: decoder.varint() };
+  return {
+    ackedBelow: decoder.varint(),
+    lastIndex: decoder.varint(),
+    owner: toByteString(decoder.rest()),
+  };
 }
 
 /** Encodes `sessionsEndedUpTo` of `StateMeta` for older cluster versions, whose meta row has no such field. */

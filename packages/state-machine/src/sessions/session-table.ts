@@ -7,7 +7,14 @@ import {
   type Steps,
   toByteString,
 } from "@holdfast/base";
-import type { CommandBatch, SessionExpireOperation, SessionOpenOperation } from "../command.ts";
+import { NOBODY } from "../auth/access.ts";
+import type { Auth } from "../auth/auth-table.ts";
+import type {
+  CommandBatch,
+  SessionExpireOperation,
+  SessionOpenOperation,
+  UserName,
+} from "../command.ts";
 import { RowEncoder } from "../rows/row-encoder.ts";
 import {
   answersKey,
@@ -18,6 +25,7 @@ import {
 } from "../rows/row-layout.ts";
 import { decodeSessionHead, encodeSessionHead } from "../rows/session-row.ts";
 import { AnsweredRuns } from "./answered-runs.ts";
+import { isNodeSession } from "./node-session-id.ts";
 
 /** Maximum number of sessions (decision 29). A constant, because it must be the same on every member. */
 export const SESSIONS_MAX = 100_000;
@@ -34,6 +42,8 @@ export interface Session {
   ackedBelow: number;
   /** The last entry with a batch of this session. */
   lastIndex: LogIndex;
+  /** The first user who has sent a batch; empty until then. */
+  owner: UserName;
   readonly answered: AnsweredRuns;
 }
 
@@ -46,11 +56,13 @@ export interface IdleSession {
 export class SessionTable {
   readonly #layout: RowLayout;
   readonly #rows: RowWriter;
+  readonly #auth: Auth;
   readonly #encoder = new RowEncoder();
   #sessions = new Map<ByteString, Session>();
   #endedUpTo: LogIndex = 0;
 
-  constructor(rows: RowWriter, layout: RowLayout) {
+  constructor(rows: RowWriter, layout: RowLayout, auth: Auth) {
+    this.#auth = auth;
     this.#rows = rows;
     this.#layout = layout;
   }
@@ -105,6 +117,15 @@ export class SessionTable {
     this.#sessions = new Map(sessions.map((session) => [session.id, session]));
   }
 
+  /** Whether a session belongs to a node or to another user, so that a client of `user` must not use or end it. */
+  isForeign(id: Uint8Array, user: UserName | undefined): boolean {
+    if (user !== undefined && isNodeSession(id)) return true;
+    // Without authentication, the owner's client has no user either.
+    if (!this.#auth.isEnabled) return false;
+    const owner = this.#sessions.get(toByteString(id))?.owner ?? NOBODY;
+    return owner !== NOBODY && owner !== user;
+  }
+
   /**
    * Finds the batch's session and deletes the results that the batch acknowledges; `undefined` if
    * the session does not exist.
@@ -113,6 +134,8 @@ export class SessionTable {
     const session = this.#sessions.get(toByteString(batch.session));
     if (session === undefined) return undefined;
     this.#touch(session, index);
+    // The client may have opened the session before authentication was turned on.
+    if (session.owner === NOBODY) session.owner = batch.user ?? NOBODY;
     if (batch.ackedBelow > session.ackedBelow) {
       session.ackedBelow = batch.ackedBelow;
       for (const run of session.answered.takeBelow(session.ackedBelow)) {
@@ -138,17 +161,19 @@ export class SessionTable {
     const max = SESSIONS_MAX + (isOfNode ? NODES_SESSIONS_MAX : 0);
     if (this.#sessions.size >= max) return "too-many-sessions";
     const answered = new AnsweredRuns();
-    const session = { id, ackedBelow: batch.ackedBelow, lastIndex: index, answered };
+    const { ackedBelow, user: owner = NOBODY } = batch;
+    const session = { id, ackedBelow, lastIndex: index, owner, answered };
     this.#sessions.set(id, session);
     return session;
   }
 
   /** Ends the named sessions that are still idle, except the caller's. */
   *expire(operation: SessionExpireOperation, caller: ByteString): Steps<void> {
-    for (const { session: bytes, idleSince } of operation.sessions) {
+    for (const { session: bytes, idleSince, closedBy } of operation.sessions) {
       const session = this.#sessions.get(toByteString(bytes));
       if (session === undefined || session.id === caller) continue;
       if (session.lastIndex > idleSince) continue;
+      if (closedBy !== undefined && this.isForeign(bytes, closedBy)) continue;
       this.#endedUpTo = Math.max(this.#endedUpTo, session.lastIndex);
       this.#sessions.delete(session.id);
       this.#rows.delete(sessionKey(this.#layout, session.id));

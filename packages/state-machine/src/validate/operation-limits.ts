@@ -56,6 +56,9 @@ export const SESSION_WINDOW = 8192;
 /** The longest time to live of a lease, in seconds, as in etcd. */
 export const LEASE_TTL_SECONDS_MAX = 9_000_000_000;
 
+/** The highest revision of `raise-revision`. It leaves 10^15 revisions below 2^53, and is part of the format. */
+export const RAISED_REVISION_MAX = 8_000_000_000_000_000;
+
 /** Leases that one operation may renew. */
 export const LEASE_IDS_MAX = 1024;
 
@@ -93,6 +96,7 @@ export function operationBytes(operation: Operation | TxnBranchOperation): numbe
       return bytes;
     }
     case "compact":
+    case "raise-revision":
     case "alarm":
     case "session-open":
       return OPERATION_OVERHEAD_BYTES;

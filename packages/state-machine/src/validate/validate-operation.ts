@@ -48,6 +48,7 @@ export function refusalOf(
         (hasDuplicateKeys(operation) ? requestRefusal("duplicate-key") : undefined)
       );
     case "compact":
+    case "raise-revision":
     case "session-open":
       return undefined;
     case "session-expire":

@@ -1,0 +1,22 @@
+import { encodeBatch } from "@holdfast/state-machine";
+import { expect, test } from "vitest";
+import { createFixture, put } from "../../test/proposal-fixture.ts";
+
+const HEADER = { session: new Uint8Array(16), firstSequence: 2 };
+const CALL = { deadline: 5_000 };
+
+function batchOf(user: string) {
+  const bytes = encodeBatch({ ...HEADER, ackedBelow: 1, operations: [put(user)], user });
+  return { ...HEADER, bytes, count: 1, user };
+}
+
+test("another user's batch with the same session and sequence neither answers nor replaces a pending one", async () => {
+  const { proposer, apply } = createFixture();
+  const pending = proposer.submit(batchOf("alice"), CALL);
+
+  proposer.applied({ ...HEADER, index: 0, user: "bob", results: [] });
+  await expect(proposer.submit(batchOf("bob"), CALL)).rejects.toMatchObject({ code: "OVERLOADED" });
+  await apply();
+
+  expect(await pending).toMatchObject([{ kind: "put" }]);
+});
