@@ -37,6 +37,8 @@ const START_MS = 10;
 
 const NO_USER = "etcdserver: user name is empty";
 const INVALID_TOKEN = "etcdserver: invalid auth token";
+/** Each change of users or roles ends the JWTs of etcd. */
+const OLD_TOKEN = "etcdserver: revision of auth store is old";
 const WRONG_PASSWORD = /authentication failed/;
 
 interface Token {
@@ -102,7 +104,7 @@ export class LogIn {
 
   /** Forgets the token if a node refused a call because its token was invalid or missing. Returns whether a new call can get another one. */
   refused(details: string): boolean {
-    if (!details.endsWith(NO_USER) && !details.endsWith(INVALID_TOKEN)) return false;
+    if (!needsLogIn(details)) return false;
     this.#token = undefined;
     return this.#user !== undefined || typeof this.#provider === "function";
   }
@@ -175,6 +177,11 @@ async function beforeDeadline(
   return Promise.race([token, end]);
 }
 
+/** Whether a node has refused a call, with this text, because its token was missing or has ended. */
+function needsLogIn(details: string): boolean {
+  return [NO_USER, INVALID_TOKEN, OLD_TOKEN].some((text) => details.endsWith(text));
+}
+
 /** Returns the error for a node's refusal of a user; `undefined` for other refusals. */
 export function accessError(details: string, cause?: unknown): RequestError | undefined {
   const refused = (code: string, message: string): RequestError =>
@@ -185,7 +192,7 @@ export function accessError(details: string, cause?: unknown): RequestError | un
   if (details.endsWith(NO_USER)) {
     return refused("NOT_AUTHENTICATED", "authentication is on, and the client has no user");
   }
-  const isRefused = details.endsWith(INVALID_TOKEN) || WRONG_PASSWORD.test(details);
+  const isRefused = needsLogIn(details) || WRONG_PASSWORD.test(details);
   return isRefused ? refused("NOT_AUTHENTICATED", details.replace(/^.*?: /, "")) : undefined;
 }
 
@@ -194,7 +201,9 @@ function expiryOf(token: string): number {
   const [claims = ""] = token.split(".");
   try {
     const text = Buffer.from(claims, "base64url").toString();
-    return (JSON.parse(text) as { readonly expires: number }).expires * 1000;
+    // A JWT also starts with JSON, but without this field.
+    const { expires = NEVER } = JSON.parse(text) as { readonly expires?: number };
+    return expires * 1000;
   } catch {
     return NEVER;
   }
