@@ -22,7 +22,7 @@ export const SLOW_TESTS: FilesByProject = {
   ],
   cluster: [
     "test/bad-input/**/*.test.ts",
-    "test/cli/{claims,compact-and-hash,doctor,import,members,restore-prefix,snapshots,watch}.test.ts",
+    "test/cli/{claims,compact-and-hash,doctor,import,import-cut-over,members,restore-prefix,snapshots,watch}.test.ts",
     "test/clients/{etcd3-lease,etcdctl-lease,sdk-claims}.test.ts",
     "test/clock/**/*.test.ts",
     "test/cluster/configs-start.test.ts",

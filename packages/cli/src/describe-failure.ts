@@ -46,6 +46,8 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
     "import another --prefix, or delete these keys first: holdfast del PREFIX --prefix; an import that was interrupted leaves some",
   KEYS_DIFFER:
     "stop all clients that write to either cluster, delete the copied keys with holdfast del PREFIX --prefix, and import again",
+  CANNOT_SORT:
+    "set TMPDIR to a directory with room for all keys and values, or import them in parts with --prefix",
   SOURCE_COMPACTED:
     "delete the copied keys with holdfast del PREFIX --prefix, pause the automatic compaction of the source, and import again",
   SOURCE_REFUSED: "log in with --source-user NAME, and check the options that start with --source-",

@@ -20,6 +20,8 @@ const REQUEST_MS = 30_000;
 /** Attempts of a request after a node has answered once. Before that, each node is asked once, because the addresses may be wrong. */
 const ATTEMPTS_MAX: number = 30;
 const RETRY_MS = 500;
+/** Log-ins for one request. A token can end at any time, but a wrong password stays wrong. */
+const LOG_INS_MAX: number = 3;
 
 /** Reads keys and leases from a cluster with etcd's API. If a node fails, it continues with the next one. */
 export class EtcdReader implements Disposable {
@@ -54,6 +56,11 @@ export class EtcdReader implements Disposable {
       keys = { from: Buffer.concat([last.keyBytes, Buffer.alloc(1)]), ...to };
       limit = nextLimit(page);
     }
+  }
+
+  /** Returns the present revision. It reads one key of the prefix, because the user may have no other permission. */
+  async revision(prefix: string): Promise<number> {
+    return (await this.#ask((node, call) => node.read(prefix || "\0", call))).revision;
   }
 
   /** Returns `undefined` if the lease does not exist. */
@@ -96,6 +103,7 @@ export class EtcdReader implements Disposable {
   async #ask<Answer>(
     request: (node: EtcdEndpoint, call: EndpointCall) => Promise<Answer>,
   ): Promise<Answer> {
+    let logIns = 0;
     for (let attempt = 1; ; attempt++) {
       const node = this.#nodes[this.#at % this.#nodes.length] as EtcdEndpoint;
       try {
@@ -104,6 +112,9 @@ export class EtcdReader implements Disposable {
         return answer;
       } catch (failure) {
         if (!(failure instanceof RequestError)) throw failure;
+        // The endpoint has dropped the refused token, so the next attempt logs in again.
+        if (failure.code === "NOT_AUTHENTICATED" && this.#hasAnswered && logIns++ < LOG_INS_MAX)
+          continue;
         if (!this.#mayRepeat(failure, attempt)) throw this.#toError(failure);
       }
       this.#at += 1;
@@ -111,9 +122,10 @@ export class EtcdReader implements Disposable {
     }
   }
 
-  #mayRepeat({ retryable, code }: RequestError, attempt: number): boolean {
+  #mayRepeat({ retryable, code, message }: RequestError, attempt: number): boolean {
     // The same page would be too large again.
-    if (!retryable || code === "RESOURCE_EXHAUSTED") return false;
+    const isTooLarge = code === "RESOURCE_EXHAUSTED" && !message.endsWith("too many requests");
+    if (!retryable || isTooLarge) return false;
     return attempt < (this.#hasAnswered ? ATTEMPTS_MAX : this.#nodes.length);
   }
 }

@@ -1,5 +1,5 @@
 import { HoldfastError, type Outcome } from "@holdfast/base";
-import type { RequestError } from "@holdfast/client";
+import { RequestError } from "@holdfast/client";
 import { printable } from "../output/printable.ts";
 import type { KeyDigest } from "./key-digest.ts";
 
@@ -8,6 +8,10 @@ const REFUSED_CODES: ReadonlySet<string> = new Set([
   "NOT_AUTHENTICATED",
   "PERMISSION_DENIED",
 ]);
+
+export function hasCode(failure: unknown, code: string): failure is RequestError {
+  return failure instanceof RequestError && failure.code === code;
+}
 
 /** A request to the source has failed. */
 export class SourceError extends HoldfastError {
@@ -60,4 +64,33 @@ export class KeyTooLargeError extends HoldfastError {
       cause,
     });
   }
+}
+
+/** The user of the target lacks the role `root`. */
+export class RootNeededError extends HoldfastError {
+  readonly code = "PERMISSION_DENIED";
+  readonly outcome = "not-applied";
+
+  constructor(cause: RequestError) {
+    super(
+      "an import raises the revision of this cluster, which needs the role root; nothing was changed",
+      { cause },
+    );
+  }
+}
+
+/** The target has applied writes in another order than the source, so a lock may have another holder. */
+export class OrderLostError extends HoldfastError {
+  readonly code = "KEYS_DIFFER";
+  readonly outcome = "applied";
+
+  constructor() {
+    super("this cluster has applied the copied changes in another order than the source");
+  }
+}
+
+/** This machine cannot hold the keys of the source until the import has sorted them. */
+export class CannotSortError extends HoldfastError {
+  readonly code = "CANNOT_SORT";
+  readonly outcome = "not-applied";
 }

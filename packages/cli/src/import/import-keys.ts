@@ -1,19 +1,30 @@
 import { setTimeout as pause } from "node:timers/promises";
-import { type AccessOptions, connect, watchNodes } from "@holdfast/client";
+import { type AccessOptions, connect, type Holdfast, type RangeAnswer } from "@holdfast/client";
 import { progressBar } from "../snapshot/progress-bar.ts";
 import { listenForStopSignal } from "../stop-signals.ts";
 import { type Terminal, write } from "../terminal.ts";
-import { KeyCopier } from "./copy-keys.ts";
 import { EtcdReader } from "./etcd-reader.ts";
-import { KeysDifferError, KeysExistError, SourceError } from "./import-errors.ts";
+import {
+  hasCode,
+  KeysDifferError,
+  KeysExistError,
+  RootNeededError,
+  SourceError,
+} from "./import-errors.ts";
+import { KeyCopier } from "./key-copier.ts";
 import { digestOf, type KeysAt } from "./key-digest.ts";
+import { KeySorter } from "./key-sorter.ts";
 import { LeaseCopies } from "./lease-copies.ts";
+import { OrderedWriter } from "./ordered-writer.ts";
+import { SourceChanges } from "./source-changes.ts";
 
 /** Timeout of a write, in ms. An import continues after a short outage of the cluster. */
 const WRITE_MS = 60_000;
 /** How long the last changes may take after a stop signal, in ms. */
 const CATCH_UP_MS: number = 30_000;
 const COMPARE_AGAIN_MS = 500;
+/** The target continues this far above the source, because a client may see some more revisions there before it moves. */
+const REVISION_MARGIN = 1_000_000;
 
 export interface Import {
   readonly source: { readonly addresses: readonly string[]; readonly access: AccessOptions };
@@ -30,39 +41,73 @@ export async function importKeys(
   terminal: Terminal,
   { source, target, prefix, follow, copied }: Import,
 ): Promise<void> {
-  await using store = await connect(target.addresses, {
-    timeoutMs: target.timeoutMs,
-    callTimeoutMs: WRITE_MS,
-  });
-  const { count } = await store.range({ prefix }, { countOnly: true });
-  if (count > 0) throw new KeysExistError(count, prefix);
+  const options = { timeoutMs: target.timeoutMs, callTimeoutMs: WRITE_MS };
+  await using store = await connect(target.addresses, options);
+  await checkTarget(store, prefix, target.timeoutMs);
   using from = new EtcdReader(
     source.addresses,
     source.access,
     (failure) => new SourceError(failure),
   );
   using to = new EtcdReader(store.endpoints);
-  await using leases = new LeaseCopies(from, store);
-  const copier = new KeyCopier(store, leases);
+  // The writer needs its client for itself.
+  await using leaseStore = await connect(target.addresses, options);
+  await using leases = new LeaseCopies(from, leaseStore);
+  const copier = new KeyCopier(new OrderedWriter(store), leases);
 
-  const keys = await withProgress(terminal, "copying", (progress) =>
-    copier.copyPages(from.pages(prefix), progress),
-  );
+  // A lease without keys belongs to no prefix.
+  if (prefix === "") await leases.copyAll();
+  let keys = await copySnapshot(terminal, copier, from.pages(prefix));
   const found = await withProgress(terminal, "comparing", (progress) =>
     digestOf(to, prefix, progress),
   );
   if (!keys.digest.equals(found.digest)) throw new KeysDifferError(keys.digest, found.digest);
-  await copied(keys);
-  if (!follow) return;
 
-  await using changes = watchNodes(
-    source.addresses,
-    { prefix },
-    { ...source.access, from: keys.revision + 1 },
+  if (follow) {
+    await startHistoryAt(store, keys.revision);
+    leases.followEnds();
+    using changes = new SourceChanges(source, prefix, keys.revision);
+    const copying = copier.copyChanges(changes);
+    await untilStopped(terminal, copying, () => copied(keys));
+    if (prefix === "") await leases.copyAll();
+    await leases.findEnded();
+    keys = await whileCopying(copying, untilEqual(from, to, prefix, copier));
+    changes.close();
+    await copying;
+    await leases.revokeEnded();
+  }
+  const latest = follow ? keys.revision : await from.revision(prefix);
+  await startHistoryAt(store, latest + REVISION_MARGIN);
+  await copied(keys);
+}
+
+/** Fails before the first write if the import could not finish. */
+async function checkTarget(store: Holdfast, prefix: string, timeoutMs: number): Promise<void> {
+  const { count } = await store.range({ prefix }, { countOnly: true });
+  if (count > 0) throw new KeysExistError(count, prefix);
+  await store.raiseRevision(0, { timeoutMs }).catch((failure: unknown) => {
+    throw hasCode(failure, "PERMISSION_DENIED") ? new RootNeededError(failure) : failure;
+  });
+}
+
+async function copySnapshot(
+  terminal: Terminal,
+  copier: KeyCopier,
+  pages: AsyncIterable<RangeAnswer>,
+): Promise<KeysAt> {
+  using sorter = new KeySorter();
+  const keys = await withProgress(terminal, "reading", (progress) =>
+    copier.read(pages, sorter, progress),
   );
-  const copying = copier.copyChanges(changes);
-  await untilStopped(terminal, copying);
-  await copied(await whileCopying(copying, untilEqual(from, to, prefix)));
+  await withProgress(terminal, "copying", (progress) => copier.copySorted(sorter, progress));
+  return keys;
+}
+
+/** Raises the revision and compacts the history, which lacks the source's older values and its deletions. */
+async function startHistoryAt(store: Holdfast, revision: number): Promise<void> {
+  await store.compact(await store.raiseRevision(revision)).catch((failure: unknown) => {
+    if (!hasCode(failure, "COMPACTED")) throw failure;
+  });
 }
 
 async function withProgress<Result>(
@@ -78,17 +123,20 @@ async function withProgress<Result>(
   }
 }
 
-async function untilStopped(terminal: Terminal, copying: Promise<void>): Promise<void> {
+/** Calls `listening` as soon as a stop signal no longer ends the process. */
+async function untilStopped(
+  terminal: Terminal,
+  copying: Promise<void>,
+  listening: () => Promise<void>,
+): Promise<void> {
   const stop = listenForStopSignal();
   try {
-    await write(
-      terminal.err,
-      "copying further changes; stop the clients of the source, then press Ctrl-C\n",
-    );
     const stopped = new Promise<void>((resolve) => {
       stop.signal.addEventListener("abort", () => resolve(), { once: true });
     });
-    await whileCopying(copying, stopped);
+    const hint = "copying further changes; stop the clients of the source, then press Ctrl-C\n";
+    const told = listening().then(() => write(terminal.err, hint));
+    await whileCopying(copying, Promise.all([told, stopped]));
   } finally {
     stop.remove();
   }
@@ -103,11 +151,17 @@ function whileCopying<Result>(copying: Promise<void>, work: Promise<Result>): Pr
 }
 
 /** Compares the clusters until they have the same keys, because the last changes may still be on their way. */
-async function untilEqual(from: EtcdReader, to: EtcdReader, prefix: string): Promise<KeysAt> {
+async function untilEqual(
+  from: EtcdReader,
+  to: EtcdReader,
+  prefix: string,
+  copier: KeyCopier,
+): Promise<KeysAt> {
   const giveUpAt = performance.now() + CATCH_UP_MS;
   for (;;) {
     const [keys, found] = await Promise.all([digestOf(from, prefix), digestOf(to, prefix)]);
-    if (keys.digest.equals(found.digest)) return keys;
+    // A put may change only the lease of a key or its place in a queue, which the digests do not show.
+    if (keys.digest.equals(found.digest) && copier.revision >= keys.lastPut) return keys;
     if (performance.now() > giveUpAt) throw new KeysDifferError(keys.digest, found.digest);
     await pause(COMPARE_AGAIN_MS);
   }

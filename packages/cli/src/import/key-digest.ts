@@ -38,18 +38,22 @@ export interface KeysAt {
   readonly revision: number;
 }
 
-/** Reads all keys with a prefix at one revision. */
+/** Reads all keys with a prefix at one revision. `lastPut` is their highest mod revision. */
 export async function digestOf(
   reader: EtcdReader,
   prefix: string,
   progress: (keys: number, ofKeys: number) => void = () => undefined,
-): Promise<KeysAt> {
+): Promise<KeysAt & { readonly lastPut: number }> {
+  let lastPut = 0;
   const digest = new KeyDigest();
   let first: RangeAnswer | undefined;
   for await (const page of reader.pages(prefix)) {
-    for (const { keyBytes, value } of page.entries) digest.add(keyBytes, value);
+    for (const { keyBytes, value, modRevision } of page.entries) {
+      digest.add(keyBytes, value);
+      lastPut = Math.max(lastPut, modRevision);
+    }
     first ??= page;
     progress(digest.keys, first.count);
   }
-  return { digest, revision: first?.revision ?? 0 };
+  return { digest, revision: first?.revision ?? 0, lastPut };
 }

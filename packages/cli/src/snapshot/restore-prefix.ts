@@ -1,7 +1,7 @@
 import { equalBytes } from "@holdfast/base";
 import type { Holdfast } from "@holdfast/client";
 import { readKeys } from "@holdfast/server";
-import { writeChanges } from "../import/copy-keys.ts";
+import { writeChanges } from "../import/write-changes.ts";
 
 /** What a restore does with a key. */
 export type RestoredAs = "created" | "replaced";

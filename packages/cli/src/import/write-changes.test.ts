@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type CopiedChange, transactionLength } from "./copy-keys.ts";
+import { type CopiedChange, transactionLength } from "./write-changes.ts";
 
 function change(key: string, revision: number, bytes = 1): CopiedChange {
   return { key: Buffer.from(key), revision, value: new Uint8Array(bytes), lease: 0n };

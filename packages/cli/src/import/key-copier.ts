@@ -1,0 +1,73 @@
+import type { Change, RangeAnswer } from "@holdfast/client";
+import { KeyDigest, type KeysAt } from "./key-digest.ts";
+import type { KeySorter } from "./key-sorter.ts";
+import type { LeaseCopies } from "./lease-copies.ts";
+import type { OrderedWriter } from "./ordered-writer.ts";
+
+type Progress = (keys: number, ofKeys: number) => void;
+
+/** Writes keys and changes of one cluster to another, in the order of their revisions. */
+export class KeyCopier {
+  readonly #writer: OrderedWriter;
+  readonly #leases: LeaseCopies;
+  #revision = 0;
+
+  constructor(writer: OrderedWriter, leases: LeaseCopies) {
+    this.#writer = writer;
+    this.#leases = leases;
+  }
+
+  /** After {@link copySorted}, the target has all changes of the source up to this revision. */
+  get revision(): number {
+    return this.#revision;
+  }
+
+  /** Adds the keys of all pages to the sorter, and grants their leases. Returns the digest of these keys. */
+  async read(
+    pages: AsyncIterable<RangeAnswer>,
+    sorter: KeySorter,
+    progress: Progress,
+  ): Promise<KeysAt> {
+    const digest = new KeyDigest();
+    let first: RangeAnswer | undefined;
+    for await (const page of pages) {
+      first ??= page;
+      const keys = await this.#withLeases(
+        page.entries.map(({ keyBytes: key, value, lease, createRevision, modRevision }) => {
+          return { key, value, lease, createRevision, modRevision };
+        }),
+      );
+      sorter.add(keys);
+      for (const { key, value } of keys) digest.add(key, value);
+      progress(digest.keys, first.count);
+    }
+    this.#revision = first?.revision ?? 0;
+    return { digest, revision: this.#revision };
+  }
+
+  copySorted(sorter: KeySorter, progress: Progress): Promise<void> {
+    return this.#writer.write(sorter.puts(progress));
+  }
+
+  /** Copies groups of changes until they end. Each group must consist of whole revisions. */
+  async copyChanges(groups: AsyncIterable<readonly Change[]>): Promise<void> {
+    for await (const group of groups) {
+      const changes = group.map(({ keyBytes: key, revision, entry }) => {
+        return { key, revision, value: entry?.value, lease: entry?.lease ?? 0n };
+      });
+      await this.#writer.write(await this.#withLeases(changes));
+      this.#revision = changes.at(-1)?.revision ?? this.#revision;
+    }
+  }
+
+  /** Grants the leases of the keys. Omits keys that the source has deleted with their lease. */
+  async #withLeases<Key extends { readonly key: Uint8Array; readonly lease: bigint }>(
+    keys: readonly Key[],
+  ): Promise<Key[]> {
+    const leases = await Promise.all(keys.map((key) => this.#leases.leaseFor(key)));
+    return keys.flatMap((key, at) => {
+      const lease = leases[at];
+      return lease === undefined ? [] : [{ ...key, lease }];
+    });
+  }
+}

@@ -1,0 +1,85 @@
+import { type Holdfast, RequestError } from "@holdfast/client";
+import { KeyTooLargeError } from "./import-errors.ts";
+
+/** Maximum number of changes in a transaction; the default limit of a cluster. */
+const OPERATIONS_MAX: number = 128;
+/** Maximum size of a transaction, unless a single change is larger. */
+const TRANSACTION_BYTES_MAX: number = 1024 * 1024;
+/** What a cluster counts for an operation besides its key and value. */
+export const OPERATION_BYTES = 192;
+
+/** A put, or a deletion if `value` is `undefined`. */
+export interface CopiedChange {
+  readonly key: Uint8Array;
+  /** The revision in the source. */
+  readonly revision: number;
+  readonly value: Uint8Array | undefined;
+  readonly lease: bigint;
+}
+
+/** Writes changes of different keys in as few transactions as possible. */
+export async function writeChanges(
+  target: Holdfast,
+  changes: readonly CopiedChange[],
+): Promise<void> {
+  await Promise.all(Array.from(transactionsOf(changes), (part) => writeTransaction(target, part)));
+}
+
+/** Divides changes into transactions, in order. */
+export function* transactionsOf(
+  changes: readonly CopiedChange[],
+): Generator<readonly CopiedChange[]> {
+  for (let at = 0; at < changes.length; ) {
+    const length = transactionLength(changes.slice(at, at + OPERATIONS_MAX + 1));
+    yield changes.slice(at, at + length);
+    at += length;
+  }
+}
+
+/** Returns the target's revision after the transaction; `undefined` if it is unknown. */
+export async function writeTransaction(
+  target: Holdfast,
+  changes: readonly CopiedChange[],
+): Promise<number | undefined> {
+  const then = changes.map(({ key, value, lease }) =>
+    value === undefined
+      ? ({ kind: "delete", keys: key } as const)
+      : ({ kind: "put", key, value, lease } as const),
+  );
+  try {
+    return (await target.txn({ then })).revision;
+  } catch (failure) {
+    if (!(failure instanceof RequestError)) throw failure;
+    const [first] = changes;
+    if (failure.code === "REQUEST_TOO_LARGE" && first !== undefined) {
+      throw new KeyTooLargeError(first.key, failure);
+    }
+    // It has taken effect, and only its result is gone.
+    if (failure.outcome !== "applied") throw failure;
+    return undefined;
+  }
+}
+
+export function bytesOf({ key, value }: CopiedChange): number {
+  return OPERATION_BYTES + key.length + (value?.length ?? 0);
+}
+
+/**
+ * Returns how many of the first changes fit in one transaction, which must not change a key twice. Changes with the same
+ * revision stay together, unless a transaction cannot hold them.
+ */
+export function transactionLength(changes: readonly CopiedChange[]): number {
+  const keys = new Set<string>();
+  let bytes = 0;
+  let complete = 0;
+  for (const [at, change] of changes.entries()) {
+    const { key, revision } = change;
+    if (changes[at - 1]?.revision !== revision) complete = at;
+    const name = Buffer.from(key).toString("latin1");
+    bytes += bytesOf(change);
+    const isFull = at === OPERATIONS_MAX || bytes > TRANSACTION_BYTES_MAX || keys.has(name);
+    if (isFull && at > 0) return complete || at;
+    keys.add(name);
+  }
+  return changes.length;
+}
