@@ -2,19 +2,21 @@ import { SystemClock } from "@holdfast/base/node";
 import { parseAddresses } from "./core/address-book.ts";
 import { CLIENT_LIMITS } from "./core/client-limits.ts";
 import { ClusterAdmin } from "./core/cluster-admin.ts";
+import { checkFields } from "./core/fields.ts";
 import { AdminEndpoint } from "./grpc/admin-endpoint.ts";
-import { type AccessOptions, NodeAccess } from "./grpc/node-access.ts";
+import { ACCESS_FIELDS, type AccessOptions, NodeAccess } from "./grpc/node-access.ts";
 
 /**
  * Returns a client for the administration of a cluster. `addresses` are client addresses of any of
  * its nodes. The client connects on first use. The caller must close it.
  *
- * @throws RequestError `INVALID_ARGUMENT` for an invalid address or certificate.
+ * @throws RequestError `INVALID_ARGUMENT` for an invalid address, option or certificate.
  */
 export function connectAdmin(
   addresses: string | readonly string[],
   options: AccessOptions = {},
 ): ClusterAdmin {
+  checkFields("the options of connectAdmin", options, ACCESS_FIELDS);
   const access = new NodeAccess(options);
   const parsed = parseAddresses(addresses, CLIENT_LIMITS.addressesMax);
   const nodes = parsed.map((address) => new AdminEndpoint(address, access));

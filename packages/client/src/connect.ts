@@ -2,17 +2,19 @@ import type { Priority } from "@holdfast/base";
 import { SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
 import { startCallSpan } from "./call-spans.ts";
 import { AddressBook, parseAddresses } from "./core/address-book.ts";
-import { CLIENT_LIMITS, type ClientLimits } from "./core/client-limits.ts";
+import { CALL_FIELDS } from "./core/call-options.ts";
+import { CLIENT_LIMITS, type ClientLimits, toLimits } from "./core/client-limits.ts";
+import { checkFields, type Fields, RECORD, TEXT } from "./core/fields.ts";
 import { Holdfast } from "./core/holdfast.ts";
 import type { KeySelector } from "./core/key-selector.ts";
 import { SessionClient } from "./core/session-client.ts";
-import { Watch, type WatchOptions } from "./core/watch/watch.ts";
+import { WATCH_FIELDS, Watch, type WatchOptions } from "./core/watch/watch.ts";
 import { GrpcStatusSource } from "./grpc/etcd-endpoint.ts";
 import { GrpcSessionTransport } from "./grpc/grpc-session-transport.ts";
 import { GrpcWatchTransport } from "./grpc/grpc-watch-transport.ts";
-import { type AccessOptions, NodeAccess } from "./grpc/node-access.ts";
+import { ACCESS_FIELDS, type AccessOptions, NodeAccess } from "./grpc/node-access.ts";
 
-export interface ConnectOptions extends AccessOptions {
+export type ConnectOptions = AccessOptions & {
   /** Cancels the attempt to connect. It has no effect once the client is connected. */
   readonly signal?: AbortSignal;
   /**
@@ -37,20 +39,29 @@ export interface ConnectOptions extends AccessOptions {
   readonly zone?: string;
   /** Overrides some of {@link CLIENT_LIMITS}. */
   readonly limits?: Partial<ClientLimits>;
-}
+};
+
+const CONNECT_FIELDS: Fields<ConnectOptions> = {
+  callTimeoutMs: CALL_FIELDS.timeoutMs,
+  zone: TEXT,
+  limits: RECORD,
+  ...CALL_FIELDS,
+  ...ACCESS_FIELDS,
+};
 
 /**
  * Connects to a cluster by the address of any of its nodes. The client learns the other addresses
  * from that node.
  *
- * @throws RequestError `INVALID_ARGUMENT` for an invalid address, timeout or certificate; `TIMEOUT` with the error
+ * @throws RequestError `INVALID_ARGUMENT` for an invalid address, option or certificate; `TIMEOUT` with the error
  * of each address if no node was reached in time; `ABORTED`; a node's code if each refuses the client.
  */
 export async function connect(
   addresses: string | readonly string[],
   options: ConnectOptions = {},
 ): Promise<Holdfast> {
-  const limits = Object.freeze({ ...CLIENT_LIMITS, ...options.limits });
+  checkFields("the options of connect", options, CONNECT_FIELDS);
+  const limits = toLimits(options.limits);
   const { signal, timeoutMs = 5000, callTimeoutMs = 5000, priority, zone } = options;
   const access = new NodeAccess(options);
   const clock = new SystemClock();
@@ -79,13 +90,14 @@ export async function connect(
  * Watches keys of a cluster that speaks etcd's API, such as etcd itself, through any of the given nodes. The caller
  * must close the watch.
  *
- * @throws RequestError `INVALID_ARGUMENT` for an invalid address or certificate.
+ * @throws RequestError `INVALID_ARGUMENT` for an invalid address, option or certificate.
  */
 export function watchNodes(
   addresses: string | readonly string[],
   keys: KeySelector,
   options: WatchOptions & AccessOptions = {},
 ): Watch {
+  checkFields("the options of watchNodes", options, { ...WATCH_FIELDS, ...ACCESS_FIELDS });
   const limits = CLIENT_LIMITS;
   const parsed = parseAddresses(addresses, limits.addressesMax);
   const transport = new GrpcWatchTransport(new NodeAccess(options));

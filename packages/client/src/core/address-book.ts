@@ -72,7 +72,10 @@ export class AddressBook {
  * @throws RequestError `INVALID_ARGUMENT` if an address is invalid, or if there are none or more than `max`.
  */
 export function parseAddresses(given: string | readonly string[], max: number): readonly string[] {
-  const parts = (typeof given === "string" ? [given] : given).flatMap((text) => text.split(","));
+  const texts = [given].flat();
+  if (texts.some((text) => typeof text !== "string"))
+    throw invalidArgument('an address must be text, such as "127.0.0.1:2379"');
+  const parts = texts.flatMap((text) => text.split(","));
   const addresses = parts.map((part) =>
     part
       .trim()

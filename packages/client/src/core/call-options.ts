@@ -1,5 +1,12 @@
 import type { Priority } from "@holdfast/base";
-import type { PutSettings, RangeSelection } from "./transaction.ts";
+import { TIMEOUT } from "./call.ts";
+import { BOOLEAN, COUNT, type Fields, oneOf, SIGNAL } from "./fields.ts";
+import {
+  PUT_SETTINGS_FIELDS,
+  type PutSettings,
+  type RangeSelection,
+  SELECTION_FIELDS,
+} from "./transaction.ts";
 
 /** Options of every call. */
 export interface CallOptions {
@@ -37,8 +44,19 @@ export interface GetOptions extends ReadOptions {
 }
 
 export interface RangeOptions extends ReadOptions, RangeSelection {}
-export interface PutOptions extends CallOptions, PutSettings {}
+export type PutOptions = CallOptions & PutSettings;
 export interface DeleteOptions extends CallOptions {
   /** Returns the deleted entries. */
   readonly previous?: boolean;
 }
+
+export const CALL_FIELDS: Fields<CallOptions> = {
+  signal: SIGNAL,
+  timeoutMs: TIMEOUT,
+  priority: oneOf("critical", "normal", "background"),
+};
+const READ_FIELDS: Fields<ReadOptions> = { serializable: BOOLEAN, ...CALL_FIELDS };
+export const GET_FIELDS: Fields<GetOptions> = { revision: COUNT, ...READ_FIELDS };
+export const RANGE_FIELDS: Fields<RangeOptions> = { ...SELECTION_FIELDS, ...READ_FIELDS };
+export const PUT_FIELDS: Fields<PutOptions> = { ...PUT_SETTINGS_FIELDS, ...CALL_FIELDS };
+export const DELETE_FIELDS: Fields<DeleteOptions> = { previous: BOOLEAN, ...CALL_FIELDS };

@@ -1,8 +1,14 @@
 import type { AbortSignalLike, Cancel, Clock, Millis, Priority } from "@holdfast/base";
+import { type Rule, rule } from "./fields.ts";
 import { invalidArgument, type RequestError } from "./request-error.ts";
 
 /** The longest timeout of a call: a day. */
 export const TIMEOUT_MS_MAX = 86_400_000;
+
+export const TIMEOUT: Rule = rule(
+  `a number above 0 and at most ${TIMEOUT_MS_MAX}`,
+  (value) => typeof value === "number" && value > 0 && value <= TIMEOUT_MS_MAX,
+);
 
 /** The part of the web's `AbortSignal` that the client uses. */
 interface CallSignal extends AbortSignalLike {
@@ -59,11 +65,8 @@ export class Call<Kind extends string, Request, Answer> {
     toResult: (answer: Answer) => unknown,
   ) {
     const { timeoutMs } = terms;
-    if (!(timeoutMs > 0 && timeoutMs <= TIMEOUT_MS_MAX)) {
-      throw invalidArgument(
-        `timeoutMs must be above 0 and at most ${TIMEOUT_MS_MAX}, got ${timeoutMs}`,
-      );
-    }
+    if (!TIMEOUT.accepts(timeoutMs))
+      throw invalidArgument(`timeoutMs must be ${TIMEOUT.expected}, got ${timeoutMs}`);
     this.kind = kind;
     this.request = request;
     this.bytes = bytes;

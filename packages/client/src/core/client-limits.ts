@@ -1,3 +1,6 @@
+import { checkFields, type Fields, RECORD, rule } from "./fields.ts";
+import { invalidArgument } from "./request-error.ts";
+
 /** Limits and intervals of a client. The defaults are {@link CLIENT_LIMITS}. */
 export interface ClientLimits {
   /** Maximum number of operations in flight (decision 29). A node may set a lower limit. */
@@ -43,3 +46,29 @@ export const CLIENT_LIMITS: ClientLimits = Object.freeze({
   sessionIdleMs: 600_000,
   outageMs: 5000,
 });
+
+const LIMIT = rule("a number of at least 1", (value) => typeof value === "number" && value >= 1);
+const LIMIT_FIELDS = Object.fromEntries(
+  Object.keys(CLIENT_LIMITS).map((name) => [name, name === "backoffMs" ? RECORD : LIMIT]),
+);
+const BACKOFF_FIELDS: Fields<ClientLimits["backoffMs"]> = { min: LIMIT, max: LIMIT };
+
+/**
+ * Returns {@link CLIENT_LIMITS} with the given changes.
+ *
+ * @throws RequestError `INVALID_ARGUMENT`
+ */
+export function toLimits(given: Partial<ClientLimits> = {}): ClientLimits {
+  checkFields("limits", given, LIMIT_FIELDS);
+  const { backoffMs = CLIENT_LIMITS.backoffMs } = given;
+  checkFields("backoffMs", backoffMs, BACKOFF_FIELDS);
+  const { min, max } = backoffMs;
+  if (!(min <= max))
+    throw invalidArgument("backoffMs needs `min`, and a `max` that is not below it");
+  const changes = Object.entries(given).filter(([, value]) => value !== undefined);
+  return Object.freeze({
+    ...CLIENT_LIMITS,
+    ...Object.fromEntries(changes),
+    backoffMs: { min, max },
+  });
+}

@@ -1,4 +1,14 @@
 import type { Clock, Millis } from "@holdfast/base";
+import { TIMEOUT } from "./call.ts";
+import {
+  BOOLEAN,
+  COUNT,
+  checkFields,
+  checkKind,
+  type Fields,
+  type FieldsByKind,
+  TEXT,
+} from "./fields.ts";
 import { detailsOf, invalidArgument, RequestError, timeoutError } from "./request-error.ts";
 
 /** A member of a cluster. Ids are those of `holdfast status`. */
@@ -87,6 +97,15 @@ export interface AdminCall {
   readonly timeoutMs: number;
 }
 
+const CALL_FIELDS: Fields<AdminCall> = { timeoutMs: TIMEOUT };
+const CHANGE_FIELDS: FieldsByKind<MembershipChange> = {
+  add: { kind: TEXT, name: TEXT, peerAddress: TEXT, clientAddress: TEXT, learner: BOOLEAN },
+  remove: { kind: TEXT, id: COUNT },
+  promote: { kind: TEXT, id: COUNT },
+  update: { kind: TEXT, id: COUNT, peerAddress: TEXT, clientAddress: TEXT },
+  "set-healing": { kind: TEXT, paused: BOOLEAN },
+};
+
 /** Temporary errors, such as those during an election. */
 const TRANSIENT_ERRORS: ReadonlySet<string> = new Set([
   "NO_LEADER",
@@ -126,9 +145,10 @@ export class ClusterAdmin implements Disposable {
    *
    * @throws RequestError with the messages of all nodes, if none returned the list.
    */
-  members(
+  async members(
     call: AdminCall & { readonly serializable?: boolean },
   ): Promise<readonly ClusterMember[]> {
+    checkFields("the options of members", call, { serializable: BOOLEAN, ...CALL_FIELDS });
     const { serializable = false } = call;
     return this.#retry(call, (leftMs) => this.#list({ timeoutMs: leftMs(), serializable }));
   }
@@ -138,7 +158,11 @@ export class ClusterAdmin implements Disposable {
    *
    * @throws RequestError with the leader's refusal.
    */
-  change(change: MembershipChange, call: AdminCall): Promise<MembershipChanged> {
+  async change(change: MembershipChange, call: AdminCall): Promise<MembershipChanged> {
+    checkKind("a change of the membership", change, CHANGE_FIELDS);
+    checkFields("the options of change", call, CALL_FIELDS);
+    if (change.kind === "set-healing" && change.paused === undefined)
+      throw invalidArgument("set-healing needs `paused`");
     return this.#retry(call, async (leftMs) =>
       (await this.#respondingNode(leftMs())).change(change, { timeoutMs: leftMs() }),
     );
@@ -150,7 +174,10 @@ export class ClusterAdmin implements Disposable {
    *
    * @throws RequestError
    */
-  moveLeader(target: number | undefined, call: AdminCall): Promise<number> {
+  async moveLeader(target: number | undefined, call: AdminCall): Promise<number> {
+    checkFields("the options of moveLeader", call, CALL_FIELDS);
+    if (target !== undefined && !COUNT.accepts(target))
+      throw invalidArgument("the target of moveLeader must be the id of a member, or undefined");
     return this.#retry(call, async (leftMs) =>
       (await this.#respondingNode(leftMs())).moveLeader(target, { timeoutMs: leftMs() }),
     );
@@ -188,6 +215,7 @@ export class ClusterAdmin implements Disposable {
     { timeoutMs }: AdminCall,
     attempt: (leftMs: () => number) => Promise<Answer>,
   ): Promise<Answer> {
+    if (timeoutMs === undefined) throw invalidArgument("the call needs timeoutMs");
     const deadline = this.#clock.now() + timeoutMs;
     const leftMs = (): number => Math.max(1, deadline - this.#clock.now());
     let reason: RequestError | undefined;

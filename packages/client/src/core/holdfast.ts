@@ -1,23 +1,36 @@
 import { type Priority, randomWireId } from "@holdfast/base";
 import type { Operation, OperationResult, PointQuery, RangeQuery } from "@holdfast/state-machine";
 import { AddressBook } from "./address-book.ts";
-import { type CallTerms, same } from "./call.ts";
-import type {
-  CallOptions,
-  DeleteOptions,
-  GetOptions,
-  PutOptions,
-  RangeOptions,
-  ReadOptions,
+import { type CallTerms, same, TIMEOUT } from "./call.ts";
+import {
+  CALL_FIELDS,
+  type CallOptions,
+  DELETE_FIELDS,
+  type DeleteOptions,
+  GET_FIELDS,
+  type GetOptions,
+  PUT_FIELDS,
+  type PutOptions,
+  RANGE_FIELDS,
+  type RangeOptions,
+  type ReadOptions,
 } from "./call-options.ts";
-import { type ClaimOptions, claim } from "./claims/claim.ts";
+import { CLAIM_FIELDS, type ClaimOptions, claim } from "./claims/claim.ts";
 import { Leadership, leaderOf, observeLeaders } from "./claims/election.ts";
 import { Lock } from "./claims/lock.ts";
 import type { ClientLimits } from "./client-limits.ts";
 import type { EndpointStatus, StatusSource } from "./cluster-status.ts";
 import type { Entry } from "./entry.ts";
-import { type BytesLike, type KeySelector, toKey } from "./key-selector.ts";
-import { LEASE_TTL_SECONDS, Lease, type LeaseOptions, toLeaseId, toTtlSeconds } from "./lease.ts";
+import { checkFields, SIGNAL } from "./fields.ts";
+import { type BytesLike, type KeySelector, toBytes, toKey } from "./key-selector.ts";
+import {
+  LEASE_FIELDS,
+  LEASE_TTL_SECONDS,
+  Lease,
+  type LeaseOptions,
+  toLeaseId,
+  toTtlSeconds,
+} from "./lease.ts";
 import {
   type CompactAnswer,
   compactAnswer,
@@ -50,7 +63,7 @@ import {
   toRaiseRevision,
   toTxn,
 } from "./transaction.ts";
-import { Watch, type WatchOptions, type WatchPorts } from "./watch/watch.ts";
+import { WATCH_FIELDS, Watch, type WatchOptions, type WatchPorts } from "./watch/watch.ts";
 
 /** The span of one call. */
 export interface CallSpan {
@@ -90,6 +103,7 @@ const NO_OPTIONS = Object.freeze({});
  *   is `applied`, `not-applied` or `unknown`.
  * - The calls of one event-loop iteration are sent in one message. Calls that are not separated by
  *   an `await` may take effect in any order.
+ * - Unknown or contradicting fields in an argument fail with `INVALID_ARGUMENT`, before anything is sent.
  * - A missing key is `undefined`, not an exception. All exceptions are `HoldfastError`s.
  */
 export class Holdfast implements AsyncDisposable {
@@ -139,6 +153,7 @@ export class Holdfast implements AsyncDisposable {
   /** Reads one key. */
   get(key: BytesLike, options: GetOptions = NO_OPTIONS): Promise<Entry | undefined> {
     return startCall(() => {
+      if (options !== NO_OPTIONS) checkFields("the options of get", options, GET_FIELDS);
       const { revision } = options;
       const query = revision === undefined ? toPointQuery(key) : toQuery(toKey(key), { revision });
       return this.#read(query, options, entryOf);
@@ -147,12 +162,14 @@ export class Holdfast implements AsyncDisposable {
 
   /** Reads several keys at one revision. The whole result arrives in one message: set `limit` for large ranges. */
   async range(keys: KeySelector, options: RangeOptions = {}): Promise<RangeAnswer> {
+    checkFields("the options of range", options, RANGE_FIELDS);
     return this.#read(toQuery(keys, options), options, rangeAnswer);
   }
 
   /** Writes one key. */
   put(key: BytesLike, value: BytesLike, options: PutOptions = NO_OPTIONS): Promise<PutAnswer> {
     return startCall(() => {
+      if (options !== NO_OPTIONS) checkFields("the options of put", options, PUT_FIELDS);
       const operation = toPut(key, value, options);
       const toAnswer = operation.prevKv ? putAnswerWithPrevious : putAnswer;
       return this.#write(operation, options, toAnswer);
@@ -161,12 +178,14 @@ export class Holdfast implements AsyncDisposable {
 
   /** Deletes one key, or all selected keys. */
   async delete(keys: KeySelector, options: DeleteOptions = {}): Promise<DeleteAnswer> {
+    checkFields("the options of delete", options, DELETE_FIELDS);
     const operation = toDelete(keys, options.previous ?? false);
     return this.#write(operation, options, deleteAnswer);
   }
 
   /** Evaluates comparisons and then runs one of two lists of operations, atomically. */
   async txn(request: TxnRequest, options: CallOptions = {}): Promise<TxnAnswer> {
+    checkFields("the options of txn", options, CALL_FIELDS);
     const operation = toTxn(request);
     return this.#write(operation, options, txnAnswer);
   }
@@ -176,6 +195,7 @@ export class Holdfast implements AsyncDisposable {
    * nodes free the disk space in the background.
    */
   async compact(revision: number, options: CallOptions = {}): Promise<CompactAnswer> {
+    checkFields("the options of compact", options, CALL_FIELDS);
     return this.#write(toCompact(revision), options, compactAnswer);
   }
 
@@ -201,6 +221,7 @@ export class Holdfast implements AsyncDisposable {
    * ```
    */
   watch(keys: KeySelector, options: WatchOptions = {}): Watch {
+    checkFields("the options of watch", options, WATCH_FIELDS);
     if (this.#watching === undefined)
       throw invalidArgument("this client has no transport for watches");
     if (this.#isClosed) throw closedError("not-applied");
@@ -229,6 +250,7 @@ export class Holdfast implements AsyncDisposable {
    * ```
    */
   async lease(options: LeaseOptions = {}): Promise<Lease> {
+    checkFields("the options of lease", options, LEASE_FIELDS);
     const { clock } = this.#ports;
     const ttlSeconds = toTtlSeconds(options.ttlSeconds ?? LEASE_TTL_SECONDS);
     const id = toLeaseId(options.id ?? BigInt(randomWireId(this.#ports.random)));
@@ -260,6 +282,7 @@ export class Holdfast implements AsyncDisposable {
    * @throws RequestError `LEASE_NOT_FOUND`
    */
   async revokeLease(id: bigint, options: CallOptions = {}): Promise<void> {
+    checkFields("the options of revokeLease", options, CALL_FIELDS);
     const revoke = { kind: "lease-revoke", id: toLeaseId(id), expiry: undefined } as const;
     const revoked = await this.#write(revoke, options, same);
     if (revoked.kind !== "lease-revoke") throw resultError(revoked, "lease-revoke");
@@ -271,6 +294,7 @@ export class Holdfast implements AsyncDisposable {
    * @throws RequestError `LEASE_NOT_FOUND`
    */
   async renewLease(id: bigint, options: CallOptions = {}): Promise<number> {
+    checkFields("the options of renewLease", options, CALL_FIELDS);
     const renewal = { kind: "lease-renew", ids: [toLeaseId(id)] } as const;
     const renewed = await this.#write(renewal, { priority: "critical", ...options }, same);
     if (renewed.kind !== "lease-renew") throw resultError(renewed, "lease-renew");
@@ -289,6 +313,7 @@ export class Holdfast implements AsyncDisposable {
    * ```
    */
   async lock(name: BytesLike, options: ClaimOptions = {}): Promise<Lock> {
+    checkFields("the options of lock", options, CLAIM_FIELDS);
     return new Lock(await claim(this, this.#ports.clock, { name, value: "", ...options }));
   }
 
@@ -298,13 +323,15 @@ export class Holdfast implements AsyncDisposable {
     value: BytesLike,
     options: ClaimOptions = {},
   ): Promise<Leadership> {
+    checkFields("the options of campaign", options, CLAIM_FIELDS);
     const made = await claim(this, this.#ports.clock, { name, value, ...options });
     return new Leadership(made, this);
   }
 
   /** Returns the entry of an election's leader; `undefined` if nobody leads. */
-  async leader(name: BytesLike): Promise<Entry | undefined> {
-    return (await leaderOf(this, name)).entry;
+  async leader(name: BytesLike, options: CallOptions = {}): Promise<Entry | undefined> {
+    checkFields("the options of leader", options, CALL_FIELDS);
+    return (await leaderOf(this, toBytes(name), options)).entry;
   }
 
   /** Yields the entry of an election's leader, and again after each change; `undefined` if nobody leads. */
@@ -312,11 +339,13 @@ export class Holdfast implements AsyncDisposable {
     name: BytesLike,
     options: { readonly signal?: AbortSignal } = {},
   ): AsyncGenerator<Entry | undefined> {
-    return observeLeaders(this, name, options.signal);
+    checkFields("the options of observe", options, { signal: SIGNAL });
+    return observeLeaders(this, toBytes(name), options.signal);
   }
 
   /** Returns the status of each known node. A node that does not reply is `down`. */
   async status(options: { readonly timeoutMs?: number } = {}): Promise<readonly EndpointStatus[]> {
+    checkFields("the options of status", options, { timeoutMs: TIMEOUT });
     const timeoutMs = options.timeoutMs ?? this.#timeoutMs;
     return Promise.all(
       this.endpoints.map((endpoint) => this.#statusSource.status(endpoint, timeoutMs)),

@@ -1,7 +1,8 @@
 import { compareBytes, emptyBytes } from "@holdfast/base";
+import { BYTES, checkFields, type Fields, isBytes, isRecord, type Rule, rule } from "./fields.ts";
 import { invalidArgument } from "./request-error.ts";
 
-/** Text is encoded as UTF-8. Do not change the bytes before the call has ended. */
+/** Text is encoded as UTF-8. The client copies bytes, so the caller may reuse them as soon as a method returns. */
 export type BytesLike = string | Uint8Array;
 
 /**
@@ -10,8 +11,16 @@ export type BytesLike = string | Uint8Array;
  */
 export type KeySelector =
   | BytesLike
-  | { readonly prefix: BytesLike }
-  | { readonly from: BytesLike; readonly to?: BytesLike };
+  | { readonly prefix: BytesLike; readonly from?: never; readonly to?: never }
+  | { readonly from: BytesLike; readonly to?: BytesLike; readonly prefix?: never };
+
+type RangeSelector = Exclude<KeySelector, BytesLike>;
+const SELECTOR_FIELDS: Fields<RangeSelector> = { prefix: BYTES, from: BYTES, to: BYTES };
+
+export const SELECTOR: Rule = rule(
+  "a key or a range of keys",
+  (value) => BYTES.accepts(value) || isRecord(value),
+);
 
 /** A selector in etcd's form. */
 export interface KeyRange {
@@ -21,35 +30,48 @@ export interface KeyRange {
 }
 
 const encoder = new TextEncoder();
-/** Short texts share a buffer, because an allocation for each would cost more than encoding it. */
+/** Short keys and values share a buffer, because an allocation for each would cost more than filling it. */
 const SLAB_BYTES = 32 * 1024;
-const SLAB_TEXT_MAX = 1024;
+const SLAB_ITEM_MAX = 1024;
 const UTF8_BYTES_MAX = 3;
 let slab: Uint8Array = new Uint8Array(0);
 let slabUsed = 0;
 const ZERO_BYTE: Uint8Array = new Uint8Array(1);
 
-/** @throws RequestError `INVALID_ARGUMENT` for anything else, such as a number. */
+/**
+ * Returns bytes that share no memory with `given`.
+ *
+ * @throws RequestError `INVALID_ARGUMENT` for anything else, such as a number.
+ */
 export function toBytes(given: BytesLike): Uint8Array {
   if (typeof given === "string") return encode(given);
-  if (isBytes(given)) return given;
+  if (isBytes(given)) return copy(given);
   throw invalidArgument(`keys and values are text or a Uint8Array, got ${typeof given}`);
 }
 
 function encode(text: string): Uint8Array {
-  if (text.length > SLAB_TEXT_MAX) return encoder.encode(text);
-  if (slabUsed + text.length * UTF8_BYTES_MAX > slab.length) {
-    slab = new Uint8Array(SLAB_BYTES);
-    slabUsed = 0;
-  }
-  const start = slabUsed;
+  if (text.length > SLAB_ITEM_MAX) return encoder.encode(text);
+  const start = reserve(text.length * UTF8_BYTES_MAX);
   slabUsed += encoder.encodeInto(text, slab.subarray(start)).written;
   return slab.subarray(start, slabUsed);
 }
 
-/** Also accepts a `Uint8Array` of another realm, as in `vm` contexts and some test runners. */
-function isBytes(given: unknown): given is Uint8Array {
-  return Object.prototype.toString.call(given) === "[object Uint8Array]";
+function copy(bytes: Uint8Array): Uint8Array {
+  // Not `slice`, which shares the memory of a `Buffer`.
+  if (bytes.length > SLAB_ITEM_MAX) return new Uint8Array(bytes);
+  const start = reserve(bytes.length);
+  slab.set(bytes, start);
+  slabUsed += bytes.length;
+  return slab.subarray(start, slabUsed);
+}
+
+/** Returns the position in the slab from which this many bytes are free. */
+function reserve(bytes: number): number {
+  if (slabUsed + bytes > slab.length) {
+    slab = new Uint8Array(SLAB_BYTES);
+    slabUsed = 0;
+  }
+  return slabUsed;
 }
 
 /** @throws RequestError `INVALID_ARGUMENT` for an empty key. */
@@ -59,21 +81,28 @@ export function toKey(given: BytesLike): Uint8Array {
   return key;
 }
 
-/** @throws RequestError `INVALID_ARGUMENT` for an empty key or an empty range. */
+/** @throws RequestError `INVALID_ARGUMENT` for an empty key, an empty range, and unknown or contradicting fields. */
 export function toKeyRange(selector: KeySelector): KeyRange {
   if (!isRange(selector)) return { key: toKey(selector), rangeEnd: emptyBytes() };
-  if ("prefix" in selector) return prefixRange(toBytes(selector.prefix));
-  const key = firstKey(toBytes(selector.from));
-  if (selector.to === undefined) return { key, rangeEnd: ZERO_BYTE };
-  const rangeEnd = toBytes(selector.to);
+  checkFields("a range of keys", selector, SELECTOR_FIELDS);
+  const { prefix, from, to } = selector;
+  if (prefix !== undefined) {
+    if (from === undefined && to === undefined) return prefixRange(toBytes(prefix));
+    throw invalidArgument(
+      "a range with `prefix` cannot have `from` or `to`; select a part of a prefix with `from` and `to` alone",
+    );
+  }
+  if (from === undefined) throw invalidArgument("a range of keys needs `prefix` or `from`");
+  const key = firstKey(toBytes(from));
+  if (to === undefined) return { key, rangeEnd: ZERO_BYTE };
+  const rangeEnd = toBytes(to);
   if (compareBytes(rangeEnd, key) <= 0)
     throw invalidArgument("a range's `to` must be above its `from`");
   return { key, rangeEnd };
 }
 
-function isRange(selector: KeySelector): selector is Exclude<KeySelector, BytesLike> {
-  if (typeof selector !== "object" || selector === null) return false;
-  return "prefix" in selector || "from" in selector;
+function isRange(selector: KeySelector): selector is RangeSelector {
+  return isRecord(selector);
 }
 
 function prefixRange(prefix: Uint8Array): KeyRange {

@@ -4,7 +4,8 @@ import {
   type Operation,
   type OperationResult,
 } from "@holdfast/state-machine";
-import { TIMEOUT_MS_MAX } from "./call.ts";
+import { TIMEOUT, TIMEOUT_MS_MAX } from "./call.ts";
+import { BIGINT, checkFields, type Fields, INTEGER, SIGNAL } from "./fields.ts";
 import { failureError } from "./operation-answer.ts";
 import { invalidArgument, RequestError } from "./request-error.ts";
 
@@ -24,6 +25,12 @@ export interface LeaseOptions {
   /** Cancels the request. If the cluster granted the lease anyway, it expires. */
   readonly signal?: AbortSignal;
 }
+
+export const LEASE_FIELDS: Fields<LeaseOptions> = {
+  ttlSeconds: INTEGER,
+  id: BIGINT,
+  signal: SIGNAL,
+};
 
 /** What a lease needs from its client. */
 export interface LeasePorts {
@@ -83,7 +90,9 @@ export class Lease implements AsyncDisposable {
    * lease. Sends nothing after `abandon`, or if {@link lost} fired before the first call. After a failure
    * `revoke` may be called again.
    */
-  async revoke({ timeoutMs = 5000 }: { readonly timeoutMs?: number } = {}): Promise<void> {
+  async revoke(options: { readonly timeoutMs?: number } = {}): Promise<void> {
+    checkFields("the options of revoke", options, { timeoutMs: TIMEOUT });
+    const { timeoutMs = 5000 } = options;
     if (!this.#isOver) {
       this.#isToRevoke = true;
       this.#end("the lease was revoked");

@@ -14,7 +14,28 @@ import {
   type TxnOperation,
   validateOperation,
 } from "@holdfast/state-machine";
-import { type BytesLike, type KeySelector, toBytes, toKey, toKeyRange } from "./key-selector.ts";
+import {
+  ARRAY,
+  BIGINT,
+  BOOLEAN,
+  BYTES,
+  COUNT,
+  checkFields,
+  checkKind,
+  type Fields,
+  type FieldsByKind,
+  INTEGER,
+  oneOf,
+  TEXT,
+} from "./fields.ts";
+import {
+  type BytesLike,
+  type KeySelector,
+  SELECTOR,
+  toBytes,
+  toKey,
+  toKeyRange,
+} from "./key-selector.ts";
 import { toLeaseId } from "./lease.ts";
 import { invalidArgument } from "./request-error.ts";
 
@@ -38,28 +59,36 @@ export interface RangeSelection {
   readonly maxCreateRevision?: number;
 }
 
-export interface PutSettings {
+export type PutSettings = {
   /** Attaches the key to this lease, which must exist. */
   readonly lease?: bigint;
-  /** Keeps the key's lease. The key must exist. */
+  /** Keeps the key's lease. The key must exist. Excludes `lease`. */
   readonly keepLease?: boolean;
   /** Returns the replaced entry. */
   readonly previous?: boolean;
+} & ({ readonly lease?: never } | { readonly keepLease?: false });
+
+/** What a comparison can check. */
+interface Operands {
+  readonly value: BytesLike;
+  /** 0: the key does not exist. */
+  readonly version: number;
+  readonly createRevision: number;
+  readonly modRevision: number;
+  readonly lease: bigint;
 }
 
-/** A condition of a transaction on a key's value, version (0: the key does not exist), revisions or lease. */
+/**
+ * A condition of a transaction on a key's value, version, revisions or lease. It needs at least one of them. With
+ * several, each must match, and each counts as one comparison towards the limit of a transaction.
+ */
 export type Comparison = {
   /** If this selects a range, every key in it must match. */
   readonly key: KeySelector;
   /** @default "equal" */
   readonly is?: CompareResult;
-} & (
-  | { readonly value: BytesLike }
-  | { readonly version: number }
-  | { readonly createRevision: number }
-  | { readonly modRevision: number }
-  | { readonly lease: bigint }
-);
+} & Partial<Operands> &
+  { [Name in keyof Operands]: Pick<Operands, Name> }[keyof Operands];
 
 export type TxnRequestOperation =
   | ({ readonly kind: "put"; readonly key: BytesLike; readonly value: BytesLike } & PutSettings)
@@ -75,13 +104,44 @@ export interface TxnRequest {
   readonly else?: readonly TxnRequestOperation[];
 }
 
-type QueryNumber =
-  | "limit"
-  | "revision"
-  | "minModRevision"
-  | "maxModRevision"
-  | "minCreateRevision"
-  | "maxCreateRevision";
+export const SELECTION_FIELDS: Fields<RangeSelection> = {
+  limit: COUNT,
+  revision: COUNT,
+  order: oneOf("ascend", "descend"),
+  sortBy: oneOf("key", "version", "create", "mod", "value"),
+  keysOnly: BOOLEAN,
+  countOnly: BOOLEAN,
+  minModRevision: COUNT,
+  maxModRevision: COUNT,
+  minCreateRevision: COUNT,
+  maxCreateRevision: COUNT,
+};
+export const PUT_SETTINGS_FIELDS: Fields<PutSettings> = {
+  lease: BIGINT,
+  keepLease: BOOLEAN,
+  previous: BOOLEAN,
+};
+const OPERAND_FIELDS: Fields<Operands> = {
+  value: BYTES,
+  version: INTEGER,
+  createRevision: INTEGER,
+  modRevision: INTEGER,
+  lease: BIGINT,
+};
+const OPERANDS = Object.keys(OPERAND_FIELDS) as readonly (keyof Operands)[];
+const COMPARISON_FIELDS: Fields<Comparison> = {
+  key: SELECTOR,
+  is: oneOf("equal", "not-equal", "greater", "less"),
+  ...OPERAND_FIELDS,
+};
+const TXN_FIELDS: Fields<TxnRequest> = { compare: ARRAY, then: ARRAY, else: ARRAY };
+const OPERATION_FIELDS: FieldsByKind<TxnRequestOperation> = {
+  put: { kind: TEXT, key: BYTES, value: BYTES, ...PUT_SETTINGS_FIELDS },
+  delete: { kind: TEXT, keys: SELECTOR, previous: BOOLEAN },
+  get: { kind: TEXT, key: BYTES },
+  range: { kind: TEXT, keys: SELECTOR, ...SELECTION_FIELDS },
+  txn: { kind: TEXT, ...TXN_FIELDS },
+};
 
 /** Nodes can configure these limits, so the client does not check them. */
 const NODE_DECIDES = {
@@ -94,6 +154,8 @@ const TXN_DEPTH_MAX = 8;
 
 /** @throws RequestError `INVALID_ARGUMENT` */
 export function toPut(key: BytesLike, value: BytesLike, settings: PutSettings): PutOperation {
+  if (settings.keepLease === true && settings.lease !== undefined)
+    throw invalidArgument("a put cannot have both `lease` and `keepLease`");
   return {
     kind: "put",
     key: toKey(key),
@@ -144,7 +206,12 @@ export function toQuery(keys: KeySelector, selection: RangeSelection): RangeQuer
   return {
     ...pointQuery(emptyBytes()),
     ...toKeyRange(keys),
-    ...queryNumbers(selection),
+    limit: selection.limit ?? 0,
+    revision: selection.revision ?? 0,
+    minModRevision: selection.minModRevision ?? 0,
+    maxModRevision: selection.maxModRevision ?? 0,
+    minCreateRevision: selection.minCreateRevision ?? 0,
+    maxCreateRevision: selection.maxCreateRevision ?? 0,
     sortOrder: isSorted ? (order ?? "ascend") : "none",
     sortTarget: sortBy ?? "key",
     keysOnly: selection.keysOnly ?? false,
@@ -152,24 +219,9 @@ export function toQuery(keys: KeySelector, selection: RangeSelection): RangeQuer
   };
 }
 
-function queryNumbers(selection: RangeSelection): Pick<RangeQuery, QueryNumber> {
-  const numberOf = (name: QueryNumber): number => {
-    const value = selection[name] ?? 0;
-    if (Number.isSafeInteger(value) && value >= 0) return value;
-    throw invalidArgument(`${name} must be a whole number of at least 0, got ${value}`);
-  };
-  return {
-    limit: numberOf("limit"),
-    revision: numberOf("revision"),
-    minModRevision: numberOf("minModRevision"),
-    maxModRevision: numberOf("maxModRevision"),
-    minCreateRevision: numberOf("minCreateRevision"),
-    maxCreateRevision: numberOf("maxCreateRevision"),
-  };
-}
-
 /** @throws RequestError `INVALID_ARGUMENT`, also if a branch changes one key twice. */
 export function toTxn(request: TxnRequest): TxnOperation {
+  checkFields("a transaction", request, TXN_FIELDS);
   const txn = toNestedTxn(request, 1);
   const refusal = validateOperation(txn, NODE_DECIDES);
   if (refusal !== undefined) throw invalidArgument(refusal.message);
@@ -181,13 +233,14 @@ function toNestedTxn(request: TxnRequest, depth: number): TxnOperation {
     throw invalidArgument(`transactions nest at most ${TXN_DEPTH_MAX} deep`);
   return {
     kind: "txn",
-    compares: (request.compare ?? []).map(toCompare),
-    success: (request.then ?? []).map((operation) => toBranchOperation(operation, depth)),
-    failure: (request.else ?? []).map((operation) => toBranchOperation(operation, depth)),
+    compares: (request.compare ?? []).flatMap(toCompares),
+    success: Array.from(request.then ?? [], (operation) => toBranchOperation(operation, depth)),
+    failure: Array.from(request.else ?? [], (operation) => toBranchOperation(operation, depth)),
   };
 }
 
 function toBranchOperation(operation: TxnRequestOperation, depth: number): TxnBranchOperation {
+  checkKind("an operation of a transaction", operation, OPERATION_FIELDS);
   switch (operation.kind) {
     case "put":
       return toPut(operation.key, operation.value, operation);
@@ -202,21 +255,34 @@ function toBranchOperation(operation: TxnRequestOperation, depth: number): TxnBr
   }
 }
 
-function toCompare(comparison: Comparison): Compare {
-  const head = { ...toKeyRange(comparison.key), result: comparison.is ?? "equal" };
-  if ("value" in comparison)
-    return { ...head, target: "value", operand: toBytes(comparison.value) };
-  if ("lease" in comparison)
-    return { ...head, target: "lease", operand: toLeaseId(comparison.lease) };
-  if ("version" in comparison)
-    return { ...head, target: "version", operand: whole(comparison.version) };
-  if ("modRevision" in comparison)
-    return { ...head, target: "mod", operand: whole(comparison.modRevision) };
-  return { ...head, target: "create", operand: whole(comparison.createRevision) };
-}
-
-function whole(operand: number): bigint {
-  if (!Number.isSafeInteger(operand))
-    throw invalidArgument(`a comparison needs a whole number, got ${operand}`);
-  return BigInt(operand);
+function toCompares(comparison: Comparison): readonly Compare[] {
+  checkFields("a comparison", comparison, COMPARISON_FIELDS);
+  // Without this, `modRevision: entry?.modRevision` would drop the condition for a missing key.
+  const unset = OPERANDS.find((name) => name in comparison && comparison[name] === undefined);
+  if (unset !== undefined)
+    throw invalidArgument(
+      `${unset} in a comparison is undefined; \`version: 0\` matches a missing key`,
+    );
+  const {
+    key,
+    is: result = "equal",
+    value,
+    version,
+    createRevision,
+    modRevision,
+    lease,
+  } = comparison;
+  const range = toKeyRange(key);
+  const compares: Compare[] = [];
+  const add = (target: Exclude<Compare["target"], "value">, operand: bigint): void => {
+    compares.push({ target, operand, result, ...range });
+  };
+  if (value !== undefined)
+    compares.push({ target: "value", operand: toBytes(value), result, ...range });
+  if (version !== undefined) add("version", BigInt(version));
+  if (createRevision !== undefined) add("create", BigInt(createRevision));
+  if (modRevision !== undefined) add("mod", BigInt(modRevision));
+  if (lease !== undefined) add("lease", toLeaseId(lease));
+  if (compares.length > 0) return compares;
+  throw invalidArgument(`a comparison needs at least one of ${OPERANDS.join(", ")}`);
 }

@@ -16,7 +16,7 @@ import { channelOptions } from "./channel-options.ts";
 import { loadEtcdProtocol } from "./etcd-protocol.ts";
 
 /** Who the client is, for clusters with authentication. */
-export interface LogInOptions {
+export type LogInOptions = {
   /**
    * The name of the user. The client logs in with `password`, and again before its token expires.
    *
@@ -27,7 +27,7 @@ export interface LogInOptions {
   readonly password?: string | undefined;
   /** A token, or a function that returns one for each call and each stream, instead of a user and a password. */
   readonly token?: string | (() => string | Promise<string>) | undefined;
-}
+} & ({ readonly token?: undefined } | { readonly user?: undefined; readonly password?: undefined });
 
 /** A token is renewed when less than this part of its life is left. */
 const RENEWED_PART = 0.2;
@@ -63,11 +63,14 @@ export class LogIn {
   readonly #pending = new Map<string, Promise<string>>();
 
   /** @throws RequestError INVALID_ARGUMENT */
-  constructor({
-    user = process.env["HOLDFAST_USER"],
-    password = process.env["HOLDFAST_PASSWORD"],
-    token,
-  }: LogInOptions = {}) {
+  constructor(given: LogInOptions = {}) {
+    const {
+      user = process.env["HOLDFAST_USER"],
+      password = process.env["HOLDFAST_PASSWORD"],
+      token,
+    } = given;
+    if (token !== undefined && (given.user ?? given.password) !== undefined)
+      throw invalidArgument("give either a token, or a user with a password");
     if (token === undefined && user && password === undefined) {
       throw invalidArgument(`the user ${user} needs a password (HOLDFAST_PASSWORD)`);
     }

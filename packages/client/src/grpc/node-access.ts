@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { createSecureContext, type SecureContextOptions } from "node:tls";
 import { type ChannelCredentials, type ClientOptions, credentials } from "@grpc/grpc-js";
 import { messageOf } from "@holdfast/base";
+import { BYTES, checkFields, type Fields, isRecord, rule, TEXT } from "../core/fields.ts";
 import { invalidArgument } from "../core/request-error.ts";
 import { channelOptions } from "./channel-options.ts";
 import { LogIn, type LogInOptions } from "./log-in.ts";
@@ -21,7 +22,7 @@ export interface ClientTls {
 }
 
 /** How a client gets access to the nodes. */
-export interface AccessOptions extends LogInOptions {
+export type AccessOptions = LogInOptions & {
   /**
    * Connects with TLS. If this is a function, the client calls it for each new connection, so it can return renewed certificates.
    * `false`: without TLS, whatever the environment says.
@@ -29,7 +30,21 @@ export interface AccessOptions extends LogInOptions {
    * @default the files that the environment variables HOLDFAST_CACERT, HOLDFAST_CERT and HOLDFAST_KEY name; without them no TLS
    */
   readonly tls?: ClientTls | (() => ClientTls) | false | undefined;
-}
+};
+
+export const ACCESS_FIELDS: Fields<AccessOptions> = {
+  user: TEXT,
+  password: TEXT,
+  token: rule(
+    "text or a function",
+    (value) => typeof value === "string" || typeof value === "function",
+  ),
+  tls: rule(
+    "an object, a function or false",
+    (value) => isRecord(value) || typeof value === "function" || value === false,
+  ),
+};
+const TLS_FIELDS: Fields<ClientTls> = { ca: BYTES, cert: BYTES, key: BYTES };
 
 export interface HttpAccess {
   /** `undefined`: no TLS. */
@@ -84,7 +99,9 @@ export class NodeAccess {
 
 function create(tls: AccessOptions["tls"]): ChannelCredentials {
   if (!tls) return credentials.createInsecure();
-  const { ca, key, cert } = typeof tls === "function" ? tls() : tls;
+  const given = typeof tls === "function" ? tls() : tls;
+  checkFields("tls", given, TLS_FIELDS);
+  const { ca, key, cert } = given;
   if ((cert === undefined) !== (key === undefined))
     throw new Error("give both cert and key, or neither");
   return credentials.createFromSecureContext(createSecureContext(tlsOptions({ ca, key, cert })));

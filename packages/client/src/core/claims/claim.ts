@@ -2,6 +2,7 @@ import type { Clock, Millis, Revision } from "@holdfast/base";
 import { TIMEOUT_MS_MAX } from "../call.ts";
 import type { CallOptions, PutOptions, RangeOptions } from "../call-options.ts";
 import type { Entry } from "../entry.ts";
+import { type Fields, INTEGER, SIGNAL } from "../fields.ts";
 import { type BytesLike, type KeySelector, toBytes } from "../key-selector.ts";
 import type { Lease, LeaseOptions } from "../lease.ts";
 import type { PutAnswer, RangeAnswer, TxnAnswer } from "../operation-answer.ts";
@@ -28,6 +29,8 @@ export interface ClaimOptions {
   /** Stops waiting. */
   readonly signal?: AbortSignal;
 }
+
+export const CLAIM_FIELDS: Fields<ClaimOptions> = { ttlSeconds: INTEGER, signal: SIGNAL };
 
 /** A place in a lock queue: the key `<name>/<lease in hex>`, as in etcd's own clients. */
 export interface Claim {
@@ -58,13 +61,14 @@ export async function claim(
   asked: ClaimRequest,
 ): Promise<Claim> {
   const { ttlSeconds, signal } = asked;
+  const [name, value] = [toBytes(asked.name), toBytes(asked.value)];
   const options = signal === undefined ? {} : { signal };
   const lease = await client.lease(ttlSeconds === undefined ? options : { ...options, ttlSeconds });
   try {
-    const key = keyOf(asked.name, lease.id);
-    const { revision } = await client.put(key, asked.value, { ...options, lease: lease.id });
+    const key = keyOf(name, lease.id);
+    const { revision } = await client.put(key, value, { ...options, lease: lease.id });
     const own = { lease, key, revision };
-    await waitUntilFirst(client, { ...own, name: asked.name }, signal);
+    await waitUntilFirst(client, { ...own, name }, signal);
     return own;
   } catch (failure) {
     await within(
@@ -90,7 +94,7 @@ function within(clock: Clock, ms: Millis, work: Promise<void>): Promise<void> {
 
 /** Returns a comparison that matches as long as the claim exists. */
 export function guardOf({ key, revision }: Pick<Claim, "key" | "revision">): Comparison {
-  return { key, createRevision: revision };
+  return { key: key.slice(), createRevision: revision };
 }
 
 /** Selects all claims in the queue `name`. */

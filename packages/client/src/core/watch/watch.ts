@@ -2,8 +2,9 @@ import type { Clock, Random, Revision } from "@holdfast/base";
 import type { AddressBook } from "../address-book.ts";
 import type { ClientLimits } from "../client-limits.ts";
 import { Entry, textOf } from "../entry.ts";
+import { BOOLEAN, COUNT, type Fields, oneOf, SIGNAL } from "../fields.ts";
 import { type KeySelector, toKeyRange } from "../key-selector.ts";
-import { abortedError, closedError, invalidArgument, RequestError } from "../request-error.ts";
+import { abortedError, closedError, RequestError } from "../request-error.ts";
 import { RetryBudget } from "../retry-budget.ts";
 import { RetryTimer } from "../retry-timer.ts";
 import type { OpenWatch, ReportedChange, WatchRequest, WatchTransport } from "./watch-transport.ts";
@@ -72,6 +73,13 @@ export interface WatchOptions {
   readonly only?: "puts" | "deletions";
 }
 
+export const WATCH_FIELDS: Fields<WatchOptions> = {
+  from: COUNT,
+  signal: SIGNAL,
+  previous: BOOLEAN,
+  only: oneOf("puts", "deletions"),
+};
+
 export interface WatchPorts {
   readonly transport: WatchTransport;
   readonly clock: Clock;
@@ -99,7 +107,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   readonly #ports: WatchPorts;
   readonly #addresses: AddressBook;
   readonly #knownAddresses: () => readonly string[];
-  readonly #options: WatchOptions;
+  readonly #signal: AbortSignal | undefined;
   readonly #request: Omit<WatchRequest, "startRevision">;
   readonly #retry: RetryTimer;
   readonly #closed: (watch: Watch) => void;
@@ -133,11 +141,11 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   ) {
     const { options, addresses, limits } = parts;
     this.#ports = ports;
-    this.#options = options;
+    this.#signal = options.signal;
     this.#addresses = addresses;
     this.#knownAddresses = () => parts.knownAddresses();
     this.#closed = (watch) => parts.closed(watch);
-    this.#nextRevision = firstRevision(options.from ?? 0);
+    this.#nextRevision = options.from ?? 0;
     this.#request = {
       ...toKeyRange(keys),
       previous: options.previous ?? false,
@@ -145,7 +153,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       deletions: options.only !== "puts",
     };
     this.#retry = new RetryTimer(ports.clock, new RetryBudget(ports, limits), () => this.#open());
-    this.#abort = () => this.#fail(abortedError("not-applied", options.signal?.reason));
+    this.#abort = () => this.#fail(abortedError("not-applied", this.#signal?.reason));
     this.#startRevision = new Promise((resolve, reject) => {
       this.#started = resolve;
       this.#notStarted = reject;
@@ -184,7 +192,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#isOver = true;
     this.#queue = new ChangeQueue();
     this.#retry.stop();
-    this.#options.signal?.removeEventListener("abort", this.#abort);
+    this.#signal?.removeEventListener("abort", this.#abort);
     this.#stream?.close();
     this.#closed(this);
     this.#notStarted(this.#failure ?? closedError("not-applied"));
@@ -264,12 +272,6 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     if (isFull) this.#stream?.pause();
     else this.#stream?.resume();
   }
-}
-
-/** @throws RequestError `INVALID_ARGUMENT` */
-function firstRevision(from: number): Revision {
-  if (Number.isSafeInteger(from) && from >= 0) return from;
-  throw invalidArgument(`from must be a whole number of at least 0, got ${from}`);
 }
 
 function refusedError(reason: string): RequestError {
