@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { CLIENT_LIMITS } from "../src/core/client-limits.ts";
 import { Holdfast } from "../src/core/holdfast.ts";
 import type { WatchListener, WatchTransport } from "../src/core/watch/watch-transport.ts";
-import { connected, N1 } from "./client-fixture.ts";
+import { connected, N1, track } from "./client-fixture.ts";
 
 /** A transport that records the addresses of watches and lets the test end them. */
 class WatchedNodes implements WatchTransport {
@@ -73,4 +73,31 @@ test("a closed client refuses to watch", async () => {
   expect(() => client.watch("k")).toThrow(expect.objectContaining({ code: "CLOSED" }));
 
   expect(nodes.opened).toEqual([]);
+});
+
+test("a write waits neither for the stream of a watch nor for later watches", async () => {
+  const { time, cluster, client } = await watching();
+  cluster.delaysMs.set(N1, 10);
+  client.watch("k");
+  const put = track(client.put("k", "v"));
+
+  for (let times = 0; times < 20; times++) {
+    client.watch("k");
+    await time.pass(5);
+  }
+
+  expect(put.value).toBeDefined();
+});
+
+test("a write is not sent before an earlier watch knows its first revision", async () => {
+  const { time, cluster, client } = await watching();
+  track(client.put("opens", "the session"));
+  await time.settle();
+  cluster.set({ kind: "silent" });
+  client.watch("k");
+
+  const put = track(client.put("k", "v", { timeoutMs: 100 }));
+  await time.pass(200);
+
+  expect(put.error).toMatchObject({ code: "TIMEOUT", outcome: "not-applied" });
 });

@@ -206,13 +206,15 @@ export class Holdfast implements AsyncDisposable {
    * @throws RequestError `PERMISSION_DENIED` without the role `root`; `INVALID_ARGUMENT` above 8 × 10^15.
    */
   async raiseRevision(revision: number, options: CallOptions = {}): Promise<number> {
+    checkFields("the options of raiseRevision", options, CALL_FIELDS);
     const raised = await this.#write(toRaiseRevision(revision), options, same);
     if (raised.kind !== "raise-revision") throw resultError(raised, "raise-revision");
     return raised.revision;
   }
 
   /**
-   * Watches one key or several. The watch continues on another node if its node fails.
+   * Watches one key or several. The watch continues on another node if its node fails. Without `from`, it reports every
+   * write that this client starts after this call, and no write that ended before it.
    *
    * ```ts
    * for await (const change of client.watch({ prefix: "carts/" }, { from: revision + 1 })) {
@@ -235,6 +237,7 @@ export class Holdfast implements AsyncDisposable {
       addresses,
       limits,
       knownAddresses: () => this.endpoints,
+      revisionNow: (key, signal) => this.#session.revisionNow(key, signal),
       closed: (ended) => void this.#watches.delete(ended),
     });
     this.#watches.add(watch);

@@ -197,6 +197,22 @@ export class SessionClient {
   }
 
   /**
+   * Returns a revision that includes all writes that have ended, and none that this client starts from now on: those
+   * wait for the answer. The user needs the permission to read `key`. Waits for a quorum until `signal` fires.
+   */
+  async revisionNow(key: Uint8Array, signal: AbortSignal): Promise<Revision> {
+    const endBarrier = this.#writes.beginBarrier();
+    // Critical writes, such as renewals of leases, may wait for this read.
+    const terms = { signal, timeoutMs: TIMEOUT_MS_MAX, priority: "critical" } as const;
+    try {
+      return (await this.read({ ...pointQuery(key), countOnly: true }, terms, same)).revision;
+    } finally {
+      endBarrier();
+      this.#dispatcher.scheduleSend();
+    }
+  }
+
+  /**
    * Fails all open calls with `CLOSED` at once. Resolves when the node has ended the session and the stream, after a
    * second at most.
    */

@@ -14,6 +14,8 @@ import { invalidArgument, overloadedError, type RequestError } from "./request-e
 export class WriteCall extends Call<"write", Operation, OperationResult> {
   /** Set while the call is in flight. */
   batch: WriteBatch | undefined;
+  /** The number of the last barrier that began before the call. */
+  barrier = 0;
 }
 
 /** The sequence of the operation that opens the session. */
@@ -81,6 +83,9 @@ export class WriteWindow {
    * or could not be encoded.
    */
   readonly #alone = new Set<WriteCall>();
+  /** The numbers of the barriers that have not ended, in rising order. */
+  readonly #barriers = new Set<number>();
+  #lastBarrier = 0;
   #session: Uint8Array;
   #isOpen = false;
   #openingsSent = 0;
@@ -150,6 +155,13 @@ export class WriteWindow {
         : batchBytesMax;
   }
 
+  /** Keeps all later calls in the queue until the returned function is called. Earlier calls continue. */
+  beginBarrier(): () => void {
+    const barrier = ++this.#lastBarrier;
+    this.#barriers.add(barrier);
+    return () => void this.#barriers.delete(barrier);
+  }
+
   /** Queues a call, or returns the reason for refusing it. */
   add(call: WriteCall): RequestError | undefined {
     const { queueOperationsMax, queueBytesMax } = this.#limits;
@@ -159,6 +171,7 @@ export class WriteWindow {
     if (this.#waitingBytes + call.bytes > queueBytesMax) {
       return overloadedError(`${queueBytesMax} bytes of writes are already queued`);
     }
+    call.barrier = this.#lastBarrier;
     this.#waiting.add(call);
     this.#waitingBytes += call.bytes;
     return undefined;
@@ -312,19 +325,19 @@ export class WriteWindow {
   }
 
   #takeCalls(): readonly WriteCall[] {
-    const { batchOperationsMax, inFlightBytesMax } = this.#limits;
+    const { batchOperationsMax } = this.#limits;
     const room = Math.min(
       batchOperationsMax,
       this.#window - (this.#nextSequence - this.#ackedBelow()),
     );
+    const [firstBarrier = this.#lastBarrier + 1] = this.#barriers;
     const calls: WriteCall[] = [];
     let bytes = 0;
     for (const call of this.#waiting) {
-      if (calls.length >= room) break;
+      if (calls.length >= room || call.barrier >= firstBarrier) break;
       const isFirst = calls.length === 0;
       if (!isFirst && bytes + call.bytes > this.#batchBytesMax) break;
-      const inFlight = this.#inFlightBytes + bytes;
-      if (inFlight > 0 && inFlight + call.bytes > inFlightBytesMax) break;
+      if (!this.#fitsInFlight(call, bytes)) break;
       const isAlone = this.#alone.has(call);
       if (isAlone && !isFirst) break;
       this.#unqueue(call);
@@ -333,6 +346,11 @@ export class WriteWindow {
       if (isAlone) break;
     }
     return calls;
+  }
+
+  #fitsInFlight(call: WriteCall, batchBytes: number): boolean {
+    const inFlight = this.#inFlightBytes + batchBytes;
+    return inFlight === 0 || inFlight + call.bytes <= this.#limits.inFlightBytesMax;
   }
 
   /** Removes a batch of which nothing was applied, and queues its calls again, except `without`. */

@@ -120,6 +120,9 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   #overloadedNodes = 0;
   #isPaused = false;
   #isOver = false;
+  readonly #ended = new AbortController();
+  /** The result of `revisionNow`. */
+  #createdAt: Revision | undefined;
   #failure: RequestError | undefined;
   /** Callers that wait for a change, in order; empty while changes are queued. */
   #pending: PendingNext[] = [];
@@ -136,6 +139,8 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       readonly limits: ClientLimits;
       /** The addresses that the client knows now. A watch may outlive all nodes that existed when it began. */
       knownAddresses(): readonly string[];
+      /** Fixes the start of a watch without `from`. Default: the revision of the first node that accepts the watch. */
+      revisionNow?(key: Uint8Array, signal: AbortSignal): Promise<Revision>;
       closed(watch: Watch): void;
     },
   ) {
@@ -162,12 +167,13 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#startRevision.catch(() => undefined);
     options.signal?.addEventListener("abort", this.#abort);
     if (options.signal?.aborted === true) this.#abort();
-    else this.#open();
+    else if (this.#nextRevision > 0 || parts.revisionNow === undefined) this.#open();
+    else this.#openAfter(parts.revisionNow(this.#request.key, this.#ended.signal));
   }
 
   /**
-   * Resolves when a node has accepted the watch for the first time, with the store's revision. All
-   * later changes are reported.
+   * Resolves when a node has accepted the watch for the first time, with the store's revision at the start of the
+   * watch. All later changes are reported. Wait for it before you ask another client to write.
    */
   get startRevision(): Promise<Revision> {
     return this.#startRevision;
@@ -191,6 +197,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     if (this.#isOver) return;
     this.#isOver = true;
     this.#queue = new ChangeQueue();
+    this.#ended.abort("the watch has ended");
     this.#retry.stop();
     this.#signal?.removeEventListener("abort", this.#abort);
     this.#stream?.close();
@@ -207,6 +214,17 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.close();
   }
 
+  #openAfter(now: Promise<Revision>): void {
+    now.then(
+      (revision) => {
+        this.#createdAt = revision;
+        this.#nextRevision = revision + 1;
+        if (!this.#isOver) this.#open();
+      },
+      (failure: RequestError) => this.#fail(failure),
+    );
+  }
+
   #open(): void {
     this.#isPaused = false;
     const request = { ...this.#request, startRevision: this.#nextRevision };
@@ -215,7 +233,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
         if (this.#nextRevision === 0) this.#nextRevision = revision + 1;
         this.#overloadedNodes = 0;
         this.#retry.succeeded();
-        this.#started(revision);
+        this.#started(this.#createdAt ?? revision);
       },
       changed: (changes, revision) => this.#changed(changes, revision),
       compacted: (revision) => this.#fail(new CompactedError(revision)),

@@ -1,0 +1,189 @@
+import type {
+  Entry,
+  Holdfast,
+  KeySelector,
+  TxnBranchAnswer,
+  TxnRequestOperation,
+} from "@holdfast/client";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { sharedCluster } from "../shared-cluster.ts";
+import { type Answer, hexOf, type Row, StoreModel, selects } from "./store-model.ts";
+
+const cluster = sharedCluster({ nodes: 1 });
+
+/** Few letters, so that keys often are prefixes of each other. `c3a9` is "é", and `ff` has no successor. */
+const letters = fc.constantFrom("00", "61", "62", "c3a9", "ff");
+
+/** Text, a Buffer, a Uint8Array, or a view into the middle of a larger array. */
+function bytes(minLength: number, repeats: fc.Arbitrary<number> = fc.constant(1)) {
+  const forms = fc.constantFrom("text", "buffer", "array", "view");
+  const words = fc.array(letters, { minLength, maxLength: 2 });
+  return fc.tuple(words, forms, repeats).map(([word, form, times]): string | Uint8Array => {
+    const buffer = Buffer.from(word.join("").repeat(times), "hex");
+    if (form === "text" && !word.includes("ff")) return buffer.toString();
+    if (form === "array") return Uint8Array.from(buffer);
+    return form === "view" ? Uint8Array.of(7, ...buffer, 7).subarray(1, -1) : buffer;
+  });
+}
+
+const key = bytes(1);
+const value = bytes(0, fc.constantFrom(1, 1, 1, 1500));
+const keys: fc.Arbitrary<KeySelector> = fc.oneof(
+  key,
+  fc.record({ prefix: bytes(0) }),
+  fc.record({ from: bytes(0) }),
+  fc
+    .record({ from: bytes(0), to: key })
+    .filter(({ from, to }) => (hexOf(from) || "00") < hexOf(to)),
+);
+const previous = fc.boolean();
+const put = fc.record({ kind: fc.constant("put"), key, value, previous });
+const deletion = fc.record({ kind: fc.constant("delete"), keys, previous });
+const get = fc.record({ kind: fc.constant("get"), key });
+const range = fc.record(
+  {
+    kind: fc.constant("range"),
+    keys,
+    limit: fc.nat(3),
+    order: fc.constantFrom("ascend", "descend"),
+    sortBy: fc.constantFrom("key", "create", "mod"),
+    keysOnly: fc.boolean(),
+  },
+  { requiredKeys: ["kind", "keys"] },
+);
+const revision = fc.constantFrom(0, 1_000_000);
+const operand = fc.oneof(
+  fc.record({ value }),
+  fc.record({ version: fc.nat(2) }),
+  fc.record({ createRevision: revision }),
+  fc.record({ modRevision: revision }),
+  fc.record({ lease: fc.constantFrom(0n, 1n) }),
+);
+const comparison = fc
+  .tuple(keys, fc.constantFrom("equal", "not-equal", "less", "greater"), operand, operand)
+  .map(([key, is, first, second]) => ({ key, is, ...first, ...second }));
+
+/** A branch has one write at most, because it may not change a key twice. */
+function txnOf<Write>(write: fc.Arbitrary<Write>) {
+  const branch = fc.tuple(write, fc.oneof(get, range));
+  const compare = fc.array(comparison, { maxLength: 2 });
+  return fc.record({ kind: fc.constant("txn"), compare, then: branch, else: branch });
+}
+const txn = txnOf(fc.oneof(put, deletion, txnOf(put)));
+const calls = fc.array(fc.oneof(put, put, put, deletion, get, range, txn, txn), {
+  maxLength: 25,
+  size: "max",
+});
+
+test("generated calls and a watch give the results of a model, although the caller reuses its buffers", async () => {
+  await using store = await cluster().connect();
+  const property = fc.asyncProperty(calls, keys, async (sequence, watched) => {
+    const model = new StoreModel((await store.delete({ prefix: "" })).revision);
+    await using watch = lend(watched, (lent) => store.watch(lent));
+
+    // The last put shows that the watch has reported everything.
+    for (const call of [...sequence, { kind: "put", key: firstOf(watched), value: "" } as const]) {
+      expect(await lend(call, (lent) => run(store, lent))).toEqual(model.call(call));
+    }
+
+    for (const expected of model.changes.filter(({ key }) => selects(watched, key))) {
+      const { value: change } = await watch.next();
+      const { keyBytes = "", revision, entry } = change ?? {};
+      expect({ key: hexOf(keyBytes), revision, rows: rowsOf(entry) }).toEqual(expected);
+    }
+  });
+
+  await fc.assert(property, { numRuns: 80 });
+});
+
+test("an unknown field at any depth of a generated call is refused", async () => {
+  await using store = await cluster().connect();
+  const anyCall = fc.oneof(put, deletion, get, range, txn, txn);
+  const property = fc.asyncProperty(anyCall, fc.nat(), async (call, at) => {
+    const copy = structuredClone(call);
+    const objects = partsOf(copy).filter((part) => !(Symbol.iterator in part));
+    Object.assign(objects[at % objects.length] ?? {}, { surplus: true });
+
+    await expect(run(store, copy)).rejects.toMatchObject({ code: "INVALID_ARGUMENT" });
+  });
+
+  await fc.assert(property, { numRuns: 300 });
+});
+
+/** Checks that `use` leaves the bytes unchanged, and overwrites them as soon as it returns. */
+function lend<Given, Result>(given: Given, use: (lent: Given) => Result): Result {
+  const lent = copyOf(given) as Given;
+  const result = use(lent);
+  expect(JSON.stringify(partsOf(lent).filter(isBytes))).toBe(
+    JSON.stringify(partsOf(given).filter(isBytes)),
+  );
+  for (const part of partsOf(lent).filter(isBytes)) part.fill(0x78);
+  return result;
+}
+
+/** Unlike `structuredClone`, this keeps a Buffer a Buffer. */
+function copyOf(given: unknown): unknown {
+  if (Buffer.isBuffer(given)) return Buffer.from(given);
+  if (typeof given !== "object" || given === null || isBytes(given)) return structuredClone(given);
+  if (Array.isArray(given)) return Object.freeze(given.map(copyOf));
+  const fields = Object.entries(given).map(([name, field]) => [name, copyOf(field)]);
+  return Object.freeze(Object.fromEntries(fields));
+}
+
+function partsOf(given: unknown): readonly object[] {
+  if (typeof given !== "object" || given === null) return [];
+  return isBytes(given) ? [given] : [given, ...Object.values(given).flatMap(partsOf)];
+}
+
+function isBytes(given: unknown): given is Uint8Array {
+  return given instanceof Uint8Array;
+}
+
+function firstOf(selector: KeySelector): string | Uint8Array {
+  if (typeof selector === "string" || isBytes(selector)) return selector;
+  const first = selector.prefix ?? selector.from;
+  return first.length === 0 ? "\0" : first;
+}
+
+async function run(store: Holdfast, call: TxnRequestOperation): Promise<Answer> {
+  switch (call.kind) {
+    case "put": {
+      const { kind: _, key, value, ...options } = call;
+      return answerOf(await store.put(key, value, options));
+    }
+    case "get": {
+      const { kind: _, key, ...options } = call;
+      const rows = rowsOf(await store.get(key, options));
+      return { rows, count: rows.length, more: false };
+    }
+    case "txn": {
+      const { kind: _, ...request } = call;
+      return answerOf(await store.txn(request));
+    }
+    default: {
+      const { kind, keys, ...options } = call;
+      return answerOf(await store[kind](keys, options));
+    }
+  }
+}
+
+function answerOf(answer: TxnBranchAnswer): Answer {
+  switch (answer.kind) {
+    case "put":
+      return { rows: rowsOf(answer.previous) };
+    case "delete":
+      return { rows: answer.previous.flatMap(rowsOf), count: answer.deleted };
+    case "range":
+      return { rows: answer.entries.flatMap(rowsOf), count: answer.count, more: answer.more };
+    case "txn":
+      return { succeeded: answer.succeeded, answers: answer.answers.map(answerOf) };
+  }
+}
+
+function rowsOf(entry: Entry | undefined): readonly Row[] {
+  if (entry === undefined) return [];
+  const { version, createRevision, modRevision, lease } = entry;
+  const [key, value] = [hexOf(entry.keyBytes), hexOf(entry.value)];
+  return [{ key, value, version, createRevision, modRevision, lease }];
+}
