@@ -1,3 +1,8 @@
+import * as timers from "node:timers";
+
+// Connections must also close while a test of an application fakes the timers.
+const { setImmediate } = timers;
+
 /**
  * Runs code that cancels gRPC calls, closes a client or stops a server in the next event-loop
  * iteration.

@@ -1,7 +1,12 @@
 import { randomFillSync } from "node:crypto";
+import { performance } from "node:perf_hooks";
+import * as timers from "node:timers";
 import type { Cancel, Clock, EventLoop } from "../clock.ts";
 import type { Millis } from "../ids.ts";
 import type { Random } from "../random.ts";
+
+// Tests of applications replace the global timers, and the functions of this module too. The SDK needs the real ones.
+const { clearImmediate, clearTimeout, setImmediate, setTimeout } = timers;
 
 /** The longest delay of `setTimeout`: Node replaces longer ones by 1 ms. Longer timers are set in parts. */
 const TIMEOUT_MS_MAX = 2 ** 31 - 1;
@@ -12,17 +17,21 @@ export class SystemClock implements Clock {
     return performance.now();
   }
 
+  protected setTimeout(fire: () => void, delayMs: number): NodeJS.Timeout {
+    return setTimeout(fire, delayMs);
+  }
+
   timer(delayMs: number, fire: () => void): Cancel {
     const due = this.now() + delayMs;
     let immediate: NodeJS.Immediate | undefined;
     const check = (): void => {
       // Node rounds to whole milliseconds, so the timer may fire up to 1 ms early.
       const earlyMs = due - this.now();
-      if (earlyMs > 0) timeout = setTimeout(check, Math.min(earlyMs, TIMEOUT_MS_MAX));
+      if (earlyMs > 0) timeout = this.setTimeout(check, Math.min(earlyMs, TIMEOUT_MS_MAX));
       // Runs after one poll phase, so that messages that have already arrived are handled first (decision 25).
       else immediate = setImmediate(fire);
     };
-    let timeout = setTimeout(check, Math.min(delayMs, TIMEOUT_MS_MAX));
+    let timeout = this.setTimeout(check, Math.min(delayMs, TIMEOUT_MS_MAX));
     return () => {
       clearTimeout(timeout);
       clearImmediate(immediate);

@@ -1,5 +1,5 @@
 import { setImmediate as immediate } from "node:timers/promises";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { SystemClock, SystemEventLoop, SystemRandom } from "./index.ts";
 
 const clock = new SystemClock();
@@ -21,20 +21,17 @@ test("time never decreases, and a timer never fires early", async () => {
 test("a delay above the limit of setTimeout is split, and the timer fires once at its end", async () => {
   let now = 0;
   const set: { readonly look: () => void; readonly delayMs: number }[] = [];
-  // Restored before the next `await`, because other tests share this process.
-  const time = vi.spyOn(performance, "now").mockImplementation(() => now);
-  const timeouts = vi
-    .spyOn(globalThis, "setTimeout")
-    .mockImplementation(((look: () => void, delayMs: number) =>
-      set.push({ look, delayMs })) as never);
+  class RecordingClock extends SystemClock {
+    override now = () => now;
+    override setTimeout = (look: () => void, delayMs: number) =>
+      set.push({ look, delayMs }) as never;
+  }
   let fired = 0;
-  clock.timer(2 ** 32, () => fired++);
+  new RecordingClock().timer(2 ** 32, () => fired++);
   for (const { look, delayMs } of set) {
     now += delayMs;
     look();
   }
-  time.mockRestore();
-  timeouts.mockRestore();
   await immediate();
 
   // `setTimeout` would fire a longer delay after 1 ms.

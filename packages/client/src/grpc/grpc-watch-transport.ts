@@ -1,5 +1,12 @@
-import { type ClientDuplexStream, Metadata, type ServiceError } from "@grpc/grpc-js";
-import type { Revision } from "@holdfast/base";
+import {
+  type ChannelInterface,
+  type ClientDuplexStream,
+  connectivityState,
+  Metadata,
+  type ServiceError,
+} from "@grpc/grpc-js";
+import type { Cancel, Revision } from "@holdfast/base";
+import { SystemClock } from "@holdfast/base/node";
 import { type EtcdProtocol, endLater, isNodeFull } from "@holdfast/protocol";
 import type {
   OpenWatch,
@@ -73,6 +80,12 @@ export class GrpcWatchTransport implements WatchTransport {
   }
 }
 
+const clock = new SystemClock();
+/** The pause between two checks of a connection that is not ready, in ms. */
+const CHECK_MS = 250;
+/** Counted in checks and not in time, so that a blocked event loop does not count against the node. */
+const CONNECTION_CHECKS_MAX = 12;
+
 interface GrpcWatchParts {
   readonly address: string;
   readonly request: WatchRequest;
@@ -89,6 +102,7 @@ class GrpcWatch implements OpenWatch {
   /** Changes of a revision that continues in the next part. */
   #incomplete: ReportedChange[] = [];
   #isOver = false;
+  #cancelCheck: Cancel | undefined;
 
   constructor(
     client: WatchClient,
@@ -106,10 +120,11 @@ class GrpcWatch implements OpenWatch {
     this.#call.on("error", (error: ServiceError) => {
       const refusal = logIn.refusalOf(error.details);
       if (refusal === undefined || this.#isOver) return this.#end(failureReason(error, address));
-      this.#isOver = true;
+      this.close();
       listener.refused(refusal);
     });
     this.#call.on("end", () => this.#end("the node ended the stream"));
+    this.#expectConnection(client.getChannel(), CONNECTION_CHECKS_MAX);
     const filters = [
       ...(request.puts ? [] : ["NOPUT"]),
       ...(request.deletions ? [] : ["NODELETE"]),
@@ -138,11 +153,24 @@ class GrpcWatch implements OpenWatch {
   close(): void {
     if (this.#isOver) return;
     this.#isOver = true;
+    this.#cancelCheck?.();
     endLater(() => this.#call.cancel());
+  }
+
+  /** grpc-js waits without a limit for a silent node, and reports no failed connection under fake timers. */
+  #expectConnection(channel: ChannelInterface, checksLeft: number): void {
+    this.#cancelCheck = clock.timer(CHECK_MS, () => {
+      const state = channel.getConnectivityState(false);
+      if (state === connectivityState.READY) return;
+      if (state === connectivityState.TRANSIENT_FAILURE || checksLeft === 1)
+        this.#end("no connection");
+      else this.#expectConnection(channel, checksLeft - 1);
+    });
   }
 
   #received(response: WireWatchResponse): void {
     if (this.#isOver) return;
+    this.#cancelCheck?.();
     const revision = Number(response.header?.revision ?? 0);
     if (response.canceled) this.#canceled(response);
     else if (response.created) this.#listener.created(revision);
@@ -180,7 +208,7 @@ class GrpcWatch implements OpenWatch {
 
   #end(reason: string): void {
     if (this.#isOver) return;
-    this.#isOver = true;
+    this.close();
     this.#broken();
     this.#listener.ended(reason);
   }

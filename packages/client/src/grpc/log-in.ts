@@ -12,7 +12,7 @@ import { messageOf } from "@holdfast/base";
 import { endLater } from "@holdfast/protocol";
 import { TIMEOUT_MS_MAX } from "../core/call.ts";
 import { invalidArgument, RequestError } from "../core/request-error.ts";
-import { channelOptions } from "./channel-options.ts";
+import { clientArguments } from "./client-arguments.ts";
 import { loadEtcdProtocol } from "./etcd-protocol.ts";
 
 /** Who the client is, for clusters with authentication. */
@@ -147,9 +147,7 @@ export class LogIn {
 
   #authenticate(address: string, credentials: ChannelCredentials): Promise<Token> {
     const client = new (loadEtcdProtocol().etcdserverpb.Auth)(
-      address,
-      credentials,
-      channelOptions(address),
+      ...clientArguments(address, credentials),
     );
     const request = { name: this.#user ?? "", password: this.#password ?? "" };
     const since = Date.now();

@@ -4,7 +4,7 @@ import { type ChannelCredentials, type ClientOptions, credentials } from "@grpc/
 import { messageOf } from "@holdfast/base";
 import { BYTES, checkFields, type Fields, isRecord, rule, TEXT } from "../core/fields.ts";
 import { invalidArgument } from "../core/request-error.ts";
-import { channelOptions } from "./channel-options.ts";
+import { clientArguments } from "./client-arguments.ts";
 import { LogIn, type LogInOptions } from "./log-in.ts";
 
 /** Certificates and keys as PEM. */
@@ -73,7 +73,7 @@ export class NodeAccess {
   to(address: string): readonly [string, ChannelCredentials, ClientOptions] {
     const credentials = this.#newCredentials();
     const interceptors = this.logIn.interceptors(address, credentials);
-    return [address, credentials, { ...channelOptions(address), interceptors }];
+    return clientArguments(address, credentials, interceptors);
   }
 
   /** The certificates and the header for HTTP requests to the node at `address`. */

@@ -1,0 +1,50 @@
+import { isIP } from "node:net";
+import {
+  type ChannelCredentials,
+  type ClientOptions,
+  InterceptingCall,
+  type Interceptor,
+  status,
+} from "@grpc/grpc-js";
+import { SystemClock } from "@holdfast/base/node";
+import { channelOptions } from "./channel-options.ts";
+
+/**
+ * The arguments for a gRPC client of the node at `host:port`. grpc-js uses the global timers, which a test of the
+ * application may fake. With these arguments the client still connects, and its calls still end at their deadlines.
+ */
+export function clientArguments(
+  address: string,
+  credentials: ChannelCredentials,
+  interceptors: readonly Interceptor[] = [],
+): readonly [string, ChannelCredentials, ClientOptions] {
+  const options = channelOptions(address);
+  const version = isIP(address.replace(/^\[|\]?:\d+$/g, ""));
+  // The default resolver needs a timer to return an IP address. Through a proxy, grpc-js uses it in any case.
+  const isDirect = version !== 0 && options["grpc.enable_http_proxy"] === 0;
+  const target = isDirect ? `ipv${version}:${address}` : address;
+  return [target, credentials, { interceptors: [...interceptors, enforceDeadline], ...options }];
+}
+
+const clock = new SystemClock();
+/** grpc-js gets this much time, in ms, to report a deadline first, because it also says whether the call was sent. */
+const GRACE_MS = 100;
+
+const enforceDeadline: Interceptor = (options, nextCall) => {
+  const call = nextCall(options);
+  const { deadline } = options;
+  if (deadline === undefined) return new InterceptingCall(call);
+  return new InterceptingCall(call, {
+    start: (metadata, _listener, next) => {
+      const cancel = clock.timer(Math.max(0, Number(deadline) - Date.now()) + GRACE_MS, () =>
+        call.cancelWithStatus(status.DEADLINE_EXCEEDED, "Deadline exceeded"),
+      );
+      next(metadata, {
+        onReceiveStatus: (final, pass) => {
+          cancel();
+          pass(final);
+        },
+      });
+    },
+  });
+};
