@@ -7,11 +7,15 @@ export class TcpForwarder implements AsyncDisposable {
   readonly address: string;
   readonly #server: Server;
   readonly #sockets: ReadonlySet<Socket>;
+  #isCut = false;
 
   private constructor(server: Server, sockets: ReadonlySet<Socket>) {
     this.#server = server;
     this.#sockets = sockets;
     this.address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+    server.on("connection", (near) => {
+      if (this.#isCut) near.destroy();
+    });
   }
 
   /** Listens on a free port of 127.0.0.1 and forwards to `port` of 127.0.0.1. */
@@ -31,10 +35,20 @@ export class TcpForwarder implements AsyncDisposable {
     return new TcpForwarder(server, sockets);
   }
 
+  /** Breaks all connections, also new ones until {@link repair}. */
+  cut(): void {
+    this.#isCut = true;
+    for (const socket of this.#sockets) socket.destroy();
+  }
+
+  repair(): void {
+    this.#isCut = false;
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     const closed = once(this.#server, "close");
     this.#server.close();
-    for (const socket of this.#sockets) socket.destroy();
+    this.cut();
     await closed;
   }
 }

@@ -116,6 +116,19 @@ test("observe() continues after a loss of quorum", async () => {
   expect(next.value?.value?.text()).toBe("me");
 });
 
+test("close() takes a second at most if no node confirms the release of a lock", async () => {
+  const { time, cluster, client } = await watching();
+  track(client.lock("m"));
+  await time.settle();
+  cluster.set({ kind: "paused" });
+
+  const closed = track(client.close().then(() => true));
+  await time.pass(1000);
+
+  expect(closed.value).toBe(true);
+  expect(cluster.streams).toBe(0);
+});
+
 /** Reports a deletion to every watch, so that the queued claims check their place. */
 function reportDeletion(listeners: readonly WatchListener[]): void {
   const kv = {

@@ -23,7 +23,7 @@ export async function showServices(print: (line: string) => void): Promise<Shown
       const name = INSTANCES[at] ?? "";
       const lease = await client.lease({ ttlSeconds: TTL_SECONDS });
       await client.put(`${PREFIX}${name}`, "here", { lease: lease.id });
-      await client.campaign("billing-leader", name, { ttlSeconds: TTL_SECONDS });
+      return client.campaign("billing-leader", name, { ttlSeconds: TTL_SECONDS });
     });
     // The other instances still wait when this process closes their clients.
     for (const campaign of campaigns) campaign.catch(() => undefined);
@@ -36,6 +36,8 @@ export async function showServices(print: (line: string) => void): Promise<Shown
 
     print(`${first} fails`);
     const failedAt = performance.now();
+    // Otherwise `close` would resign, which a failed process cannot do.
+    (await campaigns[INSTANCES.indexOf(first)])?.abandon();
     await clients[INSTANCES.indexOf(first)]?.close();
     const next = await leading(observer, first);
     const ledAfterMs = performance.now() - failedAt;

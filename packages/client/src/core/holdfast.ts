@@ -15,20 +15,22 @@ import {
   type RangeOptions,
   type ReadOptions,
 } from "./call-options.ts";
-import { CLAIM_FIELDS, type ClaimOptions, claim } from "./claims/claim.ts";
+import { CLAIM_FIELDS, type Claim, type ClaimOptions, claim } from "./claims/claim.ts";
+import { ClaimQueue } from "./claims/claim-queue.ts";
 import { Leadership, leaderOf, observeLeaders } from "./claims/election.ts";
 import { Lock } from "./claims/lock.ts";
 import type { ClientLimits } from "./client-limits.ts";
 import type { EndpointStatus, StatusSource } from "./cluster-status.ts";
 import type { Entry } from "./entry.ts";
 import { checkFields, SIGNAL } from "./fields.ts";
-import { type BytesLike, type KeySelector, toBytes, toKey } from "./key-selector.ts";
+import { type BytesLike, type KeySelector, toKey } from "./key-selector.ts";
 import {
   LEASE_FIELDS,
   LEASE_TTL_SECONDS,
   Lease,
   type LeaseOptions,
   toLeaseId,
+  toRevoke,
   toTtlSeconds,
 } from "./lease.ts";
 import {
@@ -117,7 +119,8 @@ export class Holdfast implements AsyncDisposable {
   readonly #startSpan: HoldfastOptions["startSpan"];
   readonly #reads: ReadBalancer;
   readonly #watches = new Set<Watch>();
-  readonly #leases = new Set<Lease>();
+  /** With what {@link close} does to each. */
+  readonly #leases = new Map<Lease, "abandon" | "revoke">();
   readonly #ports: Pick<SessionPorts, "clock" | "random">;
   #isClosed = false;
 
@@ -254,6 +257,10 @@ export class Holdfast implements AsyncDisposable {
    */
   async lease(options: LeaseOptions = {}): Promise<Lease> {
     checkFields("the options of lease", options, LEASE_FIELDS);
+    return this.#grant(options, "abandon");
+  }
+
+  async #grant(options: LeaseOptions, atClose: "abandon" | "revoke"): Promise<Lease> {
     const { clock } = this.#ports;
     const ttlSeconds = toTtlSeconds(options.ttlSeconds ?? LEASE_TTL_SECONDS);
     const id = toLeaseId(options.id ?? BigInt(randomWireId(this.#ports.random)));
@@ -275,7 +282,7 @@ export class Holdfast implements AsyncDisposable {
         closed: (ended) => void this.#leases.delete(ended),
       },
     );
-    this.#leases.add(lease);
+    this.#leases.set(lease, atClose);
     return lease;
   }
 
@@ -286,8 +293,7 @@ export class Holdfast implements AsyncDisposable {
    */
   async revokeLease(id: bigint, options: CallOptions = {}): Promise<void> {
     checkFields("the options of revokeLease", options, CALL_FIELDS);
-    const revoke = { kind: "lease-revoke", id: toLeaseId(id), expiry: undefined } as const;
-    const revoked = await this.#write(revoke, options, same);
+    const revoked = await this.#write(toRevoke(id), options, same);
     if (revoked.kind !== "lease-revoke") throw resultError(revoked, "lease-revoke");
   }
 
@@ -317,7 +323,7 @@ export class Holdfast implements AsyncDisposable {
    */
   async lock(name: BytesLike, options: ClaimOptions = {}): Promise<Lock> {
     checkFields("the options of lock", options, CLAIM_FIELDS);
-    return new Lock(await claim(this, this.#ports.clock, { name, value: "", ...options }));
+    return new Lock(await this.#claim(name, "", options));
   }
 
   /** Waits until this client leads an election, in the order of the callers. The leader's entry then has `value`. */
@@ -327,14 +333,18 @@ export class Holdfast implements AsyncDisposable {
     options: ClaimOptions = {},
   ): Promise<Leadership> {
     checkFields("the options of campaign", options, CLAIM_FIELDS);
-    const made = await claim(this, this.#ports.clock, { name, value, ...options });
-    return new Leadership(made, this);
+    return new Leadership(await this.#claim(name, value, options), this);
+  }
+
+  #claim(name: BytesLike, value: BytesLike, options: ClaimOptions): Promise<Claim> {
+    const grant = (asked: LeaseOptions) => this.#grant(asked, "revoke");
+    return claim(this, this.#ports.clock, { name, value, grant, ...options });
   }
 
   /** Returns the entry of an election's leader; `undefined` if nobody leads. */
   async leader(name: BytesLike, options: CallOptions = {}): Promise<Entry | undefined> {
     checkFields("the options of leader", options, CALL_FIELDS);
-    return (await leaderOf(this, toBytes(name), options)).entry;
+    return (await leaderOf(this, new ClaimQueue(name), options)).entry;
   }
 
   /** Yields the entry of an election's leader, and again after each change; `undefined` if nobody leads. */
@@ -343,7 +353,7 @@ export class Holdfast implements AsyncDisposable {
     options: { readonly signal?: AbortSignal } = {},
   ): AsyncGenerator<Entry | undefined> {
     checkFields("the options of observe", options, { signal: SIGNAL });
-    return observeLeaders(this, toBytes(name), options.signal);
+    return observeLeaders(this, new ClaimQueue(name), options.signal);
   }
 
   /** Returns the status of each known node. A node that does not reply is `down`. */
@@ -356,16 +366,20 @@ export class Holdfast implements AsyncDisposable {
   }
 
   /**
-   * Closes the connection, ends all watches and stops renewing leases. Open and later calls fail
-   * with `CLOSED`. Resolves when the node has ended the session, after a second at most.
+   * Closes the connection, ends all watches, and gives up all locks and leaderships after their `lost` signals. Other
+   * leases expire. Open and later calls fail with `CLOSED`. Resolves when the node has ended the session, after a
+   * second at most. A lock that no node has released by then ends with its lease.
    */
   async close(): Promise<void> {
     this.#isClosed = true;
+    const claims = [...this.#leases].filter(([, atClose]) => atClose === "revoke");
+    // The session sends at the end of the event-loop iteration, so the `lost` signals fire first.
+    const closed = this.#session.close(claims.map(([{ id }]) => toRevoke(id)));
     for (const watch of [...this.#watches]) watch.close();
-    for (const lease of [...this.#leases]) lease.abandon();
+    for (const lease of [...this.#leases.keys()]) lease.abandon("the client was closed");
     this.#watching?.ports.transport.close();
     this.#reads.close();
-    await this.#session.close();
+    await closed;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

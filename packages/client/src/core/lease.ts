@@ -36,6 +36,7 @@ export const LEASE_FIELDS: Fields<LeaseOptions> = {
 export interface LeasePorts {
   readonly clock: Clock;
   write(operation: Operation, timeoutMs: Millis): Promise<OperationResult>;
+  /** Called when the lease sends no more requests by itself. */
   closed(lease: Lease): void;
 }
 
@@ -100,13 +101,14 @@ export class Lease implements AsyncDisposable {
     if (!this.#isToRevoke) return;
     this.#revoking ??= this.#revoke(timeoutMs).finally(() => {
       this.#revoking = undefined;
+      this.#ports.closed(this);
     });
     await this.#revoking;
   }
 
-  /** Stops the renewals, so that the lease expires. */
-  abandon(): void {
-    this.#end("the client no longer renews the lease");
+  /** Stops the renewals, so that the lease expires. `why` becomes the message of the reason of {@link lost}. */
+  abandon(why = "the client no longer renews the lease"): void {
+    this.#end(why);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -114,8 +116,7 @@ export class Lease implements AsyncDisposable {
   }
 
   async #revoke(timeoutMs: Millis): Promise<void> {
-    const revoke = { kind: "lease-revoke", id: this.id, expiry: undefined } as const;
-    const result = await this.#ports.write(revoke, timeoutMs);
+    const result = await this.#ports.write(toRevoke(this.id), timeoutMs);
     const hasFailed = result.kind === "failed" && result.failure.reason !== "lease-not-found";
     if (hasFailed) throw failureError(result.failure);
     this.#isToRevoke = false;
@@ -162,7 +163,7 @@ export class Lease implements AsyncDisposable {
     this.#isOver = true;
     this.#cancelRenewal?.();
     this.#cancelEnd?.();
-    this.#ports.closed(this);
+    if (!this.#isToRevoke) this.#ports.closed(this);
     this.#lost.abort(
       new RequestError({
         code: "LEASE_LOST",
@@ -190,4 +191,9 @@ export function toTtlSeconds(ttlSeconds: number): number {
   throw invalidArgument(
     `ttlSeconds must be a whole number from 1 to ${LEASE_TTL_SECONDS_MAX}, got ${ttlSeconds}`,
   );
+}
+
+/** @throws RequestError `INVALID_ARGUMENT` */
+export function toRevoke(id: bigint): Operation {
+  return { kind: "lease-revoke", id: toLeaseId(id), expiry: undefined };
 }

@@ -38,6 +38,10 @@ export function detailsOf(error: RequestError): RequestErrorDetails {
   return { code, message, outcome, retryable, cause };
 }
 
+export function hasCode(failure: unknown, ...codes: readonly string[]): boolean {
+  return failure instanceof RequestError && codes.includes(failure.code);
+}
+
 /** For input that the client refuses without asking a node. */
 export function invalidArgument(message: string): RequestError {
   return new RequestError({

@@ -23,7 +23,12 @@ import {
 } from "./request-error.ts";
 import type { Resilience } from "./resilience.ts";
 import { RetryBudget } from "./retry-budget.ts";
-import { SessionLink, type SessionMember, type SessionPorts } from "./session-link.ts";
+import {
+  END_SESSION_MS,
+  SessionLink,
+  type SessionMember,
+  type SessionPorts,
+} from "./session-link.ts";
 import { SESSION_PROTOCOL, type StartedReply } from "./session-transport.ts";
 import { WriteCall, WriteWindow } from "./write-window.ts";
 
@@ -213,20 +218,27 @@ export class SessionClient {
   }
 
   /**
-   * Fails all open calls with `CLOSED` at once. Resolves when the node has ended the session and the stream, after a
-   * second at most.
+   * Fails all open calls with `CLOSED` at once, and tries to apply `lastWrites`. Resolves when the node has ended the
+   * session and the stream, after a second at most.
    */
-  close(): Promise<void> {
-    this.#closing ??= this.#close();
+  close(lastWrites: readonly Operation[] = []): Promise<void> {
+    this.#closing ??= this.#close(lastWrites);
     return this.#closing;
   }
 
-  async #close(): Promise<void> {
-    const { mayEndSession } = this.#writes;
+  async #close(lastWrites: readonly Operation[]): Promise<void> {
+    const { clock } = this.ports;
+    const deadline = clock.now() + END_SESSION_MS;
+    for (const call of [...this.#calls()]) this.#end(call, closedError);
+    if (lastWrites.length > 0) {
+      const terms = { timeoutMs: END_SESSION_MS, priority: "critical" } as const;
+      // These writes are admitted, because `#closing` is set only at the first `await`.
+      await Promise.allSettled(lastWrites.map((operation) => this.write(operation, terms, same)));
+    }
     this.#deadlines.stop();
     this.#dispatcher.stop();
-    for (const call of [...this.#calls()]) this.#end(call, closedError);
-    if (mayEndSession) await this.#link.endSession();
+    const leftMs = deadline - clock.now();
+    if (this.#writes.mayEndSession && leftMs > 0) await this.#link.endSession(leftMs);
     else this.#link.close();
   }
 

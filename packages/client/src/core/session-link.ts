@@ -271,9 +271,9 @@ export class SessionLink {
 
   /**
    * Ends the session on the node, if there is a connection, and closes the link. Resolves when the
-   * node has done so, or after {@link END_SESSION_MS}.
+   * node has done so, or after `waitMs`.
    */
-  endSession(): Promise<void> {
+  endSession(waitMs: Millis): Promise<void> {
     const stream = this.isReady ? this.#attempt?.stream : undefined;
     if (stream === undefined) {
       this.close();
@@ -283,7 +283,7 @@ export class SessionLink {
     this.#cancelReturnHome();
     stream.send({ kind: "end" });
     return new Promise((resolve) => {
-      const cancel = this.#ports.clock.timer(END_SESSION_MS, () => this.close());
+      const cancel = this.#ports.clock.timer(waitMs, () => this.close());
       this.#sessionEnded = () => {
         cancel();
         resolve();
@@ -444,7 +444,7 @@ export class SessionLink {
 }
 
 /** How long the client waits for a node to end a session, in ms. */
-const END_SESSION_MS = 1000;
+export const END_SESSION_MS = 1000;
 
 /** A stream that lasted this long counts as a success. */
 const STEADY_MS = 5000;

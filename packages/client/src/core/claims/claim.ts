@@ -6,13 +6,13 @@ import { type Fields, INTEGER, SIGNAL } from "../fields.ts";
 import { type BytesLike, type KeySelector, toBytes } from "../key-selector.ts";
 import type { Lease, LeaseOptions } from "../lease.ts";
 import type { PutAnswer, RangeAnswer, TxnAnswer } from "../operation-answer.ts";
-import { abortedError, RequestError } from "../request-error.ts";
-import type { Comparison, TxnRequest } from "../transaction.ts";
+import { abortedError, hasCode, RequestError } from "../request-error.ts";
+import type { Comparison, TxnRequest, TxnRequestOperation } from "../transaction.ts";
 import type { Watch, WatchOptions } from "../watch/watch.ts";
+import { ClaimQueue } from "./claim-queue.ts";
 
 /** The methods of `Holdfast` that locks and elections use. */
 export interface ClaimClient {
-  lease(options: LeaseOptions): Promise<Lease>;
   put(key: BytesLike, value: BytesLike, options: PutOptions): Promise<PutAnswer>;
   range(keys: KeySelector, options: RangeOptions): Promise<RangeAnswer>;
   txn(request: TxnRequest, options?: CallOptions): Promise<TxnAnswer>;
@@ -40,11 +40,11 @@ export interface Claim {
   readonly revision: Revision;
 }
 
-const SLASH = 0x2f;
-
 interface ClaimRequest extends ClaimOptions {
   readonly name: BytesLike;
   readonly value: BytesLike;
+  /** Grants the lease of the claim. */
+  grant(options: LeaseOptions): Promise<Lease>;
 }
 
 /** How long a failed claim waits for the deletion of its key, in ms. */
@@ -61,14 +61,15 @@ export async function claim(
   asked: ClaimRequest,
 ): Promise<Claim> {
   const { ttlSeconds, signal } = asked;
-  const [name, value] = [toBytes(asked.name), toBytes(asked.value)];
+  const queue = new ClaimQueue(asked.name);
+  const value = toBytes(asked.value);
   const options = signal === undefined ? {} : { signal };
-  const lease = await client.lease(ttlSeconds === undefined ? options : { ...options, ttlSeconds });
+  const lease = await asked.grant(ttlSeconds === undefined ? options : { ...options, ttlSeconds });
   try {
-    const key = keyOf(name, lease.id);
+    const key = queue.keyOf(lease.id);
     const { revision } = await client.put(key, value, { ...options, lease: lease.id });
     const own = { lease, key, revision };
-    await waitUntilFirst(client, { ...own, name }, signal);
+    await waitUntilFirst(client, { ...own, queue }, signal);
     return own;
   } catch (failure) {
     await within(
@@ -93,18 +94,13 @@ function within(clock: Clock, ms: Millis, work: Promise<void>): Promise<void> {
 }
 
 /** Returns a comparison that matches as long as the claim exists. */
-export function guardOf({ key, revision }: Pick<Claim, "key" | "revision">): Comparison {
-  return { key: key.slice(), createRevision: revision };
-}
-
-/** Selects all claims in the queue `name`. */
-export function claimsOf(name: BytesLike): { readonly from: Uint8Array; readonly to: Uint8Array } {
-  return { from: withByte(toBytes(name), SLASH), to: withByte(toBytes(name), SLASH + 1) };
+export function guardOf({ key, revision, lease }: Claim): Comparison {
+  return { key: Uint8Array.from(key), createRevision: revision, lease: lease.id };
 }
 
 async function waitUntilFirst(
   client: ClaimClient,
-  own: Claim & { readonly name: BytesLike },
+  own: Claim & { readonly queue: ClaimQueue },
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const signals = signal === undefined ? [own.lease.lost] : [own.lease.lost, signal];
@@ -118,8 +114,8 @@ async function waitUntilFirst(
       await watch.next();
     } catch (failure) {
       if (either.aborted) throw abortReason(own, signal);
-      // The compaction may have removed the deletion that the watch waits for: check again.
-      if (!(failure instanceof RequestError) || failure.code !== "COMPACTED") throw failure;
+      // A compaction may have removed the awaited deletion, or a repeated read has lost its result: check again.
+      if (!hasCode(failure, "COMPACTED", "ANSWER_GONE")) throw failure;
     }
   }
 }
@@ -131,26 +127,35 @@ async function waitUntilFirst(
  */
 async function previousClaim(
   client: ClaimClient,
-  own: Claim & { readonly name: BytesLike },
+  own: Claim & { readonly queue: ClaimQueue },
   signal: AbortSignal,
 ): Promise<{ readonly entry: Entry; readonly readAt: Revision } | undefined> {
   const last = {
     kind: "range",
-    keys: claimsOf(own.name),
+    keys: own.queue.keys,
+    keysOnly: true,
     limit: 1,
     sortBy: "create",
     order: "descend",
     maxCreateRevision: own.revision - 1,
   } as const;
-  const { succeeded, revision, answers } = await client.txn(
-    { compare: [guardOf(own)], then: [last] },
-    // The wait ends only when the lease ends or the caller aborts it: a temporary loss of quorum must
-    // not cost the claim its place in the queue.
-    { signal, timeoutMs: TIMEOUT_MS_MAX },
-  );
-  if (!succeeded) throw lostError("the claim is lost: its lease ended or its key was deleted");
+  // The wait ends only when the lease ends or the caller aborts it: a temporary loss of quorum must
+  // not cost the claim its place in the queue.
+  const options = { signal, timeoutMs: TIMEOUT_MS_MAX };
+  const whileQueued = async (then: readonly TxnRequestOperation[]): Promise<TxnAnswer> => {
+    const answer = await client.txn({ compare: [guardOf(own)], then }, options);
+    if (answer.succeeded) return answer;
+    throw lostError("the claim is lost: its lease ended or its key was deleted");
+  };
+  const { revision, answers } = await whileQueued([last]);
   const [answer] = answers;
-  const entry = answer?.kind === "range" ? answer.entries[0] : undefined;
+  let entry = answer?.kind === "range" ? answer.entries[0] : undefined;
+  if (entry !== undefined && !own.queue.has(entry)) {
+    const earlier = { maxCreateRevision: last.maxCreateRevision, ...options };
+    entry = (await own.queue.list(client, earlier)).at(-1);
+    // This claim may have ended before the earlier ones did.
+    if (entry === undefined) await whileQueued([]);
+  }
   return entry === undefined ? undefined : { entry, readAt: revision };
 }
 
@@ -166,20 +171,4 @@ function lostError(message: string): RequestError {
     outcome: "not-applied",
     retryable: false,
   });
-}
-
-function keyOf(name: BytesLike, lease: bigint): Uint8Array {
-  const id = toBytes(lease.toString(16));
-  const prefix = withByte(toBytes(name), SLASH);
-  const key = new Uint8Array(prefix.length + id.length);
-  key.set(prefix);
-  key.set(id, prefix.length);
-  return key;
-}
-
-function withByte(bytes: Uint8Array, byte: number): Uint8Array {
-  const longer = new Uint8Array(bytes.length + 1);
-  longer.set(bytes);
-  longer[bytes.length] = byte;
-  return longer;
 }

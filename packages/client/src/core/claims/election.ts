@@ -2,8 +2,9 @@ import { TIMEOUT_MS_MAX } from "../call.ts";
 import type { CallOptions } from "../call-options.ts";
 import type { Entry } from "../entry.ts";
 import type { BytesLike } from "../key-selector.ts";
-import { RequestError } from "../request-error.ts";
-import { type Claim, type ClaimClient, claimsOf } from "./claim.ts";
+import { hasCode, RequestError } from "../request-error.ts";
+import type { Claim, ClaimClient } from "./claim.ts";
+import type { ClaimQueue } from "./claim-queue.ts";
 import { HeldClaim } from "./lock.ts";
 
 /**
@@ -47,21 +48,30 @@ export class Leadership extends HeldClaim {
 /** Returns the leader's entry: the first claim in the queue. */
 export async function leaderOf(
   client: ClaimClient,
-  name: BytesLike,
+  queue: ClaimQueue,
   options: CallOptions = {},
 ): Promise<{ readonly entry: Entry | undefined; readonly revision: number }> {
-  const { entries, revision } = await client.range(claimsOf(name), {
-    ...options,
-    limit: 1,
-    sortBy: "create",
-  });
-  return { entry: entries[0], revision };
+  const oldest = { limit: 1, sortBy: "create", ...options } as const;
+  while (true) {
+    const { entries, revision } = await client.range(queue.keys, oldest);
+    const [entry] = entries;
+    if (entry === undefined || queue.has(entry)) return { entry, revision };
+    const [first] = await queue.list(client, { maxCreateRevision: revision, ...options });
+    // The queue may have changed during the search, so a second read confirms the result.
+    if (first === undefined) {
+      const newer = await queue.list(client, { minCreateRevision: revision + 1, ...options });
+      if (newer.length === 0) return { entry: undefined, revision };
+    } else {
+      const [current] = (await client.range(first.keyBytes, options)).entries;
+      if (current?.createRevision === first.createRevision) return { entry: current, revision };
+    }
+  }
 }
 
 /** Yields the leader's entry, and again when the leader or its value changes; `undefined` if nobody leads. */
 export async function* observeLeaders(
   client: ClaimClient,
-  name: BytesLike,
+  queue: ClaimQueue,
   signal: AbortSignal | undefined,
 ): AsyncGenerator<Entry | undefined> {
   const callOptions = signal === undefined ? {} : { signal };
@@ -69,14 +79,15 @@ export async function* observeLeaders(
   const options = { ...callOptions, timeoutMs: TIMEOUT_MS_MAX };
   let lastEntry: Entry | "none yet" | undefined = "none yet";
   while (true) {
-    const { entry, revision } = await leaderOf(client, name, options);
+    const { entry, revision } = await leaderOf(client, queue, options);
+    // The watch starts before the `yield`, so that it fails if the cluster is replaced while the caller is busy.
+    await using watch = client.watch(queue.keys, { ...callOptions, from: revision + 1 });
     if (lastEntry === "none yet" || entry?.modRevision !== lastEntry?.modRevision) yield entry;
     lastEntry = entry;
-    await using watch = client.watch(claimsOf(name), { ...callOptions, from: revision + 1 });
     try {
-      await watch.next();
+      for await (const { keyBytes } of watch) if (!queue.isNested(keyBytes)) break;
     } catch (failure) {
-      if (!(failure instanceof RequestError) || failure.code !== "COMPACTED") throw failure;
+      if (!hasCode(failure, "COMPACTED")) throw failure;
     }
   }
 }

@@ -12,7 +12,7 @@ export abstract class HeldClaim implements AsyncDisposable {
 
   /** The key `<name>/<lease in hex>`, which exists as long as the claim does. */
   get key(): Uint8Array {
-    return this.claim.key.slice();
+    return Uint8Array.from(this.claim.key);
   }
 
   /**
