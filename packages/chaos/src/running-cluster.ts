@@ -3,7 +3,9 @@ import {
   connectAdmin,
   type EndpointStatus,
   EtcdEndpoint,
+  findOtherClusters,
   type Holdfast,
+  RequestError,
 } from "@holdfast/client";
 import { eventually } from "@holdfast/testkit";
 import type { Target, TargetNode } from "./target.ts";
@@ -24,6 +26,16 @@ export class RunningCluster implements Target {
   static async find(endpoints: readonly string[]): Promise<RunningCluster> {
     using admin = connectAdmin(endpoints);
     const members = await admin.members({ timeoutMs: LIST_MS });
+    const advertised = members.map(({ clientAddress }) => clientAddress);
+    const [foreign] = await findOtherClusters(endpoints, advertised, LIST_MS);
+    if (foreign !== undefined) {
+      throw new RequestError({
+        code: "WRONG_CLUSTER",
+        message: foreign.join(": "),
+        outcome: "not-applied",
+        retryable: false,
+      });
+    }
     return new RunningCluster(
       members.map(({ name, clientAddress, zone }) => ({
         id: name,

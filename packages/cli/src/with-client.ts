@@ -46,6 +46,15 @@ export async function memberAddresses(
   }
 }
 
+/** Returns the advertised addresses that lead to another cluster than the given ones, with the reasons. */
+export async function foreignAddresses(
+  given: readonly string[],
+  advertised: readonly string[],
+): Promise<ReadonlyMap<string, string>> {
+  const { findOtherClusters } = await import("@holdfast/client");
+  return findOtherClusters(given, advertised, LIST_MS);
+}
+
 /** Connects an SDK client, runs `work` and closes the client. */
 export async function withStore<T>(
   terminal: Terminal,

@@ -51,7 +51,7 @@ const CONNECT_FIELDS: Fields<ConnectOptions> = {
 
 /**
  * Connects to a cluster by the address of any of its nodes. The client learns the other addresses
- * from that node.
+ * from that node. It refuses nodes of other clusters, and emits a process warning `HoldfastWarning` for each.
  *
  * @throws RequestError `INVALID_ARGUMENT` for an invalid address, option or certificate; `TIMEOUT` with the error
  * of each address if no node was reached in time; `ABORTED`; a node's code if each refuses the client.
@@ -73,7 +73,11 @@ export async function connect(
       random,
       transport: new GrpcSessionTransport(access),
     },
-    { addresses: parseAddresses(addresses, limits.addressesMax), limits },
+    {
+      addresses: parseAddresses(addresses, limits.addressesMax),
+      limits,
+      warn: (message) => process.emitWarning(message, "HoldfastWarning"),
+    },
   );
   await session.open({ signal, timeoutMs });
   const watching = { ports: { clock, random, transport: new GrpcWatchTransport(access) }, limits };

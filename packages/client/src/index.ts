@@ -61,6 +61,7 @@ export {
 } from "./grpc/etcd-endpoint.ts";
 export type { LogInOptions } from "./grpc/log-in.ts";
 export { type AccessOptions, type ClientTls, NodeAccess } from "./grpc/node-access.ts";
+export { findOtherClusters, otherClustersAmong } from "./grpc/other-clusters.ts";
 export {
   type NodeAnswer,
   type NodeRequest,

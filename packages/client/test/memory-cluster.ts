@@ -59,6 +59,8 @@ export class MemoryCluster implements SessionTransport {
   readonly delaysMs = new Map<string, number>();
   /** The zones of the members in `SessionStarted`. */
   readonly zones = new Map<string, string>();
+  /** The cluster ids of the nodes in `SessionStarted`; 1 for all others. */
+  readonly clusterIds = new Map<string, number>();
   /** The leader's address in `SessionStarted`. */
   leader = "";
   /** The age of the nodes' state in their replies to serializable reads. */
@@ -194,7 +196,7 @@ class MemoryStream implements SessionStream {
     this.#reply({
       kind: "started",
       protocol: 1,
-      clusterId: 1,
+      clusterId: this.#cluster.clusterIds.get(this.address) ?? 1,
       memberId: 1,
       window,
       requestBytesMax: 0,

@@ -5,7 +5,7 @@ import { type HashAnswer, hashVerdict } from "../hash/hash-verdict.ts";
 import { hashJson } from "../output/etcd-json.ts";
 import { table } from "../output/table.ts";
 import { type Terminal, write } from "../terminal.ts";
-import { memberAddresses } from "../with-client.ts";
+import { foreignAddresses, memberAddresses } from "../with-client.ts";
 
 const HEAD: readonly string[] = ["ENDPOINT", "HASH", "REVISION", "COMPACT REVISION", "PROBLEMS"];
 
@@ -18,7 +18,15 @@ export async function hash(terminal: Terminal, options: GivenGlobals): Promise<n
   const timeoutMs = timeoutOf(options);
   const given = endpointsOf(options, terminal);
   const endpoints = (await memberAddresses(given, timeoutMs)) ?? given;
-  const latest = await Promise.all(endpoints.map((endpoint) => hashOf(endpoint, 0, timeoutMs)));
+  const foreign = await foreignAddresses(given, endpoints);
+  const latest = await Promise.all(
+    endpoints.map((endpoint) => {
+      const reason = foreign.get(endpoint);
+      return reason === undefined
+        ? hashOf(endpoint, 0, timeoutMs)
+        : { kind: "down" as const, endpoint, reason };
+    }),
+  );
   const common = commonRevision(latest);
   const answers = await Promise.all(latest.map((answer) => atRevision(answer, common, timeoutMs)));
   const verdict = hashVerdict(answers);

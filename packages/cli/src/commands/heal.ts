@@ -1,17 +1,19 @@
 import { EXIT } from "../exit-codes.ts";
 import type { GivenGlobals } from "../global-options.ts";
 import { type Terminal, write } from "../terminal.ts";
-import { leaderAt, withAdmin } from "../with-client.ts";
+import { foreignAddresses, leaderAt, withAdmin } from "../with-client.ts";
 
 /** Prints the leader's decisions about the voters and standbys. */
 export async function healExplain(terminal: Terminal, options: GivenGlobals): Promise<number> {
   const decisions = await withAdmin(terminal, options, async (admin, call) => {
     const members = await admin.members(call);
     const leader = await leaderAt(admin, call);
-    const address = members.find(({ id }) => id === leader)?.clientAddress;
+    const replied = admin.endpoint ?? "";
+    const address = members.find(({ id }) => id === leader)?.clientAddress ?? replied;
+    const foreign = await foreignAddresses([replied], [address]);
     const { AdminEndpoint } = await import("@holdfast/client");
-    // If no leader is known, the node that replied says so.
-    using node = new AdminEndpoint(address ?? admin.endpoint ?? "");
+    // If the node that replied is not the leader, it says so.
+    using node = new AdminEndpoint(foreign.has(address) ? replied : address);
     return await node.explainHealing(call);
   });
   const text = options.output === "json" ? JSON.stringify({ decisions }) : decisions.join("\n");

@@ -8,6 +8,7 @@ import { type NodeRates, type OperationRates, ratesOf, sumOfKeys } from "../stat
 import { byteCount } from "../status/status-row.ts";
 import { listenForStopSignal } from "../stop-signals.ts";
 import { type Terminal, write } from "../terminal.ts";
+import { foreignAddresses } from "../with-client.ts";
 
 export interface TopOptions extends GivenGlobals {
   readonly once?: boolean | undefined;
@@ -79,6 +80,8 @@ class Nodes implements Disposable {
   readonly #timeoutMs: number;
   readonly #connected = new Map<string, AdminEndpoint>();
   readonly #before = new Map<string, NodeLoad>();
+  /** Why addresses are not measured. */
+  #foreign: ReadonlyMap<string, string> = new Map();
 
   constructor(given: readonly string[], timeoutMs: number) {
     this.#given = given;
@@ -87,6 +90,8 @@ class Nodes implements Disposable {
 
   async measure(): Promise<readonly Measured[]> {
     const addresses = await this.#addresses();
+    if (addresses.some((address) => !this.#connected.has(address)))
+      this.#foreign = await foreignAddresses(this.#given, addresses);
     const measured = await Promise.all(addresses.map((address) => this.#measure(address)));
     return measured.sort((a, b) => nameOf(a).localeCompare(nameOf(b)));
   }
@@ -105,6 +110,8 @@ class Nodes implements Disposable {
   }
 
   async #measure(endpoint: string): Promise<Measured> {
+    const reason = this.#foreign.get(endpoint);
+    if (reason !== undefined) return { endpoint, reason };
     const node = await this.#node(endpoint);
     try {
       const load = await node.load({ timeoutMs: this.#timeoutMs });

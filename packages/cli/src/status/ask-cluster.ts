@@ -31,7 +31,13 @@ async function askAll(
       isStarted && !endpoints.includes(clientAddress) && up.every((node) => node.memberId !== id),
   );
   const asked = await Promise.all(others.map(({ clientAddress }) => ask(clientAddress, timeoutMs)));
-  return { nodes: [...given, ...asked], known };
+  const { otherClustersAmong } = await import("@holdfast/client");
+  const foreign = otherClustersAmong(given, asked);
+  const members = asked.map((node): EndpointStatus => {
+    const reason = foreign.get(node.endpoint);
+    return reason === undefined ? node : { kind: "down", endpoint: node.endpoint, reason };
+  });
+  return { nodes: [...given, ...members], known };
 }
 
 /** Returns the members as a quorum confirms them, or as one node knows them. */

@@ -30,6 +30,11 @@ export class AddressBook {
     return this.#addresses[this.#at] ?? this.#given[0] ?? "";
   }
 
+  /** Whether the user gave this address. */
+  isGiven(address: string): boolean {
+    return this.#given.includes(address);
+  }
+
   /** Makes a known address the current one. */
   choose(address: string): void {
     const at = this.#addresses.indexOf(address);
@@ -49,10 +54,11 @@ export class AddressBook {
    * Replaces the reported addresses. If the current one is no longer known, {@link advance} goes to
    * the first. Ignores an empty list: a node that has not joined a cluster knows no members.
    */
-  learn(endpoints: readonly string[]): void {
+  learn(endpoints: readonly string[], isDropped?: (address: string) => boolean): void {
     if (endpoints.length === 0) return;
     const { current } = this;
-    const known = new Set([...this.#given, ...endpoints.filter(isAddress)]);
+    const usable = endpoints.filter((address) => isAddress(address) && !isDropped?.(address));
+    const known = new Set([...this.#given, ...usable]);
     this.#addresses = [...known].slice(0, Math.max(this.#max, this.#given.length));
     const at = this.#addresses.indexOf(current);
     this.#at = at < 0 ? this.#addresses.length - 1 : at;

@@ -134,6 +134,11 @@ export class Holdfast implements AsyncDisposable {
     this.#startSpan = options.startSpan;
     this.#ports = session.ports;
     this.#reads = new ReadBalancer(session, options.zone ?? "");
+    session.onClusterChanged = (error) => {
+      this.#reads.reset();
+      for (const watch of [...this.#watches]) watch.fail(error);
+      for (const lease of [...this.#leases.keys()]) lease.abandon(error.message);
+    };
   }
 
   /** The known addresses of the cluster's nodes, `host:port`. */
@@ -240,6 +245,7 @@ export class Holdfast implements AsyncDisposable {
       addresses,
       limits,
       knownAddresses: () => this.endpoints,
+      acceptsCluster: (address, id) => this.#session.cluster.check(address, id) === undefined,
       revisionNow: (key, signal) => this.#session.revisionNow(key, signal),
       closed: (ended) => void this.#watches.delete(ended),
     });
@@ -356,12 +362,17 @@ export class Holdfast implements AsyncDisposable {
     return observeLeaders(this, new ClaimQueue(name), options.signal);
   }
 
-  /** Returns the status of each known node. A node that does not reply is `down`. */
+  /** Returns the status of each known node. A node that does not reply, or belongs to another cluster, is `down`. */
   async status(options: { readonly timeoutMs?: number } = {}): Promise<readonly EndpointStatus[]> {
     checkFields("the options of status", options, { timeoutMs: TIMEOUT });
     const timeoutMs = options.timeoutMs ?? this.#timeoutMs;
     return Promise.all(
-      this.endpoints.map((endpoint) => this.#statusSource.status(endpoint, timeoutMs)),
+      this.endpoints.map(async (endpoint): Promise<EndpointStatus> => {
+        const status = await this.#statusSource.status(endpoint, timeoutMs);
+        if (status.kind === "down" || status.clusterId === 0) return status;
+        const reason = this.#session.cluster.check(endpoint, status.clusterId);
+        return reason === undefined ? status : { kind: "down", endpoint, reason };
+      }),
     );
   }
 

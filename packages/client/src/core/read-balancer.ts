@@ -2,7 +2,7 @@ import type { Millis, Revision } from "@holdfast/base";
 import type { PointQuery, RangeQuery } from "@holdfast/state-machine";
 import { type CallTerms, same, TIMEOUT_MS_MAX } from "./call.ts";
 import type { ReadAnswer } from "./read-queue.ts";
-import { RequestError } from "./request-error.ts";
+import { hasCode } from "./request-error.ts";
 import type { NodeResilience } from "./resilience.ts";
 import { SessionClient } from "./session-client.ts";
 
@@ -35,7 +35,7 @@ const BACKOFF_MS = { min: 50, max: 4000 } as const;
 export class ReadBalancer {
   readonly #main: SessionClient;
   readonly #zone: string;
-  #members: SessionClient["members"] = [];
+  #addresses: readonly string[] = [];
   #readers: readonly Reader[] = [];
   #reads = 0;
   #isClosed = false;
@@ -77,11 +77,20 @@ export class ReadBalancer {
         note(reader, clock.now() - startedAt);
         if (answer.revision >= seen) return answer;
       } catch (failure) {
-        if (!(failure instanceof RequestError && failure.code === "UNAVAILABLE")) throw failure;
+        // `CLOSED`: the balancer has given up this node.
+        if (!hasCode(failure, "UNAVAILABLE", "CLOSED")) throw failure;
       }
     }
     const timeoutMs = Math.max(1, terms.timeoutMs - (clock.now() - startedAt));
     return this.#main.read(query, { ...terms, timeoutMs }, same);
+  }
+
+  /** Forgets the nodes and the revisions of the former cluster. */
+  reset(): void {
+    for (const { session } of this.#readers) void session.close();
+    this.#readers = [];
+    this.#addresses = [];
+    this.#seen = 0;
   }
 
   close(): void {
@@ -93,7 +102,7 @@ export class ReadBalancer {
     this.#reads++;
     if (this.#isClosed || this.#reads <= READS_WITHOUT_BALANCE) return undefined;
     if (this.#choice === undefined) {
-      if (this.#members !== this.#main.members) this.#update();
+      if (this.#addresses !== this.#main.addresses) this.#update();
       this.#choice = { reader: this.#draw() };
       this.#main.ports.eventLoop.defer(() => {
         this.#choice = undefined;
@@ -121,9 +130,10 @@ export class ReadBalancer {
 
   /** Connects to new members, and closes the connections to former ones. */
   #update(): void {
-    this.#members = this.#main.members;
-    const near = this.#members.filter(({ zone }) => zone !== "" && zone === this.#zone);
-    const wanted = (near.length > 0 ? near : this.#members).map(({ address }) => address);
+    this.#addresses = this.#main.addresses;
+    const members = this.#main.members.filter(({ address }) => this.#addresses.includes(address));
+    const near = members.filter(({ zone }) => zone !== "" && zone === this.#zone);
+    const wanted = (near.length > 0 ? near : members).map(({ address }) => address);
     for (const { address, session } of this.#readers) {
       if (!wanted.includes(address)) void session.close();
     }
@@ -134,11 +144,12 @@ export class ReadBalancer {
   }
 
   #connect(address: string): Reader {
-    const { ports, limits } = this.#main;
+    const { ports, limits, cluster } = this.#main;
     const session = new SessionClient(ports, {
       addresses: [address],
       limits: { ...limits, addressesMax: 1, stallMs: STALL_MS, backoffMs: BACKOFF_MS },
       repeatsCalls: false,
+      cluster,
     });
     // It fails only if the node refuses this client for good, or the client is closed.
     session.open({ timeoutMs: TIMEOUT_MS_MAX }).catch(() => undefined);

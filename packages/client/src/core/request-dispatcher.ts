@@ -166,6 +166,13 @@ export class RequestDispatcher {
     }
   }
 
+  /** Starts a new session in another cluster. The caller has ended all writes. */
+  clusterChanged(): void {
+    this.#latestRevision = 0;
+    this.#lastRefusal = undefined;
+    this.#sessionExpired();
+  }
+
   stop(): void {
     this.#isStopped = true;
     this.#stall.stop();

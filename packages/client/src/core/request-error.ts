@@ -13,7 +13,7 @@ export interface RequestErrorDetails {
  * A request failed. `outcome` says whether a write took effect; for the read methods of the class
  * `Holdfast` it is always `not-applied`.
  *
- * The client itself uses the codes `ABORTED`, `ANSWER_GONE`, `CLOSED`, `COMPACTED`, `CORRUPT`,
+ * The client itself uses the codes `ABORTED`, `ANSWER_GONE`, `CLOSED`, `CLUSTER_CHANGED`, `COMPACTED`, `CORRUPT`,
  * `FUTURE_REVISION`, `INVALID_ARGUMENT`, `KEY_NOT_FOUND`, `LEASE_EXISTS`, `LEASE_LOST`,
  * `LEASE_NOT_FOUND`, `MALFORMED_ANSWER`, `MALFORMED_REQUEST`, `NOT_LEADER`, `NO_LEADER`,
  * `NO_SPACE`, `OVERLOADED`, `REQUEST_TOO_LARGE`, `SESSION_EXPIRED`, `TIMEOUT`, `TOO_MANY_KEYS`, `UNAVAILABLE`

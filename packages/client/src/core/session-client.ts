@@ -9,6 +9,7 @@ import {
 } from "@holdfast/state-machine";
 import { Call, type CallTerms, DeadlineTimer, same, TIMEOUT_MS_MAX } from "./call.ts";
 import type { ClientLimits } from "./client-limits.ts";
+import { ClusterIdentity } from "./cluster-identity.ts";
 import { NodeHealth } from "./node-health.ts";
 import { QuorumBreaker } from "./quorum-breaker.ts";
 import { type ReadAnswer, ReadCall, ReadQueue } from "./read-queue.ts";
@@ -41,6 +42,10 @@ export interface SessionClientOptions {
    * @default true
    */
   readonly repeatsCalls?: boolean;
+  /** The cluster of another session. Only that session may move to a new cluster. */
+  readonly cluster?: ClusterIdentity;
+  /** Called with a text for the operator when a node belongs to another cluster. */
+  readonly warn?: (message: string) => void;
 }
 
 type ConnectCall = Call<"connect", undefined, undefined>;
@@ -69,6 +74,9 @@ const QUERY_OVERHEAD_BYTES = 64;
 export class SessionClient {
   readonly ports: SessionPorts;
   readonly limits: ClientLimits;
+  readonly cluster: ClusterIdentity;
+  /** Called when the client has moved to another cluster, with the error of its open writes. */
+  onClusterChanged: ((error: RequestError) => void) | undefined;
   readonly #link: SessionLink;
   readonly #writes: WriteWindow;
   readonly #reads: ReadQueue;
@@ -83,6 +91,9 @@ export class SessionClient {
     const { addresses, limits, repeatsCalls = true } = options;
     this.ports = ports;
     this.limits = limits;
+    const ownsCluster = options.cluster === undefined;
+    this.cluster = options.cluster ?? new ClusterIdentity(ports.clock, options.warn);
+    if (ownsCluster) this.cluster.onForeign = () => this.#link.updateAddresses();
     this.#breaker = new QuorumBreaker(ports.clock, limits.outageMs);
     this.#writes = new WriteWindow(randomBytes(ports.random, SESSION_ID_BYTES), limits);
     this.#reads = new ReadQueue(limits);
@@ -92,6 +103,8 @@ export class SessionClient {
     this.#link = new SessionLink(ports, addresses, limits, {
       health: this.#health,
       budget,
+      cluster: this.cluster,
+      clusterChanged: ownsCluster ? (address, id) => this.#changeCluster(address, id) : undefined,
       startFrame: () => ({
         kind: "start",
         protocol: SESSION_PROTOCOL,
@@ -118,7 +131,7 @@ export class SessionClient {
     });
   }
 
-  /** The known addresses: those given by the user, then those learnt from nodes. */
+  /** The known addresses: those given by the user, then those learnt from nodes. A new array after each report. */
   get addresses(): readonly string[] {
     return this.#link.addresses;
   }
@@ -133,7 +146,7 @@ export class SessionClient {
     return this.#dispatcher.latestRevision;
   }
 
-  /** The members that the node has reported. The same object until they change. */
+  /** The members that the node has reported. */
   get members(): readonly SessionMember[] {
     return this.#link.members;
   }
@@ -240,6 +253,15 @@ export class SessionClient {
     const leftMs = deadline - clock.now();
     if (this.#writes.mayEndSession && leftMs > 0) await this.#link.endSession(leftMs);
     else this.#link.close();
+  }
+
+  /** Queued writes fail too, because they may depend on what the caller read from the former cluster. */
+  #changeCluster(address: string, clusterId: number): void {
+    const error = this.cluster.replace(address, clusterId);
+    this.#failCalls(error, ({ kind }) => kind === "write");
+    this.#breaker.succeeded();
+    this.#dispatcher.clusterChanged();
+    this.onClusterChanged?.(error);
   }
 
   #quorumLost(error: RequestError): void {

@@ -8,6 +8,7 @@ import {
 } from "@holdfast/base";
 import { AddressBook } from "./address-book.ts";
 import type { ClientLimits } from "./client-limits.ts";
+import type { ClusterIdentity } from "./cluster-identity.ts";
 import type { NodeHealth } from "./node-health.ts";
 import { detailsOf, RequestError } from "./request-error.ts";
 import type { RetryBudget } from "./retry-budget.ts";
@@ -51,6 +52,11 @@ export interface LinkEvents {
    * too or were unreachable.
    */
   noQuorum(error: RequestError): void;
+  /**
+   * Called when a given address has answered for another cluster, and no other address is usable. The owner must
+   * restart or close the link. Without this function the link refuses the node.
+   */
+  readonly clusterChanged: ((address: string, clusterId: number) => void) | undefined;
   /** Whether all requests have a reply. */
   isIdle(): boolean;
 }
@@ -71,6 +77,7 @@ interface Attempt {
  * - A reply, or a stream that lasted {@link STEADY_MS}, resets the pauses.
  * - The home node is the leader, because every other node forwards writes to it. If the nodes are too
  *   old to name the leader, it is the first node of the client. A client returns to it later.
+ * - A node of another cluster gets no request.
  * - If every address refuses with an error that is not retryable, and no reply came in between, all
  *   calls fail, because a retry would fail too.
  */
@@ -81,6 +88,9 @@ export class SessionLink {
   readonly #book: AddressBook;
   readonly #health: NodeHealth;
   readonly #budget: RetryBudget;
+  readonly #cluster: ClusterIdentity;
+  /** Addresses at which no stream could be started, since the last accepted stream. */
+  readonly #notStarted = new Set<string>();
   /** What the node reported last. */
   #members: readonly SessionMember[] = [];
   #attempt: Attempt | undefined;
@@ -113,12 +123,18 @@ export class SessionLink {
     {
       health,
       budget,
+      cluster,
       ...events
-    }: LinkEvents & { readonly health: NodeHealth; readonly budget: RetryBudget },
+    }: LinkEvents & {
+      readonly health: NodeHealth;
+      readonly budget: RetryBudget;
+      readonly cluster: ClusterIdentity;
+    },
   ) {
     this.#ports = ports;
     this.#health = health;
     this.#budget = budget;
+    this.#cluster = cluster;
     this.#limits = limits;
     this.#events = events;
     const start = below(ports.random, addresses.length);
@@ -152,7 +168,12 @@ export class SessionLink {
   get lastFailure(): RequestError | undefined {
     const last = [...this.#failureByAddress.values()].at(-1);
     if (last === undefined || this.#failureByAddress.size === 1) return last;
-    const failures = this.#book.all.map((address) => this.#failureByAddress.get(address)?.message);
+    const dropped = [...this.#failureByAddress.keys()].filter(
+      (one) => !this.#book.all.includes(one),
+    );
+    const failures = [...this.#book.all, ...dropped].map(
+      (address) => this.#failureByAddress.get(address)?.message,
+    );
     const message = failures.filter((failure) => failure !== undefined).join("; ");
     return new RequestError({ ...detailsOf(last), message });
   }
@@ -294,21 +315,9 @@ export class SessionLink {
   #received(attempt: Attempt, reply: SessionReply): void {
     if (this.#isClosed) return;
     if (reply.kind === "started") {
-      const hasNewLeader = this.#learn(reply);
-      this.#health.keepOnly(this.#book.all);
-      attempt.degradationLevel = reply.degradationLevel;
-      // Nodes send `started` again when the members, the leader or the degradation level have changed.
-      if (attempt.startedAt !== undefined) {
-        if (hasNewLeader) this.#scheduleReturn(TO_LEADER_MS);
-        return;
-      }
-      attempt.cancelOpening();
-      attempt.startedAt = this.#ports.clock.now();
-      this.#health.succeeded(attempt.address);
-      this.#failureByAddress.clear();
-      this.#unavailable.delete(attempt.address);
-      this.#scheduleReturn(hasNewLeader ? TO_LEADER_MS : RETURN_HOME_MS);
-      this.#events.started(reply);
+      const refusal = this.#cluster.check(attempt.address, reply.clusterId);
+      if (refusal === undefined) this.#started(attempt, reply);
+      else this.#metOtherCluster(attempt, reply.clusterId, refusal);
     } else if (isStreamFailure(reply) && reply.code !== "SESSION_EXPIRED") {
       this.#refused(attempt, reply);
     } else {
@@ -316,13 +325,55 @@ export class SessionLink {
     }
   }
 
+  #started(attempt: Attempt, reply: StartedReply): void {
+    const hasNewLeader = this.#learn(reply);
+    this.#health.keepOnly(this.#book.all);
+    attempt.degradationLevel = reply.degradationLevel;
+    // Nodes send `started` again when the members, the leader or the degradation level have changed.
+    if (attempt.startedAt !== undefined) {
+      if (hasNewLeader) this.#scheduleReturn(TO_LEADER_MS);
+      return;
+    }
+    attempt.cancelOpening();
+    attempt.startedAt = this.#ports.clock.now();
+    this.#health.succeeded(attempt.address);
+    this.#failureByAddress.clear();
+    this.#notStarted.clear();
+    this.#unavailable.delete(attempt.address);
+    this.#scheduleReturn(hasNewLeader ? TO_LEADER_MS : RETURN_HOME_MS);
+    this.#events.started(reply);
+  }
+
+  /** All other addresses come first, so that one wrong address does not take the client from a cluster that works. */
+  #metOtherCluster(attempt: Attempt, clusterId: number, refusal: string): void {
+    const { address } = attempt;
+    const { clusterChanged } = this.#events;
+    const mayIntroduce = clusterId !== 0 && !this.isReady && this.#book.isGiven(address);
+    const isLast = this.#book.all.every(
+      (other) => other === address || this.#notStarted.has(other),
+    );
+    if (clusterChanged !== undefined && mayIntroduce && isLast) {
+      this.#notStarted.clear();
+      this.#unavailable.clear();
+      clusterChanged(address, clusterId);
+    } else {
+      this.#health.failed(address);
+      this.#lose(attempt, unavailable(address, refusal));
+    }
+  }
+
+  /** Makes the addresses of the members known, except those at which another cluster has answered. */
+  updateAddresses(): void {
+    const advertised = this.#members.map(({ address }) => address);
+    this.#book.learn(advertised, (address) => this.#cluster.isDropped(address));
+  }
+
   /** Returns whether the node named another leader than before. */
   #learn({ endpoints, zones, leaderEndpoint }: StartedReply): boolean {
-    this.#book.learn(endpoints);
     const reported = endpoints.map((address, at) => ({ address, zone: zones[at] ?? "" }));
-    const isSame = JSON.stringify(reported) === JSON.stringify(this.#members);
     // A node that has not joined a cluster knows no members.
-    if (!isSame && endpoints.length > 0) this.#members = reported;
+    if (endpoints.length > 0) this.#members = reported;
+    this.updateAddresses();
     if (leaderEndpoint === this.#home || !this.#book.all.includes(leaderEndpoint)) return false;
     this.#home = leaderEndpoint;
     return true;
@@ -352,6 +403,8 @@ export class SessionLink {
     if (startedAt !== undefined && this.#ports.clock.now() - startedAt >= STEADY_MS)
       this.#failedAttempts = 0;
     this.#drop(attempt);
+    if (startedAt === undefined) this.#notStarted.add(attempt.address);
+    this.updateAddresses();
     this.#book.advance((address) => this.#health.breaker(address) === "open");
     this.#failedAttempts += 1;
     this.#events.disconnected();
@@ -383,6 +436,8 @@ export class SessionLink {
         if (this.#attempt === attempt) this.#received(attempt, reply);
         else if (this.#secondStream !== secondStream) return;
         else if (reply.kind !== "started") this.#secondFailed(address);
+        else if (this.#cluster.check(address, reply.clusterId) !== undefined)
+          this.#secondFailed(address);
         else {
           attempt.cancelOpening();
           this.#cancelHomeTimer();

@@ -24,7 +24,7 @@ type WatchClient = InstanceType<EtcdProtocol["etcdserverpb"]["Watch"]>;
 type Call = ClientDuplexStream<object, WireWatchResponse>;
 
 interface WireWatchResponse {
-  readonly header: { readonly revision: string } | null;
+  readonly header: { readonly cluster_id: string; readonly revision: string } | null;
   readonly created: boolean;
   readonly canceled: boolean;
   readonly compact_revision: string;
@@ -121,7 +121,7 @@ class GrpcWatch implements OpenWatch {
       const refusal = logIn.refusalOf(error.details);
       if (refusal === undefined || this.#isOver) return this.#end(failureReason(error, address));
       this.close();
-      listener.refused(refusal);
+      listener.notLoggedIn(refusal);
     });
     this.#call.on("end", () => this.#end("the node ended the stream"));
     this.#expectConnection(client.getChannel(), CONNECTION_CHECKS_MAX);
@@ -172,7 +172,10 @@ class GrpcWatch implements OpenWatch {
     if (this.#isOver) return;
     this.#cancelCheck?.();
     const revision = Number(response.header?.revision ?? 0);
-    if (response.canceled) this.#canceled(response);
+    const clusterId = Number(response.header?.cluster_id ?? 0);
+    if (clusterId !== 0 && !this.#listener.acceptsCluster(clusterId))
+      this.#end("the node belongs to another cluster");
+    else if (response.canceled) this.#canceled(response);
     else if (response.created) this.#listener.created(revision);
     else this.#changed(response.events.map(changeOf), response.fragment ? undefined : revision);
   }

@@ -126,6 +126,8 @@ test("a watch fails if the node refuses the password", async () => {
       compacted: unexpected,
       overloaded: unexpected,
       refused: resolve,
+      notLoggedIn: resolve,
+      acceptsCluster: () => true,
       ended: (reason) => resolve(`ended: ${reason}`),
     });
   });

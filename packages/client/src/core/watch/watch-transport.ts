@@ -21,8 +21,10 @@ export interface ReportedChange {
   readonly previous: KeyValue | undefined;
 }
 
-/** Events of a watch on one node. Every event except `created` and `changed` is the last one. */
+/** Events of a watch on one node. Every event except `acceptsCluster`, `created` and `changed` is the last one. */
 export interface WatchListener {
+  /** Whether the watch may use responses with this cluster id. If not, the transport ends it on this node. */
+  acceptsCluster(clusterId: number): boolean;
   /**
    * Called when the node has accepted the watch. It reports all changes from `startRevision` on or,
    * if that is 0, all changes after `revision`.
@@ -34,6 +36,8 @@ export interface WatchListener {
   compacted(compactRevision: Revision): void;
   /** Called when the node has refused the watch, with its reason or with an error for the caller. */
   refused(refusal: string | RequestError): void;
+  /** Called when the node has refused the user without naming its cluster. */
+  notLoggedIn(refusal: RequestError): void;
   ended(reason: string): void;
   /** Called when the node has too many watches to accept this one. */
   overloaded(reason: string): void;

@@ -1,6 +1,7 @@
 import type { Clock, Random, Revision } from "@holdfast/base";
 import type { AddressBook } from "../address-book.ts";
 import type { ClientLimits } from "../client-limits.ts";
+import { clusterChangedError } from "../cluster-identity.ts";
 import { Entry, textOf } from "../entry.ts";
 import { BOOLEAN, COUNT, type Fields, oneOf, SIGNAL } from "../fields.ts";
 import { type KeySelector, toKeyRange } from "../key-selector.ts";
@@ -101,7 +102,7 @@ const QUEUED_CHANGES_MAX = 1024;
  * If a node fails, the watch continues on the next one after the last received change. It fails
  * only if the next changes were compacted (`COMPACTED`), if a node refuses it (`WATCH_REFUSED`, or
  * `PERMISSION_DENIED` and `NOT_AUTHENTICATED` because of its user), if no node has capacity for it
- * (`OVERLOADED`), or by its signal (`ABORTED`).
+ * (`OVERLOADED`), if another cluster has replaced its own (`CLUSTER_CHANGED`), or by its signal (`ABORTED`).
  */
 export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   readonly #ports: WatchPorts;
@@ -111,13 +112,15 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   readonly #request: Omit<WatchRequest, "startRevision">;
   readonly #retry: RetryTimer;
   readonly #closed: (watch: Watch) => void;
+  readonly #acceptsCluster: (address: string, clusterId: number) => boolean;
   readonly #abort: () => void;
   /** The first revision not received yet; 0 before the first node has replied. */
   #nextRevision: Revision;
   #queue = new ChangeQueue();
   #stream: OpenWatch | undefined;
-  /** Nodes that refused the watch for lack of capacity since a node last accepted it. */
-  #overloadedNodes = 0;
+  /** Nodes that refused the watch for lack of capacity or of a log-in since a node last accepted it. */
+  #refusals = 0;
+  #firstClusterId: number | undefined;
   #isPaused = false;
   #isOver = false;
   readonly #ended = new AbortController();
@@ -141,6 +144,8 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       knownAddresses(): readonly string[];
       /** Fixes the start of a watch without `from`. Default: the revision of the first node that accepts the watch. */
       revisionNow?(key: Uint8Array, signal: AbortSignal): Promise<Revision>;
+      /** Whether the watch may use a node of this cluster. Default: it fails if a second cluster answers. */
+      readonly acceptsCluster?: (address: string, clusterId: number) => boolean;
       closed(watch: Watch): void;
     },
   ) {
@@ -150,6 +155,8 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#addresses = addresses;
     this.#knownAddresses = () => parts.knownAddresses();
     this.#closed = (watch) => parts.closed(watch);
+    this.#acceptsCluster =
+      parts.acceptsCluster ?? ((address, id) => this.#keepsCluster(address, id));
     this.#nextRevision = options.from ?? 0;
     this.#request = {
       ...toKeyRange(keys),
@@ -158,7 +165,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       deletions: options.only !== "puts",
     };
     this.#retry = new RetryTimer(ports.clock, new RetryBudget(ports, limits), () => this.#open());
-    this.#abort = () => this.#fail(abortedError("not-applied", this.#signal?.reason));
+    this.#abort = () => this.fail(abortedError("not-applied", this.#signal?.reason));
     this.#startRevision = new Promise((resolve, reject) => {
       this.#started = resolve;
       this.#notStarted = reject;
@@ -221,31 +228,43 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
         this.#nextRevision = revision + 1;
         if (!this.#isOver) this.#open();
       },
-      (failure: RequestError) => this.#fail(failure),
+      (failure: RequestError) => this.fail(failure),
     );
   }
 
   #open(): void {
     this.#isPaused = false;
     const request = { ...this.#request, startRevision: this.#nextRevision };
-    this.#stream = this.#ports.transport.open(this.#addresses.current, request, {
+    const address = this.#addresses.current;
+    this.#stream = this.#ports.transport.open(address, request, {
+      acceptsCluster: (clusterId) => this.#acceptsCluster(address, clusterId),
       created: (revision) => {
         if (this.#nextRevision === 0) this.#nextRevision = revision + 1;
-        this.#overloadedNodes = 0;
+        this.#refusals = 0;
         this.#retry.succeeded();
         this.#started(this.#createdAt ?? revision);
       },
       changed: (changes, revision) => this.#changed(changes, revision),
-      compacted: (revision) => this.#fail(new CompactedError(revision)),
+      compacted: (revision) => this.fail(new CompactedError(revision)),
       refused: (refusal) =>
-        this.#fail(typeof refusal === "string" ? refusedError(refusal) : refusal),
+        this.fail(typeof refusal === "string" ? refusedError(refusal) : refusal),
       ended: () => this.#retryOnNextNode(),
-      overloaded: (reason) => {
-        this.#overloadedNodes++;
-        if (this.#overloadedNodes < this.#addresses.size) this.#retryOnNextNode();
-        else this.#fail(overloadedError(reason));
-      },
+      // The node may belong to another cluster, with other users.
+      notLoggedIn: (refusal) => this.#failUnlessOthersAccept(refusal),
+      overloaded: (reason) => this.#failUnlessOthersAccept(overloadedError(reason)),
     });
+  }
+
+  #keepsCluster(address: string, clusterId: number): boolean {
+    this.#firstClusterId ??= clusterId;
+    if (clusterId !== this.#firstClusterId) this.fail(clusterChangedError(address));
+    return !this.#isOver;
+  }
+
+  #failUnlessOthersAccept(refusal: RequestError): void {
+    this.#refusals++;
+    if (this.#refusals < this.#addresses.size) this.#retryOnNextNode();
+    else this.fail(refusal);
   }
 
   #retryOnNextNode(): void {
@@ -274,8 +293,8 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#updateFlow();
   }
 
-  /** Callers get the queued changes first, and then the failure. */
-  #fail(failure: RequestError): void {
+  /** Ends the watch. Callers get the queued changes first, and then the failure. */
+  fail(failure: RequestError): void {
     if (this.#isOver) return;
     const waiting = this.#queue;
     this.#failure = failure;
