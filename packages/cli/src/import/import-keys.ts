@@ -49,6 +49,8 @@ export async function importKeys(
     source.access,
     (failure) => new SourceError(failure),
   );
+  // This makes the client drop advertised addresses that lead to another cluster, such as the source.
+  await store.status({ timeoutMs: target.timeoutMs });
   using to = new EtcdReader(store.endpoints);
   // The writer needs its client for itself.
   await using leaseStore = await connect(target.addresses, options);
