@@ -128,6 +128,9 @@ importers:
       '@grpc/proto-loader':
         specifier: 'catalog:'
         version: 0.8.1
+      '@holdfast/backup':
+        specifier: workspace:*
+        version: link:packages/backup
       '@holdfast/base':
         specifier: workspace:*
         version: link:packages/base
@@ -207,6 +210,37 @@ importers:
         specifier: 4.1.12
         version: 4.1.12(@opentelemetry/api@1.9.1)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
 
+  packages/backup:
+    dependencies:
+      '@aws-sdk/client-s3':
+        specifier: 'catalog:'
+        version: 3.1193.0
+      '@aws-sdk/lib-storage':
+        specifier: 'catalog:'
+        version: 3.1193.0
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../base
+      '@holdfast/protocol':
+        specifier: workspace:*
+        version: link:../protocol
+      '@holdfast/raft':
+        specifier: workspace:*
+        version: link:../raft
+      '@holdfast/replica':
+        specifier: workspace:*
+        version: link:../replica
+      '@holdfast/state-machine':
+        specifier: workspace:*
+        version: link:../state-machine
+      '@holdfast/storage':
+        specifier: workspace:*
+        version: link:../storage
+    devDependencies:
+      '@holdfast/testkit':
+        specifier: workspace:*
+        version: link:../testkit
+
   packages/base: {}
 
   packages/certificates:
@@ -253,6 +287,9 @@ importers:
 
   packages/cli:
     dependencies:
+      '@holdfast/backup':
+        specifier: workspace:*
+        version: link:../backup
       '@holdfast/base':
         specifier: workspace:*
         version: link:../base
@@ -430,18 +467,15 @@ importers:
 
   packages/server:
     dependencies:
-      '@aws-sdk/client-s3':
-        specifier: 'catalog:'
-        version: 3.1193.0
-      '@aws-sdk/lib-storage':
-        specifier: 'catalog:'
-        version: 3.1193.0
       '@grpc/grpc-js':
         specifier: 'catalog:'
         version: 1.14.7
       '@grpc/reflection':
         specifier: 'catalog:'
         version: 1.0.4(@grpc/grpc-js@1.14.7)
+      '@holdfast/backup':
+        specifier: workspace:*
+        version: link:../backup
       '@holdfast/base':
         specifier: workspace:*
         version: link:../base
@@ -533,6 +567,9 @@ importers:
 
   packages/sim:
     dependencies:
+      '@holdfast/backup':
+        specifier: workspace:*
+        version: link:../backup
       '@holdfast/base':
         specifier: workspace:*
         version: link:../base

@@ -24,6 +24,7 @@ const MAY_IMPORT = {
     "grpc-server",
     "replica",
   ],
+  backup: ["base", "raft", "state-machine", "storage", "protocol", "replica"],
   config: ["base"],
   client: ["base", "state-machine", "protocol"],
   sim: [
@@ -36,6 +37,7 @@ const MAY_IMPORT = {
     "replica",
     "service",
     "transport",
+    "backup",
     "client",
   ],
   console: ["base", "raft", "client"],
@@ -50,12 +52,13 @@ const MAY_IMPORT = {
     "replica",
     "service",
     "transport",
+    "backup",
     "config",
     "console",
   ],
   testkit: ["base", "config", "client"],
   chaos: ["base", "checker", "config", "client", "testkit"],
-  cli: ["base", "certificates", "config", "client", "server", "chaos"],
+  cli: ["base", "certificates", "backup", "config", "client", "server", "chaos"],
   dev: ["base", "raft", "sim"],
 };
 

@@ -118,8 +118,23 @@ groups:
         expr: holdfast_backup_lag_seconds{job="holdfast"} > 60
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} has written nothing to the continuous backup for {{ $value | humanizeDuration }}."
+          summary: "The continuous backup cannot restore the last {{ $value | humanizeDuration }} of {{ $labels.instance }}."
           next: "Its log says why. If the cluster lost all nodes now, the writes since then would be lost."
+
+      - alert: HoldfastBackupFailing
+        expr: max by (job) (holdfast_backup_failing{job="holdfast"}) == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The leader cannot write a part of the continuous backup, or a drill has found damage."
+          next: "`holdfast doctor` says why: docs/operations.md#continuous-backup."
+
+      - alert: HoldfastBackupSnapshotOld
+        expr: holdfast_backup_snapshot_age_seconds{job="holdfast"} > 2 * holdfast_backup_snapshot_interval_seconds{job="holdfast"}
+        labels: { severity: warning }
+        annotations:
+          summary: "The continuous backup has had no new snapshot for {{ $value | humanizeDuration }}."
+          next: "`holdfast doctor` says why. The backup grows, and a restore takes longer."
 
       - alert: HoldfastBackupNotTested
         expr: max by (job) (holdfast_backup_drill_age_seconds{job="holdfast"}) > 172800

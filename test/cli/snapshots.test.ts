@@ -78,8 +78,12 @@ test("a cluster from a snapshot has all its data, and reuses no revision", async
   const restored = await holdfast(["snapshot", "restore", file, "--config", path, "-o", "json"]);
 
   expect(restored).toMatchObject({ code: 0, stderr: "" });
-  const revision = KEYS + 2 + BUMP;
-  expect(JSON.parse(restored.stdout)).toMatchObject({ revision, compactRevision: revision });
+  const { revision } = JSON.parse(restored.stdout);
+  expect(revision).toBeGreaterThan(KEYS + 2 + BUMP);
+  expect(JSON.parse(restored.stdout)).toMatchObject({
+    restored: { revision: KEYS + 2 },
+    compactRevision: revision,
+  });
   await using up = new RunningCommand(["up", path]);
   await up.prints(/Ctrl-C/, { within: STARTS_WITHIN_MS });
   await using store = await connect(config.nodes.map(({ client }) => client));

@@ -7,6 +7,7 @@ import type { Holdfast } from "@holdfast/client";
 import { type Cluster, eventually, startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
 import { holdfast, RunningCommand } from "../run-command.ts";
+import { untilArchived } from "./backed-up-node.ts";
 
 const WITHIN_MS = 60_000;
 /** Starts seven nodes. */
@@ -32,19 +33,6 @@ async function write(store: Holdfast, from: number, to: number): Promise<number>
   const keys = Array.from({ length: to - from }, (_, at) => `k${from + at}`);
   const written = await Promise.all(keys.map((key) => store.put(key, key)));
   return Math.max(...written.map(({ revision }) => revision));
-}
-
-/** Returns the newest revision that can be restored, or 0. */
-async function newest(target: string): Promise<number> {
-  const { stdout } = await holdfast(["backup", "status", target, "-o", "json"]);
-  return JSON.parse(stdout).restorable.at(-1)?.to.revision ?? 0;
-}
-
-async function untilArchived(target: string, revision: number): Promise<void> {
-  await eventually(async () => (await newest(target)) >= revision, {
-    within: WITHIN_MS,
-    what: `revision ${revision} is in the backup`,
-  });
 }
 
 test(
@@ -81,7 +69,7 @@ test(
     await using store = await cluster.connect({ callTimeoutMs: WITHIN_MS });
     const { entries } = await store.range({ prefix: "k" });
     expect(entries.length).toBe(350);
-    expect((await store.put("new", "")).revision).toBe(revision - 50 + BUMP + 1);
+    expect((await store.put("new", "")).revision).toBeGreaterThan(revision + BUMP);
   },
   TEST_MS,
 );

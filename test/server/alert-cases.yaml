@@ -76,6 +76,15 @@ tests:
           values: "80000+60x120",
         }
       - { series: 'holdfast_backup_lag_seconds{job="holdfast", instance="n1"}', values: "0.4x120" }
+      - { series: 'holdfast_backup_failing{job="holdfast", instance="n1"}', values: "0x120" }
+      - {
+          series: 'holdfast_backup_snapshot_age_seconds{job="holdfast", instance="n1"}',
+          values: "86000+60x120",
+        }
+      - {
+          series: 'holdfast_backup_snapshot_interval_seconds{job="holdfast", instance="n1"}',
+          values: "86400x120",
+        }
       - {
           series: 'holdfast_audit_lost_lines_total{job="holdfast", instance="n1"}',
           values: "3x120",
@@ -192,6 +201,15 @@ tests:
           values: "170000+60x120",
         }
       - { series: 'holdfast_backup_lag_seconds{job="holdfast", instance="n1"}', values: "0+60x120" }
+      - { series: 'holdfast_backup_failing{job="holdfast", instance="n1"}', values: "1x120" }
+      - {
+          series: 'holdfast_backup_snapshot_age_seconds{job="holdfast", instance="n1"}',
+          values: "170000+60x120",
+        }
+      - {
+          series: 'holdfast_backup_snapshot_interval_seconds{job="holdfast", instance="n1"}',
+          values: "86400x120",
+        }
       - {
           series: 'holdfast_audit_lost_lines_total{job="holdfast", instance="n1"}',
           values: "0+1x120",
@@ -212,4 +230,6 @@ tests:
           - { labels: '{alertname="HoldfastCertificateExpires"}', value: 1 }
           - { labels: '{alertname="HoldfastAuditLinesLost"}', value: 1 }
           - { labels: '{alertname="HoldfastBackupStopped"}', value: 1 }
+          - { labels: '{alertname="HoldfastBackupFailing"}', value: 1 }
+          - { labels: '{alertname="HoldfastBackupSnapshotOld"}', value: 1 }
           - { labels: '{alertname="HoldfastBackupNotTested"}', value: 1 }

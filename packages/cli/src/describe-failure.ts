@@ -37,6 +37,9 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
     "use another snapshot file, or an older state of the backup; holdfast snapshot status checks a file",
   DRILL_FAILED:
     "save a snapshot with holdfast snapshot save, and begin a new backup with another backup.target",
+  NOT_A_SNAPSHOT:
+    "name a file that holdfast snapshot save wrote; a continuous backup, such as file:///PATH, is for holdfast snapshot restore and holdfast backup",
+  CLUSTER_NOT_CHOSEN: "repeat the command with one of these options",
   NOT_RESTORABLE: "holdfast backup status TARGET shows what can be restored",
   BACKUP_TARGET_UNUSABLE:
     "check the target: its directory must be mounted, or its bucket must exist and accept the credentials",

@@ -15,6 +15,8 @@ export const EXIT: {
 const USAGE_CODES = new Set([
   "USAGE",
   "FILE_UNUSABLE",
+  "FILES_UNUSABLE",
+  "NOT_A_SNAPSHOT",
   "CONFIG_INVALID",
   "INVALID_ARGUMENT",
   "REQUEST_TOO_LARGE",
@@ -32,6 +34,7 @@ const CONFLICT_CODES = new Set([
   // Files on this machine.
   "SNAPSHOT_DAMAGED",
   "NOT_RESTORABLE",
+  "CLUSTER_NOT_CHOSEN",
   "DRILL_FAILED",
   "DIRECTORY_NOT_EMPTY",
   // Imports.

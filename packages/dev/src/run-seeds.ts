@@ -5,6 +5,7 @@ import {
   countRun,
   missedSituations,
   noFigures,
+  planOf,
   type RunFigures,
   runSeed,
   summaryLine,
@@ -19,6 +20,8 @@ export interface SeedRange {
   /** No run starts after this time, in ms. */
   readonly forMs: number;
   readonly faultsMs: number | undefined;
+  /** Skips the seeds whose plan has no backup. */
+  readonly needsBackup: boolean;
 }
 
 /** What a worker process sends. */
@@ -60,13 +63,14 @@ export async function runSeeds({
 
 /** Runs the seeds of one worker process. Sends the results to its parent process, and returns true. */
 export async function runWorker(json: string): Promise<boolean> {
-  const { first, last, forMs, stride, faultsMs }: WorkerRange = JSON.parse(json);
+  const { first, last, forMs, stride, faultsMs, needsBackup }: WorkerRange = JSON.parse(json);
   process.once("disconnect", () => process.exit());
   const send = (message: WorkerMessage): void => void process.send?.(message);
   const end = performance.now() + (forMs ?? Number.POSITIVE_INFINITY);
   let figures = noFigures();
   let reportedAt = performance.now();
   for (let seed = first; seed <= (last ?? seed) && performance.now() < end; seed += stride) {
+    if (needsBackup && !planOf(seed).backup.isOn) continue;
     const run = await runSeed({ seed, faultsMs, settle });
     countRun(figures, run);
     if (run.violation !== undefined) send({ kind: "violation", text: violationReport(run) });

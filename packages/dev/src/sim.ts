@@ -15,6 +15,7 @@ Simulates whole clusters under random faults. The exit status is 0 only if no ru
 many runs:
   --minutes <m>          new seeds for this time, on all processor cores
   --seeds <a..b>         these seeds. Default: 100 new ones
+  --backups              only seeds whose cluster has a continuous backup. Default: a quarter has one
   --jobs <n>             number of processes
 
 one run:
@@ -40,6 +41,7 @@ const NEW_SEEDS = 100;
 const OPTIONS = {
   minutes: { type: "string" },
   seeds: { type: "string" },
+  backups: { type: "boolean" },
   jobs: { type: "string" },
   seed: { type: "string" },
   verbose: { type: "boolean" },
@@ -95,6 +97,7 @@ function runMany(values: Values, jobs: number | undefined): Promise<boolean> {
   const minutes = optional(values.minutes, minutesOf);
   return runSeeds({
     ...seedsOf(values.seeds, minutes !== undefined),
+    needsBackup: values.backups === true,
     forMs: (minutes ?? Number.POSITIVE_INFINITY) * 60_000,
     jobs: jobs ?? (minutes === undefined ? 1 : availableParallelism()),
     faultsMs: faultsMsOf(values),

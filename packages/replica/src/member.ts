@@ -37,6 +37,14 @@ import { PhaseTimes } from "./propose/request-phases.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
 import { Snapshots } from "./snapshot/snapshots.ts";
 
+/** The last entry after which none was being applied, with the store's revision and the rolling hash there. */
+interface SettledEntry {
+  readonly index: LogIndex;
+  readonly term: number;
+  readonly revision: Revision;
+  readonly hash: number;
+}
+
 export interface MemberParts extends RecoveryParts {
   /** This node, as the cluster file describes it. */
   readonly self: ConfiguredNode;
@@ -92,9 +100,7 @@ export class Member {
   readonly #levelProbe: LevelProbe;
   readonly #peers: PeerSet;
   readonly #phases: PhaseTimes;
-  /** The last entry after which none was being applied, and the store's revision there. */
-  #settledIndex: LogIndex = 0;
-  #settledRevision: Revision = 0;
+  #settled: SettledEntry | undefined;
   #lastForwarder: MemberId | undefined;
 
   static async open(parts: MemberParts): Promise<Member> {
@@ -177,8 +183,8 @@ export class Member {
   }
 
   /** See {@link import("./replica.ts").ArchivePoint}. */
-  get settled(): { readonly index: LogIndex; readonly revision: Revision } {
-    return { index: this.#settledIndex, revision: this.#settledRevision };
+  get settled(): SettledEntry | undefined {
+    return this.#settled;
   }
 
   /** Returns applied entries from `from` on, at least one and none after `to`. */
@@ -349,8 +355,8 @@ export class Member {
 
   /** The state is applied up to `index`, and no entry is being applied. */
   #advanced(index: LogIndex): void {
-    this.#settledIndex = index;
-    this.#settledRevision = this.state.machine.revision;
+    const { applied, revision, rollingHash: hash } = this.state.machine;
+    this.#settled = { index, term: applied.term, revision, hash };
     this.core.applied(index);
     this.state.advanced();
     this.stateAge.appliedTo(index);

@@ -8,6 +8,7 @@ import {
   messageOf,
   type Revision,
   type Steps,
+  type Term,
 } from "@holdfast/base";
 import type { Entry, Transition } from "@holdfast/raft";
 import type { Auth, Operation, OperationResult, PublishedRevisions } from "@holdfast/state-machine";
@@ -54,11 +55,14 @@ const NO_LEASES: LeaseCounts = Object.freeze({
   expired: 0,
 });
 
-/** Up to where the leader's entries can be archived: all of them are committed and applied. */
+/** Up to where a member's entries can be archived: all of them are committed and applied. */
 export interface ArchivePoint {
   readonly clusterId: ClusterId;
-  readonly memberId: MemberId;
+  readonly isLeader: boolean;
   readonly index: LogIndex;
+  readonly term: Term;
+  /** The rolling hash after that entry (decision 17). */
+  readonly hash: number;
   /** The store's revision after that entry. */
   readonly revision: Revision;
 }
@@ -281,12 +285,15 @@ export class Replica implements ReplicaApi {
     return member.state.openBackup(call.deadline);
   }
 
-  /** For an archive of the log; `undefined` if this member does not lead. */
+  /** For an archive of the log; `undefined` until this member has applied an entry of the current term. */
   archivePoint(): ArchivePoint | undefined {
     const member = this.#serving();
     const { clusterId } = this.#parts.log.head(FIRST_GROUP);
-    if (member?.core.isLeader !== true || clusterId === undefined) return undefined;
-    return { clusterId, memberId: member.id, ...member.settled };
+    if (member === undefined || clusterId === undefined) return undefined;
+    const { settled, core } = member;
+    return settled?.term === core.term
+      ? { clusterId, isLeader: core.isLeader, ...settled }
+      : undefined;
   }
 
   /**

@@ -43,6 +43,9 @@ export class IdentityLostError extends DamagedStoreError {
   readonly outcome = "not-applied";
 }
 
+/** The directory in which a restore prepares the files of a node. */
+export const RESTORING = "restoring";
+
 export interface DataDirectoryParts {
   readonly path: string;
   /** The names in the cluster file. */
@@ -62,6 +65,7 @@ export interface DataDirectoryParts {
  * ballast        the reserved disk space (decision 9)
  * events.json    what happened in the cluster, for `holdfast events`
  * damaged/       the damaged store, while the node is rebuilt (decision 21)
+ * restoring/     the files of a restore, until it has finished
  * ```
  */
 export class DataDirectory {
@@ -80,6 +84,7 @@ export class DataDirectory {
   static async open(parts: DataDirectoryParts): Promise<DataDirectory> {
     const { path, name, cluster, random } = parts;
     await makeDirectory(path);
+    await checkIsNotRestoring(path);
     await removeOthersAccess(path);
     const store = await lockDirectory(path);
     try {
@@ -101,6 +106,15 @@ export class DataDirectory {
 
   get storeId(): StoreId {
     return this.#identity.storeId;
+  }
+
+  get identity(): StoreIdentity {
+    return this.#identity;
+  }
+
+  /** Resolves when the record is durable. */
+  record(facts: Pick<StoreIdentity, "restoredFrom" | "backupTarget">): Promise<void> {
+    return this.#update(facts);
   }
 
   /** Set if this store replaces a damaged one, until {@link finishRebuild}. */
@@ -159,7 +173,7 @@ const NEXT = "Set the node's data directory to a path in which this user may cre
  *
  * @throws FilesUnusableError
  */
-async function makeDirectory(path: string): Promise<void> {
+export async function makeDirectory(path: string): Promise<void> {
   const failure = await tryToMake(path);
   if (failure === undefined) return;
   const above = dirname(path);
@@ -193,6 +207,14 @@ function cannotCreate(path: string, failure: unknown): unknown {
     cause: failure,
     next: NEXT,
   });
+}
+
+/** @throws WrongDirectoryError */
+async function checkIsNotRestoring(path: string): Promise<void> {
+  if (!(await isDirectory(join(path, RESTORING)))) return;
+  throw new WrongDirectoryError(
+    `a restore to ${path} has not finished: wait for it, or empty the directories of all nodes and restore again`,
+  );
 }
 
 /** Removes access for users outside the directory's group. Older versions created directories that everyone could read. */

@@ -1,7 +1,7 @@
+import { ContinuousBackup, openBackupStore, systemHost } from "@holdfast/backup";
 import {
   assert,
   type BootId,
-  type Clock,
   type ClusterId,
   FIRST_GROUP,
   type Logger,
@@ -24,8 +24,6 @@ import { STATE_LIMITS } from "@holdfast/storage";
 import { GrpcPeerNetwork } from "@holdfast/transport";
 import { AuditLog } from "./audit/audit-log.ts";
 import { JwtTokens } from "./auth/jwt-tokens.ts";
-import { ContinuousBackup } from "./backup/continuous-backup.ts";
-import { openBackupStore } from "./backup/open-backup-store.ts";
 import { ClientEdge, type ClientEdgeOptions } from "./client-edge.ts";
 import { CLIENT_PORT_DEFAULTS } from "./client-port/client-port.ts";
 import { clusterFile } from "./cluster-file.ts";
@@ -264,7 +262,7 @@ async function openOn(
     random,
     logger,
   });
-  const backup = continuousBackup(replica, { settings, clock, logger });
+  const backup = continuousBackup(replica, directory, parts);
   const edge: ClientEdge = new ClientEdge(
     {
       ...parts,
@@ -295,19 +293,18 @@ async function openOn(
 
 function continuousBackup(
   replica: Replica,
-  { settings, ...parts }: Pick<OpenParts, "settings" | "logger"> & { readonly clock: Clock },
+  directory: DataDirectory,
+  { settings, logger }: NodeParts,
 ): ContinuousBackup | undefined {
-  const { backup } = settings();
+  const { backup, cluster: clusterName } = settings();
   if (backup === undefined) return undefined;
-  const store = openBackupStore(backup.target);
-  const layout = rowLayout(FIRST_GROUP);
-  return new ContinuousBackup({
-    ...parts,
-    replica,
-    store,
-    layout,
-    config: () => settings().backup ?? backup,
+  const store = openBackupStore(backup.target, {
+    isRecorded: () => directory.identity.backupTarget === backup.target,
+    record: () => directory.record({ backupTarget: backup.target }),
   });
+  const { restoredFrom } = directory.identity;
+  const current = () => ({ ...(settings().backup ?? backup), clusterName, restoredFrom });
+  return new ContinuousBackup(replica, systemHost(store, logger), current);
 }
 
 function edgeOptions(

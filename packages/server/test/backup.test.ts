@@ -3,14 +3,12 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Client } from "@grpc/grpc-js";
+import { BackupDamagedError, backupParts, readBackup } from "@holdfast/backup";
 import { crc32c, FIRST_GROUP, type Row } from "@holdfast/base";
 import { SystemEventLoop } from "@holdfast/base/node";
 import { rowLayout } from "@holdfast/state-machine";
 import { MemoryEngine, SnapshotReader } from "@holdfast/storage";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
-import { backupParts } from "../src/backup/backup-bytes.ts";
-import { BackupDamagedError } from "../src/backup/backup-format.ts";
-import { readBackup } from "../src/backup/read-backup.ts";
 import { type Answer, bytes, clientOf, openEdge } from "./open-edge.ts";
 import { MEMBER } from "./single-replica.ts";
 
@@ -126,6 +124,7 @@ test("the same rows give the same file", async () => {
   });
   const frozen = {
     ...head,
+    rollingHash: 0,
     approximateBytes: 0,
     next: () => reader.next(),
     close: () => reader.close(),

@@ -1,13 +1,15 @@
-import { mkdirSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { readBackup } from "@holdfast/backup";
 import { silentLogger } from "@holdfast/base";
 import { SystemRandom } from "@holdfast/base/node";
 import { parseClusterConfig } from "@holdfast/config";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
-import { DirectoryNotEmptyError } from "../src/backup/backup-format.ts";
-import { restoreCluster } from "../src/backup/restore-cluster.ts";
+import { DataDirectory } from "../src/data-directory.ts";
+import { restoreCluster } from "../src/restore/restore-cluster.ts";
+import { DirectoryNotEmptyError } from "../src/restore/staged-directory.ts";
 
 /** A snapshot of format version 1, at revision 6. */
 const GOLDEN = new URL("golden/snapshot-1.hex", import.meta.url);
@@ -32,12 +34,11 @@ function restore(places: readonly string[], reading: () => void = () => undefine
   );
   const text = ["cluster: restored", "nodes:", ...nodes].join("\n");
   return restoreCluster({
-    file: at("backup.db"),
+    read: (rows) => readBackup(at("backup.db"), { rows, progress: reading }),
     config: parseClusterConfig(text, "cluster.yaml"),
-    bumpRevision: 0,
+    startAfter: (revision) => revision,
     random: new SystemRandom(),
     logger: silentLogger,
-    progress: reading,
   });
 }
 
@@ -45,21 +46,23 @@ test.each([
   ["with a slash at its end", "node/", "node"],
   ["behind a symbolic link", "link", "elsewhere"],
   ["that exists and is empty", "elsewhere", "elsewhere"],
+  ["whose parents are missing", "var/lib/node", "var/lib/node"],
+  ["on a new file system", "volume", "volume"],
 ])("a node is restored to a directory %s", async (_what, name, place) => {
   await mkdir(at("elsewhere"));
+  await mkdir(at("volume/lost+found"), { recursive: true });
   await symlink(at("elsewhere"), at("link"));
 
   await expect(restore([`${directory}/${name}`])).resolves.toMatchObject({ revision: 6 });
 
   expect(await readdir(at(place))).toEqual(expect.arrayContaining(["state.1", "store", "wal"]));
-  expect((await readdir(directory)).filter((left) => left.endsWith(".restoring"))).toEqual([]);
+  expect(await readdir(at(place))).not.toContain("restoring");
 });
 
 test("files that appear in a directory during a restore are kept, and no node is restored", async () => {
   let steps = 0;
   const restoring = restore([at("n0"), at("n1"), at("n2")], () => {
     if (steps++ > 0) return;
-    mkdirSync(at("n1"));
     writeFileSync(at("n1/precious"), "data");
   });
 
@@ -76,4 +79,22 @@ test("a file at the path of a directory is not changed", async () => {
   await expect(restore([at("n0")])).rejects.toMatchObject({ code: "FILES_UNUSABLE" });
 
   expect(await readFile(at("n0"), "utf8")).toBe("data");
+});
+
+test("no node starts from the files of an interrupted restore, and the next restore replaces them", async () => {
+  await mkdir(at("n0/restoring/wal"), { recursive: true });
+  await writeFile(at("n0/restoring/wal/half"), "");
+  const open = () =>
+    DataDirectory.open({
+      path: at("n0"),
+      name: "n0",
+      cluster: "restored",
+      random: new SystemRandom(),
+    });
+
+  await expect(open()).rejects.toThrow("has not finished");
+
+  await restore([at("n0")]);
+  await (await open()).close();
+  expect(await readdir(at("n0/wal"))).not.toContain("half");
 });

@@ -194,6 +194,7 @@ export class SingleReplica implements ReplicaApi {
       appliedTerm: 2,
       revision: this.#machine.revision,
       compactRevision: this.#machine.compactRevision,
+      rollingHash: this.#machine.rollingHash,
       approximateBytes: 4096,
       next: () => reader.next(),
       close: async () => {

@@ -11,7 +11,7 @@ export {
   summaryLine,
   violationReport,
 } from "./report.ts";
-export { type RunResult, runSeed } from "./run-seed.ts";
+export { planOf, type RunResult, runSeed } from "./run-seed.ts";
 export { type Settle, settling } from "./settling.ts";
 export { type Candidate, PlanFileError, parsePlanFile, planFile } from "./shrink/plan-file.ts";
 export { type Shrunk, shrinkRun } from "./shrink/shrink-run.ts";

@@ -49,6 +49,18 @@ export const SITUATIONS = [
   "foreign session refused",
   "watch of a user refused",
   "history compacted",
+  "backup objects merged",
+  "backup objects expired",
+  "backup unhealthy",
+  "backup restored",
+  "restore inside an entry",
+  "restore refused",
+  "restore asked for the cluster",
+  "drill passed",
+  "cluster founded again",
+  "cluster went back in time",
+  "cluster restored",
+  "two clusters with one target",
   "history checked completely",
 ] as const;
 

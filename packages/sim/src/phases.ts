@@ -1,6 +1,7 @@
 import type { Millis } from "@holdfast/base";
 import { checkKeyValueHistory } from "@holdfast/checker";
 import type { Identity } from "@holdfast/service";
+import { BackupPhases } from "./backup/backup-phases.ts";
 import { describeNodes, leaderOf, membersOf, statusOf, votersOf } from "./cluster-status.ts";
 import { Nemesis } from "./faults/nemesis.ts";
 import { LEADER_ZONE, type Machine, zoneOf } from "./machine/machine.ts";
@@ -69,6 +70,7 @@ export async function runPhases(cluster: SimulatedCluster): Promise<void> {
   cluster.clients.lockChecker.check();
   checkHistory(cluster);
   if (cluster.agreement.elections > 1) cluster.marks.hit("leader elected again");
+  if (cluster.backups !== undefined) await new BackupPhases(cluster, cluster.backups).run();
 }
 
 /** The membership must contain the current address of each member. */
@@ -306,22 +308,8 @@ function appliedBy({ machines }: SimulatedCluster): string {
 }
 
 /** Runs the cluster until the promise resolves. */
-async function completed<Value>(
-  cluster: SimulatedCluster,
-  promise: Promise<Value>,
-): Promise<Value> {
-  let isOver = false;
-  let value: Value | undefined;
-  promise.then(
-    (resolved) => {
-      isOver = true;
-      value = resolved;
-    },
-    (failure: unknown) => cluster.fail(failure),
-  );
-  await cluster.run(4 * patience(cluster), () => isOver);
-  ensure(isOver, "liveness", () => "a call without faults did not end");
-  return value as Value;
+function completed<Value>(cluster: SimulatedCluster, promise: Promise<Value>): Promise<Value> {
+  return cluster.runUntilResolved(promise, 4 * patience(cluster));
 }
 
 function checkHistory({ clients: { history }, marks }: SimulatedCluster): void {

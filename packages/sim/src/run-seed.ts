@@ -50,11 +50,16 @@ export interface RunResult {
   readonly violation: FoundViolation | undefined;
 }
 
+/** Returns the options that a seed determines. */
+export function planOf(seed: number, faultsMs: Millis = FAULTS_MS_DEFAULT): Plan {
+  return drawPlan(new RandomStreams(seed).stream("plan"), faultsMs);
+}
+
 /** Simulates one cluster. The seed and the settings determine the whole run. */
 export async function runSeed(settings: RunSettings): Promise<RunResult> {
   const { seed, faultsMs = FAULTS_MS_DEFAULT, settle, listener } = settings;
   const { eventsMax = Number.POSITIVE_INFINITY } = settings;
-  const drawn = drawPlan(new RandomStreams(seed).stream("plan"), faultsMs);
+  const drawn = planOf(seed, faultsMs);
   const plan = settings.adjust?.(drawn) ?? drawn;
   const cluster = new SimulatedCluster({ seed, plan, settle, listener, eventsMax });
   const violation = await runUntilViolation(cluster);

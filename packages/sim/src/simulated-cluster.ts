@@ -8,6 +8,7 @@ import {
 import { STATE_LIMITS } from "@holdfast/storage";
 import { CrashedError, DiskError } from "@holdfast/storage/faults";
 import type { MemoryPeerHub } from "@holdfast/transport/memory";
+import { SimulatedBackups } from "./backup/simulated-backups.ts";
 import { Clients } from "./clients/clients.ts";
 import { canRebuild, isSettled, isToBeReplaced } from "./cluster-status.ts";
 import type { Dice } from "./dice.ts";
@@ -16,13 +17,11 @@ import { AgreementChecker } from "./invariants/agreement-checker.ts";
 import { HealingChecker } from "./invariants/healing-checker.ts";
 import { LevelChecker } from "./invariants/level-checker.ts";
 import {
-  clientAddressOf,
-  clockOf,
   drawDownTime,
   LEADER_ZONE,
   type Machine,
+  newMachine,
   Process,
-  peerAddressOf,
   storeIdOf,
   zoneOf,
 } from "./machine/machine.ts";
@@ -34,7 +33,7 @@ import { rootIn } from "./plan/workload-plan.ts";
 import type { Settle } from "./settling.ts";
 import { Timeline } from "./timeline.ts";
 import { Trace, traceLogger } from "./trace.ts";
-import { Violation } from "./violation.ts";
+import { ensure, Violation } from "./violation.ts";
 import { peerHub } from "./wire/peer-hub.ts";
 import { SessionWire } from "./wire/session-wire.ts";
 import { UnaryWire } from "./wire/unary-wire.ts";
@@ -74,6 +73,8 @@ export class SimulatedCluster {
   readonly unary: UnaryWire;
   readonly watchWire: WatchWire;
   readonly clients: Clients;
+  /** `undefined` if the plan has no backup. */
+  readonly backups: SimulatedBackups | undefined;
   readonly faults: RecordedFault[] = [];
   /** When the faults began. */
   faultsFrom: Millis | undefined;
@@ -94,6 +95,7 @@ export class SimulatedCluster {
     this.#settle = settle;
     this.#streams = new RandomStreams(seed);
     this.trace = new Trace(listener);
+    this.backups = plan.backup.isOn ? new SimulatedBackups(this) : undefined;
     const { timeline } = this;
     const count = machinesIn(plan);
     this.machines = Array.from({ length: count }, (_, slot) => this.#machine(slot));
@@ -155,6 +157,20 @@ export class SimulatedCluster {
     if (this.#failure !== undefined) throw this.#failure;
   }
 
+  /** Runs the simulation until the promise resolves. A rejection ends the run. */
+  async runUntilResolved<Value>(promise: Promise<Value>, withinMs: Millis): Promise<Value> {
+    let isOver = false;
+    promise.then(
+      () => {
+        isOver = true;
+      },
+      (failure: unknown) => this.fail(failure),
+    );
+    await this.run(withinMs, () => isOver);
+    ensure(isOver, "liveness", () => "a call without faults did not end");
+    return promise;
+  }
+
   /** Ends the run. */
   fail(failure: unknown): void {
     this.#failure ??= failure;
@@ -204,6 +220,7 @@ export class SimulatedCluster {
       receives: (messages) => {
         this.#catchViolation(() => this.levels.received(machine, messages));
       },
+      backupOf: (...attached) => this.backups?.attach(this.backups.first, ...attached),
       snapshotReceived: () => this.marks.hit("snapshot received"),
       failed: (failure) => this.#stopped(machine, failure),
     });
@@ -424,26 +441,7 @@ export class SimulatedCluster {
 
   #machine(slot: number): Machine {
     const dice = this.#streams.stream(`node/${slot}`);
-    return {
-      slot,
-      name: `n${slot + 1}`,
-      peerAddress: peerAddressOf(slot),
-      clientAddress: clientAddressOf(slot),
-      dice,
-      clock: clockOf(dice, this.plan.clockDrift),
-      disk: this.#diskOf(slot),
-      storeId: storeIdOf(dice),
-      wiped: false,
-      readsLevel: this.plan.firstLevel,
-      readBefore: this.plan.firstLevel,
-      process: undefined,
-      lives: 0,
-      restarting: false,
-      plannedCrash: undefined,
-      isDamaged: false,
-      copy: undefined,
-      diskFailed: false,
-    };
+    return newMachine({ slot, dice, disk: this.#diskOf(slot) }, this.plan);
   }
 
   #diskOf(slot: number): MachineDisk {

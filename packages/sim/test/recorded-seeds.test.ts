@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { runSeed, violationReport } from "../src/index.ts";
+import { focused, type Plan, runSeed, violationReport } from "../src/index.ts";
 import { settle } from "./settle.ts";
 
 /** Seeds that found a bug of the product or of the simulator. */
@@ -18,7 +18,9 @@ test.each([
   // A grant of a permission timed out, reached a node 16 s after it was sent, and replaced a later grant (I30).
   { seed: 1798355427547, faultsMs: 40_000 },
 ])("seed $seed violates no invariant", { timeout: 60_000 }, async ({ seed, faultsMs }) => {
-  const run = await runSeed({ seed, faultsMs, settle });
+  // A backup would change the order of the events that led to the bug.
+  const adjust = (plan: Plan) => focused(plan, { backup: { isOn: false } });
+  const run = await runSeed({ seed, faultsMs, adjust, settle });
 
   expect(run.violation, violationReport(run)).toBeUndefined();
 });

@@ -52,6 +52,7 @@ export type {
   UserName,
 } from "./command.ts";
 export { type HashKv, hashKvSteps, hashStateSteps } from "./hash/hash-kv.ts";
+export { nextRollingHash } from "./hash/rolling-hash.ts";
 export { attachedKeysSteps, type Lease, type LeaseObserver } from "./leases/lease-table.ts";
 export {
   type KeyValue,

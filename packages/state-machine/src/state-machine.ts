@@ -88,6 +88,8 @@ export class StateMachine {
   #level: FeatureLevel = OLDEST_LEVEL;
   /** The value in the `sessionsEndKey` row. */
   #sessionsEnd: LogIndex = 0;
+  #lastRevision: Revision | undefined;
+  #isCut = false;
 
   constructor(options: StateMachineOptions) {
     this.#rows = options.writer;
@@ -239,6 +241,16 @@ export class StateMachine {
     this.#rows.publish();
   }
 
+  /** Whether the machine has left out operations because of {@link endAt}. */
+  get isCut(): boolean {
+    return this.#isCut;
+  }
+
+  /** For a restore: the machine leaves out all operations after the one that reaches this revision. */
+  endAt(revision: Revision): void {
+    this.#lastRevision = revision;
+  }
+
   /** Decodes a payload before it is applied, so that the caller can prefetch the rows. */
   prepare(payload: Uint8Array): PreparedBatch | undefined {
     return prepareBatch(payload);
@@ -321,7 +333,7 @@ export class StateMachine {
     const mayEndPart = hasSessionFromStart(prepared, sessionBatch);
     const answers = new EntryResults(this.#options.entryResultsBytesMax);
     let sequence = batch.firstSequence - 1;
-    for (const operation of batch.operations) {
+    for (const operation of this.#operationsOf(prepared)) {
       sequence++;
       const keys = keysToFetch(prepared, sequence - batch.firstSequence);
       if (keys) this.#revision.begin(yield* fetchRecords(keys, this.layout, mayBeShort));
@@ -347,6 +359,18 @@ export class StateMachine {
     }
     this.#writeSession(sessionBatch);
     return answers.all;
+  }
+
+  #operationsOf({ batch: { operations } }: PreparedBatch): Iterable<Operation> {
+    const last = this.#lastRevision;
+    return last === undefined ? operations : this.#untilRevision(operations, last);
+  }
+
+  *#untilRevision(operations: readonly Operation[], last: Revision): Iterable<Operation> {
+    for (const operation of operations) {
+      this.#isCut = this.#revision.revision >= last;
+      if (!this.#isCut) yield operation;
+    }
   }
 
   #writeSession(sessionBatch: SessionBatch | undefined): void {

@@ -2,4 +2,5 @@ export { Cluster, type ClusterOptions, startCluster } from "./cluster.ts";
 export { eventually } from "./eventually.ts";
 export { freePorts } from "./free-ports.ts";
 export { LOOPBACK_HOST, type NodeHost, NodeProcess } from "./node-process.ts";
+export { hasS3Server, type S3Server, startS3Server } from "./s3-server.ts";
 export { type TemporaryDirectory, temporaryDirectory } from "./temporary-directory.ts";

@@ -1,54 +1,86 @@
-import { codeOf, HoldfastError, messageOf, silentLogger } from "@holdfast/base";
-import type { EndpointHash } from "@holdfast/client";
-import type { ArchiveObject } from "@holdfast/server";
+import type { ArchiveObject, History } from "@holdfast/backup";
+import { codeOf, HoldfastError, hexId, silentLogger } from "@holdfast/base";
+import type { EndpointHash, NodeUp } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GivenGlobals, timeoutOf } from "../global-options.ts";
 import { ask } from "../status/ask-cluster.ts";
 import { countOf } from "../status/cluster-verdict.ts";
 import { type Terminal, write } from "../terminal.ts";
+import { UsageError } from "../usage-error.ts";
+
+interface BackupOptions extends GivenGlobals {
+  readonly cluster?: string | undefined;
+}
 
 /**
- * Shows which states a continuous backup can restore.
+ * Shows which states the continuous backups of a target can restore.
  *
- * @returns the exit status: 2 if there is none
+ * @returns the exit status for the backup that was written last: 2 if it can restore nothing, 3 if not its newest state
  */
 export async function backupStatus(
   terminal: Terminal,
   target: string,
-  options: GivenGlobals & { readonly cluster?: string | undefined },
+  options: BackupOptions,
 ): Promise<number> {
-  const { ArchiveContents, openBackupStore } = await import("@holdfast/server");
-  const contents = await ArchiveContents.read(openBackupStore(target), options.cluster);
-  const { cluster, earlier, drill } = contents;
-  const ranges = contents.ranges();
-  const exitCode = ranges.length === 0 ? EXIT.notFound : EXIT.ok;
-  if (options.output === "json") {
-    const restorable = ranges.map(({ from, to }) => ({ from: json(from), to: json(to) }));
-    await write(
-      terminal.out,
-      `${JSON.stringify({ cluster, restorable, drill: drill && json(drill), earlier })}\n`,
-    );
-    return exitCode;
-  }
-  const lines = ranges.map(
-    ({ from, to }) =>
-      `  revision ${from.revision} of ${timeOf(from)} to revision ${to.revision} of ${timeOf(to)}, ${ageOf(to)} ago`,
-  );
+  const { namedHistories } = await import("@holdfast/backup");
+  const { noBackupAt, readTarget } = await import("../snapshot/backup-target.ts");
+  const { histories } = await readTarget(target);
+  const shown = lastWrittenFirst(namedHistories(histories, options.cluster));
+  const [latest, ...others] = shown;
   const text =
-    ranges.length === 0
-      ? `${target} has no complete snapshot, so nothing can be restored; the leader tries every 30 s to save one, and logs why it fails`
-      : [
-          `cluster ${cluster}; every state can be restored from`,
-          ...lines,
-          drill === undefined
-            ? "no restore has been tested yet"
-            : `the last tested restore was ${ageOf(drill)} ago, of revision ${drill.revision}`,
-          ...(earlier.length === 0
-            ? []
-            : [`the target also has earlier clusters, for --cluster: ${earlier.join(", ")}`]),
-        ].join("\n");
+    options.output === "json"
+      ? JSON.stringify({
+          restorable: [],
+          ...(latest && historyJson(latest)),
+          others: others.map(historyJson),
+        })
+      : shown.map(historyText).join("\n\n") || noBackupAt(target);
   await write(terminal.out, `${text}\n`);
-  return exitCode;
+  if (latest === undefined || latest.ranges().length === 0) return EXIT.notFound;
+  return latest.isComplete ? EXIT.ok : EXIT.conflict;
+}
+
+function lastWrittenFirst(histories: readonly History[]): readonly History[] {
+  const writtenAt = ({ newest, beganAt }: History): number => newest?.time ?? beganAt;
+  return histories.toSorted((a, b) => writtenAt(b) - writtenAt(a));
+}
+
+function historyJson(history: History): object {
+  const drill = history.all("drills").at(-1);
+  return {
+    cluster: history.cluster,
+    history: history.id,
+    name: history.origin?.clusterName,
+    restoredFrom: history.origin?.restoredFrom,
+    restorable: history.ranges().map(({ from, to }) => ({ from: json(from), to: json(to) })),
+    isComplete: history.isComplete,
+    drill: drill && json(drill),
+  };
+}
+
+function historyText(history: History): string {
+  const { id, origin } = history;
+  const parent = origin?.restoredFrom === undefined ? "" : `, restored from ${origin.restoredFrom}`;
+  const title = `cluster ${id} (${origin?.clusterName ?? "name unknown"}${parent})`;
+  const ranges = history.ranges();
+  if (ranges.length === 0) {
+    return `${title} has no complete snapshot, so nothing can be restored; if the leader cannot save one, holdfast events says why`;
+  }
+  const lines = ranges.flatMap(({ from, to }, at) => [
+    ...(at === 0 ? [] : ["  a gap: the states in between cannot be restored"]),
+    `  revision ${from.revision} of ${timeOf(from)} to revision ${to.revision} of ${timeOf(to)}, ${ageOf(to)} ago`,
+  ]);
+  if (!history.isComplete) {
+    lines.push(
+      `  a gap: entries are missing, so the later states up to revision ${history.newest?.revision} cannot be restored`,
+    );
+  }
+  const drill = history.all("drills").at(-1);
+  const tested =
+    drill === undefined
+      ? "no restore has been tested yet"
+      : `the last tested restore was ${ageOf(drill)} ago, of revision ${drill.revision}`;
+  return [`${title}; every state can be restored from`, ...lines, tested].join("\n");
 }
 
 /** A drill has restored the backup, and found no cluster to compare it with. */
@@ -64,45 +96,71 @@ const HASH_MS_MAX = 600_000;
 export async function backupDrill(
   terminal: Terminal,
   target: string,
-  options: GivenGlobals,
+  options: BackupOptions,
 ): Promise<number> {
-  const { openBackupStore, runDrill } = await import("@holdfast/server");
-  const endpoints = endpointsOf(options, terminal);
-  const hashAt = (revision: number) => hashOfCluster(endpoints, revision, timeoutOf(options));
-  const store = openBackupStore(target);
-  const passed = await runDrill({ store, logger: silentLogger, hashAt });
-  const { revision, objects, bytes, seconds } = passed;
+  const backup = await import("@holdfast/backup");
+  const { noBackupAt, readTarget } = await import("../snapshot/backup-target.ts");
+  const { store, histories } = await readTarget(target);
+  if (histories.length === 0) throw new backup.NotRestorableError(noBackupAt(target));
+  const host = backup.systemHost(store, silentLogger);
+  const nodes = await Promise.all(
+    endpointsOf(options, terminal).map((address) => ask(address, timeoutOf(options))),
+  );
+  const up = nodes
+    .filter((node) => node.kind === "up")
+    .sort((a, b) => Number(b.isLeader) - Number(a.isLeader));
+  const [first] = up;
+  if (first === undefined) {
+    const revision = await backup.drillWithoutCluster(
+      host,
+      backup.chooseHistory(histories, options.cluster),
+    );
+    const reasons = nodes.flatMap((node) =>
+      node.kind === "down" ? `${node.endpoint}: ${node.reason}` : [],
+    );
+    throw new NotComparedError(
+      `the backup is undamaged and revision ${revision} can be restored, but no node responded to compare the data: ${reasons.join("; ")}`,
+    );
+  }
+  const named = lastWrittenFirst(backup.namedHistories(histories, options.cluster));
+  const history = named.find(({ cluster }) => cluster === hexId(first.clusterId));
+  if (history === undefined) {
+    throw new UsageError(
+      `${first.endpoint} belongs to cluster ${hexId(first.clusterId)}, which wrote none of these backups; check --endpoints and the target:\n${backup.listHistories(named)}`,
+    );
+  }
+  const members = up.filter(({ clusterId }) => clusterId === first.clusterId);
+  const hashAt = (revision: number) => hashOfCluster(members, revision);
+  const passed = await backup.runDrill(host, { history, revision: first.revision, hashAt });
+  const { revision, earlierRevision, objects, bytes, seconds } = passed;
+  const earlier = earlierRevision === undefined ? "" : `, and so does revision ${earlierRevision}`;
   const text =
     options.output === "json"
-      ? JSON.stringify(passed)
-      : `PASSED: revision ${revision} was restored and equals the cluster; no damage in ${countOf(objects, "object")} with ${bytes} B; ${seconds.toFixed(1)} s`;
+      ? JSON.stringify({ history: history.id, ...passed })
+      : `PASSED: revision ${revision} was restored and equals the cluster${earlier}; no damage in ${countOf(objects, "object")} with ${bytes} B; ${seconds.toFixed(1)} s`;
   await write(terminal.out, `${text}\n`);
+  if (named.length > 1) {
+    await write(
+      terminal.err,
+      `the drill tested cluster ${history.id}; the target has other backups too: see holdfast backup status\n`,
+    );
+  }
   return EXIT.ok;
 }
 
 /** Returns the hash that the first responding node has at a revision; `undefined` if it does not have the revision any more, or not yet. */
 async function hashOfCluster(
-  given: readonly string[],
+  nodes: readonly NodeUp[],
   revision: number,
-  respondsWithinMs: number,
 ): Promise<EndpointHash | undefined> {
   const { EtcdEndpoint } = await import("@holdfast/client");
-  // The long timeout applies only to nodes that are up. If none is, the command asks all nodes, to report why they fail.
-  const nodes = await Promise.all(given.map((address) => ask(address, respondsWithinMs)));
-  const up = nodes.filter(({ kind }) => kind === "up").map(({ endpoint }) => endpoint);
-  const [endpoints, timeoutMs] = up.length > 0 ? [up, HASH_MS_MAX] : [given, respondsWithinMs];
-  for (const [at, address] of endpoints.entries()) {
-    using node = new EtcdEndpoint(address);
+  for (const [at, { endpoint }] of nodes.entries()) {
+    using node = new EtcdEndpoint(endpoint);
     try {
-      return await node.hashKv(revision, { timeoutMs });
+      return await node.hashKv(revision, { timeoutMs: HASH_MS_MAX });
     } catch (failure) {
       if (["COMPACTED", "FUTURE_REVISION"].includes(codeOf(failure))) return undefined;
-      if (at < endpoints.length - 1) continue;
-      if (!["UNAVAILABLE", "TIMEOUT"].includes(codeOf(failure))) throw failure;
-      throw new NotComparedError(
-        `the backup is undamaged and revision ${revision} can be restored, but no node responded to compare the data: ${messageOf(failure)}`,
-        { cause: failure },
-      );
+      if (at === nodes.length - 1) throw failure;
     }
   }
   return undefined;

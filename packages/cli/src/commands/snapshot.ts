@@ -1,9 +1,7 @@
-import { open, rename, rm } from "node:fs/promises";
-import { HoldfastError, hexId, messageOf } from "@holdfast/base";
-import type { RestorePoint } from "@holdfast/server";
+import { open, rename, rm, stat } from "node:fs/promises";
+import { HoldfastError, messageOf } from "@holdfast/base";
 import { EXIT } from "../exit-codes.ts";
-import { endpointsOf, type GivenGlobals, wholeNumber } from "../global-options.ts";
-import { table } from "../output/table.ts";
+import { endpointsOf, type GivenGlobals } from "../global-options.ts";
 import { progressBar } from "../snapshot/progress-bar.ts";
 import { summaryText } from "../snapshot/summary-text.ts";
 import { type Terminal, write } from "../terminal.ts";
@@ -21,7 +19,7 @@ export async function snapshotSave(
   const unfinished = `${path}${UNFINISHED}`;
   try {
     await fetchTo(unfinished, terminal, endpointsOf(options, terminal));
-    const { readBackup } = await import("@holdfast/server");
+    const { readBackup } = await import("@holdfast/backup");
     const summary = await readBackup(unfinished);
     await onDisk(path, () => rename(unfinished, path));
     await write(terminal.out, summaryText(terminal, { ...summary, file: path }, options.output));
@@ -90,7 +88,7 @@ export async function snapshotStatus(
   file: string,
   options: GivenGlobals,
 ): Promise<number> {
-  const { readBackup } = await import("@holdfast/server");
+  const { readBackup } = await import("@holdfast/backup");
   const bar = progressBar(terminal, "checking");
   try {
     const summary = await readBackup(file, { progress: (...at) => bar.update(...at) });
@@ -109,12 +107,19 @@ export async function snapshotExport(
   etcdFile: string,
   options: GivenGlobals,
 ): Promise<number> {
-  const { exportForEtcd } = await import("@holdfast/server");
+  await refuseSameFile(file, etcdFile);
+  const { exportForEtcd } = await import("@holdfast/backup");
   const bar = progressBar(terminal, "converting");
   try {
     const convert = () => exportForEtcd(file, etcdFile, (...at) => bar.update(...at));
     const summary = await onDisk(etcdFile, convert);
     bar.stop();
+    if (summary.hasAuth) {
+      await write(
+        terminal.err,
+        "warning: the export has no users and roles, so etcd will answer everybody: create them and enable authentication before clients can connect\n",
+      );
+    }
     await write(
       terminal.out,
       summaryText(terminal, { ...summary, file: etcdFile }, options.output),
@@ -125,80 +130,18 @@ export async function snapshotExport(
   }
 }
 
-export interface RestoreOptions extends GivenGlobals {
-  readonly config: string;
-  readonly bumpRevision?: string | undefined;
-  readonly revision?: string | undefined;
-  readonly at?: string | undefined;
-  readonly cluster?: string | undefined;
-}
-
-/** The value that etcd's documentation recommends: more than a cluster writes after its last snapshot. */
-const BUMP_DEFAULT = 1_000_000_000;
-const BUMP_MAX = 1_000_000_000_000;
-
-/** Creates the data directories of a new cluster from a snapshot file or a continuous backup. */
-export async function snapshotRestore(
-  terminal: Terminal,
-  from: string,
-  options: RestoreOptions,
-): Promise<number> {
-  const bumpRevision =
-    options.bumpRevision === undefined
-      ? BUMP_DEFAULT
-      : wholeNumber("--bump-revision", options.bumpRevision, 0, BUMP_MAX);
-  const { loadClusterConfig } = await import("@holdfast/config");
-  const { pinoLogger, restoreArchive, restoreCluster, SystemRandom } = await import(
-    "@holdfast/server"
+/** @throws UsageError if `output` or its unfinished file is `input`, under any name */
+async function refuseSameFile(input: string, output: string): Promise<void> {
+  const paths = [input, output, `${output}${UNFINISHED}`];
+  const [read, ...written] = await Promise.all(
+    paths.map((path) => stat(path, { bigint: true }).catch(() => undefined)),
   );
-  const point = restorePoint(from, options);
-  const config = await loadClusterConfig(options.config);
-  const bar = progressBar(terminal, "restoring");
-  try {
-    const request = {
-      config,
-      bumpRevision,
-      random: new SystemRandom(),
-      logger: pinoLogger(() => "error"),
-      progress: (bytes: number, ofBytes: number) => bar.update(bytes, ofBytes),
-    };
-    const restored = await (point === undefined
-      ? restoreCluster({ ...request, file: from })
-      : restoreArchive({ ...request, target: from, fromCluster: options.cluster, point }));
-    bar.stop();
-    const { clusterId, revision, compactRevision } = restored;
-    const nodes = restored.nodes.map(({ id, data }) => ({ id, data }));
-    const rows = nodes.map(({ id, data }) => [id, data]);
-    const text =
-      options.output === "json"
-        ? `${JSON.stringify({ clusterId, revision, compactRevision, nodes })}\n`
-        : `restored revision ${revision - bumpRevision}; cluster ${hexId(clusterId)} starts at revision ${revision}; the directories of its nodes are ready\n\n${table(terminal, ["NODE", "DATA"], rows)}`;
-    await write(terminal.out, text);
-    return EXIT.ok;
-  } finally {
-    bar.stop();
-  }
-}
-
-/** Returns `undefined` for a snapshot file, which has only one state. */
-export function restorePoint(
-  from: string,
-  { revision, at, cluster }: Pick<RestoreOptions, "revision" | "at" | "cluster">,
-): RestorePoint | undefined {
-  if (!from.includes("://")) {
-    if (revision === undefined && at === undefined && cluster === undefined) return undefined;
-    throw new UsageError(
-      `--revision, --at and --cluster need a continuous backup, such as file:///var/backups/holdfast, and ${from} is a snapshot file`,
-    );
-  }
-  if (revision !== undefined && at !== undefined) {
-    throw new UsageError("--revision and --at exclude each other");
-  }
-  if (revision !== undefined) {
-    return { revision: wholeNumber("--revision", revision, 1, Number.MAX_SAFE_INTEGER) };
-  }
-  if (at === undefined) return {};
-  const time = Date.parse(at);
-  if (!Number.isNaN(time)) return { time };
-  throw new UsageError(`--at needs a time such as 2026-12-24T15:00:00Z, not ${at}`);
+  if (
+    read === undefined ||
+    !written.some((file) => file?.dev === read.dev && file.ino === read.ino)
+  )
+    return;
+  throw new UsageError(
+    `an export to ${output} would overwrite the snapshot ${input}: choose another name for the new file`,
+  );
 }

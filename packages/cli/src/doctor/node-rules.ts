@@ -132,17 +132,25 @@ function audit({ name, after }: NodeObservation): readonly Finding[] {
 }
 
 function backup({ name, after }: NodeObservation): readonly Finding[] {
-  const seconds = after.get("holdfast_backup_lag_seconds") ?? 0;
-  if (seconds < BACKUP_SECONDS_MAX) return [];
-  return [
-    {
-      code: "backup",
-      severity: "error",
-      problem: "the continuous backup is behind",
-      cause: `it lacks the writes of the last ${Math.round(seconds)} s; the log of ${name} says why`,
-      next: "check that the nodes can write to the target: docs/operations.md#continuous-backup",
-    },
+  const gauge = (part: string): number => Math.round(after.get(`holdfast_backup_${part}`) ?? 0);
+  const next = "holdfast events --since 1h says why: docs/operations.md#continuous-backup";
+  const found = (problem: string, cause: string): readonly Finding[] => [
+    { code: "backup", severity: "error", problem, cause, next },
   ];
+  const lag = gauge("lag_seconds");
+  if (lag >= BACKUP_SECONDS_MAX)
+    return found(
+      "the continuous backup is behind",
+      `it cannot restore the writes of the last ${lag} s`,
+    );
+  if (gauge("failing") === 1)
+    return found(
+      "the continuous backup fails",
+      `${name} cannot write all of it, or has found damage in it`,
+    );
+  const age = gauge("snapshot_age_seconds");
+  if (age <= 2 * gauge("snapshot_interval_seconds")) return [];
+  return found("the continuous backup has no new snapshot", `the newest one is ${age} s old`);
 }
 
 const RULES = [disk, space, certificates, restart, overload, problems, audit, backup];

@@ -261,6 +261,25 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
     { nodes: [node(1, { holdfast_backup_lag_seconds: 300 }), node(2), node(3)] },
   ],
   [
+    "backup",
+    /^the continuous backup fails$/,
+    { nodes: [node(1, { holdfast_backup_failing: 1 }), node(2), node(3)] },
+  ],
+  [
+    "backup",
+    /^the continuous backup has no new snapshot$/,
+    {
+      nodes: [
+        node(1, {
+          holdfast_backup_snapshot_age_seconds: 121,
+          holdfast_backup_snapshot_interval_seconds: 60,
+        }),
+        node(2),
+        node(3),
+      ],
+    },
+  ],
+  [
     "audit",
     /^the audit log of n1 is incomplete$/,
     { nodes: [node(1, { holdfast_audit_lost_lines_total: 7 }), node(2), node(3)] },

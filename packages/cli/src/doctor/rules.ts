@@ -245,6 +245,21 @@ function incidents({ events, now }: Observation): readonly Finding[] {
   return [...elections, ...single];
 }
 
+/** The leader closes a gap in seconds, but what the backup has lost stays lost. */
+function backupErrors({ events }: Observation): readonly Finding[] {
+  const last = events.findLast(({ kind, severity }) => kind === "backup" && severity === "error");
+  if (last === undefined) return [];
+  return [
+    {
+      code: "backup-error",
+      severity: "warning",
+      problem: `${last.node} reported an error of the continuous backup`,
+      cause: `${last.time}: ${last.text}`,
+      next: "holdfast backup status TARGET shows what can be restored: docs/operations.md#continuous-backup",
+    },
+  ];
+}
+
 function quota({ nodes }: Observation): readonly Finding[] {
   const shares = nodes.flatMap(({ name, after }) => {
     const max = after.get("etcd_server_quota_backend_bytes") ?? -1;
@@ -311,6 +326,7 @@ const RULES: readonly Rule[] = [
   clocks,
   versions,
   incidents,
+  backupErrors,
   healingPaused,
   layout,
   noAuthentication,

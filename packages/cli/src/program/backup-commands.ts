@@ -10,7 +10,7 @@ export function addBackupCommands({ program, action }: Context): void {
   backup
     .command("status <target>")
     .description("show which states can be restored, and how old the newest one is")
-    .option("--cluster <id>", "of this cluster (default: the last one that wrote to the target)")
+    .option("--cluster <id>", "only the backups of the cluster with this id or name")
     .addHelpText(
       "after",
       examples(
@@ -25,6 +25,10 @@ export function addBackupCommands({ program, action }: Context): void {
   backup
     .command("drill <target>")
     .description("restore it into a temporary directory, and compare it with the running cluster")
+    .option(
+      "--cluster <id>",
+      "the backup of the cluster with this id or name (default: that of the running cluster)",
+    )
     .addHelpText(
       "after",
       examples(

@@ -62,13 +62,13 @@ function addRestore(snapshot: Command, { action }: Context): void {
     .option("--dry-run", "with --prefix: only show what would be written")
     .option(
       "--bump-revision <n>",
-      "add this number to the snapshot's revision, and compact all revisions below the sum (default: 1000000000)",
+      "add this number to the snapshot's revision, and compact all revisions below the sum (default: start at a revision that grows with the clock)",
     )
     .option("--revision <n>", "from a continuous backup: the state at this revision")
-    .option("--at <time>", "from a continuous backup: the state at this time")
+    .option("--at <time>", "from a continuous backup: the state at this time, with its time zone")
     .option(
       "--cluster <id>",
-      "from a continuous backup: the data of this cluster (default: the last one that wrote to it)",
+      "from a continuous backup: the id or name of the cluster, if the target has several",
     )
     .addHelpText(
       "after",

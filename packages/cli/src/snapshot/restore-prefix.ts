@@ -1,6 +1,6 @@
+import { readKeys } from "@holdfast/backup";
 import { equalBytes } from "@holdfast/base";
 import type { Holdfast } from "@holdfast/client";
-import { readKeys } from "@holdfast/server";
 import { writeChanges } from "../import/write-changes.ts";
 
 /** What a restore does with a key. */

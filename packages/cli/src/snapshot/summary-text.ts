@@ -1,5 +1,5 @@
+import type { BackupSummary } from "@holdfast/backup";
 import { hexId } from "@holdfast/base";
-import type { BackupSummary } from "@holdfast/server";
 import type { OutputFormat } from "../global-options.ts";
 import { table } from "../output/table.ts";
 import type { Terminal } from "../terminal.ts";

@@ -1,6 +1,20 @@
-import { type Clock, type EventLoop, type Logger, type Millis, NEWEST_LEVEL } from "@holdfast/base";
+import {
+  type Clock,
+  type EventLoop,
+  type Logger,
+  type Millis,
+  NEWEST_LEVEL,
+  type Revision,
+  type Steps,
+} from "@holdfast/base";
 import { type Entry, type MembershipCodec, resolveRaftOptions } from "@holdfast/raft";
-import { type HashKv, hashKvSteps, type StatePoint } from "@holdfast/state-machine";
+import {
+  type HashKv,
+  hashKvSteps,
+  hashStateSteps,
+  type StateMachine,
+  type StatePoint,
+} from "@holdfast/state-machine";
 import type { Engine } from "@holdfast/storage";
 import { resolveReplicaOptions } from "../replica-options.ts";
 import type { BackupSnapshot } from "../snapshot/backup-snapshots.ts";
@@ -92,10 +106,38 @@ export class ReplayedState {
     });
   }
 
-  /** Hashes the history of all keys, like a member. */
-  hashKv(): Promise<HashKv> {
+  /** Applies the next entry, but no operation after the one that reaches `revision`. No entry may follow that one. */
+  applyUpTo(entry: Entry, revision: Revision): Promise<void> {
+    this.#state.files.machine.endAt(revision);
+    return this.apply([entry]);
+  }
+
+  /** Whether {@link applyUpTo} has left out operations of the last entry. */
+  get isCut(): boolean {
+    return this.#state.files.machine.isCut;
+  }
+
+  get tables(): Pick<StateMachine, "leases" | "auth"> {
+    return this.#state.files.machine;
+  }
+
+  async read<Result>(compute: (point: StatePoint) => Steps<Result>): Promise<Result> {
+    return this.#state.read(compute);
+  }
+
+  /** Hashes the history of all keys like a member that has compacted it up to `compactRevision`, by default as far as this state. */
+  hashKv(compactRevision: Revision = -1): Promise<HashKv> {
     const { layout } = this.#state.files.machine;
-    return this.#state.read((point) => hashKvSteps(0, point, layout)) as Promise<HashKv>;
+    return this.read((own) => {
+      const point = { ...own, compactRevision: Math.max(own.compactRevision, compactRevision) };
+      return hashKvSteps(0, point, layout);
+    }) as Promise<HashKv>;
+  }
+
+  /** Hashes the whole replicated state, like a member. */
+  async hashState(): Promise<number> {
+    const { layout } = this.#state.files.machine;
+    return (await this.read((point) => hashStateSteps(point, layout))).hash;
   }
 
   /** Opens a snapshot of the whole state. */

@@ -34,6 +34,8 @@ export interface BackupSnapshot {
   readonly revision: Revision;
   /** -1 if there was no compaction. */
   readonly compactRevision: Revision;
+  /** The hash of the entries up to `appliedIndex` (decision 17). */
+  readonly rollingHash: number;
   /** The approximate size on this disk. */
   readonly approximateBytes: number;
   /**
@@ -137,6 +139,7 @@ class OpenSnapshot implements BackupSnapshot {
   readonly appliedTerm: number;
   readonly revision: Revision;
   readonly compactRevision: Revision;
+  readonly rollingHash: number;
   readonly approximateBytes: number;
   readonly #parts: OpenSnapshotParts;
   readonly #reader: SnapshotReader;
@@ -152,6 +155,7 @@ class OpenSnapshot implements BackupSnapshot {
     this.appliedTerm = appliedTerm;
     this.revision = revision;
     this.compactRevision = compactRevision;
+    this.rollingHash = parts.meta.rollingHash;
     this.approximateBytes = parts.approximateBytes;
     this.#parts = parts;
     this.#closed = closed;

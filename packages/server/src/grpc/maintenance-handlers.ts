@@ -3,6 +3,7 @@ import {
   status,
   type UntypedServiceImplementation,
 } from "@grpc/grpc-js";
+import { backupParts } from "@holdfast/backup";
 import { assert, hexId, isWireId, type Logger, type MemberId } from "@holdfast/base";
 import {
   type AlarmRequest,
@@ -31,7 +32,6 @@ import {
   type MaintenanceService,
 } from "@holdfast/service";
 import type { Alarm, OperationResult } from "@holdfast/state-machine";
-import { backupParts } from "../backup/backup-bytes.ts";
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { serverStream } from "./server-stream.ts";
 import { refusalOf, unaryCall } from "./unary-call.ts";

@@ -1,4 +1,5 @@
 import { status } from "@grpc/grpc-js";
+import type { ContinuousBackup } from "@holdfast/backup";
 import { BUILD, hexId, type MemberId } from "@holdfast/base";
 import type { LeaseCounts, ReplicaStatus } from "@holdfast/replica";
 import {
@@ -12,7 +13,6 @@ import type { DiskSpaceStatus } from "@holdfast/storage";
 import type { PeerStats } from "@holdfast/transport";
 import { Counter, collectDefaultMetrics, Gauge, type Metric, Registry } from "prom-client";
 import type { AuditLog } from "../audit/audit-log.ts";
-import type { ContinuousBackup } from "../backup/continuous-backup.ts";
 import type { NodeCertificates } from "../node-certificates.ts";
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { DurationCounts } from "./duration-counts.ts";
@@ -44,7 +44,7 @@ export interface MetricSources {
   readonly certificates?: NodeCertificates | undefined;
   readonly audit?: Pick<AuditLog, "lostLines"> | undefined;
   readonly space?: { readonly status: DiskSpaceStatus } | undefined;
-  readonly backup?: Pick<ContinuousBackup, "lagSeconds" | "drillAgeSeconds"> | undefined;
+  readonly backup?: ContinuousBackup | undefined;
 }
 
 /** Methods whose calls the metrics count as proposals. */
@@ -200,13 +200,28 @@ export class NodeMetrics {
   #backup({ backup }: MetricSources): void {
     this.#gauge(
       "holdfast_backup_lag_seconds",
-      "Time for which this leader has applied writes that the continuous backup lacks; 0 without a backup.",
-      () => backup?.lagSeconds ?? 0,
+      "Time since the continuous backup could restore everything that this leader had applied; 0 without a backup.",
+      () => backup?.health().lagSeconds ?? 0,
     );
     this.#gauge(
       "holdfast_backup_drill_age_seconds",
-      "Time since the continuous backup was last restored for a test, or since its first snapshot; 0 without a backup.",
-      () => backup?.drillAgeSeconds ?? 0,
+      "Time since the continuous backup was last restored for a test, or since it began; 0 without a backup.",
+      () => backup?.health().drillAgeSeconds ?? 0,
+    );
+    this.#gauge(
+      "holdfast_backup_snapshot_age_seconds",
+      "On the leader: age of the newest snapshot in the continuous backup, or of the backup if it has none.",
+      () => backup?.health().snapshotAgeSeconds ?? 0,
+    );
+    this.#gauge(
+      "holdfast_backup_snapshot_interval_seconds",
+      "The setting backup.snapshotEvery; 0 without a backup.",
+      () => backup?.health().snapshotEverySeconds ?? 0,
+    );
+    this.#gauge(
+      "holdfast_backup_failing",
+      "1 if this leader cannot write a part of the continuous backup, or a drill of this node found damage.",
+      () => Number(backup?.health().isFailing ?? false),
     );
   }
 

@@ -1,4 +1,5 @@
 import { type Millis, NEWEST_LEVEL } from "@holdfast/base";
+import type { SimulatedBackups } from "../backup/simulated-backups.ts";
 import { isSettled, leaderOf, membersOf, statusOf, votersOf } from "../cluster-status.ts";
 import type { Dice } from "../dice.ts";
 import { type Machine, peerAddressOf } from "../machine/machine.ts";
@@ -8,6 +9,9 @@ import type { Retries } from "../retries.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";
 import { formatMs } from "../trace.ts";
 import { Operator } from "./operator.ts";
+
+/** The pause between two restores during the faults, in ms. */
+const RESTORE_EVERY_MS = 4_000;
 
 /** Causes random faults. Named after Jepsen's fault injector. */
 export class Nemesis {
@@ -40,6 +44,11 @@ export class Nemesis {
     this.#every("goBack", (dice) => this.#goBack(dice));
     this.#every("absence", (dice) => this.#turnOff(dice));
     this.#every("pauseHealing", (dice) => this.operator.pauseHealing(dice));
+    const { backups } = this.#cluster;
+    if (backups === undefined) return;
+    backups.target.isFaulty = true;
+    this.#every("backupTarget", (dice) => this.#disturbTarget(backups, dice));
+    this.#restoreMeanwhile(backups).catch((failure: unknown) => this.#cluster.fail(failure));
   }
 
   /** Ends all faults: links and disks work, and all processes run. Then restarts older builds as the newest one. */
@@ -49,6 +58,7 @@ export class Nemesis {
     const { clientSlot } = cluster;
     const slots = [...cluster.machines.map(({ slot }) => slot), clientSlot];
     cluster.network.faulty = false;
+    cluster.backups?.target.heal();
     for (const from of slots) for (const to of slots) cluster.network.heal(from, to);
     for (const machine of cluster.machines) {
       machine.plannedCrash = undefined;
@@ -57,6 +67,29 @@ export class Nemesis {
       cluster.start(machine);
     }
     this.#upgradeAll();
+  }
+
+  #disturbTarget({ target }: SimulatedBackups, dice: Dice): void {
+    const cluster = this.#cluster;
+    if (dice.chance(0.3)) {
+      const lost = dice.chance(0.3) ? target.names : dice.shuffled(target.names).slice(0, 1);
+      cluster.recordFault("backupTarget", `the backup target loses ${lost.length} of its objects`);
+      return target.lose(lost);
+    }
+    const outage = dice.pick(["everything", "writes", "snapshots"] as const);
+    const forMs = dice.logarithmic(1_000, 30_000);
+    cluster.recordFault(
+      "backupTarget",
+      `the backup target refuses ${outage} for ${formatMs(forMs)}`,
+    );
+    target.refuse(outage, forMs);
+  }
+
+  async #restoreMeanwhile({ checker }: SimulatedBackups): Promise<void> {
+    while (this.#active) {
+      await this.#cluster.timeline.pause(RESTORE_EVERY_MS);
+      await checker.restoreAny();
+    }
   }
 
   #upgradeAll(): void {

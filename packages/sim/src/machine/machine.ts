@@ -1,3 +1,4 @@
+import type { ContinuousBackup } from "@holdfast/backup";
 import {
   type BootId,
   FENCES_LEVEL,
@@ -37,10 +38,14 @@ import { StateDirectories, WriteAheadLog } from "@holdfast/storage";
 import type { DiskCopy } from "@holdfast/storage/faults";
 import type { MemoryPeerHub } from "@holdfast/transport/memory";
 import type { Dice } from "../dice.ts";
+import type { Plan } from "../plan/plan.ts";
 import type { Timeline } from "../timeline.ts";
 import { LocalClock } from "./local-clock.ts";
 import type { MachineDisk } from "./machine-disk.ts";
 import { ProcessTime } from "./process-time.ts";
+
+/** A node that stops waits this long for its backup, in ms. */
+const BACKUP_STOP_MS = 1_000;
 
 /** A computer with its disk. One process at a time runs on it. */
 export interface Machine {
@@ -85,7 +90,33 @@ export interface PlannedCrash {
   readonly powerLost: boolean;
 }
 
-export function clockOf(dice: Dice, drift: number): LocalClock {
+export function newMachine(
+  { slot, dice, disk }: Pick<Machine, "slot" | "dice" | "disk">,
+  plan: Plan,
+): Machine {
+  return {
+    slot,
+    name: `n${slot + 1}`,
+    peerAddress: peerAddressOf(slot),
+    clientAddress: clientAddressOf(slot),
+    dice,
+    clock: clockOf(dice, plan.clockDrift),
+    disk,
+    storeId: storeIdOf(dice),
+    wiped: false,
+    readsLevel: plan.firstLevel,
+    readBefore: plan.firstLevel,
+    process: undefined,
+    lives: 0,
+    restarting: false,
+    plannedCrash: undefined,
+    isDamaged: false,
+    copy: undefined,
+    diskFailed: false,
+  };
+}
+
+function clockOf(dice: Dice, drift: number): LocalClock {
   return new LocalClock(dice.fraction() * 1_000, 1 + drift * (2 * dice.fraction() - 1));
 }
 
@@ -131,6 +162,8 @@ export interface ProcessParts {
   /** Called for messages of peers. */
   receives(messages: readonly PeerMessage[]): void;
   snapshotReceived(): void;
+  /** Returns `undefined` if the cluster has no backup. */
+  backupOf(replica: Replica, time: ProcessTime, logger: Logger): ContinuousBackup | undefined;
   /** Called if the replica stops with an error or cannot start. */
   failed(failure: unknown): void;
 }
@@ -150,6 +183,7 @@ export class Process {
   #admission: Admission | undefined;
   #lease: LeaseService | undefined;
   #watches: WatchService | undefined;
+  #backup: ContinuousBackup | undefined;
   #isStopping = false;
 
   constructor(parts: ProcessParts) {
@@ -191,6 +225,10 @@ export class Process {
     return this.#lease;
   }
 
+  get backup(): ContinuousBackup | undefined {
+    return this.#backup;
+  }
+
   get maintenance(): MaintenanceService | undefined {
     return this.#maintenance;
   }
@@ -216,6 +254,12 @@ export class Process {
     await replica.transferBeforeStop(this.#parts.options.raft.electionTimeoutMs);
     this.#sessions?.drain();
     this.#watches?.drain();
+    if (this.#backup !== undefined) {
+      await Promise.race([
+        this.#backup.stop(),
+        new Promise<void>((end) => this.time.timer(BACKUP_STOP_MS, end)),
+      ]);
+    }
     await replica.stop();
     await this.#log?.close();
   }
@@ -279,7 +323,9 @@ export class Process {
       this.#parts.changed(status);
     });
     this.#serve(replica);
+    this.#backup = this.#parts.backupOf(replica, time, logger);
     await replica.start(network);
+    this.#backup?.start();
   }
 
   #serve(replica: Replica): void {

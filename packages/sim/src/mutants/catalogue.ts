@@ -1,4 +1,5 @@
 import { NEWEST_LEVEL, OLDEST_LEVEL } from "@holdfast/base";
+import { BACKUP_MUTANTS } from "./backup-mutants.ts";
 import type { Mutant } from "./mutant.ts";
 
 /** Clusters whose nodes often change their addresses. */
@@ -29,6 +30,7 @@ const USERS: Mutant["focus"] = {
 
 /** Mutants that only a simulation of whole nodes detects. `packages/raft/test/mutants` has those that the Raft core's tests detect. */
 export const MUTANTS: readonly Mutant[] = [
+  ...BACKUP_MUTANTS,
   {
     name: "entries-count-as-durable-before-the-write",
     from: "etcd#14370",

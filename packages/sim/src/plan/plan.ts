@@ -10,6 +10,7 @@ import { type RaftOptions, resolveRaftOptions } from "@holdfast/raft";
 import { ADMISSION_LIMITS, SESSION_LIMITS, type WatchLimits } from "@holdfast/service";
 import { STATE_LIMITS } from "@holdfast/storage";
 import type { Dice } from "../dice.ts";
+import { type BackupPlan, drawBackup } from "./backup-plan.ts";
 import { drawWorkload, type WorkloadPlan } from "./workload-plan.ts";
 
 const KIB = 1024;
@@ -41,6 +42,8 @@ export const FAULT_KINDS = [
   "absence",
   /** An operator pauses or resumes healing. */
   "pauseHealing",
+  /** The target of the backup refuses requests for a while, or loses objects. */
+  "backupTarget",
 ] as const;
 
 export type FaultKind = (typeof FAULT_KINDS)[number];
@@ -100,6 +103,7 @@ export interface Plan {
   readonly rowsMs: Millis;
   readonly faults: FaultPlan;
   readonly workload: WorkloadPlan;
+  readonly backup: BackupPlan;
   readonly faultsMs: Millis;
   /** The feature level of all builds at the start. Later builds have at least this level. */
   readonly firstLevel: FeatureLevel;
@@ -147,15 +151,26 @@ export function drawPlan(dice: Dice, faultsMs: Millis): Plan {
   const pauseHealing =
     standbys > 0 && dice.chance(0.3) ? dice.logarithmic(2_000, 20_000) : undefined;
   const hasLeaderZone = plan.nodes > 1 && dice.chance(0.2);
-  const allFaults = { ...faults, damage, goBack, absence, pauseHealing };
   // Builds below this level do not know users.
   const users = firstLevel >= AUTH_LEVEL && dice.chance(0.25) ? dice.between(1, 3) : 0;
   const workload = { ...plan.workload, users };
-  return { ...plan, standbys, deadAfterMs, hasLeaderZone, firstLevel, faults: allFaults, workload };
+  const backup = drawBackup(dice);
+  const backupTarget = backup.isOn ? every(4, 20) : undefined;
+  const allFaults = { ...faults, damage, goBack, absence, pauseHealing, backupTarget };
+  return {
+    ...plan,
+    standbys,
+    deadAfterMs,
+    hasLeaderZone,
+    firstLevel,
+    faults: allFaults,
+    workload,
+    backup,
+  };
 }
 
 /** Kinds of faults that are drawn last. */
-type LaterFault = "damage" | "goBack" | "absence" | "pauseHealing";
+type LaterFault = "damage" | "goBack" | "absence" | "pauseHealing" | "backupTarget";
 
 function drawBuilds(
   dice: Dice,
@@ -241,6 +256,7 @@ export interface PlanFocus {
   readonly sessionIdleMs?: Millis;
   readonly faults?: Partial<FaultPlan>;
   readonly workload?: Partial<WorkloadPlan>;
+  readonly backup?: Partial<BackupPlan>;
   /** The first feature level of all builds, and the mean time between changes of builds. */
   readonly builds?: { readonly firstLevel: FeatureLevel; readonly everyMs: Millis };
 }
@@ -254,6 +270,7 @@ export function focused(plan: Plan, focus: PlanFocus): Plan {
     ...{ nodes, standbys, deadAfterMs, hasLeaderZone, underWayMax, sessionIdleMs },
     faults: { ...plan.faults, ...faults },
     workload: { ...plan.workload, ...workload },
+    backup: { ...plan.backup, ...focus.backup },
   };
   if (builds === undefined) return changed;
   const { firstLevel, everyMs: build } = builds;

@@ -29,6 +29,7 @@ const FAULT_NAMES: Record<FaultKind, string> = {
   goBack: "older disk copies",
   absence: "long absences",
   pauseHealing: "pauses of healing",
+  backupTarget: "outages of the backup target",
 };
 
 const THINK_MS_MAX = 20_000;
@@ -38,6 +39,7 @@ const FAULTS_MS_LEAST = 100;
 /** Simplifications that shorten runs come first, so that later ones take less time. */
 export const SIMPLIFICATIONS: readonly Simplification[] = [
   { name: "half the time with faults", apply: halfTheTime },
+  { name: "no backup", apply: (plan) => inPart(plan, "backup", { isOn: false }) },
   ...FAULT_KINDS.map((kind) => ({
     name: `no ${FAULT_NAMES[kind]}`,
     apply: without(kind),
@@ -170,7 +172,7 @@ function raft(change: Partial<Plan["raft"]>): Simplification["apply"] {
   return (plan) => inPart(plan, "raft", change);
 }
 
-function inPart<Name extends "faults" | "workload" | "network" | "raft">(
+function inPart<Name extends "faults" | "workload" | "network" | "raft" | "backup">(
   plan: Plan,
   name: Name,
   change: Partial<Plan[Name]>,

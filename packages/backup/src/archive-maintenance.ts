@@ -1,0 +1,180 @@
+import { FIRST_GROUP, type Millis, messageOf, needRows, type Steps } from "@holdfast/base";
+import type { ArchivePoint, Replica } from "@holdfast/replica";
+import { decodeMeta, hashStateSteps, rowLayout, type StatePoint } from "@holdfast/state-machine";
+import { type ArchiveObject, nameOf, WHOLE_LOG } from "./archive/archive-objects.ts";
+import { writeRecord } from "./archive/archive-records.ts";
+import type { History } from "./archive/history.ts";
+import type { BackupHost, BackupSettings } from "./backup-host.ts";
+import { backupBytes } from "./snapshot-file/backup-bytes.ts";
+import { BackupTargetError } from "./store/backup-store.ts";
+
+/** The longest interval at which the leader merges recent objects and removes expired ones, in ms. */
+export const MERGE_EVERY_MS = 300_000;
+/** The leader records the hash of its state this many times between two drills. Each hash reads all data. */
+const HASHES_PER_DRILL = 4;
+/** The pause after a failure doubles from the first of these times to the second, in ms. */
+const RETRY_MS_MIN = 1_000;
+const RETRY_MS_MAX = 30_000;
+/** How long the applied state may take to become durable before a snapshot, in ms. */
+const SNAPSHOT_OPEN_MS = 60_000;
+
+/** What the log says if a job fails, and the job. */
+type Job = readonly [problem: string, run: () => Promise<void>];
+
+/** The slow work of a leader on its history: snapshots, hashes, merges and retention. */
+export class ArchiveMaintenance {
+  readonly #replica: Replica;
+  readonly #host: BackupHost;
+  readonly #settings: () => BackupSettings;
+  /** The problems of the last run. */
+  #problems: readonly string[] = [];
+  #retryMs: Millis = 0;
+  #retryAt: Millis = 0;
+  #mergeAt: Millis = 0;
+  #isRunning = false;
+  #isStopped = false;
+
+  constructor(replica: Replica, host: BackupHost, settings: () => BackupSettings) {
+    this.#replica = replica;
+    this.#host = host;
+    this.#settings = settings;
+  }
+
+  get isIdle(): boolean {
+    return !this.#isRunning;
+  }
+
+  get isFailing(): boolean {
+    return this.#problems.length > 0;
+  }
+
+  /** Starts no further job. */
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  /**
+   * Starts the jobs that are due, in the background. Call it only while {@link isIdle}.
+   *
+   * @param hasGap whether the history cannot restore the last archived entry
+   * @param saved is called after a run with a snapshot
+   */
+  startDue(history: History, hasGap: boolean, saved: () => void): void {
+    const { clock, wallTime } = this.#host;
+    if (clock.now() < this.#retryAt) return;
+    const { snapshotEveryMs, drillEveryMs } = this.#settings();
+    const snapshot = history.all("snapshots").at(-1);
+    const hash = history.all("hashes").at(-1);
+    // The clock may have been set back.
+    const ageOf = ({ time }: ArchiveObject): number => Math.abs(wallTime() - time);
+    const needsSnapshot = snapshot === undefined || hasGap || ageOf(snapshot) >= snapshotEveryMs;
+    const jobs: Job[] = [];
+    if (needsSnapshot) {
+      jobs.push(["the backup has no new snapshot", () => this.#saveSnapshot(history)]);
+    } else if (
+      hash === undefined ||
+      hash.last < snapshot.last ||
+      ageOf(hash) >= drillEveryMs / HASHES_PER_DRILL
+    ) {
+      jobs.push(["the backup has no new hash for its drills", () => this.#recordHash(history)]);
+    }
+    if (clock.now() >= this.#mergeAt || this.isFailing) {
+      this.#mergeAt = clock.now() + Math.min(MERGE_EVERY_MS, snapshotEveryMs / 2);
+      jobs.push(["the backup keeps its small objects", () => this.#merge(history)]);
+      jobs.push(["the backup keeps expired objects", () => this.#expire(history)]);
+    }
+    void this.#run(jobs).then(() => needsSnapshot && saved());
+  }
+
+  /** A failed job does not hold up the others: the removal of expired objects may free the space for a snapshot. */
+  async #run(jobs: readonly Job[]): Promise<void> {
+    const { clock, logger } = this.#host;
+    this.#isRunning = true;
+    const problems: string[] = [];
+    for (const [problem, run] of jobs) {
+      if (this.#isStopped) return;
+      await run().catch((failure: unknown) => {
+        problems.push(problem);
+        if (this.#isStopped || this.#problems.includes(problem)) return;
+        logger.error({ event: "backup", why: messageOf(failure) }, problem);
+      });
+    }
+    if (this.isFailing && problems.length === 0)
+      logger.info({ event: "backup" }, "the backup continues");
+    this.#problems = problems;
+    this.#retryMs = this.isFailing ? Math.min(RETRY_MS_MAX, 2 * this.#retryMs || RETRY_MS_MIN) : 0;
+    this.#retryAt = clock.now() + this.#retryMs;
+    this.#isRunning = false;
+  }
+
+  async #saveSnapshot({ id: history }: History): Promise<void> {
+    const { clock, logger, wallTime } = this.#host;
+    const { clusterId = 0, memberId = 0 } = this.#replica.responder();
+    const snapshot = await this.#replica.openBackup({ deadline: clock.now() + SNAPSHOT_OPEN_MS });
+    try {
+      // After the state was frozen, so that it has no later changes.
+      const time = wallTime();
+      const { appliedIndex: last, revision, rollingHash: hash } = snapshot;
+      const name = nameOf({ history, kind: "snapshots", ...WHOLE_LOG, last, revision, hash, time });
+      await this.#writeAndConfirm(name, backupBytes(snapshot, { clusterId, memberId }));
+      logger.info({ name, revision }, "snapshot saved to the backup");
+    } finally {
+      await snapshot.close();
+    }
+  }
+
+  async #recordHash(history: History): Promise<void> {
+    const { store, wallTime } = this.#host;
+    const call = { linearizable: false, request: undefined, deadline: Number.POSITIVE_INFINITY };
+    const found = await this.#replica.read(
+      (point) => hashBetweenEntries(point, this.#replica.archivePoint()),
+      call,
+    );
+    if (found === undefined) return;
+    const { index: last, revision, hash, stateHash } = found;
+    const object = { history: history.id, ...WHOLE_LOG, last, revision, hash, time: wallTime() };
+    await writeRecord(store, nameOf({ ...object, kind: "hashes" }), { stateHash });
+    await this.#remove(history.all("hashes"));
+  }
+
+  /** Replaces many small objects by one. If the leader ends before it has removed them, the entries are there twice. */
+  async #merge(history: History): Promise<void> {
+    for (const run of history.recentRuns()) {
+      const { first, hashBefore } = run[0] as ArchiveObject;
+      const merged = nameOf({ ...(run.at(-1) as ArchiveObject), kind: "log", first, hashBefore });
+      await this.#writeAndConfirm(merged, this.#concatenated(run));
+      await this.#remove(run);
+    }
+  }
+
+  #expire(history: History): Promise<void> {
+    return this.#remove(history.expired(this.#host.wallTime() - this.#settings().retentionMs));
+  }
+
+  async *#concatenated(objects: readonly ArchiveObject[]): AsyncGenerator<Uint8Array> {
+    for (const object of objects) yield* this.#host.store.read(nameOf(object));
+  }
+
+  async #writeAndConfirm(name: string, content: AsyncIterable<Uint8Array>): Promise<void> {
+    const { store } = this.#host;
+    await store.write(name, content);
+    if ((await store.list(name)).includes(name)) return;
+    throw new BackupTargetError(`the target accepted ${name}, but does not have it`);
+  }
+
+  async #remove(objects: readonly ArchiveObject[]): Promise<void> {
+    for (const object of objects) await this.#host.store.remove(nameOf(object));
+  }
+}
+
+/** Hashes the whole state; `undefined` if the read sees a part of a large entry, a state that a drill does not stop at. */
+function* hashBetweenEntries(
+  point: StatePoint,
+  settled: ArchivePoint | undefined,
+): Steps<(ArchivePoint & { readonly stateHash: number }) | undefined> {
+  const layout = rowLayout(FIRST_GROUP);
+  const [meta] = yield* needRows([layout.metaKey]);
+  if (meta === undefined || settled?.revision !== point.revision) return undefined;
+  if (decodeMeta(meta).appliedIndex !== settled.index) return undefined;
+  return { ...settled, stateHash: (yield* hashStateSteps(point, layout)).hash };
+}

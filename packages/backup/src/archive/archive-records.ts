@@ -1,0 +1,38 @@
+import { crc32 } from "node:zlib";
+import type { BackupStore } from "../store/backup-store.ts";
+import { damaged } from "./archive-blocks.ts";
+import { hex32 } from "./archive-objects.ts";
+
+/** The maximum size of a record, in bytes. */
+const RECORD_BYTES_MAX: number = 4 * 1024;
+/** The checksum and a space. */
+const JSON_AT = 9;
+
+/** Writes a small object: a checksum, and JSON. */
+export function writeRecord(store: BackupStore, name: string, fields: object): Promise<void> {
+  const json = `${JSON.stringify(fields)}\n`;
+  return store.write(name, [Buffer.from(`${hex32(crc32(json))} ${json}`)]);
+}
+
+/**
+ * Decodes what {@link writeRecord} wrote.
+ *
+ * @throws BackupDamagedError
+ */
+export async function decodeRecord(
+  name: string,
+  content: AsyncIterable<Uint8Array>,
+): Promise<Readonly<Record<string, unknown>>> {
+  let bytes: Buffer = Buffer.alloc(0);
+  for await (const piece of content) {
+    if (bytes.length + piece.length > RECORD_BYTES_MAX) throw damaged(name);
+    bytes = Buffer.concat([bytes, piece]);
+  }
+  const json = bytes.subarray(JSON_AT);
+  if (bytes.toString("latin1", 0, JSON_AT) !== `${hex32(crc32(json))} `) throw damaged(name);
+  try {
+    return { ...JSON.parse(json.toString()) };
+  } catch {
+    throw damaged(name);
+  }
+}

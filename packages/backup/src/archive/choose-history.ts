@@ -1,0 +1,65 @@
+import { HoldfastError } from "@holdfast/base";
+import { type History, NotRestorableError } from "./history.ts";
+
+/** The request means no history of the target, or several. The message lists them. */
+export class ClusterNotChosenError extends HoldfastError {
+  readonly code = "CLUSTER_NOT_CHOSEN";
+  readonly outcome = "not-applied";
+}
+
+/**
+ * Returns the history that a restore means. If it could mean several, one of them must have replaced all others, such as by a restore.
+ *
+ * @param wanted the id of a history, or the id or name of a cluster. Default: any.
+ * @throws ClusterNotChosenError, NotRestorableError if there are no histories
+ */
+export function chooseHistory(histories: readonly History[], wanted?: string): History {
+  if (histories.length === 0) throw new NotRestorableError("the target has no backup");
+  const named = namedHistories(histories, wanted);
+  const chosen = named.find((each) => named.every((other) => descends(each, other, histories)));
+  if (chosen !== undefined) return chosen;
+  throw new ClusterNotChosenError(
+    `the target has ${named.length} backups with different data:\n${listHistories(named)}`,
+  );
+}
+
+/**
+ * Returns the histories that `wanted` names, as for {@link chooseHistory}.
+ *
+ * @throws ClusterNotChosenError if there are only others
+ */
+export function namedHistories(
+  histories: readonly History[],
+  wanted: string | undefined,
+): readonly History[] {
+  if (wanted === undefined || histories.length === 0) return histories;
+  const named = histories.filter(
+    ({ id, cluster, origin }) =>
+      wanted === origin?.clusterName || [id, cluster].includes(wanted.toLowerCase()),
+  );
+  if (named.length > 0) return named;
+  throw new ClusterNotChosenError(
+    `the target has no cluster ${wanted}, only:\n${listHistories(histories)}`,
+  );
+}
+
+/** Returns one line for each history. */
+export function listHistories(histories: readonly History[]): string {
+  return histories
+    .map(
+      (each) =>
+        `  --cluster ${each.id} (${each.origin?.clusterName ?? "name unknown"}): ${each.describe()}`,
+    )
+    .join("\n");
+}
+
+/** A cluster that was restored beside its running parent, such as for a test, has not replaced the parent. */
+function descends(history: History, ancestor: History, histories: readonly History[]): boolean {
+  if (history === ancestor) return true;
+  const from = history.origin?.follows ?? history.origin?.restoredFrom;
+  const others = histories.filter((each) => each !== history);
+  const [parent, ...more] = others.filter(({ id, cluster }) => from === id || from === cluster);
+  if (parent === undefined || more.length > 0) return false;
+  const hasEnded = (parent.newest?.time ?? 0) <= history.beganAt;
+  return hasEnded && descends(parent, ancestor, others);
+}

@@ -1,0 +1,64 @@
+import { BackupDamagedError } from "../snapshot-file/backup-format.ts";
+import { BackupObjectMissingError, type BackupStore } from "../store/backup-store.ts";
+import { directoryOf, historyOf, objectOf } from "./archive-objects.ts";
+import { decodeRecord } from "./archive-records.ts";
+import { History, type Origin } from "./history.ts";
+
+export function originName(history: string): string {
+  return `${directoryOf(history)}origin`;
+}
+
+/**
+ * Lists the histories in a store whose directories begin with `prefix`, the oldest first.
+ *
+ * @throws BackupTargetError
+ */
+export async function readHistories(store: BackupStore, prefix = ""): Promise<readonly History[]> {
+  const names = await listWhole(store, prefix);
+  const objects = names.flatMap((name) => objectOf(name) ?? []);
+  const histories: History[] = [];
+  for (const id of new Set(names.flatMap((name) => historyOf(name) ?? []))) {
+    const own = objects.filter(({ history }) => history === id);
+    const origin = await readOrigin(store, id);
+    if (own.length > 0 || origin !== undefined) histories.push(new History(id, own, origin));
+  }
+  return histories.sort((a, b) => a.beganAt - b.beganAt);
+}
+
+/** Like {@link readHistories} for one history, which may be empty. */
+export async function readHistory(store: BackupStore, id: string): Promise<History> {
+  return (await readHistories(store, directoryOf(id)))[0] ?? new History(id, []);
+}
+
+/**
+ * A list takes time. If a leader merges objects meanwhile, the list may have neither the merged object nor its parts. It may also have
+ * a new object without the one before. A second list has what the first one missed.
+ */
+async function listWhole(store: BackupStore, prefix: string): Promise<readonly string[]> {
+  const first = await store.list(prefix);
+  const isRecent = (name: string): boolean => name.includes("/recent/");
+  const lastRecent = new Map(first.filter(isRecent).map((name) => [historyOf(name), name]));
+  const isNewer = (name: string): boolean =>
+    isRecent(name) && name > (lastRecent.get(historyOf(name)) ?? "");
+  const second = await store.list(prefix);
+  return [...new Set([...first, ...second.filter((name) => !isNewer(name))])];
+}
+
+/** A history can be restored without its origin. */
+async function readOrigin(store: BackupStore, id: string): Promise<Origin | undefined> {
+  const name = originName(id);
+  try {
+    const { clusterName, time, restoredFrom, follows } = await decodeRecord(name, store.read(name));
+    if (typeof clusterName !== "string" || typeof time !== "number") return undefined;
+    return {
+      clusterName,
+      time,
+      ...(typeof restoredFrom === "string" && { restoredFrom }),
+      ...(typeof follows === "string" && { follows }),
+    };
+  } catch (failure) {
+    if (failure instanceof BackupObjectMissingError || failure instanceof BackupDamagedError)
+      return undefined;
+    throw failure;
+  }
+}

@@ -1,0 +1,27 @@
+import type { Clock, EventLoop, Logger, Random } from "@holdfast/base";
+import type { Engine } from "@holdfast/storage";
+import type { BackupStore } from "./store/backup-store.ts";
+
+/** All that the backup needs from its surroundings: those of a real machine, or of the simulator (decision 43). */
+export interface BackupHost {
+  readonly store: BackupStore;
+  readonly clock: Clock;
+  readonly eventLoop: EventLoop;
+  readonly random: Random;
+  readonly logger: Logger;
+  /** Returns the time of day, in whole ms since 1970. */
+  wallTime(): number;
+  /** Calls `use` with an empty engine, then closes and deletes the engine. */
+  withEngine<Result>(use: (engine: Engine) => Promise<Result>): Promise<Result>;
+}
+
+/** The current settings of a cluster's backup. `cluster-configs/README.md` explains the times. */
+export interface BackupSettings {
+  /** The cluster's name in its file. */
+  readonly clusterName: string;
+  /** The id of the history or cluster from which this cluster was restored. */
+  readonly restoredFrom: string | undefined;
+  readonly snapshotEveryMs: number;
+  readonly retentionMs: number;
+  readonly drillEveryMs: number;
+}

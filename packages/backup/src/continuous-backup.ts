@@ -1,0 +1,46 @@
+import type { Replica } from "@holdfast/replica";
+import { ArchiveWriter } from "./archive-writer.ts";
+import type { BackupHost, BackupSettings } from "./backup-host.ts";
+import { DrillSchedule } from "./drill-schedule.ts";
+
+/** The state of a backup as one node sees it. docs/metrics.md explains the numbers. */
+export interface BackupHealth {
+  readonly lagSeconds: number;
+  readonly snapshotAgeSeconds: number;
+  readonly snapshotEverySeconds: number;
+  readonly drillAgeSeconds: number;
+  readonly isFailing: boolean;
+}
+
+/** What a node does for the continuous backup of its cluster. */
+export class ContinuousBackup {
+  readonly #writer: ArchiveWriter;
+  readonly #drills: DrillSchedule;
+  readonly #settings: () => BackupSettings;
+
+  constructor(replica: Replica, host: BackupHost, settings: () => BackupSettings) {
+    this.#writer = new ArchiveWriter(replica, host, settings);
+    this.#drills = new DrillSchedule(replica, host, settings);
+    this.#settings = settings;
+  }
+
+  start(): void {
+    this.#writer.start();
+    this.#drills.start();
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all([this.#writer.stop(), this.#drills.stop()]);
+  }
+
+  health(): BackupHealth {
+    const { lagSeconds, snapshotAgeSeconds, isFailing } = this.#writer;
+    return {
+      lagSeconds,
+      snapshotAgeSeconds,
+      snapshotEverySeconds: this.#settings().snapshotEveryMs / 1000,
+      drillAgeSeconds: this.#drills.ageSeconds,
+      isFailing: isFailing || this.#drills.hasFoundDamage,
+    };
+  }
+}

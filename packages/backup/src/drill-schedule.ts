@@ -1,0 +1,125 @@
+import { FIRST_GROUP, hexId, type Millis, messageOf, type Revision } from "@holdfast/base";
+import type { Replica, ReplicaStatus } from "@holdfast/replica";
+import { type HashKv, hashKvSteps, rowLayout } from "@holdfast/state-machine";
+import type { History } from "./archive/history.ts";
+import { readHistories } from "./archive/read-histories.ts";
+import type { BackupHost, BackupSettings } from "./backup-host.ts";
+import { findOwnHistory } from "./compare-history.ts";
+import { DrillFailedError, runDrill } from "./drill.ts";
+import { RepeatedTask } from "./repeated-task.ts";
+import { BackupDamagedError } from "./snapshot-file/backup-format.ts";
+
+/** The interval at which each node checks whether a drill is due, in ms. */
+export const DRILL_CHECK_MS = 60_000;
+/** If a drill is not done in time, the next node begins it after this time, in ms. */
+const NEXT_NODE_MS = 3_600_000;
+/** The longest pause after a drill that failed, in ms. Each drill downloads the whole backup. */
+const DRILL_RETRY_MS = 3_600_000;
+/** How long hashing all data of this node may take, in ms. */
+const HASH_MS_MAX: Millis = 3_600_000;
+
+/** Tests the backup regularly. One of the followers does it, because the leader has more work than they. */
+export class DrillSchedule {
+  readonly #replica: Replica;
+  readonly #host: BackupHost;
+  readonly #settings: () => BackupSettings;
+  readonly #task: RepeatedTask;
+  readonly #stop = new AbortController();
+  /** The time of the last drill that passed, or else of the beginning of the backup. All times are in ms since 1970. */
+  #provenAt: number;
+  #damageFoundAt = 0;
+  #retryAt = 0;
+
+  constructor(replica: Replica, host: BackupHost, settings: () => BackupSettings) {
+    this.#replica = replica;
+    this.#host = host;
+    this.#settings = settings;
+    this.#provenAt = host.wallTime();
+    this.#task = new RepeatedTask(host.clock, async () => {
+      await this.#check().catch((failure: unknown) => {
+        // The leader reports an unusable target as an event, and the age of the last drill grows.
+        host.logger.warn({ why: messageOf(failure) }, "this node cannot read the backup");
+      });
+      return Math.min(DRILL_CHECK_MS, settings().drillEveryMs);
+    });
+  }
+
+  start(): void {
+    this.#task.runSoon();
+  }
+
+  stop(): Promise<void> {
+    this.#stop.abort();
+    return this.#task.stop();
+  }
+
+  /** The time since the last drill that passed, or since the backup began. */
+  get ageSeconds(): number {
+    return Math.max(0, this.#host.wallTime() - this.#provenAt) / 1000;
+  }
+
+  /** Whether a drill of this node found damaged or wrong data, and none has passed since. */
+  get hasFoundDamage(): boolean {
+    return this.#damageFoundAt > this.#provenAt;
+  }
+
+  async #check(): Promise<void> {
+    const host = this.#host;
+    const { clusterId } = this.#replica.responder();
+    if (clusterId === undefined) return;
+    const cluster = hexId(clusterId);
+    const histories = (await readHistories(host.store, cluster)).filter(
+      (each) => each.cluster === cluster,
+    );
+    // A member without a leader cannot compare its log, and cannot run a drill.
+    const own = await findOwnHistory(histories, this.#replica, host).catch(() => undefined);
+    const history = own ?? histories.at(-1);
+    if (history === undefined) return;
+    const drill = history.all("drills").at(-1);
+    this.#provenAt = drill?.time ?? history.beganAt;
+    const everyMs = drill === undefined ? 0 : this.#settings().drillEveryMs;
+    const dueAt = this.#provenAt + everyMs + rankOf(this.#replica.status()) * NEXT_NODE_MS;
+    // The leader reports and closes a gap at the end.
+    if (own?.isComplete && host.wallTime() >= Math.max(dueAt, this.#retryAt))
+      await this.#drill(own);
+  }
+
+  async #drill(history: History): Promise<void> {
+    const { logger, wallTime } = this.#host;
+    const { signal } = this.#stop;
+    try {
+      const passed = await runDrill(this.#host, {
+        history,
+        signal,
+        revision: this.#replica.status().revision,
+        hashAt: (revision) => this.#hashAt(revision),
+      });
+      this.#provenAt = wallTime();
+      logger.info(
+        { ...passed },
+        "the backup was restored for a test, and has the data of the cluster",
+      );
+    } catch (failure) {
+      if (signal.aborted) return;
+      this.#retryAt = wallTime() + Math.min(DRILL_RETRY_MS, this.#settings().drillEveryMs);
+      if (failure instanceof DrillFailedError || failure instanceof BackupDamagedError)
+        this.#damageFoundAt = wallTime();
+      logger.error({ event: "backup", why: messageOf(failure) }, "the test of the backup failed");
+    }
+  }
+
+  async #hashAt(revision: Revision): Promise<HashKv | undefined> {
+    const deadline = this.#host.clock.now() + HASH_MS_MAX;
+    const call = { linearizable: true, request: undefined, deadline, signal: this.#stop.signal };
+    const layout = rowLayout(FIRST_GROUP);
+    const hash = await this.#replica.read((point) => hashKvSteps(revision, point, layout), call);
+    return "hash" in hash ? hash : undefined;
+  }
+}
+
+/** The position of this node in the order in which nodes test the backup: the leader is the last one. */
+function rankOf({ memberId, leader, membership }: ReplicaStatus): number {
+  if (memberId === undefined) return 0;
+  const ids = membership.profiles.map(({ id }) => id).filter((id) => id !== leader);
+  return memberId === leader ? ids.length : ids.sort((a, b) => a - b).indexOf(memberId);
+}

@@ -1,0 +1,34 @@
+export { type ArchiveObject, historyOf, objectOf } from "./archive/archive-objects.ts";
+export { chooseHistory, listHistories, namedHistories } from "./archive/choose-history.ts";
+export { History, NotRestorableError, type RestorePoint } from "./archive/history.ts";
+export { readHistories, readHistory } from "./archive/read-histories.ts";
+export type { BackupHost, BackupSettings } from "./backup-host.ts";
+export { type BackupHealth, ContinuousBackup } from "./continuous-backup.ts";
+export { drillWithoutCluster, runDrill } from "./drill.ts";
+export {
+  type RestoredState,
+  SkippedRevisionError,
+  snapshotFileOf,
+  TIME_ERROR_MS_MAX,
+  withRestoredState,
+} from "./restored-state.ts";
+export { RowBatches } from "./row-batches.ts";
+export { backupParts } from "./snapshot-file/backup-bytes.ts";
+export { BackupDamagedError } from "./snapshot-file/backup-format.ts";
+export { exportForEtcd } from "./snapshot-file/export-for-etcd.ts";
+export {
+  type BackupSummary,
+  decodeBackup,
+  type RowListener,
+  readBackup,
+} from "./snapshot-file/read-backup.ts";
+export { readKeys } from "./snapshot-file/read-keys.ts";
+export { startRevision } from "./start-revision.ts";
+export {
+  BackupObjectMissingError,
+  type BackupStore,
+  BackupTargetError,
+  type ObjectContent,
+} from "./store/backup-store.ts";
+export { openBackupStore } from "./store/open-backup-store.ts";
+export { systemHost, withDirectory } from "./system-host.ts";

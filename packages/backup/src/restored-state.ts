@@ -1,0 +1,225 @@
+import { type LogIndex, messageOf, type Revision } from "@holdfast/base";
+import { decodeMembership, encodeMembership } from "@holdfast/protocol";
+import { ReplayedState } from "@holdfast/replica";
+import type { Engine } from "@holdfast/storage";
+import { type ArchiveBlock, damaged, decodeBlocks, hashEntries } from "./archive/archive-blocks.ts";
+import { type ArchiveObject, isoTime, nameOf } from "./archive/archive-objects.ts";
+import { type History, NotRestorableError, type RestorePoint } from "./archive/history.ts";
+import { readHistory } from "./archive/read-histories.ts";
+import type { BackupHost } from "./backup-host.ts";
+import { RowBatches } from "./row-batches.ts";
+import { backupBytes } from "./snapshot-file/backup-bytes.ts";
+import { BackupDamagedError } from "./snapshot-file/backup-format.ts";
+import { decodeBackup } from "./snapshot-file/read-backup.ts";
+import { BackupObjectMissingError } from "./store/backup-store.ts";
+
+export interface StateRequest {
+  readonly history: History;
+  readonly point: RestorePoint;
+  readonly signal?: AbortSignal | undefined;
+  /** Calls `reached` if the restore passes the end of this entry. */
+  readonly checkpoint?:
+    | { readonly index: LogIndex; reached(state: ReplayedState): Promise<void> }
+    | undefined;
+}
+
+/** A state that the cluster had. */
+export interface RestoredState {
+  readonly state: ReplayedState;
+  /** When its last entry was archived, in ms since 1970. */
+  readonly time: number;
+}
+
+/** An import has raised the revision past the wanted one. */
+export class SkippedRevisionError extends NotRestorableError {}
+
+/** How often a restore lists the history again because the leader has merged or removed objects meanwhile. */
+const LISTS_MAX = 10;
+/** A restore to a time may lack the writes of this time before it, in ms. Otherwise it is refused. */
+export const TIME_ERROR_MS_MAX = 5_000;
+
+/**
+ * Loads a snapshot into a temporary state, applies the entries that follow up to a point, and calls `use` with the result. The
+ * state of a revision is that directly after the operation that created the revision.
+ *
+ * @throws BackupDamagedError with the name of the object, NotRestorableError, BackupTargetError
+ */
+export async function withRestoredState<Result>(
+  host: BackupHost,
+  request: StateRequest,
+  use: (restored: RestoredState) => Promise<Result>,
+): Promise<Result> {
+  const snapshots = request.history.snapshotsFor(request.point);
+  for (let at = 0; ; at++) {
+    const snapshot = snapshots[at] as ArchiveObject;
+    let isLoaded = false;
+    try {
+      return await host.withEngine(async (engine) => {
+        const state = await loadSnapshot(host, snapshot, engine, request.signal);
+        isLoaded = true;
+        return new Replay(host, request, state)
+          .from(snapshot)
+          .then(use)
+          .finally(() => state.close());
+      });
+    } catch (failure) {
+      const isUnusable =
+        failure instanceof BackupDamagedError || failure instanceof BackupObjectMissingError;
+      if (isLoaded || !isUnusable || at === snapshots.length - 1) throw failure;
+      host.logger.warn(
+        { why: messageOf(failure) },
+        "a snapshot is unusable: the restore uses another one",
+      );
+    }
+  }
+}
+
+/** Yields a snapshot file with the whole state. */
+export async function* snapshotFileOf(
+  state: ReplayedState,
+  { cluster }: History,
+): AsyncGenerator<Uint8Array> {
+  const snapshot = await state.openBackup();
+  try {
+    yield* backupBytes(snapshot, { clusterId: Number.parseInt(cluster, 16), memberId: 0 });
+  } finally {
+    await snapshot.close();
+  }
+}
+
+async function loadSnapshot(
+  host: BackupHost,
+  snapshot: ArchiveObject,
+  engine: Engine,
+  signal: AbortSignal | undefined,
+): Promise<ReplayedState> {
+  const name = nameOf(snapshot);
+  const batches = new RowBatches(engine);
+  const { revision, appliedIndex } = await decodeBackup(name, host.store.read(name), (rows) => {
+    signal?.throwIfAborted();
+    return batches.write(rows);
+  });
+  if (revision !== snapshot.revision || appliedIndex !== snapshot.last) throw damaged(name);
+  await batches.flush();
+  const membershipCodec = { encode: encodeMembership, decode: decodeMembership };
+  const { clock, eventLoop, logger } = host;
+  return ReplayedState.open({ clock, eventLoop, logger, engine, membershipCodec });
+}
+
+/** Applies archived entries to a state. Each entry keeps its index, because leases and sessions refer to indexes. */
+class Replay {
+  readonly #host: BackupHost;
+  readonly #request: StateRequest;
+  readonly #state: ReplayedState;
+  readonly #revision: Revision;
+  /** The last entry that was read, and the rolling hash after it. The state may have stopped earlier. */
+  #read: { readonly index: LogIndex; readonly hash: number };
+  /** No later entry is applied, even if a later list of the history has more. */
+  #end: LogIndex = 0;
+  #time = 0;
+
+  constructor(host: BackupHost, request: StateRequest, state: ReplayedState) {
+    this.#host = host;
+    this.#request = request;
+    this.#state = state;
+    this.#revision = request.point.revision ?? Number.POSITIVE_INFINITY;
+    this.#read = { index: state.applied, hash: state.rollingHash };
+  }
+
+  async from(snapshot: ArchiveObject): Promise<RestoredState> {
+    const state = this.#state;
+    const { history, point, checkpoint } = this.#request;
+    this.#time = snapshot.time;
+    if (checkpoint?.index === state.applied) await checkpoint.reached(state);
+    this.#end = history.endOf(snapshot).last;
+    let listed = history;
+    for (let lists = 1; !(await this.#applyObjects(listed)); lists++) {
+      if (lists === LISTS_MAX)
+        throw this.#refusal(`has lost the entries after revision ${state.point.revision}`);
+      listed = await readHistory(this.#host.store, history.id);
+    }
+    if (point.revision === undefined || point.revision === state.point.revision)
+      return { state, time: this.#time };
+    throw new SkippedRevisionError(
+      `cluster ${history.id} never had revision ${point.revision}: an import made it continue at revision ${state.point.revision}`,
+    );
+  }
+
+  get #isDone(): boolean {
+    const { applied, point } = this.#state;
+    return applied >= this.#end || point.revision >= this.#revision;
+  }
+
+  /** Applies entries up to the wanted point. Returns false if an object is missing. */
+  async #applyObjects(history: History): Promise<boolean> {
+    for (const object of history.after(this.#read.index)) {
+      if (this.#isDone) break;
+      try {
+        if (object.last > this.#read.index) await this.#applyObject(object);
+      } catch (failure) {
+        if (failure instanceof BackupObjectMissingError) return false;
+        throw failure;
+      }
+    }
+    return this.#isDone;
+  }
+
+  async #applyObject(object: ArchiveObject): Promise<void> {
+    const name = nameOf(object);
+    for await (const block of decodeBlocks(name, this.#host.store.read(name))) {
+      this.#request.signal?.throwIfAborted();
+      const entries = block.entries.filter(({ index }) => index > this.#read.index);
+      if (entries.length === 0) continue;
+      if (entries[0]?.index !== this.#read.index + 1) throw damaged(name);
+      this.#read = {
+        index: this.#read.index + entries.length,
+        hash: hashEntries(this.#read.hash, entries),
+      };
+      // The rest of the object is read all the same: only the hash at its end shows that it continues this state.
+      if (!this.#isDone)
+        await this.#applyBlock({
+          ...block,
+          entries: entries.filter(({ index }) => index <= this.#end),
+        });
+    }
+    if (this.#read.index !== object.last) throw damaged(name);
+    if (this.#read.hash !== object.hash)
+      throw this.#refusal(`has entries of another history in ${name}`);
+    const { revision } = this.#state.point;
+    const isWhole = this.#state.applied === object.last && !this.#state.isCut;
+    if (!isWhole || revision === object.revision) return;
+    throw new BackupDamagedError(
+      `the entries of ${name} lead to revision ${revision}, not to the revision in its name`,
+    );
+  }
+
+  async #applyBlock(block: ArchiveBlock): Promise<void> {
+    const state = this.#state;
+    const { point, checkpoint } = this.#request;
+    if (point.time !== undefined && block.time > point.time)
+      return this.#endBefore(block, point.time);
+    this.#time = block.time;
+    const hasCheckpoint = block.entries.some(({ index }) => index === checkpoint?.index);
+    if (block.revision < this.#revision && !hasCheckpoint) return state.apply(block.entries);
+    for (const entry of block.entries) {
+      await state.applyUpTo(entry, this.#revision);
+      if (checkpoint?.index === entry.index && !state.isCut) await checkpoint.reached(state);
+      if (this.#isDone) return;
+    }
+  }
+
+  /** After an outage, one block has the entries of a long time, and nothing tells which of them came before `time`. */
+  #endBefore(block: ArchiveBlock, time: number): void {
+    this.#end = this.#state.applied;
+    const since = Math.max(this.#time, block.since);
+    const { revision } = this.#state.point;
+    if (time - since <= TIME_ERROR_MS_MAX || block.revision === revision) return;
+    throw this.#refusal(
+      `was interrupted from ${isoTime(since)} to ${isoTime(block.time)}; it has the changes of that time, but not their times: use --revision, from ${revision} to ${block.revision}`,
+    );
+  }
+
+  #refusal(problem: string): NotRestorableError {
+    return new NotRestorableError(`the backup of cluster ${this.#request.history.id} ${problem}`);
+  }
+}

@@ -1,0 +1,59 @@
+import { createHash } from "node:crypto";
+import type { BackupSnapshot } from "@holdfast/replica";
+import { encodeEnd, encodeHead, paddingBytes } from "./backup-format.ts";
+
+/** A part of a snapshot file, with the fields of etcd's `SnapshotResponse`. */
+export interface BackupPart {
+  readonly blob: Uint8Array;
+  /** Estimated size of the following parts, without the hash. It never grows, and is 0 only for the last block and the hash. */
+  readonly remainingBytes: number;
+}
+
+/** The maximum size of a part, in bytes. etcd has the same limit. */
+const PART_BYTES_MAX = 32 * 1024;
+
+/**
+ * Yields the snapshot file of a frozen state (docs/formats/snapshot-files.md). The hash is a separate part, because etcd's clients
+ * expect it after `remainingBytes` is 0.
+ */
+export async function* backupParts(
+  snapshot: BackupSnapshot,
+  source: { readonly clusterId: number; readonly memberId: number },
+): AsyncGenerator<BackupPart> {
+  const hash = createHash("sha256");
+  let sent = 0;
+  let remainingBytes = Number.POSITIVE_INFINITY;
+  const part = (blob: Uint8Array, isLast = false): BackupPart => {
+    hash.update(blob);
+    sent += blob.length;
+    const estimate = Math.max(1, snapshot.approximateBytes - sent);
+    remainingBytes = isLast ? 0 : Math.min(remainingBytes, estimate);
+    return { blob, remainingBytes };
+  };
+  yield part(encodeHead({ ...source, ...headOf(snapshot) }));
+  while (true) {
+    const { bytes, crc, end } = await snapshot.next();
+    for (let from = 0; from < bytes.length; from += PART_BYTES_MAX) {
+      yield part(bytes.subarray(from, from + PART_BYTES_MAX));
+    }
+    if (end === undefined) continue;
+    const last = [Buffer.alloc(paddingBytes(end.bytes)), encodeEnd({ ...end, crc })];
+    yield part(Buffer.concat(last), true);
+    yield { blob: hash.digest(), remainingBytes: 0 };
+    return;
+  }
+}
+
+/** Like {@link backupParts}, without the estimates. */
+export async function* backupBytes(
+  ...given: Parameters<typeof backupParts>
+): AsyncGenerator<Uint8Array> {
+  for await (const { blob } of backupParts(...given)) yield blob;
+}
+
+function headOf(
+  snapshot: BackupSnapshot,
+): Omit<Parameters<typeof encodeHead>[0], "clusterId" | "memberId"> {
+  const { appliedIndex, appliedTerm, revision, compactRevision } = snapshot;
+  return { appliedIndex, appliedTerm, revision, compactRevision };
+}

@@ -1,0 +1,38 @@
+import { HoldfastError } from "@holdfast/base";
+
+export type ObjectContent = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+
+/**
+ * The place where a cluster keeps its backups: objects with names such as `cluster/log/1-2`. Each part of a name has letters, digits, `-`, `_` and `.`,
+ * and begins with a letter or a digit. Several nodes may use the same store at the same time.
+ */
+export interface BackupStore {
+  /** Creates or replaces an object. The object appears only when it is complete and durable. */
+  write(name: string, content: ObjectContent): Promise<void>;
+  /**
+   * Yields the content of an object in pieces of any size.
+   *
+   * @throws BackupObjectMissingError
+   */
+  read(name: string): AsyncIterable<Uint8Array>;
+  /** Returns the names of all objects that begin with `prefix`, sorted. Objects that come or go meanwhile may be missing. */
+  list(prefix: string): Promise<readonly string[]>;
+  /** Removes an object. Succeeds if it does not exist. */
+  remove(name: string): Promise<void>;
+}
+
+/** A backup has no object with this name, perhaps because another process has removed it. */
+export class BackupObjectMissingError extends HoldfastError {
+  readonly code = "BACKUP_OBJECT_MISSING";
+  readonly outcome = "not-applied";
+
+  constructor(target: string, name: string, options?: ErrorOptions) {
+    super(`${target} has no object ${name}`, options);
+  }
+}
+
+/** The target of the backups is malformed, refuses the access, or cannot be reached. */
+export class BackupTargetError extends HoldfastError {
+  readonly code = "BACKUP_TARGET_UNUSABLE";
+  readonly outcome = "not-applied";
+}

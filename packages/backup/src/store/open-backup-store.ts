@@ -1,0 +1,29 @@
+import { fileURLToPath } from "node:url";
+import { messageOf } from "@holdfast/base";
+import { type BackupStore, BackupTargetError } from "./backup-store.ts";
+import { DirectoryBackupStore, type DirectoryUse } from "./directory-backup-store.ts";
+import { S3BackupStore } from "./s3-backup-store.ts";
+
+/**
+ * Opens the store that a target names, such as `file:///var/backups/holdfast` or `s3://bucket/holdfast`.
+ *
+ * @param use see {@link DirectoryBackupStore}
+ * @throws BackupTargetError
+ */
+export function openBackupStore(target: string, use?: DirectoryUse): BackupStore {
+  const url = URL.canParse(target) ? new URL(target) : undefined;
+  if (url?.protocol === "file:") return new DirectoryBackupStore(directoryOf(url), use);
+  if (url?.protocol === "s3:") return new S3BackupStore(url);
+  throw new BackupTargetError(
+    `${target} is no target for backups: write file:///PATH for a directory, or s3://BUCKET/PREFIX`,
+  );
+}
+
+function directoryOf(url: URL): string {
+  try {
+    return fileURLToPath(url);
+  } catch (failure) {
+    const found = `${url.href} names no directory of this machine: ${messageOf(failure)}`;
+    throw new BackupTargetError(found, { cause: failure });
+  }
+}

@@ -1,0 +1,150 @@
+import { Readable } from "node:stream";
+import type { S3Client, S3ClientConfig } from "@aws-sdk/client-s3";
+import {
+  BackupObjectMissingError,
+  type BackupStore,
+  BackupTargetError,
+  type ObjectContent,
+} from "./backup-store.ts";
+
+/** Size of the parts in which a large object is sent. S3 accepts 10,000 parts, so an object may have 156 GiB. */
+const PART_BYTES: number = 16 * 1024 * 1024;
+/** Number of parts that are sent at the same time. The node keeps them in memory. */
+const PARTS_AT_ONCE: number = 2;
+/** Attempts of each request. */
+const ATTEMPTS_MAX: number = 5;
+const CONNECT_MS: number = 10_000;
+/** A connection fails if it is silent for this time, in ms. */
+const SILENCE_MS: number = 60_000;
+
+const MISSING_SETTINGS: readonly (readonly [pattern: RegExp, next: string])[] = [
+  [/^Could not load credentials/, "; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"],
+  [/^Region is missing/, "; set AWS_REGION"],
+];
+
+type Sdk = typeof import("@aws-sdk/client-s3");
+
+/**
+ * Keeps backups as objects in a bucket of S3, or of a server with the same API. The credentials are where the AWS SDK
+ * looks for them, such as the environment variables AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+ */
+export class S3BackupStore implements BackupStore {
+  readonly #target: string;
+  readonly #bucket: string;
+  /** Empty, or ends with a slash. */
+  readonly #prefix: string;
+  readonly #config: S3ClientConfig;
+  #opened: Promise<Sdk & { readonly client: S3Client }> | undefined;
+
+  /** @throws BackupTargetError */
+  constructor(target: URL) {
+    const { host, pathname } = target;
+    const {
+      endpoint,
+      "path-style": pathStyle = "true",
+      ...unknown
+    } = Object.fromEntries(target.searchParams);
+    const isPlain = target.username === "" && target.port === "" && !pathname.includes("%");
+    const isBucket = isPlain && /^[a-z\d][a-z\d.-]+$/.test(host);
+    const isEndpoint = endpoint === undefined || /^https?:\/\/[^/]/.test(endpoint);
+    const isKnown = Object.keys(unknown).length === 0 && /^(true|false)$/.test(pathStyle);
+    if (!isBucket || !isEndpoint || !isKnown) {
+      throw new BackupTargetError(
+        `${target.href} is no target for backups: write s3://BUCKET/PREFIX, and for another server than AWS s3://BUCKET/PREFIX?endpoint=https://HOST:PORT, with &path-style=false if its host names begin with the bucket`,
+      );
+    }
+    const prefix = pathname.replace(/^\/+|\/+$/g, "");
+    this.#target = `s3://${host}${pathname}`;
+    this.#bucket = host;
+    this.#prefix = prefix === "" ? "" : `${prefix}/`;
+    this.#config = {
+      maxAttempts: ATTEMPTS_MAX,
+      requestHandler: { connectionTimeout: CONNECT_MS, socketTimeout: SILENCE_MS },
+      ...(endpoint === undefined ? {} : serverConfig(endpoint, pathStyle === "true")),
+    };
+  }
+
+  async write(name: string, content: ObjectContent): Promise<void> {
+    const { client } = await this.#open();
+    const { Upload } = await import("@aws-sdk/lib-storage");
+    let contentFailure: unknown;
+    const read = async function* () {
+      try {
+        yield* content;
+      } catch (failure) {
+        contentFailure = failure;
+        throw failure;
+      }
+    };
+    // Without all parts there is no object: a failure removes them.
+    const upload = new Upload({
+      client,
+      params: { ...this.#place(name), Body: Readable.from(read()) },
+      partSize: PART_BYTES,
+      queueSize: PARTS_AT_ONCE,
+    });
+    await upload.done().catch((failure: unknown) => {
+      throw contentFailure ?? this.#explained(failure);
+    });
+  }
+
+  async *read(name: string): AsyncGenerator<Uint8Array> {
+    const { client, GetObjectCommand } = await this.#open();
+    try {
+      const { Body } = await client.send(new GetObjectCommand(this.#place(name)));
+      yield* Body as Readable;
+    } catch (failure) {
+      if ((failure as Error).name !== "NoSuchKey") throw this.#explained(failure);
+      throw new BackupObjectMissingError(this.#target, name, { cause: failure });
+    }
+  }
+
+  async list(prefix: string): Promise<readonly string[]> {
+    const { client, paginateListObjectsV2 } = await this.#open();
+    const query = { Bucket: this.#bucket, Prefix: `${this.#prefix}${prefix}` };
+    const names: string[] = [];
+    try {
+      for await (const { Contents = [] } of paginateListObjectsV2({ client }, query)) {
+        for (const { Key = "" } of Contents) names.push(Key.slice(this.#prefix.length));
+      }
+    } catch (failure) {
+      throw this.#explained(failure);
+    }
+    return names.sort();
+  }
+
+  async remove(name: string): Promise<void> {
+    const { client, DeleteObjectCommand } = await this.#open();
+    await client.send(new DeleteObjectCommand(this.#place(name))).catch((failure: unknown) => {
+      throw this.#explained(failure);
+    });
+  }
+
+  #place(name: string): { readonly Bucket: string; readonly Key: string } {
+    return { Bucket: this.#bucket, Key: `${this.#prefix}${name}` };
+  }
+
+  /** Loads the SDK with the first request, because most nodes have no target in S3. */
+  #open(): Promise<Sdk & { readonly client: S3Client }> {
+    // The SDK would warn on standard error of the end of its support for Node.js 20.
+    process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] ??= "true";
+    this.#opened ??= import("@aws-sdk/client-s3").then((sdk) => {
+      return { ...sdk, client: new sdk.S3Client(this.#config) };
+    });
+    return this.#opened;
+  }
+
+  #explained(failure: unknown): BackupTargetError {
+    const { name, message } = failure as Error;
+    // A response without a body has no other text.
+    const found = message === "" || message === "UnknownError" ? name : message;
+    const next = MISSING_SETTINGS.find(([pattern]) => pattern.test(found))?.[1] ?? "";
+    return new BackupTargetError(`${this.#target}: ${found}${next}`, { cause: failure });
+  }
+}
+
+/** The SDK needs a region for its signatures. Other servers than AWS accept any. */
+function serverConfig(endpoint: string, forcePathStyle: boolean): S3ClientConfig {
+  const { AWS_REGION: region = "us-east-1" } = process.env;
+  return { endpoint, forcePathStyle, region };
+}

@@ -1,0 +1,134 @@
+import { expect, test } from "vitest";
+import { History } from "../src/archive/history.ts";
+import { HISTORY, objectFor, revisionAt, stateAfter, TestArchive } from "./archive-fixture.ts";
+
+const REFUSED = { code: "NOT_RESTORABLE" };
+
+test("a state is restored from a snapshot and the entries after it, which may be there twice", async () => {
+  const archive = await TestArchive.create();
+  await archive.log(2, 12, { kind: "log" });
+  await archive.snapshot(10);
+  await archive.log(8, 15);
+  await archive.log(13, 14);
+  await archive.log(15, 20);
+
+  expect(await archive.restore()).toEqual({
+    applied: 20,
+    ...(await (await stateAfter(20)).hashKv()),
+  });
+});
+
+test("each revision can be restored, also one in the middle of an entry", async () => {
+  const archive = await TestArchive.create();
+  await archive.snapshot(2);
+  await archive.log(3, 4);
+
+  for (const index of [2, 3, 4]) {
+    expect(await archive.restore({ revision: revisionAt(index) })).toMatchObject(
+      await (await stateAfter(index)).hashKv(),
+    );
+  }
+  const revision = revisionAt(4) - 1;
+  expect(await archive.restore({ revision })).toMatchObject({ revision, applied: 4 });
+  await expect(archive.restore({ revision: revisionAt(4) + 1 })).rejects.toMatchObject({
+    ...REFUSED,
+    message: expect.stringContaining(`revisions ${revisionAt(2)} to ${revisionAt(4)}`),
+  });
+});
+
+test("a restore to a time has no later entries, and needs all earlier ones", async () => {
+  const archive = await TestArchive.create();
+  await archive.snapshot(3);
+  await archive.log(4, 8);
+  await archive.log(10, 12);
+
+  expect(await archive.restore({ time: 6 })).toMatchObject({ applied: 6 });
+  for (const time of [2, 9, 12, undefined])
+    await expect(archive.restore({ time })).rejects.toMatchObject(REFUSED);
+});
+
+test("a time during an outage of the target is refused, with the revisions of the outage", async () => {
+  const archive = await TestArchive.create();
+  await archive.snapshot(3);
+  await archive.log(4, 4, { time: 60_000 });
+
+  await expect(archive.restore({ time: 30_000 })).rejects.toThrow(
+    `use --revision, from ${revisionAt(3)} to ${revisionAt(4)}`,
+  );
+});
+
+test("a restore is refused if the entries do not lead to the hash or the revision in their name", async () => {
+  const archive = await TestArchive.create();
+  await archive.snapshot(3);
+  const foreign = await archive.log(4, 8, { hash: 1 });
+  await expect(archive.restore({ revision: revisionAt(5) })).rejects.toThrow("another history");
+
+  await archive.store.remove(foreign);
+  await archive.log(4, 8, { revision: revisionAt(9) });
+  await expect(archive.restore()).rejects.toThrow("not to the revision in its name");
+});
+
+test("a restore finds entries that were merged after its list, and is refused if they were lost", async () => {
+  const archive = await TestArchive.create();
+  await archive.snapshot(3);
+  const part = await archive.log(4, 8);
+  const listed = await archive.history();
+  await archive.store.remove(part);
+
+  await expect(archive.restore({}, listed)).rejects.toMatchObject(REFUSED);
+
+  await archive.log(4, 12, { kind: "log" });
+  expect(await archive.restore({}, listed)).toMatchObject({ applied: 8 });
+});
+
+test("if the newest snapshot is damaged, an older one and its entries give the same state", async () => {
+  const archive = await TestArchive.create();
+  await archive.snapshot(3);
+  await archive.log(4, 12);
+  await archive.store.write(await archive.snapshot(10), []);
+
+  expect(await archive.restore()).toMatchObject({ applied: 12 });
+});
+
+test("a gap divides what can be restored, and the next snapshot continues", () => {
+  const objects = [
+    objectFor("snapshots", 1, 3),
+    objectFor("recent", 4, 8),
+    objectFor("recent", 10, 12),
+  ];
+  const healed = new History(HISTORY, [...objects, objectFor("snapshots", 1, 11)]);
+
+  expect(new History(HISTORY, objects).isComplete).toBe(false);
+  expect(healed.isComplete).toBe(true);
+  expect(healed.ranges().map(({ from, to }) => `${from.last} to ${to.last}`)).toEqual([
+    "3 to 8",
+    "11 to 12",
+  ]);
+});
+
+test("only objects that continue each other are merged", () => {
+  const linked = [objectFor("recent", 4, 12), objectFor("recent", 13, 14)];
+  const foreign = { ...objectFor("recent", 15, 16), hashBefore: 1 };
+
+  expect(
+    new History(HISTORY, [...linked, objectFor("recent", 6, 8), foreign]).recentRuns(),
+  ).toEqual([linked]);
+});
+
+test("data that no state since the retention time needs is expired", () => {
+  const snapshots = [3, 6, 9].map((last) => objectFor("snapshots", 1, last));
+  const whileIdle = { ...objectFor("snapshots", 1, 9), time: 99 };
+  const history = new History(HISTORY, [
+    ...snapshots,
+    whileIdle,
+    objectFor("recent", 4, 6),
+    objectFor("recent", 7, 9),
+  ]);
+
+  expect(history.expired(2)).toEqual([]);
+  expect(history.expired(8).map(({ kind, last }) => `${kind} ${last}`)).toEqual([
+    "snapshots 3",
+    "recent 6",
+  ]);
+  expect(history.expired(50)).not.toContain(whileIdle);
+});

@@ -1,0 +1,201 @@
+import { createHash, randomUUID } from "node:crypto";
+import { chown, readdir, rm, stat, utimes, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { hasS3Server, type S3Server, startS3Server, temporaryDirectory } from "@holdfast/testkit";
+import {
+  afterAll,
+  beforeAll,
+  describe,
+  expect,
+  onTestFinished,
+  type TestContext,
+  test,
+  vi,
+} from "vitest";
+import type { BackupStore } from "../src/store/backup-store.ts";
+import { openBackupStore } from "../src/store/open-backup-store.ts";
+
+async function* pieces(...texts: readonly string[]): AsyncGenerator<Uint8Array> {
+  for (const text of texts) yield Buffer.from(text);
+}
+
+async function textOf(store: BackupStore, name: string): Promise<string> {
+  const read: Uint8Array[] = [];
+  for await (const bytes of store.read(name)) read.push(bytes);
+  return Buffer.concat(read).toString();
+}
+
+async function madeDirectory(): Promise<string> {
+  const directory = await temporaryDirectory();
+  onTestFinished(() => directory.remove());
+  return directory.path;
+}
+
+const S3_STARTS_WITHIN_MS = 90_000;
+let server: S3Server | undefined;
+let prefixes = 0;
+beforeAll(async () => {
+  if (hasS3Server())
+    server = await startS3Server((target) => openBackupStore(target).write("started", pieces("1")));
+}, S3_STARTS_WITHIN_MS);
+afterAll(() => server?.[Symbol.asyncDispose]());
+
+const TARGETS = {
+  directory: async () => pathToFileURL(await madeDirectory()).href,
+  S3: async (context: TestContext) => {
+    context.skip(
+      server === undefined,
+      "needs weed: install SeaweedFS, for example from conda-forge",
+    );
+    prefixes += 1;
+    return server?.target(`tests/${prefixes}`) ?? "";
+  },
+};
+
+describe.each(Object.entries(TARGETS))("a store in %s", (_name, newTarget) => {
+  test("writes, replaces, lists, reads and removes objects", async (context) => {
+    const store = openBackupStore(await newTarget(context));
+    expect(await store.list("")).toEqual([]);
+
+    await store.write("c1/log/2-3", pieces("old"));
+    await store.write("c1/log/2-3", pieces("ne", "w"));
+    await store.write("c1/log/1-1", pieces());
+    await store.write("c2/snapshot", pieces("s"));
+
+    expect(await store.list("")).toEqual(["c1/log/1-1", "c1/log/2-3", "c2/snapshot"]);
+    expect(await store.list("c1/log/2")).toEqual(["c1/log/2-3"]);
+    expect(await textOf(store, "c1/log/2-3")).toBe("new");
+    expect(await textOf(store, "c1/log/1-1")).toBe("");
+    await store.remove("c1/log/2-3");
+    await store.remove("c1/log/2-3");
+    const removed = textOf(store, "c1/log/2-3");
+    await expect(removed).rejects.toMatchObject({ code: "BACKUP_OBJECT_MISSING" });
+  });
+
+  test("keeps the old object if the content of the new one fails", async (context) => {
+    const store = openBackupStore(await newTarget(context));
+    await store.write("a", pieces("old"));
+    const failing = async function* () {
+      yield Buffer.from("new");
+      throw new Error("the source ended");
+    };
+
+    await expect(store.write("a", failing())).rejects.toThrow("the source ended");
+
+    expect(await textOf(store, "a")).toBe("old");
+    expect(await store.list("")).toEqual(["a"]);
+  });
+
+  test("returns large objects unchanged", async (context) => {
+    const store = openBackupStore(await newTarget(context));
+    const written = createHash("sha256");
+    // More than one part of S3.
+    const content = async function* () {
+      for (let at = 0; at < 17; at++) {
+        const bytes = Buffer.alloc(1024 * 1024, at);
+        written.update(bytes);
+        yield bytes;
+      }
+    };
+
+    await store.write("large", content());
+
+    const read = createHash("sha256");
+    for await (const bytes of store.read("large")) read.update(bytes);
+    expect(read.digest("hex")).toBe(written.digest("hex"));
+  });
+});
+
+test("files of a process that ended while it wrote are not objects, and are deleted after a day", async () => {
+  const root = await madeDirectory();
+  const store = openBackupStore(pathToFileURL(root).href);
+  await store.write("a", pieces("a"));
+  const [fresh, old] = [`b.${randomUUID()}.part`, `c.${randomUUID()}.part`];
+  for (const name of [fresh, old, "download.part"]) await writeFile(join(root, name), "");
+  for (const name of [old, "download.part"]) await utimes(join(root, name), 0, 0);
+
+  expect(await store.list("")).toEqual(["a", "download.part"]);
+
+  expect((await readdir(root)).sort()).toEqual(["a", fresh, "download.part"]);
+});
+
+test("a node creates its directory once, and not again after it has vanished", async () => {
+  const parent = await madeDirectory();
+  let isUsed = false;
+  const record = async () => {
+    isUsed = true;
+  };
+  const store = openBackupStore(pathToFileURL(join(parent, "not/yet/there")).href, {
+    isRecorded: () => isUsed,
+    record,
+  });
+  await store.write("a/b", pieces("a"));
+
+  await rm(join(parent, "not"), { recursive: true });
+
+  await expect(store.write("a/b", pieces("a"))).rejects.toThrow("does not exist");
+  await expect(store.list("")).rejects.toThrow("does not exist");
+  expect(await readdir(parent)).toEqual([]);
+});
+
+test("a failed write leaves no file", async () => {
+  const root = await madeDirectory();
+  const store = openBackupStore(pathToFileURL(root).href);
+  const failing = async function* (): AsyncGenerator<Uint8Array> {
+    yield Buffer.from("new");
+    throw new Error("the source ended");
+  };
+
+  await expect(store.write("a", failing())).rejects.toThrow("the source ended");
+
+  expect(await readdir(root)).toEqual([]);
+});
+
+test("what root writes belongs to the owner of the directory, so that the nodes can use it", async (context) => {
+  context.skip(process.getuid?.() !== 0, "needs root");
+  const root = await madeDirectory();
+  await chown(root, 1234, 1235);
+  const store = openBackupStore(pathToFileURL(root).href);
+
+  await store.write("c1/drills/1", pieces("a"));
+
+  for (const path of ["c1", "c1/drills", "c1/drills/1"]) {
+    expect(await stat(join(root, path))).toMatchObject({ uid: 1234, gid: 1235 });
+  }
+});
+
+test("a server that cannot be reached is reported with the target", async () => {
+  vi.stubEnv("AWS_ACCESS_KEY_ID", "test").stubEnv("AWS_SECRET_ACCESS_KEY", "test-secret");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const store = openBackupStore("s3://bucket/prefix?endpoint=http://127.0.0.1:1");
+
+  await expect(store.list("")).rejects.toMatchObject({
+    code: "BACKUP_TARGET_UNUSABLE",
+    message: expect.stringMatching(/^s3:\/\/bucket\/prefix: .*127\.0\.0\.1:1/),
+  });
+});
+
+test.each([
+  "",
+  "/var/backups",
+  "ftp://host/path",
+  "file://host/path",
+  "s3:///path",
+  "s3://key:secret@bucket/path",
+  "s3://bucket/path?endpoint=host:80",
+  "s3://bucket/path?regoin=eu",
+])("the target %j is refused", (target) => {
+  expect(() => openBackupStore(target)).toThrow(
+    expect.objectContaining({ code: "BACKUP_TARGET_UNUSABLE" }),
+  );
+});
+
+test("a file in the place of the directory is reported with its path", async () => {
+  const file = join(await madeDirectory(), "file");
+  await writeFile(file, "");
+  const store = openBackupStore(pathToFileURL(file).href);
+
+  await expect(store.write("a/b", pieces("x"))).rejects.toThrow(file);
+  await expect(store.list("")).rejects.toThrow(file);
+});

@@ -1,0 +1,52 @@
+import { expect, test } from "vitest";
+import { chooseHistory } from "../src/archive/choose-history.ts";
+import { History, type Origin } from "../src/archive/history.ts";
+import { objectFor } from "./archive-fixture.ts";
+
+function written(id: string, from: number, to: number, origin: Partial<Origin> = {}): History {
+  return new History(id, [{ ...objectFor("snapshots", 1, 2), time: to }], {
+    clusterName: "shop",
+    time: from,
+    ...origin,
+  });
+}
+
+const FIRST = written("a.0", 0, 10);
+const RESTORED = written("b.0", 11, 20, { restoredFrom: "a.0" });
+const WENT_BACK = written("a.12345678", 11, 20);
+
+test.each([
+  ["was restored from the other one", [FIRST, RESTORED], undefined],
+  [
+    "ends a line of restores",
+    [FIRST, RESTORED, written("c.0", 21, 30, { restoredFrom: "b" })],
+    undefined,
+  ],
+  ["follows an outage", [FIRST, written("a.12345678", 11, 20, { follows: "a.0" })], undefined],
+  ["has the given name", [FIRST, written("b.0", 5, 6, { clusterName: "test" })], "test"],
+  ["has the given cluster id", [RESTORED, FIRST], "A"],
+  ["has the given id", [WENT_BACK, FIRST], "a.0"],
+])("a restore takes the history that %s", (_, histories, wanted) => {
+  expect(chooseHistory(histories, wanted)).toBe(histories.at(-1));
+});
+
+test.each([
+  ["a cluster was founded again", [FIRST, written("b.0", 11, 20)], "shop"],
+  ["a cluster went back in time", [FIRST, WENT_BACK], "a"],
+  [
+    "the original cluster still wrote after the restore",
+    [written("a.0", 0, 15), RESTORED],
+    undefined,
+  ],
+  [
+    "a backup was restored twice",
+    [FIRST, RESTORED, written("c.0", 21, 30, { restoredFrom: "a.0" })],
+    undefined,
+  ],
+  ["the id is mistyped", [FIRST], "f"],
+])("a restore lists the histories if %s", (_, histories, wanted) => {
+  for (const { id } of histories)
+    expect(() => chooseHistory(histories, wanted)).toThrow(
+      `--cluster ${id} (shop): revisions 6 to 6`,
+    );
+});

@@ -1,0 +1,76 @@
+import { existsSync, statSync } from "node:fs";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import {
+  type BackupStore,
+  type History,
+  NotRestorableError,
+  objectOf,
+  openBackupStore,
+  readHistories,
+} from "@holdfast/backup";
+import { messageOf } from "@holdfast/base";
+import { UsageError } from "../usage-error.ts";
+
+/** The name of a snapshot in version 1 of the format. */
+const OLD_SNAPSHOT = /^[0-9a-f]+\/snapshots\/(\d{16}-){3}\d{4}-/;
+
+/**
+ * Lists the continuous backups at a target of the command line. Returns no histories if the target has none.
+ *
+ * @throws UsageError if the argument is malformed or close to a real target, NotRestorableError, BackupTargetError
+ */
+export async function readTarget(
+  target: string,
+): Promise<{ readonly store: BackupStore; readonly histories: readonly History[] }> {
+  const store = opened(target);
+  const histories = await readHistories(store);
+  if (histories.length === 0) refuseNearMiss(target, await store.list(""));
+  return { store, histories };
+}
+
+export function noBackupAt(target: string): string {
+  return `${target} has no continuous backup: compare it with backup.target in the cluster file`;
+}
+
+function opened(target: string): BackupStore {
+  if (!target.includes("://") && existsSync(target) && statSync(target).isDirectory()) {
+    throw new UsageError(
+      `${target} is a directory: for a continuous backup write ${pathToFileURL(target).href}`,
+    );
+  }
+  let store: BackupStore;
+  try {
+    store = openBackupStore(target);
+  } catch (failure) {
+    throw new UsageError(messageOf(failure));
+  }
+  const path = target.startsWith("file:") ? fileURLToPath(target) : "";
+  if (existsSync(path) && statSync(path).isFile()) {
+    throw new UsageError(
+      `${path} is a file, not the directory of a continuous backup: name a snapshot file without file://`,
+    );
+  }
+  return store;
+}
+
+/** An operator must not conclude from a wrong argument that the backup is lost. */
+function refuseNearMiss(target: string, names: readonly string[]): void {
+  const deeper = names
+    .map((name) => name.split("/"))
+    .find((parts) => objectOf(parts.slice(-3).join("/")));
+  if (deeper !== undefined) {
+    throw new UsageError(
+      `the backup is not in ${target} itself: add /${deeper.slice(0, -3).join("/")} to the path`,
+    );
+  }
+  if (names.some((name) => objectOf(`0/${name}`) ?? objectOf(`0/log/${name}`))) {
+    throw new UsageError(
+      `${target} is a part of a backup: end the path before the id of the cluster, and choose the cluster with --cluster`,
+    );
+  }
+  const old = names.findLast((name) => OLD_SNAPSHOT.test(name));
+  if (old === undefined) return;
+  throw new NotRestorableError(
+    `an earlier build wrote the backup in ${target}: restore it with that build, or restore its snapshot file ${old} with this one`,
+  );
+}

@@ -1,0 +1,77 @@
+import { existsSync, statSync } from "node:fs";
+import {
+  chooseHistory,
+  type History,
+  listHistories,
+  NotRestorableError,
+  snapshotFileOf,
+  systemHost,
+  withRestoredState,
+} from "@holdfast/backup";
+import { type Logger, messageOf, type Revision, silentLogger } from "@holdfast/base";
+import type { Terminal } from "../terminal.ts";
+import { UsageError } from "../usage-error.ts";
+import { noBackupAt, readTarget } from "./backup-target.ts";
+import { type PointOptions, restorePoint } from "./restore-point.ts";
+
+export interface SourceOptions extends PointOptions {
+  readonly cluster?: string | undefined;
+}
+
+/** The state of a continuous backup that a command line names. */
+export interface ArchivedState {
+  readonly history: History;
+  /** The highest revision of any cluster in the target. */
+  readonly highestRevision: Revision;
+  /**
+   * Restores the state below `directory`, and calls `use` with the content of its snapshot file and with its time, in ms since 1970.
+   */
+  read<Result>(
+    directory: string,
+    use: (content: AsyncIterable<Uint8Array>, time: number) => Promise<Result>,
+  ): Promise<Result>;
+}
+
+/**
+ * Returns `undefined` if `from` is the path of a snapshot file, which has only one state.
+ *
+ * @throws UsageError, ClusterNotChosenError, NotRestorableError, BackupTargetError
+ */
+export async function findArchivedState(
+  terminal: Terminal,
+  from: string,
+  options: SourceOptions,
+): Promise<ArchivedState | undefined> {
+  const point = restorePoint(options, Date.now());
+  const isTarget = from.includes("://") || (existsSync(from) && statSync(from).isDirectory());
+  if (!isTarget) {
+    if ((options.revision ?? options.at ?? options.cluster) === undefined) return undefined;
+    throw new UsageError(
+      `--revision, --at and --cluster need a continuous backup, such as file:///var/backups/holdfast, not the path ${from}`,
+    );
+  }
+  const { store, histories } = await readTarget(from);
+  if (histories.length === 0) throw new NotRestorableError(noBackupAt(from));
+  const history = chooseHistory(histories, options.cluster);
+  try {
+    history.snapshotsFor(point);
+  } catch (failure) {
+    const others = listHistories(histories.filter((each) => each !== history));
+    if (others === "") throw failure;
+    throw new NotRestorableError(`${messageOf(failure)}\nthe target also has:\n${others}`);
+  }
+  const logger: Logger = {
+    ...silentLogger,
+    warn: ({ why }, message) => terminal.err.write(`warning: ${message}: ${why}\n`),
+  };
+  return {
+    history,
+    highestRevision: Math.max(...histories.map(({ newest }) => newest?.revision ?? 0)),
+    read: (directory, use) =>
+      withRestoredState(
+        systemHost(store, logger, directory),
+        { history, point },
+        ({ state, time }) => use(snapshotFileOf(state, history), time),
+      ),
+  };
+}

@@ -1,0 +1,78 @@
+import { readdir, rename, rm, rmdir } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+import { codeOf, HoldfastError } from "@holdfast/base";
+import { explainIfUnusable, nodeFiles } from "@holdfast/storage";
+import { makeDirectory, RESTORING } from "../data-directory.ts";
+import { lockDirectory } from "../directory-lock.ts";
+
+/** Snapshots can be restored only to empty directories. */
+export class DirectoryNotEmptyError extends HoldfastError {
+  readonly code = "DIRECTORY_NOT_EMPTY";
+  readonly outcome = "not-applied";
+}
+
+/** What a directory may have before a restore: the directory of a new file system, and the files of an interrupted restore. */
+const NO_DATA: readonly string[] = ["lost+found", RESTORING];
+
+/**
+ * A node's directory during a restore. The new files are prepared inside it, because it may be a mount point, which cannot be
+ * replaced. No node starts from the directory until {@link finish}.
+ */
+export class StagedDirectory {
+  /** Where the new files are prepared. */
+  readonly staging: string;
+  readonly #path: string;
+  readonly #moved: string[] = [];
+  #existed = true;
+
+  constructor(path: string) {
+    this.#path = resolve(path);
+    this.staging = join(this.#path, RESTORING);
+  }
+
+  /** @throws DirectoryNotEmptyError, FilesUnusableError */
+  async checkIsEmpty(): Promise<void> {
+    const names = await readdir(this.#path).catch((failure: unknown) => {
+      if (codeOf(failure) !== "ENOENT") throw explainIfUnusable(failure, this.#path);
+      this.#existed = false;
+      return [];
+    });
+    if (names.every((name) => NO_DATA.includes(name))) return;
+    throw new DirectoryNotEmptyError(
+      `${this.#path} is not empty: a snapshot can be restored only to nodes without data. Move its files away, or choose another directory`,
+    );
+  }
+
+  /** @throws DirectoryInUseError if another restore is running, FilesUnusableError */
+  async begin(): Promise<void> {
+    await makeDirectory(this.staging);
+    await (await lockDirectory(this.staging)).close();
+    for (const name of await readdir(this.staging)) await remove(join(this.staging, name));
+  }
+
+  /** Moves the new files to their places, durably. */
+  async fill(): Promise<void> {
+    await this.checkIsEmpty();
+    for (const name of await readdir(this.staging)) {
+      await rename(join(this.staging, name), join(this.#path, name));
+      this.#moved.push(name);
+    }
+    await nodeFiles(this.#path).syncDirectory("");
+  }
+
+  async finish(): Promise<void> {
+    await rmdir(this.staging);
+    await nodeFiles(this.#path).syncDirectory("");
+    if (!this.#existed) await nodeFiles(dirname(this.#path)).syncDirectory("");
+  }
+
+  /** Deletes what the restore has created, and nothing else. */
+  async discard(): Promise<void> {
+    for (const name of [...this.#moved, RESTORING]) await remove(join(this.#path, name));
+    if (!this.#existed) await rmdir(this.#path).catch(() => undefined);
+  }
+}
+
+function remove(path: string): Promise<void> {
+  return rm(path, { recursive: true, force: true });
+}

@@ -1,0 +1,137 @@
+import {
+  BackupObjectMissingError,
+  type BackupStore,
+  BackupTargetError,
+  type ObjectContent,
+} from "@holdfast/backup";
+import type { Millis } from "@holdfast/base";
+import type { Dice } from "../dice.ts";
+import type { ProcessTime } from "../machine/process-time.ts";
+import type { BackupPlan } from "../plan/backup-plan.ts";
+import type { Timeline } from "../timeline.ts";
+
+/** A delayed or repeated write arrives within this time, in ms. */
+export const LATE_MS_MAX = 5_000;
+
+/** What a target refuses for a while. A quota refuses only large objects. */
+export type Outage = "everything" | "writes" | "snapshots";
+
+/** Follows what one process does with the target. */
+export interface TargetObserver {
+  stored(name: string): void;
+  removes(name: string): void;
+}
+
+/** The target of backups. It loses, delays, repeats and refuses writes, and its lists are not atomic. */
+export class SimulatedTarget {
+  /** Whether single requests go wrong. */
+  isFaulty = false;
+  readonly #objects = new Map<string, readonly Uint8Array[]>();
+  readonly #timeline: Timeline;
+  readonly #dice: Dice;
+  readonly #plan: BackupPlan;
+  #outage: { readonly of: Outage; readonly until: Millis } | undefined;
+
+  constructor(timeline: Timeline, dice: Dice, plan: BackupPlan) {
+    this.#timeline = timeline;
+    this.#dice = dice;
+    this.#plan = plan;
+  }
+
+  get names(): readonly string[] {
+    return [...this.#objects.keys()].sort();
+  }
+
+  /** Replaces an earlier outage. */
+  refuse(of: Outage, forMs: Millis): void {
+    this.#outage = { of, until: this.#timeline.now + forMs };
+  }
+
+  heal(): void {
+    this.isFaulty = false;
+    this.#outage = undefined;
+  }
+
+  /** Deletes objects, as a cleanup job would. */
+  lose(names: readonly string[]): void {
+    for (const name of names) this.#objects.delete(name);
+  }
+
+  /** The access of one process. Its requests take effect even if it ends meanwhile. */
+  storeOf(time: ProcessTime, observer: TargetObserver): BackupStore {
+    return {
+      write: (name, content) => this.#write(time, observer, name, content),
+      read: (name) => this.#read(time, name),
+      list: async (prefix) => {
+        const part = (areRecent: boolean): Promise<readonly string[]> =>
+          this.#request(time, () =>
+            this.names.filter(
+              (name) => name.startsWith(prefix) && name.includes("/recent/") === areRecent,
+            ),
+          );
+        return [...(await part(false)), ...(await part(true))].sort();
+      },
+      remove: (name) =>
+        this.#request(time, () => {
+          observer.removes(name);
+          this.#objects.delete(name);
+        }),
+    };
+  }
+
+  async #write(
+    time: ProcessTime,
+    observer: TargetObserver,
+    name: string,
+    content: ObjectContent,
+  ): Promise<void> {
+    const dice = this.#dice;
+    const pieces: Uint8Array[] = [];
+    for await (const piece of content) pieces.push(new Uint8Array(piece));
+    const store = (): void => {
+      this.#objects.set(name, pieces);
+      observer.stored(name);
+    };
+    await this.#request(time, () => {
+      const fault = this.#drawFault(name);
+      if (fault === "delayed" || fault === "repeated")
+        this.#timeline.after(dice.logarithmic(10, LATE_MS_MAX), store);
+      if (fault === "delayed" || fault === "refused")
+        throw new BackupTargetError(`the write is ${fault}`);
+      if (fault !== "lost") store();
+    });
+  }
+
+  #drawFault(name: string): "refused" | "delayed" | "repeated" | "lost" | undefined {
+    const dice = this.#dice;
+    if (this.#refuses("writes") || (this.#refuses("snapshots") && name.includes("/snapshots/")))
+      return "refused";
+    if (!this.isFaulty) return undefined;
+    if (dice.chance(this.#plan.lossProbability)) return "lost";
+    return dice.chance(this.#plan.faultProbability)
+      ? dice.pick(["refused", "delayed", "repeated"] as const)
+      : undefined;
+  }
+
+  async *#read(time: ProcessTime, name: string): AsyncGenerator<Uint8Array> {
+    const pieces = await this.#request(time, () => this.#objects.get(name));
+    if (pieces === undefined) throw new BackupObjectMissingError("the target", name);
+    yield* pieces;
+  }
+
+  async #request<Result>(time: ProcessTime, serve: () => Result): Promise<Result> {
+    const { latencyMs, faultProbability } = this.#plan;
+    const isSlow = this.isFaulty && this.#dice.chance(faultProbability / 4);
+    await this.#timeline.pause(this.#dice.fraction() * (isSlow ? LATE_MS_MAX : 2 * latencyMs));
+    try {
+      if (this.#refuses("everything")) throw new BackupTargetError("the target is unreachable");
+      return serve();
+    } finally {
+      await new Promise<void>((resume) => time.run(resume));
+    }
+  }
+
+  #refuses(what: Outage): boolean {
+    return this.#outage?.of === what && this.#timeline.now < this.#outage.until;
+  }
+}

@@ -1,0 +1,129 @@
+import type { Mutant } from "./mutant.ts";
+
+/** One node with few clients, then many faults of whole clusters. */
+const DISASTERS: NonNullable<Mutant["focus"]> = {
+  nodes: 1,
+  standbys: 0,
+  backup: { isOn: true, disasters: 4 },
+};
+
+/** Short intervals, so that objects are merged and expire. */
+const SHORT_LIVED: NonNullable<Mutant["focus"]> = {
+  ...DISASTERS,
+  backup: {
+    ...DISASTERS.backup,
+    snapshotEveryMs: 8_000,
+    retentionMs: 15_000,
+    lossProbability: 0.1,
+  },
+};
+
+const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
+  {
+    name: "backup-restore-shifts-the-indexes-of-split-entries",
+    file: "backup/dist/restored-state.js",
+    code: "await state.applyUpTo(entry, this.#revision);",
+    instead: `const { decodeBatch, encodeBatch } = await import("@holdfast/state-machine");
+      const left = () => this.#revision - state.point.revision;
+      const apply = (payload) => state.apply([{ ...entry, index: state.applied + 1, payload }]);
+      const batch = entry.kind === "commands" ? decodeBatch(entry.payload) : undefined;
+      if (batch === undefined || batch.operations.length <= left()) await apply(entry.payload);
+      else for (let at = 0; at < batch.operations.length && left() > 0; ) {
+        const operations = batch.operations.slice(at, at + left());
+        await apply(encodeBatch({ ...batch, firstSequence: batch.firstSequence + at, operations }));
+        at += operations.length;
+      }`,
+    seenBy: ["I31", "I32"],
+    quick: true,
+  },
+  {
+    name: "backup-restore-takes-the-cluster-that-wrote-last",
+    file: "backup/dist/archive/choose-history.js",
+    code: "const chosen = ",
+    instead: "const chosen = named.toSorted((a, b) => b.newest?.time - a.newest?.time)[0] ?? ",
+    seenBy: ["I34"],
+    quick: true,
+  },
+  {
+    name: "backup-restore-does-not-cut-the-last-entry",
+    file: "state-machine/dist/state-machine.js",
+    code: "this.#revision.revision >= last",
+    instead: "false",
+    seenBy: ["I31"],
+  },
+  {
+    name: "backup-restore-ends-silently-at-a-gap",
+    file: "backup/dist/archive/history.js",
+    code: "(time <= end.time || end.last === newest?.last)",
+    instead: "true",
+    seenBy: ["I31"],
+  },
+  {
+    name: "backup-restore-guesses-the-times-of-an-outage",
+    file: "backup/dist/restored-state.js",
+    code: "time - since <= TIME_ERROR_MS_MAX",
+    instead: "true",
+    seenBy: ["I31"],
+    seeds: 200,
+  },
+  {
+    name: "backup-restore-mixes-two-histories",
+    file: "backup/dist/restored-state.js",
+    code: "this.#read.hash !== object.hash",
+    instead: "false",
+    seenBy: ["I31"],
+    seeds: 200,
+  },
+  {
+    name: "backup-restore-adds-a-constant-to-the-revision",
+    file: "backup/dist/start-revision.js",
+    code: "const byClock = ",
+    instead: "return highest + MARGIN; const byClock = ",
+    seenBy: ["I35"],
+  },
+  {
+    name: "backup-is-healthy-without-a-snapshot",
+    file: "backup/dist/archive-writer.js",
+    code: "if (progress.restorable >= progress.needed)",
+    instead: "if (true)",
+    seenBy: ["I32"],
+  },
+  {
+    name: "backup-does-not-notice-lost-objects",
+    file: "backup/dist/archive-writer.js",
+    code: "progress.restorable = restorable;",
+    instead: "progress.restorable = restorable && Infinity;",
+    seenBy: ["I32"],
+  },
+  {
+    name: "backup-continues-a-history-after-going-back-in-time",
+    file: "backup/dist/compare-history.js",
+    code: "const { newest } = history;",
+    instead: 'return "prefix"; const { newest } = history;',
+    seenBy: ["I32", "liveness"],
+  },
+  {
+    name: "backup-removes-the-parts-of-a-lost-merge",
+    file: "backup/dist/archive-maintenance.js",
+    code: "(await store.list(name)).includes(name)",
+    instead: "true",
+    seenBy: ["I33"],
+    focus: SHORT_LIVED,
+  },
+  {
+    name: "backup-retention-keeps-only-the-newest-snapshot",
+    file: "backup/dist/archive/history.js",
+    code: "snapshots.findLast((snapshot) => snapshot.time <= time)",
+    instead: "snapshots.at(-1)",
+    seenBy: ["I33"],
+    focus: SHORT_LIVED,
+  },
+];
+
+/** Planted bugs of the continuous backup. */
+export const BACKUP_MUTANTS: readonly Mutant[] = BUGS.map((bug) => ({
+  from: "decision 43",
+  seeds: 60,
+  focus: DISASTERS,
+  ...bug,
+}));
