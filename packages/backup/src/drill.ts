@@ -145,7 +145,7 @@ function drawRevision(
   return count > 0 ? first + below(random, count) : undefined;
 }
 
-/** Returns false if the cluster never had the revision. */
+/** Returns false if the cluster never had the revision, or if it has expired meanwhile. */
 async function compareEarlier(
   host: BackupHost,
   request: StateRequest,
@@ -156,6 +156,9 @@ async function compareEarlier(
     return true;
   } catch (failure) {
     if (failure instanceof SkippedRevisionError) return false;
+    if (failure instanceof DrillFailedError) throw failure;
+    const [oldest] = (await readHistory(host.store, request.history.id)).all("snapshots");
+    if (oldest !== undefined && oldest.revision >= (request.point.revision ?? 0)) return false;
     throw failure;
   }
 }

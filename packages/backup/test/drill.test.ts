@@ -1,3 +1,4 @@
+import { rmSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { FIRST_GROUP } from "@holdfast/base";
@@ -118,3 +119,16 @@ test(
   },
   FLIPS_MS_MAX,
 );
+
+test("a drill passes if its earlier revision expires meanwhile", async () => {
+  const archive = await filled();
+  await archive.snapshot(9);
+  const oldest = join(archive.directory, nameOf(objectFor("snapshots", 1, 5)));
+
+  const passed = await drill(archive, 9, () => {
+    rmSync(oldest, { force: true });
+    return false;
+  });
+
+  expect(passed).toMatchObject({ revision: revisionAt(9), earlierRevision: undefined });
+});
