@@ -40,6 +40,7 @@ const CONFLICT_CODES = new Set([
   // Imports.
   "KEYS_EXIST",
   "KEYS_DIFFER",
+  "CANNOT_SORT",
   "SOURCE_COMPACTED",
   // Refused membership changes.
   "MEMBER_NOT_FOUND",
