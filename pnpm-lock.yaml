@@ -21,9 +21,6 @@ catalogs:
     '@grpc/proto-loader':
       specifier: 0.8.1
       version: 0.8.1
-    '@grpc/reflection':
-      specifier: 1.0.4
-      version: 1.0.4
     '@opentelemetry/api':
       specifier: 1.9.1
       version: 1.9.1
@@ -470,9 +467,6 @@ importers:
       '@grpc/grpc-js':
         specifier: 'catalog:'
         version: 1.14.7
-      '@grpc/reflection':
-        specifier: 'catalog:'
-        version: 1.0.4(@grpc/grpc-js@1.14.7)
       '@holdfast/backup':
         specifier: workspace:*
         version: link:../backup
@@ -961,11 +955,6 @@ packages:
     resolution: {integrity: sha512-wtF6h+DY6M3YaDBPAmvuuA6jV8Sif9MjtOI5euKFWRgCDl5PeDpPsHR9u2l6St5ceY8AZgoNDww5+HvEsXFsGg==}
     engines: {node: '>=6'}
     hasBin: true
-
-  '@grpc/reflection@1.0.4':
-    resolution: {integrity: sha512-znA8v4AviOD3OPOxy11pxrtP8k8DanpefeTymS8iGW1fVr1U2cHuzfhYqDPHnVNDf4qvF9E25KtSihPy2DBWfQ==}
-    peerDependencies:
-      '@grpc/grpc-js': ^1.8.21
 
   '@jridgewell/gen-mapping@0.3.13':
     resolution: {integrity: sha512-2kkt/7niJ6MgEPxF0bYdQ6etZaA+fQvDcLKckhy1yIQOzaoKjBBjSj63/aLVjYE3qhRt5dvM+uUyfCg6UKCBbA==}
@@ -3060,12 +3049,6 @@ snapshots:
       long: 5.3.2
       protobufjs: 7.6.6
       yargs: 17.7.3
-
-  '@grpc/reflection@1.0.4(@grpc/grpc-js@1.14.7)':
-    dependencies:
-      '@grpc/grpc-js': 1.14.7
-      '@grpc/proto-loader': 0.7.15
-      protobufjs: 7.6.6
 
   '@jridgewell/gen-mapping@0.3.13':
     dependencies:

@@ -5,7 +5,6 @@ catalog:
   "@bufbuild/protobuf": 2.17.0
   "@grpc/grpc-js": 1.14.7
   "@grpc/proto-loader": 0.8.1
-  "@grpc/reflection": 1.0.4
   # The newest lines that run on Node 20: 3.x and 0.300 need Node 22.
   "@opentelemetry/api": 1.9.1
   "@opentelemetry/core": 2.12.2

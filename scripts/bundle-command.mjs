@@ -16,7 +16,6 @@ const FILES = join(DIRECTORY, "files");
 
 /** What bundled packages read from their own directories. Copies of it make the bundle independent of the installed packages. */
 const FILES_OF_PACKAGES = {
-  "@grpc/reflection": ["build/proto/grpc"],
   "classic-level": ["package.json", "prebuilds"],
 };
 /** This package finds the binary for the platform beside its own installed directory. */

@@ -1,10 +1,12 @@
+import { Socket } from "node:net";
 import { Metadata } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
 import { StreamCall } from "./calls.ts";
+import { describeConnection } from "./describe-connection.ts";
 
 const PARTS = {
   metadata: new Metadata(),
-  connection: { peer: "127.0.0.1:1", certificateName: undefined },
+  connection: describeConnection(new Socket()),
 };
 
 test("when a response cannot be encoded, the handler of the stream is cancelled once", async () => {

@@ -1,7 +1,12 @@
 import { EventEmitter } from "node:events";
 import { Duplex } from "node:stream";
 import { type Metadata, status } from "@grpc/grpc-js";
+import { excerpt } from "./client-text.ts";
+import type { ConnectionBudget } from "./connection-budget.ts";
 import { isCaughtUp } from "./read-socket.ts";
+
+/** Maximum length of the text of a status. It may repeat a part of the request. */
+const DETAILS_CHARACTERS_MAX = 2_048;
 
 /** How a call ended. */
 export interface CallStatus {
@@ -14,6 +19,7 @@ export interface CallConnection {
   readonly peer: string;
   /** The CommonName of the client's certificate; `undefined` if the client has not sent a trusted one. */
   readonly certificateName: string | undefined;
+  readonly budget: ConnectionBudget;
 }
 
 /** What the server knows about a call besides its requests. */
@@ -108,7 +114,11 @@ export class StreamCall extends Duplex {
     writer: ResponseWriter,
     { metadata, connection, deadline = Number.POSITIVE_INFINITY }: CallParts,
   ) {
-    super({ objectMode: true, autoDestroy: false });
+    super({
+      objectMode: true,
+      autoDestroy: false,
+      readableHighWaterMark: connection.budget.isAnonymous ? 1 : 16,
+    });
     this.request = request;
     this.metadata = metadata;
     this.connection = connection;
@@ -155,6 +165,14 @@ export class StreamCall extends Duplex {
     this.#isOver = true;
     this.#onRead();
     this.#cancelHandler();
+  }
+
+  /** Frees the requests that the handler has not read. */
+  discardRequests(): void {
+    this.removeAllListeners("data");
+    while (this.readableLength > 0 && super.read() !== null);
+    this.#unread = undefined;
+    this.unreadBytes = 0;
   }
 
   /** See {@link ResponseWriter.abort}. */
@@ -215,9 +233,12 @@ export class StreamCall extends Duplex {
   }
 }
 
-/** Adds the missing fields to the status of a handler, which gRPC's types allow to be incomplete. */
+/** Adds the missing fields to the status of a handler, which gRPC's types allow to be incomplete. Shortens and escapes its text. */
 export function fullStatus(given: Partial<CallStatus>): CallStatus {
-  return { code: given.code ?? status.UNKNOWN, details: given.details ?? "" };
+  return {
+    code: given.code ?? status.UNKNOWN,
+    details: excerpt(given.details ?? "", DETAILS_CHARACTERS_MAX),
+  };
 }
 
 /** The status of an unexpected error. As in other gRPC servers, clients get its message as UNKNOWN. */

@@ -1,13 +1,13 @@
-import type { StatusObject } from "@grpc/grpc-js";
+import type { Metadata, StatusObject } from "@grpc/grpc-js";
 import { type ClientStream, ForeignStream } from "./client-stream.ts";
+import { ConnectionBudget, WORK_BYTES } from "./connection-budget.ts";
 import type { ConnectionOptions, ConnectionParts } from "./connection-options.ts";
 import { CONNECTION_DEFAULTS } from "./connection-options.ts";
 import { type ClientSocket, describeConnection } from "./describe-connection.ts";
-import { checkLength, checkOnConnection, checkPriority } from "./frame-checks.ts";
+import { checkLength, checkOnConnection, checkPriority, goawayCodeOf } from "./frame-checks.ts";
 import { FrameOutput } from "./frame-output.ts";
 import {
   ACK,
-  COMPRESSION_ERROR,
   CONTINUATION,
   ConnectionError,
   DATA,
@@ -26,7 +26,6 @@ import {
   INTERNAL_ERROR,
   NO_ERROR,
   PING,
-  PREFACE,
   PRIORITY,
   PROTOCOL_ERROR,
   PUSH_PROMISE,
@@ -45,15 +44,18 @@ import {
   GrpcStream,
   type StreamConnection,
 } from "./grpc-stream.ts";
-import { HeaderBlockError } from "./header-blocks.ts";
 import { HeaderFrames, type StreamHeaders } from "./header-frames.ts";
 import { PREFIX_BYTES } from "./message-reader.ts";
+import { OpenHeaders } from "./open-headers.ts";
 import { PingAnswers } from "./ping-answers.ts";
+import { Preface } from "./preface.ts";
 import { RateCounter } from "./rate-counter.ts";
+import { ReadPause } from "./read-pause.ts";
 import { readSocket } from "./read-socket.ts";
 import { RequestReader } from "./request-reader.ts";
 import { ResponseData } from "./response-data.ts";
 import { encodeSettings, readStreamWindow, SETTINGS_ACK } from "./settings.ts";
+import { StoppedStreams } from "./stopped-streams.ts";
 import { UnservedRequests } from "./unserved-requests.ts";
 
 /** The server sends a WINDOW_UPDATE for a stream after this many bytes of its DATA. */
@@ -69,21 +71,10 @@ const INITIAL_CONNECTION_WINDOW_BYTES = 65_535;
 const CONNECTION_CREDIT_BYTES = 1024 * 1024;
 /** If responses of this size wait for the client, in bytes, the server starts no further calls of the connection. */
 const WAITING_RESPONSE_BYTES_MAX = 32 * 1024 * 1024;
-/** Maximum number of streams that the server ended early and whose further DATA it ignores. */
-const STOPPED_STREAMS_MAX = 1_024;
 /** A SETTINGS frame counts as this many control frames, because it may change the windows of all streams. */
 const SETTINGS_COST = 100;
 const GRPC_TYPE = "application/grpc";
 const NOTHING: Buffer = Buffer.alloc(0);
-
-/**
- * After the server has refused a call because of overload, it stops reading the connection for this time on average, in ms.
- * Each further pause is twice as long, up to `REFUSED_PAUSE_MS_MAX`, and shorter again when the server accepts calls. The pauses
- * stay short while the client has a stream of requests open.
- * The actual pause is random, from 0.5 to 1.5 times this value, so that clients do not all come back at once.
- */
-export const REFUSED_PAUSE_MS = 250;
-export const REFUSED_PAUSE_MS_MAX = 1_000;
 
 /**
  * The server's side of an HTTP/2 connection of a gRPC client (RFC 9113, decision 36).
@@ -91,12 +82,18 @@ export const REFUSED_PAUSE_MS_MAX = 1_000;
 export class ClientConnection implements StreamConnection {
   readonly peer: string;
   readonly certificateName: string | undefined;
+  readonly budget: ConnectionBudget;
   readonly #socket: ClientSocket;
   readonly #parts: ConnectionParts;
   readonly #options: ConnectionOptions;
-  readonly #frames = new FrameReader((frame) => this.#take(frame));
+  readonly #frames = new FrameReader((frame) => {
+    this.#take(frame);
+    this.budget.work(WORK_BYTES.frame + frame.payload.length);
+    if (this.budget.mustWait && !this.#frames.isPaused) this.budget.wait(this.#pauseFrames());
+  });
   readonly #headers = new HeaderFrames();
-  readonly #requests = new RequestReader();
+  readonly #requests: RequestReader;
+  readonly #openHeaders: OpenHeaders;
   #streams = new Map<number, ClientStream>();
   /** The streams that may open before `#streams` is copied. */
   #streamsUntilCopy = 0;
@@ -104,13 +101,11 @@ export class ClientConnection implements StreamConnection {
   readonly #responses: ResponseData;
   /** Streams with complete requests that wait until the client has read earlier responses. */
   readonly #held = new Set<ClientStream>();
-  /** Streams that the server ended before the client had sent the whole request. */
-  readonly #stopped = new Set<number>();
+  readonly #stopped: StoppedStreams;
   readonly #controlFrames = new RateCounter();
   readonly #pings: PingAnswers;
   readonly #unserved: UnservedRequests;
-  /** The number of bytes of the connection preface received so far. */
-  #prefaceBytes = 0;
+  readonly #preface = new Preface();
   #lastStreamId = 0;
   /** Whether the client has enlarged a window or reset a stream, so that waiting data or waiting calls may continue. */
   #mayContinue = false;
@@ -125,10 +120,7 @@ export class ClientConnection implements StreamConnection {
   #hasRefused = false;
   /** Whether the last chunk has opened a gRPC call. */
   #hasAccepted = false;
-  /** The average length of the next pause after a refusal, in ms. */
-  #pauseMs = REFUSED_PAUSE_MS;
-  /** Active while the server does not read the connection because it refused a call. */
-  #readPause: NodeJS.Timeout | undefined;
+  readonly #readPause: ReadPause;
   /** Closes the connection if the client does not answer a ping, or does not close its side. */
   #timeout: NodeJS.Timeout | undefined;
 
@@ -137,17 +129,22 @@ export class ClientConnection implements StreamConnection {
     parts: ConnectionParts,
     options: Partial<ConnectionOptions> = {},
   ) {
+    this.budget = ConnectionBudget.of(socket, parts.methods.logIns.isRequired, parts.shared);
+    this.#stopped = new StoppedStreams(this.budget);
+    this.#requests = new RequestReader(this.budget);
+    this.#openHeaders = new OpenHeaders(this.budget);
     const { peer, certificateName } = describeConnection(socket);
     this.peer = peer;
     this.certificateName = certificateName;
     this.#socket = socket;
     this.#output = new FrameOutput(socket, () => this.#drained());
     this.#responses = new ResponseData(this.#output, (stream, frames) => this.end(stream, frames), {
-      memory: parts.shared?.responses.open(() => socket.destroy()),
+      memory: this.budget.open(parts.shared?.responses.open(() => socket.destroy())),
       writes: parts.shared?.writes,
       resume: () => this.#sendWaiting(),
     });
-    this.#unserved = new UnservedRequests(() => this.#streams.values(), parts);
+    this.#unserved = new UnservedRequests(() => this.#streams.values(), parts, this.budget);
+    this.#readPause = new ReadPause(socket, this.#resumeReading);
     this.#pings = new PingAnswers(this.#output);
     this.#parts = parts;
     this.#options = { ...CONNECTION_DEFAULTS, ...options };
@@ -175,13 +172,13 @@ export class ClientConnection implements StreamConnection {
     this.#pingTimer.refresh();
     try {
       first?.();
-      this.#frames.push(this.#prefaceBytes < PREFACE.length ? this.#withoutPreface(chunk) : chunk);
+      this.#frames.push(this.#preface.skip(chunk));
       if (this.#mayContinue) this.#sendWaiting();
     } catch (failure) {
       this.#fail(failure);
     }
     if (this.#hasRefused) this.#pauseReading();
-    else if (this.#hasAccepted) this.#pauseMs = Math.max(this.#pauseMs / 2, REFUSED_PAUSE_MS);
+    else if (this.#hasAccepted) this.#readPause.shorten();
     this.#hasAccepted = false;
     // If the output is congested, the client sends, but does not read.
     if (this.#output.isCongested || this.#frames.isPaused) this.#socket.pause();
@@ -193,29 +190,12 @@ export class ClientConnection implements StreamConnection {
   };
 
   get #isPaused(): boolean {
-    return this.#readPause !== undefined || this.#frames.isPaused;
+    return this.#readPause.isActive || this.#frames.isPaused;
   }
 
-  /**
-   * Stops reading a client that sends more than its share. Reading the socket is most of the cost of a refusal, and after the
-   * pause a few reads return everything that the client has sent.
-   */
   #pauseReading(): void {
     this.#hasRefused = false;
-    if (this.#readPause !== undefined) return;
-    // In a longer pause, a lease could expire because its renewals wait too.
-    const hasRequestStream = [...this.#streams.values()].some((call) => !call.hasWholeRequest);
-    if (hasRequestStream) this.#pauseMs = REFUSED_PAUSE_MS;
-    const pauseMs = this.#pauseMs * (0.5 + Math.random());
-    this.#pauseMs = Math.min(2 * this.#pauseMs, REFUSED_PAUSE_MS_MAX);
-    this.#readPause = setTimeout(() => {
-      this.#readPause = undefined;
-      this.#resumeReading();
-    }, pauseMs).unref();
-    // Reads first what has already arrived: after the pause, those calls would be too old.
-    setImmediate(() => {
-      if (this.#readPause !== undefined) this.#socket.pause();
-    });
+    this.#readPause.begin(this.#streams.values());
   }
 
   #drained(): void {
@@ -232,16 +212,6 @@ export class ClientConnection implements StreamConnection {
       this.#held.delete(stream);
       this.#serve(stream);
     }
-  }
-
-  #withoutPreface(chunk: Buffer): Buffer {
-    const bytes = Math.min(PREFACE.length - this.#prefaceBytes, chunk.length);
-    const expected = PREFACE.subarray(this.#prefaceBytes, this.#prefaceBytes + bytes);
-    if (!expected.equals(chunk.subarray(0, bytes))) {
-      throw new ConnectionError(PROTOCOL_ERROR, "the connection preface is wrong");
-    }
-    this.#prefaceBytes += bytes;
-    return chunk.subarray(bytes);
   }
 
   #take(frame: Frame): void {
@@ -292,15 +262,11 @@ export class ClientConnection implements StreamConnection {
 
   /** @throws ConnectionError for a frame on a stream that was never open */
   #checkStream({ type, streamId }: Frame): void {
-    if (!this.#isIdle(streamId)) return;
+    if (streamId <= this.#lastStreamId && streamId % 2 === 1) return;
     throw new ConnectionError(
       PROTOCOL_ERROR,
       `a frame of type ${type} on the idle stream ${streamId}`,
     );
-  }
-
-  #isIdle(streamId: number): boolean {
-    return streamId === 0 || streamId > this.#lastStreamId || streamId % 2 === 0;
   }
 
   #data(frame: Frame): void {
@@ -316,7 +282,10 @@ export class ClientConnection implements StreamConnection {
     const ends = (flags & END_STREAM) !== 0;
     if (data.length === 0 && !ends) this.#countControl(1);
     const stream = this.#streams.get(streamId);
-    if (stream === undefined) return this.#lateData(streamId, ends);
+    if (stream === undefined) {
+      if (this.#stopped.ignore(streamId, payload.length, ends)) return;
+      return this.#breakStream(streamId, STREAM_CLOSED);
+    }
     stream.window -= payload.length;
     stream.missingBytes -= data.length;
     if (stream.hasWholeRequest) return this.#breakStream(streamId, STREAM_CLOSED);
@@ -333,22 +302,22 @@ export class ClientConnection implements StreamConnection {
 
   /** The server has decompressed enough in this iteration. All later frames wait too, so that they keep their order. */
   #receiveLater(stream: ClientStream, data: Buffer, ends: boolean): void {
+    const turns = this.budget.mustWait ? this.budget : this.#parts.shared?.reads;
+    turns?.wait(this.#pauseFrames(() => this.#receive(stream, data, data.length, ends)));
+  }
+
+  /** Takes no further frames. Returns the function that runs `first`, and then continues with them. */
+  #pauseFrames(first?: () => void): () => void {
     this.#frames.isPaused = true;
-    this.#parts.shared?.reads.wait(() => {
+    return () => {
       this.#frames.isPaused = false;
       this.#resumeReading();
-      this.#read(NOTHING, () => this.#receive(stream, data, data.length, ends));
-    });
+      this.#read(NOTHING, first);
+    };
   }
 
   recount(stream: ClientStream): void {
     this.#unserved.count(stream);
-  }
-
-  /** Handles DATA on a closed stream. */
-  #lateData(streamId: number, ends: boolean): void {
-    if (!this.#stopped.has(streamId)) return this.#breakStream(streamId, STREAM_CLOSED);
-    if (ends) this.#stopped.delete(streamId);
   }
 
   /**
@@ -398,6 +367,7 @@ export class ClientConnection implements StreamConnection {
   #takeHeaders(streamId: number, headers: StreamHeaders | undefined): void {
     if (headers === undefined) return;
     const { fields, ends } = headers;
+    this.#openHeaders.decoded(fields);
     if (streamId % 2 === 0)
       throw new ConnectionError(PROTOCOL_ERROR, "a client opened a stream with an even number");
     if (streamId > this.#lastStreamId) {
@@ -425,16 +395,24 @@ export class ClientConnection implements StreamConnection {
     const request = this.#requests.read(fields);
     if (request === undefined) return this.#breakStream(streamId, PROTOCOL_ERROR);
     const { path } = request;
+    const { metadata } = request.custom;
+    if (this.budget.isAnonymous) this.#recognize(metadata);
+    if (this.budget.isFull || this.#openHeaders.isFull) {
+      return this.#refuse(streamId, this.#overloaded(), ends);
+    }
     if (!request.type.startsWith(GRPC_TYPE)) {
+      this.budget.ration(WORK_BYTES.call);
       this.#add(new ForeignStream(streamId, request.contentLength, this), ends);
       return;
     }
-    if (this.#parts.overload.refuses(path, this.peer, request.metadata)) {
+    if (this.#parts.overload.refuses(path, this.peer, metadata)) {
       return this.#refuse(streamId, this.#overloaded(), ends);
     }
     const method = this.#parts.methods.get(path);
-    if (method?.handler === undefined)
+    if (method?.handler === undefined) {
+      this.budget.waste(WORK_BYTES.message + path.length);
       return this.#refuse(streamId, encodeUnimplemented(path), ends);
+    }
     this.#hasAccepted = true;
     const stream = new GrpcStream(streamId, {
       connection: this,
@@ -443,12 +421,23 @@ export class ClientConnection implements StreamConnection {
       messageBytesMax: this.#options.messageBytesMax,
       reads: this.#parts.shared?.reads,
     });
+    this.#openHeaders.add(request);
     this.#add(stream, ends);
+  }
+
+  /** Later frames wait for the check of the credentials, because a user's first calls may exceed the anonymous budget. */
+  #recognize(metadata: Metadata): void {
+    const call = { metadata, connection: this, identity: undefined };
+    const checked = this.#parts.methods.logIns.recognize(call);
+    if (checked === undefined) return;
+    const resume = this.#pauseFrames();
+    void checked.then(() => this.budget.wait(resume));
   }
 
   #add(stream: ClientStream, hasWholeRequest: boolean): void {
     stream.window = this.#options.streamWindowBytes;
     this.#streams.set(stream.id, stream);
+    this.budget.hold(stream.heldBytes);
     if (--this.#streamsUntilCopy < 0) {
       // The old tables of a long-lived Map would keep all ended streams alive until a full garbage collection (decision 44).
       this.#streams = new Map(this.#streams);
@@ -466,11 +455,7 @@ export class ClientConnection implements StreamConnection {
 
   /** Without a RST_STREAM, the client may wait for window space to send the rest of its request (section 8.1). */
   #stopRequest(streamId: number): void {
-    this.#stopped.add(streamId);
-    if (this.#stopped.size > STOPPED_STREAMS_MAX) {
-      const [oldest = 0] = this.#stopped;
-      this.#stopped.delete(oldest);
-    }
+    this.#stopped.add(streamId, this.#options.streamWindowBytes);
     this.write(encodeNumberFrame(RST_STREAM, streamId, NO_ERROR));
   }
 
@@ -485,7 +470,9 @@ export class ClientConnection implements StreamConnection {
   }
 
   #remove(stream: ClientStream): void {
-    this.#streams.delete(stream.id);
+    if (!this.#streams.delete(stream.id)) return;
+    this.budget.hold(-stream.heldBytes);
+    if (stream instanceof GrpcStream) this.#openHeaders.remove(stream.headers);
     this.#held.delete(stream);
     this.#unserved.count(stream, 0);
   }
@@ -567,12 +554,7 @@ export class ClientConnection implements StreamConnection {
   }
 
   #fail(failure: unknown): void {
-    const code =
-      failure instanceof ConnectionError
-        ? failure.code
-        : failure instanceof HeaderBlockError
-          ? COMPRESSION_ERROR
-          : INTERNAL_ERROR;
+    const code = goawayCodeOf(failure);
     this.write(encodeGoaway(this.#lastStreamId, code));
     this.#end();
     if (code === INTERNAL_ERROR) {
@@ -601,11 +583,8 @@ export class ClientConnection implements StreamConnection {
   #closed(): void {
     this.#isEnded = true;
     clearTimeout(this.#pingTimer);
-    clearTimeout(this.#readPause);
     this.#pings.stop();
     clearTimeout(this.#timeout);
-    this.#unserved.close();
-    this.#responses.close();
     this.#cancelStreams();
   }
 

@@ -8,6 +8,9 @@ import {
 } from "./frames.ts";
 import { encodeHeaders } from "./header-blocks.ts";
 
+/** What an open stream needs in memory without its headers and messages, in bytes. */
+const STREAM_OVERHEAD_BYTES = 1_024;
+
 /** One stream of a client's connection. */
 export abstract class ClientStream {
   readonly id: number;
@@ -19,6 +22,8 @@ export abstract class ClientStream {
   uncredited = 0;
   /** The value of {@link unservedBytes} in the connection's total. */
   countedBytes = 0;
+  /** What the stream counts in the budget of its connection until it ends, in bytes. */
+  heldBytes: number = STREAM_OVERHEAD_BYTES;
   /** Whether the client has closed its half of the stream. */
   hasWholeRequest = false;
   /** The request's `content-length` minus the DATA received; `NaN` if the request has no such header. */
@@ -29,7 +34,7 @@ export abstract class ClientStream {
     this.missingBytes = contentLength;
   }
 
-  /** The size of the incomplete request, and of decompressed requests that the handler has not read, in bytes. */
+  /** The size of the incomplete request, and of requests that the handler has not read, in bytes. */
   abstract get unservedBytes(): number;
   /** Runs the handler, unless it needs the request first. */
   abstract start(): void;

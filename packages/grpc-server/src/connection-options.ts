@@ -1,5 +1,6 @@
 import { type Metadata, type StatusObject, status } from "@grpc/grpc-js";
 import type { ByteTurns } from "./byte-turns.ts";
+import type { SharedBudget } from "./connection-budget.ts";
 import { INITIAL_WINDOW_BYTES } from "./frames.ts";
 import type { MemoryLimit } from "./memory-limit.ts";
 import type { ServedMethods } from "./served-methods.ts";
@@ -23,7 +24,7 @@ export interface ErrorLog {
 }
 
 /** The limits for all connections of a server together. */
-export interface SharedLimits {
+export interface SharedLimits extends SharedBudget {
   /** Requests that are incomplete, or that wait until the client has read earlier responses. */
   readonly requests: MemoryLimit;
   /** Responses that the clients have not read. */

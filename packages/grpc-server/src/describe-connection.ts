@@ -2,6 +2,7 @@ import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { TLSSocket } from "node:tls";
 import type { CallConnection } from "./calls.ts";
+import { ConnectionBudget } from "./connection-budget.ts";
 
 /** The parts of a TCP socket that a connection uses. */
 export type ClientSocket = Duplex & Pick<Socket, "remoteAddress" | "remotePort">;
@@ -11,6 +12,7 @@ export function describeConnection(socket: ClientSocket): CallConnection {
   return {
     peer: `${socket.remoteAddress}:${socket.remotePort}`,
     certificateName: certificateNameOf(socket),
+    budget: ConnectionBudget.of(socket),
   };
 }
 

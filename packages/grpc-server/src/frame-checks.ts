@@ -1,12 +1,15 @@
 import {
+  COMPRESSION_ERROR,
   ConnectionError,
   FRAME_SIZE_ERROR,
   type Frame,
   HAS_PRIORITY,
+  INTERNAL_ERROR,
   PROTOCOL_ERROR,
   WINDOW_BYTES_MAX,
   withoutPadding,
 } from "./frames.ts";
+import { HeaderBlockError } from "./header-blocks.ts";
 
 export function headerPayload(frame: Frame): Buffer {
   const payload = withoutPadding(frame);
@@ -33,4 +36,10 @@ export function checkLength({ type, payload }: Frame, bytes: number): void {
     FRAME_SIZE_ERROR,
     `a frame of type ${type} has ${payload.length} bytes`,
   );
+}
+
+/** Returns the code with which an error ends its connection. */
+export function goawayCodeOf(failure: unknown): number {
+  if (failure instanceof ConnectionError) return failure.code;
+  return failure instanceof HeaderBlockError ? COMPRESSION_ERROR : INTERNAL_ERROR;
 }

@@ -1,5 +1,7 @@
+import { ConnectionBudget } from "./connection-budget.ts";
 import type { ClientSocket } from "./describe-connection.ts";
 import { DATA, FRAME_BYTES_MAX, FRAME_HEADER_BYTES, writeFrameHeader } from "./frames.ts";
+import type { MemoryAccount } from "./memory-limit.ts";
 
 /** If the client has not read this many bytes, the server sends no further data. */
 const UNREAD_BYTES_MAX = 1024 * 1024;
@@ -10,6 +12,8 @@ const LARGE_WRITE_BYTES = 96 * 1024;
 export class FrameOutput {
   readonly #socket: ClientSocket;
   readonly #drained: () => void;
+  /** The bytes that the operating system has not taken. */
+  readonly #unsent: MemoryAccount;
   #frames: Buffer[] = [];
   #bytes = 0;
   /** The last frame, if it is a DATA frame, which can still grow. */
@@ -19,7 +23,11 @@ export class FrameOutput {
   constructor(socket: ClientSocket, drained: () => void) {
     this.#socket = socket;
     this.#drained = drained;
-    socket.on("drain", drained);
+    this.#unsent = ConnectionBudget.of(socket).open();
+    socket.on("drain", () => {
+      this.#unsent.set(0);
+      drained();
+    });
   }
 
   /** Whether the client has too many unread bytes. */
@@ -70,6 +78,7 @@ export class FrameOutput {
     const bytes = frames.length === 1 ? (frames[0] as Buffer) : Buffer.concat(frames);
     // Node.js emits no "drain" if the operating system takes all bytes at once, however many they are.
     if (this.#socket.write(bytes) && wasCongested) setImmediate(this.#drained);
+    this.#unsent.set(this.#socket.writableLength);
   }
 
   /** Returns the number of waiting buffers. */

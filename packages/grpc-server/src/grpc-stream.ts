@@ -10,6 +10,8 @@ import {
   unexpectedStatus,
 } from "./calls.ts";
 import { ClientStream, type StreamOutput } from "./client-stream.ts";
+import { excerpt } from "./client-text.ts";
+import { WORK_BYTES } from "./connection-budget.ts";
 import {
   DATA,
   END_HEADERS,
@@ -26,6 +28,11 @@ import type { ServedMethod } from "./served-methods.ts";
 
 /** The server copies messages below this size, in bytes, into one buffer with their prefix. */
 const COPIED_BYTES_MAX = 16_384;
+/** The size limit of a request that everybody may send, in bytes. */
+const PUBLIC_MESSAGE_BYTES_MAX = 16_384;
+/** What a streaming call and its handler need in memory, and what a decoded request needs besides its bytes. */
+const STREAM_CALL_BYTES = 8_192;
+const REQUEST_OVERHEAD_BYTES = 256;
 /** The status of a call whose response the connection cannot store. */
 const UNREAD: CallStatus = {
   code: status.RESOURCE_EXHAUSTED,
@@ -58,7 +65,7 @@ type Handler = (call: UnaryCall | StreamCall, callback?: sendUnaryData<object>) 
 export class GrpcStream extends ClientStream implements ResponseWriter {
   readonly #connection: StreamConnection;
   readonly #method: ServedMethod;
-  readonly #headers: RequestHeaders;
+  readonly headers: RequestHeaders;
   readonly #reader: MessageReader;
   /** The request of a method that takes only one. */
   #request: object | undefined;
@@ -80,8 +87,9 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     super(id, parts.headers.contentLength);
     this.#connection = parts.connection;
     this.#method = parts.method;
-    this.#headers = parts.headers;
-    this.#reader = new MessageReader(parts.headers.encoding, parts.messageBytesMax, parts.reads);
+    this.headers = parts.headers;
+    const bytesMax = parts.method.isPublic ? PUBLIC_MESSAGE_BYTES_MAX : parts.messageBytesMax;
+    this.#reader = new MessageReader(parts.headers.encoding, bytesMax, parts.reads);
   }
 
   get unservedBytes(): number {
@@ -104,12 +112,24 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
       });
     } catch (failure) {
       if (!(failure instanceof MessageError)) throw failure;
-      this.refuse(failure.status);
+      this.#refuseMessage(failure.status);
       return 0;
     }
     if (reading === undefined) this.#connection.consumed(this, bytes - left);
     else void reading.then(() => this.#connection.consumed(this, bytes - left));
     return left;
+  }
+
+  #refuseMessage(failure: CallStatus): void {
+    const { budget } = this.#connection;
+    // The reader may have decompressed a whole message in vain.
+    if (this.headers.encoding !== "identity") budget.work(this.#reader.bytesMax);
+    if (!this.#method.isPublic || failure.code !== status.RESOURCE_EXHAUSTED)
+      return this.refuse(failure);
+    // The client may still send the rest of its window.
+    budget.waste(this.window);
+    const details = `the request is longer than ${PUBLIC_MESSAGE_BYTES_MAX} bytes`;
+    this.refuse({ code: status.INVALID_ARGUMENT, details });
   }
 
   requestRead(): void {
@@ -159,7 +179,11 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
 
   /** If the method takes several requests, returns a promise that resolves when the next one may follow. */
   #take(message: Buffer, wasCompressed: boolean): Promise<void> | undefined {
-    const { definition } = this.#method;
+    if (this.#isOver) return undefined;
+    const { definition, isPublic } = this.#method;
+    const work = WORK_BYTES.message + (wasCompressed ? message.length : 0);
+    if (isPublic && definition.requestStream) this.#connection.budget.ration(work);
+    else this.#connection.budget.work(work);
     let request: object;
     try {
       request = definition.requestDeserialize(message);
@@ -167,8 +191,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
       throw new MessageError(status.INTERNAL, "Error deserializing request");
     }
     if (this.#call instanceof StreamCall) {
-      // The stream's window limits the other requests that wait for the handler.
-      return this.#call.pushRequest(request, wasCompressed ? message.length : 0);
+      return this.#call.pushRequest(request, message.length + REQUEST_OVERHEAD_BYTES);
     }
     if (this.#request !== undefined) {
       throw new MessageError(status.INTERNAL, "the call has more than one request");
@@ -179,14 +202,18 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
   }
 
   #run(): void {
-    this.#requestBytes = 0;
     const { definition, handler } = this.#method;
-    const { metadata, deadline } = this.#headers;
-    const parts = { metadata, deadline, connection: this.#connection };
+    const bytes = this.#requestBytes + (definition.responseStream ? STREAM_CALL_BYTES : 0);
+    this.#requestBytes = 0;
+    this.heldBytes += bytes;
+    this.#connection.budget.hold(bytes);
+    const { custom, deadline } = this.headers;
+    const parts = { metadata: custom.metadata, deadline, connection: this.#connection };
     // The handlers use only those members of grpc-js's calls that these calls have.
     const serve = handler as unknown as Handler;
     try {
       if (definition.responseStream) {
+        this.#connection.budget.work(STREAM_CALL_BYTES);
         this.#call = new StreamCall(this.#request, this, parts);
         serve(this.#call);
         return;
@@ -214,7 +241,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
       this.#open();
       const ended = this.#send(message);
       if (ended !== undefined) call.delivery = { ended, abort: this.abort.bind(this) };
-      // No limit counts the request any longer, and the response may wait for a long time.
+      // The response may wait for a long time.
       this.#request = undefined;
       this.#call = undefined;
       this.#connection.end(this, encodeTrailers(this.id));
@@ -246,6 +273,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     this.#isOver = true;
     // The status may have to wait behind responses that the client does not read.
     this.#reader.clear();
+    if (this.#call instanceof StreamCall) this.#call.discardRequests();
     const refusal = this.#hasOpened ? undefined : this.#connection.refusal(failure);
     const block = refusal ?? encodeStatus(failure, this.#hasOpened);
     const frame = { streamId: this.id, flags: END_STREAM };
@@ -279,7 +307,7 @@ export function encodeStatus(failure: Partial<StatusObject>, hasOpened = false):
 /** Encodes the headers that refuse a call of an unknown method. */
 export function encodeUnimplemented(path: string): Buffer {
   const name = Buffer.from(path, "latin1").toString();
-  const details = `The server does not implement the method ${name}`;
+  const details = `The server does not implement the method ${excerpt(name)}`;
   return encodeStatus({ code: status.UNIMPLEMENTED, details });
 }
 

@@ -260,10 +260,16 @@ function huffmanTables(): Int32Array[] {
   return tables;
 }
 
+/**
+ * Space for the longest string of a block; the shortest code has 5 bits. A string that grew character by character would take 32
+ * bytes for each.
+ */
+const DECODED: Buffer = Buffer.allocUnsafeSlow(Math.ceil((HEADER_LIST_BYTES_MAX * 8) / 5));
+
 function decodeHuffman(block: Buffer, from: number, to: number): string {
   const bytes = block.subarray(from, to);
   const end = 8 * bytes.length;
-  let text = "";
+  let length = 0;
   /** The offset of the current code, in bits. */
   let codeAt = 0;
   /** The offset of the next bits to read. */
@@ -280,7 +286,7 @@ function decodeHuffman(block: Buffer, from: number, to: number): string {
     const symbol = entry & 0x1ff;
     if (symbol === END_OF_STRING)
       throw new HeaderBlockError("a string contains the end-of-string symbol");
-    text += String.fromCharCode(symbol);
+    DECODED[length++] = symbol;
     codeAt = at;
     table = HUFFMAN_TABLES[0] as Int32Array;
   }
@@ -288,7 +294,7 @@ function decodeHuffman(block: Buffer, from: number, to: number): string {
   if (end - codeAt >= 8 || (codeAt < end && eightBits(bytes, codeAt) !== 0xff)) {
     throw new HeaderBlockError("a string's last code is not complete");
   }
-  return text;
+  return DECODED.toString("latin1", 0, length);
 }
 
 /** Returns the 8 bits at an offset. All bits after the last byte are 1. */

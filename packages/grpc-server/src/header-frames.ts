@@ -17,8 +17,8 @@ const HEADER_FRAMES_MAX = 16;
 interface HeaderBlock {
   readonly streamId: number;
   readonly ends: boolean;
-  bytes: Buffer;
-  frames: number;
+  readonly parts: Buffer[];
+  bytes: number;
 }
 
 export interface StreamHeaders {
@@ -49,16 +49,16 @@ export class HeaderFrames {
     const { type, flags, streamId } = frame;
     const payload = type === CONTINUATION ? frame.payload : headerPayload(frame);
     const ends = (flags & END_STREAM) !== 0;
-    const block = this.#block ?? { streamId, ends, bytes: payload, frames: 0 };
-    if (++block.frames > 1) {
-      const bytes = block.bytes.length + payload.length;
-      if (bytes > HEADER_LIST_BYTES_MAX || block.frames > HEADER_FRAMES_MAX) {
-        throw new ConnectionError(ENHANCE_YOUR_CALM, "a header block is too large");
-      }
-      block.bytes = Buffer.concat([block.bytes, payload]);
+    if (this.#block === undefined && (flags & END_HEADERS) !== 0) {
+      return { fields: this.#decoder.decode(payload), ends };
+    }
+    const block: HeaderBlock = this.#block ?? { streamId, ends, parts: [], bytes: 0 };
+    block.bytes += payload.length;
+    if (block.parts.push(payload) > HEADER_FRAMES_MAX || block.bytes > HEADER_LIST_BYTES_MAX) {
+      throw new ConnectionError(ENHANCE_YOUR_CALM, "a header block is too large");
     }
     this.#block = (flags & END_HEADERS) === 0 ? block : undefined;
     if (this.#block !== undefined) return undefined;
-    return { fields: this.#decoder.decode(block.bytes), ends: block.ends };
+    return { fields: this.#decoder.decode(Buffer.concat(block.parts)), ends: block.ends };
   }
 }

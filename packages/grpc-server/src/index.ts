@@ -9,6 +9,8 @@ export {
   UnaryCall,
 } from "./calls.ts";
 export { ClientConnection } from "./client-connection.ts";
+export { excerpt, isMetadata } from "./client-text.ts";
+export { ConnectionBudget, WORK_BYTES } from "./connection-budget.ts";
 export {
   CONNECTION_DEFAULTS,
   type ConnectionOptions,
@@ -30,6 +32,7 @@ export {
   type Authorization,
   type AuthorizedCall,
   type HandlerWrapper,
+  type LogIns,
   type ServedMethod,
   ServedMethods,
 } from "./served-methods.ts";

@@ -2,6 +2,7 @@ import { gunzipSync, inflateSync } from "node:zlib";
 import { status } from "@grpc/grpc-js";
 import type { ByteTurns } from "./byte-turns.ts";
 import type { CallStatus } from "./calls.ts";
+import { excerpt } from "./client-text.ts";
 
 /** Before each message, gRPC sends a compression flag (1 byte) and the length (4 bytes). */
 export const PREFIX_BYTES = 5;
@@ -29,7 +30,7 @@ type Take = (message: Buffer, wasCompressed: boolean) => void;
 /** Reads the messages in the DATA frames of one stream. */
 export class MessageReader {
   readonly #encoding: string;
-  readonly #bytesMax: number;
+  readonly bytesMax: number;
   readonly #turns: ByteTurns | undefined;
   /** The first part of an incomplete message, with its prefix. A copy, so that the received chunk can be freed. */
   #part: Buffer = NOTHING;
@@ -46,7 +47,7 @@ export class MessageReader {
   constructor(encoding: string, bytesMax: number, turns?: ByteTurns) {
     this.#turns = turns;
     this.#encoding = encoding;
-    this.#bytesMax = bytesMax;
+    this.bytesMax = bytesMax;
   }
 
   /** The size of the received part of an incomplete message, or half of its buffer if that is more, in bytes. */
@@ -124,10 +125,10 @@ export class MessageReader {
   /** Reads the size of a message, with its prefix, from the prefix. */
   #sizeOf(data: Buffer, at = 0): number {
     const length = data.readUInt32BE(at + 1);
-    if (length > this.#bytesMax) {
+    if (length > this.bytesMax) {
       throw new MessageError(
         status.RESOURCE_EXHAUSTED,
-        `Received message larger than max (${length} vs ${this.#bytesMax})`,
+        `Received message larger than max (${length} vs ${this.bytesMax})`,
       );
     }
     return PREFIX_BYTES + length;
@@ -141,13 +142,13 @@ export class MessageReader {
     if (decompress === undefined) {
       throw new MessageError(
         status.UNIMPLEMENTED,
-        `Received message compressed with unsupported encoding "${this.#encoding}"`,
+        `Received message compressed with unsupported encoding "${excerpt(this.#encoding)}"`,
       );
     }
     // An attempt that fails may have produced this much.
-    let bytes = this.#bytesMax;
+    let bytes = this.bytesMax;
     try {
-      const decompressed = decompress(message, { maxOutputLength: this.#bytesMax });
+      const decompressed = decompress(message, { maxOutputLength: this.bytesMax });
       bytes = decompressed.length;
       return decompressed;
     } catch (failure) {
@@ -156,7 +157,7 @@ export class MessageReader {
       }
       throw new MessageError(
         status.RESOURCE_EXHAUSTED,
-        `Received message that decompresses to a size larger than ${this.#bytesMax}`,
+        `Received message that decompresses to a size larger than ${this.bytesMax}`,
       );
     } finally {
       this.#turns?.add(bytes + DECOMPRESSION_OVERHEAD_BYTES);

@@ -1,4 +1,6 @@
 import { Metadata } from "@grpc/grpc-js";
+import { isMetadata } from "./client-text.ts";
+import type { ConnectionBudget } from "./connection-budget.ts";
 import type { HeaderField } from "./header-blocks.ts";
 
 /** The headers of a request that the server uses. */
@@ -12,9 +14,21 @@ export interface RequestHeaders {
   readonly contentLength: number;
   /** In ms since the epoch; infinite without a deadline. */
   readonly deadline: number;
-  /** The headers for the method's handler. */
-  readonly metadata: Metadata;
+  readonly custom: CustomHeaders;
 }
+
+/** The headers for the method's handler. Calls that follow each other share this object if they have the same. */
+interface CustomHeaders {
+  readonly fields: readonly HeaderField[];
+  readonly metadata: Metadata;
+  /** The approximate size in memory. */
+  readonly bytes: number;
+  /** The number of open calls that use them. */
+  calls: number;
+}
+
+/** What a header needs in memory in addition to its size in HTTP/2, in bytes. */
+const FIELD_OVERHEAD_BYTES = 128;
 
 const TIMEOUT_FORM = /^\d{1,8}[HMSmun]$/;
 const UNIT_MS: Readonly<Record<string, number>> = {
@@ -40,6 +54,8 @@ const IGNORED = 19;
 const CUSTOM = 20;
 const LENGTH = 21;
 const INVALID = 22;
+/** HTTP/2 allows the header, but gRPC does not. */
+const DROPPED = 23;
 
 /** Only `:authority` is optional. */
 const REQUIRED: number = METHOD | SCHEME | PATH;
@@ -62,9 +78,13 @@ const FORBIDDEN_NAME =
 
 /** Reads the headers of the requests of one connection. */
 export class RequestReader {
-  /** The custom headers and the metadata of the last call, because most calls of a connection have the same. */
-  #custom: readonly HeaderField[] = [];
-  #metadata = new Metadata();
+  readonly #budget: ConnectionBudget;
+  /** The custom headers of the last call, because most calls of a connection have the same. */
+  #custom = customHeadersOf([]);
+
+  constructor(budget: ConnectionBudget) {
+    this.#budget = budget;
+  }
 
   /** Returns `undefined` if the headers break the rules of HTTP/2 (section 8.3). */
   read(headers: readonly HeaderField[]): RequestHeaders | undefined {
@@ -78,22 +98,23 @@ export class RequestReader {
       if (role === INVALID || (role < OTHERS && (found & (role | OTHERS)) !== 0)) return undefined;
       found |= Math.min(role, OTHERS);
       if (role === CUSTOM) custom.push(field);
+      else if (role === DROPPED) this.#budget.waste(field.bytes);
       else take(field, request);
     }
     if ((found & REQUIRED) !== REQUIRED) return undefined;
     const { path, type, encoding, timeout, length } = request;
     const contentLength = length === "" ? Number.NaN : Number(length);
     const deadline = timeout === "" ? Number.POSITIVE_INFINITY : deadlineOf(timeout);
-    return { path, type, encoding, contentLength, deadline, metadata: this.#metadataOf(custom) };
+    return { path, type, encoding, contentLength, deadline, custom: this.#shared(custom) };
   }
 
-  #metadataOf(custom: readonly HeaderField[]): Metadata {
-    const isSame = (field: HeaderField, at: number): boolean => isEqual(field, this.#custom[at]);
-    if (custom.length !== this.#custom.length || !custom.every(isSame)) {
-      this.#custom = custom;
-      this.#metadata = metadataOf(custom);
+  #shared(custom: readonly HeaderField[]): CustomHeaders {
+    const { fields } = this.#custom;
+    const isSame = (field: HeaderField, at: number): boolean => isEqual(field, fields[at]);
+    if (custom.length !== fields.length || !custom.every(isSame)) {
+      this.#custom = customHeadersOf(custom);
     }
-    return this.#metadata;
+    return this.#custom;
   }
 }
 
@@ -113,20 +134,22 @@ function roleOf({ name, value }: HeaderField): number {
   if (role === LENGTH) return /^\d{1,15}$/.test(value) ? LENGTH : INVALID;
   if (role !== undefined) return value === "" && role < AUTHORITY ? INVALID : role;
   if (name === "te") return value === "trailers" ? IGNORED : INVALID;
-  return FORBIDDEN_NAME.test(name) || /[\0\r\n]/.test(name + value) ? INVALID : CUSTOM;
+  if (FORBIDDEN_NAME.test(name) || /[\0\r\n]/.test(name + value)) return INVALID;
+  return isMetadata(name, value) ? CUSTOM : DROPPED;
 }
 
 function isEqual(one: HeaderField, other: HeaderField | undefined): boolean {
   return one === other || (one.name === other?.name && one.value === other.value);
 }
 
-function metadataOf(custom: readonly HeaderField[]): Metadata {
+function customHeadersOf(fields: readonly HeaderField[]): CustomHeaders {
   const headers: Record<string, string[]> = Object.create(null);
-  for (const { name, value } of custom) {
+  for (const { name, value } of fields) {
     headers[name] ??= [];
     headers[name].push(value);
   }
-  return Metadata.fromHttp2Headers(headers);
+  const bytes = fields.reduce((sum, field) => sum + field.bytes + FIELD_OVERHEAD_BYTES, 0);
+  return { fields, metadata: Metadata.fromHttp2Headers(headers), bytes, calls: 0 };
 }
 
 /** Returns the deadline for a `grpc-timeout`, in ms since the epoch. */

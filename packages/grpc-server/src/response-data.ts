@@ -127,11 +127,6 @@ export class ResponseData {
     }
   }
 
-  /** Call this when the connection is closed. */
-  close(): void {
-    this.#shares.memory?.close();
-  }
-
   #count(bytes: number): void {
     this.#waitingBytes += bytes;
     this.#shares.memory?.set(this.#waitingBytes);

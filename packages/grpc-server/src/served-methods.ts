@@ -27,10 +27,30 @@ export type Authorization = (
 /** Permits all calls. */
 export const ALLOW_ALL: Authorization = () => undefined;
 
+/** Tells the server which connections are anonymous, and so have a small budget. */
+export interface LogIns {
+  readonly isRequired: () => boolean;
+  /** Whether everybody may call a method. The server accepts only small requests for it. */
+  isPublic(path: string): boolean;
+  /**
+   * Logs the call's connection in if the call has valid credentials. The server calls this before it reads the request. Returns a
+   * promise, which never rejects, if the check takes time.
+   */
+  recognize(call: AuthorizedCall): Promise<void> | undefined;
+}
+
+const NO_LOG_INS: LogIns = {
+  isRequired: () => false,
+  isPublic: () => false,
+  recognize: () => undefined,
+};
+
 /** A method and its handler; `undefined` for a method that is not implemented. */
 export interface ServedMethod {
   readonly definition: MethodDefinition<object, object>;
   readonly handler: UntypedHandleCall | undefined;
+  /** See {@link LogIns.isPublic}. */
+  readonly isPublic: boolean;
 }
 
 /** Returns the handler that serves a method instead of the given one, which also checks the authorization. */
@@ -42,13 +62,16 @@ export type HandlerWrapper = (
 /** The methods that clients may call. All calls are authorized here. */
 export class ServedMethods {
   readonly authorize: Authorization;
+  readonly logIns: LogIns;
   readonly #wrap: HandlerWrapper;
   readonly #methods = new Map<string, ServedMethod>();
 
   constructor(
     authorize: Authorization = ALLOW_ALL,
     wrap: HandlerWrapper = (_definition, handler) => handler,
+    logIns: LogIns = NO_LOG_INS,
   ) {
+    this.logIns = logIns;
     this.authorize = authorize;
     this.#wrap = wrap;
   }
@@ -59,6 +82,7 @@ export class ServedMethods {
       const handler = handlers[name] ?? handlers[definition.originalName ?? name];
       this.#methods.set(definition.path, {
         definition,
+        isPublic: this.logIns.isPublic(definition.path),
         handler:
           handler === undefined
             ? undefined

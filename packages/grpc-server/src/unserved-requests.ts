@@ -1,4 +1,5 @@
 import type { ClientStream } from "./client-stream.ts";
+import type { ConnectionBudget } from "./connection-budget.ts";
 import type { ConnectionParts } from "./connection-options.ts";
 import type { MemoryAccount } from "./memory-limit.ts";
 
@@ -11,22 +12,29 @@ const SMALL_BYTES = 32 * 1024;
 export class UnservedRequests {
   readonly #streams: () => Iterable<ClientStream>;
   readonly #parts: ConnectionParts;
-  readonly #memory: MemoryAccount | undefined;
+  readonly #memory: MemoryAccount;
+  readonly #budget: ConnectionBudget;
   #bytes = 0;
 
-  constructor(streams: () => Iterable<ClientStream>, parts: ConnectionParts) {
+  constructor(
+    streams: () => Iterable<ClientStream>,
+    parts: ConnectionParts,
+    budget: ConnectionBudget,
+  ) {
+    this.#budget = budget;
     this.#streams = streams;
     this.#parts = parts;
-    this.#memory = parts.shared?.requests.open(() => this.#refuseAll());
+    this.#memory = budget.open(parts.shared?.requests.open(() => this.#refuseAll()));
   }
 
   /** Call this when a stream has received data, or its handler has run. */
   count(stream: ClientStream, bytes: number = stream.unservedBytes): void {
     if (bytes === stream.countedBytes) return;
+    const exceedsBudget = bytes > stream.countedBytes && this.#budget.isFull;
     this.#bytes += bytes - stream.countedBytes;
     stream.countedBytes = bytes;
-    if (this.#bytes > UNSERVED_BYTES_MAX && bytes > 0) this.#refuse(stream);
-    else this.#memory?.set(this.#bytes);
+    if (exceedsBudget || (this.#bytes > UNSERVED_BYTES_MAX && bytes > 0)) this.#refuse(stream);
+    else this.#memory.set(this.#bytes);
   }
 
   /** Counts a chunk. Returns whether the server must stop reading the connection until it calls `resume`. */
@@ -36,11 +44,6 @@ export class UnservedRequests {
     reads.add(chunk.length);
     if (reads.isUsedUp) reads.wait(resume);
     return reads.isUsedUp;
-  }
-
-  /** Call this when the connection is closed. */
-  close(): void {
-    this.#memory?.close();
   }
 
   #refuse(stream: ClientStream): void {
@@ -53,6 +56,7 @@ export class UnservedRequests {
     // All at once, because a part of them may still exceed the shared limit.
     for (const stream of unserved) stream.countedBytes = 0;
     this.#bytes = 0;
+    this.#memory.set(0);
     for (const stream of unserved) this.#refuse(stream);
   }
 }

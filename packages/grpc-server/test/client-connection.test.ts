@@ -5,7 +5,6 @@ import { setImmediate } from "node:timers/promises";
 import { gzipSync } from "node:zlib";
 import { status } from "@grpc/grpc-js";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { REFUSED_PAUSE_MS } from "../src/client-connection.ts";
 import {
   ACK,
   DATA,
@@ -17,6 +16,7 @@ import {
   SETTINGS,
 } from "../src/frames.ts";
 import { PING_ANSWER_MS } from "../src/ping-answers.ts";
+import { REFUSED_PAUSE_MS } from "../src/read-pause.ts";
 import { HOST, KV, MESSAGE_BYTES_MAX, openServer, request, withPrefix } from "./http2-server.ts";
 import { data, headers, RawClient } from "./raw-client.ts";
 

@@ -18,6 +18,9 @@ const NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7];
 async function openRecorder({ memoryBytes = 1e9, isPaused = false } = {}) {
   const shared = {
     requests: new MemoryLimit(memoryBytes),
+    anonymous: new MemoryLimit(Number.POSITIVE_INFINITY),
+    users: new MemoryLimit(Number.POSITIVE_INFINITY),
+    turns: new ByteTurns(1),
     responses: new MemoryLimit(1e9),
     reads: new ByteTurns(TURN_BYTES),
     writes: new ByteTurns(TURN_BYTES),

@@ -245,7 +245,7 @@ export class ClientEdge {
     );
     await this.#port.start();
     if (this.#options.metrics !== undefined) {
-      this.#metricsPort = new MetricsPort(http);
+      this.#metricsPort = new MetricsPort(http, methods.logIns, shared);
       await this.#metricsPort.start(this.#options.metrics);
     }
     this.#startReports();

@@ -1,5 +1,7 @@
+import { Socket } from "node:net";
 import { type ClientDuplexStream, Metadata, type ServiceError, status } from "@grpc/grpc-js";
 import { SystemClock } from "@holdfast/base/node";
+import { describeConnection } from "@holdfast/grpc-server";
 import { ReplicaCalls } from "@holdfast/service";
 import {
   decodeResults,
@@ -137,7 +139,7 @@ test("a client certificate whose name belongs to no user permits nothing", async
   const listMembers = (certificateName: string) =>
     authorize("/etcdserverpb.Cluster/MemberList", {
       metadata: new Metadata(),
-      connection: { peer: "127.0.0.1:1", certificateName },
+      connection: { ...describeConnection(new Socket()), certificateName },
       identity: undefined,
     });
 

@@ -310,7 +310,7 @@ test("a client that leaves gives up its place in a lock queue", async () => {
   expect(await post("/v3/lock/unlock", { key: held.json.key })).toMatchObject({ status: 200 });
 });
 
-test("all pipelined calls are cancelled when their client leaves", async () => {
+test("a pipelined call waits for the one before it, and never starts if its client leaves", async () => {
   const { target, post, edge } = await opened();
   const name = Buffer.from("lock").toString("base64");
   const held = await post("/v3/lock/lock", { name });
@@ -332,14 +332,13 @@ test("all pipelined calls are cancelled when their client leaves", async () => {
     Number((await post("/v3/kv/range", { key: "AA==", range_end: "AA==" })).json.count);
   const watches = async (): Promise<string | undefined> =>
     /^etcd_debugging_mvcc_watcher_total (\d+)$/m.exec(await edge.metrics.text())?.[1];
-  await expect.poll(waiters).toBe(3);
-  const before = await watches();
+  await expect.poll(watches).toBe("1");
+  expect(await waiters()).toBe(1);
 
   client.destroy();
 
   await expect.poll(waiters).toBe(1);
   await expect.poll(watches).toBe("0");
-  expect(Number(before)).toBeGreaterThan(0);
   expect(await post("/v3/lock/unlock", { key: held.json.key })).toMatchObject({ status: 200 });
 });
 

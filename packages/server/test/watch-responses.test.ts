@@ -1,6 +1,8 @@
+import { Socket } from "node:net";
 import { PassThrough } from "node:stream";
 import type { MethodDefinition, ServerDuplexStream, ServiceDefinition } from "@grpc/grpc-js";
 import { SystemEventLoop } from "@holdfast/base/node";
+import { describeConnection } from "@holdfast/grpc-server";
 import {
   CLIENT_DEFINITION,
   encodeEvent,
@@ -56,7 +58,9 @@ function opened() {
       return bytes;
     }
   })();
-  const call = new PassThrough({ objectMode: true });
+  const call = Object.assign(new PassThrough({ objectMode: true }), {
+    connection: describeConnection(new Socket()),
+  });
   const outboxAfterRead: number[] = [];
   const outbox = new CallOutbox(
     call as unknown as ServerDuplexStream<WireWatchRequest, WatchResponse>,

@@ -24,13 +24,23 @@ export interface JsonMessage {
   piecesOf(bytes: Uint8Array): Generator<string, void>;
 }
 
-/** The types in a definition. */
+const REGISTRIES = new WeakMap<PackageDefinition, FileRegistry>();
+
+/** The encoded descriptors of a definition's files. */
+export function descriptorsOf(definition: PackageDefinition): readonly Uint8Array[] {
+  return Object.values(definition).find(isMessage)?.fileDescriptorProtos ?? [];
+}
+
+/** The types in a definition. Only the first call decodes them. */
 export function registryOf(definition: PackageDefinition): FileRegistry {
-  const descriptors = Object.values(definition).find(isMessage)?.fileDescriptorProtos ?? [];
-  const files = descriptors.map((bytes: Uint8Array) =>
+  const known = REGISTRIES.get(definition);
+  if (known !== undefined) return known;
+  const files = descriptorsOf(definition).map((bytes) =>
     fromBinary(FileDescriptorProtoSchema, bytes),
   );
-  return createFileRegistry(create(FileDescriptorSetSchema, { file: files }));
+  const registry = createFileRegistry(create(FileDescriptorSetSchema, { file: files }));
+  REGISTRIES.set(definition, registry);
+  return registry;
 }
 
 export function jsonMessage(message: DescMessage): JsonMessage {

@@ -4,6 +4,7 @@ import type { AuditConfig } from "@holdfast/config";
 import {
   type AuthorizedCall,
   type CallStatus,
+  excerpt,
   fullStatus,
   type HandlerWrapper,
 } from "@holdfast/grpc-server";
@@ -182,7 +183,7 @@ export class AuditLog {
     const isLogIn = `/${method}` === LOG_IN;
     const line = this.#line({
       user: isLogIn
-        ? (request as { readonly name: string }).name
+        ? excerpt((request as { readonly name: string }).name)
         : identity && (textOf(identity.name) || undefined),
       authenticated: isLogIn ? "password" : identity && authenticationOf(metadata),
       certificate: connection.certificateName,

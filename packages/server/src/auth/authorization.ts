@@ -1,5 +1,5 @@
 import type { HoldfastError } from "@holdfast/base";
-import type { Authorization } from "@holdfast/grpc-server";
+import type { Authorization, AuthorizedCall, LogIns } from "@holdfast/grpc-server";
 import { statusOfError, statusOfFailure, unexpectedStatus } from "@holdfast/protocol";
 import type { ReplicaApi } from "@holdfast/replica";
 import { type Identity, identityProblem, type ReplicaCalls, rootProblem } from "@holdfast/service";
@@ -94,6 +94,7 @@ export function authorization({
     const decide = (): HoldfastError | undefined => {
       const identity = authenticator.identify(call);
       call.identity = identity;
+      if (call.connection.budget.isAnonymous) logInIfValid(call, identity, replica);
       return refusalOf(rule, identity, replica);
     };
     if (!mustCatchUp && decide() === undefined) return undefined;
@@ -127,6 +128,29 @@ export function authorization({
       ? authorize(path, call)
       : verified.then(() => authorize(path, call));
   };
+}
+
+/** Tells the client port which connections have logged in, with a token or with a certificate. */
+export function logIns(replica: ReplicaApi, authenticator: Authenticator): LogIns {
+  return {
+    isRequired: () => replica.auth?.isEnabled === true,
+    isPublic: (path) => RULES[path] === "anyone",
+    recognize: (call) => {
+      const check = (): void => logInIfValid(call, authenticator.identify(call), replica);
+      const verified = authenticator.verifyJwt(call);
+      if (verified === undefined) check();
+      return verified?.then(check, check);
+    },
+  };
+}
+
+function logInIfValid(
+  { connection }: AuthorizedCall,
+  identity: Identity | undefined,
+  { auth }: ReplicaApi,
+): void {
+  if (identity !== undefined && identityProblem(auth, identity) === undefined)
+    connection.budget.logIn();
 }
 
 function refusalOf(

@@ -1,6 +1,7 @@
-import { randomBytes, type ScryptOptions, scrypt, timingSafeEqual } from "node:crypto";
+import { randomBytes, type ScryptOptions, timingSafeEqual } from "node:crypto";
 import { type AbortSignalLike, Semaphore } from "@holdfast/base";
 import { CallAbortedError, OverloadedError } from "@holdfast/replica";
+import { scryptInThread } from "./scrypt-thread.ts";
 
 /** The cost of a hash: about 50 ms and 16 MiB. Each hash contains its cost, so that later builds can change it. */
 const COST = { log2N: 14, r: 8, p: 1 };
@@ -9,7 +10,7 @@ const HEAD_BYTES = 4;
 const SALT_BYTES = 16;
 const KEY_BYTES = 32;
 
-/** Hashes that may wait in a queue. Each queue computes one at a time, because the write-ahead log needs the same threads. */
+/** Hashes that may wait in a queue. The queues take turns. */
 const WAITING_MAX = 64;
 const newPasswords = new Semaphore(1);
 const logIns = new Semaphore(1);
@@ -23,7 +24,7 @@ export interface LogInCaller {
   readonly signal: AbortSignalLike | undefined;
 }
 
-/** Hashes a password, in a thread of Node.js. */
+/** Hashes a password, in another thread. */
 export async function hashPassword(password: string): Promise<Uint8Array> {
   const head = Uint8Array.of(VERSION, COST.log2N, COST.r, COST.p);
   const salt = randomBytes(SALT_BYTES);
@@ -75,9 +76,6 @@ async function enqueue(queue: Semaphore, job: () => Promise<Buffer>): Promise<Bu
 
 function derive(password: string, salt: Uint8Array, { log2N, r, p }: typeof COST): Promise<Buffer> {
   const options: ScryptOptions = { N: 2 ** log2N, r, p, maxmem: 256 * 2 ** log2N * r };
-  return new Promise((resolve, reject) => {
-    scrypt(password, salt, KEY_BYTES, options, (failure, key) =>
-      failure === null ? resolve(key) : reject(failure),
-    );
-  });
+  // A copy, because the thread would get the whole buffer of which the salt is a part.
+  return scryptInThread(password, Uint8Array.from(salt), KEY_BYTES, options);
 }

@@ -29,7 +29,7 @@ export class Tokens {
   sign({ name, since }: Required<Identity>, secret: Uint8Array): string {
     const claims: Claims = { name, since, expires: this.#seconds() + TOKEN_SECONDS };
     const text = Buffer.from(JSON.stringify(claims)).toString("base64url");
-    return `${text}.${macOf(text, secret).toString("base64url")}`;
+    return signed(text, secret);
   }
 
   /** Returns the user of a token; `undefined` if the token is malformed, has expired, or has another signature. */
@@ -43,9 +43,10 @@ export class Tokens {
   }
 
   #check(token: string, secret: Uint8Array): Claims | undefined {
-    const [text = "", mac = ""] = token.split(".");
-    const given = Buffer.from(mac, "base64url");
-    const expected = macOf(text, secret);
+    const [text = ""] = token.split(".", 1);
+    // Compares the whole token. Otherwise a user could add text to it, and the node would remember each variant.
+    const given = Buffer.from(token);
+    const expected = Buffer.from(signed(text, secret));
     if (given.length !== expected.length || !timingSafeEqual(given, expected)) return undefined;
     const claims = JSON.parse(Buffer.from(text, "base64url").toString()) as Claims;
     const [oldest] = this.#verified.keys();
@@ -60,6 +61,6 @@ export class Tokens {
   }
 }
 
-function macOf(text: string, secret: Uint8Array): Buffer {
-  return createHmac("sha256", secret).update(text).digest();
+function signed(text: string, secret: Uint8Array): string {
+  return `${text}.${createHmac("sha256", secret).update(text).digest("base64url")}`;
 }

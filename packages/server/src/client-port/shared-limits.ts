@@ -6,10 +6,16 @@ const INCOMPLETE_BYTES_MAX = 256 * 1024 * 1024;
 const UNREAD_BYTES_MAX = 1024 * 1024 * 1024;
 /** The bytes of large requests that the node reads or decompresses in one event-loop iteration, and likewise of large gRPC responses that it writes. */
 const TRANSFERRED_BYTES_MAX = 512 * 1024;
+/** Maximum size of everything that the node holds for connections without a log-in, and for all others, in bytes. */
+const ANONYMOUS_BYTES_MAX = 32 * 1024 * 1024;
+const USERS_BYTES_MAX = 2048 * 1024 * 1024;
 
 /** Creates the limits that the gRPC connections and the JSON gateway of a node share. */
 export function createSharedLimits(): SharedLimits {
   return {
+    anonymous: new MemoryLimit(ANONYMOUS_BYTES_MAX),
+    users: new MemoryLimit(USERS_BYTES_MAX),
+    turns: new ByteTurns(TRANSFERRED_BYTES_MAX),
     requests: new MemoryLimit(INCOMPLETE_BYTES_MAX),
     responses: new MemoryLimit(UNREAD_BYTES_MAX),
     reads: new ByteTurns(TRANSFERRED_BYTES_MAX),

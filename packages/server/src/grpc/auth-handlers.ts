@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { status, type UntypedServiceImplementation } from "@grpc/grpc-js";
 import type { Logger } from "@holdfast/base";
+import type { AuthorizedCall } from "@holdfast/grpc-server";
 import {
   type AuthHandlers,
   encodeHeader,
@@ -50,11 +51,21 @@ type Answer<Response> = Response | WireStatus | OperationResult;
 export function authHandlers(parts: AuthParts): AuthHandlers & UntypedServiceImplementation {
   const { authenticator } = parts;
   const methods = new AuthMethods(parts);
-  return {
-    Authenticate: methods.handler("Authenticate", async (request, context) => {
+  const logIn: AuthHandlers["Authenticate"] = methods.handler(
+    "Authenticate",
+    async (request, context) => {
+      const refusal = tooLong("password", request.password, PASSWORD_BYTES_MAX);
+      if (refusal !== undefined) return refusal;
       const token = await authenticator.logIn(request, context);
       return typeof token === "string" ? { token } : token;
-    }),
+    },
+  );
+  return {
+    Authenticate: (call, respond) =>
+      logIn(call, (failure, response) => {
+        if (failure === null) (call as unknown as AuthorizedCall).connection.budget.logIn();
+        respond(failure, response);
+      }),
     AuthEnable: methods.change("AuthEnable", () => ({
       action: "enable",
       secret: randomBytes(SECRET_BYTES),

@@ -4,7 +4,7 @@ import type { AnswerReservation } from "@holdfast/service";
 import type { MethodCalls } from "../requests/call-ledger.ts";
 
 /** Memory that a response needs in addition to its bytes, until it is sent. */
-const RESPONSE_OVERHEAD_BYTES = 1024;
+export const RESPONSE_OVERHEAD_BYTES = 1024;
 
 /**
  * Writes the responses of one stream and ends the call once. It counts the bytes that wait because the client reads too slowly. Above
@@ -59,7 +59,14 @@ export class CallOutbox<Request, Response> {
     reservation?.sending(() => (this.#call as unknown as StreamCall).abort());
     const weight = bytes + RESPONSE_OVERHEAD_BYTES;
     this.#bytes += weight;
+    // The connection itself counts the response that it is sending.
+    const budget =
+      this.#call.writableLength > 0
+        ? (this.#call as unknown as StreamCall).connection.budget
+        : undefined;
+    budget?.hold(weight);
     this.#call.write(response, () => {
+      budget?.hold(-weight);
       reservation?.release();
       this.#bytes -= weight;
       this.#updateFlow();

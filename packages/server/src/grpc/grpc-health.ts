@@ -3,6 +3,7 @@ import {
   status,
   type UntypedServiceImplementation,
 } from "@grpc/grpc-js";
+import { excerpt } from "@holdfast/grpc-server";
 import type { HealthHandlers, WireHealth, WireHealthRequest } from "@holdfast/protocol";
 
 type Watcher = ServerWritableStream<WireHealthRequest, WireHealth>;
@@ -15,7 +16,7 @@ export class GrpcHealth {
   readonly handlers: HealthHandlers & UntypedServiceImplementation = {
     Check: ({ request: { service } }, answer) => {
       if (service === "") return answer(null, this.#answer());
-      const details = `Health status unknown for service ${service}`;
+      const details = `Health status unknown for service ${excerpt(service)}`;
       return answer({ code: status.NOT_FOUND, details });
     },
     Watch: (call) => {

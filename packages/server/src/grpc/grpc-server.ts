@@ -3,7 +3,7 @@ import type { Clock } from "@holdfast/base";
 import { ServedMethods } from "@holdfast/grpc-server";
 import { CLIENT_DEFINITION, withCommonKvMessages } from "@holdfast/protocol";
 import { Authenticator } from "../auth/authenticator.ts";
-import { authorization } from "../auth/authorization.ts";
+import { authorization, logIns } from "../auth/authorization.ts";
 import type { JwtTokens } from "../auth/jwt-tokens.ts";
 import { type AdminParts, adminHandlers } from "./admin-handlers.ts";
 import { type AuthParts, authHandlers } from "./auth-handlers.ts";
@@ -51,6 +51,7 @@ export function createGrpcServices(
       const audited = parts.audit?.wrap(method, handler) ?? handler;
       return method.path === TXN_PATH ? decodingLongTransactions(audited) : audited;
     },
+    logIns(parts.replica, authenticator),
   );
   const kv = bounded.deferLongTransactions(service("etcdserverpb.KV"));
   methods.addService(acceptEncoded(kv, LARGE_KV_RESPONSES), kvHandlers(parts, kv));

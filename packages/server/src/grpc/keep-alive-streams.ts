@@ -1,5 +1,6 @@
 import { type ServerDuplexStream, type StatusObject, status } from "@grpc/grpc-js";
 import type { Clock, Logger } from "@holdfast/base";
+import type { StreamCall } from "@holdfast/grpc-server";
 import {
   decodeLeaseId,
   encodeHeader,
@@ -17,6 +18,7 @@ import {
   type LeaseService,
 } from "@holdfast/service";
 import type { MethodCalls } from "../requests/call-ledger.ts";
+import { RESPONSE_OVERHEAD_BYTES } from "./call-outbox.ts";
 
 export type KeepAliveCall = ServerDuplexStream<WireKeepAliveRequest, WireKeepAliveResponse>;
 
@@ -151,7 +153,10 @@ class KeepAliveStream {
 
   #write(response: WireKeepAliveResponse): void {
     if (this.#closed) return;
+    const { budget } = (this.#call as unknown as StreamCall).connection;
+    budget.hold(RESPONSE_OVERHEAD_BYTES);
     this.#call.write(response, () => {
+      budget.hold(-RESPONSE_OVERHEAD_BYTES);
       this.#pending--;
       if (!this.#closed && this.#call.isPaused()) this.#call.resume();
     });

@@ -1,4 +1,4 @@
-import type { Authorization } from "@holdfast/grpc-server";
+import { type Authorization, excerpt } from "@holdfast/grpc-server";
 import type { FastifyInstance } from "fastify";
 import type { EventLog } from "../events/event-log.ts";
 import { requirePermission } from "./require-permission.ts";
@@ -21,7 +21,7 @@ export async function eventRoutes(
     const { since = "0", node } = query;
     const from = /^\d+$/.test(since) ? Number(since) : Date.parse(since);
     if (Number.isNaN(from)) {
-      const error = `since is not a time: ${since}. Use ms since 1970, or a date such as 2026-01-31T12:00:00Z`;
+      const error = `since is not a time: ${excerpt(String(since))}. Use ms since 1970, or a date such as 2026-01-31T12:00:00Z`;
       return reply.code(400).send({ error });
     }
     const found = events

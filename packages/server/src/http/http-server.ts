@@ -1,14 +1,14 @@
 import type { Server } from "node:http";
 import { status } from "@grpc/grpc-js";
 import type { Logger } from "@holdfast/base";
-import type { ServedMethods, SharedLimits } from "@holdfast/grpc-server";
+import { excerpt, type ServedMethods, type SharedLimits } from "@holdfast/grpc-server";
 import {
   ETCD_CLUSTER_VERSION,
   ETCD_VERSION,
   type Headers,
   type HealthService,
 } from "@holdfast/service";
-import { type FastifyInstance, fastify } from "fastify";
+import { type FastifyInstance, type FastifyReply, fastify } from "fastify";
 import type { EventLog } from "../events/event-log.ts";
 import type { FaultService } from "../faults/fault-service.ts";
 import type { NodeMetrics } from "../telemetry/node-metrics.ts";
@@ -21,6 +21,8 @@ import { currentPath, GatewayMethods } from "./gateway/gateway-methods.ts";
 import { gatewayRoutes } from "./gateway/gateway-routes.ts";
 import { gatewaySocketServer } from "./gateway/gateway-sockets.ts";
 import { healthRoutes } from "./health-routes.ts";
+import { metricsRoute } from "./metrics-route.ts";
+import { queueRequests } from "./request-queue.ts";
 import type { WebAccess } from "./web-access.ts";
 
 /** The size limit of a request body outside the gateway, in bytes. */
@@ -70,6 +72,9 @@ export async function createHttpServers(parts: HttpParts): Promise<HttpServers> 
     schemaController: {
       compilersFactory: { buildValidator: withoutSchemas, buildSerializer: withoutSchemas },
     },
+    // The default response repeats the whole URL.
+    frameworkErrors: (_failure, _request, reply: FastifyReply) =>
+      reply.code(400).send({ error: "the URL is not valid" }),
     rewriteUrl: ({ url = "/" }) => currentPath(url),
   });
   closeLateUpgrades(app);
@@ -78,9 +83,12 @@ export async function createHttpServers(parts: HttpParts): Promise<HttpServers> 
   app.setErrorHandler((failure, request, reply) => {
     const { statusCode } = failure as { readonly statusCode?: number };
     if (statusCode !== undefined && statusCode < 500) {
-      return reply.code(statusCode).send({ error: (failure as Error).message });
+      return reply.code(statusCode).send({ error: excerpt((failure as Error).message) });
     }
-    parts.logger.error({ failure, url: request.url }, "an HTTP request failed unexpectedly");
+    parts.logger.error(
+      { failure, route: request.routeOptions.url },
+      "an HTTP request failed unexpectedly",
+    );
     return reply.code(500).send({ error: "the request failed unexpectedly; see the node's log" });
   });
   healthRoutes(app, parts.health, (isHealthy) => parts.metrics.noteHealth(isHealthy));
@@ -91,9 +99,7 @@ export async function createHttpServers(parts: HttpParts): Promise<HttpServers> 
       parts.headers.replicaStatus().clusterId === undefined ? "not_decided" : ETCD_CLUSTER_VERSION,
     storage: ETCD_CLUSTER_VERSION,
   }));
-  app.get("/metrics", async (_request, reply) =>
-    reply.type(parts.metrics.contentType).send(await parts.metrics.text()),
-  );
+  metricsRoute(app, parts.metrics);
   const { faults, events } = parts;
   const { authorize } = parts.methods;
   if (events !== undefined) await app.register(eventRoutes, { events, authorize });
@@ -103,7 +109,13 @@ export async function createHttpServers(parts: HttpParts): Promise<HttpServers> 
     await app.register(faultRoutes, { faults, authorize, access: parts.access });
   }
   await app.ready();
-  return { http: app.server, sockets: gatewaySocketServer(app.server, methods, parts.access) };
+  const servers = {
+    http: app.server,
+    sockets: gatewaySocketServer(app.server, methods, parts.access),
+  };
+  for (const server of Object.values(servers))
+    queueRequests(server, parts.methods.logIns, parts.shared);
+  return servers;
 }
 
 /** fastify would otherwise load its compilers for schemas at once, and delay the first response by their start. */

@@ -1,6 +1,8 @@
 import { createServer, type Server } from "node:http";
+import type { LogIns, SharedLimits } from "@holdfast/grpc-server";
 import { type ListenAddress, listen } from "../client-port/listen.ts";
 import type { HttpServers } from "./http-server.ts";
+import { queueRequests } from "./request-queue.ts";
 
 const CONNECTIONS_MAX = 256;
 const SERVED = /^\/(metrics|health|livez|readyz)\b/;
@@ -10,7 +12,7 @@ export class MetricsPort {
   readonly #server: Server;
 
   /** @param http Serves the requests. */
-  constructor({ http }: HttpServers) {
+  constructor({ http }: HttpServers, logIns: LogIns, shared: SharedLimits) {
     this.#server = createServer((request, response) => {
       if (!SERVED.test(request.url ?? "")) {
         response.writeHead(404).end();
@@ -18,6 +20,7 @@ export class MetricsPort {
       }
       http.emit("request", request, response);
     });
+    queueRequests(this.#server, logIns, shared);
     this.#server.maxConnections = CONNECTIONS_MAX;
   }
 

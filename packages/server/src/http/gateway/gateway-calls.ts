@@ -1,5 +1,6 @@
 import { status } from "@grpc/grpc-js";
 import { messageOf } from "@holdfast/base";
+import { excerpt, fullStatus } from "@holdfast/grpc-server";
 import type { WireStatus } from "@holdfast/protocol";
 import { OverloadedError } from "@holdfast/replica";
 import type { FastifyReply } from "fastify";
@@ -33,34 +34,21 @@ export function httpStatusOf(code: status): number {
 /** Returns the status for a request that the node could not read. */
 export function statusOfUnread(failure: unknown): WireStatus {
   if (failure instanceof OverloadedError) return TOO_MANY_REQUESTS;
-  return { code: status.INVALID_ARGUMENT, details: messageOf(failure) };
+  // The decoder repeats a value of the wrong type, which may be a password.
+  const details = excerpt(
+    messageOf(failure).replace(/(password from JSON).*/is, "$1: expected a string"),
+  );
+  return { code: status.INVALID_ARGUMENT, details };
 }
 
 /** Returns the JSON body for a failed call. */
-export function failureBody({ code, details }: WireStatus): {
+export function failureBody(failure: WireStatus): {
   readonly code: number;
   readonly message: string;
   readonly details: readonly never[];
 } {
+  const { code, details } = fullStatus(failure);
   return { code, message: details, details: [] };
-}
-
-/**
- * Calls `ended` once or twice after the response is written or the client has left.
- *
- * An HTTP client may send requests without waiting for earlier responses. The node runs them concurrently and responds in order.
- * When the connection closes, Node.js emits `close` only on the response that was being written. So this function also listens to
- * the connection.
- */
-export function onResponseEnd(reply: FastifyReply, ended: () => void): void {
-  const { socket } = reply.request.raw;
-  // Each concurrent request adds a listener.
-  socket.setMaxListeners(0);
-  socket.once("close", ended);
-  reply.raw.once("close", () => {
-    socket.off("close", ended);
-    ended();
-  });
 }
 
 export function hasClientLeft(reply: FastifyReply): boolean {

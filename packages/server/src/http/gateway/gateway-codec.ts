@@ -1,4 +1,5 @@
 import { Metadata, type MethodDefinition } from "@grpc/grpc-js";
+import { excerpt, isMetadata } from "@holdfast/grpc-server";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import type { JsonMethod } from "@holdfast/protocol/json";
 import { MESSAGES_MAX, withTooManyParts } from "../../grpc/bounded-requests.ts";
@@ -75,18 +76,38 @@ export async function wholeText(pieces: AsyncIterable<string>): Promise<string> 
 
 const METADATA_PREFIX = "grpc-metadata-";
 
-/** Returns the gRPC metadata of an HTTP request. As in etcd's gateway: `Authorization` and all `Grpc-Metadata-…` headers. */
+/** A header cannot become gRPC metadata. The message omits the value, which may be a token. */
+export class InvalidHeaderError extends Error {
+  /** Fastify reads this field. */
+  readonly statusCode = 400;
+
+  constructor(key: string) {
+    super(
+      `the header ${excerpt(key)} contains illegal characters or binary data: use printable ASCII`,
+    );
+  }
+}
+
+/**
+ * Returns the gRPC metadata of an HTTP request. As in etcd's gateway: `Authorization` and all `Grpc-Metadata-…` headers.
+ *
+ * @throws InvalidHeaderError
+ */
 export function metadataOf(headers: Readonly<Record<string, unknown>>): Metadata {
   const metadata = new Metadata();
+  const set = (key: string, value: string): void => {
+    if (!isMetadata(key, value) || key.endsWith("-bin")) throw new InvalidHeaderError(key);
+    metadata.set(key, value);
+  };
   for (const [name, value] of Object.entries(headers)) {
     const key = name === "authorization" ? name : name.slice(METADATA_PREFIX.length);
-    const isMetadata = name === "authorization" || name.startsWith(METADATA_PREFIX);
-    if (isMetadata && key !== "" && typeof value === "string") metadata.set(key, value);
+    const isWanted = name === "authorization" || name.startsWith(METADATA_PREFIX);
+    if (isWanted && key !== "" && typeof value === "string") set(key, value);
   }
-  if (headers["origin"] !== undefined) metadata.set("origin", String(headers["origin"]));
+  if (headers["origin"] !== undefined) set("origin", String(headers["origin"]));
   // Browsers cannot set other headers of a WebSocket.
   const bearer = /^Bearer,\s*(\S+)$/.exec(String(headers["sec-websocket-protocol"] ?? ""))?.[1];
-  if (bearer !== undefined) metadata.set("authorization", `Bearer ${bearer}`);
-  metadata.set("grpcgateway-accept", String(headers["accept"] ?? "*/*"));
+  if (bearer !== undefined) set("authorization", `Bearer ${bearer}`);
+  set("grpcgateway-accept", String(headers["accept"] ?? "*/*"));
   return metadata;
 }

@@ -3,10 +3,12 @@ import type { Duplex } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
 import type { UntypedHandleCall } from "@grpc/grpc-js";
 import {
+  ConnectionBudget,
   describeConnection,
   type MemoryLimit,
   type ResponseWriter,
   StreamCall,
+  WORK_BYTES,
 } from "@holdfast/grpc-server";
 import type { WireStatus } from "@holdfast/protocol";
 import type { WebSocket, WebSocketServer } from "ws";
@@ -129,18 +131,21 @@ export interface SocketCall {
  * WebSocket has no half-closed state, so the call ends when either side closes it.
  */
 export function serveSocket(socket: WebSocket, call: SocketCall): void {
-  const writer = new SocketWriter(socket, call.codec);
+  const budget = ConnectionBudget.of(call.request.socket);
+  const writer = new SocketWriter(socket, call.codec, budget);
   const stream = new SocketStream(call, writer);
   const reader = new SocketReader(socket, { call, stream, writer });
   socket.on("error", () => undefined);
-  const account = call.memory?.open(() => {
-    writer.end(TOO_MANY_REQUESTS);
-    socket.terminate();
-  });
-  reader.onProgress = () => account?.set(reader.heldBytes);
-  call.request.socket.on("data", reader.onProgress);
+  const account = budget.open(
+    call.memory?.open(() => {
+      writer.end(TOO_MANY_REQUESTS);
+      socket.terminate();
+    }),
+  );
+  reader.onProgress = () => account.set(reader.heldBytes);
+  call.request.socket.on("data", ({ length }) => reader.arrived(length));
   socket.once("close", () => {
-    account?.close();
+    account.close();
     stream.close();
   });
   socket.on("message", (data: Buffer) => reader.received(data));
@@ -162,10 +167,12 @@ class SocketReader {
   readonly #socket: WebSocket;
   readonly #parts: SocketParts;
   readonly #sequence: JsonSequence;
-  readonly #pacer = new RequestPacer();
+  readonly #budget: ConnectionBudget;
+  readonly #pacer: RequestPacer;
   /** Messages that arrived together, before the socket was paused. */
   #waiting: Buffer[] = [];
   #isReading = false;
+  #isOverBudget = false;
   readonly #decoder = new StringDecoder("utf8");
   /** What the connection had received when the reader last had no messages, plus later pings and pongs, in bytes. */
   #readBytes: number;
@@ -173,11 +180,14 @@ class SocketReader {
   constructor(socket: WebSocket, parts: SocketParts) {
     this.#socket = socket;
     this.#parts = parts;
+    this.#budget = ConnectionBudget.of(parts.call.request.socket);
+    this.#pacer = new RequestPacer(this.#budget);
     this.#sequence = new JsonSequence(parts.call.requestBytesMax);
     this.#readBytes = parts.call.request.socket.bytesRead;
     // A watch may get no further message for months, while its client pings.
     const skip = ({ length }: Buffer): void => {
       this.#readBytes += CONTROL_HEADER_BYTES + length;
+      this.#budget.ration(WORK_BYTES.frame + length);
     };
     socket.on("ping", skip).on("pong", skip);
   }
@@ -188,8 +198,21 @@ class SocketReader {
     return Math.max(0, unread) + this.#sequence.begunLength;
   }
 
+  /** Call this with the size of each chunk of the connection, which need not complete a message. */
+  arrived(bytes: number): void {
+    this.onProgress();
+    this.#budget.work(WORK_BYTES.frame + bytes);
+    if (!this.#budget.mustWait || this.#isOverBudget) return;
+    this.#isOverBudget = true;
+    this.#socket.pause();
+    this.#budget.wait(() => {
+      this.#isOverBudget = false;
+      if (!this.#isReading) this.#socket.resume();
+    });
+  }
+
   received(data: Buffer): void {
-    if (this.#parts.stream.isOver) return;
+    if (this.#parts.stream.isOver) return this.#budget.ration(WORK_BYTES.frame);
     this.#waiting.push(data);
     if (this.#isReading) return;
     this.#isReading = true;
@@ -212,7 +235,7 @@ class SocketReader {
     this.#isReading = false;
     this.#readBytes = this.#parts.call.request.socket.bytesRead;
     this.onProgress();
-    this.#socket.resume();
+    if (!this.#isOverBudget) this.#socket.resume();
   }
 
   async #read(message: Buffer): Promise<void> {
@@ -276,9 +299,11 @@ class SocketStream {
 class SocketWriter implements ResponseWriter {
   readonly #socket: WebSocket;
   readonly #codec: MethodCodec;
+  readonly #budget: ConnectionBudget;
   #isOver = false;
 
-  constructor(socket: WebSocket, codec: MethodCodec) {
+  constructor(socket: WebSocket, codec: MethodCodec, budget: ConnectionBudget) {
+    this.#budget = budget;
     this.#socket = socket;
     this.#codec = codec;
   }
@@ -290,9 +315,11 @@ class SocketWriter implements ResponseWriter {
   async write(message: object): Promise<void> {
     const text = await wholeText(this.#codec.response(message));
     if (this.#isOver) return;
+    this.#budget.hold(text.length);
     await new Promise<void>((written) => {
       this.#socket.send(`{"result":${text}}`, () => written());
     });
+    this.#budget.hold(-text.length);
   }
 
   end(failure: WireStatus | undefined): void {

@@ -2,6 +2,7 @@ import { once } from "node:events";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { UntypedHandleCall } from "@grpc/grpc-js";
 import {
+  ConnectionBudget,
   describeConnection,
   type ResponseWriter,
   type SharedLimits,
@@ -10,13 +11,7 @@ import {
 import type { WireStatus } from "@holdfast/protocol";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { TOO_MANY_REQUESTS } from "../../grpc/too-many-requests.ts";
-import {
-  failureBody,
-  hasClientLeft,
-  httpStatusOf,
-  onResponseEnd,
-  statusOfUnread,
-} from "./gateway-calls.ts";
+import { failureBody, hasClientLeft, httpStatusOf, statusOfUnread } from "./gateway-calls.ts";
 import { type MethodCodec, metadataOf, wholeText } from "./gateway-codec.ts";
 import { JSON_TYPE, oneObject } from "./gateway-unary.ts";
 import { JsonSequence, RequestPacer } from "./json-sequence.ts";
@@ -62,7 +57,7 @@ export async function serveStream(
     // The client may have left while its request arrived. No later event would report that.
     if (hasClientLeft(reply)) return;
     const call = new StreamCall(first, writer, { metadata, connection });
-    onResponseEnd(reply, () => call.cancel());
+    reply.raw.once("close", () => call.cancel());
     serve(call);
     if (requestStream) await readRequests(call, body, { codec, writer, requestBytesMax, shared });
   } catch (failure) {
@@ -84,14 +79,18 @@ async function readRequests(
   const sequence = new JsonSequence(requestBytesMax);
   const decoder = new TextDecoder();
   const decode = (piece: Buffer): string => decoder.decode(piece, { stream: true });
-  const pacer = new RequestPacer();
-  const account = shared.requests.open(() => {
-    writer.end(TOO_MANY_REQUESTS);
-    call.cancel();
-    body?.destroy();
-  });
+  const { budget } = call.connection;
+  const pacer = new RequestPacer(budget);
+  const account = budget.open(
+    shared.requests.open(() => {
+      writer.end(TOO_MANY_REQUESTS);
+      call.cancel();
+      body?.destroy();
+    }),
+  );
   try {
     for await (const piece of body ?? []) {
+      await pacer.step((piece as Buffer).length);
       if (call.isOver) continue;
       for await (const json of sequence.read(piece as Buffer, decode)) {
         await pacer.step();
@@ -133,6 +132,8 @@ class LineWriter implements ResponseWriter {
     if (this.#isOver || this.#response.destroyed) return;
     this.#begin(200);
     if (this.#response.write(`{"result":${text}}\n`)) return;
+    const budget = ConnectionBudget.of(this.#response.req.socket);
+    budget.hold(text.length);
     const waiting = new AbortController();
     const { signal } = waiting;
     await Promise.race([
@@ -140,6 +141,7 @@ class LineWriter implements ResponseWriter {
       once(this.#response, "close", { signal }),
     ]);
     waiting.abort();
+    budget.hold(-text.length);
   }
 
   end(failure: WireStatus | undefined): void {

@@ -2,6 +2,7 @@ import { Readable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
 import type { sendUnaryData, UntypedHandleCall } from "@grpc/grpc-js";
 import {
+  ConnectionBudget,
   type Delivery,
   describeConnection,
   fullStatus,
@@ -11,13 +12,7 @@ import {
 import { statusOfError, unexpectedStatus, type WireStatus } from "@holdfast/protocol";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { decodeInSteps } from "../../requests/decode-in-steps.ts";
-import {
-  failureBody,
-  hasClientLeft,
-  httpStatusOf,
-  onResponseEnd,
-  statusOfUnread,
-} from "./gateway-calls.ts";
+import { failureBody, hasClientLeft, httpStatusOf, statusOfUnread } from "./gateway-calls.ts";
 import { type MethodCodec, metadataOf } from "./gateway-codec.ts";
 import { JsonSequence, SCANNED_BYTES_MAX } from "./json-sequence.ts";
 
@@ -36,6 +31,9 @@ export async function serveUnary(
   codec: MethodCodec,
   { request, reply, shared }: Exchange,
 ): Promise<FastifyReply> {
+  const held = ConnectionBudget.of(request.socket).open();
+  held.set((request.body as Buffer | undefined)?.length ?? 0);
+  reply.raw.once("close", held.close);
   let call: UnaryCall;
   try {
     const decoded = await codec.request(await oneObject(request.body as Buffer | undefined));
@@ -49,9 +47,9 @@ export async function serveUnary(
     return refuse(reply, statusOfUnread(failure));
   }
   const abort = (): void => void request.socket.destroy();
-  const unread = shared.responses.open(abort);
+  const unread = call.connection.budget.open(shared.responses.open(abort));
   const ended = new Promise<void>((resolve) => {
-    onResponseEnd(reply, () => {
+    reply.raw.once("close", () => {
       unread.close();
       resolve();
       if (!reply.raw.writableFinished) call.cancel();

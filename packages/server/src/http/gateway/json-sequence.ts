@@ -1,3 +1,4 @@
+import { type ConnectionBudget, WORK_BYTES } from "@holdfast/grpc-server";
 import { SLICES } from "../../requests/shared-slices.ts";
 import { LongJson } from "./long-json.ts";
 
@@ -129,7 +130,11 @@ function parsed(text: string): unknown {
   try {
     return JSON.parse(withLongNumbersAsText(text));
   } catch (failure) {
-    throw new JsonSequenceError((failure as Error).message);
+    // Some messages of V8 quote the text, which may contain a password.
+    const { message } = failure as Error;
+    throw new JsonSequenceError(
+      message.includes('"') ? "the request is not valid JSON: it has an unexpected token" : message,
+    );
   }
 }
 
@@ -167,10 +172,17 @@ const REQUESTS_PER_ITERATION = 256;
 
 /** Lets other calls run while one client sends many small requests. */
 export class RequestPacer {
+  readonly #budget: ConnectionBudget;
   #steps = 0;
 
-  /** Await this before each request. */
-  async step(): Promise<void> {
+  constructor(budget: ConnectionBudget) {
+    this.#budget = budget;
+  }
+
+  /** Await this before each request, and before each piece of `bytes`. It may never resolve if the connection closes. */
+  async step(bytes = 0): Promise<void> {
+    this.#budget.work(WORK_BYTES.message + bytes);
+    if (this.#budget.mustWait) await new Promise<void>((resume) => this.#budget.wait(resume));
     this.#steps += 1;
     if (this.#steps % REQUESTS_PER_ITERATION === 0) await SLICES.next();
   }

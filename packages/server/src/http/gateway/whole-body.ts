@@ -1,10 +1,12 @@
 import type { IncomingMessage } from "node:http";
-import type { SharedLimits } from "@holdfast/grpc-server";
+import { ConnectionBudget, type SharedLimits, WORK_BYTES } from "@holdfast/grpc-server";
 import { OverloadedError } from "@holdfast/replica";
 import { GATEWAY_BODY_BYTES_MAX } from "./gateway-methods.ts";
 
 /** A smaller body never waits for its turn, in bytes. */
 const SMALL_BODY_BYTES = 32 * 1024;
+/** The node joins this many pieces of a body. A client may send pieces of one byte, and each needs hundreds in memory. */
+const LOOSE_PIECES_MAX = 1_024;
 
 class BodyTooLargeError extends Error {
   /** Fastify reads this field. */
@@ -27,6 +29,8 @@ export function wholeBody(
   if (body.destroyed) return Promise.reject(new Error("the client has left"));
   return new Promise((resolve, reject) => {
     const pieces: Buffer[] = [];
+    const budget = ConnectionBudget.of(body.socket);
+    let count = 0;
     let bytes = 0;
     const end = (failure?: Error): void => {
       body.off("data", add).off("end", end).off("error", end);
@@ -37,17 +41,23 @@ export function wholeBody(
     };
     const add = (piece: Buffer): void => {
       pieces.push(piece);
+      if (++count % LOOSE_PIECES_MAX === 0)
+        pieces.push(Buffer.concat(pieces.splice(-LOOSE_PIECES_MAX)));
       bytes += piece.length;
       if (bytes > GATEWAY_BODY_BYTES_MAX) return end(new BodyTooLargeError());
       account.set(bytes);
-      if (bytes < SMALL_BODY_BYTES) return;
-      reads.add(piece.length);
-      if (!reads.isUsedUp) return;
-      body.pause();
-      reads.wait(() => body.resume());
+      pace(WORK_BYTES.frame + piece.length);
     };
-    const account = requests.open(() =>
-      end(new OverloadedError("too many requests are incomplete")),
+    const pace = (work: number): void => {
+      budget.work(work);
+      if (bytes < SMALL_BODY_BYTES) return;
+      reads.add(work);
+      if (!reads.isUsedUp && !budget.mustWait) return;
+      body.pause();
+      (budget.mustWait ? budget : reads).wait(() => body.resume());
+    };
+    const account = budget.open(
+      requests.open(() => end(new OverloadedError("too many requests are incomplete"))),
     );
     body.on("data", add).on("end", end).on("error", end);
   });
