@@ -49,7 +49,7 @@ export async function grpcCall(
 }
 
 /** Adds the gRPC frame header: no compression, and the length in four bytes. */
-function framed(message: Uint8Array): Buffer {
+export function framed(message: Uint8Array): Buffer {
   const prefix = Buffer.alloc(PREFIX_BYTES);
   prefix.writeUInt32BE(message.length, 1);
   return Buffer.concat([prefix, message]);

@@ -46,6 +46,7 @@ export const SLOW_TESTS: FilesByProject = {
     "test/cli/rolling-restart-go.test.ts",
     "test/disk/full-disk.test.ts",
     "test/failover/leader-stopped.test.ts",
+    "test/hostile/**/*.test.ts",
     "test/http2/**/*.test.ts",
     "test/load/**/*.test.ts",
     "test/membership/{grow-and-shrink,second-voter}.test.ts",

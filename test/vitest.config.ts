@@ -85,6 +85,7 @@ const TIMED = [
   "test/cli/rolling-restart-go.test.ts",
   "test/damage/flipped-bytes.test.ts",
   "test/disk/full-disk.test.ts",
+  "test/hostile/**/*.test.ts",
   "test/load/**/*.test.ts",
   "test/failover/{all-killed,leader-stopped,one-node-killed}.test.ts",
   "test/membership/{grow-and-shrink,second-voter}.test.ts",

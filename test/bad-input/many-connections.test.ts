@@ -3,9 +3,10 @@ import type { Socket } from "node:net";
 import { UniqueWrites } from "@holdfast/chaos";
 import { eventually, type NodeProcess } from "@holdfast/testkit";
 import { beforeAll, expect, test } from "vitest";
+import { memoryBytes } from "../resident-memory.ts";
 import { sharedCluster } from "../shared-cluster.ts";
 import { dial, HTTP2_BEGIN, untilClosed } from "./raw-connection.ts";
-import { baselineOf, connections, expectUnharmed, memoryBytes } from "./unharmed-node.ts";
+import { baselineOf, connections, expectUnharmed } from "./unharmed-node.ts";
 
 const MEBIBYTE = 1024 * 1024;
 const AT_ONCE = 200;

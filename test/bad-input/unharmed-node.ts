@@ -1,6 +1,6 @@
-import { readFileSync } from "node:fs";
 import { type Cluster, eventually, type NodeProcess } from "@holdfast/testkit";
 import { expect } from "vitest";
+import { memoryBytes } from "../resident-memory.ts";
 
 const MEBIBYTE = 1024 * 1024;
 /** How much a node's memory may grow in a test: the heap grows in steps, and V8 compiles code. */
@@ -46,10 +46,4 @@ export async function connections(node: NodeProcess): Promise<number> {
   const count = (await node.metrics()).get("holdfast_client_connections");
   if (count === undefined) throw new Error("there is no such metric");
   return count;
-}
-
-/** The resident memory of the process. */
-export function memoryBytes(node: NodeProcess): number {
-  const status = readFileSync(`/proc/${node.pid}/status`, "utf8");
-  return Number(/^VmRSS:\s+(\d+) kB/m.exec(status)?.[1]) * 1024;
 }

@@ -4,6 +4,7 @@ import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { FuzzFailure, type FuzzTarget, runFuzz } from "@holdfast/base/fuzz";
+import { CLIENT_PORT_TARGETS } from "./client-port.ts";
 
 const USAGE = `npm run fuzz -- [--minutes N] [--target NAME] [--seed S] [--list]
 npm run fuzz -- --target NAME --replay FILE
@@ -12,7 +13,9 @@ npm run fuzz -- --target NAME --replay FILE
   --target NAME  only this target; may be repeated
   --seed S       seed of all inputs (default: from the clock, and printed)
   --replay FILE  the saved input of a failure
-  --list         print the names of the targets`;
+  --list         print the names of the targets
+
+The targets client-port* start a node. They need Linux and the built command (npm run build).`;
 
 const USAGE_ERROR = 64;
 const PACKAGES = fileURLToPath(new URL("../../packages/", import.meta.url));
@@ -38,7 +41,7 @@ export async function main(args: readonly string[]): Promise<number> {
     print(USAGE);
     return given.help ? 0 : USAGE_ERROR;
   }
-  const all = await allTargets();
+  const all = [...(await packageTargets()), ...CLIENT_PORT_TARGETS];
   if (given.list) {
     for (const { name } of all) print(name);
     return 0;
@@ -54,7 +57,7 @@ export async function main(args: readonly string[]): Promise<number> {
 }
 
 /** The targets in the arrays that the packages' `*.fuzz.ts` files export. */
-async function allTargets(): Promise<readonly FuzzTarget[]> {
+async function packageTargets(): Promise<readonly FuzzTarget[]> {
   const files = readdirSync(PACKAGES).flatMap((name) => {
     const directory = join(PACKAGES, name, "test/fuzz");
     return filesIn(directory).map((file) => join(directory, file));
@@ -79,6 +82,7 @@ async function replay(chosen: readonly FuzzTarget[], path: string): Promise<numb
     print("--replay needs one --target");
     return USAGE_ERROR;
   }
+  await using _opened = await target.open?.();
   await target.check(Uint8Array.from(Buffer.from(readFileSync(path, "latin1").trim(), "hex")));
   print(`${target.name}: ${basename(path)} passes`);
   return 0;
@@ -91,6 +95,7 @@ async function fuzz(
   print(`seed ${seed}, ${chosen.length} targets, ${(msEach / 1000).toFixed(1)} s each`);
   let failed = 0;
   for (const target of chosen) {
+    await using _opened = await target.open?.();
     const began = performance.now();
     try {
       const inputs = await runUntil(target, seed, began + msEach);

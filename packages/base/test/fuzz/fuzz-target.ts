@@ -7,6 +7,8 @@ export interface FuzzTarget {
   readonly name: string;
   /** The number of inputs in the test suite. */
   readonly inputCount: number;
+  /** Starts what the checks need, such as a process. The caller disposes of it after the last input. */
+  open?(): Promise<AsyncDisposable>;
   /** Generates an input. */
   make(random: Random): Uint8Array;
   /** Throws or rejects if the property does not hold. */
