@@ -3,13 +3,16 @@ import { parseArgs } from "node:util";
 import { SeededRandom } from "@holdfast/base";
 import { startCluster } from "@holdfast/testkit";
 import { pauseNodes } from "./pause-nodes.ts";
+import { measureRequests, PAUSE_MS_MAX } from "./request-pauses.ts";
 
-const USAGE = `npm run pauses -- [--minutes N] [--node PATH] [--nodes N] [--shortest MS] [--longest MS] [--within MS] [--seed S]
+const USAGE = `npm run pauses -- [--node PATH]
+npm run pauses -- --minutes N [--node PATH] [--nodes N] [--shortest MS] [--longest MS] [--within MS] [--seed S]
 
-Pauses random nodes of a new cluster repeatedly, and checks that every node answers soon after it continues.
-Ends with status 1 if one does not. Needs the built command (npm run build).
+Without --minutes: checks that large requests hold the event loop for at most ${PAUSE_MS_MAX} ms of CPU time. Needs Linux.
+With --minutes: pauses random nodes of a cluster, and checks that every node answers soon after it continues.
+Ends with status 1 if a check fails. Needs the built command (npm run build).
 
-  --minutes N    duration of the run (default 5)
+  --minutes N    duration of the run
   --node PATH    the Node.js that runs the nodes (default: the one that runs this)
   --nodes N      nodes of the cluster (default 3)
   --shortest MS  the shortest pause (default 2000)
@@ -26,7 +29,7 @@ export async function main(args: readonly string[]): Promise<number> {
   const { values: given } = parseArgs({
     args: [...args],
     options: {
-      minutes: { type: "string", default: "5" },
+      minutes: { type: "string" },
       node: { type: "string", default: process.execPath },
       nodes: { type: "string", default: "3" },
       shortest: { type: "string", default: "2000" },
@@ -46,7 +49,7 @@ export async function main(args: readonly string[]): Promise<number> {
   ].map(Number);
   const [nodes = 0, shortestMs = 0, longestMs = 0, answerWithinMs = 0, seed = 0] = counts;
   const isUsable =
-    minutes > 0 &&
+    (given.minutes === undefined || minutes > 0) &&
     counts.every((value) => Number.isSafeInteger(value) && value >= 0) &&
     nodes > 0 &&
     shortestMs <= longestMs &&
@@ -55,6 +58,7 @@ export async function main(args: readonly string[]): Promise<number> {
     print(USAGE);
     return given.help ? 0 : USAGE_ERROR;
   }
+  if (given.minutes === undefined) return (await measureRequests(given.node, print)) ? 0 : 1;
   print(`seed ${seed}, nodes run ${given.node}`);
   await using cluster = await startCluster({ nodes, program: given.node, within: START_WITHIN_MS });
   const report = await pauseNodes(cluster, {
