@@ -242,6 +242,7 @@ export class ClientConnection implements StreamConnection {
       case WINDOW_UPDATE:
         checkLength(frame, 4);
         if (streamId !== 0) this.#checkStream(frame);
+        this.budget.step();
         return this.#credit(frame);
       case PRIORITY:
         if (streamId === 0)

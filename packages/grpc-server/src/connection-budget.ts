@@ -19,6 +19,9 @@ const TURN_BYTES = 16 * 1024;
 /** The work for a user counts this many times less for {@link TURN_BYTES}, so that its requests form large batches. */
 const USER_TURN_FACTOR = 256;
 
+/** A turn also ends after this many steps that gain nothing from large batches. */
+const TURN_STEPS_MAX = 1_024;
+
 /** The unit of work is one byte that the server reads or writes. These steps count in addition to their bytes. */
 export const WORK_BYTES = { call: 1_024, message: 256, frame: 128 } as const;
 
@@ -140,6 +143,11 @@ export class ConnectionBudget {
   work(bytes: number): void {
     if (this.isAnonymous) this.ration(bytes);
     else this.#turnBytes += bytes / USER_TURN_FACTOR;
+  }
+
+  /** Counts steps that gain nothing from large batches, such as the messages of a stream. They only shorten the turn. */
+  step(count = 1): void {
+    this.#turnBytes += (count * TURN_BYTES) / TURN_STEPS_MAX;
   }
 
   /** Counts work of which no client needs much, such as reflection. It is rationed for every connection. */

@@ -33,6 +33,8 @@ const PUBLIC_MESSAGE_BYTES_MAX = 16_384;
 /** What a streaming call and its handler need in memory, and what a decoded request needs besides its bytes. */
 const STREAM_CALL_BYTES = 8_192;
 const REQUEST_OVERHEAD_BYTES = 256;
+/** The start of a streaming call takes as long as this many of its messages. */
+const STREAM_CALL_STEPS = 8;
 /** The status of a call whose response the connection cannot store. */
 const UNREAD: CallStatus = {
   code: status.RESOURCE_EXHAUSTED,
@@ -122,6 +124,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
 
   #refuseMessage(failure: CallStatus): void {
     const { budget } = this.#connection;
+    budget.waste(WORK_BYTES.message);
     // The reader may have decompressed a whole message in vain.
     if (this.headers.encoding !== "identity") budget.work(this.#reader.bytesMax);
     if (!this.#method.isPublic || failure.code !== status.RESOURCE_EXHAUSTED)
@@ -191,6 +194,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
       throw new MessageError(status.INTERNAL, "Error deserializing request");
     }
     if (this.#call instanceof StreamCall) {
+      this.#connection.budget.step();
       return this.#call.pushRequest(request, message.length + REQUEST_OVERHEAD_BYTES);
     }
     if (this.#request !== undefined) {
@@ -214,6 +218,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     try {
       if (definition.responseStream) {
         this.#connection.budget.work(STREAM_CALL_BYTES);
+        this.#connection.budget.step(STREAM_CALL_STEPS);
         this.#call = new StreamCall(this.#request, this, parts);
         serve(this.#call);
         return;
