@@ -402,7 +402,7 @@ export class ClientConnection implements StreamConnection {
       return this.#refuse(streamId, this.#overloaded(), ends);
     }
     if (!request.type.startsWith(GRPC_TYPE)) {
-      this.budget.ration(WORK_BYTES.call);
+      this.budget.step();
       this.#add(new ForeignStream(streamId, request.contentLength, this), ends);
       return;
     }
