@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { link, mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { objectOf, openBackupStore } from "@holdfast/backup";
 import { expect, test } from "vitest";
 import { SmallDisk } from "../disk/small-disk.ts";
 import { requireTool } from "../require-tool.ts";
@@ -132,7 +133,9 @@ test(
       [["export", file, file], "would overwrite"],
       [["export", file, `${file}.link`], "would overwrite"],
       [["export", file, file.replace(/\.part$/, "")], "would overwrite"],
-      [["export", path, file], "is not a snapshot file"],
+      [["export", path, file], "would overwrite"],
+      [["export", target, `${file}.etcd`], "is a URL"],
+      [restore("file://backup"), "three slashes"],
     ];
 
     for (const [args, says] of mistakes) {
@@ -148,5 +151,73 @@ test(
       code: 0,
       stderr: expect.stringContaining("etcd will answer everybody"),
     });
+  },
+);
+
+test(
+  "a node that finds its target emptied reports that, and saves a snapshot even if it stops at once",
+  LONG,
+  async (context) => {
+    const node = await BackedUpNode.start(context);
+    const root = fileURLToPath(node.target);
+    await node.restart(() => rm(root, { recursive: true }).then(() => mkdir(root)));
+
+    await node.put("a");
+    await node.process.stop();
+
+    expect(await node.process.logs()).toContain("has used the target before");
+    expect(await node.restoredKeys()).toEqual(["a"]);
+  },
+);
+
+test(
+  "the leader does not merge a damaged object, and replaces what a merge or a drill finds damaged",
+  LONG,
+  async (context) => {
+    const node = await BackedUpNode.start(context);
+    const store = openBackupStore(node.target);
+    const namesOf = async (kind: string) =>
+      (await store.list("")).filter((name) => objectOf(name)?.kind === kind);
+    const damageLast = async (kind: string) => store.write((await namesOf(kind)).at(-1) ?? "", []);
+    await node.putAndArchive("a");
+    await node.putAndArchive("b");
+
+    await node.restart(async () => {
+      await damageLast("recent");
+      expect((await node.restore()).stderr).toMatch(/--revision [23] is the last state before it/);
+    });
+
+    await expect.poll(() => namesOf("snapshots"), POLL).toHaveLength(2);
+    expect(await node.restoredKeys("--revision", "2")).toEqual(["a"]);
+    await damageLast("snapshots");
+    expect(await node.run("backup", "drill", node.target)).toMatchObject({ code: 3 });
+    await expect.poll(() => namesOf("snapshots"), POLL).toHaveLength(3);
+    expect((await node.run("backup", "status", node.target)).stdout).toContain(
+      "damaged: an object in snapshots",
+    );
+    expect(await node.restoredKeys()).toEqual(["a", "b"]);
+  },
+);
+
+test(
+  "a restore does not overlook a backup of an earlier build, and a drill asks for a log-in",
+  LONG,
+  async (context) => {
+    const node = await BackedUpNode.start(context);
+    const old = `abc/snapshots/${"0000000000000001-".repeat(3)}2026-12-24T150300.123Z`;
+    await openBackupStore(node.target).write(old, []);
+    const post = (path: string, body: object) =>
+      fetch(`http://${node.process.client}/v3/auth/${path}`, {
+        method: "POST",
+        body: JSON.stringify(body),
+      });
+    await post("user/add", { name: "root", password: "password" });
+    await post("user/grant", { user: "root", role: "root" });
+    await post("enable", {});
+
+    expect((await node.restore()).stderr).toMatch(
+      /--cluster abc.0 .*the format of an earlier build/,
+    );
+    expect((await node.run("backup", "drill", node.target)).stderr).toContain("log in with --user");
   },
 );

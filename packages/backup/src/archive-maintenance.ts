@@ -1,12 +1,15 @@
 import { FIRST_GROUP, type Millis, messageOf, needRows, type Steps } from "@holdfast/base";
 import type { ArchivePoint, Replica } from "@holdfast/replica";
 import { decodeMeta, hashStateSteps, rowLayout, type StatePoint } from "@holdfast/state-machine";
-import { type ArchiveObject, nameOf, WHOLE_LOG } from "./archive/archive-objects.ts";
+import { encodeBlock } from "./archive/archive-blocks.ts";
+import { type ArchiveObject, damageMarkOf, nameOf, WHOLE_LOG } from "./archive/archive-objects.ts";
 import { writeRecord } from "./archive/archive-records.ts";
+import { checkedBlocks, markDamaged } from "./archive/check-objects.ts";
 import type { History } from "./archive/history.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { backupBytes } from "./snapshot-file/backup-bytes.ts";
-import { BackupTargetError } from "./store/backup-store.ts";
+import { BackupDamagedError } from "./snapshot-file/backup-format.ts";
+import { BackupTargetError, unlessRemoved } from "./store/backup-store.ts";
 
 /** The longest interval at which the leader merges recent objects and removes expired ones, in ms. */
 export const MERGE_EVERY_MS = 300_000;
@@ -31,7 +34,7 @@ export class ArchiveMaintenance {
   #retryMs: Millis = 0;
   #retryAt: Millis = 0;
   #mergeAt: Millis = 0;
-  #isRunning = false;
+  #running: Promise<void> | undefined;
   #isStopped = false;
 
   constructor(replica: Replica, host: BackupHost, settings: () => BackupSettings) {
@@ -41,7 +44,11 @@ export class ArchiveMaintenance {
   }
 
   get isIdle(): boolean {
-    return !this.#isRunning;
+    return this.#running === undefined;
+  }
+
+  async untilIdle(): Promise<void> {
+    await this.#running;
   }
 
   get isFailing(): boolean {
@@ -63,8 +70,8 @@ export class ArchiveMaintenance {
     const { clock, wallTime } = this.#host;
     if (clock.now() < this.#retryAt) return;
     const { snapshotEveryMs, drillEveryMs } = this.#settings();
-    const snapshot = history.all("snapshots").at(-1);
-    const hash = history.all("hashes").at(-1);
+    const snapshot = history.intact.all("snapshots").at(-1);
+    const hash = history.intact.all("hashes").at(-1);
     // The clock may have been set back.
     const ageOf = ({ time }: ArchiveObject): number => Math.abs(wallTime() - time);
     const needsSnapshot = snapshot === undefined || hasGap || ageOf(snapshot) >= snapshotEveryMs;
@@ -83,13 +90,15 @@ export class ArchiveMaintenance {
       jobs.push(["the backup keeps its small objects", () => this.#merge(history)]);
       jobs.push(["the backup keeps expired objects", () => this.#expire(history)]);
     }
-    void this.#run(jobs).then(() => needsSnapshot && saved());
+    this.#running = this.#run(jobs).then(() => {
+      this.#running = undefined;
+      if (needsSnapshot) saved();
+    });
   }
 
   /** A failed job does not hold up the others: the removal of expired objects may free the space for a snapshot. */
   async #run(jobs: readonly Job[]): Promise<void> {
     const { clock, logger } = this.#host;
-    this.#isRunning = true;
     const problems: string[] = [];
     for (const [problem, run] of jobs) {
       if (this.#isStopped) return;
@@ -104,7 +113,6 @@ export class ArchiveMaintenance {
     this.#problems = problems;
     this.#retryMs = this.isFailing ? Math.min(RETRY_MS_MAX, 2 * this.#retryMs || RETRY_MS_MIN) : 0;
     this.#retryAt = clock.now() + this.#retryMs;
-    this.#isRunning = false;
   }
 
   async #saveSnapshot({ id: history }: History): Promise<void> {
@@ -139,11 +147,13 @@ export class ArchiveMaintenance {
 
   /** Replaces many small objects by one. If the leader ends before it has removed them, the entries are there twice. */
   async #merge(history: History): Promise<void> {
-    for (const run of history.recentRuns()) {
+    for (const run of history.intact.recentRuns()) {
       const { first, hashBefore } = run[0] as ArchiveObject;
       const merged = nameOf({ ...(run.at(-1) as ArchiveObject), kind: "log", first, hashBefore });
-      await this.#writeAndConfirm(merged, this.#concatenated(run));
-      await this.#remove(run);
+      // A former leader may still merge the same objects. The check of the history finds real losses.
+      await unlessRemoved(
+        this.#writeAndConfirm(merged, this.#concatenated(run)).then(() => this.#remove(run)),
+      );
     }
   }
 
@@ -151,8 +161,18 @@ export class ArchiveMaintenance {
     return this.#remove(history.expired(this.#host.wallTime() - this.#settings().retentionMs));
   }
 
+  /** One damaged part would make the whole merged object unusable. */
   async *#concatenated(objects: readonly ArchiveObject[]): AsyncGenerator<Uint8Array> {
-    for (const object of objects) yield* this.#host.store.read(nameOf(object));
+    const { store } = this.#host;
+    for (const object of objects) {
+      try {
+        for await (const block of checkedBlocks(object, store.read(nameOf(object))))
+          yield encodeBlock(block);
+      } catch (failure) {
+        if (failure instanceof BackupDamagedError) await markDamaged(store, object, failure);
+        throw failure;
+      }
+    }
   }
 
   async #writeAndConfirm(name: string, content: AsyncIterable<Uint8Array>): Promise<void> {
@@ -163,7 +183,10 @@ export class ArchiveMaintenance {
   }
 
   async #remove(objects: readonly ArchiveObject[]): Promise<void> {
-    for (const object of objects) await this.#host.store.remove(nameOf(object));
+    for (const object of objects) {
+      await this.#host.store.remove(nameOf(object));
+      if (object.isDamaged) await this.#host.store.remove(damageMarkOf(object));
+    }
   }
 }
 

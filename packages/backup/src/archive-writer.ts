@@ -2,10 +2,15 @@ import { hexId, type LogIndex, type Millis, messageOf, type Term } from "@holdfa
 import type { ArchivePoint, Replica } from "@holdfast/replica";
 import { LogCompactedError } from "@holdfast/storage";
 import { encodeBlock } from "./archive/archive-blocks.ts";
-import { directoryOf, FIRST_HISTORY, hex32, nameOf, objectOf } from "./archive/archive-objects.ts";
+import { directoryOf, FIRST_HISTORY, hex32, nameOf, objectsOf } from "./archive/archive-objects.ts";
 import { writeRecord } from "./archive/archive-records.ts";
 import { History, type Origin } from "./archive/history.ts";
-import { originName, readHistories, readHistory } from "./archive/read-histories.ts";
+import {
+  originName,
+  readHistories,
+  readHistory,
+  readOwnHistories,
+} from "./archive/read-histories.ts";
 import { ArchiveMaintenance } from "./archive-maintenance.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { compareHistory, findOwnHistory, hasOtherEntries } from "./compare-history.ts";
@@ -25,7 +30,7 @@ interface Progress {
   readonly term: Term;
   readonly origin: Origin;
   readonly maintenance: ArchiveMaintenance;
-  /** As the last check found it. */
+  /** As the last check found it, without damaged objects. */
   history: History;
   /** The last entry that the leader has archived or skipped, and the rolling hash after it. */
   archived: { readonly last: LogIndex; readonly hash: number };
@@ -81,11 +86,14 @@ export class ArchiveWriter {
     this.#appends.runSoon();
   }
 
-  /** Archives the last entries if this node still leads. A snapshot in progress fails when the replica stops. */
+  /** Archives the last entries if this node still leads, and waits for a snapshot that they need. */
   async stop(): Promise<void> {
     void this.#checks.stop();
     await this.#appends.stop();
     await this.#attempt("append", () => this.#append());
+    const progress = this.#progress;
+    if (progress !== undefined && progress.restorable < progress.needed)
+      await progress.maintenance.untilIdle();
     this.#reset();
   }
 
@@ -154,6 +162,10 @@ export class ArchiveWriter {
     if (this.#progress?.term !== point.term) {
       this.#leaveHistory();
       this.#progress = await this.#resume(point);
+      const { history, maintenance } = this.#progress;
+      // Nothing before the first snapshot can be restored, so it does not wait for the check.
+      if (history.newest === undefined)
+        maintenance.startDue(history, true, () => this.#checks.runSoon());
       this.#checks.runSoon();
     }
     const progress = this.#progress;
@@ -202,9 +214,7 @@ export class ArchiveWriter {
   async #resume(point: ArchivePoint): Promise<Progress> {
     const host = this.#host;
     const cluster = hexId(point.clusterId);
-    const earlier = (await readHistories(host.store, cluster)).filter(
-      (each) => each.cluster === cluster,
-    );
+    const earlier = await readOwnHistories(host.store, cluster);
     const history =
       (await findOwnHistory(earlier, this.#replica, host)) ?? (await this.#begin(cluster, earlier));
     const archived = history.newest ?? { last: point.index, hash: point.hash };
@@ -215,7 +225,7 @@ export class ArchiveWriter {
         time: history.beganAt,
       },
       maintenance: new ArchiveMaintenance(this.#replica, host, this.#settings),
-      history,
+      history: history.intact,
       archived,
       needed: archived.last,
       restorable: 0,
@@ -225,8 +235,8 @@ export class ArchiveWriter {
 
   async #begin(cluster: string, earlier: readonly History[]): Promise<History> {
     const { store, logger, random } = this.#host;
-    const { clusterName, restoredFrom } = this.#settings();
-    const others = await readHistories(store);
+    const { clusterName, restoredFrom, hasUsedTarget } = this.#settings();
+    const others = (await readHistories(store)).filter((each) => each.cluster !== cluster);
     // Random, because two copies of a cluster may begin a history at the same time.
     const id = cluster + (earlier.length === 0 ? FIRST_HISTORY : `.${hex32(random.uint32())}`);
     const before = earlier.at(-1);
@@ -243,6 +253,11 @@ export class ArchiveWriter {
       logger.error(
         { event: "backup", kept: before.id, history: id },
         "the backup has entries that this cluster lacks, so its data went back in time or a copy of it runs: the leader keeps that backup and begins a new history",
+      );
+    } else if (hasUsedTarget) {
+      logger.error(
+        { event: "backup", history: id },
+        "this node has used the target before, but it has no backup of this cluster: check that it is mounted and that nothing deletes its files",
       );
     } else if (others.length > 0 && restoredFrom === undefined) {
       logger.warn(
@@ -267,7 +282,7 @@ export class ArchiveWriter {
         : hasOtherEntries(history, this.#replica);
     if (this.#progress !== progress) return;
     if (isDifferent) return this.#leaveHistory();
-    this.#noteCheck(progress, history, archived.last);
+    this.#noteCheck(progress, history.intact, archived.last);
     if (isIdle)
       maintenance.startDue(history, progress.restorable < progress.needed, () =>
         this.#checks.runSoon(),
@@ -279,10 +294,7 @@ export class ArchiveWriter {
     const { id } = progress.history;
     const names = await store.list(directoryOf(id));
     if (!names.includes(originName(id))) await writeRecord(store, originName(id), progress.origin);
-    const history = new History(
-      id,
-      names.flatMap((name) => objectOf(name) ?? []),
-    );
+    const history = new History(id, objectsOf(names));
     // One list may lack objects that exist.
     const isWhole =
       restorableEnd(history) >= archived && !this.#hasShrunk(progress.history, history);
@@ -300,7 +312,7 @@ export class ArchiveWriter {
     ) {
       logger.error(
         { event: "backup", why: `it has ${history.describe()}` },
-        "the backup has lost objects",
+        "the backup has lost objects, or has damaged ones",
       );
     }
     progress.history = history;

@@ -21,6 +21,8 @@ export interface BackupSettings {
   readonly clusterName: string;
   /** The id of the history or cluster from which this cluster was restored. */
   readonly restoredFrom: string | undefined;
+  /** Whether an earlier process of this node has used the same target. Default: unknown. */
+  readonly hasUsedTarget?: boolean;
   readonly snapshotEveryMs: number;
   readonly retentionMs: number;
   readonly drillEveryMs: number;

@@ -3,6 +3,9 @@ import { ArchiveWriter } from "./archive-writer.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { DrillSchedule } from "./drill-schedule.ts";
 
+/** How long a node that stops waits for its backup, in ms. The next leader archives what is missing. */
+const STOP_MS = 2_000;
+
 /** The state of a backup as one node sees it. docs/metrics.md explains the numbers. */
 export interface BackupHealth {
   readonly lagSeconds: number;
@@ -16,11 +19,13 @@ export interface BackupHealth {
 export class ContinuousBackup {
   readonly #writer: ArchiveWriter;
   readonly #drills: DrillSchedule;
+  readonly #host: BackupHost;
   readonly #settings: () => BackupSettings;
 
   constructor(replica: Replica, host: BackupHost, settings: () => BackupSettings) {
     this.#writer = new ArchiveWriter(replica, host, settings);
     this.#drills = new DrillSchedule(replica, host, settings);
+    this.#host = host;
     this.#settings = settings;
   }
 
@@ -29,8 +34,16 @@ export class ContinuousBackup {
     this.#drills.start();
   }
 
-  async stop(): Promise<void> {
-    await Promise.all([this.#writer.stop(), this.#drills.stop()]);
+  /** Archives what is missing, within {@link STOP_MS}. */
+  stop(): Promise<void> {
+    const { clock, logger } = this.#host;
+    return new Promise((resolve) => {
+      const cancel = clock.timer(STOP_MS, () => {
+        logger.warn({ event: "backup" }, "the node stops before its work on the backup has ended");
+        resolve();
+      });
+      void Promise.all([this.#writer.stop(), this.#drills.stop()]).then(cancel).then(resolve);
+    });
   }
 
   health(): BackupHealth {

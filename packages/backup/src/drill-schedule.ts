@@ -2,7 +2,7 @@ import { FIRST_GROUP, hexId, type Millis, messageOf, type Revision } from "@hold
 import type { Replica, ReplicaStatus } from "@holdfast/replica";
 import { type HashKv, hashKvSteps, rowLayout } from "@holdfast/state-machine";
 import type { History } from "./archive/history.ts";
-import { readHistories } from "./archive/read-histories.ts";
+import { readOwnHistories } from "./archive/read-histories.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { findOwnHistory } from "./compare-history.ts";
 import { DrillFailedError, runDrill } from "./drill.ts";
@@ -67,10 +67,7 @@ export class DrillSchedule {
     const host = this.#host;
     const { clusterId } = this.#replica.responder();
     if (clusterId === undefined) return;
-    const cluster = hexId(clusterId);
-    const histories = (await readHistories(host.store, cluster)).filter(
-      (each) => each.cluster === cluster,
-    );
+    const histories = await readOwnHistories(host.store, hexId(clusterId));
     // A member without a leader cannot compare its log, and cannot run a drill.
     const own = await findOwnHistory(histories, this.#replica, host).catch(() => undefined);
     const history = own ?? histories.at(-1);

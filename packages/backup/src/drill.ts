@@ -1,15 +1,14 @@
 import { below, HoldfastError, type Revision } from "@holdfast/base";
 import type { ReplayedState } from "@holdfast/replica";
 import type { HashKv } from "@holdfast/state-machine";
-import { damaged, decodeBlocks, hashEntries } from "./archive/archive-blocks.ts";
 import { type ArchiveObject, hex32, nameOf, WHOLE_LOG } from "./archive/archive-objects.ts";
 import { decodeRecord, writeRecord } from "./archive/archive-records.ts";
+import { checkObjects } from "./archive/check-objects.ts";
 import { type History, NotRestorableError, type RestorableRange } from "./archive/history.ts";
 import { readHistory } from "./archive/read-histories.ts";
 import type { BackupHost } from "./backup-host.ts";
 import { SkippedRevisionError, type StateRequest, withRestoredState } from "./restored-state.ts";
-import { decodeBackup } from "./snapshot-file/read-backup.ts";
-import { BackupObjectMissingError, type BackupStore } from "./store/backup-store.ts";
+import { type BackupStore, unlessRemoved } from "./store/backup-store.ts";
 
 type ClusterHash = Pick<HashKv, "hash" | "compactRevision">;
 
@@ -191,49 +190,4 @@ async function recordedHash(
     );
   };
   return { index: object.last, reached };
-}
-
-/**
- * Checks every byte of a history, and returns its size.
- *
- * @throws BackupDamagedError with the name of the object
- */
-export async function checkObjects(
-  history: History,
-  store: BackupStore,
-  signal?: AbortSignal,
-): Promise<number> {
-  let bytes = 0;
-  const read = async function* (name: string): AsyncGenerator<Uint8Array> {
-    for await (const piece of store.read(name)) {
-      signal?.throwIfAborted();
-      bytes += piece.length;
-      yield piece;
-    }
-  };
-  for (const object of history.objects)
-    await unlessRemoved(checkObject(object, read(nameOf(object))));
-  return bytes;
-}
-
-async function checkObject(
-  object: ArchiveObject,
-  content: AsyncIterable<Uint8Array>,
-): Promise<void> {
-  const name = nameOf(object);
-  if (object.kind === "snapshots") await decodeBackup(name, content);
-  else if (object.kind === "hashes" || object.kind === "drills") await decodeRecord(name, content);
-  else {
-    let hash = object.hashBefore;
-    for await (const { entries } of decodeBlocks(name, content)) hash = hashEntries(hash, entries);
-    if (hash !== object.hash) throw damaged(name);
-  }
-}
-
-/** The leader merges and removes objects during a drill. */
-function unlessRemoved<Result>(reading: Promise<Result>): Promise<Result | undefined> {
-  return reading.catch((failure: unknown) => {
-    if (failure instanceof BackupObjectMissingError) return undefined;
-    throw failure;
-  });
 }

@@ -19,6 +19,7 @@ export { exportForEtcd } from "./snapshot-file/export-for-etcd.ts";
 export {
   type BackupSummary,
   decodeBackup,
+  isSnapshotFile,
   type RowListener,
   readBackup,
 } from "./snapshot-file/read-backup.ts";

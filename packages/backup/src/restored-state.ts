@@ -154,11 +154,16 @@ class Replay {
   async #applyObjects(history: History): Promise<boolean> {
     for (const object of history.after(this.#read.index)) {
       if (this.#isDone) break;
+      const { revision } = this.#state.point;
       try {
         if (object.last > this.#read.index) await this.#applyObject(object);
       } catch (failure) {
         if (failure instanceof BackupObjectMissingError) return false;
-        throw failure;
+        if (!(failure instanceof BackupDamagedError)) throw failure;
+        throw new BackupDamagedError(
+          `${failure.message}; --revision ${revision} is the last state before it`,
+          { cause: failure },
+        );
       }
     }
     return this.#isDone;

@@ -127,7 +127,7 @@ test("a node creates its directory once, and not again after it has vanished", a
     isUsed = true;
   };
   const store = openBackupStore(pathToFileURL(join(parent, "not/yet/there")).href, {
-    isRecorded: () => isUsed,
+    recorded: () => (isUsed ? { isMountPoint: false } : undefined),
     record,
   });
   await store.write("a/b", pieces("a"));
@@ -198,4 +198,11 @@ test("a file in the place of the directory is reported with its path", async () 
 
   await expect(store.write("a/b", pieces("x"))).rejects.toThrow(file);
   await expect(store.list("")).rejects.toThrow(file);
+});
+
+test("a directory that was a mount point is refused while nothing is mounted there", async () => {
+  const use = { recorded: () => ({ isMountPoint: true }), record: async () => undefined };
+  const store = openBackupStore(pathToFileURL(await madeDirectory()).href, use);
+
+  await expect(store.write("a", pieces("a"))).rejects.toThrow("is no longer mounted");
 });

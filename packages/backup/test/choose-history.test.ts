@@ -43,10 +43,15 @@ test.each([
     [FIRST, RESTORED, written("c.0", 21, 30, { restoredFrom: "a.0" })],
     undefined,
   ],
+  [
+    "a rehearsal under another name has used the target",
+    [FIRST, written("b.0", 11, 20, { clusterName: "test", restoredFrom: "a.0" })],
+    undefined,
+  ],
   ["the id is mistyped", [FIRST], "f"],
 ])("a restore lists the histories if %s", (_, histories, wanted) => {
-  for (const { id } of histories)
+  for (const { id, title } of histories)
     expect(() => chooseHistory(histories, wanted)).toThrow(
-      `--cluster ${id} (shop): revisions 6 to 6`,
+      `--cluster ${id} (${title}): revisions 6 to 6`,
     );
 });

@@ -6,7 +6,8 @@ import { type HashKv, hashKvSteps, rowLayout } from "@holdfast/state-machine";
 import { expect, test } from "vitest";
 import { type ArchiveObject, nameOf } from "../src/archive/archive-objects.ts";
 import { writeRecord } from "../src/archive/archive-records.ts";
-import { checkObjects, drillWithoutCluster, runDrill } from "../src/drill.ts";
+import { checkObjects } from "../src/archive/check-objects.ts";
+import { drillWithoutCluster, runDrill } from "../src/drill.ts";
 import { objectFor, revisionAt, stateAfter, TestArchive } from "./archive-fixture.ts";
 
 const FLIPS = 100;

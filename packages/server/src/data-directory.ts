@@ -113,7 +113,7 @@ export class DataDirectory {
   }
 
   /** Resolves when the record is durable. */
-  record(facts: Pick<StoreIdentity, "restoredFrom" | "backupTarget">): Promise<void> {
+  record(facts: Pick<StoreIdentity, "restoredFrom" | "backupDirectory">): Promise<void> {
     return this.#update(facts);
   }
 

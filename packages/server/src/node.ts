@@ -60,8 +60,6 @@ const OPENING_MS_MAX = 3_000;
 const STOP_GRACE_MS = 1_000;
 /** The minimum time for the calls in flight, however long the transfer took, in ms. */
 const DRAIN_MS_MIN = 500;
-/** The time for the last entries of a backup, in ms. The next leader archives what is missing. */
-const BACKUP_STOP_MS = 1_000;
 
 /** Creates, connects and stops the parts of a node: directory, log, replica, peer network, client port. */
 export class Node {
@@ -179,7 +177,7 @@ export class Node {
     await this.replica.transferBeforeStop(Math.min(electionTimeoutMs, STOP_GRACE_MS));
     const leftMs = STOP_GRACE_MS - (performance.now() - since);
     await this.#edge.drain(Math.max(DRAIN_MS_MIN, leftMs));
-    if (this.#backup !== undefined) await endOrTimeout(this.#backup.stop(), BACKUP_STOP_MS);
+    await this.#backup?.stop();
     try {
       await this.replica.stop();
     } finally {
@@ -298,12 +296,22 @@ function continuousBackup(
 ): ContinuousBackup | undefined {
   const { backup, cluster: clusterName } = settings();
   if (backup === undefined) return undefined;
-  const store = openBackupStore(backup.target, {
-    isRecorded: () => directory.identity.backupTarget === backup.target,
-    record: () => directory.record({ backupTarget: backup.target }),
-  });
+  const { target } = backup;
+  const recorded = () => {
+    const { backupDirectory } = directory.identity;
+    return backupDirectory?.target === target ? backupDirectory : undefined;
+  };
+  const record = (isMountPoint: boolean) =>
+    directory.record({ backupDirectory: { target, isMountPoint } });
+  const store = openBackupStore(target, { recorded, record });
+  const hasUsedTarget = recorded() !== undefined;
   const { restoredFrom } = directory.identity;
-  const current = () => ({ ...(settings().backup ?? backup), clusterName, restoredFrom });
+  const current = () => ({
+    ...(settings().backup ?? backup),
+    clusterName,
+    restoredFrom,
+    hasUsedTarget,
+  });
   return new ContinuousBackup(replica, systemHost(store, logger), current);
 }
 

@@ -36,7 +36,7 @@ export interface StoreIdentity {
   /** The id of the backup's history, or of the cluster, from which this store was restored. */
   readonly restoredFrom?: string | undefined;
   /** The backup directory that this node has used. The node does not create it again. */
-  readonly backupTarget?: string | undefined;
+  readonly backupDirectory?: { readonly target: string; readonly isMountPoint: boolean };
 }
 
 const KEY = "identity";

@@ -24,6 +24,8 @@ export interface ArchiveObject {
   readonly hash: number;
   /** All entries were committed before this time, in ms since 1970. */
   readonly time: number;
+  /** Whether a mark beside the object says that a drill or a merge has found it damaged. */
+  readonly isDamaged?: boolean;
 }
 
 /** The fields of an object that covers the log from its beginning. */
@@ -31,6 +33,7 @@ export const WHOLE_LOG = { first: 1, hashBefore: 0 } as const;
 /** Follows the cluster's id in the id of its first history. */
 export const FIRST_HISTORY = ".0";
 
+const DAMAGE_MARK = ".damaged";
 const DIGITS = 16;
 const DIRECTORY = /^([0-9a-f]{1,14})(\.[0-9a-f]{8})?\//;
 const NAME =
@@ -64,6 +67,19 @@ export function objectOf(name: string): ArchiveObject | undefined {
   if (!Object.values(numbers).every(Number.isSafeInteger)) return undefined;
   const hashes = { hashBefore: Number(`0x${before}`), hash: Number(`0x${hash}`) };
   return { history, kind: kind as ArchiveKind, ...numbers, ...hashes, time };
+}
+
+export function damageMarkOf(object: ArchiveObject): string {
+  return `${nameOf(object)}${DAMAGE_MARK}`;
+}
+
+/** Returns the objects in a list of names, with their marks. */
+export function objectsOf(names: readonly string[]): readonly ArchiveObject[] {
+  const marks = new Set(names.filter((name) => name.endsWith(DAMAGE_MARK)));
+  return names.flatMap((name) => {
+    const object = objectOf(name);
+    return object === undefined ? [] : { ...object, isDamaged: marks.has(name + DAMAGE_MARK) };
+  });
 }
 
 export function hex32(number: number): string {

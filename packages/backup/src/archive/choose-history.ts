@@ -46,14 +46,11 @@ export function namedHistories(
 /** Returns one line for each history. */
 export function listHistories(histories: readonly History[]): string {
   return histories
-    .map(
-      (each) =>
-        `  --cluster ${each.id} (${each.origin?.clusterName ?? "name unknown"}): ${each.describe()}`,
-    )
+    .map((each) => `  --cluster ${each.id} (${each.title}): ${each.describe()}`)
     .join("\n");
 }
 
-/** A cluster that was restored beside its running parent, such as for a test, has not replaced the parent. */
+/** A cluster that was restored beside its running parent or under another name, such as for a test, has not replaced the parent. */
 function descends(history: History, ancestor: History, histories: readonly History[]): boolean {
   if (history === ancestor) return true;
   const from = history.origin?.follows ?? history.origin?.restoredFrom;
@@ -61,5 +58,6 @@ function descends(history: History, ancestor: History, histories: readonly Histo
   const [parent, ...more] = others.filter(({ id, cluster }) => from === id || from === cluster);
   if (parent === undefined || more.length > 0) return false;
   const hasEnded = (parent.newest?.time ?? 0) <= history.beganAt;
-  return hasEnded && descends(parent, ancestor, others);
+  const hasSameName = parent.origin?.clusterName === history.origin?.clusterName;
+  return hasEnded && hasSameName && descends(parent, ancestor, others);
 }

@@ -67,10 +67,26 @@ export class History {
     return this.all("snapshots", "log", "recent").at(-1);
   }
 
+  /** This history without the objects that are marked as damaged. A restore tries those too. */
+  get intact(): History {
+    const objects = this.objects.filter(({ isDamaged }) => !isDamaged);
+    return objects.length === this.objects.length
+      ? this
+      : new History(this.id, objects, this.origin);
+  }
+
+  /** The name of the cluster, and from which history it was restored. */
+  get title(): string {
+    const { clusterName = "name unknown", restoredFrom } = this.origin ?? {};
+    return restoredFrom === undefined
+      ? clusterName
+      : `${clusterName}, restored from ${restoredFrom}`;
+  }
+
   /** Whether the last archived entry can be restored. */
   get isComplete(): boolean {
-    const snapshot = this.all("snapshots").at(-1);
-    return snapshot !== undefined && this.endOf(snapshot).last === this.newest?.last;
+    const range = this.intact.ranges().at(-1);
+    return range !== undefined && range.to.last === this.newest?.last;
   }
 
   all(...kinds: readonly ArchiveKind[]): readonly ArchiveObject[] {
@@ -138,7 +154,7 @@ export class History {
   /** Returns the objects that no state since `time` needs. Snapshots come first, so that their removal leaves no gap. */
   expired(time: number): readonly ArchiveObject[] {
     const snapshots = this.all("snapshots");
-    const oldest = snapshots.findLast((snapshot) => snapshot.time <= time);
+    const oldest = snapshots.findLast((snapshot) => snapshot.time <= time && !snapshot.isDamaged);
     if (oldest === undefined) return [];
     const entries = this.all("log", "recent").filter(({ last }) => last <= oldest.last);
     return [...snapshots.slice(0, snapshots.indexOf(oldest)), ...entries];

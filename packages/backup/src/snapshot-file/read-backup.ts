@@ -67,6 +67,7 @@ export function decodeBackup(
 }
 
 async function* contentOf(path: string, { progress }: BackupListener): AsyncGenerator<Uint8Array> {
+  if (path.includes("://")) throw new NotASnapshotError(`${path} is a URL, not the path of a file`);
   const file = await open(path).catch((cause: unknown) => {
     throw new NotASnapshotError(`${path} cannot be read: ${messageOf(cause)}`, { cause });
   });
@@ -89,6 +90,16 @@ async function* contentOf(path: string, { progress }: BackupListener): AsyncGene
   } finally {
     await file.close();
   }
+}
+
+/** Whether a file exists and is a snapshot, even a damaged one. */
+export async function isSnapshotFile(path: string): Promise<boolean> {
+  try {
+    for await (const _ of contentOf(path, {})) return true;
+  } catch (failure) {
+    if (!(failure instanceof NotASnapshotError)) throw failure;
+  }
+  return false;
 }
 
 async function readAt(file: FileHandle, position: number): Promise<Buffer> {

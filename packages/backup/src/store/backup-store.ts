@@ -36,3 +36,11 @@ export class BackupTargetError extends HoldfastError {
   readonly code = "BACKUP_TARGET_UNUSABLE";
   readonly outcome = "not-applied";
 }
+
+/** Resolves with `undefined` if an object is missing. Leaders merge and remove objects at any time. */
+export function unlessRemoved<Result>(reading: Promise<Result>): Promise<Result | undefined> {
+  return reading.catch((failure: unknown) => {
+    if (failure instanceof BackupObjectMissingError) return undefined;
+    throw failure;
+  });
+}

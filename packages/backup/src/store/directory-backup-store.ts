@@ -19,10 +19,11 @@ const NAME_PART = /^[a-z\d][\w.-]*$/i;
 /** A process that has not written to its unfinished file for this time has ended, in ms. */
 const ABANDONED_MS = 24 * 3_600_000;
 
-/** A node's durable record of whether it has used a directory. */
+/** A node's durable record of how it has found a directory. */
 export interface DirectoryUse {
-  isRecorded(): boolean;
-  record(): Promise<void>;
+  /** Returns `undefined` before the first use. */
+  recorded(): { readonly isMountPoint: boolean } | undefined;
+  record(isMountPoint: boolean): Promise<void>;
 }
 
 /**
@@ -32,7 +33,6 @@ export interface DirectoryUse {
 export class DirectoryBackupStore implements BackupStore {
   readonly #root: string;
   readonly #use: DirectoryUse | undefined;
-  #wasMountPoint = false;
 
   /** @param use lets the store create the directory until its first use. Default: the directory must exist. */
   constructor(root: string, use?: DirectoryUse) {
@@ -93,18 +93,19 @@ export class DirectoryBackupStore implements BackupStore {
 
   async #checkRoot(): Promise<void> {
     const root = this.#root;
-    const isNew = this.#use?.isRecorded() === false;
-    if (isNew) await makeDirectory(root);
+    const before = this.#use?.recorded();
+    if (this.#use !== undefined && before === undefined) await makeDirectory(root);
     const found = await stat(root).catch((failure: unknown) => {
       if (codeOf(failure) !== "ENOENT") throw failure;
       throw new BackupTargetError(`the directory ${root} does not exist`, { cause: failure });
     });
     if (!found.isDirectory()) throw new BackupTargetError(`${root} is not a directory`);
     const isMountPoint = found.dev !== (await stat(dirname(root))).dev;
-    if (this.#wasMountPoint && !isMountPoint)
-      throw new BackupTargetError(`${root} is no longer mounted`);
-    this.#wasMountPoint = isMountPoint;
-    if (isNew) await this.#use?.record();
+    if (before?.isMountPoint && !isMountPoint)
+      throw new BackupTargetError(
+        `${root} is no longer mounted: mount it, or set another backup.target`,
+      );
+    if (before?.isMountPoint !== isMountPoint) await this.#use?.record(isMountPoint);
   }
 
   /** Adds the names with `prefix` below `directory`, which is empty or ends with a slash. Deletes abandoned files. */

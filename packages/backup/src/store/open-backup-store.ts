@@ -1,5 +1,4 @@
 import { fileURLToPath } from "node:url";
-import { messageOf } from "@holdfast/base";
 import { type BackupStore, BackupTargetError } from "./backup-store.ts";
 import { DirectoryBackupStore, type DirectoryUse } from "./directory-backup-store.ts";
 import { S3BackupStore } from "./s3-backup-store.ts";
@@ -23,7 +22,7 @@ function directoryOf(url: URL): string {
   try {
     return fileURLToPath(url);
   } catch (failure) {
-    const found = `${url.href} names no directory of this machine: ${messageOf(failure)}`;
+    const found = `${url.href} names no directory of this machine: write file:///PATH, with three slashes and an absolute path`;
     throw new BackupTargetError(found, { cause: failure });
   }
 }

@@ -36,7 +36,7 @@ export async function backupStatus(
         })
       : shown.map(historyText).join("\n\n") || noBackupAt(target);
   await write(terminal.out, `${text}\n`);
-  if (latest === undefined || latest.ranges().length === 0) return EXIT.notFound;
+  if (latest === undefined || latest.intact.ranges().length === 0) return EXIT.notFound;
   return latest.isComplete ? EXIT.ok : EXIT.conflict;
 }
 
@@ -52,19 +52,22 @@ function historyJson(history: History): object {
     history: history.id,
     name: history.origin?.clusterName,
     restoredFrom: history.origin?.restoredFrom,
-    restorable: history.ranges().map(({ from, to }) => ({ from: json(from), to: json(to) })),
+    restorable: history.intact.ranges().map(({ from, to }) => ({ from: json(from), to: json(to) })),
     isComplete: history.isComplete,
     drill: drill && json(drill),
   };
 }
 
 function historyText(history: History): string {
-  const { id, origin } = history;
-  const parent = origin?.restoredFrom === undefined ? "" : `, restored from ${origin.restoredFrom}`;
-  const title = `cluster ${id} (${origin?.clusterName ?? "name unknown"}${parent})`;
-  const ranges = history.ranges();
+  const title = `cluster ${history.id} (${history.title})`;
+  const ranges = history.intact.ranges();
+  const damage = history.objects
+    .filter(({ isDamaged }) => isDamaged)
+    .map((object) => `  damaged: an object in ${object.kind}, of revision ${object.revision}`);
   if (ranges.length === 0) {
-    return `${title} has no complete snapshot, so nothing can be restored; if the leader cannot save one, holdfast events says why`;
+    const why =
+      "nothing of it can be restored; if its leader cannot save a snapshot, holdfast events says why";
+    return [`${title} has ${history.intact.describe()}`, ...damage, why].join("\n");
   }
   const lines = ranges.flatMap(({ from, to }, at) => [
     ...(at === 0 ? [] : ["  a gap: the states in between cannot be restored"]),
@@ -80,7 +83,7 @@ function historyText(history: History): string {
     drill === undefined
       ? "no restore has been tested yet"
       : `the last tested restore was ${ageOf(drill)} ago, of revision ${drill.revision}`;
-  return [`${title}; every state can be restored from`, ...lines, tested].join("\n");
+  return [`${title}; every state can be restored from`, ...lines, ...damage, tested].join("\n");
 }
 
 /** A drill has restored the backup, and found no cluster to compare it with. */
@@ -111,6 +114,7 @@ export async function backupDrill(
     .sort((a, b) => Number(b.isLeader) - Number(a.isLeader));
   const [first] = up;
   if (first === undefined) {
+    await throwIfRefused(nodes, timeoutOf(options));
     const revision = await backup.drillWithoutCluster(
       host,
       backup.chooseHistory(histories, options.cluster),
@@ -146,6 +150,21 @@ export async function backupDrill(
     );
   }
   return EXIT.ok;
+}
+
+/** A node that demands a log-in has no status either. */
+async function throwIfRefused(
+  nodes: readonly { readonly endpoint: string }[],
+  timeoutMs: number,
+): Promise<void> {
+  const { EtcdEndpoint } = await import("@holdfast/client");
+  const tryNode = async (endpoint: string): Promise<void> => {
+    using node = new EtcdEndpoint(endpoint);
+    await node.hashKv(1, { timeoutMs }).catch((failure: unknown) => {
+      if (["NOT_AUTHENTICATED", "PERMISSION_DENIED"].includes(codeOf(failure))) throw failure;
+    });
+  };
+  await Promise.all(nodes.map(({ endpoint }) => tryNode(endpoint)));
 }
 
 /** Returns the hash that the first responding node has at a revision; `undefined` if it does not have the revision any more, or not yet. */

@@ -1,4 +1,4 @@
-import { open, rename, rm, stat } from "node:fs/promises";
+import { open, rename, rm } from "node:fs/promises";
 import { HoldfastError, messageOf } from "@holdfast/base";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GivenGlobals } from "../global-options.ts";
@@ -107,8 +107,14 @@ export async function snapshotExport(
   etcdFile: string,
   options: GivenGlobals,
 ): Promise<number> {
-  await refuseSameFile(file, etcdFile);
-  const { exportForEtcd } = await import("@holdfast/backup");
+  const { exportForEtcd, isSnapshotFile } = await import("@holdfast/backup");
+  // This also protects the input, under any name.
+  for (const written of [etcdFile, `${etcdFile}${UNFINISHED}`]) {
+    if (!(await isSnapshotFile(written))) continue;
+    throw new UsageError(
+      `the export would overwrite the snapshot ${written}: choose another name for the new file`,
+    );
+  }
   const bar = progressBar(terminal, "converting");
   try {
     const convert = () => exportForEtcd(file, etcdFile, (...at) => bar.update(...at));
@@ -128,20 +134,4 @@ export async function snapshotExport(
   } finally {
     bar.stop();
   }
-}
-
-/** @throws UsageError if `output` or its unfinished file is `input`, under any name */
-async function refuseSameFile(input: string, output: string): Promise<void> {
-  const paths = [input, output, `${output}${UNFINISHED}`];
-  const [read, ...written] = await Promise.all(
-    paths.map((path) => stat(path, { bigint: true }).catch(() => undefined)),
-  );
-  if (
-    read === undefined ||
-    !written.some((file) => file?.dev === read.dev && file.ino === read.ino)
-  )
-    return;
-  throw new UsageError(
-    `an export to ${output} would overwrite the snapshot ${input}: choose another name for the new file`,
-  );
 }

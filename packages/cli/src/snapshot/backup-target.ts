@@ -3,7 +3,6 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import {
   type BackupStore,
   type History,
-  NotRestorableError,
   objectOf,
   openBackupStore,
   readHistories,
@@ -11,13 +10,10 @@ import {
 import { messageOf } from "@holdfast/base";
 import { UsageError } from "../usage-error.ts";
 
-/** The name of a snapshot in version 1 of the format. */
-const OLD_SNAPSHOT = /^[0-9a-f]+\/snapshots\/(\d{16}-){3}\d{4}-/;
-
 /**
  * Lists the continuous backups at a target of the command line. Returns no histories if the target has none.
  *
- * @throws UsageError if the argument is malformed or close to a real target, NotRestorableError, BackupTargetError
+ * @throws UsageError if the argument is malformed or close to a real target, BackupTargetError
  */
 export async function readTarget(
   target: string,
@@ -68,9 +64,4 @@ function refuseNearMiss(target: string, names: readonly string[]): void {
       `${target} is a part of a backup: end the path before the id of the cluster, and choose the cluster with --cluster`,
     );
   }
-  const old = names.findLast((name) => OLD_SNAPSHOT.test(name));
-  if (old === undefined) return;
-  throw new NotRestorableError(
-    `an earlier build wrote the backup in ${target}: restore it with that build, or restore its snapshot file ${old} with this one`,
-  );
 }

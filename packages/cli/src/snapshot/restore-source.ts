@@ -53,13 +53,15 @@ export async function findArchivedState(
   const { store, histories } = await readTarget(from);
   if (histories.length === 0) throw new NotRestorableError(noBackupAt(from));
   const history = chooseHistory(histories, options.cluster);
+  const others = listHistories(histories.filter((each) => each !== history));
   try {
     history.snapshotsFor(point);
   } catch (failure) {
-    const others = listHistories(histories.filter((each) => each !== history));
     if (others === "") throw failure;
     throw new NotRestorableError(`${messageOf(failure)}\nthe target also has:\n${others}`);
   }
+  if (others !== "" && options.cluster === undefined)
+    terminal.err.write(`cluster ${history.id} has replaced these backups:\n${others}\n`);
   const logger: Logger = {
     ...silentLogger,
     warn: ({ why }, message) => terminal.err.write(`warning: ${message}: ${why}\n`),

@@ -153,9 +153,14 @@ export class LoneCluster {
     };
     for (let left = dice.between(1, OPERATIONS_MAX); left > 0; left--) {
       // As in an import, which leaves gaps between the revisions.
-      const raise = { kind: "raise-revision", revision: process.replica.status().revision + 10 } as const;
+      const raise = {
+        kind: "raise-revision",
+        revision: process.replica.status().revision + 10,
+      } as const;
       // The record follows what is applied, whatever the response is.
-      process.replica.propose(dice.chance(0.01) ? raise : drawOperation(dice), call).catch(() => undefined);
+      process.replica
+        .propose(dice.chance(0.01) ? raise : drawOperation(dice), call)
+        .catch(() => undefined);
     }
   }
 }

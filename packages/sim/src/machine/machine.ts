@@ -44,9 +44,6 @@ import { LocalClock } from "./local-clock.ts";
 import type { MachineDisk } from "./machine-disk.ts";
 import { ProcessTime } from "./process-time.ts";
 
-/** A node that stops waits this long for its backup, in ms. */
-const BACKUP_STOP_MS = 1_000;
-
 /** A computer with its disk. One process at a time runs on it. */
 export interface Machine {
   readonly slot: number;
@@ -254,12 +251,7 @@ export class Process {
     await replica.transferBeforeStop(this.#parts.options.raft.electionTimeoutMs);
     this.#sessions?.drain();
     this.#watches?.drain();
-    if (this.#backup !== undefined) {
-      await Promise.race([
-        this.#backup.stop(),
-        new Promise<void>((end) => this.time.timer(BACKUP_STOP_MS, end)),
-      ]);
-    }
+    if (this.#backup !== undefined) await this.#backup.stop();
     await replica.stop();
     await this.#log?.close();
   }

@@ -113,8 +113,8 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
   {
     name: "backup-retention-keeps-only-the-newest-snapshot",
     file: "backup/dist/archive/history.js",
-    code: "snapshots.findLast((snapshot) => snapshot.time <= time)",
-    instead: "snapshots.at(-1)",
+    code: "snapshot.time <= time && !snapshot.isDamaged",
+    instead: "true",
     seenBy: ["I33"],
     focus: SHORT_LIVED,
   },

@@ -1,0 +1,76 @@
+import { BackupDamagedError } from "../snapshot-file/backup-format.ts";
+import { decodeBackup } from "../snapshot-file/read-backup.ts";
+import { type BackupStore, unlessRemoved } from "../store/backup-store.ts";
+import { type ArchiveBlock, damaged, decodeBlocks, hashEntries } from "./archive-blocks.ts";
+import { type ArchiveObject, damageMarkOf, nameOf } from "./archive-objects.ts";
+import { decodeRecord, writeRecord } from "./archive-records.ts";
+import type { History } from "./history.ts";
+
+/**
+ * Checks every byte of a history, and returns its size. Marks the damaged objects, and removes the marks of repaired ones.
+ *
+ * @throws BackupDamagedError with the name of the first damaged object
+ */
+export async function checkObjects(
+  history: History,
+  store: BackupStore,
+  signal?: AbortSignal,
+): Promise<number> {
+  let bytes = 0;
+  const read = async function* (name: string): AsyncGenerator<Uint8Array> {
+    for await (const piece of store.read(name)) {
+      signal?.throwIfAborted();
+      bytes += piece.length;
+      yield piece;
+    }
+  };
+  let damage: BackupDamagedError | undefined;
+  for (const object of history.objects) {
+    try {
+      await unlessRemoved(checkObject(object, read(nameOf(object))));
+      if (object.isDamaged) await store.remove(damageMarkOf(object));
+    } catch (failure) {
+      if (!(failure instanceof BackupDamagedError)) throw failure;
+      await markDamaged(store, object, failure);
+      damage ??= failure;
+    }
+  }
+  if (damage !== undefined) throw damage;
+  return bytes;
+}
+
+/** Tells the leader that it cannot count on an object. The caller reports the damage, also if the store refuses the mark. */
+export function markDamaged(
+  store: BackupStore,
+  object: ArchiveObject,
+  { message }: BackupDamagedError,
+): Promise<void> {
+  return writeRecord(store, damageMarkOf(object), { message }).catch(() => undefined);
+}
+
+/**
+ * Decodes an object of the log, and checks that it has exactly the entries in its name.
+ *
+ * @throws BackupDamagedError
+ */
+export async function* checkedBlocks(
+  object: ArchiveObject,
+  content: AsyncIterable<Uint8Array>,
+): AsyncGenerator<ArchiveBlock> {
+  let hash = object.hashBefore;
+  for await (const block of decodeBlocks(nameOf(object), content)) {
+    hash = hashEntries(hash, block.entries);
+    yield block;
+  }
+  if (hash !== object.hash) throw damaged(nameOf(object));
+}
+
+async function checkObject(
+  object: ArchiveObject,
+  content: AsyncIterable<Uint8Array>,
+): Promise<void> {
+  const { kind } = object;
+  if (kind === "snapshots") await decodeBackup(nameOf(object), content);
+  else if (kind === "hashes" || kind === "drills") await decodeRecord(nameOf(object), content);
+  else for await (const _ of checkedBlocks(object, content));
+}
