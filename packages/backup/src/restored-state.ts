@@ -37,6 +37,8 @@ export class SkippedRevisionError extends NotRestorableError {}
 const LISTS_MAX = 10;
 /** A restore to a time may lack the writes of this time before it, in ms. Otherwise it is refused. */
 export const TIME_ERROR_MS_MAX = 5_000;
+/** The longest time without a record that a restore accepts, in ms. It is shorter, because a follower may apply an entry before the leader. */
+const UNKNOWN_MS_MAX = 3_000;
 
 /**
  * Loads a snapshot into a temporary state, applies the entries that follow up to a point, and calls `use` with the result. The
@@ -117,6 +119,8 @@ class Replay {
   /** No later entry is applied, even if a later list of the history has more. */
   #end: LogIndex = 0;
   #time = 0;
+  /** At this time the leader had applied no later entry than the state. */
+  #currentAt = 0;
 
   constructor(host: BackupHost, request: StateRequest, state: ReplayedState) {
     this.#host = host;
@@ -130,6 +134,9 @@ class Replay {
     const state = this.#state;
     const { history, point, checkpoint } = this.#request;
     this.#time = snapshot.time;
+    // A snapshot lacks the entries that were applied while it was being opened.
+    const before = history.all("log", "recent").findLast(({ last }) => last <= snapshot.last);
+    this.#currentAt = before?.time ?? history.beganAt;
     if (checkpoint?.index === state.applied) await checkpoint.reached(state);
     this.#end = history.endOf(snapshot).last;
     let listed = history;
@@ -204,6 +211,7 @@ class Replay {
     if (point.time !== undefined && block.time > point.time)
       return this.#endBefore(block, point.time);
     this.#time = block.time;
+    this.#currentAt = block.time;
     const hasCheckpoint = block.entries.some(({ index }) => index === checkpoint?.index);
     if (block.revision < this.#revision && !hasCheckpoint) return state.apply(block.entries);
     for (const entry of block.entries) {
@@ -216,9 +224,9 @@ class Replay {
   /** After an outage, one block has the entries of a long time, and nothing tells which of them came before `time`. */
   #endBefore(block: ArchiveBlock, time: number): void {
     this.#end = this.#state.applied;
-    const since = Math.max(this.#time, block.since);
+    const since = Math.max(this.#currentAt, block.since);
     const { revision } = this.#state.point;
-    if (time - since <= TIME_ERROR_MS_MAX || block.revision === revision) return;
+    if (time - since <= UNKNOWN_MS_MAX || block.revision === revision) return;
     throw this.#refusal(
       `was interrupted from ${isoTime(since)} to ${isoTime(block.time)}; it has the changes of that time, but not their times: use --revision, from ${revision} to ${block.revision}`,
     );

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { nameOf } from "../src/archive/archive-objects.ts";
 import { History } from "../src/archive/history.ts";
 import { HISTORY, objectFor, revisionAt, stateAfter, TestArchive } from "./archive-fixture.ts";
 
@@ -55,6 +56,24 @@ test("a time during an outage of the target is refused, with the revisions of th
   await expect(archive.restore({ time: 30_000 })).rejects.toThrow(
     `use --revision, from ${revisionAt(3)} to ${revisionAt(4)}`,
   );
+});
+
+test("a snapshot during an outage does not show that no later entry existed at its time", async () => {
+  const archive = await TestArchive.create();
+  await archive.log(2, 3);
+  const late = nameOf({ ...objectFor("snapshots", 1, 3), time: 29_000 });
+  await archive.store.write(late, archive.store.read(await archive.snapshot(3)));
+  await archive.log(4, 4, { time: 60_000 });
+
+  await expect(archive.restore({ time: 30_000 })).rejects.toThrow("was interrupted");
+});
+
+test("a snapshot is not the newest state if a later object ends at its index with other entries", async () => {
+  const archive = await TestArchive.create();
+  await archive.snapshot(3);
+  await archive.log(2, 3, { hash: 1, time: 9 });
+
+  await expect(archive.restore()).rejects.toMatchObject(REFUSED);
 });
 
 test("a restore is refused if the entries do not lead to the hash or the revision in their name", async () => {

@@ -173,8 +173,9 @@ export class History {
     const { revision, time = Number.POSITIVE_INFINITY } = point;
     const end = this.endOf(snapshot);
     if (revision !== undefined) return snapshot.revision <= revision && revision <= end.revision;
+    const isNewest = end.last === newest?.last && end.hash === newest.hash;
     // The entries in a gap may have been committed at any time after the last object before it.
-    return snapshot.time <= time && (time <= end.time || end.last === newest?.last);
+    return snapshot.time <= time && (time <= end.time || isNewest);
   }
 
   #lacks({ revision, time }: RestorePoint): string {

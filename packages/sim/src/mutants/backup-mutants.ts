@@ -54,14 +54,14 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
   {
     name: "backup-restore-ends-silently-at-a-gap",
     file: "backup/dist/archive/history.js",
-    code: "(time <= end.time || end.last === newest?.last)",
+    code: "(time <= end.time || isNewest)",
     instead: "true",
     seenBy: ["I31"],
   },
   {
     name: "backup-restore-guesses-the-times-of-an-outage",
     file: "backup/dist/restored-state.js",
-    code: "time - since <= TIME_ERROR_MS_MAX",
+    code: "time - since <= UNKNOWN_MS_MAX",
     instead: "true",
     seenBy: ["I31"],
     seeds: 200,
