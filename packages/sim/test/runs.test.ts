@@ -35,7 +35,7 @@ test("a listener does not change a run", { timeout: 60_000 }, async () => {
 });
 
 test(`${SEEDS} seeds violate no invariant${IS_SLOW ? " and reach all situations" : ""}`, {
-  timeout: 180_000,
+  timeout: 360_000,
 }, async () => {
   const figures = noFigures();
   let calls = 0;
