@@ -65,6 +65,12 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
     instead: "true",
     seenBy: ["I31"],
     seeds: 200,
+    focus: {
+      ...DISASTERS,
+      backup: { isOn: true, disasters: 0, lossProbability: 0, retentionMs: 3_600_000 },
+      faults: { backupTarget: 5_000 },
+      workload: { clients: 1, thinkMs: 500 },
+    },
   },
   {
     name: "backup-restore-mixes-two-histories",
