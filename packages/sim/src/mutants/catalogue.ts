@@ -465,7 +465,7 @@ export const MUTANTS: readonly Mutant[] = [
     code: "if (3 * lost > joined.length)",
     instead: "if (false)",
     seenBy: ["I28"],
-    seeds: 60,
+    seeds: 200,
     focus: { ...ABSENCES, faults: { absence: 2_000 } },
   },
   {
