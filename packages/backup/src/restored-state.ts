@@ -33,6 +33,9 @@ export interface RestoredState {
 /** An import has raised the revision past the wanted one. */
 export class SkippedRevisionError extends NotRestorableError {}
 
+/** The entries do not continue the snapshot. A copy of the cluster may have written that snapshot. */
+class OtherHistoryError extends NotRestorableError {}
+
 /** How often a restore lists the history again because the leader has merged or removed objects meanwhile. */
 const LISTS_MAX = 10;
 /** A restore to a time may lack the writes of this time before it, in ms. Otherwise it is refused. */
@@ -67,7 +70,8 @@ export async function withRestoredState<Result>(
     } catch (failure) {
       const isUnusable =
         failure instanceof BackupDamagedError || failure instanceof BackupObjectMissingError;
-      if (isLoaded || !isUnusable || at === snapshots.length - 1) throw failure;
+      const mayUseAnother = isLoaded ? failure instanceof OtherHistoryError : isUnusable;
+      if (!mayUseAnother || at === snapshots.length - 1) throw failure;
       host.logger.warn(
         { why: messageOf(failure) },
         "a snapshot is unusable: the restore uses another one",
@@ -196,7 +200,7 @@ class Replay {
     }
     if (this.#read.index !== object.last) throw damaged(name);
     if (this.#read.hash !== object.hash)
-      throw this.#refusal(`has entries of another history in ${name}`);
+      throw new OtherHistoryError(`${name} has entries of another history`);
     const { revision } = this.#state.point;
     const isWhole = this.#state.applied === object.last && !this.#state.isCut;
     if (!isWhole || revision === object.revision) return;

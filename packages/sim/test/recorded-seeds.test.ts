@@ -2,6 +2,12 @@ import { expect, test } from "vitest";
 import { focused, type Plan, runSeed, violationReport } from "../src/index.ts";
 import { settle } from "./settle.ts";
 
+test("a restore passes over a snapshot of a copy of its cluster", { timeout: 60_000 }, async () => {
+  const run = await runSeed({ seed: 1798421351240, settle });
+
+  expect(run.violation, violationReport(run)).toBeUndefined();
+});
+
 /** Seeds that found a bug of the product or of the simulator. */
 test.each([
   // A member did not learn that it had been removed, because it was down and the others had been replaced.
