@@ -96,7 +96,7 @@ test("the node closes a connection without a log-in that leaves too many respons
   const { session, open } = await dial((await SecuredNode.open()).edge.url, 0);
   const create = encodeMessage(Buffer.from("\n\x03\n\x01k"));
 
-  for (let at = 0; at < 3; at++) open(WATCH).write(Buffer.alloc(create.length * 4_000, create));
+  for (let at = 0; at < 12; at++) open(WATCH).write(Buffer.alloc(create.length * 4_000, create));
 
   await expect.poll(() => session.destroyed, { timeout: 20_000 }).toBe(true);
 });
