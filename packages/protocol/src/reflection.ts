@@ -13,7 +13,7 @@ const ERROR_TEXT = 2;
 
 /**
  * Answers the requests of gRPC's server reflection with the compiled descriptors. `@grpc/reflection` does the same, but it holds the
- * event loop for more than 100 ms while it loads, and encodes the descriptors anew for each response.
+ * event loop for more than 100 ms while it loads, and encodes the descriptors again for each response.
  */
 export class Reflection {
   readonly #registry: FileRegistry;
