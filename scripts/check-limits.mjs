@@ -1,9 +1,9 @@
-// Checks docs/limits.md against the source: the named file must define each limit with the documented default.
+// Checks docs/reference/limits.md against the source: the named file must define each limit with the documented default.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "./source-files.mjs";
 
-const PAGE = "docs/limits.md";
+const PAGE = "docs/reference/limits.md";
 const UNITS = { "": 1, B: 1, ms: 1, KiB: 1024, MiB: 1024 * 1024 };
 
 const complaints = [];

@@ -1,14 +1,14 @@
-// Checks that references in comments and documents resolve: to pages, decisions, rules of docs/raft.md and invariants.
+// Checks that references in comments and documents resolve: to pages, decisions, rules of docs/design/raft.md and invariants.
 import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { root } from "./source-files.mjs";
 
 const decisions = new Set(
-  readdirSync(join(root, "docs/decisions")).map((file) => Number.parseInt(file, 10)),
+  readdirSync(join(root, "docs/design/decisions")).map((file) => Number.parseInt(file, 10)),
 );
-const rules = idsOf("docs/raft.md", /^\| ([GF]\d+(?:\/F\d+)?) \|/gm);
-const invariants = idsOf("docs/testing.md", /\bI\d+(?:–I\d+)?/g);
+const rules = idsOf("docs/design/raft.md", /^\| ([GF]\d+(?:\/F\d+)?) \|/gm);
+const invariants = idsOf("docs/design/testing.md", /\bI\d+(?:–I\d+)?/g);
 
 const files = execFileSync("git", ["ls-files", "--cached", "--others", "--exclude-standard"], {
   cwd: root,
@@ -43,18 +43,18 @@ function problemsOf(path, line) {
     ),
     ...missing(
       line,
-      /docs\/raft\.md ((?:[GF]\d+(?:, |\b))+)/g,
+      /docs\/design\/raft\.md ((?:[GF]\d+(?:, |\b))+)/g,
       (id) => rules.has(id),
-      "docs/raft.md has no rule",
+      "docs/design/raft.md has no rule",
     ),
     ...missing(
       line,
       /\((I\d+(?:, I\d+)*)\)/g,
       (id) => invariants.has(id),
-      "docs/testing.md has no invariant",
+      "docs/design/testing.md has no invariant",
     ),
     ...(path.endsWith(".md") ? brokenLinks(path, line) : brokenPaths(line)),
-    ...(path === "docs/failures.md" ? missingTest(path, line) : []),
+    ...(path === "docs/reference/failures.md" ? missingTest(path, line) : []),
   ];
 }
 

@@ -1,4 +1,4 @@
-// Mistakes that libraries for etcd make (docs/compatibility.md), and similar ones.
+// Mistakes that libraries for etcd make (docs/reference/compatibility.md), and similar ones.
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { connect, type Holdfast } from "@holdfast/client";

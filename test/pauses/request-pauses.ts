@@ -3,7 +3,7 @@ import { eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { grpcCall } from "../grpc-call.ts";
 import { requestOf } from "../hostile/wire.ts";
 
-/** No single request within the limits may hold the event loop longer, in ms of CPU time (docs/limits.md). */
+/** No single request within the limits may hold the event loop longer, in ms of CPU time (docs/reference/limits.md). */
 export const PAUSE_MS_MAX = 50;
 /** The bound applies to the median, because a garbage collection or cold code may lengthen any one run. */
 const RUNS = 5;

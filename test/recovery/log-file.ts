@@ -17,7 +17,7 @@ export interface LogFile {
   save(): Promise<void>;
 }
 
-// See docs/formats/write-ahead-log.md.
+// See docs/reference/formats/write-ahead-log.md.
 export const SECTOR_BYTES = 512;
 const MAGIC = "HFWL";
 const MAGIC_AT = 4;

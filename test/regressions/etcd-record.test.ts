@@ -7,7 +7,7 @@ const root = new URL("../..", import.meta.url).pathname;
 const scenarios = join(root, "packages/raft/test/scenarios");
 const BUGS = 27;
 
-const rows = readFileSync(join(root, "docs/etcd-record.md"), "utf8")
+const rows = readFileSync(join(root, "docs/design/etcd-record.md"), "utf8")
   .split("\n")
   .filter((line) => /^\| (#|GHSA)/.test(line))
   .map((line) => line.split("|").map((cell) => cell.trim()));

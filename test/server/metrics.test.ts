@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { sharedCluster } from "../shared-cluster.ts";
 
 const cluster = sharedCluster();
-const DOCUMENT = new URL("../../docs/metrics.md", import.meta.url);
+const DOCUMENT = new URL("../../docs/reference/metrics.md", import.meta.url);
 /** The nodes measure the round-trip times to their peers every 5 s. */
 const MEASURED_WITHIN_MS = 15_000;
 
@@ -56,7 +56,7 @@ test("each node has the series that etcd's alert rules and dashboard read", asyn
 const CERTIFICATE_DAYS = "holdfast_certificate_expiry_days";
 const CERTIFICATE_SAMPLE = `${CERTIFICATE_DAYS}{port="client"} 60`;
 
-test("docs/metrics.md lists each series of a node, with its type and labels", async () => {
+test("docs/reference/metrics.md lists each series of a node, with its type and labels", async () => {
   const [node] = cluster().nodes;
   if (node === undefined) throw new Error("the cluster has no node");
   const answer = await fetch(`http://${node.client}/metrics`);
@@ -74,7 +74,7 @@ async function missingOn(node: NodeProcess): Promise<readonly string[]> {
   ].map(String);
 }
 
-/** Returns `name type labels` for each row of the table in docs/metrics.md. */
+/** Returns `name type labels` for each row of the table in docs/reference/metrics.md. */
 function documented(markdown: string): readonly string[] {
   return [...markdown.matchAll(/^\| `(\w+)` \| (\w+) \| (.*?) ?\| /gm)]
     .map(([, name, type, labels = ""]) => {

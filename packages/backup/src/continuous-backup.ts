@@ -6,7 +6,7 @@ import { DrillSchedule } from "./drill-schedule.ts";
 /** How long a node that stops waits for its backup, in ms. The next leader archives what is missing. */
 const STOP_MS = 2_000;
 
-/** The state of a backup as one node sees it. docs/metrics.md explains the numbers. */
+/** The state of a backup as one node sees it. docs/reference/metrics.md explains the numbers. */
 export interface BackupHealth {
   readonly lagSeconds: number;
   readonly snapshotAgeSeconds: number;

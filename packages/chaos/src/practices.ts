@@ -20,9 +20,9 @@ import { runScenario } from "./run-scenario.ts";
 import { readScenario, scenarioPath } from "./scenario.ts";
 
 /** The path is correct from `dist/` and from the command's bundle. */
-const OPERATIONS_PAGE = new URL("../../../docs/operations.md", import.meta.url);
+const OPERATIONS_PAGE = new URL("../../../docs/guides/operations.md", import.meta.url);
 
-/** The practices of each chapter, in the order of `docs/resilience.md`. */
+/** The practices of each chapter, in the order of `docs/guides/resilience.md`. */
 export const CHAPTERS: readonly {
   readonly title: string;
   readonly practices: readonly Practice[];

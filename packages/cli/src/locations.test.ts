@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { REPOSITORY, withPathsOfPages } from "./locations.ts";
 
 test("the pages in a text can be opened from every directory", () => {
-  const text = "log in; see docs/security.md#log-in";
+  const text = "log in; see docs/guides/security.md#log-in";
 
   const [, page = ""] = /see (.*)#log-in$/.exec(withPathsOfPages(text, "/")) ?? [];
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { parseAddress } from "./address.ts";
 
-/** Who may use HTTP on the client port (docs/security.md). In both lists, `*` allows all. */
+/** Who may use HTTP on the client port (docs/guides/security.md). In both lists, `*` allows all. */
 export interface HttpConfig {
   /** Origins of web pages besides the console, in the form that browsers send. Default: none. */
   readonly allowedOrigins?: readonly string[] | undefined;

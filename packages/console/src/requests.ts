@@ -39,7 +39,7 @@ export interface RequestOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Calls a method of the JSON gateway (docs/json-gateway.md). */
+/** Calls a method of the JSON gateway (docs/reference/json-gateway.md). */
 export async function call<Answer>(
   path: string,
   request: object,

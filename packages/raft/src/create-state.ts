@@ -30,7 +30,7 @@ export interface RaftParts {
   readonly restored: Restored;
   /** The current time of the clock that later calls use. */
   readonly now: Millis;
-  /** Receives everything that this member does (docs/formats/trace.md). */
+  /** Receives everything that this member does (docs/reference/formats/trace.md). */
   readonly trace?: TraceSink | undefined;
 }
 

@@ -31,10 +31,10 @@ export interface Released {
 }
 
 /**
- * Holds each message until the write that it depends on is durable (docs/raft.md).
+ * Holds each message until the write that it depends on is durable (docs/design/raft.md).
  *
  * Writes are identified by a sequence number, not by an index: a write whose entries were truncated says nothing about
- * the entries that replaced them (docs/raft.md F17, "ABA").
+ * the entries that replaced them (docs/design/raft.md F17, "ABA").
  */
 export class PersistQueue {
   #pending: Pending[] = [];

@@ -109,7 +109,7 @@ export function knownLeader(state: RaftState): MemberId | undefined {
   return state.role.kind === "follower" ? state.role.leader : undefined;
 }
 
-/** Whether this member has heard from its leader recently, and so ignores other candidates (docs/raft.md F03). */
+/** Whether this member has heard from its leader recently, and so ignores other candidates (docs/design/raft.md F03). */
 export function leaderAlive(state: RaftState): boolean {
   if (state.role.kind === "leader") return true;
   return (
@@ -118,7 +118,7 @@ export function leaderAlive(state: RaftState): boolean {
   );
 }
 
-/** Whether the disk is too slow for this member to lead (docs/raft.md F32). */
+/** Whether the disk is too slow for this member to lead (docs/design/raft.md F32). */
 export function isStalled(state: RaftState): boolean {
   const { oldestAt } = state.persist;
   return oldestAt !== undefined && state.now - oldestAt >= state.options.diskStallMs;

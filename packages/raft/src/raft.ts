@@ -15,7 +15,7 @@ import type { Input } from "./types/input.ts";
 
 /**
  * The consensus core: a deterministic state machine without I/O, clock or promises. The caller passes inputs one by one
- * and takes their effects in batches (docs/raft.md).
+ * and takes their effects in batches (docs/design/raft.md).
  *
  * A malformed message never throws. A broken invariant or lost entries do; later inputs then throw too, and the caller
  * must stop the replica.

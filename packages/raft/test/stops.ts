@@ -1,7 +1,7 @@
 import { InvariantViolation } from "@holdfast/base";
 import { LogRegressedError } from "../src/index.ts";
 
-/** Invariants that a hostile peer can break if it knows the log. They stop the member (docs/raft.md). */
+/** Invariants that a hostile peer can break if it knows the log. They stop the member (docs/design/raft.md). */
 export const STOPS: ReadonlySet<string> = new Set([
   "one leader per term (Raft, section 5.2)",
   "a committed entry is never truncated",

@@ -66,7 +66,7 @@ export interface HealingOptions {
   readonly leaderZone?: string | undefined;
 }
 
-/** The options of one replica (docs/limits.md). */
+/** The options of one replica (docs/reference/limits.md). */
 export interface ReplicaOptions {
   readonly raft: RaftOptions;
   /**

@@ -5,7 +5,7 @@ import type { Trace } from "./trace.ts";
 export class Violation extends HoldfastError {
   readonly code = "VIOLATION";
   readonly outcome: Outcome = "unknown";
-  /** Its id in docs/testing.md, such as `I14`, or a word such as `liveness`. */
+  /** Its id in docs/design/testing.md, such as `I14`, or a word such as `liveness`. */
   readonly invariant: string;
 
   constructor(invariant: string, message: string, options?: ErrorOptions) {

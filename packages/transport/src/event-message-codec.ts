@@ -16,7 +16,7 @@ const SEVERITIES: readonly ClusterEvent["severity"][] = ["info", "warn", "error"
 /** The encoded size of an event without its texts, at most. */
 const EVENT_BYTES = 64;
 
-/** Encodes a message about events as positional fields (docs/formats/peer-messages.md). */
+/** Encodes a message about events as positional fields (docs/reference/formats/peer-messages.md). */
 export function eventMessageFields(message: EventMessage): readonly unknown[] {
   const { from } = message;
   if (message.kind === "events-request") return [EVENTS_REQUEST, from, message.known];

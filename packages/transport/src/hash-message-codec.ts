@@ -6,7 +6,7 @@ export const HASH_REQUEST = 9;
 export const HASH_RESPONSE = 10;
 export const HASH_VERDICT = 11;
 
-/** Encodes a message about hashes as positional fields (docs/formats/peer-messages.md). */
+/** Encodes a message about hashes as positional fields (docs/reference/formats/peer-messages.md). */
 export function hashMessageFields(message: HashMessage): readonly unknown[] {
   const { from, id } = message;
   if (message.kind === "hash-request")

@@ -17,7 +17,7 @@ const OUTCOMES: readonly Outcome[] = ["not-applied", "applied", "unknown"];
 const DONE = 0;
 const FAILED = 1;
 
-/** Encodes a request to the leader as positional fields (docs/formats/peer-messages.md). */
+/** Encodes a request to the leader as positional fields (docs/reference/formats/peer-messages.md). */
 export function leaderRequestFields(request: LeaderRequest): readonly unknown[] {
   const kind = LEADER_REQUESTS.indexOf(request.kind);
   if (request.kind === "transfer-leadership") {

@@ -15,7 +15,7 @@ export const LEASE_RESPONSE = 8;
 
 const ID_BYTES = 8;
 
-/** Encodes a message about leases as positional fields (docs/formats/peer-messages.md). */
+/** Encodes a message about leases as positional fields (docs/reference/formats/peer-messages.md). */
 export function leaseMessageFields(message: LeaseMessage): readonly unknown[] {
   const { from, id } = message;
   if (message.kind === "lease-request") return [LEASE_REQUEST, from, id, idBytes(message.leases)];

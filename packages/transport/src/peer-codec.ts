@@ -65,7 +65,7 @@ export interface PeerFrame {
   readonly messages: readonly PeerMessage[];
 }
 
-/** Encodes a frame: a version byte, then MessagePack of `[groupId, [message, …]]` (docs/formats/peer-messages.md). */
+/** Encodes a frame: a version byte, then MessagePack of `[groupId, [message, …]]` (docs/reference/formats/peer-messages.md). */
 export function encodePeerFrame(frame: PeerFrame): Uint8Array {
   const fields = [frame.groupId, frame.messages.map(fieldsOfMessage)];
   return packVersionedPeerData(PEER_FORMAT_VERSION, fields);

@@ -7,7 +7,7 @@ export interface Exchange {
   readonly holdfast: WireAnswer;
 }
 
-/** A difference that the comparison accepts. docs/compatibility.md lists all of them. */
+/** A difference that the comparison accepts. docs/reference/compatibility.md lists all of them. */
 export interface KnownDifference {
   readonly where: string;
   readonly etcd: string;
@@ -189,7 +189,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     where: "MemberAdd: number of learners",
     etcd: "1",
     holdfast: "4, including new voters that still catch up",
-    why: "Holdfast has its own limit (docs/limits.md). Not compared.",
+    why: "Holdfast has its own limit (docs/reference/limits.md). Not compared.",
   },
   {
     where: "MemberAdd of a second voter before the first new one has started",
@@ -294,7 +294,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     where: "Tokens",
     etcd: "known to the members that applied the log-in; 5 minutes",
     holdfast:
-      "known to all nodes, also after a restart; 1 hour ([decision 41](decisions/0041-authentication.md))",
+      "known to all nodes, also after a restart; 1 hour ([decision 41](../design/decisions/0041-authentication.md))",
     why: "A watch or a call on another member must not fail for its token. Not compared.",
   },
   {

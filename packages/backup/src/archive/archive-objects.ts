@@ -9,7 +9,7 @@ import type { LogIndex, Revision } from "@holdfast/base";
  */
 export type ArchiveKind = "snapshots" | "log" | "recent" | "hashes" | "drills";
 
-/** An object of a backup. Its name has all these fields, so a list of names shows what can be restored (docs/formats/backup.md). */
+/** An object of a backup. Its name has all these fields, so a list of names shows what can be restored (docs/reference/formats/backup.md). */
 export interface ArchiveObject {
   /** The id of its history. */
   readonly history: string;

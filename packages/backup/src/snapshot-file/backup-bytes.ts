@@ -13,7 +13,7 @@ export interface BackupPart {
 const PART_BYTES_MAX = 32 * 1024;
 
 /**
- * Yields the snapshot file of a frozen state (docs/formats/snapshot-files.md). The hash is a separate part, because etcd's clients
+ * Yields the snapshot file of a frozen state (docs/reference/formats/snapshot-files.md). The hash is a separate part, because etcd's clients
  * expect it after `remainingBytes` is 0.
  */
 export async function* backupParts(

@@ -25,9 +25,12 @@ export function findingsOf(observation: Observation): readonly Finding[] {
 }
 
 const VERDICTS: Readonly<Record<string, readonly [code: string, next: string]>> = {
-  "NO QUORUM": ["no-quorum", "start the nodes that are down: docs/operations.md#lost-quorum"],
+  "NO QUORUM": [
+    "no-quorum",
+    "start the nodes that are down: docs/guides/operations.md#lost-quorum",
+  ],
   "NO LEADER": ["no-leader", "run the command again; holdfast events shows the elections"],
-  "NO SPACE": ["disks-full", "free disk space on these nodes: docs/operations.md#alarms"],
+  "NO SPACE": ["disks-full", "free disk space on these nodes: docs/guides/operations.md#alarms"],
   UNREACHABLE: ["unreachable", "check --endpoints, the network, and that the nodes are running"],
 };
 
@@ -37,7 +40,7 @@ function writesRefused({ view }: Observation): readonly Finding[] {
   const [word = "", cause = ""] = sentence.split(/: (.*)/s);
   // The alarm has a finding of its own.
   if (word === "NO PUTS") return [];
-  const [code, next] = VERDICTS[word] ?? ["writes-refused", "docs/operations.md#monitor-it"];
+  const [code, next] = VERDICTS[word] ?? ["writes-refused", "docs/guides/operations.md#monitor-it"];
   return [{ code, severity: "error", problem: "the cluster accepts no writes", cause, next }];
 }
 
@@ -58,7 +61,7 @@ function alarms({ nodes, view }: Observation): readonly Finding[] {
         cause: isCorrupt
           ? `the data of ${shown} differ from those of the others`
           : `the quota or the disk of ${shown} is full, or a client raised the alarm`,
-        next: `holdfast ${isCorrupt ? "hash" : "status"}, then docs/operations.md#alarms`,
+        next: `holdfast ${isCorrupt ? "hash" : "status"}, then docs/guides/operations.md#alarms`,
       },
     ];
   });
@@ -76,7 +79,7 @@ function nodesDown({ view }: Observation): readonly Finding[] {
       const next = `check the network; if its address is wrong: holdfast member update ${shown} --client HOST:PORT`;
       return [{ code: "client-address", severity: "warning", problem, cause, next }];
     }
-    const next = "start the node; if its machine is lost: docs/operations.md#replace-a-node";
+    const next = "start the node; if its machine is lost: docs/guides/operations.md#replace-a-node";
     return [{ code: "node-down", severity: "error", problem: `${shown} is down`, cause, next }];
   });
 }
@@ -158,7 +161,7 @@ function versions({ nodes }: Observation): readonly Finding[] {
       severity: "warning",
       problem: "the nodes run different versions",
       cause: builds.join(", "),
-      next: "finish the upgrade: docs/operations.md#upgrade",
+      next: "finish the upgrade: docs/guides/operations.md#upgrade",
     },
   ];
 }
@@ -169,7 +172,7 @@ function layout({ view }: Observation): readonly Finding[] {
     severity: "warning",
     problem: "the cluster tolerates less than it could",
     cause: warning,
-    next: "holdfast tolerance shows what can fail; docs/operations.md#add-a-machine",
+    next: "holdfast tolerance shows what can fail; docs/guides/operations.md#add-a-machine",
   }));
 }
 
@@ -197,7 +200,7 @@ function noAuthentication({ isOpen, view }: Observation): readonly Finding[] {
       severity: "warning",
       problem: "everybody who can connect may read and write all keys",
       cause: `authentication is off, and clients connect at ${open.map(({ clientAddress }) => clientAddress).join(", ")}`,
-      next: "docs/security.md#checklist-for-production",
+      next: "docs/guides/security.md#checklist-for-production",
     },
   ];
 }
@@ -255,7 +258,7 @@ function backupErrors({ events }: Observation): readonly Finding[] {
       severity: "warning",
       problem: `${last.node} reported an error of the continuous backup`,
       cause: `${last.time}: ${last.text}`,
-      next: "holdfast backup status TARGET shows what can be restored: docs/operations.md#continuous-backup",
+      next: "holdfast backup status TARGET shows what can be restored: docs/guides/operations.md#continuous-backup",
     },
   ];
 }
@@ -275,7 +278,7 @@ function quota({ nodes }: Observation): readonly Finding[] {
       severity: "warning",
       problem: "the quota is nearly used up",
       cause: shares.join(", "),
-      next: "holdfast compact, delete keys, or raise limits.quotaBytes: docs/operations.md#alarms",
+      next: "holdfast compact, delete keys, or raise limits.quotaBytes: docs/guides/operations.md#alarms",
     },
   ];
 }
@@ -306,7 +309,7 @@ function faults({ nodes }: Observation): readonly Finding[] {
       code: "faults-enabled",
       severity: "warning",
       problem: `clients can inject faults into ${namesOf(open)}`,
-      cause: "--enable-faults is only for tests: docs/operations.md#inject-faults",
+      cause: "--enable-faults is only for tests: docs/guides/operations.md#inject-faults",
       next: "restart without this option",
     },
   ];

@@ -23,7 +23,7 @@ const HEALING_PAUSED_FORMAT = 4;
 
 /**
  * Encodes a membership for log entries, the log's headers, snapshot offers and handshakes: a format
- * byte, then a MessagePack array (docs/formats/peer-messages.md).
+ * byte, then a MessagePack array (docs/reference/formats/peer-messages.md).
  */
 export function encodeMembership(membership: Membership): Uint8Array {
   const fields: unknown[] = [

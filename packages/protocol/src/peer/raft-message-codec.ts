@@ -48,7 +48,7 @@ const ENTRY_FIELDS = 3;
 
 /**
  * Encodes a message as an array `[kind, from, to, term, …]` of numbers, booleans, bytes and arrays
- * (docs/formats/peer-messages.md).
+ * (docs/reference/formats/peer-messages.md).
  *
  * Payloads of entries are not copied. Entries follow `prev` without gaps, so their indices are not
  * encoded.

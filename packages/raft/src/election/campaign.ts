@@ -44,7 +44,7 @@ export function campaign(state: RaftState): void {
   announceRole(state, "pre-candidate", "election timeout");
   const { last } = state.log;
   for (const to of otherVoters(state, state.memberships.effective)) {
-    // The request names the last entry, which must be durable first (docs/raft.md F17).
+    // The request names the last entry, which must be durable first (docs/design/raft.md F17).
     state.outbox.hold({
       kind: "pre-vote-request",
       from: state.id,

@@ -4,7 +4,7 @@ import type { LeaderRole } from "../leader/leader-role.ts";
 import { knownLeader, type RaftState } from "../raft-state.ts";
 import { failForwardedReads, failPendingReads } from "../read-index.ts";
 
-/** Adopts a higher term. Only this clears the vote (docs/raft.md G1). */
+/** Adopts a higher term. Only this clears the vote (docs/design/raft.md G1). */
 export function adoptTerm(state: RaftState, term: Term): void {
   assert(term > state.term, "terms only increase");
   assert(Number.isSafeInteger(term), "terms do not exceed 2^53 - 1");

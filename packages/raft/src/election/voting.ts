@@ -40,7 +40,7 @@ function isUpToDate(last: EntryId, voter: Pick<VoterView, "last">): boolean {
   return compareEntryIds(last, voter.last) >= 0;
 }
 
-/** Learners answer too: entries that they lack may have made them voters (docs/raft.md F11). */
+/** Learners answer too: entries that they lack may have made them voters (docs/design/raft.md F11). */
 export function onPreVoteRequest(state: RaftState, request: PreVoteRequest): void {
   const voter = {
     term: state.term,
@@ -53,7 +53,7 @@ export function onPreVoteRequest(state: RaftState, request: PreVoteRequest): voi
     kind: "pre-vote-response",
     from: state.id,
     to: request.from,
-    // A refusal has the voter's own term, so that a candidate with a lower term can catch up (docs/raft.md F01).
+    // A refusal has the voter's own term, so that a candidate with a lower term can catch up (docs/design/raft.md F01).
     term: granted ? request.term : state.term,
     granted,
   });

@@ -83,7 +83,7 @@ export function onAppendRequest(state: RaftState, request: AppendRequest): void 
   state.outbox.hold({ kind: "append-accepted", from, to, term, epoch, round, match });
 }
 
-/** Truncates only at a conflict: same index, different term (docs/raft.md G4). */
+/** Truncates only at a conflict: same index, different term (docs/design/raft.md G4). */
 function acceptEntries(state: RaftState, entries: readonly Entry[]): void {
   const { log } = state;
   for (const entry of entries) {
@@ -109,7 +109,7 @@ function truncate(state: RaftState, from: number): void {
   if (state.memberships.truncate(from)) announceMembership(state);
 }
 
-/** Only up to the verified index: later entries may come from another leader (docs/raft.md G5). */
+/** Only up to the verified index: later entries may come from another leader (docs/design/raft.md G5). */
 function followCommit(state: RaftState, leaderCommit: number, verified: number): void {
   state.log.advanceCommit(Math.min(leaderCommit, verified));
   if (state.log.commit >= state.reportedCommit) state.currentAt = state.now;
@@ -136,7 +136,7 @@ export function onHeartbeatRequest(state: RaftState, request: HeartbeatRequest):
   answerHeartbeat(state, { kind: "heartbeat-response", from, to, term, epoch, round });
 }
 
-/** The response confirms only the term, so it does not wait for entries on a slow disk (docs/raft.md F43). */
+/** The response confirms only the term, so it does not wait for entries on a slow disk (docs/design/raft.md F43). */
 export function answerHeartbeat(state: RaftState, response: HeartbeatResponse): void {
   if (state.persist.durableTerm === state.term) state.outbox.messages.push(response);
   else state.outbox.hold(response);

@@ -45,7 +45,7 @@ export function onSnapshotOffer(state: RaftState, offer: SnapshotOffer): void {
 
 /**
  * Call this when a snapshot has been fetched. It replaces applied state and log, unless the log has caught up meanwhile
- * (docs/raft.md F20).
+ * (docs/design/raft.md F20).
  *
  * Only one snapshot is installed at a time. Another one is dropped; the leader offers it again if it is still needed.
  */

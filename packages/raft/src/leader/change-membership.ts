@@ -42,7 +42,7 @@ function tryChange(
 /**
  * Only one change at a time, and none before the leader has committed an entry of its term. Otherwise two memberships
  * without a common quorum could be in force together (a flaw found in 2015 in the dissertation's single-server changes;
- * docs/raft.md F08).
+ * docs/design/raft.md F08).
  */
 function mayChange({ log, memberships }: RaftState, role: LeaderRole): boolean {
   const settled = memberships.effectiveIndex <= log.commit && role.noopIndex <= log.commit;

@@ -5,7 +5,7 @@ import type { Round } from "../types/message.ts";
 
 /**
  * Numbers the leader's heartbeats. If a quorum answers a round, no other leader had been elected when the round began.
- * This confirms reads, and shows that the leader still has contact with a quorum (docs/raft.md).
+ * This confirms reads, and shows that the leader still has contact with a quorum (docs/design/raft.md).
  */
 export class ContactRounds {
   /** The latest round sent. Round 0 is the election. */

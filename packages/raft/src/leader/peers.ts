@@ -5,7 +5,7 @@ import { isVoter, membersOf } from "../types/membership.ts";
 import type { Round } from "../types/message.ts";
 import { type LeaderRole, peerOf } from "./leader-role.ts";
 
-/** Starts a session with a peer. Its number is never reused (docs/raft.md F13). */
+/** Starts a session with a peer. Its number is never reused (docs/design/raft.md F13). */
 export function newPeer(
   state: RaftState,
   id: MemberId,

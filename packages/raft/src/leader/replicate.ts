@@ -84,7 +84,7 @@ function sendBatch(
   return peer.state === "replicate";
 }
 
-/** The caller reads the entries from disk (docs/raft.md F39). */
+/** The caller reads the entries from disk (docs/design/raft.md F39). */
 function requestFetch(state: RaftState, peer: PeerProgress): void {
   const { log, outbox, options } = state;
   state.lastFetchId++;

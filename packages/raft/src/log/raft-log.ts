@@ -18,7 +18,7 @@ export interface RestoredLog {
  * The log of one member with its commit and durable indices.
  *
  * 1. compacted ≤ commit ≤ last; durable ≤ last; compacted ≤ durable.
- * 2. An entry at or below commit is never truncated (docs/raft.md G4).
+ * 2. An entry at or below commit is never truncated (docs/design/raft.md G4).
  * 3. Every entry above durable is in the tail.
  */
 export class RaftLog {

@@ -74,7 +74,7 @@ export class TermRuns {
 
   /**
    * The last entry at or below `index` whose term does not exceed `term`: the highest remaining index where two logs may
-   * agree (docs/raft.md F19). Term 0 if the log no longer knows the term of that entry.
+   * agree (docs/design/raft.md F19). Term 0 if the log no longer knows the term of that entry.
    */
   lastAtMost(index: LogIndex, term: Term): EntryId {
     let at = Math.min(index, this.#last.index);

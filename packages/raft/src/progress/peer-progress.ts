@@ -11,7 +11,7 @@ export interface PeerStart {
   readonly epoch: Epoch;
   /** The first guess for the next entry to send. */
   readonly next: LogIndex;
-  /** This round counts as answered: a new peer counts as just contacted (docs/raft.md F02). */
+  /** This round counts as answered: a new peer counts as just contacted (docs/design/raft.md F02). */
   readonly round: Round;
   readonly now: Millis;
 }

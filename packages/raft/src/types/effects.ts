@@ -5,7 +5,7 @@ import type { Membership } from "./membership.ts";
 import type { Epoch, Message, SnapshotMeta } from "./message.ts";
 
 /**
- * Persistent state besides the log. Term and vote are one record (docs/raft.md G1); `commit` is a hint that speeds up a
+ * Persistent state besides the log. Term and vote are one record (docs/design/raft.md G1); `commit` is a hint that speeds up a
  * restart.
  */
 export interface HardState {

@@ -9,9 +9,9 @@ interface Envelope {
   readonly term: Term;
 }
 
-/** Numbers a leader's sessions with a peer: acknowledgements of an earlier session do not count (docs/raft.md F13). */
+/** Numbers a leader's sessions with a peer: acknowledgements of an earlier session do not count (docs/design/raft.md F13). */
 export type Epoch = number;
-/** Numbers the rounds of heartbeats within a term (docs/raft.md). */
+/** Numbers the rounds of heartbeats within a term (docs/design/raft.md). */
 export type Round = number;
 
 /** Asks for a vote at `term` without changing any state (Raft dissertation, section 9.6). */
@@ -57,7 +57,7 @@ export interface AppendRejected extends Envelope {
   readonly round: Round;
   /** The `prev.index` that did not match. */
   readonly rejected: LogIndex;
-  /** The last entry at or below `rejected` whose term does not exceed `prev.term` (docs/raft.md F19). */
+  /** The last entry at or below `rejected` whose term does not exceed `prev.term` (docs/design/raft.md F19). */
   readonly hint: EntryId;
 }
 export interface HeartbeatRequest extends Envelope {

@@ -17,7 +17,7 @@ export interface TraceMessage {
 
 /**
  * One event in the format of etcd's traces, so that a run can be checked against a specification
- * (docs/formats/trace.md).
+ * (docs/reference/formats/trace.md).
  */
 export interface TraceEvent {
   readonly name: string;

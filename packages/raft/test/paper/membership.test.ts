@@ -110,7 +110,7 @@ describe("joint consensus (dissertation, section 4.3)", () => {
 });
 
 describe("when a change is refused", () => {
-  test("before the leader has committed an entry of its term (docs/raft.md F08)", () => {
+  test("before the leader has committed an entry of its term (docs/design/raft.md F08)", () => {
     const cluster = new RaftCluster();
     cluster.delivers = ({ kind }) => !kind.startsWith("append");
     const leader = cluster.elect();

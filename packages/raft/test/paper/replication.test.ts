@@ -57,7 +57,7 @@ describe("log replication (Raft, section 5.3)", () => {
     expect(cluster.applied(1)).toEqual(["x"]);
   });
 
-  test("a delayed shorter append truncates nothing (docs/raft.md G4)", () => {
+  test("a delayed shorter append truncates nothing (docs/design/raft.md G4)", () => {
     const cluster = new RaftCluster();
     const long = append(cluster, { entries: [entry(1, 1), entry(2, 1)] });
     const short = append(cluster, { entries: [entry(1, 1)] });
@@ -81,7 +81,7 @@ describe("log replication (Raft, section 5.3)", () => {
     expect(cluster.node(2).raft.status().commit).toBe(1);
   });
 
-  test("an acknowledgement has the verified index, not the last index of the follower's log (docs/raft.md G6)", () => {
+  test("an acknowledgement has the verified index, not the last index of the follower's log (docs/design/raft.md G6)", () => {
     const cluster = new RaftCluster();
     const own = append(cluster, { term: 3, entries: [entry(1, 3), entry(2, 3), entry(3, 3)] });
     cluster.step(2, { kind: "message", message: own });

@@ -11,11 +11,11 @@ interface Row {
   readonly tests: string;
 }
 
-const rows = readRows(readFileSync(join(root, "docs/raft.md"), "utf8"));
+const rows = readRows(readFileSync(join(root, "docs/design/raft.md"), "utf8"));
 const filesOf = ({ tests }: Row) => [...tests.matchAll(/`([^`]+)`/g)].map(([, path = ""]) => path);
 const placeOf = (path: string) => join(/^(packages|test)\//.test(path) ? root : scenarios, path);
 
-test("docs/raft.md lists each known mistake of Raft implementations once", () => {
+test("docs/design/raft.md lists each known mistake of Raft implementations once", () => {
   expect(rows.length).toBeGreaterThan(100);
   const names = rows.map(({ name }) => name);
   expect(new Set(names).size).toBe(names.length);
@@ -30,7 +30,7 @@ test("each row names existing tests or a missing feature", () => {
   expect(unkept).toEqual([]);
 });
 
-test("docs/raft.md names every scenario and marks failing ones as open", () => {
+test("docs/design/raft.md names every scenario and marks failing ones as open", () => {
   const named = new Set(rows.flatMap(filesOf));
   const folders = readdirSync(scenarios, { withFileTypes: true }).filter((one) =>
     one.isDirectory(),

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { NO_MEMBERSHIP, Raft, resolveRaftOptions } from "../../src/index.ts";
 import { Disk, membershipCodec } from "../harness/disk.ts";
 
-test("a core that is called while it runs throws, and so does every later call (docs/raft.md G9)", () => {
+test("a core that is called while it runs throws, and so does every later call (docs/design/raft.md G9)", () => {
   const id = 1 as MemberId;
   // While the core runs, it calls its random source.
   let callBack = () => {};

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { TraceEvent } from "../../src/index.ts";
 import { RaftCluster } from "../harness/raft-cluster.ts";
 
-const page = new URL("../../../../docs/formats/trace.md", import.meta.url);
+const page = new URL("../../../../docs/reference/formats/trace.md", import.meta.url);
 
 function traced(members = 3): { readonly cluster: RaftCluster; readonly events: TraceEvent[] } {
   const events: TraceEvent[] = [];

@@ -25,7 +25,7 @@ export class StoreInconsistentError extends DamagedStoreError {
 
 /**
  * Opens the applied state that the log names, and creates the consensus core from the log
- * (docs/raft.md). Repairs nothing.
+ * (docs/design/raft.md). Repairs nothing.
  *
  * @throws {StoreInconsistentError} if the member could otherwise break an earlier vote or acknowledgement.
  */

@@ -2,7 +2,7 @@ import type { LogIndex, MemberId, Millis, Outcome, Revision, Term } from "@holdf
 import type { EntryId, Epoch, Message } from "@holdfast/raft";
 import type { SnapshotChunk } from "@holdfast/storage";
 
-/** The messages between members (docs/formats/peer-messages.md). Each may be lost. */
+/** The messages between members (docs/reference/formats/peer-messages.md). Each may be lost. */
 export type PeerMessage =
   | { readonly kind: "raft"; readonly message: Message }
   /**

@@ -86,7 +86,7 @@ interface Entry {
   readonly failure: CallStatus | undefined;
 }
 
-/** Writes one line of JSON for each request, with the user, the keys and the result (docs/security.md). */
+/** Writes one line of JSON for each request, with the user, the keys and the result (docs/guides/security.md). */
 export class AuditLog {
   readonly #node: string;
   readonly #file: AuditFile;

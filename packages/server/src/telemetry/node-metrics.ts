@@ -55,7 +55,7 @@ const FAILED = [status.UNKNOWN, status.UNAVAILABLE, status.RESOURCE_EXHAUSTED, s
 const DISK_BUCKETS = Array.from({ length: 14 }, (_, power) => 0.001 * 2 ** power);
 
 /**
- * The metrics of a node (docs/metrics.md). Metrics with the same meaning have etcd's names, so that dashboards and alert rules for
+ * The metrics of a node (docs/reference/metrics.md). Metrics with the same meaning have etcd's names, so that dashboards and alert rules for
  * etcd work.
  */
 export class NodeMetrics {

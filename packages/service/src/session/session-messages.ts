@@ -3,7 +3,7 @@ import type { Operation, OperationResult, Read } from "@holdfast/state-machine";
 import type { AnswerReservation } from "../admission/large-answers.ts";
 import type { DegradationLevel } from "../degradation-level.ts";
 
-/** The protocol version of holdfast.v1.Session (docs/formats/sessions.md). */
+/** The protocol version of holdfast.v1.Session (docs/reference/formats/sessions.md). */
 export const SESSION_PROTOCOL = 1;
 
 /** The first message of a stream. */
@@ -89,7 +89,7 @@ export interface SessionSink {
   ended(byClient: boolean): void;
 }
 
-/** The limits of a node and of its session streams (docs/limits.md). */
+/** The limits of a node and of its session streams (docs/reference/limits.md). */
 export interface SessionLimits {
   /**
    * The maximum number of unanswered requests of one stream. At this limit, the node stops reading the stream.

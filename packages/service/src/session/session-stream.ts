@@ -106,7 +106,7 @@ const WHOLE_STREAM: Part = { firstSequence: 0, readId: 0 };
 const OPENING_SEQUENCE = 1;
 
 /**
- * The server side of one stream of holdfast.v1.Session (docs/formats/sessions.md).
+ * The server side of one stream of holdfast.v1.Session (docs/reference/formats/sessions.md).
  *
  * A request may contain commands and queries. Each of the two parts gets one reply, in any order. If too
  * many requests are in flight, the stream is not read. Only this node takes part in the start of a

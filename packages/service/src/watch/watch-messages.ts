@@ -85,7 +85,7 @@ export interface WatchSink {
   fail(failure: HoldfastError): void;
 }
 
-/** The limits of one node (docs/limits.md). */
+/** The limits of one node (docs/reference/limits.md). */
 export interface WatchLimits {
   /** The maximum number of watches. */
   readonly watchesMax: number;

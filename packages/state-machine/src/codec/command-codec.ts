@@ -84,7 +84,7 @@ const HEADER_BYTES = 48;
 /** The head of a put without options: an array of 3. */
 const PLAIN_PUT = 0x93;
 
-/** Encodes a `CommandBatch` of docs/formats/commands.md. */
+/** Encodes a `CommandBatch` of docs/reference/formats/commands.md. */
 export function encodeBatch(batch: CommandBatch): Uint8Array {
   const { session, firstSequence, ackedBelow, operations, user } = batch;
   let bytes = HEADER_BYTES + (user?.length ?? 0);

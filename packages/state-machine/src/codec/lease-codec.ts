@@ -18,7 +18,7 @@ const REVOKED = 10;
 const RENEWED = 11;
 const CHECKPOINTED = 12;
 
-/** Encodes an operation on leases; see version 3 in docs/formats/commands.md. */
+/** Encodes an operation on leases; see version 3 in docs/reference/formats/commands.md. */
 export function leaseFields(operation: LeaseOperation): MessageField[] {
   switch (operation.kind) {
     case "lease-grant":

@@ -1,7 +1,7 @@
 import { arrayLength, checkMessagePack, HoldfastError, messageOf } from "@holdfast/base";
 import { Packr, RESERVE_START_SPACE, RESET_BUFFER_MODE } from "msgpackr";
 
-/** The first version of all formats in this directory; see docs/formats/commands.md. */
+/** The first version of all formats in this directory; see docs/reference/formats/commands.md. */
 export const FORMAT_VERSION = 1;
 
 /**

@@ -25,7 +25,7 @@ const QUERY_BYTES = 32;
 
 const NO_BYTES: Uint8Array = emptyBytes();
 
-/** Encodes `Queries` of docs/formats/commands.md. */
+/** Encodes `Queries` of docs/reference/formats/commands.md. */
 export function encodeQueries(queries: readonly (PointQuery | RangeQuery)[]): Uint8Array {
   const writer = new MessageWriter(queries.length * QUERY_BYTES).array(queries.length);
   for (const query of queries) {

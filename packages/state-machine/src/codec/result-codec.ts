@@ -104,7 +104,7 @@ const FIRST_REASONS: readonly (readonly [ApplyFailure["reason"], number])[] = [
 ];
 const REFUSAL_REASONS: readonly ReadRefusal["reason"][] = ["compacted", "future-revision"];
 
-/** Encodes `Results` of docs/formats/commands.md. */
+/** Encodes `Results` of docs/reference/formats/commands.md. */
 export function encodeResults(results: readonly OperationResult[]): Uint8Array {
   const writer = new MessageWriter(results.length * RESULT_BYTES, resultsVersion(results));
   writer.array(results.length);
@@ -219,7 +219,7 @@ function reasonVersion(reason: ApplyFailure["reason"]): number {
   return found?.[1] ?? FORMAT_VERSION;
 }
 
-/** Encodes `RangeResults` of docs/formats/commands.md. */
+/** Encodes `RangeResults` of docs/reference/formats/commands.md. */
 export function encodeRangeResults(answers: readonly RangeAnswer[]): Uint8Array {
   return encodeMessage(answers.map(answerFields));
 }

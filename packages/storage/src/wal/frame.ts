@@ -24,7 +24,7 @@ const AT = {
 export type FrameKind = "segment" | "writes";
 const KINDS: readonly FrameKind[] = ["segment", "writes"];
 
-/** The header of a frame; see docs/formats/write-ahead-log.md. */
+/** The header of a frame; see docs/reference/formats/write-ahead-log.md. */
 export interface FrameHeader {
   readonly version: number;
   readonly kind: FrameKind;

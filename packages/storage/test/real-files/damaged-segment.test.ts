@@ -200,7 +200,7 @@ describe("a flipped marker", () => {
     TIMEOUT,
     async () => {
       // No log of this kind can distinguish this case from a crash: see
-      // docs/formats/write-ahead-log.md.
+      // docs/reference/formats/write-ahead-log.md.
       const found = await outcomes(markers(1, 0), (at) => flipped(whole, at, at + 77));
 
       expect(others(found, upTo.at(-2) ?? 0)).toEqual([]);
