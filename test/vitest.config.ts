@@ -1,7 +1,6 @@
 import { existsSync, statfsSync } from "node:fs";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
-import { mutantPlugin } from "./mutant-plugin.ts";
-import { type FilesByProject, SCALED_TESTS, SLOW_TESTS } from "./slow-tests.ts";
+import { mutantPlugin } from "./support/mutant-plugin.ts";
 
 // Tests run from source: the "@holdfast/source" export condition maps every workspace package to src/.
 const fromSource = {
@@ -9,26 +8,18 @@ const fromSource = {
   ssr: { resolve: { conditions: ["@holdfast/source"] } },
 };
 
-/** The tests in `test/proof` take minutes each. They only run with `vitest run --project proof`. */
-const isProof = process.argv.some((word) => /^(--project=)?proof$/.test(word));
+/**
+ * The end of a file's name says which command runs it. Each command sets TESTS, and this table says
+ * which files it leaves to the others. Without TESTS, Vitest runs any file that you name.
+ */
+const LEFT_OUT: Record<string, string[]> = {
+  quick: ["**/*.{slow,soak}.test.ts"],
+  slow: ["**/!(*.slow).test.ts"],
+  soak: [],
+};
+const leftOut = LEFT_OUT[process.env["TESTS"] ?? ""] ?? [];
 
-/** `quick` in `npm test`, `slow` in `npm run test:slow`, otherwise undefined. */
-const KIND = process.env["TESTS"];
-
-interface Files {
-  readonly include: string[];
-  readonly exclude: string[];
-}
-
-/** Returns the files of a project for this run. */
-function filesOf(
-  project: keyof FilesByProject,
-  { include, exclude = [] }: { readonly include: string[]; readonly exclude?: string[] },
-): Files {
-  if (KIND === "quick") return { include, exclude: [...exclude, ...SLOW_TESTS[project]] };
-  if (KIND !== "slow") return { include, exclude };
-  return { include: [...SLOW_TESTS[project], ...SCALED_TESTS[project]], exclude };
-}
+const SOAK = "test/**/*.soak.test.ts";
 
 const MEMORY_DISK = "/dev/shm";
 const MEMORY_DISK_BYTES_MIN = 1024 ** 3;
@@ -52,14 +43,8 @@ const unit: TestProjectInlineConfiguration = {
   test: {
     ...polling,
     name: "unit",
-    ...filesOf("unit", {
-      include: [
-        "packages/*/{src,test}/**/*.test.ts",
-        "test/*.test.ts",
-        "test/{histories,regressions}/**/*.test.ts",
-      ],
-      exclude: [TIMED_UNIT],
-    }),
+    include: ["packages/*/{src,test}/**/*.test.ts"],
+    exclude: [TIMED_UNIT, ...leftOut],
     // Long enough for busy machines. Tests use simulated clocks.
     testTimeout: 30_000,
     env: temporaryDirectories(),
@@ -69,7 +54,7 @@ const unit: TestProjectInlineConfiguration = {
   },
 };
 
-const STALLS = ["--import", new URL("random-stalls.mjs", import.meta.url).href];
+const STALLS = ["--import", new URL("support/random-stalls.mjs", import.meta.url).href];
 
 const processes = {
   ...polling,
@@ -81,18 +66,12 @@ const processes = {
 /** Tests that measure times, run at full speed, or rebuild nodes many times. They run one at a time. */
 const TIMED = [
   TIMED_UNIT,
-  "test/chaos/**/*.test.ts",
-  "test/cli/rolling-restart-go.test.ts",
-  "test/damage/flipped-bytes.test.ts",
-  "test/disk/full-disk.test.ts",
-  "test/hostile/**/*.test.ts",
-  "test/load/**/*.test.ts",
-  "test/failover/{all-killed,leader-stopped,one-node-killed}.test.ts",
-  "test/membership/{grow-and-shrink,second-voter}.test.ts",
-  "test/network/{partitions,rolling-restart}.test.ts",
-  "test/performance/**/*.test.ts",
-  // Its compilers would take the processors from other tests.
-  "test/http2/**/*.test.ts",
+  "test/cli/rolling-restart-go.*test.ts",
+  "test/clients/{grpc-libraries,http2-conformance}.*test.ts",
+  "test/failover/{all-killed,leader-stopped,one-node-killed}.*test.ts",
+  "test/faults/{chaos-*,flipped-bytes,full-disk,partitions,rolling-restart}.*test.ts",
+  "test/operations/{grow-and-shrink,second-voter}.*test.ts",
+  "test/{performance,security/hostile}/*.test.ts",
 ];
 
 // Tests with real processes. Two files run at the same time: with more, clusters on a slow machine with two
@@ -102,12 +81,8 @@ const cluster: TestProjectInlineConfiguration = {
   test: {
     ...processes,
     name: "cluster",
-    ...filesOf("cluster", {
-      include: [
-        "test/{upgrade,bad-input,chaos,cli,clients,clock,cluster,compatibility,console,disk,failover,faults,install,leases,membership,network,damage,recovery,security,server,space,transactions,watch}/**/*.test.ts",
-      ],
-      exclude: TIMED,
-    }),
+    include: ["test/**/*.test.ts"],
+    exclude: [...TIMED, SOAK, ...leftOut],
     // The files of a worker share modules. Each file has its own cluster.
     isolate: false,
     maxWorkers: 2,
@@ -120,17 +95,19 @@ const timed: TestProjectInlineConfiguration = {
   test: {
     ...processes,
     name: "timed",
-    ...filesOf("timed", { include: TIMED }),
+    include: TIMED,
+    exclude: [SOAK, ...leftOut],
     fileParallelism: false,
     sequence: { groupOrder: 2 },
   },
 };
 
-const proof: TestProjectInlineConfiguration = {
+const soak: TestProjectInlineConfiguration = {
   ...fromSource,
   test: {
-    name: "proof",
-    include: ["test/proof/**/*.test.ts"],
+    name: "soak",
+    include: [SOAK],
+    exclude: leftOut,
     fileParallelism: false,
     sequence: { groupOrder: 3 },
     testTimeout: 600_000,
@@ -140,5 +117,5 @@ const proof: TestProjectInlineConfiguration = {
 
 export default defineConfig({
   root: new URL("..", import.meta.url).pathname,
-  test: { projects: isProof ? [proof] : [unit, cluster, timed] },
+  test: { projects: [unit, cluster, timed, soak] },
 });

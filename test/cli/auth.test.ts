@@ -3,9 +3,9 @@ import { connect } from "@holdfast/client";
 import { eventually } from "@holdfast/testkit";
 import { beforeAll, expect, test } from "vitest";
 import { etcdTool } from "../etcd/etcd-tools.ts";
-import { requireTool } from "../require-tool.ts";
-import { type CommandResult, holdfast } from "../run-command.ts";
-import { sharedCluster } from "../shared-cluster.ts";
+import { requireTool } from "../support/require-tool.ts";
+import { type CommandResult, holdfast } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster();
 

@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { readdir } from "node:fs/promises";
 import { eventually, temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
-import { holdfast, RunningCommand } from "../run-command.ts";
+import { holdfast, RunningCommand } from "../support/run-command.ts";
 
 test("chaos list shows the scenarios that come with Holdfast", async () => {
   const { code, stdout } = await holdfast(["chaos", "list"]);

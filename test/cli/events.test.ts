@@ -1,7 +1,7 @@
 import { eventually } from "@holdfast/testkit";
 import { expect, test } from "vitest";
-import { holdfast, RunningCommand } from "../run-command.ts";
-import { repair, sharedCluster } from "../shared-cluster.ts";
+import { holdfast, RunningCommand } from "../support/run-command.ts";
+import { repair, sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster();
 const WITHIN = { within: 15_000 };

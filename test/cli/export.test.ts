@@ -4,9 +4,9 @@ import { temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { startEtcd } from "../etcd/etcd-cluster.ts";
 import { etcdctl, restoreEtcd } from "../etcd/etcd-tools.ts";
-import { requireTool } from "../require-tool.ts";
-import { type CommandResult, holdfast, RunningCommand } from "../run-command.ts";
-import { sharedCluster } from "../shared-cluster.ts";
+import { requireTool } from "../support/require-tool.ts";
+import { type CommandResult, holdfast, RunningCommand } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 import { writeClusterFile } from "./cluster-file.ts";
 
 const cluster = sharedCluster({ nodes: 1 });

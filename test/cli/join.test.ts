@@ -2,8 +2,8 @@ import { join } from "node:path";
 import { connect } from "@holdfast/client";
 import { eventually, freePorts, temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
-import { holdfast, RunningCommand } from "../run-command.ts";
-import { sharedCluster } from "../shared-cluster.ts";
+import { holdfast, RunningCommand } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 
 const WITHIN_MS = 20_000;
 const cluster = sharedCluster();

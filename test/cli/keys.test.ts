@@ -1,7 +1,7 @@
 import { freePorts } from "@holdfast/testkit";
 import { describe, expect, test } from "vitest";
-import { type CommandOptions, type CommandResult, holdfast } from "../run-command.ts";
-import { sharedCluster } from "../shared-cluster.ts";
+import { type CommandOptions, type CommandResult, holdfast } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster();
 

@@ -1,6 +1,6 @@
 import { type TemporaryDirectory, temporaryDirectory } from "@holdfast/testkit";
 import { afterAll, beforeAll } from "vitest";
-import { type CommandResult, holdfast, RunningCommand } from "../run-command.ts";
+import { type CommandResult, holdfast, RunningCommand } from "../support/run-command.ts";
 import { writeClusterFile } from "./cluster-file.ts";
 
 const STARTS_WITHIN_MS = 20_000;

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
-import { holdfast } from "../run-command.ts";
+import { holdfast } from "../support/run-command.ts";
 import { writeClusterFile } from "./cluster-file.ts";
 
 /** Runs `up` with a valid file in which this line is replaced. Returns the output. */

@@ -1,8 +1,8 @@
 import { UniqueWrites } from "@holdfast/chaos";
 import { connect } from "@holdfast/client";
 import { expect, test } from "vitest";
-import { show } from "../show.ts";
-import { disorderIn, FollowingClients } from "../watch/following-clients.ts";
+import { disorderIn, FollowingClients } from "../failover/following-clients.ts";
+import { show } from "../support/show.ts";
 import { localCluster } from "./local-cluster.ts";
 
 const LOAD = { perSecond: 200 };

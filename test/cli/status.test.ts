@@ -1,7 +1,7 @@
 import { eventually } from "@holdfast/testkit";
 import { expect, test } from "vitest";
-import { type CommandResult, holdfast } from "../run-command.ts";
-import { repair, sharedCluster } from "../shared-cluster.ts";
+import { type CommandResult, holdfast } from "../support/run-command.ts";
+import { repair, sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster({ zones: ["east", "west", "west"] });
 /** No process listens on this port. */

@@ -1,7 +1,7 @@
 import { eventually } from "@holdfast/testkit";
 import { expect, test } from "vitest";
-import { holdfast } from "../run-command.ts";
-import { sharedCluster } from "../shared-cluster.ts";
+import { holdfast } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster();
 

@@ -1,6 +1,6 @@
 import { temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
-import { RunningCommand } from "../run-command.ts";
+import { RunningCommand } from "../support/run-command.ts";
 import { writeClusterFile } from "./cluster-file.ts";
 
 const STARTS_WITHIN_MS = 10_000;

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { eventually, temporaryDirectory } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
-import { COMMAND_PATH, holdfast } from "../run-command.ts";
+import { COMMAND_PATH, holdfast } from "../support/run-command.ts";
 import { writeClusterFile } from "./cluster-file.ts";
 
 /** Each write to this device of Linux fails like one to a full disk. */

@@ -8,8 +8,8 @@ import type { ClusterConfig } from "@holdfast/config";
 import { eventually, type TemporaryDirectory, temporaryDirectory } from "@holdfast/testkit";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { etcdTool } from "../etcd/etcd-tools.ts";
-import { requireTool } from "../require-tool.ts";
-import { holdfast, RunningCommand } from "../run-command.ts";
+import { requireTool } from "../support/require-tool.ts";
+import { holdfast, RunningCommand } from "../support/run-command.ts";
 import { writeClusterFile } from "./cluster-file.ts";
 
 const STARTS_WITHIN_MS = 20_000;

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
-import { holdfast } from "../run-command.ts";
-import { sharedCluster } from "../shared-cluster.ts";
+import { holdfast } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster({ nodes: 1 });
 const COMMIT = "0123456789abcdef0123456789abcdef01234567";

@@ -1,7 +1,7 @@
 import { beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { type EtcdctlResult, etcdctl } from "../etcd/etcd-tools.ts";
-import { requireTool } from "../require-tool.ts";
-import { sharedCluster, untilAllCaughtUp } from "../shared-cluster.ts";
+import { requireTool } from "../support/require-tool.ts";
+import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster();
 

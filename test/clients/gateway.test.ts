@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type EtcdCluster, startEtcd } from "../etcd/etcd-cluster.ts";
-import { isInstalled } from "../is-installed.ts";
-import { requireTool } from "../require-tool.ts";
-import { sharedCluster } from "../shared-cluster.ts";
+import { isInstalled } from "../support/is-installed.ts";
+import { requireTool } from "../support/require-tool.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 
 const HAS_ETCD = isInstalled("etcd");
 const cluster = sharedCluster({ nodes: 1 });

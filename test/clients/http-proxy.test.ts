@@ -3,8 +3,8 @@ import { createServer } from "node:http";
 import { type AddressInfo, connect } from "node:net";
 import { freePorts } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
-import { holdfast } from "../run-command.ts";
-import { sharedCluster } from "../shared-cluster.ts";
+import { holdfast } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster({ nodes: 1 });
 /** A name that only a proxy can resolve. */

@@ -1,6 +1,6 @@
 import { connect, connectAdmin, type Holdfast, watchNodes } from "@holdfast/client";
 import { expect, test } from "vitest";
-import { sharedCluster } from "../shared-cluster.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster({ nodes: 1 });
 

@@ -1,6 +1,6 @@
 import { connect, connectAdmin } from "@holdfast/client";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
-import { sharedCluster } from "../shared-cluster.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster({ nodes: 1 });
 const DEAD = "127.0.0.1:1";

@@ -7,7 +7,7 @@ import type {
 } from "@holdfast/client";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { sharedCluster } from "../shared-cluster.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 import { type Answer, hexOf, type Row, StoreModel, selects } from "./store-model.ts";
 
 const cluster = sharedCluster({ nodes: 1 });

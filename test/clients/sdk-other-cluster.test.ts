@@ -1,8 +1,8 @@
 import { connect, connectAdmin, watchNodes } from "@holdfast/client";
 import { startCluster } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
-import { holdfast } from "../run-command.ts";
-import { sharedCluster } from "../shared-cluster.ts";
+import { holdfast } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 import { startAdvertising } from "./advertising-cluster.ts";
 
 const other = sharedCluster({ nodes: 1 });

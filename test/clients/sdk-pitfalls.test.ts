@@ -3,9 +3,9 @@ import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { connect, type Holdfast } from "@holdfast/client";
 import { expect, onTestFinished, test } from "vitest";
-import { TcpForwarder } from "../cluster/tcp-forwarder.ts";
-import { holdfast } from "../run-command.ts";
-import { sharedCluster } from "../shared-cluster.ts";
+import { TcpForwarder } from "../operations/tcp-forwarder.ts";
+import { holdfast } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 import { startAdvertising } from "./advertising-cluster.ts";
 
 const cluster = sharedCluster({ nodes: 1 });

@@ -1,7 +1,7 @@
 import { connect, type Holdfast, RequestError } from "@holdfast/client";
 import { eventually } from "@holdfast/testkit";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { repair, sharedCluster } from "../shared-cluster.ts";
+import { repair, sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster();
 

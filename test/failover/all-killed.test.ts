@@ -1,7 +1,7 @@
 import { KeyWorkload, recordHistory, UniqueWrites } from "@holdfast/chaos";
 import { expect, test } from "vitest";
-import { expectLinearizable } from "../histories/history-checks.ts";
-import { repair, sharedCluster } from "../shared-cluster.ts";
+import { expectLinearizable } from "../support/history-checks.ts";
+import { repair, sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster();
 

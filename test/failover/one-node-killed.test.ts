@@ -2,8 +2,8 @@ import { KeyWorkload, recordHistory, UniqueWrites } from "@holdfast/chaos";
 import type { HistoryRecorder } from "@holdfast/checker";
 import type { NodeProcess } from "@holdfast/testkit";
 import { beforeAll, describe, expect, test } from "vitest";
-import { expectLinearizable } from "../histories/history-checks.ts";
-import { repair, sharedCluster } from "../shared-cluster.ts";
+import { expectLinearizable } from "../support/history-checks.ts";
+import { repair, sharedCluster } from "../support/shared-cluster.ts";
 
 /** The default value. The death of a process must be noticed sooner. */
 const ELECTION_TIMEOUT_MS = 1000;

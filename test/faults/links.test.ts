@@ -1,6 +1,6 @@
 import { connect } from "@holdfast/client";
 import { afterEach, expect, test } from "vitest";
-import { repair, sharedCluster } from "../shared-cluster.ts";
+import { repair, sharedCluster } from "../support/shared-cluster.ts";
 import { nextLeader } from "./next-leader.ts";
 
 const BLOCKED = { blocked: true };

@@ -1,6 +1,6 @@
 import { eventually } from "@holdfast/testkit";
 import { expect, test } from "vitest";
-import { sharedCluster } from "../shared-cluster.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 
 const DISK_DELAY_MS = 400;
 

@@ -5,9 +5,9 @@ import type { Readable, Writable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { temporaryDirectory } from "@holdfast/testkit";
-import type { LoadReport } from "../overload/find-peak.ts";
+import type { LoadReport } from "./overload/find-peak.ts";
 
-const GO_MODULE = fileURLToPath(new URL("../overload/clients/", import.meta.url));
+const GO_MODULE = fileURLToPath(new URL("./overload/clients/", import.meta.url));
 const SDK_PROGRAM = fileURLToPath(new URL("./sdk-load.mjs", import.meta.url));
 
 /** The number of keys that requests choose from, by default. */

@@ -1,6 +1,6 @@
-import type { LoadReport } from "../overload/find-peak.ts";
 import { type Figures, median, type Pair } from "./cases.ts";
 import type { LoadProcess } from "./load-process.ts";
+import type { LoadReport } from "./overload/find-peak.ts";
 
 /** The longest turn. Each turn begins and ends without requests in flight, so it must be much longer than a request takes. */
 const TURN_SECONDS_MAX = 1;

@@ -2,8 +2,8 @@ import { readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { temporaryDirectory } from "@holdfast/testkit";
 import { afterAll, expect, test } from "vitest";
-import { holdfast } from "../run-command.ts";
-import { sharedCluster } from "../shared-cluster.ts";
+import { holdfast } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 
 const directory = await temporaryDirectory();
 afterAll(() => directory[Symbol.asyncDispose]());

@@ -6,9 +6,9 @@ import { promisify } from "node:util";
 import { connect, RequestError } from "@holdfast/client";
 import { expect, test } from "vitest";
 import { etcdctl } from "../etcd/etcd-tools.ts";
-import { requireTool } from "../require-tool.ts";
-import { holdfast } from "../run-command.ts";
-import { sharedCluster } from "../shared-cluster.ts";
+import { requireTool } from "../support/require-tool.ts";
+import { holdfast } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 import { TrialCertificates } from "./trial-certificates.ts";
 
 const certificates = await TrialCertificates.create();

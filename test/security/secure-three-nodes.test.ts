@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { parseClusterConfig } from "@holdfast/config";
 import { freePorts, temporaryDirectory } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
-import { type CommandResult, holdfast, RunningCommand } from "../run-command.ts";
+import { type CommandResult, holdfast, RunningCommand } from "../support/run-command.ts";
 
 const FILE = fileURLToPath(
   new URL("../../cluster-configs/secure-three-nodes.yaml", import.meta.url),

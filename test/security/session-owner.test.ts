@@ -9,7 +9,7 @@ import {
 } from "@holdfast/protocol";
 import { decodeResults, encodeBatch, type Operation } from "@holdfast/state-machine";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { sharedCluster } from "../shared-cluster.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster({ nodes: 1 });
 const address = (): string => cluster().endpoints[0] ?? "";

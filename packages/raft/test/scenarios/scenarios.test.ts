@@ -5,24 +5,19 @@ import { newCommandRunner } from "./commands.ts";
 import { parseScenario, reprintScenario } from "./scenario-text.ts";
 
 const here = new URL(".", import.meta.url).pathname;
-/** Scenarios of fixed bugs are with the regression tests of the other packages. */
-const regressions = new URL("../../../../test/regressions", import.meta.url).pathname;
 const folders = readdirSync(here, { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => join(here, name))
   .sort();
 
-describe.each([...folders, regressions].map((folder) => [basename(folder), folder]))(
-  "%s",
-  (_, folder) => {
-    const names = readdirSync(folder).filter((name) => name.endsWith(".txt"));
-    for (const name of names.sort()) {
-      const path = join(folder, name);
-      const text = readFileSync(path, "utf8");
-      const reprint = () => reprintScenario(parseScenario(text), newCommandRunner());
-      // The file describes behaviour that is not implemented yet. Remove its first line once it is.
-      if (text.startsWith("# NOT YET SO")) test.fails(name, () => expect(reprint()).toBe(text));
-      else test(name, () => expect(reprint()).toMatchFileSnapshot(path));
-    }
-  },
-);
+describe.each(folders.map((folder) => [basename(folder), folder]))("%s", (_, folder) => {
+  const names = readdirSync(folder).filter((name) => name.endsWith(".txt"));
+  for (const name of names.sort()) {
+    const path = join(folder, name);
+    const text = readFileSync(path, "utf8");
+    const reprint = () => reprintScenario(parseScenario(text), newCommandRunner());
+    // The file describes behaviour that is not implemented yet. Remove its first line once it is.
+    if (text.startsWith("# NOT YET SO")) test.fails(name, () => expect(reprint()).toBe(text));
+    else test(name, () => expect(reprint()).toMatchFileSnapshot(path));
+  }
+});

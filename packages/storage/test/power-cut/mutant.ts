@@ -7,7 +7,7 @@ export interface Mutant {
   readonly instead: string;
 }
 
-/** Loads the package with the wrong line, which `test/mutant-plugin.ts` inserts. */
+/** Loads the package with the wrong line, which `test/support/mutant-plugin.ts` inserts. */
 export function storageWith(mutant: Mutant): Promise<typeof import("../../src/index.ts")> {
   const entry = "../../src/index.ts";
   return import(/* @vite-ignore */ `${entry}?mutant=${encodeURIComponent(JSON.stringify(mutant))}`);

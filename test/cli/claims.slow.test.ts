@@ -1,0 +1,82 @@
+import { expect, test } from "vitest";
+import { type CommandResult, holdfast } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
+
+const cluster = sharedCluster();
+
+function run(...args: readonly string[]): Promise<CommandResult> {
+  return holdfast(["--endpoints", cluster().endpoints.join(","), ...args]);
+}
+
+async function granted(seconds: string): Promise<string> {
+  const { stdout } = await run("lease", "grant", seconds);
+  return /^lease ([0-9a-f]{16}) granted for \d+ s\n$/.exec(stdout)?.[1] ?? stdout;
+}
+
+test("a lease is granted, shown with its keys, renewed, listed and revoked", async () => {
+  const id = await granted("60");
+  await run("put", "hangs", "here", "--lease", id);
+
+  const { stdout } = await run("lease", "ttl", id, "--keys");
+  expect(stdout).toMatch(new RegExp(`^lease ${id}: [56]\\d of 60 s left\nhangs\n$`));
+  expect((await run("lease", "keep-alive", id, "--once")).stdout).toBe(
+    `lease ${id} renewed for 60 s\n`,
+  );
+  expect((await run("lease", "list")).stdout).toContain(`${id}\n`);
+  expect((await run("lease", "revoke", id)).stdout).toBe(`lease ${id} revoked\n`);
+  expect(await run("get", "hangs")).toMatchObject({ code: 2 });
+});
+
+test("for an unknown lease, ttl exits with 2, revoke and keep-alive with 3", async () => {
+  expect(await run("lease", "ttl", "77")).toMatchObject({
+    code: 2,
+    stdout: "lease 0000000000000077 does not exist; it may have expired\n",
+  });
+  expect(await run("lease", "revoke", "77")).toMatchObject({ code: 3 });
+  expect(await run("lease", "keep-alive", "77", "--once")).toMatchObject({ code: 3 });
+  expect(await run("lease", "ttl", "no-id")).toMatchObject({ code: 1 });
+});
+
+test("lock runs a command while it holds the lock, and exits with its status", async () => {
+  const words = ["sh", "-c", "echo $HOLDFAST_LOCK_KEY; exit 7"];
+  const { code, stdout } = await run("lock", "deploy", "--", ...words);
+
+  expect(code).toBe(7);
+  expect(stdout).toMatch(/^deploy\/[0-9a-f]+\n$/);
+  expect((await run("get", "deploy/", "--prefix", "--count-only")).stdout).toBe("0\n");
+});
+
+test("lock exits with 128 plus the number of the signal that ended the command", async () => {
+  expect(await run("lock", "killed", "--", "sh", "-c", "kill -KILL $$")).toMatchObject({
+    code: 137,
+  });
+});
+
+test("two commands with the same lock both succeed, with different tokens", async () => {
+  const words = ["sh", "-c", "echo $HOLDFAST_LOCK_TOKEN"];
+  const both = await Promise.all([
+    run("lock", "turns", "--", ...words),
+    run("lock", "turns", "--", ...words),
+  ]);
+
+  const [first, second] = both.map(({ stdout }) => Number(stdout));
+  expect(first).not.toBe(second);
+  expect(both.map(({ code }) => code)).toEqual([0, 0]);
+});
+
+test("a command that cannot be started is reported, and the lock is released", async () => {
+  expect(await run("lock", "broken", "--", "no-such-command")).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining("the command cannot be started"),
+  });
+  expect((await run("get", "broken/", "--prefix", "--count-only")).stdout).toBe("0\n");
+});
+
+test("elect needs either a value or --listen", async () => {
+  for (const words of [["post"], ["post", "me", "--listen"]]) {
+    expect(await run("elect", ...words)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("give either a VALUE for a campaign, or --listen"),
+    });
+  }
+});

@@ -1,0 +1,98 @@
+import { eventually } from "@holdfast/testkit";
+import { expect, test } from "vitest";
+import { type CommandResult, holdfast } from "../support/run-command.ts";
+import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
+
+const cluster = sharedCluster();
+
+function run(...args: readonly string[]): Promise<CommandResult> {
+  return holdfast(["--endpoints", cluster().endpoints.join(","), ...args]);
+}
+
+async function lastRevision(): Promise<number> {
+  const { stdout } = await run("put", "key", "value");
+  return Number(/revision (\d+)/.exec(stdout)?.[1]);
+}
+
+test("compact removes the history, and reads of it exit with 3", async () => {
+  const first = await lastRevision();
+  const revision = await lastRevision();
+
+  expect(await run("compact", String(revision))).toMatchObject({
+    code: 0,
+    stdout: `compacted revision ${revision}\n`,
+  });
+
+  const past = await run("get", "key", "--rev", String(first));
+  const again = await run("compact", String(revision));
+  expect(past).toMatchObject({ code: 3, stderr: expect.stringContaining("error COMPACTED") });
+  expect(again).toMatchObject({ code: 3, stderr: expect.stringContaining("error COMPACTED") });
+});
+
+test("compact --physical waits for the disk space, and -o json has etcd's header", async () => {
+  const revision = await lastRevision();
+
+  const done = await run("compact", String(revision), "--physical", "-o", "json");
+
+  expect(done).toMatchObject({ code: 0, stderr: "" });
+  expect(JSON.parse(done.stdout)).toEqual({ header: { revision: String(revision) } });
+});
+
+test("after a compaction, deleted data no longer counts as in use, although the files still have it", async () => {
+  await using client = await cluster().connect();
+  const value = "x".repeat(1_000_000);
+  for (let count = 0; count < 4; count++) await client.put("large", value);
+  await client.delete("large");
+  const [node] = cluster().nodes;
+  if (node === undefined) throw new Error("the cluster has no node");
+  const size = async (name: string) => (await node.metrics()).get(`etcd_mvcc_db_total_${name}`);
+  // Values that are collected while they are in the overlay never reach the files.
+  await eventually(async () => Number(await size("size_in_bytes")) > 4 * value.length, {
+    within: 15_000,
+    what: "the values in the files",
+  });
+
+  await run("compact", String(await lastRevision()), "--physical");
+
+  await eventually(
+    async () =>
+      Number(await size("size_in_bytes")) > 4 * value.length &&
+      Number(await size("size_in_use_in_bytes")) < value.length,
+    { within: 15_000, what: "a size in use below the size of the files" },
+  );
+});
+
+test("compact refuses text that is not a revision, and a future revision", async () => {
+  expect(await run("compact", "latest")).toMatchObject({ code: 1 });
+  expect(await run("compact", "100000")).toMatchObject({
+    code: 3,
+    stderr: expect.stringContaining("error FUTURE_REVISION"),
+  });
+});
+
+test("hash shows each node and that all have the same data", async () => {
+  const revision = await lastRevision();
+  await untilAllCaughtUp(cluster());
+
+  const { code, stdout } = await run("hash");
+
+  expect(code).toBe(0);
+  const [verdict, , , ...rows] = stdout.trimEnd().split("\n");
+  expect(verdict).toBe(`AGREE: 3 nodes have the same data up to revision ${revision}`);
+  const cells = rows.map((row) => row.split(/ {2,}/));
+  expect(cells.map(([endpoint]) => endpoint).sort()).toEqual([...cluster().endpoints].sort());
+  expect(new Set(cells.map(([, hash]) => hash)).size).toBe(1);
+  expect(cells[0]?.[1]).toMatch(/^[0-9a-f]{8}$/);
+});
+
+test("hash exits with 4 if a node does not respond", async () => {
+  const leader = await cluster().leader();
+  const [node] = cluster().others(leader);
+  await node?.kill();
+
+  const { code, stdout } = await run("hash", "--timeout", "2000");
+  await node?.start();
+
+  expect(code).toBe(4);
+  expect(stdout).toContain("UNCLEAR: 2 of 3 nodes responded, and they have the same data");
+});

@@ -1,0 +1,75 @@
+import { join } from "node:path";
+import { connect } from "@holdfast/client";
+import { temporaryDirectory } from "@holdfast/testkit";
+import { expect, onTestFinished, test } from "vitest";
+import { holdfast } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
+
+const cluster = sharedCluster({ nodes: 1 });
+const LARGE = "x".repeat(1000);
+
+test("the keys with a prefix are restored as new writes, and other keys stay", async () => {
+  const directory = await temporaryDirectory();
+  onTestFinished(() => directory.remove());
+  const file = join(directory.path, "saved.db");
+  const run = (...args: readonly string[]) =>
+    holdfast(["--endpoints", cluster().endpoints.join(","), "snapshot", ...args]);
+  await using store = await connect(cluster().endpoints);
+  await using lease = await store.lease({ ttlSeconds: 600 });
+  await store.put("cart/deleted", "first");
+  await store.put("cart/deleted", LARGE);
+  await store.put("cart/changed", "old");
+  await store.put("cart/equal", "same");
+  await store.put("cart/gone", "before the snapshot");
+  await store.delete("cart/gone");
+  await store.put("cart/session", "1", { lease: lease.id });
+  await store.put("user/1", "old");
+  expect(await run("save", file)).toMatchObject({ code: 0 });
+  await store.delete({ prefix: "cart/d" });
+  await store.put("cart/changed", "new");
+  await store.put("cart/later", "new");
+  const { revision } = await store.put("user/1", "new");
+  const restore = ["restore", file, "--prefix", "cart/"];
+
+  const shown = await run(...restore, "--dry-run");
+
+  expect(shown).toMatchObject({ code: 0, stderr: "" });
+  expect(shown.stdout.split("\n").sort()).toEqual([
+    "",
+    "created\tcart/deleted",
+    "keys would be created: 1, would be replaced: 1, already equal: 1; 1 with a lease left out",
+    "replaced\tcart/changed",
+  ]);
+  expect((await store.get("cart/changed"))?.text()).toBe("new");
+
+  const restored = await run(...restore, "-o", "json");
+
+  expect(JSON.parse(restored.stdout)).toEqual({ created: 1, replaced: 1, equal: 1, leased: 1 });
+  const { entries } = await store.range({ prefix: "" });
+  expect(entries.map((entry) => [entry.key, entry.text()])).toEqual([
+    ["cart/changed", "old"],
+    ["cart/deleted", LARGE],
+    ["cart/equal", "same"],
+    ["cart/later", "new"],
+    ["cart/session", "1"],
+    ["user/1", "new"],
+  ]);
+  expect(entries[0]?.modRevision).toBeGreaterThan(revision);
+  expect(await run(...restore, "--into", "copy/")).toMatchObject({
+    stdout: "keys created: 3, replaced: 0, already equal: 0; 1 with a lease left out\n",
+  });
+  expect((await store.get("copy/deleted"))?.text()).toBe(LARGE);
+});
+
+test("options that exclude each other are refused", async () => {
+  for (const options of [
+    [],
+    ["--into", "a/", "--config", "c.yaml"],
+    ["--prefix", "a/", "--config", "c"],
+  ]) {
+    expect(await holdfast(["snapshot", "restore", "saved.db", ...options])).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("error USAGE"),
+    });
+  }
+});

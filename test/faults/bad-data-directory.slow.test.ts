@@ -1,0 +1,155 @@
+import { randomFillSync } from "node:crypto";
+import { chmod, cp, mkdir, readFile, rm, truncate, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { NodeProcess } from "@holdfast/testkit";
+import { afterEach, beforeAll, beforeEach, expect, test } from "vitest";
+import { holdfast } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
+
+const cluster = sharedCluster({ nodes: 1, expectsErrors: true });
+const WRITES = 20;
+const WHAT_TO_DO = /remove the node's whole directory|back up its directory/;
+const isRoot = process.getuid?.() === 0;
+
+let node: NodeProcess;
+
+// Writes some keys and stops the node. Each test damages a copy of its directory and starts the
+// node.
+beforeAll(async () => {
+  node = cluster().node("n1");
+  await using client = await cluster().connect();
+  for (let at = 0; at < WRITES; at++) await client.put(`key/${at}`, textOf(at));
+  await node.stop();
+  await cp(node.data, untouched(), { recursive: true });
+});
+
+beforeEach(async () => {
+  await node.wipe();
+  await cp(untouched(), node.data, { recursive: true });
+});
+
+afterEach(() => node.kill());
+
+const LOG = "wal/0000000000000001.wal";
+
+type Damage = (path: string) => Promise<void>;
+const missing: Damage = (path) => rm(path, { recursive: true });
+const halved: Damage = async (path) => truncate(path, (await readFile(path)).length >> 1);
+const random: Damage = async (path) => {
+  await writeFile(path, randomFillSync(Buffer.alloc((await readFile(path)).length)));
+};
+const aDirectory: Damage = async (path) => {
+  await rm(path, { recursive: true, force: true });
+  await mkdir(path);
+};
+const aFile: Damage = async (path) => {
+  await rm(path, { recursive: true });
+  await writeFile(path, "not a directory");
+};
+
+/** `npm test` runs only a few cases, because each starts a process. `BAD_INPUT=all` runs all. */
+const isAll = process.env["BAD_INPUT"] === "all";
+const REFUSED: readonly (readonly [string, string, Damage, string])[] = [
+  ["the log, a directory", LOG, aDirectory, "FILES_UNUSABLE"],
+  ["the state's manifest, missing", "state.1/MANIFEST-000002", missing, "STATE_DAMAGED"],
+  ["the state's manifest, random bytes", "state.1/MANIFEST-000002", random, "STATE_DAMAGED"],
+  ["the log, cut to half", LOG, halved, "LOG_DAMAGED"],
+  ["the log, random bytes", LOG, random, "LOG_"],
+  ["the log, missing", LOG, missing, "LOG_LOST"],
+  ["the log's directory, a file", "wal", aFile, "FILES_UNUSABLE"],
+  ["the state's log, a directory", "state.1/000003.log", aDirectory, "FILES_UNUSABLE"],
+  [
+    "the file that names the state's manifest, a directory",
+    "state.1/CURRENT",
+    aDirectory,
+    "FILES_UNUSABLE",
+  ],
+  ["the state, a file", "state.1", aFile, "FILES_UNUSABLE"],
+  ["the identity's log, random bytes", "store/000003.log", random, "IDENTITY_LOST"],
+  ["the identity, a file", "store", aFile, "FILES_UNUSABLE"],
+  ["the reserved space, a directory", "ballast", aDirectory, "FILES_UNUSABLE"],
+];
+const SERVED: readonly (readonly [string, string, Damage])[] = [
+  ["the state's log, random bytes", "state.1/000003.log", random],
+  ["the state's log, cut to half", "state.1/000003.log", halved],
+  ["the state, missing", "state.1", missing],
+  ["LevelDB's notes, a directory", "state.1/LOG", aDirectory],
+];
+
+test.each(isAll ? REFUSED : REFUSED.slice(0, 3))(
+  "%s: the error has a code, the path and what to do",
+  async (_, place, damage, code) => {
+    await damage(join(node.data, place));
+
+    const text = await startRefused();
+
+    expect(text).toContain(`error ${code}`);
+    expect(text).toContain(node.data);
+    expect(text).toMatch(WHAT_TO_DO);
+    // There is no stack trace.
+    expect(text).not.toMatch(/\n {4}at /);
+  },
+);
+
+test("a lost identity is refused at every start, not only at the first", async () => {
+  await missing(join(node.data, "store"));
+
+  const first = await startRefused();
+  const second = await startRefused();
+
+  expect(first).toContain("error IDENTITY_LOST");
+  expect(first).toMatch(WHAT_TO_DO);
+  expect(second).toBe(first);
+});
+
+test.runIf(!isRoot)(
+  "a log that this user may not read is refused, and the error says so",
+  async () => {
+    await chmod(join(node.data, LOG), 0);
+
+    expect(await startRefused()).toContain("this user has no permission to read and write it");
+  },
+);
+
+test.each(isAll ? SERVED : SERVED.slice(0, 1))(
+  "%s, and unknown files: the node restores its state from the log with all acknowledged writes",
+  async (_, place, damage) => {
+    const strays = ["stray", "wal/stray", "store/stray"];
+    for (const stray of strays) await writeFile(join(node.data, stray), "whoever put it here");
+    await damage(join(node.data, place));
+
+    await expectAllThere();
+
+    for (const stray of strays) {
+      expect(await readFile(join(node.data, stray), "utf8")).toBe("whoever put it here");
+    }
+  },
+);
+
+/** Starts the node, which must fail, and returns the last line of its log as text. */
+async function startRefused(): Promise<string> {
+  const started = ["serve", "--config", cluster().configPath, "--node", node.id];
+  const result = await holdfast(started);
+  expect(result.code).toBe(1);
+  const last = JSON.parse(result.stdout.trimEnd().split("\n").at(-1) ?? "");
+  expect(last).toMatchObject({ level: "error", node: node.id });
+  return `error ${last.code}: ${last.msg}\n  next: ${last.next}`;
+}
+
+/** Starts the node and checks that it has all acknowledged writes. */
+async function expectAllThere(): Promise<void> {
+  await node.start();
+  await cluster().leader();
+  await using client = await cluster().connect();
+  const { entries } = await client.range({ prefix: "key/" });
+  const found = entries.map((entry) => entry.text()).sort();
+  expect(found).toEqual(Array.from({ length: WRITES }, (_, at) => textOf(at)).sort());
+}
+
+function untouched(): string {
+  return `${node.data}-untouched`;
+}
+
+function textOf(at: number): string {
+  return `value ${at} `.repeat(1 + at * 10);
+}

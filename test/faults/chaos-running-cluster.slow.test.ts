@@ -1,0 +1,50 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { type CommandResult, holdfast } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
+
+const cluster = sharedCluster({ enableFaults: true });
+
+/** Runs a scenario with one step on the running cluster. */
+async function chaos(step: string, gapMs: number): Promise<CommandResult> {
+  const { directory, endpoints } = cluster();
+  const file = join(directory, "scenario.yaml");
+  await writeFile(file, `{ what: a test, steps: [${step}], budgets: { gapMs: ${gapMs} } }`);
+  return holdfast(["chaos", "run", file, "--endpoints", endpoints.join(",")], { cwd: directory });
+}
+
+test("a scenario ends its faults as soon as a budget is exceeded, and deletes its keys", async () => {
+  const silent = "{ send: { blocked: true }, receive: { blocked: true } }";
+  const step = `{ do: faults, on: leader, forMs: 60000, faults: { links: { "*": ${silent} } } }`;
+
+  const { code, stdout } = await chaos(step, 100);
+
+  expect(stdout).toContain("a budget is exceeded: all faults have ended");
+  expect(stdout).toMatch(/, 0 lost; .* calls are linearizable/);
+  expect(code).toBe(1);
+  const faults = await Promise.all(
+    cluster().nodes.map(async ({ client }) => (await fetch(`http://${client}/faults`)).json()),
+  );
+  expect(faults).toEqual([{}, {}, {}]);
+  await using client = await cluster().connect();
+  expect((await client.range({ prefix: "holdfast-chaos/" })).entries).toEqual([]);
+});
+
+test.each([
+  {
+    problem: "faults on more nodes than the cluster can lose",
+    step: "{ do: faults, on: all, forMs: 1000, faults: { disk: { delayMs: 1 } } }",
+    message: "expected no more nodes with a fault than --max-nodes, which is 1, found 3",
+  },
+  {
+    problem: "a fault of a process",
+    step: "{ do: kill, on: leader }",
+    message: "expected faults or wait on a running cluster, found kill",
+  },
+])("$problem: the scenario is refused", async ({ step, message }) => {
+  const { code, stderr } = await chaos(step, 10_000);
+
+  expect(stderr).toContain(message);
+  expect(code).toBe(1);
+});

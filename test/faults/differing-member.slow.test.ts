@@ -1,0 +1,58 @@
+import { UniqueWrites } from "@holdfast/chaos";
+import { EtcdEndpoint } from "@holdfast/client";
+import type { NodeProcess } from "@holdfast/testkit";
+import { expect, test } from "vitest";
+import { untilVoter } from "../operations/operator.ts";
+import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
+import { damageState } from "./damage-state.ts";
+
+const KEYS = 20;
+const WITHIN = { timeoutMs: 5_000 };
+
+const cluster = sharedCluster({ limits: { hashCheckMs: 1_000 }, expectsErrors: true });
+
+test("a member with a value that differs from the others is rebuilt, while clients write to the other members", async () => {
+  await using store = await cluster().connect();
+  for (let key = 0; key < KEYS; key++) await store.put(`key/${key}`, `value ${key}`);
+  await untilAllCaughtUp(cluster());
+  const [damaged] = cluster().others(await cluster().leader());
+  if (damaged === undefined) throw new Error("three nodes have a follower");
+  const id = await memberIdOf(damaged);
+  await damaged.stop();
+  await damageState(damaged);
+  await using writes = new UniqueWrites("meanwhile/", { perSecond: 50 });
+  for (const other of cluster().others(damaged)) writes.addEtcd(other, 1);
+
+  await damaged.start();
+
+  await damaged.untilLogged("the state of this member differs from that of a majority");
+  const member = await untilVoter(cluster(), damaged);
+  expect(member.id).not.toBe(id);
+  await writes.stop();
+  expect(writes.failed).toEqual([]);
+  expect(await ask(damaged, (endpoint) => endpoint.alarms(WITHIN))).toEqual([]);
+  await untilAllCaughtUp(cluster());
+  const hashes = await Promise.all(
+    cluster().nodes.map((node) => ask(node, (endpoint) => endpoint.hashKv(0, WITHIN))),
+  );
+  expect(new Set(hashes.map(({ hash }) => hash)).size).toBe(1);
+}, 60_000);
+
+async function memberIdOf(node: NodeProcess): Promise<number> {
+  const status = await node.status();
+  if (status.kind === "down") throw new Error(status.reason);
+  return status.memberId;
+}
+
+/** Runs a call on one node. */
+async function ask<Answer>(
+  node: NodeProcess,
+  call: (endpoint: EtcdEndpoint) => Promise<Answer>,
+): Promise<Answer> {
+  const endpoint = new EtcdEndpoint(node.client);
+  try {
+    return await call(endpoint);
+  } finally {
+    endpoint.close();
+  }
+}

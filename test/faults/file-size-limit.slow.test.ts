@@ -1,0 +1,71 @@
+import { spawnSync } from "node:child_process";
+import type { Holdfast, RequestError } from "@holdfast/client";
+import { eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
+import { expect, test } from "vitest";
+import { requireTool } from "../support/require-tool.ts";
+import { untilAllCaughtUp } from "../support/shared-cluster.ts";
+import { diskSpaceOf } from "./node-disk-space.ts";
+
+const MIB = 1024 * 1024;
+/** Less than the size of a log segment. */
+const FILE_BYTES_MAX = 24 * MIB;
+const WITHIN = { within: 15_000 };
+
+test("nodes with a limit on file sizes refuse writes in time, and continue after the limit is raised", async (context) => {
+  requireTool("prlimit", context);
+  await using cluster = await startCluster();
+  // Set the limit on running nodes: a new store could not create its log.
+  for (const node of cluster.nodes) limitFiles(node, String(FILE_BYTES_MAX));
+  const leader = await cluster.leader();
+  // The client writes values of 1 MiB, and later reads dozens of them at once. Other tests slow
+  // this machine down.
+  await using client = await cluster.connect({ callTimeoutMs: 20_000 });
+
+  const { acknowledged, refused } = await writeUntilRefused(client);
+
+  expect(refused).toMatchObject({ code: "NO_SPACE", outcome: "not-applied" });
+  const { isShort, errors } = await diskSpaceOf(leader);
+  expect(isShort).toBe(true);
+  expect(errors.join()).toMatch(
+    /would exceed the limit on the size of a file: raise it \(ulimit -f/,
+  );
+  expect(await found(client, acknowledged)).toEqual(acknowledged);
+
+  const [raised] = cluster.others(leader);
+  if (raised === undefined) throw new Error("there are three nodes");
+  limitFiles(raised, "unlimited");
+
+  await eventually(async () => (await cluster.leader()) === raised, WITHIN);
+  await eventually(() => client.put("after", "1"), WITHIN);
+  for (const node of cluster.others(raised)) limitFiles(node, "unlimited");
+  await untilAllCaughtUp(cluster);
+  expect(await found(client, acknowledged)).toEqual(acknowledged);
+});
+
+/** Writes large values until a write fails. Returns the written keys and the error. */
+async function writeUntilRefused(client: Holdfast): Promise<{
+  readonly acknowledged: readonly string[];
+  readonly refused: RequestError;
+}> {
+  const acknowledged: string[] = [];
+  for (;;) {
+    const key = `large/${String(acknowledged.length).padStart(3, "0")}`;
+    try {
+      await client.put(key, "x".repeat(MIB));
+      acknowledged.push(key);
+    } catch (failure) {
+      return { acknowledged, refused: failure as RequestError };
+    }
+  }
+}
+
+async function found(client: Holdfast, keys: readonly string[]): Promise<readonly string[]> {
+  const entries = await Promise.all(keys.map((key) => client.get(key)));
+  return keys.filter((_, at) => entries[at] !== undefined);
+}
+
+/** Sets the soft limit, which the owner of the process may raise again. */
+function limitFiles({ pid }: NodeProcess, bytes: string): void {
+  const { status, stderr } = spawnSync("prlimit", ["--pid", String(pid), `--fsize=${bytes}:`]);
+  if (status !== 0) throw new Error(`prlimit: ${stderr}`);
+}

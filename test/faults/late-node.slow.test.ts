@@ -1,0 +1,71 @@
+import { EtcdEndpoint } from "@holdfast/client";
+import { eventually } from "@holdfast/testkit";
+import { expect, test } from "vitest";
+import { untilVoter } from "../operations/operator.ts";
+import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
+
+const MIB = 1024 * 1024;
+/**
+ * Several times the size of the applied entries that nodes keep in the log (32 MiB), so that the
+ * first entries are gone.
+ */
+const WRITES = 75;
+const KEYS = 4;
+/** The lowest possible rate. With the default, the transfer would take less than a second. */
+const STATE_BYTES_PER_SECOND = MIB;
+const CHUNK_BYTES = 256 * 1024;
+const cluster = sharedCluster({ limits: { snapshotBytesPerSecond: STATE_BYTES_PER_SECOND } });
+
+test("a node that starts late catches up, although the first entries are not in the log any more", async () => {
+  await using client = await cluster().connect();
+  for (let at = 0; at < WRITES; at++) {
+    await client.put(`large/${at % KEYS}`, new Uint8Array(MIB), { timeoutMs: 20_000 });
+  }
+  await untilAllCaughtUp(cluster());
+  await Promise.all(cluster().nodes.map((node) => node.kill()));
+
+  // The leader has had no contact with n3 since its own start.
+  await Promise.all([cluster().node("n1").start(), cluster().node("n2").start()]);
+  await cluster().leader();
+  await cluster().node("n3").start();
+  await client.put("after", "n3 is back", { timeoutMs: 20_000 });
+
+  await untilAllCaughtUp(cluster());
+  expect((await cluster().node("n3").status()).kind).toBe("up");
+});
+
+test("a wiped node receives a snapshot, at the rate that the cluster file sets", async () => {
+  const [n1, n3] = [cluster().node("n1"), cluster().node("n3")];
+  await using client = await cluster().connect();
+  const { revision } = await client.put("compacted", "all that was overwritten");
+  const endpoint = new EtcdEndpoint(n1.client);
+  await endpoint.compact(revision, { physical: true, timeoutMs: 20_000 });
+  endpoint.close();
+  await n3.kill();
+  await n3.wipe();
+
+  await n3.start();
+  await untilVoter(cluster(), n3);
+  await untilAllCaughtUp(cluster());
+
+  const message = '"sent a snapshot to a peer"';
+  const logs = await eventually(
+    async () => {
+      const texts = await Promise.all(cluster().nodes.map((node) => node.logs()));
+      return texts.some((text) => text.includes(message)) && texts;
+    },
+    { within: 15_000, what: `${message} in a log` },
+  );
+  const sent = logs.flatMap((text) =>
+    text
+      .split("\n")
+      .filter((line) => line.includes(message))
+      .map((line) => JSON.parse(line) as { readonly bytes: number; readonly seconds: number }),
+  );
+  expect(sent).toHaveLength(1);
+  for (const { bytes, seconds } of sent) {
+    expect(bytes).toBeGreaterThan(KEYS * MIB);
+    // The rate limit does not apply to the first chunk.
+    expect(seconds).toBeGreaterThan((0.9 * (bytes - CHUNK_BYTES)) / STATE_BYTES_PER_SECOND);
+  }
+});

@@ -1,0 +1,223 @@
+import { existsSync } from "node:fs";
+import { link, mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { objectOf, openBackupStore } from "@holdfast/backup";
+import { expect, test } from "vitest";
+import { SmallDisk } from "../faults/small-disk.ts";
+import { requireTool } from "../support/require-tool.ts";
+import { BackedUpNode, untilArchived, WITHIN_MS } from "./backed-up-node.ts";
+
+const LONG = { timeout: 180_000 };
+const POLL = { timeout: WITHIN_MS, interval: 200 };
+
+test("metrics and doctor show a backup that cannot save a snapshot", LONG, async (context) => {
+  const node = await BackedUpNode.start(context);
+  const root = fileURLToPath(node.target);
+  const snapshots = join(root, (await readdir(root)).join(), "snapshots");
+
+  await node.restart(() => rm(snapshots, { recursive: true }).then(() => writeFile(snapshots, "")));
+  const revision = await node.put("a");
+
+  for (const gauge of ["lag_seconds", "drill_age_seconds", "snapshot_age_seconds"]) {
+    await expect.poll(() => node.gauge(gauge), POLL).toBeGreaterThan(4);
+  }
+  expect((await node.run("doctor")).stdout).toMatch(/the continuous backup (fails|is behind)/);
+  await rm(snapshots);
+  await untilArchived(node.target, revision);
+  await expect.poll(() => node.gauge("lag_seconds"), POLL).toBeLessThan(2);
+});
+
+test(
+  "a backup directory that has vanished is an error, also after a restart",
+  LONG,
+  async (context) => {
+    const node = await BackedUpNode.start(context);
+    const root = fileURLToPath(node.target);
+
+    await rm(root, { recursive: true, maxRetries: 5 });
+    const revision = await node.put("a");
+
+    await node.untilEvent("error", /does not exist/);
+    await node.restart();
+    await expect.poll(() => node.gauge("failing"), POLL).toBe(1);
+    expect(existsSync(root)).toBe(false);
+    await mkdir(root);
+    await untilArchived(node.target, revision);
+  },
+);
+
+test("a second restore of a backup reuses no revision of the first one", LONG, async (context) => {
+  const node = await BackedUpNode.start(context);
+  const seen = await node.withRestored([], (store) => store.put("x", "first"));
+
+  await node.withRestored([], async (store) => {
+    const { revision } = await store.put("x", "second");
+    const swap = (modRevision: number) =>
+      store.txn({
+        compare: [{ key: "x", modRevision }],
+        then: [{ kind: "put", key: "x", value: "swapped" }],
+      });
+
+    expect(revision).toBeGreaterThan(seen.revision);
+    expect(await swap(seen.revision)).toMatchObject({ succeeded: false });
+    expect(await swap(revision)).toMatchObject({ succeeded: true, revision: revision + 1 });
+  });
+});
+
+test(
+  "a restore fills a mount point, and the next restore takes the new cluster without asking",
+  LONG,
+  async (context) => {
+    requireTool("tmpfs", context);
+    const node = await BackedUpNode.start(context);
+    await node.putAndArchive("a");
+    await node.process.stop();
+    await using disk = await SmallDisk.mount(node.process.data, 2 * 1024 ** 3);
+    await mkdir(join(disk.path, "lost+found"));
+
+    const restored = await node.run(
+      "snapshot",
+      "restore",
+      node.target,
+      "--config",
+      node.cluster.configPath,
+    );
+
+    expect(restored).toMatchObject({ code: 0, stderr: "" });
+    expect(restored.stdout).toMatch(/^read the state of \S+Z from .*\nrestored revision 2; 1 key;/);
+    await node.process.start();
+    await node.cluster
+      .leader({ within: WITHIN_MS })
+      .then(() => node.putAndArchive("b"))
+      .finally(() => node.process.kill());
+    expect(await node.restoredKeys()).toEqual(["a", "b"]);
+  },
+);
+
+test(
+  "each wrong argument is named, and none makes the backup look damaged",
+  LONG,
+  async (context) => {
+    const node = await BackedUpNode.start(context);
+    const { target } = node;
+    const root = fileURLToPath(target);
+    const file = join(node.cluster.directory, "saved.part");
+    await node.run("role", "add", "readers");
+    await node.run("snapshot", "save", file);
+    await link(file, `${file}.link`);
+    const saved = await readFile(file);
+    const { path, config } = await node.restore();
+    const data = config.nodes[0]?.data ?? "";
+    await rm(data, { recursive: true });
+    const restore = (...args: readonly string[]) => ["restore", ...args, "--config", path];
+    const mistakes: readonly (readonly [args: readonly string[], says: string])[] = [
+      [restore(target, "--at", "2999-01-01T00:00:00Z"), "is in the future"],
+      [restore(target, "--at", "2020-01-01T10:00:00.123"), "has no time zone"],
+      [restore(target, "--at", "2020-02-30T10:00:00Z"), "--at needs a time"],
+      [restore(target, "--at", "5"), "--at needs a time"],
+      [
+        restore(target, "--at", "2020-01-01 10:00+02:00"),
+        "the state of 2020-01-01T08:00:00.000Z; it has revisions 1 to 1",
+      ],
+      [restore(target, "--revision", "99"), "does not have revision 99; it has revisions 1 to 1"],
+      [restore(target, "--cluster", "f00"), "has no cluster f00, only:"],
+      [restore(`${target}s`), "does not exist"],
+      [restore(root), `write ${target}`],
+      [restore(dirname(target)), "add /backup to the path"],
+      [restore(`${target}/${await readdir(root)}`), "is a part of a backup"],
+      [restore(`file://${file}`), "without file://"],
+      [restore(`${file}s`), "no such file"],
+      [restore(path), "is not a snapshot file"],
+      [["restore", file, "--prefix", "a", "--bump-revision", "0"], "needs --config"],
+      [["export", file, file], "would overwrite"],
+      [["export", file, `${file}.link`], "would overwrite"],
+      [["export", file, file.replace(/\.part$/, "")], "would overwrite"],
+      [["export", path, file], "would overwrite"],
+      [["export", target, `${file}.etcd`], "is a URL"],
+      [restore("file://backup"), "three slashes"],
+    ];
+
+    for (const [args, says] of mistakes) {
+      const { code, stderr } = await node.run("snapshot", ...args);
+      expect.soft(stderr, args.join(" ")).toContain(says);
+      expect.soft(stderr, args.join(" ")).not.toMatch(/damaged|INTERNAL|no complete snapshot/i);
+      expect.soft(code, args.join(" ")).not.toBe(0);
+    }
+
+    expect(existsSync(data)).toBe(false);
+    expect(await readFile(file)).toEqual(saved);
+    expect(await node.run("snapshot", "export", file, `${file}.etcd`)).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining("etcd will answer everybody"),
+    });
+  },
+);
+
+test(
+  "a node that finds its target emptied reports that, and saves a snapshot even if it stops at once",
+  LONG,
+  async (context) => {
+    const node = await BackedUpNode.start(context);
+    const root = fileURLToPath(node.target);
+    await node.restart(() => rm(root, { recursive: true }).then(() => mkdir(root)));
+
+    await node.put("a");
+    await node.process.stop();
+
+    expect(await node.process.logs()).toContain("has used the target before");
+    expect(await node.restoredKeys()).toEqual(["a"]);
+  },
+);
+
+test(
+  "the leader does not merge a damaged object, and replaces what a merge or a drill finds damaged",
+  LONG,
+  async (context) => {
+    const node = await BackedUpNode.start(context);
+    const store = openBackupStore(node.target);
+    const namesOf = async (kind: string) =>
+      (await store.list("")).filter((name) => objectOf(name)?.kind === kind);
+    const damageLast = async (kind: string) => store.write((await namesOf(kind)).at(-1) ?? "", []);
+    await node.putAndArchive("a");
+    await node.putAndArchive("b");
+
+    await node.restart(async () => {
+      await damageLast("recent");
+      expect((await node.restore()).stderr).toMatch(/--revision [23] is the last state before it/);
+    });
+
+    await expect.poll(() => namesOf("snapshots"), POLL).toHaveLength(2);
+    expect(await node.restoredKeys("--revision", "2")).toEqual(["a"]);
+    await damageLast("snapshots");
+    expect(await node.run("backup", "drill", node.target)).toMatchObject({ code: 3 });
+    await expect.poll(() => namesOf("snapshots"), POLL).toHaveLength(3);
+    expect((await node.run("backup", "status", node.target)).stdout).toContain(
+      "damaged: an object in snapshots",
+    );
+    expect(await node.restoredKeys()).toEqual(["a", "b"]);
+  },
+);
+
+test(
+  "a restore does not overlook a backup of an earlier build, and a drill asks for a log-in",
+  LONG,
+  async (context) => {
+    const node = await BackedUpNode.start(context);
+    const old = `abc/snapshots/${"0000000000000001-".repeat(3)}2026-12-24T150300.123Z`;
+    await openBackupStore(node.target).write(old, []);
+    const post = (path: string, body: object) =>
+      fetch(`http://${node.process.client}/v3/auth/${path}`, {
+        method: "POST",
+        body: JSON.stringify(body),
+      });
+    await post("user/add", { name: "root", password: "password" });
+    await post("user/grant", { user: "root", role: "root" });
+    await post("enable", {});
+
+    expect((await node.restore()).stderr).toMatch(
+      /--cluster abc.0 .*the format of an earlier build/,
+    );
+    expect((await node.run("backup", "drill", node.target)).stderr).toContain("log in with --user");
+  },
+);

@@ -1,0 +1,46 @@
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { parseClusterConfig } from "@holdfast/config";
+import { temporaryDirectory } from "@holdfast/testkit";
+import { expect, test } from "vitest";
+import { writeClusterFile } from "../cli/cluster-file.ts";
+import { holdfast } from "../support/run-command.ts";
+
+const ROOT = fileURLToPath(new URL("../../", import.meta.url));
+
+test.each([
+  ["docs/guides/operations.md", /```yaml\n(.*?)```/s],
+  ["cluster-configs/container/cluster.yaml", /^(.*)$/s],
+  ["cluster-configs/kubernetes/holdfast.yaml", /cluster\.yaml: \|\n(.*?)\n---/s],
+])("the cluster file in %s is valid", async (path, pattern) => {
+  await using directory = await temporaryDirectory();
+  const [, block = ""] = pattern.exec(await readFile(join(ROOT, path), "utf8")) ?? [];
+  const file = join(directory.path, "cluster.yaml");
+  await writeFile(file, block);
+
+  const [, , last] = parseClusterConfig(block, path).nodes;
+  const args = ["serve", "--config", file, "--node", last?.id ?? "", "--check"];
+  const { code, stdout } = await holdfast(args);
+  expect(code).toBe(0);
+  expect(stdout).toContain(`the configuration is valid; ${last?.id} would use`);
+});
+
+test("a check names the line of a mistake, and a certificate that is missing", async () => {
+  await using directory = await temporaryDirectory();
+  const { path } = await writeClusterFile(directory.path, { nodes: 1 });
+  const text = await readFile(path, "utf8");
+  const check = async (changed: string) => {
+    await writeFile(path, changed);
+    return holdfast(["serve", "--config", path, "--node", "n1", "--check"]);
+  };
+
+  const mistake = await check(text.replace("heartbeatMs: 100", "heartbeatMs: often"));
+  expect(mistake.code).toBe(1);
+  expect(mistake.stderr).toContain(`${path}:3: raft.heartbeatMs`);
+
+  const tls = "tls: { client: { certFile: none.crt, keyFile: none.key } }";
+  const missing = await check(text.replace("tls: {}", tls));
+  expect(missing.code).toBe(1);
+  expect(missing.stderr).toContain("none.crt");
+});

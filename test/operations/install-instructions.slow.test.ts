@@ -1,0 +1,15 @@
+import { temporaryDirectory } from "@holdfast/testkit";
+import { expect, test } from "vitest";
+import { holdfast } from "../support/run-command.ts";
+
+test("the instructions for a new cluster in docs/guides/operations.md work as they are written", {
+  timeout: 180_000,
+}, async () => {
+  await using directory = await temporaryDirectory();
+
+  const args = ["resilience", "--only", "documentation"];
+  const { code, stdout, stderr } = await holdfast(args, { cwd: directory.path });
+
+  expect(stdout + stderr).toContain("3 commands work as written");
+  expect(code).toBe(0);
+});

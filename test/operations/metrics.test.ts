@@ -1,0 +1,101 @@
+import { readFile } from "node:fs/promises";
+import { eventually, type NodeProcess } from "@holdfast/testkit";
+import { expect, test } from "vitest";
+import { sharedCluster } from "../support/shared-cluster.ts";
+
+const cluster = sharedCluster();
+const DOCUMENT = new URL("../../docs/reference/metrics.md", import.meta.url);
+/** The nodes measure the round-trip times to their peers every 5 s. */
+const MEASURED_WITHIN_MS = 15_000;
+
+/** The series and labels that etcd's alert rules and dashboard use (contrib/mixin). */
+const USED_BY_ETCD_RULES = [
+  /^etcd_server_has_leader$/,
+  /^etcd_server_leader_changes_seen_total$/,
+  /^etcd_server_proposals_failed_total$/,
+  /^etcd_server_quota_backend_bytes$/,
+  /^etcd_mvcc_db_total_size_in_bytes$/,
+  /^etcd_mvcc_db_total_size_in_use_in_bytes$/,
+  /^etcd_disk_wal_fsync_duration_seconds_bucket\{le="0.001"\}$/,
+  /^etcd_disk_backend_commit_duration_seconds_bucket\{le="0.001"\}$/,
+  /^etcd_network_peer_sent_failures_total\{To="[0-9a-f]+"\}$/,
+  /^grpc_server_handled_total\{grpc_type="unary",.*grpc_code="OK"\}$/,
+  /^grpc_server_started_total\{grpc_type="bidi_stream",grpc_service="etcdserverpb.Watch"/,
+  /^grpc_server_handled_total\{grpc_type="bidi_stream",grpc_service="etcdserverpb.Watch"/,
+  /^grpc_server_started_total\{grpc_type="bidi_stream",grpc_service="etcdserverpb.Lease"/,
+  /^grpc_server_handled_total\{grpc_type="bidi_stream",grpc_service="etcdserverpb.Lease"/,
+  /^process_resident_memory_bytes$/,
+];
+/** More of these series. They must be above 0, because the test has caused them. */
+const USED_AND_NOT_ZERO = [
+  /^grpc_server_started_total\{grpc_type="unary",grpc_service="etcdserverpb.Maintenance",grpc_method="Status"\}$/,
+  /^grpc_server_handling_seconds_bucket\{grpc_type="unary",.*grpc_method="Status",le="\+Inf"\}$/,
+  /^etcd_network_client_grpc_received_bytes_total$/,
+  /^etcd_network_client_grpc_sent_bytes_total$/,
+  /^etcd_network_peer_sent_bytes_total\{To="[0-9a-f]+"\}$/,
+  /^etcd_network_peer_received_bytes_total\{From="[0-9a-f]+"\}$/,
+  /^etcd_network_peer_round_trip_time_seconds_bucket\{le="\+Inf",To="[0-9a-f]+"\}$/,
+];
+
+test("each node has the series that etcd's alert rules and dashboard read", async () => {
+  for (const node of cluster().nodes) {
+    await node.status();
+    let missing: readonly string[] = [];
+    await eventually(
+      async () => {
+        missing = await missingOn(node);
+        return missing.length === 0;
+      },
+      { within: MEASURED_WITHIN_MS, what: `all series of ${node.id}` },
+    ).catch(() => undefined);
+    expect(missing).toEqual([]);
+  }
+});
+
+/** A node without TLS has this series, but no sample of it. */
+const CERTIFICATE_DAYS = "holdfast_certificate_expiry_days";
+const CERTIFICATE_SAMPLE = `${CERTIFICATE_DAYS}{port="client"} 60`;
+
+test("docs/reference/metrics.md lists each series of a node, with its type and labels", async () => {
+  const [node] = cluster().nodes;
+  if (node === undefined) throw new Error("the cluster has no node");
+  const answer = await fetch(`http://${node.client}/metrics`);
+
+  expect(documented(await readFile(DOCUMENT, "utf8"))).toEqual(exposed(await answer.text()));
+});
+
+async function missingOn(node: NodeProcess): Promise<readonly string[]> {
+  const metrics = [...(await node.metrics())];
+  const lacks = (pattern: RegExp, min: number): boolean =>
+    !metrics.some(([name, value]) => pattern.test(name) && value >= min);
+  return [
+    ...USED_BY_ETCD_RULES.filter((pattern) => lacks(pattern, 0)),
+    ...USED_AND_NOT_ZERO.filter((pattern) => lacks(pattern, Number.MIN_VALUE)),
+  ].map(String);
+}
+
+/** Returns `name type labels` for each row of the table in docs/reference/metrics.md. */
+function documented(markdown: string): readonly string[] {
+  return [...markdown.matchAll(/^\| `(\w+)` \| (\w+) \| (.*?) ?\| /gm)]
+    .map(([, name, type, labels = ""]) => {
+      const names = [
+        ...labels
+          .replace("`grpc_*`", "`grpc_type`, `grpc_service`, `grpc_method`")
+          .matchAll(/`(\w+)`/g),
+      ];
+      return [name, type, ...names.map(([, label]) => label).sort()].join(" ");
+    })
+    .sort();
+}
+
+/** Returns `name type labels` for each series of a node, except those of prom-client. */
+function exposed(text: string): readonly string[] {
+  return [...text.matchAll(/^# TYPE (\w+) (\w+)\n(.*)/gm)]
+    .filter(([, name = ""]) => !/^(process|nodejs)_/.test(name))
+    .map(([, name, type, sample = ""]) => {
+      const shown = name === CERTIFICATE_DAYS ? CERTIFICATE_SAMPLE : sample;
+      const labels = [...shown.matchAll(/(\w+)="/g)].map(([, label]) => label);
+      return [name, type, ...labels.filter((label) => label !== "le").sort()].join(" ");
+    })
+    .sort();
+}

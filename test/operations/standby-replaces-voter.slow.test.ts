@@ -1,0 +1,58 @@
+import { eventually, type NodeProcess } from "@holdfast/testkit";
+import { expect, test } from "vitest";
+import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
+import { operate, voterNames } from "./operator.ts";
+
+const DEAD_AFTER_MS = 3_000;
+const REPLACED_WITHIN_MS = 30_000;
+const cluster = sharedCluster({
+  nodes: 5,
+  // n1 has the smallest name, so it forms the cluster.
+  roles: { n1: "standby", n5: "read-replica" },
+  zones: ["b", "a", "b", "c", "a"],
+  leaderZone: "c",
+  electionTimeoutMs: 500,
+  heartbeatMs: 100,
+  healing: { deadAfterMs: DEAD_AFTER_MS },
+});
+
+function explain(): Promise<string> {
+  return operate(cluster(), "heal", "explain");
+}
+
+test("the leadership moves to the leader zone", async () => {
+  const isInZone = async (): Promise<boolean> => (await cluster().leader()).id === "n4";
+  await eventually(isInZone, { within: 30_000, what: "the only voter of zone c leads" });
+});
+
+test("a standby replaces a killed voter, which returns as a standby, and a read replica does not", async () => {
+  expect(await voterNames(cluster())).toEqual(["n2", "n3", "n4"]);
+  expect(await operate(cluster(), "status")).toMatch(/ b +standby [\s\S]* a +read replica /);
+  await using store = await cluster().connect();
+  await store.put("kept", "before");
+  const leader = await cluster().leader();
+  const killed = cluster().nodes.find((node) => node !== leader && node.id !== "n1") as NodeProcess;
+
+  await operate(cluster(), "heal", "pause");
+  await killed.kill();
+  const paused = `${killed.id} is not replaced: healing is paused`;
+  await eventually(async () => (await explain()).includes(paused), {
+    within: REPLACED_WITHIN_MS,
+    what: "the leader explains that healing is paused",
+  });
+  await operate(cluster(), "heal", "resume");
+  const isReplaced = async (): Promise<boolean> =>
+    !(await voterNames(cluster())).includes(killed.id);
+  await eventually(isReplaced, { within: REPLACED_WITHIN_MS, what: `${killed.id} is replaced` });
+
+  const others = ["n1", "n2", "n3", "n4"].filter((id) => id !== killed.id);
+  expect(await voterNames(cluster())).toEqual(others);
+  await killed.start();
+  await untilAllCaughtUp(cluster());
+  const ready = `standby ${killed.id} is ready`;
+  await eventually(async () => (await explain()).includes(ready), {
+    within: REPLACED_WITHIN_MS,
+    what: `${killed.id} is a standby`,
+  });
+  expect((await store.get("kept"))?.text()).toBe("before");
+});

@@ -1,0 +1,22 @@
+import { expect, test } from "vitest";
+import { sharedCluster } from "../support/shared-cluster.ts";
+import { show } from "../support/show.ts";
+import { manyLeases } from "./many-leases.ts";
+
+/** `npm run test:soak` uses 50,000. */
+const LEASES = 1_500;
+const cluster = sharedCluster();
+
+test("leases with the same deadline expire at a limited rate, none too early, and no event loop is blocked", {
+  timeout: 180_000,
+}, async () => {
+  const report = await manyLeases(cluster(), LEASES);
+
+  show("leases", report);
+  expect(report).toMatchObject({ early: 0, keysLeft: 0 });
+  expect(report.alive).toBeGreaterThan(LEASES * 0.9);
+  // The limit is 1,000 per second. The rest is the inaccuracy of the measurement.
+  expect(report.perSecond).toBeLessThanOrEqual(1_300);
+  for (const ms of report.lateMs) expect(ms).toBeLessThan(50);
+  expect(report.terms[1]).toBe(report.terms[0]);
+});

@@ -1,0 +1,160 @@
+import { execFile } from "node:child_process";
+import { writeFile } from "node:fs/promises";
+import { availableParallelism } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { parseArgs, promisify } from "node:util";
+import { startCluster, temporaryDirectory } from "@holdfast/testkit";
+import { median } from "../cases.ts";
+import { findPeak, type LoadReport } from "./find-peak.ts";
+
+/** A put costs a cluster more work if it has more nodes. */
+const NODES = 7;
+
+const USAGE = `npm run overload -- [--times N] [--clients N] [--deadline S] [--seconds S] [--keep N] [--quiet N]
+
+Measures how many puts per second a new cluster can answer. Then sends several times as many with etcd's Go client, and checks how
+many are still answered. Ends with status 1 if these are too few. Needs the built command (npm run build), Go, and two cores: the
+clients must be able to send more than the cluster can answer. So the cluster has ${NODES} nodes on one core, and the clients get all
+others.
+
+  --times N     multiple of the measured rate that the clients send (default 5)
+  --clients N   number of clients, each with its own connections (default 200)
+  --deadline S  how long a client waits for an answer (default 5)
+  --seconds S   length of each run (default 15); overload lasts three times as long
+  --keep N      the share of the measured rate that must still be answered (default 0.8)
+  --quiet N     the share of answers for a client that sends half of its fair share (default 0.99)`;
+
+const USAGE_ERROR = 64;
+/** If the clients use more of their processor time, they delay the answers, and the result is too low. */
+const CPU_SHARE_MAX = 0.95;
+const TOOL = fileURLToPath(new URL("./clients/", import.meta.url));
+/** Long enough for busy machines. */
+const START_WITHIN_MS = 60_000;
+/**
+ * The time for a run beyond its length and the deadline of requests. Clients connect before it
+ * starts.
+ */
+const CONNECT_MS_MAX = 60_000;
+const WARM_UP_RUNS_MAX = 8;
+/** The cluster still warms up if a run answers this many times as many requests as the best one before. */
+const WARMER = 1.05;
+/** Runs with overload are this many times as long as the others, because nodes need some time to measure the shares of clients. */
+const LONGER = 3;
+/** The peak and the overload are measured in turn, because the speed of a shared machine changes. */
+const ROUNDS = 3;
+
+const ON_THE_FIRST_CORE = `#!/bin/sh
+exec taskset --cpu-list 0 '${process.execPath}' "$@"
+`;
+
+const run = promisify(execFile);
+
+/** Runs `npm run overload`. Resolves with the exit status. */
+export async function main(args: readonly string[]): Promise<number> {
+  const { values: given } = parseArgs({
+    args: [...args],
+    options: {
+      times: { type: "string", default: "5" },
+      clients: { type: "string", default: "200" },
+      deadline: { type: "string", default: "5" },
+      seconds: { type: "string", default: "15" },
+      keep: { type: "string", default: "0.8" },
+      quiet: { type: "string", default: "0.99" },
+      help: { type: "boolean", default: false },
+    },
+  });
+  const { times, clients, deadline, seconds, keep, quiet } = given;
+  const isUsable = [times, clients, deadline, seconds, keep, quiet].every((text) => +text > 0);
+  if (given.help || !isUsable) {
+    print(USAGE);
+    return given.help ? 0 : USAGE_ERROR;
+  }
+
+  await using directory = await temporaryDirectory();
+  const tool = join(directory.path, "overload");
+  await run("go", ["build", "-mod=readonly", "-o", tool, "."], { cwd: TOOL });
+  const program = join(directory.path, "node-of-the-cluster");
+  await writeFile(program, ON_THE_FIRST_CORE, { mode: 0o755 });
+  await using cluster = await startCluster({ nodes: NODES, program, within: START_WITHIN_MS });
+
+  const offer = async (
+    rate: number,
+    { from = clients, lasts = +seconds } = {},
+  ): Promise<LoadReport> => {
+    const { stdout } = await run(
+      "taskset",
+      [
+        "--cpu-list",
+        `1-${availableParallelism() - 1}`,
+        tool,
+        `-endpoints=${cluster.endpoints.join(",")}`,
+        `-runs=put:${rate}/s`,
+        `-clients=${from}`,
+        `-deadline=${deadline}s`,
+        `-duration=${lasts}s`,
+      ],
+      { timeout: (lasts + +deadline) * 1_000 + CONNECT_MS_MAX },
+    );
+    const report = JSON.parse(stdout) as LoadReport;
+    print(reportLine(report));
+    return report;
+  };
+  const overload = async (peak: number): Promise<Round> => {
+    // The client that sends less is a process of its own, so it does not wait for the work of the others.
+    const lasts = LONGER * +seconds;
+    const [{ answered, cpuShare }, quietClient] = await Promise.all([
+      offer(Math.round(+times * peak), { lasts }),
+      offer(peak / +clients / 2, { from: "1", lasts }),
+    ]);
+    if (cpuShare > CPU_SHARE_MAX)
+      print("The clients need more processor time than they get, so the result may be too low.");
+    return { peak, answered, quietShare: quietClient.answered / quietClient.offered };
+  };
+  let peak = await findPeak(offer);
+  await warmUp(() => offer(Math.round(+times * peak)));
+  const rounds: Round[] = [];
+  for (let round = 0; round < ROUNDS; round++) {
+    peak = await findPeak(offer, Math.round(peak));
+    rounds.push(await overload(peak));
+  }
+  const kept = median(rounds.map((round) => round.answered / round.peak));
+  const quietShare = median(rounds.map((round) => round.quietShare));
+  print(
+    `The cluster can answer ${median(rounds.map((round) => round.peak)).toFixed(0)} puts per second. When clients sent ${times} times as many, it answered ${percent(kept)} of that, and ${percent(quietShare)} of the requests of a client that sent half of its fair share (medians of ${ROUNDS} rounds).`,
+  );
+  return kept >= +keep && quietShare >= +quiet ? 0 : 1;
+}
+
+/** What the cluster answered per second when clients sent as much as it can answer, and when they sent too much. */
+interface Round {
+  readonly peak: number;
+  readonly answered: number;
+  /** The share of answers for the client that sends half of its fair share. */
+  readonly quietShare: number;
+}
+
+/**
+ * Repeats a run until the cluster no longer answers more than before. V8 compiles functions only after many calls, and all
+ * nodes share one core, so this takes minutes.
+ */
+async function warmUp(run: () => Promise<LoadReport>): Promise<void> {
+  let best = 0;
+  for (let runs = 0; runs < WARM_UP_RUNS_MAX; runs++) {
+    const { answered } = await run();
+    if (answered < WARMER * best) return;
+    best = Math.max(best, answered);
+  }
+}
+
+function reportLine({ offered, answered, outcomes, p50Ms, p99Ms, cpuShare }: LoadReport): string {
+  return `offered ${offered.toFixed(0)}/s, answered ${answered.toFixed(0)}/s, p50 ${p50Ms.toFixed(0)} ms, p99 ${p99Ms.toFixed(0)} ms, ${JSON.stringify(outcomes)}, clients' CPU ${percent(cpuShare)}`;
+}
+
+function percent(share: number): string {
+  return `${(100 * share).toFixed(1)} %`;
+}
+
+function print(line: string): void {
+  process.stdout.write(`${line}\n`);
+}

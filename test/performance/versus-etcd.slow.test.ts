@@ -1,0 +1,99 @@
+import { expect, test } from "vitest";
+import { requireTool } from "../support/require-tool.ts";
+import { CASES, compare, type Figures, LARGE_CASES, type Measured } from "./cases.ts";
+import { chartPage } from "./chart.ts";
+import { measureGrowth } from "./growth.ts";
+import { measure, measureLarge } from "./measure.ts";
+
+/** Long enough to compile the load program and the modules that it imports. */
+const TIMEOUT_MS = 300_000;
+const SHORT = { rounds: 1, seconds: 0.2, warmUpSeconds: 0.2 };
+
+test("both stores answer requests of each case", { timeout: TIMEOUT_MS }, async (context) => {
+  requireTool("go", context);
+  requireTool("etcd", context);
+
+  expectFigures(CASES, await measure({ ...SHORT, kills: 3 }));
+});
+
+test("both stores are measured with many keys", { timeout: TIMEOUT_MS }, async (context) => {
+  requireTool("go", context);
+  requireTool("etcd", context);
+
+  const measured = await measureLarge({ ...SHORT, memoryKeys: 1_000, manyKeys: 20_000 });
+
+  expectFigures(LARGE_CASES, measured);
+});
+
+test("the cost of puts and events is measured", { timeout: TIMEOUT_MS }, async (context) => {
+  requireTool("go", context);
+
+  const table = await measureGrowth(SHORT, [1_000, 2_000]);
+
+  const rows = table.split("\n").slice(2);
+  expect(rows).toHaveLength(16);
+  for (const row of rows) expect(row).toMatch(/^\| .* \| [1-9]\d* \| [\d.]+ \|$/);
+});
+
+function expectFigures(cases: typeof CASES, measured: Measured): void {
+  expect([...measured.keys()]).toEqual(cases);
+  for (const [{ title, figure }, [pair]] of measured) {
+    // A busy machine may refuse some requests.
+    expect(pair?.baseline[figure], title).toBeGreaterThan(0);
+    expect(pair?.candidate[figure], title).toBeGreaterThan(0);
+  }
+}
+
+const figures = (answered: number, p50Ms: number, failed = 0): Figures => ({
+  answered,
+  p50Ms,
+  failed,
+});
+
+/** Each case gets the same rounds: the figures of etcd and those of Holdfast. */
+const rounds = (...pairs: readonly [Figures, Figures][]): Measured =>
+  new Map(
+    CASES.map((one) => [one, pairs.map(([baseline, candidate]) => ({ baseline, candidate }))]),
+  );
+
+test("a case misses its target if the median ratio is too low, or too high for latencies", () => {
+  const [usual, slow, fast] = [figures(1000, 2), figures(900, 9), figures(5000, 1)];
+
+  const equal = compare(rounds([usual, usual], [slow, slow], [fast, fast]));
+  const faster = compare(
+    rounds([usual, figures(10_000, 0.2)], [slow, figures(11_000, 0.1)], [fast, figures(1, 9)]),
+  );
+  const failing = compare(rounds([usual, figures(90_000, 0.1, 1)]));
+
+  expect(equal.table).toContain(
+    "| puts/s, 256 in flight | 1000 (900–5000) | 1000 (900–5000) | 1.00 (1.00–1.00) | ≥ 1.3 | MISS |",
+  );
+  expect(equal.misses).toBe(8);
+  expect(faster.table).toContain(
+    "| 2.00 (1.00–9.00) | 0.20 (0.10–9.00) | 0.10 (0.01–9.00) | ≤ 0.1 | PASS |",
+  );
+  expect(faster.misses).toBe(0);
+  expect(failing.misses).toBe(10);
+});
+
+test("a ratio compares only figures of the same round", () => {
+  const { table } = compare(
+    rounds(
+      [figures(1000, 1), figures(1100, 1)],
+      [figures(2000, 1), figures(6000, 1)],
+      [figures(4000, 1), figures(4400, 1)],
+    ),
+  );
+
+  expect(table).toContain(
+    "| 2000 (1000–4000) | 4400 (1100–6000) | 1.10 (1.10–3.00) | ≥ 1.3 | MISS |",
+  );
+});
+
+test("the page shows each load of both stores, and needs no other file", () => {
+  const page = chartPage(rounds([figures(1000, 2), figures(2000, 1)]), { notes: ["two cores"] });
+
+  expect(page.match(/etcd, 1024 in flight: 1000\/s, 2.00 ms/g)).toHaveLength(2);
+  expect(page).toContain("Holdfast, 1024 in flight: 2000/s, 1.00 ms");
+  expect(page).not.toMatch(/https?:|src=|href=/);
+});

@@ -1,0 +1,53 @@
+import { createAuthority } from "@holdfast/certificates/create";
+import { expect, test } from "vitest";
+import { holdfast } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
+import { TrialCertificates } from "./trial-certificates.ts";
+
+// All sides trust only an intermediate CA. It ends long before the certificates that it has signed.
+const notAfter = new Date(Date.now() + 2.5 * 24 * 3_600_000);
+const parent = await createAuthority({ name: "root", notAfter, pathLength: 1 });
+const certificates = await TrialCertificates.create({ parent, notAfter });
+const { caFile: trustedCaFile } = certificates;
+certificates.use(await certificates.issue("alice"));
+
+const cluster = sharedCluster({
+  expectsErrors: true,
+  tls: {
+    client: { ...(await certificates.issue("node")), trustedCaFile, clientCertAuth: true },
+    peer: { ...(await certificates.issue("peer")), trustedCaFile },
+  },
+});
+
+const run = (...args: string[]) => holdfast(["--endpoints", cluster().endpoints.join(), ...args]);
+const check = () =>
+  holdfast(["serve", "--config", cluster().configPath, "--node", "n1", "--check"]);
+
+test("peers, the SDK and the command trust an intermediate CA", async () => {
+  await using store = await cluster().connect();
+  await store.put("key", "stored");
+
+  expect((await run("get", "key")).stdout).toContain("stored");
+  expect(await run("events")).toMatchObject({ code: 0 });
+});
+
+test("the check and the metric count the days until the CA ends", async () => {
+  const warning = 'the CA "CN=test CA" of the peer port expires in 2 days';
+
+  expect(await check()).toMatchObject({ code: 0, stdout: expect.stringContaining(warning) });
+  const metrics = await cluster().nodes[0]?.metrics();
+  expect(metrics?.get('holdfast_certificate_expiry_days{port="client"}')).toBeCloseTo(2.5, 1);
+});
+
+test("the commands report a renewed certificate with which a node could not return", async () => {
+  await certificates.issue("peer", { usages: ["serverAuth"] });
+
+  for (const refused of [await run("drain", "n1"), await run("rolling-restart"), await check()]) {
+    expect(refused.stderr).toContain("clientAuth");
+    expect(refused.code).not.toBe(0);
+  }
+  expect((await run("doctor")).stdout).toContain("clientAuth");
+
+  await certificates.issue("peer");
+  expect((await run("drain", "n1")).stdout).toContain("n1 is safe to stop");
+});

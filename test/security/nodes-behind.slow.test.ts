@@ -1,0 +1,171 @@
+import { eventually, type NodeProcess } from "@holdfast/testkit";
+import { afterEach, beforeAll, expect, test, vi } from "vitest";
+import { grpcCall } from "../support/grpc-call.ts";
+import { holdfast } from "../support/run-command.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
+
+const MIB = 1024 * 1024;
+/** More than the applied entries that nodes keep in the log (32 MiB), so that a new member needs a snapshot. */
+const WRITES = 40;
+const KEYS = 4;
+const BLOCKED = { blocked: true };
+/** Longer than the calls of a test take, and shorter than the election timeout. */
+const LATE_MS = 500;
+const KNOWS_WITHIN_MS = 30_000;
+/** A status of gRPC. */
+const FAILED_PRECONDITION = 9;
+const REFUSED = /user name is empty|permission denied/;
+
+// At this rate, a new member receives the snapshot for several seconds.
+const limits = { snapshotBytesPerSecond: 10 * MIB };
+const cluster = sharedCluster({ enableFaults: true, limits });
+
+/** Calls a node without a user. Returns the text of the response. */
+async function anonymous(node: NodeProcess, path: string, request: object = {}): Promise<string> {
+  return (await send(node, path, request)).text();
+}
+
+function send(node: NodeProcess, path: string, request: object, token = ""): Promise<Response> {
+  const headers: Record<string, string> = token === "" ? {} : { authorization: token };
+  const body = JSON.stringify(request);
+  return fetch(`http://${node.client}/v3/${path}`, { method: "POST", body, headers });
+}
+
+async function logIn(node: NodeProcess, name: string): Promise<string> {
+  const answer = await send(node, "auth/authenticate", { name, password: "secret" });
+  return ((await answer.json()) as { readonly token: string }).token;
+}
+
+/** Cuts a node off, and waits until it knows no leader. */
+async function isolate(node: NodeProcess): Promise<void> {
+  await node.injectFaults({ links: { "*": { send: BLOCKED, receive: BLOCKED } } });
+  await eventually(async () => (await node.metrics()).get("etcd_server_has_leader") === 0, {
+    within: KNOWS_WITHIN_MS,
+    what: `${node.id} knows no leader`,
+  });
+}
+
+/** Returns the first message of a response that does not end. */
+async function firstMessage({ body }: Response): Promise<string> {
+  const reader = body?.getReader();
+  const { value } = (await reader?.read()) ?? {};
+  await reader?.cancel();
+  return Buffer.from(value ?? []).toString();
+}
+
+beforeAll(async () => {
+  await using client = await cluster().connect();
+  for (let at = 0; at < WRITES; at++) {
+    await client.put(`large/${at % KEYS}`, new Uint8Array(MIB), { timeoutMs: 20_000 });
+  }
+});
+
+afterEach(() => vi.unstubAllEnvs());
+
+test("a log-in waits for the next leader, also for a watch that requires one", async () => {
+  const [away] = cluster().others(await cluster().leader());
+  if (away === undefined) throw new Error("there are no others");
+  await isolate(away);
+
+  // The fields 1, the name, and 2, the password.
+  const message = Buffer.from("\n\x04root\x12\x06secret", "latin1");
+  const path = "/etcdserverpb.Auth/Authenticate";
+  const answer = grpcCall(away.client, { path, message, headers: { hasleader: "true" } });
+  await away.endFaults();
+
+  // Authentication is not enabled yet, which the node says only after it has caught up with the leader.
+  expect((await answer).status).toBe(FAILED_PRECONDITION);
+});
+
+test("a node that has missed that authentication was enabled refuses strangers, and serves users", async () => {
+  const leader = await cluster().leader();
+  const [away, other] = cluster().others(leader);
+  if (away === undefined || other === undefined) throw new Error("there are no others");
+  const { memberId } = (await other.status()) as { readonly memberId: number };
+  await isolate(away);
+  for (const command of [
+    ["user", "add", "root:secret"],
+    ["auth", "enable"],
+  ]) {
+    const result = await holdfast(["--endpoints", leader.client, ...command]);
+    expect(result).toMatchObject({ code: 0 });
+  }
+
+  const removed = async (): Promise<string> => {
+    let answer = "";
+    await eventually(
+      async () => {
+        answer = await anonymous(away, "cluster/member/remove", { ID: String(memberId) });
+        // Without a leader, membership changes fail at once.
+        return !answer.includes("no leader");
+      },
+      { within: KNOWS_WITHIN_MS, what: `${away.id} answers the removal` },
+    );
+    return answer;
+  };
+  const token = await logIn(leader, "root");
+  const permitted = [
+    send(away, "kv/put", { key: "eA==", value: "eA==" }, token),
+    send(away, "kv/range", { key: "eA==" }, token),
+  ];
+  const calls = [
+    removed(),
+    anonymous(away, "kv/compaction", { revision: "2" }),
+    anonymous(away, "auth/user/list"),
+  ];
+  await away.endFaults();
+
+  for (const answer of await Promise.all(calls)) expect.soft(answer).toMatch(REFUSED);
+  for (const { status } of await Promise.all(permitted)) expect.soft(status).toBe(200);
+});
+
+test("a node that has not applied a grant yet does not refuse reads and watches that need it", async () => {
+  vi.stubEnv("HOLDFAST_USER", "root").stubEnv("HOLDFAST_PASSWORD", "secret");
+  const leader = await cluster().leader();
+  const [late] = cluster().others(leader);
+  if (late === undefined) throw new Error("there are no others");
+  const root = await logIn(leader, "root");
+  for (const [path, request] of [
+    ["auth/user/add", { name: "alice", password: "secret" }],
+    ["auth/role/add", { name: "reader" }],
+    ["auth/user/grant", { user: "alice", role: "reader" }],
+  ] as const) {
+    expect((await send(leader, path, request, root)).status).toBe(200);
+  }
+  const alice = await logIn(late, "alice");
+  const key = Buffer.from("large/0").toString("base64");
+  await late.injectFaults({ links: { "*": { receive: { delayMs: LATE_MS } } } });
+
+  const perm = { permType: "READ", key };
+  await send(leader, "auth/role/grant", { name: "reader", perm }, root);
+  const answers = await Promise.all([
+    send(late, "kv/range", { key, keys_only: true, serializable: true }, alice).then((answer) =>
+      answer.text(),
+    ),
+    send(late, "watch", { create_request: { key } }, alice).then(firstMessage),
+  ]);
+  await late.endFaults();
+
+  expect(answers[0]).toContain(`"count":"1"`);
+  expect(answers[1]).toMatch(/"created":true(?!.*"canceled":true)/);
+});
+
+test("a new member gives nobody a snapshot before it knows the users", async () => {
+  const [node] = cluster().others(cluster().node("n1"));
+  if (node === undefined) throw new Error("there are no others");
+  await node.kill();
+  await node.wipe();
+  await node.start();
+
+  const answers: string[] = [];
+  await eventually(
+    async () => {
+      const answer = await anonymous(node, "maintenance/snapshot");
+      answers.push(answer.slice(0, 200));
+      return REFUSED.test(answer);
+    },
+    { within: KNOWS_WITHIN_MS, what: `${node.id} refuses strangers` },
+  );
+
+  expect(answers.filter((answer) => answer.includes("blob"))).toEqual([]);
+});

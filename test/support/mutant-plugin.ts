@@ -1,0 +1,43 @@
+import { relative } from "node:path";
+import type { Plugin } from "vitest/config";
+
+const MARK = "?mutant=";
+const ROOT = new URL("../..", import.meta.url).pathname;
+
+/** Replaces one line of a source file. A test gives it as JSON in the path of an import. */
+interface Mutation {
+  /** Relative to the root of the repository. */
+  readonly file: string;
+  readonly line: string;
+  readonly instead: string;
+}
+
+/**
+ * Loads a second copy of a package with one wrong line: `import("x.ts?mutant=<JSON>")`. The
+ * packages of this repository that it imports are loaded again too. This way a test can prove that
+ * it finds the bug, without a switch in the product.
+ */
+export function mutantPlugin(): Plugin {
+  return {
+    name: "holdfast-mutants",
+    enforce: "pre",
+    async resolveId(source, importer) {
+      const mark = importer?.indexOf(MARK) ?? -1;
+      if (importer === undefined || mark < 0 || !/^(\.|@holdfast\/)/.test(source)) return undefined;
+      const resolved = await this.resolve(source, importer.slice(0, mark), { skipSelf: true });
+      return resolved === null ? undefined : resolved.id + importer.slice(mark);
+    },
+    transform(code, id) {
+      const mark = id.indexOf(MARK);
+      if (mark < 0) return undefined;
+      const json = decodeURIComponent(id.slice(mark + MARK.length));
+      const { file, line, instead }: Mutation = JSON.parse(json);
+      if (relative(ROOT, id.slice(0, mark)) !== file) return undefined;
+      const [before, after, ...more] = code.split(line);
+      if (before === undefined || after === undefined || more.length > 0) {
+        throw new Error(`${file} does not have exactly one "${line}"`);
+      }
+      return { code: before + instead + after, map: null };
+    },
+  };
+}
