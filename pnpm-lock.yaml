@@ -207,6 +207,43 @@ importers:
         specifier: 4.1.12
         version: 4.1.12(@opentelemetry/api@1.9.1)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
 
+  packages/auth:
+    dependencies:
+      '@grpc/grpc-js':
+        specifier: 'catalog:'
+        version: 1.14.7
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../base
+      '@holdfast/config':
+        specifier: workspace:*
+        version: link:../config
+      '@holdfast/grpc-server':
+        specifier: workspace:*
+        version: link:../grpc-server
+      '@holdfast/protocol':
+        specifier: workspace:*
+        version: link:../protocol
+      '@holdfast/replica':
+        specifier: workspace:*
+        version: link:../replica
+      '@holdfast/service':
+        specifier: workspace:*
+        version: link:../service
+      '@holdfast/state-machine':
+        specifier: workspace:*
+        version: link:../state-machine
+      '@holdfast/storage':
+        specifier: workspace:*
+        version: link:../storage
+      jose:
+        specifier: 'catalog:'
+        version: 6.3.1
+    devDependencies:
+      '@holdfast/testkit':
+        specifier: workspace:*
+        version: link:../testkit
+
   packages/backup:
     dependencies:
       '@aws-sdk/client-s3':
@@ -218,6 +255,9 @@ importers:
       '@holdfast/base':
         specifier: workspace:*
         version: link:../base
+      '@holdfast/config':
+        specifier: workspace:*
+        version: link:../config
       '@holdfast/protocol':
         specifier: workspace:*
         version: link:../protocol
@@ -467,6 +507,9 @@ importers:
       '@grpc/grpc-js':
         specifier: 'catalog:'
         version: 1.14.7
+      '@holdfast/auth':
+        specifier: workspace:*
+        version: link:../auth
       '@holdfast/backup':
         specifier: workspace:*
         version: link:../backup
@@ -524,9 +567,6 @@ importers:
       fastify:
         specifier: 'catalog:'
         version: 5.12.8
-      jose:
-        specifier: 'catalog:'
-        version: 6.3.1
       pino:
         specifier: 'catalog:'
         version: 10.4.0
@@ -546,6 +586,9 @@ importers:
       grpc-health-check:
         specifier: 'catalog:'
         version: 2.1.0
+      jose:
+        specifier: 'catalog:'
+        version: 6.3.1
 
   packages/service:
     dependencies:

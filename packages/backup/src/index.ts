@@ -5,6 +5,7 @@ export { readHistories, readHistory } from "./archive/read-histories.ts";
 export type { BackupHost, BackupSettings } from "./backup-host.ts";
 export { type BackupHealth, ContinuousBackup } from "./continuous-backup.ts";
 export { drillWithoutCluster, runDrill } from "./drill.ts";
+export { restoreCluster } from "./restore/restore-cluster.ts";
 export {
   type RestoredState,
   SkippedRevisionError,

@@ -39,10 +39,10 @@ export { wholeNumberOf } from "./etcd/safe-integer.ts";
 export {
   invalid,
   precondition,
-  statusOfAnswerGone,
   statusOfError,
   statusOfFailure,
   statusOfRefusal,
+  statusOfResult,
   unexpectedStatus,
   type WireStatus,
 } from "./etcd/status-codec.ts";

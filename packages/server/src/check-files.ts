@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { JwtTokens } from "@holdfast/auth";
 import { CertificateError } from "@holdfast/certificates";
 import type { ClusterConfig, NodeConfig } from "@holdfast/config";
-import { JwtTokens } from "./auth/jwt-tokens.ts";
 import { NodeCertificates } from "./node-certificates.ts";
 import { pinoLogger } from "./telemetry/pino-logger.ts";
 

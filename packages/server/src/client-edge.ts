@@ -1,3 +1,4 @@
+import type { AuditLog, JwtTokens } from "@holdfast/auth";
 import type { ContinuousBackup } from "@holdfast/backup";
 import type { Clock, EventLoop, Logger, Random } from "@holdfast/base";
 import { CLUSTER_LIMITS } from "@holdfast/config";
@@ -32,8 +33,6 @@ import {
 } from "@holdfast/state-machine";
 import type { DiskSpaceStatus } from "@holdfast/storage";
 import type { PeerStats } from "@holdfast/transport";
-import type { AuditLog } from "./audit/audit-log.ts";
-import type { JwtTokens } from "./auth/jwt-tokens.ts";
 import { type ClientPings, ClientPort, type ClientPortOptions } from "./client-port/client-port.ts";
 import type { ListenAddress } from "./client-port/listen.ts";
 import { createSharedLimits } from "./client-port/shared-limits.ts";

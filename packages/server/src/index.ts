@@ -1,7 +1,5 @@
-export { SystemRandom } from "@holdfast/base/node";
 export { checkFiles } from "./check-files.ts";
 export { findPortHolder } from "./client-port/port-holder.ts";
 export type { NodeSupervisor } from "./faults/fault-service.ts";
-export { type RestoreRequest, restoreCluster } from "./restore/restore-cluster.ts";
 export { type NodeStatus, type RunningNode, runNode } from "./run-node.ts";
 export { pinoLogger } from "./telemetry/pino-logger.ts";

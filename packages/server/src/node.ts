@@ -1,3 +1,4 @@
+import { AuditLog, JwtTokens } from "@holdfast/auth";
 import { ContinuousBackup, openBackupStore, systemHost } from "@holdfast/backup";
 import {
   assert,
@@ -20,20 +21,16 @@ import {
   resolveReplicaOptions,
 } from "@holdfast/replica";
 import { rowLayout } from "@holdfast/state-machine";
-import { STATE_LIMITS } from "@holdfast/storage";
+import { DataDirectory, NodeDisk, type NodeDiskParts, STATE_LIMITS } from "@holdfast/storage";
 import { GrpcPeerNetwork } from "@holdfast/transport";
-import { AuditLog } from "./audit/audit-log.ts";
-import { JwtTokens } from "./auth/jwt-tokens.ts";
 import { ClientEdge, type ClientEdgeOptions } from "./client-edge.ts";
 import { CLIENT_PORT_DEFAULTS } from "./client-port/client-port.ts";
 import { clusterFile } from "./cluster-file.ts";
-import { DataDirectory } from "./data-directory.ts";
 import { EventExchange } from "./events/event-exchange.ts";
 import type { EventLog } from "./events/event-log.ts";
 import { FaultService, type NodeSupervisor } from "./faults/fault-service.ts";
 import { keyCacheBytesMax } from "./key-cache-size.ts";
 import { NodeCertificates } from "./node-certificates.ts";
-import { NodeDisk, type NodeDiskParts } from "./node-disk.ts";
 import { connectionLimits, openFilesLimit } from "./open-files.ts";
 import { finishRebuildWhenVoting } from "./rebuild/finish-rebuild.ts";
 import { openTraces } from "./telemetry/open-traces.ts";
@@ -221,7 +218,7 @@ async function openOn(
   const faults = parts.enableFaults
     ? new FaultService({ clock, random, logger, members, supervisor: parts.supervisor })
     : undefined;
-  const disk = await openDisk(directory, { reserveBytes, clock, logger, faults });
+  const disk = await openDisk(directory, { reserveBytes, clock, logger, faults: faults?.disk });
   const replica: Replica = new Replica({
     self: { ...configured(node), storeId: directory.storeId },
     bootId: toHex(randomBytes(random, 16)) as BootId,

@@ -12,12 +12,12 @@ import type { ResolvedNodeConfig } from "@holdfast/config";
 import { LastCopyError } from "@holdfast/raft";
 import { type ReplicaStatus, StateDivergedError } from "@holdfast/replica";
 import { ETCD_VERSION } from "@holdfast/service";
+import { replaceDamagedStore } from "@holdfast/storage";
 import { EventLog } from "./events/event-log.ts";
 import { EventLogger } from "./events/event-logger.ts";
 import type { NodeSupervisor } from "./faults/fault-service.ts";
 import { Node } from "./node.ts";
 import { askOthers, whyCannotRebuild } from "./rebuild/check-other-members.ts";
-import { replaceDamagedStore } from "./rebuild/replace-damaged-store.ts";
 import { RunningConfig } from "./running-config.ts";
 import { pinoLogger } from "./telemetry/pino-logger.ts";
 

@@ -1,7 +1,7 @@
 import { status } from "@grpc/grpc-js";
+import { RULES } from "@holdfast/auth";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { expect, test } from "vitest";
-import { RULES } from "../src/auth/authorization.ts";
 import { CALLERS, type CallerName, SecuredNode } from "./auth-fixture.ts";
 import { bytes } from "./open-edge.ts";
 

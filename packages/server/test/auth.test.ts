@@ -1,5 +1,6 @@
 import { Socket } from "node:net";
 import { type ClientDuplexStream, Metadata, type ServiceError, status } from "@grpc/grpc-js";
+import { Authenticator, authorization, Tokens } from "@holdfast/auth";
 import { SystemClock } from "@holdfast/base/node";
 import { describeConnection } from "@holdfast/grpc-server";
 import { ReplicaCalls } from "@holdfast/service";
@@ -11,9 +12,6 @@ import {
   pointQuery,
 } from "@holdfast/state-machine";
 import { expect, onTestFinished, test } from "vitest";
-import { Authenticator } from "../src/auth/authenticator.ts";
-import { authorization } from "../src/auth/authorization.ts";
-import { Tokens } from "../src/auth/tokens.ts";
 import { SecuredNode } from "./auth-fixture.ts";
 import { type Answer, bytes, clientOf, openEdge } from "./open-edge.ts";
 

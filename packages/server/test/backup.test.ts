@@ -13,7 +13,7 @@ import { type Answer, bytes, clientOf, openEdge } from "./open-edge.ts";
 import { MEMBER } from "./single-replica.ts";
 
 /** A snapshot of format version 1. Never change it. */
-const GOLDEN = new URL("golden/snapshot-1.hex", import.meta.url);
+const GOLDEN = new URL("../../backup/test/golden/snapshot-1.hex", import.meta.url);
 
 let directory: string;
 beforeEach(async () => {

@@ -5,7 +5,7 @@ import type { Duplex } from "node:stream";
 import { status, type UntypedHandleCall } from "@grpc/grpc-js";
 import { expect, onTestFinished, test } from "vitest";
 import { WebSocket, WebSocketServer } from "ws";
-import { serveSocket } from "../src/http/gateway/gateway-sockets.ts";
+import { serveSocket } from "../src/gateway/gateway-sockets.ts";
 import { type Answer, bytes, openEdge } from "./open-edge.ts";
 import { RawWebSocket, upgradeOf } from "./raw-web-socket.ts";
 

@@ -2,12 +2,11 @@ import { generateKeyPairSync, type KeyObject } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
+import { AuditLog, JwtTokens } from "@holdfast/auth";
 import { silentLogger } from "@holdfast/base";
 import { temporaryDirectory } from "@holdfast/testkit";
 import { type JWTPayload, SignJWT } from "jose";
 import { expect, onTestFinished, test } from "vitest";
-import { AuditLog } from "../src/audit/audit-log.ts";
-import { JwtTokens } from "../src/auth/jwt-tokens.ts";
 import { bytes, openEdge } from "./open-edge.ts";
 
 interface Pair {

@@ -1,8 +1,7 @@
+import { Authenticator, hashPassword } from "@holdfast/auth";
 import { SystemClock } from "@holdfast/base/node";
 import { ReplicaCalls } from "@holdfast/service";
 import { expect, onTestFinished, test } from "vitest";
-import { Authenticator } from "../src/auth/authenticator.ts";
-import { hashPassword } from "../src/auth/passwords.ts";
 import { SecuredNode } from "./auth-fixture.ts";
 
 /** More than the hashes that may wait. */

@@ -15,7 +15,7 @@ export { type HealthFinding, HealthService } from "./health-service.ts";
 export { type Identity, identityProblem, rootProblem } from "./identity.ts";
 export type { FrequentKey } from "./key-samples.ts";
 export { KvService } from "./kv-service.ts";
-export { type LeaseGranted, LeaseService } from "./lease-service.ts";
+export { LeaseService } from "./lease-service.ts";
 export {
   AlarmService,
   ETCD_CLUSTER_VERSION,

@@ -1,6 +1,8 @@
+import { isUtf8 } from "node:buffer";
 import { randomFillSync } from "node:crypto";
 import { performance } from "node:perf_hooks";
 import * as timers from "node:timers";
+import { type ByteString, fromByteString } from "../bytes.ts";
 import type { Cancel, Clock, EventLoop } from "../clock.ts";
 import type { Millis } from "../ids.ts";
 import type { Random } from "../random.ts";
@@ -70,4 +72,11 @@ export class SystemRandom implements Random {
     this.#next += 1;
     return number;
   }
+}
+
+/** Returns UTF-8 as text, and other bytes in hexadecimal, like `holdfast get`. */
+export function readableText(bytes: ByteString): string {
+  if (/^[ -~]*$/.test(bytes)) return bytes;
+  const buffer = Buffer.from(fromByteString(bytes));
+  return isUtf8(buffer) ? buffer.toString() : `0x${buffer.toString("hex")}`;
 }

@@ -54,9 +54,12 @@ async function restoreNodes(
     options.bumpRevision === undefined
       ? undefined
       : wholeNumber("--bump-revision", options.bumpRevision, 0, BUMP_MAX);
-  const { decodeBackup, readBackup, startRevision } = await import("@holdfast/backup");
+  const { decodeBackup, readBackup, restoreCluster, startRevision } = await import(
+    "@holdfast/backup"
+  );
   const { loadClusterConfig } = await import("@holdfast/config");
-  const { pinoLogger, restoreCluster, SystemRandom } = await import("@holdfast/server");
+  const { SystemRandom } = await import("@holdfast/base/node");
+  const { pinoLogger } = await import("@holdfast/server");
   const { findArchivedState } = await import("../snapshot/restore-source.ts");
   const config = await loadClusterConfig(options.config);
   const archived = await findArchivedState(terminal, from, options);

@@ -1,6 +1,13 @@
 import { status } from "@grpc/grpc-js";
 import { HoldfastError, messageOf } from "@holdfast/base";
-import { type ApplyFailure, describeFailure, type RefusalCode } from "@holdfast/state-machine";
+import {
+  type ApplyFailure,
+  describeFailure,
+  type OperationResult,
+  type RangeAnswer,
+  type RefusalCode,
+  type RequestRefusal,
+} from "@holdfast/state-machine";
 
 /** A gRPC status. etcd's clients compare the exact message. */
 export interface WireStatus {
@@ -134,4 +141,21 @@ function outOfRange(text: string): WireStatus {
 
 function unavailable(text: string): WireStatus {
   return { code: status.UNAVAILABLE, details: `etcdserver: ${text}` };
+}
+
+/** Returns the status for a result without a value: a refused or failed operation, or one whose result the node no longer has. */
+export function statusOfResult(
+  result: RequestRefusal | OperationResult | RangeAnswer,
+): WireStatus | undefined {
+  if (!("kind" in result)) return undefined;
+  switch (result.kind) {
+    case "refusal":
+      return statusOfRefusal(result);
+    case "failed":
+      return statusOfFailure(result.failure);
+    case "answer-gone":
+      return statusOfAnswerGone(result.revision);
+    default:
+      return undefined;
+  }
 }

@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { status, type UntypedServiceImplementation } from "@grpc/grpc-js";
+import { type Authenticator, hashPassword, nameOf, textOf } from "@holdfast/auth";
 import type { Logger } from "@holdfast/base";
 import type { AuthorizedCall } from "@holdfast/grpc-server";
 import {
@@ -7,6 +8,7 @@ import {
   encodeHeader,
   invalid,
   statusOfFailure,
+  statusOfResult,
   type WireStatus,
 } from "@holdfast/protocol";
 import type { ReplicaApi } from "@holdfast/replica";
@@ -27,10 +29,8 @@ import {
   type Permission,
   type PermissionType,
 } from "@holdfast/state-machine";
-import { type Authenticator, nameOf, textOf } from "../auth/authenticator.ts";
-import { hashPassword } from "../auth/passwords.ts";
 import type { CallLedger } from "../requests/call-ledger.ts";
-import { refusalOf, unaryCall } from "./unary-call.ts";
+import { unaryCall } from "./unary-call.ts";
 
 export interface AuthParts {
   readonly authenticator: Authenticator;
@@ -213,7 +213,7 @@ class AuthMethods {
       serve: (request: Request, context) => serve(request, context),
       refusal: (answer: Answer<Response>) => {
         if ("details" in answer) return answer as WireStatus;
-        return "kind" in answer ? refusalOf(answer as OperationResult) : undefined;
+        return "kind" in answer ? statusOfResult(answer as OperationResult) : undefined;
       },
       encode: (answer) => {
         const header = encodeHeader(headers.at(headers.replicaStatus().revision));

@@ -1,10 +1,9 @@
 import type { ServiceDefinition } from "@grpc/grpc-js";
+import type { JwtTokens } from "@holdfast/auth";
+import { Authenticator, authorization, logIns } from "@holdfast/auth";
 import type { Clock } from "@holdfast/base";
 import { ServedMethods } from "@holdfast/grpc-server";
 import { CLIENT_DEFINITION, withCommonKvMessages } from "@holdfast/protocol";
-import { Authenticator } from "../auth/authenticator.ts";
-import { authorization, logIns } from "../auth/authorization.ts";
-import type { JwtTokens } from "../auth/jwt-tokens.ts";
 import { type AdminParts, adminHandlers } from "./admin-handlers.ts";
 import { type AuthParts, authHandlers } from "./auth-handlers.ts";
 import { BoundedRequests, TXN_PATH } from "./bounded-requests.ts";

@@ -20,6 +20,7 @@ import {
   isSerializableTxn,
   type KVHandlers,
   statusOfRefusal,
+  statusOfResult,
   type WireHeader,
   type WireRangeRequest,
   type WireRangeStreamResponse,
@@ -35,7 +36,7 @@ import {
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { isLarge, LargeKvResponse } from "./large-kv-responses.ts";
 import { RefusedCallError, serverStream } from "./server-stream.ts";
-import { refusalOf, unaryCall } from "./unary-call.ts";
+import { unaryCall } from "./unary-call.ts";
 import type { WriteAnswers } from "./write-answers.ts";
 
 export interface KvParts {
@@ -75,7 +76,7 @@ export function kvHandlers(
           ? found.then<RangeAnswer | Buffer>(encodeRangeIfLarge)
           : found;
       },
-      refusal: (range) => (Buffer.isBuffer(range) ? undefined : refusalOf(range)),
+      refusal: (range) => (Buffer.isBuffer(range) ? undefined : statusOfResult(range)),
       encode: (range) => {
         // Already encoded: `acceptEncoded` makes the serializer return it unchanged.
         if (Buffer.isBuffer(range)) return range as unknown as RangeResponse;
@@ -88,7 +89,7 @@ export function kvHandlers(
       calls: kvMethod(ledger, "Put"),
       logger,
       serve: (request, context) => kv.put(decodePut(request), context),
-      refusal: refusalOf,
+      refusal: statusOfResult,
       encode: (result) => {
         assert(result.kind === "put", "the result of a put is a put");
         return encodePut(header(result.revision), result);
@@ -103,7 +104,7 @@ export function kvHandlers(
           ? result.then<OperationResult | Buffer>(encodeResultIfLarge)
           : result;
       },
-      refusal: (result) => (Buffer.isBuffer(result) ? undefined : refusalOf(result)),
+      refusal: (result) => (Buffer.isBuffer(result) ? undefined : statusOfResult(result)),
       encode: (result) => {
         if (Buffer.isBuffer(result)) return result as unknown as DeleteRangeResponse;
         assert(result.kind === "delete-range", "the result of a deletion is a deletion");
@@ -122,7 +123,7 @@ export function kvHandlers(
           ? result.then<OperationResult | ReadRefusal | Buffer>(encode)
           : result;
       },
-      refusal: (result) => (Buffer.isBuffer(result) ? undefined : refusalOf(result)),
+      refusal: (result) => (Buffer.isBuffer(result) ? undefined : statusOfResult(result)),
       encode: (result) => {
         if (Buffer.isBuffer(result)) return result as unknown as TxnResponse;
         assert(result.kind === "txn", "the result of a transaction is a transaction");
@@ -136,7 +137,7 @@ export function kvHandlers(
         const { physical } = request;
         return kv.compact(decodeCompaction(request), { ...context, physical });
       },
-      refusal: refusalOf,
+      refusal: statusOfResult,
       encode: (result) => {
         assert(result.kind === "compact", "the result of a compaction is a compaction");
         return { header: header(result.revision) };

@@ -8,13 +8,14 @@ import {
   encodeLeases,
   encodeLeaseTimeToLive,
   type LeaseHandlers,
+  statusOfResult,
   type WireHeader,
 } from "@holdfast/protocol";
 import type { Headers, LeaseService } from "@holdfast/service";
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { encodeInSlices } from "./encode-in-slices.ts";
 import type { KeepAliveStreams } from "./keep-alive-streams.ts";
-import { contextOf, refusalOf, unaryCall } from "./unary-call.ts";
+import { contextOf, unaryCall } from "./unary-call.ts";
 
 export interface LeaseParts {
   readonly lease: LeaseService;
@@ -48,7 +49,7 @@ export function leaseHandlers(
       calls: leaseMethod(ledger, "LeaseGrant"),
       logger,
       serve: (request, context) => lease.grant(decodeLeaseGrant(request), context),
-      refusal: refusalOf,
+      refusal: (result) => (result.kind === "granted" ? undefined : statusOfResult(result)),
       encode: (granted) => {
         assert(granted.kind === "granted", "refusals must be handled earlier");
         return encodeLeaseGrant(header(granted.revision), granted);
@@ -58,7 +59,7 @@ export function leaseHandlers(
       calls: leaseMethod(ledger, "LeaseRevoke"),
       logger,
       serve: (request, context) => lease.revoke(decodeLeaseId(request), context),
-      refusal: refusalOf,
+      refusal: statusOfResult,
       encode: (result) => {
         assert(result.kind === "lease-revoke", "refusals must be handled earlier");
         return { header: header(result.revision) };

@@ -18,6 +18,7 @@ import {
   precondition,
   RefusedRequestError,
   statusOfRefusal,
+  statusOfResult,
   type WireDowngradeRequest,
   type WireSnapshotRequest,
   type WireSnapshotResponse,
@@ -34,7 +35,7 @@ import {
 import type { Alarm, OperationResult } from "@holdfast/state-machine";
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { serverStream } from "./server-stream.ts";
-import { refusalOf, unaryCall } from "./unary-call.ts";
+import { unaryCall } from "./unary-call.ts";
 
 export interface MaintenanceParts {
   readonly maintenance: MaintenanceService;
@@ -169,7 +170,7 @@ function alarmCall({
       }
       return answer;
     },
-    refusal: (answer) => (answer.kind === "alarms" ? undefined : refusalOf(answer)),
+    refusal: (answer) => (answer.kind === "alarms" ? undefined : statusOfResult(answer)),
     encode: (answer) => {
       assert(answer.kind === "alarms", "refusals must be handled earlier");
       const { revision } = headers.replicaStatus();

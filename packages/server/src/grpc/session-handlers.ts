@@ -5,6 +5,7 @@ import {
   status,
   type UntypedServiceImplementation,
 } from "@grpc/grpc-js";
+import type { AuditLog } from "@holdfast/auth";
 import { type Logger, priorityOf } from "@holdfast/base";
 import type { AuthorizedCall } from "@holdfast/grpc-server";
 import {
@@ -21,7 +22,6 @@ import type {
   SessionSink,
   SessionStream,
 } from "@holdfast/service";
-import type { AuditLog } from "../audit/audit-log.ts";
 import type { CallLedger } from "../requests/call-ledger.ts";
 import { CallOutbox } from "./call-outbox.ts";
 import { nested } from "./large-kv-responses.ts";

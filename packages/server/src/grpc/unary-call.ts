@@ -13,23 +13,9 @@ import {
   type Priority,
 } from "@holdfast/base";
 import type { UnaryCall } from "@holdfast/grpc-server";
-import {
-  statusOfAnswerGone,
-  statusOfError,
-  statusOfFailure,
-  statusOfRefusal,
-  unexpectedStatus,
-  type WireStatus,
-} from "@holdfast/protocol";
+import { statusOfError, unexpectedStatus, type WireStatus } from "@holdfast/protocol";
 import { OverloadedError, type RequestPhases } from "@holdfast/replica";
-import type {
-  AnswerReservation,
-  CallContext,
-  Caller,
-  Identity,
-  LeaseGranted,
-} from "@holdfast/service";
-import type { OperationResult, RangeAnswer, RequestRefusal } from "@holdfast/state-machine";
+import type { AnswerReservation, CallContext, Caller, Identity } from "@holdfast/service";
 import type { MeasuredCall, MethodCalls } from "../requests/call-ledger.ts";
 import { requestPriority } from "./request-priority.ts";
 import { TOO_MANY_REQUESTS } from "./too-many-requests.ts";
@@ -69,23 +55,6 @@ export function unaryCall<Request, Served, Response>(
       fail(method, callback, failure, caller);
     }
   };
-}
-
-/** Returns the status for a result without a value: a refused or failed operation, or one whose result the node no longer has. */
-export function refusalOf(
-  result: RequestRefusal | OperationResult | RangeAnswer | LeaseGranted,
-): WireStatus | undefined {
-  if (!("kind" in result)) return undefined;
-  switch (result.kind) {
-    case "refusal":
-      return statusOfRefusal(result);
-    case "failed":
-      return statusOfFailure(result.failure);
-    case "answer-gone":
-      return statusOfAnswerGone(result.revision);
-    default:
-      return undefined;
-  }
 }
 
 /** Returns the time until the deadline of a call, and whether the call requires a leader. */

@@ -1,4 +1,5 @@
 import type { ServerDuplexStream, UntypedServiceImplementation } from "@grpc/grpc-js";
+import type { AuditLog } from "@holdfast/auth";
 import type { EventLoop, Logger } from "@holdfast/base";
 import type { AuthorizedCall } from "@holdfast/grpc-server";
 import {
@@ -9,7 +10,6 @@ import {
   type WireWatchRequest,
 } from "@holdfast/protocol";
 import type { Headers, WatchRefusal, WatchService, WatchStream } from "@holdfast/service";
-import type { AuditLog } from "../audit/audit-log.ts";
 import type { CallLedger } from "../requests/call-ledger.ts";
 import { CallOutbox } from "./call-outbox.ts";
 import { EventEncoder } from "./event-encoder.ts";

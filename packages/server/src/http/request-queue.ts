@@ -7,7 +7,7 @@ import {
   type SharedLimits,
   WORK_BYTES,
 } from "@holdfast/grpc-server";
-import { InvalidHeaderError, metadataOf } from "./gateway/gateway-codec.ts";
+import { InvalidHeaderError, metadataOf } from "../gateway/gateway-codec.ts";
 import { parseInPieces, stopParsing } from "./parser-input.ts";
 
 /** Pipelined requests of a connection that may wait. The node answers the next one with 429, and closes the connection. */

@@ -1,7 +1,7 @@
 import { type Authorization, describeConnection } from "@holdfast/grpc-server";
 import type { FastifyInstance } from "fastify";
-import { httpStatusOf } from "./gateway/gateway-calls.ts";
-import { metadataOf } from "./gateway/gateway-codec.ts";
+import { httpStatusOf } from "../gateway/gateway-calls.ts";
+import { metadataOf } from "../gateway/gateway-codec.ts";
 
 /** Refuses the requests of callers who may not use `path`. */
 export function requirePermission(

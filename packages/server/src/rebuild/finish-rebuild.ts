@@ -1,6 +1,6 @@
 import { type Clock, type Logger, type Millis, messageOf } from "@holdfast/base";
 import { isStandby, type Replica, type ReplicaRole } from "@holdfast/replica";
-import type { DataDirectory } from "../data-directory.ts";
+import type { DataDirectory } from "@holdfast/storage";
 
 export interface RebuildParts {
   readonly directory: Pick<DataDirectory, "path" | "rebuild" | "finishRebuild">;

@@ -1,7 +1,7 @@
 import { status } from "@grpc/grpc-js";
+import { requestedOperation } from "@holdfast/auth";
 import { firstKey, type RequestMeter, type RequestTimes } from "@holdfast/service";
 import { DurationCounts } from "../telemetry/duration-counts.ts";
-import { requestedOperation } from "./requested-keys.ts";
 
 export type MethodType = "unary" | "server_stream" | "bidi_stream";
 

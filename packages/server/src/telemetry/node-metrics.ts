@@ -1,4 +1,5 @@
 import { status } from "@grpc/grpc-js";
+import type { AuditLog } from "@holdfast/auth";
 import type { ContinuousBackup } from "@holdfast/backup";
 import { BUILD, hexId, type MemberId } from "@holdfast/base";
 import type { LeaseCounts, ReplicaStatus } from "@holdfast/replica";
@@ -12,7 +13,6 @@ import {
 import type { DiskSpaceStatus } from "@holdfast/storage";
 import type { PeerStats } from "@holdfast/transport";
 import { Counter, collectDefaultMetrics, Gauge, type Metric, Registry } from "prom-client";
-import type { AuditLog } from "../audit/audit-log.ts";
 import type { NodeCertificates } from "../node-certificates.ts";
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { DurationCounts } from "./duration-counts.ts";

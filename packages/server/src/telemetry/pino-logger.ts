@@ -1,5 +1,5 @@
-import { isUtf8 } from "node:buffer";
-import { type ByteString, fromByteString, hexId, type Logger } from "@holdfast/base";
+import { hexId, type Logger } from "@holdfast/base";
+import { readableText } from "@holdfast/base/node";
 import type { LogLevel } from "@holdfast/config";
 import { type DestinationStream, type LoggerOptions, pino } from "pino";
 import { logToStandardOutput } from "./log-output.ts";
@@ -13,13 +13,6 @@ function withHexIds(fields: Record<string, unknown>): Record<string, unknown> {
     return typeof id === "number" || typeof id === "bigint" ? [[name, hexId(id)]] : [];
   });
   return ids.length === 0 ? fields : { ...fields, ...Object.fromEntries(ids) };
-}
-
-/** Returns UTF-8 as text, and other bytes in hexadecimal, like `holdfast get`. */
-export function textOf(bytes: ByteString): string {
-  if (/^[ -~]*$/.test(bytes)) return bytes;
-  const buffer = Buffer.from(fromByteString(bytes));
-  return isUtf8(buffer) ? buffer.toString() : `0x${buffer.toString("hex")}`;
 }
 
 /**
@@ -43,7 +36,7 @@ export function pinoLogger(minimum: () => LogLevel, destination?: DestinationStr
       level: (label: string) => ({ level: label }),
       log: withHexIds,
     },
-    serializers: { failure: pino.stdSerializers.err, key: textOf },
+    serializers: { failure: pino.stdSerializers.err, key: readableText },
   };
   return pino(options, destination ?? logToStandardOutput());
 }

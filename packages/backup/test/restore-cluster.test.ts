@@ -2,14 +2,14 @@ import { writeFileSync } from "node:fs";
 import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { readBackup } from "@holdfast/backup";
 import { silentLogger } from "@holdfast/base";
 import { SystemRandom } from "@holdfast/base/node";
 import { parseClusterConfig } from "@holdfast/config";
+import { DataDirectory } from "@holdfast/storage";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
-import { DataDirectory } from "../src/data-directory.ts";
 import { restoreCluster } from "../src/restore/restore-cluster.ts";
 import { DirectoryNotEmptyError } from "../src/restore/staged-directory.ts";
+import { readBackup } from "../src/snapshot-file/read-backup.ts";
 
 /** A snapshot of format version 1, at revision 6. */
 const GOLDEN = new URL("golden/snapshot-1.hex", import.meta.url);

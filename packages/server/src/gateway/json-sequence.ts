@@ -1,5 +1,5 @@
 import { type ConnectionBudget, WORK_BYTES } from "@holdfast/grpc-server";
-import { SLICES } from "../../requests/shared-slices.ts";
+import { SLICES } from "../requests/shared-slices.ts";
 import { LongJson } from "./long-json.ts";
 
 /** The client has sent malformed JSON, or a request that is too large. */

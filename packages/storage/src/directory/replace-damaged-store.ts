@@ -1,9 +1,11 @@
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { damageIn, type Logger, type LogIndex, type Random } from "@holdfast/base";
-import { type Engine, type Files, nodeFiles } from "@holdfast/storage";
-import { lockDirectory } from "../directory-lock.ts";
-import { newStoreId, readIdentity, type StoreIdentity, writeIdentity } from "../store-identity.ts";
+import type { Engine } from "../engine.ts";
+import { nodeFiles } from "../files/node-files.ts";
+import type { Files } from "../files.ts";
+import { lockDirectory } from "./directory-lock.ts";
+import { newStoreId, readIdentity, type StoreIdentity, writeIdentity } from "./store-identity.ts";
 
 /** The subdirectory with the damaged store, until the new store votes. */
 export const DAMAGED = "damaged";

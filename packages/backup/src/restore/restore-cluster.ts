@@ -1,4 +1,3 @@
-import type { BackupSummary, RowListener } from "@holdfast/backup";
 import {
   type ClusterId,
   FIRST_GROUP,
@@ -13,6 +12,7 @@ import type { ClusterConfig } from "@holdfast/config";
 import { encodeMembership } from "@holdfast/protocol";
 import { foundingMembership } from "@holdfast/replica";
 import { restoredRow, rowLayout } from "@holdfast/state-machine";
+import type { BackupSummary, RowListener } from "../snapshot-file/read-backup.ts";
 import { NodeRestorer } from "./node-restorer.ts";
 import { StagedDirectory } from "./staged-directory.ts";
 

@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type ClusterId, damageIn, SeededRandom, silentLogger } from "@holdfast/base";
 import { expect, onTestFinished, test } from "vitest";
-import { DataDirectory, type DataDirectoryParts } from "../src/data-directory.ts";
-import { replaceDamagedStore } from "../src/rebuild/replace-damaged-store.ts";
+import { DataDirectory, type DataDirectoryParts } from "../src/directory/data-directory.ts";
+import { replaceDamagedStore } from "../src/directory/replace-damaged-store.ts";
 
 const random = new SeededRandom(1);
 

@@ -2,7 +2,7 @@ import { status } from "@grpc/grpc-js";
 import type { SharedLimits } from "@holdfast/grpc-server";
 import { OverloadedError } from "@holdfast/replica";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { TOO_MANY_REQUESTS } from "../../grpc/too-many-requests.ts";
+import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
 import { GATEWAY_BODY_BYTES_MAX, GATEWAY_PATHS, type GatewayMethods } from "./gateway-methods.ts";
 import { serveStream } from "./gateway-stream.ts";
 import { refuse, serveUnary } from "./gateway-unary.ts";

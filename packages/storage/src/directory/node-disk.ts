@@ -6,20 +6,23 @@ import {
   type Logger,
   ROW_CHECKSUMS_LEVEL,
 } from "@holdfast/base";
-import {
-  DiskSpaceMonitor,
-  type Engine,
-  type Files,
-  nodeFiles,
-  openLevelEngine,
-  ReopeningEngine,
-  ReservedSpace,
-  StateDirectories,
-  type WalRecovered,
-  WriteAheadLog,
-} from "@holdfast/storage";
+import { DiskSpaceMonitor } from "../disk-space/disk-space-monitor.ts";
+import { ReopeningEngine } from "../disk-space/reopening-engine.ts";
+import { ReservedSpace } from "../disk-space/reserved-space.ts";
+import type { Engine } from "../engine.ts";
+import { nodeFiles } from "../files/node-files.ts";
+import type { Files } from "../files.ts";
+import { openLevelEngine } from "../level/level-engine.ts";
+import { StateDirectories } from "../snapshot/state-directories.ts";
+import type { WalRecovered } from "../wal/wal-records.ts";
+import { WriteAheadLog } from "../wal/write-ahead-log.ts";
 
-import type { DiskFaults } from "./faults/disk-faults.ts";
+/** The places at which a node with `--enable-faults` delays or fails its writes. */
+export interface InjectedDiskFaults {
+  wrap(files: Files): Files;
+  /** Runs before each write of LevelDB, which does not use {@link Files}. */
+  beforeGrowth(): Promise<void>;
+}
 
 export interface NodeDiskParts {
   /** The node's locked directory. */
@@ -27,7 +30,7 @@ export interface NodeDiskParts {
   readonly reserveBytes: number;
   readonly clock: Clock;
   readonly logger: Logger;
-  readonly faults?: { readonly disk: DiskFaults } | undefined;
+  readonly faults?: InjectedDiskFaults | undefined;
 }
 
 const THREAD_POOL_DEFAULT = 4;
@@ -63,7 +66,7 @@ export class NodeDisk {
 
   static async open(parts: NodeDiskParts): Promise<NodeDisk> {
     const { path, reserveBytes, clock, logger, faults } = parts;
-    const files = faults?.disk.wrap(nodeFiles(path)) ?? nodeFiles(path);
+    const files = faults?.wrap(nodeFiles(path)) ?? nodeFiles(path);
     const reservedSpace = await ReservedSpace.open({ files, logger });
     const wal = { files, directory: "wal", reserveBytes, logger, clock };
     const { log, recovered } = await WriteAheadLog.open(wal);
@@ -74,7 +77,7 @@ export class NodeDisk {
   /** Opens the applied state. The engine recovers from a full disk. */
   openEngine(directory: string, clusterVersion: FeatureLevel | undefined): Promise<Engine> {
     const { clock, logger, faults } = this.#parts;
-    const beforeWrite = faults && (() => faults.disk.beforeGrowth());
+    const beforeWrite = faults && (() => faults.beforeGrowth());
     const path = this.#at(directory);
     const jobsMax = threadPoolSize() - LOG_THREADS;
     const rowChecksums = hasRowChecksums(clusterVersion);
@@ -92,7 +95,7 @@ export class NodeDisk {
   openStagingEngine(directory: string, clusterVersion: FeatureLevel | undefined): Promise<Engine> {
     const { faults } = this.#parts;
     return openLevelEngine(this.#at(directory), {
-      beforeWrite: faults && (() => faults.disk.beforeGrowth()),
+      beforeWrite: faults && (() => faults.beforeGrowth()),
       jobsMax: 1,
       cacheSize: STAGING_CACHE_BYTES,
       rowChecksums: hasRowChecksums(clusterVersion),

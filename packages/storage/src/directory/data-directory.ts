@@ -8,15 +8,12 @@ import {
   type Random,
   type StoreId,
 } from "@holdfast/base";
-import {
-  type Engine,
-  explainIfUnusable,
-  FilesUnusableError,
-  nodeFiles,
-  spaceLimitOf,
-} from "@holdfast/storage";
+import type { Engine } from "../engine.ts";
+import { explainIfUnusable, FilesUnusableError } from "../files/files-unusable.ts";
+import { nodeFiles } from "../files/node-files.ts";
+import { spaceLimitOf } from "../storage-errors.ts";
 import { lockDirectory, PID_FILE } from "./directory-lock.ts";
-import { DAMAGED, finishReplacing } from "./rebuild/replace-damaged-store.ts";
+import { DAMAGED, finishReplacing } from "./replace-damaged-store.ts";
 import {
   newStoreId,
   type Rebuild,

@@ -8,7 +8,7 @@ import {
   toByteString,
   toHex,
 } from "@holdfast/base";
-import type { Engine } from "@holdfast/storage";
+import type { Engine } from "../engine.ts";
 
 /** The state of a rebuild, kept until the node may vote with its new store. The names of these fields are part of the format. */
 export interface Rebuild {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { decodeInSteps } from "../../requests/decode-in-steps.ts";
+import { decodeInSteps } from "../requests/decode-in-steps.ts";
 import { oneObject } from "./gateway-unary.ts";
 import type { LongJson } from "./long-json.ts";
 

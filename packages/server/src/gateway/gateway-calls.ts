@@ -4,7 +4,7 @@ import { excerpt, fullStatus } from "@holdfast/grpc-server";
 import type { WireStatus } from "@holdfast/protocol";
 import { OverloadedError } from "@holdfast/replica";
 import type { FastifyReply } from "fastify";
-import { TOO_MANY_REQUESTS } from "../../grpc/too-many-requests.ts";
+import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
 
 /** The HTTP status for each gRPC code, as in etcd's gateway. */
 const HTTP_STATUSES: ReadonlyMap<status, number> = new Map([

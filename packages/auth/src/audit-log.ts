@@ -1,5 +1,6 @@
 import { type Metadata, type sendUnaryData, status, type UntypedHandleCall } from "@grpc/grpc-js";
 import { type Logger, toByteString } from "@holdfast/base";
+import { readableText } from "@holdfast/base/node";
 import type { AuditConfig } from "@holdfast/config";
 import {
   type AuthorizedCall,
@@ -8,7 +9,7 @@ import {
   fullStatus,
   type HandlerWrapper,
 } from "@holdfast/grpc-server";
-import { statusOfError, unexpectedStatus } from "@holdfast/protocol";
+import { statusOfError, statusOfResult, unexpectedStatus } from "@holdfast/protocol";
 import type { Identity, RequestAudit, WatchRefusal } from "@holdfast/service";
 import {
   type Access,
@@ -18,11 +19,9 @@ import {
   type Operation,
   type Read,
 } from "@holdfast/state-machine";
-import { tokenOf } from "../auth/authenticator.ts";
-import { refusalOf } from "../grpc/unary-call.ts";
-import { requestedKeys } from "../requests/requested-keys.ts";
-import { textOf } from "../telemetry/pino-logger.ts";
 import { AuditFile } from "./audit-file.ts";
+import { tokenOf } from "./authenticator.ts";
+import { requestedKeys } from "./requested-keys.ts";
 
 /** Methods that neither show nor change keys, users, members or settings. The log has them only if they are refused. */
 const QUIET: ReadonlySet<string> = new Set([
@@ -147,7 +146,7 @@ export class AuditLog {
         failed === undefined ? undefined : (statusOfError(failed) ?? unexpectedStatus(failed));
       for (const [at, request] of requests.entries()) {
         const result = results[at];
-        this.#operation(call, request, failure ?? (result && refusalOf(result)));
+        this.#operation(call, request, failure ?? (result && statusOfResult(result)));
       }
     };
   }
@@ -184,7 +183,7 @@ export class AuditLog {
     const line = this.#line({
       user: isLogIn
         ? excerpt((request as { readonly name: string }).name)
-        : identity && (textOf(identity.name) || undefined),
+        : identity && (readableText(identity.name) || undefined),
       authenticated: isLogIn ? "password" : identity && authenticationOf(metadata),
       certificate: connection.certificateName,
       address: connection.peer,
@@ -273,8 +272,8 @@ function overlaps(a: KeyRange, b: KeyRange): boolean {
 }
 
 function describeRange({ from, to }: KeyRange): string | object {
-  if (to === `${from}\0`) return textOf(from);
-  return { from: textOf(from), to: to === undefined ? undefined : textOf(to) };
+  if (to === `${from}\0`) return readableText(from);
+  return { from: readableText(from), to: to === undefined ? undefined : readableText(to) };
 }
 
 function listed<Item>(items: readonly Item[]): readonly Item[] | undefined {
@@ -291,7 +290,7 @@ function shown(request: object): object | undefined {
 }
 
 function shownValue(value: unknown): unknown {
-  if (value instanceof Uint8Array) return textOf(toByteString(value)) || undefined;
+  if (value instanceof Uint8Array) return readableText(toByteString(value)) || undefined;
   if (Array.isArray(value)) return listed(value.map(String));
   if (typeof value === "object" && value !== null) return shown(value);
   return value === null || value === "" || value === false ? undefined : value;

@@ -2,9 +2,9 @@ import { Metadata, type MethodDefinition } from "@grpc/grpc-js";
 import { excerpt, isMetadata } from "@holdfast/grpc-server";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import type { JsonMethod } from "@holdfast/protocol/json";
-import { MESSAGES_MAX, withTooManyParts } from "../../grpc/bounded-requests.ts";
-import { decodeInSteps } from "../../requests/decode-in-steps.ts";
-import { SLICES } from "../../requests/shared-slices.ts";
+import { MESSAGES_MAX, withTooManyParts } from "../grpc/bounded-requests.ts";
+import { decodeInSteps } from "../requests/decode-in-steps.ts";
+import { SLICES } from "../requests/shared-slices.ts";
 import { withFastBase64 } from "./fast-base64.ts";
 import { LongJson } from "./long-json.ts";
 

@@ -10,7 +10,7 @@ import {
 } from "@holdfast/grpc-server";
 import type { WireStatus } from "@holdfast/protocol";
 import type { FastifyReply, FastifyRequest } from "fastify";
-import { TOO_MANY_REQUESTS } from "../../grpc/too-many-requests.ts";
+import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
 import { failureBody, hasClientLeft, httpStatusOf, statusOfUnread } from "./gateway-calls.ts";
 import { type MethodCodec, metadataOf, wholeText } from "./gateway-codec.ts";
 import { JSON_TYPE, oneObject } from "./gateway-unary.ts";

@@ -1,4 +1,3 @@
-import { RowBatches } from "@holdfast/backup";
 import {
   type ClusterId,
   FIRST_GROUP,
@@ -12,8 +11,8 @@ import {
 } from "@holdfast/base";
 import { SystemClock } from "@holdfast/base/node";
 import type { Engine } from "@holdfast/storage";
-import { DataDirectory } from "../data-directory.ts";
-import { NodeDisk } from "../node-disk.ts";
+import { DataDirectory, NodeDisk } from "@holdfast/storage";
+import { RowBatches } from "../row-batches.ts";
 
 /** Creates the directory of a node from a snapshot. */
 export class NodeRestorer {

@@ -11,7 +11,7 @@ import {
 } from "@holdfast/grpc-server";
 import { statusOfError, unexpectedStatus, type WireStatus } from "@holdfast/protocol";
 import type { FastifyReply, FastifyRequest } from "fastify";
-import { decodeInSteps } from "../../requests/decode-in-steps.ts";
+import { decodeInSteps } from "../requests/decode-in-steps.ts";
 import { failureBody, hasClientLeft, httpStatusOf, statusOfUnread } from "./gateway-calls.ts";
 import { type MethodCodec, metadataOf } from "./gateway-codec.ts";
 import { JsonSequence, SCANNED_BYTES_MAX } from "./json-sequence.ts";

@@ -12,8 +12,8 @@ import {
 } from "@holdfast/grpc-server";
 import type { WireStatus } from "@holdfast/protocol";
 import type { WebSocket, WebSocketServer } from "ws";
-import { TOO_MANY_REQUESTS } from "../../grpc/too-many-requests.ts";
-import type { WebAccess } from "../web-access.ts";
+import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
+import type { WebAccess } from "../http/web-access.ts";
 import { failureBody, statusOfUnread } from "./gateway-calls.ts";
 import { type MethodCodec, metadataOf, wholeText } from "./gateway-codec.ts";
 import {

@@ -1,13 +1,10 @@
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { HoldfastError } from "@holdfast/base";
-import {
-  DirectoryLockedError,
-  DiskFullError,
-  type Engine,
-  openLevelEngine,
-  RESERVED_SPACE_PATH,
-} from "@holdfast/storage";
+import { RESERVED_SPACE_PATH } from "../disk-space/reserved-space.ts";
+import type { Engine } from "../engine.ts";
+import { openLevelEngine } from "../level/level-engine.ts";
+import { DirectoryLockedError, DiskFullError } from "../storage-errors.ts";
 
 /** Another process uses the directory. */
 export class DirectoryInUseError extends HoldfastError {

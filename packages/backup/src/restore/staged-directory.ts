@@ -1,9 +1,13 @@
 import { readdir, rename, rm, rmdir } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { codeOf, HoldfastError } from "@holdfast/base";
-import { explainIfUnusable, nodeFiles } from "@holdfast/storage";
-import { makeDirectory, RESTORING } from "../data-directory.ts";
-import { lockDirectory } from "../directory-lock.ts";
+import {
+  explainIfUnusable,
+  lockDirectory,
+  makeDirectory,
+  nodeFiles,
+  RESTORING,
+} from "@holdfast/storage";
 
 /** Snapshots can be restored only to empty directories. */
 export class DirectoryNotEmptyError extends HoldfastError {
