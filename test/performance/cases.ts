@@ -106,10 +106,20 @@ export interface Comparison {
   readonly misses: number;
 }
 
-/** The ratio of a case is the median of its rounds' ratios, because only the two figures of one round are measured together. */
-export function compare(measured: Measured): Comparison {
-  const rows = [...measured].map(([one, rounds]) => rowOf(one, rounds));
-  const head = ["case", "etcd", "Holdfast", "ratio", "target", ""];
+/** The name of a case for `--only`, such as `go:put:256` or `sdk:get:1024`. */
+export function nameOf({ usesSdk, load }: Case): string {
+  return `${usesSdk ? "sdk" : "go"}:${load}`;
+}
+
+/**
+ * The ratio of a case is the median of its rounds' ratios, because only the two figures of one round are measured together.
+ * The targets apply only if the baseline is etcd.
+ */
+export function compare(measured: Measured, baseline = "etcd"): Comparison {
+  const rows = [...measured].map(([{ target, ...one }, rounds]) =>
+    rowOf(one, rounds, baseline === "etcd" ? target : undefined),
+  );
+  const head = ["case", baseline, "Holdfast", "ratio", "target", ""];
   const lines = [head, head.map(() => "---"), ...rows].map((cells) => `| ${cells.join(" | ")} |`);
   return {
     table: lines.join("\n"),
@@ -117,7 +127,7 @@ export function compare(measured: Measured): Comparison {
   };
 }
 
-function rowOf({ title, figure, target }: Case, rounds: readonly Pair[]): string[] {
+function rowOf({ title, figure }: Case, rounds: readonly Pair[], target?: number): string[] {
   const figureOf = (figures: Figures): number => figures[figure] ?? Number.NaN;
   const failedOf = (side: keyof Pair): number =>
     rounds.reduce((sum, round) => sum + round[side].failed, 0);

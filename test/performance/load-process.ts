@@ -8,7 +8,7 @@ import { temporaryDirectory } from "@holdfast/testkit";
 import type { LoadReport } from "./overload/find-peak.ts";
 
 const GO_MODULE = fileURLToPath(new URL("./overload/clients/", import.meta.url));
-const SDK_PROGRAM = fileURLToPath(new URL("./sdk-load.mjs", import.meta.url));
+const THIS_CHECKOUT = fileURLToPath(new URL("../..", import.meta.url));
 
 /** The number of keys that requests choose from, by default. */
 const KEYS_DEFAULT = 10_000;
@@ -84,7 +84,8 @@ export async function goProgram(): Promise<GoProgram> {
   };
 }
 
-/** Starts the program that loads Holdfast with its SDK. */
-export function connectSdk({ endpoints }: Reachable): LoadProcess {
-  return new LoadProcess(process.execPath, [SDK_PROGRAM, endpoints.join(",")]);
+/** Starts the program that loads Holdfast with the SDK of a built checkout. */
+export function connectSdk({ endpoints }: Reachable, checkout = THIS_CHECKOUT): LoadProcess {
+  const program = join(checkout, "test/performance/sdk-load.mjs");
+  return new LoadProcess(process.execPath, [program, endpoints.join(",")]);
 }

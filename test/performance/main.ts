@@ -1,15 +1,17 @@
 import { execFileSync, spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
+import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { buildEtcdTools, etcdTool } from "../etcd/etcd-tools.ts";
-import { compare } from "./cases.ts";
+import { CASES, compare, nameOf } from "./cases.ts";
 import { chartPage } from "./chart.ts";
 import { measureGrowth } from "./growth.ts";
 import { measure, measureLarge } from "./measure.ts";
 
-const USAGE = `npm run bench [-- --growth | --vs etcd [--large] [--rounds N] [--seconds S] [--html FILE]]
+const USAGE = `npm run bench [-- --growth | --vs etcd|DIR [--large] [--only CASE] [--rounds N] [--seconds S] [--html FILE]]
 
 Without arguments: measures how many entries three Raft cores commit per second, without disk and network.
 
@@ -17,6 +19,8 @@ Without arguments: measures how many entries three Raft cores commit per second,
                Needs Go and the built command.
   --vs etcd    load three nodes of etcd and three of Holdfast in short turns with etcd's Go client, and compare.
                Ends with status 1 if a case misses its target. Needs Go and the built command (npm run build).
+  --vs DIR     the same against another built checkout of Holdfast, to see what a change costs. There are no targets.
+  --only CASE  measure only this case, such as go:put:256 or sdk:get:1024. May be repeated.
   --large      compare the memory for 1 M keys, and Holdfast's puts with 10 k and 10 M keys, instead of the other
                cases. Needs Linux, about 20 GB of memory, and much time.
   --rounds N   how often each store is loaded (default 5)
@@ -34,52 +38,72 @@ const CORE_BENCH = fileURLToPath(new URL("../../packages/dev/dist/bench.js", imp
 export async function main(args: readonly string[]): Promise<number> {
   if (args.length === 0)
     return spawnSync(process.execPath, [CORE_BENCH], { stdio: "inherit" }).status ?? 1;
-  const { values: given } = parseArgs({
-    args: [...args],
-    options: {
-      growth: { type: "boolean", default: false },
-      vs: { type: "string" },
-      large: { type: "boolean", default: false },
-      rounds: { type: "string", default: "5" },
-      seconds: { type: "string", default: "5" },
-      html: { type: "string" },
-      help: { type: "boolean", default: false },
-    },
-  });
-  const [rounds, seconds] = [Number(given.rounds), Number(given.seconds)];
-  const isUsable =
-    (given.growth
-      ? given.vs === undefined && !given.large && given.html === undefined
-      : given.vs === "etcd") &&
-    Number.isSafeInteger(rounds) &&
-    rounds > 0 &&
-    seconds > 0 &&
-    !(given.large && given.html !== undefined);
-  if (given.help || !isUsable) {
-    show(USAGE);
+  const given = parse(args);
+  const problem = whyUnusable(given);
+  if (given.help || problem !== undefined) {
+    show(given.help ? USAGE : `${problem}\n\n${USAGE}`);
     return given.help ? 0 : USAGE_ERROR;
   }
 
-  if (given.growth) {
+  const [rounds, seconds] = [Number(given.rounds), Number(given.seconds)];
+  if (given.vs === undefined) {
     show(await measureGrowth({ seconds, warmUpSeconds: WARM_UP_SECONDS }, KEY_COUNTS));
     return 0;
   }
-  await buildEtcdTools();
-  const [version] = execFileSync(etcdTool("etcd"), ["--version"], { encoding: "utf8" }).split("\n");
+  const checkout = given.vs === "etcd" ? undefined : resolve(given.vs);
+  const version = checkout ?? (await buildEtcd());
   const notes = [
     `${version}, Node.js ${process.version}, ${availableParallelism()} cores`,
     `median (lowest–highest) of ${rounds} rounds, ${seconds} s for each case and store, in turns`,
     `Each new cluster first gets ${WARM_UP_SECONDS} s of puts and gets that do not count, because V8 compiles code at the start.`,
   ];
   show(`${notes.join("\n")}\n`);
-  const options = { rounds, seconds, warmUpSeconds: WARM_UP_SECONDS };
+  const options = { rounds, seconds, warmUpSeconds: WARM_UP_SECONDS, checkout };
+  const cases = CASES.filter((one) => given.only?.includes(nameOf(one)) ?? true);
   const measured = await (given.large
     ? measureLarge({ ...options, ...LARGE })
-    : measure({ ...options, kills: KILLS }));
-  const { table, misses } = compare(measured);
+    : measure({ ...options, kills: KILLS }, cases));
+  const { table, misses } = compare(measured, given.vs);
   show(table);
   if (given.html !== undefined) await writeFile(given.html, chartPage(measured, { notes }));
   return misses === 0 ? 0 : 1;
+}
+
+function parse(args: readonly string[]) {
+  return parseArgs({
+    args: [...args],
+    options: {
+      growth: { type: "boolean", default: false },
+      vs: { type: "string" },
+      only: { type: "string", multiple: true },
+      large: { type: "boolean", default: false },
+      rounds: { type: "string", default: "5" },
+      seconds: { type: "string", default: "5" },
+      html: { type: "string" },
+      help: { type: "boolean", default: false },
+    },
+  }).values;
+}
+
+function whyUnusable(given: ReturnType<typeof parse>): string | undefined {
+  const { growth, vs, large, only, html, rounds, seconds } = given;
+  if (growth === (vs !== undefined)) return "give either --growth or --vs";
+  if (!/^[1-9]\d*$/.test(rounds) || !(Number(seconds) > 0))
+    return "--rounds and --seconds must be positive numbers";
+  if ([growth, large, only, html].filter(Boolean).length > 1)
+    return "--growth, --large, --only and --html exclude each other";
+  const names = CASES.map(nameOf);
+  if (only?.some((name) => !names.includes(name))) return `--only takes ${names.join(", ")}`;
+  if (vs === undefined || vs === "etcd") return undefined;
+  if (html !== undefined) return "--html needs --vs etcd";
+  const isBuilt = existsSync(resolve(vs, "packages/cli/bundle"));
+  return isBuilt ? undefined : `${vs} is no built checkout of Holdfast; run npm run build there`;
+}
+
+/** Resolves with etcd's version. */
+async function buildEtcd(): Promise<string | undefined> {
+  await buildEtcdTools();
+  return execFileSync(etcdTool("etcd"), ["--version"], { encoding: "utf8" }).split("\n")[0];
 }
 
 function show(text: string): void {

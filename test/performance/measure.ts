@@ -1,4 +1,5 @@
 import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { EtcdEndpoint, type NodeUp } from "@holdfast/client";
 import { eventually, startCluster } from "@holdfast/testkit";
 import { startEtcd } from "../etcd/etcd-cluster.ts";
@@ -13,7 +14,7 @@ import {
   median,
   type Pair,
 } from "./cases.ts";
-import { connectSdk, type GoProgram, goProgram, type LoadProcess } from "./load-process.ts";
+import { connectSdk, type GoProgram, goProgram } from "./load-process.ts";
 import { type Side, TURNS_ELECTION_TIMEOUT_MS, takeTurns } from "./take-turns.ts";
 
 const NODES = 3;
@@ -28,7 +29,6 @@ const KIB_PER_MIB = 1024;
 
 const HOLDFAST = { nodes: NODES, within: START_WITHIN_MS };
 const HOLDFAST_IN_TURNS = { ...HOLDFAST, electionTimeoutMs: TURNS_ELECTION_TIMEOUT_MS };
-const ETCD_IN_TURNS = { nodes: NODES, flags: [`--election-timeout=${TURNS_ELECTION_TIMEOUT_MS}`] };
 
 export interface MeasureOptions {
   readonly rounds: number;
@@ -36,6 +36,8 @@ export interface MeasureOptions {
   readonly seconds: number;
   /** How long a new cluster gets load that does not count. */
   readonly warmUpSeconds: number;
+  /** The path of a built checkout of Holdfast that is the baseline. Default: etcd is the baseline. */
+  readonly checkout?: string | undefined;
 }
 
 export interface MeasureCasesOptions extends MeasureOptions {
@@ -56,13 +58,16 @@ interface StoreNode {
   exited(): Promise<unknown>;
 }
 
-/** Measures `CASES`, with new clusters in each round. Needs Go, etcd (`etcdTool`) and the built command (`npm run build`). */
-export async function measure(options: MeasureCasesOptions): Promise<Measured> {
+/** Measures each case, with new clusters in each round. Needs Go, etcd (`etcdTool`) and the built command (`npm run build`). */
+export async function measure(options: MeasureCasesOptions, cases = CASES): Promise<Measured> {
   await using program = await goProgram();
   const kills = Math.ceil(options.kills / options.rounds);
-  const measured = new Map(CASES.map((one) => [one, [] as Pair[]]));
+  const measured = new Map(cases.map((one) => [one, [] as Pair[]]));
+  const loads = cases.filter((one) => one !== FAILOVER);
   for (let round = 0; round < options.rounds; round++) {
-    for await (const [one, pair] of measureLoads(program, options)) measured.get(one)?.push(pair);
+    for await (const [one, pair] of measureLoads(program, options, loads))
+      measured.get(one)?.push(pair);
+    if (!measured.has(FAILOVER)) continue;
     const failover = await oneAfterTheOther(program, options, (store) =>
       killLeaders(store, program, kills),
     );
@@ -71,35 +76,53 @@ export async function measure(options: MeasureCasesOptions): Promise<Measured> {
   return measured;
 }
 
-/** One round of all cases except the failover. */
+/** One round of the cases in which the stores take turns. */
 async function* measureLoads(
   program: GoProgram,
-  { seconds, warmUpSeconds }: MeasureOptions,
+  { seconds, warmUpSeconds, checkout }: MeasureOptions,
+  loads: readonly Case[],
 ): AsyncGenerator<[Case, Pair]> {
-  await using etcd = await startEtcd(ETCD_IN_TURNS);
+  await using baseline = await startBaseline(checkout, TURNS_ELECTION_TIMEOUT_MS);
   await using holdfast = await startCluster(HOLDFAST_IN_TURNS);
-  using etcdClients = program.connect(etcd);
-  const sidesWith = (clients: LoadProcess): [Side, Side] => [
-    { nodes: etcd.nodes, clients: etcdClients },
-    { nodes: holdfast.nodes, clients },
-  ];
-  const loads = CASES.filter((one) => one !== FAILOVER);
-  {
-    using clients = program.connect(holdfast);
-    await takeTurns(sidesWith(clients), WARM_UP, warmUpSeconds);
-    for (const one of loads.filter(({ usesSdk }) => !usesSdk))
-      yield [one, await takeTurns(sidesWith(clients), one.load, seconds)];
+  for (const usesSdk of new Set(loads.map((one) => one.usesSdk))) {
+    using baselineClients =
+      usesSdk && checkout !== undefined
+        ? connectSdk(baseline, checkout)
+        : program.connect(baseline);
+    using clients = usesSdk ? connectSdk(holdfast) : program.connect(holdfast);
+    const sides: [Side, Side] = [
+      { nodes: baseline.nodes, clients: baselineClients },
+      { nodes: holdfast.nodes, clients },
+    ];
+    await takeTurns(sides, usesSdk ? SDK_WARM_UP : WARM_UP, warmUpSeconds);
+    for (const one of loads)
+      if (one.usesSdk === usesSdk) yield [one, await takeTurns(sides, one.load, seconds)];
   }
-  using sdk = connectSdk(holdfast);
-  await takeTurns(sidesWith(sdk), SDK_WARM_UP, warmUpSeconds);
-  for (const one of loads.filter(({ usesSdk }) => usesSdk))
-    yield [one, await takeTurns(sidesWith(sdk), one.load, seconds)];
 }
 
-/** Measures a new cluster of etcd, and then one of Holdfast, both with their default settings. */
+/** Starts the Holdfast of `checkout`, or else etcd. */
+async function startBaseline(checkout?: string, electionTimeoutMs?: number): Promise<Store> {
+  if (checkout === undefined) {
+    const flags = electionTimeoutMs ? [`--election-timeout=${electionTimeoutMs}`] : [];
+    return startEtcd({ nodes: NODES, flags });
+  }
+  const timeout = electionTimeoutMs ? { electionTimeoutMs } : {};
+  const cluster = await startCluster({ ...HOLDFAST, ...timeout, start: [] });
+  for (const node of cluster.nodes) node.command = join(checkout, "packages/cli/bin/holdfast.mjs");
+  try {
+    await cluster.start();
+    await leaderOfEqualNodes(cluster);
+    return cluster;
+  } catch (failure) {
+    await cluster[Symbol.asyncDispose]();
+    throw failure;
+  }
+}
+
+/** Measures a new cluster of the baseline, and then one of Holdfast, both with their default settings. */
 async function oneAfterTheOther(
   program: GoProgram,
-  { warmUpSeconds }: MeasureOptions,
+  { warmUpSeconds, checkout }: MeasureOptions,
   measureStore: (store: Store) => Promise<Figures>,
 ): Promise<Pair> {
   const figuresOf = async (starting: Promise<Store>): Promise<Figures> => {
@@ -108,7 +131,7 @@ async function oneAfterTheOther(
     return await measureStore(store);
   };
   return {
-    baseline: await figuresOf(startEtcd({ nodes: NODES })),
+    baseline: await figuresOf(startBaseline(checkout)),
     candidate: await figuresOf(startCluster(HOLDFAST)),
   };
 }
