@@ -273,6 +273,9 @@ importers:
       '@holdfast/storage':
         specifier: workspace:*
         version: link:../storage
+      '@holdfast/transport':
+        specifier: workspace:*
+        version: link:../transport
     devDependencies:
       '@holdfast/testkit':
         specifier: workspace:*
@@ -374,22 +377,22 @@ importers:
       '@grpc/grpc-js':
         specifier: 'catalog:'
         version: 1.14.7
-      '@holdfast/base':
-        specifier: workspace:*
-        version: link:../base
       '@holdfast/protocol':
         specifier: workspace:*
         version: link:../protocol
-      '@holdfast/state-machine':
-        specifier: workspace:*
-        version: link:../state-machine
       '@opentelemetry/api':
         specifier: 'catalog:'
         version: 1.9.1
     devDependencies:
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../base
       '@holdfast/certificates':
         specifier: workspace:*
         version: link:../certificates
+      '@holdfast/state-machine':
+        specifier: workspace:*
+        version: link:../state-machine
 
   packages/config:
     dependencies:
@@ -464,12 +467,9 @@ importers:
       '@holdfast/base':
         specifier: workspace:*
         version: link:../base
-      '@holdfast/raft':
-        specifier: workspace:*
-        version: link:../raft
-      '@holdfast/state-machine':
-        specifier: workspace:*
-        version: link:../state-machine
+      msgpackr:
+        specifier: 'catalog:'
+        version: 2.1.3
       protobufjs:
         specifier: 'catalog:'
         version: 7.6.6
@@ -477,9 +477,6 @@ importers:
       '@grpc/proto-loader':
         specifier: 'catalog:'
         version: 0.8.1
-      msgpackr:
-        specifier: 'catalog:'
-        version: 2.1.3
 
   packages/raft:
     dependencies:
@@ -492,6 +489,9 @@ importers:
       '@holdfast/base':
         specifier: workspace:*
         version: link:../base
+      '@holdfast/protocol':
+        specifier: workspace:*
+        version: link:../protocol
       '@holdfast/raft':
         specifier: workspace:*
         version: link:../raft
@@ -595,6 +595,9 @@ importers:
       '@holdfast/base':
         specifier: workspace:*
         version: link:../base
+      '@holdfast/protocol':
+        specifier: workspace:*
+        version: link:../protocol
       '@holdfast/replica':
         specifier: workspace:*
         version: link:../replica
@@ -643,9 +646,9 @@ importers:
       '@holdfast/base':
         specifier: workspace:*
         version: link:../base
-      msgpackr:
-        specifier: 'catalog:'
-        version: 2.1.3
+      '@holdfast/protocol':
+        specifier: workspace:*
+        version: link:../protocol
 
   packages/storage:
     dependencies:

@@ -9,12 +9,12 @@ const MAY_IMPORT = {
   certificates: ["base"],
   checker: ["base"],
   raft: ["base"],
-  "state-machine": ["base"],
+  protocol: ["base"],
+  "state-machine": ["base", "protocol"],
   storage: ["base", "raft"],
-  protocol: ["base", "raft", "state-machine"],
   "grpc-server": [],
-  replica: ["base", "raft", "state-machine", "storage"],
-  service: ["base", "state-machine", "storage", "replica"],
+  replica: ["base", "raft", "protocol", "state-machine", "storage"],
+  service: ["base", "protocol", "state-machine", "storage", "replica"],
   transport: [
     "base",
     "certificates",
@@ -25,7 +25,16 @@ const MAY_IMPORT = {
     "replica",
   ],
   config: ["base"],
-  backup: ["base", "raft", "state-machine", "storage", "protocol", "replica", "config"],
+  backup: [
+    "base",
+    "raft",
+    "state-machine",
+    "storage",
+    "protocol",
+    "replica",
+    "transport",
+    "config",
+  ],
   auth: [
     "base",
     "state-machine",
@@ -36,7 +45,7 @@ const MAY_IMPORT = {
     "service",
     "config",
   ],
-  client: ["base", "state-machine", "protocol"],
+  client: ["protocol"],
   sim: [
     "base",
     "checker",
@@ -76,6 +85,9 @@ const MAY_IMPORT = {
 // Only tests and the simulator may import these: disks that lose data, and fuzzing.
 const FOR_TESTS = ["@holdfast/storage/faults", "@holdfast/base/fuzz"];
 
+// These packages run without Node's modules. Of `protocol`, only the commands do so too.
+const PURE = ["state-machine", "replica", "service"];
+
 const VAGUE_NAME = /\b(utils?|helpers?|common|types|misc|manager)(\.test)?\.ts$/;
 
 const rows = Object.keys(MAY_IMPORT);
@@ -102,7 +114,7 @@ for (const [row, name] of rows.entries()) {
   }
   const lower = [...rows.slice(0, row), "testkit"];
   const declared = packagesIn(dependencies);
-  const referenced = references.map(({ path }) => path.split("/")[1]);
+  const referenced = references.flatMap(({ path }) => /^\.\.\/([\w-]+)/.exec(path)?.[1] ?? []);
   problems.push(
     ...beyond(allowed, lower, (one) => `the row of ${name} names ${one}, which is not lower`),
     ...beyond(inTests, lower, (one) => `tests in ${directory} import ${one}, which is not lower`),
@@ -140,6 +152,10 @@ function importsOf(path) {
 }
 
 function mayImport(name, target) {
+  if (PURE.includes(name) && target.startsWith("@holdfast/protocol")) {
+    return target === "@holdfast/protocol/commands";
+  }
+  if (target === "@holdfast/protocol/runtime") return name === "client";
   return name === "sim" || !FOR_TESTS.includes(target);
 }
 

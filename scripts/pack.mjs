@@ -27,7 +27,7 @@ const { engines, license } = read("package.json");
 const CLIENT_DEPENDENCIES = {
   "@grpc/grpc-js": "client",
   "@opentelemetry/api": "client",
-  msgpackr: "state-machine",
+  msgpackr: "protocol",
 };
 
 /** V8's code cache is valid for one version of Node only, and differs between builds. */

@@ -7,7 +7,7 @@ import {
   type SessionClient,
   type SessionReply__Output,
 } from "@holdfast/protocol";
-import { decodeResults, encodeBatch, type Operation } from "@holdfast/state-machine";
+import { decodeResults, encodeBatch, type Operation } from "@holdfast/protocol/commands";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { sharedCluster } from "../support/shared-cluster.ts";
 

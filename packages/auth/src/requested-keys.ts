@@ -6,7 +6,8 @@ import {
   decodeTxn,
   type WireLeaderKey,
 } from "@holdfast/protocol";
-import { type Access, accessOf, type Operation, type Read } from "@holdfast/state-machine";
+import type { Operation } from "@holdfast/protocol/commands";
+import { type Access, accessOf, type Read } from "@holdfast/state-machine";
 
 interface OfClaims {
   readonly name: Uint8Array;

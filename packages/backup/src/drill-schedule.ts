@@ -1,6 +1,7 @@
 import { FIRST_GROUP, hexId, type Millis, messageOf, type Revision } from "@holdfast/base";
+import type { HashKv } from "@holdfast/protocol/commands";
 import type { Replica, ReplicaStatus } from "@holdfast/replica";
-import { type HashKv, hashKvSteps, rowLayout } from "@holdfast/state-machine";
+import { hashKvSteps, rowLayout } from "@holdfast/state-machine";
 import type { History } from "./archive/history.ts";
 import { readOwnHistories } from "./archive/read-histories.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";

@@ -1,6 +1,6 @@
 import { below, HoldfastError, type Revision } from "@holdfast/base";
+import type { HashKv } from "@holdfast/protocol/commands";
 import type { ReplayedState } from "@holdfast/replica";
-import type { HashKv } from "@holdfast/state-machine";
 import { type ArchiveObject, hex32, nameOf, WHOLE_LOG } from "./archive/archive-objects.ts";
 import { decodeRecord, writeRecord } from "./archive/archive-records.ts";
 import { checkObjects } from "./archive/check-objects.ts";

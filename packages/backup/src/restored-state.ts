@@ -1,7 +1,7 @@
 import { type LogIndex, messageOf, type Revision } from "@holdfast/base";
-import { decodeMembership, encodeMembership } from "@holdfast/protocol";
 import { ReplayedState } from "@holdfast/replica";
 import type { Engine } from "@holdfast/storage";
+import { decodeMembership, encodeMembership } from "@holdfast/transport";
 import { type ArchiveBlock, damaged, decodeBlocks, hashEntries } from "./archive/archive-blocks.ts";
 import { type ArchiveObject, isoTime, nameOf } from "./archive/archive-objects.ts";
 import { type History, NotRestorableError, type RestorePoint } from "./archive/history.ts";

@@ -1,11 +1,11 @@
 import { fromByteString, silentLogger } from "@holdfast/base";
 import { SystemClock, SystemEventLoop } from "@holdfast/base/node";
-import { decodeMembership, encodeMembership } from "@holdfast/protocol";
+import { encodeBatch, type Operation } from "@holdfast/protocol/commands";
 import type { Entry } from "@holdfast/raft";
 import { ReplayedState } from "@holdfast/replica";
-import { encodeBatch, type Operation } from "@holdfast/state-machine";
 import { MemoryEngine } from "@holdfast/storage";
 import { temporaryDirectory } from "@holdfast/testkit";
+import { decodeMembership, encodeMembership } from "@holdfast/transport";
 import { onTestFinished } from "vitest";
 import { encodeBlock, hashEntries } from "../src/archive/archive-blocks.ts";
 import { type ArchiveKind, type ArchiveObject, nameOf } from "../src/archive/archive-objects.ts";

@@ -1,4 +1,4 @@
-import { SystemClock } from "@holdfast/base/node";
+import { SystemClock } from "@holdfast/protocol/runtime";
 import { parseAddresses } from "./core/address-book.ts";
 import { CLIENT_LIMITS } from "./core/client-limits.ts";
 import { ClusterAdmin } from "./core/cluster-admin.ts";

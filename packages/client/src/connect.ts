@@ -1,5 +1,9 @@
-import type { Priority } from "@holdfast/base";
-import { SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
+import {
+  type Priority,
+  SystemClock,
+  SystemEventLoop,
+  SystemRandom,
+} from "@holdfast/protocol/runtime";
 import { startCallSpan } from "./call-spans.ts";
 import { AddressBook, parseAddresses } from "./core/address-book.ts";
 import { CALL_FIELDS } from "./core/call-options.ts";

@@ -15,7 +15,7 @@ import {
   decodeQueries,
   encodeRangeResults,
   encodeResults,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
 import { MemoryMachine } from "./memory-machine.ts";
 
 interface SessionProtocol {

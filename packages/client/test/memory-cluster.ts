@@ -4,7 +4,7 @@ import {
   decodeQueries,
   encodeRangeResults,
   encodeResults,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
 import type {
   FailureReply,
   RequestFrame,

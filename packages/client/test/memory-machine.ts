@@ -16,10 +16,8 @@ import {
   pointQuery,
   type RangeAnswer,
   type RangeQuery,
-  rangeSteps,
-  SESSIONS_MAX,
-  StateMachine,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
+import { rangeSteps, SESSIONS_MAX, StateMachine } from "@holdfast/state-machine";
 
 const LEADER_SESSION: Uint8Array = new Uint8Array(16).fill(0xee);
 

@@ -1,5 +1,5 @@
 import { SeededRandom } from "@holdfast/base";
-import { decodeBatch } from "@holdfast/state-machine";
+import { decodeBatch } from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { CLIENT_LIMITS } from "../src/core/client-limits.ts";
 import { Holdfast } from "../src/core/holdfast.ts";

@@ -95,17 +95,3 @@ export type { ElectionHandlers } from "./generated/v3electionpb/Election.ts";
 export type { LeaderKey__Output as WireLeaderKey } from "./generated/v3electionpb/LeaderKey.ts";
 export type { LeaderResponse as WireLeaderResponse } from "./generated/v3electionpb/LeaderResponse.ts";
 export type { LockHandlers } from "./generated/v3lockpb/Lock.ts";
-export { decodeMembership, encodeMembership } from "./peer/membership-codec.ts";
-export { unpackPeerData } from "./peer/peer-data-reader.ts";
-export { packPeerData, packVersionedPeerData } from "./peer/peer-data-writer.ts";
-export {
-  bytesAt,
-  countAt,
-  exactFields,
-  fieldsOf,
-  flagAt,
-  MalformedPeerDataError,
-  memberIdAt,
-  textAt,
-} from "./peer/peer-fields.ts";
-export { decodeMessage, encodeMessage } from "./peer/raft-message-codec.ts";

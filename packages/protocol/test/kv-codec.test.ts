@@ -12,8 +12,8 @@ import {
   isSerializableTxn,
   RefusedRequestError,
 } from "@holdfast/protocol";
-import type { KeyValue, TxnResult } from "@holdfast/state-machine";
 import { describe, expect, test } from "vitest";
+import type { KeyValue, TxnResult } from "../src/commands/index.ts";
 
 // Requests and responses pass through the real serializers.
 const kv = CLIENT_DEFINITION["etcdserverpb.KV"] as unknown as Readonly<

@@ -5,8 +5,9 @@ import {
   SeededRandom,
   silentLogger,
 } from "@holdfast/base";
+import type { Alarm, AlarmOperation } from "@holdfast/protocol/commands";
 import { NO_MEMBERSHIP, type RaftStatus } from "@holdfast/raft";
-import { type Alarm, type AlarmOperation, rowLayout } from "@holdfast/state-machine";
+import { rowLayout } from "@holdfast/state-machine";
 import { describe, expect, test } from "vitest";
 import { ManualTime } from "../test/manual-time.ts";
 import { CHECK_MS, CorruptionCheck, findDiffering, ROLLING_EVERY_MS } from "./corruption-check.ts";

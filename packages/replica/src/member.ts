@@ -7,8 +7,8 @@ import type {
   Millis,
   Revision,
 } from "@holdfast/base";
+import { decodeBatchHeader } from "@holdfast/protocol/commands";
 import type { Effects, Entry, Membership, Message, SnapshotMeta, Transition } from "@holdfast/raft";
-import { decodeBatchHeader } from "@holdfast/state-machine";
 import type { Engine, StateDirectories, WriteAheadLog } from "@holdfast/storage";
 import { ActiveState } from "./apply/applied-state.ts";
 import { StateAge } from "./apply/state-age.ts";

@@ -11,16 +11,9 @@ import type {
   StoreId,
   Term,
 } from "@holdfast/base";
+import type { Alarm, Operation, OperationResult, UserName } from "@holdfast/protocol/commands";
 import type { Membership } from "@holdfast/raft";
-import type {
-  Alarm,
-  Auth,
-  Operation,
-  OperationResult,
-  PublishedRevisions,
-  Read,
-  UserName,
-} from "@holdfast/state-machine";
+import type { Auth, PublishedRevisions, Read } from "@holdfast/state-machine";
 import type { MembershipRequest } from "./ports/peer-messages.ts";
 import type { RequestPhases } from "./propose/request-phases.ts";
 import type { BackupSnapshot } from "./snapshot/backup-snapshots.ts";

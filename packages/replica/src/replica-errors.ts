@@ -1,5 +1,5 @@
 import { type FeatureLevel, HoldfastError, newerBuildMessage, type Outcome } from "@holdfast/base";
-import { type AuthFailure, describeFailure } from "@holdfast/state-machine";
+import { type AuthFailure, describeFailure } from "@holdfast/protocol/commands";
 
 /** A call ended without a result. `outcome` says whether it may have taken effect. */
 abstract class UnansweredError extends HoldfastError {

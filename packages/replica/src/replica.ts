@@ -10,8 +10,9 @@ import {
   type Steps,
   type Term,
 } from "@holdfast/base";
+import type { Operation, OperationResult } from "@holdfast/protocol/commands";
 import type { Entry, Transition } from "@holdfast/raft";
-import type { Auth, Operation, OperationResult, PublishedRevisions } from "@holdfast/state-machine";
+import type { Auth, PublishedRevisions } from "@holdfast/state-machine";
 import type { Engine, WalRecovered } from "@holdfast/storage";
 import { permittedSteps, untilUsersKnown } from "./apply/permitted-steps.ts";
 import { Bootstrap, type JoinedCluster } from "./bootstrap.ts";

@@ -1,6 +1,7 @@
 import { type MemberId, pause, type Steps } from "@holdfast/base";
+import type { OperationResult } from "@holdfast/protocol/commands";
 import type { RaftStatus } from "@holdfast/raft";
-import type { OperationResult, StatePoint } from "@holdfast/state-machine";
+import type { StatePoint } from "@holdfast/state-machine";
 import { expect, test } from "vitest";
 import type { OpenState } from "../src/apply/applied-state.ts";
 import type { PeerMessage } from "../src/ports/peer-messages.ts";

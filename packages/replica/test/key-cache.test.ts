@@ -3,10 +3,9 @@ import {
   type Compare,
   encodeBatch,
   type Operation,
-  type PreparedBatch,
   type PutOperation,
-  type StateMachine,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
+import type { PreparedBatch, StateMachine } from "@holdfast/state-machine";
 import { STATE_LIMITS } from "@holdfast/storage";
 import { expect, test } from "vitest";
 import { openState } from "../src/apply/applied-state.ts";

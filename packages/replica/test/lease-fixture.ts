@@ -1,11 +1,7 @@
 import { FIRST_GROUP, type RowWriter, type Steps, silentLogger } from "@holdfast/base";
+import { encodeBatch, type Operation, type OperationResult } from "@holdfast/protocol/commands";
 import type { RaftStatus } from "@holdfast/raft";
-import {
-  encodeBatch,
-  type Operation,
-  type OperationResult,
-  StateMachine,
-} from "@holdfast/state-machine";
+import { StateMachine } from "@holdfast/state-machine";
 import { LeaseKeeper } from "../src/leases/lease-keeper.ts";
 import { ManualTime } from "./manual-time.ts";
 

@@ -5,14 +5,9 @@ import {
   type Revision,
   silentLogger,
 } from "@holdfast/base";
+import { encodeBatch, type Operation } from "@holdfast/protocol/commands";
 import { type Entry, resolveRaftOptions } from "@holdfast/raft";
-import {
-  encodeBatch,
-  hashStateSteps,
-  type Operation,
-  type PublishedRevisions,
-  rowLayout,
-} from "@holdfast/state-machine";
+import { hashStateSteps, type PublishedRevisions, rowLayout } from "@holdfast/state-machine";
 import { STATE_LIMITS } from "@holdfast/storage";
 import { type OpenState, openState } from "../src/apply/applied-state.ts";
 import { runSteps } from "../src/apply/run-steps.ts";

@@ -1,6 +1,7 @@
 import { FIRST_GROUP, fromByteString } from "@holdfast/base";
+import { encodeBatch, type Operation } from "@holdfast/protocol/commands";
 import { NO_MEMBERSHIP } from "@holdfast/raft";
-import { encodeBatch, type Operation, StateMachine } from "@holdfast/state-machine";
+import { StateMachine } from "@holdfast/state-machine";
 import { expect, test } from "vitest";
 import { Applier } from "../src/apply/applier.ts";
 import { PrefetchedRows } from "../src/apply/prefetched-rows.ts";

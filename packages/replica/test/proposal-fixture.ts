@@ -7,13 +7,13 @@ import {
   SeededRandom,
   type StoreId,
 } from "@holdfast/base";
-import { type Input, NO_MEMBERSHIP, type Outcome, type RaftStatus } from "@holdfast/raft";
 import {
   decodeBatch,
   decodeBatchHeader,
   type Operation,
   type OperationResult,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
+import { type Input, NO_MEMBERSHIP, type Outcome, type RaftStatus } from "@holdfast/raft";
 import type { ProposalPolicy } from "../src/disk-space/disk-space-watch.ts";
 import { MemberLevels } from "../src/levels/member-levels.ts";
 import { NodeSession } from "../src/propose/node-session.ts";

@@ -3,6 +3,7 @@ import type { ContinuousBackup } from "@holdfast/backup";
 import type { Clock, EventLoop, Logger, Random } from "@holdfast/base";
 import { CLUSTER_LIMITS } from "@holdfast/config";
 import type { SharedLimits } from "@holdfast/grpc-server";
+import { DEFAULT_OPERATION_LIMITS, type OperationLimits } from "@holdfast/protocol/commands";
 import type { ReplicaApi } from "@holdfast/replica";
 import {
   ADMISSION_LIMITS,
@@ -26,11 +27,7 @@ import {
   SessionService,
   WatchService,
 } from "@holdfast/service";
-import {
-  DEFAULT_OPERATION_LIMITS,
-  type OperationLimits,
-  type RowLayout,
-} from "@holdfast/state-machine";
+import type { RowLayout } from "@holdfast/state-machine";
 import type { DiskSpaceStatus } from "@holdfast/storage";
 import type { PeerStats } from "@holdfast/transport";
 import { type ClientPings, ClientPort, type ClientPortOptions } from "./client-port/client-port.ts";

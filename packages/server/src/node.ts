@@ -12,7 +12,6 @@ import {
 } from "@holdfast/base";
 import { SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
 import { type Address, type ClusterConfig, type NodeConfig, parseAddress } from "@holdfast/config";
-import { decodeMembership, encodeMembership } from "@holdfast/protocol";
 import { resolveRaftOptions } from "@holdfast/raft";
 import {
   type ConfiguredNode,
@@ -22,7 +21,7 @@ import {
 } from "@holdfast/replica";
 import { rowLayout } from "@holdfast/state-machine";
 import { DataDirectory, NodeDisk, type NodeDiskParts, STATE_LIMITS } from "@holdfast/storage";
-import { GrpcPeerNetwork } from "@holdfast/transport";
+import { decodeMembership, encodeMembership, GrpcPeerNetwork } from "@holdfast/transport";
 import { ClientEdge, type ClientEdgeOptions } from "./client-edge.ts";
 import { CLIENT_PORT_DEFAULTS } from "./client-port/client-port.ts";
 import { clusterFile } from "./cluster-file.ts";

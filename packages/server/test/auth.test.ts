@@ -3,14 +3,14 @@ import { type ClientDuplexStream, Metadata, type ServiceError, status } from "@g
 import { Authenticator, authorization, Tokens } from "@holdfast/auth";
 import { SystemClock } from "@holdfast/base/node";
 import { describeConnection } from "@holdfast/grpc-server";
-import { ReplicaCalls } from "@holdfast/service";
 import {
   decodeResults,
   encodeBatch,
   encodeQueries,
   type Operation,
   pointQuery,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
+import { ReplicaCalls } from "@holdfast/service";
 import { expect, onTestFinished, test } from "vitest";
 import { SecuredNode } from "./auth-fixture.ts";
 import { type Answer, bytes, clientOf, openEdge } from "./open-edge.ts";

@@ -1,4 +1,5 @@
-import type { Operation, PublishedRevisions } from "@holdfast/state-machine";
+import type { Operation } from "@holdfast/protocol/commands";
+import type { PublishedRevisions } from "@holdfast/state-machine";
 import { describe, expect, test } from "vitest";
 import { NodeLocks, settled } from "./node-locks.ts";
 import { bytes } from "./open-edge.ts";

@@ -1,5 +1,6 @@
 import { SeededRandom, silentLogger } from "@holdfast/base";
 import { SystemClock, SystemEventLoop } from "@holdfast/base/node";
+import { DEFAULT_OPERATION_LIMITS, pointQuery } from "@holdfast/protocol/commands";
 import {
   ElectionService,
   KvService,
@@ -10,7 +11,6 @@ import {
   type WatchLimits,
   WatchService,
 } from "@holdfast/service";
-import { DEFAULT_OPERATION_LIMITS, pointQuery } from "@holdfast/state-machine";
 import { expect } from "vitest";
 import { bytes } from "./open-edge.ts";
 import type { SingleReplica } from "./single-replica.ts";

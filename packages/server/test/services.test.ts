@@ -1,5 +1,6 @@
 import type { MemberId } from "@holdfast/base";
 import { SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
+import { DEFAULT_OPERATION_LIMITS, pointQuery } from "@holdfast/protocol/commands";
 import { NoLeaderError } from "@holdfast/replica";
 import {
   ClusterService,
@@ -9,7 +10,6 @@ import {
   LeaseService,
   ReplicaCalls,
 } from "@holdfast/service";
-import { DEFAULT_OPERATION_LIMITS, pointQuery } from "@holdfast/state-machine";
 import { expect, test } from "vitest";
 import { bytes } from "./open-edge.ts";
 import { SingleReplica } from "./single-replica.ts";

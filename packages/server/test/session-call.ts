@@ -8,7 +8,7 @@ import {
   type Operation,
   type OperationResult,
   pointQuery,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
 import { expect, onTestFinished } from "vitest";
 import { bytes } from "./open-edge.ts";
 

@@ -1,5 +1,11 @@
 import { type Logger, silentLogger } from "@holdfast/base";
 import { SystemClock } from "@holdfast/base/node";
+import {
+  DEFAULT_OPERATION_LIMITS,
+  encodeBatch,
+  encodeQueries,
+  pointQuery,
+} from "@holdfast/protocol/commands";
 import { OverloadedError } from "@holdfast/replica";
 import {
   ReplicaCalls,
@@ -8,12 +14,6 @@ import {
   type SessionSink,
   type SessionStartedReply,
 } from "@holdfast/service";
-import {
-  DEFAULT_OPERATION_LIMITS,
-  encodeBatch,
-  encodeQueries,
-  pointQuery,
-} from "@holdfast/state-machine";
 import { expect, test } from "vitest";
 import { ManualClock } from "./manual-clock.ts";
 import { bytes } from "./open-edge.ts";

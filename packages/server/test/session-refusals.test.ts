@@ -1,6 +1,6 @@
 import type { Client } from "@grpc/grpc-js";
 import { status } from "@grpc/grpc-js";
-import { encodeBatch } from "@holdfast/state-machine";
+import { encodeBatch } from "@holdfast/protocol/commands";
 import { beforeEach, describe, expect, test } from "vitest";
 import { bytes, openEdge } from "./open-edge.ts";
 import {

@@ -1,7 +1,8 @@
 import type { Client } from "@grpc/grpc-js";
 import { status } from "@grpc/grpc-js";
 import { SeededRandom } from "@holdfast/base";
-import { encodeBatch, newNodeSessionId } from "@holdfast/state-machine";
+import { encodeBatch } from "@holdfast/protocol/commands";
+import { newNodeSessionId } from "@holdfast/state-machine";
 import { beforeEach, describe, expect, test } from "vitest";
 import type { ClientEdge } from "../src/client-edge.ts";
 import { openEdge } from "./open-edge.ts";

@@ -8,6 +8,7 @@ import {
   type StoreId,
 } from "@holdfast/base";
 import { SystemClock, SystemEventLoop } from "@holdfast/base/node";
+import { encodeBatch, type Operation, type OperationResult } from "@holdfast/protocol/commands";
 import {
   type BackupSnapshot,
   NoLeaderError,
@@ -23,9 +24,6 @@ import {
 } from "@holdfast/replica";
 import {
   type Auth,
-  encodeBatch,
-  type Operation,
-  type OperationResult,
   type PublishedRevisions,
   type RowLayout,
   StateMachine,

@@ -1,12 +1,7 @@
 import { AUTH_LEVEL, HoldfastError } from "@holdfast/base";
+import type { Operation, UserName } from "@holdfast/protocol/commands";
 import { NotPermittedError, type ReplicaApi, type ReplicaCall } from "@holdfast/replica";
-import {
-  type Auth,
-  NOBODY,
-  needsNoUser,
-  type Operation,
-  type UserName,
-} from "@holdfast/state-machine";
+import { type Auth, NOBODY, needsNoUser } from "@holdfast/state-machine";
 
 /** The user of a client, from a token or from the client's certificate. */
 export interface Identity {

@@ -1,10 +1,8 @@
 import type { Steps } from "@holdfast/base";
-import type { ReadPoint, ReplicaApi } from "@holdfast/replica";
 import {
   type CompactOperation,
   compactedRefusal,
   type DeleteRangeOperation,
-  isReadOnlyTxn,
   type Operation,
   type OperationLimits,
   type OperationResult,
@@ -14,13 +12,17 @@ import {
   type RangeQuery,
   type ReadRefusal,
   type RequestRefusal,
+  type TxnOperation,
+  validateOperation,
+  validateQuery,
+} from "@holdfast/protocol/commands";
+import type { ReadPoint, ReplicaApi } from "@holdfast/replica";
+import {
+  isReadOnlyTxn,
   type ResponseBudget,
   type RowLayout,
   rangeSteps,
   readOnlyTxnSteps,
-  type TxnOperation,
-  validateOperation,
-  validateQuery,
 } from "@holdfast/state-machine";
 import type { CallContext, ReadContext, ReplicaCalls } from "./call-context.ts";
 import { userInLog } from "./identity.ts";

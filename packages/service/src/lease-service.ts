@@ -1,16 +1,18 @@
 import type { Millis, Random, Steps } from "@holdfast/base";
-import type { ReplicaApi } from "@holdfast/replica";
 import {
-  attachedKeysSteps,
   type FailedResult,
   type Operation,
   type OperationLimits,
   type OperationResult,
-  type Read,
   type RequestRefusal,
+  validateOperation,
+} from "@holdfast/protocol/commands";
+import type { ReplicaApi } from "@holdfast/replica";
+import {
+  attachedKeysSteps,
+  type Read,
   ResponseBudget,
   type RowLayout,
-  validateOperation,
 } from "@holdfast/state-machine";
 import type { CallContext, ReplicaCalls } from "./call-context.ts";
 

@@ -1,23 +1,20 @@
 import { hexId, type MemberId, type Revision } from "@holdfast/base";
+import type {
+  Alarm,
+  AlarmKind,
+  AlarmOperation,
+  HashKv,
+  Operation,
+  OperationResult,
+  ReadRefusal,
+} from "@holdfast/protocol/commands";
 import {
   type BackupSnapshot,
   quotaWarning,
   type ReplicaApi,
   type ReplicaStatus,
 } from "@holdfast/replica";
-import {
-  type Alarm,
-  type AlarmKind,
-  type AlarmOperation,
-  alarmFailure,
-  type HashKv,
-  hashKvSteps,
-  hashStateSteps,
-  type Operation,
-  type OperationResult,
-  type ReadRefusal,
-  type RowLayout,
-} from "@holdfast/state-machine";
+import { alarmFailure, hashKvSteps, hashStateSteps, type RowLayout } from "@holdfast/state-machine";
 import type { CallContext, ReplicaCalls } from "./call-context.ts";
 import { type DegradationLevel, degradationLevel } from "./degradation-level.ts";
 import { confirmRoot, rootProblem } from "./identity.ts";

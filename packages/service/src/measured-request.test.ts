@@ -1,9 +1,9 @@
 import {
-  accessOf,
   pointQuery,
   type TxnBranchOperation,
   type TxnOperation,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
+import { accessOf } from "@holdfast/state-machine";
 import { expect, test } from "vitest";
 import { firstKey } from "./measured-request.ts";
 

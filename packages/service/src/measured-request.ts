@@ -1,11 +1,7 @@
 import { type ByteString, type Millis, toByteString } from "@holdfast/base";
+import type { Operation, TxnBranchOperation } from "@holdfast/protocol/commands";
 import type { RequestProgress } from "@holdfast/replica";
-import {
-  accessOf,
-  type Operation,
-  type Read,
-  type TxnBranchOperation,
-} from "@holdfast/state-machine";
+import { accessOf, type Read } from "@holdfast/state-machine";
 
 /** When a request began and ended its phases. */
 export interface RequestTimes extends RequestProgress {

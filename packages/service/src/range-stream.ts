@@ -1,12 +1,9 @@
 import { assert, type Revision, type Steps } from "@holdfast/base";
+import type { KeyValue, RangeQuery, RangeResult, ReadRefusal } from "@holdfast/protocol/commands";
 import type { ReadPoint, ReplicaApi } from "@holdfast/replica";
 import {
   AnswerTooLargeError,
-  type KeyValue,
-  type RangeQuery,
-  type RangeResult,
   REPLY_BYTES_MAX,
-  type ReadRefusal,
   ResponseBudget,
   type RowLayout,
   rangePageSteps,

@@ -5,9 +5,13 @@ import {
   type Term,
   toByteString,
 } from "@holdfast/base";
-import { decodeBatch } from "./codec/command-codec.ts";
-import { MalformedCommandError } from "./codec/message-codec.ts";
-import type { CommandBatch, Operation, TxnBranchOperation } from "./command.ts";
+import {
+  type CommandBatch,
+  decodeBatch,
+  MalformedCommandError,
+  type Operation,
+  type TxnBranchOperation,
+} from "@holdfast/protocol/commands";
 import { addCompareKeys } from "./read/compare-steps.ts";
 
 /**

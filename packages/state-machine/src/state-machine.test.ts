@@ -1,4 +1,10 @@
 import { InvariantViolation, type RowNeed } from "@holdfast/base";
+import {
+  encodeBatch,
+  MalformedCommandError,
+  type Operation,
+  type TxnResult,
+} from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { drive } from "../test/memory-rows.ts";
 import {
@@ -12,13 +18,7 @@ import {
   TestStore,
   txn,
 } from "../test/test-store.ts";
-import {
-  DamagedRowError,
-  encodeBatch,
-  MalformedCommandError,
-  type Operation,
-  type TxnResult,
-} from "./index.ts";
+import { DamagedRowError } from "./index.ts";
 
 const pair = (
   key: string,

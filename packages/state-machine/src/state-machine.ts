@@ -15,6 +15,15 @@ import {
   type Steps,
   type Term,
 } from "@holdfast/base";
+import {
+  type AlarmOperation,
+  type ApplyFailure,
+  type FailedResult,
+  isPlainPut,
+  levelOfBatch,
+  type Operation,
+  type OperationResult,
+} from "@holdfast/protocol/commands";
 import { AlarmTable } from "./alarms/alarm-table.ts";
 import {
   type AppliedEntry,
@@ -31,14 +40,11 @@ import { CompactionPoint } from "./apply/compaction-point.ts";
 import { Publication } from "./apply/publication.ts";
 import { RevisionWriter } from "./apply/revision-writer.ts";
 import { type Auth, AuthTable, FIRST_AUTH_REVISION } from "./auth/auth-table.ts";
-import { levelOfBatch } from "./codec/command-codec.ts";
 import { type CollectionPart, GarbageCollection } from "./collect/collection.ts";
-import { type AlarmOperation, type ApplyFailure, isPlainPut, type Operation } from "./command.ts";
 import { nextRollingHash, RecentHashes } from "./hash/rolling-hash.ts";
 import { LeaseTable } from "./leases/lease-table.ts";
 import { fetchRecords } from "./read/find-latest.ts";
 import type { StatePoint } from "./read/state-point.ts";
-import type { FailedResult, OperationResult } from "./result.ts";
 import {
   decodeMeta,
   encodeMeta,

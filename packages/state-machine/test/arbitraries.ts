@@ -1,5 +1,4 @@
 import type { ByteString } from "@holdfast/base";
-import fc from "fast-check";
 import type {
   Compare,
   DeleteRangeOperation,
@@ -8,7 +7,8 @@ import type {
   RangeQuery,
   TxnBranchOperation,
   TxnOperation,
-} from "../src/index.ts";
+} from "@holdfast/protocol/commands";
+import fc from "fast-check";
 import { bytes, del, put, queryOf } from "./test-store.ts";
 
 /** Few keys, so that operations overlap. With zero and high bytes, to test the order. */

@@ -1,19 +1,17 @@
 import { isDeepStrictEqual } from "node:util";
 import { EARLIER_VERSIONS_LEVEL, type Row, toByteString } from "@holdfast/base";
-import fc from "fast-check";
-import { expect, test } from "vitest";
 import {
-  attachedKeysSteps,
   type CommandBatch,
   DEFAULT_OPERATION_LIMITS,
   encodeBatch,
   type Operation,
   type OperationResult,
   type RangeQuery,
-  ResponseBudget,
-  rangeSteps,
   validateOperation,
-} from "../src/index.ts";
+} from "@holdfast/protocol/commands";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { attachedKeysSteps, ResponseBudget, rangeSteps } from "../src/index.ts";
 import { decodeCurrent, encodeCurrent } from "../src/rows/current-row.ts";
 import { RowEncoder } from "../src/rows/row-encoder.ts";
 import { deletes, operations, txns } from "./arbitraries.ts";

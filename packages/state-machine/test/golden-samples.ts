@@ -1,13 +1,14 @@
-import type {
-  AuthChange,
-  CommandBatch,
-  KeyValue,
-  Operation,
-  OperationResult,
-  RangeAnswer,
-  RangeQuery,
-} from "../src/index.ts";
-import { compactedRefusal, futureRefusal } from "../src/refusal.ts";
+import {
+  type AuthChange,
+  type CommandBatch,
+  compactedRefusal,
+  futureRefusal,
+  type KeyValue,
+  type Operation,
+  type OperationResult,
+  type RangeAnswer,
+  type RangeQuery,
+} from "@holdfast/protocol/commands";
 import {
   bytes,
   compareNumber,

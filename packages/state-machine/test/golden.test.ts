@@ -1,5 +1,4 @@
 import { FIRST_GROUP, fromByteString, fromHex, type Row, toHex } from "@holdfast/base";
-import { describe, expect, test } from "vitest";
 import {
   type CommandBatch,
   decodeBatch,
@@ -10,8 +9,9 @@ import {
   encodeQueries,
   encodeRangeResults,
   encodeResults,
-  StateMachine,
-} from "../src/index.ts";
+} from "@holdfast/protocol/commands";
+import { describe, expect, test } from "vitest";
+import { StateMachine } from "../src/index.ts";
 import { readGolden } from "./golden-file.ts";
 import {
   ALARM_LOG,

@@ -1,4 +1,4 @@
-import type { AlarmOperation, Operation } from "../src/index.ts";
+import type { AlarmOperation, Operation } from "@holdfast/protocol/commands";
 
 /**
  * Who raised each alarm, by `member kind`. If a client and a leader raised it: the one that takes

@@ -1,5 +1,10 @@
 import { type ByteString, toByteString } from "@holdfast/base";
-import type { ApplyFailure, KeyValue, LeaseOperation, OperationResult } from "../src/index.ts";
+import type {
+  ApplyFailure,
+  KeyValue,
+  LeaseOperation,
+  OperationResult,
+} from "@holdfast/protocol/commands";
 
 /** A lease in the simple model that tests compare with the state machine. It has no list of its keys. */
 export interface NaiveLease {

@@ -14,7 +14,7 @@ import type {
   TxnBranchOperation,
   TxnOperation,
   TxnResult,
-} from "../src/index.ts";
+} from "@holdfast/protocol/commands";
 import { applyToAlarms, type NaiveAlarms, refusedByAlarm } from "./naive-alarms.ts";
 import { applyToLeases, attachedTo, type NaiveLease } from "./naive-leases.ts";
 

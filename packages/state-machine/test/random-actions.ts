@@ -1,6 +1,6 @@
 import type { ByteString } from "@holdfast/base";
+import type { AlarmOperation, Operation, RangeQuery } from "@holdfast/protocol/commands";
 import fc from "fast-check";
-import type { AlarmOperation, Operation, RangeQuery } from "../src/index.ts";
 import { keys, leaseIds, operations, queries } from "./arbitraries.ts";
 
 /** The next step for both stores. */

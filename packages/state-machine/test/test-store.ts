@@ -11,7 +11,6 @@ import {
   type Compare,
   type DeleteRangeOperation,
   encodeBatch,
-  hashKvSteps,
   type KeyValue,
   type Operation,
   type OperationResult,
@@ -19,12 +18,10 @@ import {
   pointQuery,
   type RangeOperation,
   type RangeQuery,
-  rangeSteps,
-  StateMachine,
-  type StateMachineOptions,
   type TxnBranchOperation,
   type TxnOperation,
-} from "../src/index.ts";
+} from "@holdfast/protocol/commands";
+import { hashKvSteps, rangeSteps, StateMachine, type StateMachineOptions } from "../src/index.ts";
 import { MemoryRows, SortedRows } from "./memory-rows.ts";
 
 export type TestStoreOptions = Pick<

@@ -1,3 +1,4 @@
+import type { ClusterEvent, EventMessage } from "@holdfast/replica";
 import {
   countAt,
   exactFields,
@@ -5,8 +6,7 @@ import {
   MalformedPeerDataError,
   memberIdAt,
   textAt,
-} from "@holdfast/protocol";
-import type { ClusterEvent, EventMessage } from "@holdfast/replica";
+} from "./codec/peer-fields.ts";
 
 /** Message kinds of peer format 1, as in peer-codec.ts. */
 export const EVENTS_REQUEST = 12;

@@ -1,5 +1,5 @@
-import { countAt, exactFields, flagAt, memberIdAt } from "@holdfast/protocol";
 import type { HashMessage } from "@holdfast/replica";
+import { countAt, exactFields, flagAt, memberIdAt } from "./codec/peer-fields.ts";
 
 /** Message kinds of peer format 1, as in peer-codec.ts. */
 export const HASH_REQUEST = 9;

@@ -1,3 +1,4 @@
+export { decodeMembership, encodeMembership } from "./codec/membership-codec.ts";
 export { type LinkFault, LinkFaults } from "./faults/link-faults.ts";
 export { GrpcPeerNetwork } from "./grpc/grpc-peer-network.ts";
 export type { PeerTls } from "./grpc/peer-tls.ts";

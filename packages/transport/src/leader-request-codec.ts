@@ -1,4 +1,5 @@
 import type { MemberId, Outcome } from "@holdfast/base";
+import type { LeaderRequest, LeaderResponse, MembershipRequest } from "@holdfast/replica";
 import {
   countAt,
   exactFields,
@@ -7,8 +8,7 @@ import {
   MalformedPeerDataError,
   memberIdAt,
   textAt,
-} from "@holdfast/protocol";
-import type { LeaderRequest, LeaderResponse, MembershipRequest } from "@holdfast/replica";
+} from "./codec/peer-fields.ts";
 
 /** Values of peer format 1. */
 const LEADER_REQUESTS = ["change-membership", "transfer-leadership"] as const;

@@ -1,3 +1,4 @@
+import type { LeaseMessage } from "@holdfast/replica";
 import {
   bytesAt,
   countAt,
@@ -6,8 +7,7 @@ import {
   flagAt,
   MalformedPeerDataError,
   memberIdAt,
-} from "@holdfast/protocol";
-import type { LeaseMessage } from "@holdfast/replica";
+} from "./codec/peer-fields.ts";
 
 /** Message kinds of peer format 1; peer-codec.ts has the others. */
 export const LEASE_REQUEST = 7;

@@ -1,9 +1,10 @@
 import { type MemberId, toHex } from "@holdfast/base";
-import { MalformedPeerDataError, packPeerData } from "@holdfast/protocol";
 import { NO_MEMBERSHIP } from "@holdfast/raft";
 import type { PeerMessage } from "@holdfast/replica";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { packPeerData } from "./codec/peer-data-writer.ts";
+import { MalformedPeerDataError } from "./codec/peer-fields.ts";
 import { decodePeerFrame, encodePeerFrame, peerMessageBytes } from "./peer-codec.ts";
 
 const from = 1_000 as MemberId;

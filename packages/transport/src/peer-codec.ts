@@ -1,19 +1,18 @@
 import { FIRST_GROUP, type GroupId } from "@holdfast/base";
+import { ENTRY_OVERHEAD_BYTES, entryBytes } from "@holdfast/raft";
+import type { ForwardRefusal, PeerMessage } from "@holdfast/replica";
+import { unpackPeerData } from "./codec/peer-data-reader.ts";
+import { packVersionedPeerData } from "./codec/peer-data-writer.ts";
 import {
   bytesAt,
   countAt,
-  decodeMessage,
-  encodeMessage,
   exactFields,
   fieldsOf,
   flagAt,
   MalformedPeerDataError,
   memberIdAt,
-  packVersionedPeerData,
-  unpackPeerData,
-} from "@holdfast/protocol";
-import { ENTRY_OVERHEAD_BYTES, entryBytes } from "@holdfast/raft";
-import type { ForwardRefusal, PeerMessage } from "@holdfast/replica";
+} from "./codec/peer-fields.ts";
+import { decodeMessage, encodeMessage } from "./codec/raft-message-codec.ts";
 import {
   EVENTS,
   EVENTS_REQUEST,

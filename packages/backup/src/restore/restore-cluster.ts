@@ -9,9 +9,9 @@ import {
   randomWireId,
 } from "@holdfast/base";
 import type { ClusterConfig } from "@holdfast/config";
-import { encodeMembership } from "@holdfast/protocol";
 import { foundingMembership } from "@holdfast/replica";
 import { restoredRow, rowLayout } from "@holdfast/state-machine";
+import { encodeMembership } from "@holdfast/transport";
 import type { BackupSummary, RowListener } from "../snapshot-file/read-backup.ts";
 import { NodeRestorer } from "./node-restorer.ts";
 import { StagedDirectory } from "./staged-directory.ts";

@@ -1,4 +1,4 @@
-import type { Priority } from "@holdfast/base";
+import type { Priority } from "@holdfast/protocol/runtime";
 import { TIMEOUT } from "./call.ts";
 import { BOOLEAN, COUNT, type Fields, oneOf, SIGNAL } from "./fields.ts";
 import {

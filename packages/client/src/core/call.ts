@@ -1,4 +1,4 @@
-import type { AbortSignalLike, Cancel, Clock, Millis, Priority } from "@holdfast/base";
+import type { AbortSignalLike, Cancel, Clock, Millis, Priority } from "@holdfast/protocol/runtime";
 import { type Rule, rule } from "./fields.ts";
 import { invalidArgument, type RequestError } from "./request-error.ts";
 

@@ -1,4 +1,4 @@
-import type { Clock, Millis } from "@holdfast/base";
+import type { Clock, Millis } from "@holdfast/protocol/runtime";
 import { TIMEOUT } from "./call.ts";
 import {
   BOOLEAN,

@@ -1,4 +1,4 @@
-import { type Clock, hexId, type Millis } from "@holdfast/base";
+import { type Clock, hexId, type Millis } from "@holdfast/protocol/runtime";
 import { RequestError } from "./request-error.ts";
 
 /** How long the client drops an advertised address of another cluster, in ms. An operator may repair the node. */

@@ -1,5 +1,5 @@
-import type { Millis, Revision } from "@holdfast/base";
-import type { KeyValue } from "@holdfast/state-machine";
+import type { KeyValue } from "@holdfast/protocol/commands";
+import type { Millis, Revision } from "@holdfast/protocol/runtime";
 
 /** Keeps a byte order mark, so that text can be written back unchanged. */
 const decoder = new TextDecoder("utf-8", { ignoreBOM: true });

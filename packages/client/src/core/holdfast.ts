@@ -1,5 +1,10 @@
-import { type Priority, randomWireId } from "@holdfast/base";
-import type { Operation, OperationResult, PointQuery, RangeQuery } from "@holdfast/state-machine";
+import type {
+  Operation,
+  OperationResult,
+  PointQuery,
+  RangeQuery,
+} from "@holdfast/protocol/commands";
+import { type Priority, randomWireId } from "@holdfast/protocol/runtime";
 import { AddressBook } from "./address-book.ts";
 import { type CallTerms, same, TIMEOUT } from "./call.ts";
 import {

@@ -1,4 +1,4 @@
-import { compareBytes, emptyBytes } from "@holdfast/base";
+import { compareBytes, emptyBytes } from "@holdfast/protocol/runtime";
 import { BYTES, checkFields, type Fields, isBytes, isRecord, type Rule, rule } from "./fields.ts";
 import { invalidArgument } from "./request-error.ts";
 

@@ -1,9 +1,9 @@
-import type { Cancel, Clock, Millis } from "@holdfast/base";
 import {
   LEASE_TTL_SECONDS_MAX,
   type Operation,
   type OperationResult,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
+import type { Cancel, Clock, Millis } from "@holdfast/protocol/runtime";
 import { TIMEOUT, TIMEOUT_MS_MAX } from "./call.ts";
 import { BIGINT, checkFields, type Fields, INTEGER, SIGNAL } from "./fields.ts";
 import { failureError } from "./operation-answer.ts";

@@ -1,4 +1,4 @@
-import type { Clock, Millis, Random } from "@holdfast/base";
+import type { Clock, Millis, Random } from "@holdfast/protocol/runtime";
 import type { BreakerState } from "./resilience.ts";
 import { backoffMs } from "./retry-budget.ts";
 

@@ -1,4 +1,4 @@
-import { decodeResults, encodeResults } from "@holdfast/state-machine";
+import { decodeResults, encodeResults } from "@holdfast/protocol/commands";
 import { expect, test } from "vitest";
 import { deleteAnswer, txnAnswer } from "./operation-answer.ts";
 

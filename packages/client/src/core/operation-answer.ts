@@ -1,4 +1,3 @@
-import type { Millis, Revision } from "@holdfast/base";
 import {
   type ApplyFailure,
   type DeleteRangeResult,
@@ -8,7 +7,8 @@ import {
   type RangeOperationResult,
   REVISION_DELETIONS_MAX,
   type TxnResult,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
+import type { Millis, Revision } from "@holdfast/protocol/runtime";
 import { Entry } from "./entry.ts";
 import type { ReadAnswer } from "./read-queue.ts";
 import { malformedAnswerError, RequestError, type RequestErrorDetails } from "./request-error.ts";

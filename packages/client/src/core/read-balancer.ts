@@ -1,5 +1,5 @@
-import type { Millis, Revision } from "@holdfast/base";
-import type { PointQuery, RangeQuery } from "@holdfast/state-machine";
+import type { PointQuery, RangeQuery } from "@holdfast/protocol/commands";
+import type { Millis, Revision } from "@holdfast/protocol/runtime";
 import { type CallTerms, same, TIMEOUT_MS_MAX } from "./call.ts";
 import type { ReadAnswer } from "./read-queue.ts";
 import { hasCode } from "./request-error.ts";

@@ -1,10 +1,10 @@
-import { type Millis, RenewedMap, RenewedSet } from "@holdfast/base";
 import {
   encodeQueries,
   type PointQuery,
   type RangeQuery,
   type RangeResult,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
+import { type Millis, RenewedMap, RenewedSet } from "@holdfast/protocol/runtime";
 import { Call } from "./call.ts";
 import type { ClientLimits } from "./client-limits.ts";
 import { overloadedError, type RequestError } from "./request-error.ts";

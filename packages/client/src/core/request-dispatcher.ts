@@ -1,10 +1,10 @@
-import { emptyBytes, type Revision, randomBytes } from "@holdfast/base";
 import {
   decodeRangeResults,
   decodeResults,
   isReadRefusal,
   type OperationResult,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
+import { emptyBytes, type Revision, randomBytes } from "@holdfast/protocol/runtime";
 import { highestPriority, latestDeadline } from "./call.ts";
 import type { ClientLimits } from "./client-limits.ts";
 import { failureError } from "./operation-answer.ts";

@@ -1,5 +1,5 @@
-import { HoldfastError, type Outcome } from "@holdfast/base";
-import type { ReadRefusal } from "@holdfast/state-machine";
+import type { ReadRefusal } from "@holdfast/protocol/commands";
+import { HoldfastError, type Outcome } from "@holdfast/protocol/runtime";
 
 export interface RequestErrorDetails {
   readonly code: string;

@@ -1,4 +1,4 @@
-import type { Millis } from "@holdfast/base";
+import type { Millis } from "@holdfast/protocol/runtime";
 
 /** The state of a circuit breaker. A half-open one lets the next request through, to see whether it succeeds. */
 export type BreakerState = "closed" | "open" | "half-open";

@@ -1,4 +1,4 @@
-import { below, type Clock, type Millis, type Random } from "@holdfast/base";
+import { below, type Clock, type Millis, type Random } from "@holdfast/protocol/runtime";
 import type { ClientLimits } from "./client-limits.ts";
 
 /** In a long outage a client makes one retry in the time in which it normally gets this many replies. */

@@ -1,4 +1,4 @@
-import type { Cancel, Clock } from "@holdfast/base";
+import type { Cancel, Clock } from "@holdfast/protocol/runtime";
 import type { RetryBudget } from "./retry-budget.ts";
 
 /** Runs `retry` after a pause that grows with each failure in a row. */

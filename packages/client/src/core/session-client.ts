@@ -1,4 +1,3 @@
-import { type Outcome, type Revision, randomBytes } from "@holdfast/base";
 import {
   type Operation,
   type OperationResult,
@@ -6,7 +5,8 @@ import {
   type PointQuery,
   pointQuery,
   type RangeQuery,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
+import { type Outcome, type Revision, randomBytes } from "@holdfast/protocol/runtime";
 import { Call, type CallTerms, DeadlineTimer, same, TIMEOUT_MS_MAX } from "./call.ts";
 import type { ClientLimits } from "./client-limits.ts";
 import { ClusterIdentity } from "./cluster-identity.ts";

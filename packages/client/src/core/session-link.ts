@@ -5,7 +5,7 @@ import {
   type EventLoop,
   type Millis,
   type Random,
-} from "@holdfast/base";
+} from "@holdfast/protocol/runtime";
 import { AddressBook } from "./address-book.ts";
 import type { ClientLimits } from "./client-limits.ts";
 import type { ClusterIdentity } from "./cluster-identity.ts";

@@ -1,4 +1,4 @@
-import type { Outcome, Priority } from "@holdfast/base";
+import type { Outcome, Priority } from "@holdfast/protocol/runtime";
 
 /** The version of the Session protocol that this client speaks. */
 export const SESSION_PROTOCOL = 1;

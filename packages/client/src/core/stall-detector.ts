@@ -1,4 +1,4 @@
-import type { Cancel, Clock, Millis } from "@holdfast/base";
+import type { Cancel, Clock, Millis } from "@holdfast/protocol/runtime";
 
 export interface StallEvents {
   /** Whether a request has no reply yet. */

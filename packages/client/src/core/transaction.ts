@@ -1,4 +1,3 @@
-import { emptyBytes } from "@holdfast/base";
 import {
   type CompactOperation,
   type Compare,
@@ -13,7 +12,8 @@ import {
   type TxnBranchOperation,
   type TxnOperation,
   validateOperation,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
+import { emptyBytes } from "@holdfast/protocol/runtime";
 import {
   ARRAY,
   BIGINT,

@@ -1,3 +1,4 @@
+import { encodeBatch, type Operation, type OperationResult } from "@holdfast/protocol/commands";
 import {
   assert,
   type Millis,
@@ -5,8 +6,7 @@ import {
   type Outcome,
   RenewedMap,
   RenewedSet,
-} from "@holdfast/base";
-import { encodeBatch, type Operation, type OperationResult } from "@holdfast/state-machine";
+} from "@holdfast/protocol/runtime";
 import { Call, latestDeadline } from "./call.ts";
 import type { ClientLimits } from "./client-limits.ts";
 import { invalidArgument, overloadedError, type RequestError } from "./request-error.ts";

@@ -5,7 +5,6 @@ import {
   Metadata,
   type ServiceError,
 } from "@grpc/grpc-js";
-import type { Outcome } from "@holdfast/base";
 import {
   type AdminClient,
   CLIENT_DEFINITION,
@@ -14,6 +13,7 @@ import {
   type WireAdminMemberRead,
   type WireMembershipRequest,
 } from "@holdfast/protocol";
+import type { Outcome } from "@holdfast/protocol/runtime";
 import type {
   AdminNode,
   ClusterMember,

@@ -6,7 +6,7 @@ import {
   type Interceptor,
   status,
 } from "@grpc/grpc-js";
-import { SystemClock } from "@holdfast/base/node";
+import { SystemClock } from "@holdfast/protocol/runtime";
 import { channelOptions } from "./channel-options.ts";
 
 /**

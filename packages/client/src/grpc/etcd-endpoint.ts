@@ -1,6 +1,6 @@
 import { Metadata, type ServiceError } from "@grpc/grpc-js";
-import type { Outcome, Priority } from "@holdfast/base";
 import { type EtcdProtocol, endLater } from "@holdfast/protocol";
+import type { Outcome, Priority } from "@holdfast/protocol/runtime";
 import type { EndpointStatus, StatusSource } from "../core/cluster-status.ts";
 import { Entry } from "../core/entry.ts";
 import {

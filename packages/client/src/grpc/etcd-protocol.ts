@@ -1,6 +1,6 @@
 import { loadPackageDefinition } from "@grpc/grpc-js";
 import { CLIENT_DEFINITION, type EtcdProtocol } from "@holdfast/protocol";
-import type { KeyValue } from "@holdfast/state-machine";
+import type { KeyValue } from "@holdfast/protocol/commands";
 
 let etcdProtocol: EtcdProtocol | undefined;
 

@@ -5,9 +5,8 @@ import {
   Metadata,
   type ServiceError,
 } from "@grpc/grpc-js";
-import type { Cancel, Revision } from "@holdfast/base";
-import { SystemClock } from "@holdfast/base/node";
 import { type EtcdProtocol, endLater, isNodeFull } from "@holdfast/protocol";
+import { type Cancel, type Revision, SystemClock } from "@holdfast/protocol/runtime";
 import type {
   OpenWatch,
   ReportedChange,

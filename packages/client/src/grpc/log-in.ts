@@ -8,8 +8,8 @@ import {
   type ServiceError,
   status,
 } from "@grpc/grpc-js";
-import { messageOf } from "@holdfast/base";
 import { endLater } from "@holdfast/protocol";
+import { messageOf } from "@holdfast/protocol/runtime";
 import { TIMEOUT_MS_MAX } from "../core/call.ts";
 import { invalidArgument, RequestError } from "../core/request-error.ts";
 import { clientArguments } from "./client-arguments.ts";

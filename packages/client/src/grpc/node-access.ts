@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { createSecureContext, type SecureContextOptions } from "node:tls";
 import { type ChannelCredentials, type ClientOptions, credentials } from "@grpc/grpc-js";
-import { messageOf } from "@holdfast/base";
+import { messageOf } from "@holdfast/protocol/runtime";
 import { BYTES, checkFields, type Fields, isRecord, rule, TEXT } from "../core/fields.ts";
 import { invalidArgument } from "../core/request-error.ts";
 import { clientArguments } from "./client-arguments.ts";

@@ -1,5 +1,5 @@
-import type { Outcome } from "@holdfast/base";
 import type { SessionReply__Output, SessionFrame as WireFrame } from "@holdfast/protocol";
+import type { Outcome } from "@holdfast/protocol/runtime";
 import type { SessionFrame, SessionReply } from "../core/session-transport.ts";
 
 /** Encodes a frame for `proto/holdfast/v1/session.proto`. */

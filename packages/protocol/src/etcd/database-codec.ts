@@ -1,5 +1,5 @@
-import type { BlockEvent } from "@holdfast/state-machine";
 import protobuf from "protobufjs/minimal.js";
+import type { KeyEvent } from "../commands/index.ts";
 
 const { Writer } = protobuf;
 /** Protobuf's wire types for numbers and for bytes. */
@@ -9,7 +9,7 @@ const BYTES = 2;
 const tag = (field: number, wireType: number): number => (field << 3) | wireType;
 
 /** Encodes a change as etcd's database stores it: a `mvccpb.KeyValue`, which has only the key for a deletion. */
-export function encodeStoredEvent(event: BlockEvent): Uint8Array {
+export function encodeStoredEvent(event: KeyEvent): Uint8Array {
   const writer = Writer.create().uint32(tag(1, BYTES)).bytes(event.key);
   if (event.kind === "delete") return writer.finish();
   writer.uint32(tag(2, NUMBER)).int64(event.createRevision);

@@ -8,7 +8,7 @@ import type {
   RangeQuery,
   TxnBranchOperation,
   TxnOperation,
-} from "@holdfast/state-machine";
+} from "../commands/index.ts";
 import type { CompactionRequest__Output } from "../generated/etcdserverpb/CompactionRequest.ts";
 import type { Compare__Output } from "../generated/etcdserverpb/Compare.ts";
 import type { DeleteRangeRequest__Output } from "../generated/etcdserverpb/DeleteRangeRequest.ts";

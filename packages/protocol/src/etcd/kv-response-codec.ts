@@ -4,7 +4,7 @@ import type {
   PutResult,
   RangeResult,
   TxnResult,
-} from "@holdfast/state-machine";
+} from "../commands/index.ts";
 import type { DeleteRangeResponse } from "../generated/etcdserverpb/DeleteRangeResponse.ts";
 import type { PutResponse } from "../generated/etcdserverpb/PutResponse.ts";
 import type { RangeResponse } from "../generated/etcdserverpb/RangeResponse.ts";

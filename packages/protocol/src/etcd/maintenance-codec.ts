@@ -1,4 +1,4 @@
-import type { Alarm, AlarmKind, HashKv } from "@holdfast/state-machine";
+import type { Alarm, AlarmKind, HashKv } from "../commands/index.ts";
 import type { AlarmMember } from "../generated/etcdserverpb/AlarmMember.ts";
 import type { AlarmRequest__Output } from "../generated/etcdserverpb/AlarmRequest.ts";
 import type { AlarmResponse } from "../generated/etcdserverpb/AlarmResponse.ts";

@@ -1,5 +1,5 @@
 import { HoldfastError } from "@holdfast/base";
-import { DEFAULT_OPERATION_LIMITS, type SortOrder, type SortTarget } from "@holdfast/state-machine";
+import { DEFAULT_OPERATION_LIMITS, type SortOrder, type SortTarget } from "../commands/index.ts";
 import type { PutRequest__Output } from "../generated/etcdserverpb/PutRequest.ts";
 import type { RangeRequest__Output } from "../generated/etcdserverpb/RangeRequest.ts";
 import type { RequestOp__Output } from "../generated/etcdserverpb/RequestOp.ts";

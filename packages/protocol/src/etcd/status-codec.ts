@@ -7,7 +7,7 @@ import {
   type RangeAnswer,
   type RefusalCode,
   type RequestRefusal,
-} from "@holdfast/state-machine";
+} from "../commands/index.ts";
 
 /** A gRPC status. etcd's clients compare the exact message. */
 export interface WireStatus {

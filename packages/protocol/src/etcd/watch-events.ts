@@ -1,5 +1,5 @@
 import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
-import type { BlockEvent, KeyValue } from "@holdfast/state-machine";
+import type { KeyEvent, KeyValue } from "../commands/index.ts";
 import { CLIENT_DEFINITION } from "../generated/definitions.ts";
 import type { WatchResponse } from "../generated/etcdserverpb/WatchResponse.ts";
 import { encodeHeader, encodeKeyValue, type HeaderFields } from "./kv-response-codec.ts";
@@ -23,7 +23,7 @@ import { wireNumber } from "./safe-integer.ts";
  * Encodes a change as one element of `WatchResponse.events`, with its tag. A deletion has only the key and the revision. The
  * generated code handles deletions, and leases whose id is negative or at least 2^53.
  */
-export function encodeEvent(event: BlockEvent, previous: KeyValue | undefined): Buffer {
+export function encodeEvent(event: KeyEvent, previous: KeyValue | undefined): Buffer {
   const prev_kv = previous === undefined ? null : encodeKeyValue(previous);
   if (event.kind === "delete") {
     const kv = { key: event.key, mod_revision: event.modRevision };

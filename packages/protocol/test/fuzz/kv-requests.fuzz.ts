@@ -7,7 +7,7 @@ import {
   type Operation,
   validateOperation,
   validateQuery,
-} from "@holdfast/state-machine";
+} from "../../src/commands/index.ts";
 import type { TxnRequest__Output } from "../../src/generated/etcdserverpb/TxnRequest.ts";
 import {
   CLIENT_DEFINITION,

@@ -1,12 +1,11 @@
 import { assert, type Clock, type EventLoop, type LogIndex } from "@holdfast/base";
-import type { Entry, MembershipCodec } from "@holdfast/raft";
 import {
   decodeBatchHeader,
   type OperationResult,
-  type PreparedBatch,
-  type StateMachine,
   type UserName,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
+import type { Entry, MembershipCodec } from "@holdfast/raft";
+import type { PreparedBatch, StateMachine } from "@holdfast/state-machine";
 import type { StateStore } from "@holdfast/storage";
 import type { LogReader } from "../consensus/log-reader.ts";
 import { type DiskObserver, SLOW_APPLY_MS } from "../ports/observers.ts";

@@ -1,5 +1,6 @@
 import { FIRST_GROUP } from "@holdfast/base";
-import { encodeBatch, exportedRow, type Operation, StateMachine } from "@holdfast/state-machine";
+import { encodeBatch, type Operation } from "@holdfast/protocol/commands";
+import { exportedRow, StateMachine } from "@holdfast/state-machine";
 import { expect, onTestFinished, test } from "vitest";
 import { SlowStoreFixture, silent } from "../../test/slow-store-fixture.ts";
 import { ReplicaStoppedError, RequestTimedOutError } from "../replica-errors.ts";

@@ -7,9 +7,9 @@ import {
   type Revision,
   type Steps,
 } from "@holdfast/base";
+import type { HashKv } from "@holdfast/protocol/commands";
 import { type Entry, type MembershipCodec, resolveRaftOptions } from "@holdfast/raft";
 import {
-  type HashKv,
   hashKvSteps,
   hashStateSteps,
   type StateMachine,

@@ -1,5 +1,5 @@
 import { type MemberId, silentLogger } from "@holdfast/base";
-import type { Alarm, AlarmOperation, CompactOperation } from "@holdfast/state-machine";
+import type { Alarm, AlarmOperation, CompactOperation } from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
 import { QUOTA_CHECK_MS, QuotaWatch, quotaWarning } from "./quota.ts";

@@ -7,12 +7,8 @@ import {
   messageOf,
   type Revision,
 } from "@holdfast/base";
-import type {
-  Alarm,
-  AlarmOperation,
-  CompactOperation,
-  StateMachine,
-} from "@holdfast/state-machine";
+import type { Alarm, AlarmOperation, CompactOperation } from "@holdfast/protocol/commands";
+import type { StateMachine } from "@holdfast/state-machine";
 import type { CompactionResult, Engine, StateStore } from "@holdfast/storage";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { NodeSession } from "../propose/node-session.ts";

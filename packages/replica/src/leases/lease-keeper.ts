@@ -1,12 +1,7 @@
 import type { Cancel, Clock, EventLoop, Logger, Millis, Term } from "@holdfast/base";
 import { messageOf } from "@holdfast/base";
-import type {
-  Lease,
-  LeaseCheckpointOperation,
-  LeaseObserver,
-  LeaseRevokeOperation,
-  StateMachine,
-} from "@holdfast/state-machine";
+import type { LeaseCheckpointOperation, LeaseRevokeOperation } from "@holdfast/protocol/commands";
+import type { Lease, LeaseObserver, StateMachine } from "@holdfast/state-machine";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { NodeSession } from "../propose/node-session.ts";

@@ -1,5 +1,5 @@
 import type { MemberId } from "@holdfast/base";
-import type { LeaseRenewOperation, OperationResult } from "@holdfast/state-machine";
+import type { LeaseRenewOperation, OperationResult } from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
 import { LeaseRenewals, RENEWALS_PENDING_MAX } from "./lease-renewals.ts";

@@ -1,5 +1,5 @@
 import type { Cancel, Clock, HoldfastError, Millis } from "@holdfast/base";
-import { LEASE_IDS_MAX } from "@holdfast/state-machine";
+import { LEASE_IDS_MAX } from "@holdfast/protocol/commands";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import { LeaderMonitor } from "../leader-monitor.ts";
 import type { NodeSession } from "../propose/node-session.ts";

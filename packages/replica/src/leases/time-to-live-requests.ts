@@ -1,5 +1,5 @@
 import type { Cancel, Clock, EventLoop, HoldfastError, MemberId, Millis } from "@holdfast/base";
-import { LEASE_IDS_MAX } from "@holdfast/state-machine";
+import { LEASE_IDS_MAX } from "@holdfast/protocol/commands";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberLevels } from "../levels/member-levels.ts";
 import type { LeaseMessage } from "../ports/peer-messages.ts";

@@ -1,5 +1,5 @@
 import { silentLogger } from "@holdfast/base";
-import type { CompactOperation } from "@holdfast/state-machine";
+import type { CompactOperation } from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
 import type { CompactionRule } from "../replica-options.ts";

@@ -3,8 +3,8 @@ import {
   encodeBatch,
   type Operation,
   type SessionExpireOperation,
-  StateMachine,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
+import { StateMachine } from "@holdfast/state-machine";
 import { MemoryEngine, StateStore } from "@holdfast/storage";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";

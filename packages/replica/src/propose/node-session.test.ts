@@ -6,7 +6,7 @@ import {
   decodeBatch,
   decodeBatchHeader,
   type Operation,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { APPLIED, createFixture, OTHER, put, SELF } from "../../test/proposal-fixture.ts";
 import type { ReplicaCall } from "../replica-api.ts";

@@ -13,12 +13,12 @@ import {
 import {
   encodeBatch,
   levelOfOperation,
-  newNodeSessionId,
   type Operation,
   type OperationResult,
   operationBytes,
   SESSION_WINDOW,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
+import { newNodeSessionId } from "@holdfast/state-machine";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { MemberLevels } from "../levels/member-levels.ts";
 import type { ReplicaCall } from "../replica-api.ts";

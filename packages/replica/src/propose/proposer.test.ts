@@ -1,4 +1,4 @@
-import { encodeBatch } from "@holdfast/state-machine";
+import { encodeBatch } from "@holdfast/protocol/commands";
 import { expect, test } from "vitest";
 import { createFixture, put } from "../../test/proposal-fixture.ts";
 

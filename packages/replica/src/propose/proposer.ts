@@ -10,8 +10,8 @@ import {
   type Term,
   toByteString,
 } from "@holdfast/base";
+import { levelOfBatch, type OperationResult, type UserName } from "@holdfast/protocol/commands";
 import type { Outcome } from "@holdfast/raft";
-import { levelOfBatch, type OperationResult, type UserName } from "@holdfast/state-machine";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { DiskSpaceWatch } from "../disk-space/disk-space-watch.ts";
 import type { MemberLevels } from "../levels/member-levels.ts";

@@ -1,7 +1,7 @@
 import { below, InvariantViolation, type MemberId, type Random, randomBytes } from "@holdfast/base";
 import { type FuzzTarget, mutateBytes, pick, scenarioTarget } from "@holdfast/base/fuzz";
+import { type CommandBatch, encodeBatch, MalformedCommandError } from "@holdfast/protocol/commands";
 import { LogRegressedError, NO_MEMBERSHIP } from "@holdfast/raft";
-import { type CommandBatch, encodeBatch, MalformedCommandError } from "@holdfast/state-machine";
 import type { PeerMessage } from "../../src/ports/peer-messages.ts";
 import type { Replica } from "../../src/replica.ts";
 import { replicaOn } from "../lone-replica.ts";

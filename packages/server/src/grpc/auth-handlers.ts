@@ -11,6 +11,13 @@ import {
   statusOfResult,
   type WireStatus,
 } from "@holdfast/protocol";
+import {
+  AUTH_NAME_BYTES_MAX,
+  type AuthChange,
+  type OperationResult,
+  type Permission,
+  type PermissionType,
+} from "@holdfast/protocol/commands";
 import type { ReplicaApi } from "@holdfast/replica";
 import {
   type CallContext,
@@ -19,16 +26,7 @@ import {
   type ReplicaCalls,
   rootProblem,
 } from "@holdfast/service";
-import {
-  AUTH_NAME_BYTES_MAX,
-  type Auth,
-  type AuthChange,
-  isEmptyRange,
-  keyRange,
-  type OperationResult,
-  type Permission,
-  type PermissionType,
-} from "@holdfast/state-machine";
+import { type Auth, isEmptyRange, keyRange } from "@holdfast/state-machine";
 import type { CallLedger } from "../requests/call-ledger.ts";
 import { unaryCall } from "./unary-call.ts";
 

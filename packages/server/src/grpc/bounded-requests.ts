@@ -1,7 +1,7 @@
 import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
 import { messageOf } from "@holdfast/base";
 import { CLIENT_DEFINITION, checkParts, MessageForms, txnRequestSteps } from "@holdfast/protocol";
-import { DEFAULT_OPERATION_LIMITS, REQUEST_PARTS_MAX } from "@holdfast/state-machine";
+import { DEFAULT_OPERATION_LIMITS, REQUEST_PARTS_MAX } from "@holdfast/protocol/commands";
 import { LongTransaction } from "./long-transactions.ts";
 
 /** A generated definition. It has the name of the request type, which the type of grpc-js lacks. */

@@ -25,14 +25,14 @@ import {
   type WireRangeRequest,
   type WireRangeStreamResponse,
 } from "@holdfast/protocol";
-import { type Headers, type KvService, whyUnstreamable } from "@holdfast/service";
 import {
-  isReadOnlyTxn,
   isReadRefusal,
   type OperationResult,
   type RangeAnswer,
   type ReadRefusal,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
+import { type Headers, type KvService, whyUnstreamable } from "@holdfast/service";
+import { isReadOnlyTxn } from "@holdfast/state-machine";
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { isLarge, LargeKvResponse } from "./large-kv-responses.ts";
 import { RefusedCallError, serverStream } from "./server-stream.ts";

@@ -6,7 +6,12 @@ import {
   encodeTxn,
   type WireHeader,
 } from "@holdfast/protocol";
-import type { DeleteRangeResult, KeyValue, RangeResult, TxnResult } from "@holdfast/state-machine";
+import type {
+  DeleteRangeResult,
+  KeyValue,
+  RangeResult,
+  TxnResult,
+} from "@holdfast/protocol/commands";
 import { SLICES } from "../requests/shared-slices.ts";
 import { concatInSlices } from "./encode-in-slices.ts";
 

@@ -24,6 +24,7 @@ import {
   type WireSnapshotResponse,
   type WireStatus,
 } from "@holdfast/protocol";
+import type { Alarm, OperationResult } from "@holdfast/protocol/commands";
 import {
   type AlarmService,
   type CallContext,
@@ -32,7 +33,6 @@ import {
   type Headers,
   type MaintenanceService,
 } from "@holdfast/service";
-import type { Alarm, OperationResult } from "@holdfast/state-machine";
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { serverStream } from "./server-stream.ts";
 import { unaryCall } from "./unary-call.ts";

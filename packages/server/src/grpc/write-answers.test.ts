@@ -1,4 +1,4 @@
-import { decodeResults, encodeResults, type OperationResult } from "@holdfast/state-machine";
+import { decodeResults, encodeResults, type OperationResult } from "@holdfast/protocol/commands";
 import { expect, test } from "vitest";
 import { WriteAnswers } from "./write-answers.ts";
 

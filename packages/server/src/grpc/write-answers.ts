@@ -3,8 +3,8 @@ import {
   encodeResultsInSteps,
   type OperationResult,
   resultBytes,
-  storedResult,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
+import { storedResult } from "@holdfast/state-machine";
 import { SLICES } from "../requests/shared-slices.ts";
 
 /** Maximum size of the large results of writes that are being encoded, in bytes. The results of two entries always fit. */

@@ -1,21 +1,21 @@
 import { below, SeededRandom, silentLogger, toByteString } from "@holdfast/base";
 import { SystemClock, SystemEventLoop } from "@holdfast/base/node";
 import {
+  type AuthChange,
+  DEFAULT_OPERATION_LIMITS,
+  type PermissionType,
+  pointQuery,
+  type TxnBranchOperation,
+  type TxnOperation,
+} from "@holdfast/protocol/commands";
+import {
   type Identity,
   KvService,
   LeaseService,
   ReplicaCalls,
   WatchService,
 } from "@holdfast/service";
-import {
-  type AuthChange,
-  DEFAULT_OPERATION_LIMITS,
-  type PermissionType,
-  pointQuery,
-  rangeSteps,
-  type TxnBranchOperation,
-  type TxnOperation,
-} from "@holdfast/state-machine";
+import { rangeSteps } from "@holdfast/state-machine";
 import { bytes } from "../open-edge.ts";
 import { SingleReplica } from "../single-replica.ts";
 import { WatchClient, watch } from "../watch-fixture.ts";

@@ -1,6 +1,6 @@
 import type { Revision } from "@holdfast/base";
+import { isReadRefusal, type KeyValue, type RangeResult } from "@holdfast/protocol/commands";
 import { CallAbortedError } from "@holdfast/replica";
-import { isReadRefusal, type KeyValue, type RangeResult } from "@holdfast/state-machine";
 import type { CallContext } from "../call-context.ts";
 import type { KvService } from "../kv-service.ts";
 import type { WatchService } from "../watch/watch-service.ts";

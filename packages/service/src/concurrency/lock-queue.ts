@@ -1,5 +1,4 @@
 import { type AbortSignalLike, assert, HoldfastError, type Revision } from "@holdfast/base";
-import { CallAbortedError } from "@holdfast/replica";
 import {
   describeFailure,
   type KeyValue,
@@ -14,7 +13,8 @@ import {
   type TxnBranchOperation,
   type TxnOperation,
   type TxnResult,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
+import { CallAbortedError } from "@holdfast/replica";
 import type { CallContext } from "../call-context.ts";
 import type { Identity } from "../identity.ts";
 import type { KvService } from "../kv-service.ts";

@@ -1,6 +1,6 @@
 import { type Cancel, type Clock, type Millis, silentLogger } from "@holdfast/base";
+import type { Operation, OperationResult } from "@holdfast/protocol/commands";
 import { OverloadedError } from "@holdfast/replica";
-import type { Operation, OperationResult } from "@holdfast/state-machine";
 import { expect, test } from "vitest";
 import { SessionCloser } from "./session-closer.ts";
 

@@ -1,7 +1,8 @@
 import type { Cancel, Clock, Logger, Millis } from "@holdfast/base";
 import { HoldfastError, messageOf } from "@holdfast/base";
+import type { SessionEnd, UserName } from "@holdfast/protocol/commands";
 import type { ReplicaApi } from "@holdfast/replica";
-import { NOBODY, type SessionEnd, type UserName } from "@holdfast/state-machine";
+import { NOBODY } from "@holdfast/state-machine";
 
 export interface SessionCloserParts {
   readonly clock: Clock;

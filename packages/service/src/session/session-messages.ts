@@ -1,5 +1,6 @@
 import { HoldfastError, type Millis, type Outcome, type Priority } from "@holdfast/base";
-import type { Operation, OperationResult, Read } from "@holdfast/state-machine";
+import type { Operation, OperationResult } from "@holdfast/protocol/commands";
+import type { Read } from "@holdfast/state-machine";
 import type { AnswerReservation } from "../admission/large-answers.ts";
 import type { DegradationLevel } from "../degradation-level.ts";
 

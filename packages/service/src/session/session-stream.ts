@@ -10,14 +10,6 @@ import {
   toHex,
 } from "@holdfast/base";
 import {
-  type ReadPoint,
-  type ReplicaApi,
-  type ReplicaCall,
-  ReplicaStoppedError,
-  type SessionBatch,
-} from "@holdfast/replica";
-import {
-  accessOf,
   BATCH_ARRAYS_MAX,
   type CommandBatch,
   declaredQueries,
@@ -29,23 +21,33 @@ import {
   encodeBatch,
   encodeRangeResultsSteps,
   encodeResults,
-  isNodeSession,
-  needsNoUser,
   type Operation,
   type OperationLimits,
   type OperationResult,
-  pointReadsSteps,
   type RangeAnswer,
   type RangeQuery,
-  type Read,
-  type ResponseBudget,
-  type RowLayout,
-  rangeSteps,
   SESSION_ID_BYTES,
   SESSION_WINDOW,
   type UserName,
   validateBatch,
   validateQuery,
+} from "@holdfast/protocol/commands";
+import {
+  type ReadPoint,
+  type ReplicaApi,
+  type ReplicaCall,
+  ReplicaStoppedError,
+  type SessionBatch,
+} from "@holdfast/replica";
+import {
+  accessOf,
+  isNodeSession,
+  needsNoUser,
+  pointReadsSteps,
+  type Read,
+  type ResponseBudget,
+  type RowLayout,
+  rangeSteps,
 } from "@holdfast/state-machine";
 import type { Caller } from "../admission/admission.ts";
 import type { AnswerReservation } from "../admission/large-answers.ts";
@@ -535,7 +537,7 @@ function describe(failure: unknown) {
  * Decodes and checks the queries of a request. Returns what they read, and the computation that answers all of them from one view of the state.
  *
  * @throws {SessionRefusedError}
- * @throws {import("@holdfast/state-machine").MalformedCommandError}
+ * @throws {import("@holdfast/protocol/commands").MalformedCommandError}
  */
 function answerTo(
   bytes: Uint8Array,

@@ -7,13 +7,9 @@ import {
   type Revision,
   toByteString,
 } from "@holdfast/base";
+import type { ReadRefusal } from "@holdfast/protocol/commands";
 import type { ReplicaApi } from "@holdfast/replica";
-import {
-  type HistoryPage,
-  historyPageSteps,
-  type ReadRefusal,
-  type RowLayout,
-} from "@holdfast/state-machine";
+import { type HistoryPage, historyPageSteps, type RowLayout } from "@holdfast/state-machine";
 import { mayShareAt } from "./pending-events.ts";
 import { isTemporary, pauseBeforeRetry } from "./prev-kv-loader.ts";
 import { RangeIndex } from "./range-index.ts";

@@ -1,9 +1,9 @@
 import { type Clock, HoldfastError, Semaphore } from "@holdfast/base";
+import type { KeyValue } from "@holdfast/protocol/commands";
 import type { ReplicaApi } from "@holdfast/replica";
 import {
   createsKey,
   type EventWithBefore,
-  type KeyValue,
   prevKvSteps,
   type RowLayout,
 } from "@holdfast/state-machine";

@@ -1,5 +1,6 @@
 import type { HoldfastError, Millis, Revision } from "@holdfast/base";
-import type { BlockEvent, KeyValue } from "@holdfast/state-machine";
+import type { KeyValue } from "@holdfast/protocol/commands";
+import type { BlockEvent } from "@holdfast/state-machine";
 
 /** A client creates a watch. */
 export interface WatchCreateRequest {

@@ -9,11 +9,11 @@ import {
   type StoreId,
   silentLogger,
 } from "@holdfast/base";
-import { encodeMembership } from "@holdfast/protocol";
+import type { AuthChange, Operation } from "@holdfast/protocol/commands";
 import { foundingMembership, resolveReplicaOptions } from "@holdfast/replica";
-import type { AuthChange, Operation } from "@holdfast/state-machine";
 import { StateDirectories, WriteAheadLog } from "@holdfast/storage";
 import type { DiskCopy } from "@holdfast/storage/faults";
+import { encodeMembership } from "@holdfast/transport";
 import { MemoryPeerHub } from "@holdfast/transport/memory";
 import type { Dice } from "../dice.ts";
 import { type Machine, newMachine, Process } from "../machine/machine.ts";

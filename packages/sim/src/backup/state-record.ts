@@ -5,16 +5,9 @@ import {
   type Revision,
   toByteString,
 } from "@holdfast/base";
+import { type KeyValue, pointQuery, type RangeResult } from "@holdfast/protocol/commands";
 import type { ReplayedState, Replica } from "@holdfast/replica";
-import {
-  type Auth,
-  type KeyValue,
-  type PublishedRevisions,
-  pointQuery,
-  type RangeResult,
-  rangeSteps,
-  rowLayout,
-} from "@holdfast/state-machine";
+import { type Auth, type PublishedRevisions, rangeSteps, rowLayout } from "@holdfast/state-machine";
 
 /** One revision, as a running node has published it. */
 interface RecordedRevision {

@@ -1,12 +1,12 @@
 import { fromByteString, HoldfastError, type Millis, type Revision } from "@holdfast/base";
 import type { ObservedKey } from "@holdfast/checker";
-import type { CallContext, KvService } from "@holdfast/service";
 import {
   type KeyValue,
   type PutOperation,
   pointQuery,
   type RangeResult,
-} from "@holdfast/state-machine";
+} from "@holdfast/protocol/commands";
+import type { CallContext, KvService } from "@holdfast/service";
 import type { Machine } from "../machine/machine.ts";
 import type { UnaryWire } from "../wire/unary-wire.ts";
 import { CallLoops, type CallLoopsParts, sharedKey, uniqueKey } from "./call-loop.ts";

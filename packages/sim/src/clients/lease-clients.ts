@@ -1,6 +1,6 @@
 import { fromByteString, HoldfastError, type Millis } from "@holdfast/base";
+import { pointQuery } from "@holdfast/protocol/commands";
 import type { CallContext, KvService, LeaseService } from "@holdfast/service";
-import { pointQuery } from "@holdfast/state-machine";
 import type { Dice } from "../dice.ts";
 import type { CallTimes, LeaseChecker } from "../invariants/lease-checker.ts";
 import type { Machine } from "../machine/machine.ts";

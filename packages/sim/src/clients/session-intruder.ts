@@ -5,7 +5,7 @@ import type {
   SessionTransport,
   StartFrame,
 } from "@holdfast/client/core";
-import { decodeResults } from "@holdfast/state-machine";
+import { decodeResults } from "@holdfast/protocol/commands";
 import { ROOT } from "../plan/workload-plan.ts";
 import { ensure } from "../violation.ts";
 import type { SessionWire } from "../wire/session-wire.ts";

@@ -1,6 +1,6 @@
 import { fromByteString, HoldfastError, type Revision } from "@holdfast/base";
 import type { Holdfast, TxnRequestOperation } from "@holdfast/client/core";
-import type { AuthChange, OperationResult } from "@holdfast/state-machine";
+import type { AuthChange, OperationResult } from "@holdfast/protocol/commands";
 import type { Need, PermissionChecker } from "../invariants/permission-checker.ts";
 import type { Machine } from "../machine/machine.ts";
 import { ProcessTime } from "../machine/process-time.ts";

@@ -4,10 +4,10 @@ import {
   type FeatureLevel,
   OLDEST_LEVEL,
 } from "@holdfast/base";
-import { decodeMembership } from "@holdfast/protocol";
+import { levelOfBatch } from "@holdfast/protocol/commands";
 import type { Membership, Message } from "@holdfast/raft";
 import type { PeerMessage, ReplicaStatus } from "@holdfast/replica";
-import { levelOfBatch } from "@holdfast/state-machine";
+import { decodeMembership } from "@holdfast/transport";
 import type { Machine } from "../machine/machine.ts";
 import { ensure } from "../violation.ts";
 

@@ -1,5 +1,5 @@
 import type { Revision } from "@holdfast/base";
-import type { PermissionType } from "@holdfast/state-machine";
+import type { PermissionType } from "@holdfast/protocol/commands";
 import { ensure } from "../violation.ts";
 
 /** A permission that a request needs. */

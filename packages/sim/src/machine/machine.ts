@@ -10,7 +10,7 @@ import {
   type StoreId,
   toHex,
 } from "@holdfast/base";
-import { decodeMembership, encodeMembership } from "@holdfast/protocol";
+import { DEFAULT_OPERATION_LIMITS, type UserName } from "@holdfast/protocol/commands";
 import {
   type ConfiguredNode,
   type PeerEvents,
@@ -33,9 +33,10 @@ import {
   type WatchLimits,
   WatchService,
 } from "@holdfast/service";
-import { DEFAULT_OPERATION_LIMITS, rowLayout, type UserName } from "@holdfast/state-machine";
+import { rowLayout } from "@holdfast/state-machine";
 import { StateDirectories, WriteAheadLog } from "@holdfast/storage";
 import type { DiskCopy } from "@holdfast/storage/faults";
+import { decodeMembership, encodeMembership } from "@holdfast/transport";
 import type { MemoryPeerHub } from "@holdfast/transport/memory";
 import type { Dice } from "../dice.ts";
 import type { Plan } from "../plan/plan.ts";

@@ -23,7 +23,7 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
     name: "backup-restore-shifts-the-indexes-of-split-entries",
     file: "backup/dist/restored-state.js",
     code: "await state.applyUpTo(entry, this.#revision);",
-    instead: `const { decodeBatch, encodeBatch } = await import("@holdfast/state-machine");
+    instead: `const { decodeBatch, encodeBatch } = await import("@holdfast/protocol/commands");
       const left = () => this.#revision - state.point.revision;
       const apply = (payload) => state.apply([{ ...entry, index: state.applied + 1, payload }]);
       const batch = entry.kind === "commands" ? decodeBatch(entry.payload) : undefined;

@@ -5,8 +5,8 @@ import type {
   SessionStreamHandlers,
   SessionTransport,
 } from "@holdfast/client/core";
+import type { UserName } from "@holdfast/protocol/commands";
 import type { SessionSink } from "@holdfast/service";
-import type { UserName } from "@holdfast/state-machine";
 import type { Process } from "../machine/machine.ts";
 import type { ServerHandlers, ServerStream } from "./stream-connection.ts";
 import { StreamWire } from "./stream-wire.ts";

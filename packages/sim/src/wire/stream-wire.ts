@@ -1,4 +1,4 @@
-import type { UserName } from "@holdfast/state-machine";
+import type { UserName } from "@holdfast/protocol/commands";
 import type { Dice } from "../dice.ts";
 import type { Machine } from "../machine/machine.ts";
 import type { Network } from "../network/network.ts";

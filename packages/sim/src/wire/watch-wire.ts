@@ -1,7 +1,7 @@
 import type { Millis } from "@holdfast/base";
 import type { OpenWatch, WatchListener, WatchRequest, WatchTransport } from "@holdfast/client/core";
+import type { UserName } from "@holdfast/protocol/commands";
 import type { WatchAnswer, WatchCreateRequest, WatchSink, WatchStream } from "@holdfast/service";
-import type { UserName } from "@holdfast/state-machine";
 import { ResponseChecker } from "../invariants/watch-checker.ts";
 import type { Process } from "../machine/machine.ts";
 import type { ServerHandlers, ServerStream } from "./stream-connection.ts";

@@ -6,7 +6,7 @@ import type {
   ApplyFailure,
   Operation,
   TxnOperation,
-} from "../command.ts";
+} from "@holdfast/protocol/commands";
 import { alarmKey, alarmOfKey, encodeAlarm, isAutomaticAlarm } from "../rows/alarm-row.ts";
 import type { RowLayout } from "../rows/row-layout.ts";
 

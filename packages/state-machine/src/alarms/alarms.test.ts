@@ -1,6 +1,6 @@
+import type { AlarmKind, AlarmOperation, Operation } from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { del, put, range, TestStore, txn } from "../../test/test-store.ts";
-import type { AlarmKind, AlarmOperation, Operation } from "../index.ts";
 import { ALARMS_MAX, LEADERS_ALARMS_MAX } from "./alarm-table.ts";
 
 function alarm(action: AlarmOperation["action"], kind: AlarmKind, member = 1n): AlarmOperation {

@@ -7,11 +7,14 @@ import {
   type Steps,
   toByteString,
 } from "@holdfast/base";
-import type { DeleteRangeOperation } from "../command.ts";
-import type { KeyValue } from "../query.ts";
+import type {
+  DeleteRangeOperation,
+  DeleteRangeResult,
+  FailedResult,
+  KeyValue,
+} from "@holdfast/protocol/commands";
 import { valuesInto } from "../read/load-events.ts";
 import { toPair, withValues } from "../read/range-steps.ts";
-import type { DeleteRangeResult, FailedResult } from "../result.ts";
 import { type CurrentRecord, decodeCurrent } from "../rows/current-row.ts";
 import { currentBounds, isEmptyRange, keyOfCurrent, keyRange } from "../rows/row-layout.ts";
 import { countRows, type RowBounds } from "./revision-deletions.ts";

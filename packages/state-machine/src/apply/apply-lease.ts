@@ -1,12 +1,13 @@
 import { type LogIndex, needScan, pause, type Steps, type Term } from "@holdfast/base";
 import type {
   ApplyFailure,
+  FailedResult,
   LeaseOperation,
   LeaseRenewOperation,
+  LeaseResult,
   LeaseRevokeOperation,
-} from "../command.ts";
+} from "@holdfast/protocol/commands";
 import { LEASES_MAX } from "../leases/lease-table.ts";
-import type { FailedResult, LeaseResult } from "../result.ts";
 import { attachmentBounds, keyOfAttachment } from "../rows/lease-row.ts";
 import type { RevisionWriter } from "./revision-writer.ts";
 

@@ -1,8 +1,12 @@
 import { type ByteString, emptyBytes, type Steps, toByteString } from "@holdfast/base";
-import type { ApplyFailure, PutOperation } from "../command.ts";
-import type { KeyValue } from "../query.ts";
+import type {
+  ApplyFailure,
+  FailedResult,
+  KeyValue,
+  PutOperation,
+  PutResult,
+} from "@holdfast/protocol/commands";
 import { toPair, withValues } from "../read/range-steps.ts";
-import type { FailedResult, PutResult } from "../result.ts";
 import type { RevisionWriter } from "./revision-writer.ts";
 
 /** Applies a put outside a transaction. The key's record was prefetched. */

@@ -2,15 +2,16 @@ import { assert, pause, type Revision, type Steps } from "@holdfast/base";
 import type {
   ApplyFailure,
   DeleteRangeOperation,
+  FailedResult,
   PutOperation,
   RangeOperation,
+  ReadRefusal,
   TxnOperation,
-} from "../command.ts";
+  TxnResult,
+} from "@holdfast/protocol/commands";
 import { compareSteps } from "../read/compare-steps.ts";
 import { readRange } from "../read/range-steps.ts";
 import { type StatePoint, txnRevisionRefusal } from "../read/state-point.ts";
-import type { ReadRefusal } from "../refusal.ts";
-import type { FailedResult, TxnResult } from "../result.ts";
 import { deleteRangeInTxn } from "./apply-delete-range.ts";
 import { putFailure, writePut } from "./apply-put.ts";
 import { exceedsDeletionLimit } from "./revision-deletions.ts";

@@ -1,6 +1,5 @@
 import type { Revision } from "@holdfast/base";
-import type { ApplyFailure, CompactOperation } from "../command.ts";
-import type { OperationResult } from "../result.ts";
+import type { ApplyFailure, CompactOperation, OperationResult } from "@holdfast/protocol/commands";
 import { FRESH_STATE } from "../rows/meta-row.ts";
 
 /** The compacted revision as the running operation sees it. */

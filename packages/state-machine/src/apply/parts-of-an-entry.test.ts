@@ -1,3 +1,4 @@
+import { encodeBatch, type Operation, type OperationResult } from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { drive, type SortedRows } from "../../test/memory-rows.ts";
 import {
@@ -9,7 +10,6 @@ import {
   TestStore,
   txn,
 } from "../../test/test-store.ts";
-import { encodeBatch, type Operation, type OperationResult } from "../index.ts";
 
 const PART = 3;
 const KEYS = Array.from({ length: 12 }, (_, at) => `k${String(at).padStart(2, "0")}`);

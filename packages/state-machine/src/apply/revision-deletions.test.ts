@@ -1,3 +1,4 @@
+import { encodeBatch, type Operation } from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { drive } from "../../test/memory-rows.ts";
 import {
@@ -9,7 +10,6 @@ import {
   TestStore,
   txn,
 } from "../../test/test-store.ts";
-import { encodeBatch, type Operation } from "../index.ts";
 
 const MAX = 3;
 const KEYS = ["a", "b", "c", "d", "e"];

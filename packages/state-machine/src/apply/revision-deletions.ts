@@ -1,5 +1,5 @@
 import { type ByteString, needScan, pause, type Steps } from "@holdfast/base";
-import type { DeleteRangeOperation } from "../command.ts";
+import type { DeleteRangeOperation } from "@holdfast/protocol/commands";
 import { COUNT_PAGE_ROWS } from "../read/range-plan.ts";
 import { currentBounds, isEmptyRange, type KeyRange, keyRange } from "../rows/row-layout.ts";
 import type { RevisionWriter } from "./revision-writer.ts";

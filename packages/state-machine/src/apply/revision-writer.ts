@@ -1,4 +1,5 @@
 import { type ByteString, fromByteString, type Revision, type RowWriter } from "@holdfast/base";
+import { PART_DELETIONS, REVISION_DELETIONS_MAX } from "@holdfast/protocol/commands";
 import type { LeaseTable } from "../leases/lease-table.ts";
 import { ResponseBudget } from "../read/response-budget.ts";
 import type { RowSource } from "../read/state-point.ts";
@@ -7,7 +8,6 @@ import { type CurrentRecord, encodeCurrent, INLINE_VALUE_BYTES } from "../rows/c
 import { RowEncoder } from "../rows/row-encoder.ts";
 import { blockKey, currentKey, type EventReference, type RowLayout } from "../rows/row-layout.ts";
 import type { StateMachineOptions } from "../state-machine-options.ts";
-import { PART_DELETIONS, REVISION_DELETIONS_MAX } from "../validate/operation-limits.ts";
 import { HistoryWriter } from "./history-writer.ts";
 import { type AppliedEvent, UnpublishedChanges } from "./publication.ts";
 import { WorkMeter } from "./work-meter.ts";

@@ -1,6 +1,11 @@
 import type { ByteString } from "@holdfast/base";
-import type { Operation, TxnBranchOperation, TxnOperation, UserName } from "../command.ts";
-import type { RangeQuery } from "../query.ts";
+import type {
+  Operation,
+  RangeQuery,
+  TxnBranchOperation,
+  TxnOperation,
+  UserName,
+} from "@holdfast/protocol/commands";
 import { type KeyRange, keyRange } from "../rows/row-layout.ts";
 
 /** What a request reads and writes, and so which permissions its user needs. */

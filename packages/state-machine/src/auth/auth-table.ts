@@ -9,21 +9,29 @@ import {
   type Steps,
   toByteString,
 } from "@holdfast/base";
-import { permissionFields, readPermission } from "../codec/auth-codec.ts";
-import { decodeMessage, encodeMessage, wholeNumber } from "../codec/message-codec.ts";
-import { booleanAt, bytesAt, countAt, type Fields, listOf } from "../codec/message-fields.ts";
-import type {
-  AuthChange,
-  AuthFailure,
-  Operation,
-  Permission,
-  RoleName,
-  UserName,
-} from "../command.ts";
+import {
+  AUTH_NAMES_MAX,
+  type AuthChange,
+  type AuthFailure,
+  booleanAt,
+  bytesAt,
+  countAt,
+  decodeMessage,
+  encodeMessage,
+  type Fields,
+  listOf,
+  type Operation,
+  PERMISSIONS_MAX,
+  type Permission,
+  permissionFields,
+  type RoleName,
+  readPermission,
+  type UserName,
+  wholeNumber,
+} from "@holdfast/protocol/commands";
 import type { LeaseTable } from "../leases/lease-table.ts";
 import { attachmentBounds, keyOfAttachment } from "../rows/lease-row.ts";
 import { type KeyRange, keyRange, type RowLayout } from "../rows/row-layout.ts";
-import { AUTH_NAMES_MAX, PERMISSIONS_MAX } from "../validate/operation-limits.ts";
 import { type Access, accessOf, KeySet, needsNoUser, type Read } from "./access.ts";
 
 export const FIRST_AUTH_REVISION = 1;

@@ -1,7 +1,13 @@
 import { below, SeededRandom } from "@holdfast/base";
+import type {
+  AuthChange,
+  Operation,
+  Permission,
+  PermissionType,
+  PutOperation,
+} from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { bytes, del, put, range, sessionId, TestStore, txn } from "../../test/test-store.ts";
-import type { AuthChange, Operation, Permission, PermissionType, PutOperation } from "../index.ts";
 import { newNodeSessionId } from "../sessions/node-session-id.ts";
 
 const PASSWORD = bytes("hash");

@@ -1,6 +1,5 @@
+import { decodeBatchHeader, encodeBatch } from "@holdfast/protocol/commands";
 import { expect, test } from "vitest";
-import { decodeBatchHeader } from "./batch-header.ts";
-import { encodeBatch } from "./command-codec.ts";
 
 const session = Uint8Array.from({ length: 16 }, (_, at) => at * 16);
 

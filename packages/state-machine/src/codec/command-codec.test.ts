@@ -1,15 +1,16 @@
-import fc from "fast-check";
-import { expect, test } from "vitest";
-import { operations } from "../../test/arbitraries.ts";
-import { plain, put, sessionId, txn } from "../../test/test-store.ts";
 import {
   type CommandBatch,
   decodeBatch,
   encodeBatch,
+  MalformedCommandError,
+  NESTING_MAX,
   type Operation,
   type TxnOperation,
-} from "../index.ts";
-import { MalformedCommandError, NESTING_MAX } from "./message-codec.ts";
+} from "@holdfast/protocol/commands";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { operations } from "../../test/arbitraries.ts";
+import { plain, put, sessionId, txn } from "../../test/test-store.ts";
 
 const batches: fc.Arbitrary<CommandBatch> = fc.record({
   session: fc.uint8Array({ minLength: 16, maxLength: 16 }),

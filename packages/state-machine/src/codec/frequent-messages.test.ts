@@ -1,16 +1,16 @@
 import { toByteString } from "@holdfast/base";
-import fc from "fast-check";
-import { expect, test } from "vitest";
-import { bytes, plain, put } from "../../test/test-store.ts";
 import {
   decodeBatch,
+  decodeMessage,
   decodeRangeResults,
   decodeResults,
   encodeBatch,
   encodeRangeResults,
   encodeResults,
-} from "../index.ts";
-import { decodeMessage } from "./message-codec.ts";
+} from "@holdfast/protocol/commands";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { bytes, plain, put } from "../../test/test-store.ts";
 
 /** The numbers below and above each limit at which the encoding gets longer. */
 const numbers = fc.constantFrom(

@@ -1,9 +1,5 @@
-import fc from "fast-check";
-import { expect, test } from "vitest";
-import { queries } from "../../test/arbitraries.ts";
-import { drive, SortedRows } from "../../test/memory-rows.ts";
-import { plain } from "../../test/test-store.ts";
 import {
+  compactedRefusal,
   decodeQueries,
   decodeRangeResults,
   decodeResults,
@@ -12,12 +8,17 @@ import {
   encodeRangeResultsSteps,
   encodeResults,
   encodeResultsInSteps,
+  futureRefusal,
   isReadRefusal,
   MalformedCommandError,
   type OperationResult,
   type RangeResult,
-} from "../index.ts";
-import { compactedRefusal, futureRefusal } from "../refusal.ts";
+} from "@holdfast/protocol/commands";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { queries } from "../../test/arbitraries.ts";
+import { drive, SortedRows } from "../../test/memory-rows.ts";
+import { plain } from "../../test/test-store.ts";
 
 test("decodes queries as they were encoded", () => {
   fc.assert(

@@ -1,7 +1,8 @@
 import type { ByteString } from "@holdfast/base";
+import { isReadRefusal, type OperationResult } from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { del, keysOf, put, TestStore, txn, WITHOUT_LISTS } from "../../test/test-store.ts";
-import { exportedRow, isReadRefusal, type OperationResult } from "../index.ts";
+import { exportedRow } from "../index.ts";
 
 function compact(store: TestStore, revision: number): OperationResult {
   return store.do({ kind: "compact", revision });

@@ -1,6 +1,6 @@
+import type { HashKv, Operation } from "@holdfast/protocol/commands";
 import { expect, test } from "vitest";
 import { del, put, TestStore } from "../../test/test-store.ts";
-import type { HashKv, Operation } from "../index.ts";
 import { RECENT_HASHES } from "./rolling-hash.ts";
 
 function hashOf(store: TestStore, revision = 0): number {

@@ -9,9 +9,9 @@ import {
   type Revision,
   type Steps,
 } from "@holdfast/base";
+import type { HashKv, ReadRefusal } from "@holdfast/protocol/commands";
 import { deadEvents } from "../collect/garbage.ts";
 import { revisionRefusal, type StatePoint } from "../read/state-point.ts";
-import type { ReadRefusal } from "../refusal.ts";
 import { BLOCK_BYTES_TARGET, BlockTable, readBlockEvent, ScanSize } from "../rows/block.ts";
 import { decodeCollection, NOTHING_COLLECTED } from "../rows/collection-row.ts";
 import {
@@ -23,17 +23,6 @@ import {
   type RowLayout,
 } from "../rows/row-layout.ts";
 import { DEAD_EVENT_KEYS_MAX, type DeadEventKeys, deadEventKeys } from "./dead-event-keys.ts";
-
-/** The hash of the keys at a revision and of their history since the compacted revision. */
-export interface HashKv {
-  readonly hash: number;
-  /** The hashed revision. */
-  readonly revision: Revision;
-  /** -1 before the first compaction. */
-  readonly compactRevision: Revision;
-  /** The store's latest revision at the time of the read. */
-  readonly storeRevision: Revision;
-}
 
 const ORDINAL_MAX = 0xffff_ffff;
 

@@ -1,15 +1,15 @@
 import { toByteString } from "@holdfast/base";
-import { describe, expect, test } from "vitest";
-import { drive } from "../../test/memory-rows.ts";
-import { compareNumber, del, plain, put, TestStore, txn } from "../../test/test-store.ts";
 import {
   DEFAULT_OPERATION_LIMITS,
   describeFailure,
   encodeBatch,
-  hashStateSteps,
   type Operation,
   validateOperation,
-} from "../index.ts";
+} from "@holdfast/protocol/commands";
+import { describe, expect, test } from "vitest";
+import { drive } from "../../test/memory-rows.ts";
+import { compareNumber, del, plain, put, TestStore, txn } from "../../test/test-store.ts";
+import { hashStateSteps } from "../index.ts";
 import { attachedKeysSteps } from "./lease-table.ts";
 
 const LEASE = 7n;

@@ -6,7 +6,7 @@ import {
   type Steps,
   toByteString,
 } from "@holdfast/base";
-import type { Compare, CompareResult } from "../command.ts";
+import type { Compare, CompareResult } from "@holdfast/protocol/commands";
 import { type CurrentRecord, decodeCurrent } from "../rows/current-row.ts";
 import { currentBounds, isEmptyRange, keyOfCurrent, keyRange } from "../rows/row-layout.ts";
 import { PAGE_ROWS } from "./range-plan.ts";

@@ -6,7 +6,7 @@ import {
   type Row,
   type Steps,
 } from "@holdfast/base";
-import { compactedRefusal, type ReadRefusal } from "../refusal.ts";
+import { compactedRefusal, type ReadRefusal } from "@holdfast/protocol/commands";
 import { type BlockEvent, BlockTable, readBlockEvent, ScanSize } from "../rows/block.ts";
 import { blockKey, blockOf, type RowLayout } from "../rows/row-layout.ts";
 import type { StatePoint } from "./state-point.ts";

@@ -1,19 +1,16 @@
 import { toByteString } from "@holdfast/base";
-import fc from "fast-check";
-import { expect, test } from "vitest";
-import { keys, operations, queries } from "../../test/arbitraries.ts";
-import { bytes, put, TestStore } from "../../test/test-store.ts";
 import {
-  AnswerTooLargeError,
   decodePointQueries,
   encodeQueries,
   encodeRangeResults,
   type Operation,
   pointQuery,
-  pointReadsSteps,
-  ResponseBudget,
-  rangeSteps,
-} from "../index.ts";
+} from "@holdfast/protocol/commands";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { keys, operations, queries } from "../../test/arbitraries.ts";
+import { bytes, put, TestStore } from "../../test/test-store.ts";
+import { AnswerTooLargeError, pointReadsSteps, ResponseBudget, rangeSteps } from "../index.ts";
 
 function storeWith(written: readonly Operation[]): TestStore {
   const store = TestStore.withSession();

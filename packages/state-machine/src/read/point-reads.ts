@@ -1,6 +1,5 @@
 import { type ByteString, needRows, pause, type Steps } from "@holdfast/base";
-import { wholeBigint } from "../codec/message-codec.ts";
-import { MessageWriter } from "../codec/message-writer.ts";
+import { MessageWriter, wholeBigint } from "@holdfast/protocol/commands";
 import { type CurrentRecord, decodeCurrent } from "../rows/current-row.ts";
 import { currentKey, type RowLayout } from "../rows/row-layout.ts";
 import { loadEvents, valuesInto } from "./load-events.ts";

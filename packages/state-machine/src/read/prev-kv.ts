@@ -1,6 +1,6 @@
 import type { Revision, Steps } from "@holdfast/base";
+import { type KeyValue, pointQuery } from "@holdfast/protocol/commands";
 import type { AppliedEvent } from "../apply/publication.ts";
-import { type KeyValue, pointQuery } from "../query.ts";
 import type { BlockEvent } from "../rows/block.ts";
 import type { CurrentRecord } from "../rows/current-row.ts";
 import type { RowLayout } from "../rows/row-layout.ts";

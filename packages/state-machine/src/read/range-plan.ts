@@ -1,5 +1,5 @@
 import type { ByteString } from "@holdfast/base";
-import type { RangeQuery, SortTarget } from "../query.ts";
+import type { RangeQuery, SortTarget } from "@holdfast/protocol/commands";
 import type { CurrentRecord } from "../rows/current-row.ts";
 
 /** How to read a range, derived from the options of a {@link RangeQuery}. */

@@ -1,4 +1,5 @@
 import { fromByteString } from "@holdfast/base";
+import { pointQuery, type RangeQuery } from "@holdfast/protocol/commands";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { keys, operations } from "../../test/arbitraries.ts";
@@ -15,14 +16,7 @@ import {
   TestStore,
   txn,
 } from "../../test/test-store.ts";
-import {
-  isReadOnlyTxn,
-  pointQuery,
-  type RangeQuery,
-  ResponseBudget,
-  rangeSteps,
-  readOnlyTxnSteps,
-} from "../index.ts";
+import { isReadOnlyTxn, ResponseBudget, rangeSteps, readOnlyTxnSteps } from "../index.ts";
 
 /** Keys a to e with values in the opposite order. e is the oldest key and has the most versions. */
 function letters(): TestStore {

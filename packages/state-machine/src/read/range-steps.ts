@@ -6,8 +6,7 @@ import {
   type Steps,
   toByteString,
 } from "@holdfast/base";
-import type { KeyValue, RangeQuery, RangeResult } from "../query.ts";
-import type { ReadRefusal } from "../refusal.ts";
+import type { KeyValue, RangeQuery, RangeResult, ReadRefusal } from "@holdfast/protocol/commands";
 import { decodeCurrent } from "../rows/current-row.ts";
 import { currentKey, isEmptyRange, keyRange, type RowLayout } from "../rows/row-layout.ts";
 import { findHistoric } from "./find-historic.ts";

@@ -1,7 +1,12 @@
 import type { ByteString, Steps } from "@holdfast/base";
-import type { RangeOperation, TxnBranchOperation, TxnOperation } from "../command.ts";
-import type { ReadRefusal } from "../refusal.ts";
-import type { RangeOperationResult, TxnResult } from "../result.ts";
+import type {
+  RangeOperation,
+  RangeOperationResult,
+  ReadRefusal,
+  TxnBranchOperation,
+  TxnOperation,
+  TxnResult,
+} from "@holdfast/protocol/commands";
 import type { RowLayout } from "../rows/row-layout.ts";
 import { addCompareKeys, compareSteps } from "./compare-steps.ts";
 import { fetchRecords } from "./find-latest.ts";

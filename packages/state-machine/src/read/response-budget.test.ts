@@ -1,16 +1,9 @@
 import { FIRST_GROUP, type Steps } from "@holdfast/base";
+import { encodeBatch, type Operation, type RangeQuery } from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { drive, MemoryRows } from "../../test/memory-rows.ts";
 import { del, put, queryOf, range, sessionId, TestStore, txn } from "../../test/test-store.ts";
-import {
-  AnswerTooLargeError,
-  encodeBatch,
-  type Operation,
-  type RangeQuery,
-  ResponseBudget,
-  rangeSteps,
-  StateMachine,
-} from "../index.ts";
+import { AnswerTooLargeError, ResponseBudget, rangeSteps, StateMachine } from "../index.ts";
 
 const KEYS = 3_000;
 const store = TestStore.withSession();

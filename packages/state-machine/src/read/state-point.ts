@@ -1,6 +1,10 @@
 import type { Revision } from "@holdfast/base";
-import type { RangeQuery } from "../query.ts";
-import { compactedRefusal, futureRefusal, type ReadRefusal } from "../refusal.ts";
+import {
+  compactedRefusal,
+  futureRefusal,
+  type RangeQuery,
+  type ReadRefusal,
+} from "@holdfast/protocol/commands";
 import type { OpenBlock } from "../rows/block.ts";
 import type { RowLayout } from "../rows/row-layout.ts";
 import type { ResponseBudget } from "./response-budget.ts";

@@ -1,9 +1,9 @@
 import { deepStrictEqual } from "node:assert";
 import { EARLIER_VERSIONS_LEVEL } from "@holdfast/base";
+import type { Operation } from "@holdfast/protocol/commands";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { del, plain, put, range, TestStore, txn, WITHOUT_LISTS } from "../../test/test-store.ts";
-import type { Operation } from "../index.ts";
 import { PAGE_ROWS } from "./range-plan.ts";
 
 const ALL = { from: "\0", to: "\0" };

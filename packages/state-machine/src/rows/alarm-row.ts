@@ -1,5 +1,5 @@
 import type { ByteString } from "@holdfast/base";
-import type { Alarm, AlarmKind } from "../command.ts";
+import type { Alarm, AlarmKind } from "@holdfast/protocol/commands";
 import { DamagedRowError, RowDecoder } from "./row-decoder.ts";
 import type { RowLayout } from "./row-layout.ts";
 

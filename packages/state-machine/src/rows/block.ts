@@ -1,4 +1,5 @@
 import { assert, emptyBytes, type Revision } from "@holdfast/base";
+import type { KeyEvent } from "@holdfast/protocol/commands";
 import { INLINE_VALUE_BYTES } from "./current-row.ts";
 import { DamagedRowError, RowDecoder } from "./row-decoder.ts";
 import type { RowEncoder } from "./row-encoder.ts";
@@ -7,17 +8,10 @@ import type { BlockId, EventReference } from "./row-layout.ts";
 /** A new block starts when the current one has about this many bytes. An event is never split. */
 export const BLOCK_BYTES_TARGET: number = 256 * 1024;
 
-/** One change of one key. A deletion has only `key`, `modRevision` and `sub`; the other fields are 0 or empty. */
-export interface BlockEvent {
-  readonly kind: "put" | "delete";
-  readonly key: Uint8Array;
-  readonly value: Uint8Array;
-  readonly createRevision: Revision;
-  readonly modRevision: Revision;
+/** A change as a block stores it. */
+export interface BlockEvent extends KeyEvent {
   /** Its position among the changes of its revision, from 0. */
   readonly sub: number;
-  readonly version: number;
-  readonly lease: bigint;
 }
 
 const VERSION = 1;

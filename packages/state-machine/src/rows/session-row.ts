@@ -1,5 +1,5 @@
 import { fromByteString, type LogIndex, toByteString } from "@holdfast/base";
-import type { UserName } from "../command.ts";
+import type { UserName } from "@holdfast/protocol/commands";
 import { RowDecoder } from "./row-decoder.ts";
 import type { RowEncoder } from "./row-encoder.ts";
 

@@ -1,5 +1,4 @@
-import type { KeyValue } from "../query.ts";
-import type { OperationResult, RangeOperationResult } from "../result.ts";
+import { type OperationResult, resultBytes } from "@holdfast/protocol/commands";
 
 /** Limit for the results of one entry together, in bytes. Every member that applies the entry holds them in memory. */
 export const ENTRY_RESULTS_BYTES_MAX: number = 256 * 1024 * 1024;
@@ -34,45 +33,9 @@ export class EntryResults {
 /** Sessions store results up to this size, for retries (decision 29). */
 export const STORED_RESULT_BYTES_MAX = 1024;
 
-const RESULT_OVERHEAD_BYTES = 16;
-const PAIR_OVERHEAD_BYTES = 32;
-const TTL_BYTES = 8;
-
-/**
- * The approximate encoded size of a result, in bytes. It decides which results sessions store, so
- * it is part of the state's format.
- */
-export function resultBytes(result: OperationResult | RangeOperationResult): number {
-  switch (result.kind) {
-    case "put":
-      return RESULT_OVERHEAD_BYTES + (result.prevKv === undefined ? 0 : pairBytes(result.prevKv));
-    case "delete-range":
-      return RESULT_OVERHEAD_BYTES + pairsBytes(result.prevKvs);
-    case "range":
-      return RESULT_OVERHEAD_BYTES + pairsBytes(result.range.kvs);
-    case "txn":
-      return result.responses.reduce(
-        (bytes, response) => bytes + resultBytes(response),
-        RESULT_OVERHEAD_BYTES,
-      );
-    case "lease-renew":
-      return RESULT_OVERHEAD_BYTES + TTL_BYTES * result.ttls.length;
-    default:
-      return RESULT_OVERHEAD_BYTES;
-  }
-}
-
 /** What a session stores of a result: all of it, or only its revision. */
 export function storedResult(result: OperationResult): OperationResult {
   return resultBytes(result) <= STORED_RESULT_BYTES_MAX
     ? result
     : { kind: "answer-gone", revision: result.revision };
-}
-
-function pairsBytes(pairs: readonly KeyValue[]): number {
-  return pairs.reduce((bytes, pair) => bytes + pairBytes(pair), 0);
-}
-
-function pairBytes(pair: KeyValue): number {
-  return PAIR_OVERHEAD_BYTES + pair.key.length + pair.value.length;
 }

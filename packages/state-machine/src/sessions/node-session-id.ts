@@ -1,5 +1,5 @@
 import { type Random, randomBytes } from "@holdfast/base";
-import { SESSION_ID_BYTES } from "../codec/batch-header.ts";
+import { SESSION_ID_BYTES } from "@holdfast/protocol/commands";
 
 /**
  * The ids of the nodes' own sessions start with these bytes, "\0node\0". Such a session has the operations of many

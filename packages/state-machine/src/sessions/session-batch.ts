@@ -1,10 +1,13 @@
 import { needRows, type RowWriter, type Steps } from "@holdfast/base";
-import { MalformedCommandError } from "../codec/message-codec.ts";
-import { decodeResults, encodeResults } from "../codec/result-codec.ts";
-import type { OperationResult } from "../result.ts";
+import {
+  decodeResults,
+  encodeResults,
+  MalformedCommandError,
+  type OperationResult,
+  SESSION_WINDOW,
+} from "@holdfast/protocol/commands";
 import { DamagedRowError } from "../rows/row-decoder.ts";
 import { answersKey, type RowLayout } from "../rows/row-layout.ts";
-import { SESSION_WINDOW } from "../validate/operation-limits.ts";
 import type { AnsweredRun } from "./answered-runs.ts";
 import { storedResult } from "./entry-results.ts";
 import type { Session } from "./session-table.ts";

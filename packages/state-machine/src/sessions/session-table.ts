@@ -7,14 +7,14 @@ import {
   type Steps,
   toByteString,
 } from "@holdfast/base";
-import { NOBODY } from "../auth/access.ts";
-import type { Auth } from "../auth/auth-table.ts";
 import type {
   CommandBatch,
   SessionExpireOperation,
   SessionOpenOperation,
   UserName,
-} from "../command.ts";
+} from "@holdfast/protocol/commands";
+import { NOBODY } from "../auth/access.ts";
+import type { Auth } from "../auth/auth-table.ts";
 import { RowEncoder } from "../rows/row-encoder.ts";
 import {
   answersKey,

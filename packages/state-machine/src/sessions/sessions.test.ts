@@ -1,7 +1,7 @@
 import { toByteString } from "@holdfast/base";
+import { SESSION_WINDOW } from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { del, keysOf, plain, put, sessionId, TestStore } from "../../test/test-store.ts";
-import { SESSION_WINDOW } from "../index.ts";
 import { NODES_SESSIONS_MAX } from "./session-table.ts";
 
 describe("a session", () => {

@@ -1,6 +1,3 @@
-import { describe, expect, test } from "vitest";
-import { drive } from "../../test/memory-rows.ts";
-import { put, TestStore, txn } from "../../test/test-store.ts";
 import {
   BATCH_ARRAYS_MAX,
   DEFAULT_OPERATION_LIMITS,
@@ -10,7 +7,10 @@ import {
   type TxnBranchOperation,
   type TxnOperation,
   validateBatch,
-} from "../index.ts";
+} from "@holdfast/protocol/commands";
+import { describe, expect, test } from "vitest";
+import { drive } from "../../test/memory-rows.ts";
+import { put, TestStore, txn } from "../../test/test-store.ts";
 
 const INNER = 127;
 const SESSION = new Uint8Array(16).fill(7);

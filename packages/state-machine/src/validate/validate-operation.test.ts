@@ -1,8 +1,15 @@
+import {
+  type CommandBatch,
+  DEFAULT_OPERATION_LIMITS as LIMITS,
+  type Operation,
+  type RangeQuery,
+  type TxnOperation,
+  validateBatch,
+  validateOperation,
+  validateQuery,
+} from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { bytes, compareNumber, del, put, queryOf, range, txn } from "../../test/test-store.ts";
-import type { CommandBatch, Operation, RangeQuery, TxnOperation } from "../index.ts";
-import { DEFAULT_OPERATION_LIMITS as LIMITS } from "./operation-limits.ts";
-import { validateBatch, validateOperation, validateQuery } from "./validate-operation.ts";
 
 const NO_KEY = "etcdserver: key is not provided";
 const TOO_MANY = "etcdserver: too many operations in txn request";

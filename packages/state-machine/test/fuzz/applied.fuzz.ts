@@ -1,6 +1,7 @@
 import { below, fromByteString, type Random, toByteString } from "@holdfast/base";
 import { type FuzzTarget, mutateBytes, pick, scenarioTarget } from "@holdfast/base/fuzz";
-import { DamagedRowError, encodeBatch, MalformedCommandError } from "../../src/index.ts";
+import { encodeBatch, MalformedCommandError } from "@holdfast/protocol/commands";
+import { DamagedRowError } from "../../src/index.ts";
 import { NewerStateError } from "../../src/rows/meta-row.ts";
 import { BATCHES, COMPACTION, LOG } from "../golden-samples.ts";
 import { SortedRows } from "../memory-rows.ts";

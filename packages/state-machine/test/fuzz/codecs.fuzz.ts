@@ -13,7 +13,7 @@ import {
   encodeResults,
   MalformedCommandError,
   type OperationResult,
-} from "../../src/index.ts";
+} from "@holdfast/protocol/commands";
 import { BATCHES, QUERIES, RANGE_RESULTS, RESULTS } from "../golden-samples.ts";
 import { del, put, range, sessionId, txn } from "../test-store.ts";
 

@@ -6,8 +6,9 @@ import {
   type MemberId,
   type StoreId,
 } from "@holdfast/base";
-import { decodeMembership, encodeMembership, MalformedPeerDataError } from "@holdfast/protocol";
 import type { PeerIdentity } from "@holdfast/replica";
+import { decodeMembership, encodeMembership } from "../codec/membership-codec.ts";
+import { MalformedPeerDataError } from "../codec/peer-fields.ts";
 import { PEER_PROTOCOL } from "../handshake.ts";
 import type { WireIdentity } from "./peer-wire.ts";
 

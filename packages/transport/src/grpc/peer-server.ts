@@ -13,8 +13,8 @@ import {
   NEVER_OVERLOADED,
   ServedMethods,
 } from "@holdfast/grpc-server";
-import { MalformedPeerDataError } from "@holdfast/protocol";
 import type { PeerEvents, PeerIdentity } from "@holdfast/replica";
+import { MalformedPeerDataError } from "../codec/peer-fields.ts";
 import { HeldSocket } from "../faults/held-socket.ts";
 import type { LinkFaults } from "../faults/link-faults.ts";
 import { refusalOfSnapshot } from "../handshake.ts";

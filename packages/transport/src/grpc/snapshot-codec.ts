@@ -1,6 +1,6 @@
 import { FIRST_GROUP, isWireId, type MemberId } from "@holdfast/base";
-import { MalformedPeerDataError } from "@holdfast/protocol";
 import type { PeerIdentity, SnapshotAnswer, SnapshotRequest } from "@holdfast/replica";
+import { MalformedPeerDataError } from "../codec/peer-fields.ts";
 import type { SnapshotCaller } from "../handshake.ts";
 import type { WireSnapshotChunk, WireSnapshotRequest } from "./peer-wire.ts";
 

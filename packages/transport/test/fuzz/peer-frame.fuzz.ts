@@ -1,7 +1,8 @@
 import { below, FIRST_GROUP, type Random } from "@holdfast/base";
 import { bytesTarget, editValue, type FuzzTarget, mutateBytes, pick } from "@holdfast/base/fuzz";
-import { MalformedPeerDataError, unpackPeerData } from "@holdfast/protocol";
 import { Packr } from "msgpackr";
+import { unpackPeerData } from "../../src/codec/peer-data-reader.ts";
+import { MalformedPeerDataError } from "../../src/codec/peer-fields.ts";
 import { decodePeerFrame, encodePeerFrame, peerMessageBytes } from "../../src/peer-codec.ts";
 import { PEER_MESSAGES } from "./peer-examples.ts";
 

@@ -10,9 +10,10 @@ import {
   type StoreId,
 } from "@holdfast/base";
 import { bytesTarget, type FuzzTarget, mutateBytes, pick } from "@holdfast/base/fuzz";
-import { encodeMembership, MalformedPeerDataError } from "@holdfast/protocol";
 import { NO_MEMBERSHIP } from "@holdfast/raft";
 import type { PeerIdentity } from "@holdfast/replica";
+import { encodeMembership } from "../../src/codec/membership-codec.ts";
+import { MalformedPeerDataError } from "../../src/codec/peer-fields.ts";
 import { decodeIdentity, encodeIdentity } from "../../src/grpc/identity-codec.ts";
 import { PEER_SERVICE } from "../../src/grpc/peer-wire.ts";
 import {

@@ -1,4 +1,4 @@
-import { fromByteString, toByteString } from "@holdfast/base";
+import { fromByteString, toByteString } from "@holdfast/protocol/runtime";
 import type { RangeOptions } from "../call-options.ts";
 import type { Entry } from "../entry.ts";
 import { type BytesLike, type KeySelector, toBytes } from "../key-selector.ts";

@@ -1,4 +1,4 @@
-import type { Clock, Millis, Revision } from "@holdfast/base";
+import type { Clock, Millis, Revision } from "@holdfast/protocol/runtime";
 import { TIMEOUT_MS_MAX } from "../call.ts";
 import type { CallOptions, PutOptions, RangeOptions } from "../call-options.ts";
 import type { Entry } from "../entry.ts";

@@ -1,4 +1,4 @@
-import type { Revision } from "@holdfast/base";
+import type { Revision } from "@holdfast/protocol/runtime";
 import type { Comparison } from "../transaction.ts";
 import { type Claim, guardOf } from "./claim.ts";
 

@@ -1,5 +1,5 @@
-import type { Revision } from "@holdfast/base";
-import type { KeyValue } from "@holdfast/state-machine";
+import type { KeyValue } from "@holdfast/protocol/commands";
+import type { Revision } from "@holdfast/protocol/runtime";
 import type { RequestError } from "../request-error.ts";
 
 export interface WatchRequest {

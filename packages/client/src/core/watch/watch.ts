@@ -1,4 +1,4 @@
-import type { Clock, Random, Revision } from "@holdfast/base";
+import type { Clock, Random, Revision } from "@holdfast/protocol/runtime";
 import type { AddressBook } from "../address-book.ts";
 import type { ClientLimits } from "../client-limits.ts";
 import { clusterChangedError } from "../cluster-identity.ts";

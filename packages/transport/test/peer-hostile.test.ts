@@ -1,14 +1,10 @@
-import {
-  decodeMembership,
-  decodeMessage,
-  encodeMembership,
-  encodeMessage,
-  MalformedPeerDataError,
-  packPeerData,
-  unpackPeerData,
-} from "@holdfast/protocol";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { decodeMembership, encodeMembership } from "../src/codec/membership-codec.ts";
+import { unpackPeerData } from "../src/codec/peer-data-reader.ts";
+import { packPeerData } from "../src/codec/peer-data-writer.ts";
+import { MalformedPeerDataError } from "../src/codec/peer-fields.ts";
+import { decodeMessage, encodeMessage } from "../src/codec/raft-message-codec.ts";
 import { A, APPEND_REQUEST, B, MEMBERSHIP, MESSAGES } from "./peer-examples.ts";
 
 /** `decode` may succeed or throw a MalformedPeerDataError, nothing else. */

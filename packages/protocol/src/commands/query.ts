@@ -66,3 +66,19 @@ export interface KeyValue {
   /** The lease that the last put attached; 0n: none. */
   readonly lease: bigint;
 }
+
+/** One change of one key. A deletion has only `key` and `modRevision`; the other fields are 0 or empty. */
+export interface KeyEvent extends KeyValue {
+  readonly kind: "put" | "delete";
+}
+
+/** The hash of the keys at a revision and of their history since the compacted revision. */
+export interface HashKv {
+  readonly hash: number;
+  /** The hashed revision. */
+  readonly revision: Revision;
+  /** -1 before the first compaction. */
+  readonly compactRevision: Revision;
+  /** The store's latest revision at the time of the read. */
+  readonly storeRevision: Revision;
+}

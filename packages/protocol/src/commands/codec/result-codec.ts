@@ -2,7 +2,7 @@ import type { ApplyFailure } from "../command.ts";
 import type { KeyValue, RangeResult } from "../query.ts";
 import { compactedRefusal, futureRefusal, type ReadRefusal } from "../refusal.ts";
 import type { OperationResult, RangeOperationResult, TxnResult } from "../result.ts";
-import { resultBytes } from "../sessions/entry-results.ts";
+import { resultBytes } from "../result.ts";
 import { alarmResultFields, readAlarmResult } from "./alarm-codec.ts";
 import { isLeaseResult, leaseResultFields, readLeaseResult } from "./lease-codec.ts";
 import {

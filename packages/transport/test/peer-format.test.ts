@@ -1,14 +1,10 @@
 import { readFileSync } from "node:fs";
 import { fromHex, type MemberId, toHex } from "@holdfast/base";
-import {
-  decodeMembership,
-  decodeMessage,
-  encodeMembership,
-  encodeMessage,
-  packPeerData,
-  unpackPeerData,
-} from "@holdfast/protocol";
 import { expect, test } from "vitest";
+import { decodeMembership, encodeMembership } from "../src/codec/membership-codec.ts";
+import { unpackPeerData } from "../src/codec/peer-data-reader.ts";
+import { packPeerData } from "../src/codec/peer-data-writer.ts";
+import { decodeMessage, encodeMessage } from "../src/codec/raft-message-codec.ts";
 import { A, B, LEADER_DURABLE, MEMBERSHIP, MESSAGES } from "./peer-examples.ts";
 
 // Never regenerate the golden file of a released format. A new encoding needs a new version and its

@@ -74,3 +74,39 @@ export interface AnswerGoneResult {
   readonly kind: "answer-gone";
   readonly revision: Revision;
 }
+
+const RESULT_OVERHEAD_BYTES = 16;
+const PAIR_OVERHEAD_BYTES = 32;
+const TTL_BYTES = 8;
+
+/**
+ * The approximate encoded size of a result, in bytes. It decides which results sessions store, so
+ * it is part of the state's format.
+ */
+export function resultBytes(result: OperationResult | RangeOperationResult): number {
+  switch (result.kind) {
+    case "put":
+      return RESULT_OVERHEAD_BYTES + (result.prevKv === undefined ? 0 : pairBytes(result.prevKv));
+    case "delete-range":
+      return RESULT_OVERHEAD_BYTES + pairsBytes(result.prevKvs);
+    case "range":
+      return RESULT_OVERHEAD_BYTES + pairsBytes(result.range.kvs);
+    case "txn":
+      return result.responses.reduce(
+        (bytes, response) => bytes + resultBytes(response),
+        RESULT_OVERHEAD_BYTES,
+      );
+    case "lease-renew":
+      return RESULT_OVERHEAD_BYTES + TTL_BYTES * result.ttls.length;
+    default:
+      return RESULT_OVERHEAD_BYTES;
+  }
+}
+
+function pairsBytes(pairs: readonly KeyValue[]): number {
+  return pairs.reduce((bytes, pair) => bytes + pairBytes(pair), 0);
+}
+
+function pairBytes(pair: KeyValue): number {
+  return PAIR_OVERHEAD_BYTES + pair.key.length + pair.value.length;
+}

@@ -1,15 +1,11 @@
 import { below, type Random } from "@holdfast/base";
 import { bytesTarget, editValue, type FuzzTarget, mutateBytes, pick } from "@holdfast/base/fuzz";
 import { Packr } from "msgpackr";
-import {
-  decodeMembership,
-  decodeMessage,
-  encodeMembership,
-  encodeMessage,
-  MalformedPeerDataError,
-  packPeerData,
-  unpackPeerData,
-} from "../../src/index.ts";
+import { decodeMembership, encodeMembership } from "../../src/codec/membership-codec.ts";
+import { unpackPeerData } from "../../src/codec/peer-data-reader.ts";
+import { packPeerData } from "../../src/codec/peer-data-writer.ts";
+import { MalformedPeerDataError } from "../../src/codec/peer-fields.ts";
+import { decodeMessage, encodeMessage } from "../../src/codec/raft-message-codec.ts";
 import { A, B, MEMBERSHIP, MESSAGES } from "../peer-examples.ts";
 
 /** Also encodes the types that peer data must not contain. */

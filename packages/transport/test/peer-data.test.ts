@@ -1,12 +1,9 @@
 import fc from "fast-check";
 import { Packr } from "msgpackr";
 import { expect, test } from "vitest";
-import {
-  MalformedPeerDataError,
-  packPeerData,
-  packVersionedPeerData,
-  unpackPeerData,
-} from "../src/index.ts";
+import { unpackPeerData } from "../src/codec/peer-data-reader.ts";
+import { packPeerData, packVersionedPeerData } from "../src/codec/peer-data-writer.ts";
+import { MalformedPeerDataError } from "../src/codec/peer-fields.ts";
 
 /** Earlier builds read and write peer data with these options. */
 const msgpackr = new Packr({ useRecords: false, encodeUndefinedAsNil: true });
