@@ -23,7 +23,7 @@ export interface GrpcProgram {
 const SOURCES = fileURLToPath(new URL("./programs/", import.meta.url));
 const { XDG_CACHE_HOME: cache = join(homedir(), ".cache") } = process.env;
 const cached = (name: string): string => join(cache, "holdfast", "grpc-programs", name);
-const CARGO_PROJECT = ["--quiet", "--locked", "--manifest-path=programs/rust/Cargo.toml"];
+const CARGO_PROJECT = ["--quiet", "--locked", "--manifest-path=rust/Cargo.toml"];
 const OUTPUT_BYTES_MAX = 64 * 1024 * 1024;
 
 export const GRPC_PROGRAMS: readonly GrpcProgram[] = [
@@ -32,23 +32,18 @@ export const GRPC_PROGRAMS: readonly GrpcProgram[] = [
     download: [
       "python3",
       ...["-m", "pip", "install", "--upgrade", "--only-binary=:all:"],
-      ...["--requirement=programs/python/requirements.txt", `--target=${cached("python")}`],
+      ...["--requirement=python/requirements.txt", `--target=${cached("python")}`],
     ],
-    run: ["env", `PYTHONPATH=${cached("python")}`, "python3", "programs/python/call.py"],
+    run: ["env", `PYTHONPATH=${cached("python")}`, "python3", "python/call.py"],
   },
   {
     library: "grpc-java with Netty",
     download: [
       "mvn",
-      ...[
-        "--batch-mode",
-        "--quiet",
-        "--file=programs/java/pom.xml",
-        "dependency:copy-dependencies",
-      ],
+      ...["--batch-mode", "--quiet", "--file=java/pom.xml", "dependency:copy-dependencies"],
       `-DoutputDirectory=${cached("java")}`,
     ],
-    run: ["java", `--class-path=${cached("java")}/*`, "programs/java/Call.java"],
+    run: ["java", `--class-path=${cached("java")}/*`, "java/Call.java"],
   },
   {
     library: "Rust's tonic",

@@ -59,7 +59,7 @@ export async function main(args: readonly string[]): Promise<number> {
 /** The targets in the arrays that the packages' `*.fuzz.ts` files export. */
 async function packageTargets(): Promise<readonly FuzzTarget[]> {
   const files = readdirSync(PACKAGES).flatMap((name) => {
-    const directory = join(PACKAGES, name, "test/security/fuzz");
+    const directory = join(PACKAGES, name, "test/fuzz");
     return filesIn(directory).map((file) => join(directory, file));
   });
   const modules: readonly object[] = await Promise.all(
