@@ -197,6 +197,9 @@ importers:
       rolldown-plugin-dts:
         specifier: 0.22.5
         version: 0.22.5(oxc-resolver@11.24.2)(rolldown@1.2.19)(typescript@7.0.2)
+      rumdl:
+        specifier: 0.2.75
+        version: 0.2.75
       typescript:
         specifier: 7.0.2
         version: 7.0.2
@@ -1596,6 +1599,13 @@ packages:
   '@rolldown/pluginutils@1.1.1':
     resolution: {integrity: sha512-glFIJDvLNDtJhT9qrMFWLPbvS+skxgt4L0K8Ei2YtnhPysAJnsI7nyxSJxKj4ADeKX0OLjC4ntRkwpLOoS3rwA==}
 
+  '@rumdl/cli-linux-x64@0.2.75':
+    resolution: {integrity: sha512-H9HCGAzQVo5ZwDq6rJS4oXA05JVIfZRhgkiiJ2uI0pFI0ngr5saV+D05hRhWtBZXlAVjQQfF6b3ONYEeJIeK8A==}
+    engines: {node: '>=18.0.0'}
+    cpu: [x64]
+    os: [linux]
+    libc: [glibc]
+
   '@sindresorhus/is@4.6.0':
     resolution: {integrity: sha512-t09vSN3MdfsyCHoFcTRCH/iUtG7OJ0CsjzB8cjAmKc/va/kIgeDI/TxsigdncE/4be734m0cvIYwNaV4i2XqAw==}
     engines: {node: '>=10'}
@@ -2412,6 +2422,11 @@ packages:
   rolldown@1.2.19:
     resolution: {integrity: sha512-QIiV1J9d0pzN4jeeTH4sjPy0AZ6cAy2cG0ExeoE1+U8Rvj+hR3gYkokx0YbeUNGlZqiQJJ2utcETe0oKXwzsuA==}
     engines: {node: ^20.19.0 || >=22.12.0}
+    hasBin: true
+
+  rumdl@0.2.75:
+    resolution: {integrity: sha512-lTo+/T8fmyRWm5t+bbqp6Ly5jldhvYpYp6iHCfvVz9s3Ebba/zkQGxxLWMOaTllNLEGA4JN9inv9tdU/fNPGlg==}
+    engines: {node: '>=18.0.0'}
     hasBin: true
 
   sade@1.8.1:
@@ -3539,6 +3554,9 @@ snapshots:
 
   '@rolldown/pluginutils@1.1.1': {}
 
+  '@rumdl/cli-linux-x64@0.2.75':
+    optional: true
+
   '@sindresorhus/is@4.6.0': {}
 
   '@smithy/core@3.43.3':
@@ -4334,6 +4352,10 @@ snapshots:
       '@rolldown/binding-wasm32-wasi': 1.2.19
       '@rolldown/binding-win32-arm64-msvc': 1.2.19
       '@rolldown/binding-win32-x64-msvc': 1.2.19
+
+  rumdl@0.2.75:
+    optionalDependencies:
+      '@rumdl/cli-linux-x64': 0.2.75
 
   sade@1.8.1:
     dependencies:

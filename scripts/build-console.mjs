@@ -4,6 +4,7 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { isAbsolute, join, relative } from "node:path";
 import { gzipSync } from "node:zlib";
+import { CONSOLE_PACKAGES, packagesOf } from "./licences-of.mjs";
 import { root } from "./source-files.mjs";
 
 const SOURCE = join(root, "packages/console/src");
@@ -62,6 +63,7 @@ async function buildConsole() {
     join(GENERATED, "files.ts"),
     `/** The files of the console, compressed with gzip, as base64. */\nexport const FILES: Readonly<Record<string, string>> = {\n${lines.join("")}};\n`,
   );
+  writeFileSync(CONSOLE_PACKAGES, JSON.stringify(packagesOf(output)));
   const modules = output
     .flatMap(({ moduleIds = [] }) => moduleIds)
     .filter((id) => isAbsolute(id) && !id.includes("/node_modules/"))

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
 import { createCodeCache } from "./create-code-cache.mjs";
 import { findCommit } from "./find-commit.mjs";
-import { licencesOf } from "./licences-of.mjs";
+import { CONSOLE_PACKAGES, licencesOf, packagesOf } from "./licences-of.mjs";
 import { root } from "./source-files.mjs";
 import { withStableSpreads } from "./stable-spreads.mjs";
 
@@ -74,7 +74,8 @@ const { output } = await bundle.write({
 });
 await bundle.close();
 for (const [copy, source] of copies) cpSync(source, copy, { recursive: true });
-writeFileSync(join(DIRECTORY, "THIRD-PARTY-LICENSES.txt"), licencesOf(output));
+const bundled = [...packagesOf(output), ...JSON.parse(readFileSync(CONSOLE_PACKAGES, "utf8"))];
+writeFileSync(join(DIRECTORY, "THIRD-PARTY-LICENSES.txt"), licencesOf(bundled));
 for (const { fileName } of output) {
   const path = join(DIRECTORY, fileName);
   writeFileSync(path, withStableSpreads(escapeNonAscii(readFileSync(path, "utf8"), path)));

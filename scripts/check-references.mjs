@@ -1,4 +1,4 @@
-// Checks that references in comments and documents resolve: to pages, decisions, rules of docs/design/raft.md and invariants.
+// Checks that references in comments and documents resolve: to pages, headings, decisions, rules of docs/design/raft.md and invariants.
 import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -15,7 +15,10 @@ const files = execFileSync("git", ["ls-files", "--cached", "--others", "--exclud
   encoding: "utf8",
 })
   .split("\n")
-  .filter((path) => /\.(ts|mjs|md|proto|txt|yaml|sh)$/.test(path) && existsSync(join(root, path)))
+  .filter(
+    (path) =>
+      /\.(tsx?|mjs|md|proto|txt|yaml|sh|service)$/.test(path) && existsSync(join(root, path)),
+  )
   .filter((path) => !/(^|\/)(generated|golden|vectors)\//.test(path));
 
 const dangling = files.flatMap((path) =>
@@ -68,10 +71,27 @@ function missing(line, pattern, exists, what) {
 
 /** Returns the relative links in a line of a Markdown page that do not resolve. */
 function brokenLinks(path, line) {
-  return [...line.matchAll(/\]\(([^)#\s]+)(?:#[^)]*)?\)/g)]
+  return [...line.matchAll(/\]\(([^)\s]+)\)/g)]
     .map(([, target]) => target)
     .filter((target) => !/^[a-z]+:/.test(target))
-    .filter((target) => !existsSync(join(root, dirname(path), target)));
+    .filter(
+      (target) => !resolves(target.startsWith("#") ? path + target : join(dirname(path), target)),
+    );
+}
+
+/** Returns whether `FILE` or `FILE#HEADING` exists, relative to the repository's root. */
+function resolves(target) {
+  const [file, anchor] = target.split("#");
+  if (!existsSync(join(root, file))) return false;
+  if (anchor === undefined) return true;
+  const headings = readFileSync(join(root, file), "utf8").match(/(?<=^#+ ).+/gm) ?? [];
+  return headings.some(
+    (text) =>
+      text
+        .toLowerCase()
+        .replace(/[^\w -]/g, "")
+        .replaceAll(" ", "-") === anchor,
+  );
 }
 
 /** Returns a problem if a row of the table of failures does not link to a test, as `[test](FILE "PART OF ITS TITLE")`. */
@@ -84,12 +104,12 @@ function missingTest(path, line) {
   return [`${target} has no test "${title}"`];
 }
 
-/** Returns the missing pages that a comment names, relative to the repository's root. */
+/** Returns the missing pages that a comment or a message names, relative to the repository's root. */
 function brokenPaths(line) {
-  if (!/(\/\/|\*|#)/.test(line)) return [];
-  return [...line.matchAll(/(?<![\w/.-])([\w./-]+\.md)\b/g)]
+  if (!/(\/\/|\*|#|docs\/)/.test(line)) return [];
+  return [...line.matchAll(/(?<![\w/.-])(\w[\w./-]*\.md(?:#[\w-]+)?)\b/g)]
     .map(([, target]) => target)
-    .filter((target) => !existsSync(join(root, target)));
+    .filter((target) => !resolves(target));
 }
 
 /** Returns the ids that a page defines. "I3–I5" includes I4. */

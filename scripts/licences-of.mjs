@@ -1,16 +1,28 @@
 // Collects the licences of the packages in a bundle, because their texts must accompany copies of the code.
 import { readdirSync, readFileSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { join, relative } from "node:path";
+import { root } from "./source-files.mjs";
+
+/** The build of the console lists its packages here, because the command contains the console as compressed files. */
+export const CONSOLE_PACKAGES = join(root, "packages/console/src/generated/packages.json");
 
 const PACKAGE = /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/;
 /** Also those of C++ libraries inside a package, but not of packages inside it. */
 const LICENCE_FILE = /^(?!.*node_modules\/).*(?<![^/])(licen[cs]e|copying|notice)[^/]*$/i;
 
-/** Returns the names, versions and licences of all installed packages from which `output` of rolldown contains modules. */
-export function licencesOf(output) {
+/** Returns the directories of the installed packages from which `output` of rolldown or Vite contains modules. */
+export function packagesOf(output) {
   const modules = output.flatMap(({ modules = {} }) => Object.keys(modules));
   const directories = new Set(modules.flatMap((id) => PACKAGE.exec(id) ?? []));
-  return [...directories].map(licenceOf).sort().join("\n\n");
+  return [...directories].map((directory) => relative(root, directory));
+}
+
+/** Returns the names, versions and licences of the packages in these directories, which are relative to the root. */
+export function licencesOf(directories) {
+  return [...new Set(directories)]
+    .map((directory) => licenceOf(join(root, directory)))
+    .sort()
+    .join("\n\n");
 }
 
 function licenceOf(directory) {

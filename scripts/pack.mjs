@@ -1,20 +1,12 @@
 // pack.mjs [DIRECTORY]
 // Writes the packages for npm, `holdfast` and `@holdfast/client`, into a directory. The same commit gives the same bytes.
 import { execFileSync } from "node:child_process";
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { rolldown } from "rolldown";
 import { dts } from "rolldown-plugin-dts";
-import { licencesOf } from "./licences-of.mjs";
+import { licencesOf, packagesOf } from "./licences-of.mjs";
 import { root } from "./source-files.mjs";
 
 const read = (path) => JSON.parse(readFileSync(join(root, path), "utf8"));
@@ -68,7 +60,7 @@ async function writeClient(directory) {
       dts({ dtsInput: true, emitDtsOnly: true, tsconfig: false }),
     ])),
   ];
-  writeFileSync(join(directory, "THIRD-PARTY-LICENSES.txt"), licencesOf(output));
+  writeFileSync(join(directory, "THIRD-PARTY-LICENSES.txt"), licencesOf(packagesOf(output)));
   cpSync(join(from, "README.md"), join(directory, "README.md"));
   const installed = Object.entries(CLIENT_DEPENDENCIES).map(([dependency, user]) => {
     const { version } = read(`packages/${user}/node_modules/${dependency}/package.json`);
@@ -104,9 +96,7 @@ try {
     mkdirSync(directory);
     const manifest = { ...(await write(directory)), license, engines };
     writeFileSync(join(directory, "package.json"), `${JSON.stringify(manifest, undefined, 2)}\n`);
-    if (existsSync(join(root, "LICENSE"))) {
-      cpSync(join(root, "LICENSE"), join(directory, "LICENSE"));
-    }
+    cpSync(join(root, "LICENSE"), join(directory, "LICENSE"));
     const args = ["pack", "--silent", "--pack-destination", target];
     const name = execFileSync("npm", args, { cwd: directory, encoding: "utf8" }).trim();
     console.log(join(target, name));

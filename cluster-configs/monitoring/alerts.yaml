@@ -9,7 +9,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: No node responds and knows a leader, so writes and linearizable reads fail.
-          next: "`holdfast status` says which nodes are missing. Start them, or see docs/guides/operations.md#lost-quorum."
+          next: "`holdfast status` says which nodes are missing. Start them, or see docs/guides/recover.md#lost-quorum."
 
       - alert: HoldfastWritesRefused
         expr: holdfast_degradation_level{job="holdfast"} >= 3
@@ -17,7 +17,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} refuses writes."
-          next: "`holdfast status` has the reason: a full disk, an alarm or a missing quorum. See docs/guides/operations.md#alarms."
+          next: "`holdfast status` has the reason: a full disk, an alarm or a missing quorum. See docs/guides/recover.md#alarms."
 
       - alert: HoldfastNextFailureStopsWrites
         expr: >-
@@ -27,7 +27,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: So many nodes are down that the cluster loses its quorum if one more fails.
-          next: "Start or replace the missing nodes now: docs/guides/operations.md#replace-a-node."
+          next: "Start or replace the missing nodes now: docs/guides/members.md#replace-a-node."
 
       - alert: HoldfastNodeDown
         expr: up{job="holdfast"} == 0
@@ -88,7 +88,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} will refuse writes within a day if its disk continues to fill at this rate."
-          next: "Free disk space, or compact old revisions: docs/guides/operations.md#alarms."
+          next: "Free disk space, or compact old revisions: docs/guides/recover.md#alarms."
 
       - alert: HoldfastQuotaNearlyUsed
         expr: >-
@@ -105,7 +105,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'The certificate of the {{ $labels.port }} port of {{ $labels.instance }} expires in {{ $value | printf "%.0f" }} days.'
-          next: "Write the new files. The node reads them without a restart: docs/guides/security.md#how-to-rotate-certificates."
+          next: "Write the new files. The node reads them without a restart: docs/guides/tls.md#rotate-certificates."
 
       - alert: HoldfastAuditLinesLost
         expr: increase(holdfast_audit_lost_lines_total{job="holdfast"}[10m]) > 0
@@ -127,7 +127,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The leader cannot write a part of the continuous backup, or a drill has found damage."
-          next: "`holdfast doctor` says why: docs/guides/operations.md#continuous-backup."
+          next: "`holdfast doctor` says why: docs/guides/backup.md#continuous-backup."
 
       - alert: HoldfastBackupSnapshotOld
         expr: holdfast_backup_snapshot_age_seconds{job="holdfast"} > 2 * holdfast_backup_snapshot_interval_seconds{job="holdfast"}
@@ -141,4 +141,4 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "No restore of the continuous backup has been tested successfully for {{ $value | humanizeDuration }}."
-          next: "`holdfast backup drill TARGET` says why: docs/guides/operations.md#continuous-backup."
+          next: "`holdfast backup drill TARGET` says why: docs/guides/backup.md#continuous-backup."

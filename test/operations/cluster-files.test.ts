@@ -10,7 +10,7 @@ import { holdfast } from "../support/run-command.ts";
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 
 test.each([
-  ["docs/guides/operations.md", /```yaml\n(.*?)```/s],
+  ["docs/guides/deploy.md", /```yaml\n(.*?)```/s],
   ["cluster-configs/container/cluster.yaml", /^(.*)$/s],
   ["cluster-configs/kubernetes/holdfast.yaml", /cluster\.yaml: \|\n(.*?)\n---/s],
 ])("the cluster file in %s is valid", async (path, pattern) => {

@@ -2,7 +2,7 @@ import { temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { holdfast } from "../support/run-command.ts";
 
-test("the instructions for a new cluster in docs/guides/operations.md work as they are written", {
+test("the instructions for a new cluster in docs/guides/deploy.md work as they are written", {
   timeout: 180_000,
 }, async () => {
   await using directory = await temporaryDirectory();

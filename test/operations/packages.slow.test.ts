@@ -1,6 +1,6 @@
 import { execFile } from "node:child_process";
 import { readdir, readFile, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { type TemporaryDirectory, temporaryDirectory } from "@holdfast/testkit";
@@ -35,27 +35,12 @@ const TSCONFIG = {
   include: ["*.mts"],
 };
 
-/** What a program in a README prints. Those with a watch do not end. */
-interface Example {
-  readonly prints: string;
-  readonly ends: boolean;
-}
-
-/** `undefined` stands for a program that needs the cluster with TLS: it is only compiled. */
-const EXAMPLES: Readonly<Record<string, readonly (Example | undefined)[]>> = {
-  "README.md": [
-    { prints: "", ends: true },
-    { prints: "put cart/3 plums\n", ends: false },
-    { prints: "no longer locked\n", ends: true },
-    undefined,
-  ],
-  "packages/client/README.md": [{ prints: "hello\n", ends: false }],
+/** The programs of these pages must compile with the packed types. `test/cli/tutorial.test.ts` runs the first two. */
+const PAGES = {
+  readme: "README.md",
+  tutorial: "docs/tutorial.md",
+  sdk: "packages/client/README.md",
 };
-/** Examples without imports continue the first one of their page. */
-const BEGINNING = `
-import { connect } from "@holdfast/client";
-await using store = await connect("127.0.0.1:2379");
-`;
 
 let packed: TemporaryDirectory;
 let packages: readonly string[];
@@ -84,6 +69,37 @@ test("the packages' manifests and types are valid for npm and TypeScript", async
   await run("attw", ["--profile", "esm-only", client]);
 });
 
+test("each package has our licence, and the notices of all that it bundles", async () => {
+  for (const path of packages) {
+    await using directory = await temporaryDirectory();
+    await promisify(execFile)("tar", ["-xzf", path, "--strip-components=1", "-C", directory.path]);
+    const files = await readdir(directory.path, { recursive: true });
+    const read = async (pattern: RegExp) => {
+      const paths = files
+        .filter((file) => pattern.test(file))
+        .map((file) => join(directory.path, file));
+      return (await Promise.all(paths.map((file) => readFile(file, "utf8")))).join("\n");
+    };
+
+    expect(await read(/^LICENSE$/)).toContain("Apache License");
+    expect(JSON.parse(await read(/^package\.json$/)).license).toBe("Apache-2.0");
+    // The bundler names the source of each module in a comment. The console is compressed, so it has no comments.
+    const regions = (await read(/\.js$/)).matchAll(
+      /^\/\/#region .*node_modules\/((?:@[^/]+\/)?[^/]+)/gm,
+    );
+    const bundled = new Set([...regions].map(([, name]) => name));
+    expect(bundled.size).toBeGreaterThan(0);
+    if (!basename(path).includes("client")) bundled.add("preact");
+    const notices = (await read(/THIRD-PARTY-LICENSES\.txt$/)).split(/^## (?=\S+ \d)/m);
+    for (const name of bundled) {
+      expect(
+        notices.find((notice) => notice.startsWith(`${name} `)),
+        name,
+      ).toMatch(/copyright/i);
+    }
+  }
+});
+
 test("the packages and the examples in the READMEs work in an empty directory", {
   timeout: 5 * MINUTES,
 }, async () => {
@@ -94,7 +110,7 @@ test("the packages and the examples in the READMEs work in an empty directory", 
   await writeFile(join(cwd, "main.mts"), PROGRAM);
   const { path, config } = await writeClusterFile(cwd, { nodes: 1 });
   const address = config.nodes[0]?.client ?? "";
-  const examples = await writeExamples(cwd, address);
+  await writeExamples(cwd, address);
   await writeFile(join(cwd, "tsconfig.json"), JSON.stringify(TSCONFIG));
   await run("tsc", ["--project", cwd]);
 
@@ -107,30 +123,24 @@ test("the packages and the examples in the READMEs work in an empty directory", 
   expect(sdk.stdout).toBe("hello 2\n");
   const get = await holdfast(["get", "greeting", "--endpoints", address], { program, cwd });
   expect(get.stdout).toBe('{"text":"hello"}\n');
-  for (const { program, prints, ends } of examples) {
-    await using example = new RunningCommand([], { program, cwd });
-    if (ends) expect(await example.exited, example.stderr).toBe(0);
-    else await example.prints(/\n/, { within: MINUTES });
-    expect(example.stdout).toBe(prints);
-  }
+  await using example = new RunningCommand([], { program: "sdk-0.mjs", cwd });
+  await example.prints(/\n/, { within: MINUTES });
+  expect(example.stdout).toBe("hello\n");
 });
 
-/** Writes the TypeScript code in the READMEs to files. Returns those that can run, once they are compiled. */
-async function writeExamples(directory: string, address: string) {
-  const runnable: (Example & { readonly program: string })[] = [];
-  for (const [page, examples] of Object.entries(EXAMPLES)) {
+/** Writes the programs of the pages to TypeScript files. */
+async function writeExamples(directory: string, address: string): Promise<void> {
+  for (const [name, page] of Object.entries(PAGES)) {
     const text = await readFile(join(ROOT, page), "utf8");
-    const blocks = [...text.matchAll(/```ts\n(.*?)```/gs)].map(([, code = ""]) => code);
-    expect(blocks.length, `the examples in ${page}`).toBe(examples.length);
-    for (const [at, block] of blocks.entries()) {
-      const code = block.startsWith("import ") ? block : BEGINNING + block;
-      const name = join(directory, `${page.replaceAll(/\W/g, "-")}-${at}`);
-      await writeFile(`${name}.mts`, code.replaceAll("127.0.0.1:2379", address));
-      const example = examples[at];
-      if (example !== undefined) runnable.push({ ...example, program: `${name}.mjs` });
+    const blocks = [...text.matchAll(/```[jt]s\n(.*?)```/gs)];
+    expect(blocks, `the examples in ${page}`).not.toEqual([]);
+    for (const [at, [, code = ""]] of blocks.entries()) {
+      await writeFile(
+        join(directory, `${name}-${at}.mts`),
+        code.replaceAll("127.0.0.1:2379", address),
+      );
     }
   }
-  return runnable;
 }
 
 /** Runs a command of the repository's development dependencies. */

@@ -79,7 +79,7 @@ interface Entry {
   readonly failure: CallStatus | undefined;
 }
 
-/** Writes one line of JSON for each request, with the user, the keys and the result (docs/guides/security.md). */
+/** Writes one line of JSON for each request, with the user, the keys and the result (docs/guides/audit.md). */
 export class AuditLog {
   readonly #node: string;
   readonly #file: AuditFile;

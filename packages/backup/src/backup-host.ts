@@ -15,7 +15,7 @@ export interface BackupHost {
   withEngine<Result>(use: (engine: Engine) => Promise<Result>): Promise<Result>;
 }
 
-/** The current settings of a cluster's backup. `cluster-configs/README.md` explains the times. */
+/** The current settings of a cluster's backup. `docs/reference/configuration.md` explains the times. */
 export interface BackupSettings {
   /** The cluster's name in its file. */
   readonly clusterName: string;

@@ -20,7 +20,7 @@ import { runScenario } from "./run-scenario.ts";
 import { readScenario, scenarioPath } from "./scenario.ts";
 
 /** The path is correct from `dist/` and from the command's bundle. */
-const OPERATIONS_PAGE = new URL("../../../docs/guides/operations.md", import.meta.url);
+const DEPLOY_PAGE = new URL("../../../docs/guides/deploy.md", import.meta.url);
 
 /** The practices of each chapter, in the order of `docs/guides/resilience.md`. */
 export const CHAPTERS: readonly {
@@ -68,7 +68,7 @@ export const CHAPTERS: readonly {
       {
         id: "documentation",
         name: "Documentation",
-        run: (print) => showDocumentation(OPERATIONS_PAGE, print),
+        run: (print) => showDocumentation(DEPLOY_PAGE, print),
       },
       { id: "immutable", name: "Immutable infrastructure", run: byScenario("node-replaced") },
       { id: "balancing", name: "Load balancing", run: showBalancing },

@@ -86,7 +86,7 @@ const scenario: z.ZodType<Scenario> = z.strictObject({
 });
 
 /**
- * Reads a scenario file. `docs/guides/resilience.md` describes its fields.
+ * Reads a scenario file. `docs/guides/inject-faults.md` describes its fields.
  *
  * @throws ConfigError with all problems
  */

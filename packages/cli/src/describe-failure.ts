@@ -12,9 +12,10 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   STATE_DAMAGED: ONLY_COPY, // LevelDB's files.
   STORE_INCONSISTENT: ONLY_COPY,
   USAGE: "run the command with --help to see its arguments and options",
-  CONFIG_INVALID: "correct the configuration; cluster-configs/README.md describes every field",
+  CONFIG_INVALID:
+    "correct the configuration; docs/reference/configuration.md describes every field",
   CERTIFICATE:
-    "the user that runs this command must be able to read the files; holdfast cert creates missing ones: docs/guides/security.md#certificates",
+    "the user that runs this command must be able to read the files; holdfast cert creates missing ones: docs/guides/tls.md#certificates",
   PORT_TAKEN:
     "end that process, or choose other ports in a cluster file of your own: holdfast up FILE",
   DIRECTORY_IN_USE: "end that process, or choose another directory for this node",
@@ -26,7 +27,7 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   UNAVAILABLE:
     "check that the cluster is running (holdfast up starts one), and set its addresses with --endpoints or HOLDFAST_ENDPOINTS",
   NOT_AUTHENTICATED:
-    "log in with --user NAME, or with HOLDFAST_USER and HOLDFAST_PASSWORD; see docs/guides/security.md",
+    "log in with --user NAME, or with HOLDFAST_USER and HOLDFAST_PASSWORD; see docs/guides/users.md#log-in",
   PERMISSION_DENIED:
     "holdfast user get NAME shows the roles of a user, holdfast role get NAME their permissions",
   COMPACTED: "use a later revision, or omit --rev to read the latest",

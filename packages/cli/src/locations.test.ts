@@ -4,11 +4,11 @@ import { expect, test } from "vitest";
 import { REPOSITORY, withPathsOfPages } from "./locations.ts";
 
 test("the pages in a text can be opened from every directory", () => {
-  const text = "log in; see docs/guides/security.md#log-in";
+  const text = "log in; see docs/guides/users.md#log-in";
 
   const [, page = ""] = /see (.*)#log-in$/.exec(withPathsOfPages(text, "/")) ?? [];
 
-  expect(page).toMatch(/^\/.+security\.md$/);
+  expect(page).toMatch(/^\/.+users\.md$/);
   expect(existsSync(page)).toBe(true);
   expect(withPathsOfPages(text, fileURLToPath(REPOSITORY).replace(/\/$/, ""))).toBe(text);
 });

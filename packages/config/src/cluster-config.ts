@@ -139,7 +139,7 @@ export interface TlsPorts {
   readonly peer?: PeerTlsConfig | undefined;
 }
 
-/** The audit log of each node (docs/guides/security.md). */
+/** The audit log of each node (docs/guides/audit.md). */
 export interface AuditConfig {
   /** The path of the file, relative to the working directory. */
   readonly file: string;

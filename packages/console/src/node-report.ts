@@ -23,7 +23,7 @@ export interface NodeReport {
   readonly quotaBytes: number;
   /** `undefined` if the system does not report it. */
   readonly diskFreeBytes: number | undefined;
-  /** What the node refuses (docs/guides/operations.md#degradation-level). */
+  /** What the node refuses (docs/reference/diagnostics.md#degradation-level). */
   readonly degradationLevel: number;
   readonly electionTimeoutMs: number;
   /** Why an alarm makes the cluster refuse puts; empty if it does not. */

@@ -28,7 +28,7 @@ export const ETCD_CLUSTER_VERSION = "3.7.0";
 const FULL = "the data have reached limits.quotaBytes; delete keys, or raise the quota";
 const RAISED = "a client raised it; `holdfast alarm disarm` ends it";
 const CORRUPT =
-  "the data of the members differ; `holdfast hash` compares them, see docs/guides/operations.md";
+  "the data of the members differ; `holdfast hash` compares them, see docs/guides/recover.md#alarms";
 /** An arbitrary put: an alarm refuses either all puts or none. */
 const PUT: Operation = {
   kind: "put",

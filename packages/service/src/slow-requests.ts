@@ -6,7 +6,7 @@ const LINES_PER_SECOND = 5;
 /** The log has only the beginning of a longer key, in bytes. */
 const KEY_BYTES_MAX = 256;
 
-/** Logs requests that take long, with the time of each phase (docs/guides/operations.md). */
+/** Logs requests that take long, with the time of each phase (docs/guides/troubleshoot.md). */
 export class SlowRequests {
   /** Requests that take at least this long are slow, in ms. */
   limitMs: Millis;

@@ -1,5 +1,5 @@
 apiVersion: 1
 providers:
   - name: Holdfast
-    # The directory of this file, if Grafana was started as in docs/guides/operations.md#monitor-it.
+    # The directory of this file, if Grafana was started as in docs/guides/monitor.md.
     options: { path: $GF_PATHS_PROVISIONING/dashboards }

@@ -37,7 +37,7 @@ export async function showDocumentation(page: URL, print: (line: string) => void
   await using client = await cluster.connect();
   const greeting = (await client.get("greeting"))?.text();
   return {
-    did: "start the cluster that docs/guides/operations.md describes, and run the commands there",
+    did: "start the cluster that docs/guides/deploy.md describes, and run the commands there",
     found:
       failed.length === 0
         ? `${commands.length} commands work as written`

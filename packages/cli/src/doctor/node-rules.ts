@@ -38,7 +38,7 @@ function space({ name, after }: NodeObservation): readonly Finding[] {
   const reserve = after.get("holdfast_disk_reserve_bytes") ?? 0;
   const isFull = after.get("holdfast_disk_short") === 1;
   if (!isFull && !(free < reserve + LOW_BYTES)) return [];
-  const next = "free disk space on that machine: docs/guides/operations.md#alarms";
+  const next = "free disk space on that machine: docs/guides/recover.md#alarms";
   const cause = `${byteCount(free)} are free; below ${byteCount(reserve)} the node refuses writes`;
   return [
     isFull
@@ -72,7 +72,7 @@ function certificates({ name, after }: NodeObservation): readonly Finding[] {
         cause: isOver
           ? "it or its CA has ended, so clients and nodes refuse it"
           : `it or its CA is valid for ${Math.floor(days)} more days`,
-        next: "replace the files; no restart is needed: docs/guides/security.md#how-to-rotate-certificates",
+        next: "replace the files; no restart is needed: docs/guides/tls.md#rotate-certificates",
       },
     ];
   });
@@ -97,7 +97,7 @@ function overload({ name, status }: NodeObservation): readonly Finding[] {
       severity: "warning",
       problem: `${name} is overloaded`,
       cause: `it refuses ${level === 1 ? "requests with the priority background" : "requests"}`,
-      next: "docs/guides/operations.md#overload",
+      next: "docs/guides/overload.md",
     },
   ];
 }
@@ -126,14 +126,14 @@ function audit({ name, after }: NodeObservation): readonly Finding[] {
       severity: "warning",
       problem: `the audit log of ${name} is incomplete`,
       cause: `${lost} lines were lost since the node started, because its disk is full or too slow`,
-      next: "docs/guides/security.md#audit-log",
+      next: "docs/guides/audit.md",
     },
   ];
 }
 
 function backup({ name, after }: NodeObservation): readonly Finding[] {
   const gauge = (part: string): number => Math.round(after.get(`holdfast_backup_${part}`) ?? 0);
-  const next = "holdfast events --since 1h says why: docs/guides/operations.md#continuous-backup";
+  const next = "holdfast events --since 1h says why: docs/guides/backup.md#continuous-backup";
   const found = (problem: string, cause: string): readonly Finding[] => [
     { code: "backup", severity: "error", problem, cause, next },
   ];

@@ -25,12 +25,9 @@ export function findingsOf(observation: Observation): readonly Finding[] {
 }
 
 const VERDICTS: Readonly<Record<string, readonly [code: string, next: string]>> = {
-  "NO QUORUM": [
-    "no-quorum",
-    "start the nodes that are down: docs/guides/operations.md#lost-quorum",
-  ],
+  "NO QUORUM": ["no-quorum", "start the nodes that are down: docs/guides/recover.md#lost-quorum"],
   "NO LEADER": ["no-leader", "run the command again; holdfast events shows the elections"],
-  "NO SPACE": ["disks-full", "free disk space on these nodes: docs/guides/operations.md#alarms"],
+  "NO SPACE": ["disks-full", "free disk space on these nodes: docs/guides/recover.md#alarms"],
   UNREACHABLE: ["unreachable", "check --endpoints, the network, and that the nodes are running"],
 };
 
@@ -40,7 +37,7 @@ function writesRefused({ view }: Observation): readonly Finding[] {
   const [word = "", cause = ""] = sentence.split(/: (.*)/s);
   // The alarm has a finding of its own.
   if (word === "NO PUTS") return [];
-  const [code, next] = VERDICTS[word] ?? ["writes-refused", "docs/guides/operations.md#monitor-it"];
+  const [code, next] = VERDICTS[word] ?? ["writes-refused", "docs/guides/monitor.md"];
   return [{ code, severity: "error", problem: "the cluster accepts no writes", cause, next }];
 }
 
@@ -61,7 +58,7 @@ function alarms({ nodes, view }: Observation): readonly Finding[] {
         cause: isCorrupt
           ? `the data of ${shown} differ from those of the others`
           : `the quota or the disk of ${shown} is full, or a client raised the alarm`,
-        next: `holdfast ${isCorrupt ? "hash" : "status"}, then docs/guides/operations.md#alarms`,
+        next: `holdfast ${isCorrupt ? "hash" : "status"}, then docs/guides/recover.md#alarms`,
       },
     ];
   });
@@ -79,7 +76,7 @@ function nodesDown({ view }: Observation): readonly Finding[] {
       const next = `check the network; if its address is wrong: holdfast member update ${shown} --client HOST:PORT`;
       return [{ code: "client-address", severity: "warning", problem, cause, next }];
     }
-    const next = "start the node; if its machine is lost: docs/guides/operations.md#replace-a-node";
+    const next = "start the node; if its machine is lost: docs/guides/members.md#replace-a-node";
     return [{ code: "node-down", severity: "error", problem: `${shown} is down`, cause, next }];
   });
 }
@@ -161,7 +158,7 @@ function versions({ nodes }: Observation): readonly Finding[] {
       severity: "warning",
       problem: "the nodes run different versions",
       cause: builds.join(", "),
-      next: "finish the upgrade: docs/guides/operations.md#upgrade",
+      next: "finish the upgrade: docs/guides/upgrade.md",
     },
   ];
 }
@@ -172,7 +169,7 @@ function layout({ view }: Observation): readonly Finding[] {
     severity: "warning",
     problem: "the cluster tolerates less than it could",
     cause: warning,
-    next: "holdfast tolerance shows what can fail; docs/guides/operations.md#add-a-machine",
+    next: "holdfast tolerance shows what can fail; docs/guides/members.md#add-a-machine",
   }));
 }
 
@@ -258,7 +255,7 @@ function backupErrors({ events }: Observation): readonly Finding[] {
       severity: "warning",
       problem: `${last.node} reported an error of the continuous backup`,
       cause: `${last.time}: ${last.text}`,
-      next: "holdfast backup status TARGET shows what can be restored: docs/guides/operations.md#continuous-backup",
+      next: "holdfast backup status TARGET shows what can be restored: docs/guides/backup.md#continuous-backup",
     },
   ];
 }
@@ -278,7 +275,7 @@ function quota({ nodes }: Observation): readonly Finding[] {
       severity: "warning",
       problem: "the quota is nearly used up",
       cause: shares.join(", "),
-      next: "holdfast compact, delete keys, or raise limits.quotaBytes: docs/guides/operations.md#alarms",
+      next: "holdfast compact, delete keys, or raise limits.quotaBytes: docs/guides/recover.md#alarms",
     },
   ];
 }
@@ -309,7 +306,7 @@ function faults({ nodes }: Observation): readonly Finding[] {
       code: "faults-enabled",
       severity: "warning",
       problem: `clients can inject faults into ${namesOf(open)}`,
-      cause: "--enable-faults is only for tests: docs/guides/operations.md#inject-faults",
+      cause: "--enable-faults is only for tests: docs/guides/inject-faults.md",
       next: "restart without this option",
     },
   ];

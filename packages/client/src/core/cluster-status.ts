@@ -32,7 +32,7 @@ export interface NodeDescription {
   readonly commit: string;
   /** Why an alarm makes the cluster refuse puts; empty if it does not. */
   readonly putsRefusedReason: string;
-  /** What the node refuses (docs/guides/operations.md#degradation-level). Always 0 from nodes that do not report it. */
+  /** What the node refuses (docs/reference/diagnostics.md#degradation-level). Always 0 from nodes that do not report it. */
   readonly degradationLevel: number;
   /** Differs after each start of the node's process; empty if the node is too old to report it. */
   readonly bootId: string;

@@ -52,7 +52,7 @@ export interface StartedReply {
   readonly zones: readonly string[];
   /** The endpoint of the latest leader; empty if the node has known none or has an older version. */
   readonly leaderEndpoint: string;
-  /** What the node refuses (docs/guides/operations.md#degradation-level). Always 0 from nodes that do not report it. */
+  /** What the node refuses (docs/reference/diagnostics.md#degradation-level). Always 0 from nodes that do not report it. */
   readonly degradationLevel: number;
 }
 

@@ -6,7 +6,7 @@ import { get, RequestFailure, send } from "../requests.ts";
 export const FAULT_MS = 60_000;
 const RESPONSE_MS = 1_000;
 
-/** The faults that a node injects into itself (docs/guides/operations.md#inject-faults). */
+/** The faults that a node injects into itself (docs/guides/inject-faults.md). */
 export interface OwnFaults {
   readonly isCutOff: boolean;
   readonly isSlow: boolean;
