@@ -9,6 +9,7 @@ export const CONSOLE_PACKAGES = join(root, "packages/console/src/generated/packa
 const PACKAGE = /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/;
 /** Also those of C++ libraries inside a package, but not of packages inside it. */
 const LICENCE_FILE = /^(?!.*node_modules\/).*(?<![^/])(licen[cs]e|copying|notice)[^/]*$/i;
+const COPYRIGHT_HEADER = /^\/\/ Copyright.*(?:\n\/\/.*)*/gm;
 
 /** Returns the directories of the installed packages from which `output` of rolldown or Vite contains modules. */
 export function packagesOf(output) {
@@ -26,12 +27,22 @@ export function licencesOf(directories) {
 }
 
 function licenceOf(directory) {
-  const { name, version, license } = JSON.parse(
-    readFileSync(join(directory, "package.json"), "utf8"),
-  );
-  const texts = readdirSync(directory, { recursive: true })
-    .filter((file) => LICENCE_FILE.test(file) && statSync(join(directory, file)).isFile())
-    .sort()
-    .map((file) => readFileSync(join(directory, file), "utf8").trim());
+  const read = (file) => readFileSync(join(directory, file), "utf8").trim();
+  const { name, version, license, author } = JSON.parse(read("package.json"));
+  const files = readdirSync(directory, { recursive: true }).sort();
+  const readAll = (pattern) =>
+    files
+      .filter((file) => pattern.test(file) && statSync(join(directory, file)).isFile())
+      .map(read);
+  const texts = readAll(LICENCE_FILE);
+  if (texts.length === 0) {
+    // Without a file for its licence, a package has only its manifest and the headers of its sources.
+    const headers = readAll(/\.js$/).flatMap((code) => code.match(COPYRIGHT_HEADER) ?? []);
+    const holder = author?.name ?? author ?? `the authors of ${name}`;
+    texts.push(
+      `Copyright ${holder}. Licensed under ${license}: https://spdx.org/licenses/`,
+      ...new Set(headers),
+    );
+  }
   return [`## ${name} ${version} (${license})`, ...texts].join("\n\n");
 }
