@@ -10,7 +10,7 @@ import {
   type HandlerWrapper,
 } from "@holdfast/grpc-server";
 import { statusOfError, statusOfResult, unexpectedStatus } from "@holdfast/protocol";
-import { type Operation } from "@holdfast/protocol/commands";
+import type { Operation } from "@holdfast/protocol/commands";
 import type { Identity, RequestAudit, WatchRefusal } from "@holdfast/service";
 import { type Access, accessOf, type KeyRange, KeySet, type Read } from "@holdfast/state-machine";
 import { AuditFile } from "./audit-file.ts";
