@@ -31,6 +31,22 @@ test("anonymous connections displace the largest of them, but no user", () => {
   expect([user, large, small].map(({ socket }) => socket.destroyed)).toEqual([false, true, false]);
 });
 
+test("an anonymous connection is full above its limit, and closed above twice as much", () => {
+  const socket = new PassThrough();
+  const budget = ConnectionBudget.of(socket, () => true);
+
+  const states = [4 * MIB, 1, 4 * MIB].map((bytes) => {
+    budget.hold(bytes);
+    return { isFull: budget.isFull, isClosed: socket.destroyed };
+  });
+
+  expect(states).toEqual([
+    { isFull: false, isClosed: false },
+    { isFull: true, isClosed: false },
+    { isFull: true, isClosed: true },
+  ]);
+});
+
 test("a closed connection frees its part of a shared limit", async () => {
   const { socket, budget } = server()();
   const limit = new MemoryLimit(100);

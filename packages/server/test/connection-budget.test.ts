@@ -92,13 +92,20 @@ test("the node stops reading requests for reflection while their responses are u
   expect(call.writableLength).toBeGreaterThan(0);
 });
 
-test("the node closes a connection without a log-in that leaves too many responses unread", async () => {
-  const { session, open } = await dial((await SecuredNode.open()).edge.url, 0);
+test("unread responses use up the budget of a connection without a log-in", async () => {
+  const { session, open, ask } = await dial((await SecuredNode.open()).edge.url, 0);
   const create = encodeMessage(Buffer.from("\n\x03\n\x01k"));
 
-  for (let at = 0; at < 12; at++) open(WATCH).write(Buffer.alloc(create.length * 4_000, create));
+  const watch = open(WATCH);
+  const round = (): Promise<IncomingHttpHeaders> => {
+    watch.write(Buffer.alloc(create.length * 200, create));
+    return ask(HEALTH);
+  };
 
-  await expect.poll(() => session.destroyed, { timeout: 20_000 }).toBe(true);
+  await expect
+    .poll(round, { timeout: 20_000 })
+    .toHaveProperty("grpc-status", `${status.RESOURCE_EXHAUSTED}`);
+  expect(session.destroyed).toBe(false);
 });
 
 test.each([
