@@ -28,6 +28,20 @@ const MEASURED_UNITS = 3;
 const PHASE_MS = 8_000;
 /** A measurement with fewer timers is one of an idle node. */
 const TIMERS_MIN = 200;
+/** What a node may hold under this load, in MiB. docs/reference/limits.md has the limits of the caches. */
+const RESIDENT_MIB = {
+  overlay: 64,
+  recentRows: 32,
+  freeChunksAndSlabs: 49,
+  logEntries: 16,
+  levelDbCacheWriteBuffersAndBatch: 96,
+  /** The young generation, and three times the live objects. */
+  heap: 120,
+  /** V8 collects buffers only after this much growth. */
+  unreachableBuffers: 64,
+  /** The program, and the tables that LevelDB maps while it compacts them. */
+  mappedFiles: 80,
+};
 const cluster = sharedCluster({ nodeFlags: [...COLLECTOR_FLAGS, ...PROBE_FLAGS] });
 
 interface Phase {
@@ -76,9 +90,10 @@ test("live memory does not grow with the amount of written data", () => {
   }
 });
 
-test("resident memory stays below the sum of the cache limits", () => {
+test("resident memory stays below the sum of its limits", () => {
+  const sum = Object.values(RESIDENT_MIB).reduce((before, mib) => before + mib);
   for (const { residentBytes } of nodes()) {
-    expect(Math.max(...residentBytes)).toBeLessThan(448 * MIB);
+    expect(Math.max(...residentBytes)).toBeLessThan(sum * MIB);
   }
 });
 
