@@ -63,6 +63,9 @@ catalogs:
     grpc-health-check:
       specifier: 2.1.0
       version: 2.1.0
+    hysnappy:
+      specifier: 1.1.1
+      version: 1.1.1
     jose:
       specifier: 6.3.1
       version: 6.3.1
@@ -658,6 +661,9 @@ importers:
       '@holdfast/base':
         specifier: workspace:*
         version: link:../base
+      hysnappy:
+        specifier: 'catalog:'
+        version: 1.1.1
       level:
         specifier: 'catalog:'
         version: 10.0.0
@@ -2081,6 +2087,9 @@ packages:
 
   highlight.js@10.7.3:
     resolution: {integrity: sha512-tzcUFauisWKNHaRkN4Wjl/ZA07gENAjFl3J/c480dprkGTg5EQstgaNFqBfUqCq54kZRIEcreTsAgF/m2quD7A==}
+
+  hysnappy@1.1.1:
+    resolution: {integrity: sha512-/V9XcN2NtRyWjR4LYMfvnvasVVF8jbT/ej0eofBQjZel91E3D813FQ3mQC6gDSMMTCq/FJh28XHeyqr3I/oBRw==}
 
   ieee754@1.2.1:
     resolution: {integrity: sha512-dcyqhDvX1C46lXZcVqCpK+FtMRQVdIMN6/Df5js2zouUsqG7I6sFxitIC+7KYK29KdXOLHdu9zL4sFnoVQnqaA==}
@@ -3986,6 +3995,8 @@ snapshots:
   has-flag@4.0.0: {}
 
   highlight.js@10.7.3: {}
+
+  hysnappy@1.1.1: {}
 
   ieee754@1.2.1: {}
 

@@ -20,6 +20,7 @@ catalog:
   commander: 14.0.3
   fastify: 5.12.8
   grpc-health-check: 2.1.0
+  hysnappy: 1.1.1
   jose: 6.3.1
   level: 10.0.0
   msgpackr: 2.1.3

@@ -27,7 +27,6 @@ export const OWN_BLOCK_BYTES_MAX: number = 16 * 1024;
 const DELETION = 0;
 
 const STORED = new ScratchBuffer();
-const DECOMPRESSED = new ScratchBuffer();
 /** The key of an entry. It is not longer than its block. */
 const ENTRY_KEY = new Uint8Array(OWN_BLOCK_BYTES_MAX);
 
@@ -79,8 +78,7 @@ export class TableIndex {
   /** The result is valid until the next read. */
   #content(stored: Buffer): Uint8Array {
     const content = stored.subarray(0, stored.length - TRAILER_BYTES);
-    if (!isCompressed(stored)) return content;
-    return unsnappy(content, DECOMPRESSED.ofLength(unsnappyLength(content)));
+    return isCompressed(stored) ? unsnappy(content) : content;
   }
 
   #read(offset: number, length: number): Buffer {
