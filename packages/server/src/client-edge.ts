@@ -2,7 +2,7 @@ import type { AuditLog, JwtTokens } from "@holdfast/auth";
 import type { ContinuousBackup } from "@holdfast/backup";
 import type { Clock, EventLoop, Logger, Random } from "@holdfast/base";
 import { CLUSTER_LIMITS } from "@holdfast/config";
-import type { SharedLimits } from "@holdfast/grpc-server";
+import type { ServedMethods, SharedLimits } from "@holdfast/grpc-server";
 import { DEFAULT_OPERATION_LIMITS, type OperationLimits } from "@holdfast/protocol/commands";
 import type { ReplicaApi } from "@holdfast/replica";
 import {
@@ -127,6 +127,7 @@ export class ClientEdge {
   #admission: Pick<Admission, "hasRefused"> = { hasRefused: () => false };
   #sessions: SessionService | undefined;
   #watches: WatchService | undefined;
+  #methods: ServedMethods | undefined;
   #port: ClientPort | undefined;
   #starting: Promise<void> | undefined;
   #metricsPort: MetricsPort | undefined;
@@ -213,6 +214,7 @@ export class ClientEdge {
       load: this.#load,
     };
     const methods = createGrpcServices(parts);
+    this.#methods = methods;
     const { shared = createSharedLimits() } = this.#options;
     const hasFaults = this.#ports.faults !== undefined;
     const http = await createHttpServers({
@@ -257,6 +259,11 @@ export class ClientEdge {
   /** See {@link import("@holdfast/config").ClusterLimits.slowRequestMs}. */
   set slowRequestMs(limitMs: number) {
     this.#meter.slow.limitMs = limitMs;
+  }
+
+  /** The gRPC methods with their handlers, after `start`. */
+  get methods(): ServedMethods | undefined {
+    return this.#methods;
   }
 
   /** The address of the port after `start`. */
