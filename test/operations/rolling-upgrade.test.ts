@@ -1,13 +1,13 @@
 import { connectAdmin } from "@holdfast/client";
-import { type Cluster, eventually, type NodeProcess } from "@holdfast/testkit";
+import { type Cluster, eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { CheckedLoad } from "../faults/checked-load.ts";
-import { OLDEST_BUILD, requireTool } from "../support/require-tool.ts";
 import {
   askForLease,
   commitTransactions,
+  NEXT_BUILD,
   restartWith,
-  startOlderCluster,
+  THIS_BUILD,
 } from "./upgraded-cluster.ts";
 import { WatchedWrites } from "./watched-writes.ts";
 
@@ -23,9 +23,8 @@ const TESTED = process.env["TESTS"] === "slow" ? ORDERS : ORDERS.slice(0, 1);
 test.for(TESTED)(
   "a rolling upgrade in the order %s, with one downgrade, causes no errors and no failed writes",
   { timeout: UPGRADED_WITHIN_MS },
-  async (order, context) => {
-    requireTool("history", context);
-    await using cluster = await startOlderCluster(OLDEST_BUILD);
+  async (order) => {
+    await using cluster = await startCluster();
     await using load = await CheckedLoad.begin("upgraded", cluster);
     const [first, second, third] = order.split(" ").map((id) => cluster.node(id)) as [
       NodeProcess,
@@ -33,21 +32,21 @@ test.for(TESTED)(
       NodeProcess,
     ];
 
-    await restartWith(cluster, first);
+    await restartWith(cluster, first, NEXT_BUILD);
     expect(await askForLease(first)).toMatch(/not capable: .*: upgrade or start n\d and n\d$/);
     await commitTransactions(cluster);
-    await restartWith(cluster, first, OLDEST_BUILD);
+    await restartWith(cluster, first, THIS_BUILD);
     await commitTransactions(cluster);
-    await restartWith(cluster, first);
+    await restartWith(cluster, first, NEXT_BUILD);
     await load.writes.untilMore(20);
     await using watched = await WatchedWrites.onNode(first, load.writes);
     await changeMembers(cluster);
-    await restartWith(cluster, second);
+    await restartWith(cluster, second, NEXT_BUILD);
     // Until it has connected to the first node, it names that one too.
     await expect.poll(() => askForLease(second)).toContain(`upgrade or start ${third.id}`);
     await commitTransactions(cluster);
     await changeMembers(cluster);
-    await restartWith(cluster, third);
+    await restartWith(cluster, third, NEXT_BUILD);
     await load.writes.untilMore(20);
 
     for (const node of cluster.nodes) await untilLeaseIsGranted(node);
@@ -58,6 +57,9 @@ test.for(TESTED)(
     await watched.untilAllReceived();
     await load.check({ atLeast: 100 });
     expect(await errorsIn(cluster)).toEqual([]);
+
+    await expect(restartWith(cluster, first, THIS_BUILD)).rejects.toThrow();
+    expect(await first.logs()).toContain("up to 1, but the cluster uses 2: start a newer build");
   },
 );
 

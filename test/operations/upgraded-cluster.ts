@@ -1,45 +1,25 @@
 import { randomUUID } from "node:crypto";
-import { writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
-import { type Cluster, type NodeProcess, startCluster } from "@holdfast/testkit";
+import type { Cluster, NodeProcess } from "@holdfast/testkit";
 import { Etcd3 } from "etcd3";
 import { expect } from "vitest";
 import { caughtUp } from "../faults/checked-load.ts";
-import { olderBuild } from "./older-build.ts";
 
-const THIS_BUILD = fileURLToPath(new URL("../../packages/cli/bin/holdfast.mjs", import.meta.url));
+export const NEXT_BUILD: string = fileURLToPath(new URL("next-build.mjs", import.meta.url));
+export const THIS_BUILD: string = fileURLToPath(
+  new URL("../../packages/cli/bin/holdfast.mjs", import.meta.url),
+);
 
-/** Starts three nodes of an older commit. */
-export async function startOlderCluster(commit: string): Promise<Cluster> {
-  const command = await olderBuild(commit);
-  const cluster = await startCluster({ start: [] });
-  try {
-    // Write a file with few fields, because an older build refuses fields that it does not know.
-    const nodes = cluster.config.nodes.map(
-      ({ id, client, peer, data }) =>
-        `  - { id: ${id}, client: "${client}", peer: "${peer}", data: ${JSON.stringify(data)} }`,
-    );
-    await writeFile(cluster.configPath, ["cluster: test", "nodes:", ...nodes, ""].join("\n"));
-    for (const node of cluster.nodes) node.command = command;
-    await Promise.all(cluster.nodes.map((node) => node.start()));
-    await cluster.leader();
-    return cluster;
-  } catch (failure) {
-    await cluster.stop();
-    throw failure;
-  }
-}
-
-/** Stops a node and starts it with the build of `commit`, or by default with the current one. */
+/** Stops a node and starts it with another build. */
 export async function restartWith(
   cluster: Cluster,
   node: NodeProcess,
-  commit?: string,
+  build: string,
 ): Promise<void> {
   const since = performance.now();
   const ended = await node.stop();
   if (ended.code !== 0) throw new Error(`${node.id} ended with status ${ended.code}`);
-  node.command = commit === undefined ? THIS_BUILD : await olderBuild(commit);
+  node.command = build;
   await node.start();
   await caughtUp(cluster, node, since);
 }

@@ -12,9 +12,6 @@ interface Tool {
   readonly remedy: string;
 }
 
-/** The oldest commit that upgrade tests build. */
-export const OLDEST_BUILD = "4478e92";
-
 const ANY_RATE = ["rate", "1mbit", "burst", "10kb", "latency", "50ms"];
 
 const TOOLS: Readonly<Record<string, Tool>> = {
@@ -47,10 +44,6 @@ const TOOLS: Readonly<Record<string, Tool>> = {
       'LD_PRELOAD=$(echo /usr/lib/*/faketime/libfaketime.so.1) FAKETIME="-20y" date +%Y | grep -v "$(date +%Y)"',
     ],
     remedy: "apt-get install libfaketime, and run as root",
-  },
-  history: {
-    probe: ["git", "cat-file", "-e", `${OLDEST_BUILD}^{commit}`],
-    remedy: "clone the repository with its history: git fetch --unshallow",
   },
   go: { probe: ["go", "version"], remedy: "install Go" },
   grpcurl: { probe: ["grpcurl", "--version"], remedy: "micromamba install -c conda-forge grpcurl" },

@@ -1,7 +1,6 @@
 import { type LogIndex, messageOf, type Revision } from "@holdfast/base";
 import { ReplayedState } from "@holdfast/replica";
 import type { Engine } from "@holdfast/storage";
-import { decodeMembership, encodeMembership } from "@holdfast/transport";
 import { type ArchiveBlock, damaged, decodeBlocks, hashEntries } from "./archive/archive-blocks.ts";
 import { type ArchiveObject, isoTime, nameOf } from "./archive/archive-objects.ts";
 import { type History, NotRestorableError, type RestorePoint } from "./archive/history.ts";
@@ -107,9 +106,8 @@ async function loadSnapshot(
   });
   if (revision !== snapshot.revision || appliedIndex !== snapshot.last) throw damaged(name);
   await batches.flush();
-  const membershipCodec = { encode: encodeMembership, decode: decodeMembership };
   const { clock, eventLoop, logger } = host;
-  return ReplayedState.open({ clock, eventLoop, logger, engine, membershipCodec });
+  return ReplayedState.open({ clock, eventLoop, logger, engine });
 }
 
 /** Applies archived entries to a state. Each entry keeps its index, because leases and sessions refer to indexes. */

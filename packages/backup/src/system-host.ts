@@ -22,7 +22,7 @@ export function systemHost(
     wallTime: () => Date.now(),
     withEngine: (use) =>
       withDirectory(parent, async (directory) => {
-        const engine = await openLevelEngine(directory, { rowChecksums: true });
+        const engine = await openLevelEngine(directory);
         return use(engine).finally(() => engine.close());
       }),
   };

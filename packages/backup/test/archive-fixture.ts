@@ -5,7 +5,6 @@ import type { Entry } from "@holdfast/raft";
 import { ReplayedState } from "@holdfast/replica";
 import { MemoryEngine } from "@holdfast/storage";
 import { temporaryDirectory } from "@holdfast/testkit";
-import { decodeMembership, encodeMembership } from "@holdfast/transport";
 import { onTestFinished } from "vitest";
 import { encodeBlock, hashEntries } from "../src/archive/archive-blocks.ts";
 import { type ArchiveKind, type ArchiveObject, nameOf } from "../src/archive/archive-objects.ts";
@@ -61,7 +60,6 @@ export async function stateAfter(last: number): Promise<ReplayedState> {
     clock: new SystemClock(),
     eventLoop: new SystemEventLoop(),
     logger: silentLogger,
-    membershipCodec: { encode: encodeMembership, decode: decodeMembership },
   });
   onTestFinished(() => state.close());
   await state.apply(entriesOf(1, last));

@@ -22,21 +22,10 @@ export {
   type Outcome,
 } from "./error.ts";
 export {
-  ALARMS_LEVEL,
-  AUTH_LEVEL,
-  CLUSTER_VERSION_LEVEL,
-  EARLIER_VERSIONS_LEVEL,
-  EARLY_COMMIT_LEVEL,
-  EVENTS_LEVEL,
-  FENCES_LEVEL,
   type FeatureLevel,
-  HEALING_LEVEL,
-  LEASES_LEVEL,
+  FIRST_LEVEL,
   NEWEST_LEVEL,
   newerBuildMessage,
-  OLDEST_LEVEL,
-  OWNERS_LEVEL,
-  ROW_CHECKSUMS_LEVEL,
 } from "./feature-level.ts";
 export {
   type BootId,

@@ -1,4 +1,4 @@
-import { EARLY_COMMIT_LEVEL, type MemberId } from "@holdfast/base";
+import type { MemberId } from "@holdfast/base";
 import { followLeader } from "./follower/append.ts";
 import type { LeaderRole } from "./leader/leader-role.ts";
 import type { PeerProgress } from "./progress/peer-progress.ts";
@@ -24,9 +24,7 @@ export function announceDurable(state: RaftState, role: LeaderRole, peer: PeerPr
   const index = Math.min(log.durable, peer.next - 1);
   if (!persist.idle || index <= peer.sentCommit || log.termAt(index) !== term) return;
   if (peer.state !== "replicate" || peer.hasRegressed) return;
-  const { effective } = memberships;
-  if ((effective.clusterVersion ?? 0) < EARLY_COMMIT_LEVEL) return;
-  if (!areQuorum(effective, [from, peer.id])) return;
+  if (!areQuorum(memberships.effective, [from, peer.id])) return;
   if (index > log.commit) role.measuredCommit ??= { index, since: state.now };
   measureCommits(state, role);
   if (role.missingFastCommits > 0) return;

@@ -3,7 +3,6 @@ import {
   type Clock,
   type ClusterId,
   crc32c,
-  FENCES_LEVEL,
   type FeatureLevel,
   hexId,
   isWireId,
@@ -15,7 +14,6 @@ import {
   type StoreId,
 } from "@holdfast/base";
 import type { MemberProfile, Membership } from "@holdfast/raft";
-import { lowestLevel } from "./levels/cluster-version.ts";
 import type { ConfiguredNode, PeerIdentity, PeerNetwork } from "./ports/peer-network.ts";
 
 /** A store that is a member of a cluster from the beginning. */
@@ -24,8 +22,8 @@ export interface Founder {
   readonly storeId: StoreId;
   readonly peerAddress: string;
   readonly clientAddress: string;
-  /** The newest feature level that the node reads; `undefined` if its build does not announce one. */
-  readonly readsLevel: FeatureLevel | undefined;
+  /** The newest feature level that the node reads. */
+  readonly readsLevel: FeatureLevel;
   /** Whether it is a standby. Otherwise it votes. */
   readonly isStandby?: boolean | undefined;
 }
@@ -46,7 +44,6 @@ export function foundingMembership(clusterId: ClusterId, founders: readonly Foun
   );
   const idsOf = (areStandbys: boolean): readonly MemberId[] =>
     profiles.filter(({ storeId }) => standbys.has(storeId) === areStandbys).map(({ id }) => id);
-  const clusterVersion = lowestLevel(founders.map(({ readsLevel }) => readsLevel));
   return {
     voters: idsOf(false),
     outgoing: [],
@@ -55,7 +52,7 @@ export function foundingMembership(clusterId: ClusterId, founders: readonly Foun
     autoLeave: false,
     promotions: [],
     profiles,
-    ...(clusterVersion !== undefined && { clusterVersion }),
+    clusterVersion: Math.min(...founders.map(({ readsLevel }) => readsLevel)),
   };
 }
 
@@ -204,7 +201,7 @@ export class Bootstrap {
     const [first] = members;
     if (first?.clusterId === undefined) return undefined;
     const written = Math.max(...members.map(({ membership }) => membership?.clusterVersion ?? 0));
-    const { readsLevel = FENCES_LEVEL } = this.#parts.self;
+    const { readsLevel } = self;
     if (written > readsLevel) return this.#keepWaiting(newerBuildMessage(readsLevel, written));
     this.#otherMembers = this.#notInFile(members);
     this.#cluster = first.clusterId;

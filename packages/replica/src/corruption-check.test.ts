@@ -1,10 +1,4 @@
-import {
-  CLUSTER_VERSION_LEVEL,
-  FIRST_GROUP,
-  type MemberId,
-  SeededRandom,
-  silentLogger,
-} from "@holdfast/base";
+import { FIRST_GROUP, type MemberId, SeededRandom, silentLogger } from "@holdfast/base";
 import type { Alarm, AlarmOperation } from "@holdfast/protocol/commands";
 import { NO_MEMBERSHIP, type RaftStatus } from "@holdfast/raft";
 import { rowLayout } from "@holdfast/state-machine";
@@ -67,7 +61,6 @@ class Fixture {
   };
   leader: MemberId | undefined = 1 as MemberId;
   away: MemberId | undefined;
-  clusterVersion: number = CLUSTER_VERSION_LEVEL;
   /** How many of the next messages are lost. */
   losses = 0;
   /** Whether the others know that `away` is disconnected. */
@@ -88,7 +81,6 @@ class Fixture {
       options: { hashCheckMs: KV_EVERY_MS },
       core: this.#core(all),
       presence: { isConnected: (id) => !this.isAwayKnown || id !== this.away },
-      levels: { reads: () => true },
       network: { send: (to, messages) => this.#send(to, messages) },
       session: {
         propose: (operation) => Promise.resolve(this.#apply(operation as AlarmOperation)),
@@ -110,9 +102,8 @@ class Fixture {
   #core(all: readonly MemberId[]) {
     const leader = (): MemberId | undefined => this.leader;
     const status = () => {
-      const { clusterVersion } = this;
       const profiles = all.map(profile);
-      const membership = { ...NO_MEMBERSHIP, voters: all, profiles, clusterVersion };
+      const membership = { ...NO_MEMBERSHIP, voters: all, profiles };
       return { membership } as unknown as RaftStatus;
     };
     return {
@@ -173,20 +164,8 @@ describe("the leader", () => {
     expect(fixture.requestedRevisions).toHaveLength(4);
   });
 
-  test("names the member in an alarm if the cluster version is older; the member stops serving", async () => {
+  test("stops a member for its hashes, but not for an alarm that a client has raised", async () => {
     const fixture = new Fixture(3);
-    fixture.clusterVersion = CLUSTER_VERSION_LEVEL - 1;
-    fixture.rolling.set(3 as MemberId, 8);
-
-    await fixture.time.advance(ROLLING_EVERY_MS + 3 * CHECK_MS);
-
-    expect(fixture.alarms).toEqual([{ member: 3n, kind: "corrupt" }]);
-    expect(fixture.failed).toEqual([3]);
-  });
-
-  test("raises its own alarm for a member that a client has named, because the member ignores the client's", async () => {
-    const fixture = new Fixture(3);
-    fixture.clusterVersion = CLUSTER_VERSION_LEVEL - 1;
     fixture.ofClients.push({ member: 3n, kind: "corrupt" });
     await fixture.time.advance(ROLLING_EVERY_MS);
     expect(fixture.failed).toEqual([]);
@@ -194,7 +173,7 @@ describe("the leader", () => {
 
     await fixture.time.advance(ROLLING_EVERY_MS + 3 * CHECK_MS);
 
-    expect(fixture.alarms).toEqual([{ member: 3n, kind: "corrupt" }]);
+    expect(fixture.alarms).toEqual([]);
     expect(fixture.failed).toEqual([3]);
   });
 

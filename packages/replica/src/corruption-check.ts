@@ -1,10 +1,8 @@
 import {
   type Cancel,
-  CLUSTER_VERSION_LEVEL,
   type Clock,
   DamagedStoreError,
   damageIn,
-  FENCES_LEVEL,
   hexId,
   type Logger,
   type LogIndex,
@@ -17,7 +15,6 @@ import {
 import { hashKvSteps, type StateMachine } from "@holdfast/state-machine";
 import type { ActiveState } from "./apply/applied-state.ts";
 import type { CoreLoop } from "./consensus/core-loop.ts";
-import type { MemberLevels } from "./levels/member-levels.ts";
 import type { PeerPresence } from "./peers/peer-presence.ts";
 import type { HashMessage, StateHashes } from "./ports/peer-messages.ts";
 import type { PeerNetwork } from "./ports/peer-network.ts";
@@ -38,7 +35,6 @@ export interface CorruptionCheckParts {
   readonly options: Pick<ReplicaOptions, "hashCheckMs">;
   readonly core: Pick<CoreLoop, "leader" | "status">;
   readonly presence: Pick<PeerPresence, "isConnected">;
-  readonly levels: Pick<MemberLevels, "reads">;
   readonly network: Pick<PeerNetwork, "send">;
   readonly session: Pick<NodeSession, "propose">;
   readonly state: Pick<ActiveState, "read"> & {
@@ -123,7 +119,6 @@ export class CorruptionCheck {
 
   #check(): void {
     const { self, core, state, clock } = this.#parts;
-    this.#leaveIfNamed();
     if (core.leader !== self) {
       this.#round = undefined;
       this.#suspectedMembers = "";
@@ -148,15 +143,6 @@ export class CorruptionCheck {
     );
   }
 
-  /** Leaders of older builds report a differing member with an alarm. The alarm is committed, so this member must stop. */
-  #leaveIfNamed(): void {
-    const { self, state } = this.#parts;
-    const isNamed = state.machine.alarms
-      .automatic()
-      .some(({ member, kind }) => kind === "corrupt" && member === BigInt(self));
-    if (isNamed) this.#leave();
-  }
-
   #startIfDue(): void {
     const { clock, options } = this.#parts;
     const now = clock.now();
@@ -176,7 +162,7 @@ export class CorruptionCheck {
     const peers = core
       .status()
       .membership.profiles.map((profile) => profile.id)
-      .filter((member) => member !== self && this.#isReachable(member));
+      .filter((member) => member !== self && this.#parts.presence.isConnected(member));
     const round: Round = {
       id,
       members: new Set([self, ...peers]),
@@ -192,17 +178,12 @@ export class CorruptionCheck {
     void this.#hashes(index, revision).then((hashes) => this.#addAnswer(self, id, hashes));
   }
 
-  #isReachable(peer: MemberId): boolean {
-    const { presence, levels } = this.#parts;
-    return presence.isConnected(peer) && levels.reads(peer, "hash-request");
-  }
-
   /** Repeats the request to members without an answer, because requests and answers may be lost. */
   #repeat({ id, members, answers, index, revision }: Round): void {
     const { self, network } = this.#parts;
     for (const peer of members) {
       if (peer === self || answers.has(peer)) continue;
-      if (this.#isReachable(peer)) {
+      if (this.#parts.presence.isConnected(peer)) {
         network.send(peer, [{ kind: "hash-request", from: self, id, index, revision }]);
       } else this.#addAnswer(peer, id, NO_HASHES);
     }
@@ -218,7 +199,7 @@ export class CorruptionCheck {
   #compare({ id, answers }: Round): void {
     const { self, logger, core, network } = this.#parts;
     this.#round = undefined;
-    const { voters, clusterVersion = FENCES_LEVEL } = core.status().membership;
+    const { voters } = core.status().membership;
     const differing = findDiffering(answers, voters);
     const text = differing.join(" ");
     const isConfirmed = text !== "" && text === this.#suspectedMembers;
@@ -234,8 +215,8 @@ export class CorruptionCheck {
     }
     this.#suspectedMembers = "";
     for (const member of differing) {
-      if (member === UNKNOWN_MEMBER || clusterVersion < CLUSTER_VERSION_LEVEL) {
-        void this.#raiseAlarm(member, figures);
+      if (member === UNKNOWN_MEMBER) {
+        void this.#raiseAlarm(figures);
         continue;
       }
       const fields = { event: "data", ...figures, member };
@@ -245,10 +226,11 @@ export class CorruptionCheck {
     }
   }
 
-  async #raiseAlarm(member: number, figures: object): Promise<void> {
+  async #raiseAlarm(figures: object): Promise<void> {
     const { clock, logger, state, session } = this.#parts;
+    const member = UNKNOWN_MEMBER;
     const alarm = { member: BigInt(member), kind: "corrupt" } as const;
-    // Alarms that a client raised do not count, because a member does not stop for them.
+    // Alarms that a client raised do not count.
     const isRaised = state.machine.alarms
       .automatic()
       .some((active) => active.member === alarm.member && active.kind === alarm.kind);

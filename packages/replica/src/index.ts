@@ -5,6 +5,7 @@ export { StateDivergedError } from "./corruption-check.ts";
 export { quotaWarning } from "./disk-space/quota.ts";
 export { isStandby } from "./healing/review-healing.ts";
 export { LeaderMonitor } from "./leader-monitor.ts";
+export type { BuildLevels } from "./levels/member-levels.ts";
 export { isCritical } from "./membership/critical-node.ts";
 export { LeaderRefusedError } from "./membership/membership-admin.ts";
 export { isReserved } from "./membership/plan-change.ts";

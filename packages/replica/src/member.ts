@@ -1,6 +1,5 @@
 import type {
   ClusterId,
-  FeatureLevel,
   HoldfastError,
   LogIndex,
   MemberId,
@@ -21,7 +20,6 @@ import { CorruptionCheck } from "./corruption-check.ts";
 import { DiskSpaceWatch } from "./disk-space/disk-space-watch.ts";
 import { SlowDiskWatch } from "./disk-space/slow-disk-watch.ts";
 import { MemberLeases } from "./leases/member-leases.ts";
-import { LevelProbe } from "./levels/level-probe.ts";
 import { MemberLevels } from "./levels/member-levels.ts";
 import { MembershipAdmin } from "./membership/membership-admin.ts";
 import { OwnMembership } from "./membership/removal.ts";
@@ -61,7 +59,7 @@ export interface MemberParts extends RecoveryParts {
   readonly directories: StateDirectories;
   readonly diskSpace: DiskSpace;
   /** Opens a new engine for a snapshot that is being received. It uses few threads. */
-  openStagingEngine(directory: string, clusterVersion: FeatureLevel | undefined): Promise<Engine>;
+  openStagingEngine(directory: string): Promise<Engine>;
   changed(transition: Transition): void;
   /** Called when this member has applied a membership that does not contain it. */
   removed(): void;
@@ -81,7 +79,6 @@ const SWEEP_MS: Millis = 100;
 export class Member {
   readonly id: MemberId;
   readonly core: CoreLoop;
-  readonly levels: MemberLevels;
   readonly admin: MembershipAdmin;
   readonly proposer: Proposer;
   readonly session: NodeSession;
@@ -97,7 +94,6 @@ export class Member {
   readonly #snapshots: Snapshots;
   readonly #diskSpace: DiskSpaceWatch;
   readonly #corruptionCheck: CorruptionCheck;
-  readonly #levelProbe: LevelProbe;
   readonly #peers: PeerSet;
   readonly #phases: PhaseTimes;
   #settled: SettledEntry | undefined;
@@ -124,14 +120,9 @@ export class Member {
       sweepMs: SWEEP_MS,
       phases,
     };
-    this.#levelProbe = new LevelProbe({ ...shared, answerMs: electionTimeoutMs });
-    this.levels = new MemberLevels({
-      ...shared,
-      probe: this.#levelProbe,
-      written: () => this.state.machine.level,
-    });
-    this.#network = this.levels.guard(parts.network);
-    const connected = { ...shared, levels: this.levels, network: this.#network };
+    const levels = new MemberLevels(options.levels, this.core, parts.presence);
+    this.#network = levels.guard(parts.network);
+    const connected = { ...shared, levels, network: this.#network };
     this.stateAge = new StateAge(shared);
     this.admin = new MembershipAdmin({ ...connected, peerAddress: parts.self.peerAddress });
     this.#diskSpace = new DiskSpaceWatch({ ...connected, admin: this.admin });
@@ -153,7 +144,7 @@ export class Member {
       ...connected,
       state: this.state,
       bytesPerSecond: () => options.snapshotBytesPerSecond,
-      openEngine: (...wanted) => parts.openStagingEngine(...wanted),
+      openEngine: (directory) => parts.openStagingEngine(directory),
     });
     const slowDisk = new SlowDiskWatch({ ...shared, admin: this.admin });
     this.#logWriter = new LogWriter({
@@ -198,8 +189,6 @@ export class Member {
     this.core.start();
     this.#diskSpace.start();
     this.#corruptionCheck.start();
-    // Peers may have connected while the state was being opened.
-    this.#levelProbe.check();
     this.#advanced(this.state.applied);
   }
 
@@ -216,7 +205,6 @@ export class Member {
     if (peer === this.core.leader) this.proposer.sendAgain();
     this.admin.healing.peerChanged(peer);
     this.admin.clusterVersion.check();
-    this.#levelProbe.check();
   }
 
   peerDisconnected(peer: MemberId): void {
@@ -248,7 +236,6 @@ export class Member {
     this.leases.stop();
     this.#corruptionCheck.stop();
     this.#peers.stop();
-    this.#levelProbe.stop();
     await this.#logWriter.stop();
     await this.#snapshots.stop();
     await this.state.stop(options);

@@ -2,7 +2,6 @@ import type {
   AbortSignalLike,
   BootId,
   ClusterId,
-  FeatureLevel,
   LogIndex,
   MemberId,
   Millis,
@@ -218,8 +217,6 @@ export interface ReplicaStatus {
   readonly rebuildReason: string | undefined;
   /** See {@link import("./ports/disk-space.ts").DiskSpace.diskFullReason}. */
   readonly diskFullReason: string | undefined;
-  /** The newest feature level that members may write (decision 20). Operations that need a newer one are refused. */
-  readonly writableLevel: FeatureLevel;
   /** The alarms in the applied state of this node. */
   readonly alarms: readonly Alarm[];
   readonly electionTimeoutMs: number;

@@ -1,14 +1,4 @@
-import {
-  type BootId,
-  type Clock,
-  type EventLoop,
-  type FeatureLevel,
-  type Logger,
-  type Millis,
-  NEWEST_LEVEL,
-  type Random,
-  type StoreId,
-} from "@holdfast/base";
+import type { BootId, Clock, EventLoop, Logger, Millis, Random, StoreId } from "@holdfast/base";
 import type { MembershipCodec, RaftOptions } from "@holdfast/raft";
 import {
   type Engine,
@@ -18,6 +8,7 @@ import {
   type WalRecovered,
   type WriteAheadLog,
 } from "@holdfast/storage";
+import { BUILD_LEVELS, type BuildLevels } from "./levels/member-levels.ts";
 import type { DiskSpace } from "./ports/disk-space.ts";
 import type { DiskObserver, SnapshotObserver } from "./ports/observers.ts";
 import type { ConfiguredNode } from "./ports/peer-network.ts";
@@ -44,10 +35,10 @@ export interface ReplicaParts {
   readonly observe: DiskObserver & SnapshotObserver;
   readonly directories: StateDirectories;
   readonly diskSpace: DiskSpace;
-  /** Opens or creates an applied state. A new one gets a format that all builds of the cluster version can read. */
-  openEngine(directory: string, clusterVersion: FeatureLevel | undefined): Promise<Engine>;
+  /** Opens or creates an applied state. */
+  openEngine(directory: string): Promise<Engine>;
   /** Opens an engine for a snapshot that is being received, beside the active one. */
-  openStagingEngine(directory: string, clusterVersion: FeatureLevel | undefined): Promise<Engine>;
+  openStagingEngine(directory: string): Promise<Engine>;
 }
 
 /** How a leader compacts the history automatically (decision 15). */
@@ -165,12 +156,11 @@ export interface ReplicaOptions {
    */
   readonly state: StateLimits;
   /**
-   * The newest feature level that this node reads. Simulations lower it to make the node behave like
-   * an older build.
+   * The feature levels that this node reads. The simulator sets them to run builds of different levels.
    *
-   * @default NEWEST_LEVEL
+   * @default BUILD_LEVELS
    */
-  readonly readsLevel: FeatureLevel;
+  readonly levels: BuildLevels;
 }
 
 /** The options that can change while the replica runs. */
@@ -201,7 +191,7 @@ export function resolveReplicaOptions(
     compaction: NO_COMPACTION,
     healing: { deadAfterMs: 60_000 },
     state: STATE_LIMITS,
-    readsLevel: NEWEST_LEVEL,
+    levels: BUILD_LEVELS,
     ...given,
   };
 }

@@ -1,16 +1,11 @@
-import {
-  CLUSTER_VERSION_LEVEL,
-  type FeatureLevel,
-  FIRST_GROUP,
-  OLDEST_LEVEL,
-} from "@holdfast/base";
+import { FIRST_GROUP } from "@holdfast/base";
 import { isVoter, NO_MEMBERSHIP, type RaftStatus } from "@holdfast/raft";
 import { isStandby } from "./healing/review-healing.ts";
 import type { Member } from "./member.ts";
 import { findMemberId } from "./membership/removal.ts";
 import type { PeerIdentity } from "./ports/peer-network.ts";
 import type { ReplicaRole, ReplicaStatus } from "./replica-api.ts";
-import type { ReplicaOptions, ReplicaParts } from "./replica-options.ts";
+import type { ReplicaParts } from "./replica-options.ts";
 
 /** The parts of the status that Replica itself knows. */
 interface KnownStatus
@@ -65,7 +60,6 @@ export function replicaStatus(
     diskFullReason: diskSpace.diskFullReason,
     stateAgeMs: member?.stateAge.ageMs(member.state.applied) ?? Number.POSITIVE_INFINITY,
     hasJoined: member?.hasJoined === true && !isForeign,
-    writableLevel: member?.levels.writable ?? OLDEST_LEVEL,
     electionTimeoutMs: options.raft.electionTimeoutMs,
   };
 }
@@ -118,7 +112,7 @@ export function replicaIdentity(
     membership,
     isRebuilt: !isInitialized && rebuildReason !== undefined,
     membershipConfirmed: false,
-    readsLevel: announcedLevel(options),
+    readsLevel: options.levels.newest,
     membershipCommitted: raft === undefined ? isNew : raft.membershipIndex <= raft.commit,
     heartbeatMs: options.raft.heartbeatMs,
     electionTimeoutMs: options.raft.electionTimeoutMs,
@@ -127,11 +121,4 @@ export function replicaIdentity(
     zone: self.zone,
     isReadReplica: self.isReadReplica,
   };
-}
-
-/** The level that a node announces. Builds below {@link CLUSTER_VERSION_LEVEL} announce none. */
-export function announcedLevel({
-  readsLevel,
-}: Pick<ReplicaOptions, "readsLevel">): FeatureLevel | undefined {
-  return readsLevel < CLUSTER_VERSION_LEVEL ? undefined : readsLevel;
 }

@@ -1,6 +1,5 @@
 import {
   type ClusterId,
-  type FeatureLevel,
   FIRST_GROUP,
   type LogIndex,
   type MemberId,
@@ -44,7 +43,7 @@ import {
   WrongClusterError,
 } from "./replica-errors.ts";
 import type { AdjustableOptions, ReplicaParts } from "./replica-options.ts";
-import { announcedLevel, replicaIdentity, replicaStatus } from "./replica-status.ts";
+import { replicaIdentity, replicaStatus } from "./replica-status.ts";
 import type { BackupSnapshot } from "./snapshot/backup-snapshots.ts";
 import { TransitionLog } from "./transition-log.ts";
 
@@ -381,7 +380,7 @@ export class Replica implements ReplicaApi {
     const { self, options, rebuildReason } = this.#parts;
     this.#bootstrap = new Bootstrap({
       ...this.#parts,
-      self: { ...self, readsLevel: announcedLevel(options) },
+      self: { ...self, readsLevel: options.levels.newest },
       network,
       isRebuilt: rebuildReason !== undefined,
       waiting: (reason) => {
@@ -416,13 +415,12 @@ export class Replica implements ReplicaApi {
     ];
     const memberships = encoded.map((bytes) => membershipCodec.decode(bytes));
     const written = memberships.at(-1)?.clusterVersion ?? 0;
-    if (written > options.readsLevel) throw new BuildTooOldError(options.readsLevel, written);
+    const { newest } = options.levels;
+    if (written > newest) throw new BuildTooOldError(newest, written);
     const id = findMemberId(self.storeId, memberships);
     if (id === undefined) return this.#removed();
     const removed = await directories.keepOnly(recovered.head.stateDirectory);
     if (removed.length > 0) logger.info({ removed }, "removed states that the log does not name");
-    // A new state gets a format of this cluster version. Builds that cannot read the format refuse this membership anyway.
-    const { clusterVersion } = membershipCodec.decode(recovered.head.membership);
     const member = await Member.open({
       ...this.#parts,
       id,
@@ -431,7 +429,7 @@ export class Replica implements ReplicaApi {
       presence: this.#presence,
       zones: this.zones,
       clusterId,
-      openEngine: (directory) => this.#openEngine(directory, clusterVersion),
+      openEngine: (directory) => this.#openEngine(directory),
       changed: (transition) => this.#changed(transition),
       published: (revisions) => this.#published(revisions),
       removed: () => this.#removed(),
@@ -487,9 +485,9 @@ export class Replica implements ReplicaApi {
     ];
   }
 
-  async #openEngine(directory: string, clusterVersion: FeatureLevel | undefined): Promise<Engine> {
+  async #openEngine(directory: string): Promise<Engine> {
     const { clock, options } = this.#parts;
-    const engine = await this.#parts.openEngine(directory, clusterVersion);
+    const engine = await this.#parts.openEngine(directory);
     this.#stateSize?.stop();
     if (this.#stopReason !== undefined) return engine;
     this.#stateSize = new StateSize(engine, clock, options);

@@ -43,7 +43,6 @@ async function stateWithKey(keyCacheBytesMax = STATE_LIMITS.keyCacheBytesMax) {
       ...{ clock, eventLoop, options, logger: silentLogger },
       openEngine: async () => engine,
       published: () => undefined,
-      clusterVersionAt: () => undefined,
     }),
   );
   let index = 0;

@@ -1,10 +1,4 @@
-import {
-  FIRST_GROUP,
-  fromByteString,
-  NEWEST_LEVEL,
-  type Revision,
-  silentLogger,
-} from "@holdfast/base";
+import { FIRST_GROUP, fromByteString, type Revision, silentLogger } from "@holdfast/base";
 import { encodeBatch, type Operation } from "@holdfast/protocol/commands";
 import { type Entry, resolveRaftOptions } from "@holdfast/raft";
 import { hashStateSteps, type PublishedRevisions, rowLayout } from "@holdfast/state-machine";
@@ -54,7 +48,6 @@ export function stateParts(
     }),
     logger: silentLogger,
     openEngine: (directory: string) => disk.openEngine(directory),
-    clusterVersionAt: () => NEWEST_LEVEL,
   };
 }
 

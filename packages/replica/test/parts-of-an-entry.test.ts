@@ -1,6 +1,5 @@
 import { FIRST_GROUP, fromByteString } from "@holdfast/base";
 import { encodeBatch, type Operation } from "@holdfast/protocol/commands";
-import { NO_MEMBERSHIP } from "@holdfast/raft";
 import { StateMachine } from "@holdfast/state-machine";
 import { expect, test } from "vitest";
 import { Applier } from "../src/apply/applier.ts";
@@ -42,7 +41,6 @@ test("a stop does not wait for disk space", async () => {
     clock,
     eventLoop,
     sliceMs: 5,
-    membershipCodec: { decode: () => NO_MEMBERSHIP },
     log: { entries: () => [{ index, term: 1, kind: "commands", payload: deletions() }] },
     proposer: { applied: () => undefined },
     observe: { appliedSlowly: () => undefined },

@@ -1,6 +1,6 @@
 import { FIRST_GROUP, fromByteString } from "@holdfast/base";
 import { encodeBatch, type Operation } from "@holdfast/protocol/commands";
-import { type Entry, NO_MEMBERSHIP } from "@holdfast/raft";
+import type { Entry } from "@holdfast/raft";
 import { StateMachine } from "@holdfast/state-machine";
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -142,7 +142,6 @@ function appliedAhead(
       clock,
       eventLoop,
       sliceMs: 5,
-      membershipCodec: { decode: () => NO_MEMBERSHIP },
       log: { entries: (from, to) => entries.slice(from - 1, to) },
       proposer: { applied: () => undefined },
       observe: { appliedSlowly: () => undefined },

@@ -1,12 +1,4 @@
-import {
-  type FeatureLevel,
-  fromByteString,
-  type MemberId,
-  NEWEST_LEVEL,
-  OLDEST_LEVEL,
-  SeededRandom,
-  type StoreId,
-} from "@holdfast/base";
+import { fromByteString, type MemberId, SeededRandom, type StoreId } from "@holdfast/base";
 import {
   decodeBatch,
   decodeBatchHeader,
@@ -57,9 +49,7 @@ export function createFixture() {
     term: 1,
     behind: false,
     policy: "accept" as ProposalPolicy,
-    clusterVersion: NEWEST_LEVEL as FeatureLevel | undefined,
-    /** The feature level that the other member reports. */
-    shown: undefined as FeatureLevel | undefined,
+    clusterVersion: 2,
   };
   const log: Proposal[] = [];
   const core = {
@@ -69,8 +59,8 @@ export function createFixture() {
     status: () => {
       const { clusterVersion, term } = state;
       const profiles = [profileOf(SELF), profileOf(OTHER)];
-      const membership = { ...NO_MEMBERSHIP, profiles, ...(clusterVersion && { clusterVersion }) };
-      return { term, membership } as unknown as RaftStatus;
+      const membership = { ...NO_MEMBERSHIP, profiles, clusterVersion };
+      return { id: SELF, term, membership } as unknown as RaftStatus;
     },
     request: (input: (token: number) => Input, settle: Proposal["settle"]) => {
       const proposed = input(0);
@@ -78,15 +68,8 @@ export function createFixture() {
       for (const { payload } of proposed.proposals) log.push({ bytes: payload, settle });
     },
   };
-  const levels = new MemberLevels({
-    self: SELF,
-    options: { readsLevel: NEWEST_LEVEL },
-    core,
-    presence: { announcedBy: () => undefined, isLost: () => false },
-    probe: { levelOf: () => state.shown },
-    electionTimeoutMs: 1000,
-    written: () => OLDEST_LEVEL,
-  });
+  const build = { newest: 2, operations: { "lease-grant": 2 }, messages: {} };
+  const levels = new MemberLevels(build, core, { announcedBy: () => undefined });
   const forwarded: Uint8Array[] = [];
   const proposer = new Proposer({
     self: SELF,

@@ -1,4 +1,4 @@
-import { type FeatureLevel, type MemberId, silentLogger } from "@holdfast/base";
+import { type MemberId, silentLogger } from "@holdfast/base";
 import { type Input, NO_MEMBERSHIP, type SnapshotFetch, type SnapshotMeta } from "@holdfast/raft";
 import { StateDirectories } from "@holdfast/storage";
 import type { OpenState } from "../src/apply/applied-state.ts";
@@ -33,8 +33,6 @@ export class SnapshotFixture {
   readonly transfers: SnapshotTransfer[] = [];
   /** Failures that stopped the leader. */
   readonly failures: unknown[] = [];
-  /** The cluster versions for which the follower created states. */
-  readonly versions: (FeatureLevel | undefined)[] = [];
   /** The reported number of snapshots that are being received. */
   arriving = 0;
   /** Carries a request to the leader. */
@@ -79,8 +77,7 @@ export class SnapshotFixture {
       ...shared,
       self: FOLLOWER,
       directories: this.directories,
-      openEngine: (directory, clusterVersion) => {
-        this.versions.push(clusterVersion);
+      openEngine: (directory) => {
         return this.disk.openEngine(directory);
       },
       core: { enqueue: (input) => this.#enqueued(input) },

@@ -32,17 +32,6 @@ test("a snapshot arrives unchanged in a new directory, while the leader continue
   expect(directory).not.toBe(LIVE);
 });
 
-test("the new state gets the format of the cluster version in its membership", async () => {
-  const fixture = await SnapshotFixture.open();
-  const offer = fixture.offer();
-  const membership = { ...offer.meta.membership, clusterVersion: 7 };
-  fixture.fetcher.fetch({ ...offer, meta: { ...offer.meta, membership } });
-
-  await fixture.settle();
-
-  expect(fixture.versions).toEqual([7]);
-});
-
 test("damage that the leader finds while it sends a snapshot stops the leader", async () => {
   const fixture = await SnapshotFixture.open();
   const damage = damageSnapshots(fixture.leader.engine);

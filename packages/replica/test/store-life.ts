@@ -140,7 +140,6 @@ export class StoreLife {
           return held.length > 0 ? held : log.read(FIRST_GROUP, from, to, 1024 * 1024);
         },
       },
-      membershipCodec: codec,
       proposer: { applied: (batch) => options.applied?.(batch) },
       observe: NO_OBSERVER,
       advanced: () => undefined,

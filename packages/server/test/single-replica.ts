@@ -3,7 +3,6 @@ import {
   type ClusterId,
   FIRST_GROUP,
   type MemberId,
-  NEWEST_LEVEL,
   type Steps,
   type StoreId,
 } from "@holdfast/base";
@@ -239,6 +238,7 @@ export class SingleReplica implements ReplicaApi {
         learners: [],
         learnersNext: [],
         autoLeave: false,
+        clusterVersion: 1,
         promotions: [],
         profiles: [
           {
@@ -266,7 +266,6 @@ export class SingleReplica implements ReplicaApi {
       diskFullReason: this.diskFullReason,
       stateAgeMs: 0,
       hasJoined: this.hasJoined,
-      writableLevel: NEWEST_LEVEL,
       alarms: this.#machine.alarms.all(),
       electionTimeoutMs: this.electionTimeoutMs,
     };

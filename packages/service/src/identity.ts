@@ -1,4 +1,4 @@
-import { AUTH_LEVEL, HoldfastError } from "@holdfast/base";
+import { HoldfastError } from "@holdfast/base";
 import type { Operation, UserName } from "@holdfast/protocol/commands";
 import { NotPermittedError, type ReplicaApi, type ReplicaCall } from "@holdfast/replica";
 import { type Auth, NOBODY, needsNoUser } from "@holdfast/state-machine";
@@ -68,8 +68,7 @@ export async function confirmRoot(
 export function userInLog(
   operation: Operation,
   identity: Identity | undefined,
-  replica: Pick<ReplicaApi, "status">,
 ): UserName | undefined {
   if (identity !== undefined || !needsNoUser(operation)) return identity?.name;
-  return replica.status().writableLevel < AUTH_LEVEL ? undefined : NOBODY;
+  return NOBODY;
 }

@@ -117,7 +117,7 @@ export class KvService {
       return compactedRefusal(this.#replica.status().compactRevision);
     }
     const collection = this.#calls.withoutLimit(context);
-    const user = userInLog(operation, context.identity, this.#replica);
+    const user = userInLog(operation, context.identity);
     const result = await this.#replica.propose(operation, { ...this.#calls.call(context), user });
     if (context.physical && result.kind === "compact") {
       await this.#replica.untilCollected(operation.revision, collection);

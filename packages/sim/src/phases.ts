@@ -1,4 +1,5 @@
 import type { Millis } from "@holdfast/base";
+import { NEWEST_LEVEL } from "@holdfast/base";
 import { checkKeyValueHistory } from "@holdfast/checker";
 import type { Identity } from "@holdfast/service";
 import { BackupPhases } from "./backup/backup-phases.ts";
@@ -97,13 +98,13 @@ async function requireAddresses(cluster: SimulatedCluster): Promise<void> {
 
 /** The cluster version must rise to the highest level that all nodes can read. */
 async function requireNewestVersion(cluster: SimulatedCluster): Promise<void> {
-  const { machines, marks, plan } = cluster;
+  const { machines, marks } = cluster;
   const level = Math.min(...machines.map(({ readsLevel }) => readsLevel));
   const isRaised = (): boolean =>
     membersOf(machines).every((one) => statusOf(one)?.membership.clusterVersion === level);
   await cluster.run(patience(cluster), isRaised);
   ensure(isRaised(), "liveness", () => `the cluster version did not rise to ${level}`);
-  if (level > plan.firstLevel) marks.hit("cluster version raised");
+  if (level > NEWEST_LEVEL) marks.hit("cluster version raised");
 }
 
 async function requireCallsToEnd(cluster: SimulatedCluster): Promise<void> {

@@ -28,7 +28,7 @@ import {
 import { MachineDisk } from "./machine/machine-disk.ts";
 import { Marks } from "./marks.ts";
 import { Network } from "./network/network.ts";
-import { type FaultKind, machinesIn, NEXT_LEVEL, type Plan } from "./plan/plan.ts";
+import { type FaultKind, levelsOfBuild, machinesIn, NEXT_LEVEL, type Plan } from "./plan/plan.ts";
 import { rootIn } from "./plan/workload-plan.ts";
 import type { Settle } from "./settling.ts";
 import { Timeline } from "./timeline.ts";
@@ -191,9 +191,9 @@ export class SimulatedCluster {
     // Every second member forgets its recent rows, and applies entries with the short rows of its key cache.
     const recentBytesMax = machine.slot % 2 === 0 ? STATE_LIMITS.recentBytesMax : 1;
     const state = { ...STATE_LIMITS, flushDelayMs: this.plan.flushDelayMs, recentBytesMax };
-    const { readsLevel } = machine;
+    const levels = levelsOfBuild(machine.readsLevel, this.plan);
     const limits = {
-      ...{ raft, batchOperationsMax, readBytesMax, sessionIdleMs, state, readsLevel },
+      ...{ raft, batchOperationsMax, readBytesMax, sessionIdleMs, state, levels },
       // 0: never. Needed only if builds change: members must not send hash requests to older builds, which do not know them.
       healing: {
         deadAfterMs: this.plan.deadAfterMs,
@@ -218,7 +218,7 @@ export class SimulatedCluster {
         if (machine.process === process) this.#changed(machine, status);
       },
       receives: (messages) => {
-        this.#catchViolation(() => this.levels.received(machine, messages));
+        this.#catchViolation(() => this.levels.received(machine, messages, levels));
       },
       backupOf: (...attached) => this.backups?.attach(this.backups.first, ...attached),
       snapshotReceived: () => this.marks.hit("snapshot received"),

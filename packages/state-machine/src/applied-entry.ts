@@ -1,10 +1,4 @@
-import {
-  type ByteString,
-  type FeatureLevel,
-  type LogIndex,
-  type Term,
-  toByteString,
-} from "@holdfast/base";
+import { type ByteString, type LogIndex, type Term, toByteString } from "@holdfast/base";
 import {
   type CommandBatch,
   decodeBatch,
@@ -24,8 +18,6 @@ export interface AppliedEntry {
   readonly payload: Uint8Array | undefined;
   /** The decoded payload, if the caller used `StateMachine.prepare`. */
   readonly prepared?: PreparedBatch | undefined;
-  /** Set by a membership entry: the cluster version from this entry on. */
-  readonly clusterVersion?: FeatureLevel | undefined;
 }
 
 /** The decoded commands of an entry. */

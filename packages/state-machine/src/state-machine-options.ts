@@ -1,4 +1,4 @@
-import type { FeatureLevel, GroupId, LogIndex, RowWriter } from "@holdfast/base";
+import type { GroupId, RowWriter } from "@holdfast/base";
 import type { PublishedRevisions } from "./apply/publication.ts";
 
 export interface StateMachineOptions {
@@ -41,12 +41,6 @@ export interface StateMachineOptions {
   readonly revisionDeletionsMax?: number;
   /** Deletions after which an entry's applied part may become durable. Only tests set it. */
   readonly partDeletions?: number;
-  /**
-   * The cluster version when an entry was applied; `undefined` if there was none.
-   *
-   * @default always NEWEST_LEVEL
-   */
-  readonly clusterVersionAt?: (index: LogIndex) => FeatureLevel | undefined;
   /** Called in order, in the event-loop iteration that publishes the revisions. It must not throw. */
   readonly published?: (revisions: PublishedRevisions) => void;
 }

@@ -2,13 +2,8 @@ import {
   assert,
   type ByteString,
   commitPart,
-  EARLIER_VERSIONS_LEVEL,
-  FENCES_LEVEL,
-  type FeatureLevel,
   type LogIndex,
-  NEWEST_LEVEL,
   needRows,
-  OLDEST_LEVEL,
   pause,
   type Revision,
   type RowWriter,
@@ -20,7 +15,6 @@ import {
   type ApplyFailure,
   type FailedResult,
   isPlainPut,
-  levelOfBatch,
   type Operation,
   type OperationResult,
 } from "@holdfast/protocol/commands";
@@ -39,24 +33,15 @@ import { applyTxn } from "./apply/apply-txn.ts";
 import { CompactionPoint } from "./apply/compaction-point.ts";
 import { Publication } from "./apply/publication.ts";
 import { RevisionWriter } from "./apply/revision-writer.ts";
-import { type Auth, AuthTable, FIRST_AUTH_REVISION } from "./auth/auth-table.ts";
+import { type Auth, AuthTable } from "./auth/auth-table.ts";
 import { type CollectionPart, GarbageCollection } from "./collect/collection.ts";
 import { nextRollingHash, RecentHashes } from "./hash/rolling-hash.ts";
 import { LeaseTable } from "./leases/lease-table.ts";
 import { fetchRecords } from "./read/find-latest.ts";
 import type { StatePoint } from "./read/state-point.ts";
-import {
-  decodeMeta,
-  encodeMeta,
-  FRESH_STATE,
-  formatOfMeta,
-  levelOfState,
-  type StateMeta,
-  stateFormatOf,
-} from "./rows/meta-row.ts";
+import { decodeMeta, encodeMeta, FRESH_STATE, type StateMeta } from "./rows/meta-row.ts";
 import { RowEncoder } from "./rows/row-encoder.ts";
 import { currentKey, type RowLayout, rowLayout } from "./rows/row-layout.ts";
-import { decodeSessionsEnd, encodeSessionsEnd } from "./rows/session-row.ts";
 import { EntryResults, STORED_RESULT_BYTES_MAX } from "./sessions/entry-results.ts";
 import { SessionBatch } from "./sessions/session-batch.ts";
 import { type IdleSession, SessionTable } from "./sessions/session-table.ts";
@@ -90,10 +75,6 @@ export class StateMachine {
   #hashes: RecentHashes = new RecentHashes(0, 0);
   readonly #compacted = new CompactionPoint();
   #state: "closed" | "ready" | "busy" = "closed";
-  #clusterVersion: FeatureLevel | undefined;
-  #level: FeatureLevel = OLDEST_LEVEL;
-  /** The value in the `sessionsEndKey` row. */
-  #sessionsEnd: LogIndex = 0;
   #lastRevision: Revision | undefined;
   #isCut = false;
 
@@ -127,14 +108,6 @@ export class StateMachine {
   /** What a read that starts now sees. */
   get point(): StatePoint {
     return { revision: this.#meta.revision, compactRevision: this.#meta.compactRevision };
-  }
-
-  /**
-   * The highest of three feature levels: the cluster version, that of the stored state, and that of
-   * the applied entries. Every member can already read it.
-   */
-  get level(): FeatureLevel {
-    return Math.max(this.#level, this.#clusterVersion ?? 0);
   }
 
   /** The last entry that was applied completely. */
@@ -203,14 +176,8 @@ export class StateMachine {
    */
   *open(): Steps<void> {
     this.#state = "closed";
-    const [row, sessionsEnd] = yield* needRows([this.layout.metaKey, this.layout.sessionsEndKey]);
+    const [row] = yield* needRows([this.layout.metaKey]);
     this.#meta = row === undefined ? FRESH_STATE : decodeMeta(row);
-    this.#sessionsEnd = sessionsEnd === undefined ? 0 : decodeSessionsEnd(sessionsEnd);
-    const sessionsEndedUpTo = Math.max(this.#meta.sessionsEndedUpTo, this.#sessionsEnd);
-    this.#meta = { ...this.#meta, sessionsEndedUpTo };
-    this.#level = row === undefined ? OLDEST_LEVEL : levelOfState(formatOfMeta(row));
-    const { clusterVersionAt = () => NEWEST_LEVEL } = this.#options;
-    this.#clusterVersion = clusterVersionAt(this.#meta.appliedIndex);
     this.#leases = new LeaseTable(this.#rows, this.layout);
     yield* this.#leases.load();
     this.#alarms = new AlarmTable(this.#rows, this.layout);
@@ -234,10 +201,7 @@ export class StateMachine {
    * writeCollection} before you plan the next one.
    */
   planCollection(): Steps<CollectionPart | undefined> {
-    // A build that reads only older formats may continue this collection, and expects `history` rows.
-    const { currentPrefix, historyPrefix } = this.layout;
-    const from = this.#level >= EARLIER_VERSIONS_LEVEL ? currentPrefix : historyPrefix;
-    return this.#collection.plan({ compactRevision: this.#meta.compactRevision, from });
+    return this.#collection.plan(this.#meta.compactRevision);
   }
 
   /** Writes and publishes a planned part, between two entries. It changes neither what can be read nor any hash. */
@@ -288,8 +252,6 @@ export class StateMachine {
     );
     this.#state = "busy";
     this.#entry = entry;
-    this.#followVersion(entry);
-    this.#revision.listsVersions = this.level >= EARLIER_VERSIONS_LEVEL;
     const results = entry.payload === undefined ? [] : yield* this.#applyCommands(entry);
     yield* this.#leases.write(this.#revision.work);
     this.#revision.writeBlock();
@@ -308,24 +270,9 @@ export class StateMachine {
     return results;
   }
 
-  /**
-   * Before a cluster has a version, members may run builds that do not store which sessions have
-   * ended. So the entry that sets the first version invalidates all session openings proposed
-   * before it. A member that was added later starts with a membership that already has a version,
-   * so it cannot tell which entry set the first one. So every membership entry with a version does this.
-   */
-  #followVersion({ index, clusterVersion }: AppliedEntry): void {
-    if (clusterVersion === undefined) return;
-    this.#sessions.refuseOpeningsBefore(index);
-    this.#clusterVersion = clusterVersion;
-  }
-
   *#applyCommands(entry: AppliedEntry): Steps<readonly OperationResult[]> {
     const commands = commandsOf(entry);
     if (commands === undefined) return [this.#failed({ reason: "malformed" })];
-    if (entry.payload !== undefined) {
-      this.#level = Math.max(this.#level, levelOfBatch(entry.payload));
-    }
     const { session, user, operations } = commands.batch;
     if (this.#sessions.isForeign(session, user)) {
       return operations.map(() => this.#failed({ reason: "foreign-session" }));
@@ -520,27 +467,7 @@ export class StateMachine {
   }
 
   #writeMeta(): void {
-    const sessionsEndedUpTo = this.level < FENCES_LEVEL ? 0 : this.#meta.sessionsEndedUpTo;
-    if (sessionsEndedUpTo === 0) this.#writeSessionsEnd();
-    const format = stateFormatOf({
-      leases: this.#leases.count,
-      alarms: this.#alarms.count,
-      hasAuth: this.#auth.revision > FIRST_AUTH_REVISION,
-      sessionsEndedUpTo,
-      listsVersions: this.#revision.listsVersions,
-    });
-    // A member that was added later replays entries with older cluster versions, but its rows keep their format.
-    this.#level = Math.max(this.#level, levelOfState(format));
-    this.#rows.put(this.layout.metaKey, encodeMeta(this.#encoder, this.#meta, format));
-  }
-
-  /** The meta row of older builds has no field for this, so it gets a separate row, which they ignore. */
-  #writeSessionsEnd(): void {
-    const { sessionsEndedUpTo } = this.#meta;
-    if (sessionsEndedUpTo <= this.#sessionsEnd) return;
-    this.#sessionsEnd = sessionsEndedUpTo;
-    const row = encodeSessionsEnd(this.#encoder, sessionsEndedUpTo);
-    this.#rows.put(this.layout.sessionsEndKey, row);
+    this.#rows.put(this.layout.metaKey, encodeMeta(this.#encoder, this.#meta));
   }
 
   #sessionBatchOf(session: SessionBatch["session"] | undefined): SessionBatch | undefined {

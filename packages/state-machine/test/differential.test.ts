@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { EARLIER_VERSIONS_LEVEL, type Row, toByteString } from "@holdfast/base";
+import { type Row, toByteString } from "@holdfast/base";
 import {
   type CommandBatch,
   DEFAULT_OPERATION_LIMITS,
@@ -26,15 +26,7 @@ import {
   type RandomAction,
   randomActions,
 } from "./random-actions.ts";
-import {
-  plain,
-  put,
-  queryOf,
-  sessionId,
-  TestStore,
-  type TestStoreOptions,
-  WITHOUT_LISTS,
-} from "./test-store.ts";
+import { plain, put, queryOf, sessionId, TestStore, type TestStoreOptions } from "./test-store.ts";
 
 /** Command sequences in one run. `npm run test:slow` runs more. */
 const RUNS = process.env["TESTS"] === "slow" ? 1_000 : 60;
@@ -43,31 +35,19 @@ const PASS_REFERENCES = 20;
 const seed = Number(process.env["HOLDFAST_SEED"] ?? Math.floor(Math.random() * 0x7fff_ffff));
 process.stdout.write(`state-machine, random commands: HOLDFAST_SEED=${seed}\n`);
 
-interface Lists {
-  readonly earlierBytesMax: number;
-  readonly upgradeAt: number;
-}
-
 /** A listed version has 4 bytes in these tests. */
-const listOptions: fc.Arbitrary<Lists> = fc.record({
-  earlierBytesMax: fc.constantFrom(0, 4, 8, 64),
-  upgradeAt: fc.oneof(fc.constant(0), fc.nat({ max: 20 })),
-});
+const listSizes = fc.constantFrom(0, 4, 8, 64);
 
 /**
  * Runs the state machine and a naive model with the same input and compares them after each step. A
  * second state machine never restarts, collects garbage at other times and has other inline values.
- * The first one also restarts in the middle of entries, from the durable parts. Both begin to list versions after some entries;
- * a third one never does.
+ * The first one also restarts in the middle of entries, from the durable parts.
  */
 class Pair {
   store: TestStore;
   readonly other: TestStore;
-  readonly withoutLists: TestStore;
   readonly naive: NaiveStore;
   readonly #limits: TestStoreOptions;
-  /** The index of the last entry before the cluster version rises. */
-  readonly #upgradeAt: number;
   readonly #sent: CommandBatch[] = [];
   readonly #next = new Map<number, number>();
 
@@ -75,18 +55,13 @@ class Pair {
     readonly inlineBytesMax: number;
     readonly revisionDeletionsMax: number;
     readonly partDeletions: number;
-    readonly lists: Lists;
+    readonly earlierBytesMax: number;
   }) {
-    const { inlineBytesMax, revisionDeletionsMax, partDeletions, lists } = options;
-    const { earlierBytesMax, upgradeAt } = lists;
-    const clusterVersionAt = (index: number): number =>
-      EARLIER_VERSIONS_LEVEL - (index < upgradeAt ? 1 : 0);
-    this.#upgradeAt = upgradeAt;
-    this.#limits = { revisionDeletionsMax, partDeletions, earlierBytesMax, clusterVersionAt };
+    const { inlineBytesMax, revisionDeletionsMax, partDeletions, earlierBytesMax } = options;
+    this.#limits = { revisionDeletionsMax, partDeletions, earlierBytesMax };
     this.store = new TestStore(undefined, this.#limits);
     this.other = new TestStore(undefined, { ...this.#limits, inlineBytesMax });
     this.other.rows.givesShortRows = true;
-    this.withoutLists = new TestStore(undefined, { ...this.#limits, ...WITHOUT_LISTS });
     this.naive = new NaiveStore(revisionDeletionsMax);
     for (const session of [1, 2]) this.perform({ kind: "open", session });
   }
@@ -140,16 +115,12 @@ class Pair {
   /** Compares everything readable before and after the garbage collection, and then the rows. */
   compareEverything(): void {
     this.#readEverything();
-    for (const store of [this.store, this.other, this.withoutLists]) store.collect();
+    for (const store of [this.store, this.other]) store.collect();
     this.#readEverything();
     expect(this.store.machine.collected).toBe(this.naive.compacted);
     expectSame(rowsWithoutInlineValues(this.store), rowsWithoutInlineValues(this.other));
-    // The format of this operation shows each machine that all members can read lists.
-    const sent = this.#sent.flatMap(({ operations }) => operations);
-    if (!sent.some(({ kind }) => kind === "raise-revision")) {
-      expect(this.withoutLists.rowsOf("history")).toHaveLength(this.naive.versionsLeft());
-    }
-    expectSame(this.store.rowsOf("block"), this.withoutLists.rowsOf("block"));
+    const versions = this.store.events().map(({ key, modRevision }) => `${modRevision}/${key}`);
+    expect(new Set(versions).size).toBe(this.naive.versionsLeft());
     expect(this.store.rowsOf("history").length).toBeLessThanOrEqual(this.naive.versionsLeft());
     this.store = this.store.restarted(this.#limits);
     this.#readEverything();
@@ -160,7 +131,7 @@ class Pair {
     for (let at = Math.max(1, compacted); at <= revision; at++) {
       const query = queryOf({ from: "\0", to: "\0", revision: at });
       const expected = this.naive.range(query);
-      for (const store of [this.store, this.other, this.withoutLists]) {
+      for (const store of [this.store, this.other]) {
         const { machine, rows } = store;
         expectSame(rows.read(rangeSteps(query, machine.point, machine.layout)), expected);
       }
@@ -169,7 +140,6 @@ class Pair {
         expectSame(this.store.range(one), this.naive.range(queryOf(one)));
       }
       expectSame(this.store.hashKv(at), this.other.hashKv(at, PASS_REFERENCES));
-      expectSame(this.store.hashKv(at), this.withoutLists.hashKv(at));
     }
   }
 
@@ -226,10 +196,7 @@ class Pair {
     const expected = this.naive.apply(batch);
 
     const results = this.#applyInterrupted(encodeBatch(batch));
-    for (const store of [this.other, this.withoutLists]) store.applyBytes(encodeBatch(batch));
-    if (this.store.machine.applied.index === this.#upgradeAt) {
-      for (const { rows, machine } of [this.store, this.other]) rows.drive(machine.open());
-    }
+    this.other.applyBytes(encodeBatch(batch));
 
     expectSame(results, expected);
     expectSame(this.store.hashKv(), this.other.hashKv());
@@ -315,9 +282,14 @@ test("the state machine returns the same results as the naive model", () => {
       inlineLimits,
       deletionLimits,
       partLimits,
-      listOptions,
-      (list, inlineBytesMax, revisionDeletionsMax, partDeletions, lists) => {
-        const pair = new Pair({ inlineBytesMax, revisionDeletionsMax, partDeletions, lists });
+      listSizes,
+      (list, inlineBytesMax, revisionDeletionsMax, partDeletions, earlierBytesMax) => {
+        const pair = new Pair({
+          inlineBytesMax,
+          revisionDeletionsMax,
+          partDeletions,
+          earlierBytesMax,
+        });
         for (const action of list) pair.perform(action);
         pair.compareEverything();
       },
@@ -333,9 +305,14 @@ test("the results are also the same with operations on many keys and a low limit
       fc.array(fc.tuple(fills, fc.oneof(deletes, txns, txns)), { minLength: 1, maxLength: 6 }),
       fc.integer({ min: 1, max: 4 }),
       partLimits,
-      listOptions,
-      (list, revisionDeletionsMax, partDeletions, lists) => {
-        const pair = new Pair({ inlineBytesMax: 0, revisionDeletionsMax, partDeletions, lists });
+      listSizes,
+      (list, revisionDeletionsMax, partDeletions, earlierBytesMax) => {
+        const pair = new Pair({
+          inlineBytesMax: 0,
+          revisionDeletionsMax,
+          partDeletions,
+          earlierBytesMax,
+        });
         for (const [fill, operation] of list) {
           pair.perform(fill);
           pair.perform({ ...next, operations: [operation] });
@@ -356,12 +333,12 @@ test("the results are also the same if revisions are skipped", () => {
       partLimits,
       (list, partDeletions) => {
         // A cluster that can raise its revision always lists versions.
-        const lists = { earlierBytesMax: 8, upgradeAt: 0 };
+        const earlierBytesMax = 8;
         const pair = new Pair({
           inlineBytesMax: 0,
           revisionDeletionsMax: 100,
           partDeletions,
-          lists,
+          earlierBytesMax,
         });
         for (const [action, before, by, after] of list) {
           const raise = { kind: "raise-revision", revision: pair.naive.revision + by } as const;

@@ -26,7 +26,7 @@ import {
   USER_LOG,
 } from "./golden-samples.ts";
 import { MemoryRows } from "./memory-rows.ts";
-import { plain, type TestStoreOptions, WITHOUT_LISTS } from "./test-store.ts";
+import { plain, type TestStoreOptions } from "./test-store.ts";
 
 const FORMATS = [
   { file: "batches.hex", samples: BATCHES, encode: encodeBatch, decode: decodeBatch },
@@ -63,8 +63,7 @@ describe.each(FORMATS)("$file", ({ file, samples, encode, decode }) => {
   });
 });
 
-/** By default, in the formats before state format 6. */
-function applied(log: readonly CommandBatch[], options: TestStoreOptions = WITHOUT_LISTS) {
+function applied(log: readonly CommandBatch[], options: TestStoreOptions = {}) {
   const rows = new MemoryRows();
   const machine = new StateMachine({ group: FIRST_GROUP, writer: rows, ...options });
   rows.drive(machine.open());

@@ -1,7 +1,5 @@
 import {
   type ByteString,
-  EARLIER_VERSIONS_LEVEL,
-  type FeatureLevel,
   FIRST_GROUP,
   fromByteString,
   type Row,
@@ -21,7 +19,13 @@ import {
   type TxnBranchOperation,
   type TxnOperation,
 } from "@holdfast/protocol/commands";
-import { hashKvSteps, rangeSteps, StateMachine, type StateMachineOptions } from "../src/index.ts";
+import {
+  exportedRow,
+  hashKvSteps,
+  rangeSteps,
+  StateMachine,
+  type StateMachineOptions,
+} from "../src/index.ts";
 import { MemoryRows, SortedRows } from "./memory-rows.ts";
 
 export type TestStoreOptions = Pick<
@@ -33,13 +37,7 @@ export type TestStoreOptions = Pick<
   | "revisionDeletionsMax"
   | "partDeletions"
   | "published"
-  | "clusterVersionAt"
 >;
-
-/** For a store in which each version has a `history` row, as in state formats 1 to 5. */
-export const WITHOUT_LISTS: TestStoreOptions = {
-  clusterVersionAt: () => EARLIER_VERSIONS_LEVEL - 1,
-};
 
 /** A state machine with rows in memory, and one client session, which only {@link withSession} opens. */
 export class TestStore {
@@ -68,12 +66,6 @@ export class TestStore {
   applyBytes(payload: Uint8Array | undefined): readonly OperationResult[] {
     const index = this.machine.applied.index + 1;
     return this.rows.drive(this.machine.apply({ index, term: 1, payload }));
-  }
-
-  /** Applies a membership entry with a cluster version. */
-  raiseVersion(clusterVersion: FeatureLevel): void {
-    const index = this.machine.applied.index + 1;
-    this.rows.drive(this.machine.apply({ index, term: 1, payload: undefined, clusterVersion }));
   }
 
   send(
@@ -113,6 +105,12 @@ export class TestStore {
   rowsOf(kind: "current" | "history" | "garbage" | "block"): readonly Row[] {
     const prefix = this.machine.layout[`${kind}Prefix`];
     return this.rows.published.all().filter(({ key }) => key.startsWith(prefix));
+  }
+
+  /** The events that the garbage collection has left in the blocks. */
+  events() {
+    const blocks = this.rowsOf("block").map((row) => exportedRow(row, this.machine.layout));
+    return blocks.flatMap((block) => (block?.kind === "events" ? block.events : []));
   }
 
   hashKv(revision = 0, deadEventKeysMax?: number) {

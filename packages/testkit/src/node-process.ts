@@ -91,8 +91,7 @@ export class NodeProcess {
     const [program = "", ...args] = [...enter, node ?? process.execPath, ...nodeFlags, ...command];
     const child = spawn(program, args, {
       stdio: ["ignore", log, log],
-      // Older builds refuse `HOLDFAST_ETCD_TOOLS`, which only tests read.
-      env: { ...process.env, HOLDFAST_ETCD_TOOLS: undefined, UV_THREADPOOL_SIZE: LIBUV_THREADS },
+      env: { ...process.env, UV_THREADPOOL_SIZE: LIBUV_THREADS },
     });
     closeSync(log);
     this.#child = child;

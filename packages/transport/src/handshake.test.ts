@@ -1,10 +1,4 @@
-import {
-  CLUSTER_VERSION_LEVEL,
-  type ClusterId,
-  FENCES_LEVEL,
-  type FeatureLevel,
-  type MemberId,
-} from "@holdfast/base";
+import type { ClusterId, FeatureLevel, MemberId } from "@holdfast/base";
 import { NO_MEMBERSHIP } from "@holdfast/raft";
 import type { PeerIdentity } from "@holdfast/replica";
 import { describe, expect, test } from "vitest";
@@ -20,7 +14,7 @@ test("a node that reaches itself does not report a copied data directory", () =>
 });
 
 describe("a node that responds with another store than expected", () => {
-  const levels = { readsLevel: undefined, clusterVersion: undefined };
+  const levels = { readsLevel: 1, clusterVersion: 1 };
   const own = memberIdentity(1, levels);
   const former = memberIdentity(2, levels);
   const other = { ...former, memberId: 9 as MemberId, storeId: newIdentity(9, 9).storeId };
@@ -39,15 +33,12 @@ describe("a node that responds with another store than expected", () => {
 });
 
 describe("a member whose build cannot read the cluster version", () => {
-  const VERSION = CLUSTER_VERSION_LEVEL + 1;
+  const VERSION = 2;
   const newer = memberIdentity(1, { readsLevel: VERSION, clusterVersion: VERSION });
 
-  test.each([
-    ["that announces its level", CLUSTER_VERSION_LEVEL, CLUSTER_VERSION_LEVEL],
-    ["that announces no level", undefined, FENCES_LEVEL],
-  ])("%s: both sides refuse the connection", (_, readsLevel, reads) => {
-    const older = memberIdentity(2, { readsLevel, clusterVersion: undefined });
-    const refusal = `node n2: this build supports cluster versions up to ${reads}, but the cluster uses ${VERSION}`;
+  test("both sides refuse the connection", () => {
+    const older = memberIdentity(2, { readsLevel: 1, clusterVersion: 1 });
+    const refusal = `node n2: this build supports cluster versions up to 1, but the cluster uses ${VERSION}`;
 
     expect(refusalOfCaller(newer, older)).toContain(refusal);
     expect(refusalOfCaller(older, newer)).toContain(refusal);
@@ -56,7 +47,7 @@ describe("a member whose build cannot read the cluster version", () => {
   });
 
   test("is accepted again with a newer build", () => {
-    const upgraded = memberIdentity(2, { readsLevel: VERSION, clusterVersion: undefined });
+    const upgraded = memberIdentity(2, { readsLevel: VERSION, clusterVersion: 1 });
 
     expect(refusalOfCaller(newer, upgraded)).toBeUndefined();
     expect(refusalOfAnswer(newer, expected(upgraded), upgraded)).toBeUndefined();
@@ -64,8 +55,8 @@ describe("a member whose build cannot read the cluster version", () => {
 });
 
 interface Levels {
-  readonly readsLevel: FeatureLevel | undefined;
-  readonly clusterVersion: FeatureLevel | undefined;
+  readonly readsLevel: FeatureLevel;
+  readonly clusterVersion: FeatureLevel;
 }
 
 /** One of two members of the same cluster. */
@@ -83,7 +74,7 @@ function memberIdentity(number: 1 | 2, { readsLevel, clusterVersion }: Levels): 
       ...NO_MEMBERSHIP,
       voters,
       profiles,
-      ...(clusterVersion !== undefined && { clusterVersion }),
+      clusterVersion,
     },
     readsLevel,
   };

@@ -1,10 +1,4 @@
-import {
-  FENCES_LEVEL,
-  hexId,
-  type MemberId,
-  newerBuildMessage,
-  type StoreId,
-} from "@holdfast/base";
+import { hexId, type MemberId, newerBuildMessage, type StoreId } from "@holdfast/base";
 import type { MemberProfile } from "@holdfast/raft";
 import { isReserved, type PeerIdentity, type PeerMessage } from "@holdfast/replica";
 
@@ -62,7 +56,7 @@ function ownStoreReason({ name, storeId, bootId }: PeerIdentity, caller: PeerIde
 /** Why `reader` may not receive data of `writer`'s cluster; `undefined` if it may. */
 function versionProblem(writer: PeerIdentity, reader: PeerIdentity): string | undefined {
   const written = writer.membership?.clusterVersion ?? 0;
-  const reads = reader.readsLevel ?? FENCES_LEVEL;
+  const reads = reader.readsLevel;
   return written > reads ? `node ${reader.name}: ${newerBuildMessage(reads, written)}` : undefined;
 }
 

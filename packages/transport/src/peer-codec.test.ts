@@ -252,6 +252,7 @@ test("the size of a message is at least its encoded size", () => {
     learnersNext: ids,
     promotions: ids.map((learner) => ({ learner, replaces: huge })),
     autoLeave: true,
+    clusterVersion: 1,
     profiles,
   };
   const entries = Array.from({ length: 50 }, (_, at) => ({

@@ -10,7 +10,12 @@ export const MEMBERSHIP: Membership = {
   learners: [9 as MemberId],
   learnersNext: [B],
   autoLeave: true,
-  promotions: [],
+  promotions: [
+    { learner: 9 as MemberId, replaces: B },
+    { learner: A, replaces: undefined },
+  ],
+  clusterVersion: 1,
+  healingPaused: true,
   profiles: [
     {
       id: B,
@@ -65,7 +70,5 @@ export const MESSAGES: readonly Message[] = [
     ...replication,
     meta: { last: { term: 4, index: 300 }, membership: MEMBERSHIP },
   },
+  { kind: "leader-durable", ...envelope, index: 303 },
 ];
-
-/** From cluster version 10 on. */
-export const LEADER_DURABLE: Message = { kind: "leader-durable", ...envelope, index: 303 };

@@ -3,7 +3,6 @@ import {
   FIRST_GROUP,
   type Logger,
   type LogIndex,
-  NEWEST_LEVEL,
   type Random,
   type Row,
   type StoreId,
@@ -49,7 +48,7 @@ export class NodeRestorer {
       const disk = await NodeDisk.open({ path, reserveBytes: 0, clock, logger });
       const state = disk.log.head(FIRST_GROUP).stateDirectory;
       await disk.directories.keepOnly(state);
-      const engine = await disk.openStagingEngine(state, NEWEST_LEVEL);
+      const engine = await disk.openStagingEngine(state);
       return new NodeRestorer(directory, disk, { name: state, engine });
     } catch (failure) {
       await directory.close();

@@ -3,7 +3,7 @@
 
 export { permissionFields, readPermission } from "./codec/auth-codec.ts";
 export { decodeBatchHeader, SESSION_ID_BYTES } from "./codec/batch-header.ts";
-export { decodeBatch, encodeBatch, levelOfBatch, levelOfOperation } from "./codec/command-codec.ts";
+export { decodeBatch, encodeBatch } from "./codec/command-codec.ts";
 export {
   decodeMessage,
   encodeMessage,

@@ -20,11 +20,8 @@ export function isJoint({ outgoing }: Membership): boolean {
  */
 export function planChange(current: Membership, target: MembershipTarget): Membership | undefined {
   const isPaused = target.healingPaused ?? current.healingPaused ?? false;
-  const goal = withSettings(
-    plain(target),
-    [current.clusterVersion, target.clusterVersion],
-    isPaused,
-  );
+  const clusterVersion = Math.max(current.clusterVersion, target.clusterVersion ?? 0);
+  const goal = plain(target, clusterVersion, isPaused);
   if (membershipProblem(goal) !== undefined) return undefined;
   if (sameIds(goal.voters, current.voters)) return goal;
   const votes = (id: MemberId): boolean => current.voters.includes(id);
@@ -44,22 +41,7 @@ export function leaveJoint(joint: Membership): Membership {
   const { voters, promotions, profiles, clusterVersion, healingPaused = false } = joint;
   const learners = ascending([...joint.learners, ...joint.learnersNext]);
   const staying = profiles.filter(({ id }) => voters.includes(id) || learners.includes(id));
-  const ended = plain({ voters, learners, promotions, profiles: staying });
-  return withSettings(ended, [clusterVersion], healingPaused);
-}
-
-/** Adds the highest of the given cluster versions, if any, and whether healing is paused. */
-function withSettings(
-  membership: Membership,
-  versions: readonly (FeatureLevel | undefined)[],
-  isPaused: boolean,
-): Membership {
-  const clusterVersion = Math.max(0, ...versions.map((version) => version ?? 0));
-  return {
-    ...membership,
-    ...(clusterVersion > 0 && { clusterVersion }),
-    ...(isPaused && { healingPaused: true }),
-  };
+  return plain({ voters, learners, promotions, profiles: staying }, clusterVersion, healingPaused);
 }
 
 /** The membership after a learner was promoted and the voter that it replaces has left. */
@@ -72,7 +54,11 @@ export function promoted(current: Membership, { learner, replaces }: Promotion):
   };
 }
 
-function plain({ voters, learners, promotions, profiles }: MembershipTarget): Membership {
+function plain(
+  { voters, learners, promotions, profiles }: MembershipTarget,
+  clusterVersion: FeatureLevel,
+  isHealingPaused: boolean,
+): Membership {
   return {
     voters: ascending(voters),
     outgoing: [],
@@ -81,6 +67,8 @@ function plain({ voters, learners, promotions, profiles }: MembershipTarget): Me
     autoLeave: false,
     promotions: [...promotions].sort((a, b) => a.learner - b.learner),
     profiles: byId(profiles),
+    clusterVersion,
+    ...(isHealingPaused && { healingPaused: true }),
   };
 }
 

@@ -1,4 +1,4 @@
-import type { FeatureLevel, MemberId, StoreId } from "@holdfast/base";
+import { type FeatureLevel, FIRST_LEVEL, type MemberId, type StoreId } from "@holdfast/base";
 
 /** Data of a member that does not affect quorums; replicated in the membership entry (decision 28). */
 export interface MemberProfile {
@@ -43,9 +43,8 @@ export interface Membership {
   readonly profiles: readonly MemberProfile[];
   /**
    * The cluster version: members write formats up to this level, and all of them can read it. It never decreases.
-   * Absent until every member has announced what it can read.
    */
-  readonly clusterVersion?: FeatureLevel;
+  readonly clusterVersion: FeatureLevel;
   /** An operator has paused the replacement of failed voters (decision 37). Absent if not. */
   readonly healingPaused?: true;
 }
@@ -58,6 +57,7 @@ export const NO_MEMBERSHIP: Membership = {
   autoLeave: false,
   promotions: [],
   profiles: [],
+  clusterVersion: FIRST_LEVEL,
 };
 
 /**

@@ -75,7 +75,7 @@ export interface HeartbeatResponse extends Envelope {
 }
 /**
  * The leader's own disk has the log up to `index`, so a follower that forms a quorum with the leader can commit without
- * asking it (decision 42). From cluster version 10 on.
+ * asking it (decision 42).
  */
 export interface LeaderDurable extends Envelope {
   readonly kind: "leader-durable";

@@ -1,6 +1,5 @@
 import {
   assert,
-  type FeatureLevel,
   InvariantViolation,
   type LogIndex,
   type MemberId,
@@ -82,7 +81,6 @@ export interface RaftClusterOptions extends Partial<RaftOptions> {
    * @default 1
    */
   readonly seed?: number;
-  readonly clusterVersion?: FeatureLevel;
   readonly trace?: TraceSink;
 }
 
@@ -122,7 +120,7 @@ export class RaftCluster {
   readonly #history = new Map<LogIndex, Entry>();
 
   constructor(given: RaftClusterOptions = {}) {
-    const { members = 3, seed = 1, clusterVersion, trace, ...options } = given;
+    const { members = 3, seed = 1, trace, ...options } = given;
     this.options = resolveRaftOptions(options);
     this.#seed = seed;
     this.#trace = trace;
@@ -131,7 +129,6 @@ export class RaftCluster {
       ...NO_MEMBERSHIP,
       voters,
       profiles: voters.map(profileOf),
-      ...(clusterVersion !== undefined && { clusterVersion }),
     };
     for (const id of voters) this.boot(this.newNode(id, this.membership));
   }

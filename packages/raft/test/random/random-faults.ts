@@ -1,4 +1,4 @@
-import { below, NEWEST_LEVEL, OLDEST_LEVEL, SeededRandom } from "@holdfast/base";
+import { below, SeededRandom } from "@holdfast/base";
 import type { Message } from "../../src/index.ts";
 import { type Node, RaftCluster } from "../harness/raft-cluster.ts";
 
@@ -28,7 +28,6 @@ export class RandomFaults {
     this.cluster = new RaftCluster({
       members: MEMBERS[seed % MEMBERS.length] ?? 3,
       seed,
-      clusterVersion: seed % 4 === 0 ? OLDEST_LEVEL : NEWEST_LEVEL,
       appendBytesMax: 50 + this.#below(400),
       inflightMessagesMax: 1 + this.#below(4),
       inflightBytesMax: 100 + this.#below(800),

@@ -5,7 +5,7 @@ import { newCommandRunner } from "../scenarios/commands.ts";
 /** Returns a function that commits an entry `waitMs` after the leader's write, and tells whether the leader announced it. */
 function committer(): (waitMs: number) => boolean {
   const run = newCommandRunner();
-  run("cluster n1 n2 n3 version=10");
+  run("cluster n1 n2 n3");
   run("elect n1");
   let entries = 0;
   return (waitMs) => {
@@ -45,7 +45,7 @@ test("the leader announces nothing for as long as its followers are slow", () =>
 
 test("entries that only the second follower lacks do not end the pause", () => {
   const run = newCommandRunner();
-  for (const command of ["cluster n1 n2 n3 version=10", "elect n1", "stall n3"]) run(command);
+  for (const command of ["cluster n1 n2 n3", "elect n1", "stall n3"]) run(command);
   for (const command of ["propose n1 slow", "wait 51", "settle"]) run(command);
   for (let step = 0; step < 2 * FAST_COMMITS_MIN; step++) run("tick n1");
 

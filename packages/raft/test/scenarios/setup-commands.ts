@@ -11,9 +11,9 @@ import {
 import type { Command, ScenarioCluster } from "./scenario-cluster.ts";
 
 export const SETUP_COMMANDS: Readonly<Record<string, Command>> = {
-  // cluster n1 n2 n3 learners=n4 version=10 electionTimeoutMs=1000: starts members with empty logs
+  // cluster n1 n2 n3 learners=n4 electionTimeoutMs=1000: starts members with empty logs
   cluster(cluster, { plain, named }) {
-    const { learners, version, ...options } = Object.fromEntries(named);
+    const { learners, ...options } = Object.fromEntries(named);
     const numbers = Object.entries(options).map(([name, word]) => [name, numberOf(word)]);
     cluster.options = resolveRaftOptions(Object.fromEntries(numbers));
     const voters = membersIn(plain.join(","));
@@ -21,7 +21,6 @@ export const SETUP_COMMANDS: Readonly<Record<string, Command>> = {
       ...NO_MEMBERSHIP,
       voters,
       learners: membersIn(learners),
-      ...(version !== undefined && { clusterVersion: numberOf(version) }),
     };
     const all = [...voters, ...membership.learners].sort((a, b) => a - b);
     for (const id of all) {

@@ -3,7 +3,6 @@ import {
   type Clock,
   damageIn,
   type EventLoop,
-  type FeatureLevel,
   FIRST_GROUP,
   type Logger,
   type LogIndex,
@@ -12,7 +11,7 @@ import {
   type Revision,
   type Steps,
 } from "@holdfast/base";
-import { compareEntryIds, type MembershipCodec, type SnapshotMeta } from "@holdfast/raft";
+import { compareEntryIds, type SnapshotMeta } from "@holdfast/raft";
 import {
   type PublishedRevisions,
   rowLayout,
@@ -48,8 +47,6 @@ export interface OpenStateParts {
   openEngine(directory: string): Promise<Engine>;
   /** Called when readers can see new revisions, or a compaction. */
   readonly published: (revisions: PublishedRevisions) => void;
-  /** Returns the cluster version at an applied entry; `undefined` if there was none. */
-  readonly clusterVersionAt: (index: LogIndex) => FeatureLevel | undefined;
 }
 
 /** The open files of an applied state, and the state machine on them. */
@@ -78,8 +75,7 @@ export async function openState(directory: string, parts: OpenStateParts): Promi
       shortRowOf: shortCurrentRow,
     });
     const rows = new PrefetchedRows(store);
-    const { published, clusterVersionAt } = parts;
-    const machine = new StateMachine({ group, writer: rows, published, clusterVersionAt });
+    const machine = new StateMachine({ group, writer: rows, published: parts.published });
     await runSteps(machine.open(), rows, new Slices({ ...parts, sliceMs }));
     return { directory, engine, store, rows, machine };
   } catch (failure) {
@@ -93,7 +89,6 @@ export interface AppliedStateParts {
   readonly eventLoop: EventLoop;
   readonly logger: Logger;
   readonly options: ReplicaOptions;
-  readonly membershipCodec: MembershipCodec;
   readonly observe: DiskObserver;
   readonly core: Pick<CoreLoop, "enqueue">;
   readonly log: Pick<LogReader, "entries">;
@@ -201,9 +196,7 @@ export class AppliedState {
   }
 }
 
-export interface ActiveStateParts
-  extends AppliedStateParts,
-    Omit<OpenStateParts, "clusterVersionAt"> {
+export interface ActiveStateParts extends AppliedStateParts, OpenStateParts {
   readonly options: ReplicaOptions;
   readonly directories: StateDirectories;
   /** Called when an installed snapshot has become the active state. */
@@ -311,13 +304,12 @@ export class ActiveState {
     });
   }
 
-  async #replaceBy(directory: string, { last, membership }: SnapshotMeta): Promise<void> {
+  async #replaceBy(directory: string, { last }: SnapshotMeta): Promise<void> {
     if (this.#isStopped) return;
     const { logger, replaced } = this.#parts;
     const before = this.#current;
     await before.applier.stop();
-    const clusterVersionAt = () => membership.clusterVersion;
-    const files = await openState(directory, { ...this.#parts, clusterVersionAt });
+    const files = await openState(directory, this.#parts);
     assert(
       compareEntryIds(files.machine.applied, last) === 0,
       "an installed snapshot is applied up to the entry that the log names",

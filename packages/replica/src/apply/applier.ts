@@ -4,7 +4,7 @@ import {
   type OperationResult,
   type UserName,
 } from "@holdfast/protocol/commands";
-import type { Entry, MembershipCodec } from "@holdfast/raft";
+import type { Entry } from "@holdfast/raft";
 import type { PreparedBatch, StateMachine } from "@holdfast/state-machine";
 import type { StateStore } from "@holdfast/storage";
 import type { LogReader } from "../consensus/log-reader.ts";
@@ -22,7 +22,6 @@ export interface ApplierParts {
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly sliceMs: number;
-  readonly membershipCodec: Pick<MembershipCodec, "decode">;
   readonly log: Pick<LogReader, "entries">;
   /** Gets the results of each applied batch. */
   readonly proposer: Pick<Proposer, "applied">;
@@ -130,15 +129,11 @@ export class Applier {
 
   /** Returns a promise only if the entry could not be applied synchronously. */
   #apply({ entry, prepared }: PreparedEntry): Promise<void> | undefined {
-    const { machine, rows, membershipCodec } = this.#parts;
+    const { machine, rows } = this.#parts;
     assert(entry.index === this.#applied + 1, "entries are applied in order");
     const { index, term } = entry;
     const payload = entry.kind === "commands" ? entry.payload : undefined;
-    const clusterVersion =
-      entry.kind === "membership"
-        ? membershipCodec.decode(entry.payload).clusterVersion
-        : undefined;
-    const applied = { index, term, payload, prepared, clusterVersion };
+    const applied = { index, term, payload, prepared };
     const result = runSteps(machine.apply(applied), rows, this.#slices);
     const user = prepared?.batch.user;
     if (result instanceof Promise)

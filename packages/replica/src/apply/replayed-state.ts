@@ -1,14 +1,6 @@
-import {
-  type Clock,
-  type EventLoop,
-  type Logger,
-  type Millis,
-  NEWEST_LEVEL,
-  type Revision,
-  type Steps,
-} from "@holdfast/base";
+import type { Clock, EventLoop, Logger, Millis, Revision, Steps } from "@holdfast/base";
 import type { HashKv } from "@holdfast/protocol/commands";
-import { type Entry, type MembershipCodec, resolveRaftOptions } from "@holdfast/raft";
+import { type Entry, resolveRaftOptions } from "@holdfast/raft";
 import {
   hashKvSteps,
   hashStateSteps,
@@ -24,7 +16,6 @@ export interface ReplayedStateParts {
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly logger: Logger;
-  readonly membershipCodec: MembershipCodec;
   /** Has the rows of a snapshot. The state closes it. */
   readonly engine: Engine;
 }
@@ -51,7 +42,6 @@ export class ReplayedState {
       options,
       openEngine: async () => parts.engine,
       published: () => undefined,
-      clusterVersionAt: () => NEWEST_LEVEL,
     });
     return new ReplayedState(parts, (self) => {
       const ignore = (): void => undefined;

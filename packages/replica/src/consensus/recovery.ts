@@ -1,10 +1,10 @@
 import { DamagedStoreError, type LogIndex, type MemberId, type Random } from "@holdfast/base";
-import { type Membership, type MembershipCodec, Raft } from "@holdfast/raft";
+import { type MembershipCodec, Raft } from "@holdfast/raft";
 import type { WalRecovered } from "@holdfast/storage";
 import { type OpenState, type OpenStateParts, openState } from "../apply/applied-state.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 
-export interface RecoveryParts extends Omit<OpenStateParts, "clusterVersionAt"> {
+export interface RecoveryParts extends OpenStateParts {
   readonly id: MemberId;
   readonly options: Pick<ReplicaOptions, "raft" | "sliceMs" | "state">;
   readonly recovered: WalRecovered;
@@ -31,9 +31,7 @@ export class StoreInconsistentError extends DamagedStoreError {
  */
 export async function recoverMember(parts: RecoveryParts): Promise<RecoveredMember> {
   const { recovered } = parts;
-  const clusterVersionAt = (index: LogIndex) => membershipAt(parts, index).clusterVersion;
-  const { stateDirectory } = recovered.head;
-  const files = await openState(stateDirectory, { ...parts, clusterVersionAt });
+  const files = await openState(recovered.head.stateDirectory, parts);
   try {
     const { index } = files.machine.applied;
     checkConsistent(recovered, index);
@@ -43,15 +41,6 @@ export async function recoverMember(parts: RecoveryParts): Promise<RecoveredMemb
     await files.engine.close();
     throw failure;
   }
-}
-
-/** The membership in effect at an applied entry. */
-function membershipAt(
-  { recovered, membershipCodec }: Pick<RecoveryParts, "recovered" | "membershipCodec">,
-  index: LogIndex,
-): Membership {
-  const last = recovered.memberships.findLast((entry) => entry.index <= index);
-  return membershipCodec.decode(last?.payload ?? recovered.head.membership);
 }
 
 function checkConsistent({ head, lastIndex }: WalRecovered, applied: LogIndex): void {

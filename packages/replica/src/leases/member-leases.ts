@@ -1,7 +1,6 @@
 import type { Clock, EventLoop, HoldfastError, Logger, MemberId, Millis } from "@holdfast/base";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
-import type { MemberLevels } from "../levels/member-levels.ts";
 import type { PeerNetwork } from "../ports/peer-network.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import type { LeaseCounts } from "../replica-api.ts";
@@ -18,7 +17,6 @@ export interface MemberLeasesParts {
   readonly core: CoreLoop;
   readonly session: NodeSession;
   readonly state: ActiveState;
-  readonly levels: MemberLevels;
   readonly network: PeerNetwork;
 }
 

@@ -22,7 +22,6 @@ function createFixture() {
     answerMs: 1_000,
     core: state,
     keeper: { remainingMs: () => state.remainingMs },
-    levels: { reads: () => true },
     exists: (id) => known.has(id),
     network: { send: (_to, messages) => sent.push(...(messages as typeof sent)) },
   });

@@ -1,7 +1,6 @@
 import type { Cancel, Clock, EventLoop, HoldfastError, MemberId, Millis } from "@holdfast/base";
 import { LEASE_IDS_MAX } from "@holdfast/protocol/commands";
 import type { CoreLoop } from "../consensus/core-loop.ts";
-import type { MemberLevels } from "../levels/member-levels.ts";
 import type { LeaseMessage } from "../ports/peer-messages.ts";
 import type { PeerNetwork } from "../ports/peer-network.ts";
 import type { ReplicaCall } from "../replica-api.ts";
@@ -14,7 +13,6 @@ export interface TimeToLiveRequestsParts {
   readonly eventLoop: EventLoop;
   readonly core: Pick<CoreLoop, "leader">;
   readonly network: Pick<PeerNetwork, "send">;
-  readonly levels: Pick<MemberLevels, "reads">;
   readonly keeper: Pick<LeaseKeeper, "remainingMs">;
   /** The time after which a request without a response is repeated, in ms. */
   readonly answerMs: Millis;
@@ -26,9 +24,6 @@ export interface TimeToLiveRequestsParts {
 export const TIME_TO_LIVE_REQUESTS_MAX = 4096;
 /** The pause before a request is repeated, in ms. */
 const RETRY_MS = 100;
-
-/** The remaining time of a lease that does not exist. */
-const NO_LEASE: Millis = -1;
 
 interface Caller {
   readonly id: bigint;
@@ -121,11 +116,9 @@ export class TimeToLiveRequests {
   }
 
   #request(id: bigint): Promise<Millis | undefined> {
-    const { self, eventLoop, core, levels, keeper } = this.#parts;
+    const { self, eventLoop, core, keeper } = this.#parts;
     const { leader } = core;
     if (leader === undefined || leader === self) return Promise.resolve(keeper.remainingMs(id));
-    // A leader whose build cannot read this message has no leases.
-    if (!levels.reads(leader, "lease-request")) return Promise.resolve(NO_LEASE);
     return new Promise((settle) => {
       if (this.#unsent.length === 0) eventLoop.defer(() => this.#flush());
       this.#unsent.push({ id, settle });

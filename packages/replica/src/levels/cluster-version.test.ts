@@ -24,7 +24,7 @@ function leader(
   const membership = { ...NO_MEMBERSHIP, voters: [1, 2, 3], profiles, ...given };
   const version = new ClusterVersion({
     self: SELF,
-    options: { readsLevel: 8 },
+    options: { levels: { newest: 8, operations: {}, messages: {} } },
     clock: time,
     logger: silentLogger,
     core: {
@@ -53,7 +53,7 @@ test("a leader raises the version to the level that every member reads, and trie
 });
 
 test.each([
-  ["a member is not connected or does not announce its level", { 2: 7 }, {}],
+  ["a member is not connected", { 2: 7 }, {}],
   ["a member reads no newer level", { 2: 7, 3: 9 }, { clusterVersion: 7 }],
 ])("the version remains if %s", async (_, announced, given) => {
   const { time, proposed, version } = leader(announced, given);

@@ -1,11 +1,4 @@
-import {
-  type Cancel,
-  type Clock,
-  FENCES_LEVEL,
-  type FeatureLevel,
-  type Logger,
-  type MemberId,
-} from "@holdfast/base";
+import type { Cancel, Clock, FeatureLevel, Logger, MemberId } from "@holdfast/base";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MembershipChanges } from "../membership/membership-changes.ts";
 import { isReserved } from "../membership/plan-change.ts";
@@ -13,9 +6,7 @@ import type { PeerPresence } from "../peers/peer-presence.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 
 /** The newest level that all nodes read; `undefined` if there is no node, or the level of one is unknown. */
-export function lowestLevel(
-  levels: readonly (FeatureLevel | undefined)[],
-): FeatureLevel | undefined {
+function lowestLevel(levels: readonly (FeatureLevel | undefined)[]): FeatureLevel | undefined {
   let lowest: FeatureLevel | undefined;
   for (const level of levels) {
     if (level === undefined) return undefined;
@@ -26,7 +17,7 @@ export function lowestLevel(
 
 export interface ClusterVersionParts {
   readonly self: MemberId;
-  readonly options: Pick<ReplicaOptions, "readsLevel">;
+  readonly options: Pick<ReplicaOptions, "levels">;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly core: Pick<CoreLoop, "status">;
@@ -64,9 +55,11 @@ export class ClusterVersion {
       membership.profiles
         // A reserved place has no build yet. The leader checks the build of the store that takes it.
         .filter((profile) => !isReserved(profile))
-        .map(({ id }) => (id === self ? this.#parts.options.readsLevel : presence.announcedBy(id))),
+        .map(({ id }) =>
+          id === self ? this.#parts.options.levels.newest : presence.announcedBy(id),
+        ),
     );
-    if (version === undefined || version <= (membership.clusterVersion ?? FENCES_LEVEL)) return;
+    if (version === undefined || version <= membership.clusterVersion) return;
     this.#isProposing = true;
     const { voters, learners, promotions, profiles } = membership;
     const target = { voters, learners, promotions, profiles, clusterVersion: version };
@@ -81,7 +74,7 @@ export class ClusterVersion {
     this.#cancel();
   }
 
-  #log(clusterVersion: FeatureLevel | undefined): void {
+  #log(clusterVersion: FeatureLevel): void {
     if (clusterVersion === this.#logged) return;
     this.#logged = clusterVersion;
     this.#parts.logger.info(

@@ -1,100 +1,61 @@
-import {
-  CLUSTER_VERSION_LEVEL,
-  EVENTS_LEVEL,
-  FENCES_LEVEL,
-  type FeatureLevel,
-  type MemberId,
-  type Millis,
-  OLDEST_LEVEL,
-} from "@holdfast/base";
-import type { MemberProfile } from "@holdfast/raft";
+import { type FeatureLevel, type MemberId, NEWEST_LEVEL } from "@holdfast/base";
+import { decodeBatch, type Operation } from "@holdfast/protocol/commands";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import { isReserved } from "../membership/plan-change.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
 import type { PeerMessage } from "../ports/peer-messages.ts";
 import type { PeerNetwork } from "../ports/peer-network.ts";
 import { ClusterVersionError } from "../replica-errors.ts";
-import type { ReplicaOptions } from "../replica-options.ts";
-import type { LevelProbe } from "./level-probe.ts";
 
-/** The lowest feature level that can read each kind of message. */
-const MESSAGE_LEVELS: Readonly<Record<PeerMessage["kind"], FeatureLevel>> = {
-  raft: OLDEST_LEVEL,
-  forward: OLDEST_LEVEL,
-  "forward-refused": OLDEST_LEVEL,
-  "leader-request": OLDEST_LEVEL,
-  "leader-response": OLDEST_LEVEL,
-  "disk-space": OLDEST_LEVEL,
-  "lease-request": FENCES_LEVEL,
-  "lease-response": FENCES_LEVEL,
-  "hash-request": FENCES_LEVEL,
-  "hash-response": FENCES_LEVEL,
-  "hash-verdict": CLUSTER_VERSION_LEVEL,
-  "events-request": EVENTS_LEVEL,
-  events: EVENTS_LEVEL,
-};
-
-export interface MemberLevelsParts {
-  readonly self: MemberId;
-  readonly options: Pick<ReplicaOptions, "readsLevel">;
-  readonly core: Pick<CoreLoop, "status">;
-  readonly presence: Pick<PeerPresence, "announcedBy" | "isLost">;
-  readonly probe: Pick<LevelProbe, "levelOf">;
-  readonly electionTimeoutMs: Millis;
-  /** Returns the newest level in the applied state. Every member reads it already. */
-  written(): FeatureLevel;
+/** The feature levels that a build reads, and what each has added (decision 20). */
+export interface BuildLevels {
+  /** The newest level that the build reads. */
+  readonly newest: FeatureLevel;
+  /** The level that added a kind of operation. Kinds of the first level are not listed. */
+  readonly operations: Readonly<Partial<Record<Operation["kind"], FeatureLevel>>>;
+  /** The level that added a kind of message. Kinds of the first level are not listed. */
+  readonly messages: Readonly<Partial<Record<PeerMessage["kind"], FeatureLevel>>>;
 }
 
-/**
- * Decides up to which feature level this member may write (decision 20). That is the cluster
- * version. If there is none, because a build does not announce its level, it is the newest level
- * that all members are known to read or that is in the log already.
- */
+/** The levels of this build. It has only the first one. */
+export const BUILD_LEVELS: BuildLevels = { newest: NEWEST_LEVEL, operations: {}, messages: {} };
+
+/** Keeps this member from writing what another member cannot read (decision 20). */
 export class MemberLevels {
-  readonly #parts: MemberLevelsParts;
+  readonly #build: BuildLevels;
+  readonly #core: Pick<CoreLoop, "status">;
+  readonly #presence: Pick<PeerPresence, "announcedBy">;
 
-  constructor(parts: MemberLevelsParts) {
-    this.#parts = parts;
+  constructor(
+    build: BuildLevels,
+    core: Pick<CoreLoop, "status">,
+    presence: Pick<PeerPresence, "announcedBy">,
+  ) {
+    this.#build = build;
+    this.#core = core;
+    this.#presence = presence;
   }
 
-  /** The newest level that members may write. */
-  get writable(): FeatureLevel {
-    const { core, written, options } = this.#parts;
-    const { clusterVersion } = core.status().membership;
-    if (clusterVersion !== undefined) return clusterVersion;
-    const lowest = Math.min(
-      options.readsLevel,
-      ...this.#members().map(({ id }) => this.readBy(id)),
-    );
-    return Math.min(FENCES_LEVEL, Math.max(written(), lowest));
+  /** The error for an operation that needs a higher cluster version; `undefined` if members may write it. */
+  refusal({ kind }: Operation): ClusterVersionError | undefined {
+    const needed = this.#build.operations[kind];
+    if (needed === undefined || needed <= this.#clusterVersion) return undefined;
+    const { membership } = this.#core.status();
+    const older = membership.profiles
+      .filter((profile) => !isReserved(profile) && this.#readBy(profile.id) < needed)
+      .map(({ name }) => name);
+    return new ClusterVersionError({ needed, writable: membership.clusterVersion }, older);
   }
 
-  /** Whether the level of a connected member is still unknown, so that {@link writable} may soon rise. */
-  get isUndecided(): boolean {
-    const { core, presence, probe, electionTimeoutMs } = this.#parts;
-    if (core.status().membership.clusterVersion !== undefined) return false;
-    return this.#members().some(
-      ({ id }) =>
-        (presence.announcedBy(id) ?? probe.levelOf(id)) === undefined &&
-        !presence.isLost(id, electionTimeoutMs),
-    );
-  }
-
-  /** The newest level that a member is known to read. */
-  readBy(id: MemberId): FeatureLevel {
-    const { presence, probe } = this.#parts;
-    return presence.announcedBy(id) ?? probe.levelOf(id) ?? OLDEST_LEVEL;
-  }
-
-  /** The error for an operation that needs `level`; `undefined` if members may write that level. */
-  refusal(level: FeatureLevel): ClusterVersionError | undefined {
-    const { writable } = this;
-    if (level <= writable) return undefined;
-    const older = this.#members().filter(({ id }) => this.readBy(id) < level);
-    return new ClusterVersionError(
-      { needed: level, writable },
-      older.map(({ name }) => name),
-    );
+  /** The first {@link refusal} of the operations in a valid batch. It decodes the batch only during an upgrade. */
+  refusalOfBatch(bytes: Uint8Array): ClusterVersionError | undefined {
+    const levels = Object.values(this.#build.operations);
+    if (levels.every((level) => level <= this.#clusterVersion)) return undefined;
+    for (const operation of decodeBatch(bytes).operations) {
+      const refusal = this.refusal(operation);
+      if (refusal !== undefined) return refusal;
+    }
+    return undefined;
   }
 
   /**
@@ -104,25 +65,27 @@ export class MemberLevels {
   guard(network: PeerNetwork): PeerNetwork {
     return {
       setPeers: (peers) => network.setPeers(peers),
-      hello: (address, timeoutMs, as) => network.hello(address, timeoutMs, as),
+      hello: (address, timeoutMs) => network.hello(address, timeoutMs),
       snapshotSource: (from) => network.snapshotSource(from),
       send: (to, messages) => {
-        const isReadable = ({ kind }: PeerMessage): boolean => this.reads(to, kind);
+        const isReadable = (message: PeerMessage): boolean => this.#reads(to, message);
         network.send(to, messages.every(isReadable) ? messages : messages.filter(isReadable));
       },
     };
   }
 
-  /** Whether a peer can read messages of a kind. */
-  reads(peer: MemberId, kind: PeerMessage["kind"]): boolean {
-    const level = MESSAGE_LEVELS[kind];
-    return level === OLDEST_LEVEL || level <= this.readBy(peer) || level <= this.writable;
+  get #clusterVersion(): FeatureLevel {
+    return this.#core.status().membership.clusterVersion;
   }
 
-  /** The other members that have a store. */
-  #members(): readonly MemberProfile[] {
-    const { self, core } = this.#parts;
-    const { profiles } = core.status().membership;
-    return profiles.filter((profile) => profile.id !== self && !isReserved(profile));
+  #reads(peer: MemberId, { kind }: PeerMessage): boolean {
+    const level = this.#build.messages[kind];
+    return level === undefined || level <= this.#readBy(peer);
+  }
+
+  /** The newest level that a member is known to read. */
+  #readBy(id: MemberId): FeatureLevel {
+    if (id === this.#core.status().id) return this.#build.newest;
+    return this.#presence.announcedBy(id) ?? this.#clusterVersion;
   }
 }

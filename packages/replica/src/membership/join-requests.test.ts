@@ -45,7 +45,7 @@ function replacedBy(name: string, gone: readonly number[]): readonly number[] {
     storeId: store(9),
     peerAddress: "n9:1",
     clientAddress: "n9:2",
-    readsLevel: undefined,
+    readsLevel: 1,
   });
   return replaced;
 }

@@ -1,5 +1,4 @@
 import {
-  FENCES_LEVEL,
   type FeatureLevel,
   type Logger,
   type MemberId,
@@ -21,8 +20,8 @@ export interface JoinRequest {
   readonly storeId: StoreId;
   readonly peerAddress: string;
   readonly clientAddress: string;
-  /** The newest feature level that the node reads; `undefined` if its build does not announce one. */
-  readonly readsLevel: FeatureLevel | undefined;
+  /** The newest feature level that the node reads. */
+  readonly readsLevel: FeatureLevel;
 }
 
 export interface JoinRequestsParts {
@@ -130,8 +129,8 @@ export function reviewJoinRequest(
   const profile = placeOf(current, request);
   if (profile === undefined) return { kind: "unknown" };
   if (profile.storeId === request.storeId) return { kind: "admitted" };
-  const { clusterVersion: written = 0 } = current;
-  const { readsLevel: reads = FENCES_LEVEL } = request;
+  const { clusterVersion: written } = current;
+  const { readsLevel: reads } = request;
   if (written > reads) {
     return { kind: "wait", reason: `node ${request.name}: ${newerBuildMessage(reads, written)}` };
   }

@@ -2,6 +2,7 @@ import { type MemberId, NEWEST_LEVEL, SeededRandom, silentLogger } from "@holdfa
 import { NO_MEMBERSHIP, type Outcome, type RaftStatus, type RoleName } from "@holdfast/raft";
 import { describe, expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
+import { BUILD_LEVELS } from "../levels/member-levels.ts";
 import type { PeerMessage } from "../ports/peer-messages.ts";
 import { MembershipAdmin, REQUEST_MS_MAX } from "./membership-admin.ts";
 import { CHANGES_MAX } from "./membership-changes.ts";
@@ -40,9 +41,8 @@ function createFixture(status: Partial<RaftStatus>, leader: MemberId = SELF) {
       isReadReplica: (id) => id === READER,
     },
     network: { send: (_to, messages) => sent.push(...messages) },
-    options: { readsLevel: NEWEST_LEVEL, healing: { deadAfterMs: 60_000 } },
+    options: { levels: BUILD_LEVELS, healing: { deadAfterMs: 60_000 } },
     zones: new Map(),
-    levels: { refusal: () => undefined },
     electionTimeoutMs: 1000,
   });
   return { time, sent, requests, admin };

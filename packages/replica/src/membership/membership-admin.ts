@@ -1,21 +1,17 @@
 import {
   type Cancel,
   type Clock,
-  type FeatureLevel,
-  HEALING_LEVEL,
   HoldfastError,
   type Logger,
   type MemberId,
   type Millis,
   messageOf,
-  OLDEST_LEVEL,
   type Outcome,
   type Random,
 } from "@holdfast/base";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import { Healing } from "../healing/healing.ts";
 import { ClusterVersion } from "../levels/cluster-version.ts";
-import type { MemberLevels } from "../levels/member-levels.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
 import type { LeaderRequest, LeaderResponse, PeerMessage } from "../ports/peer-messages.ts";
 import type { PeerNetwork } from "../ports/peer-network.ts";
@@ -56,10 +52,9 @@ export interface MembershipAdminParts {
     "isConnected" | "isLost" | "addressOf" | "announcedBy" | "isReadReplica"
   >;
   readonly network: Pick<PeerNetwork, "send">;
-  readonly options: Pick<ReplicaOptions, "readsLevel" | "healing">;
+  readonly options: Pick<ReplicaOptions, "levels" | "healing">;
   /** The zones of the nodes by their names. */
   readonly zones: ReadonlyMap<string, string>;
-  readonly levels: Pick<MemberLevels, "refusal">;
   readonly electionTimeoutMs: Millis;
 }
 
@@ -67,12 +62,6 @@ export interface MembershipAdminParts {
 const PENDING_MAX = 64;
 /** The longest time for the request of a peer, in ms. */
 export const REQUEST_MS_MAX: Millis = 60_000;
-
-/** The feature level that reads a request. */
-function levelOf(request: LeaderRequest): FeatureLevel {
-  const kind = request.kind === "change-membership" ? request.request.kind : undefined;
-  return kind === "pause-healing" || kind === "resume-healing" ? HEALING_LEVEL : OLDEST_LEVEL;
-}
 
 interface PendingRequest {
   readonly to: MemberId;
@@ -107,7 +96,6 @@ export class MembershipAdmin {
    * Resolves with the member that was added, changed or removed, or that leads now.
    *
    * @throws {LeaderRefusedError}
-   * @throws {import("../replica-errors.ts").ClusterVersionError} if older members cannot read the request.
    * @throws {NoLeaderError | OverloadedError | CallAbortedError} if the request was not sent.
    * @throws {RequestTimedOutError} if there was no response in time: the outcome is unknown.
    */
@@ -116,8 +104,6 @@ export class MembershipAdmin {
     if (call.signal?.aborted === true) {
       throw new CallAbortedError("the call was cancelled", "not-applied");
     }
-    const refusal = this.#parts.levels.refusal(levelOf(request));
-    if (refusal !== undefined) throw refusal;
     const { leader } = core;
     if (leader === undefined) throw new NoLeaderError("no leader is known");
     const response =

@@ -41,7 +41,7 @@ test("the state of a new member lacks what happened before its addition, until t
 
 test("a standby that belongs to its cluster from the beginning is a founder", () => {
   const clusterId = 7 as ClusterId;
-  const place = { peerAddress: "p:1", clientAddress: "c:1", readsLevel: undefined };
+  const place = { peerAddress: "p:1", clientAddress: "c:1", readsLevel: 1 };
   const founders = ["n1", "n2"].map((name) => ({
     ...place,
     name,

@@ -1,4 +1,4 @@
-import { HEALING_LEVEL, type MemberId, type StoreId } from "@holdfast/base";
+import type { MemberId, StoreId } from "@holdfast/base";
 import { type Membership, NO_MEMBERSHIP } from "@holdfast/raft";
 import { describe, expect, test } from "vitest";
 import {
@@ -181,17 +181,14 @@ test("the address of another member is refused, unless the leader reaches the up
   expect(target.profiles.map(({ peerAddress }) => peerAddress)).toEqual(["n1:2380", "n1:2380"]);
 });
 
-test("healing is paused and resumed, unless older builds could not read that", () => {
-  const current = { ...cluster([1, 2, 3]), clusterVersion: HEALING_LEVEL };
+test("healing is paused and resumed", () => {
+  const current = cluster([1, 2, 3]);
   const pause = { kind: "pause-healing" } as const;
 
   expect(planChange(current, pause, seeing([])).target).toMatchObject({ healingPaused: true });
   expect(planChange(current, { kind: "resume-healing" }, seeing([])).target).toMatchObject({
     healingPaused: false,
   });
-  expect(() => planChange(cluster([1, 2, 3]), pause, seeing([]))).toThrow(
-    expect.objectContaining({ retryable: true }),
-  );
 });
 
 test("a joint configuration cannot be changed", () => {

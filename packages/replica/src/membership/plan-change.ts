@@ -1,4 +1,4 @@
-import { HEALING_LEVEL, HoldfastError, hexId, type MemberId, type StoreId } from "@holdfast/base";
+import { HoldfastError, hexId, type MemberId, type StoreId } from "@holdfast/base";
 import type { MemberProfile, Membership, MembershipTarget } from "@holdfast/raft";
 import type { MembershipRequest } from "../ports/peer-messages.ts";
 
@@ -95,12 +95,7 @@ export function planChange(
 }
 
 function planHealing(current: Membership, healingPaused: boolean): PlannedChange {
-  const { voters, learners, promotions, profiles, clusterVersion = 0 } = current;
-  // The member that forwarded the request has checked this too, but the entry that raised its cluster version may have been
-  // truncated since.
-  if (clusterVersion < HEALING_LEVEL) {
-    throw new MembershipRefusedError("CHANGE_IN_PROGRESS", "the cluster version is being raised");
-  }
+  const { voters, learners, promotions, profiles } = current;
   const target = { voters, learners, promotions, profiles, healingPaused };
   return { member: voters[0] as MemberId, target };
 }

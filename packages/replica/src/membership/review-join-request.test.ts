@@ -26,7 +26,11 @@ test("the node with the name of a reserved place takes it, with its store and ad
   expect(review).toMatchObject({ kind: "bind", member: 4 });
   if (review.kind !== "bind") return;
   expect(review.target).toMatchObject({ voters: [1, 2, 3], learners: [4] });
-  expect(review.target.profiles.at(-1)).toEqual({ id: 4, ...requestOf(4, store(4)) });
+  expect(review.target.profiles.at(-1)).toEqual({
+    id: 4,
+    ...requestOf(4, store(4)),
+    readsLevel: undefined,
+  });
 });
 
 test("the node at the address of a reserved place without a name takes it", () => {
@@ -134,12 +138,11 @@ test("a wiped learner returns as a learner", () => {
 
 test("a node whose build cannot read the formats of the cluster is not admitted", () => {
   const current = { ...withReserved({ name: "n4", peerAddress: "n4:2380" }), clusterVersion: 7 };
-  const review = (readsLevel: number | undefined) =>
+  const review = (readsLevel: number) =>
     reviewJoinRequest(current, { ...requestOf(4, store(4)), readsLevel }, lost([]));
 
   expect(review(7).kind).toBe("bind");
   expect(review(6)).toMatchObject({ kind: "wait", reason: expect.stringContaining("up to 6") });
-  expect(review(undefined).kind).toBe("wait");
 });
 
 function store(number: number): StoreId {
@@ -152,7 +155,7 @@ function requestOf(number: number, storeId: StoreId): JoinRequest {
     storeId,
     peerAddress: `n${number}:2380`,
     clientAddress: `n${number}:2379`,
-    readsLevel: undefined,
+    readsLevel: 1,
   };
 }
 

@@ -18,6 +18,6 @@ test("the problem of a member is known until it is connected again", () => {
   expect(presence.reportedProblem(PEER, "damaged")).toBe(false);
   expect(presence.problemsOf(MEMBERSHIP)).toEqual(["n2: damaged"]);
 
-  presence.connected(PEER, undefined, "b:1");
+  presence.connected(PEER, 1, "b:1");
   expect(presence.problemsOf(MEMBERSHIP)).toEqual([]);
 });

@@ -2,8 +2,8 @@ import type { Clock, FeatureLevel, MemberId, Millis } from "@holdfast/base";
 import type { Membership } from "@holdfast/raft";
 
 interface Connection {
-  /** The newest feature level that the peer reads; `undefined` if it does not announce one. */
-  readonly readsLevel: FeatureLevel | undefined;
+  /** The newest feature level that the peer reads. */
+  readonly readsLevel: FeatureLevel;
   readonly address: string;
 }
 
@@ -25,7 +25,7 @@ export class PeerPresence {
 
   connected(
     peer: MemberId,
-    readsLevel: FeatureLevel | undefined,
+    readsLevel: FeatureLevel,
     address: string,
     isReadReplica = false,
   ): void {

@@ -82,7 +82,7 @@ export type MembershipRequest =
       /** Empty to keep the address. */
       readonly clientAddress: string;
     }
-  /** Whether leaders replace failed voters (decision 37). Needs cluster version 8. */
+  /** Whether leaders replace failed voters (decision 37). */
   | { readonly kind: "pause-healing" | "resume-healing" };
 
 /** Requests the remaining time of leases from the leader. Lost messages are repeated. */
@@ -118,7 +118,7 @@ export type HashMessage =
       readonly id: number;
       readonly hashes: StateHashes;
     }
-  /** The state of the receiver differs from that of a majority. Sent only if the cluster version allows it. */
+  /** The state of the receiver differs from that of a majority. */
   | {
       readonly kind: "hash-verdict";
       readonly from: MemberId;

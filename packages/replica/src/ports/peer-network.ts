@@ -13,9 +13,9 @@ export interface PeerNetwork {
   send(to: MemberId, messages: readonly PeerMessage[]): void;
   /**
    * Requests the identity of the node at an address. Rejects if it does not answer within
-   * `timeoutMs`. With `as`, this node sends that member id instead of its own.
+   * `timeoutMs`.
    */
-  hello(address: string, timeoutMs: number, as?: MemberId): Promise<PeerIdentity>;
+  hello(address: string, timeoutMs: number): Promise<PeerIdentity>;
   /** Connects to a peer that has offered a snapshot. The caller closes the connection. */
   snapshotSource(from: MemberId): SnapshotSource;
 }
@@ -56,11 +56,8 @@ export interface PeerIdentity {
    * node did not check.
    */
   readonly membershipConfirmed: boolean;
-  /**
-   * The newest feature level that the node reads; `undefined` if its build does not announce one.
-   * Such a build reads `FENCES_LEVEL` at most.
-   */
-  readonly readsLevel: FeatureLevel | undefined;
+  /** The newest feature level that the node reads. */
+  readonly readsLevel: FeatureLevel;
   /** The node is uninitialized because its former store, which belonged to a cluster, was damaged. */
   readonly isRebuilt: boolean;
   /** Why the node takes no part in its cluster, and what to do, for operators. Absent if it takes part. */

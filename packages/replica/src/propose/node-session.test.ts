@@ -1,6 +1,5 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import { LEASES_LEVEL, OLDEST_LEVEL } from "@holdfast/base";
 import {
   type CommandBatch,
   decodeBatch,
@@ -67,8 +66,7 @@ describe("the session of a node", () => {
 
   test("refuses an operation that a member cannot read, and names the member", async () => {
     const { time, state, log, session, apply, opened } = createFixture();
-    state.clusterVersion = undefined;
-    state.shown = OLDEST_LEVEL;
+    state.clusterVersion = 1;
     await opened();
     const refused = session.propose(GRANT, { deadline: 5_000 }).catch((e) => e);
     const written = session.propose(put("a"), { deadline: 5_000 });
@@ -78,54 +76,29 @@ describe("the session of a node", () => {
       code: "CLUSTER_VERSION",
       outcome: "not-applied",
       retryable: true,
-      message: "this needs cluster version 3, and the cluster writes up to 2: upgrade or start n2",
+      message: "this needs cluster version 2, and the cluster writes up to 1: upgrade or start n2",
     });
     expect(log.map(({ bytes }) => keysOf(bytes))).toEqual([["a"]]);
     await apply();
     await written;
   });
 
-  test("delays an operation until it is known whether every member can read it", async () => {
-    const { time, state, log, session, opened } = createFixture();
-    state.clusterVersion = undefined;
-    await opened();
-    session.propose(GRANT, { deadline: 5_000 }).catch(() => undefined);
-    await time.advance(300);
-    expect(log).toEqual([]);
-
-    state.shown = LEASES_LEVEL;
-    await time.advance(200);
-
-    expect(log.map(({ bytes }) => keysOf(bytes))).toEqual([["lease-grant"]]);
-  });
-
-  test("does not send a batch again while a member has an older build that cannot read it", async () => {
+  test("does not send a batch again after a truncation has lowered the cluster version", async () => {
     const { time, state, forwarded, proposer, session, opened } = createFixture();
-    state.clusterVersion = undefined;
-    state.shown = LEASES_LEVEL;
+    state.clusterVersion = 2;
     await opened();
     state.leader = OTHER;
     session.propose(GRANT, { deadline: 50_000 }).catch(() => undefined);
     await time.runDeferred();
 
-    state.shown = OLDEST_LEVEL;
+    state.clusterVersion = 1;
     proposer.sendAgain();
     await time.advance(3_000);
     expect(forwarded).toHaveLength(1);
 
-    state.shown = LEASES_LEVEL;
+    state.clusterVersion = 2;
     await time.advance(200);
     expect(forwarded).toHaveLength(2);
-  });
-
-  test("is opened in a format that every member reads", async () => {
-    const { time, state, log, session } = createFixture();
-    state.clusterVersion = undefined;
-    state.shown = OLDEST_LEVEL;
-    session.propose(put("a"), { deadline: 5_000 }).catch(() => undefined);
-    await time.runDeferred();
-
-    expect(openingIn(log).operations).toEqual([{ kind: "session-open" }]);
   });
 
   test("sends nothing without a leader, so that 'not applied' is certain", async () => {

@@ -3,7 +3,6 @@ import {
   type Cancel,
   type Clock,
   type EventLoop,
-  FENCES_LEVEL,
   type HoldfastError,
   type Millis,
   type Random,
@@ -12,7 +11,6 @@ import {
 } from "@holdfast/base";
 import {
   encodeBatch,
-  levelOfOperation,
   type Operation,
   type OperationResult,
   operationBytes,
@@ -39,7 +37,7 @@ export interface NodeSessionParts {
   readonly random: Random;
   readonly proposer: Proposer;
   readonly state: Pick<ActiveState, "applied">;
-  readonly levels: Pick<MemberLevels, "writable" | "refusal" | "isUndecided">;
+  readonly levels: Pick<MemberLevels, "refusal">;
   readonly options: Pick<
     ReplicaOptions,
     "batchOperationsMax" | "entryBytesMax" | "pendingOperationsMax" | "pendingBytesMax"
@@ -234,21 +232,20 @@ export class NodeSession {
     return next;
   }
 
-  /** Whether every member can read the operation. Rejects the caller if one certainly cannot. */
+  /** Whether every member can read the operation. Rejects the caller if not. */
   #checkWritable(caller: Caller): boolean {
-    const { levels } = this.#parts;
-    const refusal = levels.refusal(levelOfOperation(caller.operation));
-    // While the level of a member is unknown, the operation waits; each sweep tries again.
-    if (refusal !== undefined && !levels.isUndecided) this.#reject(caller, refusal);
+    const refusal = this.#parts.levels.refusal(caller.operation);
+    if (refusal !== undefined) this.#reject(caller, refusal);
     return refusal === undefined;
   }
 
   #openSession(session: Session): void {
     session.state = "opening";
     session.nextSequence = OPENING_SEQUENCE + 1;
-    const { proposer, clock, levels } = this.#parts;
-    const appliedIndex = levels.writable < FENCES_LEVEL ? undefined : this.#parts.state.applied;
-    const operations: readonly Operation[] = [{ kind: "session-open", appliedIndex }];
+    const { proposer, clock, state } = this.#parts;
+    const operations: readonly Operation[] = [
+      { kind: "session-open", appliedIndex: state.applied },
+    ];
     const opening = { firstSequence: OPENING_SEQUENCE, ackedBelow: OPENING_SEQUENCE };
     proposer.add({
       session: session.key,

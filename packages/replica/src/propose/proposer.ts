@@ -10,7 +10,7 @@ import {
   type Term,
   toByteString,
 } from "@holdfast/base";
-import { levelOfBatch, type OperationResult, type UserName } from "@holdfast/protocol/commands";
+import type { OperationResult, UserName } from "@holdfast/protocol/commands";
 import type { Outcome } from "@holdfast/raft";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { DiskSpaceWatch } from "../disk-space/disk-space-watch.ts";
@@ -33,7 +33,7 @@ export interface ProposerParts {
   readonly core: Pick<CoreLoop, "leader" | "status" | "request">;
   readonly network: Pick<PeerNetwork, "send">;
   readonly diskSpace: Pick<DiskSpaceWatch, "proposalPolicy" | "diskFullReason">;
-  readonly levels: Pick<MemberLevels, "refusal">;
+  readonly levels: Pick<MemberLevels, "refusalOfBatch">;
   readonly clock: Clock;
   readonly options: Pick<ReplicaOptions, "pendingOperationsMax" | "pendingBytesMax">;
   /** The time after which a forwarded batch without a result is sent again, in ms. */
@@ -249,12 +249,12 @@ export class Proposer {
     if (call.requireLeader === true && !this.hasLeader) {
       return new NoLeaderError("no leader is known");
     }
-    return this.diskFullError ?? this.#parts.levels.refusal(levelOfBatch(bytes));
+    return this.diskFullError ?? this.#parts.levels.refusalOfBatch(bytes);
   }
 
-  /** Without a cluster version, a member may have got an older build since the batch was added (decision 20). */
+  /** The entry that raised the cluster version may have been truncated since the batch was added (decision 20). */
   #sendIfReadable(key: string, batch: PendingBatch): void {
-    if (this.#parts.levels.refusal(levelOfBatch(batch.bytes)) === undefined) this.#send(key, batch);
+    if (this.#parts.levels.refusalOfBatch(batch.bytes) === undefined) this.#send(key, batch);
   }
 
   #send(key: string, batch: PendingBatch): void {

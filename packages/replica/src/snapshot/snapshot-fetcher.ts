@@ -2,7 +2,6 @@ import {
   type Cancel,
   type Clock,
   type EventLoop,
-  type FeatureLevel,
   HoldfastError,
   type Logger,
   type MemberId,
@@ -32,7 +31,7 @@ export interface SnapshotFetcherParts {
   readonly network: Pick<PeerNetwork, "snapshotSource">;
   readonly directories: StateDirectories;
   readonly observe: SnapshotObserver;
-  openEngine(directory: string, clusterVersion: FeatureLevel | undefined): Promise<Engine>;
+  openEngine(directory: string): Promise<Engine>;
   nameOf(peer: MemberId): string;
 }
 
@@ -220,7 +219,7 @@ class Transfer {
   async run(directory: string): Promise<{ readonly rows: number }> {
     this.#checkGivenUp();
     const { openEngine, network, directories, eventLoop } = this.#parts;
-    const engine = await openEngine(directory, this.wanted.meta.membership.clusterVersion);
+    const engine = await openEngine(directory);
     try {
       this.#source = network.snapshotSource(this.wanted.from);
       const staged = new StagedState({ engine, eventLoop });

@@ -1,11 +1,4 @@
-import {
-  assert,
-  type Clock,
-  type EventLoop,
-  type FeatureLevel,
-  type Logger,
-  type MemberId,
-} from "@holdfast/base";
+import { assert, type Clock, type EventLoop, type Logger, type MemberId } from "@holdfast/base";
 import type { Effects, SnapshotMeta } from "@holdfast/raft";
 import type { Engine, StateDirectories } from "@holdfast/storage";
 import type { ActiveState } from "../apply/applied-state.ts";
@@ -27,7 +20,7 @@ export interface SnapshotsParts {
   readonly directories: StateDirectories;
   readonly bytesPerSecond: number | (() => number);
   readonly observe: SnapshotObserver;
-  openEngine(directory: string, clusterVersion: FeatureLevel | undefined): Promise<Engine>;
+  openEngine(directory: string): Promise<Engine>;
   /** Called when the state is damaged. */
   fail(failure: unknown): void;
 }

@@ -1,4 +1,4 @@
-import { type MemberId, NEWEST_LEVEL, silentLogger } from "@holdfast/base";
+import { type MemberId, silentLogger } from "@holdfast/base";
 import type { PeerEvents, PeerIdentity, PeerMessage } from "@holdfast/replica";
 import { expect, test } from "vitest";
 import { EventExchange } from "./event-exchange.ts";
@@ -25,9 +25,9 @@ class Members {
     return log;
   }
 
-  connect(from: number, to: number, readsLevel = NEWEST_LEVEL): void {
+  connect(from: number, to: number): void {
     this.#open.add(`${from} ${to}`);
-    const node = { name: `n${to}`, readsLevel } as Parameters<PeerEvents["connected"]>[1];
+    const node = { name: `n${to}` } as Parameters<PeerEvents["connected"]>[1];
     this.#received.get(from as MemberId)?.connected(to as MemberId, node, "127.0.0.1:1");
   }
 
@@ -60,15 +60,4 @@ test("members get the events that they have missed, also those of a dead node", 
 
   expect(textsOf(second)).toEqual(textsOf(first));
   expect(textsOf(third)).toEqual(textsOf(first));
-});
-
-test("a node of an older version gets no messages that it cannot read", () => {
-  const members = new Members();
-  const [log, older] = [members.add(1), members.add(2)];
-  log.record({ ...EVENT, text: "became the leader" });
-
-  members.connect(1, 2, NEWEST_LEVEL - 1);
-  log.record({ ...EVENT, text: "another event" });
-
-  expect(older.all()).toEqual([]);
 });

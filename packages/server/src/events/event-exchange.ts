@@ -1,4 +1,4 @@
-import { EVENTS_LEVEL, type MemberId } from "@holdfast/base";
+import type { MemberId } from "@holdfast/base";
 import type {
   ClusterEvent,
   EventMessage,
@@ -52,7 +52,7 @@ export class EventExchange {
       connected: (peer, node, address) => {
         events.connected(peer, node, address);
         this.#connected.add(peer);
-        if ((node.readsLevel ?? 0) >= EVENTS_LEVEL) this.#request(peer);
+        this.#request(peer);
         const request = this.#requests.get(peer);
         if (request !== undefined) this.#answer(request);
       },

@@ -1,11 +1,9 @@
 import {
   type Clock,
   equalBytes,
-  FENCES_LEVEL,
   HoldfastError,
   type Logger,
   messageOf,
-  OWNERS_LEVEL,
   type Steps,
   toHex,
 } from "@holdfast/base";
@@ -245,7 +243,7 @@ export class SessionStream {
       this.#checkQuorum();
       const count = batch.operations.length;
       const opens = firstSequence === OPENING_SEQUENCE;
-      const user = this.#userOfBatches();
+      const user = this.#owner.identity?.name;
       const bytes = opens
         ? this.#fencedOpening(batch, user)
         : this.#withUser(batch, user, request.commands);
@@ -276,28 +274,20 @@ export class SessionStream {
     }
   }
 
-  /** The client's user, if it has one and all members can read the user of a batch. */
-  #userOfBatches(): UserName | undefined {
-    const { identity } = this.#owner;
-    if (identity === undefined) return undefined;
-    return this.#ports.replica.status().writableLevel < OWNERS_LEVEL ? undefined : identity.name;
-  }
-
   /** Adds the users of the operations. Without authentication, the bytes of most batches stay as they are. */
   #withUser(batch: CommandBatch, user: UserName | undefined, bytes: Uint8Array): Uint8Array {
     const { identity } = this.#owner;
     if (identity === undefined && !batch.operations.some(needsNoUser)) return bytes;
     const operations = batch.operations.map((operation) => ({
       ...operation,
-      user: userInLog(operation, identity, this.#ports.replica),
+      user: userInLog(operation, identity),
     }));
     return encodeBatch({ ...batch, user, operations });
   }
 
-  /** Adds the applied index if all members can read it, so that a late copy cannot reopen an ended session (decision 18). */
+  /** Adds the applied index, so that a late copy cannot reopen an ended session (decision 18). */
   #fencedOpening(batch: CommandBatch, user: UserName | undefined): Uint8Array {
-    const { applied, writableLevel } = this.#ports.replica.status();
-    const appliedIndex = writableLevel < FENCES_LEVEL ? undefined : applied;
+    const { applied: appliedIndex } = this.#ports.replica.status();
     return encodeBatch({ ...batch, user, operations: [{ kind: "session-open", appliedIndex }] });
   }
 

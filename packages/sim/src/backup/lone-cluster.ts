@@ -19,7 +19,6 @@ import type { Dice } from "../dice.ts";
 import { type Machine, newMachine, Process } from "../machine/machine.ts";
 import { MachineDisk } from "../machine/machine-disk.ts";
 import { ProcessTime } from "../machine/process-time.ts";
-import { NEXT_LEVEL } from "../plan/plan.ts";
 import { ROOT } from "../plan/workload-plan.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";
 import { traceLogger } from "../trace.ts";
@@ -60,7 +59,7 @@ export class LoneCluster {
       atCrashPoint: () => undefined,
     });
     this.#run = run;
-    this.machine = { ...newMachine({ slot: 0, dice, disk }, plan), slot, readsLevel: NEXT_LEVEL };
+    this.machine = { ...newMachine({ slot: 0, dice, disk }, plan), slot };
     if (copy === undefined) return;
     disk.putBack(copy.disk);
     this.machine.storeId = copy.storeId;
@@ -119,7 +118,6 @@ export class LoneCluster {
       options: resolveReplicaOptions({
         raft: plan.raft,
         readBytesMax: plan.readBytesMax,
-        readsLevel: machine.readsLevel,
       }),
       failed: (failure) => run.fail(failure),
       backupOf: (replica, time) => {

@@ -104,9 +104,8 @@ export class Nemesis {
   #changeBuild(dice: Dice): void {
     const cluster = this.#cluster;
     const machine = this.#drawTarget(dice);
-    const level = dice.pick([cluster.plan.firstLevel, NEWEST_LEVEL, NEXT_LEVEL, NEXT_LEVEL]);
+    const level = dice.pick([NEWEST_LEVEL, NEXT_LEVEL]);
     if (machine.process === undefined || level === machine.readsLevel) return;
-    if (cluster.levels.isUnprotectedFrom(level)) return;
     cluster.marks.hit("build changed");
     cluster.recordFault("build", `node ${machine.slot} restarts with a build of level ${level}`);
     cluster.changeBuild(machine, level);

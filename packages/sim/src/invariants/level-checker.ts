@@ -1,26 +1,19 @@
-import {
-  CLUSTER_VERSION_LEVEL,
-  FENCES_LEVEL,
-  type FeatureLevel,
-  OLDEST_LEVEL,
-} from "@holdfast/base";
-import { levelOfBatch } from "@holdfast/protocol/commands";
+import { type FeatureLevel, FIRST_LEVEL } from "@holdfast/base";
+import { decodeBatch } from "@holdfast/protocol/commands";
 import type { Membership, Message } from "@holdfast/raft";
-import type { PeerMessage, ReplicaStatus } from "@holdfast/replica";
+import type { BuildLevels, PeerMessage, ReplicaStatus } from "@holdfast/replica";
 import { decodeMembership } from "@holdfast/transport";
 import type { Machine } from "../machine/machine.ts";
 import { ensure } from "../violation.ts";
 
 /**
  * Checks that no node receives a format that its build cannot read, and that the cluster version is never above the level of a
- * member (I26). It has its own list of the levels of messages, to detect errors in the product's list.
+ * member (I26).
  */
 export class LevelChecker {
   readonly #machines: readonly Machine[];
   /** The newest cluster version that any node has had. */
   #newest: FeatureLevel = 0;
-  /** The newest level of any message that a node has received. */
-  #received: FeatureLevel = 0;
 
   constructor(machines: readonly Machine[]) {
     this.#machines = machines;
@@ -31,18 +24,13 @@ export class LevelChecker {
     return readsLevel < this.#newest;
   }
 
-  /**
-   * Whether the cluster has used formats above a level, but has no cluster version. A build of that level then cannot
-   * detect that it is too old, so an operator must not start one (decision 20).
-   */
-  isUnprotectedFrom(level: FeatureLevel): boolean {
-    return this.#newest === 0 && level < this.#received;
-  }
-
-  received({ slot, readsLevel }: Machine, messages: readonly PeerMessage[]): void {
+  received(
+    { slot, readsLevel }: Machine,
+    messages: readonly PeerMessage[],
+    build: BuildLevels,
+  ): void {
     for (const message of messages) {
-      const needed = levelNeeded(message);
-      this.#received = Math.max(this.#received, needed);
+      const needed = levelNeeded(message, build);
       ensure(needed <= readsLevel, "I26", () => {
         const what = message.kind === "raft" ? message.message.kind : message.kind;
         return `node ${slot} reads level ${readsLevel}, but receives ${what} of level ${needed}`;
@@ -51,7 +39,7 @@ export class LevelChecker {
   }
 
   checkStatus(slot: number, { membership }: ReplicaStatus): void {
-    const { clusterVersion = 0 } = membership;
+    const { clusterVersion } = membership;
     if (clusterVersion > this.#newest) this.#raised(membership, clusterVersion);
     const reads = this.#machines[slot]?.readsLevel ?? 0;
     ensure(clusterVersion <= reads, "I26", () => {
@@ -71,34 +59,25 @@ export class LevelChecker {
   }
 }
 
-function levelNeeded(message: PeerMessage): FeatureLevel {
-  switch (message.kind) {
-    case "raft":
-      return levelOfMessage(message.message);
-    case "forward":
-      return levelOfBatch(message.batch);
-    case "lease-request":
-    case "lease-response":
-    case "hash-request":
-    case "hash-response":
-      return FENCES_LEVEL;
-    default:
-      return OLDEST_LEVEL;
-  }
+function levelNeeded(message: PeerMessage, build: BuildLevels): FeatureLevel {
+  if (message.kind === "raft") return levelOfMessage(message.message, build);
+  if (message.kind === "forward") return levelOfBatch(message.batch, build);
+  return build.messages[message.kind] ?? FIRST_LEVEL;
 }
 
-function levelOfMessage(message: Message): FeatureLevel {
-  if (message.kind === "snapshot-offer") return levelOfMembership(message.meta.membership);
-  if (message.kind !== "append-request") return OLDEST_LEVEL;
+function levelOfMessage(message: Message, build: BuildLevels): FeatureLevel {
+  if (message.kind === "snapshot-offer") return message.meta.membership.clusterVersion;
+  if (message.kind !== "append-request") return FIRST_LEVEL;
   const levels = message.entries.map(({ kind, payload }) => {
-    if (kind === "commands") return levelOfBatch(payload);
-    return kind === "membership" ? levelOfMembership(decodeMembership(payload)) : OLDEST_LEVEL;
+    if (kind === "commands") return levelOfBatch(payload, build);
+    return kind === "membership" ? decodeMembership(payload).clusterVersion : FIRST_LEVEL;
   });
-  return Math.max(OLDEST_LEVEL, ...levels);
+  return Math.max(FIRST_LEVEL, ...levels);
 }
 
-function levelOfMembership({ clusterVersion }: Membership): FeatureLevel {
-  return clusterVersion === undefined
-    ? OLDEST_LEVEL
-    : Math.max(CLUSTER_VERSION_LEVEL, clusterVersion);
+function levelOfBatch(bytes: Uint8Array, { operations }: BuildLevels): FeatureLevel {
+  // Most runs have no new operations, and need not spend time on decoding.
+  if (Object.keys(operations).length === 0) return FIRST_LEVEL;
+  const levels = decodeBatch(bytes).operations.map(({ kind }) => operations[kind] ?? FIRST_LEVEL);
+  return Math.max(FIRST_LEVEL, ...levels);
 }

@@ -1,12 +1,12 @@
 import type { ContinuousBackup } from "@holdfast/backup";
 import {
   type BootId,
-  FENCES_LEVEL,
   type FeatureLevel,
   FIRST_GROUP,
   type Logger,
   type MemberId,
   type Millis,
+  NEWEST_LEVEL,
   type StoreId,
   toHex,
 } from "@holdfast/base";
@@ -102,8 +102,8 @@ export function newMachine(
     disk,
     storeId: storeIdOf(dice),
     wiped: false,
-    readsLevel: plan.firstLevel,
-    readBefore: plan.firstLevel,
+    readsLevel: NEWEST_LEVEL,
+    readBefore: NEWEST_LEVEL,
     process: undefined,
     lives: 0,
     restarting: false,
@@ -348,18 +348,13 @@ export class Process {
   }
 }
 
-/** The peer events of a replica. Builds below level 5 do not confirm the membership for unknown peers. */
-function eventsOf(
-  { events }: Replica,
-  { options, receives }: Pick<ProcessParts, "options" | "receives">,
-): PeerEvents {
+/** The peer events of a replica, with a check of each message that it receives. */
+function eventsOf({ events }: Replica, { receives }: Pick<ProcessParts, "receives">): PeerEvents {
   return {
     ...events,
     received: (messages) => {
       receives(messages);
       events.received(messages);
     },
-    identityRequested: async (caller) =>
-      (await events.identityRequested(caller)) && options.readsLevel >= FENCES_LEVEL,
   };
 }

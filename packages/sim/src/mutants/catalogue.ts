@@ -1,4 +1,3 @@
-import { NEWEST_LEVEL, OLDEST_LEVEL } from "@holdfast/base";
 import { BACKUP_MUTANTS } from "./backup-mutants.ts";
 import type { Mutant } from "./mutant.ts";
 
@@ -24,7 +23,7 @@ const ABSENCES: Mutant["focus"] = {
 /** Clusters with users whose permissions often change. */
 const USERS: Mutant["focus"] = {
   nodes: 3,
-  builds: { firstLevel: NEWEST_LEVEL, everyMs: 10_000 },
+  builds: { addsFormats: false, everyMs: 10_000 },
   workload: { users: 2, thinkMs: 1_000 },
 };
 
@@ -380,7 +379,7 @@ export const MUTANTS: readonly Mutant[] = [
     instead: "continue;",
     seenBy: ["I26"],
     seeds: 60,
-    focus: { nodes: 3, builds: { firstLevel: NEWEST_LEVEL, everyMs: 2_000 } },
+    focus: { nodes: 3, builds: { addsFormats: false, everyMs: 2_000 } },
   },
   {
     name: "a-lease-has-a-format-that-older-members-cannot-read",
@@ -389,35 +388,26 @@ export const MUTANTS: readonly Mutant[] = [
     instead: "return true;",
     seenBy: ["I26"],
     seeds: 60,
-    focus: { nodes: 3, builds: { firstLevel: OLDEST_LEVEL, everyMs: 5_000 } },
+    focus: { nodes: 3, builds: { addsFormats: true, everyMs: 5_000 } },
     quick: true,
-  },
-  {
-    name: "a-session-has-a-format-that-older-members-cannot-read",
-    file: "replica/dist/propose/node-session.js",
-    code: "levels.writable < FENCES_LEVEL ? undefined : this",
-    instead: "this",
-    seenBy: ["I26"],
-    seeds: 60,
-    focus: { nodes: 3, builds: { firstLevel: OLDEST_LEVEL, everyMs: 5_000 } },
   },
   {
     name: "a-request-has-a-format-that-older-members-cannot-read",
     file: "replica/dist/levels/member-levels.js",
-    code: "return level === OLDEST_LEVEL ||",
+    code: "return level === undefined ||",
     instead: "return true ||",
     seenBy: ["I26"],
     seeds: 60,
-    focus: { nodes: 3, builds: { firstLevel: OLDEST_LEVEL, everyMs: 5_000 } },
+    focus: { nodes: 3, builds: { addsFormats: true, everyMs: 5_000 } },
   },
   {
     name: "an-old-build-starts-in-a-newer-cluster",
     file: "replica/dist/replica.js",
-    code: "if (written > options.readsLevel)",
+    code: "if (written > newest)",
     instead: "if (false)",
     seenBy: ["I26"],
     seeds: 60,
-    focus: { nodes: 3, builds: { firstLevel: NEWEST_LEVEL, everyMs: 2_000 } },
+    focus: { nodes: 3, builds: { addsFormats: false, everyMs: 2_000 } },
   },
   {
     name: "checksums-of-the-log-are-ignored",

@@ -1,12 +1,6 @@
-import {
-  AUTH_LEVEL,
-  FENCES_LEVEL,
-  type FeatureLevel,
-  type Millis,
-  NEWEST_LEVEL,
-  OLDEST_LEVEL,
-} from "@holdfast/base";
+import { type FeatureLevel, type Millis, NEWEST_LEVEL } from "@holdfast/base";
 import { type RaftOptions, resolveRaftOptions } from "@holdfast/raft";
+import type { BuildLevels } from "@holdfast/replica";
 import { ADMISSION_LIMITS, SESSION_LIMITS, type WatchLimits } from "@holdfast/service";
 import { STATE_LIMITS } from "@holdfast/storage";
 import type { Dice } from "../dice.ts";
@@ -105,12 +99,21 @@ export interface Plan {
   readonly workload: WorkloadPlan;
   readonly backup: BackupPlan;
   readonly faultsMs: Millis;
-  /** The feature level of all builds at the start. Later builds have at least this level. */
-  readonly firstLevel: FeatureLevel;
+  /** Whether some operations and messages count as new in {@link NEXT_LEVEL}. */
+  readonly addsFormats: boolean;
 }
 
 /** The feature level of a simulated newer build. If builds change, all nodes run it in the end. */
 export const NEXT_LEVEL: FeatureLevel = NEWEST_LEVEL + 1;
+
+/** The levels of a simulated build. Existing operations and messages play the part of those that the next level adds. */
+export function levelsOfBuild(newest: FeatureLevel, { addsFormats }: Plan): BuildLevels {
+  return {
+    newest,
+    operations: addsFormats ? { "lease-grant": NEXT_LEVEL } : {},
+    messages: addsFormats ? { "hash-request": NEXT_LEVEL } : {},
+  };
+}
 
 export function drawPlan(dice: Dice, faultsMs: Millis): Plan {
   const raft = drawRaft(dice);
@@ -142,7 +145,7 @@ export function drawPlan(dice: Dice, faultsMs: Millis): Plan {
   // Kinds of faults that were added later are drawn last, so that a seed keeps its other options.
   const every = faultInterval(dice, raft.electionTimeoutMs);
   const move = every(4, 20, 0.4);
-  const { faults, firstLevel } = drawBuilds(dice, { ...plan.faults, move });
+  const { faults, addsFormats } = drawBuilds(dice, { ...plan.faults, move });
   const damage = every(8, 30, 0.3);
   const goBack = every(4, 15, 0.3);
   const standbys = plan.nodes < 3 ? 0 : dice.pick([0, 0, 1, 2]);
@@ -151,8 +154,7 @@ export function drawPlan(dice: Dice, faultsMs: Millis): Plan {
   const pauseHealing =
     standbys > 0 && dice.chance(0.3) ? dice.logarithmic(2_000, 20_000) : undefined;
   const hasLeaderZone = plan.nodes > 1 && dice.chance(0.2);
-  // Builds below this level do not know users.
-  const users = firstLevel >= AUTH_LEVEL && dice.chance(0.25) ? dice.between(1, 3) : 0;
+  const users = dice.chance(0.25) ? dice.between(1, 3) : 0;
   const workload = { ...plan.workload, users };
   const backup = drawBackup(dice);
   const backupTarget = backup.isOn ? every(4, 20) : undefined;
@@ -162,7 +164,7 @@ export function drawPlan(dice: Dice, faultsMs: Millis): Plan {
     standbys,
     deadAfterMs,
     hasLeaderZone,
-    firstLevel,
+    addsFormats,
     faults: allFaults,
     workload,
     backup,
@@ -177,13 +179,13 @@ function drawBuilds(
   faults: Omit<FaultPlan, "build" | LaterFault>,
 ): {
   readonly faults: Omit<FaultPlan, LaterFault>;
-  readonly firstLevel: FeatureLevel;
+  readonly addsFormats: boolean;
 } {
   const build = dice.chance(0.3) ? dice.logarithmic(2_000, 15_000) : undefined;
-  const firstLevel = dice.pick([OLDEST_LEVEL, FENCES_LEVEL, NEWEST_LEVEL]);
+  const addsFormats = dice.pick([true, false, false]);
   return {
     faults: { ...faults, build },
-    firstLevel: build === undefined ? NEWEST_LEVEL : firstLevel,
+    addsFormats: build !== undefined && addsFormats,
   };
 }
 
@@ -257,8 +259,8 @@ export interface PlanFocus {
   readonly faults?: Partial<FaultPlan>;
   readonly workload?: Partial<WorkloadPlan>;
   readonly backup?: Partial<BackupPlan>;
-  /** The first feature level of all builds, and the mean time between changes of builds. */
-  readonly builds?: { readonly firstLevel: FeatureLevel; readonly everyMs: Millis };
+  /** Whether the newer build adds formats, and the mean time between changes of builds. */
+  readonly builds?: { readonly addsFormats: boolean; readonly everyMs: Millis };
 }
 
 export function focused(plan: Plan, focus: PlanFocus): Plan {
@@ -273,8 +275,8 @@ export function focused(plan: Plan, focus: PlanFocus): Plan {
     backup: { ...plan.backup, ...focus.backup },
   };
   if (builds === undefined) return changed;
-  const { firstLevel, everyMs: build } = builds;
-  return { ...changed, firstLevel, faults: { ...changed.faults, build } };
+  const { addsFormats, everyMs: build } = builds;
+  return { ...changed, addsFormats, faults: { ...changed.faults, build } };
 }
 
 /** For example "3 nodes, 2 standbys, 1 spare". */

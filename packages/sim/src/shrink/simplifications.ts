@@ -1,4 +1,3 @@
-import { NEWEST_LEVEL } from "@holdfast/base";
 import { STATE_LIMITS } from "@holdfast/storage";
 import { FAULT_KINDS, type FaultKind, type FaultPlan, type Plan } from "../plan/plan.ts";
 
@@ -116,7 +115,7 @@ function without(kind: FaultKind): Simplification["apply"] {
   // Without this fault nothing upgrades the nodes, and the later checks expect the newest build.
   return (plan) => {
     const changed = simpler(plan);
-    return changed && { ...changed, firstLevel: NEWEST_LEVEL };
+    return changed && { ...changed, addsFormats: false };
   };
 }
 

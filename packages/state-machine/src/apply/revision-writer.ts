@@ -51,8 +51,6 @@ export class RevisionWriter implements RowSource {
   #deletions = 0;
   /** The approximate size of all rows written so far, see {@link rowBytesOf}. */
   writtenBytes = 0;
-  /** Whether all members can read rows that list earlier versions (decision 48). */
-  listsVersions = false;
 
   constructor(
     rows: RowWriter,
@@ -114,8 +112,7 @@ export class RevisionWriter implements RowSource {
     const { blockRevision, blockSub, ordinal } = this.#addToBlock(event);
     const change = { key, revision: modRevision, previous, mayRepeat: true };
     // The end of a lease deletes keys without reading their rows, so these rows must not list versions.
-    const earlier =
-      this.listsVersions && lease === 0n ? this.#history.addListed(change) : undefined;
+    const earlier = lease === 0n ? this.#history.addListed(change) : undefined;
     if (earlier === undefined) {
       this.#history.addWithRow(change, { tombstone: false, blockRevision, blockSub, ordinal });
     }

@@ -1,17 +1,10 @@
 import type { ByteString } from "@holdfast/base";
 import { isReadRefusal, type OperationResult } from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
-import { del, keysOf, put, TestStore, txn, WITHOUT_LISTS } from "../../test/test-store.ts";
-import { exportedRow } from "../index.ts";
+import { del, keysOf, put, TestStore, txn } from "../../test/test-store.ts";
 
 function compact(store: TestStore, revision: number): OperationResult {
   return store.do({ kind: "compact", revision });
-}
-
-/** The number of events in all blocks. */
-function eventsOf(store: TestStore): number {
-  const blocks = store.rowsOf("block").map((row) => exportedRow(row, store.machine.layout));
-  return blocks.flatMap((block) => (block?.kind === "events" ? block.events : [])).length;
 }
 
 /** The size of all blocks. */
@@ -34,7 +27,7 @@ describe("a compaction", () => {
     expect(store.machine.collected).toBe(-1);
     expect(keysAt(store, 2)).toEqual(["compacted"]);
     expect(keysAt(store, 3)).toEqual(["a"]);
-    expect(eventsOf(store)).toBe(3);
+    expect(store.events().length).toBe(3);
   });
 
   test("of a compacted or future revision changes nothing", () => {
@@ -73,46 +66,37 @@ describe("a compaction", () => {
   });
 });
 
-describe.each([
-  ["with lists of versions", {}],
-  ["with a history row for each version", WITHOUT_LISTS],
-])("the garbage collection %s", (_, options) => {
-  /** Checks the number of versions that are left. */
-  function expectVersions(store: TestStore, count: number): void {
-    expect(eventsOf(store)).toBe(count);
-    if (options === WITHOUT_LISTS) expect(store.rowsOf("history")).toHaveLength(count);
-  }
-
+describe("the garbage collection", () => {
   test("keeps the last version up to the compacted revision and all later ones", () => {
-    const store = TestStore.withSession(options);
+    const store = TestStore.withSession();
     for (const value of ["1", "2", "3", "4"]) store.do(put("a", value));
     compact(store, 4);
 
     store.collect();
 
-    expectVersions(store, 2);
+    expect(store.events().length).toBe(2);
     expect(store.rowsOf("block").length).toBe(2);
     expect(store.range({ from: "a", revision: 4 })).toMatchObject({ count: 1 });
     expect(store.machine.collected).toBe(4);
   });
 
   test("removes a key that was deleted before the revision, and keeps a deletion at the revision", () => {
-    const store = TestStore.withSession(options);
+    const store = TestStore.withSession();
     store.send([put("a", "1"), del("a"), put("b", "1"), del("b")]);
     compact(store, 5);
 
     store.collect();
 
-    expectVersions(store, 1);
+    expect(store.events().length).toBe(1);
     expect(keysAt(store, 5)).toEqual([]);
     store.do(put("c"));
     compact(store, 6);
     store.collect();
-    expectVersions(store, 1);
+    expect(store.events().length).toBe(1);
   });
 
   test("shrinks a block with live events, and references to them stay valid", () => {
-    const store = TestStore.withSession(options);
+    const store = TestStore.withSession();
     const large = "x".repeat(1000);
     store.send([put("a", large), put("b", large), put("c", large), put("a", "2"), put("c", "3")]);
     const before = blockBytes(store);
@@ -126,7 +110,7 @@ describe.each([
   });
 
   test("reduces the size of the live rows to that of a new store with the same data", () => {
-    const store = TestStore.withSession(options);
+    const store = TestStore.withSession();
     const large = "x".repeat(10_000);
     store.send([put("a", large), put("b", large), put("b", "2"), put("c", large), del("c")]);
     const before = store.machine.grownBytes;
@@ -134,15 +118,15 @@ describe.each([
     compact(store, 7);
     store.collect();
 
-    const fresh = TestStore.withSession(options);
+    const fresh = TestStore.withSession();
     fresh.send([put("a", large), put("b", "2"), put("d")]);
     expect(before).toBeGreaterThan(30_000);
     expect(store.machine.grownBytes).toBe(fresh.machine.grownBytes);
-    expect(store.restarted(options).machine.grownBytes).toBe(0);
+    expect(store.restarted().machine.grownBytes).toBe(0);
   });
 
   test("removes all changes of a key that one transaction created and deleted", () => {
-    const store = TestStore.withSession(options);
+    const store = TestStore.withSession();
     // As in etcd, the check for duplicate keys ignores ranges with an open end.
     store.do(txn([], [put("a", "x".repeat(500)), del("a", "\0")]));
     store.do(put("b"));
@@ -150,34 +134,34 @@ describe.each([
 
     store.collect();
 
-    expectVersions(store, 1);
+    expect(store.events().length).toBe(1);
     expect(blockBytes(store)).toBeLessThan(100);
   });
 
   test("does nothing before the first compaction", () => {
-    const store = TestStore.withSession(options);
+    const store = TestStore.withSession();
     store.do(put("a"));
 
     expect(store.rows.read(store.machine.planCollection())).toBeUndefined();
   });
 
   test("continues after a restart", () => {
-    const store = TestStore.withSession(options);
+    const store = TestStore.withSession();
     for (let n = 0; n < 3_000; n++) store.do(put(`k${n % 1_500}`, String(n)));
     compact(store, 3_001);
     store.collect(2);
 
-    const restarted = store.restarted(options);
+    const restarted = store.restarted();
 
     expect(restarted.rowsOf("garbage").length).toBeGreaterThan(0);
     expect(restarted.rowsOf("history").length).toBeLessThan(3_000);
     restarted.collect();
     expect(restarted.rowsOf("garbage").length).toBe(0);
-    expectVersions(restarted, 1_500);
+    expect(restarted.events().length).toBe(1_500);
   });
 
   test("collects the garbage of a later compaction afterwards", () => {
-    const store = TestStore.withSession(options);
+    const store = TestStore.withSession();
     for (let n = 0; n < 2_500; n++) store.do(put("k", String(n)));
     compact(store, 1_000);
     store.collect(1);
@@ -186,11 +170,11 @@ describe.each([
     store.collect();
 
     expect(store.machine.collected).toBe(2_000);
-    expectVersions(store, 502);
+    expect(store.events().length).toBe(502);
   });
 
   test("writes a planned part once", () => {
-    const store = TestStore.withSession(options);
+    const store = TestStore.withSession();
     store.send([put("a"), put("a")]);
     compact(store, 3);
     const part = store.rows.read(store.machine.planCollection());

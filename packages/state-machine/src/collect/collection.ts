@@ -60,8 +60,8 @@ export class GarbageCollection {
   }
 
   /** Plans the next part; `undefined` if nothing is left. */
-  plan(goal: CollectionGoal): Steps<CollectionPart | undefined> {
-    return collectionPart(this.#state, goal, this.#layout);
+  plan(compactRevision: Revision): Steps<CollectionPart | undefined> {
+    return collectionPart(this.#state, compactRevision, this.#layout);
   }
 
   /** Writes a planned part. The caller publishes it. */
@@ -73,13 +73,6 @@ export class GarbageCollection {
     this.removedBytes += part.removedBytes;
     this.#state = part.to;
   }
-}
-
-/** What the next collection removes. */
-export interface CollectionGoal {
-  readonly compactRevision: Revision;
-  /** The first row that may refer to garbage. */
-  readonly from: ByteString;
 }
 
 /** `current` and `history` rows read in one part. */
@@ -116,7 +109,7 @@ const GARBAGE_VALUE: Uint8Array = Uint8Array.of(1);
  */
 export function* collectionPart(
   state: CollectionState,
-  { compactRevision, from: resume }: CollectionGoal,
+  compactRevision: Revision,
   layout: RowLayout,
 ): Steps<CollectionPart | undefined> {
   switch (state.phase) {
@@ -127,7 +120,7 @@ export function* collectionPart(
         collected,
         phase: "history",
         target: compactRevision,
-        resume,
+        resume: layout.currentPrefix,
       };
       return { ...(yield* historyPart(begun, layout)), from: state };
     }

@@ -1,18 +1,17 @@
 import { deepStrictEqual } from "node:assert";
-import { EARLIER_VERSIONS_LEVEL } from "@holdfast/base";
 import type { Operation } from "@holdfast/protocol/commands";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { del, plain, put, range, TestStore, txn, WITHOUT_LISTS } from "../../test/test-store.ts";
+import { del, plain, put, range, TestStore, txn } from "../../test/test-store.ts";
 import { PAGE_ROWS } from "./range-plan.ts";
 
 const ALL = { from: "\0", to: "\0" };
 const LEASE: Operation = { kind: "lease-grant", id: 1n, ttlSeconds: 60 };
 
-/** Two stores that get the same operations. Only the first one lists versions. */
+/** Two stores that get the same operations. The second one has a history row for each earlier version. */
 function stores(earlierBytesMax: number) {
   const lists = TestStore.withSession({ earlierBytesMax });
-  const rows = TestStore.withSession(WITHOUT_LISTS);
+  const rows = TestStore.withSession({ earlierBytesMax: 0 });
   const send = (operations: readonly Operation[]): void => {
     for (const store of [lists, rows]) store.send(operations);
   };
@@ -38,29 +37,6 @@ test("a new key has no history row, and a key that is overwritten has one for ma
 
   expect(store.rowsOf("history").length).toBeLessThan(1_000 / 8);
   expect(Math.max(...store.rowsOf("current").map(({ value }) => value.length))).toBeLessThan(100);
-});
-
-test("a store lists versions only after the cluster version has risen", () => {
-  const store = TestStore.withSession(WITHOUT_LISTS);
-  store.do(put("before"));
-
-  store.raiseVersion(EARLIER_VERSIONS_LEVEL);
-  store.do(put("after"));
-
-  expect(store.rowsOf("history")).toHaveLength(1);
-  expect(store.restarted(WITHOUT_LISTS).machine.level).toBe(EARLIER_VERSIONS_LEVEL);
-});
-
-test("a member that was added later collects its lists after it has replayed an older cluster version", () => {
-  const { lists, rows, send } = stores(64);
-  send([put("a", "1"), put("a", "2"), put("a", "3")]);
-
-  for (const store of [lists, rows]) store.raiseVersion(EARLIER_VERSIONS_LEVEL - 1);
-  send([{ kind: "compact", revision: 4 }]);
-  for (const store of [lists, rows]) store.collect();
-
-  expect(lists.hashKv()).toEqual(rows.hashKv());
-  expect(lists.restarted(WITHOUT_LISTS).machine.level).toBe(EARLIER_VERSIONS_LEVEL);
 });
 
 test("an old range with a filter and a limit counts only the keys that it keeps, however many a page has", () => {
@@ -144,16 +120,6 @@ test("a part of a collection marks a limited number of versions, and none that w
   store.collect(1);
 
   expect(store.rowsOf("garbage")).toHaveLength(900);
-});
-
-test("a collection without lists continues only at history rows, as older builds expect", () => {
-  const store = TestStore.withSession(WITHOUT_LISTS);
-  store.send(Array.from({ length: 1_500 }, (_, at) => put(`k${at}`)));
-  store.do({ kind: "compact", revision: 1_000 });
-
-  const part = store.rows.read(store.machine.planCollection());
-
-  expect(part?.to.resume.startsWith(store.machine.layout.historyPrefix)).toBe(true);
 });
 
 test("a hash counts a version once, although a list and a garbage row name it", () => {

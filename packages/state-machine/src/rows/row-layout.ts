@@ -21,8 +21,6 @@ export interface RowLayout {
   /** Users, roles, and one row for whether authentication is on. */
   readonly authPrefix: ByteString;
   readonly authEnd: ByteString;
-  /** The single row with `sessionsEndedUpTo`, for older cluster versions, whose meta row has no such field. */
-  readonly sessionsEndKey: ByteString;
   readonly currentPrefix: ByteString;
   readonly currentEnd: ByteString;
   readonly historyPrefix: ByteString;
@@ -57,8 +55,7 @@ const COLLECTION = 0x04;
 const LEASE = 0x05;
 const ATTACHMENT = 0x06;
 const ALARM = 0x07;
-const SESSIONS_END = 0x08;
-const AUTH = 0x09;
+const AUTH = 0x08;
 const CURRENT = 0x10;
 const HISTORY = 0x20;
 const GARBAGE = 0x21;
@@ -88,7 +85,6 @@ export function rowLayout(group: GroupId): RowLayout {
     attachmentEnd: prefix(ATTACHMENT + 1),
     alarmPrefix: prefix(ALARM),
     alarmEnd: prefix(ALARM + 1),
-    sessionsEndKey: prefix(SESSIONS_END),
     authPrefix: prefix(AUTH),
     authEnd: prefix(AUTH + 1),
     currentPrefix: prefix(CURRENT),

@@ -36,13 +36,3 @@ export function decodeSessionHead(row: Uint8Array): SessionHead {
     owner: toByteString(decoder.rest()),
   };
 }
-
-/** Encodes `sessionsEndedUpTo` of `StateMeta` for older cluster versions, whose meta row has no such field. */
-export function encodeSessionsEnd(encoder: RowEncoder, endedUpTo: LogIndex): Uint8Array {
-  return encoder.begin(BYTES_MAX).byte(VERSION).varint(endedUpTo).finish();
-}
-
-/** @throws DamagedRowError on bytes that {@link encodeSessionsEnd} never makes */
-export function decodeSessionsEnd(row: Uint8Array): LogIndex {
-  return new RowDecoder(row, "sessions-end").version(VERSION).varint();
-}

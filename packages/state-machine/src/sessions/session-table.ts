@@ -72,11 +72,6 @@ export class SessionTable {
     return this.#endedUpTo;
   }
 
-  /** Rejects all session openings that were proposed before `index`. */
-  refuseOpeningsBefore(index: LogIndex): void {
-    this.#endedUpTo = index;
-  }
-
   get count(): number {
     return this.#sessions.size;
   }

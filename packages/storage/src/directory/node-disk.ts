@@ -1,11 +1,5 @@
 import { join } from "node:path";
-import {
-  type Clock,
-  type FeatureLevel,
-  type GroupId,
-  type Logger,
-  ROW_CHECKSUMS_LEVEL,
-} from "@holdfast/base";
+import type { Clock, GroupId, Logger } from "@holdfast/base";
 import { DiskSpaceMonitor } from "../disk-space/disk-space-monitor.ts";
 import { ReopeningEngine } from "../disk-space/reopening-engine.ts";
 import { ReservedSpace } from "../disk-space/reserved-space.ts";
@@ -75,14 +69,13 @@ export class NodeDisk {
   }
 
   /** Opens the applied state. The engine recovers from a full disk. */
-  openEngine(directory: string, clusterVersion: FeatureLevel | undefined): Promise<Engine> {
+  openEngine(directory: string): Promise<Engine> {
     const { clock, logger, faults } = this.#parts;
     const beforeWrite = faults && (() => faults.beforeGrowth());
     const path = this.#at(directory);
     const jobsMax = threadPoolSize() - LOG_THREADS;
-    const rowChecksums = hasRowChecksums(clusterVersion);
     return ReopeningEngine.open({
-      open: () => openLevelEngine(path, { jobsMax, rowChecksums, beforeWrite }),
+      open: () => openLevelEngine(path, { jobsMax, beforeWrite }),
       path,
       reservedSpace: this.#reservedSpace,
       freeBytes: () => this.#files.freeBytes(),
@@ -92,13 +85,12 @@ export class NodeDisk {
   }
 
   /** Opens the state that a snapshot is written to. Until it is closed, it uses one of the log's two threads. */
-  openStagingEngine(directory: string, clusterVersion: FeatureLevel | undefined): Promise<Engine> {
+  openStagingEngine(directory: string): Promise<Engine> {
     const { faults } = this.#parts;
     return openLevelEngine(this.#at(directory), {
       beforeWrite: faults && (() => faults.beforeGrowth()),
       jobsMax: 1,
       cacheSize: STAGING_CACHE_BYTES,
-      rowChecksums: hasRowChecksums(clusterVersion),
     });
   }
 
@@ -112,11 +104,6 @@ export class NodeDisk {
   #at(directory: string): string {
     return join(this.#parts.path, directory);
   }
-}
-
-/** Returns whether a new state has row checksums. Builds with a lower feature level cannot read such a state. */
-function hasRowChecksums(clusterVersion: FeatureLevel = 0): boolean {
-  return clusterVersion >= ROW_CHECKSUMS_LEVEL;
 }
 
 /**

@@ -8,7 +8,7 @@ import type { Engine } from "../engine.ts";
 import { DirectoryLockedError, StateDamagedError } from "../storage-errors.ts";
 import { openLevelEngine } from "./level-engine.ts";
 import { ScratchBuffer } from "./scratch-buffer.ts";
-import { CHECKED_VALUES } from "./stored-values.ts";
+import { toStored } from "./stored-values.ts";
 
 const MIB = 1024 * 1024;
 const BINARY = { keyEncoding: "buffer", valueEncoding: "buffer" } as const;
@@ -83,31 +83,6 @@ test("close() also closes open snapshots", async () => {
   await snapshot.close();
 });
 
-test("a directory keeps the format in which it was created, with or without row checksums", async () => {
-  for (const rowChecksums of [true, false]) {
-    const directory = await newDirectory();
-    const first = await openLevelEngine(directory, { rowChecksums });
-    await first.writeDurably([{ key: "a", value: Uint8Array.of(1) }]);
-    await first.close();
-
-    const second = await openLevelEngine(directory, { rowChecksums: !rowChecksums });
-
-    expect(second.getSync("a")).toEqual(Buffer.of(1));
-    await second.close();
-  }
-});
-
-test("a directory without rows gets checksums when it is opened with them", async () => {
-  const directory = await newDirectory();
-  await (await openLevelEngine(directory)).close();
-  await (await openLevelEngine(directory, { rowChecksums: true })).close();
-
-  const database = new Level<Buffer, Buffer>(directory, BINARY);
-
-  expect(await database.keys().all()).toEqual([Buffer.alloc(0)]);
-  await database.close();
-});
-
 describe("a row whose value or key was changed on disk", () => {
   const key = "key";
   const scan = { from: "", to: "z", limit: 10 };
@@ -122,18 +97,14 @@ describe("a row whose value or key was changed on disk", () => {
   };
 
   test.each(Object.entries(reads))("is refused by %s", async (_, read) => {
-    const stored = CHECKED_VALUES.toStored(
-      Buffer.from(key),
-      Buffer.from("value"),
-      new ScratchBuffer(),
-    );
+    const stored = toStored(Buffer.from(key), Buffer.from("value"), new ScratchBuffer());
     const damaged: readonly Buffer[] = [
       ...Array.from(stored, (_byte, at) => changedAt(stored, at)),
-      CHECKED_VALUES.toStored(Buffer.from("kez"), Buffer.from("value"), new ScratchBuffer()),
+      toStored(Buffer.from("kez"), Buffer.from("value"), new ScratchBuffer()),
       stored.subarray(0, 3),
     ];
     const directory = await newDirectory();
-    await (await openLevelEngine(directory, { rowChecksums: true })).close();
+    await (await openLevelEngine(directory)).close();
     for (const value of damaged) {
       const database = new Level<Buffer, Buffer>(directory, BINARY);
       await database.put(Buffer.from(key), value);

@@ -9,7 +9,7 @@ import { toOpeningError, toStorageError } from "./level-errors.ts";
 import { checkLevelFiles, checkLevelTablesInUse, currentLog } from "./level-files.ts";
 import { type LevelParts, LevelSnapshot, readRow, toBuffer } from "./level-snapshot.ts";
 import { ScratchBuffer } from "./scratch-buffer.ts";
-import { CHECKED_VALUES, PLAIN_VALUES, type StoredValues } from "./stored-values.ts";
+import { toStored } from "./stored-values.ts";
 import { TableReader } from "./table-reader.ts";
 
 /** LevelDB's settings for the applied state. */
@@ -41,13 +41,6 @@ export interface LevelEngineOptions {
    * @default 2, for Node's default pool of 4
    */
   readonly jobsMax?: number;
-  /**
-   * Stores a checksum with each row if the directory is new; an existing one keeps its format.
-   * Builds that read only feature levels up to 6 cannot read such a directory.
-   *
-   * @default false
-   */
-  readonly rowChecksums?: boolean;
   /** Awaited before each batch. If it rejects, the batch fails as if the disk had reported this. For injected faults. */
   readonly beforeWrite?: (() => Promise<void>) | undefined;
 }
@@ -61,12 +54,6 @@ const NEW_LOG_POLL_MS = 2;
 const BINARY = { keyEncoding: "buffer", valueEncoding: "buffer" } as const;
 /** Above all keys. */
 const LAST_KEY = Buffer.alloc(64, 255);
-/**
- * The empty key, which no other row has, marks a directory whose rows have checksums. It is written
- * before all other rows, so that a crash cannot leave rows without it.
- */
-const MARKER_KEY = Buffer.alloc(0);
-const MARKER = Buffer.from("row checksums 1");
 
 type Database = Level<Buffer, Buffer>;
 
@@ -94,26 +81,13 @@ export async function openLevelEngine(
   });
   try {
     await database.open();
-    const values = await storedValuesOf(database, options.rowChecksums ?? false);
     const gate = new Semaphore(options.jobsMax ?? JOBS_MAX);
     const tables = await TableReader.open(directory);
-    return new LevelEngine({ database, directory, gate, values, tables }, options);
+    return new LevelEngine({ database, directory, gate, tables }, options);
   } catch (failure) {
     await database.close();
     throw toOpeningError(failure, directory);
   }
-}
-
-/** Reads how a directory stores its values. Marks one without rows if `rowChecksums` is set. */
-async function storedValuesOf(database: Database, rowChecksums: boolean): Promise<StoredValues> {
-  const marker = await database.get(MARKER_KEY);
-  if (marker !== undefined) {
-    if (marker.equals(MARKER)) return CHECKED_VALUES;
-    throw new Error(`corruption: the format of its rows is unknown: ${marker.toString("hex")}`);
-  }
-  if (!rowChecksums || (await database.keys({ limit: 1 }).all()).length > 0) return PLAIN_VALUES;
-  await database.put(MARKER_KEY, MARKER, { sync: true });
-  return CHECKED_VALUES;
 }
 
 class LevelEngine implements Engine {
@@ -141,7 +115,7 @@ class LevelEngine implements Engine {
    */
   async writeDurably(changes: Iterable<RowChange>): Promise<void> {
     if (this.#failure !== undefined) throw this.#failure;
-    const { directory, gate, values, tables } = this.#parts;
+    const { directory, gate, tables } = this.#parts;
     const batch = this.#batch;
     try {
       await this.#beforeWrite?.();
@@ -151,7 +125,7 @@ class LevelEngine implements Engine {
         const keyBytes = change.keyBytes ?? toBuffer(change.key);
         tables.willWrite(keyBytes);
         if (value === undefined) batch.delete(keyBytes);
-        else batch.put(keyBytes, values.toStored(keyBytes, value, this.#stored));
+        else batch.put(keyBytes, toStored(keyBytes, value, this.#stored));
         if (--left > 0) continue;
         await new Promise(setImmediate);
         left = BATCH_SLICE_ROWS;

@@ -29,7 +29,6 @@ const scan = fc.record({
 async function openEngine(existing?: string): Promise<Engine> {
   const directory = existing ?? (await mkdtemp(join(tmpdir(), "holdfast-snapshot-")));
   const engine = await openLevelEngine(directory, {
-    rowChecksums: true,
     writeBufferSize: 64 * 1024,
     jobsMax: 1,
   });
@@ -125,9 +124,7 @@ const READS: Record<string, (snapshot: EngineSnapshot) => Promise<unknown>> = {
 describe.each([0, 2])("after %i batches, a table that cannot be opened fails", (batches) => {
   test.each(Object.entries(READS))("%s", async (_, read) => {
     const directory = await mkdtemp(join(tmpdir(), "holdfast-snapshot-"));
-    const first = await openLevelEngine(directory, { rowChecksums: true });
-    // The marker of the checksums gets a table of its own, which is the only one that the next engine opens.
-    await first.compact?.();
+    const first = await openLevelEngine(directory);
     await first.writeDurably([{ key: "a", value: Uint8Array.of(1) }]);
     await first.compact?.();
     await first.close();

@@ -10,7 +10,7 @@ import {
 import type { Level } from "level";
 import type { EngineCursor, EngineSnapshot } from "../engine.ts";
 import { toStorageError } from "./level-errors.ts";
-import type { StoredValues } from "./stored-values.ts";
+import { fromStored } from "./stored-values.ts";
 import { ASK_LEVELDB } from "./table-index.ts";
 import type { TableReader } from "./table-reader.ts";
 
@@ -19,7 +19,6 @@ export interface LevelParts {
   readonly directory: string;
   /** Limits LevelDB's jobs in the thread pool. */
   readonly gate: Semaphore;
-  readonly values: StoredValues;
   readonly tables: TableReader;
 }
 
@@ -28,7 +27,7 @@ export interface LevelParts {
  * that batch to LevelDB.
  */
 export function readRow(
-  { database, directory, values, tables }: LevelParts,
+  { database, directory, tables }: LevelParts,
   key: ByteString,
   snapshot?: Snapshot,
 ): Uint8Array | undefined {
@@ -40,7 +39,7 @@ export function readRow(
       found === ASK_LEVELDB
         ? tables.files.timed(() => database.getSync(keyBytes, { snapshot }))
         : found;
-    return stored && values.fromStored(keyBytes, stored);
+    return stored && fromStored(keyBytes, stored);
   } catch (failure) {
     throw toStorageError(failure, directory);
   }
@@ -119,7 +118,7 @@ export class LevelSnapshot implements EngineSnapshot {
   }
 
   async getMany(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]> {
-    const { database, directory, gate, values } = this.#parts;
+    const { database, directory, gate } = this.#parts;
     try {
       const keyBytes = keys.map(toBuffer);
       // The snapshot may be pinned while this read waits at the gate.
@@ -129,7 +128,7 @@ export class LevelSnapshot implements EngineSnapshot {
       const found = direct ?? (await this.#getPinned(keyBytes));
       return keyBytes.map((key, at) => {
         const stored = found[at];
-        return stored && values.fromStored(key, stored);
+        return stored && fromStored(key, stored);
       });
     } catch (failure) {
       throw toStorageError(failure, directory);
@@ -275,7 +274,7 @@ export class LevelSnapshot implements EngineSnapshot {
   }
 
   #toRow([key, stored]: StoredRow, keysOnly: boolean): Row {
-    const value = keysOnly ? emptyBytes() : this.#parts.values.fromStored(key, stored);
+    const value = keysOnly ? emptyBytes() : fromStored(key, stored);
     return { key: toByteString(key), value };
   }
 }

@@ -5,7 +5,7 @@ import { silentLogger } from "@holdfast/base";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { ReopeningEngine } from "../../src/disk-space/reopening-engine.ts";
 import type { Engine } from "../../src/engine.ts";
-import { type LevelEngineOptions, openLevelEngine } from "../../src/level/level-engine.ts";
+import { openLevelEngine } from "../../src/level/level-engine.ts";
 import { MemoryEngine } from "../../src/memory/memory-engine.ts";
 import { FullDisk } from "../full-disk.ts";
 import { ManualClock } from "../manual-time.ts";
@@ -24,14 +24,13 @@ const implementations: Record<string, () => Promise<Engine>> = {
       logger: silentLogger,
     });
   },
-  LevelDB: () => openLevel({ rowChecksums: false }),
-  "LevelDB with checksums of rows": () => openLevel({ rowChecksums: true }),
+  LevelDB: () => openLevel(),
 };
 
-async function openLevel(options: LevelEngineOptions): Promise<Engine> {
+async function openLevel(): Promise<Engine> {
   const directory = await mkdtemp(join(tmpdir(), "holdfast-engine-"));
   onTestFinished(() => rm(directory, { recursive: true, force: true }));
-  return openLevelEngine(directory, options);
+  return openLevelEngine(directory);
 }
 
 describe.each(Object.entries(implementations))("%s engine", (_name, open) => {

@@ -71,7 +71,7 @@ test("the store behaves like a map with snapshots, over LevelDB", async () => {
     fc.asyncProperty(actions, async (given) => {
       const directory = await mkdtemp(join(tmpdir(), "holdfast-state-"));
       try {
-        await runOn(await openLevelEngine(directory, { rowChecksums: true }), given);
+        await runOn(await openLevelEngine(directory), given);
       } finally {
         await rm(directory, { recursive: true, force: true });
       }

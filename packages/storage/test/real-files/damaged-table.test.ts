@@ -27,12 +27,7 @@ function valueAt(row: number): Uint8Array {
   return Uint8Array.from({ length: 150 }, (_, byte) => (row * 31 + byte * byte) % 251);
 }
 
-describe.each([
-  { compression: true, rowChecksums: false },
-  { compression: false, rowChecksums: false },
-  { compression: true, rowChecksums: true },
-  { compression: false, rowChecksums: true },
-])("tables, %o", (options) => {
+describe.each([{ compression: true }, { compression: false }])("tables, %o", (options) => {
   let root: string;
   let untouched: string;
   let table: string;
@@ -102,25 +97,23 @@ describe.each([
     await expect(open(damage)).rejects.toThrow(StateDamagedError);
   });
 
-  // Without checksums of rows the engine cannot notice a wrong value.
-  if (options.rowChecksums)
-    test("no read returns a wrong value of a table in use", async () => {
-      const directory = join(root, "read");
-      const seen = { right: 0, refused: 0, hidden: 0, wrong: 0 };
-      const { size } = statSync(join(untouched, table));
-      for (let at = 0; at < size; at += 4 * STRIDE) {
-        cpSync(untouched, directory, { recursive: true });
-        const engine = await openLevelEngine(directory, options);
-        flipBit(join(directory, table), at);
-        for (let row = 0; row < ROWS; row++) seen[outcomeOf(engine, row)]++;
-        await engine.close();
-        rmSync(directory, { recursive: true });
-      }
+  test("no read returns a wrong value of a table in use", async () => {
+    const directory = join(root, "read");
+    const seen = { right: 0, refused: 0, hidden: 0, wrong: 0 };
+    const { size } = statSync(join(untouched, table));
+    for (let at = 0; at < size; at += 4 * STRIDE) {
+      cpSync(untouched, directory, { recursive: true });
+      const engine = await openLevelEngine(directory, options);
+      flipBit(join(directory, table), at);
+      for (let row = 0; row < ROWS; row++) seen[outcomeOf(engine, row)]++;
+      await engine.close();
+      rmSync(directory, { recursive: true });
+    }
 
-      expect(seen.wrong).toBe(0);
-      expect(seen.refused).toBeGreaterThan(0);
-      expect(seen.right).toBeGreaterThan(seen.refused + seen.hidden);
-    });
+    expect(seen.wrong).toBe(0);
+    expect(seen.refused).toBeGreaterThan(0);
+    expect(seen.right).toBeGreaterThan(seen.refused + seen.hidden);
+  });
 
   test("damage to a table in use is found by verify()", async () => {
     const directory = join(root, "in-use");

@@ -12,75 +12,53 @@ import {
   textAt,
 } from "./peer-fields.ts";
 
-/** Without promotions. */
-const PLAIN_FORMAT = 1;
-/** Format 1, followed by the promotions. */
-const PROMOTIONS_FORMAT = 2;
-/** The cluster version, followed by format 2. Each later format must start with the cluster version too. */
-const VERSIONED_FORMAT = 3;
-/** The same fields as format 3. Healing is paused. */
-const HEALING_PAUSED_FORMAT = 4;
+/** Each later format must start with the cluster version too, so that this build can say that it is too old. */
+const FORMAT = 1;
 
 /**
  * Encodes a membership for log entries, the log's headers, snapshot offers and handshakes: a format
  * byte, then a MessagePack array (docs/reference/formats/peer-messages.md).
  */
 export function encodeMembership(membership: Membership): Uint8Array {
-  const fields: unknown[] = [
+  const packed = packPeerData([
+    membership.clusterVersion,
     membership.voters,
     membership.outgoing,
     membership.learners,
     membership.learnersNext,
     membership.autoLeave,
     membership.profiles.map(profileFields),
-  ];
-  const { clusterVersion, promotions } = membership;
-  const format = formatOf(membership);
-  if (format !== PLAIN_FORMAT) fields.push(promotions.map(promotionFields));
-  if (format >= VERSIONED_FORMAT) fields.unshift(clusterVersion ?? 0);
-  const packed = packPeerData(fields);
+    membership.promotions.map(promotionFields),
+    membership.healingPaused === true,
+  ]);
   const bytes = new Uint8Array(1 + packed.length);
-  bytes[0] = format;
+  bytes[0] = FORMAT;
   bytes.set(packed, 1);
   return bytes;
-}
-
-/** The oldest format that can represent the membership, because older builds may be members too. */
-function formatOf({ clusterVersion, promotions, healingPaused }: Membership): number {
-  if (healingPaused) return HEALING_PAUSED_FORMAT;
-  if (clusterVersion !== undefined) return VERSIONED_FORMAT;
-  return promotions.length === 0 ? PLAIN_FORMAT : PROMOTIONS_FORMAT;
 }
 
 /** @throws MalformedPeerDataError if the bytes have a newer format or are not a membership */
 export function decodeMembership(bytes: Uint8Array): Membership {
   const format = bytes[0] ?? 0;
   const unpacked = unpackPeerData(bytes, 1);
-  if (format > HEALING_PAUSED_FORMAT) {
+  if (format > FORMAT) {
     const written = countAt(fieldsOf(unpacked, "membership"), 0, "membership");
     throw new MalformedPeerDataError(newerBuildMessage(NEWEST_LEVEL, written));
   }
-  if (format < VERSIONED_FORMAT) return membershipOf(format, unpacked);
-  const [, ...others] = exactFields(unpacked, 8, "membership");
-  const clusterVersion = countAt(fieldsOf(unpacked, "membership"), 0, "membership");
-  const membership = { ...membershipOf(PROMOTIONS_FORMAT, others), clusterVersion };
-  return format === HEALING_PAUSED_FORMAT ? { ...membership, healingPaused: true } : membership;
-}
-
-function membershipOf(format: number, value: unknown): Membership {
-  if (format !== PLAIN_FORMAT && format !== PROMOTIONS_FORMAT) {
+  if (format !== FORMAT) {
     throw new MalformedPeerDataError(`there is no membership of format ${format}`);
   }
-  const plain = format === PLAIN_FORMAT;
-  const fields = exactFields(value, plain ? 6 : 7, "membership");
+  const fields = exactFields(unpacked, 9, "membership");
   const membership: Membership = {
-    voters: memberIds(fields[0], "voters"),
-    outgoing: memberIds(fields[1], "outgoing voters"),
-    learners: memberIds(fields[2], "learners"),
-    learnersNext: memberIds(fields[3], "next learners"),
-    autoLeave: flagAt(fields, 4, "membership"),
-    promotions: plain ? [] : fieldsOf(fields[6], "promotions").map(promotionOf),
-    profiles: fieldsOf(fields[5], "profiles").map(profileOf),
+    clusterVersion: countAt(fields, 0, "membership"),
+    voters: memberIds(fields[1], "voters"),
+    outgoing: memberIds(fields[2], "outgoing voters"),
+    learners: memberIds(fields[3], "learners"),
+    learnersNext: memberIds(fields[4], "next learners"),
+    autoLeave: flagAt(fields, 5, "membership"),
+    profiles: fieldsOf(fields[6], "profiles").map(profileOf),
+    promotions: fieldsOf(fields[7], "promotions").map(promotionOf),
+    ...(flagAt(fields, 8, "membership") && { healingPaused: true }),
   };
   checkAscending(
     membership.profiles.map(({ id }) => id),

@@ -105,10 +105,9 @@ export class GrpcPeerNetwork implements PeerNetwork {
     if (messages.length > 0) this.#links.get(to)?.send(messages);
   }
 
-  async hello(address: string, timeoutMs: number, as?: MemberId): Promise<PeerIdentity> {
+  async hello(address: string, timeoutMs: number): Promise<PeerIdentity> {
     const { host, port } = parsePeerAddress(address);
-    const identity = this.#parts.identity();
-    const request = encodeIdentity({ ...identity, memberId: as ?? identity.memberId });
+    const request = encodeIdentity(this.#parts.identity());
     const { clock } = this.#parts;
     const client = new PeerClient(address, { limits: this.#limits, clock, connect: this.#connect });
     try {

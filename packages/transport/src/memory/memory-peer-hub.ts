@@ -127,12 +127,7 @@ export class MemoryPeerHub implements MemoryWire {
   }
 
   /** Implements {@link MemoryPeerNetwork.hello}. */
-  hello(
-    from: MemoryPeerNetwork,
-    address: string,
-    timeoutMs: number,
-    as?: MemberId,
-  ): Promise<PeerIdentity> {
+  hello(from: MemoryPeerNetwork, address: string, timeoutMs: number): Promise<PeerIdentity> {
     return new Promise((resolve, reject) => {
       const silent = (): void => reject(new PeerSilentError(`no peer responds at ${address}`));
       const cancel = this.#parts.clock.timer(timeoutMs, () => from.run(silent));
@@ -146,7 +141,7 @@ export class MemoryPeerHub implements MemoryWire {
           this.#carry(address, from, () => answer(told));
         if (network === undefined) return tell(undefined);
         const { identity } = from;
-        const caller = { ...identity, memberId: as ?? identity.memberId };
+        const caller = identity;
         void network.events.identityRequested(caller).then((membershipConfirmed) => {
           if (network.running) tell({ ...network.identity, membershipConfirmed });
         });

@@ -33,12 +33,7 @@ export interface MemoryWire {
   /** The network of a member that is connected to `called`. */
   callerOf(called: MemoryPeerNetwork, id: MemberId): MemoryPeerNetwork | undefined;
   deliver(from: MemoryPeerNetwork, to: MemoryPeerNetwork, messages: readonly PeerMessage[]): void;
-  hello(
-    from: MemoryPeerNetwork,
-    address: string,
-    timeoutMs: number,
-    as: MemberId | undefined,
-  ): Promise<PeerIdentity>;
+  hello(from: MemoryPeerNetwork, address: string, timeoutMs: number): Promise<PeerIdentity>;
   askSnapshot(
     from: MemoryPeerNetwork,
     address: string,
@@ -192,8 +187,8 @@ export class MemoryPeerNetwork implements PeerNetwork {
     }
   }
 
-  hello(address: string, timeoutMs: number, as?: MemberId): Promise<PeerIdentity> {
-    return this.#wire.hello(this, address, timeoutMs, as);
+  hello(address: string, timeoutMs: number): Promise<PeerIdentity> {
+    return this.#wire.hello(this, address, timeoutMs);
   }
 
   snapshotSource(from: MemberId): SnapshotSource {

@@ -1,10 +1,4 @@
-import {
-  emptyBytes,
-  type FeatureLevel,
-  fromByteString,
-  OLDEST_LEVEL,
-  toByteString,
-} from "@holdfast/base";
+import { emptyBytes, fromByteString, toByteString } from "@holdfast/base";
 import type {
   CommandBatch,
   CompactOperation,
@@ -214,16 +208,6 @@ function versionWithoutUser(operation: Operation): number {
     default:
       return operation.kind.startsWith("lease-") ? LEASE_FORMAT_VERSION : FORMAT_VERSION;
   }
-}
-
-/** The feature level that a member needs to apply an operation. */
-export function levelOfOperation(operation: Operation): FeatureLevel {
-  return Math.max(OLDEST_LEVEL, operationVersion(operation));
-}
-
-/** The feature level that a member needs to apply an encoded batch. Levels have the same numbers as format versions. */
-export function levelOfBatch(bytes: Uint8Array): FeatureLevel {
-  return Math.max(OLDEST_LEVEL, bytes[0] ?? 0);
 }
 
 function userAndOperationFields(operation: Operation): MessageField[] {
