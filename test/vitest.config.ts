@@ -1,12 +1,7 @@
 import { existsSync, statfsSync } from "node:fs";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
+import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { mutantPlugin } from "./support/mutant-plugin.ts";
-
-// Tests run from source: the "@holdfast/source" export condition maps every workspace package to src/.
-const fromSource = {
-  resolve: { conditions: ["@holdfast/source"] },
-  ssr: { resolve: { conditions: ["@holdfast/source"] } },
-};
 
 /**
  * The end of a file's name says which command runs it. Each command sets TESTS, and this table says
@@ -17,9 +12,7 @@ const LEFT_OUT: Record<string, string[]> = {
   slow: ["**/!(*.slow).test.ts"],
   soak: [],
 };
-const leftOut = LEFT_OUT[process.env["TESTS"] ?? ""] ?? [];
-
-const SOAK = "test/**/*.soak.test.ts";
+const { TESTS = "", STALLS } = process.env;
 
 const MEMORY_DISK = "/dev/shm";
 const MEMORY_DISK_BYTES_MIN = 1024 ** 3;
@@ -31,91 +24,119 @@ function temporaryDirectories(): { readonly TMPDIR?: string } {
   return bavail * bsize < MEMORY_DISK_BYTES_MIN ? {} : { TMPDIR: MEMORY_DISK };
 }
 
-/** Long enough for busy machines. */
-const polling = { expect: { poll: { timeout: 10_000 } } };
+const stalls = ["--import", new URL("support/random-stalls.mjs", import.meta.url).href];
+const execArgv = STALLS === undefined ? [] : stalls;
 
-/** These unit tests measure how long the event loop is blocked, so each runs alone, with its own modules. */
-const TIMED_UNIT = "packages/server/test/large-{answers,requests}.test.ts";
-
-const unit: TestProjectInlineConfiguration = {
-  ...fromSource,
-  plugins: [mutantPlugin()],
-  test: {
-    ...polling,
-    name: "unit",
-    include: ["packages/*/{src,test}/**/*.test.ts"],
-    exclude: [TIMED_UNIT, ...leftOut],
-    // Long enough for busy machines. Tests use simulated clocks.
-    testTimeout: 30_000,
-    env: temporaryDirectories(),
-    // The files of a worker share modules, because no unit test changes their state.
-    isolate: false,
-    maxWorkers: 2,
-  },
-};
-
-const STALLS = ["--import", new URL("support/random-stalls.mjs", import.meta.url).href];
-
-const processes = {
-  ...polling,
-  testTimeout: 60_000,
-  hookTimeout: 60_000,
-  execArgv: process.env["STALLS"] === undefined ? [] : STALLS,
-};
-
-/** Tests that measure times, run at full speed, or rebuild nodes many times. They run one at a time. */
-const TIMED = [
-  TIMED_UNIT,
-  "test/cli/rolling-restart-go.*test.ts",
-  "test/clients/{grpc-libraries,http2-conformance}.*test.ts",
-  "test/failover/{all-killed,leader-stopped,one-node-killed}.*test.ts",
-  "test/faults/{chaos-*,flipped-bytes,full-disk,partitions,rolling-restart}.*test.ts",
-  "test/operations/{grow-and-shrink,second-voter}.*test.ts",
-  "test/{performance,security/hostile}/*.test.ts",
-];
-
-// Tests with real processes. Two files run at the same time: with more, clusters on a slow machine with two
-// cores lose their leaders. The system assigns free ports.
-const cluster: TestProjectInlineConfiguration = {
-  ...fromSource,
-  test: {
-    ...processes,
-    name: "cluster",
-    include: ["test/**/*.test.ts"],
-    exclude: [...TIMED, SOAK, ...leftOut],
-    // The files of a worker share modules. Each file has its own cluster.
-    isolate: false,
-    maxWorkers: 2,
-    sequence: { groupOrder: 1 },
-  },
-};
-
-const timed: TestProjectInlineConfiguration = {
-  ...fromSource,
-  test: {
-    ...processes,
-    name: "timed",
-    include: TIMED,
-    exclude: [SOAK, ...leftOut],
-    fileParallelism: false,
-    sequence: { groupOrder: 2 },
-  },
-};
-
-const soak: TestProjectInlineConfiguration = {
-  ...fromSource,
-  test: {
+/**
+ * The groups say how many files share two cores. A file belongs to the first group that matches it,
+ * and the last group takes all remaining files. .ci/run names each group that has slow tests.
+ */
+const GROUPS = [
+  {
     name: "soak",
-    include: [SOAK],
-    exclude: leftOut,
-    fileParallelism: false,
-    sequence: { groupOrder: 3 },
+    include: ["{packages,test}/**/*.soak.test.ts"],
+    maxWorkers: 1,
+    isolate: true,
     testTimeout: 600_000,
     hookTimeout: 600_000,
+    sequence: { groupOrder: 5 },
   },
-};
+  {
+    // These tests measure times, run at full speed, or rebuild nodes many times.
+    name: "alone",
+    include: [
+      "packages/server/test/large-{answers,requests}.*test.ts",
+      "test/cli/rolling-restart-go.*test.ts",
+      "test/clients/http2-conformance.*test.ts",
+      "test/failover/{all-killed,leader-stopped,one-node-killed}.*test.ts",
+      "test/faults/{chaos-*,flipped-bytes,full-disk,partitions,rolling-restart}.*test.ts",
+      "test/operations/{grow-and-shrink,second-voter}.*test.ts",
+      "test/{performance,security/hostile}/*.test.ts",
+    ],
+    maxWorkers: 1,
+    maxConcurrency: 2,
+    isolate: true,
+    execArgv,
+    sequence: { groupOrder: 4 },
+  },
+  {
+    // These tests count elections or have deadlines of a few seconds, so a third file could fail them.
+    name: "faults",
+    include: [
+      "test/{failover,faults}/*.test.ts",
+      "test/operations/{process,rolling-upgrade}.*test.ts",
+      "test/security/{bad-*,many-connections}.*test.ts",
+      "test/support/private-network.*test.ts",
+    ],
+    maxWorkers: 2,
+    execArgv,
+    sequence: { groupOrder: 3 },
+  },
+  {
+    // Real time does not matter to these tests, so CI gives them only the CPU time that others leave.
+    name: "simulator",
+    include: ["packages/{dev,sim}/test/*.slow.test.ts", "packages/raft/test/mutants/*.test.ts"],
+    maxWorkers: 3,
+    testTimeout: 1_800_000,
+    sequence: { groupOrder: 1 },
+  },
+  {
+    name: "unit",
+    include: ["packages/**/*.test.ts"],
+    maxWorkers: 3,
+    env: temporaryDirectories(),
+    sequence: { groupOrder: 1 },
+  },
+  {
+    name: "cluster",
+    include: ["**/*.test.ts"],
+    maxWorkers: 3,
+    execArgv,
+    sequence: { groupOrder: 2 },
+  },
+];
+
+/** Tests run from source: this export condition maps every workspace package to src/. */
+const resolve = { conditions: ["@holdfast/source"] };
+
+const projects = GROUPS.map(
+  (group, index): TestProjectInlineConfiguration => ({
+    resolve,
+    ssr: { resolve },
+    plugins: [mutantPlugin()],
+    test: {
+      exclude: [
+        "**/{node_modules,.*}/**",
+        ...GROUPS.slice(0, index).flatMap(({ include }) => include),
+        ...(LEFT_OUT[TESTS] ?? []),
+      ],
+      // The files of a worker share modules, because no test changes their state.
+      isolate: false,
+      // Long enough for busy machines.
+      testTimeout: 90_000,
+      hookTimeout: 90_000,
+      expect: { poll: { timeout: 10_000 } },
+      ...group,
+    },
+  }),
+);
+
+const LONGEST =
+  /\/(backup-targets|doctor|etcdctl|paused-nodes|peer-network|seeds)\.slow\.test\.ts$/;
+
+/** Starts the longest files first, so that no group ends with one busy worker. */
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification): number => (LONGEST.test(moduleId) ? 0 : 1);
+    return (await super.sort(files)).sort((one, other) => rank(one) - rank(other));
+  }
+}
 
 export default defineConfig({
   root: new URL("..", import.meta.url).pathname,
-  test: { projects: [unit, cluster, timed, soak] },
+  test: {
+    projects,
+    sequence: { sequencer: LongestFirst },
+    reporters: ["default", "./scripts/closing-line-reporter.mjs"],
+  },
 });

@@ -19,6 +19,11 @@ const answeredLeaseId = (id: number): Buffer => Buffer.from([0x10, id]);
 /** A message needs a field, so that it is a word of the program's input. Servers ignore unknown fields. */
 const UNKNOWN_FIELD = Buffer.from([0x78, 1]);
 
+/** Compiling the programs in Java and Rust takes a minute, so only `npm run test:soak` does it. */
+const PROGRAMS = GRPC_PROGRAMS.filter(
+  ({ library }) => process.env["TESTS"] === "soak" || library.startsWith("Python"),
+);
+
 const certificates = await TrialCertificates.create();
 const node = await certificates.issue("node");
 
@@ -31,7 +36,7 @@ describe.for([
   afterAll(() => void vi.unstubAllEnvs());
   const cluster = sharedCluster({ nodes: 1, ...options });
 
-  test.for(GRPC_PROGRAMS)(
+  test.for(PROGRAMS)(
     "$library sends and receives large messages, streams and errors",
     { timeout: TIMEOUT_MS },
     async (program, context) => {

@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { differenceRows } from "./answers/difference-rows.ts";
+import { KNOWN_DIFFERENCES } from "./answers/known-differences.ts";
 
 const PAGE = new URL("../../docs/reference/compatibility.md", import.meta.url);
 
@@ -11,3 +11,11 @@ test("docs/reference/compatibility.md lists exactly the known differences", asyn
 
   expect(table).toBe(differenceRows());
 });
+
+/** Returns the rows of the table in docs/reference/compatibility.md. */
+function differenceRows(): string {
+  const rows = KNOWN_DIFFERENCES.map(
+    ({ where, etcd, holdfast, why }) => `| ${where} | ${etcd} | ${holdfast} | ${why} |`,
+  );
+  return ["| where | etcd | Holdfast | why |", "| --- | --- | --- | --- |", ...rows].join("\n");
+}

@@ -52,10 +52,22 @@ export async function buildEtcdTools(): Promise<boolean> {
     );
     // Another process may build the same tool.
     const partial = `${path}.${process.pid}`;
-    await run("go", ["build", "-mod=readonly", "-o", partial, PACKAGES[tool]], { cwd: MODULE });
+    await run("go", ["build", "-mod=readonly", "-ldflags=-s -w", "-o", partial, PACKAGES[tool]], {
+      cwd: MODULE,
+    });
     await rename(partial, path);
   }
   return true;
+}
+
+/** Builds the pinned release of etcd for `npm run build:etcd`. Resolves with the exit status. */
+export async function main(): Promise<number> {
+  // Without this check, the tests that need this release would be skipped.
+  if ((await buildEtcdTools()) && hasPinnedEtcd()) return 0;
+  process.stderr.write(
+    "The pinned release of etcd is missing. Install Go, and unset HOLDFAST_ETCD_TOOLS.\n",
+  );
+  return 1;
 }
 
 /** Whether {@link etcdTool} finds the release of etcd that {@link buildEtcdTools} builds. */

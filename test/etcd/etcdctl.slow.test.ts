@@ -1,17 +1,20 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+import { isInstalled } from "../support/is-installed.ts";
+import { requireTool } from "../support/require-tool.ts";
 import { type EtcdctlPair, startEtcdctlPair } from "./compare-commands.ts";
 import { ETCDCTL_CASES } from "./etcdctl/cases.ts";
 import { isRun, nameOf } from "./etcdctl/etcdctl-case.ts";
-import { areInstalled, requireEach } from "./required-tools.ts";
 
 const TOOLS = ["etcd", "etcdctl"];
 
 let pair: EtcdctlPair;
 
 beforeAll(async () => {
-  if (areInstalled(TOOLS)) pair = await startEtcdctlPair();
+  if (TOOLS.every(isInstalled)) pair = await startEtcdctlPair();
 });
-beforeEach((context) => requireEach(TOOLS, context));
+beforeEach((context) => {
+  for (const tool of TOOLS) requireTool(tool, context);
+});
 afterAll(() => pair?.[Symbol.asyncDispose]());
 
 for (const one of ETCDCTL_CASES) {

@@ -1,11 +1,11 @@
 import { freePorts } from "@holdfast/testkit";
 import { beforeEach, expect, test } from "vitest";
-import { requireEach } from "./required-tools.ts";
+import { requireTool } from "../support/require-tool.ts";
 import { startPair } from "./stores/store-pair.ts";
 import type { WireMethod, WireRequest } from "./stores/wire-method.ts";
 import type { WireStore } from "./stores/wire-store.ts";
 
-beforeEach((context) => requireEach(["etcd"], context));
+beforeEach((context) => requireTool("etcd", context));
 
 /** The ids and addresses of one of the two clusters. */
 interface Names {

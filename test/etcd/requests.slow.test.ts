@@ -1,18 +1,18 @@
 import { beforeEach, expect, test } from "vitest";
+import { requireTool } from "../support/require-tool.ts";
 import { compareRequests } from "./compare-requests.ts";
 import { compareUsers } from "./compare-users.ts";
 import { compareWatches } from "./compare-watches.ts";
 import { describeReport } from "./describe-report.ts";
 import { hasPinnedEtcd } from "./etcd-tools.ts";
-import { requireEach } from "./required-tools.ts";
 import { startPair } from "./stores/store-pair.ts";
 
-/** `npm run test:slow` makes more requests. `npm run compare` makes any number. */
-const IS_SLOW = process.env["TESTS"] === "slow";
-const REQUESTS = IS_SLOW ? 1_200 : 400;
-const STEPS = IS_SLOW ? 200 : 80;
+/** `npm run test:soak` makes more requests. `npm run compare` makes any number. */
+const IS_SOAK = process.env["TESTS"] === "soak";
+const REQUESTS = IS_SOAK ? 1_200 : 400;
+const STEPS = IS_SOAK ? 200 : 80;
 
-beforeEach((context) => requireEach(["etcd"], context));
+beforeEach((context) => requireTool("etcd", context));
 
 test("random requests have the same responses as in etcd", async () => {
   await using pair = await startPair(1);
@@ -33,7 +33,7 @@ test("random watches receive the same events as in etcd", async () => {
 
 test("random users with random permissions get the same responses as in etcd", async (context) => {
   // Authentication differs between releases of etcd, and Holdfast follows the pinned one.
-  context.skip(!hasPinnedEtcd(), "needs the pinned release of etcd: npm run test:etcd");
+  context.skip(!hasPinnedEtcd(), "needs the pinned release of etcd: npm run build:etcd");
   await using pair = await startPair(1);
 
   const report = await compareUsers(pair, { seed: 20_262, requests: 2 * REQUESTS });

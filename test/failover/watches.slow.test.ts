@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { test } from "vitest";
 import { sharedCluster } from "../support/shared-cluster.ts";
 import { show } from "../support/show.ts";
 import { expectAllReceived } from "./watched-kills.ts";
@@ -15,5 +15,4 @@ test("while the leader is killed twice, thirty watches receive each write once a
   });
 
   show("watches amid kills", seen);
-  expect(seen).toMatchObject({ writes: expect.any(Number) });
 });

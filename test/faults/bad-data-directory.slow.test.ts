@@ -47,8 +47,8 @@ const aFile: Damage = async (path) => {
   await writeFile(path, "not a directory");
 };
 
-/** `npm test` runs only a few cases, because each starts a process. `BAD_INPUT=all` runs all. */
-const isAll = process.env["BAD_INPUT"] === "all";
+/** CI runs only a few cases, because each starts a process. `npm run test:soak` runs all. */
+const isAll = process.env["TESTS"] === "soak";
 const REFUSED: readonly (readonly [string, string, Damage, string])[] = [
   ["the log, a directory", LOG, aDirectory, "FILES_UNUSABLE"],
   ["the state's manifest, missing", "state.1/MANIFEST-000002", missing, "STATE_DAMAGED"],

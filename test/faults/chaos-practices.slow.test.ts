@@ -1,11 +1,34 @@
 import { CHAPTERS } from "@holdfast/chaos";
 import { expect, test } from "vitest";
 
-const built = CHAPTERS.flatMap(({ practices }) => practices).filter(({ run }) => run !== undefined);
+/** These practices take long or need the whole machine, and other tests cause the same faults. */
+const ONLY_IN_SOAK = new Set([
+  "balancing",
+  "circuit-breaker",
+  "decentralized",
+  "degradation",
+  "failover",
+  "immutable",
+  "isolation",
+  "recovery",
+  "replication",
+  "sessions",
+  "shutdown",
+  "tenants",
+  "zones",
+]);
+const IS_SOAK = process.env["TESTS"] === "soak";
+const tested = CHAPTERS.flatMap(({ practices }) => practices).filter(
+  ({ id }) => IS_SOAK || !ONLY_IN_SOAK.has(id),
+);
 
 // The budgets depend on the speed of the machine, so `holdfast resilience` checks them, and not this test.
-test.for(built)("$name: the cluster keeps its promises", { timeout: 300_000 }, async ({ run }) => {
-  const shown = await run?.(() => undefined);
+test.for(tested)(
+  "$name: the cluster keeps its promises",
+  { timeout: 300_000, concurrent: !IS_SOAK },
+  async ({ run }) => {
+    const shown = await run(() => undefined);
 
-  expect(shown).toMatchObject({ isCorrect: true });
-});
+    expect(shown).toMatchObject({ isCorrect: true });
+  },
+);

@@ -8,8 +8,8 @@ import { untilVoter } from "../operations/operator.ts";
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
 import { KnownKeys } from "./known-keys.ts";
 
-/** `npm run test:slow` damages a file of each kind, `npm test` a single random file. */
-const IS_SLOW = process.env["TESTS"] === "slow";
+/** `npm run test:soak` damages a file of each kind, other runs a single random file. */
+const IS_SOAK = process.env["TESTS"] === "soak";
 const SEED = Number(process.env["SEED"] ?? 1);
 const TABLE_OF_STATE = /^state\.\d+\/\d+\.ldb$/;
 const READS = 20;
@@ -40,7 +40,7 @@ test.for([
   { role: "leader", state: "running" },
 ] as const)(
   "20 flipped bytes in a file of a $state $role cause no wrong answer and no refused write, and the node votes again",
-  { timeout: IS_SLOW ? 1_200_000 : 120_000 },
+  { timeout: IS_SOAK ? 1_200_000 : 120_000 },
   async ({ role, state }) => {
     await using writes = new UniqueWrites(`${state} ${role}/`, { perSecond: 50 });
     await writes.addSdk(cluster(), 2);
@@ -63,7 +63,7 @@ test.for([
       await untilVoter(cluster(), node);
       await answersCorrectly(node);
       expect(known.wrong, `after ${path} of ${node.id} was damaged`).toEqual([]);
-      if (path === undefined || !IS_SLOW) break;
+      if (path === undefined || !IS_SOAK) break;
     }
     await writes.stop();
     expect(writes.failed).toEqual([]);

@@ -17,8 +17,8 @@ const UPGRADED_WITHIN_MS = 240_000;
 const CALL = { timeoutMs: 20_000 };
 
 const ORDERS = ["n2 n3 n1", "n1 n2 n3", "n1 n3 n2", "n2 n1 n3", "n3 n1 n2", "n3 n2 n1"];
-/** `npm run test:slow` tests all orders. */
-const TESTED = process.env["TESTS"] === "slow" ? ORDERS : ORDERS.slice(0, 1);
+/** `npm run test:soak` tests all orders. */
+const TESTED = process.env["TESTS"] === "soak" ? ORDERS : ORDERS.slice(0, 1);
 
 test.for(TESTED)(
   "a rolling upgrade in the order %s, with one downgrade, causes no errors and no failed writes",

@@ -17,11 +17,11 @@ const ANY_RATE = ["rate", "1mbit", "burst", "10kb", "latency", "50ms"];
 const TOOLS: Readonly<Record<string, Tool>> = {
   etcd: {
     probe: [etcdTool("etcd"), "--version"],
-    remedy: "npm run compare, where Go is installed, or apt-get install etcd-server",
+    remedy: "npm run build:etcd, where Go is installed, or apt-get install etcd-server",
   },
   etcdctl: {
     probe: [etcdTool("etcdctl"), "version"],
-    remedy: "npm run compare, where Go is installed, or apt-get install etcd-client",
+    remedy: "npm run build:etcd, where Go is installed, or apt-get install etcd-client",
   },
   netns: {
     probe: ["unshare", "--net", "ip", "link"],
@@ -59,7 +59,7 @@ const TOOLS: Readonly<Record<string, Tool>> = {
 /** Skips the test if a tool is missing. Throws instead if `HOLDFAST_REQUIRE` contains its name (separated by commas). */
 export function requireTool(name: string, test: SkippableTest): void {
   const tool = TOOLS[name] ?? { probe: [name, "--version"], remedy: `install ${name}` };
-  if (works(tool.probe)) return;
+  if (works(name, tool.probe)) return;
   const note = `needs ${name}: ${tool.remedy}`;
   const { HOLDFAST_REQUIRE: required = "" } = process.env;
   if (required.split(",").some((part) => part.trim() === name))
@@ -67,6 +67,12 @@ export function requireTool(name: string, test: SkippableTest): void {
   test.skip(note);
 }
 
-function works([command, ...args]: readonly [string, ...string[]]): boolean {
-  return spawnSync(command, args, { stdio: "ignore", timeout: 10_000 }).status === 0;
+/** Many tests ask for the same tool, and each probe starts a process. */
+const working = new Set<string>();
+
+function works(name: string, [command, ...args]: Tool["probe"]): boolean {
+  if (working.has(name)) return true;
+  const { status } = spawnSync(command, args, { stdio: "ignore", timeout: 10_000 });
+  if (status === 0) working.add(name);
+  return status === 0;
 }

@@ -7,7 +7,8 @@ interface ManualTimer {
 
 /** Virtual time: timers fire in order when the test advances the clock. */
 export class ManualClock implements Clock {
-  readonly #timers = new Set<ManualTimer>();
+  /** The timer that fires next is the last one. */
+  readonly #timers: ManualTimer[] = [];
   #now: Millis = 1000;
 
   now(): Millis {
@@ -16,19 +17,19 @@ export class ManualClock implements Clock {
 
   timer(delayMs: number, fire: () => void): Cancel {
     const timer = { at: this.#now + delayMs, fire };
-    this.#timers.add(timer);
-    return () => this.#timers.delete(timer);
+    this.#timers.splice(this.#timers.findLastIndex(({ at }) => at > timer.at) + 1, 0, timer);
+    return () => {
+      const index = this.#timers.indexOf(timer);
+      if (index >= 0) this.#timers.splice(index, 1);
+    };
   }
 
   /** Fires the next timer that is due by `until`, or advances to `until`; returns whether a timer fired. */
   step(until: Millis): boolean {
-    let due: ManualTimer | undefined;
-    for (const timer of this.#timers) {
-      if (timer.at <= until && (due === undefined || timer.at < due.at)) due = timer;
-    }
+    const next = this.#timers.at(-1);
+    const due = next !== undefined && next.at <= until ? this.#timers.pop() : undefined;
     this.#now = due === undefined ? until : Math.max(this.#now, due.at);
     if (due === undefined) return false;
-    this.#timers.delete(due);
     due.fire();
     return true;
   }

@@ -8,7 +8,8 @@ test("more than five mutants are marked as quick", () => {
   expect(quick.length).toBeGreaterThan(5);
 });
 
-/** `npm run sim -- --mutants` checks all. */
-test.each(quick)("the simulator detects $name", { timeout: 120_000 }, async (mutant) => {
+const tested = process.env["TESTS"] === "soak" ? MUTANTS : quick;
+
+test.each(tested)("the simulator detects $name", async (mutant) => {
   expect(await detectInProcess(mutant)).toSatisfy((result) => isDetected(mutant, result));
 });

@@ -22,16 +22,14 @@ function newDirectory(): string {
   return path;
 }
 
-test("seeds run in several processes", { timeout: 60_000 }, () => {
+test("seeds run in several processes", () => {
   const { status, stdout } = sim("--seeds", "1..4", "--jobs", "2", "--faults-ms", "500");
 
   expect(status).toBe(0);
   expect(stdout).toMatch(/\nok: 4 seeds, .* 0 violations, marks \d+\/\d+\n$/);
 });
 
-test("a failing run is simplified, and its plan repeats the violation", {
-  timeout: 120_000,
-}, () => {
+test("a failing run is simplified, and its plan repeats the violation", () => {
   const plan = join(newDirectory(), "plan.json");
   const [, , ...mutant] = FAILING;
 
@@ -58,7 +56,7 @@ test.each<[string, readonly string[]]>([
   ['no mutant has "xyz" in its name', ["--mutants", "xyz"]],
   ["Unknown option", ["--lane", "core"]],
   ["invalid plan: its format is undefined", ["--plan", "package.json"]],
-])("%s", { timeout: 60_000 }, (message, args) => {
+])("%s", (message, args) => {
   const { status, stderr } = sim(...args);
 
   expect(stderr).toContain(message);

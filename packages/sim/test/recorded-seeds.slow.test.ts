@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { focused, type Plan, runSeed, violationReport } from "../src/index.ts";
 import { settle } from "./settle.ts";
 
-test("a restore passes over a snapshot of a copy of its cluster", { timeout: 60_000 }, async () => {
+test("a restore passes over a snapshot of a copy of its cluster", async () => {
   const run = await runSeed({ seed: 1798421351240, settle });
 
   expect(run.violation, violationReport(run)).toBeUndefined();
@@ -23,7 +23,7 @@ test.each([
   { seed: 1798355429300, faultsMs: 40_000 },
   // A grant of a permission timed out, reached a node 16 s after it was sent, and replaced a later grant (I30).
   { seed: 1798355427547, faultsMs: 40_000 },
-])("seed $seed violates no invariant", { timeout: 60_000 }, async ({ seed, faultsMs }) => {
+])("seed $seed violates no invariant", async ({ seed, faultsMs }) => {
   // A backup would change the order of the events that led to the bug.
   const adjust = (plan: Plan) => focused(plan, { backup: { isOn: false } });
   const run = await runSeed({ seed, faultsMs, adjust, settle });

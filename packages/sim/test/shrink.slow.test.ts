@@ -89,9 +89,7 @@ test("a simplification does not apply twice", () => {
   expect(plan && simplified("half as many pauses", plan)).toBeUndefined();
 });
 
-test("without one kind of faults, the others occur at the same times", {
-  timeout: 30_000,
-}, async () => {
+test("without one kind of faults, the others occur at the same times", async () => {
   const settings = { seed: 3, faultsMs: 6_000, settle };
   const intervals = { crash: 900, breakStreams: 700, powerShare: 0, leaderShare: 0 };
   const none = Object.fromEntries(FAULT_KINDS.map((kind) => [kind, undefined]));
@@ -117,7 +115,7 @@ function repeat({ seed, plan }: Candidate) {
   return runSeed({ seed, adjust: () => plan, settle });
 }
 
-test("a plan file repeats its run", { timeout: 30_000 }, async () => {
+test("a plan file repeats its run", async () => {
   const first = await runSeed({ seed: 5, faultsMs: 2_000, settle });
   const again = await repeat(parsePlanFile(planFile(first)));
 
@@ -131,9 +129,7 @@ const DISCONNECTED: Candidate = {
   plan: { ...FULL, network: { ...FULL.network, lossProbability: 1 } },
 };
 
-test("a plan keeps only what violates the invariant, and each search has the same result", {
-  timeout: 120_000,
-}, async () => {
+test("a plan keeps only what violates the invariant, and each search has the same result", async () => {
   const before = await repeat(DISCONNECTED);
   const first = await shrinkRun(DISCONNECTED, { settle });
   const { plan } = first.smallest;

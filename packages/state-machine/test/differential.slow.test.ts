@@ -28,8 +28,8 @@ import {
 } from "./random-actions.ts";
 import { plain, put, queryOf, sessionId, TestStore, type TestStoreOptions } from "./test-store.ts";
 
-/** Command sequences in one run. `npm run test:slow` runs more. */
-const RUNS = process.env["TESTS"] === "slow" ? 1_000 : 60;
+/** Command sequences in one run. `npm run test:soak` runs more. */
+const RUNS = process.env["TESTS"] === "soak" ? 1_000 : 300;
 /** A low limit, so that the hash needs several passes. */
 const PASS_REFERENCES = 20;
 const seed = Number(process.env["HOLDFAST_SEED"] ?? Math.floor(Math.random() * 0x7fff_ffff));

@@ -1,6 +1,5 @@
 import type { WireAnswer, WireMethod, WireRequest } from "../stores/wire-method.ts";
 import { maskedFields } from "./known-differences.ts";
-import { normaliseLeases } from "./normalise-leases.ts";
 import { normaliseTies } from "./normalise-ties.ts";
 import { type Comparable, isFields, plainOf } from "./plain-value.ts";
 
@@ -17,4 +16,25 @@ function masked(response: Comparable, method: WireMethod): Comparable {
   const fields = maskedFields(method);
   if (!isFields(response)) return response;
   return Object.fromEntries(Object.entries(response).filter(([name]) => !fields.includes(name)));
+}
+
+/**
+ * Sorts leases and their keys, because etcd returns them in any order. Replaces the remaining time
+ * of a lease, if there is any.
+ */
+function normaliseLeases(response: Comparable, method: WireMethod): Comparable {
+  if (!isFields(response)) return response;
+  const { keys, leases, TTL } = response;
+  if (method === "LeaseLeases" && Array.isArray(leases))
+    return { ...response, leases: leases.toSorted(byText) };
+  if (method !== "LeaseTimeToLive" || !Array.isArray(keys)) return response;
+  return {
+    ...response,
+    keys: keys.toSorted(byText),
+    TTL: Number(TTL) > 0 ? "(some)" : (TTL ?? null),
+  };
+}
+
+function byText(one: Comparable, other: Comparable): number {
+  return JSON.stringify(one) < JSON.stringify(other) ? -1 : 1;
 }

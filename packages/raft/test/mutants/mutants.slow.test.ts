@@ -12,8 +12,6 @@ function commandsWith(mutant: object): Promise<typeof import("../scenarios/comma
 
 test.each(Object.entries(MUTANTS))(
   "a scenario fails if %s",
-  // The whole package is compiled again.
-  { timeout: 120_000 },
   async (_, { file, line, instead, scenario }) => {
     const text = readFileSync(new URL(`../scenarios/${scenario}`, import.meta.url), "utf8");
     const { newCommandRunner } = await commandsWith({

@@ -16,9 +16,11 @@ import {
   WatchService,
 } from "@holdfast/service";
 import { rangeSteps } from "@holdfast/state-machine";
-import { bytes } from "../open-edge.ts";
 import { SingleReplica } from "../single-replica.ts";
 import { WatchClient, watch } from "../watch-fixture.ts";
+
+// Each mutant compiles all imports of this file again, so it avoids the helpers that import the server.
+const bytes = (text: string): Uint8Array => Buffer.from(text, "latin1");
 
 const LETTERS = ["a", "b", "c", "d", "e", "f"] as const;
 /** There are keys between the letters too, so that permissions for the keys `a` and `b` do not cover the range from `a` to `c`. */

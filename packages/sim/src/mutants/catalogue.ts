@@ -323,7 +323,6 @@ export const MUTANTS: readonly Mutant[] = [
     // Sessions end between the requests of clients.
     focus: { sessionIdleMs: 2_000, workload: { etcdClients: 2, thinkMs: 10_000 } },
     seeds: 10,
-    quick: true,
   },
   {
     name: "a-lock-does-not-wait-for-earlier-clients",

@@ -1,0 +1,29 @@
+import { expect, test } from "vitest";
+import {
+  countRun,
+  missedSituations,
+  noFigures,
+  runSeed,
+  summaryLine,
+  violationReport,
+} from "../src/index.ts";
+import { settle } from "./settle.ts";
+
+const SEEDS = 140;
+const FAULTS_MS = 20_000;
+
+test(`${SEEDS} seeds violate no invariant and reach all situations`, async () => {
+  const figures = noFigures();
+  let calls = 0;
+  for (let seed = 1; seed <= SEEDS; seed++) {
+    const run = await runSeed({ seed, faultsMs: FAULTS_MS, settle });
+    countRun(figures, run);
+    calls += run.uniqueWrites + run.sharedCalls;
+    expect(run.violation, violationReport(run)).toBeUndefined();
+  }
+
+  expect(missedSituations(figures), summaryLine(figures, 0)).toEqual([]);
+  expect(figures.elections).toBeGreaterThan(2 * SEEDS);
+  // Without completed calls the invariants would hold trivially.
+  expect(calls).toBeGreaterThan(20 * SEEDS);
+});
