@@ -40,16 +40,11 @@ export class Authenticator {
   readonly #known = new Map<UserName, { readonly user: User; readonly mac: Buffer }>();
   readonly #key: Buffer = randomBytes(32);
 
-  constructor(ports: {
-    readonly replica: ReplicaApi;
-    readonly calls: ReplicaCalls;
-    readonly clock: Clock;
-    readonly jwt?: JwtTokens | undefined;
-  }) {
-    this.#replica = ports.replica;
-    this.#calls = ports.calls;
-    this.#jwt = ports.jwt;
-    this.#failedLogins = new FailedLogins(ports.clock);
+  constructor(replica: ReplicaApi, calls: ReplicaCalls, clock: Clock, jwt?: JwtTokens) {
+    this.#replica = replica;
+    this.#calls = calls;
+    this.#jwt = jwt;
+    this.#failedLogins = new FailedLogins(clock);
   }
 
   /** Returns a token, or why there is none. */

@@ -67,18 +67,12 @@ function all(rule: Rule, service: string, methods: string): Readonly<Record<stri
   return Object.fromEntries(methods.split(" ").map((method) => [`/${service}/${method}`, rule]));
 }
 
-interface AuthorizationParts {
-  readonly replica: ReplicaApi;
-  readonly calls: ReplicaCalls;
-  readonly authenticator: Authenticator;
-}
-
 /** Recognizes the users of all calls, over gRPC and HTTP, and refuses those that may not call the method. */
-export function authorization({
-  replica,
-  calls,
-  authenticator,
-}: AuthorizationParts): Authorization {
+export function authorization(
+  replica: ReplicaApi,
+  calls: ReplicaCalls,
+  authenticator: Authenticator,
+): Authorization {
   /** Whether this node has caught up since its start. Authentication may have been enabled while it was down. */
   let hasCaughtUp = false;
   const authorize: Authorization = (path, call) => {

@@ -169,7 +169,7 @@ async function createFixture(): Promise<Fixture> {
     argumentsOf: (nodeId: string) => [PROGRAM, directory, nodeId],
     env: process.env,
   };
-  const supervisor = new Supervisor({ config, launch, show: (line) => lines.push(line) });
+  const supervisor = new Supervisor(config, launch, (line) => lines.push(line));
   onTestFinished(async () => {
     await supervisor.stop();
     rmSync(directory, { recursive: true, force: true });

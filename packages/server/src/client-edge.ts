@@ -1,40 +1,12 @@
-import type { AuditLog, JwtTokens } from "@holdfast/auth";
-import type { ContinuousBackup } from "@holdfast/backup";
-import type { Clock, EventLoop, Logger, Random } from "@holdfast/base";
+import { Authenticator } from "@holdfast/auth";
 import { CLUSTER_LIMITS } from "@holdfast/config";
-import type { ServedMethods, SharedLimits } from "@holdfast/grpc-server";
+import type { SharedLimits, ServedMethods } from "@holdfast/grpc-server";
+import { ADMISSION_LIMITS, type Admission, type AdmissionLimits, AlarmService, ClusterService, degradationLevel, ElectionService, Headers, HealthService, KvService, type LargeAnswerLimits, LeaseService, LockQueue, LockService, MaintenanceService, ReplicaCalls, RequestMeter, SESSION_LIMITS, SessionService, WatchService } from "@holdfast/service";
 import { DEFAULT_OPERATION_LIMITS, type OperationLimits } from "@holdfast/protocol/commands";
-import type { ReplicaApi } from "@holdfast/replica";
-import {
-  ADMISSION_LIMITS,
-  type Admission,
-  type AdmissionLimits,
-  AlarmService,
-  ClusterService,
-  degradationLevel,
-  ElectionService,
-  Headers,
-  HealthService,
-  KvService,
-  type LargeAnswerLimits,
-  LeaseService,
-  LockQueue,
-  LockService,
-  MaintenanceService,
-  ReplicaCalls,
-  RequestMeter,
-  SESSION_LIMITS,
-  SessionService,
-  WatchService,
-} from "@holdfast/service";
-import type { RowLayout } from "@holdfast/state-machine";
-import type { DiskSpaceStatus } from "@holdfast/storage";
-import type { PeerStats } from "@holdfast/transport";
 import { type ClientPings, ClientPort, type ClientPortOptions } from "./client-port/client-port.ts";
 import type { ListenAddress } from "./client-port/listen.ts";
 import { createSharedLimits } from "./client-port/shared-limits.ts";
-import type { EventLog } from "./events/event-log.ts";
-import type { FaultService } from "./faults/fault-service.ts";
+import type { ClientEdgePorts, ClientServices } from "./client-services.ts";
 import { GrpcHealth } from "./grpc/grpc-health.ts";
 import { createGrpcServices } from "./grpc/grpc-server.ts";
 import { KeepAliveStreams } from "./grpc/keep-alive-streams.ts";
@@ -42,7 +14,7 @@ import { OverloadedMethods } from "./grpc/overloaded-methods.ts";
 import { WriteAnswers } from "./grpc/write-answers.ts";
 import { createHttpServers } from "./http/http-server.ts";
 import { MetricsPort } from "./http/metrics-port.ts";
-import { WebAccess, type WebSettings } from "./http/web-access.ts";
+import { WebAccess } from "./http/web-access.ts";
 import { NodeCertificates } from "./node-certificates.ts";
 import { CallLedger } from "./requests/call-ledger.ts";
 import { EventLoopDelay } from "./telemetry/event-loop-delay.ts";
@@ -51,42 +23,6 @@ import { logStalls } from "./telemetry/log-stalls.ts";
 import { NodeLoad } from "./telemetry/node-load.ts";
 import { NodeMetrics } from "./telemetry/node-metrics.ts";
 import { nodeReport } from "./telemetry/node-report.ts";
-import type { RequestTraces } from "./telemetry/request-traces.ts";
-
-export interface ClientEdgePorts {
-  readonly replica: ReplicaApi;
-  readonly clock: Clock;
-  readonly eventLoop: EventLoop;
-  readonly random: Random;
-  readonly logger: Logger;
-  /** The layout of the replica's rows. */
-  readonly layout: RowLayout;
-  /** The free space on the node's disk. Optional: without it, the metrics of the disk are missing. */
-  readonly space?: { readonly status: DiskSpaceStatus };
-  /** The zones in the cluster file, by the names of the nodes. */
-  readonly zones?: ReadonlyMap<string, string>;
-  readonly faults?: FaultService | undefined;
-  /** @default no port uses TLS */
-  readonly certificates?: NodeCertificates;
-  /** Optional: without it, there is no audit log. */
-  readonly audit?: AuditLog | undefined;
-  /** Optional: without it, `/events` is missing. */
-  readonly events?: EventLog;
-  /** Default: only the node's own tokens are valid. */
-  readonly jwt?: JwtTokens | undefined;
-  /** Optional: without it, there is no continuous backup. */
-  readonly backup?: ContinuousBackup | undefined;
-  /** Optional: without it, the node exports no traces. */
-  readonly traces?: RequestTraces | undefined;
-  /** Default: the node allows only the origins and host names of the members. */
-  readonly settings?: WebSettings;
-  /** Begins to stop the process of this node, for an operator. */
-  stopNode(): void;
-  /** Returns a cluster file for a node that joins. */
-  clusterFile(): string;
-  /** Messages and bytes exchanged with each peer. Optional: without it the metrics of peers are missing. */
-  peers?(): readonly PeerStats[];
-}
 
 export interface ClientEdgeOptions
   extends ListenAddress,
@@ -122,12 +58,12 @@ export class ClientEdge {
   readonly #load: NodeLoad;
   readonly #ledger: CallLedger;
   readonly #health = new GrpcHealth();
-  readonly #keepAlives: KeepAliveStreams;
   readonly #history: LoadHistory;
   #admission: Pick<Admission, "hasRefused"> = { hasRefused: () => false };
   #sessions: SessionService | undefined;
   #watches: WatchService | undefined;
   #methods: ServedMethods | undefined;
+  #keepAlives: KeepAliveStreams | undefined;
   #port: ClientPort | undefined;
   #starting: Promise<void> | undefined;
   #metricsPort: MetricsPort | undefined;
@@ -137,10 +73,9 @@ export class ClientEdge {
     this.#ports = ports;
     this.#options = options;
     const { slowRequestMs = CLUSTER_LIMITS.slowRequestMs } = options;
-    this.#meter = new RequestMeter(ports, slowRequestMs);
+    this.#meter = new RequestMeter(ports.clock, ports.random, ports.logger, slowRequestMs);
     this.#meter.trace = ports.traces?.record;
-    this.#ledger = new CallLedger(this.#meter);
-    this.#keepAlives = new KeepAliveStreams(ports);
+    this.#ledger = new CallLedger(ports.logger, this.#meter);
     const revision = (): number => {
       const { leader, revision: known } = ports.replica.status();
       return leader === undefined ? 0 : known;
@@ -174,10 +109,10 @@ export class ClientEdge {
     return this.#starting;
   }
 
-  async #open(): Promise<void> {
-    const { replica, clock, random, logger, layout, zones = new Map() } = this.#ports;
+  #createServices(): ClientServices {
+    const { replica, clock, eventLoop, random, layout, jwt, zones = new Map() } = this.#ports;
     const { certificates = new NodeCertificates() } = this.#ports;
-    const headers = new Headers(this.#ports);
+    const headers = new Headers(replica, eventLoop);
     const { admissionLimits = ADMISSION_LIMITS, answerLimits } = this.#options;
     const calls = new ReplicaCalls({ clock, replica, limits: admissionLimits, answerLimits });
     this.#admission = calls.admission;
@@ -194,18 +129,22 @@ export class ClientEdge {
     this.#watches = new WatchService(this.#ports);
     const kv = new KvService({ replica, calls, limits, layout });
     const lease = new LeaseService({ replica, calls, random, limits, layout });
-    const parts = {
+    this.#keepAlives = new KeepAliveStreams(replica, lease, headers, clock);
+    const queue = new LockQueue(kv, this.#watches, lease);
+    return {
       ...this.#ports,
       certificates,
       calls,
       writeAnswers,
       kv,
       lease,
-      ...createClaimServices({ kv, lease, watches: this.#watches }),
+      locks: new LockService(kv, queue),
+      elections: new ElectionService(kv, queue, this.#watches),
+      authenticator: new Authenticator(replica, calls, clock, jwt),
       keepAlives: this.#keepAlives,
-      cluster: new ClusterService({ replica, calls, zones }),
-      alarms: new AlarmService({ replica, calls }),
-      maintenance: new MaintenanceService({ headers, replica, calls, layout }),
+      cluster: new ClusterService(replica, calls, zones),
+      alarms: new AlarmService(replica, calls),
+      maintenance: new MaintenanceService(replica, calls, headers, layout),
       sessions: this.#sessions,
       watches: this.#watches,
       headers,
@@ -213,19 +152,23 @@ export class ClientEdge {
       ledger: this.#ledger,
       load: this.#load,
     };
-    const methods = createGrpcServices(parts);
+  }
+
+  async #open(): Promise<void> {
+    const services = this.#createServices();
+    const { replica, calls, headers, certificates, logger } = services;
+    const methods = createGrpcServices(services);
     this.#methods = methods;
     const { shared = createSharedLimits() } = this.#options;
-    const hasFaults = this.#ports.faults !== undefined;
     const http = await createHttpServers({
-      health: new HealthService({ replica, calls }),
+      health: new HealthService(replica, calls),
       headers,
       metrics: this.metrics,
       methods,
       shared,
       access: new WebAccess(replica, logger, this.#ports.settings),
       logger,
-      report: (since) => nodeReport({ ...parts, history: this.#history, hasFaults }, since),
+      report: (since) => nodeReport(services, this.#history, since),
       faults: this.#ports.faults,
       events: this.#ports.events,
     });
@@ -289,23 +232,10 @@ export class ClientEdge {
   endStreams(): void {
     this.#sessions?.drain();
     this.#watches?.drain();
-    this.#keepAlives.drain();
+    this.#keepAlives?.drain();
   }
 
   stop(): Promise<void> {
     return this.drain(0);
   }
-}
-
-/** Creates the services for locks and elections. */
-function createClaimServices(parts: {
-  readonly kv: KvService;
-  readonly lease: LeaseService;
-  readonly watches: WatchService;
-}): { readonly locks: LockService; readonly elections: ElectionService } {
-  const queue = new LockQueue(parts);
-  return {
-    locks: new LockService({ kv: parts.kv, queue }),
-    elections: new ElectionService({ ...parts, queue }),
-  };
 }

@@ -281,7 +281,7 @@ async function openOn(
     if (role === "stopped") edge.endStreams();
     if (clusterId !== undefined) recordMember(directory, clusterId, logger);
   });
-  finishRebuildWhenVoting({ directory, replica, clock, logger });
+  finishRebuildWhenVoting(directory, replica, clock, logger);
   return new Node({ ...parts, directory, disk, replica, network, edge, faults, backup });
 }
 

@@ -132,8 +132,8 @@ test("a client certificate whose name belongs to no user permits nothing", async
   const { replica } = (await SecuredNode.open()).edge;
   const clock = new SystemClock();
   const calls = new ReplicaCalls({ clock, replica });
-  const authenticator = new Authenticator({ replica, calls, clock });
-  const authorize = authorization({ replica, calls, authenticator });
+  const authenticator = new Authenticator(replica, calls, clock);
+  const authorize = authorization(replica, calls, authenticator);
   const listMembers = (certificateName: string) =>
     authorize("/etcdserverpb.Cluster/MemberList", {
       metadata: new Metadata(),

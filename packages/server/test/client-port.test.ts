@@ -26,7 +26,7 @@ const HTTP2_OPENING = Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\
 
 /** Opens a port. Its gRPC puts wait until the test answers them. Its HTTP responses contain the path. */
 async function openPort(options: Partial<ClientPortOptions> = {}) {
-  const ledger = new CallLedger();
+  const ledger = new CallLedger(silentLogger);
   const calls = ledger.method({ service: KV, method: "Put", type: "unary" });
   const waiting: sendUnaryData<object>[] = [];
   let arrived = () => {};

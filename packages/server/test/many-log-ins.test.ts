@@ -11,11 +11,7 @@ const MANY = 80;
 async function openNode() {
   const { replica } = (await SecuredNode.open()).edge;
   const clock = new SystemClock();
-  const authenticator = new Authenticator({
-    replica,
-    calls: new ReplicaCalls({ clock, replica }),
-    clock,
-  });
+  const authenticator = new Authenticator(replica, new ReplicaCalls({ clock, replica }), clock);
   const callers = new AbortController();
   onTestFinished(() => callers.abort());
   const logIn = (name: string, address: string) =>

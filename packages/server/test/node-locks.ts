@@ -37,9 +37,9 @@ export class NodeLocks {
     this.#kv = new KvService({ replica, calls, limits, layout });
     this.#lease = new LeaseService({ replica, calls, random, limits, layout });
     const parts = { kv: this.#kv, lease: this.#lease, watches: this.watches };
-    const queue = new LockQueue(parts);
-    this.#locks = new LockService({ kv: this.#kv, queue });
-    this.elections = new ElectionService({ ...parts, queue });
+    const queue = new LockQueue(parts.kv, parts.watches, parts.lease);
+    this.#locks = new LockService(this.#kv, queue);
+    this.elections = new ElectionService(parts.kv, queue, parts.watches);
   }
 
   async grantLease(id: bigint): Promise<bigint> {

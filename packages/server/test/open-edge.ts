@@ -13,7 +13,8 @@ import { silentLogger } from "@holdfast/base";
 import { SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { onTestFinished } from "vitest";
-import { ClientEdge, type ClientEdgeOptions, type ClientEdgePorts } from "../src/client-edge.ts";
+import { ClientEdge, type ClientEdgeOptions } from "../src/client-edge.ts";
+import type { ClientEdgePorts } from "../src/client-services.ts";
 import { SingleReplica } from "./single-replica.ts";
 
 const HOST = "127.0.0.1";

@@ -20,7 +20,7 @@ const ANY = { timeoutMs: Number.POSITIVE_INFINITY, requireLeader: false };
 
 test("a header does not read the status of the replica, and calls of one event-loop iteration share one status", async () => {
   const replica = new SingleReplica();
-  const headers = new Headers({ replica, eventLoop });
+  const headers = new Headers(replica, eventLoop);
 
   const header = headers.at(5);
   const readsForHeader = replica.counts.statuses;
@@ -76,7 +76,7 @@ test("a node that has not joined the cluster refuses to list members and leases"
   replica.untilStarted = () => Promise.reject(new NoLeaderError("this node does not serve yet"));
   const calls = new ReplicaCalls({ clock, replica });
   const { layout } = replica;
-  const cluster = new ClusterService({ replica, calls, zones: new Map() });
+  const cluster = new ClusterService(replica, calls, new Map());
   const limits = DEFAULT_OPERATION_LIMITS;
   const lease = new LeaseService({ replica, calls, random: new SystemRandom(), layout, limits });
 
@@ -93,7 +93,7 @@ test("during a joint change, the members say in which half they vote", async () 
   const halves = { voters: ids.slice(1), outgoing: ids.slice(0, 2) };
   replica.status = () => ({ ...status, membership: { ...status.membership, profiles, ...halves } });
   const calls = new ReplicaCalls({ clock, replica });
-  const cluster = new ClusterService({ replica, calls, zones: new Map([["n1", "east"]]) });
+  const cluster = new ClusterService(replica, calls, new Map([["n1", "east"]]));
 
   const members = await cluster.members({ ...ANY, linearizable: false });
 
@@ -103,7 +103,7 @@ test("during a joint change, the members say in which half they vote", async () 
 
 test("without a leader a serializable read is healthy, and a linearizable one is not", async () => {
   const replica = new SingleReplica();
-  const health = new HealthService({ replica, calls: new ReplicaCalls({ clock, replica }) });
+  const health = new HealthService(replica, new ReplicaCalls({ clock, replica }));
   replica.loseLeader();
 
   expect(await health.checkReads({ linearizable: false })).toBeUndefined();

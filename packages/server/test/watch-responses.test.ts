@@ -1,6 +1,7 @@
 import { Socket } from "node:net";
 import { PassThrough } from "node:stream";
 import type { MethodDefinition, ServerDuplexStream, ServiceDefinition } from "@grpc/grpc-js";
+import { silentLogger } from "@holdfast/base";
 import { SystemEventLoop } from "@holdfast/base/node";
 import { describeConnection } from "@holdfast/grpc-server";
 import {
@@ -65,14 +66,19 @@ function opened() {
   const outbox = new CallOutbox(
     call as unknown as ServerDuplexStream<WireWatchRequest, WatchResponse>,
     {
-      calls: new CallLedger().method(METHOD),
+      calls: new CallLedger(silentLogger).method(METHOD),
       bytesMax: Number.POSITIVE_INFINITY,
       responseRead: () => outboxAfterRead.push(responses.outboxBytes),
     },
   );
   const header = { clusterId: 1, memberId: 1, revision: 3, term: 1 };
   const parts = { headers: { at: () => header }, eventLoop, encoder };
-  const responses: WatchResponses = new WatchResponses(outbox, parts);
+  const responses: WatchResponses = new WatchResponses(
+    outbox,
+    parts.headers,
+    parts.eventLoop,
+    parts.encoder,
+  );
   const received: WireWatchResponse[] = [];
   call.on("data", (response: WatchResponse) => {
     const bytes = Array.isArray(response)

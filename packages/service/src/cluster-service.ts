@@ -54,15 +54,11 @@ export class ClusterService {
   readonly #calls: ReplicaCalls;
   readonly #zones: ReadonlyMap<string, string>;
 
-  constructor(ports: {
-    readonly replica: ReplicaApi;
-    readonly calls: ReplicaCalls;
-    /** The zones of the nodes by their names. */
-    readonly zones: ReadonlyMap<string, string>;
-  }) {
-    this.#replica = ports.replica;
-    this.#calls = ports.calls;
-    this.#zones = ports.zones;
+  /** @param zones The zones of the nodes by their names. */
+  constructor(replica: ReplicaApi, calls: ReplicaCalls, zones: ReadonlyMap<string, string>) {
+    this.#replica = replica;
+    this.#calls = calls;
+    this.#zones = zones;
   }
 
   /** Returns the members as this node knows them. With `linearizable` it catches up with the leader first. */

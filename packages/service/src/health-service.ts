@@ -14,9 +14,9 @@ export class HealthService {
   readonly #replica: ReplicaApi;
   readonly #calls: ReplicaCalls;
 
-  constructor(ports: { readonly replica: ReplicaApi; readonly calls: ReplicaCalls }) {
-    this.#replica = ports.replica;
-    this.#calls = ports.calls;
+  constructor(replica: ReplicaApi, calls: ReplicaCalls) {
+    this.#replica = replica;
+    this.#calls = calls;
   }
 
   /** Checks that the replica has not stopped. */

@@ -5,7 +5,7 @@ import { KeySamples } from "./key-samples.ts";
 function createFixture() {
   const time = { now: 0 };
   const clock = { now: () => time.now, timer: () => () => undefined };
-  const samples = new KeySamples({ clock, random: new SeededRandom(1) });
+  const samples = new KeySamples(clock, new SeededRandom(1));
   let described = 0;
   const request = (kind: "read" | "write", ...keys: readonly string[]): void =>
     samples.requested(kind, keys.length, () => {

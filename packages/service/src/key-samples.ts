@@ -53,7 +53,7 @@ export class KeySamples {
   /** The number of operations since `#secondBegan`. */
   #operations = 0;
 
-  constructor({ clock, random }: { readonly clock: Clock; readonly random: Random }) {
+  constructor(clock: Clock, random: Random) {
     this.#clock = clock;
     this.#random = random;
     this.#startedAt = clock.now();

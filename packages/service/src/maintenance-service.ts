@@ -65,17 +65,12 @@ export class MaintenanceService {
   readonly #calls: ReplicaCalls;
   readonly #layout: RowLayout;
 
-  constructor(ports: {
-    readonly headers: Headers;
-    readonly replica: ReplicaApi;
-    readonly calls: ReplicaCalls;
-    /** The layout of the replica's rows. */
-    readonly layout: RowLayout;
-  }) {
-    this.#headers = ports.headers;
-    this.#replica = ports.replica;
-    this.#calls = ports.calls;
-    this.#layout = ports.layout;
+  /** @param layout The layout of the replica's rows. */
+  constructor(replica: ReplicaApi, calls: ReplicaCalls, headers: Headers, layout: RowLayout) {
+    this.#headers = headers;
+    this.#replica = replica;
+    this.#calls = calls;
+    this.#layout = layout;
   }
 
   /** Hashes the history on this member up to `revision`, or all of it for 0. All members get the same hash (decision 17). */
@@ -184,9 +179,9 @@ export class AlarmService {
   readonly #replica: ReplicaApi;
   readonly #calls: ReplicaCalls;
 
-  constructor(ports: { readonly replica: ReplicaApi; readonly calls: ReplicaCalls }) {
-    this.#replica = ports.replica;
-    this.#calls = ports.calls;
+  constructor(replica: ReplicaApi, calls: ReplicaCalls) {
+    this.#replica = replica;
+    this.#calls = calls;
   }
 
   /** Resolves with the alarms of one kind, or of all kinds. */

@@ -6,7 +6,7 @@ test("the load counts operations, weights the average duration by them, and star
   const time = { now: 0 };
   const clock = { now: () => time.now, timer: () => () => undefined };
   const random = new SeededRandom(1);
-  const meter = new RequestMeter({ clock, random, logger: silentLogger }, 300);
+  const meter = new RequestMeter(clock, random, silentLogger, 300);
   const end = (at: number, kind: "read" | "write" | undefined, count: number): void => {
     time.now = at;
     meter.ended({ since: 0 }, kind, count, undefined, () => ({ method: "test", keyOf: () => "k" }));

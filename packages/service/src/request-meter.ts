@@ -72,13 +72,10 @@ export class RequestMeter {
   /** The totals at the last call of {@link takeLoad}. */
   #taken = { reads: 0, readSeconds: 0, writes: 0, writeSeconds: 0 };
 
-  constructor(
-    ports: { readonly clock: Clock; readonly random: Random; readonly logger: Logger },
-    slowRequestMs: Millis,
-  ) {
-    this.#clock = ports.clock;
-    this.keys = new KeySamples(ports);
-    this.slow = new SlowRequests(ports, slowRequestMs);
+  constructor(clock: Clock, random: Random, logger: Logger, slowRequestMs: Millis) {
+    this.#clock = clock;
+    this.keys = new KeySamples(clock, random);
+    this.slow = new SlowRequests(clock, logger, slowRequestMs);
   }
 
   /**

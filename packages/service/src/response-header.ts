@@ -16,9 +16,9 @@ export class Headers {
   readonly #forget: () => void;
   #status: ReplicaStatus | undefined;
 
-  constructor(ports: { readonly replica: ReplicaApi; readonly eventLoop: EventLoop }) {
-    this.#replica = ports.replica;
-    this.#eventLoop = ports.eventLoop;
+  constructor(replica: ReplicaApi, eventLoop: EventLoop) {
+    this.#replica = replica;
+    this.#eventLoop = eventLoop;
     this.#forget = () => {
       this.#status = undefined;
     };

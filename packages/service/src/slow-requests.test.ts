@@ -10,10 +10,8 @@ function createFixture() {
   const time = { now: 0 };
   const lines: LogFields[] = [];
   const slow = new SlowRequests(
-    {
-      clock: { now: () => time.now, timer: () => () => undefined },
-      logger: { ...silentLogger, warn: (fields) => lines.push(fields) },
-    },
+    { now: () => time.now, timer: () => () => undefined },
+    { ...silentLogger, warn: (fields) => lines.push(fields) },
     LIMIT_MS,
   );
   const end = (at: number, times: RequestTimes, failure?: string): void => {

@@ -17,9 +17,9 @@ export class SlowRequests {
   #lines = 0;
   #omitted = 0;
 
-  constructor(ports: { readonly clock: Clock; readonly logger: Logger }, limitMs: Millis) {
-    this.#clock = ports.clock;
-    this.#logger = ports.logger;
+  constructor(clock: Clock, logger: Logger, limitMs: Millis) {
+    this.#clock = clock;
+    this.#logger = logger;
     this.limitMs = limitMs;
   }
 

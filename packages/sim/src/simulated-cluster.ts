@@ -101,13 +101,13 @@ export class SimulatedCluster {
     this.machines = Array.from({ length: count }, (_, slot) => this.#machine(slot));
     const clientSlot = count;
     this.clientSlot = clientSlot;
-    this.network = new Network({
-      machines: count + 1,
-      plan: plan.network,
+    this.network = new Network(
       timeline,
-      dice: this.#streams.stream("network"),
-      linkChanges: (at) => void timeline.at(at, () => this.hub.refresh()),
-    });
+      this.#streams.stream("network"),
+      (at) => void timeline.at(at, () => this.hub.refresh()),
+      plan.network,
+      count + 1,
+    );
     const slotOf = (address: string): number => {
       const there = this.machines.findIndex(({ peerAddress }) => peerAddress === address);
       // A message to an old address arrives at the machine that had it, which refuses it.
@@ -117,25 +117,30 @@ export class SimulatedCluster {
     };
     this.levels = new LevelChecker(this.machines);
     const { machines, network, marks } = this;
-    this.healing = new HealingChecker({ machines, network, marks, plan });
+    this.healing = new HealingChecker(machines, network, marks, plan);
     this.hub = peerHub(timeline, this.network, slotOf);
     const user = rootIn(plan.workload);
     const streams = { timeline, machines, network, clientSlot, user };
     this.wire = new SessionWire({ ...streams, dice: this.#streams.stream("streams") });
-    this.unary = new UnaryWire({ timeline, network, clientSlot, identity: user && { name: user } });
+    this.unary = new UnaryWire(timeline, network, clientSlot, user && { name: user });
     this.watchWire = new WatchWire({ ...streams, dice: this.#streams.stream("watch streams") });
-    this.clients = new Clients({
-      plan,
-      timeline,
-      marks: this.marks,
-      machines: this.machines,
-      wires: { session: this.wire, unary: this.unary, watch: this.watchWire },
-      stream: (name) => this.#streams.stream(name),
-      note: (kind, client, subject) => {
-        this.trace.note(timeline.now, kind, client, 0, 0, subject);
+    this.clients = new Clients(
+      {
+        plan: plan.workload,
+        timeline,
+        marks: this.marks,
+        machines: this.machines,
+        wire: this.wire,
+        unary: this.unary,
+        watchWire: this.watchWire,
+        note: (kind, client, subject) => {
+          this.trace.note(timeline.now, kind, client, 0, 0, subject);
+        },
+        failed: (failure) => this.fail(failure),
       },
-      failed: (failure) => this.fail(failure),
-    });
+      this.#streams,
+      plan.clockDrift,
+    );
   }
 
   /** Returns the random numbers of one purpose, which do not depend on those of other purposes. */

@@ -45,11 +45,7 @@ export async function up(
 
   const show = (line: string) =>
     terminal.out.write(`${terminal.colours.dim(timeOfDay())} ${line}\n`);
-  const supervisor = new Supervisor({
-    config,
-    launch: launchOf(path, terminal.env, options),
-    show,
-  });
+  const supervisor = new Supervisor(config, launchOf(path, terminal.env, options), show);
   const stopping = new Promise<readonly string[]>((settle) => {
     const stop = () => {
       if (!supervisor.isStopping) show(`stopping ${config.nodes.length} nodes`);

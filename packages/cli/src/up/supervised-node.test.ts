@@ -6,8 +6,8 @@ test("a process that cannot be started is reported and started again", async () 
   const events: NodeEvent[] = [];
   let node: SupervisedNode | undefined;
   await new Promise<void>((resolve) => {
-    node = new SupervisedNode({
-      config: {
+    node = new SupervisedNode(
+      {
         id: "n1",
         client: "127.0.0.1:1",
         peer: "127.0.0.1:2",
@@ -16,13 +16,13 @@ test("a process that cannot be started is reported and started again", async () 
         zone: undefined,
         role: "voter",
       },
-      launch: { command: "/no/such/program", argumentsOf: () => [], env: {} },
-      log: new NodeLog("/no/such/directory/n1.log", () => {}),
-      onEvent: (event) => {
+      { command: "/no/such/program", argumentsOf: () => [], env: {} },
+      new NodeLog("/no/such/directory/n1.log", () => {}),
+      (event) => {
         events.push(event);
         if (events.length === 2) resolve();
       },
-    });
+    );
     node.start();
   });
   await node?.stop();

@@ -60,16 +60,16 @@ export class SupervisedNode {
   #resume: NodeJS.Timeout | undefined;
   #stopping = false;
 
-  constructor(parts: {
-    readonly config: NodeConfig;
-    readonly launch: Launch;
-    readonly log: NodeLog;
-    readonly onEvent: (event: NodeEvent) => void;
-  }) {
-    this.config = parts.config;
-    this.#launch = parts.launch;
-    this.#log = parts.log;
-    this.#onEvent = parts.onEvent;
+  constructor(
+    config: NodeConfig,
+    launch: Launch,
+    log: NodeLog,
+    onEvent: (event: NodeEvent) => void,
+  ) {
+    this.config = config;
+    this.#launch = launch;
+    this.#log = log;
+    this.#onEvent = onEvent;
   }
 
   /** The id of the running process; `undefined` while none runs. */

@@ -52,17 +52,13 @@ export class Supervisor {
   #stopping: Promise<readonly string[]> | undefined;
   #changed: () => void = () => {};
 
-  constructor(parts: {
-    readonly config: ClusterConfig;
-    readonly launch: Launch;
-    readonly show: (line: string) => void;
-  }) {
-    this.#config = parts.config;
-    this.#show = parts.show;
-    const members = parts.config.nodes.map((config): [string, Member] => {
+  constructor(config: ClusterConfig, launch: Launch, show: (line: string) => void) {
+    this.#config = config;
+    this.#show = show;
+    const members = config.nodes.map((config): [string, Member] => {
       const log = new NodeLog(logPath(config.data), (line) => this.#showLogLine(config.id, line));
       const onEvent = (event: NodeEvent) => this.#onEvent(config.id, event);
-      const node = new SupervisedNode({ config, launch: parts.launch, log, onEvent });
+      const node = new SupervisedNode(config, launch, log, onEvent);
       return [
         config.id,
         {

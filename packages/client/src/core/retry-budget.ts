@@ -14,37 +14,35 @@ const PAUSE_MS_MAX = 5000;
  * The limit applies after `outageMs`, so that it delays no client during an election.
  */
 export class RetryBudget {
-  readonly #ports: { readonly clock: Clock; readonly random: Random };
+  readonly #clock: Clock;
+  readonly #random: Random;
   readonly #limits: Pick<ClientLimits, "backoffMs" | "outageMs">;
   /** The times of the latest replies, oldest first. */
   readonly #repliesAt: Millis[] = [];
   #failingSince: Millis | undefined;
 
-  constructor(
-    ports: { readonly clock: Clock; readonly random: Random },
-    limits: Pick<ClientLimits, "backoffMs" | "outageMs">,
-  ) {
-    this.#ports = ports;
+  constructor(clock: Clock, random: Random, limits: Pick<ClientLimits, "backoffMs" | "outageMs">) {
+    this.#clock = clock;
+    this.#random = random;
     this.#limits = limits;
   }
 
   /** Call this when a node has served a request. */
   succeeded(): void {
     this.#failingSince = undefined;
-    this.#repliesAt.push(this.#ports.clock.now());
+    this.#repliesAt.push(this.#clock.now());
     if (this.#repliesAt.length > REPLIES_PER_RETRY + 1) this.#repliesAt.shift();
   }
 
   /** Returns the pause before retry `round`, counted from 1. */
   pauseMs(round: number): Millis {
-    const { clock, random } = this.#ports;
-    const now = clock.now();
+    const now = this.#clock.now();
     this.#failingSince ??= now;
-    const pauseMs = backoffMs(this.#limits, random, round);
+    const pauseMs = backoffMs(this.#limits, this.#random, round);
     const [first, last] = [this.#repliesAt[0], this.#repliesAt[REPLIES_PER_RETRY]];
     const isLong = now - this.#failingSince >= this.#limits.outageMs;
     if (!isLong || first === undefined || last === undefined) return pauseMs;
-    return Math.max(pauseMs, jittered(Math.min(PAUSE_MS_MAX, last - first), random));
+    return Math.max(pauseMs, jittered(Math.min(PAUSE_MS_MAX, last - first), this.#random));
   }
 }
 

@@ -99,7 +99,7 @@ export class SessionClient {
     this.#reads = new ReadQueue(limits);
     this.#deadlines = new DeadlineTimer(ports.clock, (now) => this.#expireCalls(now));
     this.#health = new NodeHealth(ports.clock, ports.random);
-    const budget = new RetryBudget(ports, limits);
+    const budget = new RetryBudget(ports.clock, ports.random, limits);
     this.#link = new SessionLink(ports, addresses, limits, {
       health: this.#health,
       budget,

@@ -134,7 +134,7 @@ export function serveSocket(socket: WebSocket, call: SocketCall): void {
   const budget = ConnectionBudget.of(call.request.socket);
   const writer = new SocketWriter(socket, call.codec, budget);
   const stream = new SocketStream(call, writer);
-  const reader = new SocketReader(socket, { call, stream, writer });
+  const reader = new SocketReader(socket, call, stream, writer);
   socket.on("error", () => undefined);
   const account = budget.open(
     call.memory?.open(() => {
@@ -151,12 +151,6 @@ export function serveSocket(socket: WebSocket, call: SocketCall): void {
   socket.on("message", (data: Buffer) => reader.received(data));
 }
 
-interface SocketParts {
-  readonly call: SocketCall;
-  readonly stream: SocketStream;
-  readonly writer: SocketWriter;
-}
-
 /** The header of a ping or a pong of a client, in bytes (RFC 6455, section 5.2). */
 const CONTROL_HEADER_BYTES = 6;
 
@@ -165,7 +159,9 @@ class SocketReader {
   /** Called when {@link heldBytes} may have fallen. */
   onProgress: () => void = () => undefined;
   readonly #socket: WebSocket;
-  readonly #parts: SocketParts;
+  readonly #call: SocketCall;
+  readonly #stream: SocketStream;
+  readonly #writer: SocketWriter;
   readonly #sequence: JsonSequence;
   readonly #budget: ConnectionBudget;
   readonly #pacer: RequestPacer;
@@ -177,13 +173,15 @@ class SocketReader {
   /** What the connection had received when the reader last had no messages, plus later pings and pongs, in bytes. */
   #readBytes: number;
 
-  constructor(socket: WebSocket, parts: SocketParts) {
+  constructor(socket: WebSocket, call: SocketCall, stream: SocketStream, writer: SocketWriter) {
     this.#socket = socket;
-    this.#parts = parts;
-    this.#budget = ConnectionBudget.of(parts.call.request.socket);
+    this.#call = call;
+    this.#stream = stream;
+    this.#writer = writer;
+    this.#budget = ConnectionBudget.of(call.request.socket);
     this.#pacer = new RequestPacer(this.#budget);
-    this.#sequence = new JsonSequence(parts.call.requestBytesMax);
-    this.#readBytes = parts.call.request.socket.bytesRead;
+    this.#sequence = new JsonSequence(call.requestBytesMax);
+    this.#readBytes = call.request.socket.bytesRead;
     // A watch may get no further message for months, while its client pings.
     const skip = ({ length }: Buffer): void => {
       this.#readBytes += CONTROL_HEADER_BYTES + length;
@@ -194,7 +192,7 @@ class SocketReader {
 
   /** The approximate size of the requests that the handler has not got. The library does not report its incomplete message. */
   get heldBytes(): number {
-    const unread = this.#parts.call.request.socket.bytesRead - this.#readBytes;
+    const unread = this.#call.request.socket.bytesRead - this.#readBytes;
     return Math.max(0, unread) + this.#sequence.begunLength;
   }
 
@@ -212,7 +210,7 @@ class SocketReader {
   }
 
   received(data: Buffer): void {
-    if (this.#parts.stream.isOver) return this.#budget.ration(WORK_BYTES.frame);
+    if (this.#stream.isOver) return this.#budget.ration(WORK_BYTES.frame);
     this.#waiting.push(data);
     if (this.#isReading) return;
     this.#isReading = true;
@@ -221,7 +219,6 @@ class SocketReader {
   }
 
   async #readAll(): Promise<void> {
-    const { stream, writer } = this.#parts;
     try {
       while (this.#waiting.length > 0) {
         const messages = this.#waiting;
@@ -229,24 +226,23 @@ class SocketReader {
         for (const message of messages) await this.#read(message);
       }
     } catch (failure) {
-      writer.end(statusOfUnread(failure));
-      stream.close();
+      this.#writer.end(statusOfUnread(failure));
+      this.#stream.close();
     }
     this.#isReading = false;
-    this.#readBytes = this.#parts.call.request.socket.bytesRead;
+    this.#readBytes = this.#call.request.socket.bytesRead;
     this.onProgress();
     if (!this.#isOverBudget) this.#socket.resume();
   }
 
   async #read(message: Buffer): Promise<void> {
-    const { stream, call } = this.#parts;
     await this.#pacer.step();
-    if (stream.isOver) return;
+    if (this.#stream.isOver) return;
     for await (const json of this.#sequence.read(message, (piece) => this.#decoder.write(piece))) {
       await this.#pacer.step();
-      if (stream.isOver) return;
-      const request = await call.codec.request(json);
-      if (!stream.isOver) await stream.pushRequest(request);
+      if (this.#stream.isOver) return;
+      const request = await this.#call.codec.request(json);
+      if (!this.#stream.isOver) await this.#stream.pushRequest(request);
     }
   }
 }

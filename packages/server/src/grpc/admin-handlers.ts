@@ -9,19 +9,10 @@ import {
 } from "@holdfast/protocol";
 import type { MembershipRequest } from "@holdfast/replica";
 import type { ClusterMember } from "@holdfast/service";
+import type { ClientServices } from "../client-services.ts";
 import type { MethodCalls } from "../requests/call-ledger.ts";
-import type { NodeLoad } from "../telemetry/node-load.ts";
-import { type ClusterParts, checkedAddress, memberIdOf } from "./cluster-handlers.ts";
-import type { MaintenanceParts } from "./maintenance-handlers.ts";
+import { checkedAddress, memberIdOf } from "./cluster-handlers.ts";
 import { unaryCall } from "./unary-call.ts";
-
-export interface AdminParts extends ClusterParts, Pick<MaintenanceParts, "maintenance"> {
-  /** Begins to stop the process of this node. */
-  readonly stopNode: () => void;
-  /** Returns a cluster file for a node that joins. */
-  readonly clusterFile: () => string;
-  readonly load: NodeLoad;
-}
 
 /** holdfast.v1.Admin: etcd's Cluster service with all that Holdfast knows about a member, leadership transfers, the node's build, and its stop. */
 export function adminHandlers({
@@ -34,7 +25,7 @@ export function adminHandlers({
   stopNode,
   clusterFile,
   load,
-}: AdminParts): AdminHandlers & UntypedServiceImplementation {
+}: ClientServices): AdminHandlers & UntypedServiceImplementation {
   const method = (name: string): MethodCalls =>
     ledger.method({ service: "holdfast.v1.Admin", method: name, type: "unary" });
   const wireMembers = (members: readonly ClusterMember[]): WireAdminMember[] =>
@@ -46,7 +37,6 @@ export function adminHandlers({
   return {
     ListMembers: unaryCall({
       calls: method("ListMembers"),
-      logger,
       failed: detailedStatus,
       serve: async ({ serializable }, context) => {
         // The error names the missing nodes, unlike a timeout.
@@ -57,14 +47,12 @@ export function adminHandlers({
     }),
     ChangeMembership: unaryCall({
       calls: method("ChangeMembership"),
-      logger,
       failed: detailedStatus,
       serve: (request, context) => cluster.change(requestOf(request), context),
       encode: ({ member, members }) => ({ id: member, members: wireMembers(members) }),
     }),
     MoveLeader: unaryCall({
       calls: method("MoveLeader"),
-      logger,
       failed: detailedStatus,
       serve: ({ target_id }, context) =>
         cluster.moveLeader(target_id === "0" ? undefined : memberIdOf(target_id), context),
@@ -72,14 +60,12 @@ export function adminHandlers({
     }),
     ExplainHealing: unaryCall({
       calls: method("ExplainHealing"),
-      logger,
       failed: detailedStatus,
       serve: () => cluster.explainHealing(),
       encode: (decisions) => ({ decisions: [...decisions] }),
     }),
     DescribeNode: unaryCall({
       calls: method("DescribeNode"),
-      logger,
       failed: detailedStatus,
       // An operator may restart the node right after a change of its files.
       serve: () => certificates.refresh(),
@@ -94,14 +80,12 @@ export function adminHandlers({
     }),
     DescribeLoad: unaryCall({
       calls: method("DescribeLoad"),
-      logger,
       failed: detailedStatus,
       serve: () => load.describe(),
       encode: (described) => described,
     }),
     StopNode: unaryCall({
       calls: method("StopNode"),
-      logger,
       failed: detailedStatus,
       serve: async ({ force }, context) => {
         if (!force) await cluster.checkStop(context);
@@ -112,7 +96,6 @@ export function adminHandlers({
     }),
     GetClusterFile: unaryCall({
       calls: method("GetClusterFile"),
-      logger,
       failed: detailedStatus,
       serve: clusterFile,
       encode: (text) => ({ text }),

@@ -1,43 +1,13 @@
 import { randomBytes } from "node:crypto";
 import { status, type UntypedServiceImplementation } from "@grpc/grpc-js";
-import { type Authenticator, hashPassword, nameOf, textOf } from "@holdfast/auth";
-import type { Logger } from "@holdfast/base";
+import { hashPassword, nameOf, textOf } from "@holdfast/auth";
 import type { AuthorizedCall } from "@holdfast/grpc-server";
-import {
-  type AuthHandlers,
-  encodeHeader,
-  invalid,
-  statusOfFailure,
-  statusOfResult,
-  type WireStatus,
-} from "@holdfast/protocol";
-import {
-  AUTH_NAME_BYTES_MAX,
-  type AuthChange,
-  type OperationResult,
-  type Permission,
-  type PermissionType,
-} from "@holdfast/protocol/commands";
-import type { ReplicaApi } from "@holdfast/replica";
-import {
-  type CallContext,
-  type Headers,
-  type Identity,
-  type ReplicaCalls,
-  rootProblem,
-} from "@holdfast/service";
+import { type AuthHandlers, encodeHeader, invalid, statusOfFailure, statusOfResult, type WireStatus } from "@holdfast/protocol";
+import { type CallContext, type Identity, rootProblem } from "@holdfast/service";
+import { AUTH_NAME_BYTES_MAX, type AuthChange, type OperationResult, type Permission, type PermissionType } from "@holdfast/protocol/commands";
 import { type Auth, isEmptyRange, keyRange } from "@holdfast/state-machine";
-import type { CallLedger } from "../requests/call-ledger.ts";
+import type { ClientServices } from "../client-services.ts";
 import { unaryCall } from "./unary-call.ts";
-
-export interface AuthParts {
-  readonly authenticator: Authenticator;
-  readonly replica: ReplicaApi;
-  readonly calls: ReplicaCalls;
-  readonly headers: Headers;
-  readonly ledger: CallLedger;
-  readonly logger: Logger;
-}
 
 const PASSWORD_BYTES_MAX = 1_024;
 const SECRET_BYTES = 32;
@@ -46,9 +16,11 @@ const SECRET_BYTES = 32;
 type Answer<Response> = Response | WireStatus | OperationResult;
 
 /** Creates the handlers of etcd's `Auth` service. */
-export function authHandlers(parts: AuthParts): AuthHandlers & UntypedServiceImplementation {
-  const { authenticator } = parts;
-  const methods = new AuthMethods(parts);
+export function authHandlers(
+  services: ClientServices,
+): AuthHandlers & UntypedServiceImplementation {
+  const { authenticator } = services;
+  const methods = new AuthMethods(services);
   const logIn: AuthHandlers["Authenticate"] = methods.handler(
     "Authenticate",
     async (request, context) => {
@@ -194,20 +166,19 @@ interface WirePermission {
 
 /** Creates handlers from functions that return the fields of a response. The handlers add the header. */
 class AuthMethods {
-  readonly #parts: AuthParts;
+  readonly #services: ClientServices;
 
-  constructor(parts: AuthParts) {
-    this.#parts = parts;
+  constructor(services: ClientServices) {
+    this.#services = services;
   }
 
   handler<Request, Response extends object>(
     method: keyof AuthHandlers & string,
     serve: (request: Request, context: CallContext) => Promise<Answer<Response>>,
   ) {
-    const { headers, ledger, logger } = this.#parts;
+    const { headers, ledger } = this.#services;
     return unaryCall({
       calls: ledger.method({ service: "etcdserverpb.Auth", method, type: "unary" }),
-      logger,
       serve: (request: Request, context) => serve(request, context),
       refusal: (answer: Answer<Response>) => {
         if ("details" in answer) return answer as WireStatus;
@@ -225,7 +196,7 @@ class AuthMethods {
     method: keyof AuthHandlers & string,
     changeOf: (request: Request) => AuthChange | WireStatus | Promise<AuthChange | WireStatus>,
   ) {
-    const { replica, calls } = this.#parts;
+    const { replica, calls } = this.#services;
     return this.handler<Request, object>(method, async (request, context) => {
       const change = await changeOf(request);
       if ("details" in change) return change;
@@ -238,7 +209,7 @@ class AuthMethods {
     method: keyof AuthHandlers & string,
     read: (auth: Auth, request: Request, context: CallContext) => Response | WireStatus,
   ) {
-    const { replica, calls } = this.#parts;
+    const { replica, calls } = this.#services;
     return this.handler<Request, Response>(method, async (request, context) => {
       await replica.barrier(calls.call(context));
       const { auth } = replica;

@@ -1,5 +1,5 @@
 import type { UntypedServiceImplementation } from "@grpc/grpc-js";
-import { hexId, isWireId, type Logger, type MemberId } from "@holdfast/base";
+import { hexId, isWireId, type MemberId } from "@holdfast/base";
 import { parseAddress } from "@holdfast/config";
 import {
   type ClusterHandlers,
@@ -8,24 +8,16 @@ import {
   type WireHeader,
   type WireMember,
 } from "@holdfast/protocol";
-import type { ClusterMember, ClusterService, Headers, MembershipChange } from "@holdfast/service";
-import type { NodeCertificates } from "../node-certificates.ts";
+import type { ClusterMember, MembershipChange } from "@holdfast/service";
+import type { ClientServices } from "../client-services.ts";
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { unaryCall } from "./unary-call.ts";
 
-export interface ClusterParts {
-  readonly cluster: ClusterService;
-  readonly headers: Headers;
-  readonly certificates: NodeCertificates;
-  readonly ledger: CallLedger;
-  readonly logger: Logger;
-}
-
 /** etcdserverpb.Cluster. As in etcd, the revision in its headers is 0. */
 export function clusterHandlers(
-  parts: ClusterParts,
+  services: ClientServices,
 ): ClusterHandlers & UntypedServiceImplementation {
-  const { cluster, headers, certificates, ledger, logger } = parts;
+  const { cluster, headers, certificates, ledger } = services;
   /** etcd's clients show a member without a name as unstarted. */
   const wireMember = ({ isStarted, ...member }: ClusterMember): WireMember => ({
     ID: member.id,
@@ -42,14 +34,12 @@ export function clusterHandlers(
   return {
     MemberList: unaryCall({
       calls: clusterMethod(ledger, "MemberList"),
-      logger,
       serve: ({ linearizable }, { timeoutMs, requireLeader }) =>
         cluster.members({ linearizable, timeoutMs, requireLeader }),
       encode: (members) => ({ header: header(), members: members.map(wireMember) }),
     }),
     MemberAdd: unaryCall({
       calls: clusterMethod(ledger, "MemberAdd"),
-      logger,
       serve: ({ peerURLs, isLearner }, context) => {
         const peerAddress = peerAddressOf(peerURLs);
         const given = { name: "", clientAddress: "", peerAddress, learner: isLearner };
@@ -62,13 +52,11 @@ export function clusterHandlers(
     }),
     MemberRemove: unaryCall({
       calls: clusterMethod(ledger, "MemberRemove"),
-      logger,
       serve: ({ ID }, context) => cluster.change({ kind: "remove", id: memberIdOf(ID) }, context),
       encode: encodeChange,
     }),
     MemberUpdate: unaryCall({
       calls: clusterMethod(ledger, "MemberUpdate"),
-      logger,
       serve: ({ ID, peerURLs }, context) => {
         const id = memberIdOf(ID);
         const isKnown = (): boolean => cluster.has(id);
@@ -79,7 +67,6 @@ export function clusterHandlers(
     }),
     MemberPromote: unaryCall({
       calls: clusterMethod(ledger, "MemberPromote"),
-      logger,
       serve: ({ ID }, context) => cluster.change({ kind: "promote", id: memberIdOf(ID) }, context),
       encode: encodeChange,
     }),

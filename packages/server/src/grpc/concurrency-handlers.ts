@@ -1,5 +1,5 @@
 import { status, type UntypedServiceImplementation } from "@grpc/grpc-js";
-import { assert, type Logger } from "@holdfast/base";
+import { assert } from "@holdfast/base";
 import {
   type ElectionHandlers,
   encodeHeader,
@@ -21,31 +21,15 @@ import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { RefusedCallError, serverStream } from "./server-stream.ts";
 import { unaryCall } from "./unary-call.ts";
 
-interface ConcurrencyParts {
-  readonly headers: Headers;
-  readonly ledger: CallLedger;
-  readonly logger: Logger;
-}
-
-export interface LockParts extends ConcurrencyParts {
-  readonly locks: LockService;
-}
-
-export interface ElectionParts extends ConcurrencyParts {
-  readonly elections: ElectionService;
-}
-
 /** v3lockpb.Lock */
-export function lockHandlers({
-  locks,
-  headers,
-  ledger,
-  logger,
-}: LockParts): LockHandlers & UntypedServiceImplementation {
+export function lockHandlers(
+  locks: LockService,
+  headers: Headers,
+  ledger: CallLedger,
+): LockHandlers & UntypedServiceImplementation {
   return {
     Lock: unaryCall({
       calls: lockMethod(ledger, "Lock"),
-      logger,
       serve: ({ name, lease }, context, signal) =>
         resultOrRefusal(
           locks.lock({ name, lease: BigInt(lease) }, { ...context, signal: signal() }),
@@ -58,7 +42,6 @@ export function lockHandlers({
     }),
     Unlock: unaryCall({
       calls: lockMethod(ledger, "Unlock"),
-      logger,
       serve: ({ key }, context) => resultOrRefusal(locks.unlock(key, context)),
       refusal: statusOfRefused,
       encode: (revision) => {
@@ -70,12 +53,11 @@ export function lockHandlers({
 }
 
 /** v3electionpb.Election */
-export function electionHandlers({
-  elections,
-  headers,
-  ledger,
-  logger,
-}: ElectionParts): ElectionHandlers & UntypedServiceImplementation {
+export function electionHandlers(
+  elections: ElectionService,
+  headers: Headers,
+  ledger: CallLedger,
+): ElectionHandlers & UntypedServiceImplementation {
   const header = (revision: number): WireHeader => encodeHeader(headers.at(revision));
   const leaderResponse = ({ kv, revision }: ElectedLeader): WireLeaderResponse => ({
     header: header(revision),
@@ -84,7 +66,6 @@ export function electionHandlers({
   return {
     Campaign: unaryCall({
       calls: electionMethod(ledger, "Campaign"),
-      logger,
       serve: ({ name, lease, value }, context, signal) =>
         resultOrRefusal(
           elections.campaign(
@@ -102,7 +83,6 @@ export function electionHandlers({
     }),
     Proclaim: unaryCall({
       calls: electionMethod(ledger, "Proclaim"),
-      logger,
       serve: ({ leader, value }, context) =>
         leader === null
           ? LEADER_MISSING
@@ -115,7 +95,6 @@ export function electionHandlers({
     }),
     Resign: unaryCall({
       calls: electionMethod(ledger, "Resign"),
-      logger,
       serve: ({ leader }, context) =>
         leader === null
           ? LEADER_MISSING
@@ -128,7 +107,6 @@ export function electionHandlers({
     }),
     Leader: unaryCall({
       calls: electionMethod(ledger, "Leader"),
-      logger,
       serve: ({ name }, context) => resultOrRefusal(elections.leader(name, context)),
       refusal: statusOfRefused,
       encode: (found) => {
@@ -142,7 +120,6 @@ export function electionHandlers({
         method: "Observe",
         type: "server_stream",
       }),
-      logger,
       serve: async function* ({ name }: { readonly name: Buffer }, context, signal) {
         try {
           for await (const leader of elections.observe(name, { ...context, signal })) {

@@ -1,12 +1,11 @@
 import { type ServerDuplexStream, type StatusObject, status } from "@grpc/grpc-js";
-import type { Clock, Logger } from "@holdfast/base";
+import type { Clock } from "@holdfast/base";
 import type { StreamCall } from "@holdfast/grpc-server";
 import {
   decodeLeaseId,
   encodeHeader,
   encodeLeaseKeepAlive,
   statusOfError,
-  unexpectedStatus,
   type WireKeepAliveRequest,
   type WireKeepAliveResponse,
 } from "@holdfast/protocol";
@@ -22,13 +21,6 @@ import { RESPONSE_OVERHEAD_BYTES } from "./call-outbox.ts";
 
 export type KeepAliveCall = ServerDuplexStream<WireKeepAliveRequest, WireKeepAliveResponse>;
 
-export interface KeepAliveParts {
-  readonly lease: LeaseService;
-  readonly headers: Headers;
-  readonly calls: MethodCalls;
-  readonly logger: Logger;
-}
-
 type FinalStatus = Pick<StatusObject, "code" | "details">;
 
 /** Requests of a stream whose response is not sent or not read yet. At this number the node stops reading the stream. */
@@ -36,12 +28,16 @@ const KEEP_ALIVES_MAX = 1024;
 
 /** The open LeaseKeepAlive streams of a node. */
 export class KeepAliveStreams {
+  readonly lease: LeaseService;
+  readonly headers: Headers;
   readonly #replica: ReplicaApi;
   readonly #leaderMonitor: LeaderMonitor;
   /** Each stream with the function that ends its registration at `#leaderMonitor`. */
   readonly #streams = new Map<KeepAliveStream, () => void>();
 
-  constructor({ clock, replica }: { readonly clock: Clock; readonly replica: ReplicaApi }) {
+  constructor(replica: ReplicaApi, lease: LeaseService, headers: Headers, clock: Clock) {
+    this.lease = lease;
+    this.headers = headers;
     this.#replica = replica;
     this.#leaderMonitor = new LeaderMonitor({
       clock,
@@ -54,13 +50,11 @@ export class KeepAliveStreams {
    * Serves a stream. A stream that requires a leader fails immediately if this node cannot reach a quorum, otherwise as soon as
    * no leader has been known for three election timeouts. So it survives an election, even one during which it is opened.
    */
-  open(call: KeepAliveCall, context: CallContext, parts: KeepAliveParts): void {
+  open(call: KeepAliveCall, context: CallContext, calls: MethodCalls): void {
     const { requireLeader } = context;
-    const stream = new KeepAliveStream(call, this, {
-      ...parts,
-      // The client's timeout is for the whole stream. `LeaseService` applies the server's own timeout to each renewal.
-      context: { ...context, timeoutMs: Number.POSITIVE_INFINITY },
-    });
+    // The client's timeout is for the whole stream. `LeaseService` applies the server's own timeout to each renewal.
+    const renewals = { ...context, timeoutMs: Number.POSITIVE_INFINITY };
+    const stream = new KeepAliveStream(call, this, calls, renewals);
     if (requireLeader && this.#replica.status().lacksQuorum) {
       return stream.fail(new NoLeaderError("no quorum can be reached"));
     }
@@ -92,7 +86,8 @@ export class KeepAliveStreams {
 class KeepAliveStream {
   readonly #call: KeepAliveCall;
   readonly #owner: KeepAliveStreams;
-  readonly #parts: KeepAliveParts & { readonly context: CallContext };
+  readonly #calls: MethodCalls;
+  readonly #context: CallContext;
   /** Resolves when all responses so far are written. */
   #responses: Promise<void> = Promise.resolve();
   /** Requests without a response, or whose response the client has not read. */
@@ -105,11 +100,13 @@ class KeepAliveStream {
   constructor(
     call: KeepAliveCall,
     owner: KeepAliveStreams,
-    parts: KeepAliveParts & { readonly context: CallContext },
+    calls: MethodCalls,
+    context: CallContext,
   ) {
     this.#call = call;
     this.#owner = owner;
-    this.#parts = parts;
+    this.#calls = calls;
+    this.#context = context;
     call.on("data", (request: WireKeepAliveRequest) => this.#renew(request));
     call.on("end", () => this.#end({ code: status.OK, details: "" }));
     call.on("cancelled", () => this.#close({ code: status.CANCELLED, details: "" }));
@@ -122,17 +119,13 @@ class KeepAliveStream {
 
   /** Ends the stream at once. Outstanding requests get no response. */
   fail(failure: unknown): void {
-    const known = statusOfError(failure);
-    if (known === undefined) {
-      this.#parts.logger.error({ failure }, "the renewal of a lease failed unexpectedly");
-    }
-    this.#close(known ?? unexpectedStatus(failure));
+    this.#close(statusOfError(failure) ?? this.#calls.unexpected(failure));
   }
 
   #renew(request: WireKeepAliveRequest): void {
     if (this.#final !== undefined) return;
-    const { lease, headers, context } = this.#parts;
-    const problem = identityProblem(this.#owner.auth, context.identity);
+    const { lease, headers, auth } = this.#owner;
+    const problem = identityProblem(auth, this.#context.identity);
     if (problem !== undefined) return this.fail(problem);
     const id = decodeLeaseId(request);
     // As in etcd, the header has the revision from before the renewal.
@@ -140,7 +133,7 @@ class KeepAliveStream {
     this.#pending++;
     this.#unanswered++;
     if (this.#pending >= KEEP_ALIVES_MAX) this.#call.pause();
-    const renewed = settled(lease.renew(id, context));
+    const renewed = settled(lease.renew(id, this.#context));
     this.#responses = this.#responses
       .then(() => renewed)
       .then((outcome) => {
@@ -177,7 +170,7 @@ class KeepAliveStream {
     this.#final = final;
     if (final.code === status.OK) this.#call.end();
     else if (final.code !== status.CANCELLED) this.#call.emit("error", final);
-    this.#parts.calls.ended(final.code);
+    this.#calls.ended(final.code);
     this.#owner.remove(this);
   }
 }

@@ -1,51 +1,15 @@
-import {
-  type handleServerStreamingCall,
-  type ServiceDefinition,
-  status,
-  type UntypedServiceImplementation,
-} from "@grpc/grpc-js";
-import { assert, type Logger } from "@holdfast/base";
-import {
-  decodeCompaction,
-  decodeDeleteRange,
-  decodePut,
-  decodeRange,
-  decodeTxn,
-  encodeDeleteRange,
-  encodeHeader,
-  encodeKeyValue,
-  encodePut,
-  encodeRange,
-  encodeTxn,
-  isSerializableTxn,
-  type KVHandlers,
-  statusOfRefusal,
-  statusOfResult,
-  type WireHeader,
-  type WireRangeRequest,
-  type WireRangeStreamResponse,
-} from "@holdfast/protocol";
-import {
-  isReadRefusal,
-  type OperationResult,
-  type RangeAnswer,
-  type ReadRefusal,
-} from "@holdfast/protocol/commands";
-import { type Headers, type KvService, whyUnstreamable } from "@holdfast/service";
+import { type handleServerStreamingCall, type ServiceDefinition, status, type UntypedServiceImplementation } from "@grpc/grpc-js";
+import { assert } from "@holdfast/base";
+import { decodeCompaction, decodeDeleteRange, decodePut, decodeRange, decodeTxn, encodeDeleteRange, encodeHeader, encodeKeyValue, encodePut, encodeRange, encodeTxn, isSerializableTxn, type KVHandlers, statusOfRefusal, statusOfResult, type WireHeader, type WireRangeRequest, type WireRangeStreamResponse } from "@holdfast/protocol";
+import { whyUnstreamable } from "@holdfast/service";
 import { isReadOnlyTxn } from "@holdfast/state-machine";
+import { isReadRefusal, type OperationResult, type RangeAnswer, type ReadRefusal } from "@holdfast/protocol/commands";
+import type { ClientServices } from "../client-services.ts";
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { isLarge, LargeKvResponse } from "./large-kv-responses.ts";
 import { RefusedCallError, serverStream } from "./server-stream.ts";
 import { unaryCall } from "./unary-call.ts";
 import type { WriteAnswers } from "./write-answers.ts";
-
-export interface KvParts {
-  readonly kv: KvService;
-  readonly headers: Headers;
-  readonly ledger: CallLedger;
-  readonly logger: Logger;
-  readonly writeAnswers: WriteAnswers;
-}
 
 type RangeResponse = ReturnType<typeof encodeRange>;
 type DeleteRangeResponse = ReturnType<typeof encodeDeleteRange>;
@@ -54,20 +18,19 @@ type Served = Pick<KVHandlers, "Range" | "RangeStream" | "Put" | "DeleteRange" |
 
 /** etcdserverpb.KV. gRPC answers UNIMPLEMENTED for other methods. The serializers of `service` encode large responses. */
 export function kvHandlers(
-  parts: KvParts,
+  services: ClientServices,
   service: ServiceDefinition,
 ): Served & UntypedServiceImplementation {
-  const { kv, headers, ledger, logger } = parts;
+  const { kv, headers, ledger } = services;
   const header = (revision: number): WireHeader => encodeHeader(headers.at(revision));
-  const { encodeRangeIfLarge, encodeReadsIfLarge, encodeResultIfLarge } = encodersOfLarge({
+  const { encodeRangeIfLarge, encodeReadsIfLarge, encodeResultIfLarge } = encodersOfLarge(
     service,
     header,
-    writes: parts.writeAnswers,
-  });
+    services.writeAnswers,
+  );
   return {
     Range: unaryCall({
       calls: kvMethod(ledger, "Range"),
-      logger,
       serve: (request, context) => {
         const { serializable } = request;
         const query = decodeRange(request);
@@ -84,10 +47,9 @@ export function kvHandlers(
         return encodeRange(header(range.revision), range);
       },
     }),
-    RangeStream: rangeStreamCall(parts),
+    RangeStream: rangeStreamCall(services),
     Put: unaryCall({
       calls: kvMethod(ledger, "Put"),
-      logger,
       serve: (request, context) => kv.put(decodePut(request), context),
       refusal: statusOfResult,
       encode: (result) => {
@@ -97,7 +59,6 @@ export function kvHandlers(
     }),
     DeleteRange: unaryCall({
       calls: kvMethod(ledger, "DeleteRange"),
-      logger,
       serve: (request, context) => {
         const result = kv.deleteRange(decodeDeleteRange(request), context);
         return result instanceof Promise
@@ -113,7 +74,6 @@ export function kvHandlers(
     }),
     Txn: unaryCall({
       calls: kvMethod(ledger, "Txn"),
-      logger,
       serve: (request, context) => {
         const serializable = isSerializableTxn(request);
         const txn = decodeTxn(request);
@@ -132,7 +92,6 @@ export function kvHandlers(
     }),
     Compact: unaryCall({
       calls: kvMethod(ledger, "Compact"),
-      logger,
       serve: (request, context) => {
         const { physical } = request;
         return kv.compact(decodeCompaction(request), { ...context, physical });
@@ -147,12 +106,11 @@ export function kvHandlers(
 }
 
 /** Returns functions that encode a large result in parts, and return a small one unchanged. */
-function encodersOfLarge(parts: {
-  readonly service: ServiceDefinition;
-  readonly header: (revision: number) => WireHeader;
-  readonly writes: WriteAnswers;
-}) {
-  const { service, header, writes } = parts;
+function encodersOfLarge(
+  service: ServiceDefinition,
+  header: (revision: number) => WireHeader,
+  writes: WriteAnswers,
+) {
   const large = new LargeKvResponse(service);
   return {
     encodeRangeIfLarge: (answer: RangeAnswer): RangeAnswer | Promise<Buffer> =>
@@ -185,15 +143,13 @@ function rangeStreamCall({
   kv,
   headers,
   ledger,
-  logger,
-}: KvParts): handleServerStreamingCall<WireRangeRequest, WireRangeStreamResponse> {
+}: ClientServices): handleServerStreamingCall<WireRangeRequest, WireRangeStreamResponse> {
   return serverStream({
     calls: ledger.method({
       service: "etcdserverpb.KV",
       method: "RangeStream",
       type: "server_stream",
     }),
-    logger,
     serve: async function* (request: WireRangeRequest, context) {
       const query = decodeRange(request);
       const reason = whyUnstreamable(query);

@@ -1,5 +1,5 @@
 import type { ServiceDefinition, UntypedServiceImplementation } from "@grpc/grpc-js";
-import { assert, type Logger } from "@holdfast/base";
+import { assert } from "@holdfast/base";
 import {
   decodeLeaseGrant,
   decodeLeaseId,
@@ -11,19 +11,10 @@ import {
   statusOfResult,
   type WireHeader,
 } from "@holdfast/protocol";
-import type { Headers, LeaseService } from "@holdfast/service";
+import type { ClientServices } from "../client-services.ts";
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { encodeInSlices } from "./encode-in-slices.ts";
-import type { KeepAliveStreams } from "./keep-alive-streams.ts";
 import { contextOf, unaryCall } from "./unary-call.ts";
-
-export interface LeaseParts {
-  readonly lease: LeaseService;
-  readonly keepAlives: KeepAliveStreams;
-  readonly headers: Headers;
-  readonly ledger: CallLedger;
-  readonly logger: Logger;
-}
 
 /** Methods whose handlers may return an encoded response. */
 export const LARGE_LEASE_RESPONSES = ["LeaseTimeToLive", "LeaseLeases"] as const;
@@ -33,10 +24,10 @@ const ITEMS_PER_ITERATION = 2_000;
 
 /** etcdserverpb.Lease. `service` encodes large responses. */
 export function leaseHandlers(
-  parts: LeaseParts,
+  services: ClientServices,
   service: ServiceDefinition,
 ): LeaseHandlers & UntypedServiceImplementation {
-  const { lease, keepAlives, headers, ledger, logger } = parts;
+  const { lease, keepAlives, headers, ledger } = services;
   const header = (revision: number): WireHeader => encodeHeader(headers.at(revision));
   const headerNow = (): WireHeader => header(headers.replicaStatus().revision);
   const keepAliveCalls = ledger.method({
@@ -47,7 +38,6 @@ export function leaseHandlers(
   return {
     LeaseGrant: unaryCall({
       calls: leaseMethod(ledger, "LeaseGrant"),
-      logger,
       serve: (request, context) => lease.grant(decodeLeaseGrant(request), context),
       refusal: (result) => (result.kind === "granted" ? undefined : statusOfResult(result)),
       encode: (granted) => {
@@ -57,7 +47,6 @@ export function leaseHandlers(
     }),
     LeaseRevoke: unaryCall({
       calls: leaseMethod(ledger, "LeaseRevoke"),
-      logger,
       serve: (request, context) => lease.revoke(decodeLeaseId(request), context),
       refusal: statusOfResult,
       encode: (result) => {
@@ -67,7 +56,6 @@ export function leaseHandlers(
     }),
     LeaseTimeToLive: unaryCall({
       calls: leaseMethod(ledger, "LeaseTimeToLive"),
-      logger,
       serve: async (request, context) => {
         const id = decodeLeaseId(request);
         const found = { id, ...(await lease.timeToLive({ id, keys: request.keys }, context)) };
@@ -86,7 +74,6 @@ export function leaseHandlers(
     }),
     LeaseLeases: unaryCall({
       calls: leaseMethod(ledger, "LeaseLeases"),
-      logger,
       serve: async (_, context) => {
         const ids = await lease.leases(context);
         if (ids.length <= ITEMS_PER_ITERATION) return ids;
@@ -102,7 +89,7 @@ export function leaseHandlers(
     }),
     LeaseKeepAlive: (call) => {
       keepAliveCalls.streamStarted(call);
-      keepAlives.open(call, contextOf(call), { lease, headers, calls: keepAliveCalls, logger });
+      keepAlives.open(call, contextOf(call), keepAliveCalls);
     },
   };
 }

@@ -1,49 +1,13 @@
-import {
-  type handleServerStreamingCall,
-  status,
-  type UntypedServiceImplementation,
-} from "@grpc/grpc-js";
+import { type handleServerStreamingCall, status, type UntypedServiceImplementation } from "@grpc/grpc-js";
 import { backupParts } from "@holdfast/backup";
-import { assert, hexId, isWireId, type Logger, type MemberId } from "@holdfast/base";
-import {
-  type AlarmRequest,
-  decodeAlarmRequest,
-  decodeHashKv,
-  describeAlarm,
-  encodeAlarms,
-  encodeHashKv,
-  encodeHeader,
-  invalid,
-  type MaintenanceHandlers,
-  precondition,
-  RefusedRequestError,
-  statusOfRefusal,
-  statusOfResult,
-  type WireDowngradeRequest,
-  type WireSnapshotRequest,
-  type WireSnapshotResponse,
-  type WireStatus,
-} from "@holdfast/protocol";
+import { assert, hexId, isWireId, type MemberId } from "@holdfast/base";
+import { type AlarmRequest, decodeAlarmRequest, decodeHashKv, describeAlarm, encodeAlarms, encodeHashKv, encodeHeader, invalid, type MaintenanceHandlers, precondition, RefusedRequestError, statusOfRefusal, statusOfResult, type WireDowngradeRequest, type WireSnapshotRequest, type WireSnapshotResponse, type WireStatus } from "@holdfast/protocol";
+import { type AlarmService, type CallContext, ETCD_CLUSTER_VERSION, ETCD_VERSION } from "@holdfast/service";
 import type { Alarm, OperationResult } from "@holdfast/protocol/commands";
-import {
-  type AlarmService,
-  type CallContext,
-  ETCD_CLUSTER_VERSION,
-  ETCD_VERSION,
-  type Headers,
-  type MaintenanceService,
-} from "@holdfast/service";
+import type { ClientServices } from "../client-services.ts";
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { serverStream } from "./server-stream.ts";
 import { unaryCall } from "./unary-call.ts";
-
-export interface MaintenanceParts {
-  readonly maintenance: MaintenanceService;
-  readonly alarms: AlarmService;
-  readonly headers: Headers;
-  readonly ledger: CallLedger;
-  readonly logger: Logger;
-}
 
 type Served = Pick<
   MaintenanceHandlers,
@@ -68,13 +32,12 @@ const NO_DOWNGRADE: WireStatus = {
 
 /** etcdserverpb.Maintenance. gRPC answers UNIMPLEMENTED for the other methods. */
 export function maintenanceHandlers(
-  parts: MaintenanceParts,
+  services: ClientServices,
 ): Served & UntypedServiceImplementation {
-  const { maintenance, headers, ledger, logger } = parts;
+  const { maintenance, headers, ledger } = services;
   return {
     Status: unaryCall({
       calls: maintenanceMethod(ledger, "Status"),
-      logger,
       serve: () => maintenance.status(),
       encode: (found) => ({
         header: encodeHeader(headers.at(found.revision)),
@@ -92,10 +55,9 @@ export function maintenanceHandlers(
         downgradeInfo: { enabled: false },
       }),
     }),
-    Alarm: alarmCall(parts),
+    Alarm: alarmCall(services),
     Hash: unaryCall({
       calls: maintenanceMethod(ledger, "Hash"),
-      logger,
       serve: (_request, context) => maintenance.hash(context),
       encode: ({ hash, storeRevision }) => ({
         header: encodeHeader(headers.at(storeRevision)),
@@ -104,7 +66,6 @@ export function maintenanceHandlers(
     }),
     HashKV: unaryCall({
       calls: maintenanceMethod(ledger, "HashKV"),
-      logger,
       serve: (request, context) => maintenance.hashKv(decodeHashKv(request), context),
       refusal: (found) => ("kind" in found ? statusOfRefusal(found) : undefined),
       encode: (found) => {
@@ -114,7 +75,6 @@ export function maintenanceHandlers(
     }),
     MoveLeader: unaryCall({
       calls: maintenanceMethod(ledger, "MoveLeader"),
-      logger,
       serve: ({ targetID }, context) => maintenance.moveLeader(transferTarget(targetID), context),
       refusal: (leader) => (leader === undefined ? NOT_LEADER : undefined),
       failed: ({ code }, usualStatus) =>
@@ -122,17 +82,15 @@ export function maintenanceHandlers(
       // etcd's response has no header either.
       encode: () => ({}),
     }),
-    Snapshot: snapshotCall(parts),
+    Snapshot: snapshotCall(services),
     // Nothing to do: LevelDB frees space in the background.
     Defragment: unaryCall({
       calls: maintenanceMethod(ledger, "Defragment"),
-      logger,
       serve: (request) => request,
       encode: () => ({}),
     }),
     Downgrade: unaryCall({
       calls: maintenanceMethod(ledger, "Downgrade"),
-      logger,
       serve: (request) => request,
       refusal: downgradeRefusal,
       encode: () => ({
@@ -151,10 +109,9 @@ function alarmCall({
   headers,
   ledger,
   logger,
-}: MaintenanceParts): MaintenanceHandlers["Alarm"] {
+}: ClientServices): MaintenanceHandlers["Alarm"] {
   return unaryCall({
     calls: maintenanceMethod(ledger, "Alarm"),
-    logger,
     serve: async (wire, context) => {
       const request = decodeAlarmRequest(wire);
       const answer = await answerAlarm(alarms, request, context);
@@ -202,15 +159,13 @@ function snapshotCall({
   maintenance,
   headers,
   ledger,
-  logger,
-}: MaintenanceParts): handleServerStreamingCall<WireSnapshotRequest, WireSnapshotResponse> {
+}: ClientServices): handleServerStreamingCall<WireSnapshotRequest, WireSnapshotResponse> {
   return serverStream({
     calls: ledger.method({
       service: "etcdserverpb.Maintenance",
       method: "Snapshot",
       type: "server_stream",
     }),
-    logger,
     serve: async function* (_request: WireSnapshotRequest, context) {
       const backup = await maintenance.openBackup(context);
       try {

@@ -1,6 +1,5 @@
 import { type handleServerStreamingCall, type ServerWritableStream, status } from "@grpc/grpc-js";
-import type { Logger } from "@holdfast/base";
-import { statusOfError, unexpectedStatus, type WireStatus } from "@holdfast/protocol";
+import { statusOfError, type WireStatus } from "@holdfast/protocol";
 import type { CallContext } from "@holdfast/service";
 import type { MethodCalls } from "../requests/call-ledger.ts";
 import { abortSignalOf, contextOf } from "./unary-call.ts";
@@ -8,7 +7,6 @@ import { abortSignalOf, contextOf } from "./unary-call.ts";
 /** A method that returns a stream of messages, and creates them only as fast as the client reads. */
 export interface StreamMethod<Request, Response> {
   readonly calls: MethodCalls;
-  readonly logger: Logger;
   /**
    * Creates the messages. After the client has left, the generator is closed at its next message. `signal` is aborted at
    * once, for a generator that waits long between messages.
@@ -60,15 +58,11 @@ async function send<Request, Response>(
 }
 
 function statusOf<Request, Response>(
-  { calls, logger }: StreamMethod<Request, Response>,
+  { calls }: StreamMethod<Request, Response>,
   failure: unknown,
 ): WireStatus {
   if (failure instanceof RefusedCallError) return failure.status;
-  const known = statusOfError(failure);
-  if (known !== undefined) return known;
-  const { service, method } = calls.name;
-  logger.error({ failure, service, method }, "a call failed unexpectedly");
-  return unexpectedStatus(failure);
+  return statusOfError(failure) ?? calls.unexpected(failure);
 }
 
 /** Writes messages to a call. At most {@link UNTAKEN_MESSAGES_MAX} wait to be sent, because the client reads slowly. */

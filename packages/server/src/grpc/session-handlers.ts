@@ -6,14 +6,13 @@ import {
   type UntypedServiceImplementation,
 } from "@grpc/grpc-js";
 import type { AuditLog } from "@holdfast/auth";
-import { type Logger, priorityOf } from "@holdfast/base";
+import { priorityOf } from "@holdfast/base";
 import type { AuthorizedCall } from "@holdfast/grpc-server";
 import {
   type SessionFrame__Output,
   type SessionHandlers,
   type SessionReply,
   statusOfError,
-  unexpectedStatus,
   wholeNumberOf,
 } from "@holdfast/protocol";
 import type {
@@ -26,13 +25,6 @@ import type { CallLedger } from "../requests/call-ledger.ts";
 import { CallOutbox } from "./call-outbox.ts";
 import { nested } from "./large-kv-responses.ts";
 import { identityOf } from "./unary-call.ts";
-
-export interface SessionParts {
-  readonly sessions: SessionService;
-  readonly ledger: CallLedger;
-  readonly logger: Logger;
-  readonly audit?: AuditLog | undefined;
-}
 
 type Call = ServerDuplexStream<SessionFrame__Output, SessionReply>;
 
@@ -64,12 +56,11 @@ export function withoutLargeCopies(service: ServiceDefinition): ServiceDefinitio
 }
 
 /** holdfast.v1.Session */
-export function sessionHandlers({
-  sessions,
-  ledger,
-  logger,
-  audit,
-}: SessionParts): SessionHandlers & UntypedServiceImplementation {
+export function sessionHandlers(
+  sessions: SessionService,
+  ledger: CallLedger,
+  audit?: AuditLog,
+): SessionHandlers & UntypedServiceImplementation {
   const calls = ledger.method({
     service: "holdfast.v1.Session",
     method: "Open",
@@ -83,9 +74,7 @@ export function sessionHandlers({
         const audited = audit?.session(call as unknown as AuthorizedCall);
         serve(call, outbox, sessions.open(new CallSink(outbox), identityOf(call), audited));
       } catch (failure) {
-        const known = statusOfError(failure);
-        if (known === undefined) logger.error({ failure }, "a session stream failed unexpectedly");
-        outbox.close(known ?? unexpectedStatus(failure));
+        outbox.close(statusOfError(failure) ?? calls.unexpected(failure));
       }
     },
   };

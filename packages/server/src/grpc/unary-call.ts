@@ -5,15 +5,9 @@ import {
   type sendUnaryData,
   status,
 } from "@grpc/grpc-js";
-import {
-  type AbortSignalLike,
-  HoldfastError,
-  type Logger,
-  type Millis,
-  type Priority,
-} from "@holdfast/base";
+import { type AbortSignalLike, HoldfastError, type Millis, type Priority } from "@holdfast/base";
 import type { UnaryCall } from "@holdfast/grpc-server";
-import { statusOfError, unexpectedStatus, type WireStatus } from "@holdfast/protocol";
+import { statusOfError, type WireStatus } from "@holdfast/protocol";
 import { OverloadedError, type RequestPhases } from "@holdfast/replica";
 import type { AnswerReservation, CallContext, Caller, Identity } from "@holdfast/service";
 import type { MeasuredCall, MethodCalls } from "../requests/call-ledger.ts";
@@ -23,7 +17,6 @@ import { TOO_MANY_REQUESTS } from "./too-many-requests.ts";
 /** How a unary method runs a request and encodes the result. */
 export interface UnaryMethod<Request, Served, Response> {
   readonly calls: MethodCalls;
-  readonly logger: Logger;
   /**
    * Runs a request. Returns a promise only if it has to wait. `signal` creates a signal that is aborted when the caller no
    * longer waits.
@@ -189,15 +182,11 @@ function fail<Request, Served, Response>(
   caller: GrpcCaller,
 ): void {
   const known = statusOfError(failure);
-  if (known === undefined) {
-    const { service, method: name } = method.calls.name;
-    method.logger.error({ failure, service, method: name }, "a call failed unexpectedly");
-  }
   const sent =
     known !== undefined && failure instanceof HoldfastError
       ? (method.failed?.(failure, known) ?? retryHint(failure, known))
       : undefined;
-  refuse(method, callback, known ?? unexpectedStatus(failure), caller, sent);
+  refuse(method, callback, known ?? method.calls.unexpected(failure), caller, sent);
 }
 
 function retryHint(failure: HoldfastError, known: WireStatus): Partial<StatusObject> {

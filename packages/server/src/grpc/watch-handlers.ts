@@ -1,29 +1,19 @@
 import type { ServerDuplexStream, UntypedServiceImplementation } from "@grpc/grpc-js";
 import type { AuditLog } from "@holdfast/auth";
-import type { EventLoop, Logger } from "@holdfast/base";
+import type { EventLoop } from "@holdfast/base";
 import type { AuthorizedCall } from "@holdfast/grpc-server";
 import {
   decodeWatchCreate,
   statusOfError,
-  unexpectedStatus,
   type WatchHandlers,
   type WireWatchRequest,
 } from "@holdfast/protocol";
-import type { Headers, WatchRefusal, WatchService, WatchStream } from "@holdfast/service";
-import type { CallLedger } from "../requests/call-ledger.ts";
+import type { WatchRefusal, WatchStream } from "@holdfast/service";
+import type { ClientServices } from "../client-services.ts";
 import { CallOutbox } from "./call-outbox.ts";
 import { EventEncoder } from "./event-encoder.ts";
 import { contextOf } from "./unary-call.ts";
 import { type WatchOutbox, type WatchResponse, WatchResponses } from "./watch-responses.ts";
-
-export interface WatchParts {
-  readonly watches: WatchService;
-  readonly headers: Headers;
-  readonly ledger: CallLedger;
-  readonly logger: Logger;
-  readonly eventLoop: EventLoop;
-  readonly audit?: AuditLog | undefined;
-}
 
 type Call = ServerDuplexStream<WireWatchRequest, WatchResponse>;
 
@@ -38,10 +28,9 @@ export function watchHandlers({
   watches,
   headers,
   ledger,
-  logger,
   eventLoop,
   audit,
-}: WatchParts): WatchHandlers & UntypedServiceImplementation {
+}: ClientServices): WatchHandlers & UntypedServiceImplementation {
   const name = { service: "etcdserverpb.Watch", method: "Watch", type: "bidi_stream" } as const;
   const calls = ledger.method(name);
   const encoder = new EventEncoder();
@@ -51,14 +40,12 @@ export function watchHandlers({
       let stream: WatchStream | undefined;
       const responseRead = (): void => stream?.responsesRead();
       const outbox = new CallOutbox(call, { calls, bytesMax: OUTBOX_BYTES_MAX, responseRead });
-      const sink = new WatchResponses(outbox, { headers, eventLoop, encoder });
+      const sink = new WatchResponses(outbox, headers, eventLoop, encoder);
       try {
         stream = watches.open(sink, contextOf(call));
         forwardRequests(call, stream, { outbox, audit, eventLoop });
       } catch (failure) {
-        const known = statusOfError(failure);
-        if (known === undefined) logger.error({ failure }, "a watch stream failed unexpectedly");
-        outbox.close(known ?? unexpectedStatus(failure));
+        outbox.close(statusOfError(failure) ?? calls.unexpected(failure));
       }
       call.on("cancelled", () => {
         stream?.close();

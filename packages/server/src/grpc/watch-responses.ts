@@ -24,12 +24,6 @@ type EventsAnswer = Extract<WatchAnswer, { readonly kind: "events" }>;
 export type WatchResponse = WireWatchResponse | readonly Buffer[];
 export type WatchOutbox = CallOutbox<WireWatchRequest, WatchResponse>;
 
-export interface WatchResponseParts {
-  readonly headers: Pick<Headers, "at">;
-  readonly eventLoop: EventLoop;
-  readonly encoder: EventEncoder;
-}
-
 /** How many events, and how many bytes of them, are encoded in one event-loop iteration. That takes a few milliseconds. */
 const EVENTS_PER_ITERATION = 1_000;
 const BYTES_PER_ITERATION = 2 * 1024 * 1024;
@@ -40,7 +34,9 @@ const BEHIND_MAX = 1_024;
 /** Writes the responses of one watch stream, in order. */
 export class WatchResponses implements WatchSink {
   readonly #outbox: WatchOutbox;
-  readonly #parts: WatchResponseParts;
+  readonly #headers: Pick<Headers, "at">;
+  readonly #eventLoop: EventLoop;
+  readonly #encoder: EventEncoder;
   /** A large response is being encoded over several event-loop iterations. */
   #isEncoding = false;
   /** Its size, until its last message is in the outbox. */
@@ -51,9 +47,16 @@ export class WatchResponses implements WatchSink {
   #behind: WatchAnswer[] = [];
   #behindBytes = 0;
 
-  constructor(outbox: WatchOutbox, parts: WatchResponseParts) {
+  constructor(
+    outbox: WatchOutbox,
+    headers: Pick<Headers, "at">,
+    eventLoop: EventLoop,
+    encoder: EventEncoder,
+  ) {
     this.#outbox = outbox;
-    this.#parts = parts;
+    this.#headers = headers;
+    this.#eventLoop = eventLoop;
+    this.#encoder = encoder;
   }
 
   get outboxBytes(): number {
@@ -97,24 +100,23 @@ export class WatchResponses implements WatchSink {
 
   #write(answer: Exclude<WatchAnswer, EventsAnswer>): void {
     const revision = answer.kind === "compacted" ? 0 : answer.revision;
-    this.#outbox.write(encodeWatchAnswer(this.#parts.headers.at(revision), answer), 0);
+    this.#outbox.write(encodeWatchAnswer(this.#headers.at(revision), answer), 0);
   }
 
   /** Encodes the events first. The encoder keeps the bytes until they are written. */
   async #sendInSlices(answer: EventsAnswer): Promise<void> {
     this.#isEncoding = true;
     this.#encodingBytes = weightOfAll(answer.events);
-    const { encoder, eventLoop } = this.#parts;
     let count = 0;
     let bytes = 0;
     for (const event of answer.events) {
       if (this.#outbox.isClosed) break;
       count += 1;
-      bytes += encoder.bytesOf(event).length;
+      bytes += this.#encoder.bytesOf(event).length;
       if (count < EVENTS_PER_ITERATION && bytes < BYTES_PER_ITERATION) continue;
       count = 0;
       bytes = 0;
-      await eventLoop.next();
+      await this.#eventLoop.next();
     }
     const messages = this.#messagesOf(answer);
     for (const events of messages) {
@@ -122,7 +124,7 @@ export class WatchResponses implements WatchSink {
       // The stream looks at the outbox again only when a message has been sent.
       if (isLast) this.#encodingBytes = 0;
       this.#writeEvents(answer, events, isLast);
-      await eventLoop.next();
+      await this.#eventLoop.next();
     }
     this.#isEncoding = false;
     this.#sendQueued();
@@ -134,10 +136,9 @@ export class WatchResponses implements WatchSink {
   }
 
   #writeEvents(answer: EventsAnswer, events: readonly WatchedEvent[], isLast: boolean): void {
-    const { headers, encoder } = this.#parts;
     const { watchId, revision, isPart } = answer;
-    const head = encodeWatchHead(headers.at(revision), watchId, !isLast || isPart);
-    const body = encoder.joined(events);
+    const head = encodeWatchHead(this.#headers.at(revision), watchId, !isLast || isPart);
+    const body = this.#encoder.joined(events);
     this.#outbox.write([head, body], body.length);
   }
 
@@ -150,7 +151,7 @@ export class WatchResponses implements WatchSink {
     const messages: WatchedEvent[][] = [];
     let bytes = Number.POSITIVE_INFINITY;
     for (const event of events) {
-      const { length } = this.#parts.encoder.bytesOf(event);
+      const { length } = this.#encoder.bytesOf(event);
       bytes += length;
       if (bytes >= RECEIVE_BYTES_MAX) {
         messages.push([]);

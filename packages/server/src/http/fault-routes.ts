@@ -5,19 +5,15 @@ import type { FaultService } from "../faults/fault-service.ts";
 import { requirePermission } from "./require-permission.ts";
 import type { WebAccess } from "./web-access.ts";
 
-export interface FaultRouteParts {
-  readonly access: WebAccess;
-  readonly faults: FaultService;
-  readonly authorize: Authorization;
-}
-
 /**
  * Adds `/faults`: GET returns the injected faults, PUT replaces them, and DELETE ends them. `/faults/processes/NODE` does the same for
  * the process of any node, because a dead one cannot answer.
  */
 export async function faultRoutes(
   app: FastifyInstance,
-  { faults, authorize, access }: FaultRouteParts,
+  faults: FaultService,
+  access: WebAccess,
+  authorize: Authorization,
 ): Promise<void> {
   // A page that `http.allowedOrigins` lets use the keys may still not kill the nodes.
   app.addHook("onRequest", async ({ headers, raw }, reply) => {

@@ -106,7 +106,7 @@ export async function createHttpServers(parts: HttpParts): Promise<HttpServers> 
   consoleRoutes(app, parts);
   await app.register(nodeReportRoute, { report: parts.report, authorize });
   if (faults !== undefined) {
-    await app.register(faultRoutes, { faults, authorize, access: parts.access });
+    await app.register((scope) => faultRoutes(scope, faults, parts.access, authorize));
   }
   await app.ready();
   const servers = {

@@ -11,8 +11,8 @@ function isFinished(status: { readonly committed: number; readonly isPromoted: b
   const promotions = status.isPromoted ? [{ learner: SELF, replaces: undefined }] : [];
   const profile = { id: SELF, storeId: "a".repeat(32) };
   const membership = { ...NO_MEMBERSHIP, learners: [SELF], promotions, profiles: [profile] };
-  finishRebuildWhenVoting({
-    directory: {
+  finishRebuildWhenVoting(
+    {
       path: "n3",
       rebuild: { committed: 100, why: "a damaged file", isKept: false, isReady: true },
       finishRebuild: () => {
@@ -20,13 +20,13 @@ function isFinished(status: { readonly committed: number; readonly isPromoted: b
         return Promise.resolve();
       },
     },
-    replica: {
+    {
       status: () => ({ role: "learner", memberId: SELF, membership, ...status }) as never,
       identity: () => ({ membershipCommitted: true }) as never,
     },
-    clock: { now: () => 0, timer: () => () => undefined },
-    logger: silentLogger,
-  });
+    { now: () => 0, timer: () => () => undefined },
+    silentLogger,
+  );
   return isRemoved;
 }
 

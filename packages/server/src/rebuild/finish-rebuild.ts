@@ -2,13 +2,6 @@ import { type Clock, type Logger, type Millis, messageOf } from "@holdfast/base"
 import { isStandby, type Replica, type ReplicaRole } from "@holdfast/replica";
 import type { DataDirectory } from "@holdfast/storage";
 
-export interface RebuildParts {
-  readonly directory: Pick<DataDirectory, "path" | "rebuild" | "finishRebuild">;
-  readonly replica: Pick<Replica, "status" | "identity">;
-  readonly clock: Clock;
-  readonly logger: Logger;
-}
-
 const CHECK_MS: Millis = 500;
 const VOTING: ReadonlySet<ReplicaRole> = new Set([
   "follower",
@@ -21,8 +14,12 @@ const VOTING: ReadonlySet<ReplicaRole> = new Set([
  * Removes the damaged store after a rebuild. It waits until the new store is a voter in a committed configuration, and so has all
  * committed entries, or a standby that has caught up. The node keeps a store that knew of more committed entries or was intact, because it may be the correct one.
  */
-export function finishRebuildWhenVoting(parts: RebuildParts): void {
-  const { directory, replica, clock, logger } = parts;
+export function finishRebuildWhenVoting(
+  directory: Pick<DataDirectory, "path" | "rebuild" | "finishRebuild">,
+  replica: Pick<Replica, "status" | "identity">,
+  clock: Clock,
+  logger: Logger,
+): void {
   const { rebuild } = directory;
   if (rebuild === undefined) return;
   const { role, committed, membership, memberId } = replica.status();
@@ -32,7 +29,7 @@ export function finishRebuildWhenVoting(parts: RebuildParts): void {
     memberId !== undefined && isStandby(membership, memberId) && committed >= rebuild.committed;
   const isComplete = VOTING.has(role) || isCompleteStandby;
   if (!isComplete || !replica.identity().membershipCommitted) {
-    clock.timer(CHECK_MS, () => finishRebuildWhenVoting(parts));
+    clock.timer(CHECK_MS, () => finishRebuildWhenVoting(directory, replica, clock, logger));
     return;
   }
   if (committed < rebuild.committed) {

@@ -1,5 +1,7 @@
 import { status } from "@grpc/grpc-js";
 import { requestedOperation } from "@holdfast/auth";
+import type { Logger } from "@holdfast/base";
+import { unexpectedStatus, type WireStatus } from "@holdfast/protocol";
 import { firstKey, type RequestMeter, type RequestTimes } from "@holdfast/service";
 import { DurationCounts } from "../telemetry/duration-counts.ts";
 
@@ -31,7 +33,7 @@ export interface MeasuredCall extends RequestTimes {
   readonly request: object;
 }
 
-/** Counts the calls of one method, for metrics and for the drain. */
+/** Counts the calls of one method, for metrics and for the drain, and logs their unexpected failures. */
 export class MethodCalls {
   readonly name: MethodName;
   /** The durations of the calls that were passed to {@link ended}. */
@@ -40,10 +42,12 @@ export class MethodCalls {
   #streamedMessages = 0;
   readonly #handled = new Float64Array(CODES);
   readonly #kind: "read" | "write" | undefined;
+  readonly #logger: Logger;
   readonly #meter: RequestMeter | undefined;
   readonly #ended: () => void;
 
-  constructor(name: MethodName, ended: () => void, meter?: RequestMeter) {
+  constructor(name: MethodName, ended: () => void, logger: Logger, meter?: RequestMeter) {
+    this.#logger = logger;
     this.name = name;
     this.#ended = ended;
     this.#kind = KINDS.get(name.method);
@@ -94,6 +98,13 @@ export class MethodCalls {
     this.#ended();
   }
 
+  /** Logs a failure that has no status of its own, and returns the status that the client gets for it. */
+  unexpected(failure: unknown): WireStatus {
+    const { service, method } = this.name;
+    this.#logger.error({ failure, service, method }, "a call failed unexpectedly");
+    return unexpectedStatus(failure);
+  }
+
   #describe({ request }: MeasuredCall) {
     const method = `${this.name.service}/${this.name.method}`;
     const operation = requestedOperation(`/${method}`, request);
@@ -104,16 +115,18 @@ export class MethodCalls {
 /** Counts the calls on the client port. */
 export class CallLedger {
   readonly #methods: MethodCalls[] = [];
+  readonly #logger: Logger;
   readonly #meter: RequestMeter | undefined;
   #waiting: (() => void)[] = [];
 
   /** @param meter also measures the requests; default: none */
-  constructor(meter?: RequestMeter) {
+  constructor(logger: Logger, meter?: RequestMeter) {
+    this.#logger = logger;
     this.#meter = meter;
   }
 
   method(name: MethodName): MethodCalls {
-    const calls = new MethodCalls(name, () => this.#callEnded(), this.#meter);
+    const calls = new MethodCalls(name, () => this.#callEnded(), this.#logger, this.#meter);
     this.#methods.push(calls);
     return calls;
   }

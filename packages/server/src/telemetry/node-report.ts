@@ -1,24 +1,15 @@
 import { BUILD } from "@holdfast/base";
 import type { NodeReport } from "@holdfast/console";
-import type { ReplicaApi } from "@holdfast/replica";
-import type { ClusterMember, MaintenanceService } from "@holdfast/service";
-import type { DiskSpaceStatus } from "@holdfast/storage";
-import type { NodeCertificates } from "../node-certificates.ts";
+import type { ClientServices } from "../client-services.ts";
 import type { LoadHistory } from "./load-history.ts";
 
-export interface NodeReportParts {
-  readonly replica: Pick<ReplicaApi, "status" | "auth">;
-  readonly cluster: { knownMembers(): readonly ClusterMember[] };
-  readonly maintenance: MaintenanceService;
-  readonly certificates: NodeCertificates;
-  readonly history: LoadHistory;
-  readonly space?: { readonly status: DiskSpaceStatus } | undefined;
-  readonly hasFaults: boolean;
-}
-
 /** Describes this node for the console, with its load after the second `since`. Contacts no other node. */
-export function nodeReport(parts: NodeReportParts, since: number): NodeReport {
-  const { replica, cluster, maintenance, certificates, history, space, hasFaults } = parts;
+export function nodeReport(
+  services: ClientServices,
+  history: LoadHistory,
+  since: number,
+): NodeReport {
+  const { replica, cluster, maintenance, certificates, space, faults } = services;
   const status = replica.status();
   return {
     name: status.name,
@@ -42,7 +33,7 @@ export function nodeReport(parts: NodeReportParts, since: number): NodeReport {
     errors: maintenance.status().errors,
     warnings: certificates.warnings(),
     isSecured: replica.auth?.isEnabled === true,
-    hasFaults,
+    hasFaults: faults !== undefined,
     members: cluster.knownMembers().map(({ jointHalf, ...member }) => ({
       ...member,
       jointHalf: jointHalf === "both" ? undefined : jointHalf,

@@ -19,22 +19,20 @@ export interface ElectedLeader {
   readonly revision: Revision;
 }
 
-export interface ElectionParts {
-  readonly kv: KvService;
-  readonly queue: LockQueue;
-  readonly watches: WatchService;
-}
-
 const EXPIRED = "election: session expired";
 const NOT_LEADER = "election: not leader";
 const NO_LEADER = "election: no leader";
 
 /** etcd's v3electionpb.Election. The first claim in the queue of a name leads, until it resigns or its lease ends. */
 export class ElectionService {
-  readonly #parts: ElectionParts;
+  readonly #kv: KvService;
+  readonly #queue: LockQueue;
+  readonly #watches: WatchService;
 
-  constructor(parts: ElectionParts) {
-    this.#parts = parts;
+  constructor(kv: KvService, queue: LockQueue, watches: WatchService) {
+    this.#kv = kv;
+    this.#queue = queue;
+    this.#watches = watches;
   }
 
   /** Resolves when the caller leads. If the lease has a claim already, its value is replaced. */
@@ -42,10 +40,9 @@ export class ElectionService {
     request: { readonly name: Uint8Array; readonly lease: bigint; readonly value: Uint8Array },
     context: PatientContext,
   ): Promise<{ readonly claim: Claim; readonly revision: Revision }> {
-    const { queue } = this.#parts;
-    const { claim, isFirst, storeRevision } = await queue.claim(request, context);
+    const { claim, isFirst, storeRevision } = await this.#queue.claim(request, context);
     if (isFirst) return { claim, revision: storeRevision };
-    return { claim, revision: await queue.untilFirst(claim, EXPIRED, context) };
+    return { claim, revision: await this.#queue.untilFirst(claim, EXPIRED, context) };
   }
 
   /**
@@ -58,13 +55,13 @@ export class ElectionService {
     value: Uint8Array,
     context: CallContext,
   ): Promise<Revision> {
-    const revision = await this.#parts.queue.setValue(leader, value, context);
+    const revision = await this.#queue.setValue(leader, value, context);
     if (revision === undefined) throw new RecipeRefusedError(NOT_LEADER);
     return revision;
   }
 
   resign(leader: Pick<Claim, "key" | "revision">, context: CallContext): Promise<Revision> {
-    return this.#parts.queue.release(leader, context);
+    return this.#queue.release(leader, context);
   }
 
   /** @throws {RecipeRefusedError} if there is no leader. */
@@ -93,7 +90,7 @@ export class ElectionService {
     revision: Revision,
     { requireLeader, identity, signal }: PatientContext,
   ): AsyncGenerator<ElectedLeader> {
-    const watcher = new KeyWatcher(this.#parts.watches, { requireLeader, identity });
+    const watcher = new KeyWatcher(this.#watches, { requireLeader, identity });
     const aborted = new CallAbortedError("the call was cancelled", "not-applied");
     const abort = (): void => watcher.fail(aborted);
     signal.addEventListener("abort", abort);
@@ -117,7 +114,7 @@ export class ElectionService {
   async #first(name: Uint8Array, { requireLeader, identity }: CallContext): Promise<RangeResult> {
     const timeoutMs = Number.POSITIVE_INFINITY;
     const context = { timeoutMs, requireLeader, identity, serializable: false };
-    const found = await this.#parts.kv.range(rangeOfFirst(name).query, context);
+    const found = await this.#kv.range(rangeOfFirst(name).query, context);
     if ("kind" in found) throw new RecipeRefusedError(found.message, found.code);
     if (isReadRefusal(found)) throw new RecipeRefusedError(NO_LEADER);
     return found;

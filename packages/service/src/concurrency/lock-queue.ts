@@ -42,12 +42,6 @@ export interface PatientContext extends CallContext {
   readonly signal: AbortSignalLike;
 }
 
-export interface LockQueueParts {
-  readonly kv: KvService;
-  readonly watches: WatchService;
-  readonly lease: LeaseService;
-}
-
 /** One place in a lock queue. It ends with its lease. */
 export interface Claim {
   readonly name: Uint8Array;
@@ -79,10 +73,14 @@ const STEP_MS = Number.POSITIVE_INFINITY;
  * `<name>/<lease in hex>`, and the claims are ordered by create revision.
  */
 export class LockQueue {
-  readonly #parts: LockQueueParts;
+  readonly #kv: KvService;
+  readonly #watches: WatchService;
+  readonly #lease: LeaseService;
 
-  constructor(parts: LockQueueParts) {
-    this.#parts = parts;
+  constructor(kv: KvService, watches: WatchService, lease: LeaseService) {
+    this.#kv = kv;
+    this.#watches = watches;
+    this.#lease = lease;
   }
 
   /**
@@ -142,7 +140,7 @@ export class LockQueue {
     const abort = (): void => watcher?.fail(aborted);
     signal.addEventListener("abort", abort);
     try {
-      watcher = new KeyWatcher(this.#parts.watches, { requireLeader, identity });
+      watcher = new KeyWatcher(this.#watches, { requireLeader, identity });
       let isOwnWatched = false;
       while (!signal.aborted) {
         const { last, revision } = await this.#lastBefore(claim, expired, step);
@@ -156,7 +154,7 @@ export class LockQueue {
         if ((await watcher.next()) !== "lost") continue;
         // Starts again. The next read finds the changes that the watches have missed.
         watcher.close();
-        watcher = new KeyWatcher(this.#parts.watches, { requireLeader, identity });
+        watcher = new KeyWatcher(this.#watches, { requireLeader, identity });
         isOwnWatched = false;
       }
       throw aborted;
@@ -226,14 +224,14 @@ export class LockQueue {
   /** Grants a lease that nobody renews. */
   async #grantLease(context: CallContext): Promise<bigint> {
     const ttlSeconds = OWN_LEASE_SECONDS;
-    const granted = await this.#parts.lease.grant({ id: 0n, ttlSeconds }, context);
+    const granted = await this.#lease.grant({ id: 0n, ttlSeconds }, context);
     if (granted.kind === "granted") return granted.id;
     throw refusalOf(granted);
   }
 
   #txn(txn: Omit<TxnOperation, "kind">, context: CallContext): Promise<TxnResult> {
     const operation: TxnOperation = { kind: "txn", ...txn };
-    return txnResult(this.#parts.kv.txn(operation, { ...context, serializable: false }));
+    return txnResult(this.#kv.txn(operation, { ...context, serializable: false }));
   }
 }
 

@@ -17,9 +17,9 @@ export class LockService {
   readonly #kv: KvService;
   readonly #queue: LockQueue;
 
-  constructor(parts: { readonly kv: KvService; readonly queue: LockQueue }) {
-    this.#kv = parts.kv;
-    this.#queue = parts.queue;
+  constructor(kv: KvService, queue: LockQueue) {
+    this.#kv = kv;
+    this.#queue = queue;
   }
 
   /**

@@ -8,12 +8,12 @@ import { SessionCloser } from "./session-closer.ts";
 class Fixture implements Clock {
   readonly ended: number[] = [];
   refuses = false;
-  readonly closer: SessionCloser = new SessionCloser({
-    clock: this,
-    logger: silentLogger,
-    replica: { propose: (operation) => this.#propose(operation) },
-    closeDelayMs: 10,
-  });
+  readonly closer: SessionCloser = new SessionCloser(
+    { propose: (operation) => this.#propose(operation) },
+    this,
+    silentLogger,
+    10,
+  );
   #timers: (() => void)[] = [];
 
   now(): Millis {

@@ -4,14 +4,6 @@ import type { SessionEnd, UserName } from "@holdfast/protocol/commands";
 import type { ReplicaApi } from "@holdfast/replica";
 import { NOBODY } from "@holdfast/state-machine";
 
-export interface SessionCloserParts {
-  readonly clock: Clock;
-  readonly logger: Logger;
-  readonly replica: Pick<ReplicaApi, "propose">;
-  /** The minimum time until the cluster ends a closed session, in ms. The maximum is twice as long. */
-  readonly closeDelayMs: Millis;
-}
-
 /** The maximum number of closed sessions that wait to be ended. Any others end at their idle timeout. */
 const WAITING_MAX = 65_536;
 /** The maximum number of sessions that one operation ends. */
@@ -25,7 +17,10 @@ const ALWAYS_IDLE = Number.MAX_SAFE_INTEGER;
  * until they have been idle for an hour.
  */
 export class SessionCloser {
-  readonly #parts: SessionCloserParts;
+  readonly #replica: Pick<ReplicaApi, "propose">;
+  readonly #clock: Clock;
+  readonly #logger: Logger;
+  readonly #closeDelayMs: Millis;
   /** The sessions that were closed since the last round. */
   #recent: SessionEnd[] = [];
   /** The sessions that were closed in the round before. The next round ends them. */
@@ -35,8 +30,17 @@ export class SessionCloser {
   #isEnding = false;
   #isStopped = false;
 
-  constructor(parts: SessionCloserParts) {
-    this.#parts = parts;
+  /** @param closeDelayMs The minimum time until the cluster ends a closed session, in ms. The maximum is twice as long. */
+  constructor(
+    replica: Pick<ReplicaApi, "propose">,
+    clock: Clock,
+    logger: Logger,
+    closeDelayMs: Millis,
+  ) {
+    this.#replica = replica;
+    this.#clock = clock;
+    this.#logger = logger;
+    this.#closeDelayMs = closeDelayMs;
   }
 
   /** Call this when a client has closed its session. The state machine checks that the session is that of its user. */
@@ -62,8 +66,7 @@ export class SessionCloser {
   }
 
   #setTimer(): void {
-    const { clock, closeDelayMs } = this.#parts;
-    this.#cancel = clock.timer(closeDelayMs, () => this.#round());
+    this.#cancel = this.#clock.timer(this.#closeDelayMs, () => this.#round());
   }
 
   #round(): void {
@@ -82,15 +85,14 @@ export class SessionCloser {
   }
 
   async #end(closed: readonly SessionEnd[]): Promise<void> {
-    const { clock, logger, replica } = this.#parts;
     try {
-      const deadline = clock.now() + PROPOSAL_MS;
-      await replica.propose({ kind: "session-expire", sessions: closed }, { deadline });
+      const deadline = this.#clock.now() + PROPOSAL_MS;
+      await this.#replica.propose({ kind: "session-expire", sessions: closed }, { deadline });
     } catch (failure) {
       const mayRetry = failure instanceof HoldfastError && failure.outcome === "not-applied";
       if (mayRetry && !this.#isStopped) return this.#enqueue(closed);
       const why = messageOf(failure);
-      logger.debug(
+      this.#logger.debug(
         { why, sessions: closed.length },
         "closed sessions will end at their idle timeout",
       );

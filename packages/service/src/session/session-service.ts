@@ -31,7 +31,12 @@ export class SessionService {
       },
       stopped: () => this.#drainAll(),
     });
-    this.#closer = new SessionCloser({ ...ports, closeDelayMs: ports.limits.closeDelayMs });
+    this.#closer = new SessionCloser(
+      ports.replica,
+      ports.clock,
+      ports.logger,
+      ports.limits.closeDelayMs,
+    );
   }
 
   get streams(): number {

@@ -11,12 +11,6 @@ import type { PendingEvent } from "./pending-events.ts";
 import { type WatchedEvent, weightOf } from "./watch-messages.ts";
 import type { Watcher } from "./watcher.ts";
 
-export interface PrevKvLoaderParts {
-  readonly replica: ReplicaApi;
-  readonly clock: Clock;
-  readonly layout: RowLayout;
-}
-
 const READ_MS = 10_000;
 /** The maximum number of loads of a node at a time. */
 const READS_MAX = 16;
@@ -30,7 +24,9 @@ export type PrevKvs = ReadonlyMap<EventWithBefore, KeyValue | undefined>;
 
 /** Loads previous pairs for all watches of a node, and each pair only once for watches of the same key. */
 export class PrevKvLoader {
-  readonly #parts: PrevKvLoaderParts;
+  readonly #replica: ReplicaApi;
+  readonly #clock: Clock;
+  readonly #layout: RowLayout;
   /** The recently loaded pairs, oldest first. */
   readonly #known = new Map<EventWithBefore, KeyValue | undefined>();
   #knownBytes = 0;
@@ -38,8 +34,10 @@ export class PrevKvLoader {
   readonly #loads = new WeakMap<EventWithBefore, Promise<PrevKvs>>();
   readonly #semaphore = new Semaphore(READS_MAX);
 
-  constructor(parts: PrevKvLoaderParts) {
-    this.#parts = parts;
+  constructor(replica: ReplicaApi, clock: Clock, layout: RowLayout) {
+    this.#replica = replica;
+    this.#clock = clock;
+    this.#layout = layout;
   }
 
   get known(): PrevKvs {
@@ -75,21 +73,20 @@ export class PrevKvLoader {
   }
 
   async #read(events: readonly EventWithBefore[]): Promise<PrevKvs> {
-    const { replica, clock, layout } = this.#parts;
-    const limits = { layout, bytesMax: READ_BYTES_MAX };
+    const limits = { layout: this.#layout, bytesMax: READ_BYTES_MAX };
     while (true) {
       try {
-        const pairs = await replica.read((point) => prevKvSteps(events, point, limits), {
+        const pairs = await this.#replica.read((point) => prevKvSteps(events, point, limits), {
           linearizable: false,
           request: undefined,
-          deadline: clock.now() + READ_MS,
+          deadline: this.#clock.now() + READ_MS,
         });
         const loaded = new Map(pairs.map((pair, at) => [events[at] as EventWithBefore, pair]));
         this.#keep(loaded);
         return loaded;
       } catch (failure) {
         if (!isTemporary(failure)) throw failure;
-        await pauseBeforeRetry(clock);
+        await pauseBeforeRetry(this.#clock);
       }
     }
   }

@@ -53,7 +53,7 @@ export class WatchService {
       if (isAuthChanged) for (const stream of [...this.#streams.keys()]) stream.checkPermissions();
     });
     this.hub = new WatchHub({ ...ports, limits: this.#limits });
-    this.#prevKvs = new PrevKvLoader(ports);
+    this.#prevKvs = new PrevKvLoader(ports.replica, ports.clock, ports.layout);
     const { clock, replica } = ports;
     this.#leaderMonitor = new LeaderMonitor({
       clock,

@@ -1,10 +1,6 @@
 import { HoldfastError, type Millis } from "@holdfast/base";
-import type { HistoryRecorder } from "@holdfast/checker";
 import type { Dice } from "../dice.ts";
-import type { UniqueWrites } from "../invariants/unique-writes.ts";
-import type { Marks } from "../marks.ts";
-import type { WorkloadPlan } from "../plan/workload-plan.ts";
-import type { Timeline } from "../timeline.ts";
+import type { Workload } from "./workload.ts";
 
 /** Longer histories take too long to check. */
 const HISTORY_OPERATIONS_MAX = 1_500;
@@ -23,18 +19,6 @@ export function uniqueKey(client: number | string, number: number): string {
   return `${UNIQUE_PREFIX}${client}/${number}`;
 }
 
-export interface CallLoopsParts {
-  readonly timeline: Timeline;
-  readonly dice: Dice;
-  readonly plan: WorkloadPlan;
-  readonly marks: Marks;
-  /** Records all calls for shared keys. */
-  readonly history: HistoryRecorder;
-  readonly uniqueWrites: UniqueWrites;
-  note(kind: string, client: number, subject?: unknown): void;
-  failed(failure: unknown): void;
-}
-
 /** Calls one after the other, with pauses between them. */
 export interface CallLoop {
   /**
@@ -49,13 +33,15 @@ export interface CallLoop {
 
 /** Runs the call loops of one kind of client. */
 export class CallLoops {
-  readonly #parts: CallLoopsParts;
+  readonly #workload: Workload;
+  readonly #dice: Dice;
   #isStopped = false;
   #openCalls = 0;
   #values = 0;
 
-  constructor(parts: CallLoopsParts) {
-    this.#parts = parts;
+  constructor(workload: Workload, dice: Dice) {
+    this.#workload = workload;
+    this.#dice = dice;
   }
 
   /** The number of calls without a response. */
@@ -69,35 +55,35 @@ export class CallLoops {
   }
 
   begin(loop: CallLoop): void {
-    this.#run(loop).catch(this.#parts.failed);
+    this.#run(loop).catch(this.#workload.failed);
   }
 
   /** Repeats an action, on average every `meanMs`. */
   atRandomIntervals(meanMs: Millis, act: () => Promise<void>): void {
-    this.#repeat(meanMs, act).catch(this.#parts.failed);
+    this.#repeat(meanMs, act).catch(this.#workload.failed);
   }
 
   drawTimeout(shortShare: number): Millis {
-    const { dice, plan } = this.#parts;
-    return plan.timeoutMs * (dice.chance(shortShare) ? 1 : LONG_TIMEOUT);
+    const { plan } = this.#workload;
+    return plan.timeoutMs * (this.#dice.chance(shortShare) ? 1 : LONG_TIMEOUT);
   }
 
   /** Draws whether the next call writes a unique key instead of using a shared one. */
   drawIsUnique(share: number): boolean {
-    const { dice, history } = this.#parts;
-    return history.answered >= HISTORY_OPERATIONS_MAX || dice.chance(share);
+    const { history } = this.#workload;
+    return history.answered >= HISTORY_OPERATIONS_MAX || this.#dice.chance(share);
   }
 
   /** A value that is written only once. */
   newValue(): string {
-    const { dice, plan } = this.#parts;
+    const { plan } = this.#workload;
     this.#values++;
-    return `${this.#values} ${"v".repeat(dice.below(plan.valueBytesMax))}`;
+    return `${this.#values} ${"v".repeat(this.#dice.below(plan.valueBytesMax))}`;
   }
 
   async #run(loop: CallLoop): Promise<void> {
     let life = 1;
-    await this.#repeat(this.#parts.plan.thinkMs, async () => {
+    await this.#repeat(this.#workload.plan.thinkMs, async () => {
       const name = loop.nameOf(life);
       this.#openCalls++;
       try {
@@ -115,13 +101,13 @@ export class CallLoops {
 
   async #repeat(meanMs: Millis, act: () => Promise<void>): Promise<void> {
     while (!this.#isStopped) {
-      await this.#parts.timeline.pause(this.#parts.dice.exponential(meanMs));
+      await this.#workload.timeline.pause(this.#dice.exponential(meanMs));
       if (!this.#isStopped) await act();
     }
   }
 
   #markFailure({ outcome, code }: HoldfastError): void {
-    const { marks } = this.#parts;
+    const { marks } = this.#workload;
     if (outcome === "not-applied") marks.hit("call refused");
     if (outcome === "unknown") marks.hit("call with unknown outcome");
     if (code === "SESSION_EXPIRED") marks.hit("session expired");

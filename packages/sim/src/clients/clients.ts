@@ -1,17 +1,11 @@
 import { HistoryRecorder } from "@holdfast/checker";
-import type { Dice } from "../dice.ts";
+import type { RandomStreams } from "../dice.ts";
 import { LeaseChecker } from "../invariants/lease-checker.ts";
 import { LockChecker } from "../invariants/lock-checker.ts";
 import { PermissionChecker } from "../invariants/permission-checker.ts";
 import { UniqueWrites } from "../invariants/unique-writes.ts";
 import { WatchChecker } from "../invariants/watch-checker.ts";
-import type { Machine } from "../machine/machine.ts";
-import type { Marks } from "../marks.ts";
 import type { Plan } from "../plan/plan.ts";
-import type { Timeline } from "../timeline.ts";
-import type { SessionWire } from "../wire/session-wire.ts";
-import type { UnaryWire } from "../wire/unary-wire.ts";
-import type { WatchWire } from "../wire/watch-wire.ts";
 import { Compactor } from "./compactor.ts";
 import { EtcdClients } from "./etcd-clients.ts";
 import { FinalRequests } from "./final-requests.ts";
@@ -20,22 +14,7 @@ import { LockClients } from "./lock-clients.ts";
 import { SdkClients } from "./sdk-clients.ts";
 import { UserClients } from "./user-clients.ts";
 import { WatchClients } from "./watch-clients.ts";
-
-export interface ClientsParts {
-  readonly plan: Plan;
-  readonly timeline: Timeline;
-  readonly marks: Marks;
-  readonly machines: readonly Machine[];
-  readonly wires: {
-    readonly session: SessionWire;
-    readonly unary: UnaryWire;
-    readonly watch: WatchWire;
-  };
-  /** Each kind of client has its own random numbers. */
-  stream(name: string): Dice;
-  note(kind: string, client: number, subject?: unknown): void;
-  failed(failure: unknown): void;
-}
+import type { Workload } from "./workload.ts";
 
 /** All clients of a cluster, with the checkers of their responses. */
 export class Clients {
@@ -51,47 +30,28 @@ export class Clients {
   readonly #lockClients: LockClients;
   readonly #compactor: Compactor;
 
-  constructor(parts: ClientsParts) {
-    const { plan, timeline, marks, machines, wires } = parts;
-    this.history = new HistoryRecorder({ now: () => timeline.now });
-    const common = {
-      timeline,
-      plan: plan.workload,
-      marks,
-      history: this.history,
-      uniqueWrites: this.uniqueWrites,
-      note: parts.note,
-      failed: parts.failed,
-    };
-    const addresses = machines.map(({ clientAddress }) => clientAddress);
-    const etcd = { ...common, wire: wires.unary, machines };
-    const sdk = { ...common, wire: wires.session, addresses };
-    this.sdkClients = new SdkClients({ ...sdk, dice: parts.stream("workload") });
-    this.#etcdClients = new EtcdClients({ ...etcd, dice: parts.stream("plain") });
-    this.leaseClients = new LeaseClients({
-      ...etcd,
-      dice: parts.stream("leases"),
-      checker: new LeaseChecker(plan.clockDrift),
-    });
-    this.#lockClients = new LockClients({
-      ...sdk,
-      dice: parts.stream("locks"),
-      watchWire: wires.watch,
-      checker: this.lockChecker,
-    });
-    const unary = wires.unary;
-    const finalParts = { ...sdk, watchWire: wires.watch, unary };
-    this.finalRequests = new FinalRequests({ ...finalParts, dice: parts.stream("owed") });
-    const users = { ...finalParts, machines, dice: parts.stream("users") };
-    this.userClients = new UserClients({ ...users, checker: new PermissionChecker() });
-    this.#compactor = new Compactor({ ...sdk, dice: parts.stream("compactions") });
-    this.watchClients = new WatchClients({
-      ...common,
-      dice: parts.stream("followers"),
-      wire: wires.watch,
-      addresses,
-      checker: new WatchChecker(),
-    });
+  /** @param streams gives each kind of client its own random numbers */
+  constructor(
+    cluster: Omit<Workload, "addresses" | "history" | "uniqueWrites">,
+    streams: RandomStreams,
+    clockDrift: Plan["clockDrift"],
+  ) {
+    this.history = new HistoryRecorder({ now: () => cluster.timeline.now });
+    const { history, uniqueWrites } = this;
+    const addresses = cluster.machines.map(({ clientAddress }) => clientAddress);
+    const workload = { ...cluster, addresses, history, uniqueWrites };
+    this.sdkClients = new SdkClients(workload, streams.stream("workload"));
+    this.#etcdClients = new EtcdClients(workload, streams.stream("plain"));
+    this.leaseClients = new LeaseClients(
+      workload,
+      streams.stream("leases"),
+      new LeaseChecker(clockDrift),
+    );
+    this.#lockClients = new LockClients(workload, streams.stream("locks"), this.lockChecker);
+    this.finalRequests = new FinalRequests(workload, streams.stream("owed"));
+    this.userClients = new UserClients(workload, streams.stream("users"), new PermissionChecker());
+    this.#compactor = new Compactor(workload, streams.stream("compactions"));
+    this.watchClients = new WatchClients(workload, streams.stream("followers"), new WatchChecker());
   }
 
   start(): void {

@@ -1,30 +1,28 @@
 import { HoldfastError } from "@holdfast/base";
 import type { Holdfast } from "@holdfast/client/core";
+import type { Dice } from "../dice.ts";
 import { ProcessTime } from "../machine/process-time.ts";
-import type { SessionWire } from "../wire/session-wire.ts";
-import { CallLoops, type CallLoopsParts, sharedKey } from "./call-loop.ts";
-import { connectClient } from "./connect.ts";
-
-export interface CompactorParts extends CallLoopsParts {
-  readonly wire: SessionWire;
-  readonly addresses: readonly string[];
-}
+import { CallLoops, sharedKey } from "./call-loop.ts";
+import type { Workload } from "./workload.ts";
+import { connectClient } from "./workload.ts";
 
 /** Compacts the history at random intervals. */
 export class Compactor {
-  readonly #parts: CompactorParts;
+  readonly #workload: Workload;
+  readonly #dice: Dice;
   readonly #loops: CallLoops;
 
-  constructor(parts: CompactorParts) {
-    this.#parts = parts;
-    this.#loops = new CallLoops(parts);
+  constructor(workload: Workload, dice: Dice) {
+    this.#workload = workload;
+    this.#dice = dice;
+    this.#loops = new CallLoops(workload, dice);
   }
 
   start(): void {
-    const { timeline, plan } = this.#parts;
+    const { timeline, plan } = this.#workload;
     if (plan.compactMs === undefined) return;
     const time = new ProcessTime(timeline);
-    const client = connectClient({ ...this.#parts, time }, plan.timeoutMs);
+    const client = connectClient(this.#workload, this.#dice, time, plan.timeoutMs);
     this.#loops.atRandomIntervals(plan.compactMs, () => this.#compact(client));
   }
 
@@ -37,7 +35,7 @@ export class Compactor {
       const { revision } = await client.range(sharedKey(0));
       await client.compact(revision);
       // At revision 1 the store is still empty: nothing was compacted.
-      if (revision > 1) this.#parts.marks.hit("history compacted");
+      if (revision > 1) this.#workload.marks.hit("history compacted");
     } catch (failure) {
       if (!(failure instanceof HoldfastError)) throw failure;
     }

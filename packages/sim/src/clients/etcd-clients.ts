@@ -1,29 +1,22 @@
 import { fromByteString, HoldfastError, type Millis, type Revision } from "@holdfast/base";
 import type { ObservedKey } from "@holdfast/checker";
-import {
-  type KeyValue,
-  type PutOperation,
-  pointQuery,
-  type RangeResult,
-} from "@holdfast/protocol/commands";
 import type { CallContext, KvService } from "@holdfast/service";
+import { type KeyValue, type PutOperation, pointQuery, type RangeResult } from "@holdfast/protocol/commands";
+import type { Dice } from "../dice.ts";
 import type { Machine } from "../machine/machine.ts";
-import type { UnaryWire } from "../wire/unary-wire.ts";
-import { CallLoops, type CallLoopsParts, sharedKey, uniqueKey } from "./call-loop.ts";
-
-export interface EtcdClientsParts extends CallLoopsParts {
-  readonly wire: UnaryWire;
-  readonly machines: readonly Machine[];
-}
+import { CallLoops, sharedKey, uniqueKey } from "./call-loop.ts";
+import type { Workload } from "./workload.ts";
 
 /** Clients of etcd's KV API. They have no session, and send each request once, to a random node. */
 export class EtcdClients {
-  readonly #parts: EtcdClientsParts;
+  readonly #workload: Workload;
+  readonly #dice: Dice;
   readonly #loops: CallLoops;
 
-  constructor(parts: EtcdClientsParts) {
-    this.#parts = parts;
-    this.#loops = new CallLoops(parts);
+  constructor(workload: Workload, dice: Dice) {
+    this.#workload = workload;
+    this.#dice = dice;
+    this.#loops = new CallLoops(workload, dice);
   }
 
   get openCalls(): number {
@@ -31,7 +24,7 @@ export class EtcdClients {
   }
 
   start(): void {
-    const { plan, note } = this.#parts;
+    const { plan, note } = this.#workload;
     for (let number = 0; number < plan.etcdClients; number++) {
       this.#loops.begin({
         nameOf: (lives) => `plain ${number}#${lives}`,
@@ -47,11 +40,11 @@ export class EtcdClients {
   }
 
   async #act(number: number, name: string): Promise<void> {
-    const { dice, plan, history } = this.#parts;
+    const { plan, history } = this.#workload;
     const timeoutMs = this.#loops.drawTimeout(0.3);
     if (this.#loops.drawIsUnique(0.5)) return this.#putUnique(number, timeoutMs);
-    const key = sharedKey(dice.below(plan.keys));
-    if (dice.chance(plan.readShare)) return this.#get(name, key, timeoutMs);
+    const key = sharedKey(this.#dice.below(plan.keys));
+    if (this.#dice.chance(plan.readShare)) return this.#get(name, key, timeoutMs);
     const value = this.#value();
     await history.record(
       { client: name, input: { kind: "put", key, value } },
@@ -62,7 +55,7 @@ export class EtcdClients {
   }
 
   async #putUnique(number: number, timeoutMs: Millis): Promise<void> {
-    const { uniqueWrites } = this.#parts;
+    const { uniqueWrites } = this.#workload;
     const key = uniqueKey(`plain ${number}`, uniqueWrites.size);
     uniqueWrites.begin(key);
     try {
@@ -75,7 +68,7 @@ export class EtcdClients {
   }
 
   async #get(name: string, key: string, timeoutMs: Millis): Promise<void> {
-    const { history } = this.#parts;
+    const { history } = this.#workload;
     await history.record(
       { client: name, input: { kind: "get", key } },
       () => this.#range(key, timeoutMs),
@@ -117,10 +110,10 @@ export class EtcdClients {
     timeoutMs: Millis,
     act: (kv: KvService, context: CallContext) => Promise<Answer>,
   ): Promise<Answer> {
-    const { dice, machines, wire } = this.#parts;
-    const { identity } = wire;
-    const requireLeader = dice.chance(0.2);
-    return wire.call(dice.pick(machines) as Machine, timeoutMs, (kv, _lease, caller) =>
+    const { machines, unary } = this.#workload;
+    const { identity } = unary;
+    const requireLeader = this.#dice.chance(0.2);
+    return unary.call(this.#dice.pick(machines) as Machine, timeoutMs, (kv, _lease, caller) =>
       act(kv, { timeoutMs, requireLeader, caller, identity }),
     );
   }

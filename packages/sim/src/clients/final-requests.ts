@@ -5,21 +5,8 @@ import type { Dice } from "../dice.ts";
 import type { Machine } from "../machine/machine.ts";
 import { ProcessTime } from "../machine/process-time.ts";
 import { Retries } from "../retries.ts";
-import type { Timeline } from "../timeline.ts";
-import type { SessionWire } from "../wire/session-wire.ts";
-import type { UnaryWire } from "../wire/unary-wire.ts";
-import type { WatchWire } from "../wire/watch-wire.ts";
-import { connectClient } from "./connect.ts";
-
-export interface FinalRequestsParts {
-  readonly timeline: Timeline;
-  readonly dice: Dice;
-  readonly wire: SessionWire;
-  readonly watchWire: WatchWire;
-  readonly unary: UnaryWire;
-  readonly addresses: readonly string[];
-  failed(failure: unknown): void;
-}
+import type { Workload } from "./workload.ts";
+import { connectClient } from "./workload.ts";
 
 /** The clients of the run by name. */
 export type KnownClients = ReadonlyMap<string, Holdfast>;
@@ -34,14 +21,16 @@ const FIRST_LEASE = 1_000_000n;
  * clients of the run and by a new one.
  */
 export class FinalRequests {
-  readonly #parts: FinalRequestsParts;
+  readonly #workload: Workload;
+  readonly #dice: Dice;
   readonly #time: ProcessTime;
   readonly #retries: Retries;
 
-  constructor(parts: FinalRequestsParts) {
-    this.#parts = parts;
-    this.#retries = new Retries(parts.timeline, parts.failed);
-    this.#time = new ProcessTime(parts.timeline);
+  constructor(workload: Workload, dice: Dice) {
+    this.#workload = workload;
+    this.#dice = dice;
+    this.#retries = new Retries(workload.timeline, workload.failed);
+    this.#time = new ProcessTime(workload.timeline);
   }
 
   /** Requests that have not succeeded yet. */
@@ -60,7 +49,7 @@ export class FinalRequests {
         client.put(key, "v", { timeoutMs: CALL_MS }),
       );
     }
-    const newClient = connectClient({ ...this.#parts, time: this.#time }, CALL_MS);
+    const newClient = connectClient(this.#workload, this.#dice, this.#time, CALL_MS);
     this.#retries.add("a put by a new client", () => newClient.put(keyOf("new"), "v"));
     this.#retries.add("a read by a new client", () => newClient.get(keyOf("new")));
     this.#retries.add("a lock by a new client", async () => {
@@ -71,7 +60,7 @@ export class FinalRequests {
   }
 
   get #context(): CallContext {
-    const { identity } = this.#parts.unary;
+    const { identity } = this.#workload.unary;
     return { timeoutMs: CALL_MS, requireLeader: false, identity };
   }
 
@@ -79,14 +68,14 @@ export class FinalRequests {
     const key = fromByteString(keyOf(node.name));
     const put = { kind: "put", key, value: key, lease: 0n } as const;
     const options = { prevKv: false, ignoreValue: false, ignoreLease: false } as const;
-    const answer = await this.#parts.unary.call(node, CALL_MS, async (kv) =>
+    const answer = await this.#workload.unary.call(node, CALL_MS, async (kv) =>
       kv.put({ ...put, ...options }, this.#context),
     );
     requireKind("put", answer);
   }
 
   async #grantAndRevoke(node: Machine): Promise<void> {
-    const { unary } = this.#parts;
+    const { unary } = this.#workload;
     const id = FIRST_LEASE + BigInt(node.slot);
     const granted = await unary.call(node, CALL_MS, async (_, lease) =>
       lease.grant({ id, ttlSeconds: TTL_SECONDS }, this.#context),

@@ -4,23 +4,8 @@ import type { CallContext, KvService, LeaseService } from "@holdfast/service";
 import type { Dice } from "../dice.ts";
 import type { CallTimes, LeaseChecker } from "../invariants/lease-checker.ts";
 import type { Machine } from "../machine/machine.ts";
-import type { Marks } from "../marks.ts";
-import type { WorkloadPlan } from "../plan/workload-plan.ts";
-import type { Timeline } from "../timeline.ts";
 import { ensure } from "../violation.ts";
-import type { UnaryWire } from "../wire/unary-wire.ts";
-
-export interface LeaseClientsParts {
-  readonly timeline: Timeline;
-  readonly dice: Dice;
-  readonly plan: WorkloadPlan;
-  readonly marks: Marks;
-  readonly wire: UnaryWire;
-  readonly machines: readonly Machine[];
-  readonly checker: LeaseChecker;
-  note(kind: string, client: number, subject?: unknown): void;
-  failed(failure: unknown): void;
-}
+import type { Workload } from "./workload.ts";
 
 interface Services {
   readonly kv: KvService;
@@ -51,13 +36,17 @@ const PREFIX_END = "lease0";
  * Each call goes to a random node. {@link LeaseChecker} checks the responses.
  */
 export class LeaseClients {
-  readonly #parts: LeaseClientsParts;
+  readonly #workload: Workload;
+  readonly #dice: Dice;
+  readonly #checker: LeaseChecker;
   #lastId = 0n;
   #isStopped = false;
   #openCalls = 0;
 
-  constructor(parts: LeaseClientsParts) {
-    this.#parts = parts;
+  constructor(workload: Workload, dice: Dice, checker: LeaseChecker) {
+    this.#workload = workload;
+    this.#dice = dice;
+    this.#checker = checker;
   }
 
   get openCalls(): number {
@@ -65,7 +54,7 @@ export class LeaseClients {
   }
 
   start(): void {
-    const { plan, failed } = this.#parts;
+    const { plan, failed } = this.#workload;
     for (let holder = 0; holder < plan.leaseClients; holder++) this.#hold(holder).catch(failed);
   }
 
@@ -91,8 +80,8 @@ export class LeaseClients {
 
   async #hold(holder: number): Promise<void> {
     while (!this.#isStopped) {
-      await this.#parts.timeline.pause(
-        this.#parts.dice.exponential(this.#parts.plan.thinkMs / RATE),
+      await this.#workload.timeline.pause(
+        this.#dice.exponential(this.#workload.plan.thinkMs / RATE),
       );
       if (this.#isStopped) return;
       await this.#trying(holder, () => this.#useLease(holder));
@@ -100,44 +89,42 @@ export class LeaseClients {
   }
 
   async #useLease(holder: number): Promise<void> {
-    const { dice } = this.#parts;
     const held = await this.#grant(holder);
     if (held === undefined) return;
-    const rounds = dice.below(ROUNDS_MAX);
-    const paceMs = held.ttlMs * (dice.chance(0.5) ? 0.3 : 0.9 + 0.15 * dice.fraction());
+    const rounds = this.#dice.below(ROUNDS_MAX);
+    const paceMs = held.ttlMs * (this.#dice.chance(0.5) ? 0.3 : 0.9 + 0.15 * this.#dice.fraction());
     for (let round = 0; round < rounds && this.#goesOn(held); round++) {
-      if (dice.chance(0.4)) await this.#trying(holder, () => this.#put(held));
-      await this.#parts.timeline.pause(paceMs);
+      if (this.#dice.chance(0.4)) await this.#trying(holder, () => this.#put(held));
+      await this.#workload.timeline.pause(paceMs);
       await this.#trying(holder, () => this.#renew(held));
-      if (dice.chance(0.3)) await this.#trying(holder, () => this.#look(held));
+      if (this.#dice.chance(0.3)) await this.#trying(holder, () => this.#look(held));
     }
     if (!this.#goesOn(held)) return;
-    if (dice.chance(0.4)) await this.#trying(holder, () => this.#revoke(held));
-    else await this.#parts.timeline.pause(held.ttlMs * (0.5 + 2 * dice.fraction()));
+    if (this.#dice.chance(0.4)) await this.#trying(holder, () => this.#revoke(held));
+    else await this.#workload.timeline.pause(held.ttlMs * (0.5 + 2 * this.#dice.fraction()));
     await this.#trying(holder, () => this.#look(held));
     await this.#trying(holder, () => this.#renew(held));
   }
 
   async #grant(holder: number): Promise<Held | undefined> {
-    const { dice, checker } = this.#parts;
     this.#lastId++;
     const id = this.#lastId;
-    const ttlSeconds = dice.between(1, TTL_SECONDS_MAX);
+    const ttlSeconds = this.#dice.between(1, TTL_SECONDS_MAX);
     const { answer, ...asked } = await this.#call(({ lease }, context) =>
       settled(lease.grant({ id, ttlSeconds }, context)),
     );
     if (answer.kind !== "granted") return undefined;
-    checker.granted(id, answer.ttlSeconds, asked);
+    this.#checker.granted(id, answer.ttlSeconds, asked);
     return { holder, id, ttlMs: answer.ttlSeconds * 1000, hasKey: false, isGone: false };
   }
 
   async #renew(held: Held): Promise<void> {
-    const { checker, marks } = this.#parts;
+    const { marks } = this.#workload;
     const { answer, ...asked } = await this.#call(({ lease }, context) =>
       lease.renew(held.id, context),
     );
     if (answer === 0) return this.#gone(held, asked, "was not found by a renewal");
-    checker.renewed(held.id, asked);
+    this.#checker.renewed(held.id, asked);
     marks.hit("lease renewed");
   }
 
@@ -152,7 +139,7 @@ export class LeaseClients {
       return this.#gone(held, asked, "was not found by a put");
     }
     if (answer.kind !== "put") return;
-    this.#parts.checker.seen(held.id, asked, "was found by a put");
+    this.#checker.seen(held.id, asked, "was found by a put");
     held.hasKey = true;
   }
 
@@ -164,24 +151,24 @@ export class LeaseClients {
     );
     if (!("count" in answer)) return;
     if (answer.count === 0) return this.#gone(held, asked, "had lost its key");
-    this.#parts.checker.seen(held.id, asked, "had its key");
+    this.#checker.seen(held.id, asked, "had its key");
   }
 
   async #revoke(held: Held): Promise<void> {
-    const { checker, marks } = this.#parts;
-    checker.revoking(held.id);
+    const { marks } = this.#workload;
+    this.#checker.revoking(held.id);
     const { answer, ...asked } = await this.#call(({ lease }, context) =>
       lease.revoke(held.id, context),
     );
     const isGone = answer.kind === "lease-revoke" || answer.kind === "failed";
     if (!isGone) return;
-    checker.gone(held.id, asked, "was revoked");
+    this.#checker.gone(held.id, asked, "was revoked");
     if (answer.kind === "lease-revoke") marks.hit("lease revoked");
   }
 
   #gone(held: Held, asked: CallTimes, how: string): void {
-    const { checker, marks } = this.#parts;
-    checker.gone(held.id, asked, how);
+    const { marks } = this.#workload;
+    this.#checker.gone(held.id, asked, how);
     if (!held.isGone) marks.hit("lease ended");
     held.isGone = true;
   }
@@ -196,20 +183,23 @@ export class LeaseClients {
       await act();
     } catch (failure) {
       if (!(failure instanceof HoldfastError) || failure.code === "VIOLATION") throw failure;
-      this.#parts.note("a call for a lease failed", holder, failure.message);
+      this.#workload.note("a call for a lease failed", holder, failure.message);
     }
   }
 
   async #call<Answer>(
     act: (services: Services, context: CallContext) => Promise<Answer>,
   ): Promise<CallTimes & { readonly answer: Answer }> {
-    const { dice, machines, wire, timeline } = this.#parts;
-    const timeoutMs = dice.logarithmic(TIMEOUT_MS.min, TIMEOUT_MS.max);
+    const { machines, unary, timeline } = this.#workload;
+    const timeoutMs = this.#dice.logarithmic(TIMEOUT_MS.min, TIMEOUT_MS.max);
     const calledAt = timeline.now;
     this.#openCalls++;
     try {
-      const answer = await wire.call(dice.pick(machines) as Machine, timeoutMs, (kv, lease) =>
-        act({ kv, lease }, { timeoutMs, requireLeader: false, identity: wire.identity }),
+      const answer = await unary.call(
+        this.#dice.pick(machines) as Machine,
+        timeoutMs,
+        (kv, lease) =>
+          act({ kv, lease }, { timeoutMs, requireLeader: false, identity: unary.identity }),
       );
       return { calledAt, respondedAt: timeline.now, answer };
     } finally {

@@ -3,25 +3,8 @@ import type { Holdfast, Lock } from "@holdfast/client/core";
 import type { Dice } from "../dice.ts";
 import type { LockChecker } from "../invariants/lock-checker.ts";
 import { ProcessTime } from "../machine/process-time.ts";
-import type { Marks } from "../marks.ts";
-import type { WorkloadPlan } from "../plan/workload-plan.ts";
-import type { Timeline } from "../timeline.ts";
-import type { SessionWire } from "../wire/session-wire.ts";
-import type { WatchWire } from "../wire/watch-wire.ts";
-import { connectClient } from "./connect.ts";
-
-export interface LockClientsParts {
-  readonly timeline: Timeline;
-  readonly dice: Dice;
-  readonly plan: WorkloadPlan;
-  readonly marks: Marks;
-  readonly wire: SessionWire;
-  readonly watchWire: WatchWire;
-  readonly addresses: readonly string[];
-  readonly checker: LockChecker;
-  note(kind: string, client: number, subject?: unknown): void;
-  failed(failure: unknown): void;
-}
+import type { Workload } from "./workload.ts";
+import { connectClient } from "./workload.ts";
 
 const TTL_SECONDS = 2;
 /** Lock clients call this many times as often as others. */
@@ -38,14 +21,18 @@ const PROTECTED = "lock-protected";
  * they have lost the lock. Then they release the lock or let its lease expire.
  */
 export class LockClients {
-  readonly #parts: LockClientsParts;
+  readonly #workload: Workload;
+  readonly #dice: Dice;
+  readonly #checker: LockChecker;
   readonly #time: ProcessTime;
   readonly #stop = new AbortController();
   #openCalls = 0;
 
-  constructor(parts: LockClientsParts) {
-    this.#parts = parts;
-    this.#time = new ProcessTime(parts.timeline);
+  constructor(workload: Workload, dice: Dice, checker: LockChecker) {
+    this.#workload = workload;
+    this.#dice = dice;
+    this.#checker = checker;
+    this.#time = new ProcessTime(workload.timeline);
   }
 
   get openCalls(): number {
@@ -53,7 +40,7 @@ export class LockClients {
   }
 
   start(): void {
-    const { plan, failed } = this.#parts;
+    const { plan, failed } = this.#workload;
     for (let number = 0; number < plan.lockClients; number++) this.#contend(number).catch(failed);
   }
 
@@ -62,10 +49,10 @@ export class LockClients {
   }
 
   async #contend(number: number): Promise<void> {
-    const client = connectClient({ ...this.#parts, time: this.#time }, CALL_MS);
+    const client = connectClient(this.#workload, this.#dice, this.#time, CALL_MS);
     for (let turn = 1; !this.#stop.signal.aborted; turn++) {
-      await this.#parts.timeline.pause(
-        this.#parts.dice.exponential(this.#parts.plan.thinkMs / RATE),
+      await this.#workload.timeline.pause(
+        this.#dice.exponential(this.#workload.plan.thinkMs / RATE),
       );
       if (this.#stop.signal.aborted) break;
       this.#openCalls++;
@@ -73,7 +60,7 @@ export class LockClients {
         await this.#hold(client, `holder ${number}, turn ${turn}`);
       } catch (failure) {
         if (!(failure instanceof HoldfastError)) throw failure;
-        this.#parts.note("a lock client failed", number, failure.message);
+        this.#workload.note("a lock client failed", number, failure.message);
       } finally {
         this.#openCalls--;
       }
@@ -82,25 +69,25 @@ export class LockClients {
   }
 
   async #hold(client: Holdfast, holder: string): Promise<void> {
-    const { dice, marks } = this.#parts;
+    const { marks } = this.#workload;
     const lock = await client.lock(NAME, { ttlSeconds: TTL_SECONDS, signal: this.#stop.signal });
     marks.hit("lock held");
-    const writes = dice.below(4);
+    const writes = this.#dice.below(4);
     for (let write = 0; write < writes; write++) {
-      await this.#parts.timeline.pause(this.#parts.dice.exponential(HELD_MS));
+      await this.#workload.timeline.pause(this.#dice.exponential(HELD_MS));
       await this.#write(client, lock, holder);
     }
     if (lock.lost.aborted) marks.hit("lock lost");
-    if (dice.chance(0.7)) await lock.release();
+    if (this.#dice.chance(0.7)) await lock.release();
     else lock.abandon();
   }
 
   async #write(client: Holdfast, { guard, token }: Lock, holder: string): Promise<void> {
-    const { checker, marks } = this.#parts;
+    const { marks } = this.#workload;
     const put = { kind: "put", key: PROTECTED, value: holder } as const;
     const options = { timeoutMs: CALL_MS };
     const { succeeded, revision } = await client.txn({ compare: [guard], then: [put] }, options);
-    if (succeeded) checker.written({ token, revision, holder });
+    if (succeeded) this.#checker.written({ token, revision, holder });
     else marks.hit("write without the lock refused");
   }
 }

@@ -1,22 +1,12 @@
 import { HoldfastError, type Millis } from "@holdfast/base";
 import type { KeyValueOutput, ObservedKey } from "@holdfast/checker";
 import type { Entry, Holdfast } from "@holdfast/client/core";
+import type { Dice } from "../dice.ts";
 import type { FoundKey } from "../invariants/unique-writes.ts";
 import { ProcessTime } from "../machine/process-time.ts";
-import type { SessionWire } from "../wire/session-wire.ts";
-import {
-  CallLoops,
-  type CallLoopsParts,
-  sharedKey,
-  UNIQUE_PREFIX,
-  uniqueKey,
-} from "./call-loop.ts";
-import { connectClient } from "./connect.ts";
-
-export interface SdkClientsParts extends CallLoopsParts {
-  readonly wire: SessionWire;
-  readonly addresses: readonly string[];
-}
+import { CallLoops, sharedKey, UNIQUE_PREFIX, uniqueKey } from "./call-loop.ts";
+import type { Workload } from "./workload.ts";
+import { connectClient } from "./workload.ts";
 
 interface Terms {
   readonly timeoutMs?: Millis;
@@ -36,15 +26,17 @@ const LAST_CALL_MS = 60_000;
 
 /** SDK clients that read, put, swap and delete a few shared keys, and write unique keys. */
 export class SdkClients {
-  readonly #parts: SdkClientsParts;
+  readonly #workload: Workload;
+  readonly #dice: Dice;
   readonly #time: ProcessTime;
   readonly #loops: CallLoops;
   readonly #seats: Seat[] = [];
 
-  constructor(parts: SdkClientsParts) {
-    this.#parts = parts;
-    this.#time = new ProcessTime(parts.timeline);
-    this.#loops = new CallLoops(parts);
+  constructor(workload: Workload, dice: Dice) {
+    this.#workload = workload;
+    this.#dice = dice;
+    this.#time = new ProcessTime(workload.timeline);
+    this.#loops = new CallLoops(workload, dice);
   }
 
   get openCalls(): number {
@@ -52,7 +44,7 @@ export class SdkClients {
   }
 
   start(): void {
-    const { plan } = this.#parts;
+    const { plan } = this.#workload;
     for (let number = 0; number < plan.clients; number++) {
       const seat = { client: this.#connect(), number };
       this.#seats.push(seat);
@@ -77,14 +69,14 @@ export class SdkClients {
     for (const { key, version, modRevision } of entries) {
       found.set(key, { version, modRevision });
     }
-    this.#parts.uniqueWrites.check(found);
-    for (let number = 0; number < this.#parts.plan.keys; number++) {
+    this.#workload.uniqueWrites.check(found);
+    for (let number = 0; number < this.#workload.plan.keys; number++) {
       await this.#get(client, "last", sharedKey(number), { timeoutMs: LAST_CALL_MS });
     }
   }
 
   #connect(): Holdfast {
-    return connectClient({ ...this.#parts, time: this.#time }, LAST_CALL_MS);
+    return connectClient(this.#workload, this.#dice, this.#time, LAST_CALL_MS);
   }
 
   #call(seat: Seat, line: number): void {
@@ -92,50 +84,50 @@ export class SdkClients {
     this.#loops.begin({
       nameOf: (lives) => `${number}.${line}#${lives}`,
       call: (name) => {
-        if (this.#parts.dice.chance(CLOSES)) this.#replace(seat);
+        if (this.#dice.chance(CLOSES)) this.#replace(seat);
         return this.#act(seat.client, number, name);
       },
       failed: (name, { message }) => {
-        this.#parts.note(`a call of client ${name} failed`, number, message);
+        this.#workload.note(`a call of client ${name} failed`, number, message);
         if (seat.client.resilience.cluster.breaker === "open")
-          this.#parts.marks.hit("circuit breaker opened");
+          this.#workload.marks.hit("circuit breaker opened");
       },
     });
   }
 
   /** Closes the client, even during calls, and opens another one. */
   #replace(seat: Seat): void {
-    const { marks, failed } = this.#parts;
+    const { marks, failed } = this.#workload;
     seat.client.close().then(() => marks.hit("client closed"), failed);
     seat.client = this.#connect();
   }
 
   async #act(client: Holdfast, number: number, name: string): Promise<void> {
-    const { dice, plan } = this.#parts;
+    const { plan } = this.#workload;
     const timeoutMs = this.#loops.drawTimeout(0.2);
-    const terms: Terms = dice.chance(HAS_NO_TIMEOUT) ? {} : { timeoutMs };
+    const terms: Terms = this.#dice.chance(HAS_NO_TIMEOUT) ? {} : { timeoutMs };
     if (this.#loops.drawIsUnique(0.35)) return this.#writeUnique(client, number, terms);
-    const key = sharedKey(dice.below(plan.keys));
-    if (dice.chance(plan.readShare)) {
+    const key = sharedKey(this.#dice.below(plan.keys));
+    if (this.#dice.chance(plan.readShare)) {
       await this.#get(client, name, key, terms);
       return;
     }
-    const kind = dice.pick(["put", "put", "swap", "swap", "delete"] as const);
+    const kind = this.#dice.pick(["put", "put", "swap", "swap", "delete"] as const);
     if (kind === "put") return this.#put(client, name, key, terms);
     if (kind === "delete") return this.#delete(client, name, key, terms);
     return this.#swap(client, name, key, terms);
   }
 
   async #writeUnique(client: Holdfast, number: number, terms: Terms): Promise<void> {
-    const key = uniqueKey(number, this.#parts.uniqueWrites.size);
-    this.#parts.uniqueWrites.begin(key);
-    this.#parts.note("a client puts", number, key);
+    const key = uniqueKey(number, this.#workload.uniqueWrites.size);
+    this.#workload.uniqueWrites.begin(key);
+    this.#workload.note("a client puts", number, key);
     try {
       const { revision } = await client.put(key, this.#loops.newValue(), terms);
-      this.#parts.uniqueWrites.acknowledged(key, revision);
-      this.#parts.note("a client is answered", number, `${key} at revision ${revision}`);
+      this.#workload.uniqueWrites.acknowledged(key, revision);
+      this.#workload.note("a client is answered", number, `${key} at revision ${revision}`);
     } catch (failure) {
-      this.#parts.uniqueWrites.failed(
+      this.#workload.uniqueWrites.failed(
         key,
         failure instanceof HoldfastError ? failure.outcome : "unknown",
       );
@@ -144,7 +136,7 @@ export class SdkClients {
   }
 
   async #get(client: Holdfast, name: string, key: string, terms: Terms): Promise<void> {
-    await this.#parts.history.record(
+    await this.#workload.history.record(
       { client: name, input: { kind: "get", key } },
       () => client.range(key, terms),
       (answer) => ({ revision: answer.revision, before: observed(answer.entries[0]) }),
@@ -153,7 +145,7 @@ export class SdkClients {
 
   async #put(client: Holdfast, name: string, key: string, terms: Terms): Promise<void> {
     const value = this.#loops.newValue();
-    await this.#parts.history.record(
+    await this.#workload.history.record(
       { client: name, input: { kind: "put", key, value } },
       () => client.put(key, value, { ...terms, previous: true }),
       ({ revision, previous }) => ({ revision, before: observed(previous) }),
@@ -161,7 +153,7 @@ export class SdkClients {
   }
 
   async #delete(client: Holdfast, name: string, key: string, terms: Terms): Promise<void> {
-    await this.#parts.history.record(
+    await this.#workload.history.record(
       { client: name, input: { kind: "delete", key } },
       () => client.delete(key, { ...terms, previous: true }),
       ({ revision, deleted, previous }): KeyValueOutput => ({
@@ -177,7 +169,7 @@ export class SdkClients {
     const modRevision = (await client.get(key, { ...terms, serializable: true }))?.modRevision ?? 0;
     const change = { kind: "put", value: this.#loops.newValue() } as const;
     const compare = [{ target: "modRevision", is: modRevision }] as const;
-    await this.#parts.history.record(
+    await this.#workload.history.record(
       {
         client: name,
         input: { kind: "txn", key, compare, then: change, else: { kind: "get" } },

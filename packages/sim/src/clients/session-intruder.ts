@@ -1,15 +1,11 @@
 import { emptyBytes } from "@holdfast/base";
-import type {
-  RequestFrame,
-  SessionReply,
-  SessionTransport,
-  StartFrame,
-} from "@holdfast/client/core";
+import type { RequestFrame, SessionReply, SessionTransport, StartFrame } from "@holdfast/client/core";
 import { decodeResults } from "@holdfast/protocol/commands";
+import type { Dice } from "../dice.ts";
+import type { Marks } from "../marks.ts";
 import { ROOT } from "../plan/workload-plan.ts";
 import { ensure } from "../violation.ts";
 import type { SessionWire } from "../wire/session-wire.ts";
-import type { CallLoopsParts } from "./call-loop.ts";
 
 const INTRUSION_CHANCE = 0.2;
 
@@ -20,7 +16,8 @@ const INTRUSION_CHANCE = 0.2;
 export function withIntruder(
   wire: SessionWire,
   owner: string,
-  { dice, marks }: Pick<CallLoopsParts, "dice" | "marks">,
+  dice: Dice,
+  marks: Marks,
 ): SessionTransport {
   function intrude(address: string, start: StartFrame, request: RequestFrame): void {
     const stream = wire.as(ROOT).open(address, {

@@ -1,26 +1,16 @@
 import { fromByteString, HoldfastError, type Revision } from "@holdfast/base";
 import type { Holdfast, TxnRequestOperation } from "@holdfast/client/core";
 import type { AuthChange, OperationResult } from "@holdfast/protocol/commands";
+import type { Dice } from "../dice.ts";
 import type { Need, PermissionChecker } from "../invariants/permission-checker.ts";
 import type { Machine } from "../machine/machine.ts";
 import { ProcessTime } from "../machine/process-time.ts";
 import { ROOT } from "../plan/workload-plan.ts";
 import { ensure } from "../violation.ts";
-import type { SessionWire } from "../wire/session-wire.ts";
-import { CallLostError, type UnaryWire } from "../wire/unary-wire.ts";
-import type { WatchWire } from "../wire/watch-wire.ts";
-import { CallLoops, type CallLoopsParts } from "./call-loop.ts";
-import { connectClient } from "./connect.ts";
+import { CallLostError } from "../wire/unary-wire.ts";
+import { CallLoops } from "./call-loop.ts";
 import { withIntruder } from "./session-intruder.ts";
-
-export interface UserClientsParts extends CallLoopsParts {
-  readonly wire: SessionWire;
-  readonly watchWire: WatchWire;
-  readonly unary: UnaryWire;
-  readonly machines: readonly Machine[];
-  readonly addresses: readonly string[];
-  readonly checker: PermissionChecker;
-}
+import { type Workload, connectClient } from "./workload.ts";
 
 const KEYS = ["user/1", "user/2", "user/3"] as const;
 const RIGHTS = ["read", "write", "readwrite"] as const;
@@ -33,17 +23,21 @@ const PAUSE_MS = 100;
  * {@link PermissionChecker} checks the responses and the events of the watches.
  */
 export class UserClients {
-  readonly #parts: UserClientsParts;
+  readonly #workload: Workload;
+  readonly #dice: Dice;
+  readonly #checker: PermissionChecker;
   readonly #time: ProcessTime;
   readonly #loops: CallLoops;
   readonly #users: readonly string[];
   #isStopped = false;
 
-  constructor(parts: UserClientsParts) {
-    this.#parts = parts;
-    this.#time = new ProcessTime(parts.timeline);
-    this.#loops = new CallLoops(parts);
-    this.#users = Array.from({ length: parts.plan.users }, (_, number) => `user ${number}`);
+  constructor(workload: Workload, dice: Dice, checker: PermissionChecker) {
+    this.#workload = workload;
+    this.#dice = dice;
+    this.#checker = checker;
+    this.#time = new ProcessTime(workload.timeline);
+    this.#loops = new CallLoops(workload, dice);
+    this.#users = Array.from({ length: workload.plan.users }, (_, number) => `user ${number}`);
   }
 
   get openCalls(): number {
@@ -65,10 +59,10 @@ export class UserClients {
     for (const user of this.#users) {
       const client = this.#connect(user);
       const failed = (_: string, { message }: HoldfastError): void =>
-        this.#parts.note("a call of a user failed", 0, `${user}: ${message}`);
+        this.#workload.note("a call of a user failed", 0, `${user}: ${message}`);
       this.#loops.begin({ nameOf: () => user, call: () => this.#act(user, client), failed });
       this.#loops.begin({ nameOf: () => user, call: () => this.#administer(user), failed });
-      this.#watch(user, client).catch(this.#parts.failed);
+      this.#watch(user, client).catch(this.#workload.failed);
     }
   }
 
@@ -90,15 +84,17 @@ export class UserClients {
   }
 
   #connect(user: string): Holdfast {
-    const { wire, watchWire } = this.#parts;
-    const wires = { wire: withIntruder(wire, user, this.#parts), watchWire: watchWire.as(user) };
-    return connectClient({ ...this.#parts, ...wires, time: this.#time }, CALL_MS);
+    const { wire, watchWire } = this.#workload;
+    const wires = {
+      wire: withIntruder(wire, user, this.#dice, this.#workload.marks),
+      watchWire: watchWire.as(user),
+    };
+    return connectClient(this.#workload, this.#dice, this.#time, CALL_MS, wires);
   }
 
   async #act(user: string, client: Holdfast): Promise<void> {
-    const { dice } = this.#parts;
-    if (dice.chance(0.3)) {
-      const key = dice.pick(KEYS) as string;
+    if (this.#dice.chance(0.3)) {
+      const key = this.#dice.pick(KEYS) as string;
       return this.#ask(user, [{ key, type: "read" }], () => client.get(key));
     }
     const needs: Need[] = [];
@@ -108,22 +104,21 @@ export class UserClients {
 
   /** Draws a step of a transaction, and adds what it needs. */
   #step(needs: Need[]): TxnRequestOperation {
-    const { dice } = this.#parts;
-    const key = dice.pick(KEYS) as string;
-    if (dice.chance(0.3))
+    const key = this.#dice.pick(KEYS) as string;
+    if (this.#dice.chance(0.3))
       return { kind: "txn", then: [this.#step(needs)], else: [this.#step(needs)] };
-    if (dice.chance(0.3)) {
+    if (this.#dice.chance(0.3)) {
       needs.push({ key, type: "read" });
       return { kind: "get", key };
     }
-    const previous = dice.chance(0.3);
+    const previous = this.#dice.chance(0.3);
     needs.push({ key, type: "write" });
     if (previous) needs.push({ key, type: "read" });
     return { kind: "put", key, value: this.#loops.newValue(), previous };
   }
 
   async #ask(user: string, needs: readonly Need[], request: () => Promise<unknown>): Promise<void> {
-    const respond = this.#parts.checker.begin(user, needs);
+    const respond = this.#checker.begin(user, needs);
     try {
       await request();
       respond(true);
@@ -131,36 +126,39 @@ export class UserClients {
       if (!(failure instanceof HoldfastError) || failure.code !== "PERMISSION_DENIED")
         throw failure;
       respond(false);
-      this.#parts.marks.hit("user refused");
+      this.#workload.marks.hit("user refused");
     }
   }
 
   async #watch(user: string, client: Holdfast): Promise<void> {
-    const { checker, dice, marks, timeline } = this.#parts;
+    const { marks, timeline } = this.#workload;
     while (!this.#isStopped) {
-      const key = dice.pick(KEYS) as string;
+      const key = this.#dice.pick(KEYS) as string;
       try {
-        for await (const { revision } of client.watch(key)) checker.received(user, key, revision);
+        for await (const { revision } of client.watch(key))
+          this.#checker.received(user, key, revision);
       } catch (failure) {
         if (!(failure instanceof HoldfastError) || failure.code === "VIOLATION") throw failure;
         if (failure.code === "WATCH_REFUSED") marks.hit("watch of a user refused");
       }
-      await timeline.pause(dice.exponential(CALL_MS));
+      await timeline.pause(this.#dice.exponential(CALL_MS));
     }
   }
 
   /** Changes a permission of a user, or its password, which ends its tokens. */
   async #administer(user: string): Promise<void> {
-    const { checker, dice } = this.#parts;
-    if (dice.chance(0.2)) {
+    if (this.#dice.chance(0.2)) {
       await this.#change({ action: "user-password", user, password: PASSWORD });
       return;
     }
-    const [key, type] = [dice.pick(KEYS) as string, dice.pick(RIGHTS) as (typeof RIGHTS)[number]];
+    const [key, type] = [
+      this.#dice.pick(KEYS) as string,
+      this.#dice.pick(RIGHTS) as (typeof RIGHTS)[number],
+    ];
     const permission = { type, key: fromByteString(key), rangeEnd: new Uint8Array(0) };
-    checker.changing(user, key);
+    this.#checker.changing(user, key);
     const revision = await this.#change({ action: "role-grant", role: user, permission });
-    checker.changed(user, key, { type, revision });
+    this.#checker.changed(user, key, { type, revision });
   }
 
   /** Repeats a change until a node confirms it. Returns the revision of the store. */
@@ -175,15 +173,15 @@ export class UserClients {
         return result.revision;
       } catch (failure) {
         if (!(failure instanceof HoldfastError) || failure.code === "VIOLATION") throw failure;
-        await this.#parts.timeline.pause(PAUSE_MS);
+        await this.#workload.timeline.pause(PAUSE_MS);
       }
     }
   }
 
   #propose(change: AuthChange): Promise<OperationResult> {
-    const { dice, machines, timeline, unary } = this.#parts;
+    const { machines, timeline, unary } = this.#workload;
     const timeoutAt = timeline.now + CALL_MS;
-    const machine = dice.pick(machines) as Machine;
+    const machine = this.#dice.pick(machines) as Machine;
     return unary.call(machine, CALL_MS, async () => {
       // The caller has repeated this change already, so it would overwrite later ones.
       if (timeline.now >= timeoutAt) throw new CallLostError("the call timed out", "not-applied");

@@ -3,43 +3,32 @@ import { AddressBook, CLIENT_LIMITS, CompactedError, Watch } from "@holdfast/cli
 import type { Dice } from "../dice.ts";
 import type { CheckedWatch, WatchChecker } from "../invariants/watch-checker.ts";
 import { ProcessTime } from "../machine/process-time.ts";
-import type { Marks } from "../marks.ts";
-import type { WorkloadPlan } from "../plan/workload-plan.ts";
-import type { Timeline } from "../timeline.ts";
-import type { WatchWire } from "../wire/watch-wire.ts";
-
-export interface WatchClientsParts {
-  readonly timeline: Timeline;
-  readonly dice: Dice;
-  readonly plan: WorkloadPlan;
-  readonly marks: Marks;
-  readonly wire: WatchWire;
-  readonly addresses: readonly string[];
-  readonly checker: WatchChecker;
-  note(kind: string, client: number, subject?: unknown): void;
-  failed(failure: unknown): void;
-}
+import type { Workload } from "./workload.ts";
 
 /**
  * SDK watches of all keys, from the first or the current revision. After a compaction of events that they need, they
  * continue at the oldest revision that is kept. {@link WatchChecker} checks their events.
  */
 export class WatchClients {
-  readonly #parts: WatchClientsParts;
+  readonly #workload: Workload;
+  readonly #dice: Dice;
+  readonly #checker: WatchChecker;
   readonly #time: ProcessTime;
   readonly #checked = new Map<number, CheckedWatch>();
   readonly #watches = new Map<number, Watch>();
   #isStopped = false;
 
-  constructor(parts: WatchClientsParts) {
-    this.#parts = parts;
-    this.#time = new ProcessTime(parts.timeline);
+  constructor(workload: Workload, dice: Dice, checker: WatchChecker) {
+    this.#workload = workload;
+    this.#dice = dice;
+    this.#checker = checker;
+    this.#time = new ProcessTime(workload.timeline);
   }
 
   start(): void {
-    const { dice, plan, failed } = this.#parts;
+    const { plan, failed } = this.#workload;
     for (let number = 0; number < plan.watchClients; number++) {
-      this.#follow(number, dice.chance(0.5) ? 1 : 0).catch(failed);
+      this.#follow(number, this.#dice.chance(0.5) ? 1 : 0).catch(failed);
     }
   }
 
@@ -54,12 +43,12 @@ export class WatchClients {
   }
 
   async #follow(number: number, first: Revision): Promise<void> {
-    const { checker, marks, note } = this.#parts;
+    const { marks, note } = this.#workload;
     let from = first;
     // The revision before the first event. Unknown after a compaction: the watch may still get some events of the compacted revision.
     let after: Revision | undefined = first === 1 ? 1 : undefined;
     for (let life = 1; !this.#isStopped; life++) {
-      const checked = checker.follow(`watch ${number}.${life}`, after);
+      const checked = this.#checker.follow(`watch ${number}.${life}`, after);
       this.#checked.set(number, checked);
       const watch = this.#watch(from);
       if (from === 0)
@@ -81,12 +70,12 @@ export class WatchClients {
   }
 
   #watch(from: Revision): Watch {
-    const { dice, wire, addresses } = this.#parts;
-    const { random } = dice;
-    const ports = { transport: wire, clock: this.#time, random };
+    const { watchWire, addresses } = this.#workload;
+    const { random } = this.#dice;
+    const ports = { transport: watchWire, clock: this.#time, random };
     const book = new AddressBook(addresses, {
       max: CLIENT_LIMITS.addressesMax,
-      start: dice.below(addresses.length),
+      start: this.#dice.below(addresses.length),
     });
     return new Watch(
       ports,

@@ -16,13 +16,6 @@ interface Observed {
   steadyUntil: Millis;
 }
 
-export interface HealingCheckerParts {
-  readonly machines: readonly Machine[];
-  readonly plan: Plan;
-  readonly marks: Marks;
-  readonly network: Pick<Network, "delay" | "isCut">;
-}
-
 interface Leadership {
   readonly term: number;
   readonly since: Millis;
@@ -41,19 +34,29 @@ const ELECTION_TIMEOUTS_MIN = 3;
  * majority of the voters and two thirds of the members work (I28). It replaces none while healing is paused (I29).
  */
 export class HealingChecker {
-  readonly #parts: HealingCheckerParts;
+  readonly #machines: readonly Machine[];
+  readonly #network: Pick<Network, "delay" | "isCut">;
+  readonly #marks: Marks;
+  readonly #plan: Plan;
   readonly #observed = new Map<Machine, Observed>();
   readonly #leaderships = new Map<Machine, Leadership>();
 
-  constructor(parts: HealingCheckerParts) {
-    this.#parts = parts;
+  constructor(
+    machines: readonly Machine[],
+    network: Pick<Network, "delay" | "isCut">,
+    marks: Marks,
+    plan: Plan,
+  ) {
+    this.#machines = machines;
+    this.#network = network;
+    this.#marks = marks;
+    this.#plan = plan;
   }
 
   /** Call this often. */
   observe(now: Millis): void {
-    const { machines } = this.#parts;
-    const leader = leaderOf(machines);
-    for (const machine of machines) {
+    const leader = leaderOf(this.#machines);
+    for (const machine of this.#machines) {
       const observed = this.#observedOf(machine);
       if (!this.#works(machine, leader)) {
         observed.since = undefined;
@@ -81,7 +84,7 @@ export class HealingChecker {
       return;
     }
     if (isReplacing && !leadership.isReplacing) {
-      this.#parts.marks.hit("voter replaced");
+      this.#marks.hit("voter replaced");
       // A member may have connected since the last observation.
       this.observe(now);
       ensure(membership.healingPaused !== true, "I29", () => "a voter is replaced during a pause");
@@ -95,14 +98,13 @@ export class HealingChecker {
     now: Millis,
     leadsSince: Millis,
   ): void {
-    const { machines, plan } = this.#parts;
     const observedOf = (id: number): Observed => {
       const store = profiles.find((profile) => profile.id === id)?.storeId;
-      const machine = machines.find(({ storeId }) => storeId === store);
+      const machine = this.#machines.find(({ storeId }) => storeId === store);
       return machine === undefined ? unseen() : this.#observedOf(machine);
     };
     const isAway = (id: number): boolean => now - observedOf(id).until > this.#steadyMs;
-    const { deadAfterMs, raft } = plan;
+    const { deadAfterMs, raft } = this.#plan;
     const requiredMs = Math.max(deadAfterMs, ELECTION_TIMEOUTS_MIN * raft.electionTimeoutMs);
     const neededMs = TOLERATED_SHARE * requiredMs - TOLERATED_MS;
     for (const id of learnersNext) {
@@ -119,7 +121,7 @@ export class HealingChecker {
     });
     // A member that was added and has not joined yet has no store.
     const joined = profiles.filter(({ storeId }) =>
-      machines.some((one) => one.storeId === storeId),
+      this.#machines.some((one) => one.storeId === storeId),
     );
     const lost = joined.filter(({ id }) => isAway(id)).length;
     ensure(3 * lost <= joined.length, "I28", () => {
@@ -134,15 +136,14 @@ export class HealingChecker {
     const id = statusOf(machine)?.memberId;
     const replica = leader?.process?.replica;
     if (leader === undefined || id === undefined || replica?.isConnected(id) !== true) return false;
-    const { network, plan } = this.#parts;
     const isFast = (from: Machine, to: Machine): boolean =>
-      !network.isCut(from.slot, to.slot) &&
-      network.delay(from.slot, to.slot) < plan.raft.electionTimeoutMs / 4;
+      !this.#network.isCut(from.slot, to.slot) &&
+      this.#network.delay(from.slot, to.slot) < this.#plan.raft.electionTimeoutMs / 4;
     return isFast(leader, machine) && isFast(machine, leader);
   }
 
   get #steadyMs(): Millis {
-    return 2 * this.#parts.plan.raft.electionTimeoutMs + TOLERATED_MS;
+    return 2 * this.#plan.raft.electionTimeoutMs + TOLERATED_MS;
   }
 
   #observedOf(machine: Machine): Observed {

@@ -328,8 +328,8 @@ export class Process {
     const admission = { ...ADMISSION_LIMITS, underWayMax, waitingMax: 2 * underWayMax };
     const calls = new ReplicaCalls({ clock: this.time, replica, limits: admission });
     this.#admission = calls.admission;
-    const headers = new Headers({ replica, eventLoop: this.time });
-    this.#maintenance = new MaintenanceService({ headers, replica, calls, layout });
+    const headers = new Headers(replica, this.time);
+    this.#maintenance = new MaintenanceService(replica, calls, headers, layout);
     const limits = DEFAULT_OPERATION_LIMITS;
     this.#kv = new KvService({ replica, calls, limits, layout });
     const { random } = machine.dice;

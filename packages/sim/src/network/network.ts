@@ -3,15 +3,6 @@ import type { Dice } from "../dice.ts";
 import type { NetworkPlan } from "../plan/plan.ts";
 import type { Timeline } from "../timeline.ts";
 
-export interface NetworkParts {
-  readonly machines: number;
-  readonly plan: NetworkPlan;
-  readonly timeline: Timeline;
-  readonly dice: Dice;
-  /** Called with each time at which a link is cut or works again. */
-  linkChanges(at: Millis): void;
-}
-
 /** Why a message does not arrive: it was lost, its link is cut, or its connection broke. */
 export type DeliveryFailure = "lost" | "cut" | "connection";
 
@@ -32,14 +23,28 @@ interface Link {
 
 /** The links between all machines. They can be cut, and they delay or lose messages, but never reorder them. */
 export class Network {
-  readonly #parts: NetworkParts;
+  readonly #timeline: Timeline;
+  readonly #dice: Dice;
+  readonly #linkChanges: (at: Millis) => void;
+  readonly #plan: NetworkPlan;
+  readonly #machines: number;
   readonly #links: readonly Link[];
   /** Whether messages are lost or slow at random. Cut links stay cut. */
   faulty = true;
 
-  constructor(parts: NetworkParts) {
-    this.#parts = parts;
-    const { machines } = parts;
+  /** @param linkChanges Called with each time at which a link is cut or works again. */
+  constructor(
+    timeline: Timeline,
+    dice: Dice,
+    linkChanges: (at: Millis) => void,
+    plan: NetworkPlan,
+    machines: number,
+  ) {
+    this.#timeline = timeline;
+    this.#dice = dice;
+    this.#linkChanges = linkChanges;
+    this.#plan = plan;
+    this.#machines = machines;
     this.#links = Array.from({ length: machines * machines }, (_, at) => ({
       from: Math.floor(at / machines),
       to: at % machines,
@@ -50,20 +55,19 @@ export class Network {
   }
 
   isCut(from: number, to: number): boolean {
-    return this.#link(from, to).cutUntil > this.#parts.timeline.now;
+    return this.#link(from, to).cutUntil > this.#timeline.now;
   }
 
   /** How long a message would wait for the slow one before it. */
   delay(from: number, to: number): Millis {
-    return Math.max(0, this.#link(from, to).lastArrival - this.#parts.timeline.now);
+    return Math.max(0, this.#link(from, to).lastArrival - this.#timeline.now);
   }
 
   cut(from: number, to: number, until: Millis): void {
-    const { timeline, linkChanges } = this.#parts;
     const link = this.#link(from, to);
     link.cutUntil = Math.max(link.cutUntil, until);
-    linkChanges(timeline.now);
-    linkChanges(until);
+    this.#linkChanges(this.#timeline.now);
+    this.#linkChanges(until);
   }
 
   heal(from: number, to: number): void {
@@ -72,7 +76,7 @@ export class Network {
     // A new connection does not wait for messages of the old one.
     link.lastArrival = 0;
     link.connection++;
-    this.#parts.linkChanges(this.#parts.timeline.now);
+    this.#linkChanges(this.#timeline.now);
   }
 
   disconnect(machine: number): void {
@@ -83,29 +87,28 @@ export class Network {
 
   /** Sends a message: it arrives later, or fails. */
   carry(from: number, to: number, delivery: Delivery): void {
-    const { plan, dice, timeline } = this.#parts;
     const link = this.#link(from, to);
-    if (link.cutUntil > timeline.now) return delivery.fails?.("cut");
-    if (this.faulty && dice.chance(plan.lossProbability)) return delivery.fails?.("lost");
-    const at = Math.max(timeline.now + this.#latency(), link.lastArrival);
+    if (link.cutUntil > this.#timeline.now) return delivery.fails?.("cut");
+    if (this.faulty && this.#dice.chance(this.#plan.lossProbability))
+      return delivery.fails?.("lost");
+    const at = Math.max(this.#timeline.now + this.#latency(), link.lastArrival);
     link.lastArrival = at;
     const { connection } = link;
-    timeline.at(at, () => {
+    this.#timeline.at(at, () => {
       if (connection === link.connection) delivery.arrive();
       else delivery.fails?.("connection");
     });
     // An unused draw: the recorded seeds depend on the number of draws.
-    if (this.faulty) dice.fraction();
+    if (this.faulty) this.#dice.fraction();
   }
 
   #latency(): Millis {
-    const { plan, dice } = this.#parts;
-    const usual = plan.latencyMs * (0.5 + dice.exponential(0.5));
-    const isSlow = this.faulty && dice.chance(plan.slowProbability);
-    return isSlow ? usual * dice.logarithmic(100, 1000) : usual;
+    const usual = this.#plan.latencyMs * (0.5 + this.#dice.exponential(0.5));
+    const isSlow = this.faulty && this.#dice.chance(this.#plan.slowProbability);
+    return isSlow ? usual * this.#dice.logarithmic(100, 1000) : usual;
   }
 
   #link(from: number, to: number): Link {
-    return this.#links[from * this.#parts.machines + to] as Link;
+    return this.#links[from * this.#machines + to] as Link;
   }
 }

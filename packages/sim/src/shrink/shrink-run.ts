@@ -38,14 +38,7 @@ export async function shrinkRun(from: Candidate, settings: ShrinkSettings): Prom
   if (violation === undefined) {
     throw new Error(`nothing to shrink: seed ${from.seed} violates no invariant`);
   }
-  return new Shrinking({ from, first, violation, settings }).run();
-}
-
-interface ShrinkingParts {
-  readonly from: Candidate;
-  readonly first: RunResult;
-  readonly violation: FoundViolation;
-  readonly settings: ShrinkSettings;
+  return new Shrinking(from, first, violation, settings).run();
 }
 
 class Shrinking {
@@ -57,7 +50,12 @@ class Shrinking {
   #violation: FoundViolation;
   #runs = 1;
 
-  constructor({ from, first, violation, settings }: ShrinkingParts) {
+  constructor(
+    from: Candidate,
+    first: RunResult,
+    violation: FoundViolation,
+    settings: ShrinkSettings,
+  ) {
     this.#settings = settings;
     this.#eventsMax = first.events;
     this.#smallest = from;

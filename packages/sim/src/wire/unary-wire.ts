@@ -6,15 +6,6 @@ import type { Network } from "../network/network.ts";
 import type { Timeline } from "../timeline.ts";
 import { ensure } from "../violation.ts";
 
-export interface UnaryWireParts {
-  readonly timeline: Timeline;
-  readonly network: Network;
-  /** The index of the clients in the network. The machines have the indexes below it. */
-  readonly clientSlot: number;
-  /** The user of all clients. */
-  readonly identity: Identity | undefined;
-}
-
 /** The highest first. */
 const PRIORITIES: readonly Priority[] = ["critical", "normal", "background"];
 /** The messages of {@link Admission.run} for requests that lost their place. */
@@ -45,16 +36,31 @@ interface OpenCall<Answer> {
 
 /** Unary gRPC calls of etcd clients. */
 export class UnaryWire {
-  readonly #parts: UnaryWireParts;
+  readonly #timeline: Timeline;
+  readonly #network: Network;
+  readonly #clientSlot: number;
+  readonly #identity: Identity | undefined;
   #calls = 0;
   readonly #openCalls = new Map<Process, Set<(lost: CallLostError) => void>>();
 
-  constructor(parts: UnaryWireParts) {
-    this.#parts = parts;
+  /**
+   * @param clientSlot The index of the clients in the network. The machines have the indexes below it.
+   * @param identity The user of all clients.
+   */
+  constructor(
+    timeline: Timeline,
+    network: Network,
+    clientSlot: number,
+    identity: Identity | undefined,
+  ) {
+    this.#timeline = timeline;
+    this.#network = network;
+    this.#clientSlot = clientSlot;
+    this.#identity = identity;
   }
 
   get identity(): Identity | undefined {
-    return this.#parts.identity;
+    return this.#identity;
   }
 
   /** The number of calls that nodes have received and not responded to. */
@@ -66,7 +72,6 @@ export class UnaryWire {
 
   /** Calls a service of a node. Rejects with its error, or after the timeout. */
   call<Answer>(machine: Machine, timeoutMs: Millis, act: Act<Answer>): Promise<Answer> {
-    const { timeline, network, clientSlot } = this.#parts;
     const { slot } = machine;
     this.#calls++;
     const gone = new AbortController();
@@ -74,21 +79,21 @@ export class UnaryWire {
     const priority = PRIORITIES[this.#calls % PRIORITIES.length] as Priority;
     const caller = { client: `call ${this.#calls}`, priority, signal: gone.signal };
     return new Promise((resolve, reject) => {
-      const late = timeline.after(timeoutMs, () => {
+      const late = this.#timeline.after(timeoutMs, () => {
         const { process } = machine;
-        network.carry(clientSlot, slot, {
+        this.#network.carry(this.#clientSlot, slot, {
           arrive: () => process?.time.run(() => gone.abort()),
         });
         reject(new CallLostError(`no response in ${timeoutMs.toFixed(0)} ms`, "unknown"));
       });
       const respond = (settle: () => void): void =>
-        network.carry(slot, clientSlot, {
+        this.#network.carry(slot, this.#clientSlot, {
           arrive: () => {
             late.cancelled = true;
             settle();
           },
         });
-      network.carry(clientSlot, slot, {
+      this.#network.carry(this.#clientSlot, slot, {
         arrive: () => this.#serve(machine.process, act, { caller, resolve, reject, respond }),
       });
     });

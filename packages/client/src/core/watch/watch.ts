@@ -164,7 +164,11 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       puts: options.only !== "deletions",
       deletions: options.only !== "puts",
     };
-    this.#retry = new RetryTimer(ports.clock, new RetryBudget(ports, limits), () => this.#open());
+    this.#retry = new RetryTimer(
+      ports.clock,
+      new RetryBudget(ports.clock, ports.random, limits),
+      () => this.#open(),
+    );
     this.#abort = () => this.fail(abortedError("not-applied", this.#signal?.reason));
     this.#startRevision = new Promise((resolve, reject) => {
       this.#started = resolve;
