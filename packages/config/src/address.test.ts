@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { addressIdentity, isWildcardHost, parseAddress } from "./address.ts";
+import { addressIdentity, isLoopbackAddress, isWildcardHost, parseAddress } from "./address.ts";
 
 test.each([
   { text: "127.0.0.1:2379", host: "127.0.0.1", port: 2379 },
@@ -41,4 +41,11 @@ test("the names of the loopback interface are one address", () => {
 test.each(["0.0.0.0", "::", "0:0:0:0:0:0:0:0"])("%s means all interfaces", (host) => {
   expect(isWildcardHost(host)).toBe(true);
   expect(isWildcardHost("10.0.0.1")).toBe(false);
+});
+
+test("only addresses that no other machine reaches count as loopback", () => {
+  const own = ["127.0.0.1:1", "127.8.0.2:1", "LocalHost:1", "[::1]:1"];
+  const open = ["0.0.0.0:1", "[::]:1", "10.0.0.1:1", "127.0.0.1.example.com:1", "localhost"];
+
+  expect([...own, ...open].filter(isLoopbackAddress)).toEqual(own);
 });

@@ -27,6 +27,11 @@ export function isWildcardHost(host: string): boolean {
   return host === "0.0.0.0" || /^[0:]+$/.test(host);
 }
 
+/** Whether only programs on the same machine can connect to `host:port`. Sends no DNS query. */
+export function isLoopbackAddress(text: string): boolean {
+  return /^(localhost|::1|127(\.\d+){3})$/i.test(parseAddress(text)?.host ?? "");
+}
+
 /** Returns a text to compare addresses: `localhost`, `127.0.0.1` and `::1` are one host. Sends no DNS query. */
 export function addressIdentity({ host, port }: Address): string {
   const lower = host.toLowerCase();

@@ -1,4 +1,4 @@
-export { type Address, parseAddress } from "./address.ts";
+export { type Address, isLoopbackAddress, parseAddress } from "./address.ts";
 export type { BackupConfig } from "./backup-config.ts";
 export {
   type AuditConfig,

@@ -1,11 +1,10 @@
 import type { ClusterEvent } from "./cluster-poller.ts";
 import { timeOfDay } from "./format.ts";
-import { plainEvent } from "./plain-event.ts";
 
 export function EventRows({ events }: { readonly events: readonly ClusterEvent[] }) {
   return (
     <ol class="card events">
-      {events.map(plainEvent).map(({ node, number: id, time, severity, text }) => (
+      {events.map(({ node, number: id, time, severity, text }) => (
         <li key={`${node} ${id}`} class={severity}>
           <time dateTime={time}>{timeOfDay(Date.parse(time))}</time>
           <b>{node}</b>

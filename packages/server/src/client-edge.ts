@@ -1,8 +1,8 @@
 import { Authenticator } from "@holdfast/auth";
 import { CLUSTER_LIMITS } from "@holdfast/config";
 import type { SharedLimits, ServedMethods } from "@holdfast/grpc-server";
-import { ADMISSION_LIMITS, type Admission, type AdmissionLimits, AlarmService, ClusterService, degradationLevel, ElectionService, Headers, HealthService, KvService, type LargeAnswerLimits, LeaseService, LockQueue, LockService, MaintenanceService, ReplicaCalls, RequestMeter, SESSION_LIMITS, SessionService, WatchService } from "@holdfast/service";
 import { DEFAULT_OPERATION_LIMITS, type OperationLimits } from "@holdfast/protocol/commands";
+import { ADMISSION_LIMITS, type Admission, type AdmissionLimits, AlarmService, ClusterService, degradationLevel, ElectionService, Headers, HealthService, KvService, type LargeAnswerLimits, LeaseService, LockQueue, LockService, MaintenanceService, ReplicaCalls, RequestMeter, SESSION_LIMITS, SessionService, WatchService } from "@holdfast/service";
 import { type ClientPings, ClientPort, type ClientPortOptions } from "./client-port/client-port.ts";
 import type { ListenAddress } from "./client-port/listen.ts";
 import { createSharedLimits } from "./client-port/shared-limits.ts";

@@ -1,6 +1,6 @@
 import type { Logger } from "@holdfast/base";
 import { CertificateFiles } from "@holdfast/certificates";
-import { type NodeConfig, parseAddress, type TlsPorts } from "@holdfast/config";
+import { isLoopbackAddress, type NodeConfig, parseAddress, type TlsPorts } from "@holdfast/config";
 import type { PeerTls } from "@holdfast/transport";
 
 /** `holdfast status` warns of a certificate that expires in less than this time, in days. */
@@ -20,12 +20,6 @@ export class NodeCertificates {
 
   /** @throws CertificateError */
   static async open(tls: TlsPorts, node: NodeConfig, logger: Logger): Promise<NodeCertificates> {
-    if (tls.peer === undefined) {
-      logger.warn(
-        {},
-        "peers are not authenticated: each program that can connect to the peer port can act as a member; see tls.peer in the cluster file",
-      );
-    }
     const host = parseAddress(node.client)?.host;
     const client = tls.client && (await CertificateFiles.open(tls.client, { logger, host }));
     try {

@@ -11,7 +11,13 @@ import {
   toHex,
 } from "@holdfast/base";
 import { SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
-import { type Address, type ClusterConfig, type NodeConfig, parseAddress } from "@holdfast/config";
+import {
+  type Address,
+  type ClusterConfig,
+  isLoopbackAddress,
+  type NodeConfig,
+  parseAddress,
+} from "@holdfast/config";
 import { resolveRaftOptions } from "@holdfast/raft";
 import {
   type ConfiguredNode,
@@ -85,6 +91,7 @@ export class Node {
       if (hasCrashed) {
         parts.logger.warn({ event: "crash" }, "the last process of this node ended without a stop");
       }
+      logOpenAccess(parts);
       await audit?.open();
       certificates = await NodeCertificates.open(config.tls, node, parts.logger);
       traces = await openTraces(node.id, parts.logger);
@@ -318,6 +325,17 @@ function edgeOptions(
 ): ClientEdgeOptions {
   const metrics = listen.metrics === undefined ? undefined : listenAddress(listen.metrics);
   return { ...listenAddress(listen.client), connectionsMax, metrics, slowRequestMs };
+}
+
+/** Logs what strangers can do on the node's ports. That is a warning if other machines can reach the port. */
+export function logOpenAccess({ config, node: { listen }, enableFaults, logger }: Pick<NodeParts, "config" | "node" | "enableFaults" | "logger">): void {
+  const log = (address: string, message: string): void => logger[isLoopbackAddress(address) ? "info" : "warn"]({}, message);
+  if (config.tls.peer === undefined) {
+    log(listen.peer, "peers are not authenticated: each program that can connect to the peer port can act as a member; see tls.peer in the cluster file");
+  }
+  if (enableFaults) {
+    log(listen.client, "faults are enabled: every client can inject faults into this node");
+  }
 }
 
 function checkedConnectionLimits(logger: Logger): ReturnType<typeof connectionLimits> {

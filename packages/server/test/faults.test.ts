@@ -55,7 +55,6 @@ test("without the flag, /faults does not exist", async () => {
 
 test("PUT replaces all faults, GET returns them, DELETE ends them, and each change is logged", async () => {
   const { request, put, warnings } = await openFaults();
-  expect(warnings.splice(0)).toHaveLength(1);
   const links = { n2: { send: { blocked: true } } };
 
   await put({ clockOffsetMs: 5_000 });

@@ -46,6 +46,12 @@ export function refusalOfCaller(own: PeerIdentity, caller: PeerIdentity): string
   return undefined;
 }
 
+/** Whether the caller's cluster has admitted this node's store, and this node has not learned of that yet. */
+export function isAboutToJoin(own: PeerIdentity, { membership }: PeerIdentity): boolean {
+  const isAdmitted = membership?.profiles.some(({ storeId }) => storeId === own.storeId) ?? false;
+  return isAdmitted && own.clusterId === undefined;
+}
+
 /** A node that was removed and added again can reach itself: old memberships have its former self at its address. */
 function ownStoreReason({ name, storeId, bootId }: PeerIdentity, caller: PeerIdentity): string {
   return caller.bootId === bootId

@@ -71,6 +71,13 @@ export interface PeerLimits {
    */
   readonly steadyMs: number;
   /**
+   * A node warns of a peer that it has never reached only after this time, in ms, because the nodes of a cluster start
+   * and join one after the other.
+   *
+   * @default 10000
+   */
+  readonly firstContactMs: number;
+  /**
    * Time between two pings of an idle connection, in ms. Pings detect a broken link, so that the peer is dialled again
    * soon after the link recovers.
    *
@@ -121,6 +128,7 @@ const DEFAULTS: PeerLimits = {
   redialMs: 50,
   redialMsMax: 400,
   steadyMs: 1_000,
+  firstContactMs: 10_000,
   pingMs: 500,
   pingTimeoutMs: 1_500,
   idleMs: 30_000,

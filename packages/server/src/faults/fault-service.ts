@@ -47,7 +47,6 @@ export class FaultService {
     this.#parts = parts;
     this.links = new LinkFaults(parts);
     this.disk = new DiskFaults(parts.clock);
-    parts.logger.warn({}, "faults are enabled: every client can inject faults into this node");
   }
 
   /** The active faults, with the time that they have left. */

@@ -2,9 +2,22 @@ import { randomBytes } from "node:crypto";
 import { status, type UntypedServiceImplementation } from "@grpc/grpc-js";
 import { hashPassword, nameOf, textOf } from "@holdfast/auth";
 import type { AuthorizedCall } from "@holdfast/grpc-server";
-import { type AuthHandlers, encodeHeader, invalid, statusOfFailure, statusOfResult, type WireStatus } from "@holdfast/protocol";
+import {
+  type AuthHandlers,
+  encodeHeader,
+  invalid,
+  statusOfFailure,
+  statusOfResult,
+  type WireStatus,
+} from "@holdfast/protocol";
+import {
+  AUTH_NAME_BYTES_MAX,
+  type AuthChange,
+  type OperationResult,
+  type Permission,
+  type PermissionType,
+} from "@holdfast/protocol/commands";
 import { type CallContext, type Identity, rootProblem } from "@holdfast/service";
-import { AUTH_NAME_BYTES_MAX, type AuthChange, type OperationResult, type Permission, type PermissionType } from "@holdfast/protocol/commands";
 import { type Auth, isEmptyRange, keyRange } from "@holdfast/state-machine";
 import type { ClientServices } from "../client-services.ts";
 import { unaryCall } from "./unary-call.ts";

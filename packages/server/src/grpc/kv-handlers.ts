@@ -1,9 +1,38 @@
-import { type handleServerStreamingCall, type ServiceDefinition, status, type UntypedServiceImplementation } from "@grpc/grpc-js";
+import {
+  type handleServerStreamingCall,
+  type ServiceDefinition,
+  status,
+  type UntypedServiceImplementation,
+} from "@grpc/grpc-js";
 import { assert } from "@holdfast/base";
-import { decodeCompaction, decodeDeleteRange, decodePut, decodeRange, decodeTxn, encodeDeleteRange, encodeHeader, encodeKeyValue, encodePut, encodeRange, encodeTxn, isSerializableTxn, type KVHandlers, statusOfRefusal, statusOfResult, type WireHeader, type WireRangeRequest, type WireRangeStreamResponse } from "@holdfast/protocol";
+import {
+  decodeCompaction,
+  decodeDeleteRange,
+  decodePut,
+  decodeRange,
+  decodeTxn,
+  encodeDeleteRange,
+  encodeHeader,
+  encodeKeyValue,
+  encodePut,
+  encodeRange,
+  encodeTxn,
+  isSerializableTxn,
+  type KVHandlers,
+  statusOfRefusal,
+  statusOfResult,
+  type WireHeader,
+  type WireRangeRequest,
+  type WireRangeStreamResponse,
+} from "@holdfast/protocol";
+import {
+  isReadRefusal,
+  type OperationResult,
+  type RangeAnswer,
+  type ReadRefusal,
+} from "@holdfast/protocol/commands";
 import { whyUnstreamable } from "@holdfast/service";
 import { isReadOnlyTxn } from "@holdfast/state-machine";
-import { isReadRefusal, type OperationResult, type RangeAnswer, type ReadRefusal } from "@holdfast/protocol/commands";
 import type { ClientServices } from "../client-services.ts";
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { isLarge, LargeKvResponse } from "./large-kv-responses.ts";

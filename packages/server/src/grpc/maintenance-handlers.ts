@@ -1,9 +1,36 @@
-import { type handleServerStreamingCall, status, type UntypedServiceImplementation } from "@grpc/grpc-js";
+import {
+  type handleServerStreamingCall,
+  status,
+  type UntypedServiceImplementation,
+} from "@grpc/grpc-js";
 import { backupParts } from "@holdfast/backup";
 import { assert, hexId, isWireId, type MemberId } from "@holdfast/base";
-import { type AlarmRequest, decodeAlarmRequest, decodeHashKv, describeAlarm, encodeAlarms, encodeHashKv, encodeHeader, invalid, type MaintenanceHandlers, precondition, RefusedRequestError, statusOfRefusal, statusOfResult, type WireDowngradeRequest, type WireSnapshotRequest, type WireSnapshotResponse, type WireStatus } from "@holdfast/protocol";
-import { type AlarmService, type CallContext, ETCD_CLUSTER_VERSION, ETCD_VERSION } from "@holdfast/service";
+import {
+  type AlarmRequest,
+  decodeAlarmRequest,
+  decodeHashKv,
+  describeAlarm,
+  encodeAlarms,
+  encodeHashKv,
+  encodeHeader,
+  invalid,
+  type MaintenanceHandlers,
+  precondition,
+  RefusedRequestError,
+  statusOfRefusal,
+  statusOfResult,
+  type WireDowngradeRequest,
+  type WireSnapshotRequest,
+  type WireSnapshotResponse,
+  type WireStatus,
+} from "@holdfast/protocol";
 import type { Alarm, OperationResult } from "@holdfast/protocol/commands";
+import {
+  type AlarmService,
+  type CallContext,
+  ETCD_CLUSTER_VERSION,
+  ETCD_VERSION,
+} from "@holdfast/service";
 import type { ClientServices } from "../client-services.ts";
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { serverStream } from "./server-stream.ts";

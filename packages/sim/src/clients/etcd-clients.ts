@@ -1,7 +1,12 @@
 import { fromByteString, HoldfastError, type Millis, type Revision } from "@holdfast/base";
 import type { ObservedKey } from "@holdfast/checker";
+import {
+  type KeyValue,
+  type PutOperation,
+  pointQuery,
+  type RangeResult,
+} from "@holdfast/protocol/commands";
 import type { CallContext, KvService } from "@holdfast/service";
-import { type KeyValue, type PutOperation, pointQuery, type RangeResult } from "@holdfast/protocol/commands";
 import type { Dice } from "../dice.ts";
 import type { Machine } from "../machine/machine.ts";
 import { CallLoops, sharedKey, uniqueKey } from "./call-loop.ts";

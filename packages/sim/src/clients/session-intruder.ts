@@ -1,5 +1,10 @@
 import { emptyBytes } from "@holdfast/base";
-import type { RequestFrame, SessionReply, SessionTransport, StartFrame } from "@holdfast/client/core";
+import type {
+  RequestFrame,
+  SessionReply,
+  SessionTransport,
+  StartFrame,
+} from "@holdfast/client/core";
 import { decodeResults } from "@holdfast/protocol/commands";
 import type { Dice } from "../dice.ts";
 import type { Marks } from "../marks.ts";

@@ -10,7 +10,7 @@ import { ensure } from "../violation.ts";
 import { CallLostError } from "../wire/unary-wire.ts";
 import { CallLoops } from "./call-loop.ts";
 import { withIntruder } from "./session-intruder.ts";
-import { type Workload, connectClient } from "./workload.ts";
+import { connectClient, type Workload } from "./workload.ts";
 
 const KEYS = ["user/1", "user/2", "user/3"] as const;
 const RIGHTS = ["read", "write", "readwrite"] as const;

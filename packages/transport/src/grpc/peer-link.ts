@@ -67,6 +67,8 @@ export class PeerLink {
   /** The failure of each address since the last connection, or since all had failed. */
   #failures: readonly string[] = [];
   #lastFailure: string | undefined;
+  /** Until this time the peer may still be starting; `undefined` afterwards, and after its first connection. */
+  #expectedBy: number | undefined;
   #warnedTimings: BootId | undefined;
   #dropLogAt = 0;
 
@@ -77,6 +79,7 @@ export class PeerLink {
       ...parts,
       logger: parts.logger.child({ peer: profile.name, member: hexId(profile.id) }),
     };
+    this.#expectedBy = parts.clock.now() + parts.limits.firstContactMs;
     this.#redial = new RedialTimer(parts, () => this.dial());
   }
 
@@ -293,6 +296,7 @@ export class PeerLink {
     this.#addresses.setCurrent(this.address);
     this.#failures = [];
     this.#lastFailure = undefined;
+    this.#expectedBy = undefined;
     this.#counters.connections += 1;
     this.#warnOfTimings(peer);
     this.#parts.logger.info({ bootId: peer.bootId }, "peer connected");
@@ -351,9 +355,13 @@ export class PeerLink {
   }
 
   #logOnce(reason: string): void {
-    if (reason === this.#lastFailure) return;
+    const { clock, logger } = this.#parts;
+    if (this.#expectedBy !== undefined && clock.now() >= this.#expectedBy) {
+      this.#expectedBy = undefined;
+    } else if (reason === this.#lastFailure) return;
     this.#lastFailure = reason;
-    this.#parts.logger.warn({ event: "connection", reason }, "peer is not connected");
+    if (this.#expectedBy !== undefined) logger.info({ reason }, "waiting for peer");
+    else logger.warn({ event: "connection", reason }, "peer is not connected");
   }
 
   /** A new boot id means that the peer's earlier process has ended. */

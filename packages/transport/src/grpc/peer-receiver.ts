@@ -1,6 +1,6 @@
 import type { Clock, Logger, MemberId } from "@holdfast/base";
 import type { PeerEvents, PeerIdentity, PeerMessage } from "@holdfast/replica";
-import { isAddressed, refusalOfCaller, wantsAnswer } from "../handshake.ts";
+import { isAboutToJoin, isAddressed, refusalOfCaller, wantsAnswer } from "../handshake.ts";
 import { decodeIdentity } from "./identity-codec.ts";
 import type { PeerLinks } from "./peer-links.ts";
 import type { WireIdentity } from "./peer-wire.ts";
@@ -36,8 +36,9 @@ export class PeerReceiver {
 
   /** Why messages of this caller are rejected; `undefined` if they are accepted. */
   refusalOf(caller: PeerIdentity): string | undefined {
-    const refusal = refusalOfCaller(this.#parts.identity(), caller);
-    if (refusal !== undefined) this.#logRefusal(caller, refusal);
+    const own = this.#parts.identity();
+    const refusal = refusalOfCaller(own, caller);
+    if (refusal !== undefined && !isAboutToJoin(own, caller)) this.#logRefusal(caller, refusal);
     return refusal;
   }
 
