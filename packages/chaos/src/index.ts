@@ -4,8 +4,12 @@ export { failoverCommand } from "./failover.ts";
 export { filesOf, flipBytes, kindOf } from "./faults/flip-bytes.ts";
 export { KeyWorkload } from "./load/key-workload.ts";
 export { RecordedClient, RecordedEndpoint, recordHistory } from "./load/recorded-clients.ts";
-export { type Acknowledged, type FailedWrite, UniqueWrites } from "./load/unique-writes.ts";
-export { longestGapMs } from "./load/write-gaps.ts";
+export {
+  type Acknowledged,
+  type FailedWrite,
+  longestGapMs,
+  UniqueWrites,
+} from "./load/unique-writes.ts";
 export { CHAPTERS } from "./practices.ts";
 export { putLoadCommand } from "./put-load.ts";
 export { resilienceCommand } from "./resilience-command.ts";

@@ -1,4 +1,6 @@
 import type { EndpointStatus, Holdfast } from "@holdfast/client";
+import { connectAdmin } from "@holdfast/client";
+import { faultTolerance, type Tolerance, toleranceMembers } from "@holdfast/client/tolerance";
 
 /** A cluster that scenarios run on: nodes on this machine, or a staging cluster. */
 export interface Target {
@@ -16,4 +18,13 @@ export interface TargetNode {
   readonly client: string;
   readonly zone: string | undefined;
   status(options?: { readonly timeoutMs?: number }): Promise<EndpointStatus>;
+}
+
+const MEMBERS_MS = 10_000;
+
+/** Returns what may fail now, as the leader sees it. */
+export async function toleranceOf({ endpoints }: Target): Promise<Tolerance> {
+  using admin = connectAdmin(endpoints);
+  const members = await admin.members({ timeoutMs: MEMBERS_MS });
+  return faultTolerance(toleranceMembers(members, ({ isConnected }) => isConnected === true));
 }

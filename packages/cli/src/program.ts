@@ -1,14 +1,15 @@
 import { BUILD, buildName } from "@holdfast/base";
 import { Command, Option } from "commander";
+import { benchFailover, benchPut } from "./commands/bench.ts";
 import { OUTPUT_FORMATS, useAccessOptions } from "./global-options.ts";
 import { addAuthCommands } from "./program/auth-commands.ts";
 import { addBackupCommands } from "./program/backup-commands.ts";
 import { addClusterCommands } from "./program/cluster-commands.ts";
 import type { Context } from "./program/context.ts";
+import { examples, GLOBAL_OPTIONS_HELP } from "./program/context.ts";
 import { addCoordinationCommands } from "./program/coordination-commands.ts";
 import { addIncidentCommands } from "./program/incident-commands.ts";
 import { addKeyCommands } from "./program/key-commands.ts";
-import { addMeasuringCommands } from "./program/measuring-commands.ts";
 import { addMemberCommands } from "./program/member-commands.ts";
 import { addResilienceCommands } from "./program/resilience-commands.ts";
 import { addSnapshotCommands } from "./program/snapshot-commands.ts";
@@ -78,4 +79,29 @@ export function makeProgram(terminal: Terminal, finish: (exitCode: number) => vo
   addResilienceCommands(context);
   addMeasuringCommands(context);
   return program;
+}
+
+function addMeasuringCommands({ program, action }: Context): void {
+  program.commandsGroup("Measuring:");
+  const bench = program.command("bench").description("run a benchmark on this machine");
+  bench
+    .command("failover")
+    .description("kill the leader, and measure the time until the next successful write")
+    .option("--rounds <n>", "number of leaders to kill", "20")
+    .addHelpText(
+      "after",
+      examples([
+        "holdfast bench failover --rounds 20",
+        "prints each round, then the median, p99 and lost writes",
+      ]),
+    )
+    .action(action(benchFailover));
+  bench
+    .command("put")
+    .description("write to a running cluster as fast as one client can (keys bench/put/...)")
+    .option("--seconds <n>", "duration", "10")
+    .option("--in-flight <n>", "writes that wait for their response at any time", "256")
+    .option("--value-bytes <n>", "size of each value", "256")
+    .addHelpText("after", GLOBAL_OPTIONS_HELP)
+    .action(action(benchPut));
 }

@@ -28,6 +28,7 @@ import {
   PING,
   PRIORITY,
   PROTOCOL_ERROR,
+  Preface,
   PUSH_PROMISE,
   REFUSED_STREAM,
   RST_STREAM,
@@ -48,7 +49,6 @@ import { HeaderFrames, type StreamHeaders } from "./header-frames.ts";
 import { PREFIX_BYTES } from "./message-reader.ts";
 import { OpenHeaders } from "./open-headers.ts";
 import { PingAnswers } from "./ping-answers.ts";
-import { Preface } from "./preface.ts";
 import { RateCounter } from "./rate-counter.ts";
 import { ReadPause } from "./read-pause.ts";
 import { readSocket } from "./read-socket.ts";

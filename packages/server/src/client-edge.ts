@@ -1,8 +1,29 @@
 import { Authenticator } from "@holdfast/auth";
 import { CLUSTER_LIMITS } from "@holdfast/config";
-import type { SharedLimits, ServedMethods } from "@holdfast/grpc-server";
+import type { ServedMethods, SharedLimits } from "@holdfast/grpc-server";
 import { DEFAULT_OPERATION_LIMITS, type OperationLimits } from "@holdfast/protocol/commands";
-import { ADMISSION_LIMITS, type Admission, type AdmissionLimits, AlarmService, ClusterService, degradationLevel, ElectionService, Headers, HealthService, KvService, type LargeAnswerLimits, LeaseService, LockQueue, LockService, MaintenanceService, ReplicaCalls, RequestMeter, SESSION_LIMITS, SessionService, WatchService } from "@holdfast/service";
+import {
+  ADMISSION_LIMITS,
+  type Admission,
+  type AdmissionLimits,
+  AlarmService,
+  ClusterService,
+  degradationLevel,
+  ElectionService,
+  Headers,
+  HealthService,
+  KvService,
+  type LargeAnswerLimits,
+  LeaseService,
+  LockQueue,
+  LockService,
+  MaintenanceService,
+  ReplicaCalls,
+  RequestMeter,
+  SESSION_LIMITS,
+  SessionService,
+  WatchService,
+} from "@holdfast/service";
 import { type ClientPings, ClientPort, type ClientPortOptions } from "./client-port/client-port.ts";
 import type { ListenAddress } from "./client-port/listen.ts";
 import { createSharedLimits } from "./client-port/shared-limits.ts";
@@ -17,9 +38,8 @@ import { MetricsPort } from "./http/metrics-port.ts";
 import { WebAccess } from "./http/web-access.ts";
 import { NodeCertificates } from "./node-certificates.ts";
 import { CallLedger } from "./requests/call-ledger.ts";
-import { EventLoopDelay } from "./telemetry/event-loop-delay.ts";
+import { EventLoopDelay, logStalls } from "./telemetry/event-loop-delay.ts";
 import { LoadHistory } from "./telemetry/load-history.ts";
-import { logStalls } from "./telemetry/log-stalls.ts";
 import { NodeLoad } from "./telemetry/node-load.ts";
 import { NodeMetrics } from "./telemetry/node-metrics.ts";
 import { nodeReport } from "./telemetry/node-report.ts";

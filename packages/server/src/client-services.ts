@@ -2,7 +2,7 @@ import type { AuditLog, Authenticator, JwtTokens } from "@holdfast/auth";
 import type { ContinuousBackup } from "@holdfast/backup";
 import type { Clock, EventLoop, Logger, Random } from "@holdfast/base";
 import type { ReplicaApi } from "@holdfast/replica";
-import {
+import type {
   AlarmService,
   ClusterService,
   ElectionService,
@@ -15,18 +15,18 @@ import {
   SessionService,
   WatchService,
 } from "@holdfast/service";
-import { type RowLayout } from "@holdfast/state-machine";
+import type { RowLayout } from "@holdfast/state-machine";
 import type { DiskSpaceStatus } from "@holdfast/storage";
 import type { PeerStats } from "@holdfast/transport";
 import type { EventLog } from "./events/event-log.ts";
 import type { FaultService } from "./faults/fault-service.ts";
-import { GrpcHealth } from "./grpc/grpc-health.ts";
-import { KeepAliveStreams } from "./grpc/keep-alive-streams.ts";
-import { WriteAnswers } from "./grpc/write-answers.ts";
-import { type WebSettings } from "./http/web-access.ts";
-import { NodeCertificates } from "./node-certificates.ts";
-import { CallLedger } from "./requests/call-ledger.ts";
-import { NodeLoad } from "./telemetry/node-load.ts";
+import type { GrpcHealth } from "./grpc/grpc-health.ts";
+import type { KeepAliveStreams } from "./grpc/keep-alive-streams.ts";
+import type { WriteAnswers } from "./grpc/write-answers.ts";
+import type { WebSettings } from "./http/web-access.ts";
+import type { NodeCertificates } from "./node-certificates.ts";
+import type { CallLedger } from "./requests/call-ledger.ts";
+import type { NodeLoad } from "./telemetry/node-load.ts";
 import type { RequestTraces } from "./telemetry/request-traces.ts";
 
 /** What the rest of a node provides for serving clients. */

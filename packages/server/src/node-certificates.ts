@@ -1,6 +1,6 @@
 import type { Logger } from "@holdfast/base";
 import { CertificateFiles } from "@holdfast/certificates";
-import { isLoopbackAddress, type NodeConfig, parseAddress, type TlsPorts } from "@holdfast/config";
+import { type NodeConfig, parseAddress, type TlsPorts } from "@holdfast/config";
 import type { PeerTls } from "@holdfast/transport";
 
 /** `holdfast status` warns of a certificate that expires in less than this time, in days. */

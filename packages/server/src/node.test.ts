@@ -1,7 +1,8 @@
+import { totalmem } from "node:os";
 import { type Logger, silentLogger } from "@holdfast/base";
 import { type NodeConfig, parseClusterConfig } from "@holdfast/config";
 import { expect, test } from "vitest";
-import { logOpenAccess } from "./node.ts";
+import { keyCacheBytesMax, logOpenAccess } from "./node.ts";
 
 test.each([
   ["{}", []],
@@ -16,4 +17,12 @@ test.each([
   logOpenAccess({ config, node: config.nodes[0] as NodeConfig, enableFaults: true, logger });
 
   expect(warnings.map((warning) => warning.split(":")[0])).toEqual(expected);
+});
+
+test("the key cache gets the configured size, but at most a quarter of the memory", () => {
+  expect([0, 100, 250, 251].map((bytes) => keyCacheBytesMax(bytes, 1_000))).toEqual([
+    0, 100, 250, 250,
+  ]);
+  expect(keyCacheBytesMax(Number.MAX_SAFE_INTEGER)).toBeLessThanOrEqual(totalmem() / 4);
+  expect(keyCacheBytesMax(1024)).toBe(1024);
 });

@@ -1,3 +1,4 @@
+import { totalmem } from "node:os";
 import { AuditLog, JwtTokens } from "@holdfast/auth";
 import { ContinuousBackup, openBackupStore, systemHost } from "@holdfast/backup";
 import {
@@ -34,11 +35,9 @@ import { clusterFile } from "./cluster-file.ts";
 import { EventExchange } from "./events/event-exchange.ts";
 import type { EventLog } from "./events/event-log.ts";
 import { FaultService, type NodeSupervisor } from "./faults/fault-service.ts";
-import { keyCacheBytesMax } from "./key-cache-size.ts";
 import { NodeCertificates } from "./node-certificates.ts";
 import { connectionLimits, openFilesLimit } from "./open-files.ts";
 import { finishRebuildWhenVoting } from "./rebuild/finish-rebuild.ts";
-import { openTraces } from "./telemetry/open-traces.ts";
 import type { RequestTraces } from "./telemetry/request-traces.ts";
 
 export interface NodeParts {
@@ -328,10 +327,19 @@ function edgeOptions(
 }
 
 /** Logs what strangers can do on the node's ports. That is a warning if other machines can reach the port. */
-export function logOpenAccess({ config, node: { listen }, enableFaults, logger }: Pick<NodeParts, "config" | "node" | "enableFaults" | "logger">): void {
-  const log = (address: string, message: string): void => logger[isLoopbackAddress(address) ? "info" : "warn"]({}, message);
+export function logOpenAccess({
+  config,
+  node: { listen },
+  enableFaults,
+  logger,
+}: Pick<NodeParts, "config" | "node" | "enableFaults" | "logger">): void {
+  const log = (address: string, message: string): void =>
+    logger[isLoopbackAddress(address) ? "info" : "warn"]({}, message);
   if (config.tls.peer === undefined) {
-    log(listen.peer, "peers are not authenticated: each program that can connect to the peer port can act as a member; see tls.peer in the cluster file");
+    log(
+      listen.peer,
+      "peers are not authenticated: each program that can connect to the peer port can act as a member; see tls.peer in the cluster file",
+    );
   }
   if (enableFaults) {
     log(listen.client, "faults are enabled: every client can inject faults into this node");
@@ -413,4 +421,31 @@ function listenAddress(text: string): Address {
 function configured({ id, peer, client, zone, role }: NodeConfig): ConfiguredNode {
   const roles = { isStandby: role !== "voter", isReadReplica: role === "read-replica" };
   return { name: id, peerAddress: peer, clientAddress: client, zone, ...roles };
+}
+
+/** The key cache gets at most this share of the node's memory, so that a small container does not run out of it. */
+const KEY_CACHE_SHARE_MAX = 0.25;
+
+/** The limit of the key cache for the value of `limits.keyCacheBytes`. */
+export function keyCacheBytesMax(configured: number, memoryBytes: number = nodeMemory()): number {
+  return Math.min(configured, Math.floor(KEY_CACHE_SHARE_MAX * memoryBytes));
+}
+
+/** Without a limit, `constrainedMemory` returns 0, `undefined` or a huge number, depending on the system. */
+function nodeMemory(): number {
+  return Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
+}
+
+/**
+ * Opens the export of traces if the standard variables of OpenTelemetry name an endpoint. Only then the node loads OpenTelemetry, because
+ * that takes time.
+ */
+async function openTraces(node: string, logger: Logger): Promise<RequestTraces | undefined> {
+  const { env } = process;
+  const endpoint = env["OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"] || env["OTEL_EXPORTER_OTLP_ENDPOINT"];
+  const isOff = env["OTEL_SDK_DISABLED"] === "true" || env["OTEL_TRACES_EXPORTER"] === "none";
+  if (!endpoint || isOff) return undefined;
+  const { RequestTraces } = await import("./telemetry/request-traces.ts");
+  logger.info({ endpoint }, "the node exports traces with OTLP over HTTP");
+  return new RequestTraces(node, logger);
 }

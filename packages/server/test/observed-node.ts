@@ -15,7 +15,7 @@ import { assert } from "@holdfast/base";
 import { ConnectionBudget, type ServedMethods } from "@holdfast/grpc-server";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { onTestFinished } from "vitest";
-import { RECEIVE_BYTES_MAX } from "../src/grpc/server-options.ts";
+import { RECEIVE_BYTES_MAX } from "../src/client-port/shared-limits.ts";
 import { type Answer, openEdge } from "./open-edge.ts";
 
 /** All methods of the client port, by names such as `KV/Put`. */

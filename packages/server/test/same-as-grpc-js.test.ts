@@ -1,7 +1,7 @@
 // Serves a node's handlers through Holdfast's HTTP/2 server and through grpc-js, and compares what a client sees.
 import { compressionAlgorithms } from "@grpc/grpc-js";
 import { describe, expect, test } from "vitest";
-import { RECEIVE_BYTES_MAX } from "../src/grpc/server-options.ts";
+import { RECEIVE_BYTES_MAX } from "../src/client-port/shared-limits.ts";
 import { type Observation, type ObservedNode, openObservedNode } from "./observed-node.ts";
 import { bytes } from "./open-edge.ts";
 import { commands, OPEN, put, queries, SESSION } from "./session-call.ts";

@@ -7,7 +7,7 @@ import {
 } from "@holdfast/replica";
 import { STATE_LIMITS } from "@holdfast/storage";
 import { CrashedError, DiskError } from "@holdfast/storage/faults";
-import type { MemoryPeerHub } from "@holdfast/transport/memory";
+import { MemoryPeerHub } from "@holdfast/transport/memory";
 import { SimulatedBackups } from "./backup/simulated-backups.ts";
 import { Clients } from "./clients/clients.ts";
 import { canRebuild, isSettled, isToBeReplaced } from "./cluster-status.ts";
@@ -26,6 +26,7 @@ import {
   zoneOf,
 } from "./machine/machine.ts";
 import { MachineDisk } from "./machine/machine-disk.ts";
+import { ProcessTime } from "./machine/process-time.ts";
 import { Marks } from "./marks.ts";
 import { Network } from "./network/network.ts";
 import { type FaultKind, levelsOfBuild, machinesIn, NEXT_LEVEL, type Plan } from "./plan/plan.ts";
@@ -34,7 +35,6 @@ import type { Settle } from "./settling.ts";
 import { Timeline } from "./timeline.ts";
 import { Trace, traceLogger } from "./trace.ts";
 import { ensure, Violation } from "./violation.ts";
-import { peerHub } from "./wire/peer-hub.ts";
 import { SessionWire } from "./wire/session-wire.ts";
 import { UnaryWire } from "./wire/unary-wire.ts";
 import { WatchWire } from "./wire/watch-wire.ts";
@@ -476,4 +476,20 @@ function isOfDisk(failure: unknown): boolean {
     if (cause instanceof DiskError || cause instanceof CrashedError) return true;
   }
   return false;
+}
+
+/** Connects nodes over the simulated network, with production's handshake and codec. */
+function peerHub(
+  timeline: Timeline,
+  network: Network,
+  slotOf: (address: string) => number,
+): MemoryPeerHub {
+  const time = new ProcessTime(timeline);
+  return new MemoryPeerHub({
+    clock: time,
+    eventLoop: time,
+    encode: true,
+    carry: (from, to, arrive) => network.carry(slotOf(from), slotOf(to), { arrive }),
+    isCut: (a, b) => network.isCut(slotOf(a), slotOf(b)) || network.isCut(slotOf(b), slotOf(a)),
+  });
 }

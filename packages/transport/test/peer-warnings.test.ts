@@ -41,7 +41,7 @@ test("a lost peer causes a warning at once", async () => {
   networkOf(b.identity, lines, { firstContactMs: NEVER_MS }).setPeers([peer]);
   await until(() => lines.some(({ message }) => message === "peer connected"), "it connects");
 
-  await a.network.stop();
+  await a.kill();
 
   await expect.poll(() => warningsIn(lines)).toContain("peer is not connected");
 });

@@ -1,7 +1,7 @@
 import { eventually } from "@holdfast/testkit";
 import { Experiment } from "../experiment.ts";
 import { count, describeOutcome, gapBudget, isCorrect, type Shown } from "../practice.ts";
-import { toleranceOf } from "../tolerance-of.ts";
+import { toleranceOf } from "../target.ts";
 
 const DEAD_AFTER_MS = 5000;
 /** The standby must have been connected for 10 s, and the leader looks once per second. */

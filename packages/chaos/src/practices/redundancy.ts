@@ -2,7 +2,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { eventually } from "@holdfast/testkit";
 import { Experiment } from "../experiment.ts";
 import { describeOutcome, gapBudget, isCorrect, type Shown } from "../practice.ts";
-import { toleranceOf } from "../tolerance-of.ts";
+import { toleranceOf } from "../target.ts";
 
 const GAP_MS_MAX = 500;
 const SEEN_MS_MAX = 2000;

@@ -3,7 +3,7 @@ import { SystemRandom } from "@holdfast/base/node";
 import { eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { filesOf, flipBytes } from "../faults/flip-bytes.ts";
 import type { Shown } from "../practice.ts";
-import { toleranceOf } from "../tolerance-of.ts";
+import { toleranceOf } from "../target.ts";
 
 const KEYS = 5000;
 const VALUE_BYTES = 200;

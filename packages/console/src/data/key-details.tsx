@@ -2,15 +2,14 @@ import { useEffect, useState } from "preact/hooks";
 import { cluster } from "../cluster-poller.ts";
 import { byteCount, number } from "../format.ts";
 import { useValue } from "../observable.ts";
+import { call } from "../requests.ts";
 import { useKeptFocus } from "../use-kept-focus.ts";
-import { bytesOf, fromBase64, keyName, textOf } from "./bytes.ts";
-import { differenceOf } from "./difference.ts";
+import { bytesOf, fromBase64, keyName, textOf, toBase64 } from "./bytes.ts";
 import { type KeyChange, useKeyHistory } from "./key-history.ts";
-import { writeKey } from "./key-writer.ts";
 import { leaseName } from "./leases.ts";
 import { whenCreatedExactly } from "./revision-time.ts";
+import type { ValueFormat } from "./value-format.ts";
 import { readableValues } from "./value-format.ts";
-import { ValueView } from "./value-view.tsx";
 
 const CHANGES_SHOWN = 20;
 
@@ -160,5 +159,82 @@ function Editor({
         )}
       </div>
     </form>
+  );
+}
+
+/** How a text changed: the part that was removed or added, with a little of the unchanged text around it. */
+export interface Difference {
+  readonly before: string;
+  readonly removed: string;
+  readonly added: string;
+  readonly after: string;
+}
+
+const CONTEXT_MAX = 60;
+
+/** Finds the one part that differs between two texts. */
+export function differenceOf(from: string, to: string): Difference {
+  const shorter = Math.min(from.length, to.length);
+  let start = 0;
+  while (start < shorter && from[start] === to[start]) start++;
+  let end = 0;
+  while (end < shorter - start && from.at(-1 - end) === to.at(-1 - end)) end++;
+  const before = to.slice(0, start);
+  const after = to.slice(to.length - end);
+  return {
+    before: before.length > CONTEXT_MAX ? `…${before.slice(-CONTEXT_MAX)}` : before,
+    removed: from.slice(start, from.length - end),
+    added: to.slice(start, to.length - end),
+    after: after.length > CONTEXT_MAX ? `${after.slice(0, CONTEXT_MAX)}…` : after,
+  };
+}
+
+/** A change of one key, which takes effect only if nobody has changed the key since `revision`. */
+export interface KeyWrite {
+  /** As base64. */
+  readonly key: string;
+  /** The revision of the last change that the user has seen; 0 if the key must not exist. */
+  readonly revision: number;
+  /** `undefined` deletes the key. */
+  readonly value: Uint8Array | undefined;
+}
+
+/** Returns whether the change took effect. */
+async function writeKey({ key, revision, value }: KeyWrite): Promise<boolean> {
+  const unchanged = { key, target: "MOD", result: "EQUAL", mod_revision: revision };
+  const change =
+    value === undefined
+      ? { request_delete_range: { key } }
+      : { request_put: { key, value: toBase64(value), ignore_lease: revision > 0 } };
+  const { succeeded } = await call<{ readonly succeeded?: boolean }>("/v3/kv/txn", {
+    compare: [unchanged],
+    success: [change],
+  });
+  return succeeded === true;
+}
+
+/** Shows a value in the format that the user chooses. */
+function ValueView({ value }: { readonly value: Uint8Array }) {
+  const [chosen, choose] = useState<ValueFormat>();
+  const readable = readableValues(value);
+  const shown = readable.find(({ format }) => format === chosen) ?? readable[0];
+  return (
+    <>
+      <fieldset class="choice">
+        <legend class="hidden">Format</legend>
+        {readable.map(({ format }) => (
+          <label key={format}>
+            <input
+              type="radio"
+              name="format"
+              checked={format === shown?.format}
+              onChange={() => choose(format)}
+            />
+            {format}
+          </label>
+        ))}
+      </fieldset>
+      <pre class="value">{shown?.text}</pre>
+    </>
   );
 }

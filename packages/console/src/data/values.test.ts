@@ -1,7 +1,7 @@
 import { pack } from "msgpackr";
 import { expect, test } from "vitest";
 import { bytesOf, fromBase64, keyName, prefixRange } from "./bytes.ts";
-import { differenceOf } from "./difference.ts";
+import { differenceOf } from "./key-details.tsx";
 import { readableValues } from "./value-format.ts";
 
 test.each([

@@ -2,7 +2,6 @@ import { assert, type LogIndex, type MemberId, type Millis } from "@holdfast/bas
 import type { RaftOptions } from "../raft-options.ts";
 import type { EntryId } from "../types/entry.ts";
 import type { Epoch, Round, SnapshotMeta } from "../types/message.ts";
-import { CatchUp } from "./catch-up.ts";
 import { InflightWindow } from "./inflight-window.ts";
 
 /** The start of a leader's session with a peer. */
@@ -195,5 +194,32 @@ export class PeerProgress {
     this.offered = undefined;
     this.window.reset();
     assert(this.next > this.match, "next > match");
+  }
+}
+
+/**
+ * Decides whether a learner keeps up (Raft dissertation, section 4.2.1). A round ends when the learner has every entry that
+ * the leader's log had at the start of the round. If a round is shorter than an election timeout, the learner as a
+ * voter would delay commits no longer than an election.
+ */
+export class CatchUp {
+  #target: LogIndex;
+  #startedAt: Millis;
+
+  constructor(lastIndex: LogIndex, now: Millis) {
+    this.#target = lastIndex;
+    this.#startedAt = now;
+  }
+
+  /** The learner has answered. Returns whether this ended a round that was short enough. */
+  answered(
+    match: LogIndex,
+    { lastIndex, now, withinMs }: { lastIndex: LogIndex; now: Millis; withinMs: Millis },
+  ): boolean {
+    if (match < this.#target) return false;
+    const isShort = now - this.#startedAt < withinMs;
+    this.#target = lastIndex;
+    this.#startedAt = now;
+    return isShort;
   }
 }

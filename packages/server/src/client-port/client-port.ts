@@ -11,11 +11,11 @@ import {
 } from "@holdfast/grpc-server";
 import { endLater } from "@holdfast/protocol";
 import type { OverloadedMethods } from "../grpc/overloaded-methods.ts";
-import { RECEIVE_BYTES_MAX } from "../grpc/server-options.ts";
 import type { HttpServers } from "../http/http-server.ts";
 import type { CallLedger } from "../requests/call-ledger.ts";
 import { type ListenAddress, listen } from "./listen.ts";
 import { type PeekFailure, peekProtocol } from "./peek-protocol.ts";
+import { RECEIVE_BYTES_MAX } from "./shared-limits.ts";
 
 /** When the node sends a ping to a silent client, and how long it waits for the response. */
 export type ClientPings = Pick<ConnectionOptions, "pingMs" | "pingTimeoutMs">;

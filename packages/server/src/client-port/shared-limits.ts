@@ -1,5 +1,8 @@
 import { ByteTurns, MemoryLimit, type SharedLimits } from "@holdfast/grpc-server";
 
+/** The size limit of a gRPC message, in bytes: etcd's limit of a request, 1.5 MiB, and 512 KiB for the encoding. */
+export const RECEIVE_BYTES_MAX: number = 1_572_864 + 512 * 1024;
+
 /** Maximum size of the incomplete requests of all clients, in bytes. */
 const INCOMPLETE_BYTES_MAX = 256 * 1024 * 1024;
 /** Maximum size of the responses that wait for all clients, in bytes. It is twice the limit of one gRPC connection. */

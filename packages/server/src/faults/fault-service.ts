@@ -9,7 +9,6 @@ import {
 } from "@holdfast/config";
 import { LinkFaults } from "@holdfast/transport";
 import { DiskFaults } from "./disk-faults.ts";
-import { WallClockOffset } from "./wall-clock-offset.ts";
 
 /** The process that runs the nodes of a cluster file, such as `holdfast up`. */
 export interface NodeSupervisor {
@@ -129,5 +128,18 @@ export class FaultService {
         found: JSON.stringify(name),
       }));
     if (problems.length > 0) throw new ConfigError("faults", problems);
+  }
+}
+
+/**
+ * Shifts `Date.now` of this process, which the log and the deadlines of calls use. Everything else uses the monotonic clock, which
+ * no setting of the wall clock changes.
+ */
+class WallClockOffset {
+  readonly #systemNow = Date.now;
+
+  set(offsetMs: number): void {
+    const systemNow = this.#systemNow;
+    Date.now = offsetMs === 0 ? systemNow : () => systemNow() + offsetMs;
   }
 }

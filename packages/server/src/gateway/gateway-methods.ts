@@ -1,6 +1,5 @@
 import type { ServedMethod, ServedMethods, SharedLimits } from "@holdfast/grpc-server";
-import { createSharedLimits } from "../client-port/shared-limits.ts";
-import { RECEIVE_BYTES_MAX } from "../grpc/server-options.ts";
+import { createSharedLimits, RECEIVE_BYTES_MAX } from "../client-port/shared-limits.ts";
 import type { GatewayCodec } from "./gateway-codec.ts";
 
 /** The HTTP paths of each method, below `/v3`. A method that is not listed has no JSON form. */

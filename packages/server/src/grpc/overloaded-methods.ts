@@ -2,8 +2,8 @@ import { type Metadata, type StatusObject, status } from "@grpc/grpc-js";
 import type { Overload } from "@holdfast/grpc-server";
 import type { Admission } from "@holdfast/service";
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
-import { requestPriority } from "./request-priority.ts";
 import { TOO_MANY_REQUESTS } from "./too-many-requests.ts";
+import { requestPriority } from "./unary-call.ts";
 
 /** The service whose unary calls are refused early. Other calls that need admission (decision 22) are refused only later. */
 const REFUSED_EARLY = "etcdserverpb.KV";

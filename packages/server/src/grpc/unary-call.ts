@@ -1,3 +1,4 @@
+import type { Metadata } from "@grpc/grpc-js";
 import {
   type handleUnaryCall,
   type ServerUnaryCall,
@@ -5,13 +6,18 @@ import {
   type sendUnaryData,
   status,
 } from "@grpc/grpc-js";
-import { type AbortSignalLike, HoldfastError, type Millis, type Priority } from "@holdfast/base";
+import {
+  type AbortSignalLike,
+  HoldfastError,
+  type Millis,
+  type Priority,
+  priorityOf,
+} from "@holdfast/base";
 import type { UnaryCall } from "@holdfast/grpc-server";
 import { statusOfError, type WireStatus } from "@holdfast/protocol";
 import { OverloadedError, type RequestPhases } from "@holdfast/replica";
 import type { AnswerReservation, CallContext, Caller, Identity } from "@holdfast/service";
 import type { MeasuredCall, MethodCalls } from "../requests/call-ledger.ts";
-import { requestPriority } from "./request-priority.ts";
 import { TOO_MANY_REQUESTS } from "./too-many-requests.ts";
 
 /** How a unary method runs a request and encodes the result. */
@@ -203,4 +209,9 @@ function refuse<Request, Served, Response>(
   callback(sent);
   caller.responded();
   method.calls.ended(refused.code, caller, refused.details);
+}
+
+/** Returns the priority that a client has set for a call. */
+export function requestPriority(metadata: Metadata): Priority {
+  return priorityOf(metadata.get("holdfast-priority")[0]);
 }

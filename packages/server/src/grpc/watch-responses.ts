@@ -14,9 +14,9 @@ import {
   type WatchSink,
   weightOf,
 } from "@holdfast/service";
+import { RECEIVE_BYTES_MAX } from "../client-port/shared-limits.ts";
 import type { CallOutbox } from "./call-outbox.ts";
 import type { EventEncoder } from "./event-encoder.ts";
-import { RECEIVE_BYTES_MAX } from "./server-options.ts";
 
 type EventsAnswer = Extract<WatchAnswer, { readonly kind: "events" }>;
 

@@ -14,7 +14,6 @@ import type {
 } from "@holdfast/state-machine";
 import { CatchUp } from "./catch-up.ts";
 import { mayShareAt } from "./pending-events.ts";
-import { withOwnPreviousValues } from "./previous-values.ts";
 import { RangeIndex } from "./range-index.ts";
 import { type WatchLimits, weightOf } from "./watch-messages.ts";
 import type { Watcher } from "./watcher.ts";
@@ -237,4 +236,25 @@ class RecentRevisions {
     this.#events = this.#events.slice(this.#begin);
     this.#begin = 0;
   }
+}
+
+/**
+ * Copies the previous values into one buffer, and drops the lists of earlier versions. Both are views of a much larger buffer
+ * of the store, which the limits of watches do not count.
+ */
+export function withOwnPreviousValues(revisions: PublishedRevisions): PublishedRevisions {
+  const { events = [] } = revisions;
+  if (events.every(({ before }) => before === undefined)) return revisions;
+  const bytes = events.reduce((sum, { before }) => sum + (before?.value?.length ?? 0), 0);
+  const values = new Uint8Array(bytes);
+  let end = 0;
+  const copies = events.map((event) => {
+    const { before } = event;
+    if (before === undefined) return event;
+    const value = before.value && values.subarray(end, end + before.value.length);
+    value?.set(before.value ?? []);
+    end += value?.length ?? 0;
+    return { ...event, before: { ...before, value, earlier: undefined } };
+  });
+  return { ...revisions, events: copies };
 }

@@ -1,5 +1,5 @@
 import { HoldfastError, type Millis } from "@holdfast/base";
-import { HistoryRecorder } from "@holdfast/checker";
+import type { HistoryRecorder } from "@holdfast/checker";
 import {
   CLIENT_LIMITS,
   Holdfast,
@@ -8,7 +8,7 @@ import {
   type WatchTransport,
 } from "@holdfast/client/core";
 import type { Dice } from "../dice.ts";
-import { UniqueWrites } from "../invariants/unique-writes.ts";
+import type { UniqueWrites } from "../invariants/unique-writes.ts";
 import type { Machine } from "../machine/machine.ts";
 import type { ProcessTime } from "../machine/process-time.ts";
 import type { Marks } from "../marks.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Level } from "level";
 import { expect, onTestFinished, test, vi } from "vitest";
 import * as storage from "../../src/index.ts";
-import { type Mutant, storageWith } from "../power-cut/mutant.ts";
+import { type Mutant, storageWith } from "../power-cut/mutants.ts";
 
 /**
  * Only a power cut would reveal an unsynced batch, so the test checks the calls to LevelDB's

@@ -6,9 +6,8 @@ import type { WriteAheadLog } from "../../src/wal/write-ahead-log.ts";
 import { entry, readAll } from "../log-fixture.ts";
 import { ManualClock, realEventLoop } from "../manual-time.ts";
 import { EMPTY_LOG, type LogModel, lastIndexOf, shownLog, termAt, written } from "./log-model.ts";
-import { LostDataError } from "./lost-data-error.ts";
 import { ALL_ROWS, APPLIED_KEY, type Rows, rowsAfter, rowsOf, shownRows } from "./rows-model.ts";
-import { type Running, StateWork } from "./state-work.ts";
+import { LostDataError, type Running, StateWork } from "./state-work.ts";
 
 export interface CrashRunOptions {
   readonly seed: number;

@@ -2,8 +2,7 @@ import { expect, test } from "vitest";
 import type { FalseSync } from "../../src/faults/disk-access.ts";
 import * as storage from "../../src/index.ts";
 import { CRASHES, type CrashRunOptions, type CrashRunReport, runWithCrashes } from "./crash-run.ts";
-import { storageWith } from "./mutant.ts";
-import { MUTANTS } from "./mutants.ts";
+import { MUTANTS, storageWith } from "./mutants.ts";
 
 /** Each seed is one run with {@link CRASHES} crashes. */
 const SEEDS = 150;

@@ -3,7 +3,6 @@ import type { StateStore } from "../../src/overlay/state-store.ts";
 import type { View } from "../../src/overlay/views.ts";
 import type { WriteAheadLog } from "../../src/wal/write-ahead-log.ts";
 import type { ManualClock } from "../manual-time.ts";
-import { LostDataError } from "./lost-data-error.ts";
 import {
   ALL_ROWS,
   APPLIED_KEY,
@@ -14,6 +13,11 @@ import {
   shownRows,
   textOf,
 } from "./rows-model.ts";
+
+/** A store has lost acknowledged data. */
+export class LostDataError extends Error {
+  override readonly name = "LostDataError";
+}
 
 /** The open parts of a store. */
 export interface Running {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { withOwnPreviousValues } from "./previous-values.ts";
+import { withOwnPreviousValues } from "./watch-hub.ts";
 
 test.each([undefined, 3])(
   "a previous version with %s inline bytes keeps no buffer of the store",

@@ -1,3 +1,0 @@
-/** From the most to the fewest messages. */
-export const LOG_LEVELS = ["debug", "info", "warn", "error", "silent"] as const;
-export type LogLevel = (typeof LOG_LEVELS)[number];
