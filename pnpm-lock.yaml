@@ -507,6 +507,9 @@ importers:
       '@holdfast/storage':
         specifier: workspace:*
         version: link:../storage
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
 
   packages/server:
     dependencies:
@@ -582,6 +585,9 @@ importers:
       ws:
         specifier: 'catalog:'
         version: 8.23.0
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
     devDependencies:
       '@holdfast/testkit':
         specifier: workspace:*
@@ -703,7 +709,6 @@ importers:
       '@holdfast/replica':
         specifier: workspace:*
         version: link:../replica
-    devDependencies:
       msgpackr:
         specifier: 'catalog:'
         version: 2.1.3

@@ -4,6 +4,8 @@ export interface MessagePackLimits {
   readonly depthMax: number;
   /** @default Infinity */
   readonly arraysMax?: number | undefined;
+  /** Also allows maps, which count as arrays, and strings, floats, nil and `undefined`. @default false */
+  readonly allowsObjects?: boolean;
 }
 
 /**
@@ -17,7 +19,7 @@ export interface MessagePackLimits {
 export function checkMessagePack(
   bytes: Uint8Array,
   start: number,
-  { depthMax, arraysMax = Number.POSITIVE_INFINITY }: MessagePackLimits,
+  { depthMax, arraysMax = Number.POSITIVE_INFINITY, allowsObjects = false }: MessagePackLimits,
 ): void {
   /** How many elements of each outer array are still to come. */
   const open: number[] = [];
@@ -26,8 +28,8 @@ export function checkMessagePack(
   let left = 1;
   while (left > 0) {
     left -= 1;
-    const elements = arrayLength(bytes, at);
-    at = afterToken(bytes, at);
+    const elements = elementCount(bytes, at);
+    at = afterToken(bytes, at, allowsObjects);
     if (elements >= 0) {
       arrays += 1;
       if (arrays > arraysMax) throw malformed(at, `more arrays than ${arraysMax}`);
@@ -41,8 +43,9 @@ export function checkMessagePack(
 }
 
 /** The position after the value that starts at `at`; for an array, that of its first element. */
-function afterToken(bytes: Uint8Array, at: number): number {
-  const next = at < bytes.length ? at + tokenBytes(bytes, at) : Number.POSITIVE_INFINITY;
+function afterToken(bytes: Uint8Array, at: number, allowsObjects: boolean): number {
+  const next =
+    at < bytes.length ? at + tokenBytes(bytes, at, allowsObjects) : Number.POSITIVE_INFINITY;
   if (next > bytes.length) throw malformed(bytes.length, "the bytes end too early");
   return next;
 }
@@ -56,8 +59,15 @@ export function arrayLength(bytes: Uint8Array, at: number): number {
   return -1;
 }
 
+/** Like {@link arrayLength}, but also counts the keys and values of a map. */
+function elementCount(bytes: Uint8Array, at: number): number {
+  const token = bytes[at] ?? 0;
+  if (token >= 0x80 && token <= 0x8f) return 2 * (token & 0x0f);
+  return token === 0xde ? 2 * unsigned(bytes, at + 1, 2) : arrayLength(bytes, at);
+}
+
 /** The size of the value that starts at `at`; for an array, without its elements. */
-function tokenBytes(bytes: Uint8Array, at: number): number {
+function tokenBytes(bytes: Uint8Array, at: number, allowsObjects: boolean): number {
   const token = bytes[at] as number;
   if (token < 0x80 || token >= 0xe0 || (token >= 0x90 && token <= 0x9f)) return 1;
   switch (token) {
@@ -85,8 +95,22 @@ function tokenBytes(bytes: Uint8Array, at: number): number {
     case 0xd3:
       return 9;
     default:
+      if (allowsObjects) return objectTokenBytes(bytes, at, token);
       throw malformed(at, "a type that is not allowed");
   }
+}
+
+function objectTokenBytes(bytes: Uint8Array, at: number, token: number): number {
+  if (token === 0xcb) return 9; // float
+  if (token <= 0x8f || token === 0xc0) return 1; // short map, nil
+  if (token === 0xde) return 3; // map
+  if (token <= 0xbf) return 1 + (token & 0x1f); // strings
+  if (token === 0xd9) return 2 + unsigned(bytes, at + 1, 1);
+  if (token === 0xda) return 3 + unsigned(bytes, at + 1, 2);
+  if (token === 0xdb) return 5 + unsigned(bytes, at + 1, 4);
+  // msgpackr writes `undefined` as an extension.
+  if (token === 0xd4 && unsigned(bytes, at + 1, 2) === 0) return 3;
+  throw malformed(at, "a type that is not allowed");
 }
 
 function unsigned(bytes: Uint8Array, at: number, length: number): number {

@@ -3,9 +3,16 @@ import type { Alarm, AlarmOperation } from "@holdfast/protocol/commands";
 import { NO_MEMBERSHIP, type RaftStatus } from "@holdfast/raft";
 import { rowLayout } from "@holdfast/state-machine";
 import { describe, expect, test } from "vitest";
-import { ManualTime } from "../test/manual-time.ts";
-import { CHECK_MS, CorruptionCheck, findDiffering, ROLLING_EVERY_MS } from "./corruption-check.ts";
-import type { PeerMessage, StateHashes } from "./ports/peer-messages.ts";
+import { LinkedRequests } from "../test/linked-requests.ts";
+import {
+  CHECK_MS,
+  CorruptionCheck,
+  findDiffering,
+  HASHES,
+  ROLLING_EVERY_MS,
+  type StateHashes,
+} from "./corruption-check.ts";
+import type { PeerRequests } from "./peers/peer-requests.ts";
 
 const KV_EVERY_MS = 60_000;
 const ids = (count: number): MemberId[] =>
@@ -45,12 +52,11 @@ describe("findDiffering returns", () => {
 
 /** Members whose states are only hashes. Proposals of the leader are applied everywhere at once. */
 class Fixture {
-  readonly time = new ManualTime();
+  readonly #net = new LinkedRequests();
+  readonly time = this.#net.time;
   readonly rolling = new Map<MemberId, number>();
-  readonly members = new Map<MemberId, CorruptionCheck>();
+  readonly members = new Map<MemberId, PeerRequests>();
   readonly failed: MemberId[] = [];
-  readonly requestedRevisions: number[] = [];
-  readonly ids: number[] = [];
   /** Alarms that a leader raised. */
   alarms: Alarm[] = [];
   /** Alarms that a client raised. */
@@ -66,22 +72,30 @@ class Fixture {
   /** Whether the others know that `away` is disconnected. */
   isAwayKnown = true;
 
-  constructor(count: number, seed = 0) {
-    for (const id of ids(count)) this.members.set(id, this.#member(id, ids(count), seed));
-    for (const member of this.members.values()) member.start();
+  constructor(count: number) {
+    this.#net.carry = (arrive, to) => {
+      if (this.losses-- <= 0 && to !== this.away) arrive();
+    };
+    for (const id of ids(count)) this.#member(id, ids(count)).start();
   }
 
-  #member(self: MemberId, all: readonly MemberId[], seed: number): CorruptionCheck {
+  get requestedRevisions(): readonly number[] {
+    return this.#net.sent.map(({ body }) => HASHES.request.parse(body).revision);
+  }
+
+  #member(self: MemberId, all: readonly MemberId[]): CorruptionCheck {
+    const requests = this.#net.start(self);
+    this.members.set(self, requests);
     this.rolling.set(self, 7);
     return new CorruptionCheck({
       self,
       clock: this.time,
-      random: new SeededRandom(self + 100 * seed),
+      random: new SeededRandom(self),
       logger: silentLogger,
       options: { hashCheckMs: KV_EVERY_MS },
       core: this.#core(all),
       presence: { isConnected: (id) => !this.isAwayKnown || id !== this.away },
-      network: { send: (to, messages) => this.#send(to, messages) },
+      requests,
       session: {
         propose: (operation) => Promise.resolve(this.#apply(operation as AlarmOperation)),
       },
@@ -118,21 +132,6 @@ class Fixture {
     this.alarms.push(alarm);
     return { kind: "alarm", revision: 50, found: true } as const;
   }
-
-  #send(to: MemberId, [message]: readonly PeerMessage[]): void {
-    if (this.losses-- > 0) return;
-    if (
-      message?.kind !== "hash-request" &&
-      message?.kind !== "hash-response" &&
-      message?.kind !== "hash-verdict"
-    )
-      return;
-    if (message.kind === "hash-request") {
-      this.requestedRevisions.push(message.revision);
-      this.ids.push(message.id);
-    }
-    if (to !== this.away) this.members.get(to)?.received(message);
-  }
 }
 
 function profile(id: MemberId) {
@@ -143,10 +142,11 @@ function profile(id: MemberId) {
 
 describe("the leader", () => {
   test("requests the rolling hash often, and the hash of the disk rarely", async () => {
-    const { time, requestedRevisions, alarms } = new Fixture(3);
+    const fixture = new Fixture(3);
 
-    await time.advance(KV_EVERY_MS + CHECK_MS);
+    await fixture.time.advance(KV_EVERY_MS + CHECK_MS);
 
+    const { requestedRevisions, alarms } = fixture;
     const perMember = requestedRevisions.length / 2;
     expect(perMember).toBeGreaterThanOrEqual(KV_EVERY_MS / (ROLLING_EVERY_MS + CHECK_MS));
     expect(requestedRevisions.filter((revision) => revision === 50)).toHaveLength(2);
@@ -223,15 +223,6 @@ describe("the leader", () => {
     await fixture.time.advance(5 * CHECK_MS);
 
     expect(fixture.failed).toEqual([3]);
-  });
-
-  test("uses other request ids than its former process, whose answers may still arrive", async () => {
-    const [former, later] = [new Fixture(3, 0), new Fixture(3, 1)];
-
-    for (const { time } of [former, later]) await time.advance(ROLLING_EVERY_MS + CHECK_MS);
-
-    expect(former.ids.length).toBeGreaterThan(0);
-    expect(former.ids.filter((id) => later.ids.includes(id))).toEqual([]);
   });
 
   test("raises one alarm if no majority agrees, and none if the difference disappears", async () => {

@@ -11,13 +11,15 @@ import {
   messageOf,
   type Random,
   type Revision,
+  randomWireId,
 } from "@holdfast/base";
 import { hashKvSteps, type StateMachine } from "@holdfast/state-machine";
+import { z } from "zod";
 import type { ActiveState } from "./apply/applied-state.ts";
 import type { CoreLoop } from "./consensus/core-loop.ts";
 import type { PeerPresence } from "./peers/peer-presence.ts";
-import type { HashMessage, StateHashes } from "./ports/peer-messages.ts";
-import type { PeerNetwork } from "./ports/peer-network.ts";
+import type { PeerRequests } from "./peers/peer-requests.ts";
+import { COUNT, type PeerNotification, type PeerRequest } from "./peers/request-declaration.ts";
 import type { NodeSession } from "./propose/node-session.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
 
@@ -35,7 +37,7 @@ export interface CorruptionCheckParts {
   readonly options: Pick<ReplicaOptions, "hashCheckMs">;
   readonly core: Pick<CoreLoop, "leader" | "status">;
   readonly presence: Pick<PeerPresence, "isConnected">;
-  readonly network: Pick<PeerNetwork, "send">;
+  readonly requests: PeerRequests;
   readonly session: Pick<NodeSession, "propose">;
   readonly state: Pick<ActiveState, "read"> & {
     readonly machine: Pick<StateMachine, "applied" | "revision" | "rollingHashAt" | "layout"> & {
@@ -52,15 +54,36 @@ export const ROLLING_EVERY_MS = 5_000;
 const ANSWERS_MS = 60_000;
 const PROPOSAL_MS = 10_000;
 
-/** One comparison. It ends when all members have answered, or at `until`. */
+/** One comparison. */
 interface Round {
+  /** A random number, by which a verdict refers to this comparison. */
   readonly id: number;
-  readonly members: ReadonlySet<MemberId>;
+  /** The last entry that the rolling hash includes. */
   readonly index: LogIndex;
+  /** The revision up to which the data on disk is hashed; 0 to hash no data. */
   readonly revision: Revision;
-  readonly until: Millis;
-  readonly answers: Map<MemberId, StateHashes>;
 }
+
+/** The hashes of a member's state. A hash is `undefined` if the member does not know it. */
+export interface StateHashes {
+  /** The hash of all applied entries up to the requested one. */
+  readonly rolling?: number | undefined;
+  /** The hash of all keys on disk up to the requested revision. */
+  readonly kv?: { readonly hash: number; readonly compactRevision: Revision } | undefined;
+}
+
+export const HASHES: PeerRequest<Round, StateHashes> = {
+  name: "hashes",
+  request: z.object({ id: COUNT, index: COUNT, revision: COUNT }),
+  response: z.object({
+    rolling: COUNT.optional(),
+    kv: z.object({ hash: COUNT, compactRevision: z.int().min(-1) }).optional(),
+  }),
+  repeatMs: CHECK_MS,
+};
+
+/** Tells a member that its state differed from that of a majority in the round with this id. */
+const VERDICT: PeerNotification<number> = { name: "hash-verdict", request: COUNT };
 
 const NO_HASHES: StateHashes = Object.freeze({ rolling: undefined, kv: undefined });
 
@@ -75,11 +98,7 @@ export class CorruptionCheck {
   /** How far this member's state was at the previous check. By now the other members should have applied that too. */
   #previous: { readonly index: LogIndex; readonly revision: Revision } = { index: 0, revision: 0 };
   #round: Round | undefined;
-  /** Starts at a random number, so that late answers to an earlier process are ignored. */
-  #lastId: number;
-  /** The request for which this member is computing its hashes. Repetitions of it are ignored. */
-  #answering: number | undefined;
-  /** The request that this member has answered last. */
+  /** The id of the round that this member has answered last. */
   #answered: number | undefined;
   #rollingAt: Millis;
   #kvAt: Millis;
@@ -91,9 +110,10 @@ export class CorruptionCheck {
   constructor(parts: CorruptionCheckParts) {
     this.#parts = parts;
     const now = parts.clock.now();
-    this.#lastId = parts.random.uint32();
     this.#rollingAt = now;
     this.#kvAt = now;
+    parts.requests.handle(HASHES, (round, { from }) => this.#answer(round, from));
+    parts.requests.listen(VERDICT, (id, from) => this.#verdictReceived(id, from));
   }
 
   start(): void {
@@ -104,33 +124,21 @@ export class CorruptionCheck {
 
   stop(): void {
     this.#cancel();
-  }
-
-  received(message: HashMessage): void {
-    if (message.kind === "hash-request") return void this.#answer(message);
-    if (message.kind === "hash-verdict") return this.#verdictReceived(message);
-    this.#addAnswer(message.from, message.id, message.hashes);
-  }
-
-  /** Does not wait for the answer of a disconnected member. */
-  disconnected(peer: MemberId): void {
-    if (this.#round !== undefined) this.#addAnswer(peer, this.#round.id, NO_HASHES);
+    this.#round = undefined;
   }
 
   #check(): void {
-    const { self, core, state, clock } = this.#parts;
+    const { self, core, state } = this.#parts;
     if (core.leader !== self) {
       this.#round = undefined;
       this.#suspectedMembers = "";
     } else if (this.#round === undefined) this.#startIfDue();
-    else if (clock.now() >= this.#round.until) this.#compare(this.#round);
-    else this.#repeat(this.#round);
     const { applied, revision } = state.machine;
     this.#previous = { index: applied.index, revision };
   }
 
   /** Ignores verdicts about earlier answers, and verdicts of former leaders. */
-  #verdictReceived({ from, id }: HashMessage & { readonly kind: "hash-verdict" }): void {
+  #verdictReceived(id: number, from: MemberId): void {
     if (from === this.#parts.core.leader && id === this.#answered) this.#leave();
   }
 
@@ -150,54 +158,30 @@ export class CorruptionCheck {
     if (!isKvDue && now - this.#rollingAt < ROLLING_EVERY_MS) return;
     this.#rollingAt = now;
     if (isKvDue) this.#kvAt = now;
-    this.#startRound(isKvDue);
+    void this.#runRound(isKvDue);
   }
 
-  #startRound(withKv: boolean): void {
-    const { self, clock, core, network } = this.#parts;
-    const { index } = this.#previous;
-    const revision = withKv ? this.#previous.revision : 0;
-    this.#lastId++;
-    const id = this.#lastId;
+  /** Compares the hashes when each connected member has answered, has been disconnected, or has timed out. */
+  async #runRound(withKv: boolean): Promise<void> {
+    const { self, random, core, presence, requests } = this.#parts;
+    const { index, revision } = this.#previous;
+    const round = { id: randomWireId(random), index, revision: withKv ? revision : 0 };
+    this.#round = round;
     const peers = core
       .status()
       .membership.profiles.map((profile) => profile.id)
-      .filter((member) => member !== self && this.#parts.presence.isConnected(member));
-    const round: Round = {
-      id,
-      members: new Set([self, ...peers]),
-      index,
-      revision,
-      until: clock.now() + ANSWERS_MS,
-      answers: new Map(),
-    };
-    this.#round = round;
-    for (const peer of peers) {
-      network.send(peer, [{ kind: "hash-request", from: self, id, index, revision }]);
-    }
-    void this.#hashes(index, revision).then((hashes) => this.#addAnswer(self, id, hashes));
+      .filter((member) => member !== self && presence.isConnected(member));
+    const answers = await Promise.all(
+      [self, ...peers].map(async (member) => {
+        const hashes = requests.request(member, HASHES, round, ANSWERS_MS);
+        return [member, await hashes.catch(() => NO_HASHES)] as const;
+      }),
+    );
+    if (this.#round === round) this.#compare(round, new Map(answers));
   }
 
-  /** Repeats the request to members without an answer, because requests and answers may be lost. */
-  #repeat({ id, members, answers, index, revision }: Round): void {
-    const { self, network } = this.#parts;
-    for (const peer of members) {
-      if (peer === self || answers.has(peer)) continue;
-      if (this.#parts.presence.isConnected(peer)) {
-        network.send(peer, [{ kind: "hash-request", from: self, id, index, revision }]);
-      } else this.#addAnswer(peer, id, NO_HASHES);
-    }
-  }
-
-  #addAnswer(from: MemberId, id: number, hashes: StateHashes): void {
-    const round = this.#round;
-    if (round?.id !== id || !round.members.has(from) || round.answers.has(from)) return;
-    round.answers.set(from, hashes);
-    if (round.answers.size === round.members.size) this.#compare(round);
-  }
-
-  #compare({ id, answers }: Round): void {
-    const { self, logger, core, network } = this.#parts;
+  #compare({ id }: Round, answers: ReadonlyMap<MemberId, StateHashes>): void {
+    const { self, logger, core, requests } = this.#parts;
     this.#round = undefined;
     const { voters } = core.status().membership;
     const differing = findDiffering(answers, voters);
@@ -211,7 +195,7 @@ export class CorruptionCheck {
     };
     if (!isConfirmed) {
       logger.warn(figures, "the states of members differ: comparing them again");
-      return this.#startRound(true);
+      return void this.#runRound(true);
     }
     this.#suspectedMembers = "";
     for (const member of differing) {
@@ -222,7 +206,7 @@ export class CorruptionCheck {
       const fields = { event: "data", ...figures, member };
       logger.error(fields, "a member differs from the majority: it leaves service");
       if (member === self) this.#leave();
-      else network.send(member, [{ kind: "hash-verdict", from: self, id }]);
+      else requests.notify(member, VERDICT, id);
     }
   }
 
@@ -245,15 +229,12 @@ export class CorruptionCheck {
     }
   }
 
-  async #answer({ from, id, index, revision }: HashMessage & { readonly kind: "hash-request" }) {
-    const { self, core, network } = this.#parts;
-    if (this.#answering === id) return;
-    this.#answering = id;
+  async #answer({ id, index, revision }: Round, from: MemberId): Promise<StateHashes> {
+    const { core } = this.#parts;
     // A member that has just started may not know the leader yet. It still answers, so that the leader does not wait for it.
     const hashes = from === core.leader ? await this.#hashes(index, revision) : NO_HASHES;
-    if (this.#answering === id) this.#answering = undefined;
     this.#answered = id;
-    network.send(from, [{ kind: "hash-response", from: self, id, hashes }]);
+    return hashes;
   }
 
   async #hashes(index: LogIndex, revision: Revision): Promise<StateHashes> {

@@ -7,20 +7,21 @@ export { isStandby } from "./healing/review-healing.ts";
 export { LeaderMonitor } from "./leader-monitor.ts";
 export type { BuildLevels } from "./levels/member-levels.ts";
 export { isCritical } from "./membership/critical-node.ts";
-export { LeaderRefusedError } from "./membership/membership-admin.ts";
+export type { MembershipRequest } from "./membership/leader-request.ts";
 export { isReserved } from "./membership/plan-change.ts";
 export { rebuildMajority } from "./membership/rebuild-majority.ts";
+export { PeerRequests } from "./peers/peer-requests.ts";
+export {
+  COUNT,
+  MEMBER_ID,
+  type PeerNotification,
+  type PeerRequest,
+} from "./peers/request-declaration.ts";
 export type { SnapshotObserver, SnapshotTransfer } from "./ports/observers.ts";
 export type {
-  ClusterEvent,
-  EventMessage,
   ForwardRefusal,
-  HashMessage,
-  LeaderRequest,
-  LeaderResponse,
-  LeaseMessage,
-  MembershipRequest,
   PeerMessage,
+  RequestFailure,
   SnapshotAnswer,
   SnapshotRequest,
 } from "./ports/peer-messages.ts";

@@ -24,6 +24,7 @@ import { MemberLevels } from "./levels/member-levels.ts";
 import { MembershipAdmin } from "./membership/membership-admin.ts";
 import { OwnMembership } from "./membership/removal.ts";
 import type { PeerPresence } from "./peers/peer-presence.ts";
+import type { PeerRequests } from "./peers/peer-requests.ts";
 import { PeerSet } from "./peers/peer-set.ts";
 import type { DiskSpace } from "./ports/disk-space.ts";
 import type { DiskObserver, SnapshotObserver } from "./ports/observers.ts";
@@ -53,6 +54,7 @@ export interface MemberParts extends RecoveryParts {
   readonly options: ReplicaOptions;
   readonly log: WriteAheadLog;
   readonly network: PeerNetwork;
+  readonly requests: PeerRequests;
   readonly presence: PeerPresence;
   readonly clusterId: ClusterId;
   readonly observe: DiskObserver & SnapshotObserver;
@@ -208,10 +210,7 @@ export class Member {
   }
 
   peerDisconnected(peer: MemberId): void {
-    this.admin.disconnected(peer);
     this.admin.healing.peerChanged(peer);
-    this.leases.timeToLive.disconnected(peer);
-    this.#corruptionCheck.disconnected(peer);
     this.core.enqueue({ kind: "peer-disconnected", peer });
   }
 
@@ -283,21 +282,12 @@ export class Member {
         return this.#forwarded(message.from, message.batch);
       case "forward-refused":
         return this.proposer.forwardRefused(message, message.reason);
-      case "leader-request":
-      case "leader-response":
-        return this.admin.received(message);
       case "disk-space":
         return this.#diskSpace.reported(message.from, message.hasSpace);
-      case "lease-request":
-      case "lease-response":
-        return this.leases.timeToLive.received(message);
-      case "hash-request":
-      case "hash-response":
-      case "hash-verdict":
-        return this.#corruptionCheck.received(message);
-      case "events-request":
-      case "events":
-        // The node handles them, also while it has no member.
+      case "request":
+      case "response":
+      case "notification":
+        // `PeerRequests` handles them, also while the replica has no member.
         return;
     }
   }

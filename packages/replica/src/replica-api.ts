@@ -13,7 +13,7 @@ import type {
 import type { Alarm, Operation, OperationResult, UserName } from "@holdfast/protocol/commands";
 import type { Membership } from "@holdfast/raft";
 import type { Auth, PublishedRevisions, Read } from "@holdfast/state-machine";
-import type { MembershipRequest } from "./ports/peer-messages.ts";
+import type { MembershipRequest } from "./membership/leader-request.ts";
 import type { RequestPhases } from "./propose/request-phases.ts";
 import type { BackupSnapshot } from "./snapshot/backup-snapshots.ts";
 
@@ -119,7 +119,7 @@ export interface ReplicaApi {
    * Changes the membership (decision 8). Resolves with the member that was added, changed or removed,
    * when that is committed.
    *
-   * @throws {import("./membership/membership-admin.ts").LeaderRefusedError}
+   * @throws {import("@holdfast/base").HoldfastError} with the code of the leader's refusal.
    */
   changeMembership(request: MembershipRequest, call: ReplicaCall): Promise<MemberId>;
   /**

@@ -1,5 +1,6 @@
 import { type FeatureLevel, HoldfastError, newerBuildMessage, type Outcome } from "@holdfast/base";
 import { type AuthFailure, describeFailure } from "@holdfast/protocol/commands";
+import type { RequestFailure } from "./ports/peer-messages.ts";
 
 /** A call ended without a result. `outcome` says whether it may have taken effect. */
 abstract class UnansweredError extends HoldfastError {
@@ -106,4 +107,28 @@ export class ReplicaStoppedError extends UnansweredError {
 /** The caller has cancelled the call. With the outcome `unknown`, a write may still take effect. */
 export class CallAbortedError extends UnansweredError {
   readonly code = "ABORTED";
+}
+
+/** A member refused a request or could not carry it out. `code` is that of the member's error. */
+export class PeerRequestError extends HoldfastError {
+  readonly code: string;
+  readonly outcome: Outcome;
+  override readonly retryable: boolean;
+
+  constructor(failure: RequestFailure) {
+    super(failure.message);
+    this.code = failure.code;
+    this.outcome = failure.outcome;
+    this.retryable = failure.retryable;
+  }
+}
+
+/** The error of a request that may have taken effect, and so is not safe to repeat. */
+export function unknownOutcome(message: string): PeerRequestError {
+  return new PeerRequestError({
+    code: "OUTCOME_UNKNOWN",
+    message,
+    outcome: "unknown",
+    retryable: false,
+  });
 }

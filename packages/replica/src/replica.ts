@@ -19,10 +19,11 @@ import { StateSize } from "./disk-space/quota.ts";
 import { Maintenance } from "./maintenance/maintenance.ts";
 import { Member } from "./member.ts";
 import { AddressAnnouncement } from "./membership/address-announcement.ts";
+import type { MembershipRequest } from "./membership/leader-request.ts";
 import { MembershipWatch } from "./membership/membership-watch.ts";
 import { confirmMembership, findMemberId } from "./membership/removal.ts";
 import { PeerPresence } from "./peers/peer-presence.ts";
-import type { MembershipRequest } from "./ports/peer-messages.ts";
+import { PeerRequests } from "./peers/peer-requests.ts";
 import type { PeerEvents, PeerIdentity, PeerNetwork } from "./ports/peer-network.ts";
 import type {
   LeaseCounts,
@@ -80,6 +81,8 @@ interface Task {
  * it permanently (decision 27).
  */
 export class Replica implements ReplicaApi {
+  /** Requests and notifications between this node and other members. */
+  readonly requests: PeerRequests;
   readonly #parts: ReplicaParts;
   readonly #presence: PeerPresence;
   readonly #transitionLog: TransitionLog;
@@ -106,6 +109,16 @@ export class Replica implements ReplicaApi {
     this.#parts = parts;
     this.#transitionLog = new TransitionLog(parts.clock, parts.logger);
     this.#presence = new PeerPresence(parts.clock);
+    this.requests = new PeerRequests(
+      {
+        bootId: parts.bootId,
+        // The identity has the id already while the state is being opened.
+        memberId: () => this.#member?.id ?? this.identity().memberId,
+        send: (to, message) => this.#network?.send(to, [message]),
+      },
+      parts.clock,
+      parts.logger,
+    );
     this.zones = new Map(parts.nodes.flatMap(({ name, zone }) => (zone ? [[name, zone]] : [])));
     parts.diskSpace.onChange(() => this.#notifyChange());
   }
@@ -115,7 +128,10 @@ export class Replica implements ReplicaApi {
 
   /** Callbacks for the network. */
   readonly events: PeerEvents = {
-    received: (messages) => this.#member?.received(messages),
+    received: (messages) => {
+      this.#member?.received(messages);
+      for (const message of messages) this.requests.received(message);
+    },
     connected: (peer, { name, readsLevel, zone, isReadReplica }, address) => {
       if (zone !== undefined) this.zones.set(name, zone);
       this.#presence.connected(peer, readsLevel, address, isReadReplica);
@@ -124,6 +140,7 @@ export class Replica implements ReplicaApi {
     },
     disconnected: (peer) => {
       this.#presence.disconnected(peer);
+      this.requests.disconnected(peer);
       this.#member?.peerDisconnected(peer);
       const { profiles = [] } = this.#member?.core.status().membership ?? {};
       const name = profiles.find(({ id }) => id === peer)?.name;
@@ -426,6 +443,7 @@ export class Replica implements ReplicaApi {
       id,
       recovered,
       network,
+      requests: this.requests,
       presence: this.#presence,
       zones: this.zones,
       clusterId,
@@ -536,6 +554,7 @@ export class Replica implements ReplicaApi {
     this.#bootstrap?.stop();
     this.#stateSize?.stop();
     for (const task of this.#tasks) task.stop();
+    this.requests.stop();
     this.#member?.failAll(new ReplicaStoppedError(reason, "unknown"));
     this.#closing = this.#close(options);
     // The caller of `stop` gets the failure. If nobody calls `stop`, it was logged where it occurred.

@@ -255,7 +255,7 @@ async function openOn(
     roundTrip: (to, seconds) => edge.metrics.peers.roundTrip(to, seconds),
     limits: { connectionsMax: connections.peer },
     identity: () => replica.identity(),
-    events: new EventExchange(parts.events, replica, () => network).before(replica.events),
+    events: new EventExchange(parts.events, replica.requests).before(replica.events),
     linkFaults: faults?.links,
     tls: certificates.peer,
     clock,

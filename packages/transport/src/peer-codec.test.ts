@@ -3,7 +3,8 @@ import { NO_MEMBERSHIP } from "@holdfast/raft";
 import type { PeerMessage } from "@holdfast/replica";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { packPeerData } from "./codec/peer-data-writer.ts";
+import { PEER_MESSAGES } from "../test/fuzz/peer-examples.ts";
+import { packPeerData } from "./codec/peer-data.ts";
 import { MalformedPeerDataError } from "./codec/peer-fields.ts";
 import { decodePeerFrame, encodePeerFrame, peerMessageBytes } from "./peer-codec.ts";
 
@@ -27,110 +28,7 @@ const diskSpaces: readonly PeerMessage[] = [
   { kind: "disk-space", from, hasSpace: false },
 ];
 
-const leases: readonly PeerMessage[] = [
-  { kind: "lease-request", from, id: 3, leases: [7n, -1n] },
-  { kind: "lease-response", from, id: 3, remainingMs: [1_500, -1] },
-  { kind: "lease-response", from, id: 4, remainingMs: undefined },
-];
-
-const hashes: readonly PeerMessage[] = [
-  { kind: "hash-request", from, id: 3, index: 5_000_000_000, revision: 0 },
-  {
-    kind: "hash-response",
-    from,
-    id: 3,
-    hashes: { rolling: 0xffff_ffff, kv: { hash: 7, compactRevision: -1 } },
-  },
-  { kind: "hash-response", from, id: 4, hashes: { rolling: undefined, kv: undefined } },
-  { kind: "hash-verdict", from, id: 4 },
-];
-
-const events: readonly PeerMessage[] = [
-  { kind: "events-request", from, known: [["n1", 1_766_000_000_000]] },
-  {
-    kind: "events",
-    from,
-    events: [{ node: "n1", number: 7, at: 9, severity: "warn", kind: "disk", text: "is full" }],
-  },
-];
-
-const add = {
-  kind: "add",
-  name: "n4",
-  peerAddress: "h:1",
-  clientAddress: "",
-  learner: true,
-} as const;
-const failure = {
-  kind: "failed",
-  code: "NO_LEADER",
-  message: "no",
-  outcome: "not-applied",
-  retryable: true,
-} as const;
-const leaderRequests: readonly PeerMessage[] = [
-  {
-    kind: "leader-request",
-    from,
-    id: 1,
-    withinMs: 5000,
-    request: { kind: "change-membership", request: add },
-  },
-  {
-    kind: "leader-request",
-    from,
-    id: 2,
-    withinMs: 1,
-    request: { kind: "change-membership", request: { kind: "remove", id: to } },
-  },
-  {
-    kind: "leader-request",
-    from,
-    id: 3,
-    withinMs: 1,
-    request: { kind: "change-membership", request: { kind: "promote", id: to } },
-  },
-  {
-    kind: "leader-request",
-    from,
-    id: 4,
-    withinMs: 1,
-    request: {
-      kind: "change-membership",
-      request: { kind: "update", id: to, peerAddress: "h:2", clientAddress: "h:3" },
-    },
-  },
-  {
-    kind: "leader-request",
-    from,
-    id: 5,
-    withinMs: 1,
-    request: { kind: "transfer-leadership", to },
-  },
-  {
-    kind: "leader-request",
-    from,
-    id: 6,
-    withinMs: 1,
-    request: { kind: "transfer-leadership", to: undefined },
-  },
-  {
-    kind: "leader-request",
-    from,
-    id: 7,
-    withinMs: 1,
-    request: { kind: "change-membership", request: { kind: "pause-healing" } },
-  },
-  {
-    kind: "leader-request",
-    from,
-    id: 8,
-    withinMs: 1,
-    request: { kind: "change-membership", request: { kind: "resume-healing" } },
-  },
-  { kind: "leader-response", from, id: 1, response: { kind: "done", member: to } },
-  { kind: "leader-response", from, id: 2, response: failure },
-];
+const requests = PEER_MESSAGES.filter((message) => "body" in message);
 
 test("the encoding of format 1 never changes", () => {
   const bytes = encodePeerFrame({ groupId: 1, messages: golden });
@@ -150,66 +48,19 @@ test("the encoding of format 1 never changes", () => {
   );
 });
 
-test("the encoding of requests to the leader never changes", () => {
-  const bytes = encodePeerFrame({ groupId: 1, messages: leaderRequests });
-
-  expect(toHex(bytes)).toBe(
-    [
-      "0192019a",
-      "9504cd03e801cd1388960000a26e34a3683a31a0c3", // request: from, id, timeout in ms, [change, add, …]
-      "9504cd03e80201930001cd07d0", // remove
-      "9504cd03e80301930002cd07d0", // promote
-      "9504cd03e80401950003cd07d0a3683a32a3683a33", // update
-      "9504cd03e805019301c3cd07d0", // transfer
-      "9504cd03e806019301c201", // transfer to the voter with the longest log
-      "9504cd03e80701920004", // pause healing
-      "9504cd03e80801920005", // resume healing
-      "9405cd03e8019200cd07d0", // response: done
-      "9405cd03e8029501a94e4f5f4c4541444552a26e6f00c3", // response: failed
-    ].join(""),
-  );
-});
-
-test("the encoding of hash messages never changes", () => {
-  const bytes = encodePeerFrame({ groupId: 1, messages: hashes });
+test("the encoding of requests, responses and notifications never changes", () => {
+  const bytes = encodePeerFrame({ groupId: 1, messages: requests });
 
   expect(toHex(bytes)).toBe(
     [
       "01920194",
-      "9509cd03e803cb41f2a05f2000000000", // request: from, id, index, revision
-      "980acd03e803c3ceffffffffc30700", // response: from, id, rolling hash, hash, compact revision + 1
-      "980acd03e804c200c20000", // response without hashes
-      "930bcd03e804",
+      "9604cd03e8a3622d31a16ecd1388", // request: from, id, name, timeout in ms
+      "82a16192d30000000000000007ffa162d40000", // its body
+      "9505cd03e8a3622d31cb41f2a05f20000000d40000", // response: from, id, body, no failure
+      "9505cd03e8a3622d32d4000094a24e4fa26e6f02c3", // response: from, id, no body, failure
+      "9407cd03e8a16ea2c3bc", // notification: from, name, body
     ].join(""),
   );
-  expect(decodePeerFrame(bytes).messages).toEqual(hashes);
-});
-
-test("the encoding of messages about events never changes", () => {
-  const bytes = encodePeerFrame({ groupId: 1, messages: events });
-
-  expect(toHex(bytes)).toBe(
-    [
-      "01920192",
-      "930ccd03e89192a26e31cb4279b2dcd7c00000", // request: from, [node, number]
-      "930dcd03e89196a26e31070901a46469736ba769732066756c6c", // from, [node, number, time, severity, kind, text]
-    ].join(""),
-  );
-  expect(decodePeerFrame(bytes).messages).toEqual(events);
-});
-
-test("the encoding of lease messages never changes", () => {
-  const bytes = encodePeerFrame({ groupId: 1, messages: leases });
-
-  expect(toHex(bytes)).toBe(
-    [
-      "01920193",
-      "9407cd03e803c4100000000000000007ffffffffffffffff", // request: from, id, leases
-      "9508cd03e803c392cd05dd00", // response: from, id, whether it leads, remaining ms + 1 of each lease
-      "9508cd03e804c290",
-    ].join(""),
-  );
-  expect(decodePeerFrame(bytes).messages).toEqual(leases);
 });
 
 test("the encoding of disk space messages never changes", () => {
@@ -226,7 +77,7 @@ test("the encoding of disk space messages never changes", () => {
 });
 
 test("decoding returns the encoded messages", () => {
-  const frame = { groupId: 1, messages: [...golden, ...leaderRequests, ...diskSpaces] };
+  const frame = { groupId: 1, messages: [...golden, ...requests, ...diskSpaces] };
 
   const read = decodePeerFrame(encodePeerFrame(frame));
 
@@ -265,7 +116,7 @@ test("the size of a message is at least its encoded size", () => {
   const messages: readonly PeerMessage[] = [
     ...golden,
     ...diskSpaces,
-    ...events,
+    ...requests,
     { kind: "raft", message: { kind: "snapshot-offer", ...numbers, meta: { last, membership } } },
     {
       kind: "raft",
@@ -311,6 +162,12 @@ describe("an invalid frame is rejected with a reason", () => {
     { what: "a missing field", bytes: body([1, [[2, 5]]]), reason: /fields/ },
     { what: "text instead of bytes", bytes: body([1, [[2, 5, "x"]]]), reason: /byte string/ },
     { what: "an invalid member id", bytes: body([1, [[2, 0, session]]]), reason: /member id/ },
+    { what: "a long id", bytes: body([1, [[4, 5, "i".repeat(65), "n", 1, 1]]]), reason: /longer/ },
+    {
+      what: "an unknown outcome",
+      bytes: body([1, [[5, 5, "i", 1, ["C", "m", 3, true]]]]),
+      reason: /outcome/,
+    },
     { what: "an unknown reason", bytes: body([1, [[3, 5, session, 1, 3]]]), reason: /reason/ },
   ])("$what", ({ bytes, reason }) => {
     expect(() => decodePeerFrame(bytes)).toThrow(MalformedPeerDataError);

@@ -1,8 +1,7 @@
-import { FIRST_GROUP, type GroupId } from "@holdfast/base";
+import { FIRST_GROUP, type GroupId, type Outcome } from "@holdfast/base";
 import { ENTRY_OVERHEAD_BYTES, entryBytes } from "@holdfast/raft";
-import type { ForwardRefusal, PeerMessage } from "@holdfast/replica";
-import { unpackPeerData } from "./codec/peer-data-reader.ts";
-import { packVersionedPeerData } from "./codec/peer-data-writer.ts";
+import type { ForwardRefusal, PeerMessage, RequestFailure } from "@holdfast/replica";
+import { packPeerData, packVersionedPeerData, unpackPeerData } from "./codec/peer-data.ts";
 import {
   bytesAt,
   countAt,
@@ -11,39 +10,9 @@ import {
   flagAt,
   MalformedPeerDataError,
   memberIdAt,
+  textAt,
 } from "./codec/peer-fields.ts";
 import { decodeMessage, encodeMessage } from "./codec/raft-message-codec.ts";
-import {
-  EVENTS,
-  EVENTS_REQUEST,
-  eventMessageBytes,
-  eventMessageFields,
-  eventsOf,
-  eventsRequestOf,
-} from "./event-message-codec.ts";
-import {
-  HASH_REQUEST,
-  HASH_RESPONSE,
-  HASH_VERDICT,
-  hashMessageFields,
-  hashRequestOf,
-  hashResponseOf,
-  hashVerdictOf,
-} from "./hash-message-codec.ts";
-import {
-  leaderRequestFields,
-  leaderRequestOf,
-  leaderResponseFields,
-  leaderResponseOf,
-} from "./leader-request-codec.ts";
-import {
-  LEASE_REQUEST,
-  LEASE_RESPONSE,
-  leaseMessageBytes,
-  leaseMessageFields,
-  leaseRequestOf,
-  leaseResponseOf,
-} from "./lease-message-codec.ts";
 
 /** The first byte of every frame. */
 const PEER_FORMAT_VERSION = 1;
@@ -52,11 +21,16 @@ const PEER_FORMAT_VERSION = 1;
 const RAFT = 1;
 const FORWARD = 2;
 const FORWARD_REFUSED = 3;
-const LEADER_REQUEST = 4;
-const LEADER_RESPONSE = 5;
+const REQUEST = 4;
+const RESPONSE = 5;
 const DISK_SPACE = 6;
+const NOTIFICATION = 7;
+
+/** The maximum length of the id of a request. The receiver keeps the id and sends it back. */
+const REQUEST_ID_LENGTH_MAX = 64;
 
 const REASONS: readonly ForwardRefusal[] = ["not-leader", "overloaded", "no-space"];
+const OUTCOMES: readonly Outcome[] = ["not-applied", "applied", "unknown"];
 
 /** A received frame: messages that the sender has sent together. */
 export interface PeerFrame {
@@ -97,19 +71,12 @@ export function peerMessageBytes(peerMessage: PeerMessage): number {
       return peerMessage.batch.length + SMALL_MESSAGE_BYTES;
     case "forward-refused":
       return peerMessage.session.length + SMALL_MESSAGE_BYTES;
-    case "leader-request":
-    case "leader-response":
-      return LEADER_REQUEST_BYTES;
-    case "lease-request":
-    case "lease-response":
-      return SMALL_MESSAGE_BYTES + leaseMessageBytes(peerMessage);
-    case "events-request":
-    case "events":
-      return SMALL_MESSAGE_BYTES + eventMessageBytes(peerMessage);
+    case "request":
+    case "response":
+    case "notification":
+      // A body may have any shape. These messages are rare, so the additional encoding costs little.
+      return packPeerData(fieldsOfMessage(peerMessage)).length + SMALL_MESSAGE_BYTES;
     case "disk-space":
-    case "hash-request":
-    case "hash-response":
-    case "hash-verdict":
       return SMALL_MESSAGE_BYTES;
     case "raft":
       break;
@@ -136,8 +103,6 @@ export function peerMessageBytes(peerMessage: PeerMessage): number {
 const SMALL_MESSAGE_BYTES = 96 + ENTRY_OVERHEAD_BYTES;
 /** A profile's id, store id and headers, and its id in up to four lists. */
 const PROFILE_BYTES = 128;
-/** Names, addresses and texts are short, and few such messages are in flight. */
-const LEADER_REQUEST_BYTES = 4096;
 /** Two ids, a flag and a header. */
 const PROMOTION_BYTES = 24;
 
@@ -151,28 +116,18 @@ function fieldsOfMessage(peerMessage: PeerMessage): readonly unknown[] {
       const { from, session, firstSequence, reason } = peerMessage;
       return [FORWARD_REFUSED, from, session, firstSequence, REASONS.indexOf(reason)];
     }
-    case "leader-request": {
-      const { from, id, withinMs, request } = peerMessage;
-      return [LEADER_REQUEST, from, id, withinMs, leaderRequestFields(request)];
+    case "request": {
+      const { from, id, name, timeoutMs, body } = peerMessage;
+      return [REQUEST, from, id, name, timeoutMs, body];
     }
-    case "leader-response":
-      return [
-        LEADER_RESPONSE,
-        peerMessage.from,
-        peerMessage.id,
-        leaderResponseFields(peerMessage.response),
-      ];
+    case "response": {
+      const { from, id, body, failure } = peerMessage;
+      return [RESPONSE, from, id, body, failure && failureFields(failure)];
+    }
+    case "notification":
+      return [NOTIFICATION, peerMessage.from, peerMessage.name, peerMessage.body];
     case "disk-space":
       return [DISK_SPACE, peerMessage.from, peerMessage.hasSpace];
-    case "hash-request":
-    case "hash-response":
-    case "hash-verdict":
-      return hashMessageFields(peerMessage);
-    case "events-request":
-    case "events":
-      return eventMessageFields(peerMessage);
-    default:
-      return leaseMessageFields(peerMessage);
   }
 }
 
@@ -188,16 +143,18 @@ function messageOfFields(value: unknown): PeerMessage {
     }
     case FORWARD_REFUSED:
       return forwardRefused(exactFields(value, 5, "forward-refused"));
-    case LEADER_REQUEST:
-      return leaderRequestMessage(exactFields(value, 5, "leader-request"));
-    case LEADER_RESPONSE: {
-      const fields = exactFields(value, 4, "leader-response");
-      const from = memberIdAt(fields, 1, "leader-response");
+    case REQUEST:
+      return request(exactFields(value, 6, "request"));
+    case RESPONSE:
+      return response(exactFields(value, 5, "response"));
+    case NOTIFICATION: {
+      const fields = exactFields(value, 4, "notification");
+      const from = memberIdAt(fields, 1, "notification");
       return {
-        kind: "leader-response",
+        kind: "notification",
         from,
-        id: countAt(fields, 2, "leader-response"),
-        response: leaderResponseOf(fields[3]),
+        name: textAt(fields, 2, "notification"),
+        body: fields[3],
       };
     }
     case DISK_SPACE: {
@@ -208,32 +165,50 @@ function messageOfFields(value: unknown): PeerMessage {
         hasSpace: flagAt(fields, 2, "disk-space"),
       };
     }
-    case LEASE_REQUEST:
-      return leaseRequestOf(value);
-    case LEASE_RESPONSE:
-      return leaseResponseOf(value);
-    case HASH_REQUEST:
-      return hashRequestOf(value);
-    case HASH_RESPONSE:
-      return hashResponseOf(value);
-    case HASH_VERDICT:
-      return hashVerdictOf(value);
-    case EVENTS_REQUEST:
-      return eventsRequestOf(value);
-    case EVENTS:
-      return eventsOf(value);
     default:
       throw new MalformedPeerDataError(`unknown kind ${kind} of a peer message`);
   }
 }
 
-function leaderRequestMessage(fields: readonly unknown[]): PeerMessage {
+function request(fields: readonly unknown[]): PeerMessage {
+  const id = textAt(fields, 2, "request");
+  if (id.length > REQUEST_ID_LENGTH_MAX) {
+    throw new MalformedPeerDataError(
+      `request: the id is longer than ${REQUEST_ID_LENGTH_MAX} characters`,
+    );
+  }
   return {
-    kind: "leader-request",
-    from: memberIdAt(fields, 1, "leader-request"),
-    id: countAt(fields, 2, "leader-request"),
-    withinMs: countAt(fields, 3, "leader-request"),
-    request: leaderRequestOf(fields[4]),
+    kind: "request",
+    from: memberIdAt(fields, 1, "request"),
+    id,
+    name: textAt(fields, 3, "request"),
+    timeoutMs: countAt(fields, 4, "request"),
+    body: fields[5],
+  };
+}
+
+function response(fields: readonly unknown[]): PeerMessage {
+  return {
+    kind: "response",
+    from: memberIdAt(fields, 1, "response"),
+    id: textAt(fields, 2, "response"),
+    body: fields[3],
+    failure: fields[4] === undefined ? undefined : failureOf(exactFields(fields[4], 4, "failure")),
+  };
+}
+
+function failureFields({ code, message, outcome, retryable }: RequestFailure): readonly unknown[] {
+  return [code, message, OUTCOMES.indexOf(outcome), retryable];
+}
+
+function failureOf(fields: readonly unknown[]): RequestFailure {
+  const outcome = OUTCOMES[countAt(fields, 2, "failure")];
+  if (outcome === undefined) throw new MalformedPeerDataError("failure: unknown outcome");
+  return {
+    code: textAt(fields, 0, "failure"),
+    message: textAt(fields, 1, "failure"),
+    outcome,
+    retryable: flagAt(fields, 3, "failure"),
   };
 }
 

@@ -1,12 +1,7 @@
 import fc from "fast-check";
-import { Packr } from "msgpackr";
 import { expect, test } from "vitest";
-import { unpackPeerData } from "../src/codec/peer-data-reader.ts";
-import { packPeerData, packVersionedPeerData } from "../src/codec/peer-data-writer.ts";
+import { packPeerData, packVersionedPeerData, unpackPeerData } from "../src/codec/peer-data.ts";
 import { MalformedPeerDataError } from "../src/codec/peer-fields.ts";
-
-/** Earlier builds read and write peer data with these options. */
-const msgpackr = new Packr({ useRecords: false, encodeUndefinedAsNil: true });
 
 /** Where a number or a length needs the next larger form. */
 const LENGTHS = [0, 15, 16, 31, 32, 127, 128, 255, 256, 65_535, 65_536];
@@ -16,42 +11,41 @@ const NEGATIVE = [-1, -32, -33, -128, -129, -32_768, -32_769, -(2 ** 31), -(2 **
 const { fields } = fc.letrec<{ fields: unknown[] }>((tie) => ({
   fields: fc.array(
     fc.oneof(
-      { maxDepth: 4 },
+      { maxDepth: 3 },
       fc.maxSafeInteger(),
       fc.integer({ min: -300, max: 70_000 }),
-      fc.constantFrom(true, false, null, 0.5),
+      fc.constantFrom(true, false, null, undefined, 0.5, -(2n ** 63n), 7n),
       fc.string({ unit: "grapheme" }),
       fc.uint8Array().map((bytes) => Buffer.from(bytes)),
       tie("fields"),
+      fc.record({ a: tie("fields"), b: fc.boolean() }, { noNullPrototype: true }),
     ),
   ),
 }));
 
-test("msgpackr reads what a node writes, and a node reads what msgpackr writes", () => {
+test("a node reads what a node writes", () => {
   fc.assert(
     fc.property(fields, (value) => {
-      expect(msgpackr.unpack(packPeerData(value))).toEqual(value);
-      expect(unpackPeerData(msgpackr.pack(value))).toEqual(value);
+      expect(unpackPeerData(packPeerData(value))).toEqual(value);
     }),
   );
 });
 
 test.each([
+  { name: "an object with 16 fields", value: { ...Array.from({ length: 16 }, () => 1) } },
   ...COUNTS.map((count) => ({ name: `the number ${count}`, value: count })),
   ...LENGTHS.flatMap((length) => [
     { name: `${length} bytes`, value: Buffer.alloc(length, 7) },
     { name: `a text of ${length} bytes`, value: "t".repeat(length) },
     { name: `an array of ${length} elements`, value: Array.from({ length }, () => true) },
   ]),
-])("$name: the bytes are those of msgpackr", ({ value }) => {
+])("$name: the check accepts each size", ({ value }) => {
   const bytes = packPeerData([value, undefined]);
 
-  expect(msgpackr.pack([value, undefined]).equals(bytes)).toBe(true);
   expect(JSON.stringify(unpackPeerData(bytes))).toBe(JSON.stringify([value, null]));
 });
 
 test("a node reads negative numbers of each size", () => {
-  expect(unpackPeerData(msgpackr.pack(NEGATIVE))).toEqual(NEGATIVE);
   expect(unpackPeerData(packPeerData(NEGATIVE))).toEqual(NEGATIVE);
 });
 
@@ -77,9 +71,10 @@ test("a node refuses data that ends too early, at any position", () => {
 const nested = (depth: number): unknown[] => (depth === 1 ? [] : [nested(depth - 1)]);
 
 test.each([
-  { bytes: msgpackr.pack([{ a: 1 }]), reason: "at byte 1: a type that is not allowed" },
-  { bytes: msgpackr.pack([new Date(0)]), reason: "at byte 1: a type that is not allowed" },
+  { bytes: Uint8Array.of(0x91, 0xc1), reason: "at byte 1: a type that is not allowed" },
+  { bytes: packPeerData([new Date(0)]), reason: "at byte 1: a type that is not allowed" },
   { bytes: Uint8Array.of(0x90, 1, 2), reason: "at byte 1: 2 bytes too many" },
+  { bytes: packPeerData([{ a: nested(15) }]), reason: "at byte 19: nested deeper than 16 arrays" },
   { bytes: packPeerData(nested(17)), reason: "at byte 17: nested deeper than 16 arrays" },
 ])("a node refuses data with the reason: $reason", ({ bytes, reason }) => {
   expect(() => unpackPeerData(bytes)).toThrow(MalformedPeerDataError);
@@ -90,6 +85,9 @@ test("a node reads 16 nested arrays", () => {
   expect(unpackPeerData(packPeerData(nested(16)))).toEqual(nested(16));
 });
 
-test("the writer refuses a value that peer data cannot contain", () => {
-  expect(() => packPeerData([1n])).toThrow("peer data cannot contain the type bigint");
+test("encoded data does not change when other data is encoded", () => {
+  const [plain, versioned] = [packPeerData([1]), packVersionedPeerData(7, [2])];
+  packPeerData([3, 4, 5]);
+
+  expect([unpackPeerData(plain), unpackPeerData(versioned, 1)]).toEqual([[1], [2]]);
 });

@@ -2,8 +2,7 @@ import { readFileSync } from "node:fs";
 import { fromHex, toHex } from "@holdfast/base";
 import { expect, test } from "vitest";
 import { decodeMembership, encodeMembership } from "../src/codec/membership-codec.ts";
-import { unpackPeerData } from "../src/codec/peer-data-reader.ts";
-import { packPeerData } from "../src/codec/peer-data-writer.ts";
+import { packPeerData, unpackPeerData } from "../src/codec/peer-data.ts";
 import { decodeMessage, encodeMessage } from "../src/codec/raft-message-codec.ts";
 import { MEMBERSHIP, MESSAGES } from "./peer-examples.ts";
 

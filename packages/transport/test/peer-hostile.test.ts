@@ -1,8 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { decodeMembership, encodeMembership } from "../src/codec/membership-codec.ts";
-import { unpackPeerData } from "../src/codec/peer-data-reader.ts";
-import { packPeerData } from "../src/codec/peer-data-writer.ts";
+import { packPeerData, unpackPeerData } from "../src/codec/peer-data.ts";
 import { MalformedPeerDataError } from "../src/codec/peer-fields.ts";
 import { decodeMessage, encodeMessage } from "../src/codec/raft-message-codec.ts";
 import { A, APPEND_REQUEST, B, MEMBERSHIP, MESSAGES } from "./peer-examples.ts";
@@ -62,7 +61,7 @@ describe("rejects hostile peer data without a crash", () => {
   test.each([
     ["an array header with 4 billion elements", [0xdd, 0xff, 0xff, 0xff, 0xff]],
     ["a byte string that is longer than the message", [0xc6, 0x7f, 0xff, 0xff, 0xff, 1]],
-    ["a map", [0x81, 0x01, 0x02]],
+    ["a map with a key but no value", [0x81, 0x01]],
     ["an extension", [0xd4, 0x72, 0x40]],
     ["two values", [0x01, 0x02]],
     ["no bytes", []],

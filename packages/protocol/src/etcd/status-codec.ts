@@ -65,6 +65,7 @@ const STATUS_BY_CODE: Readonly<Record<string, WireStatus>> = {
   NO_LEADER: unavailable("no leader"),
   LEADER_CHANGED: unavailable("leader changed"),
   REQUEST_TIMED_OUT: unavailable("request timed out"),
+  NOT_SERVED: unavailable("not capable"),
   STOPPED: unavailable("server stopped"),
   OVERLOADED: TOO_MANY_REQUESTS,
   NO_SPACE: NO_SPACE_LEFT,

@@ -1,4 +1,11 @@
-import type { Cancel, Clock, Logger, MemberId, Millis } from "@holdfast/base";
+import {
+  type Cancel,
+  type Clock,
+  type Logger,
+  type MemberId,
+  type Millis,
+  messageOf,
+} from "@holdfast/base";
 import type { RaftStatus } from "@holdfast/raft";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MembershipChanges } from "../membership/membership-changes.ts";
@@ -110,10 +117,8 @@ export class Healing {
     logger.info(fields, "transferring the leadership to the preferred zone");
     this.#leaderZone.transferring(now);
     const request = { kind: "transfer-leadership", to: successor } as const;
-    void changes.serve(request, now + electionTimeoutMs).then((response) => {
-      if (response.kind === "failed") {
-        logger.warn({ reason: response.message }, "could not transfer the leadership");
-      }
+    changes.serve(request, now + electionTimeoutMs).catch((failure: unknown) => {
+      logger.warn({ reason: messageOf(failure) }, "could not transfer the leadership");
     });
   }
 

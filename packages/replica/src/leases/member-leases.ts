@@ -1,7 +1,7 @@
 import type { Clock, EventLoop, HoldfastError, Logger, MemberId, Millis } from "@holdfast/base";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
-import type { PeerNetwork } from "../ports/peer-network.ts";
+import type { PeerRequests } from "../peers/peer-requests.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import type { LeaseCounts } from "../replica-api.ts";
 import { LeaseKeeper } from "./lease-keeper.ts";
@@ -17,7 +17,7 @@ export interface MemberLeasesParts {
   readonly core: CoreLoop;
   readonly session: NodeSession;
   readonly state: ActiveState;
-  readonly network: PeerNetwork;
+  readonly requests: PeerRequests;
 }
 
 /** Sorting more leases would block the event loop too long. */

@@ -1,19 +1,23 @@
 import type { MemberId } from "@holdfast/base";
 import { describe, expect, test } from "vitest";
-import { ManualTime } from "../../test/manual-time.ts";
-import type { PeerMessage } from "../ports/peer-messages.ts";
-import { TIME_TO_LIVE_REQUESTS_MAX, TimeToLiveRequests } from "./time-to-live-requests.ts";
+import { LinkedRequests } from "../../test/linked-requests.ts";
+import {
+  LEASE_TIMES,
+  TIME_TO_LIVE_REQUESTS_MAX,
+  TimeToLiveRequests,
+} from "./time-to-live-requests.ts";
 
 const SELF = 1 as MemberId;
 const LEADER = 2 as MemberId;
 
 function createFixture() {
-  const time = new ManualTime();
+  const net = new LinkedRequests();
+  const { time, sent } = net;
+  const [own, leader] = [net.start(SELF), net.start(LEADER)];
   const state = {
     leader: LEADER as MemberId | undefined,
     remainingMs: undefined as number | undefined,
   };
-  const sent: Extract<PeerMessage, { readonly id: number }>[] = [];
   const known = new Set<bigint>();
   const requests = new TimeToLiveRequests({
     self: SELF,
@@ -23,21 +27,20 @@ function createFixture() {
     core: state,
     keeper: { remainingMs: () => state.remainingMs },
     exists: (id) => known.has(id),
-    network: { send: (_to, messages) => sent.push(...(messages as typeof sent)) },
+    requests: own,
   });
   const ask = (id: bigint) => requests.remainingMs(id, { deadline: time.now() + 5_000 });
-  const answer = (remainingMs: readonly number[] | undefined): void => {
-    const id = sent.at(-1)?.id ?? 0;
-    requests.received({ kind: "lease-response", from: LEADER, id, remainingMs });
-  };
-  return { time, state, sent, known, requests, ask, answer };
+  const unanswered: ((times: readonly number[] | undefined) => void)[] = [];
+  leader.handle(LEASE_TIMES, () => new Promise((resolve) => unanswered.push(resolve)));
+  const answer = (times: readonly number[] | undefined) => unanswered.pop()?.(times);
+  return { time, state, sent, known, own, leader, requests, ask, answer };
 }
 
 test("the requests of an event-loop iteration are one message to the leader", async () => {
   const { time, sent, ask, answer } = createFixture();
   const both = Promise.all([ask(7n), ask(8n)]);
   await time.runDeferred();
-  expect(sent).toEqual([{ kind: "lease-request", from: SELF, id: 1, leases: [7n, 8n] }]);
+  expect(sent).toMatchObject([{ body: [7n, 8n] }]);
 
   answer([1_500, -1]);
 
@@ -58,7 +61,7 @@ test("a leader returns the time itself, once it knows the time", async () => {
 });
 
 test("the request is repeated if the leader does not know, does not answer or is disconnected", async () => {
-  const { time, sent, requests, ask, answer } = createFixture();
+  const { time, sent, own, ask, answer } = createFixture();
   const result = ask(7n);
   await time.runDeferred();
   answer(undefined);
@@ -66,7 +69,7 @@ test("the request is repeated if the leader does not know, does not answer or is
   expect(sent).toHaveLength(2);
   await time.advance(1_200);
   expect(sent).toHaveLength(3);
-  requests.disconnected(LEADER);
+  own.disconnected(LEADER);
   await time.advance(100);
   expect(sent).toHaveLength(4);
 
@@ -119,16 +122,11 @@ test("a request ends at its deadline, and when the node stops; too many are refu
   expect(await all[0]).toMatchObject({ code: "STOPPED" });
 });
 
-test("a member returns the times of all requested leases, or of none", () => {
-  const { state, sent, requests } = createFixture();
-  const ask = { kind: "lease-request", from: LEADER, id: 5, leases: [1n, 2n] } as const;
+test("a member returns the times of all requested leases, or of none", async () => {
+  const { state, leader } = createFixture();
+  const ask = () => leader.request(SELF, LEASE_TIMES, [1n, 2n], 1_000);
 
-  requests.received(ask);
+  expect(await ask()).toBeUndefined();
   state.remainingMs = 1_234.5;
-  requests.received(ask);
-
-  expect(sent).toMatchObject([
-    { kind: "lease-response", id: 5, remainingMs: undefined },
-    { kind: "lease-response", id: 5, remainingMs: [1_234, 1_234] },
-  ]);
+  expect(await ask()).toEqual([1_234, 1_234]);
 });

@@ -1,8 +1,9 @@
-import type { Cancel, Clock, EventLoop, HoldfastError, MemberId, Millis } from "@holdfast/base";
+import type { Clock, EventLoop, HoldfastError, MemberId, Millis } from "@holdfast/base";
 import { LEASE_IDS_MAX } from "@holdfast/protocol/commands";
+import { z } from "zod";
 import type { CoreLoop } from "../consensus/core-loop.ts";
-import type { LeaseMessage } from "../ports/peer-messages.ts";
-import type { PeerNetwork } from "../ports/peer-network.ts";
+import type { PeerRequests } from "../peers/peer-requests.ts";
+import { COUNT, type PeerRequest } from "../peers/request-declaration.ts";
 import type { ReplicaCall } from "../replica-api.ts";
 import { NoLeaderError, OverloadedError, RequestTimedOutError } from "../replica-errors.ts";
 import type { LeaseKeeper } from "./lease-keeper.ts";
@@ -12,7 +13,7 @@ export interface TimeToLiveRequestsParts {
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly core: Pick<CoreLoop, "leader">;
-  readonly network: Pick<PeerNetwork, "send">;
+  readonly requests: PeerRequests;
   readonly keeper: Pick<LeaseKeeper, "remainingMs">;
   /** The time after which a request without a response is repeated, in ms. */
   readonly answerMs: Millis;
@@ -31,11 +32,12 @@ interface Caller {
   settle(remainingMs: Millis | undefined): void;
 }
 
-interface PendingRequest {
-  readonly to: MemberId;
-  readonly callers: readonly Caller[];
-  readonly cancel: Cancel;
-}
+/** The response has the remaining ms of each lease, or -1 if it does not exist; `undefined` if the member does not know. */
+export const LEASE_TIMES: PeerRequest<readonly bigint[], readonly Millis[] | undefined> = {
+  name: "lease-times",
+  request: z.array(z.bigint()).max(LEASE_IDS_MAX),
+  response: z.array(z.union([COUNT, z.literal(-1)])).optional(),
+};
 
 /**
  * Requests the remaining time of leases from the leader, because only the leader knows it. The
@@ -44,14 +46,16 @@ interface PendingRequest {
  */
 export class TimeToLiveRequests {
   readonly #parts: TimeToLiveRequestsParts;
-  readonly #pending = new Map<number, PendingRequest>();
   #unsent: Caller[] = [];
   #waiting = 0;
-  #lastId = 0;
   #failure: HoldfastError | undefined;
 
   constructor(parts: TimeToLiveRequestsParts) {
     this.#parts = parts;
+    parts.requests.handle(LEASE_TIMES, (leases) => {
+      const times = leases.map((lease) => parts.keeper.remainingMs(lease));
+      return times.every((one) => one !== undefined) ? times.map(Math.floor) : undefined;
+    });
   }
 
   /** Resolves with the remaining time in ms; `undefined` if the lease does not exist. */
@@ -69,28 +73,8 @@ export class TimeToLiveRequests {
     }
   }
 
-  received(message: LeaseMessage): void {
-    if (message.kind === "lease-response") {
-      const request = this.#pending.get(message.id);
-      if (request?.to === message.from) this.#settle(message.id, request, message.remainingMs);
-      return;
-    }
-    const { self, keeper, network } = this.#parts;
-    const { from, id, leases } = message;
-    const times = leases.map((lease) => keeper.remainingMs(lease));
-    const remainingMs = times.every((one) => one !== undefined) ? times.map(Math.floor) : undefined;
-    network.send(from, [{ kind: "lease-response", from: self, id, remainingMs }]);
-  }
-
-  disconnected(peer: MemberId): void {
-    for (const [id, request] of this.#pending) {
-      if (request.to === peer) this.#settle(id, request, undefined);
-    }
-  }
-
   failAll(failure: HoldfastError): void {
     this.#failure = failure;
-    for (const [id, request] of this.#pending) this.#settle(id, request, undefined);
     for (const { settle } of this.#unsent.splice(0)) settle(undefined);
   }
 
@@ -126,34 +110,16 @@ export class TimeToLiveRequests {
   }
 
   #flush(): void {
-    const { self, clock, answerMs, core, network } = this.#parts;
-    const to = core.leader;
-    const unsent = this.#unsent.splice(0);
-    for (let at = 0; at < unsent.length; at += LEASE_IDS_MAX) {
-      const callers = unsent.slice(at, at + LEASE_IDS_MAX);
-      if (to === undefined || to === self) {
-        for (const { settle } of callers) settle(undefined);
-        continue;
-      }
-      this.#lastId++;
-      const id = this.#lastId;
-      const cancel = clock.timer(answerMs, () => {
-        const request = this.#pending.get(id);
-        if (request !== undefined) this.#settle(id, request, undefined);
-      });
-      this.#pending.set(id, { to, callers, cancel });
-      const leases = callers.map((one) => one.id);
-      network.send(to, [{ kind: "lease-request", from: self, id, leases }]);
-    }
+    while (this.#unsent.length > 0) void this.#askLeader(this.#unsent.splice(0, LEASE_IDS_MAX));
   }
 
-  #settle(
-    id: number,
-    { callers, cancel }: PendingRequest,
-    times: readonly Millis[] | undefined,
-  ): void {
-    this.#pending.delete(id);
-    cancel();
+  async #askLeader(callers: readonly Caller[]): Promise<void> {
+    const { core, requests, answerMs } = this.#parts;
+    const leases = callers.map(({ id }) => id);
+    const times =
+      core.leader === undefined
+        ? undefined
+        : await requests.request(core.leader, LEASE_TIMES, leases, answerMs).catch(() => undefined);
     for (const [at, { settle }] of callers.entries()) settle(times?.[at]);
   }
 }

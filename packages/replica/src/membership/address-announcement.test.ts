@@ -2,9 +2,9 @@ import { type MemberId, silentLogger } from "@holdfast/base";
 import { NO_MEMBERSHIP, type RaftStatus } from "@holdfast/raft";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
-import type { MembershipRequest } from "../ports/peer-messages.ts";
 import { NoLeaderError } from "../replica-errors.ts";
 import { AddressAnnouncement } from "./address-announcement.ts";
+import type { MembershipRequest } from "./leader-request.ts";
 
 const ID = 7 as MemberId;
 const SELF = { id: ID, peerAddress: "new:2380", clientAddress: "new:2379" };

@@ -1,10 +1,11 @@
 import { type MemberId, NEWEST_LEVEL, SeededRandom, silentLogger } from "@holdfast/base";
 import { NO_MEMBERSHIP, type Outcome, type RaftStatus, type RoleName } from "@holdfast/raft";
 import { describe, expect, test } from "vitest";
-import { ManualTime } from "../../test/manual-time.ts";
+import { LinkedRequests } from "../../test/linked-requests.ts";
 import { BUILD_LEVELS } from "../levels/member-levels.ts";
-import type { PeerMessage } from "../ports/peer-messages.ts";
-import { MembershipAdmin, REQUEST_MS_MAX } from "./membership-admin.ts";
+import { REQUEST_MS_MAX } from "../peers/peer-requests.ts";
+import { LEADER_REQUEST } from "./leader-request.ts";
+import { MembershipAdmin } from "./membership-admin.ts";
 import { CHANGES_MAX } from "./membership-changes.ts";
 
 const SELF = 1 as MemberId;
@@ -17,8 +18,9 @@ const ADD = {
 
 /** The administration of a member, with a core that the test plays. */
 function createFixture(status: Partial<RaftStatus>, leader: MemberId = SELF) {
-  const time = new ManualTime();
-  const sent: PeerMessage[] = [];
+  const net = new LinkedRequests();
+  const { time } = net;
+  const own = net.start(SELF);
   const requests: ((outcome: Outcome) => void)[] = [];
   const admin = new MembershipAdmin({
     self: SELF,
@@ -40,46 +42,53 @@ function createFixture(status: Partial<RaftStatus>, leader: MemberId = SELF) {
       announcedBy: () => NEWEST_LEVEL,
       isReadReplica: (id) => id === READER,
     },
-    network: { send: (_to, messages) => sent.push(...messages) },
+    requests: own,
     options: { levels: BUILD_LEVELS, healing: { deadAfterMs: 60_000 } },
     zones: new Map(),
     electionTimeoutMs: 1000,
   });
-  return { time, sent, requests, admin };
+  return { time, net, own, requests, admin };
 }
 
 /** A leader during a membership change that does not end. */
 function busyLeader() {
   const membership = { ...NO_MEMBERSHIP, voters: [SELF], outgoing: [SELF] };
   const leader = createFixture({ role: "leader", membership });
-  const receive = (id: number, withinMs: number): void =>
-    leader.admin.received({ kind: "leader-request", from: PEER, id, withinMs, request: ADD });
-  return { ...leader, receive };
+  const peer = leader.net.start(PEER);
+  const failures: unknown[] = [];
+  // Stands for several members, each with its own limit.
+  const type = { ...LEADER_REQUEST, pendingMax: 2 * CHANGES_MAX };
+  const receive = (timeoutMs: number): void =>
+    void peer.request(SELF, type, ADD, timeoutMs).catch((failure) => failures.push(failure));
+  return { ...leader, failures, receive };
 }
 
 test("a leader handles a limited number of requests at a time, and refuses the others", async () => {
-  const { time, sent, receive } = busyLeader();
-  for (let id = 1; id <= CHANGES_MAX + 10; id++) receive(id, 1_000);
+  const { time, failures, receive } = busyLeader();
+  for (let id = 1; id <= CHANGES_MAX + 10; id++) receive(1_000);
   await time.advance(1);
 
-  expect(sent.length).toBe(10);
-  expect(sent[0]).toMatchObject({
-    response: { kind: "failed", code: "OVERLOADED", outcome: "not-applied", retryable: true },
+  expect(failures.length).toBe(10);
+  expect(failures[0]).toMatchObject({
+    code: "OVERLOADED",
+    outcome: "not-applied",
+    retryable: true,
   });
-  expect(time.timers).toBe(CHANGES_MAX);
+  // Each request has a timer on both members.
+  expect(time.timers).toBe(2 * CHANGES_MAX);
 
   await time.advance(1_000);
-  expect(sent.length).toBe(CHANGES_MAX + 10);
-  expect(sent.at(-1)).toMatchObject({ response: { code: "CHANGE_IN_PROGRESS" } });
+  expect(failures.length).toBe(CHANGES_MAX + 10);
+  expect(failures.at(-1)).toMatchObject({ code: "CHANGE_IN_PROGRESS" });
 });
 
 test("a request of a peer ends after a maximum time, whatever the peer specifies", async () => {
-  const { time, sent, receive } = busyLeader();
-  receive(1, Number.MAX_SAFE_INTEGER);
+  const { time, failures, receive } = busyLeader();
+  receive(Number.MAX_SAFE_INTEGER);
 
   await time.advance(REQUEST_MS_MAX);
 
-  expect(sent).toMatchObject([{ response: { code: "CHANGE_IN_PROGRESS" } }]);
+  expect(failures).toMatchObject([{ code: "CHANGE_IN_PROGRESS" }]);
   expect(time.timers).toBe(0);
 });
 
@@ -96,7 +105,7 @@ test("a pending request gets an unknown outcome when the replica stops", async (
 });
 
 test("a follower that applies its own removal before the leader responds reports success", async () => {
-  const { admin } = createFixture({ role: "follower" }, PEER);
+  const { admin, own: requests } = createFixture({ role: "follower" }, PEER);
   const remove = (id: MemberId) =>
     admin.request(
       { kind: "change-membership", request: { kind: "remove", id } },
@@ -105,10 +114,19 @@ test("a follower that applies its own removal before the leader responds reports
   const [own, other] = [remove(SELF), remove(READER)];
 
   admin.removed();
-  admin.failAll();
+  requests.stop();
 
   await expect(other).rejects.toMatchObject({ outcome: "unknown" });
   expect(await own).toBe(SELF);
+});
+
+test("a former leader that is starting again counts as no leader", async () => {
+  const { net, admin } = createFixture({ role: "follower" }, PEER);
+  net.start(PEER);
+
+  await expect(admin.request(ADD, { deadline: 7_000 })).rejects.toMatchObject({
+    code: "NO_LEADER",
+  });
 });
 
 test("a read replica cannot be promoted", async () => {

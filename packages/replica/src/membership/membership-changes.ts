@@ -1,15 +1,14 @@
-import {
-  type Clock,
-  HoldfastError,
-  type MemberId,
-  type Millis,
-  type Random,
-  randomWireId,
-} from "@holdfast/base";
+import { type Clock, type MemberId, type Millis, type Random, randomWireId } from "@holdfast/base";
 import type { Input, MembershipTarget, Outcome, RaftStatus, Token } from "@holdfast/raft";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
-import type { LeaderRequest, LeaderResponse, MembershipRequest } from "../ports/peer-messages.ts";
+import {
+  NoLeaderError,
+  OverloadedError,
+  PeerRequestError,
+  unknownOutcome,
+} from "../replica-errors.ts";
+import type { LeaderRequest, MembershipRequest } from "./leader-request.ts";
 import { type ClusterView, MembershipRefusedError, planChange } from "./plan-change.ts";
 
 /** The pause before a request is tried again while another change is in progress, in ms. */
@@ -18,6 +17,9 @@ const RETRY_MS = 50;
 export const CHANGES_MAX = 256;
 /** A learner whose log has this share of the leader's entries has caught up. */
 const IN_SYNC_SHARE = 0.9;
+
+const NOT_LEADER = "the member that got the request no longer leads";
+const STOPPING = "the node is stopping";
 
 export interface MembershipChangesParts {
   readonly self: MemberId;
@@ -43,17 +45,11 @@ export class MembershipChanges {
   }
 
   /** Retries until `deadline` while another change is in progress. */
-  async serve(request: LeaderRequest, deadline: Millis): Promise<LeaderResponse> {
-    try {
-      // The limit does not apply to transfers: a leader that stops, or has no disk space, needs them.
-      return request.kind === "change-membership"
-        ? await this.#changeLimited(request.request, deadline)
-        : await this.#transfer(request.to);
-    } catch (failure) {
-      if (!(failure instanceof HoldfastError)) throw failure;
-      const { code, message, outcome, retryable } = failure;
-      return { kind: "failed", code, message, outcome, retryable };
-    }
+  serve(request: LeaderRequest, deadline: Millis): Promise<MemberId> {
+    // The limit does not apply to transfers: a leader that stops, or has no disk space, needs them.
+    return request.kind === "change-membership"
+      ? this.#changeLimited(request.request, deadline)
+      : this.#transfer(request.to);
   }
 
   /**
@@ -70,8 +66,12 @@ export class MembershipChanges {
     this.#open.clear();
   }
 
-  async #changeLimited(request: MembershipRequest, deadline: Millis): Promise<LeaderResponse> {
-    if (this.#changes >= CHANGES_MAX) return OVERLOADED;
+  async #changeLimited(request: MembershipRequest, deadline: Millis): Promise<MemberId> {
+    if (this.#changes >= CHANGES_MAX) {
+      throw new OverloadedError(
+        `the leader is already handling ${CHANGES_MAX} membership requests`,
+      );
+    }
     this.#changes++;
     try {
       return await this.#change(request, deadline);
@@ -80,10 +80,10 @@ export class MembershipChanges {
     }
   }
 
-  async #change(request: MembershipRequest, deadline: Millis): Promise<LeaderResponse> {
+  async #change(request: MembershipRequest, deadline: Millis): Promise<MemberId> {
     for (;;) {
       const attempt = await this.#attempt(request);
-      if (attempt.kind !== "busy") return attempt;
+      if (attempt !== "busy") return attempt;
       if (this.#parts.clock.now() + RETRY_MS >= deadline) {
         throw new MembershipRefusedError(
           "CHANGE_IN_PROGRESS",
@@ -94,10 +94,10 @@ export class MembershipChanges {
     }
   }
 
-  async #attempt(request: MembershipRequest): Promise<LeaderResponse | { readonly kind: "busy" }> {
+  async #attempt(request: MembershipRequest): Promise<MemberId | "busy"> {
     const status = this.#parts.core.status();
-    if (status.role !== "leader") return NOT_LEADER;
-    if (status.membership.outgoing.length > 0) return { kind: "busy" };
+    if (status.role !== "leader") throw new NoLeaderError(NOT_LEADER);
+    if (status.membership.outgoing.length > 0) return "busy";
     if (request.kind === "promote" && this.#parts.presence.isReadReplica(request.id)) {
       const message = "the member is a read replica: change its role in its cluster file first";
       throw new MembershipRefusedError("NOT_A_LEARNER", message);
@@ -106,36 +106,36 @@ export class MembershipChanges {
     const outcome = await this.propose(status.membershipIndex, target);
     switch (outcome?.kind) {
       case "membership-done":
-        return { kind: "done", member };
+        return member;
       case "membership-refused":
-        return outcome.reason === "not-leader" ? NOT_LEADER : { kind: "busy" };
+        if (outcome.reason === "not-leader") throw new NoLeaderError(NOT_LEADER);
+        return "busy";
       case undefined:
-        return unknownOutcome(STOPPING);
+        throw unknownOutcome(STOPPING);
       default:
-        return unknownOutcome("the change is in the log, but this member no longer leads");
+        throw unknownOutcome("the change is in the log, but this member no longer leads");
     }
   }
 
-  async #transfer(to: MemberId | undefined): Promise<LeaderResponse> {
+  async #transfer(to: MemberId | undefined): Promise<MemberId> {
     const outcome = await this.#request((token) => ({ kind: "transfer-leadership", token, to }));
-    if (outcome === undefined) return unknownOutcome(STOPPING);
-    if (outcome.kind === "transfer-done") return { kind: "done", member: outcome.leader };
+    if (outcome === undefined) throw unknownOutcome(STOPPING);
+    if (outcome.kind === "transfer-done") return outcome.leader;
     const reason = outcome.kind === "transfer-failed" ? outcome.reason : "aborted";
     switch (reason) {
       case "not-leader":
-        return NOT_LEADER;
+        throw new NoLeaderError(NOT_LEADER);
       case "no-target":
-        return {
-          kind: "failed",
+        throw new PeerRequestError({
           code: "BAD_TRANSFER_TARGET",
           message: "the target is not another voter, or no other voter responds",
           outcome: "not-applied",
           retryable: false,
-        };
+        });
       case "timed-out":
-        return unknownOutcome("the other member did not take over in time; it may still do so");
+        throw unknownOutcome("the other member did not take over in time; it may still do so");
       default:
-        return unknownOutcome("another member took over, or another transfer was requested");
+        throw unknownOutcome("another member took over, or another transfer was requested");
     }
   }
 
@@ -167,26 +167,4 @@ export class MembershipChanges {
       this.#parts.clock.timer(RETRY_MS, resume);
     });
   }
-}
-
-const NOT_LEADER: LeaderResponse = {
-  kind: "failed",
-  code: "NO_LEADER",
-  message: "the member that got the request no longer leads",
-  outcome: "not-applied",
-  retryable: true,
-};
-
-const OVERLOADED: LeaderResponse = {
-  kind: "failed",
-  code: "OVERLOADED",
-  message: `the leader is already handling ${CHANGES_MAX} membership requests`,
-  outcome: "not-applied",
-  retryable: true,
-};
-
-const STOPPING = "the node is stopping";
-
-export function unknownOutcome(message: string): LeaderResponse {
-  return { kind: "failed", code: "OUTCOME_UNKNOWN", message, outcome: "unknown", retryable: false };
 }

@@ -1,6 +1,6 @@
 import { HoldfastError, hexId, type MemberId, type StoreId } from "@holdfast/base";
 import type { MemberProfile, Membership, MembershipTarget } from "@holdfast/raft";
-import type { MembershipRequest } from "../ports/peer-messages.ts";
+import type { MembershipRequest } from "./leader-request.ts";
 
 /** The maximum number of members, including learners. More members make writes slower, but not safer. */
 export const MEMBERS_MAX = 9;

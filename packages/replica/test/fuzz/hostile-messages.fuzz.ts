@@ -1,7 +1,10 @@
 import { below, InvariantViolation, type MemberId, type Random, randomBytes } from "@holdfast/base";
-import { type FuzzTarget, mutateBytes, pick, scenarioTarget } from "@holdfast/base/fuzz";
+import { editValue, type FuzzTarget, mutateBytes, pick, scenarioTarget } from "@holdfast/base/fuzz";
 import { type CommandBatch, encodeBatch, MalformedCommandError } from "@holdfast/protocol/commands";
 import { LogRegressedError, NO_MEMBERSHIP } from "@holdfast/raft";
+import { HASHES } from "../../src/corruption-check.ts";
+import { LEASE_TIMES } from "../../src/leases/time-to-live-requests.ts";
+import { LEADER_REQUEST, type LeaderRequest } from "../../src/membership/leader-request.ts";
 import type { PeerMessage } from "../../src/ports/peer-messages.ts";
 import type { Replica } from "../../src/replica.ts";
 import { replicaOn } from "../lone-replica.ts";
@@ -72,7 +75,7 @@ async function expectToWrite(replica: Replica, time: ManualTime): Promise<void> 
 function messageFor(random: Random, replica: Replica): PeerMessage {
   const from =
     below(random, 4) === 0 ? (replica.status().memberId ?? UNKNOWN_MEMBER) : UNKNOWN_MEMBER;
-  switch (below(random, 7)) {
+  switch (below(random, 8)) {
     case 0:
       return { kind: "forward", from, batch: mutateBytes(random, [encoded]) };
     case 1: {
@@ -83,20 +86,25 @@ function messageFor(random: Random, replica: Replica): PeerMessage {
     case 2:
       return { kind: "disk-space", from, hasSpace: below(random, 2) === 0 };
     case 3:
-      return {
-        kind: "leader-request",
-        from,
-        id: number(random),
-        withinMs: number(random),
-        request: leaderRequest(random),
-      };
     case 4:
       return {
-        kind: "leader-response",
+        kind: "request",
         from,
-        id: number(random),
-        response: { kind: "done", member: UNKNOWN_MEMBER },
+        id: `${number(random)}`,
+        timeoutMs: number(random),
+        ...request(random),
       };
+    case 5:
+      return pick<PeerMessage>(random, [
+        {
+          kind: "response",
+          from,
+          id: `${replica.identity().bootId}-${number(random)}`,
+          body: request(random).body,
+          failure: undefined,
+        },
+        { kind: "notification", from, ...request(random) },
+      ]);
     default:
       return { kind: "raft", message: raftMessage(random, replica, from) };
   }
@@ -106,9 +114,24 @@ function number(random: Random): number {
   return below(random, 2) === 0 ? pick(random, NUMBERS) : below(random, 12);
 }
 
-function leaderRequest(
-  random: Random,
-): Extract<PeerMessage, { readonly kind: "leader-request" }>["request"] {
+/** A third of the bodies have one wrong value. */
+function request(random: Random): { readonly name: string; readonly body: unknown } {
+  const [name, body] = pick<[string, unknown]>(random, [
+    [LEADER_REQUEST.name, leaderRequest(random)],
+    [LEASE_TIMES.name, [BigInt(number(random)), -1n]],
+    [HASHES.name, { id: number(random), index: number(random), revision: number(random) }],
+    [pick(random, STRINGS), number(random)],
+  ]);
+  return { name, body: below(random, 3) === 0 ? edited(random, body) : body };
+}
+
+function edited(random: Random, value: unknown): unknown {
+  if (value?.constructor !== Object) return editValue(random, value);
+  const [key, field] = pick(random, Object.entries(value));
+  return { ...value, [key]: edited(random, field) };
+}
+
+function leaderRequest(random: Random): LeaderRequest {
   const id = pick(random, [UNKNOWN_MEMBER, (2 ** 53 - 1) as MemberId]);
   if (below(random, 2) === 0) return { kind: "transfer-leadership", to: id };
   const [name, peerAddress, clientAddress] = [

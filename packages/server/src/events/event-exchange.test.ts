@@ -1,5 +1,6 @@
-import { type MemberId, silentLogger } from "@holdfast/base";
-import type { PeerEvents, PeerIdentity, PeerMessage } from "@holdfast/replica";
+import { type BootId, type MemberId, silentLogger } from "@holdfast/base";
+import { SystemClock } from "@holdfast/base/node";
+import { type PeerEvents, type PeerMessage, PeerRequests } from "@holdfast/replica";
 import { expect, test } from "vitest";
 import { EventExchange } from "./event-exchange.ts";
 import { EventLog } from "./event-log.ts";
@@ -14,13 +15,15 @@ class Members {
   add(id: number): EventLog {
     const self = id as MemberId;
     const log = new EventLog(`n${id}`, silentLogger);
-    const send = (to: MemberId, messages: readonly PeerMessage[]) => {
-      if (this.#open.has(`${self} ${to}`)) this.#received.get(to)?.received(messages);
+    const send = (to: MemberId, message: PeerMessage) => {
+      if (this.#open.has(`${self} ${to}`)) this.#received.get(to)?.received([message]);
     };
-    const identity = () => ({ memberId: self }) as PeerIdentity;
-    const exchange = new EventExchange(log, { identity }, () => ({ send }));
+    const sender = { bootId: "boot" as BootId, memberId: () => self, send };
+    const requests = new PeerRequests(sender, new SystemClock(), silentLogger);
+    const exchange = new EventExchange(log, requests);
+    const received = ([message]: [PeerMessage]) => requests.received(message);
     const ignore = () => undefined;
-    const replica = { received: ignore, connected: ignore, disconnected: ignore };
+    const replica = { received, connected: ignore, disconnected: ignore };
     this.#received.set(self, exchange.before(replica as unknown as PeerEvents));
     return log;
   }

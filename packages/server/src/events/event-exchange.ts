@@ -1,60 +1,73 @@
 import type { MemberId } from "@holdfast/base";
-import type {
-  ClusterEvent,
-  EventMessage,
-  PeerEvents,
-  PeerNetwork,
-  Replica,
+import {
+  COUNT,
+  type PeerEvents,
+  type PeerNotification,
+  type PeerRequests,
 } from "@holdfast/replica";
-import type { EventLog } from "./event-log.ts";
+import { z } from "zod";
+import type { ClusterEvent, EventLog } from "./event-log.ts";
 
 /** The maximum number of events in a message. */
 const MESSAGE_EVENTS_MAX = 200;
 
-type Request = Extract<EventMessage, { readonly kind: "events-request" }>;
+/** The names of the nodes of which a member has events, with the number of the latest. */
+type Known = ReturnType<EventLog["latest"]>;
+
+const SUBSCRIBE: PeerNotification<Known> = {
+  name: "subscribe-to-events",
+  request: z.array(z.tuple([z.string(), COUNT])),
+};
+
+const EVENTS: PeerNotification<readonly ClusterEvent[]> = {
+  name: "events",
+  request: z.array(
+    z.object({
+      node: z.string(),
+      number: COUNT,
+      at: COUNT,
+      severity: z.enum(["info", "warn", "error"]),
+      kind: z.string(),
+      text: z.string(),
+    }),
+  ),
+};
 
 /**
- * Copies events between the members. A member that connects to another asks for the events that it lacks. The other one answers, and
- * from then on sends each new event of its own. So a member has all events of a node up to the latest, which is what a request says.
+ * Copies events between the members, so that those of a dead node remain visible. A member that connects to another
+ * subscribes to its events. The other one sends the events that the subscriber lacks, and from then on each new event
+ * of its own. So a member has all events of a node up to the latest, which is what a subscription says.
  */
 export class EventExchange {
   readonly #log: EventLog;
-  readonly #replica: Pick<Replica, "identity">;
-  readonly #network: () => Pick<PeerNetwork, "send">;
+  readonly #requests: PeerRequests;
   readonly #connected = new Set<MemberId>();
-  /** The last request of each member. It may arrive before the connection for the answer is open. */
-  readonly #requests = new Map<MemberId, Request>();
+  /** The last subscription of each member. It may arrive before the connection to that member is open. */
+  readonly #subscriptions = new Map<MemberId, Known>();
 
-  constructor(
-    log: EventLog,
-    replica: Pick<Replica, "identity">,
-    network: () => Pick<PeerNetwork, "send">,
-  ) {
+  constructor(log: EventLog, requests: PeerRequests) {
     this.#log = log;
-    this.#replica = replica;
-    this.#network = network;
+    this.#requests = requests;
+    requests.listen(EVENTS, (events) => log.merge(events));
+    requests.listen(SUBSCRIBE, (known, peer) => {
+      this.#subscriptions.set(peer, known);
+      this.#sendMissing(peer, known);
+    });
     log.onRecorded((event) => {
-      for (const peer of this.#requests.keys()) this.#sendEvents(peer, [event]);
+      for (const peer of this.#subscriptions.keys()) this.#send(peer, [event]);
     });
   }
 
-  /** Returns the callbacks for the network: they handle the messages about events, and pass on everything else. */
+  /** Returns the callbacks for the network: they follow the connections, and pass everything on to `events`. */
   before(events: PeerEvents): PeerEvents {
     return {
       ...events,
-      received: (messages) => {
-        for (const message of messages) {
-          if (message.kind === "events") this.#log.merge(message.events);
-          else if (message.kind === "events-request") this.#requested(message);
-        }
-        events.received(messages);
-      },
       connected: (peer, node, address) => {
         events.connected(peer, node, address);
         this.#connected.add(peer);
-        this.#request(peer);
-        const request = this.#requests.get(peer);
-        if (request !== undefined) this.#answer(request);
+        this.#requests.notify(peer, SUBSCRIBE, this.#log.latest());
+        const known = this.#subscriptions.get(peer);
+        if (known !== undefined) this.#sendMissing(peer, known);
       },
       disconnected: (peer) => {
         this.#connected.delete(peer);
@@ -63,34 +76,15 @@ export class EventExchange {
     };
   }
 
-  /** From the identity, because the status has no member id while the state is being opened. */
-  get #self(): MemberId | undefined {
-    return this.#replica.identity().memberId;
-  }
-
-  #request(peer: MemberId): void {
-    const from = this.#self;
-    if (from === undefined) return;
-    this.#network().send(peer, [{ kind: "events-request", from, known: this.#log.latest() }]);
-  }
-
-  #requested(request: Request): void {
-    this.#requests.set(request.from, request);
-    if (this.#connected.has(request.from)) this.#answer(request);
-  }
-
-  #answer({ from: peer, known }: Request): void {
+  #sendMissing(peer: MemberId, known: Known): void {
     const numbers = new Map(known);
     const missing = this.#log.all().filter(({ node, number }) => number > (numbers.get(node) ?? 0));
     for (let at = 0; at < missing.length; at += MESSAGE_EVENTS_MAX) {
-      this.#sendEvents(peer, missing.slice(at, at + MESSAGE_EVENTS_MAX));
+      this.#send(peer, missing.slice(at, at + MESSAGE_EVENTS_MAX));
     }
   }
 
-  #sendEvents(to: MemberId, events: readonly ClusterEvent[]): void {
-    const from = this.#self;
-    if (from !== undefined && this.#connected.has(to)) {
-      this.#network().send(to, [{ kind: "events", from, events }]);
-    }
+  #send(peer: MemberId, events: readonly ClusterEvent[]): void {
+    if (this.#connected.has(peer)) this.#requests.notify(peer, EVENTS, events);
   }
 }

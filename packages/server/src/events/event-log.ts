@@ -1,7 +1,20 @@
 import { readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type Logger, messageOf } from "@holdfast/base";
-import type { ClusterEvent } from "@holdfast/replica";
+import { type Logger, type Millis, messageOf } from "@holdfast/base";
+
+/** Something that a node did or noticed, and that explains an incident. */
+export interface ClusterEvent {
+  /** The name of the node that recorded it. */
+  readonly node: string;
+  /** Identifies the event among those of its node, and grows. */
+  readonly number: number;
+  /** By the clock of its node, in ms since 1970. */
+  readonly at: Millis;
+  readonly severity: "info" | "warn" | "error";
+  /** Such as `election`. */
+  readonly kind: string;
+  readonly text: string;
+}
 
 /** The maximum number of events of all nodes. */
 const EVENTS_MAX = 2_000;

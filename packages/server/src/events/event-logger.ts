@@ -1,6 +1,5 @@
 import { hexId, type LogFields, type Logger } from "@holdfast/base";
-import type { ClusterEvent } from "@holdfast/replica";
-import type { EventLog } from "./event-log.ts";
+import type { ClusterEvent, EventLog } from "./event-log.ts";
 
 /** Fields that the text of an event does not need: its node is shown beside it. */
 const OMITTED: ReadonlySet<string> = new Set(["event", "node", "role", "leader", "reason", "why"]);

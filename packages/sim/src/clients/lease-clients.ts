@@ -145,13 +145,22 @@ export class LeaseClients {
 
   /** The key must exist as long as the lease. */
   async #look(held: Held): Promise<void> {
-    if (!held.hasKey) return;
+    if (!held.hasKey) return this.#askTimeToLive(held);
     const { answer, ...asked } = await this.#call(({ kv }, context) =>
       settled(kv.range(pointQuery(keyOf(held)), { ...context, serializable: false })),
     );
     if (!("count" in answer)) return;
     if (answer.count === 0) return this.#gone(held, asked, "had lost its key");
     this.#checker.seen(held.id, asked, "had its key");
+  }
+
+  /** A follower has to ask the leader. */
+  async #askTimeToLive(held: Held): Promise<void> {
+    const { answer, ...asked } = await this.#call(({ lease }, context) =>
+      lease.timeToLive({ id: held.id, keys: false }, context),
+    );
+    if (answer.remainingSeconds < 0) return this.#gone(held, asked, "had no time to live");
+    this.#parts.checker.seen(held.id, asked, "had time to live");
   }
 
   async #revoke(held: Held): Promise<void> {

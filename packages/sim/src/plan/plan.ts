@@ -111,7 +111,7 @@ export function levelsOfBuild(newest: FeatureLevel, { addsFormats }: Plan): Buil
   return {
     newest,
     operations: addsFormats ? { "lease-grant": NEXT_LEVEL } : {},
-    messages: addsFormats ? { "hash-request": NEXT_LEVEL } : {},
+    messages: addsFormats ? { "disk-space": NEXT_LEVEL } : {},
   };
 }
 

@@ -1,7 +1,6 @@
 import { type MemberId, NEWEST_LEVEL, newerBuildMessage, type StoreId } from "@holdfast/base";
 import type { MemberProfile, Membership, Promotion } from "@holdfast/raft";
-import { unpackPeerData } from "./peer-data-reader.ts";
-import { packPeerData } from "./peer-data-writer.ts";
+import { packPeerData, unpackPeerData } from "./peer-data.ts";
 import {
   countAt,
   exactFields,

@@ -1,15 +1,11 @@
 import { below, type Random } from "@holdfast/base";
 import { bytesTarget, editValue, type FuzzTarget, mutateBytes, pick } from "@holdfast/base/fuzz";
-import { Packr } from "msgpackr";
 import { decodeMembership, encodeMembership } from "../../src/codec/membership-codec.ts";
-import { unpackPeerData } from "../../src/codec/peer-data-reader.ts";
-import { packPeerData } from "../../src/codec/peer-data-writer.ts";
+import { packPeerData, unpackPeerData } from "../../src/codec/peer-data.ts";
 import { MalformedPeerDataError } from "../../src/codec/peer-fields.ts";
 import { decodeMessage, encodeMessage } from "../../src/codec/raft-message-codec.ts";
 import { A, B, MEMBERSHIP, MESSAGES } from "../peer-examples.ts";
 
-/** Also encodes the types that peer data must not contain. */
-const packr = new Packr({ useRecords: false, encodeUndefinedAsNil: true });
 const refusals = [MalformedPeerDataError];
 const inputCount = 1_500;
 const messages = MESSAGES.map((message) => packPeerData(encodeMessage(message)));
@@ -28,14 +24,14 @@ function editedMessage(random: Random): Uint8Array {
   if (below(random, 2) === 0) return mutateBytes(random, messages);
   let fields: unknown = encodeMessage(pick(random, MESSAGES));
   for (let edits = 1 + below(random, 2); edits > 0; edits--) fields = editValue(random, fields);
-  return packr.pack(Array.isArray(fields) ? fields : [fields]);
+  return packPeerData(Array.isArray(fields) ? fields : [fields]);
 }
 
 function editedMembership(random: Random): Uint8Array {
   const bytes = pick(random, memberships);
   if (below(random, 2) === 0) return mutateBytes(random, memberships);
   const fields = editValue(random, unpackPeerData(bytes.subarray(1)));
-  return Uint8Array.of(bytes[0] ?? 1, ...packr.pack(Array.isArray(fields) ? fields : [fields]));
+  return Uint8Array.of(bytes[0] ?? 1, ...packPeerData(Array.isArray(fields) ? fields : [fields]));
 }
 
 export const PEER_DATA_TARGETS: readonly FuzzTarget[] = [

@@ -1,13 +1,10 @@
 import { below, FIRST_GROUP, type Random } from "@holdfast/base";
 import { bytesTarget, editValue, type FuzzTarget, mutateBytes, pick } from "@holdfast/base/fuzz";
-import { Packr } from "msgpackr";
-import { unpackPeerData } from "../../src/codec/peer-data-reader.ts";
+import { packPeerData, unpackPeerData } from "../../src/codec/peer-data.ts";
 import { MalformedPeerDataError } from "../../src/codec/peer-fields.ts";
 import { decodePeerFrame, encodePeerFrame, peerMessageBytes } from "../../src/peer-codec.ts";
 import { PEER_MESSAGES } from "./peer-examples.ts";
 
-/** Also encodes the types that peer data must not contain. */
-const packr = new Packr({ useRecords: false, encodeUndefinedAsNil: true });
 const frames = [PEER_MESSAGES, ...PEER_MESSAGES.map((message) => [message])].map((messages) =>
   encodePeerFrame({ groupId: FIRST_GROUP, messages }),
 );
@@ -17,7 +14,7 @@ function editedFrame(random: Random): Uint8Array {
   if (below(random, 2) === 0) return mutateBytes(random, frames);
   let fields = unpackPeerData(pick(random, frames).subarray(1));
   for (let edits = 1 + below(random, 2); edits > 0; edits--) fields = editValue(random, fields);
-  return Uint8Array.of(1, ...packr.pack(Array.isArray(fields) ? fields : [fields]));
+  return Uint8Array.of(1, ...packPeerData(Array.isArray(fields) ? fields : [fields]));
 }
 
 export const PEER_FRAME_TARGETS: readonly FuzzTarget[] = [
@@ -32,7 +29,9 @@ export const PEER_FRAME_TARGETS: readonly FuzzTarget[] = [
       // The size of received messages must be computable too.
       const weight = frame.messages.reduce((sum, message) => sum + peerMessageBytes(message), 0);
       if (!Number.isSafeInteger(weight)) throw new Error(`a frame weighs ${weight}`);
-      return frame;
+      // A body may have any shape here. The target "hostile-messages" tests the checks of bodies.
+      const messages = frame.messages.map((one) => ("body" in one ? { ...one, body: 0 } : one));
+      return { ...frame, messages };
     },
     write: encodePeerFrame,
   }),
