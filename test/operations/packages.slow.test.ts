@@ -83,20 +83,12 @@ test("each package has our licence, and the notices of all that it bundles", asy
 
     expect(await read(/^LICENSE$/)).toContain("Apache License");
     expect(JSON.parse(await read(/^package\.json$/)).license).toBe("Apache-2.0");
-    // The bundler names the source of each module in a comment. The console is compressed, so it has no comments.
-    const regions = (await read(/\.js$/)).matchAll(
-      /^\/\/#region .*node_modules\/((?:@[^/]+\/)?[^/]+)/gm,
-    );
-    const bundled = new Set([...regions].map(([, name]) => name));
-    expect(bundled.size).toBeGreaterThan(0);
-    if (!basename(path).includes("client")) bundled.add("preact");
-    const notices = (await read(/THIRD-PARTY-LICENSES\.txt$/)).split(/^## (?=\S+ \d)/m);
-    for (const name of bundled) {
-      expect(
-        notices.find((notice) => notice.startsWith(`${name} `)),
-        name,
-      ).toMatch(/copyright/i);
-    }
+    const notices = (await read(/THIRD-PARTY-LICENSES\.txt$/)).split(/^## (?=\S+ \d)/m).slice(1);
+    const bundled = basename(path).includes("client")
+      ? ["protobufjs", "long"]
+      : await librariesOf(["cli", "console", "storage"]);
+    expect(notices.map((notice) => notice.split(" ")[0])).toEqual(expect.arrayContaining(bundled));
+    expect(notices.filter((notice) => !/copyright/i.test(notice))).toEqual([]);
   }
 });
 
@@ -127,6 +119,16 @@ test("the packages and the examples in the READMEs work in an empty directory", 
   await example.prints(/\n/, { within: MINUTES });
   expect(example.stdout).toBe("hello\n");
 });
+
+/** Returns the outside dependencies of packages of the workspace. */
+async function librariesOf(names: readonly string[]): Promise<string[]> {
+  const manifests = names.map((name) =>
+    readFile(join(ROOT, "packages", name, "package.json"), "utf8"),
+  );
+  return (await Promise.all(manifests))
+    .flatMap((text) => Object.keys(JSON.parse(text).dependencies))
+    .filter((name) => !name.startsWith("@holdfast/"));
+}
 
 /** Writes the programs of the pages to TypeScript files. */
 async function writeExamples(directory: string, address: string): Promise<void> {
