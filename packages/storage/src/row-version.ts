@@ -8,8 +8,6 @@ export interface RowVersion {
 
 /** Says whether a reader is open at a sequence in `[from, below)`. */
 export interface Readers {
-  /** The number of open readers. */
-  readonly size: number;
   readsBetween(from: number, below: number): boolean;
 }
 

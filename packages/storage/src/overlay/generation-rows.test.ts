@@ -4,7 +4,6 @@ import { OpenSequences } from "../open-sequences.ts";
 import { ChunkPool } from "./chunk-pool.ts";
 import { rowKeyOf } from "./generation.ts";
 import { GenerationRows, SORTING_GENERATIONS, UNSORTED_KEYS_MAX } from "./generation-rows.ts";
-import { REPLACED_BYTES_MAX } from "./replaced-values.ts";
 
 /** Generations of a long-running node start at high sequences. */
 const FIRST_SEQUENCE = 2 ** 40;
@@ -13,81 +12,41 @@ const KEYS = ["a", "b", "c"];
 test("each reader sees the last write at or below its sequence, for small values, large values and deletions", () => {
   const write = fc.record({
     key: fc.constantFrom(...KEYS),
-    length: fc.constantFrom(undefined, 0, 5, 6, 100, 2_048, 2_049),
-    after: fc.constantFrom("nothing", "publish", "publish", "open a reader", "close a reader"),
+    length: fc.constantFrom(undefined, 0, 5, 2_048, 2_049),
+    after: fc.constantFrom("nothing", "publish", "publish and read"),
   });
   fc.assert(
-    fc.property(fc.array(write, { maxLength: 60, size: "max" }), (writes) => {
+    fc.property(fc.array(write, { maxLength: 30 }), (writes) => {
       const rows = new GenerationRows(new ChunkPool());
       const readers = new OpenSequences();
       const model = new Map<string, Buffer | null>();
+      const seen = new Map([[FIRST_SEQUENCE - 1, new Map(model)]]);
+      readers.open(FIRST_SEQUENCE - 1);
       let sequence = FIRST_SEQUENCE;
-      let published = { readAt: sequence - 1, expected: new Map(model) };
-      const open: Reading[] = [];
+      let published = new Map(model);
       for (const [at, { key, length, after }] of writes.entries()) {
         const value = filled(length, at);
         rows.set(rowKeyOf(key), value, { sequence, readers });
         model.set(key, value ?? null);
-        const own = { readAt: sequence, expected: new Map(model) };
-        expectValues(rows, [...open, published, own]);
-        if (after === "publish") {
-          published = own;
-          sequence++;
-        } else if (after === "open a reader") {
-          readers.open(published.readAt);
-          open.push(published);
-        } else if (after === "close a reader") readers.close(open.shift()?.readAt ?? 0);
+        const visible = KEYS.map((one) => hex(rows.at(rowKeyOf(one), sequence - 1)));
+        expect(visible).toEqual(KEYS.map((one) => hex(published.get(one))));
+        if (after === "publish and read") {
+          readers.open(sequence);
+          seen.set(sequence, new Map(model));
+        }
+        if (after === "nothing") continue;
+        published = new Map(model);
+        sequence++;
       }
 
+      for (const [readAt, expected] of seen.set(sequence, model)) {
+        const found = KEYS.map((key) => hex(rows.at(rowKeyOf(key), readAt)));
+        expect(found).toEqual(KEYS.map((key) => hex(expected.get(key))));
+      }
       const newest = [...rows.newestVersions()].map(({ key, value }) => [key, hex(value ?? null)]);
       expect(newest).toEqual([...model].map(([key, value]) => [key, hex(value)]));
     }),
-    { numRuns: 500 },
   );
-});
-
-test("writes need no further records until the replaced values reach their limit, and readers see all old values", () => {
-  const rows = new GenerationRows(new ChunkPool());
-  const readers = new OpenSequences();
-  // With its length, each replaced value has 1 KiB.
-  const length = 1_020;
-  const fitting = REPLACED_BYTES_MAX / 1_024;
-  const keys = Array.from({ length: fitting + 1 }, (_, at) => `key ${at}`);
-  const write = (some: readonly string[], sequence: number): number => {
-    for (const key of some) {
-      rows.set(rowKeyOf(key), Buffer.alloc(length, `${key}/${sequence}`), { sequence, readers });
-    }
-    return rows.bytes;
-  };
-
-  const first = write(keys, 1);
-  // A deletion adds a record. That must not keep other rows from being overwritten.
-  rows.set(rowKeyOf("other"), undefined, { sequence: 2, readers });
-  rows.set(rowKeyOf("other"), undefined, { sequence: 2, readers });
-  const before = rows.bytes;
-
-  expect(before).toBeLessThan(first + length);
-  expect(write(keys.slice(0, fitting), 2)).toBe(before);
-  expect(write(keys.slice(0, fitting), 3)).toBe(before);
-  expect(write(keys.slice(fitting), 3)).toBeGreaterThan(before);
-  for (const [at, key] of keys.entries()) {
-    const old = Buffer.alloc(length, `${key}/${at < fitting ? 2 : 1}`);
-    expect(hex(rows.at(rowKeyOf(key), 2))).toBe(hex(old));
-  }
-});
-
-test("a value that was read does not change when later writes replace other values", () => {
-  const rows = new GenerationRows(new ChunkPool());
-  const readers = new OpenSequences();
-  const write = (sequence: number): void =>
-    rows.set(rowKeyOf("a"), filled(3, sequence), { sequence, readers });
-  write(1);
-  write(2);
-  const read = rows.at(rowKeyOf("a"), 1);
-
-  write(3);
-
-  expect(hex(read)).toBe("010101");
 });
 
 test.each([300, 3_000])("rows of %i bytes that change often need one version each", (bytes) => {
@@ -115,19 +74,6 @@ test("a scan finds a key whose first record was used for another one", () => {
 
   expect(rows.cursor({ from: "", to: "z", reverse: false }).key).toBe("a");
 });
-
-/** What a reader at a sequence must see. */
-interface Reading {
-  readonly readAt: number;
-  readonly expected: ReadonlyMap<string, Buffer | null>;
-}
-
-function expectValues(rows: GenerationRows, readings: readonly Reading[]): void {
-  for (const { readAt, expected } of readings) {
-    const found = KEYS.map((key) => hex(rows.at(rowKeyOf(key), readAt)));
-    expect(found).toEqual(KEYS.map((key) => hex(expected.get(key))));
-  }
-}
 
 function filled(length: number | undefined, byte: number): Buffer | undefined {
   return length === undefined ? undefined : Buffer.alloc(length, byte);

@@ -4,7 +4,6 @@ import type { RowWrite } from "../row-version.ts";
 import { type KeyCursor, SortedKeys } from "../sorted-keys.ts";
 import type { ChunkPool } from "./chunk-pool.ts";
 import { LargeValues } from "./large-values.ts";
-import { ReplacedValues } from "./replaced-values.ts";
 import type { RowKey } from "./row-key.ts";
 import { NO_RECORD, type RecordId, RowTable } from "./row-table.ts";
 
@@ -32,7 +31,7 @@ const ROW_BYTES = 92;
 // The fields of a record, which is one version of a row.
 /** Counted from 1 at the first write. */
 const SEQUENCE = 0;
-/** The record of the version before, or its negated position in the {@link ReplacedValues}; {@link NO_RECORD} if there is none. */
+/** The record of the version before; {@link NO_RECORD} if there is none. */
 const PREVIOUS = 1;
 /** The number of the row in the order of first writes. */
 const ROW = 2;
@@ -40,17 +39,14 @@ const ROW = 2;
 /**
  * The rows of one generation, with several versions. A reader at sequence s sees the last write at or below s.
  *
- * While no reader is open, a write of a small value overwrites the row's record in the {@link RowTable} (decision 54). Otherwise
- * it adds a record, and later writes use the records of versions that no reader needs. So rows that change often do not fill
- * the memory.
+ * Each version is a record of a {@link RowTable}. Writes use the records of versions that no reader needs, so rows that change
+ * often do not fill the memory, and their records are still in the processor's caches.
  */
 export class GenerationRows {
   readonly #table: RowTable;
   /** The newest version of each row, in the order of their first writes. */
   readonly #records: RecordId[] = [];
   readonly #large: LargeValues;
-  /** All generations of a store share them. */
-  readonly #replaced: ReplacedValues;
   readonly #sorted = new SortedKeys();
   /** Rows by their numbers. */
   #unsorted: number[] = [];
@@ -65,7 +61,6 @@ export class GenerationRows {
   constructor(pool: ChunkPool, before?: GenerationRows) {
     this.#table = new RowTable(pool);
     this.#large = new LargeValues(pool);
-    this.#replaced = before === undefined ? new ReplacedValues() : before.#replaced;
     this.#sorting = before === undefined ? 0 : Math.max(0, before.#sorting - 1);
   }
 
@@ -83,11 +78,10 @@ export class GenerationRows {
   at(key: RowKey, sequence: number): KnownValue {
     const table = this.#table;
     let record = table.find(key);
-    while (record > NO_RECORD && this.#sequenceOf(record) > sequence) {
+    while (record !== NO_RECORD && this.#sequenceOf(record) > sequence) {
       record = table.field(record, PREVIOUS);
     }
     if (record === NO_RECORD) return undefined;
-    if (record < NO_RECORD) return this.#replaced.get(-record);
     return table.value(record) ?? this.#large.get(record) ?? null;
   }
 
@@ -95,15 +89,15 @@ export class GenerationRows {
   set(key: RowKey, value: Uint8Array | undefined, write: RowWrite): void {
     const table = this.#table;
     if (this.#records.length === 0) this.#base = write.sequence - 1;
-    if (this.#replacing.length > 0) this.#freeReplaced(write);
+    this.#freeReplaced(write);
     const previous = table.find(key);
     const isNew = previous === NO_RECORD;
-    const isLarge = value !== undefined && value.length > COPIED_BYTES_MAX;
-    const hasSmallValue = value !== undefined && !isLarge;
-    if (!isNew && hasSmallValue && this.#overwrite(previous, key, value, write)) return;
     const row = isNew ? this.#records.length : table.field(previous, ROW);
+    const isLarge = value !== undefined && value.length > COPIED_BYTES_MAX;
     const record = table.add(key, isLarge ? undefined : value);
-    this.#describe(record, write.sequence, previous, row);
+    table.setField(record, SEQUENCE, write.sequence - this.#base);
+    table.setField(record, PREVIOUS, previous);
+    table.setField(record, ROW, row);
     this.#records[row] = record;
     if (isLarge) this.#large.set(record, value);
     if (!isNew) this.#replacing.push(record);
@@ -152,33 +146,6 @@ export class GenerationRows {
     }
   }
 
-  /**
-   * Overwrites the newest version of a row, and returns whether that was possible. No reader may be open, so that later ones read
-   * at most one sequence back. The row must have no older record, because `#freeReplaced` needs the link to it.
-   */
-  #overwrite(old: RecordId, key: RowKey, value: Uint8Array, write: RowWrite): boolean {
-    const table = this.#table;
-    const { sequence, readers } = write;
-    let previous = table.field(old, PREVIOUS);
-    if (readers.size > 0 || previous > NO_RECORD || table.valueLength(old) < 0) return false;
-    if (this.#sequenceOf(old) < sequence) {
-      const position = this.#replaced.add(sequence, table, old);
-      if (position === 0) return false;
-      previous = -position;
-    }
-    const row = table.field(old, ROW);
-    const record = table.replace(old, key, value);
-    this.#describe(record, sequence, previous, row);
-    if (record !== old) this.#records[row] = record;
-    return true;
-  }
-
-  #describe(record: RecordId, sequence: number, previous: number, row: number): void {
-    this.#table.setField(record, SEQUENCE, sequence - this.#base);
-    this.#table.setField(record, PREVIOUS, previous);
-    this.#table.setField(record, ROW, row);
-  }
-
   #sequenceOf(record: RecordId): number {
     return this.#base + this.#table.field(record, SEQUENCE);
   }
@@ -193,7 +160,7 @@ export class GenerationRows {
       const older = table.field(newer, PREVIOUS);
       if (readers.readsBetween(this.#sequenceOf(older), this.#sequenceOf(newer))) continue;
       table.setField(newer, PREVIOUS, table.field(older, PREVIOUS));
-      if (table.valueLength(older) < 0) this.#large.delete(older);
+      if (table.isWithoutValue(older)) this.#large.delete(older);
       table.free(older);
     }
     if (2 * this.#checked <= this.#replacing.length) return;

@@ -83,10 +83,9 @@ export class RecentRows {
 
   #set(key: RowKey, value: Uint8Array | undefined): void {
     const replaced = this.#newer.find(key);
-    if (replaced === NO_RECORD) {
-      this.#newerRows++;
-      this.#newer.add(key, value);
-    } else this.#newer.replace(replaced, key, value);
+    if (replaced === NO_RECORD) this.#newerRows++;
+    else this.#newer.free(replaced);
+    this.#newer.add(key, value);
     if (this.#newer.bytes + ROW_BYTES * this.#newerRows < this.#halfBytesMax) return;
     this.#older.release();
     this.#older = this.#newer;

@@ -41,23 +41,6 @@ test.each([
   );
 });
 
-test("a value that grows byte by byte never overwrites the next record", () => {
-  const table = new RowTable(new ChunkPool());
-  let record = table.add(KEY.set("a"), undefined);
-  const next = table.add(KEY.set("b"), Uint8Array.of(7));
-
-  for (let length = 0; length <= 200; length++) {
-    const value = new Uint8Array(length).fill(0xff);
-    record = table.replace(record, KEY.set("a"), value);
-
-    expect(table.find(KEY.set("a"))).toBe(record);
-    expect(table.value(record)).toEqual(value);
-    // The first word of a record is its hash, which only `readKey` reads.
-    expect(table.find(table.readKey(next, new RowKey()))).toBe(next);
-    expect(table.value(next)).toEqual(Uint8Array.of(7));
-  }
-});
-
 test("keeps 200,000 rows and their fields while its index grows", () => {
   const table = new RowTable(new ChunkPool());
   const numbers = Array.from({ length: 200_000 }, (_, at) => at);

@@ -82,24 +82,6 @@ export class RowTable {
     return record;
   }
 
-  /**
-   * Replaces the value in the last record of a key. If the value does not fit, frees the record and adds another one.
-   *
-   * @returns the record that has the value
-   */
-  replace(record: RecordId, key: RowKey, value: Uint8Array | undefined): RecordId {
-    const { words, bytes } = this.#chunkOf(record);
-    const at = offsetOf(record);
-    const start = valueStart(words, at);
-    if (start + wordsOf(value?.length ?? 0) > at + (words[at + SIZE] as number)) {
-      this.free(record);
-      return this.add(key, value);
-    }
-    words[at + VALUE_LENGTH] = value === undefined ? -1 : value.length;
-    if (value !== undefined) bytes.set(value, 4 * start);
-    return record;
-  }
-
   /** Lets a later row overwrite a record. The record must be hidden, or the next call must {@link add} its key. */
   free(record: RecordId): void {
     const size = this.#word(record, SIZE);
@@ -110,31 +92,25 @@ export class RowTable {
 
   /** Returns a copy of the value; `undefined` if the record has none. */
   value(record: RecordId): Uint8Array | undefined {
-    const length = this.valueLength(record);
+    const { words } = this.#chunkOf(record);
+    const at = offsetOf(record);
+    const length = words[at + VALUE_LENGTH] as number;
     if (length < 0) return undefined;
     const count = wordsOf(length);
     if (copiesUsed + count > copies.words.length) {
       copies = new Chunk(Math.max(count, COPIES_WORDS));
       copiesUsed = 0;
     }
+    const from = valueStart(words, at);
     const to = copiesUsed;
-    this.copyValue(record, copies.words, to);
+    const copy = copies.words;
+    for (let word = 0; word < count; word++) copy[to + word] = words[from + word] as number;
     copiesUsed += count;
     return new Uint8Array(copies.buffer, 4 * to, length);
   }
 
-  /** Copies the words of a value to `target`, from the word `to` on. */
-  copyValue(record: RecordId, target: Int32Array, to: number): void {
-    const { words } = this.#chunkOf(record);
-    const at = offsetOf(record);
-    const from = valueStart(words, at);
-    const count = wordsOf(words[at + VALUE_LENGTH] as number);
-    for (let word = 0; word < count; word++) target[to + word] = words[from + word] as number;
-  }
-
-  /** In bytes; -1 if the record has no value. */
-  valueLength(record: RecordId): number {
-    return this.#word(record, VALUE_LENGTH);
+  isWithoutValue(record: RecordId): boolean {
+    return this.#word(record, VALUE_LENGTH) < 0;
   }
 
   /** Like {@link value}, but returns a view, which is valid until the table changes or is released. */

@@ -237,7 +237,7 @@ export class StateStore implements RowWriter {
     return value;
   }
 
-  /** A generation that grows fast gets the delay twice, so that more writes of a row replace each other (decision 54). */
+  /** A generation that grows fast gets the delay twice, so that more writes of a row replace each other (decision 26). */
   #armFlush(mayWaitAgain = true): void {
     if (this.#flushTimer !== undefined || this.#flushing !== undefined) return;
     if (this.#active.rows.size === 0 || this.#closed) return;
