@@ -3,7 +3,6 @@ import { Duplex } from "node:stream";
 import { type Metadata, status } from "@grpc/grpc-js";
 import { excerpt } from "./client-text.ts";
 import type { ConnectionBudget } from "./connection-budget.ts";
-import { isCaughtUp } from "./read-socket.ts";
 
 /** Maximum length of the text of a status. It may repeat a part of the request. */
 const DETAILS_CHARACTERS_MAX = 2_048;
@@ -140,7 +139,8 @@ export class StreamCall extends Duplex {
   /** Passes a request to the handler. Returns a promise if the next one has to wait. */
   pushRequest(request: object, bytes = 0): Promise<void> | undefined {
     if (this.#isOver) return undefined;
-    if (isCaughtUp(this) && this.emit("data", request)) return undefined;
+    const isCaughtUp = this.readableFlowing === true && this.readableLength === 0;
+    if (isCaughtUp && this.emit("data", request)) return undefined;
     const unread = this.readableLength;
     const hasRoom = this.push(request);
     if (bytes > 0 && this.readableLength > unread) {

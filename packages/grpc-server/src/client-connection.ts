@@ -51,7 +51,6 @@ import { OpenHeaders } from "./open-headers.ts";
 import { PingAnswers } from "./ping-answers.ts";
 import { RateCounter } from "./rate-counter.ts";
 import { ReadPause } from "./read-pause.ts";
-import { readSocket } from "./read-socket.ts";
 import { RequestReader } from "./request-reader.ts";
 import { ResponseData } from "./response-data.ts";
 import { encodeSettings, readStreamWindow, SETTINGS_ACK } from "./settings.ts";
@@ -152,7 +151,7 @@ export class ClientConnection implements StreamConnection {
     this.write(encodeSettings(this.#options));
     const more = CONNECTION_WINDOW_BYTES - INITIAL_CONNECTION_WINDOW_BYTES;
     this.write(encodeNumberFrame(WINDOW_UPDATE, 0, more));
-    readSocket(socket, (chunk) => this.#read(chunk));
+    socket.on("data", (chunk: Buffer) => this.#read(chunk));
     socket.once("end", () => this.#end());
     socket.once("close", () => this.#closed());
   }
