@@ -1,5 +1,4 @@
 import { knownLeader, type RaftState } from "./raft-state.ts";
-import { traceEvent, traceRole } from "./trace.ts";
 import type { RoleName } from "./types/effects.ts";
 
 export function announceRole(state: RaftState, role: RoleName, reason: string): void {
@@ -10,11 +9,9 @@ export function announceRole(state: RaftState, role: RoleName, reason: string): 
     leader: knownLeader(state),
     reason,
   });
-  traceRole(state);
 }
 
 export function announceMembership(state: RaftState): void {
   const membership = state.memberships.effective;
   state.outbox.transitions.push({ kind: "membership", membership });
-  if (state.trace !== undefined) traceEvent(state, "ChangeConf");
 }

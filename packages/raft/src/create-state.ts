@@ -10,7 +10,6 @@ import type { RaftOptions } from "./raft-options.ts";
 import type { RaftState } from "./raft-state.ts";
 import type { HardState } from "./types/effects.ts";
 import type { Membership, MembershipCodec } from "./types/membership.ts";
-import type { TraceSink } from "./types/trace-event.ts";
 
 /** What a core starts with: an empty log, or what its disk held. */
 export interface Restored {
@@ -30,13 +29,11 @@ export interface RaftParts {
   readonly restored: Restored;
   /** The current time of the clock that later calls use. */
   readonly now: Millis;
-  /** Receives everything that this member does (docs/reference/formats/trace.md). */
-  readonly trace?: TraceSink | undefined;
 }
 
 /** Every member starts as a follower, even the only voter. */
 export function createState(parts: RaftParts): RaftState {
-  const { id, options, random, membershipCodec, restored, now, trace } = parts;
+  const { id, options, random, membershipCodec, restored, now } = parts;
   const base = { index: restored.log.compacted.index, membership: restored.membership };
   const state: RaftState = {
     id,
@@ -68,7 +65,6 @@ export function createState(parts: RaftParts): RaftState {
     reads: new ForwardedReads(random),
     persist: new PersistQueue(restored.hardState.term),
     outbox: new Outbox(),
-    trace,
   };
   campaignSoon(state, 0);
   assert(state.term >= state.log.last.term, "no entry has a later term than the hard state");

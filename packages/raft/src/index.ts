@@ -45,4 +45,3 @@ export type {
   SnapshotMeta,
   SnapshotOffer,
 } from "./types/message.ts";
-export type { TraceEvent, TraceSink } from "./types/trace-event.ts";

@@ -12,7 +12,6 @@ import type { EntryId } from "./types/entry.ts";
 import type { Token } from "./types/input.ts";
 import type { Membership, MembershipCodec } from "./types/membership.ts";
 import type { Epoch, HeartbeatResponse, Round } from "./types/message.ts";
-import type { TraceSink } from "./types/trace-event.ts";
 
 export interface FollowerRole {
   readonly kind: "follower";
@@ -100,7 +99,6 @@ export interface RaftState {
   readonly reads: ForwardedReads;
   readonly persist: PersistQueue;
   readonly outbox: Outbox;
-  readonly trace: TraceSink | undefined;
 }
 
 /** The leader, as far as this member knows. */

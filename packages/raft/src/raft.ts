@@ -8,7 +8,6 @@ import type { RaftState } from "./raft-state.ts";
 import { type RaftStatus, statusOf } from "./status.ts";
 import { takeEffects } from "./take-effects.ts";
 import { nextDeadline } from "./tick.ts";
-import { traceEvent } from "./trace.ts";
 import type { Effects } from "./types/effects.ts";
 import type { Entry } from "./types/entry.ts";
 import type { Input } from "./types/input.ts";
@@ -29,15 +28,13 @@ export class Raft {
 
   constructor(parts: RaftParts) {
     this.#state = createState(parts);
-    if (parts.trace !== undefined) traceEvent(this.#state, "InitState");
   }
 
   /** Handles one input. Pass received messages before a `tick` of the same moment. */
   step(now: Millis, input: Input): void {
     this.#guard(() => {
       this.#advanceClock(now);
-      if (this.#state.trace === undefined) handle(this.#state, input);
-      else this.#handleTraced(input);
+      handle(this.#state, input);
       checkInvariants(this.#state);
     });
   }
@@ -116,15 +113,5 @@ export class Raft {
     if (state.role.kind !== "leader" && late > pauseThresholdMs)
       state.timer.shift(late + heartbeatMs);
     state.now = now;
-  }
-
-  #handleTraced(input: Input): void {
-    const state = this.#state;
-    const { commit, last } = state.log;
-    handle(state, input);
-    if (state.role.kind === "leader" && state.log.last.index > last.index) {
-      traceEvent(state, "Replicate");
-    }
-    if (state.log.commit > commit) traceEvent(state, "Commit");
   }
 }

@@ -14,7 +14,6 @@ import {
 import { malformedReason } from "./malformed.ts";
 import { leaderAlive, type RaftState } from "./raft-state.ts";
 import { onReadIndexResponse, refuseReadIndex } from "./read-index.ts";
-import { traceMessage } from "./trace.ts";
 import type { Message } from "./types/message.ts";
 
 /** Checks a peer's message, compares terms, then dispatches it. */
@@ -26,7 +25,6 @@ export function onMessage(state: RaftState, message: Message): void {
     state.outbox.transitions.push({ kind: "malformed", from, message: kind, problem });
     return;
   }
-  traceMessage(state, "Receive", message);
   if (message.kind === "pre-vote-request") return onPreVoteRequest(state, message);
   const grantsPreVote = message.kind === "pre-vote-response" && message.granted;
   if (message.term > state.term && !grantsPreVote) {

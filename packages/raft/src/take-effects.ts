@@ -1,7 +1,6 @@
 import { assert } from "@holdfast/base";
 import type { Outbox } from "./outbox.ts";
 import { knownLeader, type RaftState } from "./raft-state.ts";
-import { traceMessage } from "./trace.ts";
 import type { Effects, PersistBatch } from "./types/effects.ts";
 
 /** Takes the effects of a batch of inputs: one write, and one set of messages for each peer. */
@@ -25,9 +24,6 @@ export function takeEffects(state: RaftState): Effects | undefined {
   assert(effects.applyTo >= state.lastApplyTo, "applyTo never decreases");
   state.lastApplyTo = effects.applyTo;
   outbox.clear();
-  if (state.trace !== undefined) {
-    for (const message of effects.messages) traceMessage(state, "Send", message);
-  }
   return effects;
 }
 

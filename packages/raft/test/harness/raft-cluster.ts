@@ -23,7 +23,6 @@ import {
   type RaftOptions,
   resolveRaftOptions,
   type SnapshotFetch,
-  type TraceSink,
 } from "../../src/index.ts";
 import { nameOf } from "./describe.ts";
 import { bytesOf, Disk, membershipCodec, profileOf, type Write } from "./disk.ts";
@@ -81,7 +80,6 @@ export interface RaftClusterOptions extends Partial<RaftOptions> {
    * @default 1
    */
   readonly seed?: number;
-  readonly trace?: TraceSink;
 }
 
 interface Change {
@@ -115,15 +113,13 @@ export class RaftCluster {
   /** `undefined` if the test itself breaks invariants. */
   checker: InvariantChecker | undefined = new InvariantChecker();
   readonly #seed: number;
-  readonly #trace: TraceSink | undefined;
   /** Every applied entry by index: the contents of snapshots. */
   readonly #history = new Map<LogIndex, Entry>();
 
   constructor(given: RaftClusterOptions = {}) {
-    const { members = 3, seed = 1, trace, ...options } = given;
+    const { members = 3, seed = 1, ...options } = given;
     this.options = resolveRaftOptions(options);
     this.#seed = seed;
-    this.#trace = trace;
     const voters = Array.from({ length: members }, (_, at) => (at + 1) as MemberId);
     this.membership = {
       ...NO_MEMBERSHIP,
@@ -177,7 +173,6 @@ export class RaftCluster {
         membershipCodec,
         restored: node.disk.restore(),
         now: this.now,
-        trace: this.#trace,
       });
       node.committed = node.core.status().commit;
     });
