@@ -1,10 +1,8 @@
-// Bundles the command from dist/, and saves V8's code cache for it: a node that loads a dozen files instead of a thousand, and
-// need not compile them, starts in a third of the time (decision 12).
+// Bundles the command from dist/: a node starts faster if it loads a dozen files instead of a thousand (decision 12).
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
-import { createCodeCache } from "./create-code-cache.mjs";
 import { findCommit } from "./find-commit.mjs";
 import { CONSOLE_PACKAGES, licencesOf, packagesOf } from "./licences-of.mjs";
 import { root } from "./source-files.mjs";
@@ -82,4 +80,3 @@ for (const { fileName } of output) {
 }
 // The package consists of ES modules, the bundle of CommonJS modules.
 writeFileSync(join(DIRECTORY, "package.json"), '{ "type": "commonjs" }\n');
-await createCodeCache(join(DIRECTORY, "main.js"));

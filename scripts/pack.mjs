@@ -22,11 +22,9 @@ const CLIENT_DEPENDENCIES = {
   msgpackr: "protocol",
 };
 
-/** V8's code cache is valid for one version of Node only, and differs between builds. */
 const COMMAND_FILES = [
   "packages/cli/bin",
   "packages/cli/bundle",
-  "!*.cache",
   "cluster-configs",
   "docs",
 ];

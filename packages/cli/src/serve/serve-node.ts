@@ -84,7 +84,6 @@ export async function serveNode(
       supervisor: process.connected ? supervisorOf(config) : undefined,
       requestStop,
     });
-    // V8 refuses the compile cache after a flag has changed, so the node loads its files first.
     letHeapGrow();
     optimizeEarlier(running);
     reload = () => void running.reload();
