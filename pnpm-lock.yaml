@@ -354,6 +354,9 @@ importers:
       '@holdfast/server':
         specifier: workspace:*
         version: link:../server
+      '@holdfast/storage':
+        specifier: workspace:*
+        version: link:../storage
       cli-progress:
         specifier: 'catalog:'
         version: 3.12.0

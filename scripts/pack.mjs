@@ -22,12 +22,7 @@ const CLIENT_DEPENDENCIES = {
   msgpackr: "protocol",
 };
 
-const COMMAND_FILES = [
-  "packages/cli/bin",
-  "packages/cli/bundle",
-  "cluster-configs",
-  "docs",
-];
+const COMMAND_FILES = ["packages/cli/bin", "packages/cli/bundle", "cluster-configs", "docs"];
 
 /** Fills `directory` with the files of the package `holdfast`, at the same paths as in the repository: the command finds them there. */
 function writeCommand(directory) {

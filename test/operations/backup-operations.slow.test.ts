@@ -215,9 +215,7 @@ test(
     await post("user/grant", { user: "root", role: "root" });
     await post("enable", {});
 
-    expect((await node.restore()).stderr).toMatch(
-      /--cluster abc.0 .*the format of an earlier build/,
-    );
+    expect((await node.restore()).stderr).toMatch(/an earlier build \(abc.0\).*holdfast import/);
     expect((await node.run("backup", "drill", node.target)).stderr).toContain("log in with --user");
   },
 );

@@ -1,5 +1,15 @@
-export { type ArchiveObject, historyOf, objectOf } from "./archive/archive-objects.ts";
-export { chooseHistory, listHistories, namedHistories } from "./archive/choose-history.ts";
+export {
+  type ArchiveObject,
+  earlierHistoriesOf,
+  historyOf,
+  objectOf,
+} from "./archive/archive-objects.ts";
+export {
+  ClusterNotChosenError,
+  chooseHistory,
+  listHistories,
+  namedHistories,
+} from "./archive/choose-history.ts";
 export { History, NotRestorableError, type RestorePoint } from "./archive/history.ts";
 export { readHistories, readHistory } from "./archive/read-histories.ts";
 export type { BackupHost, BackupSettings } from "./backup-host.ts";

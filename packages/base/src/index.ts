@@ -22,6 +22,7 @@ export {
   type Outcome,
 } from "./error.ts";
 export {
+  EarlierBuildError,
   type FeatureLevel,
   FIRST_LEVEL,
   NEWEST_LEVEL,

@@ -19,6 +19,8 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   PORT_TAKEN:
     "end that process, or choose other ports in a cluster file of your own: holdfast up FILE",
   DIRECTORY_IN_USE: "end that process, or choose another directory for this node",
+  EARLIER_BUILD:
+    "follow docs/guides/upgrade.md#data-of-an-earlier-build, or move the data away if you do not need it",
   NODE_FAILED: "see the reason in its log above",
   STOP_UNFINISHED: "start the node again: it has lost no acknowledged write",
   TIMEOUT: "holdfast status shows which nodes respond; --timeout sets a longer timeout",

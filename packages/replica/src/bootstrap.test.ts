@@ -1,6 +1,7 @@
 import {
   type BootId,
   type ClusterId,
+  EarlierBuildError,
   type FeatureLevel,
   SeededRandom,
   type StoreId,
@@ -19,6 +20,8 @@ class Nodes {
   readonly waiting = new Map<string, string>();
   /** Addresses that got a `Hello`. */
   readonly requested = new Set<string>();
+  /** The nodes that run an earlier build. */
+  readonly earlier = new Set<string>();
   /** The announced feature levels; by default 1. */
   readonly levels = new Map<string, FeatureLevel>();
   readonly standbys = new Set<string>();
@@ -95,6 +98,7 @@ class Nodes {
   #hello(address: string): Promise<PeerIdentity> {
     this.requested.add(address);
     const name = address.slice(0, address.indexOf(":"));
+    if (this.earlier.has(name)) return Promise.reject(new EarlierBuildError(name, "run it"));
     const storeId = this.#stores.get(name);
     if (storeId === undefined) return Promise.reject(new Error("connection refused"));
     const cluster = this.joined.get(name);
@@ -294,4 +298,14 @@ test("a node can join although another node has the address of a member that the
   await nodes.time.advance(5_000);
 
   expect(nodes.joined.get("n3")?.clusterId).toBe(cluster.clusterId);
+});
+
+test("a node names a peer of an earlier build, and forms no cluster", async () => {
+  const nodes = new Nodes(names);
+  nodes.earlier.add("n3");
+  for (const name of ["n1", "n2"]) nodes.start(name);
+  await nodes.time.advance(500);
+
+  expect(nodes.joined.size).toBe(0);
+  expect(nodes.waiting.get("n1")).toContain("n3 is from an earlier build");
 });

@@ -3,6 +3,7 @@ import {
   type Clock,
   type ClusterId,
   crc32c,
+  EarlierBuildError,
   type FeatureLevel,
   hexId,
   isWireId,
@@ -102,6 +103,7 @@ interface Answer {
   readonly node: ConfiguredNode;
   /** `undefined` if the node did not answer. */
   readonly identity: PeerIdentity | undefined;
+  readonly failure?: unknown;
 }
 
 /**
@@ -145,7 +147,7 @@ export class Bootstrap {
       others.map((node) =>
         network.hello(node.peerAddress, HELLO_TIMEOUT_MS).then(
           (identity): Answer => ({ node, identity }),
-          (): Answer => ({ node, identity: undefined }),
+          (failure: unknown): Answer => ({ node, identity: undefined, failure }),
         ),
       ),
     );
@@ -166,6 +168,9 @@ export class Bootstrap {
       identity?.clusterId === undefined ? [] : [identity],
     );
     if (members.length > 0) return this.#join(members);
+    for (const { failure } of answers) {
+      if (failure instanceof EarlierBuildError) return this.#keepWaiting(failure.message);
+    }
     const silent = answers.filter(({ identity }) => identity === undefined);
     if (silent.length > 0 && !this.#parts.bootstrap) {
       return this.#keepWaiting(

@@ -33,6 +33,11 @@ test.each<{
   readonly reason: RegExp;
 }>([
   {
+    who: "an earlier build",
+    changeIdentity: (wire) => ({ ...wire, protocol: 0 }),
+    reason: /is from an earlier build .* holdfast import/,
+  },
+  {
     who: "another protocol",
     changeIdentity: (wire) => ({ ...wire, protocol: 2 }),
     reason: /uses peer protocol 2, this build uses 1/,

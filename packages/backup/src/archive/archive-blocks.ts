@@ -16,7 +16,7 @@ export interface ArchiveBlock {
   readonly entries: readonly Entry[];
 }
 
-const MAGIC = Buffer.from("\x89HFLOG\n\x02", "latin1");
+const MAGIC = Buffer.from("\x89HFBLK\n\x01", "latin1");
 const LENGTH_AT = MAGIC.length;
 const CRC_AT: number = LENGTH_AT + 4;
 const FIRST_AT: number = CRC_AT + 4;

@@ -37,7 +37,9 @@ const DAMAGE_MARK = ".damaged";
 const DIGITS = 16;
 const DIRECTORY = /^([0-9a-f]{1,14})(\.[0-9a-f]{8})?\//;
 const NAME =
-  /^[^/]+\/(snapshots|log|recent|hashes|drills)\/(\d{16})-(\d{16})-(\d{16})-([0-9a-f]{8})-([0-9a-f]{8})-(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d\.\d{3}Z)$/;
+  /^[^/]+\/(snapshots|log|recent|hashes|drills)\/(\d{16})-(\d{16})-(\d{16})-([0-9a-f]{8})-([0-9a-f]{8})-(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d\.\d{3}Z)\.v1$/;
+/** Earlier builds ended a name with the time. */
+const EARLIER_NAME = /^[^/]+\/[a-z]+\/\d{16}-[^/]+Z$/;
 
 /** Returns the prefix of all names of a history. Most clusters have only one, whose directory is the cluster's id. */
 export function directoryOf(history: string): string {
@@ -50,11 +52,17 @@ export function historyOf(name: string): string | undefined {
   return cluster && `${cluster}${suffix}`;
 }
 
+/** Returns the ids of the histories that earlier builds wrote. This build neither reads nor changes them. */
+export function earlierHistoriesOf(names: readonly string[]): readonly string[] {
+  const earlier = names.filter((name) => EARLIER_NAME.test(name));
+  return [...new Set(earlier.flatMap((name) => historyOf(name) ?? []))];
+}
+
 export function nameOf(object: ArchiveObject): string {
   const { history, kind, first, last, revision, hashBefore, hash, time } = object;
   const numbers = [first, last, revision].map((number) => String(number).padStart(DIGITS, "0"));
   const fields = [...numbers, hex32(hashBefore), hex32(hash), isoTime(time).replaceAll(":", "")];
-  return `${directoryOf(history)}${kind}/${fields.join("-")}`;
+  return `${directoryOf(history)}${kind}/${fields.join("-")}.v1`;
 }
 
 /** Returns `undefined` for other files, which may lie beside the backup. */

@@ -1,38 +1,28 @@
 import { BackupDamagedError } from "../snapshot-file/backup-format.ts";
 import { BackupObjectMissingError, type BackupStore } from "../store/backup-store.ts";
-import { directoryOf, historyOf, objectsOf } from "./archive-objects.ts";
+import { directoryOf, earlierHistoriesOf, historyOf, objectsOf } from "./archive-objects.ts";
 import { decodeRecord } from "./archive-records.ts";
 import { History, type Origin } from "./history.ts";
-
-/** The name of a snapshot in version 1 of the format. */
-const OLD_SNAPSHOT = /^[^/]+\/snapshots\/(\d{16}-){3}\d{4}-/;
-
-/** A backup that this build cannot read. A restore must not overlook it and take another one. */
-class OldHistory extends History {
-  override describe(): string {
-    return `the format of an earlier build: use that build, or restore a file of ${directoryOf(this.id)}snapshots`;
-  }
-}
 
 export function originName(history: string): string {
   return `${directoryOf(history)}origin`;
 }
 
 /**
- * Lists the histories in a store whose directories begin with `prefix`, the oldest first.
+ * Lists the histories in a store whose directories begin with `prefix`, the oldest first. Leaves out those of earlier builds.
  *
  * @throws BackupTargetError
  */
 export async function readHistories(store: BackupStore, prefix = ""): Promise<readonly History[]> {
   const names = await listWhole(store, prefix);
   const objects = objectsOf(names);
+  const earlier = earlierHistoriesOf(names);
   const histories: History[] = [];
   for (const id of new Set(names.flatMap((name) => historyOf(name) ?? []))) {
     const own = objects.filter(({ history }) => history === id);
+    if (own.length === 0 && earlier.includes(id)) continue;
     const origin = await readOrigin(store, id);
     if (own.length > 0 || origin !== undefined) histories.push(new History(id, own, origin));
-    else if (names.some((name) => historyOf(name) === id && OLD_SNAPSHOT.test(name)))
-      histories.push(new OldHistory(id, []));
   }
   return histories.sort((a, b) => a.beganAt - b.beganAt);
 }
@@ -43,7 +33,7 @@ export async function readOwnHistories(
   cluster: string,
 ): Promise<readonly History[]> {
   const histories = await readHistories(store, cluster);
-  return histories.filter((each) => each.cluster === cluster && !(each instanceof OldHistory));
+  return histories.filter((each) => each.cluster === cluster);
 }
 
 /** Like {@link readHistories} for one history, which may be empty. */

@@ -42,7 +42,8 @@ export interface BackupEnd {
   readonly crc: number;
 }
 
-const HEAD_MAGIC = Buffer.from("\x89HFSNAP\n", "latin1");
+const HEAD_MAGIC = Buffer.from("\x89HFHEAD\n", "latin1");
+const EARLIER_HEAD_MAGIC = Buffer.from("\x89HFSNAP\n", "latin1");
 const END_MAGIC = Buffer.from("\x89HFSEND\n", "latin1");
 const NUMBERS_AT = 16;
 const CRC_AT = BLOCK_BYTES - 4;
@@ -65,6 +66,11 @@ export function decodeHead(bytes: Buffer): BackupHead | number | undefined {
     revision: numberAt(bytes, 4),
     compactRevision: numberAt(bytes, 5) - 1,
   };
+}
+
+/** Whether an earlier build wrote this first block. Its other format had the version 1 too. */
+export function isEarlierHead(bytes: Buffer): boolean {
+  return versionOf(bytes, EARLIER_HEAD_MAGIC) !== undefined;
 }
 
 /** Whether a file with this beginning and end was a snapshot, even if it is damaged or incomplete. */

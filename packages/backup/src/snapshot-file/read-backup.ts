@@ -1,6 +1,13 @@
 import { createHash, type Hash } from "node:crypto";
 import { type FileHandle, open } from "node:fs/promises";
-import { crc32c, FIRST_GROUP, messageOf, type Revision, type Row } from "@holdfast/base";
+import {
+  crc32c,
+  EarlierBuildError,
+  FIRST_GROUP,
+  messageOf,
+  type Revision,
+  type Row,
+} from "@holdfast/base";
 import { decodeMeta, rowLayout } from "@holdfast/state-machine";
 import { RowStreamDecoder, SNAPSHOT_LIMITS, SnapshotCorruptError } from "@holdfast/storage";
 import {
@@ -11,6 +18,7 @@ import {
   decodeEnd,
   decodeHead,
   HASH_BYTES,
+  isEarlierHead,
   looksLikeSnapshot,
   NotASnapshotError,
   paddingBytes,
@@ -47,7 +55,7 @@ const END_BYTES: number = BLOCK_BYTES + HASH_BYTES;
 /**
  * Reads and checks a snapshot file. `listener` receives rows before the check is complete, so they may still turn out to be damaged.
  *
- * @throws BackupDamagedError, NotASnapshotError
+ * @throws BackupDamagedError, NotASnapshotError, EarlierBuildError
  */
 export function readBackup(path: string, listener: BackupListener = {}): Promise<BackupSummary> {
   return decodeBackup(path, contentOf(path, listener), listener.rows);
@@ -161,6 +169,9 @@ class BackupDecoder {
   }
 
   #headOf(bytes: Buffer): BackupHead {
+    if (isEarlierHead(bytes)) {
+      throw new EarlierBuildError(`the snapshot ${this.#name}`, "restore it with that build");
+    }
     const head = decodeHead(bytes);
     if (head === undefined) throw this.#damaged("its first block is not that of a snapshot");
     if (typeof head !== "number") return head;

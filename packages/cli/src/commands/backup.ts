@@ -24,7 +24,7 @@ export async function backupStatus(
 ): Promise<number> {
   const { namedHistories } = await import("@holdfast/backup");
   const { noBackupAt, readTarget } = await import("../snapshot/backup-target.ts");
-  const { histories } = await readTarget(target);
+  const { histories } = await readTarget(target, options.cluster);
   const shown = lastWrittenFirst(namedHistories(histories, options.cluster));
   const [latest, ...others] = shown;
   const text =
@@ -103,7 +103,7 @@ export async function backupDrill(
 ): Promise<number> {
   const backup = await import("@holdfast/backup");
   const { noBackupAt, readTarget } = await import("../snapshot/backup-target.ts");
-  const { store, histories } = await readTarget(target);
+  const { store, histories } = await readTarget(target, options.cluster);
   if (histories.length === 0) throw new backup.NotRestorableError(noBackupAt(target));
   const host = backup.systemHost(store, silentLogger);
   const nodes = await Promise.all(

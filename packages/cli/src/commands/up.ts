@@ -9,6 +9,7 @@ import {
   NODE_VARIABLES,
   resolveNodeConfig,
 } from "@holdfast/config";
+import { checkDirectoryFormat } from "@holdfast/storage/directory-format";
 import { EXIT } from "../exit-codes.ts";
 import { COMMAND_PATH, REPOSITORY } from "../locations.ts";
 import { watchStopSignals } from "../stop-signals.ts";
@@ -40,6 +41,8 @@ export async function up(
 ): Promise<number> {
   const path = file ?? defaultFile();
   const config = await checkedConfig(path, terminal.env, options);
+  // Before anything is written, such as certificates and the logs of the nodes.
+  for (const { data } of config.nodes) await checkDirectoryFormat(data);
   await checkPorts(listenAddresses(config.nodes));
   await createCertificates(terminal, config);
 

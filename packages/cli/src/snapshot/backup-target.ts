@@ -2,26 +2,43 @@ import { existsSync, statSync } from "node:fs";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import {
   type BackupStore,
+  earlierHistoriesOf,
   type History,
   objectOf,
   openBackupStore,
   readHistories,
 } from "@holdfast/backup";
-import { messageOf } from "@holdfast/base";
+import { EarlierBuildError, messageOf } from "@holdfast/base";
 import { UsageError } from "../usage-error.ts";
 
 /**
  * Lists the continuous backups at a target of the command line. Returns no histories if the target has none.
  *
+ * @param cluster the option `--cluster`
  * @throws UsageError if the argument is malformed or close to a real target, BackupTargetError
+ * @throws EarlierBuildError if an earlier build wrote all backups, or that of `cluster`
  */
 export async function readTarget(
   target: string,
-): Promise<{ readonly store: BackupStore; readonly histories: readonly History[] }> {
+  cluster: string | undefined,
+): Promise<{
+  readonly store: BackupStore;
+  readonly histories: readonly History[];
+  /** The ids of the backups that earlier builds wrote. */
+  readonly earlier: readonly string[];
+}> {
   const store = opened(target);
   const histories = await readHistories(store);
-  if (histories.length === 0) refuseNearMiss(target, await store.list(""));
-  return { store, histories };
+  const names = await store.list("");
+  const earlier = earlierHistoriesOf(names);
+  const meant = earlier.find(
+    (id) => histories.length === 0 || [id, id.split(".")[0]].includes(cluster?.toLowerCase()),
+  );
+  if (meant !== undefined) {
+    throw new EarlierBuildError(`the backup ${meant} in ${target}`, "restore it with that build");
+  }
+  if (histories.length === 0) refuseNearMiss(target, names);
+  return { store, histories, earlier };
 }
 
 export function noBackupAt(target: string): string {

@@ -1,5 +1,6 @@
 import { existsSync, statSync } from "node:fs";
 import {
+  ClusterNotChosenError,
   chooseHistory,
   type History,
   listHistories,
@@ -50,8 +51,14 @@ export async function findArchivedState(
       `--revision, --at and --cluster need a continuous backup, such as file:///var/backups/holdfast, not the path ${from}`,
     );
   }
-  const { store, histories } = await readTarget(from);
+  const { store, histories, earlier } = await readTarget(from, options.cluster);
   if (histories.length === 0) throw new NotRestorableError(noBackupAt(from));
+  // The operator may mean the earlier data, and must not get other data instead.
+  if (earlier.length > 0 && options.cluster === undefined) {
+    throw new ClusterNotChosenError(
+      `the target also has data of an earlier build (${earlier.join(", ")}), which needs that build and holdfast import. This build can restore:\n${listHistories(histories)}`,
+    );
+  }
   const history = chooseHistory(histories, options.cluster);
   const others = listHistories(histories.filter((each) => each !== history));
   try {

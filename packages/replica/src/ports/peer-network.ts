@@ -13,7 +13,7 @@ export interface PeerNetwork {
   send(to: MemberId, messages: readonly PeerMessage[]): void;
   /**
    * Requests the identity of the node at an address. Rejects if it does not answer within
-   * `timeoutMs`.
+   * `timeoutMs`, and with an `EarlierBuildError` if it runs such a build.
    */
   hello(address: string, timeoutMs: number): Promise<PeerIdentity>;
   /** Connects to a peer that has offered a snapshot. The caller closes the connection. */
@@ -88,7 +88,7 @@ export interface PeerTarget extends MemberProfile {
 /** A connection for one snapshot, separate from all other traffic (decision 32). */
 export interface SnapshotSource {
   /**
-   * Rejects with a retryable error if there is no connection, or no answer within `timeoutMs`.
+   * Rejects with a retryable error if there is no connection, or no answer within `timeoutMs`, and with an `EarlierBuildError` if it runs such a build.
    * Rejects immediately after {@link close}.
    */
   request(request: SnapshotRequest, timeoutMs: Millis): Promise<SnapshotAnswer>;

@@ -12,6 +12,7 @@ import type { Engine } from "../engine.ts";
 import { explainIfUnusable, FilesUnusableError } from "../files/files-unusable.ts";
 import { nodeFiles } from "../files/node-files.ts";
 import { spaceLimitOf } from "../storage-errors.ts";
+import { checkDirectoryFormat, markDirectoryFormat } from "./directory-format.ts";
 import { lockDirectory, PID_FILE } from "./directory-lock.ts";
 import { DAMAGED, finishReplacing } from "./replace-damaged-store.ts";
 import {
@@ -55,6 +56,7 @@ export interface DataDirectoryParts {
  * A node's directory, with its lock and the identity of its store.
  *
  * ```
+ * format-1       an empty file that directories of earlier builds lack
  * holdfast.pid   the process id of the node, used only in messages
  * store/         a small LevelDB: its LOCK file locks the directory (decision 34), its one row is the identity
  * wal/           the log
@@ -82,7 +84,9 @@ export class DataDirectory {
     const { path, name, cluster, random } = parts;
     await makeDirectory(path);
     await checkIsNotRestoring(path);
+    await checkDirectoryFormat(path);
     await removeOthersAccess(path);
+    await markDirectoryFormat(path);
     const store = await lockDirectory(path);
     try {
       let identity = knownIdentity(store, parts);
@@ -214,7 +218,7 @@ async function checkIsNotRestoring(path: string): Promise<void> {
   );
 }
 
-/** Removes access for users outside the directory's group. Older versions created directories that everyone could read. */
+/** Removes access for users outside the directory's group. An operator may have created it for everyone to read. */
 async function removeOthersAccess(path: string): Promise<void> {
   const { mode } = await stat(path);
   const wanted = mode & ~0o007;
@@ -261,11 +265,11 @@ function knownIdentity(
       `${path} belongs to node ${found.name}, not to ${name}: give ${name} a directory of its own`,
     );
   }
-  if (found.cluster !== undefined && found.cluster !== cluster) {
+  if (found.cluster !== cluster) {
     throw new WrongDirectoryError(
       `${path} belongs to cluster ${found.cluster}, not to ${cluster}: give ${name} a directory of its own, ` +
         `or write "cluster: ${found.cluster}" into the configuration`,
     );
   }
-  return { ...found, cluster };
+  return found;
 }

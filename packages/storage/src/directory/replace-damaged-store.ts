@@ -4,6 +4,7 @@ import { damageIn, type Logger, type LogIndex, type Random } from "@holdfast/bas
 import type { Engine } from "../engine.ts";
 import { nodeFiles } from "../files/node-files.ts";
 import type { Files } from "../files.ts";
+import { markDirectoryFormat } from "./directory-format.ts";
 import { lockDirectory } from "./directory-lock.ts";
 import { newStoreId, readIdentity, type StoreIdentity, writeIdentity } from "./store-identity.ts";
 
@@ -40,6 +41,8 @@ export async function replaceDamagedStore(parts: DamagedStoreParts): Promise<voi
   const files = nodeFiles(path);
   const { store, former } = await openIdentity(path, files);
   try {
+    // The damage may be that all files were deleted while the node ran.
+    await markDirectoryFormat(path);
     // Without an identity, an earlier damaged store shows that a rebuild was in progress.
     const wasRebuilding =
       former === undefined

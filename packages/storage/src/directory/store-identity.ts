@@ -27,8 +27,8 @@ export interface StoreIdentity {
   /** The node's name in the cluster file. */
   readonly name: string;
   readonly storeId: StoreId;
-  /** The cluster's name in the cluster file. Missing in older stores. */
-  readonly cluster?: string | undefined;
+  /** The cluster's name in the cluster file. */
+  readonly cluster: string;
   /** Whether the store has been a member of a cluster. */
   readonly born?: boolean;
   readonly clusterId?: ClusterId | undefined;

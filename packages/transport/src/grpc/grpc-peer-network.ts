@@ -1,6 +1,7 @@
 import {
   type Cancel,
   type Clock,
+  EarlierBuildError,
   type Logger,
   type MemberId,
   messageOf,
@@ -113,6 +114,7 @@ export class GrpcPeerNetwork implements PeerNetwork {
     try {
       return decodeIdentity(await client.hello(request, timeoutMs));
     } catch (cause) {
+      if (cause instanceof Error && cause.cause instanceof EarlierBuildError) throw cause.cause;
       const why = messageOf(cause);
       throw new PeerSilentError(`no peer responds at ${host}:${port}: ${why}`, { cause });
     } finally {

@@ -1,6 +1,7 @@
 import {
   type BootId,
   type ClusterId,
+  EarlierBuildError,
   emptyBytes,
   isWireId,
   type MemberId,
@@ -44,9 +45,14 @@ export function encodeIdentity(identity: PeerIdentity): WireIdentity {
 
 /** @throws MalformedPeerDataError if the protocol version is unknown or a field is invalid. */
 export function decodeIdentity(wire: WireIdentity): PeerIdentity {
+  const node = `node ${JSON.stringify(wire.name.slice(0, NAME_LENGTH_MAX))}`;
+  if (wire.protocol === 0) {
+    const cause = new EarlierBuildError(node, "run its cluster with that build");
+    throw new MalformedPeerDataError(cause.message, { cause });
+  }
   if (wire.protocol !== PEER_PROTOCOL) {
     throw new MalformedPeerDataError(
-      `node ${JSON.stringify(wire.name.slice(0, NAME_LENGTH_MAX))} uses peer protocol ${wire.protocol}, this build uses ${PEER_PROTOCOL}`,
+      `${node} uses peer protocol ${wire.protocol}, this build uses ${PEER_PROTOCOL}`,
     );
   }
   if (!/^[\w.-]{1,64}$/.test(wire.name)) {
