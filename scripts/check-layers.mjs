@@ -78,7 +78,7 @@ const MAY_IMPORT = {
   ],
   testkit: ["base", "config", "client"],
   chaos: ["base", "checker", "config", "client", "testkit"],
-  cli: ["base", "certificates", "backup", "config", "client", "server", "chaos"],
+  cli: ["base", "certificates", "backup", "config", "client", "server", "storage", "chaos"],
   dev: ["base", "raft", "sim"],
 };
 

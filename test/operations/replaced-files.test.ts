@@ -1,22 +1,17 @@
-import { cp, rm } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import { request } from "node:http";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { writeClusterFile } from "../cli/cluster-file.ts";
 import { RunningCommand } from "../support/run-command.ts";
-
-const COMMAND = fileURLToPath(new URL("../../packages/cli/", import.meta.url));
+import { installBuild } from "./upgraded-cluster.ts";
 
 test("a running node serves requests of every kind after an upgrade has deleted its files", async () => {
   await using directory = await temporaryDirectory();
   const installed = join(directory.path, "installed");
-  for (const part of ["bin", "bundle"]) {
-    await cp(join(COMMAND, part), join(installed, part), { recursive: true });
-  }
   const { path, config } = await writeClusterFile(directory.path, { nodes: 1 });
-  const program = join(installed, "bin/holdfast.mjs");
+  const program = await installBuild(installed);
   await using node = new RunningCommand(["serve", "--config", path, "--node", "n1"], { program });
   await node.prints(/"won the election"/, { within: 30_000 });
   await node.prints(/"node serves"/, { within: 30_000 });

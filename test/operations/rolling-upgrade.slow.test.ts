@@ -1,11 +1,17 @@
 import { connectAdmin } from "@holdfast/client";
-import { type Cluster, eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
+import {
+  type Cluster,
+  eventually,
+  type NodeProcess,
+  startCluster,
+  temporaryDirectory,
+} from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { CheckedLoad } from "../faults/checked-load.ts";
 import {
   askForLease,
   commitTransactions,
-  NEXT_BUILD,
+  installNextBuild,
   restartWith,
   THIS_BUILD,
 } from "./upgraded-cluster.ts";
@@ -24,6 +30,8 @@ test.for(TESTED)(
   "a rolling upgrade in the order %s, with one downgrade, causes no errors and no failed writes",
   { timeout: UPGRADED_WITHIN_MS },
   async (order) => {
+    await using installed = await temporaryDirectory();
+    const nextBuild = await installNextBuild(installed.path);
     await using cluster = await startCluster();
     await using load = await CheckedLoad.begin("upgraded", cluster);
     const [first, second, third] = order.split(" ").map((id) => cluster.node(id)) as [
@@ -32,21 +40,21 @@ test.for(TESTED)(
       NodeProcess,
     ];
 
-    await restartWith(cluster, first, NEXT_BUILD);
+    await restartWith(cluster, first, nextBuild);
     expect(await askForLease(first)).toMatch(/not capable: .*: upgrade or start n\d and n\d$/);
     await commitTransactions(cluster);
     await restartWith(cluster, first, THIS_BUILD);
     await commitTransactions(cluster);
-    await restartWith(cluster, first, NEXT_BUILD);
+    await restartWith(cluster, first, nextBuild);
     await load.writes.untilMore(20);
     await using watched = await WatchedWrites.onNode(first, load.writes);
     await changeMembers(cluster);
-    await restartWith(cluster, second, NEXT_BUILD);
+    await restartWith(cluster, second, nextBuild);
     // Until it has connected to the first node, it names that one too.
     await expect.poll(() => askForLease(second)).toContain(`upgrade or start ${third.id}`);
     await commitTransactions(cluster);
     await changeMembers(cluster);
-    await restartWith(cluster, third, NEXT_BUILD);
+    await restartWith(cluster, third, nextBuild);
     await load.writes.untilMore(20);
 
     for (const node of cluster.nodes) await untilLeaseIsGranted(node);
@@ -58,7 +66,10 @@ test.for(TESTED)(
     await load.check({ atLeast: 100 });
     expect(await errorsIn(cluster)).toEqual([]);
 
-    await expect(restartWith(cluster, first, THIS_BUILD)).rejects.toThrow();
+    await first.stop();
+    first.command = THIS_BUILD;
+    await first.start();
+    await eventually(() => !first.isRunning, { within: 60_000, what: "the older build ends" });
     expect(await first.logs()).toContain("up to 1, but the cluster uses 2: start a newer build");
   },
 );

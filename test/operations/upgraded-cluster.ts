@@ -1,14 +1,40 @@
 import { randomUUID } from "node:crypto";
+import { cp, readdir, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Cluster, NodeProcess } from "@holdfast/testkit";
 import { Etcd3 } from "etcd3";
 import { expect } from "vitest";
 import { caughtUp } from "../faults/checked-load.ts";
 
-export const NEXT_BUILD: string = fileURLToPath(new URL("next-build.mjs", import.meta.url));
-export const THIS_BUILD: string = fileURLToPath(
-  new URL("../../packages/cli/bin/holdfast.mjs", import.meta.url),
-);
+const PACKAGE = fileURLToPath(new URL("../../packages/cli/", import.meta.url));
+const COMMAND = "bin/holdfast.mjs";
+export const THIS_BUILD: string = join(PACKAGE, COMMAND);
+
+const LEVELS = /^const BUILD_LEVELS = [^;]+;/m;
+/** An existing operation plays the part of a new one. */
+const SECOND_LEVEL = `Object.assign(BUILD_LEVELS, { newest: 2, operations: { "lease-grant": 2 } });`;
+
+/** Copies this build to a directory. Returns the path of its command. */
+export async function installBuild(directory: string): Promise<string> {
+  for (const part of ["bin", "bundle"]) {
+    await cp(join(PACKAGE, part), join(directory, part), { recursive: true });
+  }
+  return join(directory, COMMAND);
+}
+
+/** Like {@link installBuild}, and adds a second feature level to the copy. */
+export async function installNextBuild(directory: string): Promise<string> {
+  const command = await installBuild(directory);
+  const bundle = join(directory, "bundle");
+  for (const name of (await readdir(bundle)).filter((found) => found.endsWith(".js"))) {
+    const code = await readFile(join(bundle, name), "latin1");
+    if (!LEVELS.test(code)) continue;
+    await writeFile(join(bundle, name), code.replace(LEVELS, `$&${SECOND_LEVEL}`));
+    return command;
+  }
+  throw new Error("no file of the bundle defines BUILD_LEVELS");
+}
 
 /** Stops a node and starts it with another build. */
 export async function restartWith(
