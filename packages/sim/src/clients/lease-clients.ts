@@ -160,7 +160,7 @@ export class LeaseClients {
       lease.timeToLive({ id: held.id, keys: false }, context),
     );
     if (answer.remainingSeconds < 0) return this.#gone(held, asked, "had no time to live");
-    this.#parts.checker.seen(held.id, asked, "had time to live");
+    this.#checker.seen(held.id, asked, "had time to live");
   }
 
   async #revoke(held: Held): Promise<void> {
