@@ -107,7 +107,7 @@ async function loadSnapshot(
   if (revision !== snapshot.revision || appliedIndex !== snapshot.last) throw damaged(name);
   await batches.flush();
   const { clock, eventLoop, logger } = host;
-  return ReplayedState.open({ clock, eventLoop, logger, engine });
+  return ReplayedState.open(engine, clock, eventLoop, logger);
 }
 
 /** Applies archived entries to a state. Each entry keeps its index, because leases and sessions refer to indexes. */

@@ -55,12 +55,12 @@ export function revisionAt(index: number): number {
 
 /** Returns the state after entry `last`, computed without a backup. */
 export async function stateAfter(last: number): Promise<ReplayedState> {
-  const state = await ReplayedState.open({
-    engine: new MemoryEngine(),
-    clock: new SystemClock(),
-    eventLoop: new SystemEventLoop(),
-    logger: silentLogger,
-  });
+  const state = await ReplayedState.open(
+    new MemoryEngine(),
+    new SystemClock(),
+    new SystemEventLoop(),
+    silentLogger,
+  );
   onTestFinished(() => state.close());
   await state.apply(entriesOf(1, last));
   return state;

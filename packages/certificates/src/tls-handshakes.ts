@@ -5,17 +5,12 @@ import type { CertificateFiles } from "./certificate-files.ts";
 import { RefusalLog } from "./refusal-log.ts";
 import { hasAllowedName, REASONS, setCertificates } from "./tls-rules.ts";
 
-export interface HandshakeParts {
-  /** If they include trusted CAs, the other side needs a certificate of one of them. */
-  readonly files: CertificateFiles;
+export interface HandshakeOptions {
   /** The names that its certificate may have. Default: any. */
   readonly allowedNames?: readonly string[] | undefined;
   /** The application protocols in the order of preference (ALPN). */
   readonly protocols: readonly string[];
   readonly timeoutMs: number;
-  readonly logger: Logger;
-  /** Called after a successful handshake. */
-  accept(socket: TLSSocket): void;
 }
 
 /** The server's side of the TLS handshakes on a port. It closes refused connections before the application gets them. */
@@ -23,8 +18,17 @@ export class TlsHandshakes {
   readonly #server: Server;
   readonly #refusals: RefusalLog;
 
-  constructor(parts: HandshakeParts) {
-    const { files, allowedNames, protocols, timeoutMs, logger, accept } = parts;
+  /**
+   * @param files If they include trusted CAs, the other side needs a certificate of one of them.
+   * @param accept Called after a successful handshake.
+   */
+  constructor(
+    files: CertificateFiles,
+    logger: Logger,
+    accept: (socket: TLSSocket) => void,
+    options: HandshakeOptions,
+  ) {
+    const { allowedNames, protocols, timeoutMs } = options;
     const requestCert = files.options.ca !== undefined;
     this.#refusals = new RefusalLog(logger);
     this.#server = createServer({

@@ -54,12 +54,9 @@ async function openPort({
   const logger = { ...silentLogger, info: note, warn: note, error: note, child: () => logger };
   const files = await CertificateFiles.open(paths, { logger, checkMs: 10 });
   onTestFinished(() => files.close());
-  const handshakes = new TlsHandshakes({
-    files,
+  const handshakes = new TlsHandshakes(files, logger, (socket) => void socket.write("welcome"), {
     protocols: ["h2"],
     timeoutMs,
-    logger,
-    accept: (socket) => void socket.write("welcome"),
   });
   const sockets = new Set<Socket>();
   const server = createServer((socket) => {

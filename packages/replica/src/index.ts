@@ -5,7 +5,6 @@ export { StateDivergedError } from "./corruption-check.ts";
 export { quotaWarning } from "./disk-space/quota.ts";
 export { isStandby } from "./healing/review-healing.ts";
 export { LeaderMonitor } from "./leader-monitor.ts";
-export type { BuildLevels } from "./levels/member-levels.ts";
 export { isCritical } from "./membership/critical-node.ts";
 export type { MembershipRequest } from "./membership/leader-request.ts";
 export { isReserved } from "./membership/plan-change.ts";
@@ -56,6 +55,7 @@ export {
   ReplicaStoppedError,
   RequestTimedOutError,
 } from "./replica-errors.ts";
+export type { BuildLevels } from "./replica-options.ts";
 export {
   type ReplicaOptions,
   resolveReplicaOptions,

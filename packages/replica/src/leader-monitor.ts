@@ -1,12 +1,6 @@
 import type { Cancel, Clock, Millis } from "@holdfast/base";
 import { NoLeaderError } from "./replica-errors.ts";
 
-export interface LeaderMonitorParts {
-  readonly clock: Clock;
-  electionTimeoutMs(): Millis;
-  hasLeader(): boolean;
-}
-
 /** After this many checks in a row without a leader, one per election timeout, requests fail. */
 const CHECKS_WITHOUT_LEADER = 3;
 
@@ -14,13 +8,17 @@ type LeaderLost = (failure: NoLeaderError) => void;
 
 /** Fails requests that require a leader when none has been known for some time. */
 export class LeaderMonitor {
-  readonly #parts: LeaderMonitorParts;
+  readonly #clock: Clock;
+  readonly #electionTimeoutMs: () => Millis;
+  readonly #hasLeader: () => boolean;
   readonly #callbacks = new Set<LeaderLost>();
   #withoutLeader = 0;
   #cancel: Cancel | undefined;
 
-  constructor(parts: LeaderMonitorParts) {
-    this.#parts = parts;
+  constructor(clock: Clock, electionTimeoutMs: () => Millis, hasLeader: () => boolean) {
+    this.#clock = clock;
+    this.#electionTimeoutMs = electionTimeoutMs;
+    this.#hasLeader = hasLeader;
   }
 
   /** Calls `lost` once when the leader is lost. Returns a function that cancels this. */
@@ -37,10 +35,9 @@ export class LeaderMonitor {
   }
 
   #checkLater(): void {
-    const { clock, electionTimeoutMs, hasLeader } = this.#parts;
-    this.#cancel ??= clock.timer(electionTimeoutMs(), () => {
+    this.#cancel ??= this.#clock.timer(this.#electionTimeoutMs(), () => {
       this.#cancel = undefined;
-      this.#withoutLeader = hasLeader() ? 0 : this.#withoutLeader + 1;
+      this.#withoutLeader = this.#hasLeader() ? 0 : this.#withoutLeader + 1;
       if (this.#withoutLeader >= CHECKS_WITHOUT_LEADER) this.#notify();
       if (this.#callbacks.size > 0) this.#checkLater();
       else this.#withoutLeader = 0;

@@ -1,11 +1,4 @@
-import type {
-  ClusterId,
-  HoldfastError,
-  LogIndex,
-  MemberId,
-  Millis,
-  Revision,
-} from "@holdfast/base";
+import type { ClusterId, HoldfastError, LogIndex, MemberId, Revision } from "@holdfast/base";
 import { decodeBatchHeader } from "@holdfast/protocol/commands";
 import type { Effects, Entry, Membership, Message, SnapshotMeta, Transition } from "@holdfast/raft";
 import type { Engine, StateDirectories, WriteAheadLog } from "@holdfast/storage";
@@ -21,6 +14,7 @@ import { DiskSpaceWatch } from "./disk-space/disk-space-watch.ts";
 import { SlowDiskWatch } from "./disk-space/slow-disk-watch.ts";
 import { MemberLeases } from "./leases/member-leases.ts";
 import { MemberLevels } from "./levels/member-levels.ts";
+import type { MemberContext } from "./member-context.ts";
 import { MembershipAdmin } from "./membership/membership-admin.ts";
 import { OwnMembership } from "./membership/removal.ts";
 import type { PeerPresence } from "./peers/peer-presence.ts";
@@ -68,9 +62,6 @@ export interface MemberParts extends RecoveryParts {
   fail(failure: unknown): void;
 }
 
-/** The interval at which deadlines of requests are checked, in ms. */
-const SWEEP_MS: Millis = 100;
-
 /**
  * A member of a cluster. It creates the parts and carries out the effects of the consensus core.
  *
@@ -80,6 +71,7 @@ const SWEEP_MS: Millis = 100;
  */
 export class Member {
   readonly id: MemberId;
+  readonly context: MemberContext;
   readonly core: CoreLoop;
   readonly admin: MembershipAdmin;
   readonly proposer: Proposer;
@@ -106,26 +98,30 @@ export class Member {
   }
 
   private constructor(parts: MemberParts, { raft, files }: RecoveredMember) {
-    const { id, options } = parts;
+    const { id, clock, eventLoop, random, logger, options, fail } = parts;
     const { electionTimeoutMs } = options.raft;
-    this.id = id;
-    this.#parts = parts;
-    this.#phases = new PhaseTimes(parts.clock);
-    const carryOut = (effects: Effects): void => this.#carryOut(effects);
-    this.core = new CoreLoop({ ...parts, self: id, raft, carryOut });
-    const phases = this.#phases;
-    const shared = {
-      ...parts,
+    const context = {
       self: id,
-      core: this.core,
+      clock,
+      eventLoop,
+      random,
+      logger,
+      options,
       electionTimeoutMs,
-      sweepMs: SWEEP_MS,
-      phases,
+      fail,
     };
+    this.id = id;
+    this.context = context;
+    this.#parts = parts;
+    this.#phases = new PhaseTimes(clock);
+    const carryOut = (effects: Effects): void => this.#carryOut(effects);
+    this.core = new CoreLoop(context, raft, carryOut);
+    const phases = this.#phases;
+    const shared = { ...parts, ...context, core: this.core, phases };
     const levels = new MemberLevels(options.levels, this.core, parts.presence);
     this.#network = levels.guard(parts.network);
     const connected = { ...shared, levels, network: this.#network };
-    this.stateAge = new StateAge(shared);
+    this.stateAge = new StateAge(clock, this.core);
     this.admin = new MembershipAdmin({ ...connected, peerAddress: parts.self.peerAddress });
     this.#diskSpace = new DiskSpaceWatch({ ...connected, admin: this.admin });
     this.proposer = new Proposer({
@@ -134,7 +130,7 @@ export class Member {
       retryMs: electionTimeoutMs,
       isBehind: () => this.state.files.store.full,
     });
-    this.#logReader = new LogReader({ ...shared, raft });
+    this.#logReader = new LogReader(context, this.core, raft, parts.log);
     this.state = new ActiveState(files, {
       ...shared,
       log: this.#logReader,
@@ -148,7 +144,7 @@ export class Member {
       bytesPerSecond: () => options.snapshotBytesPerSecond,
       openEngine: (directory) => parts.openStagingEngine(directory),
     });
-    const slowDisk = new SlowDiskWatch({ ...shared, admin: this.admin });
+    const slowDisk = new SlowDiskWatch(context, this.core, this.admin);
     this.#logWriter = new LogWriter({
       ...shared,
       observe: {
@@ -162,12 +158,12 @@ export class Member {
       installed: (meta) => this.#snapshotInstalled(meta),
     });
     const working = { ...connected, state: this.state, proposer: this.proposer };
-    this.session = new NodeSession(working);
-    this.readIndex = new ReadIndex(working);
+    this.session = new NodeSession(context, this.proposer, this.state, levels);
+    this.readIndex = new ReadIndex(context, this.core, this.state);
     this.leases = new MemberLeases({ ...working, session: this.session });
     this.#corruptionCheck = new CorruptionCheck({ ...working, session: this.session });
     this.ownMembership = OwnMembership.recovered(id, parts.recovered, parts.membershipCodec);
-    this.#peers = new PeerSet({ ...connected, lingerMs: electionTimeoutMs });
+    this.#peers = new PeerSet(context, this.#network, parts.nodes);
   }
 
   /** See {@link import("./replica-api.ts").ReplicaStatus.hasJoined}. */

@@ -1,4 +1,6 @@
 import type { BootId, Clock, EventLoop, Logger, Millis, Random, StoreId } from "@holdfast/base";
+import { type FeatureLevel, NEWEST_LEVEL } from "@holdfast/base";
+import type { Operation } from "@holdfast/protocol/commands";
 import type { MembershipCodec, RaftOptions } from "@holdfast/raft";
 import {
   type Engine,
@@ -8,9 +10,9 @@ import {
   type WalRecovered,
   type WriteAheadLog,
 } from "@holdfast/storage";
-import { BUILD_LEVELS, type BuildLevels } from "./levels/member-levels.ts";
 import type { DiskSpace } from "./ports/disk-space.ts";
 import type { DiskObserver, SnapshotObserver } from "./ports/observers.ts";
+import type { PeerMessage } from "./ports/peer-messages.ts";
 import type { ConfiguredNode } from "./ports/peer-network.ts";
 
 /** Everything that a replica needs from its node. */
@@ -195,3 +197,16 @@ export function resolveReplicaOptions(
     ...given,
   };
 }
+
+/** The feature levels that a build reads, and what each has added (decision 20). */
+export interface BuildLevels {
+  /** The newest level that the build reads. */
+  readonly newest: FeatureLevel;
+  /** The level that added a kind of operation. Kinds of the first level are not listed. */
+  readonly operations: Readonly<Partial<Record<Operation["kind"], FeatureLevel>>>;
+  /** The level that added a kind of message. Kinds of the first level are not listed. */
+  readonly messages: Readonly<Partial<Record<PeerMessage["kind"], FeatureLevel>>>;
+}
+
+/** The levels of this build. It has only the first one. */
+export const BUILD_LEVELS: BuildLevels = { newest: NEWEST_LEVEL, operations: {}, messages: {} };

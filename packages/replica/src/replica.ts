@@ -483,12 +483,7 @@ export class Replica implements ReplicaApi {
       removed: () => this.#removed(),
       changed: () => this.#notifyChange(),
     });
-    this.#maintenance = new Maintenance({
-      ...this.#parts,
-      member,
-      size: () => this.#stateSize,
-      fail: (failure) => this.#fail(failure),
-    });
+    this.#maintenance = new Maintenance(member, () => this.#stateSize);
     return [
       this.#maintenance,
       this.#membershipWatch,

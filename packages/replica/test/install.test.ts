@@ -206,7 +206,6 @@ test("a proposal that was applied in the snapshot gets its result when it is sen
     phases: new PhaseTimes(time),
     options: { pendingOperationsMax: 100, pendingBytesMax: 1_000_000 },
     retryMs: 1_000,
-    sweepMs: 100,
     isBehind: () => false,
   });
   const { life, leader } = await createFixture({ applied: (batch) => proposer.applied(batch) });

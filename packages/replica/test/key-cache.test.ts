@@ -52,7 +52,7 @@ async function stateWithKey(keyCacheBytesMax = STATE_LIMITS.keyCacheBytesMax) {
     const payload = encodeBatch({ ...batch, operations: [operation] });
     const before = engine.syncReads + engine.asyncReads;
     const prepared = machine.prepare(payload);
-    const slices = new Slices({ clock, eventLoop, sliceMs: 5 });
+    const slices = new Slices(clock, eventLoop, 5);
     const applying = runSteps(machine.apply({ index, term: 1, payload, prepared }), rows, slices);
     const [result] = await fixture.until(Promise.resolve(applying));
     store.markCommitPoint(index);

@@ -1,9 +1,10 @@
-import { FIRST_GROUP, type RowWriter, type Steps, silentLogger } from "@holdfast/base";
+import { FIRST_GROUP, type RowWriter, type Steps } from "@holdfast/base";
 import { encodeBatch, type Operation, type OperationResult } from "@holdfast/protocol/commands";
 import type { RaftStatus } from "@holdfast/raft";
 import { StateMachine } from "@holdfast/state-machine";
 import { LeaseKeeper } from "../src/leases/lease-keeper.ts";
 import { ManualTime } from "./manual-time.ts";
+import { testContext } from "./test-context.ts";
 
 export const ELECTION_MS = 1000;
 const SESSION = new Uint8Array(16).fill(7);
@@ -26,15 +27,12 @@ export class LeaseFixture {
   #release: (() => void)[] = [];
 
   constructor() {
-    this.keeper = new LeaseKeeper({
-      clock: this.time,
-      eventLoop: this.time,
-      logger: silentLogger,
-      electionTimeoutMs: ELECTION_MS,
-      core: this,
-      state: this,
-      session: { propose: (operation) => this.#propose(operation) },
-    });
+    this.keeper = new LeaseKeeper(
+      testContext({ clock: this.time, eventLoop: this.time, electionTimeoutMs: ELECTION_MS }),
+      this,
+      this,
+      { propose: (operation) => this.#propose(operation) },
+    );
     this.keeper.start();
     this.#apply({ kind: "session-open" }, 1);
   }

@@ -104,7 +104,7 @@ async function filled(partDeletions: number): Promise<Fixture> {
   const { clock, eventLoop, store } = fixture;
   const rows = new PrefetchedRows(store);
   const machine = new StateMachine({ group: FIRST_GROUP, writer: rows, partDeletions });
-  const slices = new Slices({ clock, eventLoop, sliceMs: 5 });
+  const slices = new Slices(clock, eventLoop, 5);
   await fixture.until(Promise.resolve(runSteps(machine.open(), rows, slices)));
   const apply = async (payload: Uint8Array): Promise<void> => {
     const index = machine.applied.index + 1;

@@ -102,7 +102,7 @@ async function replayed(
   const { clock, eventLoop, store, engine } = fixture;
   const rows = new PrefetchedRows(store);
   const machine = new StateMachine({ group: FIRST_GROUP, writer: rows });
-  const slices = new Slices({ clock, eventLoop, sliceMs: 5 });
+  const slices = new Slices(clock, eventLoop, 5);
   await fixture.until(Promise.resolve(runSteps(machine.open(), rows, slices)));
   const entries = entriesOf(batches);
   if (lag.ahead === false) {

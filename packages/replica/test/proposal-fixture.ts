@@ -12,6 +12,7 @@ import { NodeSession } from "../src/propose/node-session.ts";
 import { Proposer } from "../src/propose/proposer.ts";
 import { PhaseTimes } from "../src/propose/request-phases.ts";
 import { ManualTime } from "./manual-time.ts";
+import { testContext } from "./test-context.ts";
 
 export const SELF = 1 as MemberId;
 export const OTHER = 2 as MemberId;
@@ -92,24 +93,24 @@ export function createFixture() {
     phases: new PhaseTimes(time),
     options: { pendingOperationsMax: 1000, pendingBytesMax: 1_000_000 },
     retryMs: 1000,
-    sweepMs: 100,
     isBehind: () => state.behind,
   });
-  const session = new NodeSession({
-    clock: time,
-    eventLoop: time,
-    random: new SeededRandom(1),
+  const session = new NodeSession(
+    testContext({
+      clock: time,
+      eventLoop: time,
+      random: new SeededRandom(1),
+      options: {
+        batchOperationsMax: 64,
+        entryBytesMax: 10_000,
+        pendingOperationsMax: 100,
+        pendingBytesMax: 20_000,
+      },
+    }),
     proposer,
-    state: { applied: APPLIED },
+    { applied: APPLIED },
     levels,
-    options: {
-      batchOperationsMax: 64,
-      entryBytesMax: 10_000,
-      pendingOperationsMax: 100,
-      pendingBytesMax: 20_000,
-    },
-    sweepMs: 100,
-  });
+  );
   /** Applies the proposals in order. With `reason` they fail, but session openings only if `openings` is false. */
   const apply = async (
     reason?: "session-expired",

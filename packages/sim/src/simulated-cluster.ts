@@ -485,9 +485,7 @@ function peerHub(
   slotOf: (address: string) => number,
 ): MemoryPeerHub {
   const time = new ProcessTime(timeline);
-  return new MemoryPeerHub({
-    clock: time,
-    eventLoop: time,
+  return new MemoryPeerHub(time, time, {
     encode: true,
     carry: (from, to, arrive) => network.carry(slotOf(from), slotOf(to), { arrive }),
     isCut: (a, b) => network.isCut(slotOf(a), slotOf(b)) || network.isCut(slotOf(b), slotOf(a)),

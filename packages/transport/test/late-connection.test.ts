@@ -20,8 +20,7 @@ async function silentPort(): Promise<number> {
 }
 
 function clientOn(socket: Socket, limits?: Partial<PeerLimits>): PeerClient {
-  const parts = { limits: resolvePeerLimits(limits), clock: realClock, connect: () => socket };
-  return new PeerClient("peer:1", parts);
+  return new PeerClient("peer:1", realClock, resolvePeerLimits(limits), () => socket);
 }
 
 const WAYS_TO_GIVE_UP = {

@@ -14,7 +14,7 @@ async function fixture() {
   const server = createServer((socket) => peers.push(socket)).listen(0, "127.0.0.1");
   await once(server, "listening");
   const { port } = server.address() as AddressInfo;
-  const faults = new LinkFaults({ clock: new SystemClock(), random: new SystemRandom() });
+  const faults = new LinkFaults(new SystemClock(), new SystemRandom());
   const dial = (member?: string): HeldSocket => {
     const socket = faults.connect({ host: "127.0.0.1", port }, member);
     // The end of the test closes the server first.

@@ -31,7 +31,7 @@ describe.each(Object.entries(fixtures))("the %s peer network", (_name, makeFixtu
 });
 
 function memoryFixture({ encode }: { readonly encode: boolean }): NetworkFixture {
-  const hub = new MemoryPeerHub({ eventLoop: realEventLoop, clock: realClock, encode });
+  const hub = new MemoryPeerHub(realClock, realEventLoop, { encode });
   let opened = 0;
   return {
     open: ({ identity, events, address = `memory:${++opened}` }) => {

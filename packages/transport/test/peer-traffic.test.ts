@@ -261,10 +261,7 @@ test("both sides of a connection allow 512 KiB in flight on each stream", async 
   await once(server, "listening");
   onTestFinished(() => void server.close());
   const { port } = server.address() as AddressInfo;
-  const client = new PeerClient(`127.0.0.1:${port}`, {
-    limits: resolvePeerLimits({}),
-    clock: realClock,
-  });
+  const client = new PeerClient(`127.0.0.1:${port}`, realClock, resolvePeerLimits({}));
   onTestFinished(() => client.disconnect());
   const [accepted] = await connected;
   const [ofClient] = (await once(accepted, "remoteSettings")) as [Settings];

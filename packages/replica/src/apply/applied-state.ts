@@ -76,7 +76,7 @@ export async function openState(directory: string, parts: OpenStateParts): Promi
     });
     const rows = new PrefetchedRows(store);
     const machine = new StateMachine({ group, writer: rows, published: parts.published });
-    await runSteps(machine.open(), rows, new Slices({ ...parts, sliceMs }));
+    await runSteps(machine.open(), rows, new Slices(parts.clock, parts.eventLoop, sliceMs));
     return { directory, engine, store, rows, machine };
   } catch (failure) {
     await engine.close();
@@ -118,7 +118,7 @@ export class AppliedState {
     this.#logger = logger;
     this.#fail = fail;
     this.applier = new Applier({ ...files, ...parts, sliceMs: options.sliceMs });
-    this.#reader = new Reader({ store, clock, eventLoop, options });
+    this.#reader = new Reader(store, clock, eventLoop, options);
     this.collector = new GarbageCollector({
       machine,
       store,

@@ -46,7 +46,7 @@ export class Applier {
 
   constructor(parts: ApplierParts) {
     this.#parts = parts;
-    this.#slices = new Slices(parts);
+    this.#slices = new Slices(parts.clock, parts.eventLoop, parts.sliceMs);
     this.#groups = new EntryGroups(parts.machine, parts.rows, this.#slices);
     this.#applied = parts.machine.applied.index;
     this.#target = this.#applied;

@@ -19,9 +19,9 @@ async function opened() {
   const { store, clock, eventLoop } = fixture;
   const rows = new PrefetchedRows(store);
   const machine = new StateMachine({ group: FIRST_GROUP, writer: rows });
-  const slices = new Slices({ clock, eventLoop, sliceMs: 5 });
+  const slices = new Slices(clock, eventLoop, 5);
   await fixture.until(Promise.resolve(runSteps(machine.open(), rows, slices)));
-  const reader = new Reader({ store, clock, eventLoop, options: OPTIONS });
+  const reader = new Reader(store, clock, eventLoop, OPTIONS);
   const failures: unknown[] = [];
   const collector = new GarbageCollector({
     machine,

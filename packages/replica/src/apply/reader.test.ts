@@ -182,7 +182,7 @@ async function opened(lag: { readonly syncReadMs: number }, options = OPTIONS) {
   await fixture.until(fixture.store.flush());
   fixture.lag.syncReadMs = lag.syncReadMs;
   const { store, clock, eventLoop } = fixture;
-  const reader = new Reader({ store, clock, eventLoop, options });
+  const reader = new Reader(store, clock, eventLoop, options);
   const read = async <Result>(begin: () => Steps<Result>, signal?: Aborted): Promise<Result> =>
     reader.read(begin, signal);
   return { fixture, reader: { read } };

@@ -13,13 +13,6 @@ import type { ReplicaOptions } from "../replica-options.ts";
 import { type RowSource, runSteps } from "./run-steps.ts";
 import { Slices } from "./slices.ts";
 
-export interface ReaderParts {
-  readonly store: StateStore;
-  readonly clock: Clock;
-  readonly eventLoop: EventLoop;
-  readonly options: Pick<ReplicaOptions, "sliceMs" | "pendingReadsMax" | "longReadsMax">;
-}
-
 /** Whether the caller of a read has cancelled it. */
 export type Aborted = Pick<AbortSignalLike, "aborted">;
 
@@ -32,15 +25,21 @@ const GATHERING_MAX = 16;
  * engine, takes a view first and continues later (decision 26).
  */
 export class Reader {
-  readonly #parts: ReaderParts;
+  readonly #store: StateStore;
+  readonly #options: Pick<ReplicaOptions, "sliceMs" | "pendingReadsMax" | "longReadsMax">;
   readonly #slices: Slices;
   readonly #turns = new Turns(GATHERING_MAX);
   #longReads = 0;
 
-  constructor(parts: ReaderParts) {
-    this.#parts = parts;
-    const { clock, eventLoop, options } = parts;
-    this.#slices = new Slices({ clock, eventLoop, sliceMs: options.sliceMs });
+  constructor(
+    store: StateStore,
+    clock: Clock,
+    eventLoop: EventLoop,
+    options: Pick<ReplicaOptions, "sliceMs" | "pendingReadsMax" | "longReadsMax">,
+  ) {
+    this.#store = store;
+    this.#options = options;
+    this.#slices = new Slices(clock, eventLoop, options.sliceMs);
   }
 
   /**
@@ -56,7 +55,7 @@ export class Reader {
   }
 
   async #readLater<Result>(begin: () => Steps<Result>, signal?: Aborted): Promise<Result> {
-    const { pendingReadsMax } = this.#parts.options;
+    const { pendingReadsMax } = this.#options;
     if (this.#slices.waitingCount >= pendingReadsMax) {
       throw new OverloadedError(`${pendingReadsMax} reads are already waiting`);
     }
@@ -66,8 +65,7 @@ export class Reader {
   }
 
   #readNow<Result>(begin: () => Steps<Result>, signal?: Aborted): Result | Promise<Result> {
-    const { store } = this.#parts;
-    const rows = new ReadRows({ store, takeView: this.#takeView, turns: this.#turns, signal });
+    const rows = new ReadRows(this.#store, this.#turns, this.#takeView, signal);
     const result = runSteps(begin(), rows, this.#slices);
     if (!(result instanceof Promise)) return result;
     return result.finally(() => {
@@ -76,11 +74,11 @@ export class Reader {
   }
 
   readonly #takeView = (): View => {
-    const { longReadsMax } = this.#parts.options;
+    const { longReadsMax } = this.#options;
     if (this.#longReads >= longReadsMax) {
       throw new OverloadedError(`${longReadsMax} long reads are already under way`);
     }
-    const view = this.#parts.store.view();
+    const view = this.#store.view();
     this.#longReads++;
     return view;
   };
@@ -117,38 +115,37 @@ class Turns {
   }
 }
 
-interface ReadRowsParts {
-  readonly store: StateStore;
-  readonly takeView: () => View;
-  readonly turns: Turns;
-  readonly signal: Aborted | undefined;
-}
-
 /** The rows of one read: from the store until the read waits for the first time, then from a view. */
 class ReadRows implements RowSource {
-  readonly #parts: ReadRowsParts;
+  readonly #store: StateStore;
+  readonly #turns: Turns;
+  readonly #takeView: () => View;
+  readonly #signal: Aborted | undefined;
   #view: View | undefined;
   #hasTurn = false;
 
-  constructor(parts: ReadRowsParts) {
-    this.#parts = parts;
+  constructor(store: StateStore, turns: Turns, takeView: () => View, signal: Aborted | undefined) {
+    this.#store = store;
+    this.#turns = turns;
+    this.#takeView = takeView;
+    this.#signal = signal;
   }
 
   get readsNeedThreadPool(): boolean {
-    return this.#parts.store.readsNeedThreadPool || this.#view?.readsNeedThreadPool === true;
+    return this.#store.readsNeedThreadPool || this.#view?.readsNeedThreadPool === true;
   }
 
   isInMemory(key: ByteString): boolean {
-    return this.#view === undefined && this.#parts.store.isInMemory(key);
+    return this.#view === undefined && this.#store.isInMemory(key);
   }
 
   beforeWait(): void {
-    this.#view = this.#parts.takeView();
+    this.#view = this.#takeView();
   }
 
   get(key: ByteString): Uint8Array | undefined {
-    if (this.#view === undefined) return this.#parts.store.get(key);
-    checkWanted(this.#parts.signal);
+    if (this.#view === undefined) return this.#store.get(key);
+    checkWanted(this.#signal);
     return this.#view.get(key);
   }
 
@@ -156,27 +153,27 @@ class ReadRows implements RowSource {
     const view = this.#viewed();
     // A read of a single row does not wait for reads of many rows.
     if (keys.length > 1 && !this.#hasTurn) {
-      await this.#parts.turns.take();
+      await this.#turns.take();
       this.#hasTurn = true;
     }
-    checkWanted(this.#parts.signal);
+    checkWanted(this.#signal);
     return view.rows(keys);
   }
 
   async scan(scan: RowScan): Promise<readonly Row[]> {
-    checkWanted(this.#parts.signal);
+    checkWanted(this.#signal);
     return this.#viewed().scan(scan);
   }
 
   /** Returns whether the read had taken a view. */
   close(): boolean {
     this.#view?.close();
-    if (this.#hasTurn) this.#parts.turns.release();
+    if (this.#hasTurn) this.#turns.release();
     return this.#view !== undefined;
   }
 
   #viewed(): View {
-    this.#view ??= this.#parts.takeView();
+    this.#view ??= this.#takeView();
     return this.#view;
   }
 }

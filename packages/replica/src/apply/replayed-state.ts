@@ -12,14 +12,6 @@ import { resolveReplicaOptions } from "../replica-options.ts";
 import type { BackupSnapshot } from "../snapshot/backup-snapshots.ts";
 import { AppliedState, openState } from "./applied-state.ts";
 
-export interface ReplayedStateParts {
-  readonly clock: Clock;
-  readonly eventLoop: EventLoop;
-  readonly logger: Logger;
-  /** Has the rows of a snapshot. The state closes it. */
-  readonly engine: Engine;
-}
-
 /** How long the state may take to become durable, in ms. */
 const FLUSH_MS_MAX: Millis = 600_000;
 
@@ -32,21 +24,31 @@ export class ReplayedState {
   #failure: unknown;
   #settle: (failure?: unknown) => void = () => undefined;
 
-  static async open(parts: ReplayedStateParts): Promise<ReplayedState> {
+  /** @param engine Has the rows of a snapshot. The state closes it. */
+  static async open(
+    engine: Engine,
+    clock: Clock,
+    eventLoop: EventLoop,
+    logger: Logger,
+  ): Promise<ReplayedState> {
     const options = resolveReplicaOptions({
       raft: resolveRaftOptions(),
       snapshotBytesPerSecond: Number.POSITIVE_INFINITY,
     });
     const files = await openState("", {
-      ...parts,
+      clock,
+      eventLoop,
+      logger,
       options,
-      openEngine: async () => parts.engine,
+      openEngine: async () => engine,
       published: () => undefined,
     });
-    return new ReplayedState(parts, (self) => {
+    return new ReplayedState(clock, (self) => {
       const ignore = (): void => undefined;
       return new AppliedState(files, {
-        ...parts,
+        clock,
+        eventLoop,
+        logger,
         options,
         observe: { logWritten: ignore, stateWritten: ignore, appliedSlowly: ignore },
         core: { enqueue: ignore },
@@ -63,10 +65,7 @@ export class ReplayedState {
     });
   }
 
-  private constructor(
-    { clock }: Pick<ReplayedStateParts, "clock">,
-    create: (self: ReplayedState) => AppliedState,
-  ) {
+  private constructor(clock: Clock, create: (self: ReplayedState) => AppliedState) {
     this.#clock = clock;
     this.#state = create(this);
   }

@@ -47,7 +47,7 @@ function createFixture() {
   const time = new ManualTime();
   let now = 0;
   const clock: Clock = { now: () => now, timer: time.timer.bind(time) };
-  const slices = new Slices({ clock, eventLoop: time, sliceMs: 5 });
+  const slices = new Slices(clock, time, 5);
   return {
     time,
     slices,

@@ -1,26 +1,24 @@
 import type { Clock, EventLoop, Millis } from "@holdfast/base";
 
-export interface SlicesParts {
-  readonly clock: Clock;
-  readonly eventLoop: EventLoop;
-  readonly sliceMs: Millis;
-}
-
 /**
  * Limits how long one kind of work blocks the event loop: all its tasks together get `sliceMs` of
  * each iteration, in the order of their requests (decision 4). The limit is a time and not a number
  * of steps, because a single step may take long.
  */
 export class Slices {
-  readonly #parts: SlicesParts;
+  readonly #clock: Clock;
+  readonly #eventLoop: EventLoop;
+  readonly #sliceMs: Millis;
   /** Callbacks of the work that waits for its next slice. */
   readonly #waiting = new Set<() => void>();
   /** When the slice of this iteration ends; `undefined` if it has not begun. */
   #end: Millis | undefined;
   #isScheduled = false;
 
-  constructor(parts: SlicesParts) {
-    this.#parts = parts;
+  constructor(clock: Clock, eventLoop: EventLoop, sliceMs: Millis) {
+    this.#clock = clock;
+    this.#eventLoop = eventLoop;
+    this.#sliceMs = sliceMs;
   }
 
   get waitingCount(): number {
@@ -29,9 +27,9 @@ export class Slices {
 
   /** Returns whether the slice of this iteration is used up. The first check in an iteration starts the slice. */
   checkOver(): boolean {
-    const now = this.#parts.clock.now();
+    const now = this.#clock.now();
     if (this.#end === undefined) {
-      this.#end = now + this.#parts.sliceMs;
+      this.#end = now + this.#sliceMs;
       this.#schedule();
     }
     return now >= this.#end;
@@ -46,7 +44,7 @@ export class Slices {
   #schedule(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    this.#parts.eventLoop.next().then(() => this.#nextIteration());
+    this.#eventLoop.next().then(() => this.#nextIteration());
   }
 
   async #nextIteration(): Promise<void> {

@@ -6,7 +6,7 @@ test("the state is as old as the last commit index that is applied", async () =>
   const clock = new ManualTime();
   const start = clock.now();
   let status = { commit: 5, currentAt: Number.NEGATIVE_INFINITY };
-  const age = new StateAge({ clock, core: { status: () => status } });
+  const age = new StateAge(clock, { status: () => status });
   expect(age.ageMs(5)).toBe(Number.POSITIVE_INFINITY);
 
   // The member hears of more entries than it has applied, again and again.

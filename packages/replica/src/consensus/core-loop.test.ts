@@ -2,6 +2,7 @@ import { type MemberId, SeededRandom, type StoreId } from "@holdfast/base";
 import { NO_ENTRY, NO_HARD_STATE, NO_MEMBERSHIP, Raft, resolveRaftOptions } from "@holdfast/raft";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
+import { testContext } from "../../test/test-context.ts";
 import { CoreLoop } from "./core-loop.ts";
 import { GROUP_WAIT_MS_MAX } from "./group-commit.ts";
 
@@ -27,19 +28,21 @@ async function leader() {
   let seq = 0;
   let isLeading = false;
   const endWrite = (): void => core.enqueue({ kind: "persisted", seq });
-  const core = new CoreLoop({
-    self: SELF,
+  const core = new CoreLoop(
+    testContext({
+      self: SELF,
+      clock: time,
+      eventLoop: time,
+      fail: (failure) => expect.unreachable(String(failure)),
+    }),
     raft,
-    clock: time,
-    eventLoop: time,
-    carryOut: ({ persist }) => {
+    ({ persist }) => {
       if (persist === undefined) return;
       seq = persist.seq;
       if (isLeading) writes.push(persist.entries.length);
       else endWrite();
     },
-    fail: (failure) => expect.unreachable(String(failure)),
-  });
+  );
   core.start();
   await time.advance(5_000);
   isLeading = true;

@@ -1,25 +1,7 @@
-import {
-  type Cancel,
-  type Clock,
-  type EventLoop,
-  type LogIndex,
-  type MemberId,
-  RenewedMap,
-  type Term,
-} from "@holdfast/base";
+import { type Cancel, type LogIndex, type MemberId, RenewedMap, type Term } from "@holdfast/base";
 import type { Effects, Input, Outcome, Raft, RaftStatus, Token } from "@holdfast/raft";
+import type { MemberContext } from "../member-context.ts";
 import { GroupCommit } from "./group-commit.ts";
-
-export interface CoreLoopParts {
-  readonly self: MemberId;
-  readonly raft: Raft;
-  readonly clock: Clock;
-  readonly eventLoop: EventLoop;
-  /** Carries out the effects of one event-loop iteration: `Member.#carryOut`. */
-  carryOut(effects: Effects): void;
-  /** Called when the core has violated an invariant, or `carryOut` has thrown. The core is not called again. */
-  fail(failure: unknown): void;
-}
 
 /**
  * Drives the consensus core: passes it all inputs of an event-loop iteration, then has its effects
@@ -31,7 +13,9 @@ export class CoreLoop {
    * the parts that depend on the leader.
    */
   leader: MemberId | undefined;
-  readonly #parts: CoreLoopParts;
+  readonly #context: MemberContext;
+  readonly #raft: Raft;
+  readonly #carryOut: (effects: Effects) => void;
   readonly #requests = new RenewedMap<Token, (outcome: Outcome) => void>();
   readonly #group = new GroupCommit();
   #lastToken: Token = 0;
@@ -41,8 +25,11 @@ export class CoreLoop {
   #cancelTimer: Cancel = () => undefined;
   #timerAt = Number.POSITIVE_INFINITY;
 
-  constructor(parts: CoreLoopParts) {
-    this.#parts = parts;
+  /** @param carryOut Carries out the effects of one event-loop iteration: `Member.#carryOut`. */
+  constructor(context: MemberContext, raft: Raft, carryOut: (effects: Effects) => void) {
+    this.#context = context;
+    this.#raft = raft;
+    this.#carryOut = carryOut;
   }
 
   start(): void {
@@ -50,20 +37,20 @@ export class CoreLoop {
   }
 
   get isLeader(): boolean {
-    return this.leader === this.#parts.self;
+    return this.leader === this.#context.self;
   }
 
   get term(): Term {
-    return this.#parts.raft.term;
+    return this.#raft.term;
   }
 
   status(): RaftStatus {
-    return this.#parts.raft.status();
+    return this.#raft.status();
   }
 
   /** See {@link Raft.applied}. */
   applied(index: LogIndex): void {
-    this.#parts.raft.applied(index);
+    this.#raft.applied(index);
   }
 
   enqueue(input: Input): void {
@@ -72,7 +59,7 @@ export class CoreLoop {
     else for (const proposal of input.proposals) this.#group.add(proposal);
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    this.#parts.eventLoop.defer(() => this.#run());
+    this.#context.eventLoop.defer(() => this.#run());
   }
 
   /** Enqueues an input that has an outcome. `settle` is not called if the core stops first. */
@@ -100,17 +87,17 @@ export class CoreLoop {
   #run(): void {
     this.#isScheduled = false;
     if (this.#isStopped) return;
-    const { raft, clock, carryOut, fail } = this.#parts;
+    const { clock, fail } = this.#context;
     const inputs = this.#inputs;
     this.#inputs = [];
     try {
       const now = clock.now();
-      for (const input of inputs) raft.step(now, input);
-      const proposals = this.#group.take(now, raft.hasEntriesUnderWay);
-      if (proposals.length > 0) raft.step(now, { kind: "propose", proposals });
-      if (now >= raft.nextDeadline()) raft.step(now, { kind: "tick" });
-      const effects = raft.takeEffects();
-      if (effects !== undefined) carryOut(effects);
+      for (const input of inputs) this.#raft.step(now, input);
+      const proposals = this.#group.take(now, this.#raft.hasEntriesUnderWay);
+      if (proposals.length > 0) this.#raft.step(now, { kind: "propose", proposals });
+      if (now >= this.#raft.nextDeadline()) this.#raft.step(now, { kind: "tick" });
+      const effects = this.#raft.takeEffects();
+      if (effects !== undefined) this.#carryOut(effects);
       this.#setTimer();
     } catch (failure) {
       this.stop();
@@ -120,8 +107,8 @@ export class CoreLoop {
 
   /** Leaves an earlier timer as it is: one needless tick costs less than a new timer per message. */
   #setTimer(): void {
-    const { raft, clock } = this.#parts;
-    const at = Math.min(raft.nextDeadline(), this.#group.deadline);
+    const { clock } = this.#context;
+    const at = Math.min(this.#raft.nextDeadline(), this.#group.deadline);
     if (this.#timerAt <= at) return;
     this.#cancelTimer();
     this.#timerAt = at;

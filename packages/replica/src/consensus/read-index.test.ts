@@ -2,6 +2,7 @@ import type { MemberId } from "@holdfast/base";
 import type { Outcome } from "@holdfast/raft";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
+import { testContext } from "../../test/test-context.ts";
 import { ReadIndex } from "./read-index.ts";
 
 const LEADER = 1 as MemberId;
@@ -17,14 +18,11 @@ function createFixture({ leader = true, applied = 0, pendingReadsMax = 100 } = {
       requests.push(settle);
     },
   };
-  const readIndex = new ReadIndex({
+  const readIndex = new ReadIndex(
+    testContext({ clock: time, eventLoop: time, options: { pendingReadsMax } }),
     core,
-    clock: time,
-    eventLoop: time,
-    options: { pendingReadsMax },
-    sweepMs: 100,
     state,
-  });
+  );
   /** The core returns a read index for a request. */
   const ready = (request: number, index: number): void =>
     requests[request]?.({ kind: "read-ready", token: request, index });

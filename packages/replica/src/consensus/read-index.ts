@@ -1,13 +1,8 @@
-import {
-  type Cancel,
-  type Clock,
-  type EventLoop,
-  type HoldfastError,
-  type LogIndex,
-  RenewedSet,
-} from "@holdfast/base";
+import { type Cancel, type HoldfastError, type LogIndex, RenewedSet } from "@holdfast/base";
 import type { Outcome } from "@holdfast/raft";
 import type { ActiveState } from "../apply/applied-state.ts";
+import type { MemberContext } from "../member-context.ts";
+import { SWEEP_MS } from "../member-context.ts";
 import type { ReplicaCall } from "../replica-api.ts";
 import {
   CallAbortedError,
@@ -15,18 +10,7 @@ import {
   OverloadedError,
   RequestTimedOutError,
 } from "../replica-errors.ts";
-import type { ReplicaOptions } from "../replica-options.ts";
 import type { CoreLoop } from "./core-loop.ts";
-
-export interface ReadIndexParts {
-  readonly core: Pick<CoreLoop, "leader" | "request">;
-  readonly clock: Clock;
-  readonly eventLoop: EventLoop;
-  readonly options: Pick<ReplicaOptions, "pendingReadsMax">;
-  /** The interval at which deadlines are checked and failed requests repeated, in ms. */
-  readonly sweepMs: number;
-  readonly state: Pick<ActiveState, "applied">;
-}
 
 interface Reader {
   readonly call: ReplicaCall;
@@ -41,7 +25,9 @@ interface Reader {
  * A request that fails because the leader changes is repeated until the deadlines of its readers.
  */
 export class ReadIndex {
-  readonly #parts: ReadIndexParts;
+  readonly #context: MemberContext;
+  readonly #core: Pick<CoreLoop, "leader" | "request">;
+  readonly #state: Pick<ActiveState, "applied">;
   readonly #waiters = new IndexWaiters();
   /** All readers without a result. */
   readonly #open = new RenewedSet<Reader>();
@@ -50,13 +36,19 @@ export class ReadIndex {
   #isScheduled = false;
   #cancelSweep: Cancel | undefined;
 
-  constructor(parts: ReadIndexParts) {
-    this.#parts = parts;
+  constructor(
+    context: MemberContext,
+    core: Pick<CoreLoop, "leader" | "request">,
+    state: Pick<ActiveState, "applied">,
+  ) {
+    this.#context = context;
+    this.#core = core;
+    this.#state = state;
   }
 
   /** Resolves when everything is applied here that was committed before this call. */
   wait(call: ReplicaCall): Promise<void> {
-    const { core, options } = this.#parts;
+    const { options } = this.#context;
     const { pendingReadsMax } = options;
     if (Math.max(this.#open.size, this.#waiters.count) >= pendingReadsMax) {
       return Promise.reject(new OverloadedError(`${pendingReadsMax} reads are already waiting`));
@@ -64,7 +56,7 @@ export class ReadIndex {
     if (call.signal?.aborted === true) {
       return Promise.reject(new CallAbortedError("the call was cancelled", "not-applied"));
     }
-    if (call.requireLeader === true && core.leader === undefined) {
+    if (call.requireLeader === true && this.#core.leader === undefined) {
       return Promise.reject(new NoLeaderError("no leader is known"));
     }
     return new Promise((resolve, reject) => {
@@ -95,20 +87,19 @@ export class ReadIndex {
   #schedule(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    this.#parts.eventLoop.defer(() => {
+    this.#context.eventLoop.defer(() => {
       this.#isScheduled = false;
       this.#request();
     });
   }
 
   #request(): void {
-    const { core } = this.#parts;
     this.#startSweeping();
-    if (core.leader === undefined) return;
+    if (this.#core.leader === undefined) return;
     const readers = this.#stillOpen(this.#unsent);
     this.#unsent = [];
     if (readers.length === 0) return;
-    core.request(
+    this.#core.request(
       (token) => ({ kind: "read-index", token }),
       (outcome) => this.#received(outcome, this.#stillOpen(readers)),
     );
@@ -121,7 +112,7 @@ export class ReadIndex {
       return;
     }
     const { index } = outcome;
-    const { clock } = this.#parts;
+    const { clock } = this.#context;
     const committedAt = clock.now();
     const resume = (): void => {
       const phases = { committedAt, appliedAt: clock.now(), diskMs: 0 };
@@ -131,7 +122,7 @@ export class ReadIndex {
         this.#settle(reader, undefined);
       }
     };
-    if (this.#parts.state.applied >= index) resume();
+    if (this.#state.applied >= index) resume();
     else this.#waiters.wait(index, resume);
   }
 
@@ -141,14 +132,14 @@ export class ReadIndex {
 
   #startSweeping(): void {
     if (this.#cancelSweep !== undefined || this.#open.size === 0) return;
-    this.#cancelSweep = this.#parts.clock.timer(this.#parts.sweepMs, () => {
+    this.#cancelSweep = this.#context.clock.timer(SWEEP_MS, () => {
       this.#cancelSweep = undefined;
       this.#sweep();
     });
   }
 
   #sweep(): void {
-    const now = this.#parts.clock.now();
+    const now = this.#context.clock.now();
     for (const reader of this.#open) {
       if (reader.call.deadline <= now) this.#settle(reader, this.#timedOut());
     }
@@ -159,7 +150,7 @@ export class ReadIndex {
 
   #timedOut(): HoldfastError {
     const why =
-      this.#parts.core.leader === undefined
+      this.#core.leader === undefined
         ? "there is no leader"
         : "the leader did not confirm it, or this node did not catch up, in time";
     return new RequestTimedOutError(`the read was not served: ${why}`, "not-applied");

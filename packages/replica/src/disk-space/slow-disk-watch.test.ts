@@ -1,27 +1,26 @@
-import { type MemberId, silentLogger } from "@holdfast/base";
+import type { MemberId } from "@holdfast/base";
 import type { RaftStatus } from "@holdfast/raft";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
+import { testContext } from "../../test/test-context.ts";
 import { SLOW_FOR_MS, SLOW_WRITE_MS, SLOW_WRITES_MIN, SlowDiskWatch } from "./slow-disk-watch.ts";
 
 function createFixture({ isLeader = true } = {}) {
   const time = new ManualTime();
   const state = { transfers: 0, isOthersFaster: true };
-  const watch = new SlowDiskWatch({
-    clock: time,
-    logger: silentLogger,
-    core: {
+  const watch = new SlowDiskWatch(
+    testContext({ clock: time, electionTimeoutMs: 1000 }),
+    {
       isLeader,
       status: () => ({ durable: 10, commit: state.isOthersFaster ? 12 : 10 }) as RaftStatus,
     },
-    admin: {
+    {
       request: () => {
         state.transfers += 1;
         return Promise.resolve(2 as MemberId);
       },
     },
-    electionTimeoutMs: 1000,
-  });
+  );
   /** Writes without a pause. */
   const write = async (count: number, tookMs: number) => {
     for (let done = 0; done < count; done++) {

@@ -1,14 +1,7 @@
-import { type Clock, type Logger, type Millis, messageOf } from "@holdfast/base";
+import { type Millis, messageOf } from "@holdfast/base";
 import type { CoreLoop } from "../consensus/core-loop.ts";
+import type { MemberContext } from "../member-context.ts";
 import type { MembershipAdmin } from "../membership/membership-admin.ts";
-
-export interface SlowDiskWatchParts {
-  readonly clock: Clock;
-  readonly logger: Logger;
-  readonly core: Pick<CoreLoop, "isLeader" | "status">;
-  readonly admin: Pick<MembershipAdmin, "request">;
-  readonly electionTimeoutMs: Millis;
-}
 
 /** A write to the log that takes at least this long is slow, in ms. */
 export const SLOW_WRITE_MS = 100;
@@ -21,12 +14,20 @@ export const SLOW_FOR_MS = 5_000;
  * each write before the leader has. If all disks are slow, the leadership stays. The core reacts to stalled disks itself.
  */
 export class SlowDiskWatch {
-  readonly #parts: SlowDiskWatchParts;
+  readonly #context: MemberContext;
+  readonly #core: Pick<CoreLoop, "isLeader" | "status">;
+  readonly #admin: Pick<MembershipAdmin, "request">;
   #slowWrites = 0;
   #slowSince: Millis = 0;
 
-  constructor(parts: SlowDiskWatchParts) {
-    this.#parts = parts;
+  constructor(
+    context: MemberContext,
+    core: Pick<CoreLoop, "isLeader" | "status">,
+    admin: Pick<MembershipAdmin, "request">,
+  ) {
+    this.#context = context;
+    this.#core = core;
+    this.#admin = admin;
   }
 
   /** Call this after each write to the log, before the core is informed. */
@@ -35,7 +36,7 @@ export class SlowDiskWatch {
       this.#slowWrites = 0;
       return;
     }
-    const now = this.#parts.clock.now();
+    const now = this.#context.clock.now();
     if (this.#slowWrites === 0) this.#slowSince = now - tookMs;
     this.#slowWrites += 1;
     if (this.#slowWrites < SLOW_WRITES_MIN || now - this.#slowSince < SLOW_FOR_MS) return;
@@ -44,17 +45,16 @@ export class SlowDiskWatch {
   }
 
   #isSlower(tookMs: Millis): boolean {
-    const { core } = this.#parts;
-    if (tookMs < SLOW_WRITE_MS || !core.isLeader) return false;
-    const { commit, durable } = core.status();
+    if (tookMs < SLOW_WRITE_MS || !this.#core.isLeader) return false;
+    const { commit, durable } = this.#core.status();
     return commit > durable;
   }
 
   #transferLeadership(now: Millis): void {
-    const { admin, logger, electionTimeoutMs } = this.#parts;
+    const { logger, electionTimeoutMs } = this.#context;
     const message = "transferring the leadership, because this disk is slower than the others";
     logger.warn({ event: "disk" }, message);
-    admin
+    this.#admin
       .request(
         { kind: "transfer-leadership", to: undefined },
         { deadline: now + 2 * electionTimeoutMs },

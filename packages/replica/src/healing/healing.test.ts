@@ -1,4 +1,4 @@
-import { type MemberId, type StoreId, silentLogger } from "@holdfast/base";
+import type { MemberId, StoreId } from "@holdfast/base";
 import {
   type Membership,
   type MembershipTarget,
@@ -8,6 +8,7 @@ import {
 } from "@holdfast/raft";
 import { describe, expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
+import { testContext } from "../../test/test-context.ts";
 import { BEHIND_ENTRIES, Healing } from "./healing.ts";
 import { RETURN_MS } from "./leader-zone.ts";
 import { STABLE_MS } from "./review-healing.ts";
@@ -55,19 +56,19 @@ function leaderOf(given: Given) {
     next: LAST_INDEX,
     isLive: connected.has(id),
   });
-  const healing = new Healing({
-    self: 1 as MemberId,
-    zones: new Map([...zones].map((zone, at) => [`n${at + 1}`, zone])),
-    options: { healing: { deadAfterMs: DEAD_AFTER_MS, leaderZone } },
-    electionTimeoutMs: 1_000,
-    clock: time,
-    logger: silentLogger,
-    core: { status: () => ({ ...raft, lastIndex: LAST_INDEX, peers: ids.map(peerOf) }) as never },
-    presence: {
+  const healing = new Healing(
+    testContext({
+      self: 1 as MemberId,
+      options: { healing: { deadAfterMs: DEAD_AFTER_MS, leaderZone } },
+      electionTimeoutMs: 1_000,
+      clock: time,
+    }),
+    { status: () => ({ ...raft, lastIndex: LAST_INDEX, peers: ids.map(peerOf) }) as never },
+    {
       isConnected: (id) => connected.has(id),
       isReadReplica: (id) => readReplicas.includes(id),
     },
-    changes: {
+    {
       propose: (_basedOn, target) => {
         proposed.push(target);
         return new Promise((resolve) => outcomes.push(resolve));
@@ -77,7 +78,8 @@ function leaderOf(given: Given) {
         return new Promise(() => undefined);
       },
     },
-  });
+    new Map([...zones].map((zone, at) => [`n${at + 1}`, zone])),
+  );
   healing.leaderChanged(1 as MemberId);
   return {
     ...{ time, healing, raft, proposed, behind, successors },

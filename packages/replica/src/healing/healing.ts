@@ -1,16 +1,9 @@
-import {
-  type Cancel,
-  type Clock,
-  type Logger,
-  type MemberId,
-  type Millis,
-  messageOf,
-} from "@holdfast/base";
+import { type Cancel, type MemberId, type Millis, messageOf } from "@holdfast/base";
 import type { RaftStatus } from "@holdfast/raft";
 import type { CoreLoop } from "../consensus/core-loop.ts";
+import type { MemberContext } from "../member-context.ts";
 import type { MembershipChanges } from "../membership/membership-changes.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
-import type { ReplicaOptions } from "../replica-options.ts";
 import { LeaderZone } from "./leader-zone.ts";
 import {
   type HealingReview,
@@ -19,19 +12,6 @@ import {
   replaced,
   reviewHealing,
 } from "./review-healing.ts";
-
-export interface HealingParts {
-  readonly self: MemberId;
-  /** The zones of the nodes by their names. */
-  readonly zones: ReadonlyMap<string, string>;
-  readonly options: Pick<ReplicaOptions, "healing">;
-  readonly electionTimeoutMs: Millis;
-  readonly clock: Clock;
-  readonly logger: Logger;
-  readonly core: Pick<CoreLoop, "status">;
-  readonly presence: Pick<PeerPresence, "isConnected" | "isReadReplica">;
-  readonly changes: Pick<MembershipChanges, "propose" | "serve">;
-}
 
 /** The interval at which a leader observes the members, in ms. */
 const CHECK_MS: Millis = 500;
@@ -45,7 +25,11 @@ export const BEHIND_ENTRIES = 1_000;
  * observed itself: not the time before it took over, and not the time in which its own process was paused.
  */
 export class Healing {
-  readonly #parts: HealingParts;
+  readonly #context: MemberContext;
+  readonly #core: Pick<CoreLoop, "status">;
+  readonly #presence: Pick<PeerPresence, "isConnected" | "isReadReplica">;
+  readonly #changes: Pick<MembershipChanges, "propose" | "serve">;
+  readonly #zones: ReadonlyMap<string, string>;
   readonly #observed = new Map<MemberId, Observed>();
   /** The last check that found each member disconnected. */
   readonly #missedAt = new Map<MemberId, Millis>();
@@ -55,10 +39,21 @@ export class Healing {
   #isProposing = false;
   #cancel: Cancel | undefined;
 
-  constructor(parts: HealingParts) {
-    this.#parts = parts;
-    this.#leaderZone = new LeaderZone(parts.options.healing.leaderZone, (id) => {
-      const { profiles } = parts.core.status().membership;
+  /** @param zones The zones of the nodes by their names. */
+  constructor(
+    context: MemberContext,
+    core: Pick<CoreLoop, "status">,
+    presence: Pick<PeerPresence, "isConnected" | "isReadReplica">,
+    changes: Pick<MembershipChanges, "propose" | "serve">,
+    zones: ReadonlyMap<string, string>,
+  ) {
+    this.#context = context;
+    this.#core = core;
+    this.#presence = presence;
+    this.#changes = changes;
+    this.#zones = zones;
+    this.#leaderZone = new LeaderZone(context.options.healing.leaderZone, (id) => {
+      const { profiles } = core.status().membership;
       return this.#zoneOf(profiles.find((profile) => profile.id === id)?.name);
     });
   }
@@ -69,9 +64,9 @@ export class Healing {
     this.#observed.clear();
     this.#missedAt.clear();
     this.#replacedAt = undefined;
-    if (leader !== undefined) this.#leaderZone.leaderChanged(leader, this.#parts.clock.now());
-    if (leader !== this.#parts.self) return;
-    this.#checkedAt = this.#parts.clock.now();
+    if (leader !== undefined) this.#leaderZone.leaderChanged(leader, this.#context.clock.now());
+    if (leader !== this.#context.self) return;
+    this.#checkedAt = this.#context.clock.now();
     this.#check();
   }
 
@@ -82,10 +77,14 @@ export class Healing {
 
   /** Explains the current decisions; `undefined` if this member is not the leader. */
   explain(): readonly string[] | undefined {
-    const status = this.#parts.core.status();
+    const status = this.#core.status();
     if (status.role !== "leader") return undefined;
     const view = this.#view(status);
-    const { decision } = this.#leaderZone.review(status.membership, view, this.#parts.clock.now());
+    const { decision } = this.#leaderZone.review(
+      status.membership,
+      view,
+      this.#context.clock.now(),
+    );
     const { decisions } = reviewHealing(status.membership, view);
     return decision === undefined ? decisions : [...decisions, decision];
   }
@@ -96,8 +95,8 @@ export class Healing {
   }
 
   #check(): void {
-    this.#cancel = this.#parts.clock.timer(CHECK_MS, () => this.#check());
-    const status = this.#parts.core.status();
+    this.#cancel = this.#context.clock.timer(CHECK_MS, () => this.#check());
+    const status = this.#core.status();
     if (status.role !== "leader") return;
     this.#observe(status);
     if (this.#isProposing) return;
@@ -109,7 +108,7 @@ export class Healing {
 
   /** Transfers the leadership to the preferred zone, if a voter there is ready. */
   #moveLeader({ membership }: RaftStatus, view: HealingView): void {
-    const { clock, changes, logger, electionTimeoutMs } = this.#parts;
+    const { clock, logger, electionTimeoutMs } = this.#context;
     const now = clock.now();
     const { successor, decision } = this.#leaderZone.review(membership, view, now);
     if (successor === undefined) return;
@@ -117,17 +116,17 @@ export class Healing {
     logger.info(fields, "transferring the leadership to the preferred zone");
     this.#leaderZone.transferring(now);
     const request = { kind: "transfer-leadership", to: successor } as const;
-    changes.serve(request, now + electionTimeoutMs).catch((failure: unknown) => {
+    this.#changes.serve(request, now + electionTimeoutMs).catch((failure: unknown) => {
       logger.warn({ reason: messageOf(failure) }, "could not transfer the leadership");
     });
   }
 
   #zoneOf(name: string | undefined): string | undefined {
-    return name === undefined ? undefined : this.#parts.zones.get(name);
+    return name === undefined ? undefined : this.#zones.get(name);
   }
 
   #observe(status: RaftStatus): void {
-    const now = this.#parts.clock.now();
+    const now = this.#context.clock.now();
     // After a pause of this process, its view of the connections is old.
     const elapsed = Math.min(now - this.#checkedAt, 2 * CHECK_MS);
     this.#checkedAt = now;
@@ -141,17 +140,16 @@ export class Healing {
   }
 
   #conditionOf(id: MemberId, { peers, lastIndex, membership }: RaftStatus): Observed["condition"] {
-    if (id === this.#parts.self) return "healthy";
+    if (id === this.#context.self) return "healthy";
     const peer = peers.find((each) => each.id === id);
-    if (peer?.isLive !== true || !this.#parts.presence.isConnected(id)) return "disconnected";
-    if (!membership.voters.includes(id) && this.#parts.presence.isReadReplica(id))
-      return "never votes";
+    if (peer?.isLive !== true || !this.#presence.isConnected(id)) return "disconnected";
+    if (!membership.voters.includes(id) && this.#presence.isReadReplica(id)) return "never votes";
     const keepsUp = peer.state === "replicate" && lastIndex - peer.match <= BEHIND_ENTRIES;
     return keepsUp ? "healthy" : "behind";
   }
 
   #view(status: RaftStatus): HealingView {
-    const { options, clock, electionTimeoutMs } = this.#parts;
+    const { options, clock, electionTimeoutMs } = this.#context;
     const { membership, membershipIndex, commit } = status;
     const replacedAt = this.#replacedAt;
     return {
@@ -171,7 +169,7 @@ export class Healing {
     { membership, membershipIndex }: RaftStatus,
     replacement: NonNullable<HealingReview["replacement"]>,
   ): void {
-    const { changes, clock, logger } = this.#parts;
+    const { clock, logger } = this.#context;
     const nameOf = (id: MemberId): string | undefined =>
       membership.profiles.find((profile) => profile.id === id)?.name;
     const names = { voter: nameOf(replacement.dead), standby: nameOf(replacement.standby) };
@@ -179,12 +177,17 @@ export class Healing {
     logger.warn({ event, ...names }, "replacing a failed voter by a standby");
     this.#isProposing = true;
     this.#replacedAt = clock.now();
-    void changes.propose(membershipIndex, replaced(membership, replacement)).then((outcome) => {
-      this.#isProposing = false;
-      const isDone = outcome?.kind === "membership-done";
-      if (isDone) logger.info({ event, ...names }, "a standby has replaced a failed voter");
-      else
-        logger.warn({ ...names, outcome: outcome?.kind }, "the failed voter was not replaced yet");
-    });
+    void this.#changes
+      .propose(membershipIndex, replaced(membership, replacement))
+      .then((outcome) => {
+        this.#isProposing = false;
+        const isDone = outcome?.kind === "membership-done";
+        if (isDone) logger.info({ event, ...names }, "a standby has replaced a failed voter");
+        else
+          logger.warn(
+            { ...names, outcome: outcome?.kind },
+            "the failed voter was not replaced yet",
+          );
+      });
   }
 }

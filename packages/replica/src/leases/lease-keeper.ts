@@ -1,25 +1,12 @@
-import type { Cancel, Clock, EventLoop, Logger, Millis, Term } from "@holdfast/base";
+import type { Cancel, Clock, Millis, Term } from "@holdfast/base";
 import { messageOf } from "@holdfast/base";
 import type { LeaseCheckpointOperation, LeaseRevokeOperation } from "@holdfast/protocol/commands";
 import type { Lease, LeaseObserver, StateMachine } from "@holdfast/state-machine";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
+import type { MemberContext } from "../member-context.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import { DeadlineQueue } from "./deadline-queue.ts";
-
-export interface LeaseKeeperParts {
-  readonly clock: Clock;
-  readonly eventLoop: EventLoop;
-  readonly logger: Logger;
-  /**
-   * A new leader adds this to the remaining time of all leases, because clients could not renew them
-   * while there was no leader.
-   */
-  readonly electionTimeoutMs: Millis;
-  readonly core: Pick<CoreLoop, "isLeader" | "status">;
-  readonly state: Pick<ActiveState, "machine">;
-  readonly session: Pick<NodeSession, "propose">;
-}
 
 /** The interval at which deadlines are checked, in ms. */
 const CHECK_MS = 100;
@@ -51,7 +38,10 @@ const ANY_EXPIRY: LeaseRevokeOperation = { kind: "lease-revoke", id: 0n, expiry:
  * has no effect if a renewal precedes it in the log.
  */
 export class LeaseKeeper implements LeaseObserver {
-  readonly #parts: LeaseKeeperParts;
+  readonly #context: MemberContext;
+  readonly #core: Pick<CoreLoop, "isLeader" | "status">;
+  readonly #state: Pick<ActiveState, "machine">;
+  readonly #session: Pick<NodeSession, "propose">;
   #time: RunningTime;
   readonly #deadlines = new DeadlineQueue();
   readonly #checkpoints = new DeadlineQueue();
@@ -65,9 +55,17 @@ export class LeaseKeeper implements LeaseObserver {
   /** Cancels the checks; `undefined` while this member is not the leader. */
   #cancel: Cancel | undefined;
 
-  constructor(parts: LeaseKeeperParts) {
-    this.#parts = parts;
-    this.#time = new RunningTime(parts.clock);
+  constructor(
+    context: MemberContext,
+    core: Pick<CoreLoop, "isLeader" | "status">,
+    state: Pick<ActiveState, "machine">,
+    session: Pick<NodeSession, "propose">,
+  ) {
+    this.#context = context;
+    this.#core = core;
+    this.#state = state;
+    this.#session = session;
+    this.#time = new RunningTime(context.clock);
   }
 
   /** The number of expired leases that this member has ended. */
@@ -83,7 +81,7 @@ export class LeaseKeeper implements LeaseObserver {
   /** Call this when this member has become the leader. */
   start(): void {
     if (this.#cancel !== undefined) return;
-    this.#time = new RunningTime(this.#parts.clock);
+    this.#time = new RunningTime(this.#context.clock);
     this.#checkLater();
   }
 
@@ -95,7 +93,7 @@ export class LeaseKeeper implements LeaseObserver {
   }
 
   #checkLater(): void {
-    this.#cancel = this.#parts.clock.timer(CHECK_MS, () => {
+    this.#cancel = this.#context.clock.timer(CHECK_MS, () => {
       this.#checkLater();
       this.#check();
     });
@@ -109,7 +107,7 @@ export class LeaseKeeper implements LeaseObserver {
     const at = this.#deadlines.at(id);
     if (at !== undefined) return Math.max(0, at - this.#time.now());
     // A lease that is about to end has no deadline.
-    return this.#parts.state.machine.leases.find(id) === undefined ? -1 : 0;
+    return this.#state.machine.leases.find(id) === undefined ? -1 : 0;
   }
 
   begun({ id, ttlSeconds }: Lease): void {
@@ -130,7 +128,7 @@ export class LeaseKeeper implements LeaseObserver {
   #check(): void {
     const now = this.#time.now();
     const ownTerm = this.#ownTerm();
-    const term = this.#parts.state.machine.applied.term === ownTerm ? ownTerm : undefined;
+    const term = this.#state.machine.applied.term === ownTerm ? ownTerm : undefined;
     if (term !== this.#term) {
       this.#clear();
       if (term !== undefined) this.#takeOver(term, now).catch((failure) => this.#warn(failure));
@@ -142,13 +140,12 @@ export class LeaseKeeper implements LeaseObserver {
 
   /** The term that this member leads; `undefined` if it is not the leader. */
   #ownTerm(): Term | undefined {
-    const { core } = this.#parts;
-    return core.isLeader ? core.status().term : undefined;
+    return this.#core.isLeader ? this.#core.status().term : undefined;
   }
 
   async #takeOver(term: Term, now: Millis): Promise<void> {
-    const { state, eventLoop, electionTimeoutMs } = this.#parts;
-    const { machine } = state;
+    const { eventLoop, electionTimeoutMs } = this.#context;
+    const { machine } = this.#state;
     const { leases } = machine;
     this.#term = term;
     this.#isTakingOver = true;
@@ -179,7 +176,7 @@ export class LeaseKeeper implements LeaseObserver {
   }
 
   #expire(term: Term, now: Millis): void {
-    if (this.#parts.state.machine.alarms.refusal(ANY_EXPIRY) !== undefined) return;
+    if (this.#state.machine.alarms.refusal(ANY_EXPIRY) !== undefined) return;
     for (let ended = 0; ended < EXPIRIES_PER_CHECK; ended++) {
       if (this.#underWay >= EXPIRIES_UNDER_WAY_MAX) return;
       const id = this.#deadlines.takeDue(now);
@@ -189,14 +186,16 @@ export class LeaseKeeper implements LeaseObserver {
   }
 
   async #end(id: bigint, term: Term): Promise<void> {
-    const { clock, state, session } = this.#parts;
-    const lease = state.machine.leases.find(id);
+    const { clock } = this.#context;
+    const lease = this.#state.machine.leases.find(id);
     if (lease === undefined) return;
     const expiry = { renewedIndex: lease.renewedIndex, term };
     this.#underWay++;
     try {
       const operation = { kind: "lease-revoke", id, expiry } as const;
-      const result = await session.propose(operation, { deadline: clock.now() + PROPOSAL_MS });
+      const result = await this.#session.propose(operation, {
+        deadline: clock.now() + PROPOSAL_MS,
+      });
       if (result.kind === "lease-revoke") this.#expiredCount++;
     } finally {
       this.#underWay--;
@@ -207,17 +206,17 @@ export class LeaseKeeper implements LeaseObserver {
   /** Schedules another attempt, unless the lease was renewed or has ended. */
   #retryLater(id: bigint, term: Term): void {
     if (this.#term !== term || this.#deadlines.has(id)) return;
-    if (this.#parts.state.machine.leases.find(id) === undefined) return;
+    if (this.#state.machine.leases.find(id) === undefined) return;
     this.#deadlines.set(id, this.#time.now() + RETRY_MS);
   }
 
   #checkpoint(now: Millis): void {
-    const { clock, state, session } = this.#parts;
+    const { clock } = this.#context;
     const leases: LeaseCheckpointOperation["leases"][number][] = [];
     while (leases.length < CHECKPOINT_LEASES_MAX) {
       const id = this.#checkpoints.takeDue(now);
       if (id === undefined) break;
-      const lease = state.machine.leases.find(id);
+      const lease = this.#state.machine.leases.find(id);
       const at = this.#deadlines.at(id);
       if (lease === undefined || at === undefined) continue;
       // Set here in case this checkpoint is lost. When it is applied, `checkpointed` sets it again.
@@ -226,18 +225,18 @@ export class LeaseKeeper implements LeaseObserver {
       leases.push({ id, renewedIndex: lease.renewedIndex, remainingSeconds });
     }
     if (leases.length === 0) return;
-    session
+    this.#session
       .propose({ kind: "lease-checkpoint", leases }, { deadline: clock.now() + PROPOSAL_MS })
       .catch((failure) => this.#warn(failure));
   }
 
   /** Logs only some of the failures: a thousand proposals may fail at once. */
   #warn(failure: unknown): void {
-    const now = this.#parts.clock.now();
+    const now = this.#context.clock.now();
     if (this.#term === undefined || now - this.#warnedAt < WARN_MS) return;
     this.#warnedAt = now;
     const why = messageOf(failure);
-    this.#parts.logger.warn({ why }, "could not end or checkpoint leases yet");
+    this.#context.logger.warn({ why }, "could not end or checkpoint leases yet");
   }
 }
 

@@ -2,6 +2,7 @@ import type { MemberId } from "@holdfast/base";
 import type { LeaseRenewOperation, OperationResult } from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
+import { testContext } from "../../test/test-context.ts";
 import { LeaseRenewals, RENEWALS_PENDING_MAX } from "./lease-renewals.ts";
 
 function createFixture() {
@@ -9,15 +10,14 @@ function createFixture() {
   const sent: { readonly at: number; readonly ids: readonly bigint[] }[] = [];
   const answers: OperationResult[] = [];
   const leader = { isKnown: true };
-  const renewals = new LeaseRenewals({
-    clock: time,
-    electionTimeoutMs: ELECTION_TIMEOUT_MS,
-    core: {
+  const renewals = new LeaseRenewals(
+    testContext({ clock: time, electionTimeoutMs: ELECTION_TIMEOUT_MS }),
+    {
       get leader() {
         return leader.isKnown ? (1 as MemberId) : undefined;
       },
     },
-    session: {
+    {
       propose: async (operation) => {
         const { ids } = operation as LeaseRenewOperation;
         sent.push({ at: time.now(), ids });
@@ -26,7 +26,7 @@ function createFixture() {
         return answers.shift() ?? renewed;
       },
     },
-  });
+  );
   const renew = (id: bigint) => renewals.renew(id, { deadline: time.now() + 7_000 });
   const renewLed = (id: bigint) =>
     renewals.renew(id, { deadline: time.now() + 7_000, requireLeader: true });

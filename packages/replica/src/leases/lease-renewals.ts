@@ -1,17 +1,11 @@
-import type { Cancel, Clock, HoldfastError, Millis } from "@holdfast/base";
+import type { Cancel, HoldfastError, Millis } from "@holdfast/base";
 import { LEASE_IDS_MAX } from "@holdfast/protocol/commands";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import { LeaderMonitor } from "../leader-monitor.ts";
+import type { MemberContext } from "../member-context.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import type { ReplicaCall } from "../replica-api.ts";
 import { OverloadedError, RequestTimedOutError } from "../replica-errors.ts";
-
-export interface LeaseRenewalsParts {
-  readonly clock: Clock;
-  readonly electionTimeoutMs: Millis;
-  readonly core: Pick<CoreLoop, "leader">;
-  readonly session: Pick<NodeSession, "propose">;
-}
 
 /** The minimum time between two entries with renewals, in ms. Renewals that arrive meanwhile share the next entry (decision 13). */
 const GATHER_MS: Millis = 50;
@@ -31,21 +25,27 @@ type Renewals = readonly (readonly [bigint, readonly Caller[]])[];
 
 /** Renews leases for the clients of this node, many with one log entry. The first one after a pause is proposed at once. */
 export class LeaseRenewals {
-  readonly #parts: LeaseRenewalsParts;
+  readonly #context: MemberContext;
+  readonly #session: Pick<NodeSession, "propose">;
   readonly #leaderMonitor: LeaderMonitor;
   #gathered = new Map<bigint, Caller[]>();
   #pending = 0;
   #sentAt: Millis = Number.NEGATIVE_INFINITY;
   #cancel: Cancel | undefined;
 
-  constructor(parts: LeaseRenewalsParts) {
-    const { clock, core, electionTimeoutMs } = parts;
-    this.#parts = parts;
-    this.#leaderMonitor = new LeaderMonitor({
+  constructor(
+    context: MemberContext,
+    core: Pick<CoreLoop, "leader">,
+    session: Pick<NodeSession, "propose">,
+  ) {
+    const { clock, electionTimeoutMs } = context;
+    this.#context = context;
+    this.#session = session;
+    this.#leaderMonitor = new LeaderMonitor(
       clock,
-      electionTimeoutMs: () => electionTimeoutMs,
-      hasLeader: () => core.leader !== undefined,
-    });
+      () => electionTimeoutMs,
+      () => core.leader !== undefined,
+    );
   }
 
   /**
@@ -87,7 +87,7 @@ export class LeaseRenewals {
 
   #schedule(): void {
     if (this.#cancel !== undefined) return;
-    const { clock } = this.#parts;
+    const { clock } = this.#context;
     const waitMs = Math.max(0, this.#sentAt + GATHER_MS - clock.now());
     this.#cancel = clock.timer(waitMs, () => {
       this.#cancel = undefined;
@@ -119,7 +119,7 @@ export class LeaseRenewals {
   }
 
   async #propose(renewals: Renewals): Promise<readonly number[]> {
-    const { clock, session } = this.#parts;
+    const { clock } = this.#context;
     const ids = renewals.map(([id]) => id);
     let deadline = 0;
     for (const [, callers] of renewals) {
@@ -127,7 +127,7 @@ export class LeaseRenewals {
     }
     // If the state machine has already dropped the result, renew again: that is harmless.
     for (let attempt = 0; attempt < ATTEMPTS && clock.now() < deadline; attempt++) {
-      const result = await session.propose({ kind: "lease-renew", ids }, { deadline });
+      const result = await this.#session.propose({ kind: "lease-renew", ids }, { deadline });
       if (result.kind === "lease-renew") return result.ttls;
     }
     throw new RequestTimedOutError("this node received no result for the renewal", "unknown");

@@ -1,6 +1,7 @@
-import type { Clock, EventLoop, HoldfastError, Logger, MemberId, Millis } from "@holdfast/base";
+import type { HoldfastError, Millis } from "@holdfast/base";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
+import type { MemberContext } from "../member-context.ts";
 import type { PeerRequests } from "../peers/peer-requests.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import type { LeaseCounts } from "../replica-api.ts";
@@ -8,12 +9,7 @@ import { LeaseKeeper } from "./lease-keeper.ts";
 import { LeaseRenewals } from "./lease-renewals.ts";
 import { TimeToLiveRequests } from "./time-to-live-requests.ts";
 
-export interface MemberLeasesParts {
-  readonly self: MemberId;
-  readonly clock: Clock;
-  readonly eventLoop: EventLoop;
-  readonly logger: Logger;
-  readonly electionTimeoutMs: Millis;
+export interface MemberLeasesParts extends MemberContext {
   readonly core: CoreLoop;
   readonly session: NodeSession;
   readonly state: ActiveState;
@@ -34,8 +30,8 @@ export class MemberLeases {
   constructor(parts: MemberLeasesParts) {
     this.#core = parts.core;
     this.#state = parts.state;
-    this.#keeper = new LeaseKeeper(parts);
-    this.renewals = new LeaseRenewals(parts);
+    this.#keeper = new LeaseKeeper(parts, parts.core, parts.state, parts.session);
+    this.renewals = new LeaseRenewals(parts, parts.core, parts.session);
     this.timeToLive = new TimeToLiveRequests({
       ...parts,
       keeper: this.#keeper,

@@ -1,4 +1,4 @@
-import { type FeatureLevel, type MemberId, silentLogger } from "@holdfast/base";
+import type { FeatureLevel, MemberId } from "@holdfast/base";
 import {
   type Membership,
   type MembershipTarget,
@@ -7,6 +7,7 @@ import {
 } from "@holdfast/raft";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
+import { testContext } from "../../test/test-context.ts";
 import { RESERVED_STORE } from "../membership/plan-change.ts";
 import { ClusterVersion } from "./cluster-version.ts";
 
@@ -22,23 +23,24 @@ function leader(
   const answers = ["membership-refused", "membership-done"];
   const profiles = [1, 2, 3].map((id) => ({ id, storeId: `store-${id}` }));
   const membership = { ...NO_MEMBERSHIP, voters: [1, 2, 3], profiles, ...given };
-  const version = new ClusterVersion({
-    self: SELF,
-    options: { levels: { newest: 8, operations: {}, messages: {} } },
-    clock: time,
-    logger: silentLogger,
-    core: {
+  const version = new ClusterVersion(
+    testContext({
+      self: SELF,
+      options: { levels: { newest: 8, operations: {}, messages: {} } },
+      clock: time,
+    }),
+    {
       status: () => ({ role: "leader", membership, membershipIndex: 1 }) as unknown as RaftStatus,
     },
-    presence: { announcedBy: (id) => announced[id] },
-    changes: {
+    { announcedBy: (id) => announced[id] },
+    {
       propose: (_basedOn, target) => {
         proposed.push(target);
         const kind = answers.shift() ?? "membership-done";
         return Promise.resolve({ kind, token: 1, index: 2, reason: "in-progress" } as never);
       },
     },
-  });
+  );
   return { time, proposed, version };
 }
 

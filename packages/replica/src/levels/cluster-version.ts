@@ -1,9 +1,9 @@
-import type { Cancel, Clock, FeatureLevel, Logger, MemberId } from "@holdfast/base";
+import type { Cancel, FeatureLevel } from "@holdfast/base";
 import type { CoreLoop } from "../consensus/core-loop.ts";
+import type { MemberContext } from "../member-context.ts";
 import type { MembershipChanges } from "../membership/membership-changes.ts";
 import { isReserved } from "../membership/plan-change.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
-import type { ReplicaOptions } from "../replica-options.ts";
 
 /** The newest level that all nodes read; `undefined` if there is no node, or the level of one is unknown. */
 function lowestLevel(levels: readonly (FeatureLevel | undefined)[]): FeatureLevel | undefined {
@@ -13,16 +13,6 @@ function lowestLevel(levels: readonly (FeatureLevel | undefined)[]): FeatureLeve
     lowest = Math.min(lowest ?? level, level);
   }
   return lowest;
-}
-
-export interface ClusterVersionParts {
-  readonly self: MemberId;
-  readonly options: Pick<ReplicaOptions, "levels">;
-  readonly clock: Clock;
-  readonly logger: Logger;
-  readonly core: Pick<CoreLoop, "status">;
-  readonly presence: Pick<PeerPresence, "announcedBy">;
-  readonly changes: Pick<MembershipChanges, "propose">;
 }
 
 /** The pause before a failed change is tried again, in ms. */
@@ -35,20 +25,31 @@ const RETRY_MS = 50;
  * time (decision 20).
  */
 export class ClusterVersion {
-  readonly #parts: ClusterVersionParts;
+  readonly #context: MemberContext;
+  readonly #core: Pick<CoreLoop, "status">;
+  readonly #presence: Pick<PeerPresence, "announcedBy">;
+  readonly #changes: Pick<MembershipChanges, "propose">;
   #isProposing = false;
   #logged: FeatureLevel | undefined;
   #isStopped = false;
   #cancel: Cancel = () => undefined;
 
-  constructor(parts: ClusterVersionParts) {
-    this.#parts = parts;
+  constructor(
+    context: MemberContext,
+    core: Pick<CoreLoop, "status">,
+    presence: Pick<PeerPresence, "announcedBy">,
+    changes: Pick<MembershipChanges, "propose">,
+  ) {
+    this.#context = context;
+    this.#core = core;
+    this.#presence = presence;
+    this.#changes = changes;
   }
 
   /** Call this after each change of the leader, the membership or a connection. */
   check(): void {
-    const { self, core, presence, changes } = this.#parts;
-    const { role, membership, membershipIndex } = core.status();
+    const { self } = this.#context;
+    const { role, membership, membershipIndex } = this.#core.status();
     this.#log(membership.clusterVersion);
     if (role !== "leader" || this.#isProposing || this.#isStopped) return;
     const version = lowestLevel(
@@ -56,14 +57,14 @@ export class ClusterVersion {
         // A reserved place has no build yet. The leader checks the build of the store that takes it.
         .filter((profile) => !isReserved(profile))
         .map(({ id }) =>
-          id === self ? this.#parts.options.levels.newest : presence.announcedBy(id),
+          id === self ? this.#context.options.levels.newest : this.#presence.announcedBy(id),
         ),
     );
     if (version === undefined || version <= membership.clusterVersion) return;
     this.#isProposing = true;
     const { voters, learners, promotions, profiles } = membership;
     const target = { voters, learners, promotions, profiles, clusterVersion: version };
-    void changes.propose(membershipIndex, target).then((outcome) => {
+    void this.#changes.propose(membershipIndex, target).then((outcome) => {
       this.#isProposing = false;
       if (outcome?.kind !== "membership-done") this.#checkLater();
     });
@@ -77,7 +78,7 @@ export class ClusterVersion {
   #log(clusterVersion: FeatureLevel): void {
     if (clusterVersion === this.#logged) return;
     this.#logged = clusterVersion;
-    this.#parts.logger.info(
+    this.#context.logger.info(
       { clusterVersion },
       "the members write the formats of this cluster version",
     );
@@ -85,6 +86,6 @@ export class ClusterVersion {
 
   #checkLater(): void {
     this.#cancel();
-    this.#cancel = this.#parts.clock.timer(RETRY_MS, () => this.check());
+    this.#cancel = this.#context.clock.timer(RETRY_MS, () => this.check());
   }
 }

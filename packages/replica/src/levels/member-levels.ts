@@ -1,4 +1,4 @@
-import { type FeatureLevel, type MemberId, NEWEST_LEVEL } from "@holdfast/base";
+import type { FeatureLevel, MemberId } from "@holdfast/base";
 import { decodeBatch, type Operation } from "@holdfast/protocol/commands";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import { isReserved } from "../membership/plan-change.ts";
@@ -6,19 +6,7 @@ import type { PeerPresence } from "../peers/peer-presence.ts";
 import type { PeerMessage } from "../ports/peer-messages.ts";
 import type { PeerNetwork } from "../ports/peer-network.ts";
 import { ClusterVersionError } from "../replica-errors.ts";
-
-/** The feature levels that a build reads, and what each has added (decision 20). */
-export interface BuildLevels {
-  /** The newest level that the build reads. */
-  readonly newest: FeatureLevel;
-  /** The level that added a kind of operation. Kinds of the first level are not listed. */
-  readonly operations: Readonly<Partial<Record<Operation["kind"], FeatureLevel>>>;
-  /** The level that added a kind of message. Kinds of the first level are not listed. */
-  readonly messages: Readonly<Partial<Record<PeerMessage["kind"], FeatureLevel>>>;
-}
-
-/** The levels of this build. It has only the first one. */
-export const BUILD_LEVELS: BuildLevels = { newest: NEWEST_LEVEL, operations: {}, messages: {} };
+import type { BuildLevels } from "../replica-options.ts";
 
 /** Keeps this member from writing what another member cannot read (decision 20). */
 export class MemberLevels {

@@ -1,7 +1,7 @@
-import { silentLogger } from "@holdfast/base";
 import type { CompactOperation } from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
+import { testContext } from "../../test/test-context.ts";
 import type { CompactionRule } from "../replica-options.ts";
 import {
   AutoCompaction,
@@ -25,13 +25,11 @@ class Fixture {
   readonly compaction: AutoCompaction;
 
   constructor(rule: CompactionRule) {
-    this.compaction = new AutoCompaction({
-      rule,
-      clock: this.time,
-      logger: silentLogger,
-      core: this,
-      state: { machine: this },
-      session: {
+    this.compaction = new AutoCompaction(
+      testContext({ options: { compaction: rule }, clock: this.time }),
+      this,
+      { machine: this },
+      {
         propose: (operation) => {
           if (this.fails) return Promise.reject(new Error("no leader"));
           const { kind, revision } = operation as CompactOperation;
@@ -40,7 +38,7 @@ class Fixture {
           return Promise.resolve({ kind, revision: this.revision });
         },
       },
-    });
+    );
     this.compaction.start();
   }
 

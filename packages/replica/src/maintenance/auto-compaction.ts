@@ -1,24 +1,9 @@
-import {
-  type Cancel,
-  type Clock,
-  type Logger,
-  type Millis,
-  messageOf,
-  type Revision,
-} from "@holdfast/base";
+import { type Cancel, type Clock, type Millis, messageOf, type Revision } from "@holdfast/base";
 import type { StateMachine } from "@holdfast/state-machine";
 import type { CoreLoop } from "../consensus/core-loop.ts";
+import type { MemberContext } from "../member-context.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import type { CompactionRule } from "../replica-options.ts";
-
-export interface AutoCompactionParts {
-  readonly rule: CompactionRule;
-  readonly clock: Clock;
-  readonly logger: Logger;
-  readonly core: Pick<CoreLoop, "isLeader">;
-  readonly state: { readonly machine: Pick<StateMachine, "revision" | "compactRevision"> };
-  readonly session: Pick<NodeSession, "propose">;
-}
 
 /** The interval of compaction by revisions, in ms; the same as in etcd. */
 export const REVISION_CHECK_MS: Millis = 300_000;
@@ -33,22 +18,33 @@ const PROPOSAL_MS: Millis = 10_000;
  * minutes. A failed compaction is repeated at the next check.
  */
 export class AutoCompaction {
-  readonly #parts: AutoCompactionParts;
+  readonly #context: MemberContext;
+  readonly #core: Pick<CoreLoop, "isLeader">;
+  readonly #state: { readonly machine: Pick<StateMachine, "revision" | "compactRevision"> };
+  readonly #session: Pick<NodeSession, "propose">;
   #rule: CompactionRule;
   #history: RevisionHistory | undefined;
   #succeededAt: Millis = Number.NEGATIVE_INFINITY;
   #isCompacting = false;
   #cancel: Cancel = () => undefined;
 
-  constructor(parts: AutoCompactionParts) {
-    this.#parts = parts;
-    this.#rule = parts.rule;
+  constructor(
+    context: MemberContext,
+    core: Pick<CoreLoop, "isLeader">,
+    state: { readonly machine: Pick<StateMachine, "revision" | "compactRevision"> },
+    session: Pick<NodeSession, "propose">,
+  ) {
+    this.#context = context;
+    this.#core = core;
+    this.#state = state;
+    this.#session = session;
+    this.#rule = context.options.compaction;
     this.#history = this.#createHistory([]);
   }
 
   start(): void {
     if (this.#rule.mode === "off") return;
-    this.#history?.record(this.#parts.state.machine.revision);
+    this.#history?.record(this.#state.machine.revision);
     this.#setTimer();
   }
 
@@ -66,11 +62,11 @@ export class AutoCompaction {
 
   #createHistory(records: readonly RevisionRecord[]): RevisionHistory | undefined {
     if (this.#rule.mode !== "periodic") return undefined;
-    return new RevisionHistory(this.#parts.clock, this.#rule.retentionMs, records);
+    return new RevisionHistory(this.#context.clock, this.#rule.retentionMs, records);
   }
 
   #setTimer(): void {
-    this.#cancel = this.#parts.clock.timer(
+    this.#cancel = this.#context.clock.timer(
       this.#history?.recordEveryMs ?? REVISION_CHECK_MS,
       () => {
         this.#check();
@@ -80,27 +76,26 @@ export class AutoCompaction {
   }
 
   #check(): void {
-    const { core, state } = this.#parts;
-    const { revision, compactRevision } = state.machine;
+    const { revision, compactRevision } = this.#state.machine;
     this.#history?.record(revision);
-    if (!core.isLeader || this.#isCompacting) return;
+    if (!this.#core.isLeader || this.#isCompacting) return;
     const target = this.#target(revision);
     if (target !== undefined && target > Math.max(compactRevision, 0)) void this.#compact(target);
   }
 
   #target(revision: Revision): Revision | undefined {
-    const { clock } = this.#parts;
+    const { clock } = this.#context;
     if (this.#rule.mode === "revision") return revision - this.#rule.revisions;
     const everyMs = this.#history?.compactEveryMs ?? 0;
     return clock.now() - this.#succeededAt < everyMs ? undefined : this.#history?.onePeriodAgo();
   }
 
   async #compact(revision: Revision): Promise<void> {
-    const { clock, logger, session } = this.#parts;
+    const { clock, logger } = this.#context;
     this.#isCompacting = true;
     try {
       const deadline = clock.now() + PROPOSAL_MS;
-      const result = await session.propose({ kind: "compact", revision }, { deadline });
+      const result = await this.#session.propose({ kind: "compact", revision }, { deadline });
       this.#succeededAt = clock.now();
       if (result.kind === "compact") logger.info({ revision, mode: this.#rule.mode }, "compacted");
     } catch (failure) {

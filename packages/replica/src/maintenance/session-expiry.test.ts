@@ -8,6 +8,7 @@ import { StateMachine } from "@holdfast/state-machine";
 import { MemoryEngine, StateStore } from "@holdfast/storage";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
+import { testContext } from "../../test/test-context.ts";
 import { PrefetchedRows } from "../apply/prefetched-rows.ts";
 import { runSteps } from "../apply/run-steps.ts";
 import { Slices } from "../apply/slices.ts";
@@ -28,7 +29,7 @@ class Fixture {
   /** Proposals are applied when this resolves. */
   held: Promise<void> = Promise.resolve();
   readonly #rows: PrefetchedRows;
-  readonly #slices = new Slices({ clock: this.time, eventLoop: this.time, sliceMs: 5 });
+  readonly #slices = new Slices(this.time, this.time, 5);
   #sessions = 0;
   #sequence = 2;
 
@@ -37,20 +38,18 @@ class Fixture {
     const store = StateStore.open({ engine, clock: this.time, logger: silentLogger });
     this.#rows = new PrefetchedRows(store);
     this.machine = new StateMachine({ group: FIRST_GROUP, writer: this.#rows });
-    this.expiry = new SessionExpiry({
-      clock: this.time,
-      logger: silentLogger,
-      idleMs: IDLE_MS,
-      core: this,
-      state: this,
-      session: {
+    this.expiry = new SessionExpiry(
+      testContext({ clock: this.time, options: { sessionIdleMs: IDLE_MS } }),
+      this,
+      this,
+      {
         propose: async (operation) => {
           this.entries.push((operation as SessionExpireOperation).sessions.length);
           await this.held;
           return await this.#apply(OWN, this.#sequence++, operation);
         },
       },
-    });
+    );
     this.expiry.start();
   }
 

@@ -1,17 +1,9 @@
-import type { Cancel, Clock, Logger, LogIndex, Millis } from "@holdfast/base";
+import type { Cancel, LogIndex, Millis } from "@holdfast/base";
 import { fromByteString, messageOf } from "@holdfast/base";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
+import type { MemberContext } from "../member-context.ts";
 import type { NodeSession } from "../propose/node-session.ts";
-
-export interface SessionExpiryParts {
-  readonly clock: Clock;
-  readonly logger: Logger;
-  readonly idleMs: Millis;
-  readonly core: Pick<CoreLoop, "isLeader">;
-  readonly state: Pick<ActiveState, "applied" | "machine">;
-  readonly session: Pick<NodeSession, "propose">;
-}
 
 /** How far the log was applied at some time. */
 interface Mark {
@@ -32,19 +24,30 @@ const PROPOSAL_MS = 10_000;
  * open many.
  */
 export class SessionExpiry {
-  readonly #parts: SessionExpiryParts;
+  readonly #context: MemberContext;
+  readonly #core: Pick<CoreLoop, "isLeader">;
+  readonly #state: Pick<ActiveState, "applied" | "machine">;
+  readonly #session: Pick<NodeSession, "propose">;
   #marks: Mark[] = [];
   #isExpiring = false;
   #cancel: Cancel = () => undefined;
   #isStopped = false;
 
-  constructor(parts: SessionExpiryParts) {
-    this.#parts = parts;
+  constructor(
+    context: MemberContext,
+    core: Pick<CoreLoop, "isLeader">,
+    state: Pick<ActiveState, "applied" | "machine">,
+    session: Pick<NodeSession, "propose">,
+  ) {
+    this.#context = context;
+    this.#core = core;
+    this.#state = state;
+    this.#session = session;
   }
 
   start(): void {
-    const { clock, idleMs } = this.#parts;
-    this.#cancel = clock.timer(idleMs / MARKS, () => {
+    const { clock, options } = this.#context;
+    this.#cancel = clock.timer(options.sessionIdleMs / MARKS, () => {
       this.#check();
       this.start();
     });
@@ -56,10 +59,10 @@ export class SessionExpiry {
   }
 
   #check(): void {
-    const { state, clock, idleMs } = this.#parts;
+    const { clock, options } = this.#context;
     const now = clock.now();
-    this.#marks.push({ at: now, applied: state.applied });
-    const old = this.#marks.findLast(({ at }) => now - at >= idleMs);
+    this.#marks.push({ at: now, applied: this.#state.applied });
+    const old = this.#marks.findLast(({ at }) => now - at >= options.sessionIdleMs);
     if (old === undefined) return;
     this.#marks = this.#marks.filter(({ at }) => at >= old.at);
     if (!this.#isExpiring) void this.#expireAll(old.applied);
@@ -70,7 +73,7 @@ export class SessionExpiry {
     try {
       while (await this.#expire(idleSince));
     } catch (failure) {
-      this.#parts.logger.warn({ failure: messageOf(failure) }, "could not end idle sessions yet");
+      this.#context.logger.warn({ failure: messageOf(failure) }, "could not end idle sessions yet");
     } finally {
       this.#isExpiring = false;
     }
@@ -78,13 +81,13 @@ export class SessionExpiry {
 
   /** Returns whether there may be more idle sessions. */
   async #expire(idleSince: LogIndex): Promise<boolean> {
-    const { clock, core, state, session } = this.#parts;
-    if (this.#isStopped || !core.isLeader) return false;
-    const idle = state.machine.sessionsIdleSince(idleSince, EXPIRE_MAX);
+    const { clock } = this.#context;
+    if (this.#isStopped || !this.#core.isLeader) return false;
+    const idle = this.#state.machine.sessionsIdleSince(idleSince, EXPIRE_MAX);
     if (idle.length === 0) return false;
     const sessions = idle.map((each) => ({ session: fromByteString(each.session), idleSince }));
     const operation = { kind: "session-expire", sessions } as const;
-    const result = await session.propose(operation, { deadline: clock.now() + PROPOSAL_MS });
+    const result = await this.#session.propose(operation, { deadline: clock.now() + PROPOSAL_MS });
     return result.kind === "session-expire" && idle.length === EXPIRE_MAX;
   }
 }

@@ -1,7 +1,7 @@
-import { silentLogger } from "@holdfast/base";
 import { StateDamagedError } from "@holdfast/storage";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
+import { testContext } from "../../test/test-context.ts";
 import { TABLE_CHECK_BYTES_PER_SECOND, TABLE_CHECK_REST_MS, TableCheck } from "./table-check.ts";
 
 type Pace = (bytes: number) => Promise<void>;
@@ -10,12 +10,10 @@ function checkOf(verify: (pace: Pace) => Promise<void>) {
   const time = new ManualTime();
   const failures: unknown[] = [];
   const engine = { verify };
-  const check = new TableCheck({
-    clock: time,
-    logger: silentLogger,
-    engine: () => engine,
-    fail: (failure) => failures.push(failure),
-  });
+  const check = new TableCheck(
+    testContext({ clock: time, fail: (failure) => failures.push(failure) }),
+    () => engine,
+  );
   check.start();
   return { time, failures, check };
 }

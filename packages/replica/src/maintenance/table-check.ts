@@ -1,20 +1,6 @@
-import {
-  type Cancel,
-  type Clock,
-  damageIn,
-  type Logger,
-  type Millis,
-  messageOf,
-} from "@holdfast/base";
+import { type Cancel, damageIn, type Millis, messageOf } from "@holdfast/base";
 import type { Engine } from "@holdfast/storage";
-
-export interface TableCheckParts {
-  readonly clock: Clock;
-  readonly logger: Logger;
-  /** Returns the engine of the active state. */
-  engine(): Pick<Engine, "verify">;
-  fail(failure: unknown): void;
-}
+import type { MemberContext } from "../member-context.ts";
 
 /** The speed of the check in bytes per second: about 2 % of a CPU core and of a slow disk. */
 export const TABLE_CHECK_BYTES_PER_SECOND: number = 4 * 1024 * 1024;
@@ -26,16 +12,19 @@ export const TABLE_CHECK_REST_MS: Millis = 10_000;
  * the node runs, and reads do not verify them.
  */
 export class TableCheck {
-  readonly #parts: TableCheckParts;
+  readonly #context: MemberContext;
+  readonly #engine: () => Pick<Engine, "verify">;
   #cancel: Cancel = () => undefined;
   #isStopped = false;
 
-  constructor(parts: TableCheckParts) {
-    this.#parts = parts;
+  /** @param engine Returns the engine of the active state. */
+  constructor(context: MemberContext, engine: () => Pick<Engine, "verify">) {
+    this.#context = context;
+    this.#engine = engine;
   }
 
   start(): void {
-    this.#cancel = this.#parts.clock.timer(TABLE_CHECK_REST_MS, () => void this.#check());
+    this.#cancel = this.#context.clock.timer(TABLE_CHECK_REST_MS, () => void this.#check());
   }
 
   /** The current check ends at its next step. */
@@ -45,13 +34,13 @@ export class TableCheck {
   }
 
   async #check(): Promise<void> {
-    const { logger, fail } = this.#parts;
-    const engine = this.#parts.engine();
+    const { logger, fail } = this.#context;
+    const engine = this.#engine();
     try {
       await engine.verify?.((bytes) => this.#pace(bytes));
     } catch (failure) {
       // Ignore failures of a state that was replaced meanwhile, because its files are removed.
-      if (this.#isStopped || engine !== this.#parts.engine()) return this.#restart();
+      if (this.#isStopped || engine !== this.#engine()) return this.#restart();
       if (damageIn(failure) !== undefined) return fail(failure);
       logger.warn({ why: messageOf(failure) }, "could not verify the tables of the state");
     }
@@ -66,7 +55,7 @@ export class TableCheck {
     if (this.#isStopped) return Promise.reject(new Error("the node is stopping"));
     return new Promise((resume) => {
       const ms = (1_000 * bytes) / TABLE_CHECK_BYTES_PER_SECOND;
-      this.#parts.clock.timer(ms, resume);
+      this.#context.clock.timer(ms, resume);
     });
   }
 }

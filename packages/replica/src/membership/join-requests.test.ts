@@ -1,6 +1,7 @@
 import { type MemberId, SeededRandom, type StoreId, silentLogger } from "@holdfast/base";
 import { NO_MEMBERSHIP, type RaftStatus } from "@holdfast/raft";
 import { expect, test } from "vitest";
+import { testContext } from "../../test/test-context.ts";
 import { JoinRequests } from "./join-requests.ts";
 
 const LEADER = 1 as MemberId;
@@ -18,28 +19,26 @@ function replacedBy(name: string, gone: readonly number[]): readonly number[] {
   const voters = profiles.map(({ id }) => id);
   const membership = { ...NO_MEMBERSHIP, voters, profiles };
   const replaced: number[] = [];
-  const joinRequests = new JoinRequests({
-    changes: {
-      propose: (_basedOn, { promotions }) => {
-        for (const { replaces } of promotions) if (replaces !== undefined) replaced.push(replaces);
-        return Promise.resolve(undefined);
-      },
-    },
-    logger: silentLogger,
-    core: {
+  const joinRequests = new JoinRequests(
+    testContext({ logger: silentLogger, random: new SeededRandom(1), electionTimeoutMs: 1000 }),
+    {
       status: () => {
         const status: Partial<RaftStatus> = { id: LEADER, role: "leader", membershipIndex: 1 };
         return { ...status, membership } as RaftStatus;
       },
     },
-    presence: {
+    {
       isConnected: (id) => id !== LEADER && !gone.includes(id),
       // A member is not connected to itself.
       isLost: (id) => id === LEADER || gone.includes(id),
     },
-    random: new SeededRandom(1),
-    electionTimeoutMs: 1000,
-  });
+    {
+      propose: (_basedOn, { promotions }) => {
+        for (const { replaces } of promotions) if (replaces !== undefined) replaced.push(replaces);
+        return Promise.resolve(undefined);
+      },
+    },
+  );
   joinRequests.received({
     name,
     storeId: store(9),

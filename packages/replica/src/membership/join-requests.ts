@@ -1,15 +1,13 @@
 import {
   type FeatureLevel,
-  type Logger,
   type MemberId,
-  type Millis,
   newerBuildMessage,
-  type Random,
   randomWireId,
   type StoreId,
 } from "@holdfast/base";
 import type { MemberProfile, Membership, MembershipTarget } from "@holdfast/raft";
 import type { CoreLoop } from "../consensus/core-loop.ts";
+import type { MemberContext } from "../member-context.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
 import type { MembershipChanges } from "./membership-changes.ts";
 import { isReserved, withProfile } from "./plan-change.ts";
@@ -24,36 +22,38 @@ export interface JoinRequest {
   readonly readsLevel: FeatureLevel;
 }
 
-export interface JoinRequestsParts {
-  readonly changes: Pick<MembershipChanges, "propose">;
-  readonly core: Pick<CoreLoop, "status">;
-  readonly presence: Pick<PeerPresence, "isConnected" | "isLost">;
-  readonly random: Random;
-  readonly logger: Logger;
-  readonly electionTimeoutMs: Millis;
-}
-
 /**
  * Admits nodes on the leader: those that take a reserved place, and wiped nodes, whose new store
  * replaces the former one. It handles one request at a time and ignores the others, because nodes
  * repeat their request until they are members.
  */
 export class JoinRequests {
-  readonly #parts: JoinRequestsParts;
+  readonly #context: MemberContext;
+  readonly #core: Pick<CoreLoop, "status">;
+  readonly #presence: Pick<PeerPresence, "isConnected" | "isLost">;
+  readonly #changes: Pick<MembershipChanges, "propose">;
   #isBusy = false;
   #loggedReason = "";
 
-  constructor(parts: JoinRequestsParts) {
-    this.#parts = parts;
+  constructor(
+    context: MemberContext,
+    core: Pick<CoreLoop, "status">,
+    presence: Pick<PeerPresence, "isConnected" | "isLost">,
+    changes: Pick<MembershipChanges, "propose">,
+  ) {
+    this.#context = context;
+    this.#core = core;
+    this.#presence = presence;
+    this.#changes = changes;
   }
 
   received(request: JoinRequest): void {
-    const { core, presence, logger, random, electionTimeoutMs } = this.#parts;
-    const { id: self, role, membership, membershipIndex } = core.status();
+    const { logger, random, electionTimeoutMs } = this.#context;
+    const { id: self, role, membership, membershipIndex } = this.#core.status();
     if (role !== "leader" || this.#isBusy) return;
     const review = reviewJoinRequest(membership, request, {
-      isConnected: (id) => id === self || presence.isConnected(id),
-      isLost: (id) => id !== self && presence.isLost(id, electionTimeoutMs),
+      isConnected: (id) => id === self || this.#presence.isConnected(id),
+      isLost: (id) => id !== self && this.#presence.isLost(id, electionTimeoutMs),
       newId: () => randomWireId(random) as MemberId,
     });
     const { name } = request;
@@ -76,10 +76,10 @@ export class JoinRequests {
   }
 
   #admit(target: MembershipTarget, basedOn: number, node: Readonly<Record<string, unknown>>): void {
-    const { changes, logger } = this.#parts;
+    const { logger } = this.#context;
     this.#isBusy = true;
     logger.info(node, "admitting a node");
-    changes.propose(basedOn, target).then(
+    this.#changes.propose(basedOn, target).then(
       (outcome) => {
         this.#isBusy = false;
         if (outcome?.kind !== "membership-done") {

@@ -1,8 +1,8 @@
-import { type MemberId, NEWEST_LEVEL, SeededRandom, silentLogger } from "@holdfast/base";
+import { type MemberId, NEWEST_LEVEL } from "@holdfast/base";
 import { NO_MEMBERSHIP, type Outcome, type RaftStatus, type RoleName } from "@holdfast/raft";
 import { describe, expect, test } from "vitest";
 import { LinkedRequests } from "../../test/linked-requests.ts";
-import { BUILD_LEVELS } from "../levels/member-levels.ts";
+import { testContext } from "../../test/test-context.ts";
 import { REQUEST_MS_MAX } from "../peers/peer-requests.ts";
 import { LEADER_REQUEST } from "./leader-request.ts";
 import { MembershipAdmin } from "./membership-admin.ts";
@@ -23,11 +23,8 @@ function createFixture(status: Partial<RaftStatus>, leader: MemberId = SELF) {
   const own = net.start(SELF);
   const requests: ((outcome: Outcome) => void)[] = [];
   const admin = new MembershipAdmin({
-    self: SELF,
+    ...testContext({ self: SELF, clock: time }),
     peerAddress: "n1:1",
-    clock: time,
-    random: new SeededRandom(1),
-    logger: silentLogger,
     core: {
       leader,
       status: () => ({ id: SELF, membershipIndex: 1, lastIndex: 1, peers: [], ...status }) as never,
@@ -43,7 +40,6 @@ function createFixture(status: Partial<RaftStatus>, leader: MemberId = SELF) {
       isReadReplica: (id) => id === READER,
     },
     requests: own,
-    options: { levels: BUILD_LEVELS, healing: { deadAfterMs: 60_000 } },
     zones: new Map(),
     electionTimeoutMs: 1000,
   });

@@ -1,40 +1,26 @@
-import {
-  type Clock,
-  codeOf,
-  type Logger,
-  type MemberId,
-  type Millis,
-  messageOf,
-  type Random,
-} from "@holdfast/base";
+import { codeOf, type MemberId, type Millis, messageOf } from "@holdfast/base";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import { Healing } from "../healing/healing.ts";
 import { ClusterVersion } from "../levels/cluster-version.ts";
+import type { MemberContext } from "../member-context.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
 import type { PeerRequests } from "../peers/peer-requests.ts";
 import type { ReplicaCall } from "../replica-api.ts";
 import { CallAbortedError, NoLeaderError } from "../replica-errors.ts";
-import type { ReplicaOptions } from "../replica-options.ts";
 import { JoinRequests } from "./join-requests.ts";
 import { LEADER_REQUEST, type LeaderRequest } from "./leader-request.ts";
 import { MembershipChanges } from "./membership-changes.ts";
 
-export interface MembershipAdminParts {
-  readonly self: MemberId;
+export interface MembershipAdminParts extends MemberContext {
   readonly peerAddress: string;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
   readonly core: Pick<CoreLoop, "leader" | "status" | "request">;
   readonly presence: Pick<
     PeerPresence,
     "isConnected" | "isLost" | "addressOf" | "announcedBy" | "isReadReplica"
   >;
   readonly requests: PeerRequests;
-  readonly options: Pick<ReplicaOptions, "levels" | "healing">;
   /** The zones of the nodes by their names. */
   readonly zones: ReadonlyMap<string, string>;
-  readonly electionTimeoutMs: Millis;
 }
 
 /**
@@ -50,11 +36,12 @@ export class MembershipAdmin {
   #isRemoved = false;
 
   constructor(parts: MembershipAdminParts) {
+    const { core, presence } = parts;
     this.#parts = parts;
-    this.#changes = new MembershipChanges(parts);
-    this.joinRequests = new JoinRequests({ ...parts, changes: this.#changes });
-    this.clusterVersion = new ClusterVersion({ ...parts, changes: this.#changes });
-    this.healing = new Healing({ ...parts, changes: this.#changes });
+    this.#changes = new MembershipChanges(parts, core, presence, parts.peerAddress);
+    this.joinRequests = new JoinRequests(parts, core, presence, this.#changes);
+    this.clusterVersion = new ClusterVersion(parts, core, presence, this.#changes);
+    this.healing = new Healing(parts, core, presence, this.#changes, parts.zones);
     parts.requests.handle(LEADER_REQUEST, (request, { deadline }) =>
       this.#changes.serve(request, deadline),
     );

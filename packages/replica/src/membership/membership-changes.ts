@@ -1,6 +1,7 @@
-import { type Clock, type MemberId, type Millis, type Random, randomWireId } from "@holdfast/base";
+import { type MemberId, type Millis, randomWireId } from "@holdfast/base";
 import type { Input, MembershipTarget, Outcome, RaftStatus, Token } from "@holdfast/raft";
 import type { CoreLoop } from "../consensus/core-loop.ts";
+import type { MemberContext } from "../member-context.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
 import {
   NoLeaderError,
@@ -21,27 +22,29 @@ const IN_SYNC_SHARE = 0.9;
 const NOT_LEADER = "the member that got the request no longer leads";
 const STOPPING = "the node is stopping";
 
-export interface MembershipChangesParts {
-  readonly self: MemberId;
-  readonly peerAddress: string;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly core: Pick<CoreLoop, "status" | "request">;
-  readonly presence: Pick<PeerPresence, "isConnected" | "addressOf" | "isReadReplica">;
-}
-
 /**
  * Carries out membership changes and leadership transfers on the leader. It computes the new
  * membership from the current one, proposes it to the core, and responds when it is committed.
  */
 export class MembershipChanges {
-  readonly #parts: MembershipChangesParts;
+  readonly #context: MemberContext;
+  readonly #core: Pick<CoreLoop, "status" | "request">;
+  readonly #presence: Pick<PeerPresence, "isConnected" | "addressOf" | "isReadReplica">;
+  readonly #peerAddress: string;
   /** Callbacks of the requests to the core that have no outcome yet. */
   readonly #open = new Set<(outcome: undefined) => void>();
   #changes = 0;
 
-  constructor(parts: MembershipChangesParts) {
-    this.#parts = parts;
+  constructor(
+    context: MemberContext,
+    core: Pick<CoreLoop, "status" | "request">,
+    presence: Pick<PeerPresence, "isConnected" | "addressOf" | "isReadReplica">,
+    peerAddress: string,
+  ) {
+    this.#context = context;
+    this.#core = core;
+    this.#presence = presence;
+    this.#peerAddress = peerAddress;
   }
 
   /** Retries until `deadline` while another change is in progress. */
@@ -84,7 +87,7 @@ export class MembershipChanges {
     for (;;) {
       const attempt = await this.#attempt(request);
       if (attempt !== "busy") return attempt;
-      if (this.#parts.clock.now() + RETRY_MS >= deadline) {
+      if (this.#context.clock.now() + RETRY_MS >= deadline) {
         throw new MembershipRefusedError(
           "CHANGE_IN_PROGRESS",
           "other membership changes were in progress until the deadline",
@@ -95,10 +98,10 @@ export class MembershipChanges {
   }
 
   async #attempt(request: MembershipRequest): Promise<MemberId | "busy"> {
-    const status = this.#parts.core.status();
+    const status = this.#core.status();
     if (status.role !== "leader") throw new NoLeaderError(NOT_LEADER);
     if (status.membership.outgoing.length > 0) return "busy";
-    if (request.kind === "promote" && this.#parts.presence.isReadReplica(request.id)) {
+    if (request.kind === "promote" && this.#presence.isReadReplica(request.id)) {
       const message = "the member is a read replica: change its role in its cluster file first";
       throw new MembershipRefusedError("NOT_A_LEARNER", message);
     }
@@ -142,7 +145,7 @@ export class MembershipChanges {
   #request(input: (token: Token) => Input): Promise<Outcome | undefined> {
     return new Promise((resolve) => {
       this.#open.add(resolve);
-      this.#parts.core.request(input, (outcome) => {
+      this.#core.request(input, (outcome) => {
         this.#open.delete(resolve);
         resolve(outcome);
       });
@@ -150,10 +153,11 @@ export class MembershipChanges {
   }
 
   #view({ lastIndex, peers }: RaftStatus): ClusterView {
-    const { self, peerAddress, presence, random } = this.#parts;
+    const { self, random } = this.#context;
     return {
-      isAt: (id, address) => (id === self ? peerAddress : presence.addressOf(id)) === address,
-      isConnected: (id) => id === self || presence.isConnected(id),
+      isAt: (id, address) =>
+        (id === self ? this.#peerAddress : this.#presence.addressOf(id)) === address,
+      isConnected: (id) => id === self || this.#presence.isConnected(id),
       isInSync: (id) => {
         const peer = peers.find((each) => each.id === id);
         return peer?.state === "replicate" && peer.match >= lastIndex * IN_SYNC_SHARE;
@@ -164,7 +168,7 @@ export class MembershipChanges {
 
   #pause(): Promise<void> {
     return new Promise((resume) => {
-      this.#parts.clock.timer(RETRY_MS, resume);
+      this.#context.clock.timer(RETRY_MS, resume);
     });
   }
 }

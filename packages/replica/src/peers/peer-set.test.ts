@@ -2,6 +2,7 @@ import type { MemberId } from "@holdfast/base";
 import { type Membership, NO_MEMBERSHIP } from "@holdfast/raft";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
+import { testContext } from "../../test/test-context.ts";
 import { RESERVED_STORE } from "../membership/plan-change.ts";
 import { PeerSet } from "./peer-set.ts";
 
@@ -11,17 +12,15 @@ const LINGER_MS = 1000;
 class Fixture {
   readonly time = new ManualTime();
   connected: readonly number[] = [];
-  readonly peers = new PeerSet({
-    self: SELF,
-    clock: this.time,
-    lingerMs: LINGER_MS,
-    nodes: [],
-    network: {
+  readonly peers = new PeerSet(
+    testContext({ self: SELF, clock: this.time, electionTimeoutMs: LINGER_MS }),
+    {
       setPeers: (peers) => {
         this.connected = peers.map(({ id }) => id);
       },
     },
-  });
+    [],
+  );
 }
 
 test("a removed member stays connected until its removal is committed, and for a moment longer", async () => {

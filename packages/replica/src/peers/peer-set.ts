@@ -1,18 +1,9 @@
-import type { Cancel, Clock, LogIndex, MemberId, Millis } from "@holdfast/base";
+import type { Cancel, LogIndex } from "@holdfast/base";
 import type { MemberProfile } from "@holdfast/raft";
+import type { MemberContext } from "../member-context.ts";
 import { isReserved } from "../membership/plan-change.ts";
 import type { IndexedMembership } from "../membership/removal.ts";
 import { type ConfiguredNode, otherAddressesOf, type PeerNetwork } from "../ports/peer-network.ts";
-
-export interface PeerSetParts {
-  readonly self: MemberId;
-  readonly clock: Clock;
-  readonly network: Pick<PeerNetwork, "setPeers">;
-  /** All nodes of the cluster file. */
-  readonly nodes: readonly ConfiguredNode[];
-  /** The time that a removed member stays connected after its removal is committed, in ms. */
-  readonly lingerMs: Millis;
-}
 
 interface RemovedPeer {
   readonly profile: MemberProfile;
@@ -23,23 +14,32 @@ interface RemovedPeer {
 }
 
 /**
- * Chooses the members that this one connects to: those of the current membership, and for a while
- * also removed members. A leader that removes itself needs the answers of the others to commit its
+ * Chooses the members that this one connects to: those of the current membership, and for an election
+ * timeout also removed ones. A leader that removes itself needs the answers of the others to commit its
  * removal (Raft dissertation, section 4.2.2), and a removed member should see its removal in the log.
  */
 export class PeerSet {
-  readonly #parts: PeerSetParts;
+  readonly #context: MemberContext;
+  readonly #network: Pick<PeerNetwork, "setPeers">;
+  readonly #nodes: readonly ConfiguredNode[];
   #members: readonly MemberProfile[] = [];
   #removed: readonly RemovedPeer[] = [];
   #isStopped = false;
 
-  constructor(parts: PeerSetParts) {
-    this.#parts = parts;
+  /** @param nodes All nodes of the cluster file. */
+  constructor(
+    context: MemberContext,
+    network: Pick<PeerNetwork, "setPeers">,
+    nodes: readonly ConfiguredNode[],
+  ) {
+    this.#context = context;
+    this.#network = network;
+    this.#nodes = nodes;
   }
 
   /** Call this when another membership has taken effect. */
   changed({ index, membership }: IndexedMembership): void {
-    const { self } = this.#parts;
+    const { self } = this.#context;
     const before = this.#members;
     const members = membership.profiles.filter(({ id }) => id !== self);
     const isMember = ({ id }: MemberProfile): boolean => members.some((member) => member.id === id);
@@ -55,10 +55,10 @@ export class PeerSet {
   /** Call this when the log is applied up to `index`. */
   appliedTo(index: LogIndex): void {
     if (this.#isStopped) return;
-    const { clock, lingerMs } = this.#parts;
+    const { clock, electionTimeoutMs } = this.#context;
     for (const removed of this.#removed) {
       if (removed.index > index || removed.cancel !== undefined) continue;
-      removed.cancel = clock.timer(lingerMs, () => {
+      removed.cancel = clock.timer(electionTimeoutMs, () => {
         this.#removed = this.#removed.filter((other) => other !== removed);
         this.#connect();
       });
@@ -71,12 +71,11 @@ export class PeerSet {
   }
 
   #connect(): void {
-    const { network, nodes } = this.#parts;
     const all = [...this.#members, ...this.#removed.map(({ profile }) => profile)];
-    network.setPeers(
+    this.#network.setPeers(
       all
         .filter((profile) => !isReserved(profile))
-        .map((profile) => ({ ...profile, otherAddresses: otherAddressesOf(profile, nodes) })),
+        .map((profile) => ({ ...profile, otherAddresses: otherAddressesOf(profile, this.#nodes) })),
     );
   }
 }

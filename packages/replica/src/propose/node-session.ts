@@ -1,10 +1,7 @@
 import {
   type ByteString,
   type Cancel,
-  type Clock,
-  type EventLoop,
   type HoldfastError,
-  type Millis,
   type Random,
   RenewedSet,
   toByteString,
@@ -19,6 +16,8 @@ import {
 import { newNodeSessionId } from "@holdfast/state-machine";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { MemberLevels } from "../levels/member-levels.ts";
+import type { MemberContext } from "../member-context.ts";
+import { SWEEP_MS } from "../member-context.ts";
 import type { ReplicaCall } from "../replica-api.ts";
 import {
   CallAbortedError,
@@ -28,23 +27,7 @@ import {
   RequestTimedOutError,
   RequestTooLargeError,
 } from "../replica-errors.ts";
-import type { ReplicaOptions } from "../replica-options.ts";
 import type { PendingBatch, Proposer } from "./proposer.ts";
-
-export interface NodeSessionParts {
-  readonly clock: Clock;
-  readonly eventLoop: EventLoop;
-  readonly random: Random;
-  readonly proposer: Proposer;
-  readonly state: Pick<ActiveState, "applied">;
-  readonly levels: Pick<MemberLevels, "refusal">;
-  readonly options: Pick<
-    ReplicaOptions,
-    "batchOperationsMax" | "entryBytesMax" | "pendingOperationsMax" | "pendingBytesMax"
-  >;
-  /** The interval at which deadlines are checked, in ms. */
-  readonly sweepMs: Millis;
-}
 
 interface Caller {
   readonly operation: Operation;
@@ -84,7 +67,10 @@ const BATCHES_IN_FLIGHT_MAX = 8;
  * leader is known: if their deadline passes then, they were certainly not applied.
  */
 export class NodeSession {
-  readonly #parts: NodeSessionParts;
+  readonly #context: MemberContext;
+  readonly #proposer: Proposer;
+  readonly #state: Pick<ActiveState, "applied">;
+  readonly #levels: Pick<MemberLevels, "refusal">;
   readonly #open = new RenewedSet<Caller>();
   #openBytes = 0;
   /** Callers without a batch, oldest first. Cancelled callers are removed. */
@@ -93,9 +79,17 @@ export class NodeSession {
   #isScheduled = false;
   #cancelSweep: Cancel | undefined;
 
-  constructor(parts: NodeSessionParts) {
-    this.#parts = parts;
-    this.#session = newSession(parts.random);
+  constructor(
+    context: MemberContext,
+    proposer: Proposer,
+    state: Pick<ActiveState, "applied">,
+    levels: Pick<MemberLevels, "refusal">,
+  ) {
+    this.#context = context;
+    this.#proposer = proposer;
+    this.#state = state;
+    this.#levels = levels;
+    this.#session = newSession(context.random);
   }
 
   propose(requested: Operation, call: ReplicaCall): Promise<OperationResult> {
@@ -127,7 +121,7 @@ export class NodeSession {
   }
 
   #refusal(bytes: number, call: ReplicaCall): HoldfastError | undefined {
-    const { options, proposer } = this.#parts;
+    const { options } = this.#context;
     const { entryBytesMax, pendingOperationsMax, pendingBytesMax } = options;
     if (call.signal?.aborted === true) {
       return new CallAbortedError("the call was cancelled", "not-applied");
@@ -143,17 +137,18 @@ export class NodeSession {
     if (this.#openBytes + bytes > pendingBytesMax) {
       return new OverloadedError(`at most ${pendingBytesMax} bytes of operations can be under way`);
     }
-    if (proposer.isBehind) return new OverloadedError("this node is behind in applying entries");
-    if (call.requireLeader === true && !proposer.hasLeader) {
+    if (this.#proposer.isBehind)
+      return new OverloadedError("this node is behind in applying entries");
+    if (call.requireLeader === true && !this.#proposer.hasLeader) {
       return new NoLeaderError("no leader is known");
     }
-    return proposer.diskFullError;
+    return this.#proposer.diskFullError;
   }
 
   #schedule(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    this.#parts.eventLoop.defer(() => {
+    this.#context.eventLoop.defer(() => {
       this.#isScheduled = false;
       this.#flush();
     });
@@ -161,7 +156,7 @@ export class NodeSession {
 
   #flush(): void {
     this.#startSweeping();
-    if (this.#waiting.size === 0 || !this.#parts.proposer.hasLeader) return;
+    if (this.#waiting.size === 0 || !this.#proposer.hasLeader) return;
     if (this.#session.state === "new") this.#openSession(this.#session);
     if (this.#session.state !== "open") return;
     const { inFlight } = this.#session;
@@ -177,14 +172,14 @@ export class NodeSession {
   #sendBatch(session: Session): boolean {
     const callers = this.#nextCallers();
     if (callers.length === 0) return false;
-    const { proposer, clock } = this.#parts;
+    const { clock } = this.#context;
     const { nextSequence: firstSequence } = session;
     const ackedBelow = firstInFlight(session);
     const operations = callers.map(({ operation }) => operation);
     const bytes = encodeBatch({ session: session.id, firstSequence, ackedBelow, operations });
     const fits =
       firstSequence + callers.length <= ackedBelow + SESSION_WINDOW &&
-      proposer.hasCapacity(callers.length, bytes.length);
+      this.#proposer.hasCapacity(callers.length, bytes.length);
     if (!fits) return false;
     session.nextSequence += callers.length;
     session.inFlight.add(firstSequence);
@@ -213,13 +208,13 @@ export class NodeSession {
       caller.batch = batch;
       this.#waiting.delete(caller);
     }
-    proposer.add(batch);
+    this.#proposer.add(batch);
     return true;
   }
 
   /** The oldest waiting callers whose operations fit into one entry. */
   #nextCallers(): readonly Caller[] {
-    const { batchOperationsMax, entryBytesMax } = this.#parts.options;
+    const { batchOperationsMax, entryBytesMax } = this.#context.options;
     const next: Caller[] = [];
     let bytes = 0;
     for (const caller of this.#waiting) {
@@ -234,7 +229,7 @@ export class NodeSession {
 
   /** Whether every member can read the operation. Rejects the caller if not. */
   #checkWritable(caller: Caller): boolean {
-    const refusal = this.#parts.levels.refusal(caller.operation);
+    const refusal = this.#levels.refusal(caller.operation);
     if (refusal !== undefined) this.#reject(caller, refusal);
     return refusal === undefined;
   }
@@ -242,12 +237,12 @@ export class NodeSession {
   #openSession(session: Session): void {
     session.state = "opening";
     session.nextSequence = OPENING_SEQUENCE + 1;
-    const { proposer, clock, state } = this.#parts;
+    const { clock } = this.#context;
     const operations: readonly Operation[] = [
-      { kind: "session-open", appliedIndex: state.applied },
+      { kind: "session-open", appliedIndex: this.#state.applied },
     ];
     const opening = { firstSequence: OPENING_SEQUENCE, ackedBelow: OPENING_SEQUENCE };
-    proposer.add({
+    this.#proposer.add({
       session: session.key,
       firstSequence: OPENING_SEQUENCE,
       count: 1,
@@ -325,22 +320,23 @@ export class NodeSession {
 
   /** Starts a new session, unless `session` was replaced already. */
   #replace(session: Session): void {
-    if (this.#session === session) this.#session = newSession(this.#parts.random);
+    if (this.#session === session) this.#session = newSession(this.#context.random);
   }
 
   #startSweeping(): void {
     if (this.#cancelSweep !== undefined || this.#open.size === 0) return;
-    this.#cancelSweep = this.#parts.clock.timer(this.#parts.sweepMs, () => {
+    this.#cancelSweep = this.#context.clock.timer(SWEEP_MS, () => {
       this.#cancelSweep = undefined;
       this.#sweep();
     });
   }
 
   #sweep(): void {
-    const { clock, proposer } = this.#parts;
+    const { clock } = this.#context;
     const now = clock.now();
     for (const caller of this.#open) {
-      if (caller.call.deadline <= now) this.#reject(caller, timedOut(caller, proposer.hasLeader));
+      if (caller.call.deadline <= now)
+        this.#reject(caller, timedOut(caller, this.#proposer.hasLeader));
     }
     this.#schedule();
   }

@@ -15,6 +15,7 @@ import type { Outcome } from "@holdfast/raft";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { DiskSpaceWatch } from "../disk-space/disk-space-watch.ts";
 import type { MemberLevels } from "../levels/member-levels.ts";
+import { SWEEP_MS } from "../member-context.ts";
 import type { ForwardRefusal } from "../ports/peer-messages.ts";
 import type { PeerNetwork } from "../ports/peer-network.ts";
 import type { ReplicaCall, SessionBatch } from "../replica-api.ts";
@@ -38,8 +39,6 @@ export interface ProposerParts {
   readonly options: Pick<ReplicaOptions, "pendingOperationsMax" | "pendingBytesMax">;
   /** The time after which a forwarded batch without a result is sent again, in ms. */
   readonly retryMs: Millis;
-  /** The interval at which deadlines are checked, in ms. */
-  readonly sweepMs: Millis;
   readonly phases: PhaseTimes;
   /** Whether applying is so far behind that this member refuses proposals (decision 26). */
   isBehind(): boolean;
@@ -321,7 +320,7 @@ export class Proposer {
 
   #startSweeping(): void {
     if (this.#cancelSweep !== undefined || this.#pending.size === 0) return;
-    this.#cancelSweep = this.#parts.clock.timer(this.#parts.sweepMs, () => {
+    this.#cancelSweep = this.#parts.clock.timer(SWEEP_MS, () => {
       this.#cancelSweep = undefined;
       this.#sweep();
       this.#startSweeping();

@@ -104,12 +104,9 @@ export class ClientPort {
     this.#refusals = new RefusalLog(logger);
     this.#handshakes =
       files &&
-      new TlsHandshakes({
-        files,
+      new TlsHandshakes(files, logger, (socket) => this.#serve(socket), {
         protocols: TLS_PROTOCOLS,
         timeoutMs: this.#options.peekTimeoutMs,
-        logger,
-        accept: (socket) => this.#serve(socket),
       });
   }
 

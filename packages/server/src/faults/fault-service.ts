@@ -44,7 +44,7 @@ export class FaultService {
 
   constructor(parts: FaultServiceParts) {
     this.#parts = parts;
-    this.links = new LinkFaults(parts);
+    this.links = new LinkFaults(parts.clock, parts.random);
     this.disk = new DiskFaults(parts.clock);
   }
 

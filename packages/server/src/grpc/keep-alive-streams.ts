@@ -39,11 +39,11 @@ export class KeepAliveStreams {
     this.lease = lease;
     this.headers = headers;
     this.#replica = replica;
-    this.#leaderMonitor = new LeaderMonitor({
+    this.#leaderMonitor = new LeaderMonitor(
       clock,
-      electionTimeoutMs: () => replica.status().electionTimeoutMs,
-      hasLeader: () => replica.status().leader !== undefined,
-    });
+      () => replica.status().electionTimeoutMs,
+      () => replica.status().leader !== undefined,
+    );
   }
 
   /**

@@ -55,11 +55,11 @@ export class WatchService {
     this.hub = new WatchHub({ ...ports, limits: this.#limits });
     this.#prevKvs = new PrevKvLoader(ports.replica, ports.clock, ports.layout);
     const { clock, replica } = ports;
-    this.#leaderMonitor = new LeaderMonitor({
+    this.#leaderMonitor = new LeaderMonitor(
       clock,
-      electionTimeoutMs: () => replica.status().electionTimeoutMs,
-      hasLeader: () => replica.status().leader !== undefined,
-    });
+      () => replica.status().electionTimeoutMs,
+      () => replica.status().leader !== undefined,
+    );
   }
 
   counts(): {

@@ -113,7 +113,7 @@ export class LoneCluster {
     machine.process = new Process({
       ...plan,
       ...{ machine, timeline, logger, changed: ignore, receives: ignore, snapshotReceived: ignore },
-      hub: new MemoryPeerHub({ clock: network, eventLoop: network }),
+      hub: new MemoryPeerHub(network, network),
       nodes: [machine],
       options: resolveReplicaOptions({
         raft: plan.raft,

@@ -73,7 +73,7 @@ export const MUTANTS: readonly Mutant[] = [
     name: "reads-do-not-wait-for-the-read-index",
     from: "etcd, ReadIndex",
     file: "replica/dist/consensus/read-index.js",
-    code: "if (this.#parts.state.applied >= index)",
+    code: "if (this.#state.applied >= index)",
     instead: "if (true)",
     seenBy: ["I14"],
     seeds: 200,

@@ -1,9 +1,12 @@
 import { Socket } from "node:net";
 import { Duplex } from "node:stream";
+import type { Clock, Random } from "@holdfast/base";
 import type { HostAndPort } from "../peer-address.ts";
-import { type DirectionFault, HeldSteps, type HeldStepsParts } from "./held-steps.ts";
+import { type DirectionFault, HeldSteps } from "./held-steps.ts";
 
-export interface HeldSocketParts extends Pick<HeldStepsParts, "clock" | "random"> {
+export interface HeldSocketParts {
+  readonly clock: Clock;
+  readonly random: Random;
   readonly fault: (direction: "send" | "receive") => DirectionFault | undefined;
   /** Called once, when the system's socket has closed. */
   closed(): void;
@@ -32,8 +35,8 @@ export class HeldSocket extends Duplex {
   /** `accepted` is the socket of an incoming connection. Without it, call {@link connect}. */
   constructor(accepted: Socket | undefined, { clock, random, fault, closed }: HeldSocketParts) {
     super({ allowHalfOpen: false });
-    this.#sent = new HeldSteps({ clock, random, fault: () => fault("send") });
-    this.#received = new HeldSteps({ clock, random, fault: () => fault("receive") });
+    this.#sent = new HeldSteps(clock, random, () => fault("send"));
+    this.#received = new HeldSteps(clock, random, () => fault("receive"));
     this.#socket = accepted ?? new Socket();
     this.#socket.setNoDelay(true);
     this.#socket.on("connect", () => this.#received.add(() => this.emit("connect")));

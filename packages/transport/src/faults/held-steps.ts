@@ -10,12 +10,6 @@ export interface DirectionFault {
   readonly jitterMs?: number | undefined;
 }
 
-export interface HeldStepsParts {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly fault: () => DirectionFault | undefined;
-}
-
 interface Step {
   dueAt: Millis;
   run(): void;
@@ -23,17 +17,21 @@ interface Step {
 
 /** One direction of a connection: its steps, such as the delivery of a chunk, run in order and as late as the fault demands. */
 export class HeldSteps {
-  readonly #parts: HeldStepsParts;
+  readonly #clock: Clock;
+  readonly #random: Random;
+  readonly #fault: () => DirectionFault | undefined;
   readonly #steps: Step[] = [];
   #cancel: Cancel | undefined;
   #isRunning = false;
 
-  constructor(parts: HeldStepsParts) {
-    this.#parts = parts;
+  constructor(clock: Clock, random: Random, fault: () => DirectionFault | undefined) {
+    this.#clock = clock;
+    this.#random = random;
+    this.#fault = fault;
   }
 
   get isBlocked(): boolean {
-    return this.#parts.fault()?.blocked === true;
+    return this.#fault()?.blocked === true;
   }
 
   add(run: () => void): void {
@@ -50,9 +48,8 @@ export class HeldSteps {
   }
 
   #dueAt(): Millis {
-    const { clock, random, fault } = this.#parts;
-    const { delayMs = 0, jitterMs = 0 } = fault() ?? {};
-    return clock.now() + delayMs + (jitterMs * random.uint32()) / 2 ** 32;
+    const { delayMs = 0, jitterMs = 0 } = this.#fault() ?? {};
+    return this.#clock.now() + delayMs + (jitterMs * this.#random.uint32()) / 2 ** 32;
   }
 
   #runDue(): void {
@@ -61,11 +58,10 @@ export class HeldSteps {
     this.#isRunning = true;
     this.#cancel?.();
     this.#cancel = undefined;
-    const { clock } = this.#parts;
     for (let next = this.#steps[0]; next !== undefined && !this.isBlocked; next = this.#steps[0]) {
-      const leftMs = next.dueAt - clock.now();
+      const leftMs = next.dueAt - this.#clock.now();
       if (leftMs > 0) {
-        this.#cancel = clock.timer(leftMs, () => this.#runDue());
+        this.#cancel = this.#clock.timer(leftMs, () => this.#runDue());
         break;
       }
       this.#steps.shift();

@@ -25,9 +25,9 @@ export class LinkFaults {
   readonly #sockets = new Set<HeldSocket>();
   #table: LinkFaultTable = {};
 
-  constructor(parts: { readonly clock: Clock; readonly random: Random }) {
-    this.#clock = parts.clock;
-    this.#random = parts.random;
+  constructor(clock: Clock, random: Random) {
+    this.#clock = clock;
+    this.#random = random;
   }
 
   /** Replaces all faults. Connections without a fault continue at once. */

@@ -110,7 +110,7 @@ export class GrpcPeerNetwork implements PeerNetwork {
     const { host, port } = parsePeerAddress(address);
     const request = encodeIdentity(this.#parts.identity());
     const { clock } = this.#parts;
-    const client = new PeerClient(address, { limits: this.#limits, clock, connect: this.#connect });
+    const client = new PeerClient(address, clock, this.#limits, this.#connect);
     try {
       return decodeIdentity(await client.hello(request, timeoutMs));
     } catch (cause) {

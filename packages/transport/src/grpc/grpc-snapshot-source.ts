@@ -1,4 +1,5 @@
 import { status } from "@grpc/grpc-js";
+import type { Clock } from "@holdfast/base";
 import { hexId, type Millis, messageOf } from "@holdfast/base";
 import type {
   PeerIdentity,
@@ -7,10 +8,15 @@ import type {
   SnapshotSource,
 } from "@holdfast/replica";
 import { PeerSilentError } from "../peer-errors.ts";
-import { PeerCallError, PeerClient, type PeerClientParts } from "./peer-client.ts";
+import type { PeerLimits } from "../peer-limits.ts";
+import { PeerCallError, PeerClient } from "./peer-client.ts";
 import { decodeSnapshotChunk, encodeSnapshotRequest } from "./snapshot-codec.ts";
+import type { Dial } from "./tcp-probe.ts";
 
-export interface GrpcSnapshotSourceParts extends PeerClientParts {
+export interface GrpcSnapshotSourceParts {
+  readonly clock: Clock;
+  readonly limits: PeerLimits;
+  readonly connect: Dial | undefined;
   /** The peer's current address; `undefined` if it is unknown. */
   readonly address: () => string | undefined;
   readonly identity: () => PeerIdentity;
@@ -54,7 +60,12 @@ export class GrpcSnapshotSource implements SnapshotSource {
     if (address === undefined) throw new Error("its address is unknown");
     if (this.#client === undefined || this.#client.isClosed || address !== this.#address) {
       this.#client?.disconnect();
-      this.#client = new PeerClient(address, this.#parts);
+      this.#client = new PeerClient(
+        address,
+        this.#parts.clock,
+        this.#parts.limits,
+        this.#parts.connect,
+      );
       this.#address = address;
     }
     return this.#client;

@@ -32,27 +32,23 @@ export class PeerCallError extends Error {
   }
 }
 
-export interface PeerClientParts {
-  readonly limits: PeerLimits;
-  readonly clock: Clock;
-  /** Opens the connection instead of `net.connect`. */
-  readonly connect?: Dial | undefined;
-}
-
 /** Calls the `Peer` service of another node over one HTTP/2 connection (decision 47). */
 export class PeerClient {
   readonly #connection: OutgoingConnection;
-  readonly #parts: PeerClientParts;
+  readonly #clock: Clock;
+  readonly #limits: PeerLimits;
   #cancelTimer: Cancel = () => undefined;
 
-  constructor(address: string, parts: PeerClientParts) {
-    this.#parts = parts;
-    const socket = parts.connect?.(address) ?? connectTcp(parsePeerAddress(address));
+  /** @param connect Opens the connection instead of `net.connect`. */
+  constructor(address: string, clock: Clock, limits: PeerLimits, connect?: Dial) {
+    this.#clock = clock;
+    this.#limits = limits;
+    const socket = connect?.(address) ?? connectTcp(parsePeerAddress(address));
     if (socket instanceof Socket) socket.setNoDelay(true);
     this.#connection = new OutgoingConnection(socket, {
       authority: address,
-      streamWindowBytes: parts.limits.streamWindowBytes,
-      messageBytesMax: parts.limits.wireBytesMax,
+      streamWindowBytes: limits.streamWindowBytes,
+      messageBytesMax: limits.wireBytesMax,
     });
     socket.once(socket instanceof TLSSocket ? "secureConnect" : "connect", () => {
       if (!socket.destroyed) this.#pingLater();
@@ -101,7 +97,7 @@ export class PeerClient {
       };
       const call = this.#open<Request, Response>(method, { received, ended });
       const details = `no response within ${timeoutMs} ms`;
-      const cancel = this.#parts.clock.timer(timeoutMs, () =>
+      const cancel = this.#clock.timer(timeoutMs, () =>
         call.cancel({ code: status.DEADLINE_EXCEEDED, details }),
       );
       call.write(request);
@@ -137,15 +133,15 @@ export class PeerClient {
   /** An idle connection gets pings, which detect a broken link, so that it is dialled again soon after it recovers. */
   #pingLater(): void {
     this.#cancelTimer();
-    this.#cancelTimer = this.#parts.clock.timer(this.#parts.limits.pingMs, () => {
+    this.#cancelTimer = this.#clock.timer(this.#limits.pingMs, () => {
       this.#expectAnswer();
       this.#connection.ping(() => this.#pingLater());
     });
   }
 
   #expectAnswer(): void {
-    const { pingTimeoutMs } = this.#parts.limits;
-    this.#cancelTimer = this.#parts.clock.timer(pingTimeoutMs, () =>
+    const { pingTimeoutMs } = this.#limits;
+    this.#cancelTimer = this.#clock.timer(pingTimeoutMs, () =>
       this.#connection.close(`the peer did not respond within ${pingTimeoutMs} ms`),
     );
   }

@@ -77,7 +77,7 @@ export class PeerConnection {
   constructor(parts: PeerConnectionParts, events: PeerConnectionEvents) {
     this.#parts = parts;
     this.#events = events;
-    this.#client = new PeerClient(parts.address, parts);
+    this.#client = new PeerClient(parts.address, parts.clock, parts.limits, parts.connect);
   }
 
   get isReady(): boolean {
@@ -190,14 +190,14 @@ export class PeerConnection {
   #writerOf(name: StreamName): StreamWriter {
     const { limits, counters, logger } = this.#parts;
     const stream = this.#streams.get(name);
-    return new StreamWriter({
-      limits,
-      counters,
-      logger,
-      write: (messages, taken) => {
+    return new StreamWriter(
+      (messages, taken) => {
         if (!this.#closed) stream?.write({ messages }, taken);
       },
-    });
+      counters,
+      logger,
+      limits,
+    );
   }
 
   #ended({ code, details }: CallStatus): void {

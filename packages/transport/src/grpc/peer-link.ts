@@ -80,7 +80,7 @@ export class PeerLink {
       logger: parts.logger.child({ peer: profile.name, member: hexId(profile.id) }),
     };
     this.#expectedBy = parts.clock.now() + parts.limits.firstContactMs;
-    this.#redial = new RedialTimer(parts, () => this.dial());
+    this.#redial = new RedialTimer(parts.clock, parts.random, parts.limits, () => this.dial());
   }
 
   get profile(): MemberProfile {

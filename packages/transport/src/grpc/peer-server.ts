@@ -79,13 +79,12 @@ export class PeerServer {
     this.#tcp.maxConnections = parts.limits.connectionsMax;
     this.#handshakes =
       parts.tls &&
-      new TlsHandshakes({
-        ...parts.tls,
-        protocols: ["h2"],
-        timeoutMs: parts.limits.handshakeTimeoutMs,
-        logger: parts.logger.child({ port: "peer" }),
-        accept: (socket) => this.#opened(socket),
-      });
+      new TlsHandshakes(
+        parts.tls.files,
+        parts.logger.child({ port: "peer" }),
+        (socket) => this.#opened(socket),
+        { ...parts.tls, protocols: ["h2"], timeoutMs: parts.limits.handshakeTimeoutMs },
+      );
   }
 
   /** The port in use, for an address with port 0. */

@@ -73,6 +73,6 @@ function timerOf(): {
     },
   };
   const limits = { redialMs: 50, redialMsMax: 400 };
-  const timer = new RedialTimer({ limits, clock, random: new SeededRandom(5) }, () => undefined);
+  const timer = new RedialTimer(clock, new SeededRandom(5), limits, () => undefined);
   return { timer, pauses, fire: () => pending?.() };
 }

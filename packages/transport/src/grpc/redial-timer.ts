@@ -6,22 +6,25 @@ const QUICK_DIALS = 20;
 /** After this many dials the pause is close to its maximum. */
 const SLOW_DIALS = QUICK_DIALS + 3;
 
-export interface RedialTimerParts {
-  readonly limits: Pick<PeerLimits, "redialMs" | "redialMsMax">;
-  readonly clock: Clock;
-  readonly random: Random;
-}
-
 /** The pause before the next dial of a peer. At most one is pending. */
 export class RedialTimer {
-  readonly #parts: RedialTimerParts;
+  readonly #clock: Clock;
+  readonly #random: Random;
+  readonly #limits: Pick<PeerLimits, "redialMs" | "redialMsMax">;
   readonly #dial: () => void;
   #cancel: Cancel | undefined;
   /** Dials since the last {@link resetPauses}. */
   #dials = 0;
 
-  constructor(parts: RedialTimerParts, dial: () => void) {
-    this.#parts = parts;
+  constructor(
+    clock: Clock,
+    random: Random,
+    limits: Pick<PeerLimits, "redialMs" | "redialMsMax">,
+    dial: () => void,
+  ) {
+    this.#clock = clock;
+    this.#random = random;
+    this.#limits = limits;
     this.#dial = dial;
   }
 
@@ -34,7 +37,7 @@ export class RedialTimer {
     if (this.#cancel !== undefined) return;
     const pause = this.#nextPause();
     this.#dials += 1;
-    this.#cancel = this.#parts.clock.timer(pause, () => {
+    this.#cancel = this.#clock.timer(pause, () => {
       this.#cancel = undefined;
       this.#dial();
     });
@@ -61,11 +64,10 @@ export class RedialTimer {
   }
 
   #nextPause(): number {
-    const { limits, random } = this.#parts;
     // A process that is being killed may still accept one more dial.
-    if (this.#dials === 0) return Math.ceil(limits.redialMs / 10);
+    if (this.#dials === 0) return Math.ceil(this.#limits.redialMs / 10);
     const doublings = Math.min(Math.max(0, this.#dials - QUICK_DIALS), 10);
-    const pause = Math.min(limits.redialMs * 2 ** doublings, limits.redialMsMax);
-    return pause + below(random, Math.ceil(pause / 5));
+    const pause = Math.min(this.#limits.redialMs * 2 ** doublings, this.#limits.redialMsMax);
+    return pause + below(this.#random, Math.ceil(pause / 5));
   }
 }

@@ -88,12 +88,12 @@ function writerOf(given: Partial<PeerLimits>): {
   readonly frames: readonly Written[];
 } {
   const frames: Written[] = [];
-  const writer = new StreamWriter({
-    limits: resolvePeerLimits(given),
-    counters: newPeerCounters(),
-    logger: silentLogger,
-    write: (frame, taken) => frames.push({ frame, taken }),
-  });
+  const writer = new StreamWriter(
+    (frame, taken) => frames.push({ frame, taken }),
+    newPeerCounters(),
+    silentLogger,
+    resolvePeerLimits(given),
+  );
   return { writer, frames };
 }
 

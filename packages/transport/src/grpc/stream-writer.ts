@@ -4,14 +4,6 @@ import { encodePeerFrame, peerMessageBytes } from "../peer-codec.ts";
 import { FRAME_OVERHEAD_BYTES, type PeerLimits } from "../peer-limits.ts";
 import type { PeerCounters } from "../peer-stats.ts";
 
-export interface StreamWriterParts {
-  readonly limits: PeerLimits;
-  readonly counters: PeerCounters;
-  readonly logger: Logger;
-  /** Writes a frame to the stream and calls `taken` when the socket has accepted it, possibly at once. */
-  write(frame: Uint8Array, taken: () => void): void;
-}
-
 /**
  * Writes messages to one stream. Messages that are queued together share a frame.
  *
@@ -22,15 +14,27 @@ export interface StreamWriterParts {
  * messages wait in the queue.
  */
 export class StreamWriter {
-  readonly #parts: StreamWriterParts;
+  readonly #write: (frame: Uint8Array, taken: () => void) => void;
+  readonly #counters: PeerCounters;
+  readonly #logger: Logger;
+  readonly #limits: PeerLimits;
   #queue: PeerMessage[] = [];
   #queuedBytes = 0;
   #framesInFlight = 0;
   #bytesInFlight = 0;
   #closed = false;
 
-  constructor(parts: StreamWriterParts) {
-    this.#parts = parts;
+  /** @param write Writes a frame to the stream and calls `taken` when the socket has accepted it, possibly at once. */
+  constructor(
+    write: (frame: Uint8Array, taken: () => void) => void,
+    counters: PeerCounters,
+    logger: Logger,
+    limits: PeerLimits,
+  ) {
+    this.#write = write;
+    this.#counters = counters;
+    this.#logger = logger;
+    this.#limits = limits;
   }
 
   get queuedBytes(): number {
@@ -39,14 +43,16 @@ export class StreamWriter {
 
   /** Queues a message for the next frame. Returns false if it was dropped. */
   push(message: PeerMessage): boolean {
-    const { limits, logger } = this.#parts;
     const bytes = peerMessageBytes(message);
-    if (bytes > limits.wireBytesMax - FRAME_OVERHEAD_BYTES) {
-      logger.error({ bytes, bytesMax: limits.wireBytesMax }, "message exceeds the frame limit");
+    if (bytes > this.#limits.wireBytesMax - FRAME_OVERHEAD_BYTES) {
+      this.#logger.error(
+        { bytes, bytesMax: this.#limits.wireBytesMax },
+        "message exceeds the frame limit",
+      );
       return false;
     }
-    if (this.#closed || this.#queue.length >= limits.queueMessagesMax) return false;
-    if (this.#queuedBytes + bytes > limits.queueBytesMax) return false;
+    if (this.#closed || this.#queue.length >= this.#limits.queueMessagesMax) return false;
+    if (this.#queuedBytes + bytes > this.#limits.queueBytesMax) return false;
     this.#queue.push(message);
     this.#queuedBytes += bytes;
     return true;
@@ -67,19 +73,18 @@ export class StreamWriter {
   }
 
   #mayWrite(): boolean {
-    const { framesInFlightMax, frameBytesMax } = this.#parts.limits;
+    const { framesInFlightMax, frameBytesMax } = this.#limits;
     return this.#framesInFlight < framesInFlightMax && this.#bytesInFlight < frameBytesMax;
   }
 
   #writeFrame(): void {
-    const { counters, write } = this.#parts;
     const messages = this.#takeFrame();
     const frame = encodePeerFrame({ groupId: FIRST_GROUP, messages });
-    counters.messagesSent += messages.length;
-    counters.bytesSent += frame.length;
+    this.#counters.messagesSent += messages.length;
+    this.#counters.bytesSent += frame.length;
     this.#framesInFlight += 1;
     this.#bytesInFlight += frame.length;
-    write(frame, () => {
+    this.#write(frame, () => {
       this.#framesInFlight -= 1;
       this.#bytesInFlight -= frame.length;
       this.flush();
@@ -92,7 +97,7 @@ export class StreamWriter {
     let bytes = 0;
     for (const message of this.#queue) {
       const weight = peerMessageBytes(message);
-      if (count > 0 && bytes + weight > this.#parts.limits.frameBytesMax) break;
+      if (count > 0 && bytes + weight > this.#limits.frameBytesMax) break;
       bytes += weight;
       count += 1;
     }

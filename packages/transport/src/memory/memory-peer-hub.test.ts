@@ -94,7 +94,7 @@ function createFixture(): Fixture {
       return () => clearImmediate(immediate);
     },
   };
-  const hub = new MemoryPeerHub({ eventLoop, clock });
+  const hub = new MemoryPeerHub(clock, eventLoop);
   const settle = async (): Promise<void> => {
     for (let count = 0; count < 5; count++) await eventLoop.next();
   };

@@ -18,9 +18,7 @@ import {
   type MemoryWire,
 } from "./memory-peer-network.ts";
 
-export interface MemoryPeerHubParts {
-  readonly eventLoop: EventLoop;
-  readonly clock: Clock;
+export interface MemoryPeerHubOptions {
   /**
    * Encodes and decodes every message.
    *
@@ -54,13 +52,17 @@ export interface MemoryPeerHubParts {
  * 3. The end of a killed process is reported wherever its address can be reached.
  */
 export class MemoryPeerHub implements MemoryWire {
-  readonly #parts: MemoryPeerHubParts;
+  readonly #clock: Clock;
+  readonly #eventLoop: EventLoop;
+  readonly #options: MemoryPeerHubOptions;
   readonly #networks = new Map<string, MemoryPeerNetwork>();
   readonly #cuts = new Set<string>();
   #refreshing = false;
 
-  constructor(parts: MemoryPeerHubParts) {
-    this.#parts = parts;
+  constructor(clock: Clock, eventLoop: EventLoop, options: MemoryPeerHubOptions = {}) {
+    this.#clock = clock;
+    this.#eventLoop = eventLoop;
+    this.#options = options;
   }
 
   /** Starts a process at a free address; also restarts a killed one. */
@@ -93,7 +95,7 @@ export class MemoryPeerHub implements MemoryWire {
   refresh(): void {
     if (this.#refreshing) return;
     this.#refreshing = true;
-    this.#parts.eventLoop.defer(() => {
+    this.#eventLoop.defer(() => {
       this.#refreshing = false;
       for (const network of [...this.#networks.values()]) this.#refreshLinks(network);
     });
@@ -116,7 +118,7 @@ export class MemoryPeerHub implements MemoryWire {
 
   /** Delivers messages between connected networks. */
   deliver(from: MemoryPeerNetwork, to: MemoryPeerNetwork, messages: readonly PeerMessage[]): void {
-    const { encode = false } = this.#parts;
+    const { encode = false } = this.#options;
     const carried = encode
       ? decodePeerFrame(encodePeerFrame({ groupId: FIRST_GROUP, messages })).messages
       : [...messages];
@@ -130,7 +132,7 @@ export class MemoryPeerHub implements MemoryWire {
   hello(from: MemoryPeerNetwork, address: string, timeoutMs: number): Promise<PeerIdentity> {
     return new Promise((resolve, reject) => {
       const silent = (): void => reject(new PeerSilentError(`no peer responds at ${address}`));
-      const cancel = this.#parts.clock.timer(timeoutMs, () => from.run(silent));
+      const cancel = this.#clock.timer(timeoutMs, () => from.run(silent));
       const answer = (told: PeerIdentity | undefined): void => {
         cancel();
         if (told === undefined) silent();
@@ -160,7 +162,7 @@ export class MemoryPeerHub implements MemoryWire {
       const silent = (): void =>
         reject(new PeerSilentError(`member ${hexId(request.to)} sent no snapshot`));
       if (closed.aborted) return silent();
-      const cancel = this.#parts.clock.timer(timeoutMs, () => from.run(silent));
+      const cancel = this.#clock.timer(timeoutMs, () => from.run(silent));
       const answer = (told: SnapshotAnswer | undefined): void => {
         cancel();
         closed.removeEventListener("abort", closing);
@@ -214,7 +216,7 @@ export class MemoryPeerHub implements MemoryWire {
   }
 
   #transmit(from: string, to: string, arrive: () => void, messages?: readonly PeerMessage[]): void {
-    const { eventLoop, carry = (_from, _to, later) => eventLoop.defer(later) } = this.#parts;
+    const { carry = (_from, _to, later) => this.#eventLoop.defer(later) } = this.#options;
     if (this.#isCutHere(from, to)) return;
     const arrives = (): void => {
       if (!this.#isCutHere(from, to)) arrive();
@@ -296,7 +298,7 @@ export class MemoryPeerHub implements MemoryWire {
   }
 
   #isCut(a: string, b: string): boolean {
-    return this.#isCutHere(a, b) || this.#parts.isCut?.(a, b) === true;
+    return this.#isCutHere(a, b) || this.#options.isCut?.(a, b) === true;
   }
 
   #isCutHere(a: string, b: string): boolean {

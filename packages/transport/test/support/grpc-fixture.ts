@@ -18,7 +18,7 @@ export function grpcFixture(
         ...parts,
         identity,
         events,
-        linkFaults: withFaults ? new LinkFaults(parts) : undefined,
+        linkFaults: withFaults ? new LinkFaults(parts.clock, parts.random) : undefined,
         tls,
         logger: silentLogger,
         limits,

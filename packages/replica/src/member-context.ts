@@ -1,0 +1,19 @@
+import type { Clock, EventLoop, Logger, MemberId, Millis, Random } from "@holdfast/base";
+import type { ReplicaOptions } from "./replica-options.ts";
+
+/** What all classes of one member share. It contains none of these classes: they receive each other as arguments. */
+export interface MemberContext {
+  readonly self: MemberId;
+  readonly clock: Clock;
+  readonly eventLoop: EventLoop;
+  readonly random: Random;
+  readonly logger: Logger;
+  /** Some options change while the member runs, so read them when you need them. */
+  readonly options: ReplicaOptions;
+  readonly electionTimeoutMs: Millis;
+  /** Stops the member after a failure from which it cannot recover (decision 27). */
+  fail(failure: unknown): void;
+}
+
+/** The interval at which a member checks the deadlines of requests, in ms. */
+export const SWEEP_MS: Millis = 100;
