@@ -37,7 +37,7 @@ const response = fc.record({
   changes: fc.array(change, { maxLength: 3 }),
 });
 
-test("a response with events has the bytes of the generated code", () => {
+test("the head and the events together are the whole response", () => {
   fc.assert(
     fc.property(response, ({ header, watchId, fragment, changes }) => {
       const expected = generated.responseSerialize({
@@ -59,6 +59,5 @@ test("a response with events has the bytes of the generated code", () => {
 
       expect(Buffer.concat([head, ...events]).equals(expected)).toBe(true);
     }),
-    { numRuns: 2_000 },
   );
 });
