@@ -15,7 +15,7 @@ import {
   type OperationResult,
   pointQuery,
   type RangeAnswer,
-  type RangeQuery,
+  type decodeQueries,
 } from "@holdfast/protocol/commands";
 import { rangeSteps, SESSIONS_MAX, StateMachine } from "@holdfast/state-machine";
 
@@ -47,7 +47,8 @@ export class MemoryMachine {
     return this.#run(this.#machine.apply({ index: this.#index, term: 1, payload }));
   }
 
-  read(queries: readonly RangeQuery[]): readonly RangeAnswer[] {
+  read(asked: ReturnType<typeof decodeQueries>): readonly RangeAnswer[] {
+    const queries = "kind" in asked ? asked.keys.map(fromByteString).map(pointQuery) : asked;
     const { point, layout } = this.#machine;
     return queries.map((query) => this.#run(rangeSteps(query, point, layout)));
   }

@@ -107,8 +107,6 @@ export const BATCHES: Readonly<Record<string, CommandBatch>> = {
 };
 
 export const QUERIES: Readonly<Record<string, readonly RangeQuery[]>> = {
-  point: [queryOf({ from: "k" })],
-  "two-points": [queryOf({ from: "k" }), queryOf({ from: "l" })],
   prefix: [queryOf({ from: "a/", to: "a0", keysOnly: true })],
   full: [
     queryOf({

@@ -9,24 +9,20 @@ export {
   encodeMessage,
   MalformedCommandError,
   NESTING_MAX,
-  wholeBigint,
   wholeNumber,
 } from "./codec/message-codec.ts";
 export { booleanAt, bytesAt, countAt, type Fields, listOf } from "./codec/message-fields.ts";
-export { MessageWriter } from "./codec/message-writer.ts";
 export {
   declaredQueries,
-  decodePointQueries,
   decodeQueries,
   encodeQueries,
 } from "./codec/query-codec.ts";
-export { encodeRangeResultsSteps } from "./codec/range-results-steps.ts";
+export { encodePointResultsSteps, encodeRangeResultsSteps, encodeResultsSteps } from "./codec/results-in-steps.ts";
 export {
   decodeRangeResults,
   decodeResults,
   encodeRangeResults,
   encodeResults,
-  encodeResultsInSteps,
   isReadRefusal,
   type RangeAnswer,
 } from "./codec/result-codec.ts";

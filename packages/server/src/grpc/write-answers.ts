@@ -1,6 +1,6 @@
 import {
   encodeResults,
-  encodeResultsInSteps,
+  encodeResultsSteps,
   type OperationResult,
   resultBytes,
 } from "@holdfast/protocol/commands";
@@ -37,7 +37,7 @@ export class WriteAnswers {
   encodeBatch(results: readonly OperationResult[]): Uint8Array | Promise<Uint8Array> {
     const bytes = results.reduce((sum, result) => sum + resultBytes(result), 0);
     if (bytes <= ONE_STEP_BYTES_MAX) return encodeResults(results);
-    const encoding = this.#withMemory(bytes, () => inSlices(encodeResultsInSteps(results, bytes)));
+    const encoding = this.#withMemory(bytes, () => inSlices(encodeResultsSteps(results)));
     return encoding ?? encodeResults(results.map(storedResult));
   }
 
@@ -51,7 +51,7 @@ export class WriteAnswers {
   }
 }
 
-async function inSlices(steps: Iterator<void, Uint8Array>): Promise<Uint8Array> {
+async function inSlices(steps: Iterator<unknown, Uint8Array>): Promise<Uint8Array> {
   for (;;) {
     await SLICES.pause();
     const step = steps.next();

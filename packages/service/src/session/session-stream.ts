@@ -13,7 +13,6 @@ import {
   declaredQueries,
   decodeBatch,
   decodeBatchHeader,
-  decodePointQueries,
   decodeQueries,
   describeFailure,
   encodeBatch,
@@ -544,14 +543,13 @@ function answerTo(
       `a request has ${declared} queries; the limit is ${queriesMax}`,
     );
   }
-  const keys = decodePointQueries(bytes);
-  if (keys !== undefined) {
+  const queries = decodeQueries(bytes, { queriesMax });
+  if ("kind" in queries) {
     return {
-      read: { kind: "keys", keys },
-      answer: (point, budget) => pointReadsSteps(keys, point, layout, budget),
+      read: queries,
+      answer: (point, budget) => pointReadsSteps(queries.keys, point, layout, budget),
     };
   }
-  const queries = decodeQueries(bytes, { queriesMax });
   for (const [at, query] of queries.entries()) {
     const refusal = validateQuery(query);
     if (refusal !== undefined) {

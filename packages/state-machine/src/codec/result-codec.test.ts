@@ -7,7 +7,7 @@ import {
   encodeRangeResults,
   encodeRangeResultsSteps,
   encodeResults,
-  encodeResultsInSteps,
+  encodeResultsSteps,
   futureRefusal,
   isReadRefusal,
   MalformedCommandError,
@@ -17,12 +17,13 @@ import {
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { queries } from "../../test/arbitraries.ts";
-import { drive, SortedRows } from "../../test/memory-rows.ts";
-import { plain } from "../../test/test-store.ts";
+import { plain, queryOf } from "../../test/test-store.ts";
 
 test("decodes queries as they were encoded", () => {
   fc.assert(
-    fc.property(fc.array(queries, { maxLength: 4 }), (list) => {
+    fc.property(fc.array(queries, { maxLength: 4 }), (some) => {
+      // With a range among them, the message has the long form.
+      const list = [...some, queryOf({ from: "a", to: "b" })];
       expect(plain(decodeQueries(encodeQueries(list)))).toEqual(plain(list));
     }),
   );
@@ -65,30 +66,31 @@ const shapes = fc.array(
   { maxLength: 20 },
 );
 
-test("a step encodes at most 1,000 pairs of a write's result, or about 1 MiB", () => {
+test("a step encodes at most 1,024 pairs of a write's result, or about 1 MiB", () => {
   const stepsFor = (shape: { pairs: number; bytes: number }): number => {
     const prevKvs = rangeOf(shape).kvs;
     const deletion = { kind: "delete-range", revision: 2, deleted: shape.pairs, prevKvs } as const;
-    return [...encodeResultsInSteps([deletion], 0)].length;
+    return [...encodeResultsSteps([deletion])].length;
   };
 
-  expect(stepsFor({ pairs: 10_000, bytes: 1 })).toBe(10);
-  expect(stepsFor({ pairs: 40, bytes: 300_000 })).toBe(10);
+  expect(stepsFor({ pairs: 10_240, bytes: 1 })).toBe(10);
+  // As many steps join the pieces.
+  expect(stepsFor({ pairs: 40, bytes: 300_000 })).toBe(20);
 });
 
 test("encoding in slices gives the same bytes, and no slice is long", () => {
   fc.assert(
     fc.property(shapes, (list) => {
       const answers = [futureRefusal(), ...list.map(rangeOf)];
-      const needs: string[] = [];
+      const steps = encodeRangeResultsSteps(answers);
+      let pauses = 0;
 
-      const bytes = drive(encodeRangeResultsSteps(answers), new SortedRows(), ({ kind }) =>
-        needs.push(kind),
-      );
+      let step = steps.next();
+      for (; step.done !== true; step = steps.next()) pauses += 1;
 
-      expect(Buffer.compare(bytes, encodeRangeResults(answers))).toBe(0);
+      expect(Buffer.compare(step.value, encodeRangeResults(answers))).toBe(0);
       const pairs = list.reduce((sum, shape) => sum + shape.pairs, 0);
-      expect(needs.length).toBeGreaterThanOrEqual(Math.floor(pairs / 2048));
+      expect(pauses).toBeGreaterThanOrEqual(Math.floor(pairs / 2048));
     }),
     { numRuns: 40 },
   );
@@ -103,7 +105,7 @@ test.each([
     fc.property(fc.uint8Array({ maxLength: 60 }), fc.boolean(), (bytes, framed) => {
       const input = framed ? Uint8Array.of(1, 0x91, ...bytes) : bytes;
       try {
-        expect(Array.isArray(decode(input))).toBe(true);
+        expect(decode(input)).toBeTypeOf("object");
       } catch (failure) {
         expect(failure).toBeInstanceOf(MalformedCommandError);
       }

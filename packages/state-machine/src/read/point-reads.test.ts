@@ -1,14 +1,13 @@
 import { toByteString } from "@holdfast/base";
 import {
-  decodePointQueries,
-  encodeQueries,
+  decodeRangeResults,
   encodeRangeResults,
   type Operation,
   pointQuery,
 } from "@holdfast/protocol/commands";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { keys, operations, queries } from "../../test/arbitraries.ts";
+import { keys, operations } from "../../test/arbitraries.ts";
 import { bytes, put, TestStore } from "../../test/test-store.ts";
 import { AnswerTooLargeError, pointReadsSteps, ResponseBudget, rangeSteps } from "../index.ts";
 
@@ -18,7 +17,7 @@ function storeWith(written: readonly Operation[]): TestStore {
   return store;
 }
 
-test("answers with the same bytes as reads of ranges, within the same budget", () => {
+test("answers with the same results as reads of ranges, within the same budget", () => {
   fc.assert(
     fc.property(
       fc.array(operations, { maxLength: 12 }),
@@ -45,7 +44,7 @@ test("answers with the same bytes as reads of ranges, within the same budget", (
 
 function outcomeOf(read: () => Uint8Array): string {
   try {
-    return toByteString(read());
+    return toByteString(encodeRangeResults(decodeRangeResults(read())));
   } catch (failure) {
     expect(failure).toBeInstanceOf(AnswerTooLargeError);
     return "too large";
@@ -77,35 +76,4 @@ test("answers with values of several megabytes", () => {
     rows.read(rangeSteps(pointQuery(bytes(key)), point, layout)),
   );
   expect(Buffer.compare(found, encodeRangeResults(expected))).toBe(0);
-});
-
-test("recognizes queries that read the latest version of one key", () => {
-  fc.assert(
-    fc.property(fc.array(keys, { maxLength: 20 }), (wanted) => {
-      const encoded = encodeQueries(wanted.map((key) => pointQuery(bytes(key))));
-
-      expect(decodePointQueries(encoded)).toEqual(wanted);
-    }),
-  );
-  fc.assert(
-    fc.property(queries, ({ key, ...query }) => {
-      const isPoint =
-        encodeQueries([{ ...query, key }]).length === encodeQueries([pointQuery(key)]).length;
-
-      const found = decodePointQueries(encodeQueries([pointQuery(key), { ...query, key }]));
-
-      expect(found !== undefined).toBe(isPoint);
-    }),
-  );
-});
-
-test("leaves empty keys, long keys and malformed bytes to the general decoder", () => {
-  const encoded = encodeQueries([pointQuery(bytes("key"))]);
-
-  expect(decodePointQueries(encodeQueries([pointQuery(bytes(""))]))).toBeUndefined();
-  expect(decodePointQueries(encodeQueries([pointQuery(bytes("k".repeat(256)))]))).toBeUndefined();
-  expect(decodePointQueries(encoded.subarray(0, -1))).toBeUndefined();
-  expect(decodePointQueries(Uint8Array.of(...encoded, 0x91))).toBeUndefined();
-  expect(decodePointQueries(Uint8Array.of(1, 0x92, ...encoded.subarray(2)))).toBeUndefined();
-  expect(decodePointQueries(Uint8Array.of(2, ...encoded.subarray(1)))).toBeUndefined();
 });

@@ -8,6 +8,7 @@ import {
   decodeRangeResults,
   decodeResults,
   encodeBatch,
+  encodePointResultsSteps,
   encodeQueries,
   encodeRangeResults,
   encodeResults,
@@ -15,7 +16,7 @@ import {
   type OperationResult,
 } from "@holdfast/protocol/commands";
 import { BATCHES, QUERIES, RANGE_RESULTS, RESULTS } from "../golden-samples.ts";
-import { del, put, range, sessionId, txn } from "../test-store.ts";
+import { bytes, del, put, range, sessionId, txn } from "../test-store.ts";
 
 const refusals = [MalformedCommandError];
 const inputCount = 1_500;
@@ -32,6 +33,10 @@ const BRANCHES: CommandBatch = {
   ackedBelow: 1,
   operations: [txn([], BRANCH, [...BRANCH, txn([], BRANCH, BRANCH)])],
 };
+
+const PAIR = { key: "k", value: bytes("v"), createRevision: 2, modRevision: 3, version: 1 };
+const PAIRS = [{ ...PAIR, lease: 0n }, undefined, { ...PAIR, lease: 7n }];
+const POINT_RESULTS = encodePointResultsSteps(9, PAIRS).next().value as Uint8Array;
 
 /** `decodeBatchHeader` and `decodeBatch` must return the same header. */
 function readBatch(bytes: Uint8Array): CommandBatch {
@@ -58,9 +63,9 @@ export const CODEC_TARGETS: readonly FuzzTarget[] = [
     name: "queries",
     inputCount,
     refusals,
-    examples: Object.values(QUERIES).map(encodeQueries),
+    examples: [...Object.values(QUERIES), ["k", "key", "\0"]].map(encodeQueries),
     read: decodeQueries,
-    write: encodeQueries,
+    write: (queries) => encodeQueries("kind" in queries ? queries.keys : queries),
   }),
   bytesTarget({
     name: "results",
@@ -74,7 +79,7 @@ export const CODEC_TARGETS: readonly FuzzTarget[] = [
     name: "range-results",
     inputCount,
     refusals,
-    examples: Object.values(RANGE_RESULTS).map(encodeRangeResults),
+    examples: [...Object.values(RANGE_RESULTS).map(encodeRangeResults), POINT_RESULTS],
     read: decodeRangeResults,
     write: encodeRangeResults,
   }),

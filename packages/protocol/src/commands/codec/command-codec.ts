@@ -15,8 +15,7 @@ import type {
   TxnOperation,
   UserName,
 } from "../command.ts";
-import { isPlainPut } from "../command.ts";
-import { operationBytes, RAISED_REVISION_MAX } from "../validate/operation-limits.ts";
+import { RAISED_REVISION_MAX } from "../validate/operation-limits.ts";
 import { alarmFields, readAlarmOperation } from "./alarm-codec.ts";
 import { authFields, readAuthOperation } from "./auth-codec.ts";
 import { decodeBatchHeader } from "./batch-header.ts";
@@ -26,6 +25,7 @@ import {
   AUTH_FORMAT_VERSION,
   COMPACT_FORMAT_VERSION,
   decodeMessage,
+  encodeMessage,
   FORMAT_VERSION,
   LEASE_FORMAT_VERSION,
   MalformedCommandError,
@@ -47,8 +47,6 @@ import {
   optional,
   readEach,
 } from "./message-fields.ts";
-import { MessageReader } from "./message-reader.ts";
-import { MessageWriter } from "./message-writer.ts";
 import { queryFields, readQuery } from "./query-codec.ts";
 
 const PUT = 0;
@@ -73,29 +71,17 @@ const COMPARE_RESULTS: readonly CompareResult[] = ["equal", "greater", "less", "
 
 const NO_BYTES: Uint8Array = emptyBytes();
 
-/** The size of a batch without operations, at most. */
-const HEADER_BYTES = 48;
-/** The head of a put without options: an array of 3. */
-const PLAIN_PUT = 0x93;
-
 /** Encodes a `CommandBatch` of docs/reference/formats/commands.md. */
 export function encodeBatch(batch: CommandBatch): Uint8Array {
   const { session, firstSequence, ackedBelow, operations, user } = batch;
-  let bytes = HEADER_BYTES + (user?.length ?? 0);
-  for (const operation of operations) bytes += operationBytes(operation);
-  const writer = new MessageWriter(bytes, batchVersion(operations, user))
-    .array(user === undefined ? 4 : 5)
-    .bytes(session)
-    .whole(firstSequence)
-    .whole(ackedBelow)
-    .array(operations.length);
-  for (const operation of operations) {
-    if (operation.kind === "put" && operation.user === undefined && isPlainPut(operation)) {
-      writer.array(3).whole(PUT).bytes(operation.key).bytes(operation.value);
-    } else writer.field(userAndOperationFields(operation));
-  }
-  if (user !== undefined) writer.bytes(fromByteString(user));
-  return writer.finish();
+  const fields: MessageField[] = [
+    session,
+    wholeNumber(firstSequence),
+    wholeNumber(ackedBelow),
+    operations.map(userAndOperationFields),
+  ];
+  if (user !== undefined) fields.push(fromByteString(user));
+  return encodeMessage(fields, batchVersion(operations, user));
 }
 
 /**
@@ -111,8 +97,6 @@ export function decodeBatch(
   bytes: Uint8Array,
   bounds: { readonly arraysMax?: number } = {},
 ): CommandBatch {
-  const puts = decodePuts(bytes, bounds.arraysMax ?? Number.POSITIVE_INFINITY);
-  if (puts !== undefined) return puts;
   const fields = fieldsOf(decodeMessage(bytes, bounds.arraysMax), "batch", 4, 5);
   const header = decodeBatchHeader(bytes);
   if (header === undefined) {
@@ -138,43 +122,6 @@ export function decodeBatch(
     operations,
   };
   return fields.length === 4 ? batch : { ...batch, user: toByteString(bytesAt(fields, 4, "user")) };
-}
-
-/** The arrays of a batch in addition to those of its operations. */
-const BATCH_ARRAYS = 2;
-
-/** Decodes a batch that consists of puts without options, which most batches do; `undefined` for all others. */
-function decodePuts(bytes: Uint8Array, arraysMax: number): CommandBatch | undefined {
-  const header = decodeBatchHeader(bytes);
-  if (header === undefined || bytes[0] !== FORMAT_VERSION) return undefined;
-  const reader = new MessageReader(bytes);
-  reader.array();
-  reader.bytes();
-  const firstSequence = reader.whole();
-  const ackedBelow = reader.whole();
-  const count = reader.array();
-  if (firstSequence !== header.firstSequence || ackedBelow < 0 || count < 0) return undefined;
-  const isInBounds =
-    Number.isSafeInteger(firstSequence + count) && count + BATCH_ARRAYS <= arraysMax;
-  if (!isInBounds) return undefined;
-  const operations: PutOperation[] = [];
-  for (let position = 0; position < count; position++) {
-    if (!reader.skip(PLAIN_PUT) || !reader.skip(PUT)) return undefined;
-    const key = reader.bytes();
-    const value = reader.bytes();
-    if (key === undefined || value === undefined) return undefined;
-    operations.push({
-      kind: "put",
-      key,
-      value,
-      lease: 0n,
-      prevKv: false,
-      ignoreValue: false,
-      ignoreLease: false,
-    });
-  }
-  if (!reader.isAtEnd) return undefined;
-  return { session: header.session, firstSequence, ackedBelow, operations };
 }
 
 /** The oldest format version that has all of `operations`, and the user of their batch. */

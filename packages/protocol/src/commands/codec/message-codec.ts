@@ -47,6 +47,7 @@ const SCRATCH_BYTES_KEPT = 4 * 1024 * 1024;
 const SCRATCH_BYTES_INITIAL = 64 * 1024;
 
 const packr = new Packr({ useRecords: false });
+/** Reserves one byte for the version, and reuses the scratch buffer. */
 const PACK_MODE: number = RESERVE_START_SPACE | 1 | RESET_BUFFER_MODE;
 const AFTER_VERSION = { start: 1 };
 
@@ -58,21 +59,10 @@ export function encodeMessage(
   fields: readonly MessageField[],
   version: number = FORMAT_VERSION,
 ): Uint8Array {
-  const bytes = pack(fields);
-  bytes[0] = version;
-  return bytes;
-}
-
-/** Encodes one MessagePack array without a version. The result is a copy. */
-export function packFields(fields: readonly MessageField[]): Uint8Array {
-  return pack(fields).subarray(AFTER_VERSION.start);
-}
-
-/** Reserves the first byte for the version. */
-function pack(fields: readonly MessageField[]): Uint8Array {
   const scratch: Uint8Array = packr.pack(fields, PACK_MODE);
   const bytes = new Uint8Array(scratch.length);
   bytes.set(scratch);
+  bytes[0] = version;
   if (scratch.length > SCRATCH_BYTES_KEPT) {
     // All encoders of the process share this buffer and call methods of its class, Node's `Buffer`.
     // `slice` returns the same class.
@@ -101,7 +91,9 @@ export function decodeMessage(bytes: Uint8Array, arraysMax?: number): readonly u
       arraysMax,
     });
     if (arrayLength(bytes, AFTER_VERSION.start) < 0) throw new Error("expected an array");
-    return packr.unpack(bytes, AFTER_VERSION) as readonly unknown[];
+    // msgpackr adds a property to its input. Also, views of a `Buffer` take longer to create than plain ones.
+    const view = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
+    return packr.unpack(view, AFTER_VERSION) as readonly unknown[];
   } catch (cause) {
     throw new MalformedCommandError(messageOf(cause), { cause });
   }

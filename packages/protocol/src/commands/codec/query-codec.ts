@@ -1,6 +1,6 @@
-import { arrayLength, emptyBytes, toByteString } from "@holdfast/base";
-import type { PointQuery, RangeQuery, SortOrder, SortTarget } from "../query.ts";
-import { decodeMessage, FORMAT_VERSION, type MessageField, wholeNumber } from "./message-codec.ts";
+import { arrayLength, emptyBytes, fromByteString, toByteString } from "@holdfast/base";
+import { type PointQuery, type RangeQuery, type SortOrder, type SortTarget } from "../query.ts";
+import { decodeMessage, encodeMessage, type MessageField, wholeNumber } from "./message-codec.ts";
 import {
   bytesAt,
   choiceAt,
@@ -10,7 +10,7 @@ import {
   optional,
   readEach,
 } from "./message-fields.ts";
-import { MessageWriter } from "./message-writer.ts";
+import { hasPointForm, pointQueryFields, readPointQueries } from "./point-codec.ts";
 
 const KEYS_ONLY = 1;
 const COUNT_ONLY = 2;
@@ -20,61 +20,42 @@ const ALL_FLAGS: number = KEYS_ONLY | COUNT_ONLY;
 const SORT_ORDERS: readonly SortOrder[] = ["none", "ascend", "descend"];
 const SORT_TARGETS: readonly SortTarget[] = ["key", "version", "create", "mod", "value"];
 
-/** The usual size of a query. */
-const QUERY_BYTES = 32;
-
 const NO_BYTES: Uint8Array = emptyBytes();
 
 /** Encodes `Queries` of docs/reference/formats/commands.md. */
 export function encodeQueries(queries: readonly (PointQuery | RangeQuery)[]): Uint8Array {
-  const writer = new MessageWriter(queries.length * QUERY_BYTES).array(queries.length);
-  for (const query of queries) {
-    if (typeof query === "string") writer.array(1).byteString(query);
-    else if (isPointQuery(query)) writer.array(1).bytes(query.key);
-    else writer.field(queryFields(query));
-  }
-  return writer.finish();
+  const keys = queries.map(pointKeyOf);
+  if (keys.length > 0 && !keys.includes("")) return encodeMessage(pointQueryFields(keys));
+  return encodeMessage(
+    queries.map((query) => (typeof query === "string" ? [fromByteString(query)] : queryFields(query))),
+  );
 }
 
 /**
- * Decodes queries. Keys are views of `bytes`. It rejects more than `queriesMax` queries early.
+ * Decodes queries, or only their keys if the message has the short form. Byte strings are views of `bytes`. It rejects
+ * more than `queriesMax` nested arrays early; {@link declaredQueries} counts the queries of both forms.
  *
  * @throws MalformedCommandError on invalid bytes
  */
 export function decodeQueries(
   bytes: Uint8Array,
   bounds: { readonly queriesMax?: number } = {},
-): readonly RangeQuery[] {
+): readonly RangeQuery[] | { readonly kind: "keys"; readonly keys: readonly PointQuery[] } {
   const { queriesMax = Number.POSITIVE_INFINITY } = bounds;
-  return readEach(decodeMessage(bytes, queriesMax + 1), "query", readQuery);
-}
-
-/**
- * Returns the keys if all queries read the latest version of one key; `undefined` for other queries, for malformed bytes
- * and for empty keys. Much faster than {@link decodeQueries}.
- */
-export function decodePointQueries(bytes: Uint8Array): readonly PointQuery[] | undefined {
-  const count = arrayLength(bytes, 1);
-  if (bytes[0] !== FORMAT_VERSION || count < 0) return undefined;
-  // One conversion for all keys, because each costs more than the rest of this function.
-  const text = toByteString(bytes);
-  const keys: PointQuery[] = [];
-  const head = bytes[1];
-  let at = head === 0xdc ? 4 : head === 0xdd ? 6 : 2;
-  while (at < bytes.length) {
-    // A query with only a key: an array of one byte string.
-    if (bytes[at] !== 0x91 || bytes[at + 1] !== 0xc4) return undefined;
-    const start = at + 3;
-    at = start + (bytes[at + 2] ?? 0);
-    if (at === start || at > bytes.length) return undefined;
-    keys.push(text.slice(start, at));
-  }
-  return keys.length === count ? keys : undefined;
+  const fields = decodeMessage(bytes, queriesMax + 1);
+  if (hasPointForm(fields)) return { kind: "keys", keys: readPointQueries(fields) };
+  return readEach(fields, "query", readQuery);
 }
 
 /** The number of queries that the array's header declares, unchecked; -1 if the bytes are not an array. */
 export function declaredQueries(bytes: Uint8Array): number {
   return arrayLength(bytes, 1);
+}
+
+/** The key, if the query reads the latest value of one key; otherwise empty. */
+function pointKeyOf(query: PointQuery | RangeQuery): PointQuery {
+  if (typeof query === "string") return query;
+  return isPointQuery(query) ? toByteString(query.key) : "";
 }
 
 /** Whether all fields except the key have their defaults. */

@@ -2,7 +2,6 @@ import type { ApplyFailure } from "../command.ts";
 import type { KeyValue, RangeResult } from "../query.ts";
 import { compactedRefusal, futureRefusal, type ReadRefusal } from "../refusal.ts";
 import type { OperationResult, RangeOperationResult, TxnResult } from "../result.ts";
-import { resultBytes } from "../result.ts";
 import { alarmResultFields, readAlarmResult } from "./alarm-codec.ts";
 import { isLeaseResult, leaseResultFields, readLeaseResult } from "./lease-codec.ts";
 import {
@@ -32,8 +31,7 @@ import {
   optional,
   readEach,
 } from "./message-fields.ts";
-import { MessageReader } from "./message-reader.ts";
-import { MessageWriter } from "./message-writer.ts";
+import { hasPointForm, readPointResults } from "./point-codec.ts";
 
 /** The result of one query. Only a refusal has a `kind`. */
 export type RangeAnswer = RangeResult | ReadRefusal;
@@ -41,9 +39,9 @@ export type RangeAnswer = RangeResult | ReadRefusal;
 type BranchResult = TxnResult["responses"][number];
 
 const PUT = 0;
-const DELETE_RANGE = 1;
-const RANGE = 2;
-const TXN = 3;
+export const DELETE_RANGE = 1;
+export const RANGE = 2;
+export const TXN = 3;
 const SESSION_OPEN = 4;
 const SESSION_EXPIRE = 5;
 const FAILED = 6;
@@ -51,15 +49,6 @@ const ANSWER_GONE = 7;
 const COMPACT = 8;
 const AUTH = 14;
 const RAISE_REVISION = 15;
-
-/** The first bytes of values. */
-const ARRAY_OF_2 = 0x92;
-const ARRAY_OF_4 = 0x94;
-const ARRAY_OF_5 = 0x95;
-const FALSE = 0xc2;
-
-/** The usual size of a result. */
-const RESULT_BYTES = 8;
 
 /** Encoded as the position in this list, so new reasons are added at the end. */
 const FAILURE_REASONS: readonly ApplyFailure["reason"][] = [
@@ -106,64 +95,7 @@ const REFUSAL_REASONS: readonly ReadRefusal["reason"][] = ["compacted", "future-
 
 /** Encodes `Results` of docs/reference/formats/commands.md. */
 export function encodeResults(results: readonly OperationResult[]): Uint8Array {
-  const writer = new MessageWriter(results.length * RESULT_BYTES, resultsVersion(results));
-  writer.array(results.length);
-  for (const result of results) {
-    if (result.kind === "put" && result.prevKv === undefined) {
-      writer.array(2).whole(PUT).whole(result.revision);
-    } else writer.expect(resultBytes(result)).field(resultFields(result));
-  }
-  return writer.finish();
-}
-
-/** Between two pauses, {@link encodeResultsInSteps} writes this many pairs and results, or this many bytes. */
-const PARTS_PER_STEP = 1_000;
-const BYTES_PER_STEP = 1024 * 1024;
-
-/** Like {@link encodeResults}, for results of about `bytes` that take long to encode. It yields between steps (decision 4). */
-export function* encodeResultsInSteps(
-  results: readonly OperationResult[],
-  bytes: number,
-): Generator<void, Uint8Array> {
-  const writer = new MessageWriter(bytes, resultsVersion(results)).array(results.length);
-  let parts = 0;
-  let stepEnd = BYTES_PER_STEP;
-  for (const _ of writeResults(writer, results)) {
-    if (++parts < PARTS_PER_STEP && writer.length < stepEnd) continue;
-    parts = 0;
-    stepEnd = writer.length + BYTES_PER_STEP;
-    yield;
-  }
-  return writer.written();
-}
-
-/** Writes the same as {@link resultFields} returns, and yields after each pair and each result. */
-function* writeResults(
-  writer: MessageWriter,
-  results: readonly (OperationResult | RangeOperationResult)[],
-): Generator<void, void> {
-  for (const result of results) {
-    if (result.kind === "txn") {
-      writer.array(4).whole(TXN).whole(result.revision).boolean(result.succeeded);
-      yield* writeResults(writer.array(result.responses.length), result.responses);
-    } else if (result.kind === "range") {
-      writer.array(2).whole(RANGE).array(4);
-      for (const field of rangeHead(result.range)) writer.field(field);
-      yield* writePairs(writer, result.range.kvs);
-    } else if (result.kind === "delete-range" && result.prevKvs.length > 0) {
-      writer.array(4).whole(DELETE_RANGE).whole(result.revision).whole(result.deleted);
-      yield* writePairs(writer, result.prevKvs);
-    } else writer.field(resultFields(result));
-    yield;
-  }
-}
-
-function* writePairs(writer: MessageWriter, pairs: readonly KeyValue[]): Generator<void, void> {
-  writer.array(pairs.length);
-  for (const pair of pairs) {
-    writer.field(keyValueFields(pair));
-    yield;
-  }
+  return encodeMessage(results.map(resultFields), resultsVersion(results));
 }
 
 /**
@@ -172,8 +104,6 @@ function* writePairs(writer: MessageWriter, pairs: readonly KeyValue[]): Generat
  * @throws MalformedCommandError on any other bytes
  */
 export function decodeResults(bytes: Uint8Array): readonly OperationResult[] {
-  const puts = decodePutResults(bytes);
-  if (puts !== undefined) return puts;
   const results = readEach(decodeMessage(bytes), "result", readResult);
   const version = bytes[0] ?? 0;
   if (version < resultsVersion(results)) {
@@ -182,23 +112,8 @@ export function decodeResults(bytes: Uint8Array): readonly OperationResult[] {
   return results;
 }
 
-/** Decodes the results of puts without options; `undefined` if there are others. */
-function decodePutResults(bytes: Uint8Array): readonly OperationResult[] | undefined {
-  if (bytes[0] !== FORMAT_VERSION) return undefined;
-  const reader = new MessageReader(bytes);
-  const count = reader.array();
-  const results: OperationResult[] = [];
-  for (let position = 0; position < count; position++) {
-    const isPut = reader.skip(ARRAY_OF_2) && reader.skip(PUT);
-    const revision = reader.whole();
-    if (!isPut || revision < 0) return undefined;
-    results.push({ kind: "put", revision, prevKv: undefined });
-  }
-  return reader.isAtEnd && count >= 0 ? results : undefined;
-}
-
 /** The oldest format version that has all results. */
-function resultsVersion(results: readonly OperationResult[]): number {
+export function resultsVersion(results: readonly OperationResult[]): number {
   let version = FORMAT_VERSION;
   for (const result of results) version = Math.max(version, resultVersion(result));
   return version;
@@ -230,51 +145,15 @@ export function encodeRangeResults(answers: readonly RangeAnswer[]): Uint8Array 
  * @throws MalformedCommandError on any other bytes
  */
 export function decodeRangeResults(bytes: Uint8Array): readonly RangeAnswer[] {
-  return decodePointResults(bytes) ?? readEach(decodeMessage(bytes), "range result", readAnswer);
-}
-
-/** Decodes the results of reads of single keys without leases; `undefined` if there are others. */
-function decodePointResults(bytes: Uint8Array): readonly RangeResult[] | undefined {
-  if (bytes[0] !== FORMAT_VERSION) return undefined;
-  const reader = new MessageReader(bytes);
-  const count = reader.array();
-  const results: RangeResult[] = [];
-  for (let position = 0; position < count; position++) {
-    const result = readPointResult(reader);
-    if (result === undefined) return undefined;
-    results.push(result);
-  }
-  return reader.isAtEnd && count >= 0 ? results : undefined;
-}
-
-function readPointResult(reader: MessageReader): RangeResult | undefined {
-  const isRange = reader.skip(ARRAY_OF_4);
-  const revision = reader.whole();
-  const count = reader.whole();
-  const isWhole = reader.skip(FALSE) && reader.array() === count;
-  if (!isRange || revision < 0 || !isWhole) return undefined;
-  if (count === 0) return { revision, count, more: false, kvs: [] };
-  const kv = count === 1 ? readPlainPair(reader) : undefined;
-  return kv === undefined ? undefined : { revision, count, more: false, kvs: [kv] };
-}
-
-function readPlainPair(reader: MessageReader): KeyValue | undefined {
-  if (!reader.skip(ARRAY_OF_5)) return undefined;
-  const key = reader.bytes();
-  const value = reader.bytes();
-  const createRevision = reader.whole();
-  const modRevision = reader.whole();
-  const version = reader.whole();
-  const isValid = createRevision >= 0 && modRevision >= 0 && version >= 0;
-  if (key === undefined || value === undefined || !isValid) return undefined;
-  return { key, value, createRevision, modRevision, version, lease: 0n };
+  const fields = decodeMessage(bytes);
+  return hasPointForm(fields) ? readPointResults(fields) : readEach(fields, "range result", readAnswer);
 }
 
 export function isReadRefusal(answer: RangeAnswer): answer is ReadRefusal {
   return "kind" in answer;
 }
 
-function resultFields(result: OperationResult | RangeOperationResult): MessageField[] {
+export function resultFields(result: OperationResult | RangeOperationResult): MessageField[] {
   switch (result.kind) {
     case "put":
       return result.prevKv === undefined
@@ -327,12 +206,8 @@ export function answerFields(answer: RangeAnswer): MessageField[] {
 }
 
 function rangeFields(range: RangeResult): MessageField[] {
-  return [...rangeHead(range), range.kvs.map(keyValueFields)];
-}
-
-/** All fields of a range except the pairs, which come last. */
-export function rangeHead(range: RangeResult): MessageField[] {
-  return [wholeNumber(range.revision), wholeNumber(range.count), range.more];
+  const { revision, count, more, kvs } = range;
+  return [wholeNumber(revision), wholeNumber(count), more, kvs.map(keyValueFields)];
 }
 
 export function keyValueFields(kv: KeyValue): MessageField[] {
