@@ -116,7 +116,7 @@ test("a JSON transaction of 650,000 comparisons is refused and does not block th
     answer = await ask(body);
   });
 
-  expect(answer).toMatchObject({ status: 400, text: expect.stringContaining("131072") });
+  expect(answer).toMatchObject({ status: 400, text: expect.stringContaining("16384 values") });
   expect(longest).toBeLessThan(150);
 });
 

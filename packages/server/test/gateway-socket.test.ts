@@ -173,8 +173,8 @@ test("requests after an error are ignored", async () => {
     }) as unknown as UntypedHandleCall,
     codec: {
       request: (json) => {
-        requested.push(json);
-        return json as object;
+        requested.push(JSON.parse(json));
+        return {};
       },
       response: async function* (message) {
         yield JSON.stringify(message);

@@ -54,9 +54,10 @@ const TXN_HEADERS = {
   "content-type": "application/grpc",
 };
 const TOO_MANY = "etcdserver: too many operations in txn request";
+const TOO_MANY_VALUES = "more than 16384 values: split it, or use gRPC";
 /** The node decodes all of it, and then refuses the empty operation. The replica of this test would apply it in one step. */
 const NESTED_TXN = {
-  failure: times(63, () => ({
+  failure: times(31, () => ({
     request_txn: {
       compare: times(63, () => ({ key, target: "MOD", mod_revision: "7" })),
       success: times(63, () => ({ request_range: { key, limit: 1 } })),
@@ -66,14 +67,14 @@ const NESTED_TXN = {
 };
 
 timed.each([
-  ["40,000 comparisons", "txn", { compare: times(40_000, () => ({ key })) }, TOO_MANY],
-  ["16,000 comparisons", "txn", { compare: times(16_000, () => ({ key })) }, TOO_MANY],
-  ["8,000 nested parts", "txn", NESTED_TXN, "etcdserver: key not found"],
+  ["40,000 comparisons", "txn", { compare: times(40_000, () => ({ key })) }, TOO_MANY_VALUES],
+  ["8,000 comparisons", "txn", { compare: times(8_000, () => ({ key })) }, TOO_MANY],
+  ["4,000 nested parts", "txn", NESTED_TXN, "etcdserver: key not found"],
   [
     "120,000 unknown fields",
     "range",
     { key, ...Object.fromEntries(times(120_000, (at) => [`k${at}`, 1])) },
-    '"header"',
+    TOO_MANY_VALUES,
   ],
   ["a number of 2,000,000 digits", "range", { key, limit: "1".repeat(2e6) }, "RangeRequest.limit"],
 ])("a JSON request with %s does not block the event loop", async (_, method, request, expected) => {

@@ -218,7 +218,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   },
   {
     where:
-      "A request within the size limit with more than 16,384 messages or 131,072 fields, or as many JSON values",
+      "A request within the size limit with more than 16,384 messages or 131,072 fields, or 16,384 JSON values",
     etcd: "accepted",
     holdfast: "refused",
     why: "Decoding it would block all other clients. Not compared.",

@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { fileURLToPath } from "node:url";
 import { eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { requestOf } from "../../security/hostile/wire.ts";
@@ -35,15 +36,22 @@ function kv(method: string, request: object): Send {
   return grpc(path, requestOf(path, request));
 }
 
-/** A transaction with 3,600 puts and as many comparisons. */
-function largeTxn(prefix: string): object {
-  const numbers = Array.from({ length: 60 }, (_, at) => at);
+/** A transaction with `width` squared puts and as many comparisons. */
+function largeTxn(prefix: string, width = 60): object {
+  const numbers = Array.from({ length: width }, (_, at) => at);
   const nested = (outer: number) => {
     const keys = numbers.map((inner) => base64(`${prefix}/${outer}/${inner}`));
     const compare = keys.map((key) => ({ key, target: "VERSION", result: "LESS", version: 1_000 }));
     return { request_txn: { compare, success: keys.map((key) => ({ request_put: { key } })) } };
   };
   return { success: numbers.map(nested) };
+}
+
+/** Nearly as many values as the gateway allows. Names that V8 has not seen take longest to parse. */
+function withUnknownFields(): string {
+  const fields = () => Array.from({ length: 100 }, () => [randomUUID(), 1]);
+  const unknown = Array.from({ length: 160 }, () => Object.fromEntries(fields()));
+  return JSON.stringify({ key: base64("k"), unknown });
 }
 
 interface Case {
@@ -71,7 +79,8 @@ function cases(): readonly Case[] {
   );
   return [
     ...both("put of 1.5 MB", "Put", { key: base64("put"), value: VALUE, prev_kv: true }),
-    ...both("transaction of 7,200 parts", "Txn", largeTxn("t")),
+    { name: "transaction of 7,200 parts, gRPC", send: kv("Txn", largeTxn("t")) },
+    ...both("transaction of 3,900 parts", "Txn", largeTxn("t", 44)),
     ...both("range of 18 MB", "Range", below("v"), values),
     ...both(
       "sorted range of 18,000 keys",
@@ -80,6 +89,11 @@ function cases(): readonly Case[] {
       keys,
     ),
     ...both("deletion of 18,000 keys", "DeleteRange", { ...below("k"), prev_kv: true }, keys),
+    {
+      name: "16,000 unknown fields, JSON",
+      send: (address) =>
+        http("/v3/kv/range", { method: "POST", body: withUnknownFields() })(address),
+    },
     {
       name: "reflection",
       send: grpc(

@@ -80,9 +80,3 @@ export function jsonMethods(registry: FileRegistry): ReadonlyMap<string, JsonMet
   }
   return methods;
 }
-
-/** Both names of each field of all messages in a registry. {@link JsonMessage.encode} ignores other keys, except in maps. */
-export function fieldNames(registry: FileRegistry): ReadonlySet<string> {
-  const fields = [...registry].flatMap((type) => (type.kind === "message" ? type.fields : []));
-  return new Set(fields.flatMap(({ name, jsonName }) => [name, jsonName]));
-}

@@ -2,7 +2,6 @@ import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { expect, test } from "vitest";
 import { gatewayCodec } from "./gateway-codec.ts";
-import { LongJson } from "./long-json.ts";
 
 const { Put } = CLIENT_DEFINITION["etcdserverpb.KV"] as ServiceDefinition;
 const codec = (await gatewayCodec())(Put as MethodDefinition<object, object>);
@@ -18,15 +17,15 @@ test.each([
   ["YW\nJj ", "abc"],
   ["YQ==Yg==", "ab"],
 ])("decodes the base64 text %j", (value, text) => {
-  expect(codec.request({ value })).toMatchObject({ value: Buffer.from(text) });
+  expect(codec.request(JSON.stringify({ value }))).toMatchObject({ value: Buffer.from(text) });
 });
 
 test.each(["Y", "YWJjZ", "YW*j", "ä"])("%j is not base64", (value) => {
-  expect(() => codec.request({ value })).toThrow("invalid base64 string");
+  expect(() => codec.request(JSON.stringify({ value }))).toThrow("invalid base64 string");
 });
 
-test("a long request keeps its fields under both of their names, and loses only unknown ones", async () => {
-  const text = '{"key":"YQ==","unknown":{"value":"Yg=="},"prevKv":true,"ignore_lease":true}';
-
-  expect(await codec.request(new LongJson(text))).toEqual(codec.request(JSON.parse(text)));
+test.each(["}", "[{}", "{1}", '{"password":secret}'])("refuses %s without quoting it", async (text) => {
+  for (const padded of [text, text.padStart(20_000)]) {
+    await expect(async () => codec.request(padded)).rejects.toThrow(/^[^"]*JSON[^"]*$/);
+  }
 });

@@ -6,16 +6,16 @@ import { MESSAGES_MAX, withTooManyParts } from "../grpc/bounded-requests.ts";
 import { decodeInSteps } from "../requests/decode-in-steps.ts";
 import { SLICES } from "../requests/shared-slices.ts";
 import { withFastBase64 } from "./fast-base64.ts";
-import { LongJson } from "./long-json.ts";
+import { SHORT_JSON_LENGTH_MAX } from "./json-sequence.ts";
 
 /** Converts the requests and responses of one method between JSON and the messages of its handler. */
 export interface MethodCodec {
   /**
-   * Decodes parsed JSON or a {@link LongJson}. Returns a promise if that takes several steps.
+   * Decodes a text that a `JsonSequence` has yielded. Returns a promise if that takes several steps.
    *
    * @throws Error with the reason if the request is malformed, or OverloadedError
    */
-  request(json: unknown): object | Promise<object>;
+  request(text: string): object | Promise<object>;
   /** Returns the JSON text of a response in pieces. Other calls run between them. `onEncoded` gets its size in memory, in bytes. */
   response(message: object, onEncoded?: (bytes: number) => void): AsyncGenerator<string, void>;
 }
@@ -27,23 +27,24 @@ export type GatewayCodec = (method: MethodDefinition<object, object>) => MethodC
  * message from both protocols.
  */
 export async function gatewayCodec(): Promise<GatewayCodec> {
-  const { fieldNames, jsonMethods, registryOf } = await withFastBase64(
+  const { jsonMethods, registryOf } = await withFastBase64(
     () => import("@holdfast/protocol/json"),
   );
-  const registry = registryOf(CLIENT_DEFINITION);
-  const methods = jsonMethods(registry);
-  const names = fieldNames(registry);
+  const methods = jsonMethods(registryOf(CLIENT_DEFINITION));
   return (method) => {
     const json = methods.get(method.path) as JsonMethod;
-    function* steps(given: unknown): Generator<void, object> {
-      const parsed = given instanceof LongJson ? yield* given.parse(names) : given;
-      const bytes = yield* json.request.encode(parsed as Json, MESSAGES_MAX);
+    function* steps(text: string): Generator<void, object> {
+      // Parsing a long text is a step of its own.
+      const isLong = text.length > SHORT_JSON_LENGTH_MAX;
+      if (isLong) yield;
+      const parsed = parse(text);
+      if (isLong) yield;
+      const bytes = yield* json.request.encode(parsed, MESSAGES_MAX);
       if (bytes === undefined) return withTooManyParts(method);
       return method.requestDeserialize(bytes);
     }
     return {
-      request: (given) =>
-        decodeInSteps(steps(given), given instanceof LongJson ? given.text.length : 0),
+      request: (text) => decodeInSteps(steps(text), text.length),
       response: (message, onEncoded) => {
         const encoded = method.responseSerialize(message) as Buffer | Buffer[];
         const bytes = Array.isArray(encoded) ? Buffer.concat(encoded) : encoded;
@@ -55,6 +56,16 @@ export async function gatewayCodec(): Promise<GatewayCodec> {
 }
 
 type Json = Parameters<JsonMethod["request"]["encode"]>[0];
+
+function parse(text: string): Json {
+  try {
+    return JSON.parse(text);
+  } catch (failure) {
+    // Some messages of V8 quote the text, which may contain a password.
+    if (!(failure as Error).message.includes('"')) throw failure;
+    throw new SyntaxError("the request is not valid JSON: it has an unexpected token");
+  }
+}
 
 /** A response up to this size never waits for a slice, in bytes. Its JSON takes about a millisecond. */
 const SMALL_RESPONSE_BYTES = 16 * 1024;

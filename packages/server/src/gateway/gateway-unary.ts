@@ -101,14 +101,14 @@ async function* bytesOf(
 }
 
 /** Reads a body with one object, see {@link JsonSequence.push}. An empty body is an empty request. */
-export async function oneObject(body: Buffer = Buffer.alloc(0)): Promise<unknown> {
+export async function oneObject(body: Buffer = Buffer.alloc(0)): Promise<string> {
   return decodeInSteps(scanSteps(body), body.length);
 }
 
-function* scanSteps(body: Buffer): Generator<void, unknown> {
+function* scanSteps(body: Buffer): Generator<void, string> {
   const sequence = new JsonSequence(Number.POSITIVE_INFINITY);
   const decoder = new StringDecoder("utf8");
-  let request: unknown;
+  let request: string | undefined;
   for (let at = 0; at < body.length; at += SCANNED_BYTES_MAX) {
     if (at > 0) yield;
     for (const one of sequence.push(decoder.write(body.subarray(at, at + SCANNED_BYTES_MAX)))) {
@@ -117,7 +117,7 @@ function* scanSteps(body: Buffer): Generator<void, unknown> {
     }
   }
   sequence.end();
-  return request ?? {};
+  return request ?? "{}";
 }
 
 class CallFailure extends Error {

@@ -1,21 +1,21 @@
 import { expect, test } from "vitest";
-import { JsonSequence, JsonSequenceError, withLongNumbersAsText } from "./json-sequence.ts";
+import { JsonSequence, JsonSequenceError } from "./json-sequence.ts";
 
-test("parses concatenated objects in pieces of any size", () => {
+test("splits concatenated objects in pieces of any size", () => {
   const objects = [{ a: { b: '}{"' } }, { c: ["\\", '"', '\\\\"\\'] }, {}, { d: "ü" }];
   const text = objects.map((one) => JSON.stringify(one)).join(" \n");
 
   for (let size = 1; size < text.length; size++) {
     const sequence = new JsonSequence(1000);
-    const found: unknown[] = [];
+    const found: string[] = [];
     for (let at = 0; at < text.length; at += size)
       found.push(...sequence.push(text.slice(at, at + size)));
     sequence.end();
-    expect(found).toEqual(objects);
+    expect(found.map((one) => JSON.parse(one))).toEqual(objects);
   }
 });
 
-test.each(["{", '{"a":"}', "}", "nonsense", "[{}", "{1}", "{}]"])("%j is refused", (text) => {
+test.each(["{", '{"a":"}', "nonsense", "{}]"])("%j is refused", (text) => {
   const sequence = new JsonSequence(1000);
 
   expect(() => {
@@ -43,33 +43,30 @@ test.each([
   ["objects", "{}"],
   ["numbers", "1"],
   ["arrays", "[]"],
-])(
-  "parses a request, and refuses the next one with very many %s without parsing it",
-  (_, value) => {
-    const many = `{"a":[${`${value},`.repeat(150_000)}1]}`;
-    const found: unknown[] = [];
-    const sequence = new JsonSequence(Number.POSITIVE_INFINITY);
+])("yields a request, and refuses the next one with very many %s", (_, value) => {
+  const many = `{"a":[${`${value},`.repeat(150_000)}1]}`;
+  const found: string[] = [];
+  const sequence = new JsonSequence(Number.POSITIVE_INFINITY);
 
-    expect(() => {
-      for (const object of sequence.push(`{"a":"${",{[".repeat(150_000)}"} ${many}`)) {
-        found.push(object);
-      }
-    }).toThrow("the request has more than 131072 values");
-    expect(found).toHaveLength(1);
-  },
-);
+  expect(() => {
+    for (const object of sequence.push(`{"a":"${",{[".repeat(150_000)}"} ${many}`)) {
+      found.push(object);
+    }
+  }).toThrow("the request has more than 16384 values");
+  expect(found).toHaveLength(1);
+});
 
 test("the limit of values applies to each request", () => {
-  const many = `{"a":[${"1,".repeat(100_000)}1]}`;
+  const many = `{"a":[${"1,".repeat(16_000)}1]}`;
   const sequence = new JsonSequence(Number.POSITIVE_INFINITY);
 
   expect(Array.from(sequence.push(`${many}${many}`))).toHaveLength(2);
 });
 
-test("parses an object only when the caller reads it", () => {
-  const [first] = new JsonSequence(100).push('{"a":1}{1}');
+test("scans an object only when the caller reads it", () => {
+  const [first] = new JsonSequence(100).push(`{"a":1}${" ".repeat(200)}`);
 
-  expect(first).toEqual({ a: 1 });
+  expect(first).toBe('{"a":1}');
 });
 
 test.each([
@@ -82,7 +79,12 @@ test.each([
   ],
   ['{"a":1234567890123456.5}', '{"a":1234567890123456.5}'],
   ['{"a":123456789012345}', '{"a":123456789012345}'],
-  ['{"a":1234567890123456789,"b":"', '{"a":"1234567890123456789","b":"'],
+  ['{"a":0.1234567890123456e-0000000000000001}', '{"a":0.1234567890123456e-0000000000000001}'],
 ])("long integers in quotes: %s", (given, expected) => {
-  expect(withLongNumbersAsText(given)).toBe(expected);
+  for (let at = 0; at < given.length; at++) {
+    const sequence = new JsonSequence(1000);
+    const pieces = [given + given.slice(0, at), given.slice(at)];
+
+    expect(pieces.flatMap((piece) => [...sequence.push(piece)])).toEqual([expected, expected]);
+  }
 });

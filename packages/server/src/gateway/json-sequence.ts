@@ -1,14 +1,16 @@
 import { type ConnectionBudget, WORK_BYTES } from "@holdfast/grpc-server";
 import { SLICES } from "../requests/shared-slices.ts";
-import { LongJson } from "./long-json.ts";
 
-/** The client has sent malformed JSON, or a request that is too large. */
+/** The client has sent an incomplete request, or one that is too large. */
 export class JsonSequenceError extends Error {}
 
-/** The maximum number of values in one request. Each takes a few microseconds to parse. The largest valid transaction has fewer. */
-const JSON_VALUES_MAX = 131_072;
-/** The longest request that is parsed in one step, in characters. */
-const PARSED_LENGTH_MAX = 16_384;
+/**
+ * The maximum number of values in one request. `JSON.parse` cannot pause, and needs up to 2 µs for each. A transaction
+ * without nested ones has fewer than 5,000.
+ */
+const JSON_VALUES_MAX = 16_384;
+/** A request up to this length does not wait for a slice, in characters. */
+export const SHORT_JSON_LENGTH_MAX = 16_384;
 /** The part of a body or a message that is scanned in one step, in bytes. */
 export const SCANNED_BYTES_MAX: number = 64 * 1024;
 
@@ -18,9 +20,16 @@ const QUOTE = 0x22;
 const BACKSLASH = 0x5c;
 const OPEN = 0x7b;
 const CLOSE = 0x7d;
+const ZERO = 0x30;
+const NINE = 0x39;
+
+/** An integer with so many digits may be above the safe integers of JavaScript. */
+const LONG_DIGITS = 16;
+/** Digits that are no part of a number with a fraction or an exponent. */
+const INTEGER = /(?<![\d.eE+])-?\d+(?![\d.eE])/y;
 
 /**
- * Parses concatenated JSON objects while they arrive. It parses each object after its last brace, and examines each character
+ * Splits concatenated JSON objects while they arrive, and prepares each for `JSON.parse`. It examines each character
  * once, however small the pieces are.
  */
 export class JsonSequence {
@@ -31,6 +40,9 @@ export class JsonSequence {
   #depth = 0;
   /** A lower bound for the number of values in the incomplete object. */
   #values = 0;
+  /** The number of digits that were just read, and where the long runs of digits start in the incomplete object. */
+  #digits = 0;
+  readonly #longDigits: number[] = [];
   #inString = false;
   #isEscaped = false;
 
@@ -39,12 +51,12 @@ export class JsonSequence {
   }
 
   /**
-   * Parses the objects that end in this piece. The caller can pause between them, because a piece may contain very many. It
-   * must read all of them before it pushes the next piece. A long object is not parsed yet, but a {@link LongJson}.
+   * Yields the objects that end in this piece. The caller can pause between them, because a piece may contain very many. It
+   * must read all of them before it pushes the next piece.
    *
    * @throws JsonSequenceError
    */
-  *push(piece: string): Generator<unknown, void, undefined> {
+  *push(piece: string): Generator<string, void, undefined> {
     let start = 0;
     for (let at = 0; at < piece.length; ) {
       if (this.#inString) {
@@ -52,8 +64,11 @@ export class JsonSequence {
         continue;
       }
       const isEnd = this.#examine(piece.charCodeAt(at++));
-      if (this.#values > JSON_VALUES_MAX) {
-        throw new JsonSequenceError(`the request has more than ${JSON_VALUES_MAX} values`);
+      if (this.#digits === LONG_DIGITS) {
+        this.#longDigits.push(this.#begunLength + at - start - LONG_DIGITS);
+      }
+      if (Math.max(this.#values, this.#longDigits.length) > JSON_VALUES_MAX) {
+        throw new JsonSequenceError(`the request has more than ${JSON_VALUES_MAX} values: split it, or use gRPC`);
       }
       if (!isEnd) continue;
       this.#append(piece.slice(start, at));
@@ -62,7 +77,7 @@ export class JsonSequence {
       const text = this.#begun.join("");
       this.#begun = [];
       this.#begunLength = 0;
-      yield text.length > PARSED_LENGTH_MAX ? new LongJson(text) : parsed(text);
+      yield withLongIntegersAsText(text, this.#longDigits.splice(0));
     }
     if (start < piece.length) this.#append(piece.slice(start));
   }
@@ -73,9 +88,9 @@ export class JsonSequence {
   }
 
   /** Like {@link push}, for any number of bytes. Lets other calls run meanwhile. */
-  async *read(bytes: Buffer, decode: (piece: Buffer) => string): AsyncGenerator<unknown, void> {
+  async *read(bytes: Buffer, decode: (piece: Buffer) => string): AsyncGenerator<string, void> {
     for (let at = 0; at < bytes.length; at += SCANNED_BYTES_MAX) {
-      if (bytes.length > PARSED_LENGTH_MAX) await SLICES.pause();
+      if (bytes.length > SHORT_JSON_LENGTH_MAX) await SLICES.pause();
       yield* this.push(decode(bytes.subarray(at, at + SCANNED_BYTES_MAX)));
     }
   }
@@ -118,6 +133,7 @@ export class JsonSequence {
 
   /** Examines a character that is not in a string. Returns whether it ends a request, which is an outermost object. */
   #examine(character: number): boolean {
+    this.#digits = character >= ZERO && character <= NINE ? this.#digits + 1 : 0;
     if (character === QUOTE) this.#inString = true;
     else if (character === COMMA || character === OPEN_ARRAY) this.#values++;
     else if (character === OPEN) this.#open();
@@ -126,45 +142,23 @@ export class JsonSequence {
   }
 }
 
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(withLongNumbersAsText(text));
-  } catch (failure) {
-    // Some messages of V8 quote the text, which may contain a password.
-    const { message } = failure as Error;
-    throw new JsonSequenceError(
-      message.includes('"') ? "the request is not valid JSON: it has an unexpected token" : message,
-    );
-  }
-}
-
-/** An integer that may be above the safe integers of JavaScript. */
-const LONG_NUMBER = /(?<![\d.eE+])-?\d{16,}(?![\d.eE])/g;
-
 /**
  * Puts long integers in quotes. `JSON.parse` would round lease ids, which have 63 bits. Protobuf's JSON form allows strings for
  * 64-bit fields.
+ *
+ * @param longDigits the positions of long runs of digits outside strings
  */
-export function withLongNumbersAsText(json: string): string {
-  if (json.search(LONG_NUMBER) < 0) return json;
-  const parts: string[] = [];
-  for (let at = 0; at < json.length; ) {
-    const quote = json.indexOf('"', at);
-    const end = quote < 0 ? json.length : quote;
-    parts.push(json.slice(at, end).replace(LONG_NUMBER, '"$&"'));
-    at = quote < 0 ? end : endOfString(json, quote);
-    parts.push(json.slice(end, at));
+function withLongIntegersAsText(json: string, longDigits: readonly number[]): string {
+  let text = "";
+  let copied = 0;
+  for (const at of longDigits) {
+    const start = json[at - 1] === "-" ? at - 1 : at;
+    INTEGER.lastIndex = start;
+    if (!INTEGER.test(json)) continue;
+    text += `${json.slice(copied, start)}"${json.slice(start, INTEGER.lastIndex)}"`;
+    copied = INTEGER.lastIndex;
   }
-  return parts.join("");
-}
-
-/** Returns the index after the string that begins at `start`. */
-function endOfString(json: string, start: number): number {
-  let at = start + 1;
-  while (at < json.length && json.charCodeAt(at) !== QUOTE) {
-    at += json.charCodeAt(at) === BACKSLASH ? 2 : 1;
-  }
-  return Math.min(at + 1, json.length);
+  return text + json.slice(copied);
 }
 
 /** Requests of one stream that the node reads in one event-loop iteration: a few milliseconds. Empty messages count too. */
