@@ -78,3 +78,10 @@ test("decodes all messages of the golden file", () => {
     expect(decode(Buffer.from(hex, "hex"))).toMatchObject(known[name] ?? {});
   }
 });
+
+test("the start of a build before the first release has no valid protocol version", () => {
+  const { Open } = CLIENT_DEFINITION["holdfast.v1.Session"] as ServiceDefinition;
+  const start = Buffer.concat([Buffer.from("0a1408011210", "hex"), SESSION_ID]);
+
+  expect(Open?.requestDeserialize(start).start).toEqual({ protocol: 0, session_id: SESSION_ID });
+});

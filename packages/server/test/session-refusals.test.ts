@@ -32,6 +32,7 @@ describe("an invalid message is refused", () => {
       { start: { protocol: 2, session_id: SESSION } },
       "this server speaks protocol 1",
     ],
+    ["a start of an earlier build", { start: { session_id: SESSION } }, "install the SDK"],
     ["a short session id", { start: { protocol: 1, session_id: bytes("x") } }, "16 bytes"],
     [
       "a request before the start",

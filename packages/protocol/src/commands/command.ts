@@ -101,7 +101,7 @@ export interface SessionOpenOperation {
   readonly kind: "session-open";
   /**
    * The last entry that the proposing node had applied when it requested the session. Missing
-   * before format version 5.
+   * in a client's batch: the node adds it.
    */
   readonly appliedIndex?: LogIndex | undefined;
 }

@@ -222,7 +222,7 @@ export class SessionStream {
   #violationOf(request: SessionStartRequest): string | undefined {
     if (this.#state !== "waiting") return "the stream has already been started";
     if (request.protocol !== SESSION_PROTOCOL) {
-      return `this server speaks protocol ${SESSION_PROTOCOL}, the client ${request.protocol}`;
+      return `this server speaks protocol ${SESSION_PROTOCOL}, the client ${request.protocol}: install the SDK of the server's version`;
     }
     if (request.sessionId.length !== SESSION_ID_BYTES) {
       return `a session id has ${SESSION_ID_BYTES} bytes`;

@@ -4,7 +4,6 @@ import {
   encodeBatch,
   MalformedCommandError,
   NESTING_MAX,
-  type Operation,
   type TxnOperation,
 } from "@holdfast/protocol/commands";
 import fc from "fast-check";
@@ -89,26 +88,6 @@ test("reports an unknown version differently from damage", () => {
 
   expect(complaintOf(bytes)?.unknownVersion).toBe(7);
   expect(complaintOf(bytes.subarray(0, 0))?.unknownVersion).toBeUndefined();
-});
-
-test.each<readonly [string, number, Operation]>([
-  ["a compaction", 2, { kind: "compact", revision: 1 }],
-  ["a lease grant", 3, { kind: "lease-grant", id: 1n, ttlSeconds: 1 }],
-  ["an alarm", 4, { kind: "alarm", action: "activate", alarm: { member: 1n, kind: "nospace" } }],
-  ["a session with a fence", 5, { kind: "session-open", appliedIndex: 1 }],
-  ["an operation of a user", 9, { ...put("a"), user: "alice" }],
-  ["a change of users", 9, { kind: "auth", change: { action: "user-delete", user: "alice" } }],
-])("refuses %s in a batch of a version before %i, as older builds do", (_, version, operation) => {
-  const bytes = encodeBatch({ ...emptyBatch(), operations: [operation] });
-  expect(bytes[0]).toBe(version);
-  expect(complaintOf(bytes)).toBeUndefined();
-
-  const older = Math.min(version - 1, 5);
-  bytes[0] = older;
-
-  expect(complaintOf(bytes)?.message).toBe(
-    `version ${older} does not have all of these operations`,
-  );
 });
 
 test("an error names the position", () => {

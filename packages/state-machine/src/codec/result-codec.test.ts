@@ -6,12 +6,10 @@ import {
   encodeQueries,
   encodeRangeResults,
   encodeRangeResultsSteps,
-  encodeResults,
   encodeResultsSteps,
   futureRefusal,
   isReadRefusal,
   MalformedCommandError,
-  type OperationResult,
   type RangeResult,
 } from "@holdfast/protocol/commands";
 import fc from "fast-check";
@@ -38,22 +36,6 @@ test("encodes refusals between results", () => {
 
   expect(answers).toEqual([found, compactedRefusal(4), futureRefusal()]);
   expect(answers.map(isReadRefusal)).toEqual([false, true, true]);
-});
-
-test.each<[string, OperationResult]>([
-  ["a compaction", { kind: "compact", revision: 7 }],
-  [
-    "too many deletions",
-    { kind: "failed", revision: 7, failure: { reason: "too-many-deletions" } },
-  ],
-])("the result of %s needs version 2", (_, result) => {
-  const bytes = encodeResults([result]);
-
-  expect(bytes[0]).toBe(2);
-  expect(decodeResults(bytes)).toEqual([result]);
-  expect(() => decodeResults(Uint8Array.of(1, ...bytes.subarray(1)))).toThrow(
-    MalformedCommandError,
-  );
 });
 
 /** The number and size of the pairs in each result; small, or too large for one slice. */

@@ -14,7 +14,7 @@ const ALARM_DONE = 13;
 const ACTIONS = ["activate", "deactivate", "leader-raise", "leader-clear"] as const;
 const KINDS: readonly AlarmKind[] = ["nospace", "corrupt"];
 
-/** Encodes an operation on an alarm; see version 4 in docs/reference/formats/commands.md. */
+/** Encodes an operation on an alarm; see docs/reference/formats/commands.md. */
 export function alarmFields({ action, alarm }: AlarmOperation): MessageField[] {
   const member = wholeBigint(BigInt.asIntN(64, alarm.member));
   return [ALARM, ACTIONS.indexOf(action), member, KINDS.indexOf(alarm.kind)];

@@ -25,7 +25,7 @@ type Field = string | Uint8Array | Permission | Omit<Permission, "type">;
 const ACTIONS = Object.keys(FIELDS) as readonly AuthChange["action"][];
 const TYPES: readonly PermissionType[] = ["read", "write", "readwrite"];
 
-/** Encodes a change of users or roles; see version 9 in docs/reference/formats/commands.md. */
+/** Encodes a change of users or roles; see docs/reference/formats/commands.md. */
 export function authFields({ change }: AuthOperation): MessageField[] {
   const { action, ...fields } = change;
   const values = fields as Readonly<Record<FieldName, Field>>;

@@ -1,4 +1,4 @@
-import { isKnownVersion, OWNER_FORMAT_VERSION } from "./message-codec.ts";
+import { FORMAT_VERSION } from "./message-codec.ts";
 
 export const SESSION_ID_BYTES = 16;
 
@@ -25,8 +25,8 @@ const SEQUENCE_AT: number = SESSION_AT + SESSION_ID_BYTES;
  */
 export function decodeBatchHeader(bytes: Uint8Array): BatchHeader | undefined {
   const begins =
-    isKnownVersion(bytes[0]) &&
-    (bytes[1] === ARRAY_OF_4 || (bytes[1] === ARRAY_OF_5 && bytes[0] === OWNER_FORMAT_VERSION)) &&
+    bytes[0] === FORMAT_VERSION &&
+    (bytes[1] === ARRAY_OF_4 || bytes[1] === ARRAY_OF_5) &&
     bytes[2] === BIN_8 &&
     bytes[3] === SESSION_ID_BYTES;
   const firstSequence = begins ? unsignedAt(bytes, SEQUENCE_AT) : undefined;

@@ -13,7 +13,6 @@ import type {
   SessionOpenOperation,
   TxnBranchOperation,
   TxnOperation,
-  UserName,
 } from "../command.ts";
 import { RAISED_REVISION_MAX } from "../validate/operation-limits.ts";
 import { alarmFields, readAlarmOperation } from "./alarm-codec.ts";
@@ -21,17 +20,10 @@ import { authFields, readAuthOperation } from "./auth-codec.ts";
 import { decodeBatchHeader } from "./batch-header.ts";
 import { leaseFields, readLeaseOperation } from "./lease-codec.ts";
 import {
-  ALARM_FORMAT_VERSION,
-  AUTH_FORMAT_VERSION,
-  COMPACT_FORMAT_VERSION,
   decodeMessage,
   encodeMessage,
-  FORMAT_VERSION,
-  LEASE_FORMAT_VERSION,
   MalformedCommandError,
   type MessageField,
-  OWNER_FORMAT_VERSION,
-  SESSION_FENCE_FORMAT_VERSION,
   wholeBigint,
   wholeNumber,
 } from "./message-codec.ts";
@@ -81,7 +73,7 @@ export function encodeBatch(batch: CommandBatch): Uint8Array {
     operations.map(userAndOperationFields),
   ];
   if (user !== undefined) fields.push(fromByteString(user));
-  return encodeMessage(fields, batchVersion(operations, user));
+  return encodeMessage(fields);
 }
 
 /**
@@ -110,11 +102,6 @@ export function decodeBatch(
     throw new MalformedCommandError("first sequence: the batch would reach beyond 2^53");
   }
   const operations = readEach(encoded, "operation", readOperation);
-  const version = bytes[0] ?? 0;
-  // Older builds do not know the operation and refuse this message, so all builds must refuse it.
-  if (version < batchVersion(operations)) {
-    throw new MalformedCommandError(`version ${version} does not have all of these operations`);
-  }
   const batch = {
     session,
     firstSequence,
@@ -122,39 +109,6 @@ export function decodeBatch(
     operations,
   };
   return fields.length === 4 ? batch : { ...batch, user: toByteString(bytesAt(fields, 4, "user")) };
-}
-
-/** The oldest format version that has all of `operations`, and the user of their batch. */
-function batchVersion(operations: readonly Operation[], user?: UserName): number {
-  let version = user === undefined ? FORMAT_VERSION : OWNER_FORMAT_VERSION;
-  for (const operation of operations) version = Math.max(version, operationVersion(operation));
-  return version;
-}
-
-function operationVersion(operation: Operation): number {
-  const version = versionWithoutUser(operation);
-  return operation.user === undefined ? version : Math.max(version, AUTH_FORMAT_VERSION);
-}
-
-function versionWithoutUser(operation: Operation): number {
-  switch (operation.kind) {
-    case "raise-revision":
-      return OWNER_FORMAT_VERSION;
-    case "session-expire":
-      return operation.sessions.some(({ closedBy }) => closedBy !== undefined)
-        ? OWNER_FORMAT_VERSION
-        : FORMAT_VERSION;
-    case "session-open":
-      return operation.appliedIndex === undefined ? FORMAT_VERSION : SESSION_FENCE_FORMAT_VERSION;
-    case "alarm":
-      return ALARM_FORMAT_VERSION;
-    case "auth":
-      return AUTH_FORMAT_VERSION;
-    case "compact":
-      return COMPACT_FORMAT_VERSION;
-    default:
-      return operation.kind.startsWith("lease-") ? LEASE_FORMAT_VERSION : FORMAT_VERSION;
-  }
 }
 
 function userAndOperationFields(operation: Operation): MessageField[] {

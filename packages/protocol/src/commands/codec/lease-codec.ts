@@ -18,7 +18,7 @@ const REVOKED = 10;
 const RENEWED = 11;
 const CHECKPOINTED = 12;
 
-/** Encodes an operation on leases; see version 3 in docs/reference/formats/commands.md. */
+/** Encodes an operation on leases; see docs/reference/formats/commands.md. */
 export function leaseFields(operation: LeaseOperation): MessageField[] {
   switch (operation.kind) {
     case "lease-grant":
@@ -60,10 +60,6 @@ export function readLeaseOperation(fields: Fields): LeaseOperation | undefined {
     default:
       return undefined;
   }
-}
-
-export function isLeaseResult(result: { readonly kind: string }): result is LeaseResult {
-  return result.kind.startsWith("lease-");
 }
 
 export function leaseResultFields(result: LeaseResult): MessageField[] {

@@ -1,46 +1,8 @@
 import { arrayLength, checkMessagePack, HoldfastError, messageOf } from "@holdfast/base";
 import { Packr, RESERVE_START_SPACE, RESET_BUFFER_MODE } from "msgpackr";
 
-/** The first version of all formats in this directory; see docs/reference/formats/commands.md. */
+/** The version of all formats in this directory; see docs/reference/formats/commands.md. */
 export const FORMAT_VERSION = 1;
-
-/**
- * Version 2 adds the operation `compact`, its result, and the failure `too-many-deletions`.
- * Messages without them are still written as version 1, so that older builds can read them.
- */
-export const COMPACT_FORMAT_VERSION = 2;
-
-/** Version 3 adds the operations on leases, their results and failures. */
-export const LEASE_FORMAT_VERSION = 3;
-
-/** Version 4 adds the operations on alarms, their results and failures. */
-export const ALARM_FORMAT_VERSION = 4;
-
-/** Version 5 adds the applied index to `session-open`. */
-export const SESSION_FENCE_FORMAT_VERSION = 5;
-
-/**
- * Version 9 adds the user of an operation, and the operations on users and roles with their result
- * and failures. There are no versions 6 to 8, because versions have the numbers of feature levels.
- */
-export const AUTH_FORMAT_VERSION = 9;
-
-/** Version 13 adds the user of a batch and of a session's end, the failure `foreign-session`, and `raise-revision`. */
-export const OWNER_FORMAT_VERSION = 13;
-
-const VERSIONS: ReadonlySet<number | undefined> = new Set([
-  1,
-  2,
-  3,
-  4,
-  5,
-  AUTH_FORMAT_VERSION,
-  OWNER_FORMAT_VERSION,
-]);
-
-export function isKnownVersion(version: number | undefined): boolean {
-  return VERSIONS.has(version);
-}
 
 /** A larger scratch buffer is released after use. */
 const SCRATCH_BYTES_KEPT = 4 * 1024 * 1024;
@@ -55,14 +17,11 @@ const AFTER_VERSION = { start: 1 };
 export type MessageField = number | bigint | boolean | Uint8Array | readonly MessageField[];
 
 /** Encodes the version byte and one MessagePack array. The result is a copy. */
-export function encodeMessage(
-  fields: readonly MessageField[],
-  version: number = FORMAT_VERSION,
-): Uint8Array {
+export function encodeMessage(fields: readonly MessageField[]): Uint8Array {
   const scratch: Uint8Array = packr.pack(fields, PACK_MODE);
   const bytes = new Uint8Array(scratch.length);
   bytes.set(scratch);
-  bytes[0] = version;
+  bytes[0] = FORMAT_VERSION;
   if (scratch.length > SCRATCH_BYTES_KEPT) {
     // All encoders of the process share this buffer and call methods of its class, Node's `Buffer`.
     // `slice` returns the same class.
@@ -79,9 +38,9 @@ export function encodeMessage(
 export function decodeMessage(bytes: Uint8Array, arraysMax?: number): readonly unknown[] {
   const version = bytes[0];
   if (version === undefined) throw new MalformedCommandError("the message is empty");
-  if (!isKnownVersion(version)) {
+  if (version !== FORMAT_VERSION) {
     throw new MalformedCommandError(
-      `this build reads format versions up to ${OWNER_FORMAT_VERSION}, not ${version}`,
+      `this build reads format version ${FORMAT_VERSION}, not ${version}`,
       { unknownVersion: version },
     );
   }

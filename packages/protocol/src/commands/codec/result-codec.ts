@@ -3,18 +3,12 @@ import type { KeyValue, RangeResult } from "../query.ts";
 import { compactedRefusal, futureRefusal, type ReadRefusal } from "../refusal.ts";
 import type { OperationResult, RangeOperationResult, TxnResult } from "../result.ts";
 import { alarmResultFields, readAlarmResult } from "./alarm-codec.ts";
-import { isLeaseResult, leaseResultFields, readLeaseResult } from "./lease-codec.ts";
+import { leaseResultFields, readLeaseResult } from "./lease-codec.ts";
 import {
-  ALARM_FORMAT_VERSION,
-  AUTH_FORMAT_VERSION,
-  COMPACT_FORMAT_VERSION,
   decodeMessage,
   encodeMessage,
-  FORMAT_VERSION,
-  LEASE_FORMAT_VERSION,
   MalformedCommandError,
   type MessageField,
-  OWNER_FORMAT_VERSION,
   wholeBigint,
   wholeNumber,
 } from "./message-codec.ts";
@@ -83,19 +77,11 @@ const FAILURE_REASONS: readonly ApplyFailure["reason"][] = [
   "too-many-names",
   "foreign-session",
 ];
-/** The first new reason of each format version, newest version first. */
-const FIRST_REASONS: readonly (readonly [ApplyFailure["reason"], number])[] = [
-  ["foreign-session", OWNER_FORMAT_VERSION],
-  ["user-missing", AUTH_FORMAT_VERSION],
-  ["no-space", ALARM_FORMAT_VERSION],
-  ["lease-exists", LEASE_FORMAT_VERSION],
-  ["too-many-deletions", COMPACT_FORMAT_VERSION],
-];
 const REFUSAL_REASONS: readonly ReadRefusal["reason"][] = ["compacted", "future-revision"];
 
 /** Encodes `Results` of docs/reference/formats/commands.md. */
 export function encodeResults(results: readonly OperationResult[]): Uint8Array {
-  return encodeMessage(results.map(resultFields), resultsVersion(results));
+  return encodeMessage(results.map(resultFields));
 }
 
 /**
@@ -104,34 +90,7 @@ export function encodeResults(results: readonly OperationResult[]): Uint8Array {
  * @throws MalformedCommandError on any other bytes
  */
 export function decodeResults(bytes: Uint8Array): readonly OperationResult[] {
-  const results = readEach(decodeMessage(bytes), "result", readResult);
-  const version = bytes[0] ?? 0;
-  if (version < resultsVersion(results)) {
-    throw new MalformedCommandError(`version ${version} does not have all of these results`);
-  }
-  return results;
-}
-
-/** The oldest format version that has all results. */
-export function resultsVersion(results: readonly OperationResult[]): number {
-  let version = FORMAT_VERSION;
-  for (const result of results) version = Math.max(version, resultVersion(result));
-  return version;
-}
-
-function resultVersion(result: OperationResult): number {
-  if (result.kind === "failed") return reasonVersion(result.failure.reason);
-  if (result.kind === "alarm") return ALARM_FORMAT_VERSION;
-  if (result.kind === "auth") return AUTH_FORMAT_VERSION;
-  if (result.kind === "raise-revision") return OWNER_FORMAT_VERSION;
-  if (isLeaseResult(result)) return LEASE_FORMAT_VERSION;
-  return result.kind === "compact" ? COMPACT_FORMAT_VERSION : FORMAT_VERSION;
-}
-
-function reasonVersion(reason: ApplyFailure["reason"]): number {
-  const place = FAILURE_REASONS.indexOf(reason);
-  const found = FIRST_REASONS.find(([first]) => place >= FAILURE_REASONS.indexOf(first));
-  return found?.[1] ?? FORMAT_VERSION;
+  return readEach(decodeMessage(bytes), "result", readResult);
 }
 
 /** Encodes `RangeResults` of docs/reference/formats/commands.md. */

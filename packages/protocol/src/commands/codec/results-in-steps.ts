@@ -12,7 +12,6 @@ import {
   RANGE,
   type RangeAnswer,
   resultFields,
-  resultsVersion,
   TXN,
 } from "./result-codec.ts";
 
@@ -22,14 +21,14 @@ const BYTES_PER_STEP = 1024 * 1024;
 
 /** Returns the same bytes as `encodeResults`. The steps need no rows. */
 export function* encodeResultsSteps(results: readonly OperationResult[]): Steps<Uint8Array> {
-  const message = new LargeMessage(resultsVersion(results));
+  const message = new LargeMessage();
   yield* message.results(results);
   return yield* message.finish();
 }
 
 /** Returns the same bytes as `encodeRangeResults`. */
 export function* encodeRangeResultsSteps(answers: readonly RangeAnswer[]): Steps<Uint8Array> {
-  const message = new LargeMessage(FORMAT_VERSION);
+  const message = new LargeMessage();
   yield* message.answers(answers);
   return yield* message.finish();
 }
@@ -60,15 +59,11 @@ function bytesOf(pairs: readonly (KeyValue | PointPair | undefined)[]): number {
 
 /** Lets msgpackr encode the elements of long arrays in groups, and joins the pieces. */
 class LargeMessage {
-  readonly #pieces: Uint8Array[];
+  readonly #pieces: Uint8Array[] = [Uint8Array.of(FORMAT_VERSION)];
   /** The values that follow the last piece. */
   #values: MessageField[] = [];
   #partsOfStep = 0;
   #bytesOfStep = 0;
-
-  constructor(version: number) {
-    this.#pieces = [Uint8Array.of(version)];
-  }
 
   *results(results: readonly (OperationResult | RangeOperationResult)[]): Steps<void> {
     this.#array(results.length);
