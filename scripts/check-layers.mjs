@@ -82,8 +82,8 @@ const MAY_IMPORT = {
   dev: ["base", "raft", "sim"],
 };
 
-// Only tests and the simulator may import these: disks that lose data, and fuzzing.
-const FOR_TESTS = ["@holdfast/storage/faults", "@holdfast/base/fuzz"];
+// Only tests and the simulator may import these: disks that lose data, fuzzing, and sample commands.
+const FOR_TESTS = ["@holdfast/storage/faults", "@holdfast/base/fuzz", "@holdfast/protocol/samples"];
 
 // These packages run without Node's modules. Of `protocol`, only the commands do so too.
 const PURE = ["state-machine", "replica", "service"];

@@ -9,13 +9,13 @@ import {
   type Steps,
 } from "@holdfast/base";
 import {
+  type decodeQueries,
   encodeBatch,
   isReadRefusal,
   type Operation,
   type OperationResult,
   pointQuery,
   type RangeAnswer,
-  type decodeQueries,
 } from "@holdfast/protocol/commands";
 import { rangeSteps, SESSIONS_MAX, StateMachine } from "@holdfast/state-machine";
 

@@ -1,5 +1,6 @@
+import { plain, put } from "@holdfast/protocol/samples";
 import { expect, test } from "vitest";
-import { plain, put, TestStore } from "../test/test-store.ts";
+import { TestStore } from "../test/test-store.ts";
 import { PUTS_PER_FETCH } from "./applied-entry.ts";
 
 // Keys repeat within a fetch and across fetches. Every fifth value is only in its block.

@@ -1,7 +1,8 @@
 import { toByteString } from "@holdfast/base";
 import type { RangeQuery } from "@holdfast/protocol/commands";
+import { put, queryOf } from "@holdfast/protocol/samples";
 import { describe, expect, test } from "vitest";
-import { put, queryOf, TestStore, type TestStoreOptions } from "../test/test-store.ts";
+import { TestStore, type TestStoreOptions } from "../test/test-store.ts";
 import { AnswerTooLargeError, ResponseBudget, rangeSteps } from "./index.ts";
 import { decodeCurrent, INLINE_VALUE_BYTES } from "./rows/current-row.ts";
 import { currentKey } from "./rows/row-layout.ts";

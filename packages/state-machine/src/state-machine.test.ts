@@ -5,8 +5,6 @@ import {
   type Operation,
   type TxnResult,
 } from "@holdfast/protocol/commands";
-import { describe, expect, test } from "vitest";
-import { drive } from "../test/memory-rows.ts";
 import {
   compareNumber,
   compareValue,
@@ -15,9 +13,11 @@ import {
   plain,
   put,
   range,
-  TestStore,
   txn,
-} from "../test/test-store.ts";
+} from "@holdfast/protocol/samples";
+import { describe, expect, test } from "vitest";
+import { drive } from "../test/memory-rows.ts";
+import { TestStore } from "../test/test-store.ts";
 import { DamagedRowError } from "./index.ts";
 
 const pair = (

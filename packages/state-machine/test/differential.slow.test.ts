@@ -9,12 +9,20 @@ import {
   type RangeQuery,
   validateOperation,
 } from "@holdfast/protocol/commands";
+import {
+  deletes,
+  operations,
+  plain,
+  put,
+  queryOf,
+  sessionId,
+  txns,
+} from "@holdfast/protocol/samples";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { attachedKeysSteps, ResponseBudget, rangeSteps } from "../src/index.ts";
 import { decodeCurrent, encodeCurrent } from "../src/rows/current-row.ts";
 import { RowEncoder } from "../src/rows/row-encoder.ts";
-import { deletes, operations, txns } from "./arbitraries.ts";
 import { drive, type SortedRows } from "./memory-rows.ts";
 import { attachedTo } from "./naive-leases.ts";
 import { NaiveStore } from "./naive-store.ts";
@@ -26,7 +34,7 @@ import {
   type RandomAction,
   randomActions,
 } from "./random-actions.ts";
-import { plain, put, queryOf, sessionId, TestStore, type TestStoreOptions } from "./test-store.ts";
+import { TestStore, type TestStoreOptions } from "./test-store.ts";
 
 /** Command sequences in one run. `npm run test:soak` runs more. */
 const RUNS = process.env["TESTS"] === "soak" ? 1_000 : 300;

@@ -1,67 +1,13 @@
-import { FIRST_GROUP, fromByteString, fromHex, type Row, toHex } from "@holdfast/base";
-import {
-  type CommandBatch,
-  decodeBatch,
-  decodeQueries,
-  decodeRangeResults,
-  decodeResults,
-  encodeBatch,
-  encodeQueries,
-  encodeRangeResults,
-  encodeResults,
-} from "@holdfast/protocol/commands";
-import { describe, expect, test } from "vitest";
+import { FIRST_GROUP, fromByteString, type Row, toHex } from "@holdfast/base";
+import { type CommandBatch, encodeBatch } from "@holdfast/protocol/commands";
+import { readGolden } from "@holdfast/protocol/samples";
+import { expect, test } from "vitest";
 import { StateMachine } from "../src/index.ts";
-import { readGolden } from "./golden-file.ts";
-import {
-  ALARM_LOG,
-  BATCHES,
-  COMPACTION,
-  LEASE_LOG,
-  LISTS_LOG,
-  LOG,
-  QUERIES,
-  RANGE_RESULTS,
-  RESULTS,
-  USER_LOG,
-} from "./golden-samples.ts";
+import { ALARM_LOG, COMPACTION, LEASE_LOG, LISTS_LOG, LOG, USER_LOG } from "./golden-samples.ts";
 import { MemoryRows } from "./memory-rows.ts";
-import { plain, type TestStoreOptions } from "./test-store.ts";
+import type { TestStoreOptions } from "./test-store.ts";
 
-const FORMATS = [
-  { file: "batches.hex", samples: BATCHES, encode: encodeBatch, decode: decodeBatch },
-  { file: "queries.hex", samples: QUERIES, encode: encodeQueries, decode: decodeQueries },
-  { file: "results.hex", samples: RESULTS, encode: encodeResults, decode: decodeResults },
-  {
-    file: "range-results.hex",
-    samples: RANGE_RESULTS,
-    encode: encodeRangeResults,
-    decode: decodeRangeResults,
-  },
-] as readonly {
-  readonly file: string;
-  readonly samples: Readonly<Record<string, unknown>>;
-  readonly encode: (value: unknown) => Uint8Array;
-  readonly decode: (bytes: Uint8Array) => unknown;
-}[];
-
-describe.each(FORMATS)("$file", ({ file, samples, encode, decode }) => {
-  const golden = readGolden(file);
-
-  test("has each sample and no others", () => {
-    expect([...golden.keys()]).toEqual(Object.keys(samples));
-  });
-
-  test.each(Object.entries(samples))("the encoding of %s never changes", (name, value) => {
-    expect(toHex(encode(value))).toBe(golden.get(name));
-  });
-
-  test.each(Object.entries(samples))("%s can be decoded from its old bytes", (name, value) => {
-    const bytes = fromHex(golden.get(name) ?? "");
-
-    expect(plain(decode(bytes ?? new Uint8Array(0)))).toEqual(plain(value));
-  });
-});
+const goldenRows = (file: string) => [...readGolden(new URL(`golden/${file}`, import.meta.url))];
 
 function applied(log: readonly CommandBatch[], options: TestStoreOptions = {}) {
   const rows = new MemoryRows();
@@ -83,25 +29,25 @@ function inHex(rows: readonly Row[]): readonly (readonly string[])[] {
 }
 
 test("the rows of a log never change", () => {
-  expect(inHex(applied(LOG).rows.published.all())).toEqual([...readGolden("rows.hex")]);
+  expect(inHex(applied(LOG).rows.published.all())).toEqual(goldenRows("rows.hex"));
 });
 
 test("the rows of a log with leases never change", () => {
-  expect(inHex(applied(LEASE_LOG).rows.published.all())).toEqual([...readGolden("lease-rows.hex")]);
+  expect(inHex(applied(LEASE_LOG).rows.published.all())).toEqual(goldenRows("lease-rows.hex"));
 });
 
 test("the rows of a log with alarms never change", () => {
-  expect(inHex(applied(ALARM_LOG).rows.published.all())).toEqual([...readGolden("alarm-rows.hex")]);
+  expect(inHex(applied(ALARM_LOG).rows.published.all())).toEqual(goldenRows("alarm-rows.hex"));
 });
 
 test("the rows of a log with users and roles never change", () => {
-  expect(inHex(applied(USER_LOG).rows.published.all())).toEqual([...readGolden("user-rows.hex")]);
+  expect(inHex(applied(USER_LOG).rows.published.all())).toEqual(goldenRows("user-rows.hex"));
 });
 
 test("the rows of a log with lists of versions never change", () => {
   const { rows } = applied(LISTS_LOG, { earlierBytesMax: 8 });
 
-  expect(inHex(rows.published.all())).toEqual([...readGolden("list-rows.hex")]);
+  expect(inHex(rows.published.all())).toEqual(goldenRows("list-rows.hex"));
 });
 
 test("the rows of marked garbage never change", () => {
@@ -109,7 +55,7 @@ test("the rows of marked garbage never change", () => {
 
   collect();
 
-  expect(inHex(rows.published.all())).toEqual([...readGolden("collecting-rows.hex")]);
+  expect(inHex(rows.published.all())).toEqual(goldenRows("collecting-rows.hex"));
 });
 
 test("the rows of a collected log never change", () => {
@@ -117,5 +63,5 @@ test("the rows of a collected log never change", () => {
 
   while (collect());
 
-  expect(inHex(rows.published.all())).toEqual([...readGolden("collected-rows.hex")]);
+  expect(inHex(rows.published.all())).toEqual(goldenRows("collected-rows.hex"));
 });

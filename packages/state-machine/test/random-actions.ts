@@ -1,7 +1,7 @@
 import type { ByteString } from "@holdfast/base";
 import type { AlarmOperation, Operation, RangeQuery } from "@holdfast/protocol/commands";
+import { keys, leaseIds, operations, queries } from "@holdfast/protocol/samples";
 import fc from "fast-check";
-import { keys, leaseIds, operations, queries } from "./arbitraries.ts";
 
 /** The next step for both stores. */
 export type RandomAction =

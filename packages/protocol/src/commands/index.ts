@@ -17,7 +17,6 @@ export {
   decodeQueries,
   encodeQueries,
 } from "./codec/query-codec.ts";
-export { encodePointResultsSteps, encodeRangeResultsSteps, encodeResultsSteps } from "./codec/results-in-steps.ts";
 export {
   decodeRangeResults,
   decodeResults,
@@ -26,6 +25,11 @@ export {
   isReadRefusal,
   type RangeAnswer,
 } from "./codec/result-codec.ts";
+export {
+  encodePointResultsSteps,
+  encodeRangeResultsSteps,
+  encodeResultsSteps,
+} from "./codec/results-in-steps.ts";
 export {
   type Alarm,
   type AlarmKind,

@@ -24,8 +24,11 @@ test.each(["Y", "YWJjZ", "YW*j", "ä"])("%j is not base64", (value) => {
   expect(() => codec.request(JSON.stringify({ value }))).toThrow("invalid base64 string");
 });
 
-test.each(["}", "[{}", "{1}", '{"password":secret}'])("refuses %s without quoting it", async (text) => {
-  for (const padded of [text, text.padStart(20_000)]) {
-    await expect(async () => codec.request(padded)).rejects.toThrow(/^[^"]*JSON[^"]*$/);
-  }
-});
+test.each(["}", "[{}", "{1}", '{"password":secret}'])(
+  "refuses %s without quoting it",
+  async (text) => {
+    for (const padded of [text, text.padStart(20_000)]) {
+      await expect(async () => codec.request(padded)).rejects.toThrow(/^[^"]*JSON[^"]*$/);
+    }
+  },
+);

@@ -27,9 +27,7 @@ export type GatewayCodec = (method: MethodDefinition<object, object>) => MethodC
  * message from both protocols.
  */
 export async function gatewayCodec(): Promise<GatewayCodec> {
-  const { jsonMethods, registryOf } = await withFastBase64(
-    () => import("@holdfast/protocol/json"),
-  );
+  const { jsonMethods, registryOf } = await withFastBase64(() => import("@holdfast/protocol/json"));
   const methods = jsonMethods(registryOf(CLIENT_DEFINITION));
   return (method) => {
     const json = methods.get(method.path) as JsonMethod;

@@ -68,7 +68,9 @@ export class JsonSequence {
         this.#longDigits.push(this.#begunLength + at - start - LONG_DIGITS);
       }
       if (Math.max(this.#values, this.#longDigits.length) > JSON_VALUES_MAX) {
-        throw new JsonSequenceError(`the request has more than ${JSON_VALUES_MAX} values: split it, or use gRPC`);
+        throw new JsonSequenceError(
+          `the request has more than ${JSON_VALUES_MAX} values: split it, or use gRPC`,
+        );
       }
       if (!isEnd) continue;
       this.#append(piece.slice(start, at));

@@ -1,6 +1,7 @@
 import type { AlarmKind, AlarmOperation, Operation } from "@holdfast/protocol/commands";
+import { del, put, range, txn } from "@holdfast/protocol/samples";
 import { describe, expect, test } from "vitest";
-import { del, put, range, TestStore, txn } from "../../test/test-store.ts";
+import { TestStore } from "../../test/test-store.ts";
 import { ALARMS_MAX, LEADERS_ALARMS_MAX } from "./alarm-table.ts";
 
 function alarm(action: AlarmOperation["action"], kind: AlarmKind, member = 1n): AlarmOperation {

@@ -1,15 +1,8 @@
 import { encodeBatch, type Operation, type OperationResult } from "@holdfast/protocol/commands";
+import { compareNumber, del, plain, put, sessionId, txn } from "@holdfast/protocol/samples";
 import { describe, expect, test } from "vitest";
 import { drive, type SortedRows } from "../../test/memory-rows.ts";
-import {
-  compareNumber,
-  del,
-  plain,
-  put,
-  sessionId,
-  TestStore,
-  txn,
-} from "../../test/test-store.ts";
+import { TestStore } from "../../test/test-store.ts";
 
 const PART = 3;
 const KEYS = Array.from({ length: 12 }, (_, at) => `k${String(at).padStart(2, "0")}`);

@@ -1,15 +1,8 @@
 import { encodeBatch, type Operation } from "@holdfast/protocol/commands";
+import { compareNumber, del, keysOf, put, sessionId, txn } from "@holdfast/protocol/samples";
 import { describe, expect, test } from "vitest";
 import { drive } from "../../test/memory-rows.ts";
-import {
-  compareNumber,
-  del,
-  keysOf,
-  put,
-  sessionId,
-  TestStore,
-  txn,
-} from "../../test/test-store.ts";
+import { TestStore } from "../../test/test-store.ts";
 
 const MAX = 3;
 const KEYS = ["a", "b", "c", "d", "e"];

@@ -1,5 +1,6 @@
+import { plain, put, range, txn } from "@holdfast/protocol/samples";
 import { expect, test } from "vitest";
-import { plain, put, range, TestStore, txn } from "../../test/test-store.ts";
+import { TestStore } from "../../test/test-store.ts";
 
 /**
  * etcd#21432: members that had removed different amounts of compacted history returned and wrote

@@ -6,8 +6,9 @@ import type {
   PermissionType,
   PutOperation,
 } from "@holdfast/protocol/commands";
+import { bytes, del, put, range, sessionId, txn } from "@holdfast/protocol/samples";
 import { describe, expect, test } from "vitest";
-import { bytes, del, put, range, sessionId, TestStore, txn } from "../../test/test-store.ts";
+import { TestStore } from "../../test/test-store.ts";
 import { newNodeSessionId } from "../sessions/node-session-id.ts";
 
 const PASSWORD = bytes("hash");

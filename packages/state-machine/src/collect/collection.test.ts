@@ -1,7 +1,8 @@
 import type { ByteString } from "@holdfast/base";
 import { isReadRefusal, type OperationResult } from "@holdfast/protocol/commands";
+import { del, keysOf, put, txn } from "@holdfast/protocol/samples";
 import { describe, expect, test } from "vitest";
-import { del, keysOf, put, TestStore, txn } from "../../test/test-store.ts";
+import { TestStore } from "../../test/test-store.ts";
 
 function compact(store: TestStore, revision: number): OperationResult {
   return store.do({ kind: "compact", revision });

@@ -1,6 +1,7 @@
 import type { HashKv, Operation } from "@holdfast/protocol/commands";
+import { del, put } from "@holdfast/protocol/samples";
 import { expect, test } from "vitest";
-import { del, put, TestStore } from "../../test/test-store.ts";
+import { TestStore } from "../../test/test-store.ts";
 import { RECENT_HASHES } from "./rolling-hash.ts";
 
 function hashOf(store: TestStore, revision = 0): number {

@@ -6,9 +6,10 @@ import {
   type Operation,
   validateOperation,
 } from "@holdfast/protocol/commands";
+import { compareNumber, del, plain, put, txn } from "@holdfast/protocol/samples";
 import { describe, expect, test } from "vitest";
 import { drive } from "../../test/memory-rows.ts";
-import { compareNumber, del, plain, put, TestStore, txn } from "../../test/test-store.ts";
+import { TestStore } from "../../test/test-store.ts";
 import { hashStateSteps } from "../index.ts";
 import { attachedKeysSteps } from "./lease-table.ts";
 

@@ -1,7 +1,7 @@
+import { bytes, del, operations, plain, put } from "@holdfast/protocol/samples";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { operations } from "../../test/arbitraries.ts";
-import { bytes, del, plain, put, TestStore } from "../../test/test-store.ts";
+import { TestStore } from "../../test/test-store.ts";
 import type { AppliedEvent, PublishedRevisions } from "../apply/publication.ts";
 import { type HistoryPageLimits, historyPageSteps } from "./history-page.ts";
 

@@ -5,10 +5,10 @@ import {
   type Operation,
   pointQuery,
 } from "@holdfast/protocol/commands";
+import { bytes, keys, operations, put } from "@holdfast/protocol/samples";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { keys, operations } from "../../test/arbitraries.ts";
-import { bytes, put, TestStore } from "../../test/test-store.ts";
+import { TestStore } from "../../test/test-store.ts";
 import { AnswerTooLargeError, pointReadsSteps, ResponseBudget, rangeSteps } from "../index.ts";
 
 function storeWith(written: readonly Operation[]): TestStore {

@@ -1,21 +1,22 @@
 import { fromByteString } from "@holdfast/base";
 import { pointQuery, type RangeQuery } from "@holdfast/protocol/commands";
-import fc from "fast-check";
-import { expect, test } from "vitest";
-import { keys, operations } from "../../test/arbitraries.ts";
-import { drive } from "../../test/memory-rows.ts";
 import {
   bytes,
   compareNumber,
   compareValue,
+  keys,
   keysOf,
+  operations,
   plain,
   put,
   queryOf,
   range,
-  TestStore,
   txn,
-} from "../../test/test-store.ts";
+} from "@holdfast/protocol/samples";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { drive } from "../../test/memory-rows.ts";
+import { TestStore } from "../../test/test-store.ts";
 import { isReadOnlyTxn, ResponseBudget, rangeSteps, readOnlyTxnSteps } from "../index.ts";
 
 /** Keys a to e with values in the opposite order. e is the oldest key and has the most versions. */

@@ -1,8 +1,9 @@
 import { FIRST_GROUP, type Steps } from "@holdfast/base";
 import { encodeBatch, type Operation, type RangeQuery } from "@holdfast/protocol/commands";
+import { del, put, queryOf, range, sessionId, txn } from "@holdfast/protocol/samples";
 import { describe, expect, test } from "vitest";
 import { drive, MemoryRows } from "../../test/memory-rows.ts";
-import { del, put, queryOf, range, sessionId, TestStore, txn } from "../../test/test-store.ts";
+import { TestStore } from "../../test/test-store.ts";
 import { AnswerTooLargeError, ResponseBudget, rangeSteps, StateMachine } from "../index.ts";
 
 const KEYS = 3_000;

@@ -1,8 +1,9 @@
 import { deepStrictEqual } from "node:assert";
 import type { Operation } from "@holdfast/protocol/commands";
+import { del, plain, put, range, txn } from "@holdfast/protocol/samples";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { del, plain, put, range, TestStore, txn } from "../../test/test-store.ts";
+import { TestStore } from "../../test/test-store.ts";
 import { PAGE_ROWS } from "./range-plan.ts";
 
 const ALL = { from: "\0", to: "\0" };

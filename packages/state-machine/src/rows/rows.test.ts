@@ -1,7 +1,7 @@
 import { toByteString } from "@holdfast/base";
+import { bytes } from "@holdfast/protocol/samples";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { bytes } from "../../test/test-store.ts";
 import { type BlockEvent, encodeBlock, eventCount, readBlockEvent, tombstone } from "./block.ts";
 import { decodeCurrent, encodeCurrent } from "./current-row.ts";
 import { decodeMeta, encodeMeta, FRESH_STATE } from "./meta-row.ts";

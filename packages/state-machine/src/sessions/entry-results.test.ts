@@ -1,5 +1,6 @@
+import { del, put } from "@holdfast/protocol/samples";
 import { expect, test } from "vitest";
-import { del, put, TestStore } from "../../test/test-store.ts";
+import { TestStore } from "../../test/test-store.ts";
 
 const KEYS = 20;
 

@@ -1,7 +1,8 @@
 import { toByteString } from "@holdfast/base";
 import { SESSION_WINDOW } from "@holdfast/protocol/commands";
+import { del, keysOf, plain, put, sessionId } from "@holdfast/protocol/samples";
 import { describe, expect, test } from "vitest";
-import { del, keysOf, plain, put, sessionId, TestStore } from "../../test/test-store.ts";
+import { TestStore } from "../../test/test-store.ts";
 import { NODES_SESSIONS_MAX } from "./session-table.ts";
 
 describe("a session", () => {

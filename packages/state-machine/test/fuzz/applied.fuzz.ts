@@ -1,11 +1,12 @@
 import { below, fromByteString, type Random, toByteString } from "@holdfast/base";
 import { type FuzzTarget, mutateBytes, pick, scenarioTarget } from "@holdfast/base/fuzz";
 import { encodeBatch, MalformedCommandError } from "@holdfast/protocol/commands";
+import { BATCHES, put, queryOf, sessionId } from "@holdfast/protocol/samples";
 import { DamagedRowError } from "../../src/index.ts";
 import { NewerStateError } from "../../src/rows/meta-row.ts";
-import { BATCHES, COMPACTION, LOG } from "../golden-samples.ts";
+import { COMPACTION, LOG } from "../golden-samples.ts";
 import { SortedRows } from "../memory-rows.ts";
-import { put, queryOf, sessionId, TestStore } from "../test-store.ts";
+import { TestStore } from "../test-store.ts";
 
 const ENTRIES_EACH = 6;
 const batches = [...Object.values(BATCHES), ...LOG, COMPACTION].map((batch) =>

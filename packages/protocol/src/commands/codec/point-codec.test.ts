@@ -52,15 +52,19 @@ test("decodes the results of single keys, also in the middle of a buffer", () =>
     lease: fc.constantFrom(0n, 7n, -(2n ** 63n), 2n ** 63n - 1n),
   });
   fc.assert(
-    fc.property(fc.maxSafeNat(), fc.array(fc.option(pair, { nil: undefined })), (revision, pairs) => {
-      const padded = Uint8Array.of(9, ...encodeMessage(pointResultFields(revision, pairs)), 9);
+    fc.property(
+      fc.maxSafeNat(),
+      fc.array(fc.option(pair, { nil: undefined })),
+      (revision, pairs) => {
+        const padded = Uint8Array.of(9, ...encodeMessage(pointResultFields(revision, pairs)), 9);
 
-      expect(decodeRangeResults(padded.subarray(1, -1))).toEqual(
-        pairs
-          .map((one) => (one === undefined ? [] : [{ ...one, key: bytes(one.key) }]))
-          .map((kvs) => ({ revision, count: kvs.length, more: false, kvs })),
-      );
-    }),
+        expect(decodeRangeResults(padded.subarray(1, -1))).toEqual(
+          pairs
+            .map((one) => (one === undefined ? [] : [{ ...one, key: bytes(one.key) }]))
+            .map((kvs) => ({ revision, count: kvs.length, more: false, kvs })),
+        );
+      },
+    ),
   );
 });
 
@@ -68,7 +72,9 @@ test("the bytes of the short forms never change", () => {
   const pair = { key: "k", value: AB, createRevision: 2, modRevision: 3, version: 4, lease: 5n };
 
   expect(toHex(encodeQueries(["k", "ab"]))).toBe("0192c4036b616201");
-  expect(toHex(encodeMessage(pointResultFields(9, [pair, undefined])))).toBe("0194c4016bc402616209929601020203040590");
+  expect(toHex(encodeMessage(pointResultFields(9, [pair, undefined])))).toBe(
+    "0194c4016bc402616209929601020203040590",
+  );
 });
 
 test.each<[string, (bytes: Uint8Array) => unknown, MessageField[]]>([

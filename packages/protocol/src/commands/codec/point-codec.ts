@@ -2,8 +2,22 @@
 // numbers, so these forms join all keys in one byte string, and all values in another.
 import { fromByteString, type Revision, toByteString } from "@holdfast/base";
 import type { KeyValue, PointQuery, RangeResult } from "../query.ts";
-import { MalformedCommandError, type MessageField, wholeBigint, wholeNumber } from "./message-codec.ts";
-import { bigintAt, bytesAt, countAt, type Fields, fieldsOf, listOf, optional, readEach } from "./message-fields.ts";
+import {
+  MalformedCommandError,
+  type MessageField,
+  wholeBigint,
+  wholeNumber,
+} from "./message-codec.ts";
+import {
+  bigintAt,
+  bytesAt,
+  countAt,
+  type Fields,
+  fieldsOf,
+  listOf,
+  optional,
+  readEach,
+} from "./message-fields.ts";
 
 /** A pair whose key is still the text of its query. */
 export type PointPair = Omit<KeyValue, "key"> & { readonly key: PointQuery };
@@ -33,7 +47,10 @@ export function readPointQueries(fields: Fields): PointQuery[] {
 }
 
 /** @param pairs one for each query; `undefined` if the key does not exist */
-export function pointResultFields(revision: Revision, pairs: readonly (PointPair | undefined)[]): MessageField[] {
+export function pointResultFields(
+  revision: Revision,
+  pairs: readonly (PointPair | undefined)[],
+): MessageField[] {
   const values = new Uint8Array(pairs.reduce((sum, pair) => sum + (pair?.value.length ?? 0), 0));
   let keys = "";
   let at = 0;

@@ -1,5 +1,5 @@
 import { arrayLength, emptyBytes, fromByteString, toByteString } from "@holdfast/base";
-import { type PointQuery, type RangeQuery, type SortOrder, type SortTarget } from "../query.ts";
+import type { PointQuery, RangeQuery, SortOrder, SortTarget } from "../query.ts";
 import { decodeMessage, encodeMessage, type MessageField, wholeNumber } from "./message-codec.ts";
 import {
   bytesAt,
@@ -27,7 +27,9 @@ export function encodeQueries(queries: readonly (PointQuery | RangeQuery)[]): Ui
   const keys = queries.map(pointKeyOf);
   if (keys.length > 0 && !keys.includes("")) return encodeMessage(pointQueryFields(keys));
   return encodeMessage(
-    queries.map((query) => (typeof query === "string" ? [fromByteString(query)] : queryFields(query))),
+    queries.map((query) =>
+      typeof query === "string" ? [fromByteString(query)] : queryFields(query),
+    ),
   );
 }
 

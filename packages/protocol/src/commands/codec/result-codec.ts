@@ -105,7 +105,9 @@ export function encodeRangeResults(answers: readonly RangeAnswer[]): Uint8Array 
  */
 export function decodeRangeResults(bytes: Uint8Array): readonly RangeAnswer[] {
   const fields = decodeMessage(bytes);
-  return hasPointForm(fields) ? readPointResults(fields) : readEach(fields, "range result", readAnswer);
+  return hasPointForm(fields)
+    ? readPointResults(fields)
+    : readEach(fields, "range result", readAnswer);
 }
 
 export function isReadRefusal(answer: RangeAnswer): answer is ReadRefusal {

@@ -38,7 +38,10 @@ export function* encodeRangeResultsSteps(answers: readonly RangeAnswer[]): Steps
  *
  * @param pairs one for each query; `undefined` if the key does not exist
  */
-export function* encodePointResultsSteps(revision: Revision, pairs: readonly (PointPair | undefined)[]): Steps<Uint8Array> {
+export function* encodePointResultsSteps(
+  revision: Revision,
+  pairs: readonly (PointPair | undefined)[],
+): Steps<Uint8Array> {
   if (bytesOf(pairs) <= BYTES_PER_STEP) return encodeMessage(pointResultFields(revision, pairs));
   const answers = pairs.map((pair) => {
     const kvs = pair === undefined ? [] : [{ ...pair, key: fromByteString(pair.key) }];

@@ -8,8 +8,8 @@ import {
   validateOperation,
   validateQuery,
 } from "@holdfast/protocol/commands";
+import { bytes, compareNumber, del, put, queryOf, range, txn } from "@holdfast/protocol/samples";
 import { describe, expect, test } from "vitest";
-import { bytes, compareNumber, del, put, queryOf, range, txn } from "../../test/test-store.ts";
 
 const NO_KEY = "etcdserver: key is not provided";
 const TOO_MANY = "etcdserver: too many operations in txn request";

@@ -12,10 +12,9 @@ import {
   MalformedCommandError,
   type RangeResult,
 } from "@holdfast/protocol/commands";
+import { plain, queries, queryOf } from "@holdfast/protocol/samples";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { queries } from "../../test/arbitraries.ts";
-import { plain, queryOf } from "../../test/test-store.ts";
 
 test("decodes queries as they were encoded", () => {
   fc.assert(

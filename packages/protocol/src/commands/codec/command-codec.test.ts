@@ -6,10 +6,9 @@ import {
   NESTING_MAX,
   type TxnOperation,
 } from "@holdfast/protocol/commands";
+import { operations, plain, put, sessionId, txn } from "@holdfast/protocol/samples";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { operations } from "../../test/arbitraries.ts";
-import { plain, put, sessionId, txn } from "../../test/test-store.ts";
 
 const batches: fc.Arbitrary<CommandBatch> = fc.record({
   session: fc.uint8Array({ minLength: 16, maxLength: 16 }),

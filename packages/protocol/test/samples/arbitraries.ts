@@ -9,10 +9,10 @@ import type {
   TxnOperation,
 } from "@holdfast/protocol/commands";
 import fc from "fast-check";
-import { bytes, del, put, queryOf } from "./test-store.ts";
+import { bytes, del, put, queryOf } from "./builders.ts";
 
 /** Few keys, so that operations overlap. With zero and high bytes, to test the order. */
-export const keys = fc.constantFrom<ByteString[]>(
+export const keys: fc.Arbitrary<ByteString> = fc.constantFrom<ByteString[]>(
   "a",
   "a\0",
   "a\0\0",

@@ -8,9 +8,10 @@ import {
   type TxnOperation,
   validateBatch,
 } from "@holdfast/protocol/commands";
+import { put, txn } from "@holdfast/protocol/samples";
 import { describe, expect, test } from "vitest";
 import { drive } from "../../test/memory-rows.ts";
-import { put, TestStore, txn } from "../../test/test-store.ts";
+import { TestStore } from "../../test/test-store.ts";
 
 const INNER = 127;
 const SESSION = new Uint8Array(16).fill(7);

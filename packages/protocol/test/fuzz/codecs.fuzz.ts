@@ -15,8 +15,18 @@ import {
   MalformedCommandError,
   type OperationResult,
 } from "@holdfast/protocol/commands";
-import { BATCHES, QUERIES, RANGE_RESULTS, RESULTS } from "../golden-samples.ts";
-import { bytes, del, put, range, sessionId, txn } from "../test-store.ts";
+import {
+  BATCHES,
+  bytes,
+  del,
+  put,
+  QUERIES,
+  RANGE_RESULTS,
+  RESULTS,
+  range,
+  sessionId,
+  txn,
+} from "@holdfast/protocol/samples";
 
 const refusals = [MalformedCommandError];
 const inputCount = 1_500;
