@@ -4,6 +4,8 @@ export interface MessagePackLimits {
   readonly depthMax: number;
   /** @default Infinity */
   readonly arraysMax?: number | undefined;
+  /** The maximum number of elements of all arrays together. @default Infinity */
+  readonly elementsMax?: number | undefined;
   /** Also allows maps, which count as arrays, and strings, floats, nil and `undefined`. @default false */
   readonly allowsObjects?: boolean;
 }
@@ -19,11 +21,17 @@ export interface MessagePackLimits {
 export function checkMessagePack(
   bytes: Uint8Array,
   start: number,
-  { depthMax, arraysMax = Number.POSITIVE_INFINITY, allowsObjects = false }: MessagePackLimits,
+  {
+    depthMax,
+    arraysMax = Number.POSITIVE_INFINITY,
+    elementsMax = Number.POSITIVE_INFINITY,
+    allowsObjects = false,
+  }: MessagePackLimits,
 ): void {
   /** How many elements of each outer array are still to come. */
   const open: number[] = [];
   let arrays = 0;
+  let allElements = 0;
   let at = start;
   let left = 1;
   while (left > 0) {
@@ -32,6 +40,7 @@ export function checkMessagePack(
     at = afterToken(bytes, at, allowsObjects);
     if (elements >= 0) {
       arrays += 1;
+      allElements += elements;
       if (arrays > arraysMax) throw malformed(at, `more arrays than ${arraysMax}`);
       if (open.length >= depthMax) throw malformed(at, `nested deeper than ${depthMax} arrays`);
       open.push(left);
@@ -40,6 +49,7 @@ export function checkMessagePack(
     while (left === 0 && open.length > 0) left = open.pop() ?? 0;
   }
   if (at < bytes.length) throw malformed(at, `${bytes.length - at} bytes too many`);
+  if (allElements > elementsMax) throw malformed(at, `more elements than ${elementsMax}`);
 }
 
 /** The position after the value that starts at `at`; for an array, that of its first element. */

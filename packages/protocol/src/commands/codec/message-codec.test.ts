@@ -16,3 +16,12 @@ test("after a large message, other encoders of the process still work", () => {
   const other = new Packr();
   expect(other.unpack(other.pack(text))).toBe(text);
 });
+
+test("refuses a request with very many elements in few arrays before it decodes them", () => {
+  const half = new Array<number>(65_535).fill(0);
+  const over = encodeMessage([half, half, 0]);
+
+  expect(decodeMessage(encodeMessage([half, half]), 3)).toHaveLength(2);
+  expect(() => decodeMessage(over, 3)).toThrow("more elements than 131072");
+  expect(decodeMessage(over)).toHaveLength(3);
+});

@@ -1,5 +1,6 @@
 import { arrayLength, checkMessagePack, HoldfastError, messageOf } from "@holdfast/base";
 import { Packr, RESERVE_START_SPACE, RESET_BUFFER_MODE } from "msgpackr";
+import { REQUEST_ELEMENTS_MAX } from "../validate/operation-limits.ts";
 
 /** The version of all formats in this directory; see docs/reference/formats/commands.md. */
 export const FORMAT_VERSION = 1;
@@ -33,6 +34,7 @@ export function encodeMessage(fields: readonly MessageField[]): Uint8Array {
 /**
  * Checks and decodes a message. Byte strings in the result are views of `bytes`.
  *
+ * @param arraysMax set it for the request of a client; {@link REQUEST_ELEMENTS_MAX} then applies too
  * @throws MalformedCommandError on invalid bytes
  */
 export function decodeMessage(bytes: Uint8Array, arraysMax?: number): readonly unknown[] {
@@ -48,6 +50,7 @@ export function decodeMessage(bytes: Uint8Array, arraysMax?: number): readonly u
     checkMessagePack(bytes, AFTER_VERSION.start, {
       depthMax: NESTING_MAX,
       arraysMax,
+      elementsMax: arraysMax === undefined ? undefined : REQUEST_ELEMENTS_MAX,
     });
     if (arrayLength(bytes, AFTER_VERSION.start) < 0) throw new Error("expected an array");
     // msgpackr adds a property to its input. Also, views of a `Buffer` take longer to create than plain ones.

@@ -50,6 +50,9 @@ export const REQUEST_PARTS_MAX: number = Math.floor(
  */
 export const BATCH_ARRAYS_MAX: number = 4 * REQUEST_PARTS_MAX + 5;
 
+/** Maximum number of array elements in the encoded batch or queries of a client. Each part of a request has at most 14. */
+export const REQUEST_ELEMENTS_MAX = 131_072;
+
 /** Operations of a session that may be sent before the client acknowledges older results (decision 29). */
 export const SESSION_WINDOW = 8192;
 
