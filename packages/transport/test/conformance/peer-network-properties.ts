@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import type { ClusterId, FeatureLevel, MemberId, StoreId } from "@holdfast/base";
 import { NO_MEMBERSHIP } from "@holdfast/raft";
 import type { PeerMessage } from "@holdfast/replica";
@@ -121,7 +122,7 @@ export const PEER_NETWORK_PROPERTIES: readonly PeerNetworkProperty[] = [
       const answer = await joining.network.hello(a.address, 5_000);
       return (
         answer.clusterId === a.identity.clusterId &&
-        JSON.stringify(answer.membership) === JSON.stringify(membershipOf([a, b, c])) &&
+        isDeepStrictEqual(answer.membership, membershipOf([a, b, c])) &&
         a.recorded.some((event) => event.kind === "join-requested" && event.name === "n4")
       );
     },
