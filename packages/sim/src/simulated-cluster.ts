@@ -199,7 +199,6 @@ export class SimulatedCluster {
     const levels = levelsOfBuild(machine.readsLevel, this.plan);
     const limits = {
       ...{ raft, batchOperationsMax, readBytesMax, sessionIdleMs, state, levels },
-      // 0: never. Needed only if builds change: members must not send hash requests to older builds, which do not know them.
       healing: {
         deadAfterMs: this.plan.deadAfterMs,
         leaderZone: this.plan.hasLeaderZone ? LEADER_ZONE : undefined,

@@ -83,6 +83,16 @@ test("close() also closes open snapshots", async () => {
   await snapshot.close();
 });
 
+test("a new directory has one row, with the empty key", async () => {
+  const directory = await newDirectory();
+  await (await openLevelEngine(directory)).close();
+
+  const database = new Level<Buffer, Buffer>(directory, BINARY);
+
+  expect(await database.keys().all()).toEqual([Buffer.alloc(0)]);
+  await database.close();
+});
+
 describe("a row whose value or key was changed on disk", () => {
   const key = "key";
   const scan = { from: "", to: "z", limit: 10 };

@@ -54,6 +54,8 @@ const NEW_LOG_POLL_MS = 2;
 const BINARY = { keyEncoding: "buffer", valueEncoding: "buffer" } as const;
 /** Above all keys. */
 const LAST_KEY = Buffer.alloc(64, 255);
+/** The key and the value of a row that readers skip. The iterators of `classic-level` need a database with a row. */
+const PLACEHOLDER = Buffer.alloc(0);
 
 type Database = Level<Buffer, Buffer>;
 
@@ -81,6 +83,9 @@ export async function openLevelEngine(
   });
   try {
     await database.open();
+    if ((await database.get(PLACEHOLDER)) === undefined) {
+      await database.put(PLACEHOLDER, PLACEHOLDER, { sync: true });
+    }
     const gate = new Semaphore(options.jobsMax ?? JOBS_MAX);
     const tables = await TableReader.open(directory);
     return new LevelEngine({ database, directory, gate, tables }, options);

@@ -64,7 +64,7 @@ type WireStream = ClientDuplexStream<WireFrame, WireFrame>;
 
 const PeerClient = makeClientConstructor(PEER_SERVICE, "Peer");
 
-/** Opens a stream with grpc-js, the client of older nodes. */
+/** Opens a stream with grpc-js. */
 export function dial({ address }: PeerProcess, by: string = address): WireStream {
   const client = new PeerClient(by, credentials.createInsecure(), {
     "grpc.use_local_subchannel_pool": 1,
