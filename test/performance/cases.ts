@@ -35,6 +35,30 @@ export const FAILOVER: Case = {
   target: 0.1,
 };
 
+/** What programs do besides single puts and gets. These cases have a cluster of their own, with objects of 2 KiB. */
+export const PATTERNS: readonly Case[] = [
+  { title: "pages/s of a list of all objects, 500 in each", load: "page:1", figure: "answered" },
+  { title: "pages/s of that list with keys only", load: "keypage:1", figure: "answered" },
+  { title: "counts/s of all objects", load: "count:1", figure: "answered" },
+  {
+    title: "reads/s of a prefix with 10 keys, 64 in flight",
+    load: "prefix:64",
+    figure: "answered",
+  },
+  {
+    title: "updates/s (get, put if unchanged), 64 in flight",
+    load: "update:64",
+    figure: "answered",
+  },
+  {
+    title: "queue rounds/s (put 20, get the first, delete all)",
+    load: "queue:1",
+    figure: "answered",
+  },
+  { title: "lock handovers/s among 16 sessions", load: "mutex:16", figure: "answered" },
+  { title: "puts/s of 1 MB, 4 in flight", load: "large:4", figure: "answered" },
+];
+
 export const CASES: readonly Case[] = [
   { title: "put, 1 in flight: median ms", load: "put:1", figure: "p50Ms", target: 1.2 },
   { title: "puts/s, 32 in flight", load: "put:32", figure: "answered", target: 1 },
@@ -77,6 +101,7 @@ export const CASES: readonly Case[] = [
   { title: "lease renewals/s, 1024 in flight", load: "renew:1024", figure: "answered" },
   { title: "lease renewal, 1 in flight: median ms", load: "renew:1", figure: "p50Ms" },
   FAILOVER,
+  ...PATTERNS,
 ];
 
 export const MEMORY: Case = {

@@ -29,6 +29,7 @@ Without arguments: measures how many entries three Raft cores commit per second,
 
 const WARM_UP_SECONDS = 5;
 const KILLS = 20;
+const OBJECTS = 100_000;
 const LARGE = { memoryKeys: 1_000_000, manyKeys: 10_000_000 };
 const KEY_COUNTS = [10_000, 100_000, 1_000_000];
 const USAGE_ERROR = 64;
@@ -62,7 +63,7 @@ export async function main(args: readonly string[]): Promise<number> {
   const cases = CASES.filter((one) => given.only?.includes(nameOf(one)) ?? true);
   const measured = await (given.large
     ? measureLarge({ ...options, ...LARGE })
-    : measure({ ...options, kills: KILLS }, cases));
+    : measure({ ...options, kills: KILLS, objects: OBJECTS }, cases));
   const { table, misses } = compare(measured, given.vs);
   show(table);
   if (given.html !== undefined) await writeFile(given.html, chartPage(measured, { notes }));

@@ -12,6 +12,7 @@ import {
   MEMORY,
   type Measured,
   median,
+  PATTERNS,
   type Pair,
 } from "./cases.ts";
 import { connectSdk, type GoProgram, goProgram } from "./load-process.ts";
@@ -43,6 +44,8 @@ export interface MeasureOptions {
 export interface MeasureCasesOptions extends MeasureOptions {
   /** How often the leader of each store is killed, at least. The kills are spread over the rounds. */
   readonly kills: number;
+  /** The number of objects for `PATTERNS`, and of small keys beside them. A multiple of 10. */
+  readonly objects: number;
 }
 
 /** A cluster of etcd or Holdfast. */
@@ -63,9 +66,12 @@ export async function measure(options: MeasureCasesOptions, cases = CASES): Prom
   await using program = await goProgram();
   const kills = Math.ceil(options.kills / options.rounds);
   const measured = new Map(cases.map((one) => [one, [] as Pair[]]));
-  const loads = cases.filter((one) => one !== FAILOVER);
+  const loads = cases.filter((one) => one !== FAILOVER && !PATTERNS.includes(one));
+  const patterns = cases.filter((one) => PATTERNS.includes(one));
   for (let round = 0; round < options.rounds; round++) {
     for await (const [one, pair] of measureLoads(program, options, loads))
+      measured.get(one)?.push(pair);
+    for await (const [one, pair] of measureLoads(program, options, patterns, options.objects))
       measured.get(one)?.push(pair);
     if (!measured.has(FAILOVER)) continue;
     const failover = await oneAfterTheOther(program, options, (store) =>
@@ -76,20 +82,23 @@ export async function measure(options: MeasureCasesOptions, cases = CASES): Prom
   return measured;
 }
 
-/** One round of the cases in which the stores take turns. */
+/** One round of the cases in which the stores take turns. With `keys`, both first get as many objects and small keys. */
 async function* measureLoads(
   program: GoProgram,
   { seconds, warmUpSeconds, checkout }: MeasureOptions,
   loads: readonly Case[],
+  keys?: number,
 ): AsyncGenerator<[Case, Pair]> {
+  if (loads.length === 0) return;
   await using baseline = await startBaseline(checkout, TURNS_ELECTION_TIMEOUT_MS);
   await using holdfast = await startCluster(HOLDFAST_IN_TURNS);
+  if (keys !== undefined) await fillForPatterns([baseline, holdfast], program, keys);
   for (const usesSdk of new Set(loads.map((one) => one.usesSdk))) {
     using baselineClients =
       usesSdk && checkout !== undefined
         ? connectSdk(baseline, checkout)
-        : program.connect(baseline);
-    using clients = usesSdk ? connectSdk(holdfast) : program.connect(holdfast);
+        : program.connect(baseline, { keys });
+    using clients = usesSdk ? connectSdk(holdfast) : program.connect(holdfast, { keys });
     const sides: [Side, Side] = [
       { nodes: baseline.nodes, clients: baselineClients },
       { nodes: holdfast.nodes, clients },
@@ -221,8 +230,15 @@ async function measureManyKeys(
   return pairs;
 }
 
-async function fill(store: Store, program: GoProgram, keys: number): Promise<void> {
-  const { failed } = await program.load(store, `fill:${keys}`);
+async function fillForPatterns(stores: Store[], program: GoProgram, keys: number): Promise<void> {
+  for (const store of stores) {
+    await fill(store, program, keys, "objects");
+    await fill(store, program, keys);
+  }
+}
+
+async function fill(store: Store, program: GoProgram, keys: number, kind = "fill"): Promise<void> {
+  const { failed } = await program.load(store, `${kind}:${keys}`);
   if (failed > 0) throw new Error(`${failed} transactions failed while loading ${keys} keys`);
 }
 

@@ -13,8 +13,8 @@ const (
 	transactionsInFlight = 16
 )
 
-// fill puts each of the first keys once.
-func (run *load) fill(connected []*clientv3.Client, keys int) {
+// fill sends the put of each number below `keys` once.
+func (run *load) fill(connected []*clientv3.Client, keys int, putOf func(int) clientv3.Op) {
 	var next atomic.Int64
 	for worker := range transactionsInFlight {
 		run.running.Go(func() {
@@ -23,17 +23,17 @@ func (run *load) fill(connected []*clientv3.Client, keys int) {
 				if from >= keys {
 					return
 				}
-				run.putAll(connected[worker%len(connected)], from, min(from+putsPerTransaction, keys))
+				run.putAll(connected[worker%len(connected)], from, min(from+putsPerTransaction, keys), putOf)
 			}
 		})
 	}
 	run.running.Wait()
 }
 
-func (run *load) putAll(client *clientv3.Client, from, to int) {
+func (run *load) putAll(client *clientv3.Client, from, to int, putOf func(int) clientv3.Op) {
 	puts := make([]clientv3.Op, 0, to-from)
 	for number := from; number < to; number++ {
-		puts = append(puts, clientv3.OpPut(keyOf(number), value))
+		puts = append(puts, putOf(number))
 	}
 	run.measure(func(ctx context.Context) error {
 		_, err := client.Txn(ctx).Then(puts...).Commit()

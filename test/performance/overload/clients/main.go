@@ -1,7 +1,8 @@
 // Command clients loads a cluster through etcd's Go client and reports each run as one line of JSON.
 //
 // A run has a fixed number of requests in flight, where each is followed by the next one, or a fixed rate, where requests are
-// sent at random times, whether or not earlier ones were answered. Four kinds of run differ: watch, follow, failover and fill.
+// sent at random times, whether or not earlier ones were answered. These kinds of run differ: watch, follow, failover, fill
+// and objects.
 package main
 
 import (
@@ -67,8 +68,8 @@ type load struct {
 func main() {
 	endpoints := flag.String("endpoints", "127.0.0.1:2379", "client addresses, separated by commas")
 	runs := flag.String("runs", "put:32,put:1000/s",
-		"separated by commas: put, get, serializable, mixed (puts and gets) or renew (leases), and the number in flight or the rate per second; "+
-			"watch and the number of watchers; follow and the rate of puts whose changes are watched; failover and the process id of the leader; fill and the number of keys. "+
+		"separated by commas: put, get, serializable, mixed (puts and gets), renew (leases) or a pattern of patterns.go, and the number in flight or the rate per second; "+
+			"watch and the number of watchers; follow and the rate of puts whose changes are watched; failover and the process id of the leader; mutex and the number of sessions; fill or objects and the number of keys. "+
 			"With -, each line of standard input has one run and its length in seconds")
 	keys := flag.Int("keys", 10000, "number of keys that requests choose from")
 	valueBytes := flag.Int("value", 256, "size of each value, in bytes")
@@ -167,7 +168,10 @@ func (run *load) on(connected []*clientv3.Client, amount string, duration time.D
 		err := run.failover(connected[0], int(number))
 		return time.Since(start).Seconds(), err
 	case "fill":
-		run.fill(connected, int(number))
+		run.fill(connected, int(number), func(at int) clientv3.Op { return clientv3.OpPut(keyOf(at), value) })
+		return time.Since(start).Seconds(), nil
+	case "objects":
+		run.createObjects(connected, int(number))
 		return time.Since(start).Seconds(), nil
 	}
 	run.running.Go(func() {
@@ -203,6 +207,10 @@ func (run *load) send(client *clientv3.Client, rate float64) {
 
 // repeat sends one request after the other until the end.
 func (run *load) repeat(client *clientv3.Client) {
+	if run.kind == "mutex" {
+		run.contend(client)
+		return
+	}
 	for time.Now().Before(run.end) {
 		run.ask(client)
 	}
@@ -228,7 +236,11 @@ func (run *load) ask(client *clientv3.Client) {
 		case "renew":
 			_, err = client.KeepAliveOnce(ctx, leases[rand.IntN(len(leases))])
 		default:
-			log.Fatalf("-runs: unknown request %q", run.kind)
+			pattern, isKnown := patterns[kind]
+			if !isKnown {
+				log.Fatalf("-runs: unknown request %q", kind)
+			}
+			err = pattern(ctx, client, run.keys)
 		}
 		return err
 	})

@@ -1,0 +1,144 @@
+package main
+
+import (
+	"context"
+	cryptorand "crypto/rand"
+	"fmt"
+	"math/rand/v2"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.etcd.io/etcd/client/v3/concurrency"
+)
+
+const (
+	objectPrefix = "/registry/pods/"
+	objectBytes  = 2048
+	namespaces   = 50
+	pageKeys     = 500
+	queueKeys    = 20
+	largeBytes   = 1_000_000
+)
+
+// patterns are the ways in which programs such as Kubernetes' API server use a store. Each call counts as one request. Those
+// that read need the runs `objects` and `fill` first, with as many keys as -keys says.
+var patterns = map[string]func(ctx context.Context, client *clientv3.Client, keys int) error{
+	"page": func(ctx context.Context, client *clientv3.Client, keys int) error {
+		return readPage(ctx, client, keys)
+	},
+	"keypage": func(ctx context.Context, client *clientv3.Client, keys int) error {
+		return readPage(ctx, client, keys, clientv3.WithKeysOnly())
+	},
+	"count":  countObjects,
+	"prefix": readTenKeys,
+	"update": updateObject,
+	"queue":  useQueue,
+	"large": func(ctx context.Context, client *clientv3.Client, _ int) error {
+		_, err := client.Put(ctx, "large", randomBytes(largeBytes))
+		return err
+	},
+}
+
+func objectKey(number int) string {
+	return fmt.Sprintf("%sns-%d/pod-%07d", objectPrefix, number%namespaces, number)
+}
+
+func randomBytes(length int) string {
+	bytes := make([]byte, length)
+	cryptorand.Read(bytes)
+	return string(bytes)
+}
+
+// createObjects puts the objects in random order, so that neighbours in a list are not neighbours in the history.
+func (run *load) createObjects(connected []*clientv3.Client, count int) {
+	order := rand.Perm(count)
+	run.fill(connected, count, func(number int) clientv3.Op {
+		return clientv3.OpPut(objectKey(order[number]), randomBytes(objectBytes))
+	})
+}
+
+// readPage begins at a random object. A store counts the rest of the range for each page, so this is the average page of a list.
+func readPage(ctx context.Context, client *clientv3.Client, keys int, options ...clientv3.OpOption) error {
+	options = append(options, clientv3.WithRange(clientv3.GetPrefixRangeEnd(objectPrefix)), clientv3.WithLimit(pageKeys))
+	page, err := client.Get(ctx, objectKey(rand.IntN(keys)), options...)
+	if err != nil {
+		return err
+	}
+	return expectKeys(len(page.Kvs), max(1, min(pageKeys, int(page.Count))))
+}
+
+func countObjects(ctx context.Context, client *clientv3.Client, keys int) error {
+	found, err := client.Get(ctx, objectPrefix, clientv3.WithPrefix(), clientv3.WithCountOnly())
+	if err != nil {
+		return err
+	}
+	return expectKeys(int(found.Count), keys)
+}
+
+func readTenKeys(ctx context.Context, client *clientv3.Client, keys int) error {
+	key := keyOf(rand.IntN(keys))
+	found, err := client.Get(ctx, key[:len(key)-1], clientv3.WithPrefix())
+	if err != nil {
+		return err
+	}
+	return expectKeys(len(found.Kvs), 10)
+}
+
+func updateObject(ctx context.Context, client *clientv3.Client, keys int) error {
+	key := objectKey(rand.IntN(keys))
+	found, err := client.Get(ctx, key)
+	if err != nil {
+		return err
+	}
+	if err := expectKeys(len(found.Kvs), 1); err != nil {
+		return err
+	}
+	isUnchanged := clientv3.Compare(clientv3.ModRevision(key), "=", found.Kvs[0].ModRevision)
+	_, err = client.Txn(ctx).If(isUnchanged).Then(clientv3.OpPut(key, randomBytes(objectBytes))).Commit()
+	return err
+}
+
+// useQueue puts new keys in one transaction, reads the first, and deletes them all. Only one call may be in flight.
+func useQueue(ctx context.Context, client *clientv3.Client, _ int) error {
+	puts := make([]clientv3.Op, queueKeys)
+	for at := range puts {
+		puts[at] = clientv3.OpPut(fmt.Sprintf("queue/%016x", rand.Uint64()), value)
+	}
+	if _, err := client.Txn(ctx).Then(puts...).Commit(); err != nil {
+		return err
+	}
+	if _, err := client.Get(ctx, "queue/", clientv3.WithFirstKey()...); err != nil {
+		return err
+	}
+	deleted, err := client.Delete(ctx, "queue/", clientv3.WithPrefix())
+	if err != nil {
+		return err
+	}
+	return expectKeys(int(deleted.Deleted), queueKeys)
+}
+
+// contend takes and releases one lock until the end of the run, with a session of its own.
+func (run *load) contend(client *clientv3.Client) {
+	session, err := concurrency.NewSession(client)
+	if err != nil {
+		run.add(err, 0)
+		return
+	}
+	defer session.Close()
+	mutex := concurrency.NewMutex(session, "mutex")
+	for time.Now().Before(run.end) {
+		run.measure(func(ctx context.Context) error {
+			if err := mutex.Lock(ctx); err != nil {
+				return err
+			}
+			return mutex.Unlock(ctx)
+		})
+	}
+}
+
+func expectKeys(found, expected int) error {
+	if found != expected {
+		return fmt.Errorf("found %d keys, expected %d", found, expected)
+	}
+	return nil
+}
