@@ -85,12 +85,7 @@ test("no node starts from the files of an interrupted restore, and the next rest
   await mkdir(at("n0/restoring/wal"), { recursive: true });
   await writeFile(at("n0/restoring/wal/half"), "");
   const open = () =>
-    DataDirectory.open({
-      path: at("n0"),
-      name: "n0",
-      cluster: "restored",
-      random: new SystemRandom(),
-    });
+    DataDirectory.open({ path: at("n0"), name: "n0", cluster: "restored" }, new SystemRandom());
 
   await expect(open()).rejects.toThrow("has not finished");
 

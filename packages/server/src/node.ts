@@ -81,7 +81,7 @@ export class Node {
     const { config, node } = parts;
     const random = new SystemRandom();
     const { cluster } = config;
-    const directory = await DataDirectory.open({ path: node.data, name: node.id, cluster, random });
+    const directory = await DataDirectory.open({ path: node.data, name: node.id, cluster }, random);
     const audit = config.audit && new AuditLog(config.audit, node.id, parts.logger);
     let certificates: NodeCertificates | undefined;
     let traces: RequestTraces | undefined;

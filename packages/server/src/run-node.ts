@@ -252,7 +252,12 @@ class NodeRun implements RunningNode {
       const { cluster } = config;
       const isIntact = damage instanceof StateDivergedError;
       const logger = this.#logger;
-      await replaceDamagedStore({ path, name, cluster, why, committed, isIntact, random, logger });
+      await replaceDamagedStore(
+        { path, name, cluster },
+        { why, committed, isIntact },
+        random,
+        logger,
+      );
       damage = await this.#open();
       committed = 0;
       if (damage !== undefined) await this.#pause(this.#retryMs);

@@ -2,6 +2,7 @@ export { DataDirectory, makeDirectory, RESTORING } from "./directory/data-direct
 export { lockDirectory } from "./directory/directory-lock.ts";
 export { NodeDisk, type NodeDiskParts } from "./directory/node-disk.ts";
 export { replaceDamagedStore } from "./directory/replace-damaged-store.ts";
+export type { NodePlace } from "./directory/store-identity.ts";
 export {
   DiskSpaceMonitor,
   type DiskSpaceStatus,

@@ -9,7 +9,7 @@ import {
   type Term,
 } from "@holdfast/base";
 import { SystemClock } from "@holdfast/base/node";
-import type { Engine } from "@holdfast/storage";
+import type { Engine, NodePlace } from "@holdfast/storage";
 import { DataDirectory, NodeDisk } from "@holdfast/storage";
 import { RowBatches } from "../row-batches.ts";
 
@@ -34,15 +34,9 @@ export class NodeRestorer {
     this.#batches = new RowBatches(state.engine);
   }
 
-  static async open(parts: {
-    readonly path: string;
-    readonly name: string;
-    readonly cluster: string;
-    readonly random: Random;
-    readonly logger: Logger;
-  }): Promise<NodeRestorer> {
-    const { path, logger } = parts;
-    const directory = await DataDirectory.open(parts);
+  static async open(place: NodePlace, random: Random, logger: Logger): Promise<NodeRestorer> {
+    const { path } = place;
+    const directory = await DataDirectory.open(place, random);
     try {
       const clock = new SystemClock();
       const disk = await NodeDisk.open({ path, reserveBytes: 0, clock, logger });

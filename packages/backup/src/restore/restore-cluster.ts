@@ -61,7 +61,7 @@ export async function restoreCluster(request: RestoreRequest): Promise<RestoredC
       await directory.begin();
       begun.push(directory);
       const path = directory.staging;
-      nodes.push(await NodeRestorer.open({ path, name, cluster: config.cluster, random, logger }));
+      nodes.push(await NodeRestorer.open({ path, name, cluster: config.cluster }, random, logger));
     }
     const restored = await restoreInto(nodes, (begun[0] as StagedDirectory).staging, request);
     for (const node of nodes) await node.close();

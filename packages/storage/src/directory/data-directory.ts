@@ -15,6 +15,7 @@ import { spaceLimitOf } from "../storage-errors.ts";
 import { checkDirectoryFormat, markDirectoryFormat } from "./directory-format.ts";
 import { lockDirectory, PID_FILE } from "./directory-lock.ts";
 import { DAMAGED, finishReplacing } from "./replace-damaged-store.ts";
+import type { NodePlace } from "./store-identity.ts";
 import {
   newStoreId,
   type Rebuild,
@@ -44,14 +45,6 @@ export class IdentityLostError extends DamagedStoreError {
 /** The directory in which a restore prepares the files of a node. */
 export const RESTORING = "restoring";
 
-export interface DataDirectoryParts {
-  readonly path: string;
-  /** The names in the cluster file. */
-  readonly name: string;
-  readonly cluster: string;
-  readonly random: Random;
-}
-
 /**
  * A node's directory, with its lock and the identity of its store.
  *
@@ -80,8 +73,8 @@ export class DataDirectory {
   }
 
   /** Locks the directory, then reads or creates its identity. */
-  static async open(parts: DataDirectoryParts): Promise<DataDirectory> {
-    const { path, name, cluster, random } = parts;
+  static async open(place: NodePlace, random: Random): Promise<DataDirectory> {
+    const { path, name, cluster } = place;
     await makeDirectory(path);
     await checkIsNotRestoring(path);
     await checkDirectoryFormat(path);
@@ -89,7 +82,7 @@ export class DataDirectory {
     await markDirectoryFormat(path);
     const store = await lockDirectory(path);
     try {
-      let identity = knownIdentity(store, parts);
+      let identity = knownIdentity(store, place);
       if (identity === undefined) {
         await checkHasNoLog(path);
         identity = { name, cluster, storeId: newStoreId(random) };
@@ -251,7 +244,7 @@ async function checkHasNoLog(path: string): Promise<void> {
 /** @throws WrongDirectoryError */
 function knownIdentity(
   store: Engine,
-  { path, name, cluster }: DataDirectoryParts,
+  { path, name, cluster }: NodePlace,
 ): StoreIdentity | undefined {
   const found = readIdentity(store);
   if (found === "unreadable") {

@@ -6,6 +6,7 @@ import { nodeFiles } from "../files/node-files.ts";
 import type { Files } from "../files.ts";
 import { markDirectoryFormat } from "./directory-format.ts";
 import { lockDirectory } from "./directory-lock.ts";
+import type { NodePlace } from "./store-identity.ts";
 import { newStoreId, readIdentity, type StoreIdentity, writeIdentity } from "./store-identity.ts";
 
 /** The subdirectory with the damaged store, until the new store votes. */
@@ -14,30 +15,30 @@ const STORE = "store";
 /** The parts of a store, except its identity. */
 const STORE_PARTS = /^(wal|state\.\d+)$/;
 
-export interface DamagedStoreParts {
-  /** The node's directory, which must not be open. */
-  readonly path: string;
-  readonly name: string;
-  readonly cluster: string;
+export interface StoreDamage {
   /** What is wrong with the store. */
   readonly why: string;
   /** The last entry that the store knew to be committed; 0 if that is unknown. */
   readonly committed: LogIndex;
   /** Whether the store is intact and only differs from the other members. Then it may be the correct one. */
   readonly isIntact: boolean;
-  readonly random: Random;
-  readonly logger: Logger;
 }
 
 /**
  * Moves a damaged store to `damaged/` and creates an empty one with a new identity. It writes the new identity before the
- * move, so that the node cannot start as the former member after a crash in between.
+ * move, so that the node cannot start as the former member after a crash in between. The directory must not be open.
  *
  * The node keeps one damaged store. It removes a store that was itself being rebuilt, because that has never voted. It also removes
  * a store if there is no disk space for both: the caller has checked that a majority of the other members has all committed entries.
  */
-export async function replaceDamagedStore(parts: DamagedStoreParts): Promise<void> {
-  const { path, name, cluster, why, committed, isIntact, random, logger } = parts;
+export async function replaceDamagedStore(
+  place: NodePlace,
+  damage: StoreDamage,
+  random: Random,
+  logger: Logger,
+): Promise<void> {
+  const { path, name, cluster } = place;
+  const { why, committed, isIntact } = damage;
   const files = nodeFiles(path);
   const { store, former } = await openIdentity(path, files);
   try {

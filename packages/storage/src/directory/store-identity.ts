@@ -39,6 +39,14 @@ export interface StoreIdentity {
   readonly backupDirectory?: { readonly target: string; readonly isMountPoint: boolean };
 }
 
+/** A directory, and the node whose store belongs there. */
+export interface NodePlace {
+  readonly path: string;
+  /** The names in the cluster file. */
+  readonly name: string;
+  readonly cluster: string;
+}
+
 const KEY = "identity";
 const IDENTITY_VERSION = 1;
 
