@@ -54,7 +54,6 @@ const GROUPS = [
       "test/{performance,security/hostile}/*.test.ts",
     ],
     maxWorkers: 1,
-    maxConcurrency: 2,
     isolate: true,
     execArgv,
     sequence: { groupOrder: 4 },

@@ -1,12 +1,13 @@
 import { CHAPTERS } from "@holdfast/chaos";
 import { expect, test } from "vitest";
 
-/** These practices take long or need the whole machine, and other tests cause the same faults. */
+/** These practices need the whole machine, or repeat what other tests do. */
 const ONLY_IN_SOAK = new Set([
   "balancing",
   "circuit-breaker",
   "decentralized",
   "degradation",
+  "documentation",
   "failover",
   "immutable",
   "isolation",
@@ -23,12 +24,8 @@ const tested = CHAPTERS.flatMap(({ practices }) => practices).filter(
 );
 
 // The budgets depend on the speed of the machine, so `holdfast resilience` checks them, and not this test.
-test.for(tested)(
-  "$name: the cluster keeps its promises",
-  { timeout: 300_000, concurrent: !IS_SOAK },
-  async ({ run }) => {
-    const shown = await run(() => undefined);
+test.for(tested)("$name: the cluster keeps its promises", { timeout: 300_000 }, async ({ run }) => {
+  const shown = await run(() => undefined);
 
-    expect(shown).toMatchObject({ isCorrect: true });
-  },
-);
+  expect(shown).toMatchObject({ isCorrect: true });
+});
