@@ -12,13 +12,13 @@ import type {
   RaftConfig,
   TlsPorts,
 } from "./cluster-config.ts";
-import { LOG_LEVELS } from "./cluster-config.ts";
 import {
   compactionModeSchema,
   retentionSchema,
   type WrittenCompaction,
 } from "./compaction-config.ts";
 import { httpSchema } from "./http-config.ts";
+import { LOG_LEVELS } from "./log-levels.ts";
 
 /** Maximum number of nodes in one file. The leader sends every entry to every other node. */
 export const NODES_MAX = 31;

@@ -1,10 +1,7 @@
 import type { BackupConfig } from "./backup-config.ts";
 import type { CompactionConfig } from "./compaction-config.ts";
 import type { HttpConfig } from "./http-config.ts";
-
-/** From the most to the fewest messages. */
-export const LOG_LEVELS = ["debug", "info", "warn", "error", "silent"] as const;
-export type LogLevel = (typeof LOG_LEVELS)[number];
+import type { LogLevel } from "./log-levels.ts";
 
 /** The settings of Raft. They must be the same on every node. */
 export interface RaftConfig extends RaftTimings {

@@ -1,6 +1,5 @@
 export { type Address, isLoopbackAddress, parseAddress } from "./address.ts";
 export type { BackupConfig } from "./backup-config.ts";
-export type { LogLevel } from "./cluster-config.ts";
 export {
   type AuditConfig,
   CLUSTER_LIMITS,
@@ -28,6 +27,7 @@ export {
   parseProcessFault,
 } from "./faults.ts";
 export { formatClusterConfig } from "./format-cluster-config.ts";
+export type { LogLevel } from "./log-levels.ts";
 export { loadClusterConfig, parseClusterConfig } from "./parse-cluster-config.ts";
 export { type ReloadedNodeConfig, reloadNodeConfig } from "./reload-node-config.ts";
 export {

@@ -4,8 +4,6 @@ import {
   CLUSTER_LIMITS,
   type ClusterConfig,
   type ListenConfig,
-  LOG_LEVELS,
-  type LogLevel,
   type NodeConfig,
 } from "./cluster-config.ts";
 import {
@@ -30,6 +28,7 @@ import {
   type Environment,
   NODE_VARIABLES,
 } from "./environment.ts";
+import { LOG_LEVELS, type LogLevel } from "./log-levels.ts";
 import { nearest } from "./nearest.ts";
 
 /** Unchecked values from the command line; `undefined` if a flag is missing. */
