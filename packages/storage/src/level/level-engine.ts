@@ -9,6 +9,7 @@ import { toOpeningError, toStorageError } from "./level-errors.ts";
 import { checkLevelFiles, checkLevelTablesInUse, currentLog } from "./level-files.ts";
 import { type LevelParts, LevelSnapshot, readRow, toBuffer } from "./level-snapshot.ts";
 import { ScratchBuffer } from "./scratch-buffer.ts";
+import { loadSnappy } from "./snappy.ts";
 import { toStored } from "./stored-values.ts";
 import { TableReader } from "./table-reader.ts";
 
@@ -71,6 +72,8 @@ export async function openLevelEngine(
   directory: string,
   options: LevelEngineOptions = {},
 ): Promise<Engine> {
+  // A process that cannot read compressed tables must fail now, not after it has accepted writes.
+  loadSnappy();
   // Check first, because the constructor of `Level` starts to open the database.
   await checkLevelFiles(directory).catch((failure: unknown) => {
     throw toOpeningError(failure, directory);

@@ -1,8 +1,35 @@
+import { HoldfastError, messageOf } from "@holdfast/base";
 import { snappyUncompressor } from "hysnappy";
 import { LevelBytes } from "./level-bytes.ts";
 
-/** Created for the first block, because most commands read no table. */
-let uncompress: ReturnType<typeof snappyUncompressor> | undefined;
+type Uncompress = ReturnType<typeof snappyUncompressor>;
+
+/** Created on demand, because most commands read no table. */
+let loaded: Uncompress | undefined;
+
+/** The process cannot run WebAssembly. The store is not damaged. */
+class NoWebAssemblyError extends HoldfastError {
+  readonly code = "NO_WEBASSEMBLY";
+  readonly outcome = "not-applied";
+}
+
+/**
+ * Loads the decompressor once.
+ *
+ * @throws {NoWebAssemblyError} if the process lacks the address space for it.
+ */
+export function loadSnappy(): Uncompress {
+  try {
+    loaded ??= snappyUncompressor();
+    return loaded;
+  } catch (cause) {
+    throw new NoWebAssemblyError(
+      `Holdfast needs WebAssembly to read its data, and Node.js reserves 10 GiB of address space for that (${messageOf(cause)}): ` +
+        "raise ulimit -v (LimitAS in a unit file), or set NODE_OPTIONS=--disable-wasm-trap-handler",
+      { cause },
+    );
+  }
+}
 
 /**
  * The length of a block after decompression.
@@ -23,7 +50,7 @@ export function unsnappyLength(input: Uint8Array): number {
  */
 export function unsnappy(input: Uint8Array): Uint8Array {
   const length = unsnappyLength(input);
-  uncompress ??= snappyUncompressor();
+  const uncompress = loadSnappy();
   try {
     return uncompress(input, length);
   } catch (cause) {
