@@ -10,6 +10,7 @@ import { holdfast, RunningCommand } from "../support/run-command.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const MINUTES = 60_000;
+const CONSOLE_LIBRARIES = ["preact", "uplot"];
 
 const PROGRAM = `
 import { connect } from "@holdfast/client";
@@ -86,7 +87,7 @@ test("each package has our licence, and the notices of all that it bundles", asy
     const notices = (await read(/THIRD-PARTY-LICENSES\.txt$/)).split(/^## (?=\S+ \d)/m).slice(1);
     const bundled = basename(path).includes("client")
       ? ["protobufjs", "long"]
-      : await librariesOf(["cli", "console", "storage"]);
+      : [...CONSOLE_LIBRARIES, ...(await librariesOf(["cli", "storage"]))];
     expect(notices.map((notice) => notice.split(" ")[0])).toEqual(expect.arrayContaining(bundled));
     expect(notices.filter((notice) => !/copyright/i.test(notice))).toEqual([]);
   }
