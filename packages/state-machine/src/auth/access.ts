@@ -1,4 +1,4 @@
-import type { ByteString } from "@holdfast/base";
+import { assertNever, type ByteString } from "@holdfast/base";
 import type {
   Operation,
   RangeQuery,
@@ -109,6 +109,10 @@ function addOperation(operation: Operation | TxnBranchOperation, access: Access)
     case "session-expire":
     case "lease-checkpoint":
       access.isRootOnly = true;
+      return;
+    default:
+      // An operation without a case would need no permission.
+      assertNever(operation, "operation");
   }
 }
 
