@@ -1,4 +1,5 @@
 export { endLater } from "./end-later.ts";
+export { withCommonKvMessages } from "./etcd/common-kv-messages.ts";
 export { encodeStoredEvent, encodeStoredLease } from "./etcd/database-codec.ts";
 export {
   decodeCompaction,

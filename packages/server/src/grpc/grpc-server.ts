@@ -1,7 +1,7 @@
 import type { ServiceDefinition } from "@grpc/grpc-js";
 import { authorization, logIns } from "@holdfast/auth";
 import { ServedMethods } from "@holdfast/grpc-server";
-import { CLIENT_DEFINITION } from "@holdfast/protocol";
+import { CLIENT_DEFINITION, withCommonKvMessages } from "@holdfast/protocol";
 import type { ClientServices } from "../client-services.ts";
 import { adminHandlers } from "./admin-handlers.ts";
 import { authHandlers } from "./auth-handlers.ts";
@@ -55,6 +55,8 @@ export function createGrpcServices(services: ClientServices): ServedMethods {
   return methods;
 
   function service(name: string): ServiceDefinition {
-    return bounded.boundService(name, CLIENT_DEFINITION[name] as ServiceDefinition);
+    const generated = CLIENT_DEFINITION[name] as ServiceDefinition;
+    const isKv = name === "etcdserverpb.KV";
+    return bounded.boundService(name, isKv ? withCommonKvMessages(generated) : generated);
   }
 }
