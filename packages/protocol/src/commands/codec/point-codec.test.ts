@@ -1,15 +1,19 @@
-import { fromByteString, toHex } from "@holdfast/base";
+import { fromByteString, fromHex, toHex } from "@holdfast/base";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { pointQuery } from "../query.ts";
 import { encodeMessage, MalformedCommandError, type MessageField } from "./message-codec.ts";
-import { pointResultFields } from "./point-codec.ts";
+import { encodePointResults } from "./point-codec.ts";
 import { declaredQueries, decodeQueries, encodeQueries } from "./query-codec.ts";
 import { decodeRangeResults } from "./result-codec.ts";
 
 const bytes = (text: string) => Uint8Array.from(fromByteString(text));
 const keys = fc.constantFrom("k", "\0\u00ff", "k".repeat(256));
 const AB = bytes("ab");
+/** The key "k" with the value "ab", the revisions 2 and 3, the version 4, and the lease 5. */
+const RECORD = fromHex(
+  "000000010000000240000000000000004008000000000000401000000000000000000000000000056b6162",
+) as Uint8Array;
 
 test("reads of single keys get the short form, as texts and as queries", () => {
   fc.assert(
@@ -56,7 +60,7 @@ test("decodes the results of single keys, also in the middle of a buffer", () =>
       fc.maxSafeNat(),
       fc.array(fc.option(pair, { nil: undefined })),
       (revision, pairs) => {
-        const padded = Uint8Array.of(9, ...encodeMessage(pointResultFields(revision, pairs)), 9);
+        const padded = Uint8Array.of(9, ...encodePointResults(revision, pairs), 9);
 
         expect(decodeRangeResults(padded.subarray(1, -1))).toEqual(
           pairs
@@ -72,8 +76,8 @@ test("the bytes of the short forms never change", () => {
   const pair = { key: "k", value: AB, createRevision: 2, modRevision: 3, version: 4, lease: 5n };
 
   expect(toHex(encodeQueries(["k", "ab"]))).toBe("0192c4036b616201");
-  expect(toHex(encodeMessage(pointResultFields(9, [pair, undefined])))).toBe(
-    "0194c4016bc402616209929601020203040590",
+  expect(toHex(encodePointResults(9, [pair, undefined]))).toBe(
+    `0192c42f${toHex(RECORD)}0000000009`,
   );
 });
 
@@ -82,9 +86,10 @@ test.each<[string, (bytes: Uint8Array) => unknown, MessageField[]]>([
   ["an empty last key", decodeQueries, [AB, 2]],
   ["a key beyond the end", decodeQueries, [AB, 3]],
   ["a negative length", decodeQueries, [AB, -1]],
-  ["a value beyond the end", decodeRangeResults, [AB, AB, 1, [[2, 3, 1, 1, 1]]]],
-  ["bytes of no pair", decodeRangeResults, [AB, AB, 1, [[2, 1, 1, 1, 1]]]],
-  ["a pair without a version", decodeRangeResults, [AB, AB, 1, [[2, 2, 1, 1]]]],
+  ["a value beyond the end", decodeRangeResults, [RECORD.subarray(0, -1), 1]],
+  ["bytes of no pair", decodeRangeResults, [Uint8Array.of(...RECORD, 0), 1]],
+  ["a pair without a version", decodeRangeResults, [RECORD.subarray(0, 24), 1]],
+  ["a negative revision", decodeRangeResults, [RECORD.with(8, 0xc0), 1]],
 ])("refuses %s", (_, decode, fields) => {
   expect(() => decode(encodeMessage(fields))).toThrow(MalformedCommandError);
 });

@@ -1,23 +1,25 @@
-// The short forms of reads of single keys and of their results. msgpackr needs longer for one byte string than for ten
-// numbers, so these forms join all keys in one byte string, and all values in another.
+// The short forms of reads of single keys and of their results. They join many small values in one byte string,
+// because the SDK loses a fifth of its gets if msgpackr encodes each field of a pair.
 import { fromByteString, type Revision, toByteString } from "@holdfast/base";
 import type { KeyValue, PointQuery, RangeResult } from "../query.ts";
 import {
+  encodeMessage,
   MalformedCommandError,
   type MessageField,
-  wholeBigint,
   wholeNumber,
 } from "./message-codec.ts";
-import {
-  bigintAt,
-  bytesAt,
-  countAt,
-  type Fields,
-  fieldsOf,
-  listOf,
-  optional,
-  readEach,
-} from "./message-fields.ts";
+import { bytesAt, countAt, type Fields, fieldsOf } from "./message-fields.ts";
+
+// The positions in the record of one result. The value follows the key. A record with the key length 0 ends there.
+const VALUE_LENGTH = 4;
+const CREATE_REVISION = 8;
+const MOD_REVISION = 16;
+const VERSION = 24;
+const LEASE = 32;
+const KEY = 40;
+
+/** The records of the last message. Larger results than 1 MiB do not get the short form, which limits its size. */
+let scratch = new Uint8Array(0);
 
 /** A pair whose key is still the text of its query. */
 export type PointPair = Omit<KeyValue, "key"> & { readonly key: PointQuery };
@@ -47,68 +49,76 @@ export function readPointQueries(fields: Fields): PointQuery[] {
 }
 
 /** @param pairs one for each query; `undefined` if the key does not exist */
-export function pointResultFields(
+export function encodePointResults(
   revision: Revision,
   pairs: readonly (PointPair | undefined)[],
-): MessageField[] {
-  const values = new Uint8Array(pairs.reduce((sum, pair) => sum + (pair?.value.length ?? 0), 0));
-  let keys = "";
+): Uint8Array {
+  let size = 0;
+  for (const pair of pairs)
+    size += pair === undefined ? VALUE_LENGTH : KEY + pair.key.length + pair.value.length;
+  if (size > scratch.length) scratch = new Uint8Array(2 * size);
+  const records = scratch.subarray(0, size);
+  const view = new DataView(records.buffer);
   let at = 0;
-  const results = pairs.map((pair) => {
-    if (pair === undefined) return [];
-    keys += pair.key;
-    values.set(pair.value, at);
-    at += pair.value.length;
-    const fields = [
-      pair.key.length,
-      pair.value.length,
-      wholeNumber(pair.createRevision),
-      wholeNumber(pair.modRevision),
-      wholeNumber(pair.version),
-    ];
-    return pair.lease === 0n ? fields : [...fields, wholeBigint(pair.lease)];
-  });
-  return [fromByteString(keys), values, wholeNumber(revision), results];
+  for (const pair of pairs) {
+    view.setUint32(at, pair?.key.length ?? 0);
+    if (pair === undefined) {
+      at += VALUE_LENGTH;
+      continue;
+    }
+    const { key, value, lease } = pair;
+    view.setUint32(at + VALUE_LENGTH, value.length);
+    view.setFloat64(at + CREATE_REVISION, pair.createRevision);
+    view.setFloat64(at + MOD_REVISION, pair.modRevision);
+    view.setFloat64(at + VERSION, pair.version);
+    view.setBigInt64(at + LEASE, lease);
+    at += KEY;
+    for (let unit = 0; unit < key.length; unit++) records[at++] = key.charCodeAt(unit);
+    records.set(value, at);
+    at += value.length;
+  }
+  return encodeMessage([records, wholeNumber(revision)]);
 }
 
+/** Keys and values are views of the message. */
 export function readPointResults(message: Fields): RangeResult[] {
-  fieldsOf(message, "results of keys", 4);
-  const keys = new JoinedBytes(bytesAt(message, 0, "keys"));
-  const values = new JoinedBytes(bytesAt(message, 1, "values"));
-  const revision = countAt(message, 2, "revision");
-  const results = readEach(listOf(message[3], "results"), "range result", (result) => {
-    const fields = fieldsOf(result, "pair", 0, 6);
-    if (fields.length === 0) return { revision, count: 0, more: false, kvs: [] };
+  fieldsOf(message, "results of keys", 2);
+  const { buffer, byteOffset, length } = bytesAt(message, 0, "records");
+  const revision = countAt(message, 1, "revision");
+  const view = new DataView(buffer, byteOffset, length);
+  const results: RangeResult[] = [];
+  for (let at = 0; at < length; ) {
+    requireBytes(at + VALUE_LENGTH, length);
+    const keyLength = view.getUint32(at);
+    if (keyLength === 0) {
+      results.push({ revision, count: 0, more: false, kvs: [] });
+      at += VALUE_LENGTH;
+      continue;
+    }
+    const valueAt = at + KEY + keyLength;
+    requireBytes(valueAt, length);
+    const valueLength = view.getUint32(at + VALUE_LENGTH);
+    requireBytes(valueAt + valueLength, length);
     const pair = {
-      key: keys.take(countAt(fields, 0, "key length")),
-      value: values.take(countAt(fields, 1, "value length")),
-      createRevision: countAt(fields, 2, "create revision"),
-      modRevision: countAt(fields, 3, "mod revision"),
-      version: countAt(fields, 4, "version"),
-      lease: optional(bigintAt, fields, 5, "lease", 0n),
+      key: new Uint8Array(buffer, byteOffset + at + KEY, keyLength),
+      value: new Uint8Array(buffer, byteOffset + valueAt, valueLength),
+      createRevision: readCount(view, at + CREATE_REVISION),
+      modRevision: readCount(view, at + MOD_REVISION),
+      version: readCount(view, at + VERSION),
+      lease: view.getBigInt64(at + LEASE),
     };
-    return { revision, count: 1, more: false, kvs: [pair] };
-  });
-  if (keys.left + values.left > 0) throw new MalformedCommandError("some bytes belong to no pair");
+    results.push({ revision, count: 1, more: false, kvs: [pair] });
+    at = valueAt + valueLength;
+  }
   return results;
 }
 
-class JoinedBytes {
-  left: number;
-  readonly #buffer: ArrayBufferLike;
-  readonly #end: number;
+function requireBytes(needed: number, length: number): void {
+  if (needed > length) throw new MalformedCommandError("the last record is incomplete");
+}
 
-  constructor({ buffer, byteOffset, length }: Uint8Array) {
-    this.left = length;
-    this.#buffer = buffer;
-    this.#end = byteOffset + length;
-  }
-
-  /** Returns a view of the next bytes. */
-  take(length: number): Uint8Array {
-    if (length > this.left) throw new MalformedCommandError("the key or the value is incomplete");
-    const view = new Uint8Array(this.#buffer, this.#end - this.left, length);
-    this.left -= length;
-    return view;
-  }
+function readCount(view: DataView, at: number): number {
+  const count = view.getFloat64(at);
+  if (Number.isSafeInteger(count) && view.getInt8(at) >= 0) return count;
+  throw new MalformedCommandError(`a revision or version is ${count}`);
 }

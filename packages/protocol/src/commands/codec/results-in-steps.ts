@@ -3,7 +3,7 @@ import { fromByteString, pause, type Revision, type Steps } from "@holdfast/base
 import type { KeyValue, RangeResult } from "../query.ts";
 import { type OperationResult, type RangeOperationResult, resultBytes } from "../result.ts";
 import { encodeMessage, FORMAT_VERSION, type MessageField, wholeNumber } from "./message-codec.ts";
-import { type PointPair, pointResultFields } from "./point-codec.ts";
+import { encodePointResults, type PointPair } from "./point-codec.ts";
 import {
   answerFields,
   DELETE_RANGE,
@@ -42,7 +42,7 @@ export function* encodePointResultsSteps(
   revision: Revision,
   pairs: readonly (PointPair | undefined)[],
 ): Steps<Uint8Array> {
-  if (bytesOf(pairs) <= BYTES_PER_STEP) return encodeMessage(pointResultFields(revision, pairs));
+  if (bytesOf(pairs) <= BYTES_PER_STEP) return encodePointResults(revision, pairs);
   const answers = pairs.map((pair) => {
     const kvs = pair === undefined ? [] : [{ ...pair, key: fromByteString(pair.key) }];
     return { revision, count: kvs.length, more: false, kvs };
