@@ -1,5 +1,6 @@
 // Checks that packages import only lower packages, and that package.json and tsconfig.json list exactly the imported ones.
-import { readdirSync, readFileSync } from "node:fs";
+// Also checks that each entry point of a package has its source file.
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root, sourceFiles } from "./source-files.mjs";
 
@@ -97,7 +98,7 @@ const problems = readdirSync(join(root, "packages"), { withFileTypes: true })
 
 for (const [row, name] of rows.entries()) {
   const directory = `packages/${name}`;
-  const { dependencies, devDependencies } = readJson(`${directory}/package.json`);
+  const { dependencies, devDependencies, exports } = readJson(`${directory}/package.json`);
   const { references = [] } = readJson(`${directory}/tsconfig.json`);
   const allowed = MAY_IMPORT[name];
   const inSource = new Set();
@@ -116,6 +117,7 @@ for (const [row, name] of rows.entries()) {
   const declared = packagesIn(dependencies);
   const referenced = references.flatMap(({ path }) => /^\.\.\/([\w-]+)/.exec(path)?.[1] ?? []);
   problems.push(
+    ...missingEntryPoints(directory, exports),
     ...beyond(allowed, lower, (one) => `the row of ${name} names ${one}, which is not lower`),
     ...beyond(inTests, lower, (one) => `tests in ${directory} import ${one}, which is not lower`),
     ...beyond(inSource, declared, (one) => `${directory}/package.json does not list ${one}`),
@@ -149,6 +151,14 @@ function importsOf(path) {
   );
   const imports = code.matchAll(/\b(?:from|import)\b[\s(]*"(@holdfast\/([\w-]+)[^"]*)"/g);
   return Array.from(imports, ([, target, name]) => [target, name]);
+}
+
+/** An incremental build does not notice a deleted entry point, because its old output stays in dist/. */
+function missingEntryPoints(directory, exports = {}) {
+  return Object.values(exports)
+    .flatMap((conditions) => conditions["@holdfast/source"] ?? [])
+    .filter((source) => !existsSync(join(root, directory, source)))
+    .map((source) => `${directory}/package.json exports ${source}, which does not exist`);
 }
 
 function mayImport(name, target) {

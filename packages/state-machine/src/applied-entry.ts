@@ -1,4 +1,10 @@
-import { type ByteString, type LogIndex, type Term, toByteString } from "@holdfast/base";
+import {
+  assertNever,
+  type ByteString,
+  type LogIndex,
+  type Term,
+  toByteString,
+} from "@holdfast/base";
 import {
   type CommandBatch,
   decodeBatch,
@@ -104,7 +110,16 @@ function readsValue(operation: Operation | TxnBranchOperation): boolean {
         operation.success.some(readsValue) ||
         operation.failure.some(readsValue)
       );
-    default:
+    case "compact":
+    case "raise-revision":
+    case "session-open":
+    case "session-expire":
+    case "lease-grant":
+    case "lease-revoke":
+    case "lease-renew":
+    case "lease-checkpoint":
+    case "alarm":
+    case "auth":
       return false;
   }
 }
@@ -115,14 +130,33 @@ export function touchedKeys(
   keys: Set<ByteString> = new Set(),
 ): Set<ByteString> {
   for (const operation of operations) {
-    if (operation.kind === "put") {
-      keys.add(toByteString(operation.key));
-    } else if (operation.kind === "delete-range") {
-      if (operation.rangeEnd.length === 0) keys.add(toByteString(operation.key));
-    } else if (operation.kind === "txn") {
-      addCompareKeys(operation.compares, keys);
-      touchedKeys(operation.success, keys);
-      touchedKeys(operation.failure, keys);
+    switch (operation.kind) {
+      case "put":
+        keys.add(toByteString(operation.key));
+        break;
+      case "delete-range":
+        if (operation.rangeEnd.length === 0) keys.add(toByteString(operation.key));
+        break;
+      case "txn":
+        addCompareKeys(operation.compares, keys);
+        touchedKeys(operation.success, keys);
+        touchedKeys(operation.failure, keys);
+        break;
+      case "range":
+      case "compact":
+      case "raise-revision":
+      case "session-open":
+      case "session-expire":
+      case "lease-grant":
+      case "lease-revoke":
+      case "lease-renew":
+      case "lease-checkpoint":
+      case "alarm":
+      case "auth":
+        break;
+      default:
+        // An operation without a case would find its key missing, and overwrite it.
+        assertNever(operation, "operation");
     }
   }
   return keys;

@@ -430,7 +430,10 @@ export class StateMachine {
       case "session-expire":
         yield* this.#sessions.expire(operation, sessionBatch.session.id);
         return { kind: "session-expire", revision: this.#revision.revision };
-      default:
+      case "lease-grant":
+      case "lease-revoke":
+      case "lease-renew":
+      case "lease-checkpoint":
         return yield* applyLease(operation, this.#revision, this.#entry);
     }
   }

@@ -204,8 +204,20 @@ function failureDetails(failure: ApplyFailure): RequestErrorDetails {
         outcome: "unknown",
         retryable: false,
       };
-    default:
-      // The user may not do this. No session contains changes of users and roles, which have the other reasons.
+    case "user-missing":
+    case "permission-denied":
+    case "foreign-session":
+    case "no-root-user":
+    case "no-root-role":
+    case "invalid-auth-management":
+    case "user-exists":
+    case "user-not-found":
+    case "role-exists":
+    case "role-not-found":
+    case "role-not-granted":
+    case "permission-not-granted":
+    case "too-many-names":
+      // The SDK gets only the first three, because its sessions contain no changes of users and roles.
       return refused("PERMISSION_DENIED", describeFailure(failure).message);
   }
 }

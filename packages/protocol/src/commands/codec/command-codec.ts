@@ -145,7 +145,10 @@ function operationFields(operation: Operation | TxnBranchOperation): MessageFiel
       return alarmFields(operation);
     case "auth":
       return authFields(operation);
-    default:
+    case "lease-grant":
+    case "lease-revoke":
+    case "lease-renew":
+    case "lease-checkpoint":
       return leaseFields(operation);
   }
 }

@@ -45,7 +45,7 @@ const AUTH = 14;
 const RAISE_REVISION = 15;
 
 /** Encoded as the position in this list, so new reasons are added at the end. */
-const FAILURE_REASONS: readonly ApplyFailure["reason"][] = [
+const FAILURE_REASONS = [
   "lease-not-found",
   "key-not-found",
   "compacted",
@@ -76,7 +76,7 @@ const FAILURE_REASONS: readonly ApplyFailure["reason"][] = [
   "permission-not-granted",
   "too-many-names",
   "foreign-session",
-];
+] as const;
 const REFUSAL_REASONS: readonly ReadRefusal["reason"][] = ["compacted", "future-revision"];
 
 /** Encodes `Results` of docs/reference/formats/commands.md. */
@@ -150,12 +150,16 @@ export function resultFields(result: OperationResult | RangeOperationResult): Me
       return alarmResultFields(result);
     case "auth":
       return [AUTH, wholeNumber(result.revision)];
-    default:
+    case "lease-grant":
+    case "lease-revoke":
+    case "lease-renew":
+    case "lease-checkpoint":
       return leaseResultFields(result);
   }
 }
 
 function failureFields(failure: ApplyFailure): MessageField[] {
+  // This does not compile if the list lacks a reason.
   const reason = FAILURE_REASONS.indexOf(failure.reason);
   return failure.reason === "compacted" ? [reason, wholeNumber(failure.compactRevision)] : [reason];
 }
