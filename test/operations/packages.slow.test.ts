@@ -36,7 +36,7 @@ const TSCONFIG = {
   include: ["*.mts"],
 };
 
-/** The programs of these pages must compile with the packed types. `test/cli/tutorial.test.ts` runs the first two. */
+/** The programs of these pages must compile with the packed types. `test/cli/tutorial.slow.test.ts` runs the first two. */
 const PAGES = {
   readme: "README.md",
   tutorial: "docs/tutorial.md",

@@ -11,7 +11,7 @@ import { type Answer, bytes, clientOf, openEdge } from "./open-edge.ts";
 
 /** The types of permissions. For each there is a user with that name, who has only permissions of this type. */
 export const TYPES = ["READ", "WRITE", "READWRITE"] as const;
-/** The callers in the tables of auth-matrix.test.ts, in the order of their columns; `-` has no token, and `nothing` no role. */
+/** The callers in the tables of auth-matrix.slow.test.ts, in the order of their columns; `-` has no token, and `nothing` no role. */
 export const CALLERS = ["-", "nothing", ...TYPES, "root"] as const;
 export type CallerName = (typeof CALLERS)[number];
 
