@@ -6,8 +6,8 @@ import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 
 const COMMAND_PATH = fileURLToPath(new URL("../dist/sim.js", import.meta.url));
-/** A simulated violation within a second. */
-const FAILING = ["--seed", "13", "--mutant", "a-new-leader-expires-all-leases"];
+/** A simulated violation within a few seconds. */
+const FAILING = ["--seed", "3", "--mutant", "a-new-leader-expires-all-leases"];
 
 function sim(...args: readonly string[]) {
   const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND_PATH, ...args], {

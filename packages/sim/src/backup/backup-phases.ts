@@ -10,7 +10,7 @@ import { codeOf, FIRST_GROUP, hexId, type Millis, type Row } from "@holdfast/bas
 import { restoredRow, rowLayout } from "@holdfast/state-machine";
 import { leaderOf, statusOf } from "../cluster-status.ts";
 import type { Dice } from "../dice.ts";
-import { isRefusal } from "../invariants/backup-checker.ts";
+import { ensureRefusal } from "../invariants/backup-checker.ts";
 import type { Machine } from "../machine/machine.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";
 import { ensure } from "../violation.ts";
@@ -119,7 +119,7 @@ export class BackupPhases {
       () => `a restored cluster starts at revision ${start}, but ${used} was used`,
     );
     const cluster = await this.#completed(
-      this.#restoreTo(history, revision, start).catch(unlessRefused),
+      this.#restoreTo(history, revision, start).catch(ensureRefusal),
     );
     if (cluster === undefined) return;
     cluster.start();
@@ -228,8 +228,4 @@ function isHealthy({ machines }: Running): boolean {
   const lag = leaderOf(machines)?.process?.backup?.health().lagSeconds ?? 0;
   // A new leader reports 0 until it has applied an entry.
   return lag > 0 && lag < LAG_SECONDS_MAX;
-}
-
-function unlessRefused(failure: unknown): undefined {
-  if (!isRefusal(failure)) throw failure;
 }

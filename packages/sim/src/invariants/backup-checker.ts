@@ -36,8 +36,14 @@ const REFUSALS: readonly string[] = [
 /** The time of day at which each run begins: the first moment of 2027. */
 const START = 1_798_761_600_000;
 
-export function isRefusal(failure: unknown): boolean {
+function isRefusal(failure: unknown): boolean {
   return REFUSALS.includes(codeOf(failure));
+}
+
+/** A restore may be refused, but it may not fail in another way (I31). */
+export function ensureRefusal(failure: unknown): undefined {
+  if (failure instanceof Violation) throw failure;
+  ensure(isRefusal(failure), "I31", () => `a restore failed: ${messageOf(failure)}`);
 }
 
 /** Returns the time of day at a simulated time, in ms since 1970. */
@@ -110,8 +116,7 @@ export class BackupChecker {
         [{ revision }, { revision }, { time }, { time }, {}][below(random, 5)] ?? {},
       );
     } catch (failure) {
-      if (failure instanceof Violation) throw failure;
-      ensure(isRefusal(failure), "I31", () => `a restore failed: ${messageOf(failure)}`);
+      ensureRefusal(failure);
       this.#marks.hit("restore refused");
     }
   }

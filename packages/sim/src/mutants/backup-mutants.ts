@@ -23,7 +23,9 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
     name: "backup-restore-shifts-the-indexes-of-split-entries",
     file: "backup/dist/restored-state.js",
     code: "await state.applyUpTo(entry, this.#revision);",
-    instead: `const { decodeBatch, encodeBatch } = await import("@holdfast/protocol/commands");
+    // A dynamic import would take real time, so the run would depend on the machine's load.
+    instead: `const require = process.getBuiltinModule("module").createRequire(import.meta.url);
+      const { decodeBatch, encodeBatch } = require("@holdfast/protocol/commands");
       const left = () => this.#revision - state.point.revision;
       const apply = (payload) => state.apply([{ ...entry, index: state.applied + 1, payload }]);
       const batch = entry.kind === "commands" ? decodeBatch(entry.payload) : undefined;
