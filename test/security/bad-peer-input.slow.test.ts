@@ -80,9 +80,9 @@ test.each([
   [
     "Exchange with another protocol version",
     "Exchange",
-    message([1, message([2, "n9"])]),
+    message([1, message([19, 2], [2, "n9"])]),
     FAILED_PRECONDITION,
-    'node "n9" uses peer protocol 0, this build uses 1',
+    'node "n9" uses peer protocol 2, this build uses 1',
   ],
   [
     "Exchange above the size limit",
@@ -106,7 +106,7 @@ test("a member of another cluster is refused with the ids of both clusters", asy
     [3, "e".repeat(32)],
     [4, "f".repeat(32)],
   ] as const;
-  const identity = message([1, 1], ...names, [5, 99], [6, 77]);
+  const identity = message([19, 1], ...names, [5, 99], [6, 77]);
   const exchange = { path: `${PEER}/Exchange`, bytes: message([1, identity]) };
 
   expect(await grpcRefusal(leader.peer, exchange)).toEqual({

@@ -123,7 +123,7 @@ const OWNER_SCRIPT = `
   import { spawn } from "node:child_process";
   import { sourceServer } from "./scripts/run-from-source.mjs";
   const vite = await sourceServer();
-  const { PrivateNetwork } = await vite.ssrLoadModule("/test/network/private-network.ts");
+  const { PrivateNetwork } = await vite.ssrLoadModule("/test/support/private-network.ts");
   const network = await PrivateNetwork.open(1);
   const [{ ip, enter }] = network.hosts;
   const [program, ...args] = [...enter, "sleep", "600"];
