@@ -12,8 +12,11 @@ import { EventLog } from "../src/events/event-log.ts";
 import { Node } from "../src/node.ts";
 import { bytes, openEdge } from "./open-edge.ts";
 
-/** The client runs in this process too. These requests take 4 to 12 ms at a time, and took 30 ms or more in one step. */
-const ITERATION_MS_MAX = 20;
+/**
+ * The client runs in this process too. On a fast machine these requests take 4 to 12 ms at a time, and would take 30 ms
+ * or more in one step. A shared machine can be three times slower, so CI checks the bound of docs/reference/limits.md.
+ */
+const ITERATION_MS_MAX = process.env["TESTS"] === "soak" ? 20 : 50;
 const SCHEDSTAT = "/proc/thread-self/schedstat";
 const timed = test.skipIf(!existsSync(SCHEDSTAT));
 
