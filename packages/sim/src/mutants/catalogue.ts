@@ -106,7 +106,8 @@ export const MUTANTS: readonly Mutant[] = [
     instead:
       "const rows = (await this.#cursor.next()).filter(({ key }) => ![2, 3].includes(key.charCodeAt(2)));",
     // I22: a member without the session rejects the batch that ends a lease.
-    seenBy: ["I17", "I20", "I22"],
+    // Liveness: it also rejects puts, so its watches wait for their events forever.
+    seenBy: ["I17", "I20", "I22", "liveness"],
     seeds: 200,
   },
   {
