@@ -104,6 +104,16 @@ test("a log-in fails without the right password, and for users without one", asy
   });
 });
 
+test("a user with an empty password cannot log in until it gets another one", async () => {
+  const node = await SecuredNode.open();
+  const logIn = (password: string) => node.edge.auth("Authenticate", { name: "c", password });
+  await node.call("etcdserverpb.Auth/UserAdd", { name: "c" }, "root");
+
+  await expect(logIn("")).rejects.toMatchObject({ code: status.INVALID_ARGUMENT });
+  await node.call("etcdserverpb.Auth/UserChangePassword", { name: "c", password: "p" }, "root");
+  expect(await logIn("p")).toHaveProperty("token");
+});
+
 test("many simultaneous log-ins with the right password do not wait", async () => {
   const { auth } = (await SecuredNode.open()).edge;
   const login = { name: "READ", password: "READ" };

@@ -113,7 +113,18 @@ test("the hash of the whole state changes with every part of it", async () => {
   expect(other.hash).not.toBe(one.hash);
 });
 
+test("the hashes of an empty store are not 0, which JSON would leave out", async () => {
+  const empty = await openEdge();
+
+  for (const method of ["Hash", "HashKV"])
+    expect((await empty.maintenance(method, {})).hash).toBeGreaterThan(0);
+});
+
 describe("a leadership transfer", () => {
+  test("to the leader succeeds", async () => {
+    await expect(maintenance("MoveLeader", { targetID: String(MEMBER) })).resolves.toBeDefined();
+  });
+
   test("to an impossible id is refused with etcd's text", async () => {
     await expect(maintenance("MoveLeader", { targetID: "0" })).rejects.toMatchObject({
       code: status.FAILED_PRECONDITION,

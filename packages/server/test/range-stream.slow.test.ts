@@ -149,9 +149,21 @@ test("the node creates only a few chunks ahead of the client, and none after the
   expect(replica.counts.reads - before).toBeLessThan(15);
 });
 
+test("a sort target without an order sorts the whole range, like Range", async () => {
+  const { target, kv } = await filled(30, "v");
+  await kv("Put", { key: bytes("k000001"), value: bytes("z") });
+  const request = { ...EVERYTHING, sort_target: "VALUE" };
+
+  expect(await chunksOf(target, request)).toEqual([await kv("Range", request)]);
+});
+
 test.each([
   ["descending", { sort_order: "DESCEND" }, "RangeStream does not support custom sort orders"],
-  ["by value", { sort_target: "VALUE" }, "RangeStream does not support custom sort orders"],
+  [
+    "by value",
+    { sort_target: "VALUE", sort_order: "ASCEND" },
+    "RangeStream does not support custom sort orders",
+  ],
   ["bounded", { min_mod_revision: 2 }, "RangeStream does not support revision filters"],
 ])("a range that is %s cannot be streamed", async (_how, more, why) => {
   const { target } = await openEdge();

@@ -98,7 +98,7 @@ export class MaintenanceService {
     if (memberId === undefined || leader !== memberId) return undefined;
     const call = this.#calls.call(context);
     await confirmRoot(this.#replica, call, context.identity);
-    return this.#replica.transferLeadership(to, call);
+    return to === leader ? to : this.#replica.transferLeadership(to, call);
   }
 
   /** Opens a snapshot for a backup. The caller closes it. */

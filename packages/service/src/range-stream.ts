@@ -40,7 +40,7 @@ export interface RangeStreamPorts {
 /** Why a range cannot be streamed, with etcd's message; `undefined` if it can. */
 export function whyUnstreamable(query: RangeQuery): string | undefined {
   const { sortOrder, sortTarget } = query;
-  if (sortOrder === "descend" || sortTarget !== "key") {
+  if (sortOrder === "descend" || (sortOrder === "ascend" && sortTarget !== "key")) {
     return "RangeStream does not support custom sort orders";
   }
   const { minModRevision, maxModRevision, minCreateRevision, maxCreateRevision } = query;
@@ -61,9 +61,10 @@ export async function* rangeChunks(
   ports: RangeStreamPorts,
 ): AsyncGenerator<RangeChunk | ReadRefusal> {
   const pages = new Pages(query, context, ports);
-  if (query.countOnly) {
-    const counted = await pages.count(query.key);
-    yield isRefused(counted) ? counted : { kvs: [], end: counted };
+  // A sort needs all pairs, so they must fit into one chunk.
+  if (query.countOnly || query.sortTarget !== "key") {
+    const whole = await (query.countOnly ? pages.count(query.key) : pages.all());
+    yield isRefused(whole) ? whole : { kvs: whole.kvs, end: whole };
     return;
   }
   let sent = 0;
@@ -133,6 +134,11 @@ class Pages {
         this.#pairs = Math.ceil(limit / 2);
       }
     }
+  }
+
+  all(): Promise<RangeResult | ReadRefusal> {
+    const budget = new ResponseBudget(RANGE_STREAM_LIMITS.bytesMax);
+    return this.#read((query, point) => rangeSteps(query, point, this.#ports.layout, budget));
   }
 
   /** Counts the pairs from a key on. */

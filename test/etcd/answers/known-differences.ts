@@ -291,6 +291,24 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     why: "Not compared.",
   },
   {
+    where: "MemberAdd and MemberRemove within 5 s after the members have connected",
+    etcd: "refused: unhealthy cluster",
+    holdfast: "accepted",
+    why: "Holdfast checks which members respond now, and a new voter counts in no quorum until it has caught up. Not compared.",
+  },
+  {
+    where: "RangeStream with a sort target, but without a sort order",
+    etcd: "sorts each chunk by itself",
+    holdfast: "sorts all pairs; refuses more than one chunk of 1.5 MiB",
+    why: "The chunks together must be the response of Range. Not compared.",
+  },
+  {
+    where: "Status and serializable reads directly after a crash of the node",
+    etcd: "no answer until the node has reached a quorum",
+    holdfast: "answered, with an older revision until the node has applied its log again",
+    why: "The state reaches the disk about a second after the log, and a node without a quorum must be able to say so. No write is lost. Not compared.",
+  },
+  {
     where: "Tokens",
     etcd: "known to the members that applied the log-in; 5 minutes",
     holdfast:
@@ -312,8 +330,8 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
     where: "An empty password; passwords above 72 bytes; names above 128 bytes",
     etcd: "accepted; refused; accepted",
-    holdfast: "refused; up to 1,024 bytes; refused",
-    why: "Nobody could log in with an empty one. Not compared.",
+    holdfast: "only for a new user, who then needs a certificate; up to 1,024 bytes; refused",
+    why: "Nobody may log in with an empty one. Not compared.",
   },
 ];
 

@@ -74,6 +74,11 @@ export async function userAdd(
   const password = noPassword
     ? undefined
     : (afterColon ?? (await askNewPassword(terminal, `Password of ${name}`)));
+  if (password === "") {
+    throw new UsageError(
+      "the password is empty: give one, or --no-password for a user with a certificate",
+    );
+  }
   return withAuth(terminal, options, async (auth, call) => {
     await auth.addUser(name, password, call);
     return `user ${printable(name)} added`;

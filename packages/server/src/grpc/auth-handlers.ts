@@ -68,9 +68,13 @@ function userHandlers(methods: AuthMethods) {
     UserAdd: methods.change("UserAdd", async ({ name, password, options }: WireUserAdd) => {
       const user = nameOf(name);
       const hasPassword = options?.no_password !== true;
-      const refusal = invalidName("user", name) ?? (hasPassword && invalidPassword(password));
+      const refusal =
+        invalidName("user", name) ??
+        (hasPassword && tooLong("password", password, PASSWORD_BYTES_MAX));
       if (refusal) return refusal;
-      const hash = hasPassword ? await hashPassword(password) : NO_HASH;
+      // Nobody may log in with an empty password, but such a user can use a certificate, and get a password later.
+      const secret = password || randomBytes(SECRET_BYTES).toString("hex");
+      const hash = hasPassword ? await hashPassword(secret) : NO_HASH;
       return { action: "user-add", user, password: hash };
     }),
     UserGet: methods.read("UserGet", (auth, { name }: Named, { identity }) => {
@@ -247,8 +251,7 @@ function invalidName(kind: "user" | "role", name: string): WireStatus | undefine
 
 function invalidPassword(password: string): WireStatus | undefined {
   if (password === "") {
-    const details =
-      "holdfast: the password is empty: give one, or create a user that logs in only with a certificate (no_password)";
+    const details = "holdfast: the new password is empty: give one";
     return { code: status.INVALID_ARGUMENT, details };
   }
   return tooLong("password", password, PASSWORD_BYTES_MAX);

@@ -25,6 +25,8 @@ import {
 import { DEAD_EVENT_KEYS_MAX, type DeadEventKeys, deadEventKeys } from "./dead-event-keys.ts";
 
 const ORDINAL_MAX = 0xffff_ffff;
+/** Not 0, because a response in JSON leaves out such a field. */
+const EMPTY_HASH = 1;
 
 /**
  * Hashes all changes up to `revision` (0: the latest) that are not compacted (decision 17). It
@@ -50,7 +52,7 @@ export function* hashKvSteps(
   // Without garbage, every event in the blocks counts.
   const isGarbageCollected =
     collection.phase === "idle" && collection.collected === compactRevision;
-  let hash = 0;
+  let hash = EMPTY_HASH;
   let from: ByteString | undefined = layout.blockPrefix;
   let deadFrom = layout.garbagePrefix;
   while (from !== undefined) {
