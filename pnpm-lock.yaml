@@ -48,6 +48,9 @@ catalogs:
     '@types/ws':
       specifier: 8.18.2
       version: 8.18.2
+    bcryptjs:
+      specifier: 3.0.3
+      version: 3.0.3
     cli-progress:
       specifier: 3.12.0
       version: 3.12.0
@@ -242,6 +245,9 @@ importers:
       '@holdfast/storage':
         specifier: workspace:*
         version: link:../storage
+      bcryptjs:
+        specifier: 'catalog:'
+        version: 3.0.3
       jose:
         specifier: 'catalog:'
         version: 6.3.1
@@ -1882,6 +1888,10 @@ packages:
 
   base64-js@1.5.1:
     resolution: {integrity: sha512-AKpaYlHn8t4SVbOHCy+b5+KKgvR4vrsD8vbvrbiQJps7fKDTkjkDry6ji0rUJjC0kzbNePLwzxq8iypo41qeWA==}
+
+  bcryptjs@3.0.3:
+    resolution: {integrity: sha512-GlF5wPWnSa/X5LKM1o0wz0suXIINz1iHRLvTS+sLyi7XPbe5ycmYI3DlZqVGZZtDgl4DmasFg7gOB3JYbphV5g==}
+    hasBin: true
 
   bignumber.js@9.3.1:
     resolution: {integrity: sha512-Ko0uX15oIUS7wJ3Rb30Fs6SkVbLmPBAKdlm7q9+ak9bbIeFf0MwuBsQV6z7+X768/cHsfg+WlysDWJcmthjsjQ==}
@@ -3796,6 +3806,8 @@ snapshots:
       fastq: 1.20.3
 
   base64-js@1.5.1: {}
+
+  bcryptjs@3.0.3: {}
 
   bignumber.js@9.3.1: {}
 

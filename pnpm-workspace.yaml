@@ -15,6 +15,7 @@ catalog:
   "@peculiar/x509": 3.1.0
   "@types/cli-progress": 3.11.6
   "@types/ws": 8.18.2
+  bcryptjs: 3.0.3
   cli-progress: 3.12.0
   cli-table3: 0.6.5
   commander: 14.0.3

@@ -79,4 +79,9 @@ for (const { fileName } of output) {
   writeFileSync(path, withStableSpreads(escapeNonAscii(readFileSync(path, "utf8"), path)));
 }
 // The package consists of ES modules, the bundle of CommonJS modules.
-writeFileSync(join(DIRECTORY, "package.json"), '{ "type": "commonjs" }\n');
+const manifest = { type: "commonjs", imports: { "#bcrypt": "./files/bcryptjs/umd/index.js" } };
+writeFileSync(join(DIRECTORY, "package.json"), `${JSON.stringify(manifest)}\n`);
+// A thread loads this package, so it stays a file of its own.
+for (const file of ["umd/index.js", "LICENSE"]) {
+  cpSync(at(`../auth/node_modules/bcryptjs/${file}`), join(FILES, "bcryptjs", file));
+}

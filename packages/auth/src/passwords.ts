@@ -1,7 +1,7 @@
 import { randomBytes, type ScryptOptions, timingSafeEqual } from "node:crypto";
 import { type AbortSignalLike, Semaphore } from "@holdfast/base";
 import { CallAbortedError, OverloadedError } from "@holdfast/replica";
-import { scryptInThread } from "./scrypt-thread.ts";
+import { bcryptInThread, scryptInThread } from "./hash-thread.ts";
 
 /** The cost of a hash: about 50 ms and 16 MiB. Each hash contains its cost, so that later builds can change it. */
 const COST = { log2N: 14, r: 8, p: 1 };
@@ -32,12 +32,18 @@ export async function hashPassword(password: string): Promise<Uint8Array> {
   return Buffer.concat([head, salt, key]);
 }
 
-/** Compares the password of a log-in with a hash. */
+/** Compares the password of a log-in with a hash: one of {@link hashPassword}, or one of bcrypt from a snapshot of etcd. */
 export async function matchesHash(
   password: string,
   hash: Uint8Array,
   caller: LogInCaller,
 ): Promise<boolean> {
+  if (hash[0] !== VERSION) {
+    // Users of certificates often have an empty password in etcd. bcrypt treats zero bytes like an empty text.
+    if (password === "" || password.startsWith("\0")) return matchNothing(password, caller);
+    const text = Buffer.from(hash).toString();
+    return timingSafeEqual(await inTurn(caller, () => bcryptInThread(password, text)), hash);
+  }
   const [, log2N = 0, r = 0, p = 0] = hash;
   const salt = hash.subarray(HEAD_BYTES, HEAD_BYTES + SALT_BYTES);
   const expected = hash.subarray(HEAD_BYTES + SALT_BYTES);

@@ -15,6 +15,8 @@ export { readHistories, readHistory } from "./archive/read-histories.ts";
 export type { BackupHost, BackupSettings } from "./backup-host.ts";
 export { type BackupHealth, ContinuousBackup } from "./continuous-backup.ts";
 export { drillWithoutCluster, runDrill } from "./drill.ts";
+export { exportForEtcd } from "./etcd-file/export-for-etcd.ts";
+export { isEtcdSnapshot, readSnapshot } from "./etcd-file/read-snapshot.ts";
 export { restoreCluster } from "./restore/restore-cluster.ts";
 export {
   type RestoredState,
@@ -26,7 +28,6 @@ export {
 export { RowBatches } from "./row-batches.ts";
 export { backupParts } from "./snapshot-file/backup-bytes.ts";
 export { BackupDamagedError } from "./snapshot-file/backup-format.ts";
-export { exportForEtcd } from "./snapshot-file/export-for-etcd.ts";
 export {
   type BackupSummary,
   decodeBackup,

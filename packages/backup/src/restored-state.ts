@@ -82,7 +82,7 @@ export async function withRestoredState<Result>(
 /** Yields a snapshot file with the whole state. */
 export async function* snapshotFileOf(
   state: ReplayedState,
-  { cluster }: History,
+  { cluster }: Pick<History, "cluster">,
 ): AsyncGenerator<Uint8Array> {
   const snapshot = await state.openBackup();
   try {

@@ -33,6 +33,7 @@ const CONFLICT_CODES = new Set([
   "OUT_OF_RANGE",
   // Files on this machine.
   "SNAPSHOT_DAMAGED",
+  "SNAPSHOT_UNSUPPORTED",
   "EARLIER_BUILD",
   "NOT_RESTORABLE",
   "CLUSTER_NOT_CHOSEN",

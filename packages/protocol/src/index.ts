@@ -1,6 +1,13 @@
 export { endLater } from "./end-later.ts";
 export { withCommonKvMessages } from "./etcd/common-kv-messages.ts";
-export { encodeStoredEvent, encodeStoredLease } from "./etcd/database-codec.ts";
+export {
+  decodeStoredLease,
+  decodeStoredPair,
+  decodeStoredPermissions,
+  decodeStoredUser,
+  encodeStoredEvent,
+  encodeStoredLease,
+} from "./etcd/database-codec.ts";
 export {
   decodeCompaction,
   decodeDeleteRange,

@@ -27,6 +27,7 @@ import {
   prepareBatch,
 } from "./applied-entry.ts";
 import { applyDeleteRange } from "./apply/apply-delete-range.ts";
+import { applyImport, type ImportedPart } from "./apply/apply-import.ts";
 import { applyLease, type EntryPosition } from "./apply/apply-lease.ts";
 import { applyPlainPut, applyPut } from "./apply/apply-put.ts";
 import { applyTxn } from "./apply/apply-txn.ts";
@@ -77,6 +78,7 @@ export class StateMachine {
   #state: "closed" | "ready" | "busy" = "closed";
   #lastRevision: Revision | undefined;
   #isCut = false;
+  #imported: ImportedPart | undefined;
 
   constructor(options: StateMachineOptions) {
     this.#rows = options.writer;
@@ -221,6 +223,11 @@ export class StateMachine {
     this.#lastRevision = revision;
   }
 
+  /** For a restore: the next entry also writes these data of another store. */
+  importNext(part: ImportedPart): void {
+    this.#imported = part;
+  }
+
   /** Decodes a payload before it is applied, so that the caller can prefetch the rows. */
   prepare(payload: Uint8Array): PreparedBatch | undefined {
     return prepareBatch(payload);
@@ -252,6 +259,7 @@ export class StateMachine {
     );
     this.#state = "busy";
     this.#entry = entry;
+    if (this.#imported !== undefined) yield* this.#import(this.#imported);
     const results = entry.payload === undefined ? [] : yield* this.#applyCommands(entry);
     yield* this.#leases.write(this.#revision.work);
     this.#revision.writeBlock();
@@ -268,6 +276,15 @@ export class StateMachine {
     this.#hashes.add(this.#meta.rollingHash);
     this.#state = "ready";
     return results;
+  }
+
+  *#import(part: ImportedPart): Steps<void> {
+    this.#imported = undefined;
+    for (const change of part.auth ?? []) {
+      assert(this.#auth.apply(change) === undefined, "imported users and roles are valid");
+    }
+    yield* applyImport(part, this.#revision, this.#entry.index);
+    if (part.compactRevision !== undefined) this.#compacted.begin(part.compactRevision);
   }
 
   *#applyCommands(entry: AppliedEntry): Steps<readonly OperationResult[]> {

@@ -6,7 +6,8 @@ import {
   toByteString,
 } from "@holdfast/base";
 import { type BlockEvent, exportedRow, rowLayout } from "@holdfast/state-machine";
-import { type BackupListener, readBackup } from "./read-backup.ts";
+import { readSnapshot } from "../etcd-file/read-snapshot.ts";
+import type { BackupListener } from "./read-backup.ts";
 
 export interface KeysListener extends Pick<BackupListener, "progress"> {
   /** Receives entries in the order of their last changes. The next ones are read after the promise resolves. */
@@ -48,6 +49,6 @@ export async function readKeys(
       if (latest.length > 0) await found(latest);
     }
   };
-  await readBackup(file, { rows: collect, progress: reportHalf(0) });
-  if (revisions.size > 0) await readBackup(file, { rows: select, progress: reportHalf(1) });
+  await readSnapshot(file, { rows: collect, progress: reportHalf(0) });
+  if (revisions.size > 0) await readSnapshot(file, { rows: select, progress: reportHalf(1) });
 }

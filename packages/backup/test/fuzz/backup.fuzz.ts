@@ -11,6 +11,7 @@ import { History } from "../../src/archive/history.ts";
 import { backupBytes } from "../../src/snapshot-file/backup-bytes.ts";
 import { BackupDamagedError } from "../../src/snapshot-file/backup-format.ts";
 import { decodeBackup } from "../../src/snapshot-file/read-backup.ts";
+import { ETCD_FILE_TARGET } from "./etcd-file.fuzz.ts";
 
 const ENTRY = { index: 4, term: 1, kind: "commands", payload: Uint8Array.of(1, 2, 3) } as const;
 const BLOCK = encodeBlock({ since: 1, time: 2, revision: 3, entries: [ENTRY, ENTRY] });
@@ -49,6 +50,7 @@ async function snapshotFile(valueBytes: number): Promise<Buffer> {
 }
 
 export const BACKUP_TARGETS: readonly FuzzTarget[] = [
+  ETCD_FILE_TARGET,
   {
     name: "backup-blocks",
     inputCount: 1_000,

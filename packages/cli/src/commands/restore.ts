@@ -50,13 +50,11 @@ async function restoreNodes(
   from: string,
   options: RestoreOptions & { readonly config: string },
 ): Promise<number> {
-  const bump =
-    options.bumpRevision === undefined
-      ? undefined
-      : wholeNumber("--bump-revision", options.bumpRevision, 0, BUMP_MAX);
-  const { decodeBackup, readBackup, restoreCluster, startRevision } = await import(
-    "@holdfast/backup"
-  );
+  const { decodeBackup, isEtcdSnapshot, readSnapshot, restoreCluster, startRevision } =
+    await import("@holdfast/backup");
+  // After a move from etcd, watches must resume at their revisions.
+  const given = options.bumpRevision ?? ((await isEtcdSnapshot(from)) ? "0" : undefined);
+  const bump = given === undefined ? undefined : wholeNumber("--bump-revision", given, 0, BUMP_MAX);
   const { loadClusterConfig } = await import("@holdfast/config");
   const { SystemRandom } = await import("@holdfast/base/node");
   const { pinoLogger } = await import("@holdfast/server");
@@ -72,7 +70,7 @@ async function restoreNodes(
       archived?.read(directory, (content, time) => {
         source = sourceOf(archived, time);
         return decodeBackup(from, content, rows);
-      }) ?? readBackup(from, { rows, progress: (...at) => bar.update(...at) }),
+      }) ?? readSnapshot(from, { rows, progress: (...at) => bar.update(...at) }, directory),
     startAfter: (restored) =>
       bump === undefined
         ? startRevision(Math.max(restored, archived?.highestRevision ?? 0), Date.now())

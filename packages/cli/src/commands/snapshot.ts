@@ -19,8 +19,8 @@ export async function snapshotSave(
   const unfinished = `${path}${UNFINISHED}`;
   try {
     await fetchTo(unfinished, terminal, endpointsOf(options, terminal));
-    const { readBackup } = await import("@holdfast/backup");
-    const summary = await readBackup(unfinished);
+    const { readSnapshot } = await import("@holdfast/backup");
+    const summary = await readSnapshot(unfinished, {});
     await onDisk(path, () => rename(unfinished, path));
     await write(terminal.out, summaryText(terminal, { ...summary, file: path }, options.output));
     return EXIT.ok;
@@ -88,10 +88,10 @@ export async function snapshotStatus(
   file: string,
   options: GivenGlobals,
 ): Promise<number> {
-  const { readBackup } = await import("@holdfast/backup");
+  const { readSnapshot } = await import("@holdfast/backup");
   const bar = progressBar(terminal, "checking");
   try {
-    const summary = await readBackup(file, { progress: (...at) => bar.update(...at) });
+    const summary = await readSnapshot(file, { progress: (...at) => bar.update(...at) });
     bar.stop();
     await write(terminal.out, summaryText(terminal, { ...summary, file }, options.output));
     return EXIT.ok;

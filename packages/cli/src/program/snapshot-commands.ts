@@ -62,7 +62,7 @@ function addRestore(snapshot: Command, { action }: Context): void {
     .option("--dry-run", "with --prefix: only show what would be written")
     .option(
       "--bump-revision <n>",
-      "add this number to the snapshot's revision, and compact all revisions below the sum (default: start at a revision that grows with the clock)",
+      "add this number to the snapshot's revision, and compact all revisions below the sum (default: start at a revision that grows with the clock; 0 for a snapshot of etcd)",
     )
     .option("--revision <n>", "from a continuous backup: the state at this revision")
     .option("--at <time>", "from a continuous backup: the state at this time, with its time zone")
@@ -76,6 +76,10 @@ function addRestore(snapshot: Command, { action }: Context): void {
         [
           "holdfast snapshot restore backup.db --config cluster.yaml",
           "then move each directory to its machine and start the nodes",
+        ],
+        [
+          "holdfast snapshot restore etcd.db --config cluster.yaml",
+          "from a snapshot of etcd, with its revisions, leases, users and roles",
         ],
         [
           "holdfast snapshot restore file:///mnt/backups/holdfast --config cluster.yaml --at 2026-12-24T15:00:00Z",

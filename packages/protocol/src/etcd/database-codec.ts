@@ -1,10 +1,13 @@
+import { emptyBytes, toByteString } from "@holdfast/base";
 import protobuf from "protobufjs/minimal.js";
-import type { KeyEvent } from "../commands/index.ts";
+import type { KeyEvent, KeyValue, Permission, RoleName } from "../commands/index.ts";
 
-const { Writer } = protobuf;
+const { Reader, Writer } = protobuf;
 /** Protobuf's wire types for numbers and for bytes. */
 const NUMBER = 0;
 const BYTES = 2;
+/** By their numbers in `authpb.Permission`. */
+const PERMISSION_TYPES = ["read", "write", "readwrite"] as const;
 
 const tag = (field: number, wireType: number): number => (field << 3) | wireType;
 
@@ -24,4 +27,86 @@ export function encodeStoredEvent(event: KeyEvent): Uint8Array {
 export function encodeStoredLease(id: bigint, ttlSeconds: number): Uint8Array {
   const writer = Writer.create().uint32(tag(1, NUMBER)).int64(String(id));
   return writer.uint32(tag(2, NUMBER)).int64(ttlSeconds).finish();
+}
+
+/** Decodes a `mvccpb.KeyValue`. Like the following decoders, it throws an `Error` for malformed bytes. */
+export function decodeStoredPair(bytes: Uint8Array): KeyValue {
+  const pair = new StoredMessage(bytes);
+  return {
+    key: pair.bytes(1),
+    createRevision: pair.count(2),
+    modRevision: pair.count(3),
+    version: pair.count(4),
+    value: pair.bytes(5),
+    lease: pair.int64(6),
+  };
+}
+
+/** Decodes a `leasepb.Lease`. Without a checkpoint, its whole time remains. */
+export function decodeStoredLease(bytes: Uint8Array): {
+  readonly id: bigint;
+  readonly ttlSeconds: number;
+  readonly remainingSeconds: number;
+} {
+  const lease = new StoredMessage(bytes);
+  const ttlSeconds = lease.count(2);
+  const remainingSeconds = lease.int64(3) > 0n ? lease.count(3) : ttlSeconds;
+  return { id: lease.int64(1), ttlSeconds, remainingSeconds };
+}
+
+/** Decodes an `authpb.User`. `password` is a hash, or empty if the user must not log in with a password. */
+export function decodeStoredUser(bytes: Uint8Array): {
+  readonly password: Uint8Array;
+  readonly roles: readonly RoleName[];
+} {
+  const user = new StoredMessage(bytes);
+  const hasPassword = new StoredMessage(user.bytes(4)).count(1) === 0;
+  const roles = user.list(3).map((role) => toByteString(role));
+  return { password: hasPassword ? user.bytes(2) : emptyBytes(), roles };
+}
+
+/** Decodes the permissions of an `authpb.Role`. It leaves out those of an unknown type, which permit nothing in etcd. */
+export function decodeStoredPermissions(bytes: Uint8Array): readonly Permission[] {
+  return new StoredMessage(bytes).list(2).flatMap((encoded) => {
+    const permission = new StoredMessage(encoded);
+    const type = PERMISSION_TYPES[permission.count(1)];
+    return type ? { type, key: permission.bytes(2), rangeEnd: permission.bytes(3) } : [];
+  });
+}
+
+/** The fields of a message by their numbers, with protobuf's defaults. */
+class StoredMessage {
+  readonly #numbers = new Map<number, bigint>();
+  readonly #bytes: { readonly field: number; readonly value: Uint8Array }[] = [];
+
+  constructor(bytes: Uint8Array) {
+    const reader = Reader.create(bytes);
+    while (reader.pos < reader.len) {
+      const head = reader.uint32();
+      const field = head >>> 3;
+      if (head === tag(field, BYTES)) this.#bytes.push({ field, value: reader.bytes() });
+      else if (head === tag(field, NUMBER))
+        this.#numbers.set(field, BigInt(String(reader.int64())));
+      else throw new RangeError(`field ${field} has an unknown type`);
+    }
+  }
+
+  int64(field: number): bigint {
+    return this.#numbers.get(field) ?? 0n;
+  }
+
+  count(field: number): number {
+    const count = Number(this.int64(field));
+    if (count < 0 || !Number.isSafeInteger(count))
+      throw new RangeError(`field ${field} is ${count}`);
+    return count;
+  }
+
+  bytes(field: number): Uint8Array {
+    return this.#bytes.findLast((found) => found.field === field)?.value ?? emptyBytes();
+  }
+
+  list(field: number): readonly Uint8Array[] {
+    return this.#bytes.filter((found) => found.field === field).map(({ value }) => value);
+  }
 }

@@ -4,6 +4,7 @@ import { type Entry, resolveRaftOptions } from "@holdfast/raft";
 import {
   hashKvSteps,
   hashStateSteps,
+  type ImportedPart,
   type StateMachine,
   type StatePoint,
 } from "@holdfast/state-machine";
@@ -99,6 +100,14 @@ export class ReplayedState {
   applyUpTo(entry: Entry, revision: Revision): Promise<void> {
     this.#state.files.machine.endAt(revision);
     return this.apply([entry]);
+  }
+
+  /** Writes data of another store as the next entry. */
+  import(part: ImportedPart): Promise<void> {
+    this.#state.files.machine.importNext(part);
+    return this.apply([
+      { kind: "noop", index: this.applied + 1, term: 1, payload: new Uint8Array() },
+    ]);
   }
 
   /** Whether {@link applyUpTo} has left out operations of the last entry. */

@@ -90,11 +90,16 @@ export class RevisionWriter implements RowSource {
     this.#deletions = 0;
   }
 
-  /** Writes a new version of a key; `previous` is its latest one. */
-  put(key: ByteString, previous: CurrentRecord | undefined, next: NewVersion): void {
+  /** Writes a new version of a key; `previous` is its latest one. A version from another store keeps its `imported` numbers. */
+  put(
+    key: ByteString,
+    previous: CurrentRecord | undefined,
+    next: NewVersion,
+    imported?: Pick<CurrentRecord, "createRevision" | "version">,
+  ): void {
     const modRevision = this.#lastRevision + 1;
-    const createRevision = previous?.createRevision ?? modRevision;
-    const version = (previous?.version ?? 0) + 1;
+    const createRevision = (imported ?? previous)?.createRevision ?? modRevision;
+    const version = imported?.version ?? (previous?.version ?? 0) + 1;
     const { value, lease } = next;
     const sub = this.#sub++;
     const event: AppliedEvent = {

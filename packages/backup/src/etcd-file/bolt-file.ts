@@ -5,22 +5,22 @@ import { pipeline } from "node:stream/promises";
 
 /** The sizes in bbolt's file format, in bytes. */
 const PAGE_BYTES = 4096;
-const HEADER_BYTES = 16;
-const ELEMENT_BYTES = 16;
+export const HEADER_BYTES = 16;
+export const ELEMENT_BYTES = 16;
 
 /** The types of pages. */
-const BRANCH = 1;
-const LEAF = 2;
+export const BRANCH = 1;
+export const LEAF = 2;
 const META = 4;
 /** The flag of a leaf element whose value is a bucket. */
 const BUCKET = 1;
 
-const MAGIC = 0xed0cdaed;
-const FORMAT_VERSION = 2;
+export const MAGIC = 0xed0cdaed;
+export const FORMAT_VERSION = 2;
 const NO_FREE_LIST = 2n ** 64n - 1n;
 /** Pages 0 and 1 have the same content. bbolt uses the intact one with the higher transaction. */
 const META_PAGES = 2;
-const META_BYTES = 56;
+export const META_BYTES = 56;
 const WRITE_BYTES = 1024 * 1024;
 
 interface Element {
@@ -227,7 +227,7 @@ function bucketValue(root: number): Buffer {
 }
 
 /** The 64-bit hash FNV-1a. */
-function fnv1a(bytes: Uint8Array): bigint {
+export function fnv1a(bytes: Uint8Array): bigint {
   let hash = 0xcbf29ce484222325n;
   for (const byte of bytes) hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n);
   return hash;

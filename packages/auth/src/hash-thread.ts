@@ -1,13 +1,13 @@
 import type { ScryptOptions } from "node:crypto";
 import { once } from "node:events";
+import { createRequire } from "node:module";
 import { Worker } from "node:worker_threads";
 import { Semaphore } from "@holdfast/base";
 
 /** As text, so that the bundled command needs no further file. */
 const CODE = `
 const { parentPort } = require("node:worker_threads");
-const { scryptSync } = require("node:crypto");
-parentPort.on("message", (job) => parentPort.postMessage(scryptSync(...job)));
+parentPort.on("message", ([path, name, args]) => parentPort.postMessage(require(path)[name](...args)));
 `;
 
 const jobs = new Semaphore(1);
@@ -18,8 +18,19 @@ let worker: Worker | undefined;
  * computed one, so wrong passwords would cost that much for each thread of Node's pool.
  */
 export function scryptInThread(
-  ...job: [password: string, salt: Uint8Array, keyBytes: number, options: ScryptOptions]
+  ...args: [password: string, salt: Uint8Array, keyBytes: number, options: ScryptOptions]
 ): Promise<Buffer> {
+  return inThread("node:crypto", "scryptSync", args);
+}
+
+/** Returns the bcrypt hash of a password, with the cost and salt of another hash. */
+export function bcryptInThread(password: string, other: string): Promise<Buffer> {
+  // The nearest package.json maps this name: that of this package, or that of the bundle.
+  const path = createRequire(import.meta.url).resolve("#bcrypt");
+  return inThread(path, "hashSync", [password, other]);
+}
+
+function inThread(...job: [path: string, name: string, args: readonly unknown[]]): Promise<Buffer> {
   return jobs.run(async () => {
     worker ??= new Worker(CODE, { eval: true, execArgv: [] });
     worker.ref();

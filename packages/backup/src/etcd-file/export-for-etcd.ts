@@ -2,8 +2,12 @@ import { type FileHandle, open, rename, rm } from "node:fs/promises";
 import { FIRST_GROUP, type Revision, type Row } from "@holdfast/base";
 import { encodeStoredEvent, encodeStoredLease } from "@holdfast/protocol";
 import { type BlockEvent, exportedRow, rowLayout } from "@holdfast/state-machine";
+import {
+  type BackupListener,
+  type BackupSummary,
+  readBackup,
+} from "../snapshot-file/read-backup.ts";
 import { BoltFile } from "./bolt-file.ts";
-import { type BackupListener, type BackupSummary, readBackup } from "./read-backup.ts";
 
 /** The suffix of the file until it is complete. */
 const UNFINISHED = ".part";

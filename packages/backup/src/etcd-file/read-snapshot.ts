@@ -1,0 +1,114 @@
+import { createHash } from "node:crypto";
+import { readSync } from "node:fs";
+import { open } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { silentLogger } from "@holdfast/base";
+import { SystemClock, SystemEventLoop } from "@holdfast/base/node";
+import { ReplayedState } from "@holdfast/replica";
+import { type Engine, openLevelEngine } from "@holdfast/storage";
+import { snapshotFileOf } from "../restored-state.ts";
+import { BackupDamagedError, BLOCK_BYTES, HASH_BYTES } from "../snapshot-file/backup-format.ts";
+import {
+  type BackupListener,
+  type BackupSummary,
+  decodeBackup,
+  type RowListener,
+  readBackup,
+} from "../snapshot-file/read-backup.ts";
+import { withDirectory } from "../system-host.ts";
+import { BoltReader, type BoltSource, checkIntact, looksLikeBolt } from "./bolt-reader.ts";
+import { importedParts } from "./etcd-database.ts";
+
+const READ_BYTES = 1024 * 1024;
+
+/** Whether a file exists and starts like a snapshot of etcd. */
+export function isEtcdSnapshot(path: string): Promise<boolean> {
+  return withFile(path, undefined, async (file) => looksLikeBolt(file)).catch(() => false);
+}
+
+/**
+ * Like {@link readBackup}, but also converts a snapshot of etcd. Its summary has no ids, and the start of the file's hash as `crc`.
+ *
+ * @param parent where a temporary directory holds the converted state
+ * @throws SnapshotUnsupportedError, and the errors of {@link readBackup}
+ */
+export async function readSnapshot(
+  path: string,
+  listener: BackupListener,
+  parent: string = tmpdir(),
+): Promise<BackupSummary> {
+  if (!(await isEtcdSnapshot(path))) return readBackup(path, listener);
+  return withFile(path, listener.progress, async (file) => {
+    const crc = checkedHash(file).readUInt32BE();
+    const summary = await withDirectory(parent, async (directory) =>
+      convertDatabase(file, await openLevelEngine(directory), listener.rows),
+    );
+    return { ...summary, crc, fileBytes: file.size };
+  }).catch((cause: unknown) => {
+    if (!(cause instanceof BackupDamagedError)) throw cause;
+    throw new BackupDamagedError(`${path}: ${cause.message}`, { cause });
+  });
+}
+
+/** Writes etcd's database to an empty engine, passes the resulting rows to `listener`, and closes the engine. */
+export async function convertDatabase(
+  database: BoltSource,
+  engine: Engine,
+  listener?: RowListener,
+): Promise<BackupSummary> {
+  const state = await ReplayedState.open(
+    engine,
+    new SystemClock(),
+    new SystemEventLoop(),
+    silentLogger,
+  );
+  try {
+    for (const part of importedParts(new BoltReader(database))) await state.import(part);
+    return await decodeBackup(
+      "its converted state",
+      snapshotFileOf(state, { cluster: "0" }),
+      listener,
+    );
+  } finally {
+    await state.close();
+  }
+}
+
+/** The pages of bbolt have no checksums. Only the hash that etcd appends to a snapshot shows damage. */
+function checkedHash(file: BoltSource): Buffer {
+  checkIntact(
+    file.size % BLOCK_BYTES === HASH_BYTES,
+    "it does not end with a hash: it is incomplete, or `etcdctl snapshot save` did not write it",
+  );
+  const end = file.size - HASH_BYTES;
+  const hash = createHash("sha256");
+  for (let at = 0; at < end; at += READ_BYTES)
+    hash.update(file.read(at, Math.min(READ_BYTES, end - at)));
+  const digest = hash.digest();
+  checkIntact(digest.equals(file.read(end, HASH_BYTES)), "its hash is wrong");
+  return digest;
+}
+
+/** Reads synchronously: only commands read such files, and a round trip to a thread for each page would be slower. */
+async function withFile<Result>(
+  path: string,
+  progress: BackupListener["progress"],
+  use: (file: BoltSource) => Promise<Result>,
+): Promise<Result> {
+  const file = await open(path);
+  try {
+    const { size } = await file.stat();
+    let bytesRead = 0;
+    const read = (position: number, bytes: number): Buffer => {
+      const buffer = Buffer.alloc(bytes);
+      checkIntact(readSync(file.fd, buffer, { position }) === bytes, "it has become shorter");
+      bytesRead += bytes;
+      // The first pass only computes the hash, which takes little time.
+      if (bytesRead > size) progress?.(Math.min(size, bytesRead - size), size);
+      return buffer;
+    };
+    return await use({ size, read });
+  } finally {
+    await file.close();
+  }
+}
