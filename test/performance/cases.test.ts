@@ -5,6 +5,9 @@ import { chartPage } from "./chart.ts";
 const figures = (answered: number, p50Ms: number, failed = 0): Figures => ({
   answered,
   p50Ms,
+  p99Ms: p50Ms,
+  cpuMs: p50Ms,
+  residentMiB: p50Ms,
   failed,
 });
 
@@ -26,12 +29,12 @@ test("a case misses its target if the median ratio is too low, or too high for l
   expect(equal.table).toContain(
     "| puts/s, 256 in flight | 1000 (900–5000) | 1000 (900–5000) | 1.00 (1.00–1.00) | ≥ 1.3 | MISS |",
   );
-  expect(equal.misses).toBe(8);
+  expect(equal.misses).toBe(14);
   expect(faster.table).toContain(
     "| 2.00 (1.00–9.00) | 0.20 (0.10–9.00) | 0.10 (0.01–9.00) | ≤ 0.1 | PASS |",
   );
   expect(faster.misses).toBe(0);
-  expect(failing.misses).toBe(10);
+  expect(failing.misses).toBe(23);
 });
 
 test("a ratio compares only figures of the same round", () => {

@@ -1,8 +1,11 @@
 /** The figures of one run, or of some part of it. */
 export interface Figures {
-  /** Requests per second; for watches, delivered events per second. */
+  /** Requests per second; for watches, delivered events per second; for lists, keys per second. */
   readonly answered?: number;
   readonly p50Ms?: number;
+  readonly p99Ms?: number;
+  /** The CPU time of all nodes in each second. */
+  readonly cpuMs?: number;
   /** The resident memory of a node, on average. */
   readonly residentMiB?: number;
   readonly failed: number;
@@ -16,14 +19,25 @@ export interface Pair {
   readonly candidate: Figures;
 }
 
+/** The keys that a new cluster gets first: objects like those of Kubernetes, or small keys. */
+export interface Fill {
+  readonly kind: "objects" | "fill";
+  /** A multiple of 10. */
+  readonly keys: number;
+}
+
 export interface Case {
   readonly title: string;
+  /** For `--only`, if the load does not identify the case. */
+  readonly name?: string;
+  /** The cases with the same fill share their clusters. */
+  readonly fill?: Fill;
   /** For the load program: the kind of request, and how many are in flight. */
   readonly load: string;
   /** Whether Holdfast gets this load from its SDK instead of etcd's client. */
   readonly usesSdk?: true;
-  /** What is compared. A higher rate is better, a lower latency, and less memory. */
-  readonly figure: "answered" | "p50Ms" | "residentMiB";
+  /** What is compared. A higher rate is better, and less of everything else. */
+  readonly figure: Exclude<keyof Figures, "failed">;
   /** The worst accepted ratio of Holdfast's figure to etcd's. */
   readonly target?: number;
 }
@@ -35,28 +49,97 @@ export const FAILOVER: Case = {
   target: 0.1,
 };
 
-/** What programs do besides single puts and gets. These cases have a cluster of their own, with objects of 2 KiB. */
-export const PATTERNS: readonly Case[] = [
-  { title: "pages/s of a list of all objects, 500 in each", load: "page:1", figure: "answered" },
-  { title: "pages/s of that list with keys only", load: "keypage:1", figure: "answered" },
-  { title: "counts/s of all objects", load: "count:1", figure: "answered" },
+export const EXPIRY: Case = {
+  title: "10,000 leases end in one second: ms until the last key is gone",
+  load: "expire:10000",
+  figure: "p50Ms",
+  target: 0.25,
+};
+
+export const IDLE: Case = {
+  title: "CPU time of an idle cluster: ms/s",
+  load: "idle",
+  figure: "cpuMs",
+  target: 1.5,
+};
+
+const OBJECTS: Fill = { kind: "objects", keys: 100_000 };
+const FEWER_OBJECTS: Fill = { kind: "objects", keys: 30_000 };
+const SMALL_KEYS: Fill = { kind: "fill", keys: 10_000 };
+
+/** What programs do besides single puts and gets. */
+const PATTERNS: readonly Case[] = [
   {
-    title: "reads/s of a prefix with 10 keys, 64 in flight",
-    load: "prefix:64",
+    title: "keys/s of a paged list of 100,000 objects",
+    load: "list:1",
+    fill: OBJECTS,
     figure: "answered",
+    target: 2,
+  },
+  {
+    title: "resident memory of a node after that list: MiB",
+    name: "list-memory",
+    load: "list:1",
+    fill: OBJECTS,
+    figure: "residentMiB",
+    target: 1,
+  },
+  {
+    title: "counts/s of 100,000 objects",
+    load: "count:1",
+    fill: OBJECTS,
+    figure: "answered",
+    target: 10,
   },
   {
     title: "updates/s (get, put if unchanged), 64 in flight",
     load: "update:64",
+    fill: OBJECTS,
     figure: "answered",
+    target: 1.2,
+  },
+  {
+    title: "keys/s of a paged list of 30,000 objects, keys only",
+    load: "keylist:1",
+    fill: FEWER_OBJECTS,
+    figure: "answered",
+    target: 1.5,
+  },
+  {
+    title: "1,000 puts/s beside lists of 6,000 objects: p99 ms",
+    load: "beside:1000/s",
+    fill: FEWER_OBJECTS,
+    figure: "p99Ms",
+    target: 1,
+  },
+  {
+    title: "reads/s of a prefix with 10 keys, 64 in flight",
+    load: "prefix:64",
+    fill: SMALL_KEYS,
+    figure: "answered",
+    target: 1.2,
   },
   {
     title: "queue rounds/s (put 20, get the first, delete all)",
     load: "queue:1",
+    fill: SMALL_KEYS,
     figure: "answered",
+    target: 1,
   },
-  { title: "lock handovers/s among 16 sessions", load: "mutex:16", figure: "answered" },
-  { title: "puts/s of 1 MB, 4 in flight", load: "large:4", figure: "answered" },
+  {
+    title: "lock handovers/s among 16 sessions",
+    load: "mutex:16",
+    fill: SMALL_KEYS,
+    figure: "answered",
+    target: 1,
+  },
+  {
+    title: "puts/s of 1 MB, 4 in flight",
+    load: "large:4",
+    fill: SMALL_KEYS,
+    figure: "answered",
+    target: 0.9,
+  },
 ];
 
 export const CASES: readonly Case[] = [
@@ -99,13 +182,16 @@ export const CASES: readonly Case[] = [
     target: 1.5,
   },
   { title: "lease renewals/s, 1024 in flight", load: "renew:1024", figure: "answered" },
-  { title: "lease renewal, 1 in flight: median ms", load: "renew:1", figure: "p50Ms" },
+  { title: "lease renewals/s, 1 in flight", load: "renew:1", figure: "answered", target: 0.25 },
   FAILOVER,
   ...PATTERNS,
+  EXPIRY,
+  IDLE,
 ];
 
 export const MEMORY: Case = {
   title: "resident memory of a node with 1 M keys: MiB",
+  name: "memory",
   load: "fill",
   figure: "residentMiB",
   target: 1,
@@ -113,13 +199,22 @@ export const MEMORY: Case = {
 
 export const MANY_KEYS: Case = {
   title: "Holdfast's puts/s, 256 in flight, with 10 k keys (first figure) and 10 M keys",
+  name: "many-keys",
   load: "put:256",
   figure: "answered",
   target: 0.6,
 };
 
+export const LONG_LIST: Case = {
+  title: "Holdfast's keys/s of a paged list of 100 k objects (first figure) and 1 M, of 256 B",
+  name: "long-list",
+  load: "list:1",
+  figure: "answered",
+  target: 0.5,
+};
+
 /** The cases of `--large`. */
-export const LARGE_CASES: readonly Case[] = [MEMORY, MANY_KEYS];
+export const LARGE_CASES: readonly Case[] = [MEMORY, MANY_KEYS, LONG_LIST];
 
 /** For each case, the figures of all rounds. */
 export type Measured = ReadonlyMap<Case, readonly Pair[]>;
@@ -132,8 +227,8 @@ export interface Comparison {
 }
 
 /** The name of a case for `--only`, such as `go:put:256` or `sdk:get:1024`. */
-export function nameOf({ usesSdk, load }: Case): string {
-  return `${usesSdk ? "sdk" : "go"}:${load}`;
+export function nameOf({ usesSdk, name, load }: Case): string {
+  return `${usesSdk ? "sdk" : "go"}:${name ?? load}`;
 }
 
 /**
@@ -159,7 +254,7 @@ function rowOf({ title, figure }: Case, rounds: readonly Pair[], target?: number
   const cellOf = (side: keyof Pair): string =>
     summary(
       rounds.map((round) => figureOf(round[side])),
-      figure === "p50Ms" ? 2 : 0,
+      figure.endsWith("Ms") ? 2 : 0,
       failedOf(side),
     );
   const ratios = rounds.map(({ baseline, candidate }) => figureOf(candidate) / figureOf(baseline));

@@ -51,9 +51,13 @@ interface Reachable {
   readonly endpoints: readonly string[];
 }
 
-interface Data {
+export interface Data {
   readonly keys?: number | undefined;
   readonly valueBytes?: number | undefined;
+  /** Chooses one of the `shapes` in `overload/clients/objects.go`. Any number from 0 on. */
+  readonly shape?: number;
+  /** The size of each object, instead of that of the shape. */
+  readonly objectBytes?: number;
 }
 
 export interface GoProgram extends AsyncDisposable {
@@ -72,6 +76,8 @@ export async function goProgram(): Promise<GoProgram> {
       `-endpoints=${endpoints.join(",")}`,
       `-keys=${data.keys ?? KEYS_DEFAULT}`,
       `-value=${data.valueBytes ?? VALUE_BYTES_DEFAULT}`,
+      `-shape=${data.shape ?? 0}`,
+      `-object=${data.objectBytes ?? 0}`,
       "-runs=-",
     ]);
   return {

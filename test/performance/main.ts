@@ -6,7 +6,7 @@ import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { buildEtcdTools, etcdTool } from "../etcd/etcd-tools.ts";
-import { CASES, compare, nameOf } from "./cases.ts";
+import { CASES, compare, LARGE_CASES, nameOf } from "./cases.ts";
 import { chartPage } from "./chart.ts";
 import { measureGrowth } from "./growth.ts";
 import { measure, measureLarge } from "./measure.ts";
@@ -18,18 +18,17 @@ Without arguments: measures how many entries three Raft cores commit per second,
   --growth     measure how the cost of Holdfast's work grows with the size of values, and the numbers of keys, watchers and nodes.
                Needs Go and the built command.
   --vs etcd    load three nodes of etcd and three of Holdfast in short turns with etcd's Go client, and compare.
-               Ends with status 1 if a case misses its target. Needs Go and the built command (npm run build).
+               Ends with status 1 if a case misses its target. Needs Linux, Go and the built command (npm run build).
   --vs DIR     the same against another built checkout of Holdfast, to see what a change costs. There are no targets.
   --only CASE  measure only this case, such as go:put:256 or sdk:get:1024. May be repeated.
-  --large      compare the memory for 1 M keys, and Holdfast's puts with 10 k and 10 M keys, instead of the other
-               cases. Needs Linux, about 20 GB of memory, and much time.
-  --rounds N   how often each store is loaded (default 5)
+  --large      compare the memory for 1 M keys, Holdfast's puts with 10 k and 10 M keys, and its lists of 100 k and
+               1 M objects, instead of the other cases. Needs about 20 GB of memory, and much time.
+  --rounds N   how often each store is loaded (default 5). Each round has other keys, values, pages and churn.
   --seconds S  length of each case (default 5)
   --html FILE  also write a page that shows the latency of both stores over their throughput`;
 
 const WARM_UP_SECONDS = 5;
 const KILLS = 20;
-const OBJECTS = 100_000;
 const LARGE = { memoryKeys: 1_000_000, manyKeys: 10_000_000 };
 const KEY_COUNTS = [10_000, 100_000, 1_000_000];
 const USAGE_ERROR = 64;
@@ -60,10 +59,12 @@ export async function main(args: readonly string[]): Promise<number> {
   ];
   show(`${notes.join("\n")}\n`);
   const options = { rounds, seconds, warmUpSeconds: WARM_UP_SECONDS, checkout };
-  const cases = CASES.filter((one) => given.only?.includes(nameOf(one)) ?? true);
+  const cases = (given.large ? LARGE_CASES : CASES).filter(
+    (one) => given.only?.includes(nameOf(one)) ?? true,
+  );
   const measured = await (given.large
-    ? measureLarge({ ...options, ...LARGE })
-    : measure({ ...options, kills: KILLS, objects: OBJECTS }, cases));
+    ? measureLarge({ ...options, ...LARGE }, cases)
+    : measure({ ...options, kills: KILLS }, cases));
   const { table, misses } = compare(measured, given.vs);
   show(table);
   if (given.html !== undefined) await writeFile(given.html, chartPage(measured, { notes }));
@@ -91,9 +92,9 @@ function whyUnusable(given: ReturnType<typeof parse>): string | undefined {
   if (growth === (vs !== undefined)) return "give either --growth or --vs";
   if (!/^[1-9]\d*$/.test(rounds) || !(Number(seconds) > 0))
     return "--rounds and --seconds must be positive numbers";
-  if ([growth, large, only, html].filter(Boolean).length > 1)
-    return "--growth, --large, --only and --html exclude each other";
-  const names = CASES.map(nameOf);
+  if ([growth, large || only, html].filter(Boolean).length > 1)
+    return "--growth and --html exclude each other, and both exclude --large and --only";
+  const names = (large ? LARGE_CASES : CASES).map(nameOf);
   if (only?.some((name) => !names.includes(name))) return `--only takes ${names.join(", ")}`;
   if (vs === undefined || vs === "etcd") return undefined;
   if (html !== undefined) return "--html needs --vs etcd";

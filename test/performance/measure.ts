@@ -1,21 +1,26 @@
-import { readFile } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { EtcdEndpoint, type NodeUp } from "@holdfast/client";
 import { eventually, startCluster } from "@holdfast/testkit";
 import { startEtcd } from "../etcd/etcd-cluster.ts";
 import {
   CASES,
   type Case,
+  EXPIRY,
   FAILOVER,
   type Figures,
+  type Fill,
+  IDLE,
+  LARGE_CASES,
+  LONG_LIST,
   MANY_KEYS,
   MEMORY,
   type Measured,
   median,
-  PATTERNS,
   type Pair,
 } from "./cases.ts";
-import { connectSdk, type GoProgram, goProgram } from "./load-process.ts";
+import { connectSdk, type Data, type GoProgram, goProgram } from "./load-process.ts";
 import { type Side, TURNS_ELECTION_TIMEOUT_MS, takeTurns } from "./take-turns.ts";
 
 const NODES = 3;
@@ -27,6 +32,7 @@ const CAUGHT_UP_WITHIN_MS = 60_000;
 const STATUS_MS = 1000;
 const QUOTA_BYTES = 16 * 1024 ** 3;
 const KIB_PER_MIB = 1024;
+const NS_PER_MS = 1e6;
 
 const HOLDFAST = { nodes: NODES, within: START_WITHIN_MS };
 const HOLDFAST_IN_TURNS = { ...HOLDFAST, electionTimeoutMs: TURNS_ELECTION_TIMEOUT_MS };
@@ -44,8 +50,8 @@ export interface MeasureOptions {
 export interface MeasureCasesOptions extends MeasureOptions {
   /** How often the leader of each store is killed, at least. The kills are spread over the rounds. */
   readonly kills: number;
-  /** The number of objects for `PATTERNS`, and of small keys beside them. A multiple of 10. */
-  readonly objects: number;
+  /** Limits the keys of each fill, for a short run. A multiple of 10. */
+  readonly keysMax?: number;
 }
 
 /** A cluster of etcd or Holdfast. */
@@ -66,47 +72,96 @@ export async function measure(options: MeasureCasesOptions, cases = CASES): Prom
   await using program = await goProgram();
   const kills = Math.ceil(options.kills / options.rounds);
   const measured = new Map(cases.map((one) => [one, [] as Pair[]]));
-  const loads = cases.filter((one) => one !== FAILOVER && !PATTERNS.includes(one));
-  const patterns = cases.filter((one) => PATTERNS.includes(one));
+  const withDefaults = new Map<Case, () => Promise<Pair>>([
+    [
+      FAILOVER,
+      () => oneAfterTheOther(program, options, (store) => killLeaders(store, program, kills)),
+    ],
+    [EXPIRY, () => oneAfterTheOther(program, options, (store) => program.load(store, EXPIRY.load))],
+    [IDLE, () => measureIdle(options)],
+  ]);
+  const inTurns = cases.filter((one) => !withDefaults.has(one));
   for (let round = 0; round < options.rounds; round++) {
-    for await (const [one, pair] of measureLoads(program, options, loads))
-      measured.get(one)?.push(pair);
-    for await (const [one, pair] of measureLoads(program, options, patterns, options.objects))
-      measured.get(one)?.push(pair);
-    if (!measured.has(FAILOVER)) continue;
-    const failover = await oneAfterTheOther(program, options, (store) =>
-      killLeaders(store, program, kills),
-    );
-    measured.get(FAILOVER)?.push(failover);
+    for (const fill of new Set(inTurns.map((one) => one.fill))) {
+      const loads = inTurns.filter((one) => one.fill === fill);
+      for await (const [one, pair] of measureLoads(program, options, loads, round))
+        measured.get(one)?.push(pair);
+    }
+    for (const [one, run] of withDefaults) measured.get(one)?.push(await run());
   }
   return measured;
 }
 
-/** One round of the cases in which the stores take turns. With `keys`, both first get as many objects and small keys. */
+/** One round of cases that have the same fill. Each round has another `shape` of objects and lists. */
 async function* measureLoads(
   program: GoProgram,
-  { seconds, warmUpSeconds, checkout }: MeasureOptions,
+  { seconds, warmUpSeconds, checkout, keysMax = Number.POSITIVE_INFINITY }: MeasureCasesOptions,
   loads: readonly Case[],
-  keys?: number,
+  shape: number,
 ): AsyncGenerator<[Case, Pair]> {
-  if (loads.length === 0) return;
   await using baseline = await startBaseline(checkout, TURNS_ELECTION_TIMEOUT_MS);
   await using holdfast = await startCluster(HOLDFAST_IN_TURNS);
-  if (keys !== undefined) await fillForPatterns([baseline, holdfast], program, keys);
+  const first = loads[0]?.fill;
+  const data = { shape, keys: first && Math.min(first.keys, keysMax) };
+  // Holdfast is first, so that its compactions have ended when etcd lists.
+  for (const store of first ? [holdfast, baseline] : [])
+    await fill(store, program, data, first?.kind);
   for (const usesSdk of new Set(loads.map((one) => one.usesSdk))) {
     using baselineClients =
       usesSdk && checkout !== undefined
         ? connectSdk(baseline, checkout)
-        : program.connect(baseline, { keys });
-    using clients = usesSdk ? connectSdk(holdfast) : program.connect(holdfast, { keys });
+        : program.connect(baseline, data);
+    using clients = usesSdk ? connectSdk(holdfast) : program.connect(holdfast, data);
     const sides: [Side, Side] = [
       { nodes: baseline.nodes, clients: baselineClients },
       { nodes: holdfast.nodes, clients },
     ];
     await takeTurns(sides, usesSdk ? SDK_WARM_UP : WARM_UP, warmUpSeconds);
-    for (const one of loads)
-      if (one.usesSdk === usesSdk) yield [one, await takeTurns(sides, one.load, seconds)];
+    yield* measureSides(
+      sides,
+      loads.filter((one) => one.usesSdk === usesSdk),
+      seconds,
+    );
   }
+}
+
+/** Cases with the same load share one run. */
+async function* measureSides(
+  sides: [Side, Side],
+  cases: readonly Case[],
+  seconds: number,
+): AsyncGenerator<[Case, Pair]> {
+  for (const load of new Set(cases.map((one) => one.load))) {
+    const pair = await (load.includes("list:") ? measureLists : takeTurns)(sides, load, seconds);
+    for (const one of cases) if (one.load === load) yield [one, pair];
+  }
+}
+
+/** A whole list may take longer than the other cluster can pause, so that one is only idle. */
+async function measureLists(
+  [baseline, candidate]: [Side, Side],
+  load: string,
+  seconds: number,
+): Promise<Pair> {
+  const figuresOf = async (side: Side): Promise<Figures> => ({
+    ...(await side.clients.run(load, seconds)),
+    residentMiB: await residentMiB(side),
+  });
+  return { baseline: await figuresOf(baseline), candidate: await figuresOf(candidate) };
+}
+
+/** Measures two new clusters with their default settings at the same time, when the work of their start is over. */
+async function measureIdle({ seconds, warmUpSeconds, checkout }: MeasureOptions): Promise<Pair> {
+  await using other = await startBaseline(checkout);
+  await using holdfast = await startCluster(HOLDFAST);
+  await setTimeout(3 * warmUpSeconds * 1000);
+  const figuresOf = async (store: Store): Promise<Figures> => {
+    const before = await cpuMs(store);
+    await setTimeout(2 * seconds * 1000);
+    return { cpuMs: ((await cpuMs(store)) - before) / (2 * seconds), failed: 0 };
+  };
+  const [baseline, candidate] = await Promise.all([figuresOf(other), figuresOf(holdfast)]);
+  return { baseline, candidate };
 }
 
 /** Starts the Holdfast of `checkout`, or else etcd. */
@@ -186,27 +241,44 @@ async function statusOf(client: string): Promise<NodeUp> {
 }
 
 export interface MeasureLargeOptions extends MeasureOptions {
-  /** The number of keys for the case about memory. */
+  /** The number of keys for the case about memory, and of objects in the long list. A multiple of 100. */
   readonly memoryKeys: number;
   /** The number of keys for the case about puts. */
   readonly manyKeys: number;
 }
 
 /** Measures `LARGE_CASES`, which takes long. */
-export async function measureLarge(options: MeasureLargeOptions): Promise<Measured> {
+export async function measureLarge(
+  options: MeasureLargeOptions,
+  cases = LARGE_CASES,
+): Promise<Measured> {
   await using program = await goProgram();
-  const memory: Pair[] = [];
-  while (memory.length < options.rounds) {
-    const pair = await oneAfterTheOther(program, options, async (store) => {
-      await fill(store, program, options.memoryKeys);
-      return residentMemory(store);
-    });
-    memory.push(pair);
+  const measured = new Map(cases.map((one) => [one, [] as Pair[]]));
+  const memoryOf = async (store: Store): Promise<Figures> => {
+    await fill(store, program, { keys: options.memoryKeys });
+    return { residentMiB: await residentMiB(store), failed: 0 };
+  };
+  for (let round = 0; round < options.rounds; round++) {
+    measured.get(MEMORY)?.push(await oneAfterTheOther(program, options, memoryOf));
+    measured.get(LONG_LIST)?.push(await measureLongList(program, options, round));
   }
-  return new Map([
-    [MEMORY, memory],
-    [MANY_KEYS, await measureManyKeys(program, options)],
-  ]);
+  measured.get(MANY_KEYS)?.push(...(await measureManyKeys(program, options)));
+  return measured;
+}
+
+async function measureLongList(
+  program: GoProgram,
+  { seconds, warmUpSeconds, memoryKeys }: MeasureLargeOptions,
+  shape: number,
+): Promise<Pair> {
+  const figuresOf = async (keys: number): Promise<Figures> => {
+    const data = { keys, shape, objectBytes: 256 };
+    await using cluster = await startCluster(HOLDFAST);
+    await fill(cluster, program, data, "objects");
+    await program.load(cluster, WARM_UP, { seconds: warmUpSeconds });
+    return await program.load(cluster, LONG_LIST.load, { ...data, seconds });
+  };
+  return { baseline: await figuresOf(memoryKeys / 10), candidate: await figuresOf(memoryKeys) };
 }
 
 /** A cluster with few keys and one with many keys take turns. All rounds use these two, because loading the keys takes minutes. */
@@ -217,7 +289,7 @@ async function measureManyKeys(
   const cluster = { ...HOLDFAST_IN_TURNS, limits: { quotaBytes: QUOTA_BYTES } };
   await using small = await startCluster(cluster);
   await using large = await startCluster(cluster);
-  await fill(large, program, manyKeys);
+  await fill(large, program, { keys: manyKeys });
   using smallClients = program.connect(small);
   using largeClients = program.connect(large, { keys: manyKeys });
   const sides: [Side, Side] = [
@@ -230,25 +302,32 @@ async function measureManyKeys(
   return pairs;
 }
 
-async function fillForPatterns(stores: Store[], program: GoProgram, keys: number): Promise<void> {
-  for (const store of stores) {
-    await fill(store, program, keys, "objects");
-    await fill(store, program, keys);
-  }
+async function fill(
+  store: Store,
+  program: GoProgram,
+  data: Data,
+  kind: Fill["kind"] = "fill",
+): Promise<void> {
+  const { failed } = await program.load(store, `${kind}:${data.keys}`, data);
+  if (failed > 0) throw new Error(`${failed} transactions failed while loading ${data.keys} keys`);
 }
 
-async function fill(store: Store, program: GoProgram, keys: number, kind = "fill"): Promise<void> {
-  const { failed } = await program.load(store, `${kind}:${keys}`);
-  if (failed > 0) throw new Error(`${failed} transactions failed while loading ${keys} keys`);
+/** The CPU time of all threads of all nodes. Linux only. `/proc/PID/stat` counts in steps of 10 ms, which is too coarse. */
+async function cpuMs({ nodes }: Store): Promise<number> {
+  let ns = 0;
+  for (const { pid } of nodes)
+    for (const thread of await readdir(`/proc/${pid}/task`))
+      ns += Number.parseInt(await readFile(`/proc/${pid}/task/${thread}/schedstat`, "utf8"), 10);
+  return ns / NS_PER_MS;
 }
 
-/** Linux only. */
-async function residentMemory({ nodes }: Store): Promise<Figures> {
+/** The average of the nodes. Linux only. */
+async function residentMiB({ nodes }: Pick<Side, "nodes">): Promise<number> {
   const sizes = await Promise.all(
     nodes.map(async ({ pid }) => {
       const status = await readFile(`/proc/${pid}/status`, "utf8");
       return Number(/^VmRSS:\s+(\d+) kB$/m.exec(status)?.[1]) / KIB_PER_MIB;
     }),
   );
-  return { residentMiB: sizes.reduce((sum, size) => sum + size, 0) / sizes.length, failed: 0 };
+  return sizes.reduce((sum, size) => sum + size, 0) / sizes.length;
 }

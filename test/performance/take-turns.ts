@@ -45,13 +45,14 @@ function signal({ clients, nodes }: Side, name: NodeJS.Signals): void {
   for (const { pid } of [clients, ...nodes]) if (pid !== undefined) process.kill(pid, name);
 }
 
-/** The rate of all turns together, and the median of their median latencies. */
+/** The rate of all turns together, and the median of their latencies. */
 function total(turns: readonly LoadReport[]): Figures {
   const sum = (of: (turn: LoadReport) => number): number =>
     turns.reduce((before, turn) => before + of(turn), 0);
   return {
     answered: sum(({ answered, seconds }) => answered * seconds) / sum(({ seconds }) => seconds),
     p50Ms: median(turns.map(({ p50Ms }) => p50Ms)),
+    p99Ms: median(turns.map(({ p99Ms }) => p99Ms)),
     failed: sum(({ failed }) => failed),
   };
 }

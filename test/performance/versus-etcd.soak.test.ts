@@ -12,7 +12,7 @@ test("both stores answer requests of each case", { timeout: TIMEOUT_MS }, async 
   requireTool("go", context);
   requireTool("etcd", context);
 
-  expectFigures(CASES, await measure({ ...SHORT, kills: 3, objects: 1_000 }));
+  expectFigures(CASES, await measure({ ...SHORT, kills: 3, keysMax: 1_000 }));
 });
 
 test("both stores are measured with many keys", { timeout: TIMEOUT_MS }, async (context) => {

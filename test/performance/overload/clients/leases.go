@@ -3,7 +3,10 @@ package main
 import (
 	"context"
 	"errors"
+	"fmt"
+	"math"
 	"sync"
+	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
@@ -13,29 +16,57 @@ const (
 	// leaseSeconds is longer than any measurement.
 	leaseSeconds   = 3600
 	grantsInFlight = 50
+	// expiryLead is the time for granting the leases that end together, and for putting their keys.
+	expiryLead    = 10 * time.Second
+	expiryTimeout = time.Minute
 )
 
 // leases are those that renewals choose from. The first run of renewals grants them.
 var leases []clientv3.LeaseID
 
-func grantLeases(client *clientv3.Client) error {
+func grantLeases(client *clientv3.Client, count int, seconds func() int64) ([]clientv3.LeaseID, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), connectTimeout)
 	defer cancel()
-	leases = make([]clientv3.LeaseID, leaseCount)
+	ids := make([]clientv3.LeaseID, count)
 	failures := make([]error, grantsInFlight)
 	var granting sync.WaitGroup
 	for worker := range grantsInFlight {
 		granting.Go(func() {
-			for at := worker; at < leaseCount; at += grantsInFlight {
-				granted, err := client.Grant(ctx, leaseSeconds)
+			for at := worker; at < count; at += grantsInFlight {
+				granted, err := client.Grant(ctx, seconds())
 				if err != nil {
 					failures[worker] = err
 					return
 				}
-				leases[at] = granted.ID
+				ids[at] = granted.ID
 			}
 		})
 	}
 	granting.Wait()
-	return errors.Join(failures...)
+	return ids, errors.Join(failures...)
+}
+
+// expire lets leases with one key each end in the same second. Its only latency is the time from the start of that second
+// until a watcher has seen the deletion of the last key.
+func (run *load) expire(connected []*clientv3.Client, count int) error {
+	end := time.Now().Add(expiryLead)
+	ids, err := grantLeases(connected[0], count, func() int64 { return int64(math.Ceil(time.Until(end).Seconds())) })
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithDeadline(context.Background(), end.Add(expiryTimeout))
+	defer cancel()
+	deletions := connected[0].Watch(ctx, "leased/", clientv3.WithPrefix(), clientv3.WithFilterPut())
+	run.fill(connected, count, func(at int) clientv3.Op {
+		return clientv3.OpPut(fmt.Sprintf("leased/%d", at), value, clientv3.WithLease(ids[at]))
+	})
+	run.sent -= len(run.latencies)
+	run.latencies = nil
+	for response := range deletions {
+		if count -= len(response.Events); count == 0 {
+			break
+		}
+	}
+	run.add(expectKeys(count, 0), time.Since(end))
+	return nil
 }

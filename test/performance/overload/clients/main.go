@@ -1,8 +1,8 @@
 // Command clients loads a cluster through etcd's Go client and reports each run as one line of JSON.
 //
 // A run has a fixed number of requests in flight, where each is followed by the next one, or a fixed rate, where requests are
-// sent at random times, whether or not earlier ones were answered. These kinds of run differ: watch, follow, failover, fill
-// and objects.
+// sent at random times, whether or not earlier ones were answered. These kinds of run differ: watch, follow, failover, fill,
+// objects, list, keylist and expire.
 package main
 
 import (
@@ -33,7 +33,8 @@ import (
 const connectTimeout = 30 * time.Second
 
 // Report is one line of output. Rates are per second. Latencies are those of answered requests, in milliseconds. After a watch,
-// Answered is the rate of events that all watchers received together, and the rest refers to the puts.
+// Answered is the rate of events that all watchers received together, and the rest refers to the puts. After lists, it is
+// the rate of keys.
 type Report struct {
 	// Seconds is the time to which the rates refer.
 	Seconds  float64        `json:"seconds"`
@@ -61,7 +62,7 @@ type load struct {
 	latencies []time.Duration
 	// The used part of the processor time.
 	cpuShare float64
-	// events is the number that all watchers received together.
+	// events is the number that all watchers received together, or that of the listed keys.
 	events int64
 }
 
@@ -70,13 +71,20 @@ func main() {
 	runs := flag.String("runs", "put:32,put:1000/s",
 		"separated by commas: put, get, serializable, mixed (puts and gets), renew (leases) or a pattern of patterns.go, and the number in flight or the rate per second; "+
 			"watch and the number of watchers; follow and the rate of puts whose changes are watched; failover and the process id of the leader; mutex and the number of sessions; fill or objects and the number of keys. "+
+			"list or keylist (whole lists of the objects) and 1; beside and the rate of puts beside a client that lists; expire and the number of leases. "+
 			"With -, each line of standard input has one run and its length in seconds")
 	keys := flag.Int("keys", 10000, "number of keys that requests choose from")
 	valueBytes := flag.Int("value", 256, "size of each value, in bytes")
 	clients := flag.Int("clients", 2, "clients, each with connections of its own")
 	deadline := flag.Duration("deadline", 10*time.Second, "how long a client waits for an answer")
 	duration := flag.Duration("duration", 5*time.Second, "length of each run")
+	shapeNumber := flag.Int("shape", 0, "chooses the keys and sizes of objects, and the pages and churn of lists")
+	objectBytes := flag.Int("object", 0, "size of each object, in bytes, instead of that of the shape")
 	flag.Parse()
+	shape = shapes[*shapeNumber%len(shapes)]
+	if *objectBytes > 0 {
+		shape.bytesMin, shape.bytesMax = *objectBytes, *objectBytes
+	}
 	value = strings.Repeat("v", *valueBytes)
 	// Less garbage collection, so that the clients can send more.
 	debug.SetGCPercent(400)
@@ -151,7 +159,7 @@ func (run *load) on(connected []*clientv3.Client, amount string, duration time.D
 		return 0, err
 	}
 	if run.kind == "renew" && leases == nil {
-		if err := grantLeases(connected[0]); err != nil {
+		if leases, err = grantLeases(connected[0], leaseCount, func() int64 { return leaseSeconds }); err != nil {
 			return 0, err
 		}
 	}
@@ -170,6 +178,20 @@ func (run *load) on(connected []*clientv3.Client, amount string, duration time.D
 	case "fill":
 		run.fill(connected, int(number), func(at int) clientv3.Op { return clientv3.OpPut(keyOf(at), value) })
 		return time.Since(start).Seconds(), nil
+	case "list":
+		run.listAll(connected)
+		return time.Since(start).Seconds(), nil
+	case "keylist":
+		run.listAll(connected, clientv3.WithKeysOnly())
+		return time.Since(start).Seconds(), nil
+	case "expire":
+		err := run.expire(connected, int(number))
+		return time.Since(start).Seconds(), err
+	case "beside":
+		// The lists have connections of their own.
+		lister := connected[0]
+		connected, clients = connected[1:], clients-1
+		defer run.inBackground(func() error { return run.listGroup(lister) })()
 	case "objects":
 		run.createObjects(connected, int(number))
 		return time.Since(start).Seconds(), nil
@@ -227,7 +249,7 @@ func (run *load) ask(client *clientv3.Client) {
 	}
 	run.measure(func(ctx context.Context) (err error) {
 		switch kind {
-		case "put":
+		case "put", "beside":
 			_, err = client.Put(ctx, key, value)
 		case "get":
 			_, err = client.Get(ctx, key)
@@ -291,7 +313,7 @@ func (run *load) report(seconds float64) Report {
 	slices.Sort(run.latencies)
 	succeeded := len(run.latencies)
 	answered := float64(succeeded)
-	if run.kind == "watch" {
+	if run.kind == "watch" || run.events > 0 {
 		answered = float64(run.events)
 	}
 	return Report{

@@ -12,23 +12,13 @@ import (
 )
 
 const (
-	objectPrefix = "/registry/pods/"
-	objectBytes  = 2048
-	namespaces   = 50
-	pageKeys     = 500
-	queueKeys    = 20
-	largeBytes   = 1_000_000
+	queueKeys  = 20
+	largeBytes = 1_000_000
 )
 
 // patterns are the ways in which programs such as Kubernetes' API server use a store. Each call counts as one request. Those
-// that read need the runs `objects` and `fill` first, with as many keys as -keys says.
+// that read need the run `objects` or `fill` first, with as many keys as -keys says.
 var patterns = map[string]func(ctx context.Context, client *clientv3.Client, keys int) error{
-	"page": func(ctx context.Context, client *clientv3.Client, keys int) error {
-		return readPage(ctx, client, keys)
-	},
-	"keypage": func(ctx context.Context, client *clientv3.Client, keys int) error {
-		return readPage(ctx, client, keys, clientv3.WithKeysOnly())
-	},
 	"count":  countObjects,
 	"prefix": readTenKeys,
 	"update": updateObject,
@@ -39,32 +29,10 @@ var patterns = map[string]func(ctx context.Context, client *clientv3.Client, key
 	},
 }
 
-func objectKey(number int) string {
-	return fmt.Sprintf("%sns-%d/pod-%07d", objectPrefix, number%namespaces, number)
-}
-
 func randomBytes(length int) string {
 	bytes := make([]byte, length)
 	cryptorand.Read(bytes)
 	return string(bytes)
-}
-
-// createObjects puts the objects in random order, so that neighbours in a list are not neighbours in the history.
-func (run *load) createObjects(connected []*clientv3.Client, count int) {
-	order := rand.Perm(count)
-	run.fill(connected, count, func(number int) clientv3.Op {
-		return clientv3.OpPut(objectKey(order[number]), randomBytes(objectBytes))
-	})
-}
-
-// readPage begins at a random object. A store counts the rest of the range for each page, so this is the average page of a list.
-func readPage(ctx context.Context, client *clientv3.Client, keys int, options ...clientv3.OpOption) error {
-	options = append(options, clientv3.WithRange(clientv3.GetPrefixRangeEnd(objectPrefix)), clientv3.WithLimit(pageKeys))
-	page, err := client.Get(ctx, objectKey(rand.IntN(keys)), options...)
-	if err != nil {
-		return err
-	}
-	return expectKeys(len(page.Kvs), max(1, min(pageKeys, int(page.Count))))
 }
 
 func countObjects(ctx context.Context, client *clientv3.Client, keys int) error {
@@ -94,7 +62,7 @@ func updateObject(ctx context.Context, client *clientv3.Client, keys int) error 
 		return err
 	}
 	isUnchanged := clientv3.Compare(clientv3.ModRevision(key), "=", found.Kvs[0].ModRevision)
-	_, err = client.Txn(ctx).If(isUnchanged).Then(clientv3.OpPut(key, randomBytes(objectBytes))).Commit()
+	_, err = client.Txn(ctx).If(isUnchanged).Then(clientv3.OpPut(key, objectValue())).Commit()
 	return err
 }
 
