@@ -1,7 +1,7 @@
 import type {
   Entry,
-  Holdfast,
   KeySelector,
+  Namespace,
   TxnBranchAnswer,
   TxnRequestOperation,
 } from "@holdfast/client";
@@ -39,6 +39,7 @@ const keys: fc.Arbitrary<KeySelector> = fc.oneof(
 );
 const previous = fc.boolean();
 const put = fc.record({ kind: fc.constant("put"), key, value, previous });
+const add = fc.record({ kind: fc.constant("add"), key: fc.constant("an"), amount: fc.integer() });
 const deletion = fc.record({ kind: fc.constant("delete"), keys, previous });
 const get = fc.record({ kind: fc.constant("get"), key });
 const range = fc.record(
@@ -70,36 +71,55 @@ function txnOf<Write>(write: fc.Arbitrary<Write>) {
   const compare = fc.array(comparison, { maxLength: 2 });
   return fc.record({ kind: fc.constant("txn"), compare, then: branch, else: branch });
 }
-const txn = txnOf(fc.oneof(put, deletion, txnOf(put)));
-const calls = fc.array(fc.oneof(put, put, put, deletion, get, range, txn, txn), {
+const txn = txnOf(fc.oneof(put, add, deletion, txnOf(put)));
+const calls = fc.array(fc.oneof(put, put, put, add, deletion, get, range, txn, txn), {
   maxLength: 25,
   size: "max",
 });
 
-test("generated calls and a watch give the results of a model, although the caller reuses its buffers", async () => {
-  await using store = await cluster().connect();
-  const property = fc.asyncProperty(calls, keys, async (sequence, watched) => {
-    const model = new StoreModel((await store.delete({ prefix: "" })).revision);
-    await using watch = lend(watched, (lent) => store.watch(lent));
+test.each([
+  { prefixes: [], outside: [] },
+  { prefixes: ["61", "ff"], outside: ["00", "61", "61fe", "61ff", "62", "6200", "ff"] },
+  { prefixes: ["ff"], outside: ["00", "61", "feff", "ff"] },
+])(
+  "generated calls and a watch in the namespace $prefixes give the results of a model, although the caller reuses its buffers",
+  async ({ prefixes, outside }) => {
+    await using client = await cluster().connect();
+    await client.delete({ prefix: "" });
+    for (const hex of outside) await client.put(Buffer.from(hex, "hex"), "outside");
+    const others = (await client.range({ prefix: "" })).entries.flatMap(rowsOf);
+    let store: Namespace = client;
+    for (const hex of prefixes)
+      store = lend(Buffer.from(hex, "hex"), (lent) => store.namespace(lent));
+    const property = fc.asyncProperty(calls, keys, async (sequence, watched) => {
+      const model = new StoreModel((await store.delete({ prefix: "" })).revision);
+      await using watch = lend(watched, (lent) => store.watch(lent));
 
-    // The last put shows that the watch has reported everything.
-    for (const call of [...sequence, { kind: "put", key: firstOf(watched), value: "" } as const]) {
-      expect(await lend(call, (lent) => run(store, lent))).toEqual(model.call(call));
-    }
+      // The last put shows that the watch has reported everything.
+      for (const call of [
+        ...sequence,
+        { kind: "put", key: firstOf(watched), value: "" } as const,
+      ]) {
+        expect(await lend(call, (lent) => run(store, lent))).toEqual(model.call(call));
+      }
 
-    for (const expected of model.changes.filter(({ key }) => selects(watched, key))) {
-      const { value: change } = await watch.next();
-      const { keyBytes = "", revision, entry } = change ?? {};
-      expect({ key: hexOf(keyBytes), revision, rows: rowsOf(entry) }).toEqual(expected);
-    }
-  });
+      for (const expected of model.changes.filter(({ key }) => selects(watched, key))) {
+        const { value: change } = await watch.next();
+        const { keyBytes = "", revision, entry } = change ?? {};
+        expect({ key: hexOf(keyBytes), revision, rows: rowsOf(entry) }).toEqual(expected);
+      }
+    });
 
-  await fc.assert(property, { numRuns: 80 });
-});
+    await fc.assert(property, { numRuns: prefixes.length === 0 ? 80 : 30 });
+
+    await store.delete({ prefix: "" });
+    expect((await client.range({ prefix: "" })).entries.flatMap(rowsOf)).toEqual(others);
+  },
+);
 
 test("an unknown field at any depth of a generated call is refused", async () => {
   await using store = await cluster().connect();
-  const anyCall = fc.oneof(put, deletion, get, range, txn, txn);
+  const anyCall = fc.oneof(put, add, deletion, get, range, txn, txn);
   const property = fc.asyncProperty(anyCall, fc.nat(), async (call, at) => {
     const copy = structuredClone(call);
     const objects = partsOf(copy).filter((part) => !(Symbol.iterator in part));
@@ -146,11 +166,15 @@ function firstOf(selector: KeySelector): string | Uint8Array {
   return first.length === 0 ? "\0" : first;
 }
 
-async function run(store: Holdfast, call: TxnRequestOperation): Promise<Answer> {
+async function run(store: Namespace, call: TxnRequestOperation): Promise<Answer> {
   switch (call.kind) {
     case "put": {
       const { kind: _, key, value, ...options } = call;
       return answerOf(await store.put(key, value, options));
+    }
+    case "add": {
+      const { kind: _, key, amount, ...options } = call;
+      return answerOf(await store.add(key, amount, options));
     }
     case "get": {
       const { kind: _, key, ...options } = call;
@@ -172,6 +196,8 @@ function answerOf(answer: TxnBranchAnswer): Answer {
   switch (answer.kind) {
     case "put":
       return { rows: rowsOf(answer.previous) };
+    case "add":
+      return { sum: answer.value };
     case "delete":
       return { rows: answer.previous.flatMap(rowsOf), count: answer.deleted };
     case "range":

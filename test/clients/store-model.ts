@@ -17,6 +17,7 @@ export interface Row {
 }
 
 export type Answer =
+  | { readonly sum: number }
   | { readonly rows: readonly Row[]; readonly count?: number; readonly more?: boolean }
   | { readonly succeeded: boolean; readonly answers: readonly Answer[] };
 
@@ -55,6 +56,12 @@ export class StoreModel {
         const rows = this.#select(call.key);
         this.#put(hexOf(call.key), hexOf(call.value));
         return { rows: call.previous ? rows : [] };
+      }
+      case "add": {
+        const [row] = this.#select(call.key);
+        const sum = Number(Buffer.from(row?.value ?? "", "hex")) + call.amount;
+        this.#put(hexOf(call.key), hexOf(`${sum}`));
+        return { sum };
       }
       case "delete": {
         const rows = this.#select(call.keys);

@@ -1,5 +1,5 @@
 import { SpanKind, SpanStatusCode, TraceFlags, trace } from "@opentelemetry/api";
-import type { CallSpan } from "./core/holdfast.ts";
+import type { CallSpan } from "./core/connection.ts";
 
 const tracer = trace.getTracer("@holdfast/client");
 

@@ -2,9 +2,12 @@ export { type ConnectOptions, connect, watchNodes } from "./connect.ts";
 export { connectAdmin } from "./connect-admin.ts";
 export type { CallTerms } from "./core/call.ts";
 export type {
+  AddOptions,
   CallOptions,
   DeleteOptions,
   GetOptions,
+  ListOptions,
+  ListSettings,
   PutOptions,
   RangeOptions,
   ReadOptions,
@@ -26,12 +29,15 @@ export type {
   NodeUp,
   StatusSource,
 } from "./core/cluster-status.ts";
+export { Collection, InvalidValueError } from "./core/collection.ts";
 export { Entry } from "./core/entry.ts";
 export { Holdfast } from "./core/holdfast.ts";
 export type { BytesLike, KeySelector } from "./core/key-selector.ts";
 export { Lease, type LeaseOptions } from "./core/lease.ts";
+export { Namespace } from "./core/namespace.ts";
 export type { FrequentKey, NodeLoad, OperationCounts } from "./core/node-load.ts";
 export type {
+  AddAnswer,
   CompactAnswer,
   DeleteAnswer,
   PutAnswer,
@@ -39,15 +45,20 @@ export type {
   TxnAnswer,
   TxnBranchAnswer,
 } from "./core/operation-answer.ts";
-export { RequestError } from "./core/request-error.ts";
-export type { BreakerState, NodeResilience, Resilience } from "./core/resilience.ts";
 export type {
+  AddSettings,
   Comparison,
+  Lifetime,
   PutSettings,
   RangeSelection,
   TxnRequest,
   TxnRequestOperation,
-} from "./core/transaction.ts";
+} from "./core/operations.ts";
+export { RequestError } from "./core/request-error.ts";
+export type { BreakerState, NodeResilience, Resilience } from "./core/resilience.ts";
+export type { TransactionOptions } from "./core/transactions/run-transaction.ts";
+export { Transaction } from "./core/transactions/transaction.ts";
+export { Mirror, type MirrorOptions } from "./core/watch/mirror.ts";
 export { Change, CompactedError, Watch, type WatchOptions } from "./core/watch/watch.ts";
 export { AdminEndpoint } from "./grpc/admin-endpoint.ts";
 export { AuthEndpoint, type PermissionType, type RolePermission } from "./grpc/auth-endpoint.ts";

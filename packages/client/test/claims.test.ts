@@ -2,7 +2,7 @@ import { SeededRandom } from "@holdfast/base";
 import { expect, test } from "vitest";
 import { CLIENT_LIMITS } from "../src/core/client-limits.ts";
 import { Holdfast } from "../src/core/holdfast.ts";
-import { toQuery } from "../src/core/transaction.ts";
+import { toQuery } from "../src/core/operations.ts";
 import type {
   OpenWatch,
   WatchListener,
@@ -156,7 +156,12 @@ async function watching(): Promise<
   ClientFixture & { readonly listeners: readonly WatchListener[] }
 > {
   const fixture = await connectedWithSession();
-  const silent: OpenWatch = { pause: () => {}, resume: () => {}, close: () => {} };
+  const silent: OpenWatch = {
+    pause: () => {},
+    resume: () => {},
+    requestProgress: () => {},
+    close: () => {},
+  };
   const { time, session } = fixture;
   const listeners: WatchListener[] = [];
   const open: WatchTransport["open"] = (_address, _request, listener) => {

@@ -1,6 +1,7 @@
 import { SeededRandom } from "@holdfast/base";
 import { CLIENT_LIMITS, type ClientLimits } from "../src/core/client-limits.ts";
 import { Holdfast } from "../src/core/holdfast.ts";
+import type { Namespace } from "../src/core/namespace.ts";
 import type { RequestError } from "../src/core/request-error.ts";
 import { SessionClient } from "../src/core/session-client.ts";
 import { ManualTime } from "./manual-time.ts";
@@ -47,6 +48,30 @@ export async function connectedWithSession(
   await opening;
   fixture.cluster.seen.length = 0;
   return fixture;
+}
+
+/** Runs a test that awaits its calls. The clock advances whenever nothing else can happen. */
+export async function running(run: (fixture: ClientFixture) => Promise<void>): Promise<void> {
+  const fixture = await connectedWithSession();
+  const done = run(fixture);
+  const ended = track(Promise.allSettled([done]));
+  while (ended.value === undefined) {
+    await new Promise(setImmediate);
+    if (!fixture.time.eventLoop.run()) await fixture.time.pass(10);
+  }
+  await done;
+}
+
+export async function collect<Item>(items: AsyncIterable<Item>): Promise<Item[]> {
+  const all: Item[] = [];
+  for await (const item of items) all.push(item);
+  return all;
+}
+
+/** All keys as `key=value`. */
+export async function texts(store: Namespace): Promise<readonly string[]> {
+  const { entries } = await store.range({ prefix: "" });
+  return entries.map((entry) => `${entry.key}=${entry.text()}`);
 }
 
 /** The state of a promise. */

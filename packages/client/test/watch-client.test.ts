@@ -13,7 +13,12 @@ class WatchedNodes implements WatchTransport {
   open(address: string, _request: unknown, listener: WatchListener) {
     this.opened.push(address);
     this.#listener = listener;
-    return { pause: () => undefined, resume: () => undefined, close: () => undefined };
+    return {
+      pause: () => undefined,
+      resume: () => undefined,
+      requestProgress: () => undefined,
+      close: () => undefined,
+    };
   }
 
   break(): void {

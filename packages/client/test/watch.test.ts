@@ -12,7 +12,12 @@ function opened() {
   const transport: WatchTransport = {
     open: (_address, _request, newListener) => {
       listener = newListener;
-      return { pause: () => undefined, resume: () => undefined, close: () => undefined };
+      return {
+        pause: () => undefined,
+        resume: () => undefined,
+        requestProgress: () => undefined,
+        close: () => undefined,
+      };
     },
     close: () => undefined,
   };

@@ -3,6 +3,7 @@
 export {
   type AbortSignalLike,
   assert,
+  type ByteString,
   below,
   type Cancel,
   type Clock,

@@ -99,7 +99,7 @@ export function keysToFetch(
 function readsValue(operation: Operation | TxnBranchOperation): boolean {
   switch (operation.kind) {
     case "put":
-      return operation.prevKv || operation.ignoreValue;
+      return operation.prevKv || operation.ignoreValue || operation.amount !== undefined;
     case "delete-range":
       return operation.prevKv;
     case "range":

@@ -260,6 +260,7 @@ export class StateMachine {
     this.#state = "busy";
     this.#entry = entry;
     if (this.#imported !== undefined) yield* this.#import(this.#imported);
+    this.#leases.beginEntry(entry.index);
     const results = entry.payload === undefined ? [] : yield* this.#applyCommands(entry);
     yield* this.#leases.write(this.#revision.work);
     this.#revision.writeBlock();

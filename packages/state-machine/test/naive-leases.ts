@@ -8,7 +8,8 @@ import type {
 
 /** A lease in the simple model that tests compare with the state machine. It has no list of its keys. */
 export interface NaiveLease {
-  readonly ttlSeconds: number;
+  isOpen?: true;
+  ttlSeconds: number;
   remainingSeconds: number;
   renewedIndex: number;
 }
@@ -60,11 +61,35 @@ export function applyToLeases(store: NaiveState, operation: LeaseOperation): Ope
     case "lease-checkpoint":
       for (const { id, renewedIndex, remainingSeconds } of operation.leases) {
         const lease = leases.get(id);
+        delete lease?.isOpen;
         if (lease?.renewedIndex !== renewedIndex) continue;
         lease.remainingSeconds = Math.min(lease.remainingSeconds, remainingSeconds);
       }
       return { kind: "lease-checkpoint", revision: store.revision };
   }
+}
+
+/** The lease for a put with a time to live. No test with this model fills one. */
+export function sharedLease(
+  store: NaiveState,
+  asked: number | undefined,
+  revision: number,
+): bigint | undefined {
+  if (asked === undefined) return undefined;
+  const classOf = (ttl: number) => ttl.toString(2).replace(/(?<=.{6})./g, "0");
+  let free = 2n ** 52n + BigInt(revision);
+  while (store.leases.has(free)) free++;
+  const [id, open] = [...store.leases].find(
+    ([, { isOpen, ttlSeconds }]) => isOpen && classOf(ttlSeconds) === classOf(asked),
+  ) ?? [free];
+  const ttlSeconds = Math.max(asked, open?.ttlSeconds ?? 0);
+  store.leases.set(id, {
+    ttlSeconds,
+    remainingSeconds: ttlSeconds,
+    renewedIndex: store.index,
+    isOpen: true,
+  });
+  return id;
 }
 
 /** The keys attached to a lease, in order. */

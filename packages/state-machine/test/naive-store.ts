@@ -1,5 +1,5 @@
 import type { ByteString } from "@holdfast/base";
-import { assert, toByteString } from "@holdfast/base";
+import { assert, fromByteString, toByteString } from "@holdfast/base";
 import type {
   ApplyFailure,
   CommandBatch,
@@ -9,6 +9,7 @@ import type {
   Operation,
   OperationResult,
   PutOperation,
+  PutResult,
   RangeQuery,
   RangeResult,
   TxnBranchOperation,
@@ -16,7 +17,7 @@ import type {
   TxnResult,
 } from "@holdfast/protocol/commands";
 import { applyToAlarms, type NaiveAlarms, refusedByAlarm } from "./naive-alarms.ts";
-import { applyToLeases, attachedTo, type NaiveLease } from "./naive-leases.ts";
+import { applyToLeases, attachedTo, type NaiveLease, sharedLease } from "./naive-leases.ts";
 
 interface Version {
   readonly key: ByteString;
@@ -186,6 +187,7 @@ class Trial {
       (operation.kind === "put" ? this.#checkLease(operation) : undefined) ??
       this.#check(operation, "put") ??
       this.#check(operation, "range") ??
+      this.#checkSums(operation) ??
       this.#checkDeletions(operation);
     if (failure !== undefined) {
       return { kind: "failed", revision: this.#store.revision, failure } as const;
@@ -230,6 +232,17 @@ class Trial {
     return current === lease ? undefined : { reason: "lease-full" };
   }
 
+  #checkSums(operation: TxnBranchOperation): ApplyFailure | undefined {
+    if (operation.kind === "txn") {
+      return this.#branch(operation)
+        .map((inner) => this.#checkSums(inner))
+        .find(Boolean);
+    }
+    if (operation.kind !== "put" || operation.amount === undefined) return undefined;
+    const sum = added(this.#before.get(toByteString(operation.key)), operation.amount);
+    return typeof sum === "number" ? undefined : { reason: sum };
+  }
+
   #checkDeletions(operation: TxnBranchOperation): ApplyFailure | undefined {
     const { size } = new Set(this.#doomed(operation));
     return size > this.#store.deletionsMax ? { reason: "too-many-deletions" } : undefined;
@@ -251,7 +264,9 @@ class Trial {
   #do(operation: TxnBranchOperation): TxnResult["responses"][number] {
     switch (operation.kind) {
       case "put":
-        return this.#put(operation);
+        return operation.amount === undefined
+          ? this.#put(operation)
+          : this.#add(operation, operation.amount);
       case "delete-range": {
         const gone = inRange(this.#state, operation);
         for (const { key } of gone) {
@@ -280,7 +295,15 @@ class Trial {
     }
   }
 
-  #put(put: PutOperation): TxnResult["responses"][number] {
+  #add(put: PutOperation, amount: number): PutResult {
+    const old = this.#state.get(toByteString(put.key));
+    const sum = added(old, amount);
+    if (typeof sum !== "number") return { kind: "put", revision: this.#now, prevKv: undefined };
+    const value = fromByteString(`${sum}`);
+    return { ...this.#put({ ...put, value, ignoreLease: old !== undefined }), sum };
+  }
+
+  #put(put: PutOperation): PutResult {
     const key = toByteString(put.key);
     const old = this.#state.get(key);
     const pair: KeyValue = {
@@ -289,12 +312,21 @@ class Trial {
       createRevision: old?.createRevision ?? this.#store.revision + 1,
       modRevision: this.#store.revision + 1,
       version: (old?.version ?? 0) + 1,
-      lease: put.ignoreLease ? (old?.lease ?? 0n) : put.lease,
+      lease: put.ignoreLease
+        ? (old?.lease ?? 0n)
+        : (sharedLease(this.#store, put.ttlSeconds, this.#now) ?? put.lease),
     };
     this.#state.set(key, pair);
     this.writes.push({ key, pair });
     return { kind: "put", revision: this.#now, prevKv: put.prevKv ? old : undefined };
   }
+}
+
+function added(pair: KeyValue | undefined, amount: number) {
+  const text = pair === undefined ? "0" : toByteString(pair.value);
+  if (`${Number.parseInt(text, 10)}` !== text) return "not-an-integer";
+  const sum = BigInt(text) + BigInt(amount);
+  return sum >= 2n ** 53n || sum <= -(2n ** 53n) ? "overflow" : Number(sum);
 }
 
 function isOfLeases(operation: Operation): operation is LeaseOperation {
@@ -345,6 +377,8 @@ function rangeOver(
 
 function holds(compare: Compare, state: ReadonlyMap<ByteString, KeyValue>): boolean {
   const found = inRange(state, compare);
+  if (compare.target === "count")
+    return test(BigInt(found.length), compare.operand, compare.result);
   if (found.length === 0) {
     return compare.target !== "value" && test(0n, compare.operand, compare.result);
   }

@@ -36,6 +36,7 @@ function txnLines({ succeeded, answers }: TxnAnswer): string {
 function branchLines(answer: TxnBranchAnswer): string {
   switch (answer.kind) {
     case "put":
+    case "add":
       return `OK, revision ${answer.revision}\n`;
     case "delete":
       return `deleted ${answer.deleted}\n`;

@@ -92,6 +92,8 @@ function responseJson(answer: TxnBranchAnswer): Json {
   switch (answer.kind) {
     case "put":
       return { response_put: putJson(answer) };
+    case "add":
+      return { response_put: putJson({ ...answer, kind: "put", previous: undefined }) };
     case "delete":
       return { response_delete_range: deleteJson(answer) };
     case "range":

@@ -2,11 +2,13 @@ import type { Priority } from "@holdfast/protocol/runtime";
 import { TIMEOUT } from "./call.ts";
 import { BOOLEAN, COUNT, type Fields, oneOf, SIGNAL } from "./fields.ts";
 import {
+  ADD_SETTINGS_FIELDS,
+  type AddSettings,
   PUT_SETTINGS_FIELDS,
   type PutSettings,
   type RangeSelection,
   SELECTION_FIELDS,
-} from "./transaction.ts";
+} from "./operations.ts";
 
 /** Options of every call. */
 export interface CallOptions {
@@ -45,10 +47,28 @@ export interface GetOptions extends ReadOptions {
 
 export interface RangeOptions extends ReadOptions, RangeSelection {}
 export type PutOptions = CallOptions & PutSettings;
+export interface AddOptions extends CallOptions, AddSettings {}
 export interface DeleteOptions extends CallOptions {
   /** Returns the deleted entries. */
   readonly previous?: boolean;
 }
+
+export interface ListSettings {
+  /**
+   * Begins with the highest key.
+   *
+   * @default false
+   */
+  readonly reverse?: boolean;
+  /** Maximum number of entries; 0 or absent: no limit. */
+  readonly limit?: number;
+}
+
+/** The timeout applies to each page. */
+export interface ListOptions
+  extends CallOptions,
+    ListSettings,
+    Pick<RangeSelection, "revision" | "keysOnly"> {}
 
 export const CALL_FIELDS: Fields<CallOptions> = {
   signal: SIGNAL,
@@ -60,3 +80,11 @@ export const GET_FIELDS: Fields<GetOptions> = { revision: COUNT, ...READ_FIELDS 
 export const RANGE_FIELDS: Fields<RangeOptions> = { ...SELECTION_FIELDS, ...READ_FIELDS };
 export const PUT_FIELDS: Fields<PutOptions> = { ...PUT_SETTINGS_FIELDS, ...CALL_FIELDS };
 export const DELETE_FIELDS: Fields<DeleteOptions> = { previous: BOOLEAN, ...CALL_FIELDS };
+export const ADD_FIELDS: Fields<AddOptions> = { ...ADD_SETTINGS_FIELDS, ...CALL_FIELDS };
+export const LIST_SETTINGS_FIELDS: Fields<ListSettings> = { reverse: BOOLEAN, limit: COUNT };
+export const LIST_FIELDS: Fields<ListOptions> = {
+  ...LIST_SETTINGS_FIELDS,
+  revision: COUNT,
+  keysOnly: BOOLEAN,
+  ...CALL_FIELDS,
+};

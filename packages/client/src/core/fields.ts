@@ -87,6 +87,10 @@ export const COUNT: Rule = rule(
   "a whole number of at least 0",
   (value) => Number.isSafeInteger(value) && (value as number) >= 0,
 );
+export const POSITIVE: Rule = rule(
+  "a whole number of at least 1",
+  (value) => COUNT.accepts(value) && value !== 0,
+);
 export const BIGINT: Rule = rule("a bigint", (value) => typeof value === "bigint");
 export const ARRAY: Rule = rule("an array", Array.isArray);
 export const RECORD: Rule = rule("an object", isRecord);

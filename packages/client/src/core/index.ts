@@ -6,6 +6,7 @@ export { CLIENT_LIMITS, type ClientLimits } from "./client-limits.ts";
 export type { ClusterMember } from "./cluster-admin.ts";
 export { Entry } from "./entry.ts";
 export { Holdfast } from "./holdfast.ts";
+export type { TxnRequestOperation } from "./operations.ts";
 export { RequestError } from "./request-error.ts";
 export { SessionClient } from "./session-client.ts";
 export type {
@@ -17,7 +18,6 @@ export type {
   SessionTransport,
   StartFrame,
 } from "./session-transport.ts";
-export type { TxnRequestOperation } from "./transaction.ts";
 export type { Change } from "./watch/watch.ts";
 export { CompactedError, Watch } from "./watch/watch.ts";
 export type {

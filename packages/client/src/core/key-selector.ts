@@ -1,4 +1,10 @@
-import { compareBytes, emptyBytes } from "@holdfast/protocol/runtime";
+import {
+  type ByteString,
+  compareBytes,
+  emptyBytes,
+  fromByteString,
+  toByteString,
+} from "@holdfast/protocol/runtime";
 import { BYTES, checkFields, type Fields, isBytes, isRecord, type Rule, rule } from "./fields.ts";
 import { invalidArgument } from "./request-error.ts";
 
@@ -101,11 +107,17 @@ export function toKeyRange(selector: KeySelector): KeyRange {
   return { key, rangeEnd };
 }
 
+/** The inverse of {@link toKeyRange}. */
+export function selectorOf({ key, rangeEnd }: KeyRange): KeySelector {
+  if (rangeEnd.length === 0) return key;
+  return compareBytes(rangeEnd, ZERO_BYTE) === 0 ? { from: key } : { from: key, to: rangeEnd };
+}
+
 function isRange(selector: KeySelector): selector is RangeSelector {
   return isRecord(selector);
 }
 
-function prefixRange(prefix: Uint8Array): KeyRange {
+export function prefixRange(prefix: Uint8Array): KeyRange {
   for (let last = prefix.length - 1; last >= 0; last--) {
     const byte = prefix[last] ?? 0;
     if (byte === 0xff) continue;
@@ -119,4 +131,40 @@ function prefixRange(prefix: Uint8Array): KeyRange {
 /** In etcd's form the lowest possible key means "from the beginning". */
 function firstKey(key: Uint8Array): Uint8Array {
   return key.length === 0 ? ZERO_BYTE : key;
+}
+
+/** The keys from `from` up to but not including `to`, in a form that is easy to compare. */
+export interface KeySpan {
+  readonly from: ByteString;
+  readonly to: ByteString;
+}
+
+/** Above all keys, because it is not a byte. */
+const NO_END = "\u0100";
+
+export function spanOf({ key, rangeEnd }: KeyRange): KeySpan {
+  const [from, to] = [toByteString(key), toByteString(rangeEnd)];
+  if (to === "") return { from, to: `${from}\0` };
+  return { from, to: to === "\0" ? NO_END : to };
+}
+
+/** The span must not be empty. */
+export function rangeOf({ from, to }: KeySpan): KeyRange {
+  const key = fromByteString(from);
+  if (to === `${from}\0`) return { key, rangeEnd: emptyBytes() };
+  return { key, rangeEnd: to === NO_END ? ZERO_BYTE : fromByteString(to) };
+}
+
+export function contains({ from, to }: KeySpan, key: ByteString): boolean {
+  return from <= key && key < to;
+}
+
+/** Divides a span into the part that a list has passed when it yields `key`, and the rest. */
+export function divide(
+  { from, to }: KeySpan,
+  key: ByteString,
+  reverse: boolean,
+): { readonly passed: KeySpan; readonly rest: KeySpan } {
+  if (reverse) return { passed: { from: key, to }, rest: { from, to: key } };
+  return { passed: { from, to: `${key}\0` }, rest: { from: `${key}\0`, to } };
 }

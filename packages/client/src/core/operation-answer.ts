@@ -11,7 +11,12 @@ import {
 import type { Millis, Revision } from "@holdfast/protocol/runtime";
 import { Entry } from "./entry.ts";
 import type { ReadAnswer } from "./read-queue.ts";
-import { malformedAnswerError, RequestError, type RequestErrorDetails } from "./request-error.ts";
+import {
+  malformedAnswerError,
+  RequestError,
+  type RequestErrorDetails,
+  refused,
+} from "./request-error.ts";
 
 export interface PutAnswer {
   readonly kind: "put";
@@ -19,6 +24,13 @@ export interface PutAnswer {
   readonly revision: Revision;
   /** The replaced entry, if it was requested and existed. */
   readonly previous: Entry | undefined;
+}
+
+export interface AddAnswer {
+  readonly kind: "add";
+  readonly revision: Revision;
+  /** The key's value after the addition. */
+  readonly value: number;
 }
 
 export interface DeleteAnswer {
@@ -60,7 +72,7 @@ export interface TxnAnswer {
   readonly answers: readonly TxnBranchAnswer[];
 }
 
-export type TxnBranchAnswer = PutAnswer | DeleteAnswer | RangeAnswer | TxnAnswer;
+export type TxnBranchAnswer = PutAnswer | AddAnswer | DeleteAnswer | RangeAnswer | TxnAnswer;
 
 /** @throws RequestError if the cluster refused the put. */
 export function putAnswer(result: OperationResult): PutAnswer {
@@ -72,6 +84,12 @@ export function putAnswer(result: OperationResult): PutAnswer {
 export function putAnswerWithPrevious(result: OperationResult): PutAnswer {
   if (result.kind === "put") return fromPut(result);
   throw resultError(result, "put");
+}
+
+/** @throws RequestError if the cluster refused the addition. */
+export function addAnswer(result: OperationResult): AddAnswer {
+  if (result.kind !== "put" || result.sum === undefined) throw resultError(result, "sum");
+  return { kind: "add", revision: result.revision, value: result.sum };
 }
 
 /** @throws RequestError if the cluster refused the operation or does not have its result. */
@@ -125,7 +143,7 @@ function fromBranch(
 ): TxnBranchAnswer {
   switch (response.kind) {
     case "put":
-      return fromPut(response);
+      return response.sum === undefined ? fromPut(response) : addAnswer(response);
     case "delete-range":
       return fromDelete(response);
     case "range":
@@ -149,12 +167,6 @@ export function resultError(result: OperationResult, expected: string): RequestE
 }
 
 function failureDetails(failure: ApplyFailure): RequestErrorDetails {
-  const refused = (code: string, message: string): RequestErrorDetails => ({
-    code,
-    message,
-    outcome: "not-applied",
-    retryable: false,
-  });
   switch (failure.reason) {
     case "lease-not-found":
       return refused("LEASE_NOT_FOUND", "the lease does not exist");
@@ -163,6 +175,10 @@ function failureDetails(failure: ApplyFailure): RequestErrorDetails {
         "KEY_NOT_FOUND",
         "the put was to keep the key's value or lease, but the key does not exist",
       );
+    case "not-an-integer":
+      return refused("NOT_AN_INTEGER", "cannot add: the key's value is not a decimal integer");
+    case "overflow":
+      return refused("OVERFLOW", "cannot add: the value or the sum is beyond ±(2^53 - 1)");
     case "compacted":
       return refused(
         "COMPACTED",

@@ -149,6 +149,10 @@ class GrpcWatch implements OpenWatch {
     this.#call.resume();
   }
 
+  requestProgress(): void {
+    if (!this.#isOver) this.#call.write({ progress_request: {} });
+  }
+
   close(): void {
     if (this.#isOver) return;
     this.#isOver = true;

@@ -34,11 +34,19 @@ export interface PutOperation {
   readonly prevKv: boolean;
   readonly ignoreValue: boolean;
   readonly ignoreLease: boolean;
+  /** Attaches the key to a shared lease that lives at least this long. Excludes `lease` and `ignoreLease`. */
+  readonly ttlSeconds?: number;
+  /**
+   * Makes the put an addition: it writes the sum of the key's value and this number, in place of `value`. A key that
+   * exists keeps its lease.
+   */
+  readonly amount?: number;
 }
 
 /** Whether a put has no lease and no options, as most puts. */
-export function isPlainPut({ lease, prevKv, ignoreValue, ignoreLease }: PutOperation): boolean {
-  return lease === 0n && !prevKv && !ignoreValue && !ignoreLease;
+export function isPlainPut(put: PutOperation): boolean {
+  const hasFlags = put.prevKv || put.ignoreValue || put.ignoreLease;
+  return put.lease === 0n && !hasFlags && put.ttlSeconds === undefined && put.amount === undefined;
 }
 
 export interface DeleteRangeOperation {
@@ -79,6 +87,8 @@ export type Compare = {
 } & (
   | { readonly target: "version" | "create" | "mod" | "lease"; readonly operand: bigint }
   | { readonly target: "value"; readonly operand: Uint8Array }
+  /** The number of keys in the range. No comparison of etcd can detect that a key of a range was deleted. */
+  | { readonly target: "count"; readonly operand: bigint }
 );
 
 /** Removes the history before `revision`, which becomes the oldest readable revision. */
@@ -260,6 +270,10 @@ type StateFailure =
   | "lease-not-found"
   /** A put with `ignoreValue` or `ignoreLease` names a key that does not exist. */
   | "key-not-found"
+  /** An addition names a key whose value is not a decimal integer. */
+  | "not-an-integer"
+  /** The value or the sum of an addition is beyond ±(2^53 - 1). */
+  | "overflow"
   /** A range in a transaction, or a compaction, names a revision above the current one. */
   | "future-revision"
   /** The batch's session does not exist or has ended. */

@@ -1,6 +1,7 @@
 // The commands and results that clients and nodes share. The pure packages import them, so this folder compiles
 // without Node's types.
 
+export { sumOf } from "./addition.ts";
 export { permissionFields, readPermission } from "./codec/auth-codec.ts";
 export { decodeBatchHeader, SESSION_ID_BYTES } from "./codec/batch-header.ts";
 export { decodeBatch, encodeBatch } from "./codec/command-codec.ts";

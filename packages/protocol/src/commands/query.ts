@@ -16,6 +16,8 @@ export interface RangeQuery {
   readonly sortTarget: SortTarget;
   readonly keysOnly: boolean;
   readonly countOnly: boolean;
+  /** The caller ignores `count`, so the read may stop at the limit. */
+  readonly skipsCount?: boolean;
   /** Inclusive bounds; 0: no bound. */
   readonly minModRevision: Revision;
   readonly maxModRevision: Revision;

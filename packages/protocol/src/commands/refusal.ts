@@ -30,6 +30,7 @@ export type RequestRefusalReason =
   | "key-not-provided"
   | "value-provided"
   | "lease-provided"
+  | "addition"
   | "too-many-operations"
   | "duplicate-key"
   | "invalid-sort-option"
@@ -67,6 +68,7 @@ const REQUEST_TEXTS: Readonly<Record<RequestRefusalReason, string>> = {
   "key-not-provided": "etcdserver: key is not provided",
   "value-provided": "etcdserver: value is provided",
   "lease-provided": "etcdserver: lease is provided",
+  addition: "holdfast: an addition must have neither a value nor flags",
   "too-many-operations": "etcdserver: too many operations in txn request",
   "duplicate-key": "etcdserver: duplicate key given in txn request",
   "invalid-sort-option": "etcdserver: invalid sort option",
@@ -106,6 +108,8 @@ export function futureRefusal(): ReadRefusal {
 const FAILURES: Readonly<Record<ApplyFailure["reason"], readonly [RefusalCode, string]>> = {
   "lease-not-found": ["NOT_FOUND", "etcdserver: requested lease not found"],
   "key-not-found": ["INVALID_ARGUMENT", "etcdserver: key not found"],
+  "not-an-integer": ["FAILED_PRECONDITION", "holdfast: the key's value is not a decimal integer"],
+  overflow: ["OUT_OF_RANGE", "holdfast: the value or the sum is beyond ±(2^53 - 1)"],
   compacted: ["OUT_OF_RANGE", COMPACTED_TEXT],
   "future-revision": ["OUT_OF_RANGE", FUTURE_TEXT],
   "session-expired": ["FAILED_PRECONDITION", "holdfast: the session does not exist"],

@@ -24,6 +24,8 @@ export interface PutResult {
   readonly kind: "put";
   readonly revision: Revision;
   readonly prevKv: KeyValue | undefined;
+  /** The value that an addition has written. */
+  readonly sum?: number;
 }
 
 export interface DeleteRangeResult {

@@ -31,12 +31,25 @@ import {
 const refusals = [MalformedCommandError];
 const inputCount = 1_500;
 
-/** The result of a deletion inside a transaction, which the golden samples do not have. */
+/** Results of a deletion and an addition inside a transaction, which the golden samples do not have. */
 const DELETED: OperationResult = { kind: "delete-range", revision: 9, deleted: 0, prevKvs: [] };
-const WITHIN: OperationResult = { kind: "txn", revision: 9, succeeded: true, responses: [DELETED] };
+const WITHIN: OperationResult = {
+  kind: "txn",
+  revision: 9,
+  succeeded: true,
+  responses: [DELETED, { kind: "put", revision: 9, prevKv: undefined, sum: -5 }],
+};
+
+const PAGE = range({ from: "k", limit: 2, skipsCount: true });
 
 /** Every operation in both branches of a transaction, which the golden samples do not have. */
-const BRANCH = [put("k"), del("k"), range({ from: "k" }), txn([], [])];
+const BRANCH = [
+  put("k"),
+  put("n", "", { ttlSeconds: 60, amount: -2 }),
+  del("k"),
+  PAGE,
+  txn([], []),
+];
 const BRANCHES: CommandBatch = {
   session: sessionId(1),
   firstSequence: 1,
@@ -73,7 +86,7 @@ export const CODEC_TARGETS: readonly FuzzTarget[] = [
     name: "queries",
     inputCount,
     refusals,
-    examples: [...Object.values(QUERIES), ["k", "key", "\0"]].map(encodeQueries),
+    examples: [...Object.values(QUERIES), [PAGE.query], ["k", "key", "\0"]].map(encodeQueries),
     read: decodeQueries,
     write: (queries) => encodeQueries("kind" in queries ? queries.keys : queries),
   }),

@@ -76,7 +76,7 @@ export const queries: fc.Arbitrary<RangeQuery> = fc
 /** Ids at both ends of the range, because rows of leases sort by unsigned bytes. */
 export const leaseIds: fc.Arbitrary<bigint> = fc.constantFrom(7n, 2n ** 63n - 1n, -1n);
 
-const puts = fc
+const etcdPuts = fc
   .record({
     key: keys,
     value: values,
@@ -97,6 +97,17 @@ const puts = fc
       ignoreLease,
     });
   });
+
+/** 64 and 65 share a lease. */
+const ttlSeconds = fc.constantFrom(1, 64, 65, 9_000_000_000);
+const amount = fc.constantFrom(0, 1, -3, Number.MAX_SAFE_INTEGER, Number.MIN_SAFE_INTEGER);
+
+const puts = fc.oneof(
+  { weight: 5, arbitrary: etcdPuts },
+  fc
+    .tuple(keys, fc.record({ ttlSeconds, amount }, { requiredKeys: [] }))
+    .map(([key, options]) => put(key, "", options)),
+);
 
 export const deletes: fc.Arbitrary<DeleteRangeOperation> = fc
   .tuple(keys, rangeEnds, fc.boolean())
@@ -121,6 +132,7 @@ export const compares: fc.Arbitrary<Compare> = fc
           "create" as const,
           "mod" as const,
           "lease" as const,
+          "count" as const,
         ),
         operand: fc.oneof(
           fc.bigInt({ min: -1n, max: 12n }),

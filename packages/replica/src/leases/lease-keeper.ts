@@ -20,6 +20,9 @@ const PROPOSAL_MS = 5_000;
 /** The interval at which the log records the remaining time of leases that live longer than this, in ms. */
 export const CHECKPOINT_MS = 60_000;
 const CHECKPOINT_LEASES_MAX = 1000;
+/** A shared lease takes keys for this part of its time to live, but at least this long, in ms (decision 60). */
+const OPEN_PART: number = 1 / 64;
+const OPEN_MS_MIN = 200;
 /** The minimum time between two warnings, in ms. */
 const WARN_MS = 10_000;
 /** The number of leases that a new leader takes over per event-loop iteration. */
@@ -110,10 +113,12 @@ export class LeaseKeeper implements LeaseObserver {
     return this.#state.machine.leases.find(id) === undefined ? -1 : 0;
   }
 
-  begun({ id, ttlSeconds }: Lease): void {
+  begun({ id, ttlSeconds, isOpen }: Lease): void {
     const now = this.#time.now();
     this.#deadlines.set(id, now + ttlSeconds * 1000);
-    if (isLong(ttlSeconds)) this.#checkpoints.set(id, now + CHECKPOINT_MS);
+    // The first checkpoint closes a shared lease, so further keys must not delay it.
+    if (isOpen) this.#checkpoints.set(id, this.#checkpoints.at(id) ?? now + openMs(ttlSeconds));
+    else if (isLong(ttlSeconds)) this.#checkpoints.set(id, now + CHECKPOINT_MS);
   }
 
   checkpointed({ id }: Lease): void {
@@ -160,7 +165,8 @@ export class LeaseKeeper implements LeaseObserver {
       // Skip leases that were renewed or ended meanwhile.
       if (this.#deadlines.has(id) || leases.find(id) !== lease) continue;
       this.#deadlines.set(id, now + remainingSeconds * 1000 + electionTimeoutMs);
-      if (isLong(ttlSeconds)) this.#checkpoints.set(id, now + CHECKPOINT_MS);
+      if (lease.isOpen) this.#checkpoints.set(id, now);
+      else if (isLong(ttlSeconds)) this.#checkpoints.set(id, now + CHECKPOINT_MS);
     }
     this.#isTakingOver = false;
   }
@@ -220,7 +226,7 @@ export class LeaseKeeper implements LeaseObserver {
       const at = this.#deadlines.at(id);
       if (lease === undefined || at === undefined) continue;
       // Set here in case this checkpoint is lost. When it is applied, `checkpointed` sets it again.
-      this.#checkpoints.set(id, now + CHECKPOINT_MS);
+      this.#checkpoints.set(id, now + (lease.isOpen ? RETRY_MS : CHECKPOINT_MS));
       const remainingSeconds = Math.ceil(Math.max(0, at - now) / 1000);
       leases.push({ id, renewedIndex: lease.renewedIndex, remainingSeconds });
     }
@@ -238,6 +244,10 @@ export class LeaseKeeper implements LeaseObserver {
     const why = messageOf(failure);
     this.#context.logger.warn({ why }, "could not end or checkpoint leases yet");
   }
+}
+
+function openMs(ttlSeconds: number): Millis {
+  return Math.max(OPEN_MS_MIN, ttlSeconds * 1000 * OPEN_PART);
 }
 
 function isLong(ttlSeconds: number): boolean {

@@ -12,7 +12,7 @@ const SILENCE_MS: Millis = 15_000;
 
 /** Watches of the SDK. Each has its own stream. */
 export class WatchWire
-  extends StreamWire<WatchCreateRequest, SentAnswer>
+  extends StreamWire<WatchCreateRequest | "progress", SentAnswer>
   implements WatchTransport
 {
   readonly #timeline: StreamWireParts["timeline"];
@@ -55,6 +55,9 @@ export class WatchWire
     return {
       pause: () => undefined,
       resume: () => undefined,
+      requestProgress: () => {
+        if (!isOver) stream?.send("progress");
+      },
       close: () => {
         isOver = true;
         stream?.close();
@@ -79,7 +82,7 @@ function serve(
   process: Process,
   connection: ServerStream<SentAnswer>,
   user: UserName | undefined,
-): ServerHandlers<WatchCreateRequest> | undefined {
+): ServerHandlers<WatchCreateRequest | "progress"> | undefined {
   let outboxBytes = 0;
   let served: WatchStream | undefined;
   const sink: WatchSink = {
@@ -104,7 +107,10 @@ function serve(
   });
   if (stream === undefined) return undefined;
   served = stream;
-  return { receive: (request) => stream.create(request), close: () => stream.close() };
+  return {
+    receive: (request) => (request === "progress" ? stream.progress() : stream.create(request)),
+    close: () => stream.close(),
+  };
 }
 
 function createOf({

@@ -1,10 +1,17 @@
-import { type ByteString, emptyBytes, type Steps, toByteString } from "@holdfast/base";
-import type {
-  ApplyFailure,
-  FailedResult,
-  KeyValue,
-  PutOperation,
-  PutResult,
+import {
+  type ByteString,
+  emptyBytes,
+  fromByteString,
+  type Steps,
+  toByteString,
+} from "@holdfast/base";
+import {
+  type ApplyFailure,
+  type FailedResult,
+  type KeyValue,
+  type PutOperation,
+  type PutResult,
+  sumOf,
 } from "@holdfast/protocol/commands";
 import { toPair, withValues } from "../read/range-steps.ts";
 import type { RevisionWriter } from "./revision-writer.ts";
@@ -14,7 +21,10 @@ export function* applyPut(
   put: PutOperation,
   writer: RevisionWriter,
 ): Steps<PutResult | FailedResult> {
-  const failure = leaseFailure(put, writer) ?? keyFailure(put, writer);
+  const failure =
+    leaseFailure(put, writer) ??
+    keyFailure(put, writer) ??
+    (put.amount === undefined ? undefined : yield* additionFailure(put, writer));
   if (failure !== undefined) return { kind: "failed", revision: writer.revision, failure };
   return yield* writePut(put, writer);
 }
@@ -34,8 +44,18 @@ export function putFailure(put: PutOperation, writer: RevisionWriter): ApplyFail
   return keyFailure(put, writer) ?? leaseFailure(put, writer);
 }
 
+/** Why a put cannot add its amount to the key's value. */
+export function* additionFailure(
+  put: PutOperation,
+  writer: RevisionWriter,
+): Steps<ApplyFailure | undefined> {
+  const sum = yield* readSum(put, writer);
+  return typeof sum === "number" ? undefined : { reason: sum };
+}
+
 /** Writes a put that has passed all checks. */
 export function* writePut(put: PutOperation, writer: RevisionWriter): Steps<PutResult> {
+  if (put.amount !== undefined) return yield* writeSum(put, writer);
   const key = toByteString(put.key);
   const previous = writer.records.get(key);
   let prevKv: KeyValue | undefined;
@@ -51,9 +71,31 @@ export function* writePut(put: PutOperation, writer: RevisionWriter): Steps<PutR
       writer.budget.spendPair(key.length, before.length);
     }
   }
-  const lease = put.ignoreLease ? (previous?.lease ?? 0n) : put.lease;
+  const lease = put.ignoreLease ? (previous?.lease ?? 0n) : newLease(put, writer);
   writer.put(key, previous, { key: put.key, value, lease });
   return { kind: "put", revision: writer.revision, prevKv };
+}
+
+function* writeSum(put: PutOperation, writer: RevisionWriter): Steps<PutResult> {
+  const key = toByteString(put.key);
+  const previous = writer.records.get(key);
+  const sum = yield* readSum(put, writer);
+  // Only a transaction that puts the key twice gets here without a sum, and nodes propose none.
+  if (typeof sum !== "number") return { kind: "put", revision: writer.revision, prevKv: undefined };
+  const lease = previous?.lease ?? newLease(put, writer);
+  writer.put(key, previous, { key: put.key, value: fromByteString(String(sum)), lease });
+  return { kind: "put", revision: writer.revision, prevKv: undefined, sum };
+}
+
+function* readSum(put: PutOperation, writer: RevisionWriter): Steps<ReturnType<typeof sumOf>> {
+  const key = toByteString(put.key);
+  const record = writer.records.get(key);
+  const [full] = record === undefined ? [] : yield* withValues(writer, [{ ...record, key }]);
+  return sumOf(full?.value, put.amount ?? 0);
+}
+
+function newLease({ lease, ttlSeconds }: PutOperation, writer: RevisionWriter): bigint {
+  return ttlSeconds === undefined ? lease : writer.leases.share(ttlSeconds, writer.revision);
 }
 
 function keyFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | undefined {
@@ -67,6 +109,8 @@ function keyFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | u
  * delete them all. Keys that the running transaction has attached are not counted yet, so it can exceed the maximum a little.
  */
 function leaseFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | undefined {
+  if (put.ttlSeconds !== undefined && !writer.leases.canShare(put.ttlSeconds))
+    return { reason: "too-many-leases" };
   if (put.lease === 0n) return undefined;
   const lease = writer.leases.find(put.lease);
   if (lease === undefined) return { reason: "lease-not-found" };

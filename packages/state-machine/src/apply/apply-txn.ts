@@ -13,7 +13,7 @@ import { compareSteps } from "../read/compare-steps.ts";
 import { readRange } from "../read/range-steps.ts";
 import { type StatePoint, txnRevisionRefusal } from "../read/state-point.ts";
 import { deleteRangeInTxn } from "./apply-delete-range.ts";
-import { putFailure, writePut } from "./apply-put.ts";
+import { additionFailure, putFailure, writePut } from "./apply-put.ts";
 import { exceedsDeletionLimit } from "./revision-deletions.ts";
 import type { RevisionWriter } from "./revision-writer.ts";
 
@@ -34,8 +34,8 @@ type BranchResult = TxnResult["responses"][number];
 /**
  * Applies a transaction as etcd does. It evaluates all comparisons, including those of nested
  * transactions, on the state before the transaction. Then it checks the operations of the chosen
- * branches on that state: all puts, then all ranges, then the number of deletions. Only then does
- * it write.
+ * branches on that state: all puts, all ranges, all additions, and the number of deletions. Only
+ * then does it write.
  */
 export function* applyTxn(
   txn: TxnOperation,
@@ -43,12 +43,20 @@ export function* applyTxn(
   compactRevision: Revision,
 ): Steps<TxnResult | FailedResult> {
   const decided = yield* decideBranches(txn, writer);
+  const operations = operationsOf(decided);
   const point = { revision: writer.revision, compactRevision };
   const failure =
-    failureOf(decided, (operation) => putFailureOf(operation, writer)) ??
-    failureOf(decided, (operation) => rangeFailureOf(operation, point));
+    failureOf(operations, (operation) => putFailureOf(operation, writer)) ??
+    failureOf(operations, (operation) => rangeFailureOf(operation, point));
   if (failure !== undefined) return { kind: "failed", revision: writer.revision, failure };
-  if (yield* exceedsDeletionLimit(deletionsOf(decided), writer)) {
+  for (const operation of operations) {
+    if (operation.kind !== "put" || operation.amount === undefined) continue;
+    const refused = yield* additionFailure(operation, writer);
+    if (refused !== undefined)
+      return { kind: "failed", revision: writer.revision, failure: refused };
+  }
+  const deletions = operations.filter((operation) => operation.kind === "delete-range");
+  if (yield* exceedsDeletionLimit(deletions, writer)) {
     const tooMany = { reason: "too-many-deletions" } as const;
     return { kind: "failed", revision: writer.revision, failure: tooMany };
   }
@@ -68,13 +76,13 @@ function* decideBranches(txn: TxnOperation, writer: RevisionWriter): Steps<Decid
 
 type DecidedOperation = Exclude<DecidedTxn["operations"][number], DecidedTxn>;
 
-/** The first failure, in the order of the operations. Nested transactions are checked in place. */
+/** The first failure, in the order of the operations. */
 function failureOf(
-  decided: DecidedTxn,
+  operations: readonly DecidedOperation[],
   check: (operation: DecidedOperation) => ApplyFailure | undefined,
 ): ApplyFailure | undefined {
-  for (const operation of decided.operations) {
-    const failure = operation.kind === "decided" ? failureOf(operation, check) : check(operation);
+  for (const operation of operations) {
+    const failure = check(operation);
     if (failure !== undefined) return failure;
   }
   return undefined;
@@ -93,11 +101,11 @@ function rangeFailureOf(operation: DecidedOperation, point: StatePoint): ApplyFa
   return refusal === undefined ? undefined : asFailure(refusal);
 }
 
-function deletionsOf(decided: DecidedTxn): readonly DeleteRangeOperation[] {
-  return decided.operations.flatMap((operation) => {
-    if (operation.kind === "delete-range") return [operation];
-    return operation.kind === "decided" ? deletionsOf(operation) : [];
-  });
+/** The operations in their order, with those of nested transactions in place. */
+function operationsOf(decided: DecidedTxn): readonly DecidedOperation[] {
+  return decided.operations.flatMap((operation) =>
+    operation.kind === "decided" ? operationsOf(operation) : operation,
+  );
 }
 
 function asFailure(refusal: ReadRefusal): ApplyFailure {

@@ -77,7 +77,8 @@ function addOperation(operation: Operation | TxnBranchOperation, access: Access)
   switch (operation.kind) {
     case "put":
       access.writes.push(rangeOfKey(operation.key));
-      if (operation.prevKv) access.reads.push(rangeOfKey(operation.key));
+      if (operation.prevKv || operation.amount !== undefined)
+        access.reads.push(rangeOfKey(operation.key));
       // Otherwise the user could attach keys to a lease that it may not revoke.
       if (operation.lease !== 0n) access.writtenLeases.push(operation.lease);
       return;

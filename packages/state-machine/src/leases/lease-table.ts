@@ -4,9 +4,11 @@ import {
   type LogIndex,
   needScan,
   pause,
+  type Revision,
   type RowWriter,
   type Steps,
 } from "@holdfast/base";
+import { REVISION_DELETIONS_MAX } from "@holdfast/protocol/commands";
 import type { WorkMeter } from "../apply/work-meter.ts";
 import type { ResponseBudget } from "../read/response-budget.ts";
 import {
@@ -17,6 +19,7 @@ import {
   encodeLease,
   idOfLease,
   keyOfAttachment,
+  type LeaseRecord,
   leaseKey,
 } from "../rows/lease-row.ts";
 import { RowEncoder } from "../rows/row-encoder.ts";
@@ -26,14 +29,17 @@ import { LeaseChecks } from "./lease-checks.ts";
 /** Maximum number of leases. A constant, because it must be the same on every member. */
 export const LEASES_MAX = 100_000;
 
+/** Keys of one shared lease. No other write is applied while a member deletes them. */
+export const SHARED_KEYS_MAX = 10_000;
+/** With this many leases, a shared lease takes far more keys, so that leases remain for other uses. */
+const MANY_LEASES: number = LEASES_MAX / 4;
+/** Far from the small ids that people choose. */
+const FIRST_SHARED_ID: bigint = 2n ** 52n;
+
 const PAGE_ROWS = 1000;
 
-export interface Lease {
+export interface Lease extends LeaseRecord {
   readonly id: bigint;
-  readonly ttlSeconds: number;
-  readonly remainingSeconds: number;
-  readonly renewedIndex: LogIndex;
-  readonly keys: number;
 }
 
 /** Follows the leases while entries are applied. It cannot change them. */
@@ -58,6 +64,9 @@ export class LeaseTable {
   readonly #encoder = new RowEncoder();
   readonly #changed = new Set<MutableLease>();
   #leases = new Map<bigint, MutableLease>();
+  /** The open shared lease of each {@link ttlClass}. */
+  readonly #open = new Map<number, MutableLease>();
+  #entry: LogIndex = 0;
   /** Counted since the state was loaded, not replicated. `revoked` includes expired leases. */
   readonly counts: { granted: number; revoked: number; renewed: number } = {
     granted: 0,
@@ -103,6 +112,39 @@ export class LeaseTable {
       yield* pause();
     }
     this.#leases = new Map(leases.map((lease) => [lease.id, lease]));
+    for (const lease of leases) if (lease.isOpen) this.#open.set(ttlClass(lease.ttlSeconds), lease);
+  }
+
+  beginEntry(index: LogIndex): void {
+    this.#entry = index;
+  }
+
+  /** Whether {@link share} stays within the limit of leases. */
+  canShare(ttlSeconds: number): boolean {
+    return this.count < LEASES_MAX || this.#hasRoom(this.#open.get(ttlClass(ttlSeconds)));
+  }
+
+  /**
+   * Returns a lease for one more key, which lives at least `ttlSeconds` from this entry on (decision 60).
+   *
+   * @param revision the store's revision, from which a new lease gets its id
+   */
+  share(ttlSeconds: number, revision: Revision): bigint {
+    let lease = this.#open.get(ttlClass(ttlSeconds));
+    if (lease === undefined || !this.#hasRoom(lease)) {
+      if (lease !== undefined) this.#close(lease);
+      let id = FIRST_SHARED_ID + BigInt(revision);
+      while (this.#leases.has(id)) id++;
+      lease = { id, ttlSeconds: 0, remainingSeconds: 0, renewedIndex: 0, keys: 0, isOpen: true };
+      this.#leases.set(id, lease);
+      this.#open.set(ttlClass(ttlSeconds), lease);
+      this.counts.granted++;
+    }
+    if (lease.renewedIndex !== this.#entry || lease.ttlSeconds < ttlSeconds) {
+      lease.ttlSeconds = Math.max(lease.ttlSeconds, ttlSeconds);
+      this.#restart(lease, this.#entry);
+    }
+    return lease.id;
   }
 
   grant(id: bigint, ttlSeconds: number, index: LogIndex): void {
@@ -117,17 +159,15 @@ export class LeaseTable {
   renew(id: bigint, index: LogIndex): number {
     const lease = this.#leases.get(id);
     if (lease === undefined) return 0;
-    lease.remainingSeconds = lease.ttlSeconds;
-    lease.renewedIndex = index;
-    this.#changed.add(lease);
     this.counts.renewed++;
-    this.#observer?.begun(lease);
+    this.#restart(lease, index);
     return lease.ttlSeconds;
   }
 
-  /** Records a shorter remaining time, unless the lease was renewed after it was measured. */
+  /** Closes a shared lease. Records a shorter remaining time, unless the lease was renewed after it was measured. */
   checkpoint(seen: Pick<Lease, "id" | "renewedIndex" | "remainingSeconds">): void {
     const lease = this.#leases.get(seen.id);
+    if (lease?.isOpen) this.#close(lease);
     if (lease === undefined || lease.renewedIndex !== seen.renewedIndex) return;
     if (seen.remainingSeconds >= lease.remainingSeconds) return;
     lease.remainingSeconds = seen.remainingSeconds;
@@ -139,6 +179,7 @@ export class LeaseTable {
   end(id: bigint): void {
     const lease = this.#leases.get(id);
     if (lease === undefined) return;
+    if (lease.isOpen) this.#close(lease);
     this.#leases.delete(id);
     this.#changed.delete(lease);
     this.checks.ended(id);
@@ -171,12 +212,37 @@ export class LeaseTable {
     this.#changed.clear();
   }
 
+  #restart(lease: MutableLease, index: LogIndex): void {
+    lease.remainingSeconds = lease.ttlSeconds;
+    lease.renewedIndex = index;
+    this.#changed.add(lease);
+    this.#observer?.begun(lease);
+  }
+
+  #hasRoom(shared: Lease | undefined): boolean {
+    const keysMax = this.count < MANY_LEASES ? SHARED_KEYS_MAX : REVISION_DELETIONS_MAX;
+    return shared !== undefined && shared.keys < keysMax;
+  }
+
+  #close(shared: MutableLease): void {
+    this.#open.delete(ttlClass(shared.ttlSeconds));
+    delete shared.isOpen;
+    this.#changed.add(shared);
+  }
+
   #count(id: bigint, by: number): void {
     const lease = this.#leases.get(id);
     if (lease === undefined) return;
     lease.keys += by;
     this.#changed.add(lease);
   }
+}
+
+/** Keeps the six highest bits, so that the times of one class differ by less than 1/32. */
+function ttlClass(ttlSeconds: number): number {
+  let step = 1;
+  while (ttlSeconds >= 64 * step) step *= 2;
+  return ttlSeconds - (ttlSeconds % step);
 }
 
 /**

@@ -1,4 +1,5 @@
 import {
+  assert,
   type ByteString,
   compareBytes,
   needScan,
@@ -6,15 +7,18 @@ import {
   type Steps,
   toByteString,
 } from "@holdfast/base";
-import type { Compare, CompareResult } from "@holdfast/protocol/commands";
+import { type Compare, type CompareResult, pointQuery } from "@holdfast/protocol/commands";
 import { type CurrentRecord, decodeCurrent } from "../rows/current-row.ts";
 import { currentBounds, isEmptyRange, keyOfCurrent, keyRange } from "../rows/row-layout.ts";
 import { PAGE_ROWS } from "./range-plan.ts";
-import { withValues } from "./range-steps.ts";
+import { readRange, withValues } from "./range-steps.ts";
 import type { RowSource } from "./state-point.ts";
 
 /** The latest versions of prefetched keys. */
 export type FetchedRecords = ReadonlyMap<ByteString, CurrentRecord | undefined>;
+
+/** A comparison that each key must match. */
+type KeyCompare = Exclude<Compare, { readonly target: "count" }>;
 
 /** Adds the single keys that {@link compareSteps} will look up. */
 export function addCompareKeys(compares: readonly Compare[], keys: Set<ByteString>): void {
@@ -30,17 +34,25 @@ export function* compareSteps(
   source: RowSource,
 ): Steps<boolean> {
   for (const compare of compares) {
-    const holds =
-      compare.rangeEnd.length === 0
-        ? yield* holdsForKey(compare, records, source)
-        : yield* holdsForRange(compare, source);
+    let holds: boolean;
+    if (compare.target === "count") holds = yield* holdsForCount(compare, source);
+    else if (compare.rangeEnd.length === 0) holds = yield* holdsForKey(compare, records, source);
+    else holds = yield* holdsForRange(compare, source);
     if (!holds) return false;
   }
   return true;
 }
 
+function* holdsForCount(compare: Exclude<Compare, KeyCompare>, source: RowSource): Steps<boolean> {
+  const query = { ...pointQuery(compare.key), rangeEnd: compare.rangeEnd, countOnly: true };
+  // A read of the latest state only copies the point into its result.
+  const range = yield* readRange(query, { revision: 0, compactRevision: -1 }, source);
+  assert(!("kind" in range), "the latest state can always be read");
+  return matches(compare.result, order(BigInt(range.count), compare.operand));
+}
+
 function* holdsForKey(
-  compare: Compare,
+  compare: KeyCompare,
   records: FetchedRecords,
   source: RowSource,
 ): Steps<boolean> {
@@ -51,7 +63,7 @@ function* holdsForKey(
     : yield* holdsForRecord(compare, { ...record, key }, source);
 }
 
-function* holdsForRange(compare: Compare, source: RowSource): Steps<boolean> {
+function* holdsForRange(compare: KeyCompare, source: RowSource): Steps<boolean> {
   const range = keyRange(compare);
   if (isEmptyRange(range)) return holdsForMissing(compare);
   let { from, to } = currentBounds(source.layout, range);
@@ -75,7 +87,7 @@ function holdsForMissing(compare: Compare): boolean {
 }
 
 function* holdsForRecord(
-  compare: Compare,
+  compare: KeyCompare,
   record: CurrentRecord & { readonly key: ByteString },
   source: RowSource,
 ): Steps<boolean> {

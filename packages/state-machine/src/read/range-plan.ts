@@ -44,7 +44,7 @@ export function planRange(query: RangeQuery): RangePlan {
     matches,
     withValues: !query.keysOnly,
     keepsAllFound: byKey || limit === 0,
-    countsAll: true,
+    countsAll: query.skipsCount !== true,
   };
 }
 

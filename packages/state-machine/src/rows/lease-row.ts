@@ -16,35 +16,40 @@ export interface LeaseRecord {
   readonly renewedIndex: LogIndex;
   /** The number of attached keys. */
   readonly keys: number;
+  /** Set while a shared lease takes further keys with a time to live (decision 60). */
+  readonly isOpen?: true;
 }
 
 /** The value of an `attachment` row. Its data is in the key. */
 export const ATTACHED: Uint8Array = Uint8Array.of(1);
 
 const VERSION = 1;
-const BYTES_MAX = 1 + 4 * 8;
+const BYTES_MAX = 2 + 4 * 8;
+const OPEN = 1;
 const ID_BYTES = 8;
 
 export function encodeLease(encoder: RowEncoder, lease: LeaseRecord): Uint8Array {
-  return encoder
+  encoder
     .begin(BYTES_MAX)
     .byte(VERSION)
     .varint(lease.ttlSeconds)
     .varint(lease.remainingSeconds)
     .varint(lease.renewedIndex)
-    .varint(lease.keys)
-    .finish();
+    .varint(lease.keys);
+  if (lease.isOpen) encoder.byte(OPEN);
+  return encoder.finish();
 }
 
 /** @throws DamagedRowError on bytes that {@link encodeLease} never makes */
 export function decodeLease(row: Uint8Array): LeaseRecord {
   const decoder = new RowDecoder(row, "lease").version(VERSION);
-  return {
+  const lease = {
     ttlSeconds: decoder.varint(),
     remainingSeconds: decoder.varint(),
     renewedIndex: decoder.varint(),
     keys: decoder.varint(),
   };
+  return !decoder.isAtEnd && decoder.byte() === OPEN ? { ...lease, isOpen: true } : lease;
 }
 
 export function leaseKey(layout: RowLayout, id: bigint): ByteString {

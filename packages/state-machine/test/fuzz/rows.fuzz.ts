@@ -90,6 +90,13 @@ export const ROW_TARGETS: readonly FuzzTarget[] = [
     refusals,
     examples: [
       encodeLease(encoder, { ttlSeconds: 60, remainingSeconds: 5, renewedIndex: 700, keys: 3 }),
+      encodeLease(encoder, {
+        ttlSeconds: 1,
+        remainingSeconds: 1,
+        renewedIndex: 2,
+        keys: 1,
+        isOpen: true,
+      }),
     ],
     read: decodeLease,
     write: (lease) => encodeLease(encoder, lease),

@@ -1,4 +1,4 @@
-import type { Clock, Millis, Revision } from "@holdfast/protocol/runtime";
+import type { Clock, Revision } from "@holdfast/protocol/runtime";
 import { TIMEOUT_MS_MAX } from "../call.ts";
 import type { CallOptions, PutOptions, RangeOptions } from "../call-options.ts";
 import type { Entry } from "../entry.ts";
@@ -6,8 +6,9 @@ import { type Fields, INTEGER, SIGNAL } from "../fields.ts";
 import { type BytesLike, type KeySelector, toBytes } from "../key-selector.ts";
 import type { Lease, LeaseOptions } from "../lease.ts";
 import type { PutAnswer, RangeAnswer, TxnAnswer } from "../operation-answer.ts";
+import type { Comparison, TxnRequest, TxnRequestOperation } from "../operations.ts";
 import { abortedError, hasCode, RequestError } from "../request-error.ts";
-import type { Comparison, TxnRequest, TxnRequestOperation } from "../transaction.ts";
+import { within } from "../waiting.ts";
 import type { Watch, WatchOptions } from "../watch/watch.ts";
 import { ClaimQueue } from "./claim-queue.ts";
 
@@ -80,17 +81,6 @@ export async function claim(
     );
     throw failure;
   }
-}
-
-/** Resolves when `work` resolves, or after `ms`. */
-function within(clock: Clock, ms: Millis, work: Promise<void>): Promise<void> {
-  return new Promise((resolve) => {
-    const cancel = clock.timer(ms, resolve);
-    void work.then(() => {
-      cancel();
-      resolve();
-    });
-  });
 }
 
 /** Returns a comparison that matches as long as the claim exists. */

@@ -48,6 +48,8 @@ export interface OpenWatch {
   /** Stops reading from the node until `resume`. */
   pause(): void;
   resume(): void;
+  /** Asks the node to report its revision through `changed`, once it has sent all changes up to it. */
+  requestProgress(): void;
   close(): void;
 }
 

@@ -87,6 +87,9 @@ export interface WatchPorts {
   readonly random: Random;
 }
 
+/** Takes the changes of whole revisions. The watch has now reported all changes up to `revision`. */
+export type ChangeSink = (changes: readonly ReportedChange[], revision: Revision) => void;
+
 /** A caller of `next` that waits for a change. */
 interface PendingNext {
   resolve(result: IteratorResult<Change, undefined>): void;
@@ -113,6 +116,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   readonly #retry: RetryTimer;
   readonly #closed: (watch: Watch) => void;
   readonly #acceptsCluster: (address: string, clusterId: number) => boolean;
+  readonly #sink: ChangeSink | undefined;
   readonly #abort: () => void;
   /** The first revision not received yet; 0 before the first node has replied. */
   #nextRevision: Revision;
@@ -146,11 +150,14 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       revisionNow?(key: Uint8Array, signal: AbortSignal): Promise<Revision>;
       /** Whether the watch may use a node of this cluster. Default: it fails if a second cluster answers. */
       readonly acceptsCluster?: (address: string, clusterId: number) => boolean;
+      /** Gets the changes in place of the callers of `next`. */
+      readonly sink?: ChangeSink | undefined;
       closed(watch: Watch): void;
     },
   ) {
     const { options, addresses, limits } = parts;
     this.#ports = ports;
+    this.#sink = parts.sink;
     this.#signal = options.signal;
     this.#addresses = addresses;
     this.#knownAddresses = () => parts.knownAddresses();
@@ -201,6 +208,11 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   async return(): Promise<IteratorResult<Change, undefined>> {
     this.close();
     return { done: true, value: undefined };
+  }
+
+  /** Asks the node for its revision, so that the watch advances although its keys do not change. */
+  requestProgress(): void {
+    this.#stream?.requestProgress();
   }
 
   /** Ends the watch. Callers that wait for a change get `done`. */
@@ -280,9 +292,10 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
 
   #changed(changes: readonly ReportedChange[], revision: Revision): void {
     if (this.#isOver) return;
-    for (const change of changes) this.#queue.add(new Change(change));
+    if (this.#sink === undefined) for (const change of changes) this.#queue.add(new Change(change));
     const last = changes.at(-1)?.kv.modRevision ?? revision;
     this.#nextRevision = Math.max(this.#nextRevision, last + 1);
+    this.#sink?.(changes, this.#nextRevision - 1);
     this.#answer();
   }
 

@@ -35,6 +35,7 @@ import {
   type Fields,
   fieldsOf,
   flagsAt,
+  integerAt,
   listOf,
   optional,
   readEach,
@@ -57,8 +58,8 @@ const PUT_IGNORE_LEASE = 4;
 const PUT_FLAGS: number = PUT_PREV_KV | PUT_IGNORE_VALUE | PUT_IGNORE_LEASE;
 const DELETE_PREV_KV = 1;
 
-/** The positions are the numbers in etcd's API. */
-const COMPARE_TARGETS = ["version", "create", "mod", "value", "lease"] as const;
+/** The positions are the numbers in etcd's API, which has no `count`. */
+const COMPARE_TARGETS = ["version", "create", "mod", "value", "lease", "count"] as const;
 const COMPARE_RESULTS: readonly CompareResult[] = ["equal", "greater", "less", "not-equal"];
 
 const NO_BYTES: Uint8Array = emptyBytes();
@@ -163,6 +164,18 @@ function putFields(put: PutOperation): MessageField[] {
     (put.prevKv ? PUT_PREV_KV : 0) |
     (put.ignoreValue ? PUT_IGNORE_VALUE : 0) |
     (put.ignoreLease ? PUT_IGNORE_LEASE : 0);
+  const { ttlSeconds, amount } = put;
+  if (ttlSeconds !== undefined || amount !== undefined) {
+    const fields = [
+      PUT,
+      put.key,
+      put.value,
+      flags,
+      wholeBigint(put.lease),
+      wholeNumber(ttlSeconds ?? 0),
+    ];
+    return amount === undefined ? fields : [...fields, wholeNumber(amount)];
+  }
   if (put.lease !== 0n) return [PUT, put.key, put.value, flags, wholeBigint(put.lease)];
   return flags === 0 ? [PUT, put.key, put.value] : [PUT, put.key, put.value, flags];
 }
@@ -235,9 +248,9 @@ function readBranchOperation(value: unknown): TxnBranchOperation {
 }
 
 function readPut(fields: Fields): PutOperation {
-  fieldsOf(fields, "put", 3, 5);
+  fieldsOf(fields, "put", 3, 7);
   const flags = fields.length > 3 ? flagsAt(fields, 3, "flags", PUT_FLAGS) : 0;
-  return {
+  const put: PutOperation = {
     kind: "put",
     key: bytesAt(fields, 1, "key"),
     value: bytesAt(fields, 2, "value"),
@@ -246,6 +259,10 @@ function readPut(fields: Fields): PutOperation {
     ignoreValue: (flags & PUT_IGNORE_VALUE) !== 0,
     ignoreLease: (flags & PUT_IGNORE_LEASE) !== 0,
   };
+  if (fields.length <= 5) return put;
+  const ttlSeconds = countAt(fields, 5, "time to live");
+  const timed = ttlSeconds === 0 ? put : { ...put, ttlSeconds };
+  return fields.length === 6 ? timed : { ...timed, amount: integerAt(fields, 6, "amount") };
 }
 
 function readDeleteRange(fields: Fields): DeleteRangeOperation {

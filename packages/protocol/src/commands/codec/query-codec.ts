@@ -14,7 +14,8 @@ import { hasPointForm, pointQueryFields, readPointQueries } from "./point-codec.
 
 const KEYS_ONLY = 1;
 const COUNT_ONLY = 2;
-const ALL_FLAGS: number = KEYS_ONLY | COUNT_ONLY;
+const SKIPS_COUNT = 4;
+const ALL_FLAGS: number = KEYS_ONLY | COUNT_ONLY | SKIPS_COUNT;
 
 /** The positions are the numbers in etcd's API. */
 const SORT_ORDERS: readonly SortOrder[] = ["none", "ascend", "descend"];
@@ -79,7 +80,10 @@ function isPointQuery(query: RangeQuery): boolean {
 
 /** Encodes one query, without default values at the end. */
 export function queryFields(query: RangeQuery): MessageField[] {
-  const flags = (query.keysOnly ? KEYS_ONLY : 0) | (query.countOnly ? COUNT_ONLY : 0);
+  const flags =
+    (query.keysOnly ? KEYS_ONLY : 0) |
+    (query.countOnly ? COUNT_ONLY : 0) |
+    (query.skipsCount === true ? SKIPS_COUNT : 0);
   const fields: MessageField[] = [
     query.key,
     query.rangeEnd,
@@ -101,7 +105,7 @@ export function queryFields(query: RangeQuery): MessageField[] {
 export function readQuery(value: unknown): RangeQuery {
   const fields = fieldsOf(value, "query", 1, 11);
   const flags = flagsAt(fields, 2, "flags", ALL_FLAGS);
-  return {
+  const query = {
     key: bytesAt(fields, 0, "key"),
     rangeEnd: optional(bytesAt, fields, 1, "range end", NO_BYTES),
     keysOnly: (flags & KEYS_ONLY) !== 0,
@@ -115,4 +119,5 @@ export function readQuery(value: unknown): RangeQuery {
     minCreateRevision: optional(integerAt, fields, 9, "min create revision", 0),
     maxCreateRevision: optional(integerAt, fields, 10, "max create revision", 0),
   };
+  return (flags & SKIPS_COUNT) === 0 ? query : { ...query, skipsCount: true };
 }

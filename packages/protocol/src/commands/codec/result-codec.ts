@@ -43,6 +43,7 @@ const ANSWER_GONE = 7;
 const COMPACT = 8;
 const AUTH = 14;
 const RAISE_REVISION = 15;
+const SUM = 16;
 
 /** Encoded as the position in this list, so new reasons are added at the end. */
 const FAILURE_REASONS = [
@@ -76,6 +77,8 @@ const FAILURE_REASONS = [
   "permission-not-granted",
   "too-many-names",
   "foreign-session",
+  "not-an-integer",
+  "overflow",
 ] as const;
 const REFUSAL_REASONS: readonly ReadRefusal["reason"][] = ["compacted", "future-revision"];
 
@@ -117,6 +120,8 @@ export function isReadRefusal(answer: RangeAnswer): answer is ReadRefusal {
 export function resultFields(result: OperationResult | RangeOperationResult): MessageField[] {
   switch (result.kind) {
     case "put":
+      if (result.sum !== undefined)
+        return [SUM, wholeNumber(result.revision), wholeNumber(result.sum)];
       return result.prevKv === undefined
         ? [PUT, wholeNumber(result.revision)]
         : [PUT, wholeNumber(result.revision), keyValueFields(result.prevKv)];
@@ -228,6 +233,8 @@ function readWriteResult(fields: Fields): Exclude<BranchResult, RangeOperationRe
       const prevKv = fields.length > 2 ? readKeyValue(fields[2]) : undefined;
       return { kind: "put", revision, prevKv };
     }
+    case SUM:
+      return { kind: "put", revision, prevKv: undefined, sum: integerAt(fields, 2, "sum") };
     case DELETE_RANGE: {
       const deleted = countAt(fields, 2, "deleted");
       const prevKvs = fields.length > 3 ? listOf(fields[3], "previous").map(readKeyValue) : [];

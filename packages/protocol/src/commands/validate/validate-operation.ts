@@ -113,7 +113,19 @@ function putRefusal(put: PutOperation): RequestRefusal | undefined {
   if (put.key.length === 0) return requestRefusal("key-not-provided");
   if (put.ignoreValue && put.value.length > 0) return requestRefusal("value-provided");
   if (put.ignoreLease && put.lease !== 0n) return requestRefusal("lease-provided");
-  return undefined;
+  return additionRefusal(put) ?? ttlRefusal(put);
+}
+
+function additionRefusal(put: PutOperation): RequestRefusal | undefined {
+  if (put.amount === undefined) return undefined;
+  const hasMore = put.value.length > 0 || put.prevKv || put.ignoreValue || put.ignoreLease;
+  return hasMore ? requestRefusal("addition") : undefined;
+}
+
+function ttlRefusal({ ttlSeconds, lease, ignoreLease }: PutOperation): RequestRefusal | undefined {
+  if (ttlSeconds === undefined) return undefined;
+  if (lease !== 0n || ignoreLease) return requestRefusal("lease-provided");
+  return ttlSeconds > LEASE_TTL_SECONDS_MAX ? requestRefusal("lease-ttl") : undefined;
 }
 
 /** Why a batch was rejected. `operation` is the position of the invalid operation, if there is one. */

@@ -36,7 +36,7 @@ import {
   toKey,
   toKeyRange,
 } from "./key-selector.ts";
-import { toLeaseId } from "./lease.ts";
+import { toLeaseId, toTtlSeconds } from "./lease.ts";
 import { invalidArgument } from "./request-error.ts";
 
 /** Options of a range read. */
@@ -59,14 +59,32 @@ export interface RangeSelection {
   readonly maxCreateRevision?: number;
 }
 
-export type PutSettings = {
+/** How long a key lives. Without any field it lives until it is deleted. */
+export type Lifetime = {
   /** Attaches the key to this lease, which must exist. */
   readonly lease?: bigint;
-  /** Keeps the key's lease. The key must exist. Excludes `lease`. */
+  /** Keeps the key's lease or time to live. The key must exist. Excludes `lease`. */
   readonly keepLease?: boolean;
+  /**
+   * Deletes the key this many whole seconds after this write: never earlier, and normally at most 5 % plus a second
+   * later. The next put replaces the time. Excludes `lease` and `keepLease`.
+   */
+  readonly ttlSeconds?: number;
+} & (
+  | { readonly lease?: never; readonly keepLease?: false }
+  | { readonly lease?: never; readonly ttlSeconds?: never }
+  | { readonly keepLease?: false; readonly ttlSeconds?: never }
+);
+
+export type PutSettings = Lifetime & {
   /** Returns the replaced entry. */
   readonly previous?: boolean;
-} & ({ readonly lease?: never } | { readonly keepLease?: false });
+};
+
+export interface AddSettings {
+  /** The time to live, in whole seconds, if the addition creates the key. A key that exists keeps its time. */
+  readonly ttlSeconds?: number;
+}
 
 /** What a comparison can check. */
 interface Operands {
@@ -92,6 +110,7 @@ export type Comparison = {
 
 export type TxnRequestOperation =
   | ({ readonly kind: "put"; readonly key: BytesLike; readonly value: BytesLike } & PutSettings)
+  | ({ readonly kind: "add"; readonly key: BytesLike; readonly amount: number } & AddSettings)
   | { readonly kind: "delete"; readonly keys: KeySelector; readonly previous?: boolean }
   | { readonly kind: "get"; readonly key: BytesLike }
   | ({ readonly kind: "range"; readonly keys: KeySelector } & RangeSelection)
@@ -116,11 +135,13 @@ export const SELECTION_FIELDS: Fields<RangeSelection> = {
   minCreateRevision: COUNT,
   maxCreateRevision: COUNT,
 };
-export const PUT_SETTINGS_FIELDS: Fields<PutSettings> = {
+export const LIFETIME_FIELDS: Fields<Lifetime> = {
   lease: BIGINT,
   keepLease: BOOLEAN,
-  previous: BOOLEAN,
+  ttlSeconds: INTEGER,
 };
+export const PUT_SETTINGS_FIELDS: Fields<PutSettings> = { ...LIFETIME_FIELDS, previous: BOOLEAN };
+export const ADD_SETTINGS_FIELDS: Fields<AddSettings> = { ttlSeconds: INTEGER };
 const OPERAND_FIELDS: Fields<Operands> = {
   value: BYTES,
   version: INTEGER,
@@ -137,6 +158,7 @@ const COMPARISON_FIELDS: Fields<Comparison> = {
 const TXN_FIELDS: Fields<TxnRequest> = { compare: ARRAY, then: ARRAY, else: ARRAY };
 const OPERATION_FIELDS: FieldsByKind<TxnRequestOperation> = {
   put: { kind: TEXT, key: BYTES, value: BYTES, ...PUT_SETTINGS_FIELDS },
+  add: { kind: TEXT, key: BYTES, amount: INTEGER, ...ADD_SETTINGS_FIELDS },
   delete: { kind: TEXT, keys: SELECTOR, previous: BOOLEAN },
   get: { kind: TEXT, key: BYTES },
   range: { kind: TEXT, keys: SELECTOR, ...SELECTION_FIELDS },
@@ -156,7 +178,7 @@ const TXN_DEPTH_MAX = 8;
 export function toPut(key: BytesLike, value: BytesLike, settings: PutSettings): PutOperation {
   if (settings.keepLease === true && settings.lease !== undefined)
     throw invalidArgument("a put cannot have both `lease` and `keepLease`");
-  return {
+  const put: PutOperation = {
     kind: "put",
     key: toKey(key),
     value: toBytes(value),
@@ -165,6 +187,20 @@ export function toPut(key: BytesLike, value: BytesLike, settings: PutSettings): 
     ignoreValue: false,
     ignoreLease: settings.keepLease ?? false,
   };
+  if (settings.ttlSeconds === undefined) return put;
+  if (put.ignoreLease || settings.lease !== undefined)
+    throw invalidArgument("a put with `ttlSeconds` cannot have `lease` or `keepLease`");
+  return { ...put, ttlSeconds: toTtlSeconds(settings.ttlSeconds) };
+}
+
+/** @throws RequestError `INVALID_ARGUMENT` */
+export function toAdd(key: BytesLike, amount: number, settings: AddSettings): PutOperation {
+  if (!Number.isSafeInteger(amount))
+    throw invalidArgument(
+      "the amount to add must be a whole number within ±(2^53 - 1), of the type number",
+    );
+  // The format has no -0.
+  return { ...toPut(key, "", settings), amount: amount + 0 };
 }
 
 /** @throws RequestError `INVALID_ARGUMENT` */
@@ -244,6 +280,8 @@ function toBranchOperation(operation: TxnRequestOperation, depth: number): TxnBr
   switch (operation.kind) {
     case "put":
       return toPut(operation.key, operation.value, operation);
+    case "add":
+      return toAdd(operation.key, operation.amount, operation);
     case "delete":
       return toDelete(operation.keys, operation.previous ?? false);
     case "get":

@@ -1,0 +1,57 @@
+import type {
+  Operation,
+  OperationResult,
+  PointQuery,
+  RangeQuery,
+} from "@holdfast/protocol/commands";
+import { toByteString } from "@holdfast/protocol/runtime";
+import type { CallOptions, ReadOptions } from "./call-options.ts";
+import type { Connection } from "./connection.ts";
+import { KeyPrefix } from "./key-prefix.ts";
+import type { KeySelector } from "./key-selector.ts";
+import type { ReadAnswer } from "./read-queue.ts";
+import type { ChangeSink, Watch, WatchOptions } from "./watch/watch.ts";
+
+/** The keys below a prefix, or all keys. Every request of a namespace that names a key passes through here. */
+export class KeySpace {
+  readonly connection: Connection;
+  readonly prefix: KeyPrefix | undefined;
+
+  constructor(connection: Connection, prefix?: KeyPrefix) {
+    this.connection = connection;
+    this.prefix = prefix;
+  }
+
+  below(prefix: Uint8Array): KeySpace {
+    const text = (this.prefix?.text ?? "") + toByteString(prefix);
+    return new KeySpace(this.connection, new KeyPrefix(text));
+  }
+
+  write<Result>(
+    operation: Operation,
+    options: CallOptions,
+    toResult: (result: OperationResult) => Result,
+  ): Promise<Result> {
+    const { connection, prefix } = this;
+    if (prefix === undefined) return connection.write(operation, options, toResult);
+    return connection.write(prefix.operation(operation), options, (result) =>
+      toResult(prefix.result(result)),
+    );
+  }
+
+  read<Result>(
+    query: PointQuery | RangeQuery,
+    options: ReadOptions,
+    toResult: (answer: ReadAnswer) => Result,
+  ): Promise<Result> {
+    const { connection, prefix } = this;
+    if (prefix === undefined) return connection.read(query, options, toResult);
+    return connection.read(prefix.query(query), options, (answer) =>
+      toResult(prefix.rangeResult(answer)),
+    );
+  }
+
+  watch(keys: KeySelector, options: WatchOptions, sink?: ChangeSink): Watch {
+    return this.connection.watch(keys, options, this.prefix, sink);
+  }
+}

@@ -1,0 +1,111 @@
+import { type Compare, type KeyValue, pointQuery } from "@holdfast/protocol/commands";
+import {
+  type ByteString,
+  fromByteString,
+  type Revision,
+  toByteString,
+} from "@holdfast/protocol/runtime";
+import type { ListSettings } from "../call-options.ts";
+import { Entry } from "../entry.ts";
+import { contains, divide, type KeySpan, rangeOf } from "../key-selector.ts";
+import type { Snapshot } from "../snapshot.ts";
+import { WriteSet } from "./write-set.ts";
+
+/** The part of a range that the function has seen, and how many keys the cluster had in it. */
+interface SeenRange {
+  span: KeySpan;
+  count: number;
+}
+
+/** One run of a transaction's function: what it has read, and what it wants to write. */
+export class Attempt {
+  readonly snapshot: Snapshot;
+  readonly writes: WriteSet = new WriteSet();
+  hasEnded = false;
+  /** The mod revision of each key that was read; 0 if it was missing. */
+  readonly #keys = new Map<ByteString, Revision>();
+  readonly #ranges = new Set<SeenRange>();
+
+  constructor(snapshot: Snapshot) {
+    this.snapshot = snapshot;
+  }
+
+  /** The keys that were read, and the first key of each range. */
+  get readKeys(): readonly ByteString[] {
+    return [...this.#keys.keys(), ...[...this.#ranges].map(({ span }) => span.from)];
+  }
+
+  async get(key: ByteString): Promise<Entry | undefined> {
+    // A read must not see the writes that follow it while it waits.
+    const writes = new WriteSet(this.writes);
+    let stored: KeyValue | undefined;
+    if (writes.needsStored(key)) {
+      [stored] = (await this.snapshot.read(pointQuery(fromByteString(key)))).kvs;
+      this.#keys.set(key, stored?.modRevision ?? 0);
+    }
+    const kv = writes.over(key, stored);
+    return kv && new Entry(kv);
+  }
+
+  async *list(
+    span: KeySpan,
+    { reverse = false, limit = 0 }: ListSettings,
+  ): AsyncGenerator<Entry, void> {
+    const writes = new WriteSet(this.writes);
+    const seen: SeenRange = { span, count: 0 };
+    let yielded = 0;
+    const pages = this.snapshot.pages(span, { reverse });
+    for await (const [key, stored] of merged(pages, writes.putsIn(span), reverse)) {
+      // The function may stop here, and then depends on no later key.
+      seen.span = divide(span, key, reverse).passed;
+      if (stored !== undefined) seen.count++;
+      this.#ranges.add(seen);
+      const kv = writes.over(key, stored);
+      if (kv === undefined) continue;
+      yield new Entry(kv);
+      if (++yielded === limit) return;
+    }
+    seen.span = span;
+    this.#ranges.add(seen);
+  }
+
+  /** Returns comparisons that match as long as all reads would give the same results. */
+  compares(): readonly Compare[] {
+    const ranges = [...this.#ranges];
+    const next = BigInt(this.snapshot.revision + 1);
+    const compares: Compare[] = [];
+    for (const [key, revision] of this.#keys) {
+      if (ranges.some(({ span }) => contains(span, key))) continue;
+      const range = rangeOf({ from: key, to: `${key}\0` });
+      compares.push({ ...range, target: "mod", result: "equal", operand: BigInt(revision) });
+    }
+    for (const { span, count } of ranges) {
+      // If no key is new or changed, the same count means that none was deleted.
+      const range = rangeOf(span);
+      compares.push({ ...range, target: "count", result: "equal", operand: BigInt(count) });
+      compares.push({ ...range, target: "mod", result: "less", operand: next });
+    }
+    return compares;
+  }
+}
+
+/** Yields the stored keys and the `written` ones, which are in ascending order, each once. */
+async function* merged(
+  pages: AsyncIterable<readonly KeyValue[]>,
+  written: readonly ByteString[],
+  reverse: boolean,
+): AsyncGenerator<readonly [ByteString, KeyValue?], void> {
+  const waiting = reverse ? written.toReversed() : [...written];
+  const takeUpTo = (key: ByteString): readonly ByteString[] => {
+    const passed = waiting.findLastIndex((own) => (reverse ? own >= key : own <= key));
+    return waiting.splice(0, passed + 1).filter((own) => own !== key);
+  };
+  for await (const page of pages) {
+    for (const stored of page) {
+      const key = toByteString(stored.key);
+      for (const own of takeUpTo(key)) yield [own];
+      yield [key, stored];
+    }
+  }
+  for (const own of waiting) yield [own];
+}

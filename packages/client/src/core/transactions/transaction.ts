@@ -1,0 +1,88 @@
+import { toByteString } from "@holdfast/protocol/runtime";
+import type { StandardSchemaV1 } from "@standard-schema/spec";
+import { LIST_SETTINGS_FIELDS, type ListSettings } from "../call-options.ts";
+import { Collection } from "../collection.ts";
+import type { Entry } from "../entry.ts";
+import { checkFields } from "../fields.ts";
+import { type BytesLike, type KeySelector, spanOf, toKey, toKeyRange } from "../key-selector.ts";
+import {
+  ADD_SETTINGS_FIELDS,
+  type AddSettings,
+  LIFETIME_FIELDS,
+  type Lifetime,
+  type RangeSelection,
+  SELECTION_FIELDS,
+  toAdd,
+  toPut,
+} from "../operations.ts";
+import { invalidArgument } from "../request-error.ts";
+import type { Attempt } from "./attempt.ts";
+
+const RANGE_FIELDS = { limit: SELECTION_FIELDS.limit, order: SELECTION_FIELDS.order };
+
+/**
+ * The reads and writes of a transaction's function. Reads see one revision, and the earlier writes of the function.
+ * Writes stay in the client until the function returns, so their entries have 0 as revisions and version.
+ */
+export class Transaction {
+  readonly #attempt: Attempt;
+
+  constructor(attempt: Attempt) {
+    this.#attempt = attempt;
+  }
+
+  /** Reads one key. */
+  async get(key: BytesLike): Promise<Entry | undefined> {
+    return this.#running.get(toByteString(toKey(key)));
+  }
+
+  /** Reads keys in order. A new, changed or deleted key is a conflict, up to the key at which the caller stops. */
+  list(keys: KeySelector, options: ListSettings = {}): AsyncGenerator<Entry, void> {
+    checkFields("the options of list in a transaction", options, LIST_SETTINGS_FIELDS);
+    return this.#running.list(spanOf(toKeyRange(keys)), options);
+  }
+
+  /** Like {@link list}, but returns all entries at once. */
+  async range(
+    keys: KeySelector,
+    options: Pick<RangeSelection, "limit" | "order"> = {},
+  ): Promise<{ readonly entries: readonly Entry[] }> {
+    checkFields("the options of range in a transaction", options, RANGE_FIELDS);
+    const settings = { limit: options.limit ?? 0, reverse: options.order === "descend" };
+    const entries: Entry[] = [];
+    for await (const entry of this.list(keys, settings)) entries.push(entry);
+    return { entries };
+  }
+
+  /** Writes one key. */
+  put(key: BytesLike, value: BytesLike, options: Lifetime = {}): void {
+    checkFields("the options of put in a transaction", options, LIFETIME_FIELDS);
+    this.#running.writes.put(toPut(key, value, options));
+  }
+
+  /** Adds to a key's value without reading it, so it causes no conflict. If it is refused, the transaction fails. */
+  add(key: BytesLike, amount: number, options: AddSettings = {}): void {
+    checkFields("the options of add in a transaction", options, ADD_SETTINGS_FIELDS);
+    this.#running.writes.add(toAdd(key, amount, options));
+  }
+
+  /** Deletes one key, or all selected keys. */
+  delete(keys: KeySelector): void {
+    this.#running.writes.delete(spanOf(toKeyRange(keys)));
+  }
+
+  /** Returns a collection whose calls belong to this transaction. Await its writes too: a schema may be asynchronous. */
+  collection<Input, Output>(
+    prefix: string,
+    schema: StandardSchemaV1<Input, Output>,
+  ): Collection<Input, Output> {
+    return new Collection(this, prefix, schema);
+  }
+
+  get #running(): Attempt {
+    if (!this.#attempt.hasEnded) return this.#attempt;
+    throw invalidArgument(
+      "the transaction has ended; its function must await all calls before it returns",
+    );
+  }
+}

@@ -1,0 +1,98 @@
+import {
+  type KeyValue,
+  type PutOperation,
+  sumOf,
+  type TxnBranchOperation,
+} from "@holdfast/protocol/commands";
+import { type ByteString, toByteString } from "@holdfast/protocol/runtime";
+import { contains, type KeySpan, rangeOf, toBytes } from "../key-selector.ts";
+import { failureError } from "../operation-answer.ts";
+
+/** The writes of a transaction before its commit. It merges the writes of each key, because a commit may have only one. */
+export class WriteSet {
+  /** These follow the deletions. Only keys that were not deleted have additions. */
+  readonly #puts: Map<ByteString, PutOperation>;
+  readonly #deletions: KeySpan[];
+
+  constructor(copied?: WriteSet) {
+    this.#puts = new Map(copied === undefined ? [] : copied.#puts);
+    this.#deletions = copied === undefined ? [] : [...copied.#deletions];
+  }
+
+  /** The keys of the puts, and the first key of each deletion. */
+  get keys(): readonly ByteString[] {
+    return [...this.#puts.keys(), ...this.#deletions.map(({ from }) => from)];
+  }
+
+  put(put: PutOperation): void {
+    const key = toByteString(put.key);
+    if (put.ignoreLease && !this.needsStored(key)) {
+      const earlier = this.#puts.get(key);
+      if (earlier === undefined) throw failureError({ reason: "key-not-found" });
+      this.#puts.set(key, { ...earlier, value: put.value });
+    } else this.#puts.set(key, put);
+  }
+
+  add(addition: PutOperation): void {
+    const { amount = 0, ...put } = addition;
+    const key = toByteString(put.key);
+    const earlier = this.#puts.get(key);
+    if (this.needsStored(key)) {
+      const total = (earlier?.amount ?? 0) + amount;
+      if (!Number.isSafeInteger(total)) throw failureError({ reason: "overflow" });
+      this.#puts.set(key, { ...(earlier ?? put), amount: total });
+    } else this.#puts.set(key, { ...(earlier ?? put), value: added(earlier?.value, amount) });
+  }
+
+  delete(span: KeySpan): void {
+    for (const key of this.putsIn(span)) this.#puts.delete(key);
+    this.#deletions.push(span);
+  }
+
+  /** The keys in a span that have a put or an addition, in order. */
+  putsIn(span: KeySpan): ByteString[] {
+    return [...this.#puts.keys()].filter((key) => contains(span, key)).sort();
+  }
+
+  /** Whether the value of a key after these writes depends on the cluster's value. */
+  needsStored(key: ByteString): boolean {
+    const put = this.#puts.get(key);
+    if (put !== undefined) return put.amount !== undefined;
+    return !this.#deletions.some((span) => contains(span, key));
+  }
+
+  /** Returns a key as it is after these writes. */
+  over(key: ByteString, stored: KeyValue | undefined): KeyValue | undefined {
+    const put = this.#puts.get(key);
+    if (put === undefined) return this.needsStored(key) ? stored : undefined;
+    const value = put.amount === undefined ? toBytes(put.value) : added(stored?.value, put.amount);
+    return {
+      key: toBytes(put.key),
+      value,
+      lease: put.lease,
+      createRevision: 0,
+      modRevision: 0,
+      version: 0,
+    };
+  }
+
+  operations(): readonly TxnBranchOperation[] {
+    const deletions = this.#deletions
+      .flatMap((span) => this.#betweenPuts(span))
+      .map((span) => ({ kind: "delete-range", ...rangeOf(span), prevKv: false }) as const);
+    return [...deletions, ...this.#puts.values()];
+  }
+
+  #betweenPuts(span: KeySpan): readonly KeySpan[] {
+    const keys = this.putsIn(span);
+    return [span.from, ...keys.map((key) => `${key}\0`)]
+      .map((from, at) => ({ from, to: keys[at] ?? span.to }))
+      .filter(({ from, to }) => from < to);
+  }
+}
+
+function added(value: Uint8Array | undefined, amount: number): Uint8Array {
+  const sum = sumOf(value, amount);
+  if (typeof sum !== "number") throw failureError({ reason: sum });
+  return toBytes(String(sum));
+}

@@ -1,0 +1,342 @@
+import { type KeyValue, pointQuery } from "@holdfast/protocol/commands";
+import {
+  type ByteString,
+  type Clock,
+  compareBytes,
+  type Millis,
+  type Revision,
+  toByteString,
+} from "@holdfast/protocol/runtime";
+import { same, TIMEOUT } from "../call.ts";
+import { CALL_FIELDS, type CallOptions } from "../call-options.ts";
+import { Entry } from "../entry.ts";
+import { checkFields, type Fields, POSITIVE } from "../fields.ts";
+import {
+  type BytesLike,
+  type KeyRange,
+  type KeySelector,
+  selectorOf,
+  spanOf,
+  toBytes,
+  toKeyRange,
+} from "../key-selector.ts";
+import type { KeySpace } from "../key-space.ts";
+import { hasCode, invalidArgument, RequestError, refused } from "../request-error.ts";
+import { backoffMs } from "../retry-budget.ts";
+import { Snapshot } from "../snapshot.ts";
+import { Deadline, within } from "../waiting.ts";
+import { Change, type Watch } from "./watch.ts";
+import type { ReportedChange } from "./watch-transport.ts";
+
+/** The timeout, signal and priority apply to each page of the first read. */
+export interface MirrorOptions extends CallOptions {
+  /**
+   * The mirror is stale if it may lack a write that is older than this, in ms. It asks the cluster four times as often.
+   *
+   * @default 4000
+   */
+  readonly staleAfterMs?: number;
+  /**
+   * Limit for the keys and values, in bytes. Above it the mirror ends with `MIRROR_TOO_LARGE`.
+   *
+   * @default 268435456 (256 MiB)
+   */
+  readonly bytesMax?: number;
+}
+
+export const MIRROR_FIELDS: Fields<MirrorOptions> = {
+  staleAfterMs: TIMEOUT,
+  bytesMax: POSITIVE,
+  ...CALL_FIELDS,
+};
+
+const STALE_AFTER_MS = 4000;
+const CHECKS_UNTIL_STALE = 4;
+const MIRROR_BYTES_MAX: number = 256 * 1024 * 1024;
+/** The pause before the keys are read again, in ms. It doubles with each failure in a row. */
+const RELOAD_MS = { backoffMs: { min: 50, max: 5000 } };
+/** The interval at which `sync` asks a node that is behind, in ms. */
+const PROGRESS_MS = { backoffMs: { min: 10, max: 500 } };
+
+/**
+ * A copy of keys in memory, which follows the cluster. It always shows the keys as they were at {@link revision}, and
+ * never a part of a transaction. In an outage it keeps that state. After a compaction or a restore it reads the keys
+ * again. It iterates in no particular order.
+ */
+export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
+  readonly #keys: KeySpace;
+  readonly #range: KeyRange;
+  readonly #clock: Clock;
+  readonly #staleAfterMs: Millis;
+  readonly #bytesMax: number;
+  readonly #listeners = new Set<(changes: readonly Change[]) => void>();
+  /** Callers of `sync` that wait for the next revision. */
+  readonly #waiting = new Set<() => void>();
+  readonly #ended = new AbortController();
+  #pairs = new Map<ByteString, KeyValue>();
+  #bytes = 0;
+  #revision: Revision = 0;
+  /** `undefined` from the failure of a watch until the keys are read again. */
+  #watch: Watch | undefined;
+  /** The mirror has all writes that had ended by this time. */
+  #currentAt: Millis = Number.NEGATIVE_INFINITY;
+  #error: RequestError | undefined;
+
+  private constructor(keys: KeySpace, selector: KeySelector, options: MirrorOptions) {
+    this.#keys = keys;
+    this.#range = toKeyRange(selector);
+    this.#clock = keys.connection.ports.clock;
+    this.#staleAfterMs = options.staleAfterMs ?? STALE_AFTER_MS;
+    this.#bytesMax = options.bytesMax ?? MIRROR_BYTES_MAX;
+  }
+
+  /** @internal */
+  static async open(
+    keys: KeySpace,
+    selector: KeySelector,
+    options: MirrorOptions,
+  ): Promise<Mirror> {
+    const mirror = new Mirror(keys, selector, options);
+    await mirror.#load(options);
+    keys.connection.mirrors.add(mirror);
+    void mirror.#follow();
+    void mirror.#checkRegularly();
+    return mirror;
+  }
+
+  /** The revision that the mirror shows. Only a restore can lower it. */
+  get revision(): Revision {
+    return this.#revision;
+  }
+
+  /** False only if the mirror is known to have every write that ended more than `staleAfterMs` ago. */
+  get isStale(): boolean {
+    return this.#watch === undefined || this.#clock.now() - this.#currentAt > this.#staleAfterMs;
+  }
+
+  /** The last failure since the mirror was current. It keeps trying, except after `CLOSED` and `MIRROR_TOO_LARGE`. */
+  get error(): RequestError | undefined {
+    return this.#ended.signal.reason ?? this.#error;
+  }
+
+  /** The number of keys. */
+  get size(): number {
+    return this.#pairs.size;
+  }
+
+  /** Takes the whole key, with the prefix that selected it. Do not change the bytes of the entry. */
+  get(key: BytesLike): Entry | undefined {
+    const kv = this.#pairs.get(toByteString(toBytes(key)));
+    return kv && new Entry(kv);
+  }
+
+  /** Whether the key exists. */
+  has(key: BytesLike): boolean {
+    return this.get(key) !== undefined;
+  }
+
+  /** The keys as text. */
+  *keys(): IterableIterator<string> {
+    for (const { key } of this.values()) yield key;
+  }
+
+  /** The entries. */
+  *values(): IterableIterator<Entry> {
+    for (const kv of this.#pairs.values()) yield new Entry(kv);
+  }
+
+  /** The keys with their entries. */
+  *entries(): IterableIterator<[string, Entry]> {
+    for (const entry of this.values()) yield [entry.key, entry];
+  }
+
+  [Symbol.iterator](): IterableIterator<[string, Entry]> {
+    return this.entries();
+  }
+
+  /**
+   * Calls the listener after the mirror has changed. If the mirror had to read the keys again, the changes are the
+   * differences, including deletions. An exception of the listener becomes an unhandled rejection.
+   *
+   * @returns a function that removes the listener
+   */
+  onChange(listener: (changes: readonly Change[]) => void): () => void {
+    if (typeof listener !== "function") throw invalidArgument("onChange needs a function");
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  }
+
+  /** Waits until the mirror has all writes, of any client, that ended before this call. */
+  async sync(options: CallOptions = {}): Promise<void> {
+    checkFields("the options of sync", options, CALL_FIELDS);
+    const { timeoutMs = this.#keys.connection.timeoutMs } = options;
+    const deadline = new Deadline(this.#clock, { ...options, timeoutMs });
+    const askedAt = this.#clock.now();
+    while (!(await this.#catchUp(deadline))) await this.#nextRevision(deadline, 1);
+    this.#currentAt = Math.max(this.#currentAt, askedAt);
+    this.#error = undefined;
+  }
+
+  /** Stops following the cluster. The mirror keeps its keys, and is stale from now on. */
+  close(): void {
+    this.#end(new RequestError(refused("CLOSED", "the mirror was closed")));
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.close();
+  }
+
+  /** Returns false if the watch has failed. The next one may follow another cluster, with other revisions. */
+  async #catchUp(deadline: Deadline): Promise<boolean> {
+    this.#ended.signal.throwIfAborted();
+    const watch = this.#watch;
+    if (watch === undefined) return false;
+    const query = { ...pointQuery(this.#range.key), countOnly: true };
+    const { revision } = await this.#keys.read(query, deadline.remaining(), same);
+    for (let round = 1; this.#watch === watch && this.#revision < revision; round++) {
+      watch.requestProgress();
+      await this.#nextRevision(deadline, round);
+    }
+    return this.#watch === watch;
+  }
+
+  async #nextRevision(deadline: Deadline, round: number): Promise<void> {
+    let wake = (): void => undefined;
+    const woken = new Promise<void>((resolve) => {
+      wake = resolve;
+    });
+    this.#waiting.add(wake);
+    const pauseMs = backoffMs(PROGRESS_MS, this.#keys.connection.ports.random, round);
+    await deadline.wait(pauseMs, woken).finally(() => this.#waiting.delete(wake));
+  }
+
+  /** A quiet watch proves nothing: its node may be paused, or cut off from the leader. */
+  async #checkRegularly(): Promise<void> {
+    const { signal } = this.#ended;
+    while (!signal.aborted) {
+      await within(this.#clock, this.#staleAfterMs / CHECKS_UNTIL_STALE, undefined, signal);
+      await this.sync({ signal }).catch((failure: RequestError) => {
+        this.#error ??= failure;
+      });
+    }
+  }
+
+  async #follow(): Promise<void> {
+    const { signal } = this.#ended;
+    let failures = 0;
+    while (!signal.aborted) {
+      try {
+        const watch = this.#watch ?? (await this.#load({ signal }));
+        await watch.startRevision;
+        failures = 0;
+        // The changes go to `#apply`, so this waits for the end of the watch.
+        await watch.next();
+        this.close();
+      } catch (failure) {
+        if (!(failure instanceof RequestError)) throw failure;
+        this.#watch = undefined;
+        this.#error = failure;
+        if (hasCode(failure, "CLOSED", "MIRROR_TOO_LARGE")) this.#end(failure);
+        const pauseMs = backoffMs(RELOAD_MS, this.#keys.connection.ports.random, ++failures);
+        await within(this.#clock, pauseMs, undefined, signal);
+      }
+    }
+  }
+
+  /** Replaces all keys at once, and watches from their revision on. */
+  async #load(options: CallOptions): Promise<Watch> {
+    const askedAt = this.#clock.now();
+    const snapshot = new Snapshot(this.#keys, () => options);
+    const pairs = new Map<ByteString, KeyValue>();
+    let bytes = 0;
+    for await (const page of snapshot.pages(spanOf(this.#range), {})) {
+      for (const kv of page) {
+        pairs.set(toByteString(kv.key), kv);
+        bytes += bytesOf(kv);
+      }
+      if (bytes > this.#bytesMax) throw tooLargeError(this.#bytesMax);
+    }
+    this.#ended.signal.throwIfAborted();
+    const { revision } = snapshot;
+    const watch = this.#keys.watch(
+      selectorOf(this.#range),
+      { from: revision + 1 },
+      (changes, upTo) => this.#apply(changes, upTo),
+    );
+    const missed = this.#listeners.size === 0 ? [] : differences(this.#pairs, pairs, revision);
+    this.#watch = watch;
+    this.#pairs = pairs;
+    this.#bytes = bytes;
+    this.#currentAt = askedAt;
+    this.#error = undefined;
+    this.#publish(missed, revision);
+    return watch;
+  }
+
+  #apply(changes: readonly ReportedChange[], revision: Revision): void {
+    // A node that is behind answers each request for progress with an old revision.
+    if (revision === this.#revision) return;
+    const applied = changes.map(({ kind, kv }) => {
+      const key = toByteString(kv.key);
+      const previous = this.#pairs.get(key);
+      if (kind === "delete") this.#pairs.delete(key);
+      // A view would keep the whole message in memory.
+      else
+        this.#pairs.set(key, {
+          ...kv,
+          key: new Uint8Array(kv.key),
+          value: new Uint8Array(kv.value),
+        });
+      this.#bytes += bytesOf(this.#pairs.get(key)) - bytesOf(previous);
+      return { kind, kv, previous };
+    });
+    if (this.#bytes > this.#bytesMax) this.#end(tooLargeError(this.#bytesMax));
+    this.#publish(applied, revision);
+  }
+
+  #publish(reported: readonly ReportedChange[], revision: Revision): void {
+    this.#revision = revision;
+    for (const wake of this.#waiting) wake();
+    if (reported.length === 0) return;
+    const changes = reported.map((change) => new Change(change));
+    // The async function keeps an exception from the transport and from the other listeners.
+    for (const listener of [...this.#listeners]) void (async () => listener(changes))();
+  }
+
+  #end(reason: RequestError): void {
+    this.#ended.abort(reason);
+    this.#watch?.close();
+    this.#watch = undefined;
+    this.#keys.connection.mirrors.delete(this);
+    for (const wake of this.#waiting) wake();
+  }
+}
+
+function differences(
+  before: ReadonlyMap<ByteString, KeyValue>,
+  after: ReadonlyMap<ByteString, KeyValue>,
+  modRevision: Revision,
+): readonly ReportedChange[] {
+  const changes: ReportedChange[] = [];
+  for (const [key, kv] of after) {
+    const previous = before.get(key);
+    // After a restore, the same revision may have another value.
+    const isSame =
+      previous?.modRevision === kv.modRevision && compareBytes(previous.value, kv.value) === 0;
+    if (!isSame) changes.push({ kind: "put", kv, previous });
+  }
+  for (const [key, previous] of before) {
+    if (!after.has(key))
+      changes.push({ kind: "delete", kv: { ...previous, modRevision }, previous });
+  }
+  return changes;
+}
+
+function bytesOf(kv: KeyValue | undefined): number {
+  return kv === undefined ? 0 : kv.key.length + kv.value.length;
+}
+
+function tooLargeError(bytesMax: number): RequestError {
+  const message = `the mirror's keys and values exceed ${bytesMax} bytes; select fewer keys, or raise bytesMax`;
+  return new RequestError(refused("MIRROR_TOO_LARGE", message));
+}
