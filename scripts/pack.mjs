@@ -37,7 +37,9 @@ function writeCommand(directory) {
     version,
     description: read("package.json").description,
     type,
-    bin: { holdfast: join("packages/cli", bin.holdfast) },
+    bin: Object.fromEntries(
+      Object.entries(bin).map(([name, path]) => [name, join("packages/cli", path)]),
+    ),
     files: COMMAND_FILES,
     optionalDependencies,
   };

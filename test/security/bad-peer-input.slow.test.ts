@@ -87,9 +87,9 @@ test.each([
   [
     "Exchange above the size limit",
     "Exchange",
-    Buffer.alloc(9_000_000),
+    Buffer.alloc(13_000_000),
     8,
-    "Received message larger than max (9000000 vs 8388608)",
+    "Received message larger than max (13000000 vs 12582912)",
   ],
   ["FetchSnapshot with an empty request", "FetchSnapshot", message(), 3, "unknown group 0"],
 ])("%s is refused with a message", async (_, method, bytes, code, details) => {

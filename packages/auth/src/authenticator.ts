@@ -26,12 +26,22 @@ const INVALID_TOKEN: Identity = { name: "", since: -1 };
 /** Users whose last password is remembered. */
 const REMEMBERED_MAX = 10_000;
 
+export interface AuthenticatorOptions {
+  /** Default: only the tokens of the cluster are valid. */
+  readonly jwt?: JwtTokens | undefined;
+  /** How long a new token is valid, in ms. Default: an hour. */
+  readonly tokenMs?: number | undefined;
+  /** Whether the CommonName of a client's certificate names its user. Default: true. */
+  readonly certificateUsers?: boolean | undefined;
+}
+
 /** Checks passwords and tokens. */
 export class Authenticator {
   readonly #replica: ReplicaApi;
   readonly #calls: ReplicaCalls;
   readonly #tokens = new Tokens(() => Date.now());
   readonly #jwt: JwtTokens | undefined;
+  readonly #options: AuthenticatorOptions;
   readonly #failedLogins: FailedLogins;
   /**
    * An HMAC of the last correct password of each user. clientv3 logs in for every stream that it opens, and a comparison with the
@@ -40,10 +50,16 @@ export class Authenticator {
   readonly #known = new Map<UserName, { readonly user: User; readonly mac: Buffer }>();
   readonly #key: Buffer = randomBytes(32);
 
-  constructor(replica: ReplicaApi, calls: ReplicaCalls, clock: Clock, jwt?: JwtTokens) {
+  constructor(
+    replica: ReplicaApi,
+    calls: ReplicaCalls,
+    clock: Clock,
+    options: AuthenticatorOptions = {},
+  ) {
     this.#replica = replica;
     this.#calls = calls;
-    this.#jwt = jwt;
+    this.#jwt = options.jwt;
+    this.#options = options;
     this.#failedLogins = new FailedLogins(clock);
   }
 
@@ -71,7 +87,11 @@ export class Authenticator {
     if (user.password.length === 0) return NO_PASSWORD;
     if (!(await this.#matches({ name: userName, user }, password, caller))) return FAILED;
     this.#failedLogins.succeeded(name, address);
-    return this.#tokens.sign({ name: userName, since: user.since }, auth.secret);
+    return this.#tokens.sign(
+      { name: userName, since: user.since },
+      auth.secret,
+      this.#options.tokenMs,
+    );
   }
 
   /**
@@ -94,7 +114,7 @@ export class Authenticator {
       const { certificateName } = connection;
       // A browser sends its user's certificate with the requests of every web page.
       const isWebPage = metadata.get("origin").length > 0;
-      return certificateName === undefined || isWebPage
+      return certificateName === undefined || isWebPage || this.#options.certificateUsers === false
         ? undefined
         : { name: nameOf(certificateName) };
     }

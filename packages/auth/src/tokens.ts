@@ -1,7 +1,7 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
 import type { Identity } from "@holdfast/service";
 
-/** How long a token is valid. Streams that were opened with it continue after that. */
+/** How long a token is valid by default. Streams that were opened with it continue after that. */
 const TOKEN_SECONDS = 3_600;
 /** Verified tokens that are remembered, so that not every request costs an HMAC. */
 const REMEMBERED_MAX = 10_000;
@@ -26,8 +26,12 @@ export class Tokens {
     this.#now = now;
   }
 
-  sign({ name, since }: Required<Identity>, secret: Uint8Array): string {
-    const claims: Claims = { name, since, expires: this.#seconds() + TOKEN_SECONDS };
+  sign(
+    { name, since }: Required<Identity>,
+    secret: Uint8Array,
+    lifeMs: number = TOKEN_SECONDS * 1000,
+  ): string {
+    const claims: Claims = { name, since, expires: (this.#now() + lifeMs) / 1000 };
     const text = Buffer.from(JSON.stringify(claims)).toString("base64url");
     return signed(text, secret);
   }
@@ -57,7 +61,7 @@ export class Tokens {
   }
 
   #seconds(): number {
-    return Math.floor(this.#now() / 1000);
+    return this.#now() / 1000;
   }
 }
 

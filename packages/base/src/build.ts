@@ -19,3 +19,6 @@ export const BUILD: Build =
 export function buildName({ version, commit }: Build): string {
   return `${version} (${commit})`;
 }
+
+/** The version of etcd whose API is served. Clients use it to enable features. */
+export const ETCD_VERSION = "3.7.4";

@@ -1,6 +1,6 @@
 export type { AbortSignalLike } from "./abort.ts";
 export { assert, assertNever, InvariantViolation } from "./assert.ts";
-export { BUILD, buildName } from "./build.ts";
+export { BUILD, buildName, ETCD_VERSION } from "./build.ts";
 export {
   type ByteString,
   compareBytes,
@@ -13,6 +13,17 @@ export {
 } from "./bytes.ts";
 export type { Cancel, Clock, EventLoop } from "./clock.ts";
 export { crc32c, crc32cOfView } from "./crc32c.ts";
+export {
+  addressList,
+  addressOf,
+  ENDPOINTS_LENGTH_MAX,
+  type Endpoint,
+  endpointsOf,
+  type HostAndPort,
+  mainAddress,
+  parseEndpoint,
+  urlOf,
+} from "./endpoint.ts";
 export {
   codeOf,
   DamagedStoreError,

@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import type { SecureContextOptions } from "node:tls";
+import type { DetailedPeerCertificate, PeerCertificate, SecureContextOptions } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
 import { HoldfastError, type Logger, messageOf } from "@holdfast/base";
 import { type CertificateUse, findProblems } from "./find-problems.ts";
@@ -8,16 +8,21 @@ import {
   endOf,
   type PortCertificates,
   parseCertificates,
+  type TlsSettings,
 } from "./port-certificates.ts";
+import { hasAllowedName, serialOf } from "./tls-rules.ts";
 
 /** The paths of PEM files. */
-export interface CertificatePaths {
+export interface CertificatePaths extends TlsSettings {
   readonly certFile: string;
   readonly keyFile: string;
   /** The CAs whose certificates are accepted. */
   readonly trustedCaFile?: string | undefined;
   /** The certificates that these CAs have revoked. DER is possible too. */
   readonly crlFile?: string | undefined;
+  /** For the connections that the node opens. Default: `certFile` and `keyFile`. */
+  readonly dialCertFile?: string | undefined;
+  readonly dialKeyFile?: string | undefined;
 }
 
 /** A file is missing, or OpenSSL does not accept it. */
@@ -60,7 +65,13 @@ export class CertificateFiles {
    */
   static async open(paths: CertificatePaths, options: OpenOptions): Promise<CertificateFiles> {
     try {
-      const files = new CertificateFiles(paths, await readTexts(paths), options);
+      const texts = await readTexts(paths);
+      const files = new CertificateFiles(
+        paths,
+        texts,
+        await parseCertificates(texts, paths),
+        options,
+      );
       files.#problems = await findProblems(files.#used, options);
       for (const reason of files.#problems) {
         files.#logger.error({ reason }, "connections will fail with these certificate files");
@@ -74,12 +85,13 @@ export class CertificateFiles {
   private constructor(
     paths: CertificatePaths,
     texts: CertificateTexts,
+    used: PortCertificates,
     { logger, checkMs = CHECK_MS, ...use }: OpenOptions,
   ) {
     this.#paths = paths;
     this.#logger = logger.child({ certFile: paths.certFile });
     this.#use = use;
-    this.#used = parseCertificates(texts);
+    this.#used = used;
     this.#found = texts;
     this.#timer = setInterval(() => void this.refresh({ retry: true }), checkMs).unref();
   }
@@ -87,6 +99,25 @@ export class CertificateFiles {
   /** For Node's TLS functions. */
   get options(): SecureContextOptions {
     return this.#used.options;
+  }
+
+  /** For the connections that the node opens. */
+  get dialOptions(): SecureContextOptions {
+    return this.#used.dialOptions;
+  }
+
+  /** Returns why the port refuses a certificate that OpenSSL has verified; `undefined` if it accepts it. */
+  whyRefused(certificate: PeerCertificate): string | undefined {
+    if (!hasAllowedName(certificate, this.#use.allowedNames)) {
+      return "a certificate without an allowed name";
+    }
+    // A root is its own issuer, so the set stops growing there.
+    const chain = new Set<Partial<DetailedPeerCertificate>>([certificate]);
+    for (const { serialNumber = "0", issuerCertificate } of chain) {
+      if (this.#used.revoked.has(serialOf(serialNumber))) return "a revoked certificate";
+      if (issuerCertificate !== undefined) chain.add(issuerCertificate);
+    }
+    return undefined;
   }
 
   /** The time until the certificate or a CA that it needs expires, in days; negative if one has expired. */
@@ -153,7 +184,7 @@ export class CertificateFiles {
   /** @throws Error with the reason to keep the old files */
   async #replace(found: CertificateTexts | string): Promise<void> {
     if (typeof found === "string") throw new Error(found);
-    const changed = parseCertificates(found);
+    const changed = await parseCertificates(found, this.#paths);
     const problems = await findProblems(changed, this.#use);
     // A problem of the old files must not stop their renewal: the clients may use another host name, for example.
     const added = problems.filter((problem) => !this.#problems.includes(problem));
@@ -170,14 +201,13 @@ export class CertificateFiles {
 }
 
 async function readTexts(paths: CertificatePaths): Promise<CertificateTexts> {
-  const { certFile, keyFile, trustedCaFile, crlFile } = paths;
+  const { certFile, keyFile, trustedCaFile, crlFile, dialCertFile, dialKeyFile } = paths;
   // This encoding keeps all bytes of a file in DER.
   const read = (path: string): Promise<string> => readFile(path, "latin1");
-  const [cert, key, ca, crl] = await Promise.all([
+  const [cert, key, ca, crl, dialCert, dialKey] = await Promise.all([
     read(certFile),
     read(keyFile),
-    trustedCaFile === undefined ? undefined : read(trustedCaFile),
-    crlFile === undefined ? undefined : read(crlFile),
+    ...[trustedCaFile, crlFile, dialCertFile, dialKeyFile].map((path) => path && read(path)),
   ]);
-  return { cert, key, ca, crl };
+  return { cert, key, ca, crl, dialCert, dialKey };
 }

@@ -8,7 +8,7 @@ import {
 } from "node:tls";
 import { codeOf } from "@holdfast/base";
 import { endOf, type PortCertificates } from "./port-certificates.ts";
-import { hasAllowedName, REASONS, setCertificates } from "./tls-rules.ts";
+import { hasAllowedName, REASONS, serialOf, setCertificates } from "./tls-rules.ts";
 
 /** What the other side of a port expects of its certificate. */
 export interface CertificateUse {
@@ -16,7 +16,7 @@ export interface CertificateUse {
   readonly host?: string | undefined;
   /** Whether the other side has the same settings, and sees the certificate as that of a client too. Default: false. */
   readonly isPeer?: boolean;
-  /** The names that the other side accepts. Default: any. */
+  /** The names that the port accepts in certificates. Default: any. */
   readonly allowedNames?: readonly string[] | undefined;
 }
 
@@ -25,20 +25,21 @@ export async function findProblems(
   certificates: PortCertificates,
   { host, isPeer = false, allowedNames }: CertificateUse,
 ): Promise<readonly string[]> {
-  const { options, own, trusted, firstToExpire } = certificates;
+  const { options, dialOptions, revoked, own, trusted, firstToExpire } = certificates;
   const names = own.toLegacyObject();
   const problems = new Set<string>();
   if (endOf(firstToExpire) < Date.now()) problems.add(EXPIRED);
   if (host !== undefined && checkServerIdentity(host, names) !== undefined) {
     problems.add(`the certificate does not contain the advertised host ${host}`);
   }
-  if (!hasAllowedName(names, allowedNames))
+  if (isPeer && revoked.has(serialOf(own.serialNumber))) problems.add("the certificate is revoked");
+  if (isPeer && !hasAllowedName(names, allowedNames))
     problems.add("the certificate has none of the allowedNames");
   if (options.crl !== undefined && !trusted.some((one) => one.checkIssued(one))) {
     problems.add("crlFile works only with a root CA in trustedCaFile");
   }
   const { serverAuth, clientAuth } = isPeer
-    ? await shakeHands(options, options)
+    ? await shakeHands(options, dialOptions)
     : await shakeHandsWithClient(certificates);
   if (serverAuth !== undefined) problems.add(describe(serverAuth, "serverAuth"));
   if (clientAuth !== undefined) problems.add(describe(clientAuth, "clientAuth"));

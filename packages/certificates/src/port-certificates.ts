@@ -7,11 +7,24 @@ export interface CertificateTexts {
   readonly key: string;
   readonly ca: string | undefined;
   readonly crl: string | undefined;
+  readonly dialCert: string | undefined;
+  readonly dialKey: string | undefined;
+}
+
+/** The settings of a port besides its files. */
+export interface TlsSettings
+  extends Pick<SecureContextOptions, "minVersion" | "maxVersion" | "ciphers"> {
+  /** With `serials`, revocation lists may be missing or have expired. Default: `strict`. */
+  readonly crlMode?: "strict" | "serials" | undefined;
 }
 
 export interface PortCertificates {
   /** For Node's TLS functions. */
   readonly options: SecureContextOptions;
+  /** For the connections that the node opens. */
+  readonly dialOptions: SecureContextOptions;
+  /** The serial numbers to refuse, if OpenSSL does not check the revocation lists. */
+  readonly revoked: ReadonlySet<bigint>;
   readonly own: X509Certificate;
   /** The last certificate of the own chain that the files contain. */
   readonly top: X509Certificate;
@@ -24,32 +37,45 @@ const CERTIFICATE = /-----BEGIN [A-Z0-9 ]*CERTIFICATE-----.+?-----END [A-Z0-9 ]*
 const REVOCATION_LIST = /-----BEGIN X509 CRL-----.+?-----END X509 CRL-----/gs;
 
 /** @throws Error if OpenSSL does not accept the files, or if the key does not belong to the certificate */
-export function parseCertificates({ cert, key, ca, crl }: CertificateTexts): PortCertificates {
+export async function parseCertificates(
+  { cert, key, ca, crl, dialCert = cert, dialKey = key }: CertificateTexts,
+  { crlMode = "strict", minVersion = "TLSv1.2", maxVersion, ciphers }: TlsSettings,
+): Promise<PortCertificates> {
   // Node.js ignores empty texts. Without `ca` it would trust the public CAs.
-  for (const text of [cert, key, ca]) {
+  for (const text of [cert, key, ca, dialCert, dialKey]) {
     if (text?.includes("-----BEGIN") === false) throw new Error("a file has no PEM text");
   }
+  const lists = crl === undefined ? undefined : revocationListsIn(crl);
+  const isStrict = lists !== undefined && crlMode === "strict";
+  const revoked =
+    lists === undefined || isStrict
+      ? new Set<bigint>()
+      : (await import("./revoked-serials.ts")).revokedSerials(lists);
   const options: SecureContextOptions = {
     cert,
     key,
     // Like etcd, a node trusts each CA in the file, also without its root. But OpenSSL checks lists up to a root.
-    ...(ca !== undefined && { ca, allowPartialTrustChain: crl === undefined }),
-    ...(crl !== undefined && { crl: revocationListsIn(crl) }),
-    minVersion: "TLSv1.2",
+    ...(ca !== undefined && { ca, allowPartialTrustChain: !isStrict }),
+    ...(isStrict && { crl: lists }),
+    minVersion,
+    maxVersion,
+    ciphers,
   };
+  const dialOptions = { ...options, cert: dialCert, key: dialKey };
   createSecureContext(options);
+  createSecureContext(dialOptions);
   const own = new X509Certificate(cert);
   const sent = certificatesIn(cert);
   const trusted = certificatesIn(ca ?? "");
   if (ca !== undefined && trusted.length === 0) throw new Error("trustedCaFile has no certificate");
   const chain = chainOf(own, [...sent, ...trusted]);
   // The other side may have any of the trusted CAs. It is certainly refused when the last one has expired.
-  const needed = [...sent, ...chain, ...trusted.slice(0, 1)];
+  const needed = [...sent, ...certificatesIn(dialCert), ...chain, ...trusted.slice(0, 1)];
   const firstToExpire = needed.reduce(
     (first, one) => (endOf(one) < endOf(first) ? one : first),
     own,
   );
-  return { options, own, top: chain.at(-1) ?? own, trusted, firstToExpire };
+  return { options, dialOptions, revoked, own, top: chain.at(-1) ?? own, trusted, firstToExpire };
 }
 
 /** Returns when a certificate expires, in ms since the epoch. */

@@ -3,11 +3,9 @@ import { createServer, type Server, type TLSSocket } from "node:tls";
 import { codeOf, type Logger, messageOf } from "@holdfast/base";
 import type { CertificateFiles } from "./certificate-files.ts";
 import { RefusalLog } from "./refusal-log.ts";
-import { hasAllowedName, REASONS, setCertificates } from "./tls-rules.ts";
+import { REASONS, setCertificates } from "./tls-rules.ts";
 
 export interface HandshakeOptions {
-  /** The names that its certificate may have. Default: any. */
-  readonly allowedNames?: readonly string[] | undefined;
   /** The application protocols in the order of preference (ALPN). */
   readonly protocols: readonly string[];
   readonly timeoutMs: number;
@@ -28,7 +26,7 @@ export class TlsHandshakes {
     accept: (socket: TLSSocket) => void,
     options: HandshakeOptions,
   ) {
-    const { allowedNames, protocols, timeoutMs } = options;
+    const { protocols, timeoutMs } = options;
     const requestCert = files.options.ca !== undefined;
     this.#refusals = new RefusalLog(logger);
     this.#server = createServer({
@@ -41,10 +39,12 @@ export class TlsHandshakes {
     setCertificates(this.#server, files.options);
     files.onChange((options) => setCertificates(this.#server, options));
     this.#server.on("secureConnection", (socket) => {
-      if (requestCert && !socket.authorized) this.#refuse(socket, whyNotAuthorized(socket));
-      else if (!hasAllowedName(socket.getPeerCertificate(), allowedNames)) {
-        this.#refuse(socket, "a certificate without an allowed name");
-      } else accept(socket);
+      if (!requestCert) return accept(socket);
+      const refusal = socket.authorized
+        ? files.whyRefused(socket.getPeerCertificate(true))
+        : whyNotAuthorized(socket);
+      if (refusal === undefined) accept(socket);
+      else this.#refuse(socket, refusal);
     });
     this.#server.on("tlsClientError", (failure, socket) => {
       const code = codeOf(failure);

@@ -25,7 +25,7 @@ export const REASONS: Readonly<Record<string, string>> = {
   ERR_SSL_HTTP_REQUEST: "the other side does not use TLS",
   ERR_SSL_WRONG_VERSION_NUMBER: "the other side does not use TLS",
   ERR_SSL_PACKET_LENGTH_TOO_LONG: "the other side does not use TLS",
-  ERR_SSL_UNSUPPORTED_PROTOCOL: "the other side only supports versions of TLS below 1.2",
+  ERR_SSL_UNSUPPORTED_PROTOCOL: "the other side supports none of the allowed versions of TLS",
   ERR_SSL_TLSV1_ALERT_UNKNOWN_CA: "the other side does not trust the certificate of this node",
   ERR_SSL_SSLV3_ALERT_BAD_CERTIFICATE: "the other side rejects the certificate of this node",
   ERR_TLS_HANDSHAKE_TIMEOUT: "the handshake took too long",
@@ -42,14 +42,27 @@ export const REASONS: Readonly<Record<string, string>> = {
   UNABLE_TO_GET_CRL: "the revocation list of the certificate's CA is missing",
 };
 
-/** Whether a certificate has one of the names, as CommonName or host name. */
+/** Whether a certificate has one of the names, as CommonName (`cn:NAME`), host name (`host:NAME`) or either (`NAME`). */
 export function hasAllowedName(
   certificate: PeerCertificate,
   allowedNames: readonly string[] | undefined,
 ): boolean {
   if (allowedNames === undefined) return true;
-  const commonNames = [certificate.subject.CN].flat();
-  return allowedNames.some(
-    (name) => commonNames.includes(name) || checkServerIdentity(name, certificate) === undefined,
-  );
+  const commonNames = [certificate.subject?.CN].flat();
+  // Without host names, Node.js would compare the CommonName.
+  const hostsOnly = { ...certificate, subject: { ...certificate.subject, CN: "" } };
+  return allowedNames.some((name) => {
+    if (name.startsWith("cn:")) return commonNames.includes(name.slice(3));
+    if (name.startsWith("host:"))
+      return checkServerIdentity(name.slice(5), hostsOnly) === undefined;
+    return commonNames.includes(name) || checkServerIdentity(name, certificate) === undefined;
+  });
+}
+
+/** Reads a serial number in hexadecimal. Some CAs issue negative ones: the result is then that of their bytes. */
+export function serialOf(hex: string): bigint {
+  if (!hex.startsWith("-")) return BigInt(`0x${hex}`);
+  const magnitude = BigInt(`0x${hex.slice(1)}`);
+  const bits = 8 * Math.ceil(((magnitude - 1n).toString(2).length + 1) / 8);
+  return BigInt.asUintN(bits, -magnitude);
 }

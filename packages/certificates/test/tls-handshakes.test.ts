@@ -120,7 +120,7 @@ test.each<readonly [string, () => Promise<ConnectionOptions>, string]>([
   [
     "with an old version of TLS",
     async () => ({ minVersion: "TLSv1", maxVersion: "TLSv1.1", ciphers: "DEFAULT@SECLEVEL=0" }),
-    "the other side only supports versions of TLS below 1.2",
+    "the other side supports none of the allowed versions of TLS",
   ],
 ])("a client %s is refused with a log line", async (_client, options, reason) => {
   const { dial, lines, sockets } = await openPort();

@@ -46,7 +46,7 @@ const FOUND_LENGTH_MAX = 60;
 const TARGET_EXPECTED = "leader, follower, all, zone:NAME or the name of a node";
 const target: z.ZodType<string> = z
   .string({ error: TARGET_EXPECTED })
-  .regex(/^(zone:)?[A-Za-z0-9._-]{1,64}$/, { error: TARGET_EXPECTED });
+  .regex(/^(zone:)?[A-Za-z0-9._-]{1,253}$/, { error: TARGET_EXPECTED });
 const duration: z.ZodType<number> = z
   .int({ error: `a whole number of milliseconds from 1 to ${DURATION_MS_MAX}` })
   .min(1)

@@ -10,6 +10,9 @@ import { type Terminal, write } from "./terminal.ts";
  * @returns the exit status
  */
 export async function run(given: readonly string[], terminal: Terminal): Promise<number> {
+  // etcd has its own syntax of flags, and some of them have the names of global options.
+  if (given[0] === "etcd")
+    return (await import("./commands/etcd.ts")).etcd(terminal, given.slice(1));
   let exitCode: number = EXIT.ok;
   const program = makeProgram(terminal, (code) => {
     exitCode = code;

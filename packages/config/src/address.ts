@@ -1,25 +1,9 @@
-/** The address of a listener. */
-export interface Address {
-  /** A name or an IP address, IPv6 without brackets. */
-  readonly host: string;
-  readonly port: number;
-}
+import { addressOf, type Endpoint, type HostAndPort, parseEndpoint } from "@holdfast/base";
 
-const PORT_MAX = 65_535;
-const HOST_NAME = /^(?!-)[a-zA-Z0-9_.-]{1,253}$/;
-const IPV6 = /^[0-9a-fA-F:.]{2,45}(%[a-zA-Z0-9_.-]{1,32})?$/;
-
-/** Parses `host:port` or `[ipv6]:port`; `undefined` if it is neither. */
-export function parseAddress(text: string): Address | undefined {
-  const parts = /^(?:\[([^\]]*)\]|([^:[\]]*)):(\d{1,5})$/.exec(text);
-  if (parts === null) return undefined;
-  const [, ipv6, name, digits] = parts;
-  const port = Number(digits);
-  if (port < 1 || port > PORT_MAX) return undefined;
-  if (ipv6 !== undefined) {
-    return ipv6.includes(":") && IPV6.test(ipv6) ? { host: ipv6, port } : undefined;
-  }
-  return name !== undefined && HOST_NAME.test(name) ? { host: name, port } : undefined;
+/** Parses `host:port` or `[ipv6]:port` with a port that others can dial; `undefined` if it is neither. */
+export function parseAddress(text: string): HostAndPort | undefined {
+  const found = parseEndpoint(text);
+  return found && "port" in found && found.port > 0 && found.tls === undefined ? found : undefined;
 }
 
 /** Whether the host means all interfaces. A node can listen on it, but clients cannot connect to it. */
@@ -27,13 +11,26 @@ export function isWildcardHost(host: string): boolean {
   return host === "0.0.0.0" || /^[0:]+$/.test(host);
 }
 
-/** Whether only programs on the same machine can connect to `host:port`. Sends no DNS query. */
-export function isLoopbackAddress(text: string): boolean {
-  return /^(localhost|::1|127(\.\d+){3})$/i.test(parseAddress(text)?.host ?? "");
+/** Whether only programs on the same machine can connect to the endpoints in a list. Sends no DNS query. */
+export function isLoopbackAddress(list: string): boolean {
+  return list
+    .split(",")
+    .map(parseEndpoint)
+    .every((one) => one && ("path" in one || /^(localhost|::1|127(\.\d+){3})$/i.test(one.host)));
 }
 
 /** Returns a text to compare addresses: `localhost`, `127.0.0.1` and `::1` are one host. Sends no DNS query. */
-export function addressIdentity({ host, port }: Address): string {
+export function addressIdentity(endpoint: Endpoint): string {
+  if ("path" in endpoint) return addressOf(endpoint);
+  const { host, port } = endpoint;
   const lower = host.toLowerCase();
   return `${lower === "localhost" || lower === "::1" ? "127.0.0.1" : lower}:${port}`;
+}
+
+/** Whether a machine cannot listen on both endpoints. */
+export function overlap(one: Endpoint, other: Endpoint): boolean {
+  const isSame = addressIdentity(one) === addressIdentity(other);
+  if ("path" in one || "path" in other) return isSame;
+  if (one.port === 0 || one.port !== other.port) return false;
+  return isSame || isWildcardHost(one.host) || isWildcardHost(other.host);
 }

@@ -1,5 +1,6 @@
 import { resolve, sep } from "node:path";
-import { addressIdentity, isWildcardHost, parseAddress } from "./address.ts";
+import { addressOf, endpointsOf } from "@holdfast/base";
+import { addressIdentity, overlap } from "./address.ts";
 import type { ClusterConfig, NodeConfig, RaftTimings, TlsPorts } from "./cluster-config.ts";
 
 /** A violated rule that involves several fields. */
@@ -24,6 +25,10 @@ export function checkClusterConfig(config: ClusterConfig): readonly BrokenRule[]
     ...checkAddresses(config.nodes),
     ...checkListening(config.nodes),
     ...checkClientCertificates(config.tls),
+    ...checkPeerCertificates(config.tls),
+    ...checkTls(config.tls, "client"),
+    ...checkTls(config.tls, "peer"),
+    ...checkSchemes(config),
     ...checkDirectories(config.nodes),
   ];
 }
@@ -64,10 +69,15 @@ function checkIds(nodes: readonly NodeConfig[]): readonly BrokenRule[] {
 }
 
 function checkAddresses(nodes: readonly NodeConfig[]): readonly BrokenRule[] {
-  const uses = nodes.flatMap(({ client, peer }, index) => [
-    { path: ["nodes", index, "client"], identity: identityOf(client), text: client },
-    { path: ["nodes", index, "peer"], identity: identityOf(peer), text: peer },
-  ]);
+  const uses = nodes.flatMap((node, index) =>
+    (["client", "peer"] as const).flatMap((port) => {
+      // A list may have one address with and without TLS.
+      const own = new Map(
+        endpointsOf(node[port]).map((one) => [addressIdentity(one), addressOf(one)]),
+      );
+      return [...own].map(([identity, text]) => ({ path: ["nodes", index, port], identity, text }));
+    }),
+  );
   return reused(uses, "an address of its own");
 }
 
@@ -77,11 +87,9 @@ function checkAddresses(nodes: readonly NodeConfig[]): readonly BrokenRule[] {
  */
 function checkListening(nodes: readonly NodeConfig[]): readonly BrokenRule[] {
   return nodes.flatMap(({ listen }, index) => {
-    const [client, peer] = [parseAddress(listen.client), parseAddress(listen.peer)];
-    const isShared =
-      client?.port === peer?.port &&
-      (identityOf(listen.client) === identityOf(listen.peer) ||
-        [client, peer].some((address) => isWildcardHost(address?.host ?? "")));
+    const isShared = endpointsOf(listen.client).some((client) =>
+      endpointsOf(listen.peer).some((peer) => overlap(client, peer)),
+    );
     if (!isShared) return [];
     const found = `${listen.peer}, while nodes[${index}] listens on ${listen.client} for clients`;
     return [{ path: ["nodes", index, "listen", "peer"], expected: "a port of its own", found }];
@@ -110,9 +118,39 @@ function checkClientCertificates({ client }: TlsPorts): readonly BrokenRule[] {
       ];
 }
 
-function identityOf(text: string): string {
-  const address = parseAddress(text);
-  return address === undefined ? text : addressIdentity(address);
+function checkPeerCertificates({ peer }: TlsPorts): readonly BrokenRule[] {
+  if (peer === undefined) return [];
+  const { verify = "both", trustedCaFile, dialCertFile, dialKeyFile } = peer;
+  if ((dialCertFile === undefined) !== (dialKeyFile === undefined)) {
+    const path = ["tls", "peer", dialCertFile === undefined ? "dialCertFile" : "dialKeyFile"];
+    return [{ path, expected: "a certificate together with its key", found: "nothing" }];
+  }
+  if ((verify === "both") === (trustedCaFile !== undefined)) return [];
+  const expected =
+    verify === "both"
+      ? "the CAs of the peers' certificates"
+      : "nothing, because peers are not verified";
+  return [{ path: ["tls", "peer", "trustedCaFile"], expected, found: trustedCaFile ?? "nothing" }];
+}
+
+function checkTls(tls: TlsPorts, port: keyof TlsPorts): readonly BrokenRule[] {
+  const { minVersion, maxVersion, trustedCaFile, allowedNames, crlFile } = tls[port] ?? {};
+  if (minVersion === "TLSv1.3" && maxVersion === "TLSv1.2") {
+    const expected = "at least the minimum version, TLSv1.3";
+    return [{ path: ["tls", port, "maxVersion"], expected, found: maxVersion }];
+  }
+  if (trustedCaFile !== undefined || (allowedNames ?? crlFile) === undefined) return [];
+  const expected = "CAs, because allowed names and revocation lists need verified certificates";
+  return [{ path: ["tls", port, "trustedCaFile"], expected, found: "nothing" }];
+}
+
+function checkSchemes({ tls, nodes }: ClusterConfig): readonly BrokenRule[] {
+  const secure = nodes
+    .flatMap(({ listen: { client, metrics = "" } }) => endpointsOf(`${client},${metrics}`))
+    .find((endpoint) => endpoint.tls);
+  if (secure === undefined || tls.client !== undefined) return [];
+  const expected = `a certificate, because ${addressOf(secure)} uses TLS`;
+  return [{ path: ["tls", "client", "certFile"], expected, found: "nothing" }];
 }
 
 function checkDirectories(nodes: readonly NodeConfig[]): readonly BrokenRule[] {

@@ -1,6 +1,14 @@
+import {
+  addressList,
+  ENDPOINTS_LENGTH_MAX,
+  type Endpoint,
+  endpointsOf,
+  parseEndpoint,
+} from "@holdfast/base";
 import { z } from "zod";
-import { isWildcardHost, parseAddress } from "./address.ts";
+import { isWildcardHost } from "./address.ts";
 import { backupSchema, type WrittenBackup } from "./backup-config.ts";
+import { openSslCipher } from "./cipher-suites.ts";
 import type {
   AuditConfig,
   ClusterConfig,
@@ -39,31 +47,45 @@ export const SLOW_REQUEST_MS_MAX = 3_600_000;
 const KEY_CACHE_BYTES_MAX = 4 * 1024 ** 3;
 export const SNAPSHOT_BYTES_PER_SECOND_MIN: number = 1024 * 1024;
 export const SNAPSHOT_BYTES_PER_SECOND_MAX: number = 1024 * 1024 * 1024 * 1024;
+/** A request must fit into one message between peers, and into one block of a backup. */
+export const REQUEST_BYTES_MAX: number = 10 * 1024 * 1024;
+/** A node decodes no request with more operations. */
+export const TXN_OPERATIONS_MAX = 8192;
+export const STREAMS_MAX = 16_384;
+/** The timers of Node.js do not run longer. */
+export const INTERVAL_MS_MAX: number = 24 * 24 * 3_600_000;
+export const WATCH_PROGRESS_MS_MIN = 100;
 
 // Each `error` says what was expected. The caller adds what was found.
-const NAME_EXPECTED = "a name of at most 64 letters, digits, '-', '_' or '.'";
+const NAME_EXPECTED = "a name of at most 253 letters, digits, '-', '_' or '.'";
 const ADDRESS_EXPECTED =
   "host:port that others can dial, such as 127.0.0.1:2379 or [::1]:2379, the port from 1 to 65535";
 const WILDCARD_EXPECTED =
   "host:port that others can dial; to listen on all interfaces, set listen.client or listen.peer";
-const LISTEN_EXPECTED = "host:port of this machine, such as 0.0.0.0:2379, the port from 1 to 65535";
+const LISTEN_EXPECTED = "host:port of this machine, such as 0.0.0.0:2379, the port from 0 to 65535";
 const DATA_EXPECTED = "the path of a directory, at most 1024 characters";
 const FILE_EXPECTED = "the path of a file, at most 1024 characters";
 
-const name = z.string({ error: NAME_EXPECTED }).regex(/^[A-Za-z0-9._-]{1,64}$/, {
+const name = z.string({ error: NAME_EXPECTED }).regex(/^[A-Za-z0-9._-]{1,253}$/, {
   error: NAME_EXPECTED,
 });
 
-/** `host:port` to which clients or peers connect. */
-export const addressSchema: z.ZodType<string> = z
-  .string({ error: ADDRESS_EXPECTED })
-  .refine((text) => parseAddress(text) !== undefined, { error: ADDRESS_EXPECTED, abort: true })
-  .refine((text) => !isWildcardHost(parseAddress(text)?.host ?? ""), { error: WILDCARD_EXPECTED });
+/** The endpoints to which clients connect. */
+export const addressSchema: z.ZodType<string> = endpoints(ADDRESS_EXPECTED)
+  .refine(
+    each((one) => "path" in one || one.port > 0),
+    { error: ADDRESS_EXPECTED },
+  )
+  .refine(
+    each((one) => "path" in one || !isWildcardHost(one.host)),
+    { error: WILDCARD_EXPECTED },
+  );
 
-/** `host:port` on which a node listens. */
-export const listenSchema: z.ZodType<string> = z
-  .string({ error: LISTEN_EXPECTED })
-  .refine((text) => parseAddress(text) !== undefined, { error: LISTEN_EXPECTED });
+/** The endpoints on which a node listens for clients. */
+export const listenSchema: z.ZodType<string> = endpoints(LISTEN_EXPECTED);
+
+export const peerSchema: z.ZodType<string> = forPeers(addressSchema);
+export const listenPeerSchema: z.ZodType<string> = forPeers(listenSchema);
 
 /** The path of a node's data directory. */
 export const dataSchema: z.ZodType<string> = path(DATA_EXPECTED);
@@ -82,7 +104,8 @@ export const quotaSchema: z.ZodType<number> = z
 type Optional<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | undefined };
 
 /** The contents of a cluster file. Fields with a default are optional. */
-export interface WrittenConfig extends Pick<ClusterConfig, "cluster" | "logLevel" | "http"> {
+export interface WrittenConfig
+  extends Pick<ClusterConfig, "cluster" | "logLevel" | "clients" | "http"> {
   readonly raft?: Optional<RaftConfig> | undefined;
   readonly limits?: Optional<ClusterLimits> | undefined;
   readonly compaction?: WrittenCompaction | undefined;
@@ -101,7 +124,6 @@ export interface WrittenNode extends Omit<NodeConfig, "listen" | "zone" | "role"
 }
 
 const file = path(FILE_EXPECTED);
-const certificateFiles = { certFile: file, keyFile: file, crlFile: file.optional() };
 const NAMES_EXPECTED = "a list of names in certificates";
 const PATTERNS_EXPECTED = "a list of keys, or of prefixes that end with *";
 const keyPatterns = z
@@ -110,6 +132,26 @@ const keyPatterns = z
   })
   .min(1, { error: PATTERNS_EXPECTED });
 const hostName = z.string({ error: NAMES_EXPECTED }).min(1, { error: NAMES_EXPECTED });
+const flag = z.boolean({ error: "true or false" });
+const tlsVersion = z.enum(["TLSv1.2", "TLSv1.3"], { error: "TLSv1.2 or TLSv1.3" });
+const SUITES = { error: "cipher suites such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256" };
+const tlsFields = {
+  certFile: file,
+  keyFile: file,
+  trustedCaFile: file.optional(),
+  crlFile: file.optional(),
+  crlMode: z.enum(["strict", "serials"], { error: "strict or serials" }).optional(),
+  allowedNames: z
+    .array(hostName, { error: NAMES_EXPECTED })
+    .min(1, { error: NAMES_EXPECTED })
+    .optional(),
+  minVersion: tlsVersion.optional(),
+  maxVersion: tlsVersion.optional(),
+  cipherSuites: z
+    .array(z.string(SUITES).refine(openSslCipher, SUITES), SUITES)
+    .min(1, SUITES)
+    .optional(),
+};
 
 const CLAIM_EXPECTED = "the text that tokens must have in this claim";
 const claim = z.string({ error: CLAIM_EXPECTED }).min(1, { error: CLAIM_EXPECTED });
@@ -162,36 +204,29 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
         { error: onlyFields("deadAfterMs") },
       )
       .optional(),
-    tls: z
-      .strictObject(
-        {
-          client: z
-            .strictObject(
-              {
-                ...certificateFiles,
-                trustedCaFile: file.optional(),
-                clientCertAuth: z.boolean({ error: "true or false" }).optional(),
-              },
-              { error: onlyFields("certFile, keyFile, trustedCaFile, crlFile, clientCertAuth") },
-            )
-            .optional(),
-          peer: z
-            .strictObject(
-              {
-                ...certificateFiles,
-                trustedCaFile: file,
-                allowedNames: z
-                  .array(hostName, { error: NAMES_EXPECTED })
-                  .min(1, { error: NAMES_EXPECTED })
-                  .optional(),
-              },
-              { error: onlyFields("certFile, keyFile, trustedCaFile, crlFile, allowedNames") },
-            )
-            .optional(),
-        },
-        { error: onlyFields("client, peer") },
-      )
-      .optional(),
+    tls: group({
+      client: group({
+        ...tlsFields,
+        clientCertAuth: flag.optional(),
+        certificateUsers: flag.optional(),
+      }),
+      peer: group({
+        ...tlsFields,
+        verify: z.enum(["both", "server", "none"], { error: "both, server or none" }).optional(),
+        dialCertFile: file.optional(),
+        dialKeyFile: file.optional(),
+      }),
+    }),
+    clients: group({
+      txnOperationsMax: count(TXN_OPERATIONS_MAX).exactOptional(),
+      requestBytesMax: bytes(1, REQUEST_BYTES_MAX).exactOptional(),
+      streamsMax: count(STREAMS_MAX).exactOptional(),
+      watchProgressMs: milliseconds(INTERVAL_MS_MAX, WATCH_PROGRESS_MS_MIN).exactOptional(),
+      pingMs: milliseconds(INTERVAL_MS_MAX).exactOptional(),
+      pingTimeoutMs: milliseconds(INTERVAL_MS_MAX).exactOptional(),
+      gateway: flag.exactOptional(),
+      tokenMs: milliseconds(INTERVAL_MS_MAX, 1000).exactOptional(),
+    }),
     http: httpSchema.optional(),
     audit: z
       .strictObject(
@@ -212,12 +247,12 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
           {
             id: name,
             client: addressSchema,
-            peer: addressSchema,
+            peer: peerSchema,
             listen: z
               .strictObject(
                 {
                   client: listenSchema.optional(),
-                  peer: listenSchema.optional(),
+                  peer: listenPeerSchema.optional(),
                   metrics: listenSchema.optional(),
                 },
                 { error: onlyFields("client, peer, metrics") },
@@ -240,10 +275,44 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
   },
   {
     error: onlyFields(
-      "cluster, logLevel, raft, limits, compaction, healing, tls, http, audit, jwt, backup, nodes",
+      "cluster, logLevel, raft, limits, compaction, healing, tls, clients, http, audit, jwt, backup, nodes",
     ),
   },
 );
+
+/** An optional group of fields. */
+function group<Fields extends z.ZodRawShape>(fields: Fields) {
+  return z.strictObject(fields, { error: onlyFields(Object.keys(fields).join(", ")) }).optional();
+}
+
+/** One endpoint, or several as a list or with commas between them. The result has commas. */
+function endpoints(error: string): z.ZodType<string> {
+  const isValid = (list: string): boolean =>
+    list.length <= ENDPOINTS_LENGTH_MAX && list.split(",").every(parseEndpoint);
+  return z
+    .union([z.string(), z.array(z.string())], { error })
+    .transform((given) => [given].flat().join(","))
+    .refine(isValid, { error, abort: true });
+}
+
+function each(isValid: (endpoint: Endpoint) => boolean): (list: string) => boolean {
+  return (list) => endpointsOf(list).every(isValid);
+}
+
+function forPeers(schema: z.ZodType<string>): z.ZodType<string> {
+  const error = "host:port or unix://path, because tls.peer decides whether peers use TLS";
+  return schema
+    .refine(
+      each((one) => ("path" in one ? !one.tls : one.tls === undefined)),
+      { error },
+    )
+    .transform((list) => addressList(endpointsOf(list)));
+}
+
+function count(max: number): z.ZodType<number> {
+  const error = `a whole number from 1 to ${max}`;
+  return z.int({ error }).min(1, { error }).max(max, { error });
+}
 
 function onlyFields(fields: string): string {
   return `only the fields ${fields}`;

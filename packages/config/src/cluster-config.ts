@@ -94,6 +94,29 @@ export const CLUSTER_LIMITS: ClusterLimits = Object.freeze({
   keyCacheBytes: 512 * MIB,
 });
 
+/**
+ * How a node serves its clients. The node that receives a request checks the limits, and no member checks them again. So
+ * members with different values still apply the same writes.
+ */
+export interface ClientsConfig {
+  /** Comparisons of a transaction, and operations of each branch. Default: 128. */
+  readonly txnOperationsMax?: number;
+  /** Size of one request, in bytes. Default: 1572864 (1.5 MiB). */
+  readonly requestBytesMax?: number;
+  /** Concurrent calls on one connection. Default: 16384. */
+  readonly streamsMax?: number;
+  /** Interval of the progress notifications of an idle watch, in ms. Default: 600000. */
+  readonly watchProgressMs?: number;
+  /** The node sends a ping to a client that was silent for this time, in ms. Default: 30000. */
+  readonly pingMs?: number;
+  /** The node closes a connection whose ping is not answered in this time, in ms. Default: 10000. */
+  readonly pingTimeoutMs?: number;
+  /** How long the token of a log-in is valid, in ms. Default: 3600000. */
+  readonly tokenMs?: number;
+  /** Whether the node serves the JSON gateway. Default: true. */
+  readonly gateway?: boolean;
+}
+
 /** How the leader replaces voters that have failed (decision 37). */
 export interface HealingConfig {
   /**
@@ -116,6 +139,24 @@ export interface TlsConfig {
   readonly trustedCaFile?: string | undefined;
   /** The certificates that these CAs have revoked, for each CA that issues certificates. DER is possible too. */
   readonly crlFile?: string | undefined;
+  /**
+   * `strict` refuses all certificates of a CA whose list is missing or has expired. `serials` refuses only the listed ones, as
+   * etcd does.
+   *
+   * @default "strict"
+   */
+  readonly crlMode?: "strict" | "serials" | undefined;
+  /**
+   * The names that the other side may have in its certificate: `cn:NAME` as CommonName, `host:NAME` as host name, or `NAME`
+   * as either. Default: any.
+   */
+  readonly allowedNames?: readonly string[] | undefined;
+  /** @default "TLSv1.2" */
+  readonly minVersion?: "TLSv1.2" | "TLSv1.3" | undefined;
+  /** @default "TLSv1.3" */
+  readonly maxVersion?: "TLSv1.2" | "TLSv1.3" | undefined;
+  /** The cipher suites by IANA's names. Default: those of Node.js. */
+  readonly cipherSuites?: readonly string[] | undefined;
 }
 
 export interface ClientTlsConfig extends TlsConfig {
@@ -125,13 +166,26 @@ export interface ClientTlsConfig extends TlsConfig {
    * @default false
    */
   readonly clientCertAuth?: boolean | undefined;
+  /**
+   * With false, a certificate only permits the connection, and names no user.
+   *
+   * @default true
+   */
+  readonly certificateUsers?: boolean | undefined;
 }
 
-/** The TLS of the port for peers. Both sides of a connection need a certificate. */
+/** The TLS of the port for peers. */
 export interface PeerTlsConfig extends TlsConfig {
-  readonly trustedCaFile: string;
-  /** The names that peers may have in their certificates, as CommonName or host name. Default: any. */
-  readonly allowedNames?: readonly string[] | undefined;
+  /**
+   * Whose certificates are verified. `both` needs `trustedCaFile`. With `server`, the dialling node uses the public CAs, and
+   * every program may connect. `none` only encrypts.
+   *
+   * @default "both"
+   */
+  readonly verify?: "both" | "server" | "none" | undefined;
+  /** The certificate that the node shows when it dials a peer, and its key. Default: `certFile` and `keyFile`. */
+  readonly dialCertFile?: string | undefined;
+  readonly dialKeyFile?: string | undefined;
 }
 
 export interface TlsPorts {
@@ -166,11 +220,11 @@ export interface JwtConfig {
 export type NodeRole = "voter" | "standby" | "read-replica";
 
 export interface NodeConfig {
-  /** Unique in the cluster. At most 64 letters, digits, `-`, `_` or `.`. */
+  /** Unique in the cluster. At most 253 letters, digits, `-`, `_` or `.`. */
   readonly id: string;
-  /** `host:port` for clients, with gRPC and HTTP on one port. The node advertises it. */
+  /** The endpoints that the node advertises to clients, for gRPC and HTTP: `host:port` or URLs, separated by commas. */
   readonly client: string;
-  /** `host:port` for peers. The node advertises it. */
+  /** The addresses that the node advertises to peers: `host:port` or `unix://path`, separated by commas. */
   readonly peer: string;
   readonly listen: ListenConfig;
   /** The data directory, relative to the working directory. */
@@ -185,13 +239,13 @@ export interface NodeConfig {
   readonly role: NodeRole;
 }
 
-/** The addresses on which a node listens, `host:port`. `0.0.0.0` and `::` mean all interfaces. */
+/** The addresses on which a node listens, in the form of the advertised ones. `0.0.0.0` and `::` mean all interfaces. */
 export interface ListenConfig {
   /** @default the node's `client` */
   readonly client: string;
   /** @default the node's `peer` */
   readonly peer: string;
-  /** An additional port for `/metrics` and health checks, without TLS. Default: none. */
+  /** An additional port for `/metrics` and health checks. Only a URL can ask for TLS. Default: none. */
   readonly metrics?: string | undefined;
 }
 
@@ -205,6 +259,7 @@ export interface ClusterConfig {
   readonly compaction: CompactionConfig;
   readonly healing: HealingConfig;
   readonly tls: TlsPorts;
+  readonly clients?: ClientsConfig | undefined;
   readonly http?: HttpConfig | undefined;
   /** @default no audit log */
   readonly audit?: AuditConfig | undefined;

@@ -1,8 +1,10 @@
-export { type Address, isLoopbackAddress, parseAddress } from "./address.ts";
+export { isLoopbackAddress, isWildcardHost, parseAddress } from "./address.ts";
 export type { BackupConfig } from "./backup-config.ts";
+export { openSslCipher } from "./cipher-suites.ts";
 export {
   type AuditConfig,
   CLUSTER_LIMITS,
+  type ClientsConfig,
   type ClusterConfig,
   type ClusterLimits,
   HEALING_DEFAULT,
@@ -10,6 +12,7 @@ export {
   type JwtConfig,
   type NodeConfig,
   type NodeRole,
+  type TlsConfig,
   type TlsPorts,
 } from "./cluster-config.ts";
 export {

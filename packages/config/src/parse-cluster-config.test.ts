@@ -179,7 +179,7 @@ test.each([
   {
     wrong: "an unknown key at the top",
     text: `${file({})}\nport: 1`,
-    says: 'demo.yaml:5: port: expected only the fields cluster, logLevel, raft, limits, compaction, healing, tls, http, audit, jwt, backup, nodes, found "port"',
+    says: 'demo.yaml:5: port: expected only the fields cluster, logLevel, raft, limits, compaction, healing, tls, clients, http, audit, jwt, backup, nodes, found "port"',
   },
   {
     wrong: "a missing key",

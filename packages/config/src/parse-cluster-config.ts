@@ -95,7 +95,8 @@ interface Source {
   readonly value: unknown;
 }
 
-async function readText(path: string): Promise<string> {
+/** @throws ConfigError if the file is too large or cannot be read */
+export async function readText(path: string): Promise<string> {
   let file: FileHandle | undefined;
   try {
     file = await open(path, "r");
@@ -127,7 +128,20 @@ function unreadable(path: string, expected: string, found: string): ConfigError 
 }
 
 function withDefaults(
-  { cluster, logLevel, raft, limits, healing, tls, http, audit, jwt, backup, nodes }: WrittenConfig,
+  {
+    cluster,
+    logLevel,
+    raft,
+    limits,
+    healing,
+    tls,
+    clients,
+    http,
+    audit,
+    jwt,
+    backup,
+    nodes,
+  }: WrittenConfig,
   compaction: CompactionConfig,
 ): ClusterConfig {
   return Object.freeze({
@@ -151,6 +165,7 @@ function withDefaults(
     compaction: Object.freeze(compaction),
     healing: Object.freeze({ deadAfterMs: healing?.deadAfterMs ?? HEALING_DEFAULT.deadAfterMs }),
     tls: Object.freeze(tls ?? {}),
+    clients,
     http,
     audit,
     jwt,

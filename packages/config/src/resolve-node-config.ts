@@ -11,7 +11,9 @@ import {
   dataSchema,
   electionTimeoutSchema,
   heartbeatSchema,
+  listenPeerSchema,
   listenSchema,
+  peerSchema,
   quotaSchema,
 } from "./cluster-config-schema.ts";
 import {
@@ -71,7 +73,7 @@ export function resolveNodeConfig(given: {
   checkEnvironment(env);
   const inFile = findNode(config, nodeId);
   const client = override(flags, env, "client", addressSchema) ?? inFile.client;
-  const peer = override(flags, env, "peer", addressSchema) ?? inFile.peer;
+  const peer = override(flags, env, "peer", peerSchema) ?? inFile.peer;
   const data = override(flags, env, "data", dataSchema) ?? inFile.data;
   const heartbeatMs =
     override(flags, env, "heartbeatMs", heartbeatSchema, wholeNumber) ?? config.raft.heartbeatMs;
@@ -81,7 +83,7 @@ export function resolveNodeConfig(given: {
   const quotaBytes = resolveQuota(config, flags, env);
 
   const listen = resolveListen(inFile, { client, peer }, (field) =>
-    override(flags, env, field, listenSchema),
+    override(flags, env, field, field === "listenPeer" ? listenPeerSchema : listenSchema),
   );
   const node = Object.freeze({ ...inFile, client, peer, listen, data });
   const resolved: ClusterConfig = Object.freeze({

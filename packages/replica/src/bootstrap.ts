@@ -83,6 +83,8 @@ export interface BootstrapParts {
   readonly logger: Logger;
   /** Whether to create a cluster from the nodes that answer, without waiting for the others. */
   readonly bootstrap: boolean;
+  /** Whether the cluster exists already, so that this node must never create one. */
+  readonly mustJoin?: boolean | undefined;
   /** The former store of this node was damaged. Its cluster must not be replaced by an empty one. */
   readonly isRebuilt: boolean;
   /** Called whenever the reason for waiting changes. */
@@ -171,6 +173,9 @@ export class Bootstrap {
     for (const { failure } of answers) {
       if (failure instanceof EarlierBuildError) return this.#keepWaiting(failure.message);
     }
+    if (this.#parts.mustJoin) {
+      return this.#keepWaiting("no member of the existing cluster responds");
+    }
     const silent = answers.filter(({ identity }) => identity === undefined);
     if (silent.length > 0 && !this.#parts.bootstrap) {
       return this.#keepWaiting(
@@ -255,7 +260,14 @@ export class Bootstrap {
     const others = answers.flatMap(({ node, identity }) =>
       identity === undefined
         ? []
-        : [{ ...node, storeId: identity.storeId, readsLevel: identity.readsLevel }],
+        : [
+            {
+              ...node,
+              clientAddress: node.clientAddress || identity.clientAddress,
+              storeId: identity.storeId,
+              readsLevel: identity.readsLevel,
+            },
+          ],
     );
     const founders = [self, ...others].sort((a, b) => (a.name < b.name ? -1 : 1));
     const [first] = founders;

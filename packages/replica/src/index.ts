@@ -6,9 +6,11 @@ export { quotaWarning } from "./disk-space/quota.ts";
 export { isStandby } from "./healing/review-healing.ts";
 export { LeaderMonitor } from "./leader-monitor.ts";
 export { isCritical } from "./membership/critical-node.ts";
+export { forceNewCluster } from "./membership/force-new-cluster.ts";
 export type { MembershipRequest } from "./membership/leader-request.ts";
 export { isReserved } from "./membership/plan-change.ts";
 export { rebuildMajority } from "./membership/rebuild-majority.ts";
+export { REMOVED_REASON } from "./membership/removal.ts";
 export { PeerRequests } from "./peers/peer-requests.ts";
 export {
   COUNT,
@@ -58,6 +60,7 @@ export {
 export type { BuildLevels } from "./replica-options.ts";
 export {
   type ReplicaOptions,
+  type ReplicaParts,
   resolveReplicaOptions,
 } from "./replica-options.ts";
 export type { BackupSnapshot } from "./snapshot/backup-snapshots.ts";

@@ -23,6 +23,10 @@ export interface ReplicaParts {
   readonly nodes: readonly ConfiguredNode[];
   /** See {@link import("./bootstrap.ts").BootstrapParts.bootstrap}. */
   readonly bootstrap: boolean;
+  /** See {@link import("./bootstrap.ts").BootstrapParts.mustJoin}. */
+  readonly mustJoin?: boolean | undefined;
+  /** Whether the peer address of `self` counts only until the node is a member. Then only an operator changes it. */
+  readonly keepsPeerAddress?: boolean | undefined;
   /** Why this node had to discard its former store. If it had to, it never creates a cluster. */
   readonly rebuildReason?: string | undefined;
   readonly options: ReplicaOptions;

@@ -2,7 +2,7 @@ import { FIRST_GROUP } from "@holdfast/base";
 import { isVoter, NO_MEMBERSHIP, type RaftStatus } from "@holdfast/raft";
 import { isStandby } from "./healing/review-healing.ts";
 import type { Member } from "./member.ts";
-import { findMemberId } from "./membership/removal.ts";
+import { findMemberId, loggedMemberships } from "./membership/removal.ts";
 import type { PeerIdentity } from "./ports/peer-network.ts";
 import type { ReplicaRole, ReplicaStatus } from "./replica-api.ts";
 import type { ReplicaParts } from "./replica-options.ts";
@@ -108,7 +108,10 @@ export function replicaIdentity(
     clusterId,
     memberId:
       member?.id ??
-      (membership === undefined ? undefined : findMemberId(self.storeId, [membership])),
+      findMemberId(
+        self.storeId,
+        loggedMemberships({ head, memberships: recovered?.memberships ?? [] }, membershipCodec),
+      ),
     membership,
     isRebuilt: !isInitialized && rebuildReason !== undefined,
     membershipConfirmed: false,

@@ -21,7 +21,12 @@ import { Member } from "./member.ts";
 import { AddressAnnouncement } from "./membership/address-announcement.ts";
 import type { MembershipRequest } from "./membership/leader-request.ts";
 import { MembershipWatch } from "./membership/membership-watch.ts";
-import { confirmMembership, findMemberId } from "./membership/removal.ts";
+import {
+  confirmMembership,
+  findMemberId,
+  loggedMemberships,
+  REMOVED_REASON,
+} from "./membership/removal.ts";
 import { PeerPresence } from "./peers/peer-presence.ts";
 import { PeerRequests } from "./peers/peer-requests.ts";
 import type { PeerEvents, PeerIdentity, PeerNetwork } from "./ports/peer-network.ts";
@@ -426,11 +431,7 @@ export class Replica implements ReplicaApi {
     const { clusterId } = recovered.head;
     const network = this.#network;
     if (clusterId === undefined || network === undefined) return;
-    const encoded = [
-      recovered.head.membership,
-      ...recovered.memberships.map((entry) => entry.payload),
-    ];
-    const memberships = encoded.map((bytes) => membershipCodec.decode(bytes));
+    const memberships = loggedMemberships(recovered, membershipCodec);
     const written = memberships.at(-1)?.clusterVersion ?? 0;
     const { newest } = options.levels;
     if (written > newest) throw new BuildTooOldError(newest, written);
@@ -536,9 +537,8 @@ export class Replica implements ReplicaApi {
   }
 
   #removed(): void {
-    const reason = "this node was removed from its cluster: stop it, and remove its directory";
-    this.#parts.logger.warn({ event: "member", name: this.#parts.self.name }, reason);
-    this.#end(reason, { flush: true });
+    this.#parts.logger.warn({ event: "member", name: this.#parts.self.name }, REMOVED_REASON);
+    this.#end(REMOVED_REASON, { flush: true });
     this.#notifyChange();
   }
 

@@ -1,5 +1,5 @@
 import { Authenticator } from "@holdfast/auth";
-import { CLUSTER_LIMITS } from "@holdfast/config";
+import { CLUSTER_LIMITS, type ClientsConfig } from "@holdfast/config";
 import type { ServedMethods, SharedLimits } from "@holdfast/grpc-server";
 import { DEFAULT_OPERATION_LIMITS, type OperationLimits } from "@holdfast/protocol/commands";
 import {
@@ -24,9 +24,8 @@ import {
   SessionService,
   WatchService,
 } from "@holdfast/service";
-import { type ClientPings, ClientPort, type ClientPortOptions } from "./client-port/client-port.ts";
-import type { ListenAddress } from "./client-port/listen.ts";
-import { createSharedLimits } from "./client-port/shared-limits.ts";
+import { ClientPort, type ClientPortOptions } from "./client-port/client-port.ts";
+import { createSharedLimits, receiveBytesMax } from "./client-port/shared-limits.ts";
 import type { ClientEdgePorts, ClientServices } from "./client-services.ts";
 import { GrpcHealth } from "./grpc/grpc-health.ts";
 import { createGrpcServices } from "./grpc/grpc-server.ts";
@@ -45,11 +44,13 @@ import { NodeMetrics } from "./telemetry/node-metrics.ts";
 import { nodeReport } from "./telemetry/node-report.ts";
 
 export interface ClientEdgeOptions
-  extends ListenAddress,
-    Partial<Omit<ClientPortOptions, keyof ListenAddress>>,
-    Partial<ClientPings> {
-  /** Where the metrics and the health checks are also available, without TLS. */
-  readonly metrics?: ListenAddress | undefined;
+  extends Partial<ClientPortOptions>,
+    Pick<ClientsConfig, "watchProgressMs" | "tokenMs" | "gateway"> {
+  readonly listen: string;
+  /** The endpoints at which the metrics and the health checks are also available, separated by commas. */
+  readonly metrics?: string | undefined;
+  /** Whether a client's certificate names its user. Default: true. */
+  readonly certificateUsers?: boolean | undefined;
   /** @default DEFAULT_OPERATION_LIMITS */
   readonly operationLimits?: OperationLimits;
   /** @default ADMISSION_LIMITS */
@@ -146,7 +147,11 @@ export class ClientEdge {
       meter: this.#meter,
       encode: (results) => writeAnswers.encodeBatch(results),
     });
-    this.#watches = new WatchService(this.#ports);
+    const { watchProgressMs: progressMs } = this.#options;
+    this.#watches = new WatchService({
+      ...this.#ports,
+      ...(progressMs && { limits: { progressMs } }),
+    });
     const kv = new KvService({ replica, calls, limits, layout });
     const lease = new LeaseService({ replica, calls, random, limits, layout });
     this.#keepAlives = new KeepAliveStreams(replica, lease, headers, clock);
@@ -160,7 +165,7 @@ export class ClientEdge {
       lease,
       locks: new LockService(kv, queue),
       elections: new ElectionService(kv, queue, this.#watches),
-      authenticator: new Authenticator(replica, calls, clock, jwt),
+      authenticator: new Authenticator(replica, calls, clock, { ...this.#options, jwt }),
       keepAlives: this.#keepAlives,
       cluster: new ClusterService(replica, calls, zones),
       alarms: new AlarmService(replica, calls),
@@ -179,13 +184,17 @@ export class ClientEdge {
     const { replica, calls, headers, certificates, logger } = services;
     const methods = createGrpcServices(services);
     this.#methods = methods;
-    const { shared = createSharedLimits() } = this.#options;
+    const { shared = createSharedLimits(), operationLimits = DEFAULT_OPERATION_LIMITS } =
+      this.#options;
+    const messageBytesMax = receiveBytesMax(operationLimits.requestBytesMax);
     const http = await createHttpServers({
       health: new HealthService(replica, calls),
       headers,
       metrics: this.metrics,
       methods,
       shared,
+      messageBytesMax,
+      hasGateway: this.#options.gateway !== false,
       access: new WebAccess(replica, logger, this.#ports.settings),
       logger,
       report: (since) => nodeReport(services, this.#history, since),
@@ -202,12 +211,12 @@ export class ClientEdge {
         certificates: certificates.client,
         logger,
       },
-      this.#options,
+      { messageBytesMax, ...this.#options },
     );
     await this.#port.start();
     if (this.#options.metrics !== undefined) {
       this.#metricsPort = new MetricsPort(http, methods.logIns, shared);
-      await this.#metricsPort.start(this.#options.metrics);
+      await this.#metricsPort.start(this.#options.metrics, certificates.client, logger);
     }
     this.#startReports();
   }
@@ -229,9 +238,9 @@ export class ClientEdge {
     return this.#methods;
   }
 
-  /** The address of the port after `start`. */
-  get address(): ListenAddress | undefined {
-    return this.#port?.address;
+  /** Where the port listens, after `start`. */
+  get listening(): ClientPort["listening"] | undefined {
+    return this.#port?.listening;
   }
 
   /** Accepts no new connections or gRPC calls, and waits up to `graceMs` for the calls in flight. */

@@ -1,6 +1,12 @@
-import type { Logger } from "@holdfast/base";
-import { CertificateFiles } from "@holdfast/certificates";
-import { type NodeConfig, parseAddress, type TlsPorts } from "@holdfast/config";
+import { endpointsOf, type Logger, urlOf } from "@holdfast/base";
+import { CertificateFiles, type CertificateUse } from "@holdfast/certificates";
+import {
+  isWildcardHost,
+  type NodeConfig,
+  openSslCipher,
+  type TlsConfig,
+  type TlsPorts,
+} from "@holdfast/config";
 import type { PeerTls } from "@holdfast/transport";
 
 /** `holdfast status` warns of a certificate that expires in less than this time, in days. */
@@ -20,8 +26,8 @@ export class NodeCertificates {
 
   /** @throws CertificateError */
   static async open(tls: TlsPorts, node: NodeConfig, logger: Logger): Promise<NodeCertificates> {
-    const host = parseAddress(node.client)?.host;
-    const client = tls.client && (await CertificateFiles.open(tls.client, { logger, host }));
+    const client =
+      tls.client && (await openFiles(tls.client, { host: secureHost(node.client) }, logger));
     try {
       return new NodeCertificates(client, tls.peer && (await openPeerTls(tls.peer, node, logger)));
     } catch (failure) {
@@ -30,10 +36,18 @@ export class NodeCertificates {
     }
   }
 
-  /** Returns the URL of an address: https if the port has a certificate, otherwise http. Empty without an address. */
-  urlOf(port: Port, address: string): string {
-    if (address === "") return "";
-    return `${this[port] === undefined ? "http" : "https"}://${address}`;
+  /** Returns the URLs of a list of endpoints. Those of peers, and those without a scheme, use TLS if the port has a certificate. */
+  urlsOf(port: Port, list: string): string[] {
+    const hasTls = this[port] !== undefined;
+    return endpointsOf(list).map((one) =>
+      urlOf(one, port === "peer" ? hasTls : (one.tls ?? hasTls)),
+    );
+  }
+
+  /** Returns the URL of the main address in a list. Empty without an address. */
+  urlOf(port: Port, list: string): string {
+    const urls = this.urlsOf(port, list);
+    return urls.find((url) => url.startsWith("http")) ?? urls[0] ?? "";
   }
 
   /** Returns the days until the certificates of the ports expire. */
@@ -87,10 +101,27 @@ export class NodeCertificates {
 
 /** @throws CertificateError */
 export async function openPeerTls(
-  { allowedNames, ...paths }: NonNullable<TlsPorts["peer"]>,
+  { verify = "both", ...tls }: NonNullable<TlsPorts["peer"]>,
   node: NodeConfig,
   logger: Logger,
 ): Promise<PeerTls> {
-  const use = { isPeer: true, host: parseAddress(node.peer)?.host, allowedNames };
-  return { files: await CertificateFiles.open(paths, { ...use, logger }), allowedNames };
+  const isUnverified = verify === "none";
+  const host = isUnverified ? undefined : secureHost(node.peer);
+  return { files: await openFiles(tls, { isPeer: verify === "both", host }, logger), isUnverified };
+}
+
+function openFiles(
+  { allowedNames, cipherSuites, ...paths }: TlsConfig,
+  use: CertificateUse,
+  logger: Logger,
+): Promise<CertificateFiles> {
+  const ciphers = cipherSuites?.map(openSslCipher).join(":");
+  return CertificateFiles.open({ ...paths, ciphers }, { ...use, allowedNames, logger });
+}
+
+/** The first host in a list of endpoints that others dial with TLS. */
+function secureHost(list: string): string | undefined {
+  return endpointsOf(list)
+    .filter((one) => "host" in one)
+    .find(({ host, tls }) => tls !== false && !isWildcardHost(host))?.host;
 }

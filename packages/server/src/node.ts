@@ -1,8 +1,9 @@
 import { totalmem } from "node:os";
+import { setTimeout as pause } from "node:timers/promises";
 import { AuditLog, JwtTokens } from "@holdfast/auth";
 import { ContinuousBackup, openBackupStore, systemHost } from "@holdfast/backup";
 import {
-  assert,
+  addressOf,
   type BootId,
   type ClusterId,
   FIRST_GROUP,
@@ -12,18 +13,15 @@ import {
   toHex,
 } from "@holdfast/base";
 import { SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
-import {
-  type Address,
-  type ClusterConfig,
-  isLoopbackAddress,
-  type NodeConfig,
-  parseAddress,
-} from "@holdfast/config";
+import { type ClusterConfig, isLoopbackAddress, type NodeConfig } from "@holdfast/config";
+import { DEFAULT_OPERATION_LIMITS } from "@holdfast/protocol/commands";
 import { resolveRaftOptions } from "@holdfast/raft";
 import {
   type ConfiguredNode,
+  forceNewCluster,
   Replica,
   type ReplicaOptions,
+  type ReplicaParts,
   resolveReplicaOptions,
 } from "@holdfast/replica";
 import { rowLayout } from "@holdfast/state-machine";
@@ -40,16 +38,26 @@ import { connectionLimits, openFilesLimit } from "./open-files.ts";
 import { finishRebuildWhenVoting } from "./rebuild/finish-rebuild.ts";
 import type { RequestTraces } from "./telemetry/request-traces.ts";
 
-export interface NodeParts {
+/** How a node starts, besides its configuration. */
+export interface StartOptions
+  extends Pick<ReplicaParts, "bootstrap" | "mustJoin" | "keepsPeerAddress"> {
+  /** Whether the node drops all other members before it starts. */
+  readonly forceNewCluster?: boolean | undefined;
+  /** Whether clients may inject faults into this node. */
+  readonly enableFaults?: boolean | undefined;
+  /** What the node logs about its settings. */
+  readonly warnings?: readonly string[];
+  /** The file descriptors for the log. Default: standard output. */
+  readonly logFds?: readonly number[];
+}
+
+export interface NodeParts extends StartOptions {
   readonly config: ClusterConfig;
   /** Returns the configuration with the settings that have changed since the start. */
   readonly settings: () => ClusterConfig;
   readonly node: NodeConfig;
-  readonly bootstrap: boolean;
   readonly logger: Logger;
   readonly events: EventLog;
-  /** Whether clients may inject faults into this node. */
-  readonly enableFaults?: boolean | undefined;
   readonly supervisor?: NodeSupervisor | undefined;
   /** Stops the process of this node, for an operator. */
   readonly requestStop: () => void;
@@ -57,6 +65,8 @@ export interface NodeParts {
 
 /** The longest time for which the client port stays closed while the node opens its applied state, in ms. */
 const OPENING_MS_MAX = 3_000;
+/** A starting node waits this long for a linearizable read, and pauses before the next one, in ms. */
+const CATCH_UP = { timeoutMs: 5_000, pauseMs: 20 };
 /** The time for a stop, in ms: leadership transfer, then the calls in flight. */
 const STOP_GRACE_MS = 1_000;
 /** The minimum time for the calls in flight, however long the transfer took, in ms. */
@@ -151,6 +161,24 @@ export class Node {
     }
   }
 
+  /** The addresses of the client port, with the ports that the system chose. */
+  get clientAddresses(): readonly string[] {
+    return this.#edge.listening?.endpoints.map(addressOf) ?? [];
+  }
+
+  /** Waits until the node has all writes that its cluster has acknowledged so far. Returns false if it stops first. */
+  async caughtUp(): Promise<boolean> {
+    while (this.replica.status().role !== "stopped") {
+      try {
+        await this.replica.barrier({ deadline: performance.now() + CATCH_UP.timeoutMs });
+        return true;
+      } catch {
+        await pause(CATCH_UP.pauseMs);
+      }
+    }
+    return false;
+  }
+
   /** Applies the settings that can change at run time. */
   adjust(config: ClusterConfig): void {
     const { snapshotBytesPerSecond, hashCheckMs, quotaBytes, compaction, healing } =
@@ -215,7 +243,8 @@ async function openOn(
   parts: OpenParts,
   random: SystemRandom,
 ): Promise<Node> {
-  const { config, settings, node, logger, bootstrap, certificates } = parts;
+  const { config, settings, node, logger, bootstrap, mustJoin, keepsPeerAddress, certificates } =
+    parts;
   const clock = new SystemClock();
   const eventLoop = new SystemEventLoop();
   const { diskReserveBytes: reserveBytes } = config.limits;
@@ -224,20 +253,22 @@ async function openOn(
     ? new FaultService({ clock, random, logger, members, supervisor: parts.supervisor })
     : undefined;
   const disk = await openDisk(directory, { reserveBytes, clock, logger, faults: faults?.disk });
+  const self = { ...configured(node), storeId: directory.storeId };
+  const membershipCodec = { encode: encodeMembership, decode: decodeMembership };
+  const store = { self, log: disk.log, membershipCodec, random, logger };
+  const found = disk.recovered.get(FIRST_GROUP);
   const replica: Replica = new Replica({
-    self: { ...configured(node), storeId: directory.storeId },
+    ...store,
     bootId: toHex(randomBytes(random, 16)) as BootId,
     nodes: config.nodes.map(configured),
     bootstrap,
+    mustJoin,
+    keepsPeerAddress,
     rebuildReason: directory.rebuild?.why,
     options: replicaOptions(config),
     clock,
     eventLoop,
-    random,
-    logger,
-    log: disk.log,
-    recovered: disk.recovered.get(FIRST_GROUP),
-    membershipCodec: { encode: encodeMembership, decode: decodeMembership },
+    recovered: found && parts.forceNewCluster ? await forceNewCluster(found, store) : found,
     directories: disk.directories,
     diskSpace: disk.space,
     openEngine: (...wanted) => disk.openEngine(...wanted),
@@ -318,12 +349,19 @@ function continuousBackup(
 }
 
 function edgeOptions(
-  { limits: { slowRequestMs } }: ClusterConfig,
+  { limits: { slowRequestMs }, clients, tls }: ClusterConfig,
   { listen }: NodeConfig,
   connectionsMax: number,
 ): ClientEdgeOptions {
-  const metrics = listen.metrics === undefined ? undefined : listenAddress(listen.metrics);
-  return { ...listenAddress(listen.client), connectionsMax, metrics, slowRequestMs };
+  return {
+    ...clients,
+    operationLimits: { ...DEFAULT_OPERATION_LIMITS, ...clients },
+    listen: listen.client,
+    metrics: listen.metrics,
+    certificateUsers: tls.client?.certificateUsers,
+    connectionsMax,
+    slowRequestMs,
+  };
 }
 
 /** Logs what strangers can do on the node's ports. That is a warning if other machines can reach the port. */
@@ -335,7 +373,7 @@ export function logOpenAccess({
 }: Pick<NodeParts, "config" | "node" | "enableFaults" | "logger">): void {
   const log = (address: string, message: string): void =>
     logger[isLoopbackAddress(address) ? "info" : "warn"]({}, message);
-  if (config.tls.peer === undefined) {
+  if (config.tls.peer?.trustedCaFile === undefined) {
     log(
       listen.peer,
       "peers are not authenticated: each program that can connect to the peer port can act as a member; see tls.peer in the cluster file",
@@ -357,7 +395,13 @@ function checkedConnectionLimits(logger: Logger): ReturnType<typeof connectionLi
   return connections;
 }
 
-function replicaOptions({ raft, limits, compaction, healing }: ClusterConfig): ReplicaOptions {
+function replicaOptions({
+  raft,
+  limits,
+  compaction,
+  healing,
+  clients,
+}: ClusterConfig): ReplicaOptions {
   const {
     diskReserveBytes: _,
     stallLimitMs: __,
@@ -368,6 +412,10 @@ function replicaOptions({ raft, limits, compaction, healing }: ClusterConfig): R
   const { leaderZone, ...timings } = raft;
   return resolveReplicaOptions({
     ...others,
+    entryBytesMax: Math.max(
+      clients?.requestBytesMax ?? 0,
+      DEFAULT_OPERATION_LIMITS.requestBytesMax,
+    ),
     state: { ...STATE_LIMITS, keyCacheBytesMax: keyCacheBytesMax(keyCacheBytes) },
     raft: resolveRaftOptions(timings),
     compaction,
@@ -410,12 +458,6 @@ function otherNames(
   const names = new Set([...nodes.map(({ id }) => id), ...members]);
   names.delete(own);
   return [...names];
-}
-
-function listenAddress(text: string): Address {
-  const address = parseAddress(text);
-  assert(address !== undefined, "the configuration must have been checked");
-  return address;
 }
 
 function configured({ id, peer, client, zone, role }: NodeConfig): ConfiguredNode {

@@ -3,6 +3,7 @@ import {
   buildName,
   type DamagedStoreError,
   damageIn,
+  ETCD_VERSION,
   hexId,
   type Logger,
   messageOf,
@@ -10,15 +11,15 @@ import {
 import { SystemRandom } from "@holdfast/base/node";
 import type { ResolvedNodeConfig } from "@holdfast/config";
 import { LastCopyError } from "@holdfast/raft";
-import { type ReplicaStatus, StateDivergedError } from "@holdfast/replica";
-import { ETCD_VERSION } from "@holdfast/service";
+import { REMOVED_REASON, type ReplicaStatus, StateDivergedError } from "@holdfast/replica";
 import { replaceDamagedStore } from "@holdfast/storage";
 import { EventLog } from "./events/event-log.ts";
 import { EventLogger } from "./events/event-logger.ts";
 import type { NodeSupervisor } from "./faults/fault-service.ts";
-import { Node } from "./node.ts";
+import { Node, type StartOptions } from "./node.ts";
 import { askOthers, whyCannotRebuild } from "./rebuild/check-other-members.ts";
 import { RunningConfig } from "./running-config.ts";
+import { logTo } from "./telemetry/log-output.ts";
 import { pinoLogger } from "./telemetry/pino-logger.ts";
 
 /** The state of a node, for `holdfast up`. */
@@ -43,18 +44,20 @@ export interface RunningNode {
   /** Reads the configuration again, applies the settings that can change at run time, and logs the result. */
   reload(): Promise<void>;
   readonly stopped: Promise<NodeEnd>;
+  /** Resolves when the node has first caught up with a quorum. */
+  readonly ready: Promise<void>;
+  /** Resolves when the node learns that it was removed from its cluster. */
+  readonly removed: Promise<void>;
+  readonly logger: Logger;
   /** Calls `listener` with the current status, then after each change. */
   onStatus(listener: (status: NodeStatus) => void): void;
   /** Calls `listener` each time the node has applied one or more entries with new revisions. */
   onApplied(listener: () => void): void;
 }
 
-export interface RunOptions extends ResolvedNodeConfig {
+export interface RunOptions extends ResolvedNodeConfig, StartOptions {
   /** Reads the configuration again. */
   readonly readConfig: () => Promise<ResolvedNodeConfig>;
-  readonly bootstrap: boolean;
-  /** Whether clients may inject faults into this node. */
-  readonly enableFaults?: boolean | undefined;
   /** Injects faults into processes, if clients may. */
   readonly supervisor?: NodeSupervisor | undefined;
   /** Called when an operator stops the node with a request. The caller then calls `stop`. */
@@ -73,7 +76,9 @@ const RETRY_MS_MAX = 300_000;
  */
 export async function runNode(options: RunOptions): Promise<RunningNode> {
   const config = new RunningConfig(options, options.readConfig);
-  const logger = pinoLogger(() => config.logLevel).child({ node: options.node.id });
+  const logger = pinoLogger(() => config.logLevel, logTo(options.logFds)).child({
+    node: options.node.id,
+  });
   logger.info(
     {
       ...BUILD,
@@ -85,6 +90,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
     },
     "node starts",
   );
+  for (const warning of options.warnings ?? []) logger.warn({}, warning);
   const run = new NodeRun(options, config, logger);
   await run.start();
   return run;
@@ -98,6 +104,8 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
  */
 class NodeRun implements RunningNode {
   readonly stopped: Promise<NodeEnd>;
+  readonly ready: Promise<void>;
+  readonly removed: Promise<void>;
   readonly #options: RunOptions;
   readonly #config: RunningConfig;
   readonly #logger: Logger;
@@ -105,6 +113,7 @@ class NodeRun implements RunningNode {
   readonly #listeners: ((status: NodeStatus) => void)[] = [];
   readonly #appliedListeners: (() => void)[] = [];
   #resolveStopped: (end: NodeEnd) => void = () => undefined;
+  #resolveReady: () => void = () => undefined;
   #node: Node | undefined;
   #status: NodeStatus = {
     role: "uninitialized",
@@ -125,6 +134,18 @@ class NodeRun implements RunningNode {
     this.stopped = new Promise((resolve) => {
       this.#resolveStopped = resolve;
     });
+    this.ready = new Promise((resolve) => {
+      this.#resolveReady = resolve;
+    });
+    this.removed = new Promise((resolve) => {
+      this.onStatus(({ notServingReason }) => {
+        if (notServingReason === REMOVED_REASON) resolve();
+      });
+    });
+  }
+
+  get logger(): Logger {
+    return this.#logger;
   }
 
   async start(): Promise<void> {
@@ -183,6 +204,7 @@ class NodeRun implements RunningNode {
       const version = buildName(BUILD);
       this.#logger.info({ event: "start", version, client, peer, listen }, "node serves");
       this.#setStatus(statusOf(node.replica.status()));
+      void this.#reportReady(node);
       return undefined;
     } catch (failure) {
       this.#node = undefined;
@@ -190,6 +212,13 @@ class NodeRun implements RunningNode {
       if (damage === undefined) throw failure;
       return damage;
     }
+  }
+
+  async #reportReady(node: Node): Promise<void> {
+    if (!(await node.caughtUp())) return;
+    // Programs that start etcd wait for these words.
+    this.#logger.info({ addresses: node.clientAddresses }, "ready to serve client requests");
+    this.#resolveReady();
   }
 
   /** Stops the node after a failure of the replica. */

@@ -32,7 +32,7 @@ test("a transaction of a million comparisons is not decoded, but refused as one 
   const { request, handed } = decoded("etcdserverpb.KV", "Txn", repeated(2_000_000, 0x0a, 0));
 
   expect(handed).toBeLessThan(1_000);
-  expect(request).toMatchObject({ compare: { length: 129 } });
+  expect(request).toMatchObject({ compare: { length: 8193 } });
 });
 
 /** Returns a field with nested fields: number and type, length, content. */
@@ -50,7 +50,7 @@ test.each([200, 3_000])("%i nested transactions are refused as too many", (depth
 
   const { request } = decoded("etcdserverpb.KV", "Txn", transaction);
 
-  expect(request).toMatchObject({ compare: { length: 129 } });
+  expect(request).toMatchObject({ compare: { length: 8193 } });
 });
 
 test("a transaction with the largest allowed number of steps is decoded", () => {

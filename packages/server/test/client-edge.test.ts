@@ -9,7 +9,7 @@ test("a client port that is still opening when the node stops is closed afterwar
   const starting = edge.start();
   await Promise.all([edge.drain(0), starting]);
 
-  const { port = 0, host = "" } = edge.address ?? {};
-  const [failure] = await once(connect({ port, host }), "error");
+  const { port = 0 } = edge.listening ?? {};
+  const [failure] = await once(connect({ port, host: "127.0.0.1" }), "error");
   expect(failure).toMatchObject({ code: "ECONNREFUSED" });
 });

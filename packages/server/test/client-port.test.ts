@@ -44,7 +44,7 @@ async function openPort(options: Partial<ClientPortOptions> = {}) {
   const overload = new OverloadedMethods({ refuses: () => false }, ledger);
   const port = new ClientPort(
     { methods, overload, http, calls: ledger, logger: silentLogger },
-    { host: HOST, port: 0, ...PINGS, ...options },
+    { listen: `${HOST}:0`, ...PINGS, ...options },
   );
   await port.start();
   onTestFinished(() => port.stop());
@@ -52,7 +52,7 @@ async function openPort(options: Partial<ClientPortOptions> = {}) {
   // biome-ignore lint/suspicious/noExplicitAny: clients of a loaded definition are untyped by nature
   const Kv = (clients["etcdserverpb"] as any).KV;
   const client: Client & Record<string, Call> = new Kv(
-    `${HOST}:${port.address.port}`,
+    `${HOST}:${port.listening.port}`,
     credentials.createInsecure(),
     { "grpc.use_local_subchannel_pool": 1 },
   );
@@ -87,7 +87,7 @@ function call(client: Client & Record<string, Call>, method: string) {
 }
 
 async function connection(port: ClientPort): Promise<Socket> {
-  const socket = connect({ host: HOST, port: port.address.port });
+  const socket = connect({ host: HOST, port: port.listening.port ?? 0 });
   onTestFinished(() => {
     socket.destroy();
   });
@@ -110,7 +110,7 @@ async function readToEnd(socket: Socket): Promise<string> {
 test("gRPC and HTTP/1.1 are served on one port", async () => {
   const { port, range } = await openPort();
 
-  const response = await fetch(`http://${HOST}:${port.address.port}/health`);
+  const response = await fetch(`http://${HOST}:${port.listening.port}/health`);
 
   expect(await response.text()).toBe("asked /health");
   expect(await range()).toMatchObject({ count: "42" });
@@ -246,7 +246,7 @@ test("methods without a handler return UNIMPLEMENTED", async () => {
   );
 
   for (const { service, method } of methods) {
-    const client = new all[service](`${HOST}:${port.address.port}`, credentials.createInsecure());
+    const client = new all[service](`${HOST}:${port.listening.port}`, credentials.createInsecure());
     await expect(call(client, method)).rejects.toMatchObject({ code: status.UNIMPLEMENTED });
     client.close();
   }

@@ -186,10 +186,13 @@ test.each([
   ["the metrics port", "/livez"],
 ])("%s answers a few pipelined requests after %s, and refuses the rest", async (name, first) => {
   const [port = 0] = await freePorts(1);
-  const { edge } = await openEdge({ metrics: { host: "127.0.0.1", port } });
+  const { edge } = await openEdge({ metrics: `127.0.0.1:${port}` });
 
   const paths = [first, ...new Array(40).fill("/livez"), ...new Array(500).fill("/metrics")];
-  const responses = await pipeline(name === "the metrics port" ? port : edge.address?.port, paths);
+  const responses = await pipeline(
+    name === "the metrics port" ? port : edge.listening?.port,
+    paths,
+  );
 
   expect(responses.match(/(?<=HTTP\/1.1 )\d+/g)?.slice(1)).toEqual([
     ...new Array(32).fill("200"),
@@ -199,7 +202,7 @@ test.each([
 
 test("concurrent scrapes share a rendering, and a later scrape sees later requests", async () => {
   const { edge } = await openEdge();
-  const scrape = (...before: string[]) => pipeline(edge.address?.port, [...before, "/metrics"]);
+  const scrape = (...before: string[]) => pipeline(edge.listening?.port, [...before, "/metrics"]);
 
   const scrapes = await Promise.all(Array.from({ length: 40 }, () => scrape()));
 

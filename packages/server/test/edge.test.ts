@@ -6,7 +6,7 @@ import { MEMBER } from "./single-replica.ts";
 
 test("the port for metrics serves only these and the health checks", async () => {
   const [port = 0] = await freePorts(1);
-  await openEdge({ metrics: { host: "127.0.0.1", port } });
+  await openEdge({ metrics: `127.0.0.1:${port}` });
   const get = (path: string) => fetch(`http://127.0.0.1:${port}${path}`);
 
   expect(await (await get("/metrics")).text()).toContain("etcd_server_has_leader 1");

@@ -59,7 +59,7 @@ export function createEdge(
       clusterFile: () => "cluster: test",
       stopNode,
     },
-    { host: HOST, port: 0, ...options },
+    { listen: `${HOST}:0`, ...options },
   );
 }
 
@@ -75,7 +75,7 @@ export async function openEdge(
   const edge = createEdge(options, { replica, stopNode, ...others });
   await edge.start();
   onTestFinished(() => edge.stop());
-  const target = `${HOST}:${edge.address?.port}`;
+  const target = `${HOST}:${edge.listening?.port}`;
   return {
     replica,
     edge,

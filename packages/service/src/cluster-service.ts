@@ -1,4 +1,4 @@
-import { HoldfastError, type MemberId, type Outcome } from "@holdfast/base";
+import { HoldfastError, type MemberId, mainAddress, type Outcome } from "@holdfast/base";
 import {
   isCritical,
   isReserved,
@@ -17,6 +17,8 @@ export interface ClusterMember {
   readonly peerAddress: string;
   /** Empty if the node announces it when it joins. */
   readonly clientAddress: string;
+  /** All endpoints for clients, separated by commas. `clientAddress` is one of them. */
+  readonly clientEndpoints: string;
   /** Whether its node has joined. */
   readonly isStarted: boolean;
   /** False for a member that was added as a voter, even while it catches up (decision 8). */
@@ -140,7 +142,8 @@ export class ClusterService {
         id,
         name,
         peerAddress,
-        clientAddress,
+        clientAddress: mainAddress(clientAddress),
+        clientEndpoints: clientAddress,
         isStarted: !isReserved(profile),
         isLearner: learners.includes(id) && promotion === undefined,
         becomesVoter: promotion !== undefined,

@@ -19,7 +19,6 @@ export { LeaseService } from "./lease-service.ts";
 export {
   AlarmService,
   ETCD_CLUSTER_VERSION,
-  ETCD_VERSION,
   MaintenanceService,
 } from "./maintenance-service.ts";
 export {

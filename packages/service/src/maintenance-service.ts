@@ -1,4 +1,4 @@
-import { hexId, type MemberId, type Revision } from "@holdfast/base";
+import { ETCD_VERSION, hexId, type MemberId, type Revision } from "@holdfast/base";
 import type {
   Alarm,
   AlarmKind,
@@ -20,8 +20,6 @@ import { type DegradationLevel, degradationLevel } from "./degradation-level.ts"
 import { confirmRoot, rootProblem } from "./identity.ts";
 import type { Headers } from "./response-header.ts";
 
-/** The version of etcd whose API is served. Clients use it to enable features. */
-export const ETCD_VERSION = "3.7.4";
 /** The version of the cluster and of its storage that etcd's API reports. Its patch number is always 0. */
 export const ETCD_CLUSTER_VERSION = "3.7.0";
 

@@ -1,4 +1,9 @@
-export { DataDirectory, makeDirectory, RESTORING } from "./directory/data-directory.ts";
+export {
+  DataDirectory,
+  makeDirectory,
+  RESTORING,
+  storedIdentity,
+} from "./directory/data-directory.ts";
 export { lockDirectory } from "./directory/directory-lock.ts";
 export { NodeDisk, type NodeDiskParts } from "./directory/node-disk.ts";
 export { replaceDamagedStore } from "./directory/replace-damaged-store.ts";

@@ -1,33 +1,26 @@
+import { type Endpoint, parseEndpoint } from "@holdfast/base";
 import type { PeerTarget } from "@holdfast/replica";
 import { PeerAddressError } from "./peer-errors.ts";
 
-const PEER_ADDRESS = /^(?:\[([^[\]]+)\]|([^:[\]\s/]+)):(\d{1,5})$/;
-
-export interface HostAndPort {
-  readonly host: string;
-  readonly port: number;
-}
-
-/** Whether the text is `host:port` or `[v6]:port`. */
-export function isPeerAddress(text: string): boolean {
-  return PEER_ADDRESS.test(text);
+/** Whether the text is a list of addresses that {@link parsePeerAddress} accepts, separated by commas. */
+export function isPeerAddress(list: string): boolean {
+  return list.split(",").every(peerEndpoint);
 }
 
 /**
- * Parses `host:port` or `[v6]:port`.
+ * Parses `host:port`, `[v6]:port` or `unix://path`.
  *
  * @throws PeerAddressError if the text is anything else.
  */
-export function parsePeerAddress(address: string): HostAndPort {
-  const found = PEER_ADDRESS.exec(address);
-  const host = found?.[1] ?? found?.[2];
-  const port = Number(found?.[3]);
-  if (host === undefined || !(port >= 0 && port <= 65_535)) {
-    throw new PeerAddressError(
-      `peer address "${address}" must be host:port, such as 10.0.0.1:2380`,
-    );
-  }
-  return { host, port };
+export function parsePeerAddress(address: string): Endpoint {
+  const endpoint = peerEndpoint(address);
+  if (endpoint !== undefined) return endpoint;
+  throw new PeerAddressError(`peer address "${address}" must be host:port, such as 10.0.0.1:2380`);
+}
+
+function peerEndpoint(address: string): Endpoint | undefined {
+  const found = parseEndpoint(address);
+  return found && ("path" in found || found.tls === undefined) ? found : undefined;
 }
 
 /**
@@ -37,13 +30,13 @@ export function parsePeerAddress(address: string): HostAndPort {
 export class PeerAddresses {
   #known: readonly string[];
   #announced: string | undefined;
-  #current: string;
+  #current = "";
   /** Failed dials since the last connection, or since all addresses had failed. */
   #failures = 0;
 
   constructor(target: PeerTarget) {
     this.#known = addressesOf(target);
-    this.#current = target.peerAddress;
+    this.setCurrent(target.peerAddress);
   }
 
   get current(): string {
@@ -51,7 +44,7 @@ export class PeerAddresses {
   }
 
   get all(): readonly string[] {
-    const announced = this.#announced === undefined ? [] : [this.#announced];
+    const announced = this.#announced?.split(",") ?? [];
     return [...new Set([...this.#known, ...announced])];
   }
 
@@ -65,8 +58,10 @@ export class PeerAddresses {
     this.#announced = address;
   }
 
-  setCurrent(address: string): void {
-    this.#current = address;
+  /** Continues with the first address of a list, unless the current one is in the list. */
+  setCurrent(list: string): void {
+    const addresses = list.split(",");
+    if (!addresses.includes(this.#current)) this.#current = addresses[0] ?? list;
     this.#failures = 0;
   }
 
@@ -82,5 +77,5 @@ export class PeerAddresses {
 }
 
 function addressesOf({ peerAddress, otherAddresses = [] }: PeerTarget): readonly string[] {
-  return [peerAddress, ...otherAddresses];
+  return [peerAddress, ...otherAddresses].flatMap((list) => list.split(","));
 }

@@ -11,7 +11,7 @@ export interface PeerLimits {
   /**
    * Largest frame that a node sends or accepts. Larger messages are dropped and logged as errors.
    *
-   * @default 8 MiB
+   * @default 12 MiB
    */
   readonly wireBytesMax: number;
   /**
@@ -118,7 +118,7 @@ export const FRAME_OVERHEAD_BYTES: number = 64 * 1024;
 
 const DEFAULTS: PeerLimits = {
   frameBytesMax: 4 * MEBIBYTE,
-  wireBytesMax: 8 * MEBIBYTE,
+  wireBytesMax: 12 * MEBIBYTE,
   queueBytesMax: 32 * MEBIBYTE,
   queueMessagesMax: 4_096,
   streamWindowBytes: 512 * 1024,

@@ -66,14 +66,14 @@ test("the peer port sends no protocol data on a connection without TLS", async (
 test("allowed names restrict both sides of a connection", async () => {
   const [n2, n9] = [await certificatesOf("n2"), await certificatesOf("n9")];
   const allowedNames = ["n1", "n2"];
-  const { address, lines } = await listening({ ...own, allowedNames });
+  const { address, lines } = await listening(await certificatesOf("n1", { allowedNames }));
 
   await expect(dialler(n9).hello(address, 1_000)).rejects.toThrow("no peer responds");
   expect(lines).toMatchObject([{ fields: { reason: "a certificate without an allowed name" } }]);
   await expect(dialler(n2).hello(address, 5_000)).resolves.toMatchObject({ name: "n1" });
-  await expect(dialler({ ...n2, allowedNames: ["n3"] }).hello(address, 1_000)).rejects.toThrow(
-    "the certificate of the peer has no allowed name",
-  );
+  await expect(
+    dialler(await certificatesOf("n2", { allowedNames: ["n3"] })).hello(address, 1_000),
+  ).rejects.toThrow("the peer has a certificate without an allowed name");
 });
 
 test("a node does not talk to an address that is not in the certificate of the peer", async () => {

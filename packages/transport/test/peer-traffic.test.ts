@@ -79,7 +79,7 @@ test("a message that exceeds the frame limit is dropped, counted and logged as a
   const lines: LogLine[] = [];
   const { network, peer, self } = await towardsDeafPeer({}, lines);
 
-  network.send(peer.id, [{ kind: "forward", from: self, batch: new Uint8Array(9 * MEBIBYTE) }]);
+  network.send(peer.id, [{ kind: "forward", from: self, batch: new Uint8Array(13 * MEBIBYTE) }]);
 
   expect(network.stats()[0]).toMatchObject({ messagesDropped: 1 });
   expect(lines.filter(({ level }) => level === "error")).toHaveLength(1);

@@ -243,12 +243,6 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     why: "A damaged replica must not vote (decision 17). Not compared.",
   },
   {
-    where: "MemberAdd and MemberUpdate with several URLs or a `unix` URL",
-    etcd: "accepted",
-    holdfast: "refused: invalid member URLs",
-    why: "A member has one address, HOST:PORT. Not compared.",
-  },
-  {
     where: "MemberUpdate with invalid URLs; MemberUpdate of a learner that never started",
     etcd: "3.4: accepted; the process ends",
     holdfast: "refused: invalid member URLs; accepted",

@@ -1,14 +1,15 @@
+import { X509Certificate } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
-import { messageOf } from "@holdfast/base";
+import { endpointsOf, messageOf } from "@holdfast/base";
 import {
   type CertificateRequest,
   createAuthority,
   type IssuedCertificate,
   issueCertificate,
 } from "@holdfast/certificates/create";
-import { type ClusterConfig, parseAddress } from "@holdfast/config";
+import type { ClusterConfig } from "@holdfast/config";
 import { UsageError } from "../usage-error.ts";
 import { type CertificateFile, clientCaFile, clientFile } from "./client-file.ts";
 
@@ -29,12 +30,9 @@ export async function createMissing(
   const { nodes, cluster, tls } = config;
   const notAfter = new Date(Date.now() + days * DAY_MS);
   const created: string[] = [];
-  const write = async ({ certFile, keyFile }: CertificateFile, issued: IssuedCertificate) => {
-    await mkdir(dirname(certFile), { recursive: true });
-    await mkdir(dirname(keyFile), { recursive: true });
-    await writeFile(keyFile, issued.key, { mode: 0o600 });
-    await writeFile(certFile, issued.certificate);
-    created.push(certFile);
+  const write = async (file: CertificateFile, issued: IssuedCertificate) => {
+    await save(file, issued);
+    created.push(file.certFile);
   };
   const issue = async (
     file: CertificateFile,
@@ -48,19 +46,48 @@ export async function createMissing(
     }
     await write(file, await issueCertificate(await read(ca), { ...request, notAfter }));
   };
-  const hostsOf = (port: "client" | "peer") => [
-    ...new Set([...LOCAL_HOSTS, ...nodes.map((node) => parseAddress(node[port])?.host ?? "")]),
-  ];
+  const hostsOf = (port: "client" | "peer") => hostsIn(nodes.map((node) => node[port]).join(","));
 
   if (tls.client !== undefined) {
     const caFile = clientCaFile(tls.client);
     await issue(tls.client, caFile, { name: "node", hosts: hostsOf("client") });
     for (const name of clients) await issue(clientFile(tls.client, name), caFile, { name });
   }
-  if (tls.peer !== undefined) {
+  if (tls.peer?.trustedCaFile !== undefined) {
     await issue(tls.peer, tls.peer.trustedCaFile, { name: "node", hosts: hostsOf("peer") });
   }
   return created;
+}
+
+/** Creates a certificate that nobody trusts, unless a valid one exists. It encrypts connections and proves nothing. */
+export async function createUntrusted(
+  file: CertificateFile,
+  endpoints: string,
+  days: number,
+): Promise<void> {
+  const old = await readFile(file.certFile).catch(() => undefined);
+  if (old?.length && Date.parse(new X509Certificate(old).validTo) > Date.now()) return;
+  const notAfter = new Date(Date.now() + days * DAY_MS);
+  const authority = await createAuthority({ name: "untrusted CA", notAfter });
+  await save(
+    file,
+    await issueCertificate(authority, { name: "node", hosts: hostsIn(endpoints), notAfter }),
+  );
+}
+
+function hostsIn(endpoints: string): readonly string[] {
+  const hosts = endpointsOf(endpoints).flatMap((one) => ("host" in one ? one.host : []));
+  return [...new Set([...LOCAL_HOSTS, ...hosts])];
+}
+
+async function save(
+  { certFile, keyFile }: CertificateFile,
+  issued: IssuedCertificate,
+): Promise<void> {
+  await mkdir(dirname(certFile), { recursive: true });
+  await mkdir(dirname(keyFile), { recursive: true });
+  await writeFile(keyFile, issued.key, { mode: 0o600 });
+  await writeFile(certFile, issued.certificate);
 }
 
 /** @throws UsageError if only one of the files exists */

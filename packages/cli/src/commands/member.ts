@@ -47,7 +47,7 @@ export function memberAdd(
 ): Promise<number> {
   if (!NODE_NAME.test(name)) {
     throw new UsageError(
-      `NAME must be the node's \`id\` in the cluster file: 1 to 64 letters, digits, - _ or ., not ${JSON.stringify(name)}`,
+      `NAME must be the node's \`id\` in the cluster file: 1 to 253 letters, digits, - _ or ., not ${JSON.stringify(name)}`,
     );
   }
   const peerAddress = addressOf("--peer", options.peer);
@@ -114,7 +114,7 @@ export function memberUpdate(
 }
 
 /** The form of a node's name, which is its `id` in the cluster file. */
-const NODE_NAME = /^[A-Za-z0-9._-]{1,64}$/;
+const NODE_NAME = /^[A-Za-z0-9._-]{1,253}$/;
 
 function optionalAddress(option: string, given: string | undefined): string | undefined {
   return given === undefined ? undefined : addressOf(option, given);

@@ -15,6 +15,7 @@ export interface ServeOptions extends NodeFlags {
   readonly node: string;
   readonly bootstrap?: boolean | undefined;
   readonly enableFaults?: boolean | undefined;
+  readonly forceNewCluster?: boolean | undefined;
   readonly check?: boolean | undefined;
 }
 
@@ -35,8 +36,14 @@ export async function serve(terminal: Terminal, options: ServeOptions): Promise<
     const resolved = await readConfig();
     if (check) return await reportCheck(terminal, resolved);
     ending = { node: options.node, logLevel: resolved.logLevel };
-    const { bootstrap = false, enableFaults = false } = options;
-    return await serveNode(resolved, { bootstrap, enableFaults, readConfig, report });
+    const { bootstrap = false, enableFaults, forceNewCluster } = options;
+    return await serveNode(resolved, {
+      bootstrap,
+      enableFaults,
+      forceNewCluster,
+      readConfig,
+      report,
+    });
   } catch (failure) {
     await report(failure);
     return exitCodeOf(failure, "serve");

@@ -158,6 +158,10 @@ function addServe({ program, terminal, action }: Context): void {
     .requiredOption("--node <id>", "id of this node in the cluster file")
     .option("--check", "check the configuration, print what the node would use, and exit")
     .option("--bootstrap", "create the cluster without waiting for all nodes of the cluster file")
+    .option(
+      "--force-new-cluster",
+      "after the loss of a majority: drop all other members, and keep the data",
+    )
     .option("--client <address>", "address that clients use, instead of the one in the file")
     .option("--peer <address>", "address that the other nodes use, instead of the one in the file")
     .option("--listen-client <address>", "address to listen on for clients, such as 0.0.0.0:2379")
@@ -198,6 +202,13 @@ function addServe({ program, terminal, action }: Context): void {
         return commands.serve(...given);
       }),
     );
+  program
+    .command("etcd")
+    .description("run one node with etcd's flags; holdfast etcd --help lists them")
+    .allowUnknownOption()
+    .allowExcessArguments()
+    // `run` starts this command if it is the first argument.
+    .action(() => program.error("error: etcd must be the first argument"));
 }
 
 function addJoin({ program, action }: Context): void {

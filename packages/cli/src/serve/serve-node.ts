@@ -1,9 +1,10 @@
 import { HoldfastError, messageOf, type Outcome } from "@holdfast/base";
 import type { ClusterConfig, ResolvedNodeConfig } from "@holdfast/config";
-import type { NodeSupervisor, RunningNode } from "@holdfast/server";
+import type { NodeSupervisor, RunningNode, StartOptions } from "@holdfast/server";
 import { EXIT } from "../exit-codes.ts";
 import { watchStopSignals } from "../stop-signals.ts";
 import type { NodeMessage } from "../up/supervised-node.ts";
+import { notifySystemd } from "./notify-systemd.ts";
 import { watchForStalls } from "./stall-watch.ts";
 import { letHeapGrow, optimizeEarlier } from "./v8-flags.ts";
 
@@ -24,9 +25,9 @@ export class StopUnfinishedError extends HoldfastError {
   readonly outcome: Outcome = "not-applied";
 }
 
-export interface ServeNodeOptions {
-  readonly bootstrap: boolean;
-  readonly enableFaults: boolean;
+export interface ServeNodeOptions extends StartOptions {
+  /** Whether the process ends when the node is removed from its cluster. Default: it stays, and tells clients why it refuses them. */
+  readonly endsWhenRemoved?: boolean;
   /** Reads the configuration again. */
   readonly readConfig: () => Promise<ResolvedNodeConfig>;
   /** Reports a failure after which the process ends at once. */
@@ -41,7 +42,7 @@ export interface ServeNodeOptions {
  */
 export async function serveNode(
   resolved: ResolvedNodeConfig,
-  { bootstrap, enableFaults, readConfig, report }: ServeNodeOptions,
+  { report, endsWhenRemoved = false, ...options }: ServeNodeOptions,
 ): Promise<number> {
   const endNow = (failure: unknown) => {
     send({ kind: "failed", message: messageOf(failure) });
@@ -78,9 +79,7 @@ export async function serveNode(
     const { config, node, logLevel } = resolved;
     const running = await runNode({
       ...resolved,
-      readConfig,
-      bootstrap,
-      enableFaults,
+      ...options,
       supervisor: process.connected ? supervisorOf(config) : undefined,
       requestStop,
     });
@@ -89,13 +88,18 @@ export async function serveNode(
     reload = () => void running.reload();
     // The signal may have arrived after the node had read its configuration.
     if (isReloadRequested) reload();
-    const logFd = logLevel === "silent" ? undefined : process.stdout.fd;
+    const logFd = logLevel === "silent" ? undefined : (options.logFds?.[0] ?? process.stdout.fd);
     const { stallLimitMs } = config.limits;
     setTimeout(() => {
       watchForStalls({ stallLimitMs, node: node.id, logFd });
     }, WATCH_AFTER_MS).unref();
     running.onStatus((status) => send({ kind: "status", ...status }));
     send({ kind: "ready" });
+    void running.ready.then(() => notifySystemd(running.logger));
+    if (endsWhenRemoved) {
+      // Without the notification, systemd would take the end for a failed start.
+      void running.removed.then(() => notifySystemd(running.logger)).then(requestStop);
+    }
     await Promise.race([stopRequested.then(() => running.stop()), ended(running)]);
     return EXIT.ok;
   } catch (failure) {

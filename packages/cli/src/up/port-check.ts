@@ -1,6 +1,6 @@
 import { createServer } from "node:net";
 import { setTimeout as pause } from "node:timers/promises";
-import { HoldfastError, type Outcome } from "@holdfast/base";
+import { addressOf, endpointsOf, HoldfastError, type Outcome } from "@holdfast/base";
 import { type NodeConfig, parseAddress } from "@holdfast/config";
 
 /** An address on which a node will listen. */
@@ -22,10 +22,15 @@ export class PortsTakenError extends HoldfastError {
 }
 
 export function listenAddresses(nodes: readonly NodeConfig[]): readonly ListenAddress[] {
-  return nodes.flatMap(({ id, listen }) => [
-    { use: `${id} client`, address: listen.client },
-    { use: `${id} peer`, address: listen.peer },
-  ]);
+  return nodes.flatMap(({ id, listen }) =>
+    (["client", "peer"] as const).flatMap((port) => {
+      const fixed = endpointsOf(listen[port]).filter((one) => "port" in one && one.port > 0);
+      return [...new Set(fixed.map(addressOf))].map((address) => ({
+        use: `${id} ${port}`,
+        address,
+      }));
+    }),
+  );
 }
 
 /**

@@ -1,3 +1,4 @@
+import { mainAddress } from "@holdfast/base";
 import type { ClusterConfig, ProcessFault } from "@holdfast/config";
 import type { NodeStatus } from "@holdfast/server";
 import { NodeLog, terminalLogLine } from "./node-log.ts";
@@ -78,7 +79,8 @@ export class Supervisor {
   /** The state of the nodes, in the order of the cluster file. */
   get rows(): readonly NodeRow[] {
     return [...this.#members.values()].map(({ node, role }) => {
-      const { id, client, peer, data } = node.config;
+      const { id, peer, data } = node.config;
+      const client = mainAddress(node.config.client);
       return { id, client, peer, data, pid: node.pid, role };
     });
   }

@@ -6,9 +6,9 @@ export interface MemberProfile {
   /** The node's name in the cluster file. */
   readonly name: string;
   readonly storeId: StoreId;
-  /** `host:port` for peers. */
+  /** `host:port` for peers, or several addresses with commas. */
   readonly peerAddress: string;
-  /** `host:port` for clients. */
+  /** `host:port` for clients, or several addresses or URLs with commas. */
   readonly clientAddress: string;
 }
 

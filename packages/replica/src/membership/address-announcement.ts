@@ -14,6 +14,8 @@ import type { MembershipAdmin } from "./membership-admin.ts";
 export interface AddressAnnouncementParts {
   /** This node, with the addresses of its configuration. */
   readonly self: Pick<MemberProfile, "peerAddress" | "clientAddress"> & { readonly id: MemberId };
+  /** Whether the recorded peer address stays. */
+  readonly keepsPeerAddress?: boolean | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
   /** The pause before the second attempt, in ms. It doubles with each attempt, up to {@link PAUSE_MS_MAX}. */
@@ -67,7 +69,8 @@ export class AddressAnnouncement {
     await readIndex.wait(call);
     const recorded = core.status().membership.profiles.find(({ id }) => id === self.id);
     if (recorded === undefined || this.#isStopped) return false;
-    const { id, peerAddress, clientAddress } = self;
+    const { id, clientAddress } = self;
+    const { peerAddress } = this.#parts.keepsPeerAddress ? recorded : self;
     if (recorded.peerAddress === peerAddress && recorded.clientAddress === clientAddress) {
       return true;
     }

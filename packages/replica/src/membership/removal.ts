@@ -10,6 +10,20 @@ export interface IndexedMembership {
   readonly membership: Membership;
 }
 
+/** Why a removed member serves no requests. */
+export const REMOVED_REASON =
+  "this node was removed from its cluster: stop it, and remove its directory";
+
+/** Returns the memberships in a log, the oldest first; none if the store is uninitialized. */
+export function loggedMemberships(
+  { head, memberships }: Pick<WalRecovered, "head" | "memberships">,
+  codec: MembershipCodec,
+): readonly Membership[] {
+  if (head.clusterId === undefined) return [];
+  const encoded = [head.membership, ...memberships.map(({ payload }) => payload)];
+  return encoded.map((bytes) => codec.decode(bytes));
+}
+
 /**
  * Finds the member id of a store in the latest membership that contains the store. Returns
  * `undefined` if none does. The id cannot be computed, because an added member has its id before its

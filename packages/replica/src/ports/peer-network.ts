@@ -100,6 +100,7 @@ export interface SnapshotSource {
 export interface ConfiguredNode {
   readonly name: string;
   readonly peerAddress: string;
+  /** Empty if only that node knows it. */
   readonly clientAddress: string;
   /** Its failure domain. */
   readonly zone?: string | undefined;

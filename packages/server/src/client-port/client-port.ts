@@ -1,5 +1,6 @@
-import { createServer, type Server as NetServer, type Socket } from "node:net";
-import { assert, type Logger } from "@holdfast/base";
+import type { Socket } from "node:net";
+import type { Logger } from "@holdfast/base";
+import { Listeners } from "@holdfast/base/node";
 import { type CertificateFiles, RefusalLog, TlsHandshakes } from "@holdfast/certificates";
 import {
   ClientConnection,
@@ -13,14 +14,18 @@ import { endLater } from "@holdfast/protocol";
 import type { OverloadedMethods } from "../grpc/overloaded-methods.ts";
 import type { HttpServers } from "../http/http-server.ts";
 import type { CallLedger } from "../requests/call-ledger.ts";
-import { type ListenAddress, listen } from "./listen.ts";
+import { listen, type TlsUse } from "./listen.ts";
 import { type PeekFailure, peekProtocol } from "./peek-protocol.ts";
 import { RECEIVE_BYTES_MAX } from "./shared-limits.ts";
 
 /** When the node sends a ping to a silent client, and how long it waits for the response. */
 export type ClientPings = Pick<ConnectionOptions, "pingMs" | "pingTimeoutMs">;
 
-export interface ClientPortOptions extends ListenAddress, ClientPings {
+export interface ClientPortOptions
+  extends ClientPings,
+    Pick<ConnectionOptions, "streamsMax" | "messageBytesMax"> {
+  /** The endpoints, separated by commas. Those without a scheme use TLS if the port has certificates. */
+  readonly listen: string;
   /**
    * Maximum number of open connections. The node closes further ones at once.
    *
@@ -35,7 +40,9 @@ export interface ClientPortOptions extends ListenAddress, ClientPings {
   readonly peekTimeoutMs: number;
 }
 
-export const CLIENT_PORT_DEFAULTS: Omit<ClientPortOptions, keyof ListenAddress> = {
+export const CLIENT_PORT_DEFAULTS: Omit<ClientPortOptions, "listen"> = {
+  streamsMax: CONNECTION_DEFAULTS.streamsMax,
+  messageBytesMax: RECEIVE_BYTES_MAX,
   connectionsMax: 10_000,
   peekTimeoutMs: 5_000,
   pingMs: CONNECTION_DEFAULTS.pingMs,
@@ -81,26 +88,28 @@ const FLUSH_MS = 500;
 export class ClientPort {
   readonly #parts: ClientPortParts;
   readonly #options: ClientPortOptions;
-  readonly #server: NetServer;
+  readonly #listeners: Listeners;
   readonly #handshakes: TlsHandshakes | undefined;
   readonly #refusals: RefusalLog;
   readonly #sockets = new Set<Socket>();
   readonly #grpcConnections = new Map<Socket, ClientConnection>();
   /** The bytes of closed gRPC connections. */
   readonly #closedBytes: ByteCounts = { received: 0, sent: 0 };
-  #address: ListenAddress | undefined;
   #draining: Promise<void> | undefined;
   #resolveAllClosed: () => void = () => undefined;
   #refused = 0;
 
-  constructor(parts: ClientPortParts, options: ListenAddress & Partial<ClientPortOptions>) {
+  constructor(
+    parts: ClientPortParts,
+    options: Pick<ClientPortOptions, "listen"> & Partial<ClientPortOptions>,
+  ) {
     this.#parts = parts;
     this.#options = Object.freeze({ ...CLIENT_PORT_DEFAULTS, ...options });
-    this.#server = createServer(KEPT_ALIVE, (socket) => this.#accept(socket));
-    this.#server.maxConnections = this.#options.connectionsMax;
-    this.#server.on("drop", () => this.#dropped());
     const { certificates: files } = parts;
     const logger = parts.logger.child({ port: "client" });
+    const { connectionsMax } = this.#options;
+    const dropped = (): void => this.#dropped();
+    this.#listeners = new Listeners(logger, { ...KEPT_ALIVE, connectionsMax, dropped });
     this.#refusals = new RefusalLog(logger);
     this.#handshakes =
       files &&
@@ -116,16 +125,15 @@ export class ClientPort {
     const { http, sockets } = this.#parts.http;
     http.emit("listening");
     sockets.emit("listening");
-    this.#address = await listen(this.#server, this.#options);
-    this.#server.on("error", (failure) => {
-      this.#parts.logger.error({ failure }, "client port failed");
-    });
+    const hasTls = this.#handshakes !== undefined;
+    await listen(this.#listeners, this.#options.listen, hasTls, (...given) =>
+      this.#accept(...given),
+    );
   }
 
-  /** The address of the port. Requires that the port has started. */
-  get address(): ListenAddress {
-    assert(this.#address !== undefined, "the client port must have started");
-    return this.#address;
+  /** Where the port listens, after `start`. */
+  get listening(): Pick<Listeners, "endpoints" | "port"> {
+    return this.#listeners;
   }
 
   get connections(): number {
@@ -160,9 +168,7 @@ export class ClientPort {
   async #drain(graceMs: number): Promise<void> {
     const { calls } = this.#parts;
     const { http, sockets } = this.#parts.http;
-    const closed = new Promise<void>((resolve) => {
-      this.#server.close(() => resolve());
-    });
+    const closed = this.#listeners.close();
     for (const connection of this.#grpcConnections.values()) connection.drain();
     http.closeIdleConnections();
     sockets.closeIdleConnections();
@@ -189,16 +195,16 @@ export class ClientPort {
     if (this.#sockets.size === 0) this.#resolveAllClosed();
   }
 
-  #accept(socket: Socket): void {
+  #accept(socket: Socket, tls: TlsUse): void {
     this.#sockets.add(socket);
     socket.once("close", () => this.#closed(socket));
     // A reset may arrive while no other listener is attached, such as before the HTTP server has taken the socket.
     socket.on("error", ignoreReset);
-    if (this.#handshakes === undefined) this.#serve(socket);
-    else this.#handshakes.begin(socket);
+    if (tls === true) this.#handshakes?.begin(socket);
+    else this.#serve(socket, tls === "either");
   }
 
-  #serve(socket: Socket): void {
+  #serve(socket: Socket, mayBeginTls = false): void {
     const { http, sockets } = this.#parts.http;
     peekProtocol(socket, this.#options.peekTimeoutMs, (outcome) => {
       switch (outcome) {
@@ -212,6 +218,7 @@ export class ClientPort {
           sockets.emit("connection", socket);
           break;
         case "tls":
+          if (mayBeginTls) return this.#handshakes?.begin(socket);
           this.#refusals.add(socket.remoteAddress, "the client uses TLS, and this port does not");
           // The HTTP server answers with the status 400.
           http.emit("connection", socket);
@@ -223,11 +230,12 @@ export class ClientPort {
   }
 
   #serveGrpc(socket: Socket): void {
-    const { pingMs, pingTimeoutMs } = this.#options;
+    const { pingMs, pingTimeoutMs, streamsMax, messageBytesMax } = this.#options;
     const connection = new ClientConnection(socket, this.#parts, {
       pingMs,
       pingTimeoutMs,
-      messageBytesMax: RECEIVE_BYTES_MAX,
+      streamsMax,
+      messageBytesMax,
     });
     this.#grpcConnections.set(socket, connection);
     socket.once("close", () => {

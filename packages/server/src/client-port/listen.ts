@@ -1,36 +1,48 @@
-import type { AddressInfo, Server } from "node:net";
-import { messageOf } from "@holdfast/base";
+import type { Socket } from "node:net";
+import { addressOf, codeOf, type Endpoint, endpointsOf, messageOf } from "@holdfast/base";
+import type { Listeners } from "@holdfast/base/node";
 import { ListenError, PortTakenError } from "./listen-errors.ts";
 import { findPortHolder } from "./port-holder.ts";
 
-/** A host and a port. With port 0, the system chooses a free one. */
-export interface ListenAddress {
-  readonly host: string;
-  readonly port: number;
-}
+/** Whether the connections of an address use TLS. `either`: the list has the address with and without TLS. */
+export type TlsUse = boolean | "either";
 
 /**
- * Makes a server listen. Returns its address, with the port that the system chose for port 0.
+ * Listens on each address in a list of endpoints.
  *
- * @throws PortTakenError if the port is in use, ListenError for any other reason
+ * @param hasTls Whether an address without a scheme uses TLS.
+ * @throws PortTakenError if a port is in use, ListenError for any other reason
  */
-export async function listen(server: Server, address: ListenAddress): Promise<ListenAddress> {
-  const failure = await new Promise<NodeJS.ErrnoException | undefined>((resolve) => {
-    server.once("error", resolve);
-    server.listen({ host: address.host, port: address.port }, () => {
-      server.off("error", resolve);
-      resolve(undefined);
-    });
+export async function listen(
+  listeners: Listeners,
+  list: string,
+  hasTls: boolean,
+  accept: (socket: Socket, tls: TlsUse) => void,
+): Promise<void> {
+  const uses = new Map<string, { readonly endpoint: Endpoint; readonly tls: TlsUse }>();
+  for (const endpoint of endpointsOf(list)) {
+    const { tls = hasTls } = endpoint;
+    const earlier = uses.get(addressOf(endpoint))?.tls ?? tls;
+    uses.set(addressOf(endpoint), { endpoint, tls: earlier === tls ? tls : "either" });
+  }
+  for (const { endpoint, tls } of uses.values()) {
+    try {
+      await listeners.listen(endpoint, (socket) => accept(socket, tls));
+    } catch (failure) {
+      throw await explain(endpoint, failure);
+    }
+  }
+}
+
+async function explain(endpoint: Endpoint, cause: unknown): Promise<Error> {
+  if ("port" in endpoint && codeOf(cause) === "EADDRINUSE") {
+    return new PortTakenError(endpoint.host, endpoint.port, await findPortHolder(endpoint.port));
+  }
+  const next =
+    "path" in endpoint
+      ? "choose an unused path in a directory that this user may write"
+      : "is that an address of this machine? If clients connect to an address other than the one the node listens on, set listen.client";
+  return new ListenError(`cannot listen on ${addressOf(endpoint)}: ${messageOf(cause)}; ${next}`, {
+    cause,
   });
-  if (failure === undefined) {
-    const { address: host, port } = server.address() as AddressInfo;
-    return { host, port };
-  }
-  if (failure.code === "EADDRINUSE") {
-    throw new PortTakenError(address.host, address.port, await findPortHolder(address.port));
-  }
-  throw new ListenError(
-    `cannot listen on ${address.host}:${address.port}: ${messageOf(failure)}; is that an address of this machine? If clients connect to an address other than the one the node listens on, set listen.client`,
-    { cause: failure },
-  );
 }

@@ -1,7 +1,12 @@
 import { ByteTurns, MemoryLimit, type SharedLimits } from "@holdfast/grpc-server";
 
-/** The size limit of a gRPC message, in bytes: etcd's limit of a request, 1.5 MiB, and 512 KiB for the encoding. */
+/** The default size limit of a gRPC message, in bytes: etcd's limit of a request, 1.5 MiB, and 512 KiB for the encoding. */
 export const RECEIVE_BYTES_MAX: number = 1_572_864 + 512 * 1024;
+
+/** The size limit of a gRPC message for another limit of requests, in bytes. */
+export function receiveBytesMax(requestBytesMax: number): number {
+  return requestBytesMax + 512 * 1024;
+}
 
 /** Maximum size of the incomplete requests of all clients, in bytes. */
 const INCOMPLETE_BYTES_MAX = 256 * 1024 * 1024;

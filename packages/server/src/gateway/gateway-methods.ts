@@ -62,20 +62,21 @@ export function currentPath(url: string): string {
   return url.replace(OLDER_PREFIX, "/v3/");
 }
 
-/** The size limit of a request, the same as for a gRPC message. */
-export const GATEWAY_BODY_BYTES_MAX: number = RECEIVE_BYTES_MAX;
-
 /** The methods of the JSON gateway, over HTTP and WebSockets. */
 export class GatewayMethods {
   readonly codecOf: GatewayCodec;
   readonly shared: SharedLimits;
+  /** The size limit of a request, the same as for a gRPC message. */
+  readonly requestBytesMax: number;
   readonly #methods: ServedMethods;
 
   constructor(
     methods: ServedMethods,
     codecOf: GatewayCodec,
     shared: SharedLimits = createSharedLimits(),
+    requestBytesMax: number = RECEIVE_BYTES_MAX,
   ) {
+    this.requestBytesMax = requestBytesMax;
     this.shared = shared;
     this.#methods = methods;
     this.codecOf = codecOf;

@@ -1,9 +1,8 @@
 import { status } from "@grpc/grpc-js";
-import type { SharedLimits } from "@holdfast/grpc-server";
 import { OverloadedError } from "@holdfast/replica";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
-import { GATEWAY_BODY_BYTES_MAX, GATEWAY_PATHS, type GatewayMethods } from "./gateway-methods.ts";
+import { GATEWAY_PATHS, type GatewayMethods } from "./gateway-methods.ts";
 import { serveStream } from "./gateway-stream.ts";
 import { refuse, serveUnary } from "./gateway-unary.ts";
 import { wholeBody } from "./whole-body.ts";
@@ -36,7 +35,7 @@ export async function gatewayRoutes(
     const codec = methods.codecOf(method);
     const exchange = { request, reply, shared: methods.shared };
     if (!responseStream) return serveUnary(handler, codec, exchange);
-    const requestBytesMax = GATEWAY_BODY_BYTES_MAX;
+    const { requestBytesMax } = methods;
     await serveStream(handler, codec, { ...exchange, requestStream, requestBytesMax });
     return reply;
   };
@@ -53,7 +52,7 @@ export async function gatewayRoutes(
     done();
   });
   await app.register((unary, _options, done) => {
-    bufferBodies(unary, methods.shared);
+    bufferBodies(unary, methods);
     // A single route, because fastify would need 50 ms to create one for each method.
     unary.post<{ Params: { "*": string } }>("/*", (request, reply) => {
       const path = paths.get(`/${request.params["*"]}`);
@@ -73,9 +72,11 @@ export async function gatewayRoutes(
 }
 
 /** Passes whole bodies to the handlers, with any content type: curl sends JSON as a form. */
-function bufferBodies(app: FastifyInstance, shared: SharedLimits): void {
+function bufferBodies(app: FastifyInstance, { shared, requestBytesMax }: GatewayMethods): void {
   app.removeAllContentTypeParsers();
-  app.addContentTypeParser("*", (request: FastifyRequest) => wholeBody(request.raw, shared));
+  app.addContentTypeParser("*", (request: FastifyRequest) =>
+    wholeBody(request.raw, shared, requestBytesMax),
+  );
 }
 
 /** Passes the body to the handler while it arrives. */

@@ -16,12 +16,7 @@ import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
 import type { WebAccess } from "../http/web-access.ts";
 import { failureBody, statusOfUnread } from "./gateway-calls.ts";
 import { type MethodCodec, metadataOf, wholeText } from "./gateway-codec.ts";
-import {
-  currentPath,
-  GATEWAY_BODY_BYTES_MAX,
-  GATEWAY_PATHS,
-  type GatewayMethods,
-} from "./gateway-methods.ts";
+import { currentPath, GATEWAY_PATHS, type GatewayMethods } from "./gateway-methods.ts";
 import { JsonSequence, RequestPacer } from "./json-sequence.ts";
 
 /** The close codes of a WebSocket after the last response and after an error (RFC 6455, section 7.4.1). */
@@ -50,7 +45,7 @@ export function gatewaySocketServer(
     if (refusal !== undefined) return refuse(connection, "403 Forbidden", refusal);
     const path = requestedMethod(request, methods);
     if (path === undefined) return refuse(connection);
-    loading ??= socketServer();
+    loading ??= socketServer(methods.requestBytesMax);
     accept(path, { request, connection, head, methods, loading }).catch(() => connection.destroy());
   });
   return server;
@@ -97,7 +92,7 @@ async function accept(
       handler,
       codec,
       requestStream: definition.requestStream,
-      requestBytesMax: GATEWAY_BODY_BYTES_MAX,
+      requestBytesMax: methods.requestBytesMax,
       request,
       memory: methods.shared.requests,
     }),
@@ -105,13 +100,13 @@ async function accept(
 }
 
 /** Loads the library with the first WebSocket, because most nodes never have one. */
-async function socketServer(): Promise<WebSocketServer> {
+async function socketServer(maxPayload: number): Promise<WebSocketServer> {
   const { WebSocketServer } = await import("ws");
   return new WebSocketServer({
     noServer: true,
     clientTracking: false,
     perMessageDeflate: false,
-    maxPayload: GATEWAY_BODY_BYTES_MAX,
+    maxPayload,
   });
 }
 

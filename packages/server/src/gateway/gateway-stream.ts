@@ -53,7 +53,9 @@ export async function serveStream(
     const connection = describeConnection(request.socket);
     const first = requestStream
       ? undefined
-      : await codec.request(await oneObject(body && (await wholeBody(body, shared))));
+      : await codec.request(
+          await oneObject(body && (await wholeBody(body, shared, requestBytesMax))),
+        );
     // The client may have left while its request arrived. No later event would report that.
     if (hasClientLeft(reply)) return;
     const call = new StreamCall(first, writer, { metadata, connection });

@@ -1,7 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import { ConnectionBudget, type SharedLimits, WORK_BYTES } from "@holdfast/grpc-server";
 import { OverloadedError } from "@holdfast/replica";
-import { GATEWAY_BODY_BYTES_MAX } from "./gateway-methods.ts";
 
 /** A smaller body never waits for its turn, in bytes. */
 const SMALL_BODY_BYTES = 32 * 1024;
@@ -12,8 +11,8 @@ class BodyTooLargeError extends Error {
   /** Fastify reads this field. */
   readonly statusCode = 413;
 
-  constructor() {
-    super(`the request has more than ${GATEWAY_BODY_BYTES_MAX} bytes`);
+  constructor(bytesMax: number) {
+    super(`the request has more than ${bytesMax} bytes`);
   }
 }
 
@@ -21,9 +20,10 @@ class BodyTooLargeError extends Error {
 export function wholeBody(
   body: IncomingMessage,
   { requests, reads }: SharedLimits,
+  bytesMax: number,
 ): Promise<Buffer> {
-  if (Number(body.headers["content-length"]) > GATEWAY_BODY_BYTES_MAX) {
-    return Promise.reject(new BodyTooLargeError());
+  if (Number(body.headers["content-length"]) > bytesMax) {
+    return Promise.reject(new BodyTooLargeError(bytesMax));
   }
   // No later event would report that.
   if (body.destroyed) return Promise.reject(new Error("the client has left"));
@@ -44,7 +44,7 @@ export function wholeBody(
       if (++count % LOOSE_PIECES_MAX === 0)
         pieces.push(Buffer.concat(pieces.splice(-LOOSE_PIECES_MAX)));
       bytes += piece.length;
-      if (bytes > GATEWAY_BODY_BYTES_MAX) return end(new BodyTooLargeError());
+      if (bytes > bytesMax) return end(new BodyTooLargeError(bytesMax));
       account.set(bytes);
       pace(WORK_BYTES.frame + piece.length);
     };

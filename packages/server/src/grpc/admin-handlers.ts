@@ -32,7 +32,7 @@ export function adminHandlers({
     members.map((member) => ({
       ...wireMember(member),
       peer_url: certificates.urlOf("peer", member.peerAddress),
-      client_url: certificates.urlOf("client", member.clientAddress),
+      client_url: certificates.urlOf("client", member.clientEndpoints),
     }));
   return {
     ListMembers: unaryCall({

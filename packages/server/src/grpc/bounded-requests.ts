@@ -1,7 +1,7 @@
 import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
 import { messageOf } from "@holdfast/base";
 import { CLIENT_DEFINITION, checkParts, MessageForms, txnRequestSteps } from "@holdfast/protocol";
-import { DEFAULT_OPERATION_LIMITS, REQUEST_PARTS_MAX } from "@holdfast/protocol/commands";
+import { REQUEST_PARTS_MAX } from "@holdfast/protocol/commands";
 import { LongTransaction } from "./long-transactions.ts";
 
 /** A generated definition. It has the name of the request type, which the type of grpc-js lacks. */
@@ -73,7 +73,7 @@ export class BoundedRequests {
         return method.requestDeserialize(bytes);
       } catch (failure) {
         if (!TOO_DEEP.test(messageOf(failure))) throw failure;
-        return method.requestDeserialize(TOO_MANY_COMPARISONS);
+        return tooManyComparisons(method);
       }
     }
   }
@@ -85,16 +85,15 @@ export class BoundedRequests {
  * @throws Error for the requests of other methods
  */
 export function withTooManyParts(method: MethodDefinition<object, object>): object {
-  if (method.path === TXN_PATH) return method.requestDeserialize(TOO_MANY_COMPARISONS);
+  if (method.path === TXN_PATH) return tooManyComparisons(method);
   throw new Error(`the request has more than ${MESSAGES_MAX} messages, or ${FIELDS_MAX} fields`);
 }
 
 /**
  * Replaces a transaction that has far too many parts or is nested too deeply. The replacement has only empty comparisons (field 1
- * of `TxnRequest`), one more than the limit, so the client gets etcd's status for a transaction that is too long.
+ * of `TxnRequest`), more than any limit, so the client gets etcd's status for a transaction that is too long.
  */
-const TOO_MANY_COMPARISONS: Buffer = Buffer.from(
-  new Array<readonly number[]>(DEFAULT_OPERATION_LIMITS.txnOperationsMax + 1)
-    .fill([0x0a, 0])
-    .flat(),
-);
+function tooManyComparisons(method: MethodDefinition<object, object>): object {
+  const txn = method.requestDeserialize(Buffer.of(0x0a, 0)) as { readonly compare: object[] };
+  return { ...txn, compare: new Array(REQUEST_PARTS_MAX + 1).fill(txn.compare[0]) };
+}

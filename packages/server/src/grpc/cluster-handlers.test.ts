@@ -5,16 +5,17 @@ describe("a peer URL", () => {
   test.each([
     ["http://10.0.0.1:2380", "10.0.0.1:2380"],
     ["https://n1.zone-a.example:2380", "n1.zone-a.example:2380"],
+    ["unixs://n1:2380", "unix://n1:2380"],
+    ["http://n1:2381,http://n1:2380", "n1:2380,n1:2381"],
     [" HTTP://[::1]:2380 ", "[::1]:2380"],
   ])("%s is valid", (url, address) => {
-    expect(peerAddressOf([url])).toBe(address);
+    expect(peerAddressOf(url.split(","))).toBe(address);
   });
 
   test.each([
     [[]],
-    [["http://n1:2380", "http://n1:2381"]],
     [["n1:2380"]],
-    [["unix://n1:2380"]],
+    [["unix://"]],
     [["http://n1:2380/"]],
     [["http://n1:2380/path"]],
     [["http://n1:2380?query"]],

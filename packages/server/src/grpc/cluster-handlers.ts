@@ -1,5 +1,12 @@
 import type { UntypedServiceImplementation } from "@grpc/grpc-js";
-import { hexId, isWireId, type MemberId } from "@holdfast/base";
+import {
+  addressList,
+  ENDPOINTS_LENGTH_MAX,
+  hexId,
+  isWireId,
+  type MemberId,
+  parseEndpoint,
+} from "@holdfast/base";
 import { parseAddress } from "@holdfast/config";
 import {
   type ClusterHandlers,
@@ -22,8 +29,8 @@ export function clusterHandlers(
   const wireMember = ({ isStarted, ...member }: ClusterMember): WireMember => ({
     ID: member.id,
     name: isStarted ? member.name : "",
-    peerURLs: [certificates.urlOf("peer", member.peerAddress)],
-    clientURLs: isStarted ? [certificates.urlOf("client", member.clientAddress)] : [],
+    peerURLs: certificates.urlsOf("peer", member.peerAddress),
+    clientURLs: isStarted ? certificates.urlsOf("client", member.clientEndpoints) : [],
     isLearner: member.isLearner,
   });
   const header = (): WireHeader => encodeHeader(headers.at(0));
@@ -83,19 +90,20 @@ function newAddressOf(peerURLs: readonly string[], isKnown: () => boolean): stri
   }
 }
 
-const SCHEME = /^https?:\/\//i;
-
 /**
- * Returns the peer address in a list of URLs. A member of Holdfast has exactly one.
+ * Returns the peer addresses of a list of URLs, as the membership has them.
  *
  * @throws RefusedRequestError with etcd's status for malformed URLs
  */
 export function peerAddressOf(urls: readonly string[]): string {
-  const url = urls[0]?.trim();
-  if (url === undefined || urls.length > 1 || !SCHEME.test(url)) {
-    throw invalidUrls("expected exactly one peer URL, such as http://HOST:PORT");
-  }
-  return checkedAddress(url.replace(SCHEME, ""));
+  const endpoints = urls.map((url) => {
+    const found = parseEndpoint(url.trim());
+    if (found?.tls !== undefined && ("path" in found || found.port > 0)) return found;
+    throw invalidUrls("expected peer URLs such as http://HOST:PORT");
+  });
+  const list = addressList(endpoints);
+  if (list !== "" && list.length <= ENDPOINTS_LENGTH_MAX) return list;
+  throw invalidUrls(`expected peer URLs with 1 to ${ENDPOINTS_LENGTH_MAX} characters in total`);
 }
 
 /** Checks that an address is `host:port`. */

@@ -4,7 +4,7 @@ import {
   type UntypedServiceImplementation,
 } from "@grpc/grpc-js";
 import { backupParts } from "@holdfast/backup";
-import { assert, hexId, isWireId, type MemberId } from "@holdfast/base";
+import { assert, ETCD_VERSION, hexId, isWireId, type MemberId } from "@holdfast/base";
 import {
   type AlarmRequest,
   decodeAlarmRequest,
@@ -25,12 +25,7 @@ import {
   type WireStatus,
 } from "@holdfast/protocol";
 import type { Alarm, OperationResult } from "@holdfast/protocol/commands";
-import {
-  type AlarmService,
-  type CallContext,
-  ETCD_CLUSTER_VERSION,
-  ETCD_VERSION,
-} from "@holdfast/service";
+import { type AlarmService, type CallContext, ETCD_CLUSTER_VERSION } from "@holdfast/service";
 import type { ClientServices } from "../client-services.ts";
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { serverStream } from "./server-stream.ts";

@@ -1,13 +1,8 @@
 import type { Server } from "node:http";
 import { status } from "@grpc/grpc-js";
-import type { Logger } from "@holdfast/base";
-import { excerpt, type ServedMethods, type SharedLimits } from "@holdfast/grpc-server";
-import {
-  ETCD_CLUSTER_VERSION,
-  ETCD_VERSION,
-  type Headers,
-  type HealthService,
-} from "@holdfast/service";
+import { ETCD_VERSION, type Logger } from "@holdfast/base";
+import { excerpt, ServedMethods, type SharedLimits } from "@holdfast/grpc-server";
+import { ETCD_CLUSTER_VERSION, type Headers, type HealthService } from "@holdfast/service";
 import { type FastifyInstance, type FastifyReply, fastify } from "fastify";
 import type { EventLog } from "../events/event-log.ts";
 import type { FaultService } from "../faults/fault-service.ts";
@@ -45,6 +40,9 @@ export interface HttpParts extends NodeReportSource {
   readonly metrics: NodeMetrics;
   readonly methods: ServedMethods;
   readonly shared: SharedLimits;
+  /** The size limit of a request to the gateway, in bytes. */
+  readonly messageBytesMax: number;
+  readonly hasGateway: boolean;
   readonly access: WebAccess;
   readonly logger: Logger;
   /** Adds `/faults`. */
@@ -65,7 +63,13 @@ export interface HttpServers {
  * The servers do not listen. The client port passes its connections with `emit("connection", …)`.
  */
 export async function createHttpServers(parts: HttpParts): Promise<HttpServers> {
-  const methods = new GatewayMethods(parts.methods, await gatewayCodec(), parts.shared);
+  const served = parts.hasGateway ? parts.methods : new ServedMethods();
+  const methods = new GatewayMethods(
+    served,
+    await gatewayCodec(),
+    parts.shared,
+    parts.messageBytesMax,
+  );
   const app = fastify({
     bodyLimit: BODY_BYTES_MAX,
     requestTimeout: REQUEST_MS_MAX,
@@ -92,7 +96,7 @@ export async function createHttpServers(parts: HttpParts): Promise<HttpServers> 
     return reply.code(500).send({ error: "the request failed unexpectedly; see the node's log" });
   });
   healthRoutes(app, parts.health, (isHealthy) => parts.metrics.noteHealth(isHealthy));
-  await app.register(gatewayRoutes, { prefix: "/v3", methods });
+  if (parts.hasGateway) await app.register(gatewayRoutes, { prefix: "/v3", methods });
   app.get("/version", () => ({
     etcdserver: ETCD_VERSION,
     etcdcluster:

@@ -1,15 +1,22 @@
 import { createServer, type Server } from "node:http";
+import type { Socket } from "node:net";
+import type { Logger } from "@holdfast/base";
+import { Listeners } from "@holdfast/base/node";
+import { type CertificateFiles, TlsHandshakes } from "@holdfast/certificates";
 import type { LogIns, SharedLimits } from "@holdfast/grpc-server";
-import { type ListenAddress, listen } from "../client-port/listen.ts";
+import { listen } from "../client-port/listen.ts";
 import type { HttpServers } from "./http-server.ts";
 import { queueRequests } from "./request-queue.ts";
 
 const CONNECTIONS_MAX = 256;
 const SERVED = /^\/(metrics|health|livez|readyz)\b/;
+const HANDSHAKES = { protocols: ["http/1.1"], timeoutMs: 5_000 };
 
-/** A port without TLS that serves only the metrics and the health checks, for scrapers and load balancers. */
+/** A port that serves only the metrics and the health checks, for scrapers and load balancers. */
 export class MetricsPort {
   readonly #server: Server;
+  readonly #sockets = new Set<Socket>();
+  #listeners: Listeners | undefined;
 
   /** @param http Serves the requests. */
   constructor({ http }: HttpServers, logIns: LogIns, shared: SharedLimits) {
@@ -21,16 +28,31 @@ export class MetricsPort {
       http.emit("request", request, response);
     });
     queueRequests(this.#server, logIns, shared);
-    this.#server.maxConnections = CONNECTIONS_MAX;
   }
 
-  /** @throws PortTakenError, ListenError */
-  start(address: ListenAddress): Promise<ListenAddress> {
-    return listen(this.#server, address);
+  /**
+   * Listens on a list of endpoints. Only those whose scheme asks for TLS use `files`.
+   *
+   * @throws PortTakenError, ListenError
+   */
+  start(list: string, files: CertificateFiles | undefined, logger: Logger): Promise<void> {
+    const serve = (socket: Socket): void => void this.#server.emit("connection", socket);
+    const handshakes = files && new TlsHandshakes(files, logger, serve, HANDSHAKES);
+    // Starts the time limits of requests.
+    this.#server.emit("listening");
+    const options = { connectionsMax: CONNECTIONS_MAX, noDelay: true };
+    this.#listeners = new Listeners(logger, options);
+    return listen(this.#listeners, list, false, (socket, tls) => {
+      this.#sockets.add(socket);
+      socket.on("error", () => undefined).once("close", () => this.#sockets.delete(socket));
+      if (tls === false) serve(socket);
+      else handshakes?.begin(socket);
+    });
   }
 
   stop(): void {
+    void this.#listeners?.close();
     this.#server.close();
-    this.#server.closeAllConnections();
+    for (const socket of this.#sockets) socket.destroy();
   }
 }

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import { TLSSocket } from "node:tls";
-import type { Logger } from "@holdfast/base";
+import { addressOf, endpointsOf, type Logger } from "@holdfast/base";
 import { RefusalLog } from "@holdfast/certificates";
 import type { ClusterConfig } from "@holdfast/config";
 import type { ReplicaApi } from "@holdfast/replica";
@@ -83,7 +83,7 @@ export class WebAccess {
     return [
       ...this.#settings().nodes.map(({ client }) => client),
       ...this.#replica.status().membership.profiles.map(({ clientAddress }) => clientAddress),
-    ];
+    ].flatMap((list) => endpointsOf(list).map(addressOf));
   }
 
   #refuse({ socket }: IncomingMessage, reason: string): string {

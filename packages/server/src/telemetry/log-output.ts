@@ -87,14 +87,27 @@ function lostLine(lines: number): string {
   return `${JSON.stringify({ level: "warn", time: new Date().toISOString(), lines, msg })}\n`;
 }
 
-let standardOutput: LogOutput | undefined;
+const outputs = new Map<number, LogOutput>();
 
-/** Returns the writer for standard output, which all loggers of the process share. */
-export function logToStandardOutput(): LogOutput {
-  if (standardOutput !== undefined) return standardOutput;
-  // Using `process.stdout` makes a pipe non-blocking, so that a slow reader does not occupy a thread.
-  const output = new LogOutput(process.stdout.fd ?? 1);
+/**
+ * Returns a writer for file descriptors. All loggers of the process share the output of each descriptor.
+ *
+ * Using `process.stdout` makes a pipe non-blocking, so that a slow reader does not occupy a thread.
+ */
+export function logTo(
+  descriptors: readonly number[] = [process.stdout.fd ?? 1],
+): Pick<LogOutput, "write"> {
+  const chosen = descriptors.map((descriptor) => outputs.get(descriptor) ?? openOutput(descriptor));
+  return {
+    write(line) {
+      for (const output of chosen) output.write(line);
+    },
+  };
+}
+
+function openOutput(descriptor: number): LogOutput {
+  const output = new LogOutput(descriptor);
   process.once("exit", () => output.flushSync());
-  standardOutput = output;
+  outputs.set(descriptor, output);
   return output;
 }

@@ -1,13 +1,12 @@
 import { status } from "@grpc/grpc-js";
 import type { AuditLog } from "@holdfast/auth";
 import type { ContinuousBackup } from "@holdfast/backup";
-import { BUILD, hexId, type MemberId } from "@holdfast/base";
+import { BUILD, ETCD_VERSION, hexId, type MemberId } from "@holdfast/base";
 import type { LeaseCounts, ReplicaStatus } from "@holdfast/replica";
 import {
   type DegradationLevel,
   DURATION_BUCKETS,
   ETCD_CLUSTER_VERSION,
-  ETCD_VERSION,
   type RequestMeter,
 } from "@holdfast/service";
 import type { DiskSpaceStatus } from "@holdfast/storage";

@@ -34,10 +34,10 @@ export function nodeReport(
     warnings: certificates.warnings(),
     isSecured: replica.auth?.isEnabled === true,
     hasFaults: faults !== undefined,
-    members: cluster.knownMembers().map(({ jointHalf, ...member }) => ({
+    members: cluster.knownMembers().map(({ jointHalf, clientEndpoints, ...member }) => ({
       ...member,
       jointHalf: jointHalf === "both" ? undefined : jointHalf,
-      clientUrl: certificates.urlOf("client", member.clientAddress),
+      clientUrl: certificates.urlOf("client", clientEndpoints),
     })),
     load: history.after(since),
   };

@@ -2,7 +2,7 @@ import { hexId, type Logger } from "@holdfast/base";
 import { readableText } from "@holdfast/base/node";
 import type { LogLevel } from "@holdfast/config";
 import { type DestinationStream, type LoggerOptions, pino } from "pino";
-import { logToStandardOutput } from "./log-output.ts";
+import { logTo } from "./log-output.ts";
 
 /** Fields with the id of a member or cluster. The log shows them in hexadecimal, like etcd's tools. */
 const ID_FIELDS = ["member", "leader", "formerLeader", "successor", "replaces", "clusterId"];
@@ -38,5 +38,5 @@ export function pinoLogger(minimum: () => LogLevel, destination?: DestinationStr
     },
     serializers: { failure: pino.stdSerializers.err, key: readableText },
   };
-  return pino(options, destination ?? logToStandardOutput());
+  return pino(options, destination ?? logTo());
 }

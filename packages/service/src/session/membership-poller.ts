@@ -1,4 +1,4 @@
-import type { Cancel, Clock, Millis } from "@holdfast/base";
+import { type Cancel, type Clock, type Millis, mainAddress } from "@holdfast/base";
 import { isReserved, type ReplicaApi } from "@holdfast/replica";
 import type { Admission } from "../admission/admission.ts";
 import { degradationLevel } from "../degradation-level.ts";
@@ -37,9 +37,9 @@ export class MembershipPoller {
     this.#leaderEndpoint =
       joined.find(({ id }) => id === leader)?.clientAddress ?? this.#leaderEndpoint;
     return {
-      endpoints: joined.map(({ clientAddress }) => clientAddress),
+      endpoints: joined.map(({ clientAddress }) => mainAddress(clientAddress)),
       zones: joined.map(({ name }) => zones.get(name) ?? ""),
-      leaderEndpoint: this.#leaderEndpoint,
+      leaderEndpoint: mainAddress(this.#leaderEndpoint),
     };
   }
 

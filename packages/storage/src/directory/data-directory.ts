@@ -4,6 +4,7 @@ import {
   type ClusterId,
   codeOf,
   DamagedStoreError,
+  damageIn,
   HoldfastError,
   type Random,
   type StoreId,
@@ -154,6 +155,28 @@ export class DataDirectory {
       .catch(() => undefined)
       .then(() => writeIdentity(this.#store, this.#identity));
     return this.#writing;
+  }
+}
+
+/**
+ * Reads the identity in the directory of a stopped node; `undefined` if it has none that can be read.
+ *
+ * @throws the errors of {@link checkDirectoryFormat}
+ */
+export async function storedIdentity(path: string): Promise<StoreIdentity | undefined> {
+  await checkDirectoryFormat(path);
+  if (!(await isDirectory(join(path, "store")))) return undefined;
+  let store: Engine | undefined;
+  try {
+    store = await lockDirectory(path);
+    const identity = readIdentity(store);
+    return identity === "unreadable" ? undefined : identity;
+  } catch (failure) {
+    // The node finds the damage again when it opens the directory, and repairs it.
+    if (damageIn(failure) !== undefined) return undefined;
+    throw failure;
+  } finally {
+    await store?.close();
   }
 }
 

@@ -1,6 +1,6 @@
 import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { codeOf, EarlierBuildError } from "@holdfast/base";
+import { codeOf, EarlierBuildError, HoldfastError } from "@holdfast/base";
 import { explainIfUnusable } from "../files/files-unusable.ts";
 import { nodeFiles } from "../files/node-files.ts";
 
@@ -8,13 +8,26 @@ import { nodeFiles } from "../files/node-files.ts";
 const FORMAT_FILE = "format-1";
 const STORE_PARTS = /^(store|wal|damaged|state\.\d+)$/;
 
+/** etcd wrote the directory. */
+class EtcdDirectoryError extends HoldfastError {
+  readonly code = "ETCD_DIRECTORY";
+  readonly outcome = "not-applied";
+}
+
 /**
- * Refuses a data directory of an earlier build. It only lists names, because LevelDB changes the files that it opens.
+ * Refuses a data directory of etcd or of an earlier build. It only lists names, because LevelDB changes the files that it opens.
  *
- * @throws EarlierBuildError
+ * @throws EtcdDirectoryError, EarlierBuildError
  */
 export async function checkDirectoryFormat(path: string): Promise<void> {
   const names = await namesIn(path);
+  const ofMember = names.includes("member") ? await namesIn(join(path, "member")) : [];
+  if (ofMember.includes("snap") || ofMember.includes("wal")) {
+    throw new EtcdDirectoryError(
+      `${path} contains data of etcd, and was left untouched. To move the data, run etcdctl snapshot save against etcd, ` +
+        "then holdfast snapshot restore into an empty directory",
+    );
+  }
   if (names.includes(FORMAT_FILE)) return;
   for (const part of names.filter((name) => STORE_PARTS.test(name))) {
     // An operator may have prepared the directory as a mount point.

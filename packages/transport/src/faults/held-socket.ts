@@ -1,7 +1,6 @@
 import { Socket } from "node:net";
 import { Duplex } from "node:stream";
-import type { Clock, Random } from "@holdfast/base";
-import type { HostAndPort } from "../peer-address.ts";
+import type { Clock, Endpoint, Random } from "@holdfast/base";
 import { type DirectionFault, HeldSteps } from "./held-steps.ts";
 
 export interface HeldSocketParts {
@@ -54,7 +53,7 @@ export class HeldSocket extends Duplex {
     return this.#socket.remotePort;
   }
 
-  connect(address: HostAndPort): void {
+  connect(address: Endpoint): void {
     this.#sent.add(() => {
       if (this.destroyed) this.#socket.destroy();
       else this.#socket.connect(address);

@@ -1,6 +1,5 @@
 import type { Socket } from "node:net";
-import type { Clock, Random } from "@holdfast/base";
-import type { HostAndPort } from "../peer-address.ts";
+import type { Clock, Endpoint, Random } from "@holdfast/base";
 import { HeldSocket } from "./held-socket.ts";
 import type { DirectionFault } from "./held-steps.ts";
 
@@ -37,7 +36,7 @@ export class LinkFaults {
   }
 
   /** Connects to a peer address. `member` is the name of the member there, if it is known. */
-  connect(address: HostAndPort, member?: string): HeldSocket {
+  connect(address: Endpoint, member?: string): HeldSocket {
     const socket = this.#hold(undefined);
     socket.member = member;
     socket.connect(address);

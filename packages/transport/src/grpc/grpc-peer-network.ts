@@ -82,7 +82,7 @@ export class GrpcPeerNetwork implements PeerNetwork {
   }
 
   /**
-   * Opens the peer port, `host:port`.
+   * Opens the peer port on a list of addresses, separated by commas.
    *
    * @throws PeerPortTakenError if another process listens there.
    * @throws PeerAddressError if the address is not one of this host.
@@ -106,8 +106,12 @@ export class GrpcPeerNetwork implements PeerNetwork {
     if (messages.length > 0) this.#links.get(to)?.send(messages);
   }
 
-  async hello(address: string, timeoutMs: number): Promise<PeerIdentity> {
-    const { host, port } = parsePeerAddress(address);
+  hello(addresses: string, timeoutMs: number): Promise<PeerIdentity> {
+    const answers = addresses.split(",").map((address) => this.#helloAt(address, timeoutMs));
+    return Promise.any(answers).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
+  }
+
+  async #helloAt(address: string, timeoutMs: number): Promise<PeerIdentity> {
     const request = encodeIdentity(this.#parts.identity());
     const { clock } = this.#parts;
     const client = new PeerClient(address, clock, this.#limits, this.#connect);
@@ -116,7 +120,7 @@ export class GrpcPeerNetwork implements PeerNetwork {
     } catch (cause) {
       if (cause instanceof Error && cause.cause instanceof EarlierBuildError) throw cause.cause;
       const why = messageOf(cause);
-      throw new PeerSilentError(`no peer responds at ${host}:${port}: ${why}`, { cause });
+      throw new PeerSilentError(`no peer responds at ${address}: ${why}`, { cause });
     } finally {
       client.disconnect();
     }

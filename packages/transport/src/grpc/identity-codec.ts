@@ -2,6 +2,7 @@ import {
   type BootId,
   type ClusterId,
   EarlierBuildError,
+  ENDPOINTS_LENGTH_MAX,
   emptyBytes,
   isWireId,
   type MemberId,
@@ -13,8 +14,7 @@ import { MalformedPeerDataError } from "../codec/peer-fields.ts";
 import { PEER_PROTOCOL } from "../handshake.ts";
 import type { WireIdentity } from "./peer-wire.ts";
 
-const NAME_LENGTH_MAX = 64;
-const ADDRESS_LENGTH_MAX = 261;
+const NAME_LENGTH_MAX = 253;
 /** A longer problem that another node reports is truncated. */
 const PROBLEM_LENGTH_MAX = 1_000;
 
@@ -55,11 +55,11 @@ export function decodeIdentity(wire: WireIdentity): PeerIdentity {
       `${node} uses peer protocol ${wire.protocol}, this build uses ${PEER_PROTOCOL}`,
     );
   }
-  if (!/^[\w.-]{1,64}$/.test(wire.name)) {
+  if (!/^[\w.-]{1,253}$/.test(wire.name)) {
     throw new MalformedPeerDataError("identity: the name is invalid");
   }
   const membership = wire.membership.length === 0 ? undefined : decodeMembership(wire.membership);
-  if (!/^[\w.-]{0,64}$/.test(wire.zone)) {
+  if (!/^[\w.-]{0,253}$/.test(wire.zone)) {
     throw new MalformedPeerDataError("identity: the zone is invalid");
   }
   return {
@@ -89,7 +89,7 @@ function hexId(text: string, what: string): string {
 }
 
 function address(text: string, what: string): string {
-  if (text.length <= ADDRESS_LENGTH_MAX && !/\s/.test(text)) return text;
+  if (text.length <= ENDPOINTS_LENGTH_MAX && !/\s/.test(text)) return text;
   throw new MalformedPeerDataError(`identity: the ${what} is invalid`);
 }
 

@@ -138,7 +138,7 @@ export class PeerLink {
     if (this.#closed || this.#connection !== undefined) return;
     this.#redial.stop();
     const { name, peerAddress } = this.#parts.identity();
-    if (this.address === peerAddress) {
+    if (peerAddress.split(",").includes(this.address)) {
       // After a rebuild, this node's former member is still in the membership. Any other member with this address has moved.
       if (this.#profile.name === name) this.#addresses.fail();
       else this.#failed("this node has that address");

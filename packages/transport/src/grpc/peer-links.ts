@@ -99,7 +99,7 @@ export class PeerLinks {
 
   #add(peer: PeerTarget): void {
     try {
-      parsePeerAddress(peer.peerAddress);
+      peer.peerAddress.split(",").forEach(parsePeerAddress);
     } catch (failure) {
       const fields = { peer: peer.name, reason: messageOf(failure) };
       this.#parts.logger.error(fields, "cannot connect to peer");

@@ -1,11 +1,12 @@
-import { createServer, type Socket, type Server as TcpServer } from "node:net";
+import type { Socket } from "node:net";
 import {
   type ServerUnaryCall,
   type sendUnaryData,
   status,
   type UntypedServiceImplementation,
 } from "@grpc/grpc-js";
-import { type Clock, type Logger, type MemberId, messageOf } from "@holdfast/base";
+import { type Clock, codeOf, type Logger, type MemberId, messageOf } from "@holdfast/base";
+import { Listeners } from "@holdfast/base/node";
 import { TlsHandshakes } from "@holdfast/certificates";
 import {
   ClientConnection,
@@ -62,7 +63,7 @@ export class PeerServer {
   readonly #parts: PeerServerParts;
   readonly #receiver: PeerReceiver;
   readonly #links: PeerLinks;
-  readonly #tcp: TcpServer;
+  readonly #listeners: Listeners;
   readonly #handshakes: TlsHandshakes | undefined;
   /** The TCP connections below TLS. */
   readonly #encrypted = new Set<Socket>();
@@ -75,50 +76,40 @@ export class PeerServer {
     this.#parts = parts;
     this.#receiver = receiver;
     this.#links = links;
-    this.#tcp = createServer({ noDelay: true }, (socket) => this.#accept(socket));
-    this.#tcp.maxConnections = parts.limits.connectionsMax;
+    const { connectionsMax } = parts.limits;
+    this.#listeners = new Listeners(parts.logger, { noDelay: true, connectionsMax });
     this.#handshakes =
       parts.tls &&
       new TlsHandshakes(
         parts.tls.files,
         parts.logger.child({ port: "peer" }),
         (socket) => this.#opened(socket),
-        { ...parts.tls, protocols: ["h2"], timeoutMs: parts.limits.handshakeTimeoutMs },
+        { protocols: ["h2"], timeoutMs: parts.limits.handshakeTimeoutMs },
       );
   }
 
   /** The port in use, for an address with port 0. */
   get port(): number | undefined {
-    const address = this.#tcp.address();
-    return typeof address === "object" ? address?.port : undefined;
+    return this.#listeners.port;
   }
 
   /**
    * @throws PeerPortTakenError if another process listens there.
    * @throws PeerAddressError if the address is not one of this host.
    */
-  listen(address: string): Promise<void> {
-    const { host, port } = parsePeerAddress(address);
-    return new Promise((resolve, reject) => {
-      const refused = (failure: Error & { readonly code?: string }): void => {
-        reject(
-          failure.code === "EADDRINUSE"
-            ? new PeerPortTakenError(address, { cause: failure })
-            : new PeerAddressError(
-                `cannot listen on ${address}: ${messageOf(failure)}; if peers reach this node through an address of another machine, set listen.peer`,
-                { cause: failure },
-              ),
+  async listen(addresses: string): Promise<void> {
+    for (const address of addresses.split(",")) {
+      const endpoint = parsePeerAddress(address);
+      try {
+        await this.#listeners.listen(endpoint, (socket) => this.#accept(socket));
+      } catch (cause) {
+        if (codeOf(cause) === "EADDRINUSE") throw new PeerPortTakenError(address, { cause });
+        throw new PeerAddressError(
+          `cannot listen on ${address}: ${messageOf(cause)}; if peers reach this node through an address of another machine, set listen.peer`,
+          { cause },
         );
-      };
-      this.#tcp.once("error", refused);
-      this.#tcp.listen({ host, port }, () => {
-        this.#tcp.off("error", refused);
-        this.#tcp.on("error", (failure) =>
-          this.#parts.logger.warn({ reason: messageOf(failure) }, "peer port failed"),
-        );
-        resolve();
-      });
-    });
+      }
+    }
   }
 
   /** Closes the port, ends every stream with a status, and closes all connections. */
@@ -133,7 +124,7 @@ export class PeerServer {
       const cancel = clock.timer(limits.stopGraceMs, () => {
         for (const socket of [...this.#sockets.keys(), ...this.#encrypted]) socket.destroy();
       });
-      this.#tcp.close(() => {
+      void this.#listeners.close().then(() => {
         cancel();
         resolve();
       });

@@ -63,7 +63,7 @@ test("a queue is limited in bytes as well as in messages", () => {
 test("a message that exceeds the frame limit is dropped", () => {
   const { writer } = writerOf({});
 
-  expect(writer.push(forward(8 * 1024 * 1024))).toBe(false);
+  expect(writer.push(forward(12 * 1024 * 1024))).toBe(false);
 });
 
 test("a closed writer returns the number of lost messages and accepts no more", () => {

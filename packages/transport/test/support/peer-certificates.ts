@@ -25,7 +25,12 @@ export async function certificatesOf(
   {
     by = authority,
     hosts = ["127.0.0.1"],
-  }: { readonly by?: IssuedCertificate; readonly hosts?: readonly string[] } = {},
+    allowedNames,
+  }: {
+    readonly allowedNames?: readonly string[];
+    readonly by?: IssuedCertificate;
+    readonly hosts?: readonly string[];
+  } = {},
 ): Promise<PeerTls> {
   const { certificate, key } = await issueCertificate(by, { name, hosts, notAfter });
   const directory = await mkdtemp(join(tmpdir(), "holdfast-peer-"));
@@ -37,7 +42,7 @@ export async function certificatesOf(
   await writeFile(paths.certFile, certificate);
   await writeFile(paths.keyFile, key);
   await writeFile(paths.trustedCaFile, authority.certificate);
-  const files = await CertificateFiles.open(paths, { logger: silentLogger });
+  const files = await CertificateFiles.open(paths, { logger: silentLogger, allowedNames });
   await rm(directory, { recursive: true });
   files.close();
   return { files };

@@ -1,0 +1,162 @@
+import {
+  HASH_CHECK_MS_MAX,
+  HASH_CHECK_MS_MIN,
+  INTERVAL_MS_MAX,
+  REQUEST_BYTES_MAX,
+  SLOW_REQUEST_MS_MAX,
+  STREAMS_MAX,
+  TXN_OPERATIONS_MAX,
+  WATCH_PROGRESS_MS_MIN,
+} from "../cluster-config-schema.ts";
+
+/** Commas separate the items of `list` and `urls`. */
+export type FlagType = "text" | "list" | "urls" | "integer" | "duration" | "boolean";
+
+/** A duration is a number of ms. */
+export type FlagValue = string | readonly string[] | number | boolean;
+
+/** What `holdfast-etcd` does with a flag of etcd. */
+export interface EtcdFlag {
+  readonly name: string;
+  readonly type: FlagType;
+  readonly use: "mapped" | "no effect" | "refused";
+  /** The meaning of a mapped flag; for the others, the reason. */
+  readonly note: string;
+  /** etcd's default, as on the command line. A refused flag may have this value. */
+  readonly default?: string;
+  /** The fields of a cluster file that get the value, unless it is empty or 0. Without them, `translateFlags` reads the flag. */
+  readonly fields?: readonly string[];
+  /** Converts the value for these fields. */
+  readonly convert?: (value: never) => unknown;
+  /** A number outside this range becomes the nearest one inside, with a warning. */
+  readonly range?: readonly [number, number];
+}
+
+type Details = Omit<EtcdFlag, "name" | "type" | "use" | "note">;
+
+function mapped(name: string, type: FlagType, note: string, details: Details = {}): EtcdFlag {
+  return { name, type, use: "mapped", note, ...details };
+}
+
+function to(fields: string, details: Details = {}): Details {
+  return { fields: fields.split(" "), ...details };
+}
+
+/** Flags with one reason. Spaces separate the names of each type. */
+function flags(
+  use: EtcdFlag["use"],
+  note: string,
+  names: Partial<Record<FlagType, string>>,
+): EtcdFlag[] {
+  return Object.entries(names).flatMap(([type, list]) =>
+    list.split(" ").map((name) => ({ name, type: type as FlagType, use, note })),
+  );
+}
+
+const prefixed = (prefix: string) => (names: readonly string[]) =>
+  names.map((name) => prefix + name);
+const tlsVersion = (version: string) => version.replace(/^TLS(?=1\.[23]$)/, "TLSv");
+const logLevel = (level: string) => (/^(d?panic|fatal)$/.test(level) ? "error" : level);
+const zeroIsNever = (ms: number) => (ms > 0 ? Math.min(ms, INTERVAL_MS_MAX) : INTERVAL_MS_MAX);
+const CLIENT_URL = { default: "http://localhost:2379" };
+const PEER_URL = { default: "http://localhost:2380" };
+
+/** The flags of etcd 3.4 to 3.7. */
+// biome-ignore format: one line for each flag
+export const ETCD_FLAGS: readonly EtcdFlag[] = [
+  mapped("help", "boolean", "Prints the flags."),
+  mapped("version", "boolean", "Prints the version of etcd's API, and that of Holdfast."),
+  mapped("config-file", "text", "A YAML or JSON file. With it, other flags and variables do not count."),
+  mapped("name", "text", "The member's name. It cannot change later.", to("nodes.0.id", { default: "default" })),
+  mapped("data-dir", "text", "The data directory. Without the flag it is NAME.etcd.", to("nodes.0.data")),
+  mapped("listen-client-urls", "urls", "Where the member listens for clients.", CLIENT_URL),
+  mapped("listen-client-http-urls", "urls", "Further URLs for clients. Each client URL serves both gRPC and HTTP."),
+  mapped("listen-peer-urls", "urls", "Where the member listens for peers. All peer URLs use TLS, or none does.", PEER_URL),
+  mapped("listen-metrics-urls", "urls", "Further URLs for the metrics and the health checks."),
+  mapped("advertise-client-urls", "urls", "The client URLs in the member list.", CLIENT_URL),
+  mapped("initial-advertise-peer-urls", "urls", "The peer URLs of a new member.", PEER_URL),
+  mapped("initial-cluster", "list", "NAME=URL of each member. A new cluster forms when all of them have started."),
+  mapped("initial-cluster-state", "text", "With existing, a new member only joins, and never forms a cluster.", { default: "new" }),
+  mapped("force-new-cluster", "boolean", "Drops all other members and keeps the data. The member gets a new id."),
+  mapped("heartbeat-interval", "integer", "The interval of heartbeats, in ms.", to("raft.heartbeatMs", { default: "100" })),
+  mapped("election-timeout", "integer", "The election timeout, in ms.", to("raft.electionTimeoutMs", { default: "1000" })),
+  mapped("quota-backend-bytes", "integer", "The storage quota. 0 is 2 GiB, and -1 is none.", to("limits.quotaBytes")),
+  mapped("auto-compaction-mode", "text", "Either periodic or revision.", to("compaction.mode", { default: "periodic" })),
+  mapped("auto-compaction-retention", "text", "The history to keep. 0 keeps all.", to("compaction.retention", { default: "0" })),
+  mapped("corrupt-check-time", "duration", "The interval of the hash checks. 0 is 10 minutes.", to("limits.hashCheckMs", { range: [HASH_CHECK_MS_MIN, HASH_CHECK_MS_MAX] })),
+  mapped("max-txn-ops", "integer", "The operations of a transaction, up to 8192.", to("clients.txnOperationsMax", { default: "128", range: [1, TXN_OPERATIONS_MAX] })),
+  mapped("max-request-bytes", "integer", "The size of a request, up to 10 MiB.", to("clients.requestBytesMax", { default: "1572864", range: [1, REQUEST_BYTES_MAX] })),
+  mapped("max-concurrent-streams", "integer", "The calls on one connection, up to 16384.", to("clients.streamsMax", { range: [1, STREAMS_MAX] })),
+  mapped("watch-progress-notify-interval", "duration", "The interval of progress notifications.", to("clients.watchProgressMs", { default: "10m", range: [WATCH_PROGRESS_MS_MIN, INTERVAL_MS_MAX] })),
+  mapped("grpc-keepalive-interval", "duration", "When a silent client gets a ping.", to("clients.pingMs", { default: "2h", convert: zeroIsNever })),
+  mapped("grpc-keepalive-timeout", "duration", "How long the client may take to answer it.", to("clients.pingTimeoutMs", { default: "20s", convert: zeroIsNever })),
+  mapped("enable-grpc-gateway", "boolean", "Serves the JSON gateway, which the console needs too.", to("clients.gateway", { default: "true" })),
+  mapped("cert-file", "text", "The certificate for client URLs with TLS.", to("tls.client.certFile")),
+  mapped("key-file", "text", "Its key.", to("tls.client.keyFile")),
+  mapped("trusted-ca-file", "text", "Clients with TLS need a certificate of one of these CAs.", to("tls.client.trustedCaFile")),
+  mapped("client-cert-auth", "boolean", "The CommonName of a client's certificate is its user. Needs --trusted-ca-file."),
+  mapped("client-crl-file", "text", "Revoked certificates of clients.", to("tls.client.crlFile")),
+  mapped("client-cert-allowed-hostname", "list", "A client's certificate needs one of these hosts.", to("tls.client.allowedNames", { convert: prefixed("host:") })),
+  mapped("auto-tls", "boolean", "Creates a certificate for client URLs, which no client can verify."),
+  mapped("peer-cert-file", "text", "The certificate for peer URLs with TLS.", to("tls.peer.certFile")),
+  mapped("peer-key-file", "text", "Its key.", to("tls.peer.keyFile")),
+  mapped("peer-client-cert-file", "text", "Another certificate for dialling peers.", to("tls.peer.dialCertFile")),
+  mapped("peer-client-key-file", "text", "Its key.", to("tls.peer.dialKeyFile")),
+  mapped("peer-trusted-ca-file", "text", "Peers need a certificate of one of these CAs.", to("tls.peer.trustedCaFile")),
+  mapped("peer-client-cert-auth", "boolean", "Peers need a certificate. Needs --peer-trusted-ca-file."),
+  mapped("peer-crl-file", "text", "Revoked certificates of peers.", to("tls.peer.crlFile")),
+  mapped("peer-cert-allowed-cn", "list", "A peer's certificate needs one of these CommonNames.", to("tls.peer.allowedNames", { convert: prefixed("cn:") })),
+  mapped("peer-cert-allowed-hostname", "list", "A peer's certificate needs one of these hosts.", to("tls.peer.allowedNames", { convert: prefixed("host:") })),
+  mapped("peer-auto-tls", "boolean", "Creates a certificate for peer URLs, and verifies no peer."),
+  mapped("self-signed-cert-validity", "integer", "How long the created certificates are valid, in years.", { default: "1" }),
+  mapped("tls-min-version", "text", "TLS1.2 or TLS1.3.", to("tls.client.minVersion tls.peer.minVersion", { convert: tlsVersion })),
+  mapped("tls-max-version", "text", "TLS1.2 or TLS1.3.", to("tls.client.maxVersion tls.peer.maxVersion", { convert: tlsVersion })),
+  mapped("cipher-suites", "list", "The allowed cipher suites.", to("tls.client.cipherSuites tls.peer.cipherSuites")),
+  mapped("cors", "list", "The web pages that may call the member. Unlike in etcd, the default is none.", to("http.allowedOrigins")),
+  mapped("host-whitelist", "list", "Host names for HTTP, besides IP addresses and the members' own.", to("http.allowedHosts", { default: "*" })),
+  mapped("auth-token", "list", "With jwt, tokens that fit pub-key are valid too, and ttl limits the cluster's own tokens.", { default: "simple" }),
+  mapped("auth-token-ttl", "integer", "The life of a token from its log-in, in seconds. Without the flag it is an hour.", to("clients.tokenMs", { convert: (seconds: number) => Math.min(1000 * seconds, INTERVAL_MS_MAX) })),
+  mapped("log-level", "text", "One of debug, info, warn, error, panic and fatal.", to("logLevel", { default: "info", convert: logLevel })),
+  mapped("debug", "boolean", "The log level debug.", to("logLevel", { convert: (isOn: boolean) => (isOn ? "debug" : "") })),
+  mapped("log-outputs", "list", "Where the log goes: stderr, stdout or files.", { default: "default" }),
+  mapped("warning-unary-request-duration", "duration", "The member logs slower requests.", to("limits.slowRequestMs", { default: "300ms", range: [1, SLOW_REQUEST_MS_MAX] })),
+
+  ...flags("no effect", "Holdfast always syncs its log.", { boolean: "unsafe-no-fsync" }),
+  ...flags("no effect", "The log is in the subdirectory wal of the data directory, where you can mount another disk.", { text: "wal-dir" }),
+  ...flags("no effect", "Each new cluster gets a random id, so clusters cannot be confused.", { text: "initial-cluster-token" }),
+  ...flags("no effect", "Holdfast always does this.", { boolean: "strict-reconfig-check pre-vote initial-election-tick-advance socket-reuse-address" }),
+  ...flags("no effect", "A cluster may have four learners.", { integer: "max-learners" }),
+  ...flags("no effect", "Holdfast shortens its log by size, and keeps no snapshot files.", { integer: "snapshot-count snapshot-catchup-entries max-snapshots max-wals" }),
+  ...flags("no effect", "It tunes bbolt, and Holdfast uses LevelDB.", { text: "backend-bbolt-freelist-type", integer: "backend-batch-limit compaction-batch-limit bootstrap-defrag-threshold-megabytes", duration: "backend-batch-interval compaction-sleep-interval", boolean: "memory-mlock txn-mode-write-with-shared-buffer stop-grpc-service-on-defrag" }),
+  ...flags("no effect", "Holdfast always verifies its files, and compares the hashes of the members.", { boolean: "initial-corrupt-check compact-hash-check-enabled", duration: "compact-hash-check-time" }),
+  ...flags("no effect", "Holdfast writes each renewal of a lease to its log.", { boolean: "enable-lease-checkpoint enable-lease-checkpoint-persist" }),
+  ...flags("no effect", "The checks for corruption are always on, and the other gates concern etcd's implementation.", { list: "feature-gates" }),
+  ...flags("no effect", "Holdfast slows down a client that sends too many pings, and keeps its connection.", { duration: "grpc-keepalive-min-time" }),
+  ...flags("no effect", "Holdfast detects broken peer connections with pings.", { duration: "raft-read-timeout raft-write-timeout" }),
+  ...flags("no effect", "Each member needs ports of its own.", { boolean: "socket-reuse-port" }),
+  ...flags("no effect", "The gateway opens no connection, so it needs no certificate.", { text: "client-cert-file client-key-file" }),
+  ...flags("no effect", "Holdfast never compares a peer's certificate with the source address of its connection.", { boolean: "peer-skip-client-san-verification set-member-localaddr" }),
+  ...flags("no effect", "Holdfast hashes new passwords with scrypt.", { integer: "bcrypt-cost" }),
+  ...flags("no effect", "The log always has Holdfast's lines of JSON.", { text: "logger log-format log-package-levels", duration: "warning-apply-duration" }),
+  ...flags("no effect", "Holdfast does not rotate log files: use logrotate with copytruncate.", { boolean: "enable-log-rotation", text: "log-rotation-config-json" }),
+  ...flags("no effect", "Holdfast always serves all its metrics, and has no profiles of Go.", { text: "metrics", boolean: "enable-pprof" }),
+  ...flags("no effect", "Set OTEL_EXPORTER_OTLP_ENDPOINT to export traces.", { boolean: "enable-distributed-tracing", text: "distributed-tracing-address distributed-tracing-service-name distributed-tracing-instance-id", integer: "distributed-tracing-sampling-rate" }),
+  ...flags("no effect", "Holdfast does not serve API v2.", { boolean: "enable-v2", text: "v2-deprecation enable-v2v3", integer: "proxy-failure-wait proxy-refresh-interval proxy-dial-timeout proxy-write-timeout proxy-read-timeout" }),
+  ...flags("no effect", "Holdfast has no such timer.", { duration: "downgrade-check-time wait-cluster-ready-timeout" }),
+  ...flags("no effect", "It only matters for discovery.", { text: "discovery-fallback discovery-proxy discovery-srv-name discovery-cert discovery-key discovery-cacert discovery-user discovery-password", duration: "discovery-dial-timeout discovery-request-timeout discovery-keepalive-time discovery-keepalive-timeout", boolean: "discovery-insecure-transport discovery-insecure-skip-tls-verify" }),
+  ...flags("no effect", "It has no effect in etcd either.", { boolean: "force snapshot v vv", text: "config cluster-active-size cluster-remove-delay cluster-sync-interval max-result-buffer max-retry-attempts peer-heartbeat-interval peer-election-timeout retry-interval" }),
+
+  ...flags("refused", "Holdfast has no discovery: list the members in --initial-cluster.", { text: "discovery discovery-srv discovery-token", list: "discovery-endpoints" }),
+  { name: "proxy", type: "text", use: "refused", note: "Holdfast is no proxy for API v2.", default: "off" },
+];
+
+const BY_NAME = new Map(ETCD_FLAGS.map((flag) => [flag.name, flag]));
+const OTHER_NAMES: ReadonlyMap<string, string> = new Map([
+  ["h", "help"],
+  ["log-output", "log-outputs"],
+]);
+
+/** Finds a flag, also by the name with `experimental-` that it had before etcd 3.7. */
+export function findFlag(name: string): EtcdFlag | undefined {
+  return BY_NAME.get(OTHER_NAMES.get(name) ?? name.replace(/^experimental-/, ""));
+}

@@ -1,0 +1,3 @@
+export { ETCD_FLAGS, type EtcdFlag } from "./flag-table.ts";
+export { FlagError, GivenFlags } from "./given-flags.ts";
+export { dataDirectoryOf, type TranslatedFlags, translateFlags } from "./translate-flags.ts";

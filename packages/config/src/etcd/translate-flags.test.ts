@@ -1,0 +1,135 @@
+import { expect, test } from "vitest";
+import type { Environment } from "../environment.ts";
+import { GivenFlags } from "./given-flags.ts";
+import { translateFlags } from "./translate-flags.ts";
+
+const MACHINE = { isMember: false, host: "10.0.0.7", hasIpv6: false };
+const HTTPS = "--listen-client-urls https://0.0.0.0:1 --advertise-client-urls https://a:1";
+const TLS = `${HTTPS} --cert-file c --key-file k`;
+const PEER_TLS = "--listen-peer-urls https://0.0.0.0:2 --peer-cert-file c --peer-key-file k";
+
+async function translated(line: string, env: Environment = {}, machine = MACHINE) {
+  return translateFlags(
+    await GivenFlags.ofArguments(line.match(/\S+/g) ?? []).resolve(env),
+    machine,
+  );
+}
+
+test("without flags, a member has etcd's defaults", async () => {
+  expect(await translated("")).toMatchObject({
+    node: {
+      id: "default",
+      data: "default.etcd",
+      client: "http://localhost:2379",
+      peer: "localhost:2380",
+      listen: { client: "http://127.0.0.1:2379", peer: "127.0.0.1:2380" },
+    },
+    config: { compaction: { mode: "off" }, limits: { quotaBytes: 2 ** 31 } },
+    warnings: [],
+  });
+});
+
+test.each([
+  ["-name a --name=b", { nodes: [{ id: "b", data: "b.etcd" }] }],
+  ["--quota-backend-bytes -1", { limits: { quotaBytes: -1 } }],
+  ["--auto-compaction-retention 1", { compaction: { retentionMs: 3_600_000 } }],
+  ["--auto-compaction-mode revision", { compaction: { mode: "off" } }],
+  ["--experimental-corrupt-check-time 1h0m0s", { limits: { hashCheckMs: 3_600_000 } }],
+  ["--log-level fatal --debug=false --proxy off --discovery=", { logLevel: "error" }],
+  ["--listen-peer-urls http://0.0.0.0:7", { nodes: [{ peer: "10.0.0.7:7" }] }],
+  [
+    "--initial-cluster b=http://b:2,default=http://127.0.0.1:2380,b=http://a:2",
+    { nodes: [{}, { id: "b", peer: "a:2,b:2" }] },
+  ],
+  ["--auth-token jwt,pub-key=p,ttl=2s", { jwt: { keysFile: "p" }, clients: { tokenMs: 2000 } }],
+  [
+    `${TLS} --trusted-ca-file a --client-cert-auth`,
+    { tls: { client: { certificateUsers: true } } },
+  ],
+  [PEER_TLS, { tls: { peer: { verify: "server" } } }],
+])("%s is mapped", async (line, config) => {
+  expect((await translated(line)).config).toMatchObject(config);
+});
+
+test.each([
+  ["--unsafe-no-fsync --unsafe-no-fsync", "--unsafe-no-fsync has no effect"],
+  ["--client-cert-auth", "no client URL uses TLS"],
+  ["--peer-trusted-ca-file a", "--peer-trusted-ca-file has no effect"],
+  ["--max-request-bytes 33554432", "clients.requestBytesMax is 10485760"],
+])("%s gives one warning", async (line, text) => {
+  expect((await translated(line)).warnings).toEqual([expect.stringContaining(text)]);
+});
+
+test.each([
+  ["--nonsense", 2, "unknown flag --nonsense"],
+  ["--name", 2, "needs a value"],
+  ["--snapshot-count many", 2, "a whole number"],
+  ["--listen-peer-urls 127.0.0.1:1", 2, "expected URLs"],
+  ["--listen-peer-urls http://127.0.0.1:1/", 2, "expected URLs"],
+  ["--feature-gates Other=true", 2, "found Other=true"],
+  ["--force-new-cluster false", 1, '"false" is not a flag'],
+  ["--name a/b", 1, "--name: expected a name"],
+  ["--config-file missing.yml", undefined, "missing.yml: expected a file"],
+  ["--discovery-srv example.com", 1, "--discovery-srv is refused"],
+  ["--election-timeout 400", 1, "that is 500"],
+  ["--auto-compaction-retention 1d", 1, "--auto-compaction-retention: expected"],
+  ["--listen-peer-urls http://example.com:1", 1, "an IP address or localhost"],
+  ["--listen-client-urls http://127.0.0.1:1", 1, "needs --advertise-client-urls"],
+  ["--listen-metrics-urls http://0.0.0.0:2379", 1, "a port of its own"],
+  ["--initial-cluster a=http://a:1", 1, "has no member default"],
+  ["--initial-cluster default=http://a:2380", 1, "make them equal"],
+  ["--initial-cluster a=http://a:1,b=http://a:1", 1, "to two members"],
+  ["--initial-cluster default=https://localhost:2380", 1, "with and without TLS"],
+  ["--initial-cluster-state existing", 1, "no other member to join"],
+  [HTTPS, 1, "set --cert-file and --key-file"],
+  [`${HTTPS} --cert-file c`, 1, "--key-file: expected"],
+  [`${TLS} --client-cert-auth`, 1, "needs --trusted-ca-file"],
+  [`${TLS} --client-crl-file l`, 1, "--trusted-ca-file: expected CAs"],
+  [`${TLS} --cipher-suites TLS_NONE`, 1, "--cipher-suites: expected"],
+  [`${TLS} --tls-min-version TLS1.1`, 1, "--tls-min-version: expected"],
+  [`${PEER_TLS} --peer-cert-allowed-cn a`, 1, "--peer-trusted-ca-file: expected CAs"],
+  [`${PEER_TLS} --peer-client-cert-file c`, 1, "--peer-client-key-file: expected"],
+])("%s is refused", async (line, exitStatus, text) => {
+  const failure = await translated(line).catch((thrown) => thrown);
+
+  expect([failure.exitStatus, failure.message]).toEqual([
+    exitStatus,
+    expect.stringContaining(text),
+  ]);
+});
+
+test("a member starts again with initial flags that are out of date", async () => {
+  const line = "--initial-cluster a=https://a:1 --initial-cluster-state existing";
+
+  await expect(translated(line, {}, { ...MACHINE, isMember: true })).resolves.toBeDefined();
+});
+
+test("variables set flags that the command line lacks, and may not repeat the others", async () => {
+  const env = { ETCD_NAME: "a", ETCD_DATA_DIR: "", ETCD_ROOT_PASSWORD: "secret" };
+
+  expect(await translated("", env)).toMatchObject({
+    node: { data: "a.etcd" },
+    warnings: ["the variable ETCD_ROOT_PASSWORD is unknown, and has no effect"],
+  });
+  await expect(translated("--data-dir d", env)).rejects.toThrow("are both set");
+});
+
+test("a file has nanoseconds, empty keys, and groups for TLS", () => {
+  const text = `
+wal-dir:
+colour: red
+watch-progress-notify-interval: 5000000000
+listen-peer-urls: https://0.0.0.0:2
+peer-transport-security: { cert-file: c, key-file: k, trusted-ca-file: a, allowed-cn: [x, y], auto-tls: false }`;
+
+  expect(translateFlags(GivenFlags.ofFile(text, "f"), MACHINE)).toMatchObject({
+    config: {
+      clients: { watchProgressMs: 5000 },
+      tls: { peer: { trustedCaFile: "a", allowedNames: ["cn:x", "cn:y"] } },
+    },
+    warnings: ["f: colour is unknown, and has no effect"],
+  });
+  expect(() => GivenFlags.ofFile("client-transport-security: { trusted-ca: a }", "f")).toThrow(
+    "is not supported",
+  );
+});

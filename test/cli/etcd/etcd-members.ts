@@ -1,0 +1,100 @@
+import { execFile } from "node:child_process";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import {
+  createAuthority,
+  type IssuedCertificate,
+  issueCertificate,
+} from "@holdfast/certificates/create";
+import { eventually, temporaryDirectory } from "@holdfast/testkit";
+import { onTestFinished } from "vitest";
+import { etcdTool } from "../../etcd/etcd-tools.ts";
+import { COMMAND_PATH, RunningCommand } from "../../support/run-command.ts";
+
+export const ETCD_COMMAND_PATH: string = COMMAND_PATH.replace(/\.mjs$/, "-etcd.mjs");
+
+const WITHIN_MS = 60_000;
+const notAfter = new Date(Date.now() + 365 * 24 * 3_600_000);
+
+/** Runs `holdfast-etcd` and etcdctl in a temporary directory, until the test ends. White space separates arguments. */
+export class EtcdMembers {
+  readonly path: string;
+  #authority: IssuedCertificate | undefined;
+
+  private constructor(path: string) {
+    this.path = path;
+  }
+
+  static async open(): Promise<EtcdMembers> {
+    const directory = await temporaryDirectory();
+    onTestFinished(async () => await directory[Symbol.asyncDispose]());
+    return new EtcdMembers(directory.path);
+  }
+
+  start(flags: string, env: Readonly<Record<string, string>> = {}): RunningCommand {
+    const member = new RunningCommand(words(flags), {
+      program: ETCD_COMMAND_PATH,
+      cwd: this.path,
+      env,
+    });
+    onTestFinished(() => member[Symbol.asyncDispose]());
+    return member;
+  }
+
+  /** Resolves with the output, or rejects with the error. */
+  async etcdctl(args: string, input = ""): Promise<string> {
+    const patient = ["--dial-timeout=30s", "--command-timeout=30s", ...words(args)];
+    const running = promisify(execFile)(etcdTool("etcdctl"), patient, { cwd: this.path });
+    running.child.stdin?.on("error", () => undefined).end(input);
+    return (await running).stdout;
+  }
+
+  /** The CA in `ca.crt`. */
+  async authority(): Promise<IssuedCertificate> {
+    this.#authority ??= await this.#save("ca", await createAuthority({ name: "ca", notAfter }));
+    return this.#authority;
+  }
+
+  /** Writes `NAME.crt` and `NAME.key`. */
+  async issue(name: string, hosts = ["127.0.0.1"]): Promise<IssuedCertificate> {
+    return this.#save(
+      name,
+      await issueCertificate(await this.authority(), { name, hosts, notAfter }),
+    );
+  }
+
+  async #save(name: string, issued: IssuedCertificate): Promise<IssuedCertificate> {
+    await writeFile(join(this.path, `${name}.crt`), issued.certificate);
+    await writeFile(join(this.path, `${name}.key`), issued.key);
+    return issued;
+  }
+}
+
+/** Waits for a line of the member's log, and returns it. */
+export function logged(member: RunningCommand, text: string): Promise<string> {
+  const find = (): string => {
+    const line = member.stderr
+      .split("\n")
+      .slice(0, -1)
+      .find((one) => one.includes(text));
+    if (line === undefined) throw new Error(member.stderr);
+    return line;
+  };
+  return eventually(find, { within: WITHIN_MS, what: `"${text}" in the log` });
+}
+
+/** Waits until the member is ready, and returns its client addresses. */
+export async function ready(member: RunningCommand): Promise<readonly string[]> {
+  return JSON.parse(await logged(member, "ready to serve client requests")).addresses;
+}
+
+/** The flags with which a member listens on the URLs that it advertises. */
+export function urlFlags(client: string, peer = "http://127.0.0.1:0"): string {
+  return `--listen-client-urls ${client} --advertise-client-urls ${client}
+    --listen-peer-urls ${peer} --initial-advertise-peer-urls ${peer}`;
+}
+
+function words(text: string): readonly string[] {
+  return text.match(/\S+/g) ?? [];
+}

@@ -1,0 +1,175 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
+import { connect } from "node:http2";
+import { get, type RequestOptions } from "node:https";
+import { join } from "node:path";
+import { createRevocationList, type IssuedCertificate } from "@holdfast/certificates/create";
+import { eventually, freePorts } from "@holdfast/testkit";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { requireTool } from "../../support/require-tool.ts";
+import type { RunningCommand } from "../../support/run-command.ts";
+import { EtcdMembers, ready, urlFlags } from "./etcd-members.ts";
+
+vi.setConfig({ testTimeout: 180_000 });
+beforeEach((context) => requireTool("etcdctl", context));
+
+const ANY_PORT = urlFlags("http://127.0.0.1:0");
+
+async function expectEnd(member: RunningCommand, status: number, text: string): Promise<void> {
+  expect(await member.exited).toBe(status);
+  const lines = member.stderr.split("\n").filter((line) => /^[^{]/.test(line));
+  expect(lines).toEqual([expect.stringContaining(text)]);
+}
+
+test("a mistake ends the process with one line, and leaves etcd's directory untouched", async () => {
+  const members = await EtcdMembers.open();
+  const [taken] = await ready(members.start(`--name first ${ANY_PORT}`));
+  const old = join(members.path, "old");
+  await mkdir(join(old, "member/wal"), { recursive: true });
+  const { mode, ctimeMs } = await stat(old);
+
+  await expectEnd(
+    members.start("--data-dri x"),
+    2,
+    "holdfast-etcd: unknown flag --data-dri; did you mean --data-dir?",
+  );
+  await expectEnd(members.start("--name a", { ETCD_NAME: "a" }), 1, "are both set");
+  await expectEnd(members.start(urlFlags(`http://${taken}`)), 1, "is in use");
+  await expectEnd(members.start(urlFlags("unix://c", `http://${taken}`)), 1, "is in use");
+  await expectEnd(members.start(`--name first ${ANY_PORT}`), 1, "first.etcd is used by process");
+  await expectEnd(
+    members.start(`--data-dir old --auto-tls ${urlFlags("https://127.0.0.1:0")}`),
+    1,
+    "holdfast snapshot restore",
+  );
+
+  expect(await stat(old)).toMatchObject({ mode, ctimeMs });
+  expect(await readdir(old)).toEqual(["member"]);
+});
+
+test("a killed member takes its socket again, with new client URLs and its old peer URL", async () => {
+  const members = await EtcdMembers.open();
+  const socket = "unix://client:1";
+  const killed = members.start(urlFlags(socket, "unix://peer:1"));
+  await ready(killed);
+  await members.etcdctl(`--endpoints ${socket} put key value`);
+  await expectEnd(members.start(`--name second ${urlFlags(socket)}`), 1, "in use");
+  killed.signal("SIGKILL");
+  await killed.exited;
+  const file = `listen-client-urls: ${socket}\nlisten-peer-urls: unix://peer:1\nlog-outputs: [stderr, etcd.log]`;
+  await writeFile(join(members.path, "etcd.yml"), file);
+
+  await ready(members.start("--config-file etcd.yml --name other"));
+
+  expect(await members.etcdctl(`--endpoints ${socket} get key`)).toBe("key\nvalue\n");
+  await expect
+    .poll(() => members.etcdctl(`--endpoints ${socket} member list`), { timeout: 60_000 })
+    .toContain("default, unix://peer:1, http://localhost:2379");
+  expect(await readFile(join(members.path, "etcd.log"), "utf8")).toContain("only etcd.yml counts");
+});
+
+test("the TLS flags restrict clients, also on a port with and without TLS", async () => {
+  const members = await EtcdMembers.open();
+  const [port, metrics] = await freePorts(2);
+  const authority = await members.authority();
+  const [root, revoked] = [await members.issue("root"), await members.issue("revoked")];
+  const elsewhere = await members.issue("elsewhere", ["other.example"]);
+  // As in etcd, a list counts after its date too.
+  await writeFile(
+    join(members.path, "ca.crl"),
+    await createRevocationList(authority, [revoked], new Date(0)),
+  );
+  await ready(
+    members.start(`${urlFlags(`http://127.0.0.1:${port},https://127.0.0.1:${port}`)}
+      --listen-metrics-urls https://127.0.0.1:${metrics} --cert-file root.crt --key-file root.key --trusted-ca-file ca.crt
+      --client-crl-file ca.crl --client-cert-allowed-hostname 127.0.0.1 --enable-grpc-gateway=false
+      --tls-max-version TLS1.2 --cipher-suites TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384`),
+  );
+  const answers = (client: IssuedCertificate | undefined, options: RequestOptions = {}) => {
+    const tls = { ca: authority.certificate, cert: client?.certificate, key: client?.key };
+    const request = get({
+      host: "127.0.0.1",
+      port,
+      path: "/livez",
+      agent: false,
+      ...tls,
+      ...options,
+    });
+    return once(request, "response").then(
+      ([response]) => response.resume().statusCode === 200,
+      () => false,
+    );
+  };
+
+  for (const where of [{ port }, { port: metrics }]) {
+    expect(await answers(root, where)).toBe(true);
+    for (const client of [undefined, revoked, elsewhere])
+      expect(await answers(client, where)).toBe(false);
+  }
+  expect(await answers(root, { minVersion: "TLSv1.3" })).toBe(false);
+  expect(await answers(root, { ciphers: "ECDHE-ECDSA-AES128-GCM-SHA256" })).toBe(false);
+  expect(
+    (await fetch(`http://127.0.0.1:${port}/v3/maintenance/status`, { method: "POST" })).status,
+  ).toBe(404);
+
+  // Without --client-cert-auth, a certificate names no user.
+  for (const command of ["user add root:secret", "auth enable"])
+    await members.etcdctl(`--endpoints 127.0.0.1:${port} ${command}`);
+  const put = `--endpoints https://127.0.0.1:${port} --cacert ca.crt --cert root.crt --key root.key put key value`;
+  await expect(members.etcdctl(put)).rejects.toThrow("user name is empty");
+  expect(await members.etcdctl(`${put} --user root:secret`)).toBe("OK\n");
+});
+
+test("the flags for pings, streams, progress and tokens reach the clients", async () => {
+  const members = await EtcdMembers.open();
+  const [address] = await ready(
+    members.start(
+      `${ANY_PORT} --max-concurrent-streams 7 --grpc-keepalive-interval 100ms --auth-token-ttl 1`,
+      {
+        ETCD_EXPERIMENTAL_WATCH_PROGRESS_NOTIFY_INTERVAL: "100ms",
+      },
+    ),
+  );
+  const post = (path: string, body: object, headers = {}) =>
+    fetch(`http://${address}/v3/${path}`, { method: "POST", body: JSON.stringify(body), headers });
+
+  const session = connect(`http://${address}`);
+  await once(session, "ping", { signal: AbortSignal.timeout(20_000) });
+  expect(session.remoteSettings.maxConcurrentStreams).toBe(7);
+  session.destroy();
+
+  let responses = "";
+  for await (const bytes of (
+    await post("watch", { create_request: { key: "YQ==", progress_notify: true } })
+  ).body ?? []) {
+    responses += Buffer.from(bytes).toString();
+    if (responses.split("\n").length > 2) break;
+  }
+  expect(responses.split("\n")[1]).toMatch(/^\{"result":\{"header":\{[^}]*\}\}\}$/);
+
+  for (const command of ["user add root:secret", "auth enable"])
+    await members.etcdctl(`--endpoints ${address} ${command}`);
+  const { token } = (await (
+    await post("auth/authenticate", { name: "root", password: "secret" })
+  ).json()) as { token: string };
+  expect(token).toBeDefined();
+  const read = async () =>
+    (await post("kv/range", { key: "YQ==" }, { authorization: token })).text();
+  await expect.poll(read, { timeout: 20_000 }).toContain("invalid auth token");
+});
+
+test("a ready member notifies systemd", async (context) => {
+  requireTool("systemd-notify", context);
+  requireTool("python3", context);
+  const members = await EtcdMembers.open();
+  const path = join(members.path, "notify");
+  const program = `from socket import *; s = socket(AF_UNIX, SOCK_DGRAM); s.bind("${path}"); print(s.recv(999))`;
+  const systemd = spawn("python3", ["-c", program]);
+  onTestFinished(() => void systemd.kill());
+  await eventually(() => stat(path), { within: 60_000, what: "the socket" });
+
+  members.start(ANY_PORT, { NOTIFY_SOCKET: path });
+
+  expect(String(await once(systemd.stdout, "data"))).toContain("READY=1");
+});
