@@ -22,9 +22,14 @@ export function emptyBytes(): Uint8Array {
 }
 
 export function toByteString(bytes: Uint8Array): ByteString {
-  if (latin1Slice !== undefined) return latin1Slice.call(bytes as Latin1Bytes, 0, bytes.length);
+  return sliceByteString(bytes, 0, bytes.length);
+}
+
+/** Like {@link toByteString} for the bytes `[start, end)`, without creating a view of them. */
+export function sliceByteString(bytes: Uint8Array, start: number, end: number): ByteString {
+  if (latin1Slice !== undefined) return latin1Slice.call(bytes as Latin1Bytes, start, end);
   let text = "";
-  for (const byte of bytes) text += String.fromCharCode(byte);
+  for (const byte of bytes.subarray(start, end)) text += String.fromCharCode(byte);
   return text;
 }
 

@@ -8,6 +8,7 @@ export {
   equalBytes,
   fromByteString,
   fromHex,
+  sliceByteString,
   toByteString,
   toHex,
 } from "./bytes.ts";
@@ -64,6 +65,7 @@ export {
   needRows,
   needScan,
   pause,
+  pauseIfDue,
   type Row,
   type RowAnswer,
   type RowNeed,

@@ -25,15 +25,15 @@ export interface RowScan {
  * that the same code runs on LevelDB, in memory and in the simulator.
  */
 export type RowNeed =
-  /**
-   * Requests single rows. The answer has one value per key, `undefined` for a missing row. With `mayBeShort`, it may have the
-   * short forms of rows (decision 52).
-   */
-  | { readonly kind: "rows"; readonly keys: readonly ByteString[]; readonly mayBeShort: boolean }
+  /** Requests single rows. The answer has one value per key, `undefined` for a missing row. */
+  | { readonly kind: "rows"; readonly keys: readonly ByteString[] }
   /** Requests a range of rows. */
   | { readonly kind: "scan"; readonly scan: RowScan }
-  /** Ends a slice of work. The driver resumes the computation after the event loop has polled its sockets. */
-  | { readonly kind: "pause" }
+  /**
+   * Ends a slice of work; with `ifDue`, only if its time is used up. The driver resumes the computation after the event loop has
+   * polled its sockets.
+   */
+  | { readonly kind: "pause"; readonly ifDue?: true }
   /**
    * Marks a commit point: the store may flush what was written so far without what follows. The
    * driver resumes the computation when the store has memory for more. Only used when applying
@@ -51,11 +51,8 @@ export type RowAnswer = readonly (Uint8Array | undefined)[] | readonly Row[] | u
 export type Steps<Result> = Generator<RowNeed, Result, RowAnswer>;
 
 /** Requests single rows inside {@link Steps}: `const values = yield* needRows(keys)`. */
-export function* needRows(
-  keys: readonly ByteString[],
-  mayBeShort = false,
-): Steps<readonly (Uint8Array | undefined)[]> {
-  return (yield { kind: "rows", keys, mayBeShort }) as readonly (Uint8Array | undefined)[];
+export function* needRows(keys: readonly ByteString[]): Steps<readonly (Uint8Array | undefined)[]> {
+  return (yield { kind: "rows", keys }) as readonly (Uint8Array | undefined)[];
 }
 
 /** Requests a range of rows inside {@link Steps}. */
@@ -66,6 +63,11 @@ export function* needScan(scan: RowScan): Steps<readonly Row[]> {
 /** Ends a slice of work inside {@link Steps}. */
 export function* pause(): Steps<void> {
   yield { kind: "pause" };
+}
+
+/** Like {@link pause}, but continues at once while the slice has time left. */
+export function* pauseIfDue(): Steps<void> {
+  yield { kind: "pause", ifDue: true };
 }
 
 /** Marks a commit point inside {@link Steps}. */

@@ -43,8 +43,8 @@ export const HASH_CHECK_MS_MAX: number = 30 * 24 * 3_600_000;
 export const STALL_LIMIT_MS_MIN = 1_000;
 export const STALL_LIMIT_MS_MAX: number = 24 * 3_600_000;
 export const SLOW_REQUEST_MS_MAX = 3_600_000;
-/** A larger key cache would block the event loop for too long when it grows. */
-const KEY_CACHE_BYTES_MAX = 4 * 1024 ** 3;
+/** A larger key index would block the event loop for too long when it unloads a page. */
+const KEY_INDEX_BYTES_MAX = 4 * 1024 ** 3;
 export const SNAPSHOT_BYTES_PER_SECOND_MIN: number = 1024 * 1024;
 export const SNAPSHOT_BYTES_PER_SECOND_MAX: number = 1024 * 1024 * 1024 * 1024;
 /** A request must fit into one message between peers, and into one block of a backup. */
@@ -183,11 +183,11 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
           hashCheckMs: milliseconds(HASH_CHECK_MS_MAX, HASH_CHECK_MS_MIN).optional(),
           stallLimitMs: milliseconds(STALL_LIMIT_MS_MAX, STALL_LIMIT_MS_MIN).optional(),
           slowRequestMs: milliseconds(SLOW_REQUEST_MS_MAX).optional(),
-          keyCacheBytes: bytes(0, KEY_CACHE_BYTES_MAX).optional(),
+          keyIndexBytes: bytes(0, KEY_INDEX_BYTES_MAX).optional(),
         },
         {
           error: onlyFields(
-            "diskReserveBytes, snapshotBytesPerSecond, quotaBytes, hashCheckMs, stallLimitMs, slowRequestMs, keyCacheBytes",
+            "diskReserveBytes, snapshotBytesPerSecond, quotaBytes, hashCheckMs, stallLimitMs, slowRequestMs, keyIndexBytes",
           ),
         },
       )

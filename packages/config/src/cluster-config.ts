@@ -73,12 +73,12 @@ export interface ClusterLimits {
    */
   readonly slowRequestMs: number;
   /**
-   * Maximum memory of a node's key cache, in bytes. Most puts of cached keys read nothing from
-   * the disk (decision 52). The node uses at most a quarter of its memory for it. 0: no cache.
+   * Maximum memory of a node's key index, in bytes. Puts and ranges of loaded keys read nothing from
+   * the disk (decision 52). The node uses at most a quarter of its memory for it. 0: only counts.
    *
    * @default 536870912 (512 MiB, for 5 to 10 M short keys)
    */
-  readonly keyCacheBytes: number;
+  readonly keyIndexBytes: number;
 }
 
 const MIB = 1024 * 1024;
@@ -91,7 +91,7 @@ export const CLUSTER_LIMITS: ClusterLimits = Object.freeze({
   hashCheckMs: 600_000,
   stallLimitMs: 30_000,
   slowRequestMs: 300,
-  keyCacheBytes: 512 * MIB,
+  keyIndexBytes: 512 * MIB,
 });
 
 /**

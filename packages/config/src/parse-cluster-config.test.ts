@@ -73,7 +73,7 @@ test("limits have defaults", () => {
     hashCheckMs: 600_000,
     stallLimitMs: 30_000,
     slowRequestMs: 300,
-    keyCacheBytes: 536_870_912,
+    keyIndexBytes: 536_870_912,
   });
   expect(given.limits).toEqual({
     diskReserveBytes: 0,
@@ -82,7 +82,7 @@ test("limits have defaults", () => {
     hashCheckMs: 600_000,
     stallLimitMs: 30_000,
     slowRequestMs: 300,
-    keyCacheBytes: 536_870_912,
+    keyIndexBytes: 536_870_912,
   });
 });
 

@@ -159,7 +159,7 @@ function withDefaults(
       hashCheckMs: limits?.hashCheckMs ?? CLUSTER_LIMITS.hashCheckMs,
       stallLimitMs: limits?.stallLimitMs ?? CLUSTER_LIMITS.stallLimitMs,
       slowRequestMs: limits?.slowRequestMs ?? CLUSTER_LIMITS.slowRequestMs,
-      keyCacheBytes: limits?.keyCacheBytes ?? CLUSTER_LIMITS.keyCacheBytes,
+      keyIndexBytes: limits?.keyIndexBytes ?? CLUSTER_LIMITS.keyIndexBytes,
       quotaBytes: limits?.quotaBytes || CLUSTER_LIMITS.quotaBytes,
     }),
     compaction: Object.freeze(compaction),

@@ -11,7 +11,7 @@ function resolved(settings: string, flags: NodeFlags = {}) {
 test("a running node takes over some settings, and names the others", () => {
   const running = resolved("backup: { target: 'file:///a', retention: 1h }\nlogLevel: warn");
   const read = resolved(`
-limits: { slowRequestMs: 50, stallLimitMs: 5000, keyCacheBytes: 0 }
+limits: { slowRequestMs: 50, stallLimitMs: 5000, keyIndexBytes: 0 }
 compaction: { mode: revision, retention: 100 }
 healing: { deadAfterMs: 5000 }
 backup: { target: "file:///b", retention: 2h }
@@ -31,7 +31,7 @@ audit: { file: audit.log }`);
   expect(needRestart).toEqual([
     "raft.heartbeatMs",
     "limits.stallLimitMs",
-    "limits.keyCacheBytes",
+    "limits.keyIndexBytes",
     "backup.target",
     "audit.file",
   ]);

@@ -19,12 +19,12 @@ export function reloadNodeConfig(
 ): ReloadedNodeConfig {
   const { config, node } = running;
   const { limits, backup, compaction, healing, http } = read.config;
-  const { diskReserveBytes, stallLimitMs, keyCacheBytes } = config.limits;
+  const { diskReserveBytes, stallLimitMs, keyIndexBytes } = config.limits;
   const { logLevel } = read;
   const next: ClusterConfig = Object.freeze({
     ...config,
     logLevel: read.config.logLevel,
-    limits: Object.freeze({ ...limits, diskReserveBytes, stallLimitMs, keyCacheBytes }),
+    limits: Object.freeze({ ...limits, diskReserveBytes, stallLimitMs, keyIndexBytes }),
     compaction,
     healing,
     http,

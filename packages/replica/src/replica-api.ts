@@ -12,7 +12,7 @@ import type {
 } from "@holdfast/base";
 import type { Alarm, Operation, OperationResult, UserName } from "@holdfast/protocol/commands";
 import type { Membership } from "@holdfast/raft";
-import type { Auth, PublishedRevisions, Read } from "@holdfast/state-machine";
+import type { Auth, PublishedRevisions, Read, StatePoint } from "@holdfast/state-machine";
 import type { MembershipRequest } from "./membership/leader-request.ts";
 import type { RequestPhases } from "./propose/request-phases.ts";
 import type { BackupSnapshot } from "./snapshot/backup-snapshots.ts";
@@ -55,11 +55,8 @@ export interface SessionBatch {
   readonly user?: UserName | undefined;
 }
 
-/** The revisions of the state that a read sees. */
-export interface ReadPoint {
-  readonly revision: Revision;
-  readonly compactRevision: Revision;
-}
+/** The state that a read sees. */
+export type ReadPoint = StatePoint;
 
 export interface LeaseCounts {
   readonly leases: number;

@@ -2,6 +2,7 @@ import type { BootId, Clock, EventLoop, Logger, Millis, Random, StoreId } from "
 import { type FeatureLevel, NEWEST_LEVEL } from "@holdfast/base";
 import type { Operation } from "@holdfast/protocol/commands";
 import type { MembershipCodec, RaftOptions } from "@holdfast/raft";
+import { KEY_INDEX_LIMITS, type KeyIndexLimits } from "@holdfast/state-machine";
 import {
   type Engine,
   STATE_LIMITS,
@@ -161,6 +162,8 @@ export interface ReplicaOptions {
    * @default STATE_LIMITS
    */
   readonly state: StateLimits;
+  /** @default KEY_INDEX_LIMITS */
+  readonly keyIndex: KeyIndexLimits;
   /**
    * The feature levels that this node reads. The simulator sets them to run builds of different levels.
    *
@@ -197,6 +200,7 @@ export function resolveReplicaOptions(
     compaction: NO_COMPACTION,
     healing: { deadAfterMs: 60_000 },
     state: STATE_LIMITS,
+    keyIndex: KEY_INDEX_LIMITS,
     levels: BUILD_LEVELS,
     ...given,
   };

@@ -152,7 +152,7 @@ test("a read that began on the replaced state returns a result from the new one"
   function* slow({ revision }: StatePoint): Steps<number> {
     seen.push(revision);
     for (let step = 0; step < 40; step++) yield* pause();
-    yield { kind: "rows", keys: ["a row that is nowhere in memory"], mayBeShort: false };
+    yield { kind: "rows", keys: ["a row that is nowhere in memory"] };
     return revision;
   }
   const reading = Promise.resolve(life.current.read(slow));

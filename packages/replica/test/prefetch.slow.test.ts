@@ -101,7 +101,9 @@ async function replayed(
   const fixture = new SlowStoreFixture({ ...lag }, { flushBytes: 1, flushDelayMs: 1 });
   const { clock, eventLoop, store, engine } = fixture;
   const rows = new PrefetchedRows(store);
-  const machine = new StateMachine({ group: FIRST_GROUP, writer: rows });
+  // Loaded pages would make all reads unnecessary.
+  const keyIndexLimits = { loadedBytesMax: 0 };
+  const machine = new StateMachine({ group: FIRST_GROUP, writer: rows, keyIndexLimits });
   const slices = new Slices(clock, eventLoop, 5);
   await fixture.until(Promise.resolve(runSteps(machine.open(), rows, slices)));
   const entries = entriesOf(batches);

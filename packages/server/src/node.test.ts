@@ -2,7 +2,7 @@ import { totalmem } from "node:os";
 import { type Logger, silentLogger } from "@holdfast/base";
 import { type NodeConfig, parseClusterConfig } from "@holdfast/config";
 import { expect, test } from "vitest";
-import { keyCacheBytesMax, logOpenAccess } from "./node.ts";
+import { keyIndexBytesMax, logOpenAccess } from "./node.ts";
 
 test.each([
   ["{}", []],
@@ -19,10 +19,10 @@ test.each([
   expect(warnings.map((warning) => warning.split(":")[0])).toEqual(expected);
 });
 
-test("the key cache gets the configured size, but at most a quarter of the memory", () => {
-  expect([0, 100, 250, 251].map((bytes) => keyCacheBytesMax(bytes, 1_000))).toEqual([
+test("the key index gets the configured size, but at most a quarter of the memory", () => {
+  expect([0, 100, 250, 251].map((bytes) => keyIndexBytesMax(bytes, 1_000))).toEqual([
     0, 100, 250, 250,
   ]);
-  expect(keyCacheBytesMax(Number.MAX_SAFE_INTEGER)).toBeLessThanOrEqual(totalmem() / 4);
-  expect(keyCacheBytesMax(1024)).toBe(1024);
+  expect(keyIndexBytesMax(Number.MAX_SAFE_INTEGER)).toBeLessThanOrEqual(totalmem() / 4);
+  expect(keyIndexBytesMax(1024)).toBe(1024);
 });

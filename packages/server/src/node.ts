@@ -24,8 +24,8 @@ import {
   type ReplicaParts,
   resolveReplicaOptions,
 } from "@holdfast/replica";
-import { rowLayout } from "@holdfast/state-machine";
-import { DataDirectory, NodeDisk, type NodeDiskParts, STATE_LIMITS } from "@holdfast/storage";
+import { KEY_INDEX_LIMITS, rowLayout } from "@holdfast/state-machine";
+import { DataDirectory, NodeDisk, type NodeDiskParts } from "@holdfast/storage";
 import { decodeMembership, encodeMembership, GrpcPeerNetwork } from "@holdfast/transport";
 import { ClientEdge, type ClientEdgeOptions } from "./client-edge.ts";
 import { CLIENT_PORT_DEFAULTS } from "./client-port/client-port.ts";
@@ -406,7 +406,7 @@ function replicaOptions({
     diskReserveBytes: _,
     stallLimitMs: __,
     slowRequestMs: ___,
-    keyCacheBytes,
+    keyIndexBytes,
     ...others
   } = limits;
   const { leaderZone, ...timings } = raft;
@@ -416,7 +416,7 @@ function replicaOptions({
       clients?.requestBytesMax ?? 0,
       DEFAULT_OPERATION_LIMITS.requestBytesMax,
     ),
-    state: { ...STATE_LIMITS, keyCacheBytesMax: keyCacheBytesMax(keyCacheBytes) },
+    keyIndex: { ...KEY_INDEX_LIMITS, loadedBytesMax: keyIndexBytesMax(keyIndexBytes) },
     raft: resolveRaftOptions(timings),
     compaction,
     healing: { ...healing, leaderZone },
@@ -465,12 +465,12 @@ function configured({ id, peer, client, zone, role }: NodeConfig): ConfiguredNod
   return { name: id, peerAddress: peer, clientAddress: client, zone, ...roles };
 }
 
-/** The key cache gets at most this share of the node's memory, so that a small container does not run out of it. */
-const KEY_CACHE_SHARE_MAX = 0.25;
+/** The key index gets at most this share of the node's memory, so that a small container does not run out of it. */
+const KEY_INDEX_SHARE_MAX = 0.25;
 
-/** The limit of the key cache for the value of `limits.keyCacheBytes`. */
-export function keyCacheBytesMax(configured: number, memoryBytes: number = nodeMemory()): number {
-  return Math.min(configured, Math.floor(KEY_CACHE_SHARE_MAX * memoryBytes));
+/** The limit of the key index for the value of `limits.keyIndexBytes`. */
+export function keyIndexBytesMax(configured: number, memoryBytes: number = nodeMemory()): number {
+  return Math.min(configured, Math.floor(KEY_INDEX_SHARE_MAX * memoryBytes));
 }
 
 /** Without a limit, `constrainedMemory` returns 0, `undefined` or a huge number, depending on the system. */

@@ -45,6 +45,7 @@ export const SITUATIONS = [
   "watch received an event",
   "watch read events from disk",
   "watch needed compacted events",
+  "list at an earlier revision",
   "user refused",
   "foreign session refused",
   "watch of a user refused",

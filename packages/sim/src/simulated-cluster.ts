@@ -5,6 +5,7 @@ import {
   type ReplicaStatus,
   resolveReplicaOptions,
 } from "@holdfast/replica";
+import { KEY_INDEX_LIMITS, type KeyIndexLimits } from "@holdfast/state-machine";
 import { STATE_LIMITS } from "@holdfast/storage";
 import { CrashedError, DiskError } from "@holdfast/storage/faults";
 import { MemoryPeerHub } from "@holdfast/transport/memory";
@@ -55,6 +56,13 @@ export interface RecordedFault {
 
 /** The interval at which members compare their data on disk, in ms. */
 const HASH_CHECK_MS = 600_000;
+/** The members differ in their key indexes, whose pages are tiny, and must still agree. */
+const KEY_INDEXES: readonly Partial<KeyIndexLimits>[] = [
+  { pageKeysMax: 2 },
+  { pageKeysMax: 3, loadedBytesMax: 600, valueBytesMax: 300, changesBytesMax: 200 },
+  { pageKeysMax: 8 },
+  { pageKeysMax: 1, loadedBytesMax: 0 },
+];
 /** The interval of the invariant checks, in ms. */
 const CHECK_MS = 250;
 
@@ -193,12 +201,13 @@ export class SimulatedCluster {
     machine.diskFailed = false;
     this.trace.note(this.timeline.now, "starts", machine.slot, machine.lives);
     const { raft, batchOperationsMax, readBytesMax, sessionIdleMs, segmentBytes } = this.plan;
-    // Every second member forgets its recent rows, and applies entries with the short rows of its key cache.
+    // Every second member forgets its recent rows.
     const recentBytesMax = machine.slot % 2 === 0 ? STATE_LIMITS.recentBytesMax : 1;
     const state = { ...STATE_LIMITS, flushDelayMs: this.plan.flushDelayMs, recentBytesMax };
     const levels = levelsOfBuild(machine.readsLevel, this.plan);
     const limits = {
       ...{ raft, batchOperationsMax, readBytesMax, sessionIdleMs, state, levels },
+      keyIndex: { ...KEY_INDEX_LIMITS, ...KEY_INDEXES[machine.slot % KEY_INDEXES.length] },
       healing: {
         deadAfterMs: this.plan.deadAfterMs,
         leaderZone: this.plan.hasLeaderZone ? LEADER_ZONE : undefined,

@@ -34,8 +34,6 @@ export interface PreparedBatch {
   /** For each operation, its key if it is a put. */
   readonly putKeys: readonly (ByteString | undefined)[];
   readonly hasOnlyPuts: boolean;
-  /** Whether the commands need no stored value, so that the short rows of these keys are enough (decision 52). */
-  readonly mayBeShort: boolean;
 }
 
 /**
@@ -76,7 +74,7 @@ function decodeAndPrepare(payload: Uint8Array): PreparedBatch {
   );
   const hasOnlyPuts = !putKeys.includes(undefined);
   const keys = hasOnlyPuts ? (putKeys as ByteString[]) : [...touchedKeys(operations)];
-  return { batch, keys, putKeys, hasOnlyPuts, mayBeShort: !operations.some(readsValue) };
+  return { batch, keys, putKeys, hasOnlyPuts };
 }
 
 /** The rows of this many puts are still in the processor's caches when the puts replace them. */
@@ -89,39 +87,10 @@ export const PUTS_PER_FETCH = 64;
 export function keysToFetch(
   { keys, hasOnlyPuts }: PreparedBatch,
   position: number,
-): Iterable<ByteString> | undefined {
+): readonly ByteString[] | undefined {
   if (!hasOnlyPuts) return position === 0 ? keys : undefined;
   if (position % PUTS_PER_FETCH !== 0) return undefined;
   return keys.slice(position, position + PUTS_PER_FETCH);
-}
-
-/** A wrong answer costs only time: a short row tells which block has the value. */
-function readsValue(operation: Operation | TxnBranchOperation): boolean {
-  switch (operation.kind) {
-    case "put":
-      return operation.prevKv || operation.ignoreValue || operation.amount !== undefined;
-    case "delete-range":
-      return operation.prevKv;
-    case "range":
-      return true;
-    case "txn":
-      return (
-        operation.compares.some(({ target }) => target === "value") ||
-        operation.success.some(readsValue) ||
-        operation.failure.some(readsValue)
-      );
-    case "compact":
-    case "raise-revision":
-    case "session-open":
-    case "session-expire":
-    case "lease-grant":
-    case "lease-revoke":
-    case "lease-renew":
-    case "lease-checkpoint":
-    case "alarm":
-    case "auth":
-      return false;
-  }
 }
 
 /** The single keys that `operations` look up. Keys of ranges are not included. */

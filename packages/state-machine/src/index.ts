@@ -7,6 +7,7 @@ export { type Auth, ROOT, type User } from "./auth/auth-table.ts";
 export type { CollectionPart } from "./collect/collection.ts";
 export { hashKvSteps, hashStateSteps } from "./hash/hash-kv.ts";
 export { nextRollingHash } from "./hash/rolling-hash.ts";
+export { KEY_INDEX_LIMITS, type KeyIndexLimits } from "./key-index/key-index-limits.ts";
 export {
   attachedKeysSteps,
   LEASES_MAX,
@@ -21,7 +22,6 @@ export { isReadOnlyTxn, readOnlyTxnSteps } from "./read/read-only-txn.ts";
 export { AnswerTooLargeError, REPLY_BYTES_MAX, ResponseBudget } from "./read/response-budget.ts";
 export type { StatePoint } from "./read/state-point.ts";
 export type { BlockEvent } from "./rows/block.ts";
-export { shortCurrentRow } from "./rows/current-row.ts";
 export { exportedRow } from "./rows/exported-row.ts";
 export { decodeMeta, type StateMeta } from "./rows/meta-row.ts";
 export { restoredRow } from "./rows/restored-row.ts";

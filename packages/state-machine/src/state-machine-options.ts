@@ -1,5 +1,6 @@
 import type { GroupId, RowWriter } from "@holdfast/base";
 import type { PublishedRevisions } from "./apply/publication.ts";
+import type { KeyIndexLimits } from "./key-index/key-index-limits.ts";
 
 export interface StateMachineOptions {
   readonly group: GroupId;
@@ -41,6 +42,8 @@ export interface StateMachineOptions {
   readonly revisionDeletionsMax?: number;
   /** Deletions after which an entry's applied part may become durable. Only tests set it. */
   readonly partDeletions?: number;
+  /** @default KEY_INDEX_LIMITS */
+  readonly keyIndexLimits?: Partial<KeyIndexLimits>;
   /** Called in order, in the event-loop iteration that publishes the revisions. It must not throw. */
   readonly published?: (revisions: PublishedRevisions) => void;
 }

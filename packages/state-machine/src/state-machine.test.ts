@@ -29,7 +29,7 @@ const pair = (
 describe("revisions", () => {
   test("an empty store has revision 1, its first write revision 2", () => {
     const store = TestStore.withSession();
-    expect(store.machine.point).toEqual({ revision: 1, compactRevision: -1 });
+    expect(store.machine.point).toMatchObject({ revision: 1, compactRevision: -1 });
 
     expect(store.do(put("a"))).toMatchObject({ kind: "put", revision: 2 });
 
@@ -253,9 +253,8 @@ describe("an entry", () => {
       expect(store.rows.published.all()).toEqual(before);
     });
 
-    // Eight fetches of 64 keys precede each pause.
-    const half = [...Array.from({ length: 8 }, () => "rows"), "pause"];
-    expect(needs).toEqual([...half, ...half]);
+    // The entry may pause at each fetch of 64 keys, and does after 500 puts.
+    expect(needs).toEqual(Array.from({ length: 16 + 2 }, () => "pause"));
     expect(store.machine.revision).toBe(1026);
   });
 

@@ -37,8 +37,10 @@ import { RevisionWriter } from "./apply/revision-writer.ts";
 import { type Auth, AuthTable } from "./auth/auth-table.ts";
 import { type CollectionPart, GarbageCollection } from "./collect/collection.ts";
 import { nextRollingHash, RecentHashes } from "./hash/rolling-hash.ts";
+import { KeyIndex } from "./key-index/key-index.ts";
+import { KEY_INDEX_LIMITS } from "./key-index/key-index-limits.ts";
 import { LeaseTable } from "./leases/lease-table.ts";
-import { fetchRecords } from "./read/find-latest.ts";
+import { fetchRecords } from "./read/current-rows.ts";
 import type { StatePoint } from "./read/state-point.ts";
 import { decodeMeta, encodeMeta, FRESH_STATE, type StateMeta } from "./rows/meta-row.ts";
 import { RowEncoder } from "./rows/row-encoder.ts";
@@ -61,6 +63,7 @@ const IDLE_SESSIONS_MAX = 1000;
  */
 export class StateMachine {
   readonly layout: RowLayout;
+  readonly keyIndex: KeyIndex;
   readonly #rows: RowWriter;
   readonly #encoder = new RowEncoder();
   readonly #publication: Publication;
@@ -89,6 +92,8 @@ export class StateMachine {
     this.#options = options;
     this.#publication = new Publication(this.#rows, options.published);
     this.layout = rowLayout(options.group);
+    const limits = { ...KEY_INDEX_LIMITS, ...options.keyIndexLimits };
+    this.keyIndex = new KeyIndex(this.#rows, this.layout, limits);
     this.#leases = new LeaseTable(this.#rows, this.layout);
     this.#alarms = new AlarmTable(this.#rows, this.layout);
     this.#auth = new AuthTable(this.#rows, this.layout, this.#leases);
@@ -109,7 +114,8 @@ export class StateMachine {
 
   /** What a read that starts now sees. */
   get point(): StatePoint {
-    return { revision: this.#meta.revision, compactRevision: this.#meta.compactRevision };
+    const { revision, compactRevision } = this.#meta;
+    return { revision, compactRevision, keyIndex: this.keyIndex };
   }
 
   /** The last entry that was applied completely. */
@@ -180,6 +186,7 @@ export class StateMachine {
     this.#state = "closed";
     const [row] = yield* needRows([this.layout.metaKey]);
     this.#meta = row === undefined ? FRESH_STATE : decodeMeta(row);
+    yield* this.keyIndex.open(this.#meta.revision);
     this.#leases = new LeaseTable(this.#rows, this.layout);
     yield* this.#leases.load();
     this.#alarms = new AlarmTable(this.#rows, this.layout);
@@ -235,7 +242,9 @@ export class StateMachine {
 
   /** The rows that a batch reads first. */
   rowKeysOf({ keys }: PreparedBatch): readonly ByteString[] {
-    return keys.map((key) => currentKey(this.layout, key));
+    return keys
+      .filter((key) => !this.keyIndex.isLoaded(key))
+      .map((key) => currentKey(this.layout, key));
   }
 
   /**
@@ -299,7 +308,7 @@ export class StateMachine {
   }
 
   *#applyBatch(prepared: PreparedBatch, index: LogIndex): Steps<readonly OperationResult[]> {
-    const { batch, putKeys, mayBeShort } = prepared;
+    const { batch, putKeys } = prepared;
     let sessionBatch = this.#sessionBatchOf(this.#sessions.enter(batch, index));
     const mayEndPart = hasSessionFromStart(prepared, sessionBatch);
     const answers = new EntryResults(this.#options.entryResultsBytesMax);
@@ -307,7 +316,7 @@ export class StateMachine {
     for (const operation of this.#operationsOf(prepared)) {
       sequence++;
       const keys = keysToFetch(prepared, sequence - batch.firstSequence);
-      if (keys) this.#revision.begin(yield* fetchRecords(keys, this.layout, mayBeShort));
+      if (keys) this.#revision.begin(yield* fetchRecords(keys, this.#revision));
       if (operation.kind === "session-open" && sessionBatch === undefined) {
         const opened = this.#sessions.open(batch, operation, index);
         if (typeof opened === "string") {
@@ -469,7 +478,7 @@ export class StateMachine {
   }
 
   /**
-   * Publishes the revisions so far before the entry ends, because a block is full. Readers find a
+   * Publishes the revisions so far before the entry ends, because they are large. Readers find a
    * revision through its block, so both must be published together.
    */
   #publishRevisions(): void {
@@ -487,7 +496,9 @@ export class StateMachine {
     this.#meta = { ...this.#meta, revision, compactRevision: this.#compacted.revision };
   }
 
+  /** Precedes each commit point. */
   #writeMeta(): void {
+    this.keyIndex.write();
     this.#rows.put(this.layout.metaKey, encodeMeta(this.#encoder, this.#meta));
   }
 
@@ -502,7 +513,7 @@ export class StateMachine {
 
   #revisionWriter(): RevisionWriter {
     const { revision } = this.#meta;
-    const start = { layout: this.layout, leases: this.#leases, revision };
+    const start = { layout: this.layout, leases: this.#leases, keyIndex: this.keyIndex, revision };
     return new RevisionWriter(this.#rows, { ...this.#options, ...start });
   }
 }

@@ -66,10 +66,10 @@ class Pair {
     readonly earlierBytesMax: number;
   }) {
     const { inlineBytesMax, revisionDeletionsMax, partDeletions, earlierBytesMax } = options;
-    this.#limits = { revisionDeletionsMax, partDeletions, earlierBytesMax };
+    const keyIndexLimits = { pageKeysMax: 2, loadedBytesMax: 300, changesBytesMax: 300 };
+    this.#limits = { revisionDeletionsMax, partDeletions, earlierBytesMax, keyIndexLimits };
     this.store = new TestStore(undefined, this.#limits);
-    this.other = new TestStore(undefined, { ...this.#limits, inlineBytesMax });
-    this.other.rows.givesShortRows = true;
+    this.other = new TestStore(undefined, { ...this.#limits, inlineBytesMax, keyIndexLimits: {} });
     this.naive = new NaiveStore(revisionDeletionsMax);
     for (const session of [1, 2]) this.perform({ kind: "open", session });
   }
@@ -200,7 +200,7 @@ class Pair {
   }
 
   #send(batch: CommandBatch): void {
-    this.#sent.push(batch);
+    if (this.#sent.push(batch) % 2 === 0) this.store.loadPages();
     const expected = this.naive.apply(batch);
 
     const results = this.#applyInterrupted(encodeBatch(batch));
@@ -273,11 +273,12 @@ function expectSame(actual: unknown, expected: unknown): void {
   if (!isDeepStrictEqual(one, other)) expect(one).toEqual(other);
 }
 
-/** All rows; those of `current` without their optional values. */
+/** All rows but the pages; those of `current` without their optional values. */
 function rowsWithoutInlineValues({ rows, machine }: TestStore): readonly Row[] {
-  const { currentPrefix, currentEnd } = machine.layout;
+  const { currentPrefix, currentEnd, pagePrefix } = machine.layout;
   const encoder = new RowEncoder();
-  return rows.published.all().map(({ key, value }) => {
+  const shared = rows.published.all().filter(({ key }) => !key.startsWith(pagePrefix));
+  return shared.map(({ key, value }) => {
     if (key < currentPrefix || key >= currentEnd) return { key, value };
     return { key, value: encodeCurrent(encoder, { ...decodeCurrent(value), value: undefined }) };
   });

@@ -7,7 +7,6 @@ import type {
   RowWriter,
   Steps,
 } from "@holdfast/base";
-import { shortCurrentRow } from "../src/index.ts";
 
 /** Sorted rows in memory. */
 export class SortedRows {
@@ -68,8 +67,6 @@ export class MemoryRows implements RowWriter {
   readonly own: SortedRows;
   readonly published: SortedRows;
   publishes = 0;
-  /** Whether the state machine gets short rows wherever it accepts them. */
-  givesShortRows = false;
   #pending: { readonly key: ByteString; readonly value: Uint8Array | undefined }[] = [];
 
   constructor(rows: SortedRows = new SortedRows()) {
@@ -100,7 +97,7 @@ export class MemoryRows implements RowWriter {
 
   /** Runs steps of the state machine, which see unpublished writes. */
   drive<Result>(steps: Steps<Result>): Result {
-    return drive(this.givesShortRows ? withShortRows(steps) : steps, this.own);
+    return drive(steps, this.own);
   }
 
   /** Runs steps of a reader, which see published rows. */
@@ -124,19 +121,7 @@ export function drive<Result>(
   }
 }
 
-function* withShortRows<Result>(steps: Steps<Result>): Steps<Result> {
-  let step = steps.next();
-  while (step.done !== true) {
-    const need = step.value;
-    const answer = yield need;
-    const isShort = need.kind === "rows" && need.mayBeShort;
-    const rows = answer as readonly (Uint8Array | undefined)[];
-    step = steps.next(isShort ? rows.map((row) => row && shortCurrentRow(row)) : answer);
-  }
-  return step.value;
-}
-
-function answerOf(need: RowNeed, rows: SortedRows): RowAnswer {
+export function answerOf(need: RowNeed, rows: SortedRows): RowAnswer {
   switch (need.kind) {
     case "rows":
       return need.keys.map((key) => rows.get(key));

@@ -23,6 +23,7 @@ export type TestStoreOptions = Pick<
   | "earlierBytesMax"
   | "revisionDeletionsMax"
   | "partDeletions"
+  | "keyIndexLimits"
   | "published"
 >;
 
@@ -88,8 +89,14 @@ export class TestStore {
     return true;
   }
 
+  /** Loads the pages that the key index has requested. */
+  loadPages(): void {
+    const { keyIndex, revision } = this.machine;
+    while (keyIndex.hasRequests) this.rows.read(keyIndex.loadNext(revision));
+  }
+
   /** The published rows of one kind. */
-  rowsOf(kind: "current" | "history" | "garbage" | "block"): readonly Row[] {
+  rowsOf(kind: "current" | "history" | "garbage" | "block" | "page"): readonly Row[] {
     const prefix = this.machine.layout[`${kind}Prefix`];
     return this.rows.published.all().filter(({ key }) => key.startsWith(prefix));
   }

@@ -17,7 +17,6 @@ import {
   rowLayout,
   StateMachine,
   type StatePoint,
-  shortCurrentRow,
 } from "@holdfast/state-machine";
 import {
   DiskFullError,
@@ -34,6 +33,7 @@ import type { ReplicaOptions } from "../replica-options.ts";
 import { type BackupSnapshot, BackupSnapshots } from "../snapshot/backup-snapshots.ts";
 import { Applier } from "./applier.ts";
 import { GarbageCollector } from "./garbage-collector.ts";
+import { PageLoader } from "./page-loader.ts";
 import { PrefetchedRows } from "./prefetched-rows.ts";
 import { type Aborted, Reader } from "./reader.ts";
 import { runSteps } from "./run-steps.ts";
@@ -42,7 +42,7 @@ import { Slices } from "./slices.ts";
 export interface OpenStateParts {
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
-  readonly options: Pick<ReplicaOptions, "sliceMs" | "state">;
+  readonly options: Pick<ReplicaOptions, "sliceMs" | "state" | "keyIndex">;
   readonly logger: Logger;
   openEngine(directory: string): Promise<Engine>;
   /** Called when readers can see new revisions, or a compaction. */
@@ -63,19 +63,18 @@ export interface OpenState {
 export async function openState(directory: string, parts: OpenStateParts): Promise<OpenState> {
   const engine = await parts.openEngine(directory);
   try {
-    const { sliceMs, state: limits } = parts.options;
+    const { sliceMs, state: limits, keyIndex: keyIndexLimits } = parts.options;
     const group = FIRST_GROUP;
-    // Keep only the latest versions of keys in memory: each put reads one. Other rows are rarely read again.
+    // Keep only the latest versions of keys in memory: each get reads one. Other rows are rarely read again.
     const recentPrefix = rowLayout(group).currentPrefix;
-    const store = StateStore.open({
-      ...parts,
-      engine,
-      limits,
-      recentPrefix,
-      shortRowOf: shortCurrentRow,
-    });
+    const store = StateStore.open({ ...parts, engine, limits, recentPrefix });
     const rows = new PrefetchedRows(store);
-    const machine = new StateMachine({ group, writer: rows, published: parts.published });
+    const machine = new StateMachine({
+      group,
+      writer: rows,
+      keyIndexLimits,
+      published: parts.published,
+    });
     await runSteps(machine.open(), rows, new Slices(parts.clock, parts.eventLoop, sliceMs));
     return { directory, engine, store, rows, machine };
   } catch (failure) {
@@ -107,6 +106,7 @@ export class AppliedState {
   readonly applier: Applier;
   readonly collector: GarbageCollector;
   readonly #reader: Reader;
+  readonly #pages: PageLoader;
   readonly #backups: BackupSnapshots;
   readonly #logger: Logger;
   readonly #fail: (failure: unknown) => void;
@@ -119,6 +119,7 @@ export class AppliedState {
     this.#fail = fail;
     this.applier = new Applier({ ...files, ...parts, sliceMs: options.sliceMs });
     this.#reader = new Reader(store, clock, eventLoop, options);
+    this.#pages = new PageLoader(machine, this.#reader, clock, fail);
     this.collector = new GarbageCollector({
       machine,
       store,
@@ -174,6 +175,7 @@ export class AppliedState {
     engine.stopWaiting?.();
     await this.applier.stop();
     await this.collector.stop();
+    await this.#pages.stop();
     await this.#backups.stop();
     try {
       if (options.flush) await this.#flush();

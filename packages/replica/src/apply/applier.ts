@@ -1,4 +1,4 @@
-import { assert, type Clock, type EventLoop, type LogIndex } from "@holdfast/base";
+import { assert, type ByteString, type Clock, type EventLoop, type LogIndex } from "@holdfast/base";
 import {
   decodeBatchHeader,
   type OperationResult,
@@ -11,7 +11,7 @@ import type { LogReader } from "../consensus/log-reader.ts";
 import { type DiskObserver, SLOW_APPLY_MS } from "../ports/observers.ts";
 import type { Proposer } from "../propose/proposer.ts";
 import type { Prefetch, PrefetchedRows } from "./prefetched-rows.ts";
-import { type RowsNeed, runSteps } from "./run-steps.ts";
+import { runSteps } from "./run-steps.ts";
 import { Slices } from "./slices.ts";
 
 export interface ApplierParts {
@@ -196,17 +196,16 @@ class EntryGroups {
       keys += prepared?.keys.length ?? 0;
       taken.push({ entry, prepared });
     }
-    const prefetch = this.#rows.prefetch(this.#needsOf(taken));
+    const prefetch = this.#rows.prefetch(this.#rowKeysOf(taken));
     // The applier awaits `ready` and gets its failure, unless it has stopped before.
     prefetch?.ready.catch(() => undefined);
     return { entries: taken, prefetch };
   }
 
   /** Computes the keys only if they are needed, which they rarely are. */
-  *#needsOf(entries: readonly PreparedEntry[]): Iterable<RowsNeed> {
+  *#rowKeysOf(entries: readonly PreparedEntry[]): Iterable<ByteString> {
     for (const { prepared } of entries) {
-      if (prepared === undefined) continue;
-      yield { keys: this.#machine.rowKeysOf(prepared), mayBeShort: prepared.mayBeShort };
+      if (prepared !== undefined) yield* this.#machine.rowKeysOf(prepared);
     }
   }
 }

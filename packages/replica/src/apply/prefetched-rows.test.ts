@@ -2,14 +2,13 @@ import type { ByteString } from "@holdfast/base";
 import { expect, test } from "vitest";
 import { SlowStoreFixture } from "../../test/slow-store-fixture.ts";
 import { PrefetchedRows } from "./prefetched-rows.ts";
-import type { RowsNeed } from "./run-steps.ts";
 
 const KEYS: readonly ByteString[] = Array.from({ length: 100 }, (_, at) => `k${at}`);
 
 test("a row that is written during a prefetch is read with its new value", async () => {
   const { fixture, rows } = await opened();
 
-  const prefetch = rows.prefetch(needing(KEYS));
+  const prefetch = rows.prefetch(KEYS);
   write(fixture, rows, "k1", "new");
   await fixture.until(prefetch?.ready ?? Promise.reject());
   await fixture.until(fixture.store.flush());
@@ -22,13 +21,13 @@ test("a row that is written during a prefetch is read with its new value", async
 test("a late result of an ended prefetch does not affect a later prefetch of the same rows", async () => {
   const { fixture, rows } = await opened();
   fixture.lag.asyncReadIterations = 20;
-  const late = rows.prefetch(needing(KEYS));
+  const late = rows.prefetch(KEYS);
   late?.end();
   write(fixture, rows, "k1", "new");
   await fixture.until(fixture.store.flush());
   fixture.lag.asyncReadIterations = 40;
 
-  const again = rows.prefetch(needing(KEYS));
+  const again = rows.prefetch(KEYS);
   await fixture.until(late?.ready ?? Promise.reject());
   expect(text(rows.get("k1"))).toBe("new");
   await fixture.until(again?.ready ?? Promise.reject());
@@ -39,9 +38,9 @@ test("a late result of an ended prefetch does not affect a later prefetch of the
 
 test("rows that the next entries need too are kept until those are applied", async () => {
   const { fixture, rows } = await opened();
-  const first = rows.prefetch(needing(KEYS));
+  const first = rows.prefetch(KEYS);
   await fixture.until(first?.ready ?? Promise.reject());
-  const second = rows.prefetch(needing([...KEYS, ...KEYS.map((key) => `${key}!`)]));
+  const second = rows.prefetch([...KEYS, ...KEYS.map((key) => `${key}!`)]);
   first?.end();
   await fixture.until(second?.ready ?? Promise.reject());
   const { asyncReads } = fixture.engine;
@@ -56,7 +55,7 @@ test("rows that the next entries need too are kept until those are applied", asy
 
 test("rows of one request come from the prefetch, the store's memory and the engine", async () => {
   const { fixture, rows } = await opened();
-  await fixture.until(rows.prefetch(needing(KEYS))?.ready ?? Promise.reject());
+  await fixture.until(rows.prefetch(KEYS)?.ready ?? Promise.reject());
   write(fixture, rows, "k1", "new");
   write(fixture, rows, "added", "x");
   const { asyncReads } = fixture.engine;
@@ -74,7 +73,7 @@ test("nothing is prefetched while the engine is fast", () => {
 
   for (const key of KEYS) rows.get(key);
 
-  expect(rows.prefetch(needing(KEYS))).toBeUndefined();
+  expect(rows.prefetch(KEYS)).toBeUndefined();
 });
 
 async function opened() {
@@ -106,8 +105,4 @@ function bytes(value: string): Uint8Array {
 
 function text(value: Uint8Array | undefined): string | undefined {
   return value === undefined ? undefined : new TextDecoder().decode(value);
-}
-
-function needing(keys: readonly string[]): readonly RowsNeed[] {
-  return [{ keys, mayBeShort: false }];
 }

@@ -1,6 +1,6 @@
 import type { ByteString, LogIndex, Row, RowScan, RowWriter } from "@holdfast/base";
 import type { RowReads, StateStore } from "@holdfast/storage";
-import type { RowSource, RowsNeed } from "./run-steps.ts";
+import type { RowSource } from "./run-steps.ts";
 
 /** Rows that are read before the entries that need them are applied. */
 export interface Prefetch {
@@ -68,13 +68,13 @@ export class PrefetchedRows implements RowWriter, RowSource {
     return this.#store.readsNeedThreadPool;
   }
 
-  get(key: ByteString, mayBeShort?: boolean): Uint8Array | undefined {
+  get(key: ByteString): Uint8Array | undefined {
     const fetch = this.#fetchOf(key);
-    return fetch === undefined ? this.#reads.peek(key, mayBeShort) : fetch.rows.get(key);
+    return fetch === undefined ? this.#reads.peek(key) : fetch.rows.get(key);
   }
 
-  isInMemory(key: ByteString, mayBeShort?: boolean): boolean {
-    return this.#fetchOf(key) !== undefined || this.#reads.isInMemory(key, mayBeShort);
+  isInMemory(key: ByteString): boolean {
+    return this.#fetchOf(key) !== undefined || this.#reads.isInMemory(key);
   }
 
   async rows(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]> {
@@ -96,16 +96,14 @@ export class PrefetchedRows implements RowWriter, RowSource {
    * Reads the needed rows that are not in memory. Returns `undefined` while the engine is fast:
    * then a synchronous read costs less than a round trip to another thread.
    */
-  prefetch(needs: Iterable<RowsNeed>): Prefetch | undefined {
+  prefetch(keys: Iterable<ByteString>): Prefetch | undefined {
     if (!this.readsNeedThreadPool) return undefined;
     const fetch = new Fetch();
-    for (const { keys, mayBeShort } of needs) {
-      for (const key of keys) {
-        if (this.#reads.isInMemory(key, mayBeShort)) continue;
-        const earlier = this.#fetchOf(key);
-        if (earlier === undefined) fetch.pending.add(key);
-        else fetch.rows.set(key, earlier.rows.get(key));
-      }
+    for (const key of keys) {
+      if (this.#reads.isInMemory(key)) continue;
+      const earlier = this.#fetchOf(key);
+      if (earlier === undefined) fetch.pending.add(key);
+      else fetch.rows.set(key, earlier.rows.get(key));
     }
     this.#fetches.add(fetch);
     return { ready: fetch.run(this.#reads), end: () => this.#fetches.delete(fetch) };

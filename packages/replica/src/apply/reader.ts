@@ -143,10 +143,12 @@ class ReadRows implements RowSource {
     this.#view = this.#takeView();
   }
 
-  get(key: ByteString): Uint8Array | undefined {
-    if (this.#view === undefined) return this.#store.get(key);
+  afterWait(): void {
     checkWanted(this.#signal);
-    return this.#view.get(key);
+  }
+
+  get(key: ByteString): Uint8Array | undefined {
+    return (this.#view ?? this.#store).get(key);
   }
 
   async rows(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]> {

@@ -11,19 +11,21 @@ import {
 } from "@holdfast/base";
 import type { Slices } from "./slices.ts";
 
-export type RowsNeed = Omit<Extract<RowNeed, { readonly kind: "rows" }>, "kind">;
+/** Fast reads of this many rows always wait for the next slice. Reads in the thread pool make LevelDB compact (decision 51). */
+export const SLICED_ROWS_MAX = 16;
 
 /** Supplies the rows of a resumable computation. */
 export interface RowSource {
-  /** With `mayBeShort`, it may return the short form of the row (decision 52). */
-  get(key: ByteString, mayBeShort?: boolean): Uint8Array | undefined;
+  get(key: ByteString): Uint8Array | undefined;
   /** Reads off the event loop. */
   rows(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]>;
   scan(scan: RowScan): Promise<readonly Row[]>;
   /** Whether {@link get} finds the row in memory. Absent if the source does not know. */
-  isInMemory?(key: ByteString, mayBeShort?: boolean): boolean;
+  isInMemory?(key: ByteString): boolean;
   /** Called once, before the first wait, so that the source can preserve the state of this moment for later reads. */
   beforeWait?(): void;
+  /** Called before the computation continues after a wait. It throws to end the computation. */
+  afterWait?(): void;
   /**
    * Allows everything written so far to become durable, and waits until the store has memory for
    * more. Absent if the computation only reads.
@@ -46,16 +48,8 @@ export function runSteps<Result>(
   source: RowSource,
   slices: Slices,
 ): Result | Promise<Result> {
-  let step = steps.next();
-  while (step.done !== true) {
-    const { value: need } = step;
-    const found = need.kind === "rows" ? readSync(need, source, slices) : undefined;
-    if (need.kind !== "rows" || found?.length !== need.keys.length) {
-      return runAsync(steps, { need, found }, source, slices);
-    }
-    step = steps.next(found);
-  }
-  return step.value;
+  const stop = runSync(steps, undefined, source, slices);
+  return "need" in stop ? runAsync(steps, stop, source, slices) : stop.value;
 }
 
 type Values = readonly (Uint8Array | undefined)[];
@@ -64,6 +58,27 @@ interface PartialAnswer {
   readonly need: RowNeed;
   /** The first of the needed rows, up to where the synchronous read stopped. */
   readonly found: Values | undefined;
+}
+
+/** Resumes a computation, and runs it until it ends or has to wait. */
+function runSync<Result>(
+  steps: Steps<Result>,
+  answer: RowAnswer,
+  source: RowSource,
+  slices: Slices,
+): IteratorReturnResult<Result> | PartialAnswer {
+  let step = steps.next(answer);
+  while (step.done !== true) {
+    const { value: need } = step;
+    const found = need.kind === "rows" ? readSync(need.keys, source, slices) : undefined;
+    const isAnswered =
+      need.kind === "rows"
+        ? found?.length === need.keys.length
+        : need.kind === "pause" && need.ifDue === true && !slices.checkOver();
+    if (!isAnswered) return { need, found };
+    step = steps.next(found);
+  }
+  return step;
 }
 
 async function runAsync<Result>(
@@ -77,21 +92,20 @@ async function runAsync<Result>(
   while (true) {
     // Many computations may get their rows at once. Together they get one slice per iteration.
     if (slices.checkOver()) await slices.next();
-    const step = steps.next(answer);
-    if (step.done === true) return step.value;
-    const { value: need } = step;
-    const found = need.kind === "rows" ? readSync(need, source, slices) : undefined;
-    answer = await complete({ need, found }, source, slices);
+    source.afterWait?.();
+    const stop = runSync(steps, answer, source, slices);
+    if (!("need" in stop)) return stop.value;
+    answer = await complete(stop, source, slices);
   }
 }
 
 /** Reads rows, in order, until the slice ends or a read would be slow. */
-function readSync({ keys, mayBeShort }: RowsNeed, source: RowSource, slices: Slices): Values {
+function readSync(keys: readonly ByteString[], source: RowSource, slices: Slices): Values {
   const found: (Uint8Array | undefined)[] = [];
   for (const key of keys) {
     if (slices.checkOver()) break;
-    if (source.readsNeedThreadPool && source.isInMemory?.(key, mayBeShort) !== true) break;
-    found.push(source.get(key, mayBeShort));
+    if (source.readsNeedThreadPool && source.isInMemory?.(key) !== true) break;
+    found.push(source.get(key));
   }
   return found;
 }
@@ -103,12 +117,12 @@ async function complete(
 ): Promise<RowAnswer> {
   switch (need.kind) {
     case "rows": {
-      const { keys, mayBeShort } = need;
+      const { keys } = need;
+      const staysOnLoop = source.readsInSlices === true || keys.length <= SLICED_ROWS_MAX;
       let values = found;
-      while (values.length < keys.length && source.readsInSlices && !source.readsNeedThreadPool) {
+      while (values.length < keys.length && staysOnLoop && !source.readsNeedThreadPool) {
         await slices.next();
-        const rest = { keys: keys.slice(values.length), mayBeShort };
-        values = [...values, ...readSync(rest, source, slices)];
+        values = [...values, ...readSync(keys.slice(values.length), source, slices)];
       }
       if (values.length === keys.length) return values;
       return [...values, ...(await source.rows(keys.slice(values.length)))];

@@ -6,7 +6,7 @@ import type { ReplicaOptions } from "../replica-options.ts";
 
 export interface RecoveryParts extends OpenStateParts {
   readonly id: MemberId;
-  readonly options: Pick<ReplicaOptions, "raft" | "sliceMs" | "state">;
+  readonly options: Pick<ReplicaOptions, "raft" | "sliceMs" | "state" | "keyIndex">;
   readonly recovered: WalRecovered;
   readonly membershipCodec: MembershipCodec;
   readonly random: Random;

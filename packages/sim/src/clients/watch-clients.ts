@@ -3,6 +3,7 @@ import { AddressBook, CLIENT_LIMITS, CompactedError, Watch } from "@holdfast/cli
 import type { Dice } from "../dice.ts";
 import type { CheckedWatch, WatchChecker } from "../invariants/watch-checker.ts";
 import { ProcessTime } from "../machine/process-time.ts";
+import { ListClient } from "./list-client.ts";
 import type { Workload } from "./workload.ts";
 
 /**
@@ -50,13 +51,16 @@ export class WatchClients {
     for (let life = 1; !this.#isStopped; life++) {
       const checked = this.#checker.follow(`watch ${number}.${life}`, after);
       this.#checked.set(number, checked);
+      const lists = after === 1 ? new ListClient(this.#workload, this.#dice) : undefined;
       const watch = this.#watch(from);
       if (from === 0)
         watch.startRevision.then((revision) => checked.started(revision)).catch(() => undefined);
       this.#watches.set(number, watch);
       try {
         for await (const { kind, key, revision, entry } of watch) {
-          checked.received({ kind, key, revision, value: entry?.text() });
+          const event = { kind, key, revision, value: entry?.text() };
+          checked.received(event);
+          lists?.received(event);
           marks.hit("watch received an event");
         }
       } catch (failure) {

@@ -1,23 +1,16 @@
-import {
-  type ByteString,
-  emptyBytes,
-  needScan,
-  pause,
-  type Row,
-  type Steps,
-  toByteString,
-} from "@holdfast/base";
+import { type ByteString, emptyBytes, pause, type Steps, toByteString } from "@holdfast/base";
 import type {
   DeleteRangeOperation,
   DeleteRangeResult,
   FailedResult,
   KeyValue,
 } from "@holdfast/protocol/commands";
+import { scanCurrent } from "../read/current-rows.ts";
 import { valuesInto } from "../read/load-events.ts";
 import { toPair, withValues } from "../read/range-steps.ts";
 import { type CurrentRecord, decodeCurrent } from "../rows/current-row.ts";
-import { currentBounds, isEmptyRange, keyOfCurrent, keyRange } from "../rows/row-layout.ts";
-import { countRows, type RowBounds } from "./revision-deletions.ts";
+import { type KeyRange, keyRange } from "../rows/row-layout.ts";
+import { exceedsDeletionLimit } from "./revision-deletions.ts";
 import type { RevisionWriter } from "./revision-writer.ts";
 
 /** Rows read by one scan. */
@@ -25,61 +18,28 @@ const PAGE_ROWS = 500;
 /** For the {@link WorkMeter}. With a million rows in memory, a deletion costs about four times as much as a put. */
 const UNITS_PER_KEY = 4;
 
-/** One page of the rows to delete. `rest` is set if more rows may follow. */
-interface Page {
-  readonly rows: readonly Row[];
-  readonly rest: RowBounds | undefined;
-}
-
-const NOTHING: Page = { rows: [], rest: undefined };
-
 /** Applies a deletion outside a transaction. It fails if it would delete more keys than one revision may. */
 export function* applyDeleteRange(
   operation: DeleteRangeOperation,
   writer: RevisionWriter,
 ): Steps<DeleteRangeResult | FailedResult> {
-  const first = yield* firstPage(operation, writer);
-  // Most ranges fit into the first page, so no extra scan is needed to count them.
-  let left = writer.deletionsMax - first.rows.length;
-  if (left >= 0 && first.rest !== undefined) left -= yield* countRows(first.rest, left);
-  if (left >= 0) return yield* deleteRange(operation, writer, first);
+  if (!(yield* exceedsDeletionLimit([operation], writer)))
+    return yield* deleteRange(operation, writer);
   const failure = { reason: "too-many-deletions" } as const;
   return { kind: "failed", revision: writer.revision, failure };
 }
 
-/** Applies a deletion in a transaction. The caller has checked the number of keys. */
-export function* deleteRangeInTxn(
+/** Deletes a range page by page, in one revision. The caller has checked the number of keys. */
+export function* deleteRange(
   operation: DeleteRangeOperation,
   writer: RevisionWriter,
-): Steps<DeleteRangeResult> {
-  return yield* deleteRange(operation, writer, yield* firstPage(operation, writer));
-}
-
-/** The first page of rows; empty for a single key, whose record was prefetched. */
-function* firstPage(operation: DeleteRangeOperation, writer: RevisionWriter): Steps<Page> {
-  const range = keyRange(operation);
-  if (operation.rangeEnd.length === 0 || isEmptyRange(range)) return NOTHING;
-  return yield* readPage(currentBounds(writer.layout, range));
-}
-
-function* readPage({ from, to }: RowBounds): Steps<Page> {
-  const rows = yield* needScan({ from, to, limit: PAGE_ROWS });
-  if (rows.length < PAGE_ROWS) return { rows, rest: undefined };
-  return { rows, rest: { from: `${rows.at(-1)?.key}\0`, to } };
-}
-
-/** Deletes a range page by page, in one revision. */
-function* deleteRange(
-  operation: DeleteRangeOperation,
-  writer: RevisionWriter,
-  first: Page,
 ): Steps<DeleteRangeResult> {
   const prevKvs: KeyValue[] = [];
   const into = operation.prevKv ? prevKvs : undefined;
   const deleted =
     operation.rangeEnd.length === 0
       ? yield* deleteKey(toByteString(operation.key), writer, into)
-      : yield* deletePages(first, writer, into);
+      : yield* deletePages(keyRange(operation), writer, into);
   if (writer.budget.isExceeded) prevKvs.length = 0;
   return { kind: "delete-range", revision: writer.revision, deleted, prevKvs };
 }
@@ -97,28 +57,26 @@ function* deleteKey(
 }
 
 function* deletePages(
-  first: Page,
+  range: KeyRange,
   writer: RevisionWriter,
   into: KeyValue[] | undefined,
 ): Steps<number> {
-  let page = first;
+  const scan = { limit: PAGE_ROWS, reverse: false, withValues: into !== undefined };
+  let page = yield* scanCurrent(writer, range, scan);
   let deleted = 0;
   while (true) {
     const { rows, rest } = page;
     if (into !== undefined) {
-      const found = rows.map((row) => ({
-        ...decodeCurrent(row.value),
-        key: keyOfCurrent(writer.layout, row.key),
-      }));
+      const found = rows.map(({ key, value }) => ({ ...decodeCurrent(value), key }));
       yield* addPrevKvs(found, writer, into);
     }
     for (const { key, value } of rows) {
-      writer.remove(keyOfCurrent(writer.layout, key), decodeCurrent(value));
+      writer.remove(key, decodeCurrent(value));
       if (writer.work.spend(UNITS_PER_KEY)) yield* pause();
     }
     deleted += rows.length;
     if (rest === undefined) return deleted;
-    page = yield* readPage(rest);
+    page = yield* scanCurrent(writer, rest, scan);
   }
 }
 

@@ -11,8 +11,8 @@ import type {
 } from "@holdfast/protocol/commands";
 import { compareSteps } from "../read/compare-steps.ts";
 import { readRange } from "../read/range-steps.ts";
-import { type StatePoint, txnRevisionRefusal } from "../read/state-point.ts";
-import { deleteRangeInTxn } from "./apply-delete-range.ts";
+import { type Revisions, txnRevisionRefusal } from "../read/state-point.ts";
+import { deleteRange } from "./apply-delete-range.ts";
 import { additionFailure, putFailure, writePut } from "./apply-put.ts";
 import { exceedsDeletionLimit } from "./revision-deletions.ts";
 import type { RevisionWriter } from "./revision-writer.ts";
@@ -95,7 +95,7 @@ function putFailureOf(
   return operation.kind === "put" ? putFailure(operation, writer) : undefined;
 }
 
-function rangeFailureOf(operation: DecidedOperation, point: StatePoint): ApplyFailure | undefined {
+function rangeFailureOf(operation: DecidedOperation, point: Revisions): ApplyFailure | undefined {
   if (operation.kind !== "range") return undefined;
   const refusal = txnRevisionRefusal(operation.query, point);
   return refusal === undefined ? undefined : asFailure(refusal);
@@ -137,10 +137,9 @@ function* executeOperation(
     case "put":
       return yield* writePut(operation, writer);
     case "delete-range":
-      return yield* deleteRangeInTxn(operation, writer);
+      return yield* deleteRange(operation, writer);
     case "range": {
-      const point = { revision: writer.revision, compactRevision };
-      const range = yield* readRange(operation.query, point, writer);
+      const range = yield* readRange(operation.query, { compactRevision }, writer);
       assert(!("kind" in range), "ranges in a transaction are checked before they are read");
       return { kind: "range", range };
     }

@@ -3,7 +3,7 @@ import type { CurrentRecord } from "../rows/current-row.ts";
 import { EARLIER_BYTES_MAX, NO_EARLIER_VERSIONS, withVersion } from "../rows/earlier-versions.ts";
 import { encodeHistory, type HistoryEvent } from "../rows/history-row.ts";
 import { RowEncoder } from "../rows/row-encoder.ts";
-import { historyKey, type RowLayout } from "../rows/row-layout.ts";
+import { type BlockId, historyKey, type RowLayout } from "../rows/row-layout.ts";
 
 /** The change of one key. */
 export interface KeyChange {
@@ -11,6 +11,8 @@ export interface KeyChange {
   readonly revision: Revision;
   /** The key's latest version. May be `undefined` for a key with a lease, whose `current` row lists no versions. */
   readonly previous: CurrentRecord | undefined;
+  /** The block of the change's event. */
+  readonly block: BlockId;
   /** Whether the same revision may change the key again. */
   readonly mayRepeat: boolean;
 }
@@ -20,7 +22,8 @@ export interface KeyChange {
  * a `history` row of its own, or in the list of one of these rows (decision 48).
  *
  * 1. If a version has a row of its own, the next change of its key also has a row, which tells the collection when it was replaced.
- * 2. Only the last change of a key in a revision is a version.
+ * 2. Only the last change of a key in a revision is a version. The collection removes the others with it if they share its
+ *    block. Otherwise the list names them, before the version, so that no read selects them.
  */
 export class HistoryWriter {
   readonly #rows: RowWriter;
@@ -57,11 +60,15 @@ export class HistoryWriter {
   }
 
   /** Lists the key's earlier versions that are in no `history` row of an earlier revision. */
-  #earlierOf({ key, revision, previous }: KeyChange): Uint8Array {
-    if (previous?.earlier === undefined || previous.modRevision === revision) {
-      return this.#written.get(key) ?? previous?.earlier ?? NO_EARLIER_VERSIONS;
+  #earlierOf({ key, revision, previous, block }: KeyChange): Uint8Array {
+    if (previous?.earlier !== undefined && previous.modRevision < revision) {
+      return withVersion(this.#encoder, previous.earlier, previous);
     }
-    return withVersion(this.#encoder, previous.earlier, previous);
+    const list = this.#written.get(key) ?? previous?.earlier ?? NO_EARLIER_VERSIONS;
+    if (previous?.modRevision !== revision) return list;
+    const sharesBlock =
+      previous.blockRevision === block.blockRevision && previous.blockSub === block.blockSub;
+    return sharesBlock ? list : withVersion(this.#encoder, list, previous);
   }
 
   #write(change: KeyChange, event: HistoryEvent | undefined, earlier: Uint8Array): void {

@@ -109,7 +109,7 @@ test("a transaction with too many deletions reports its other failures first", (
   expect(result).toMatchObject({ failure: { reason: "key-not-found" } });
 });
 
-describe("number of scans", () => {
+describe("a deletion in loaded pages scans no rows", () => {
   function scansOf(operation: Operation, keys: number): number {
     const store = filled(numbered(keys), 10_000);
     const batch = { session: sessionId(1), firstSequence: 9000, ackedBelow: 8000 };
@@ -123,13 +123,13 @@ describe("number of scans", () => {
   }
 
   test.each([
-    ["one key", del("k00001"), 1200, 0],
-    ["a range of one page", del("k", "l"), 499, 1],
-    ["a range of several pages", del("k", "l"), 1200, 3 + 1],
-    ["a transaction of single keys", txn([], [del("k00001"), del("k00002")]), 1200, 0],
-    ["a transaction of a range of one page", txn([], [del("k", "l")]), 499, 2],
-  ])("%s", (_, operation, keys, scans) => {
-    expect(scansOf(operation, keys)).toBe(scans);
+    ["one key", del("k00001"), 1200],
+    ["a range of one page", del("k", "l"), 499],
+    ["a range of several pages", del("k", "l"), 1200],
+    ["a transaction of single keys", txn([], [del("k00001"), del("k00002")]), 1200],
+    ["a transaction of a range of one page", txn([], [del("k", "l")]), 499],
+  ])("%s", (_, operation, keys) => {
+    expect(scansOf(operation, keys)).toBe(0);
   });
 });
 

@@ -1,14 +1,8 @@
-import { type ByteString, needScan, pause, type Steps } from "@holdfast/base";
+import { type ByteString, pause, type Steps } from "@holdfast/base";
 import type { DeleteRangeOperation } from "@holdfast/protocol/commands";
-import { COUNT_PAGE_ROWS } from "../read/range-plan.ts";
-import { currentBounds, isEmptyRange, type KeyRange, keyRange } from "../rows/row-layout.ts";
+import { countKeys } from "../read/versions-at.ts";
+import { isEmptyRange, type KeyRange, keyRange } from "../rows/row-layout.ts";
 import type { RevisionWriter } from "./revision-writer.ts";
-
-/** Row keys `[from, to)`. */
-export interface RowBounds {
-  readonly from: ByteString;
-  readonly to: ByteString;
-}
 
 /**
  * Whether a transaction would delete more keys than one revision may, in all chosen branches
@@ -28,26 +22,12 @@ export function* exceedsDeletionLimit(
       // The record of a single key was prefetched.
       left -= writer.records.get(range.from) === undefined ? 0 : 1;
     } else {
-      left -= yield* countRows(currentBounds(writer.layout, range), left);
+      left -= yield* countKeys(writer, range, writer.revision);
     }
     if (left < 0) return true;
     if (writer.work.spend()) yield* pause();
   }
   return false;
-}
-
-/** Counts rows, but stops soon after `max`. */
-export function* countRows(bounds: RowBounds, max: number): Steps<number> {
-  let { from } = bounds;
-  let count = 0;
-  while (true) {
-    const scan = { from, to: bounds.to, limit: COUNT_PAGE_ROWS, keysOnly: true };
-    const rows = yield* needScan(scan);
-    count += rows.length;
-    if (rows.length < COUNT_PAGE_ROWS || count > max) return count;
-    from = `${rows.at(-1)?.key}\0`;
-    yield* pause();
-  }
 }
 
 /** Merges ranges that overlap and drops empty ones. */

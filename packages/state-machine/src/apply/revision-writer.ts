@@ -1,9 +1,10 @@
 import { type ByteString, fromByteString, type Revision, type RowWriter } from "@holdfast/base";
 import { PART_DELETIONS, REVISION_DELETIONS_MAX } from "@holdfast/protocol/commands";
+import type { KeyIndex } from "../key-index/key-index.ts";
 import type { LeaseTable } from "../leases/lease-table.ts";
 import { ResponseBudget } from "../read/response-budget.ts";
 import type { RowSource } from "../read/state-point.ts";
-import { BLOCK_BYTES_TARGET, OpenBlock, rowBytesOf, tombstone } from "../rows/block.ts";
+import { eventBytesMax, OpenBlock, rowBytesOf, tombstone } from "../rows/block.ts";
 import { type CurrentRecord, encodeCurrent, INLINE_VALUE_BYTES } from "../rows/current-row.ts";
 import { RowEncoder } from "../rows/row-encoder.ts";
 import { blockKey, currentKey, type EventReference, type RowLayout } from "../rows/row-layout.ts";
@@ -16,6 +17,9 @@ type RevisionLimits = Pick<
   StateMachineOptions,
   "resultBytesMax" | "inlineBytesMax" | "earlierBytesMax" | "revisionDeletionsMax" | "partDeletions"
 >;
+
+/** After events of this size, in bytes, the state machine publishes their revisions before the entry ends. */
+const UNPUBLISHED_BYTES_TARGET = 256 * 1024;
 
 export interface NewVersion {
   readonly key: Uint8Array;
@@ -31,6 +35,7 @@ export interface NewVersion {
 export class RevisionWriter implements RowSource {
   readonly layout: RowLayout;
   readonly leases: LeaseTable;
+  readonly keyIndex: KeyIndex;
   readonly openBlock: OpenBlock = new OpenBlock();
   readonly work: WorkMeter = new WorkMeter();
   readonly changes: UnpublishedChanges = new UnpublishedChanges();
@@ -46,7 +51,7 @@ export class RevisionWriter implements RowSource {
   #records = new Map<ByteString, CurrentRecord | undefined>();
   #lastRevision: Revision;
   #sub = 0;
-  #filled = false;
+  #unpublishedBytes = 0;
   /** Keys deleted since the last part became durable. */
   #deletions = 0;
   /** The approximate size of all rows written so far, see {@link rowBytesOf}. */
@@ -57,12 +62,14 @@ export class RevisionWriter implements RowSource {
     start: RevisionLimits & {
       readonly layout: RowLayout;
       readonly leases: LeaseTable;
+      readonly keyIndex: KeyIndex;
       readonly revision: Revision;
     },
   ) {
     this.#rows = rows;
     this.#history = new HistoryWriter(rows, start.layout, start.earlierBytesMax);
     this.leases = start.leases;
+    this.keyIndex = start.keyIndex;
     this.budget = new ResponseBudget(start.resultBytesMax);
     this.deletionsMax = start.revisionDeletionsMax ?? REVISION_DELETIONS_MAX;
     this.#partDeletions = start.partDeletions ?? PART_DELETIONS;
@@ -114,8 +121,9 @@ export class RevisionWriter implements RowSource {
       before: previous,
     };
     this.changes.add(event);
-    const { blockRevision, blockSub, ordinal } = this.#addToBlock(event);
-    const change = { key, revision: modRevision, previous, mayRepeat: true };
+    const block = this.#addToBlock(event);
+    const { blockRevision, blockSub, ordinal } = block;
+    const change = { key, revision: modRevision, previous, block, mayRepeat: true };
     // The end of a lease deletes keys without reading their rows, so these rows must not list versions.
     const earlier = lease === 0n ? this.#history.addListed(change) : undefined;
     if (earlier === undefined) {
@@ -133,9 +141,10 @@ export class RevisionWriter implements RowSource {
       ordinal,
     };
     this.#records.set(key, record);
-    this.#rows.put(currentKey(this.layout, key), encodeCurrent(this.#encoder, record));
+    const row = encodeCurrent(this.#encoder, record);
+    this.#rows.put(currentKey(this.layout, key), row);
+    this.keyIndex.set(key, row, modRevision, previous !== undefined);
     this.leases.moveKey(key, previous?.lease ?? 0n, lease);
-    this.#writeFullBlock();
   }
 
   /** Deletes an existing key; `previous` is its latest version. */
@@ -153,15 +162,13 @@ export class RevisionWriter implements RowSource {
     this.#lastRevision = Math.max(this.#lastRevision, revision);
   }
 
-  /** Ends the running operation and its revision. Returns true if a block was filled. */
+  /** Ends the running operation and its revision. Returns true if the revisions so far should be published. */
   endOperation(): boolean {
     this.#lastRevision = this.revision;
     this.#sub = 0;
     this.#history.endRevision();
     this.budget.reset();
-    const filled = this.#filled;
-    this.#filled = false;
-    return filled;
+    return this.#unpublishedBytes >= UNPUBLISHED_BYTES_TARGET;
   }
 
   /** Returns true once when the changes so far should become durable before the next operation. */
@@ -173,6 +180,11 @@ export class RevisionWriter implements RowSource {
 
   /** Writes the open block. Call it before its revisions are published. */
   writeBlock(): void {
+    this.#unpublishedBytes = 0;
+    this.#endBlock();
+  }
+
+  #endBlock(): void {
     if (this.openBlock.isEmpty) return;
     const { id, block } = this.openBlock.take(this.#encoder);
     this.#rows.put(blockKey(this.layout, id), block);
@@ -180,6 +192,8 @@ export class RevisionWriter implements RowSource {
 
   #addToBlock(event: AppliedEvent): EventReference {
     this.writtenBytes += rowBytesOf(event);
+    this.#unpublishedBytes += eventBytesMax(event);
+    if (!this.openBlock.hasRoomFor(event)) this.#endBlock();
     return this.openBlock.add(event);
   }
 
@@ -194,16 +208,9 @@ export class RevisionWriter implements RowSource {
     const mayRepeat = this.#records.has(key);
     if (mayRepeat) this.#records.set(key, undefined);
     this.#rows.delete(currentKey(this.layout, key));
+    this.keyIndex.set(key, undefined, revision, true);
     this.leases.moveKey(key, lease, 0n);
-    const change = { key, revision, previous, mayRepeat };
+    const change = { key, revision, previous, block: reference, mayRepeat };
     this.#history.addWithRow(change, { tombstone: true, ...reference });
-    this.#writeFullBlock();
-  }
-
-  /** A large revision fills several blocks. None of them is published before the revision ends. */
-  #writeFullBlock(): void {
-    if (this.openBlock.bytes < BLOCK_BYTES_TARGET) return;
-    this.writeBlock();
-    this.#filled = true;
   }
 }

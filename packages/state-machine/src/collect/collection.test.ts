@@ -185,3 +185,16 @@ describe("the garbage collection", () => {
     expect(() => store.machine.writeCollection(part)).toThrow("written once");
   });
 });
+
+test.each([10, 5_000])(
+  "removes a value of %i bytes whose own revision deleted its key",
+  (bytes) => {
+    const store = TestStore.withSession();
+    store.send([txn([], [put("a", "v".repeat(bytes)), del("\0", "\0")]), put("b")]);
+
+    store.do({ kind: "compact", revision: store.machine.revision });
+    store.collect();
+
+    expect(store.events()).toHaveLength(1);
+  },
+);

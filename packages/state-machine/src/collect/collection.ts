@@ -8,14 +8,7 @@ import {
   type RowWriter,
   type Steps,
 } from "@holdfast/base";
-import {
-  BLOCK_BYTES_TARGET,
-  BlockTable,
-  readBlockEvent,
-  rowBytesOf,
-  ScanSize,
-  withoutEvents,
-} from "../rows/block.ts";
+import { BlockTable, readBlockEvent, rowBytesOf, ScanSize, withoutEvents } from "../rows/block.ts";
 import {
   type CollectionState,
   decodeCollection,
@@ -80,10 +73,10 @@ const HISTORY_ROWS = 1000;
 /** `garbage` rows read in one part. */
 const GARBAGE_ROWS = 1000;
 /** Limit for the blocks read in one part, in bytes. */
-const PART_BYTES: number = 4 * BLOCK_BYTES_TARGET;
+const PART_BYTES: number = 1024 * 1024;
 
 /** Bytes of blocks rewritten between two pauses. This takes a few milliseconds, even if the events are small. */
-const PAUSE_BYTES: number = BLOCK_BYTES_TARGET / 4;
+const PAUSE_BYTES: number = 64 * 1024;
 
 /** One part of the garbage collection: its writes, and the state before and after it. */
 export interface CollectionPart {

@@ -12,7 +12,7 @@ import {
 import type { HashKv, ReadRefusal } from "@holdfast/protocol/commands";
 import { deadEvents } from "../collect/garbage.ts";
 import { revisionRefusal, type StatePoint } from "../read/state-point.ts";
-import { BLOCK_BYTES_TARGET, BlockTable, readBlockEvent, ScanSize } from "../rows/block.ts";
+import { BlockTable, readBlockEvent, ScanSize } from "../rows/block.ts";
 import { decodeCollection, NOTHING_COLLECTED } from "../rows/collection-row.ts";
 import {
   type BlockId,
@@ -24,6 +24,8 @@ import {
 } from "../rows/row-layout.ts";
 import { DEAD_EVENT_KEYS_MAX, type DeadEventKeys, deadEventKeys } from "./dead-event-keys.ts";
 
+/** Bytes of blocks hashed between two pauses. */
+const PAUSE_BYTES = 256 * 1024;
 const ORDINAL_MAX = 0xffff_ffff;
 /** Not 0, because a response in JSON leaves out such a field. */
 const EMPTY_HASH = 1;
@@ -103,7 +105,7 @@ function* hashBlocks(
       const idBytes = fromByteString(key.slice(layout.blockPrefix.length));
       hash = hashBlock(hash, { id, idBytes, block, marked: marks.of(id) }, walk.upTo);
       bytes += block.length;
-      if (bytes - pausedAt < BLOCK_BYTES_TARGET) continue;
+      if (bytes - pausedAt < PAUSE_BYTES) continue;
       pausedAt = bytes;
       yield* pause();
     }

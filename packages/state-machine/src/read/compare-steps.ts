@@ -1,18 +1,12 @@
-import {
-  assert,
-  type ByteString,
-  compareBytes,
-  needScan,
-  pause,
-  type Steps,
-  toByteString,
-} from "@holdfast/base";
-import { type Compare, type CompareResult, pointQuery } from "@holdfast/protocol/commands";
+import { type ByteString, compareBytes, type Steps, toByteString } from "@holdfast/base";
+import type { Compare, CompareResult } from "@holdfast/protocol/commands";
 import { type CurrentRecord, decodeCurrent } from "../rows/current-row.ts";
-import { currentBounds, isEmptyRange, keyOfCurrent, keyRange } from "../rows/row-layout.ts";
+import { keyRange } from "../rows/row-layout.ts";
+import { scanCurrent } from "./current-rows.ts";
 import { PAGE_ROWS } from "./range-plan.ts";
-import { readRange, withValues } from "./range-steps.ts";
+import { withValues } from "./range-steps.ts";
 import type { RowSource } from "./state-point.ts";
+import { countKeys } from "./versions-at.ts";
 
 /** The latest versions of prefetched keys. */
 export type FetchedRecords = ReadonlyMap<ByteString, CurrentRecord | undefined>;
@@ -44,11 +38,8 @@ export function* compareSteps(
 }
 
 function* holdsForCount(compare: Exclude<Compare, KeyCompare>, source: RowSource): Steps<boolean> {
-  const query = { ...pointQuery(compare.key), rangeEnd: compare.rangeEnd, countOnly: true };
-  // A read of the latest state only copies the point into its result.
-  const range = yield* readRange(query, { revision: 0, compactRevision: -1 }, source);
-  assert(!("kind" in range), "the latest state can always be read");
-  return matches(compare.result, order(BigInt(range.count), compare.operand));
+  const count = yield* countKeys(source, keyRange(compare), source.revision);
+  return matches(compare.result, order(BigInt(count), compare.operand));
 }
 
 function* holdsForKey(
@@ -64,20 +55,15 @@ function* holdsForKey(
 }
 
 function* holdsForRange(compare: KeyCompare, source: RowSource): Steps<boolean> {
-  const range = keyRange(compare);
-  if (isEmptyRange(range)) return holdsForMissing(compare);
-  let { from, to } = currentBounds(source.layout, range);
-  let isEmpty = true;
+  const scan = { limit: PAGE_ROWS, reverse: false, withValues: compare.target === "value" };
+  let page = yield* scanCurrent(source, keyRange(compare), scan);
+  if (page.rows.length === 0) return holdsForMissing(compare);
   while (true) {
-    const rows = yield* needScan({ from, to, limit: PAGE_ROWS });
-    for (const row of rows) {
-      isEmpty = false;
-      const found = { ...decodeCurrent(row.value), key: keyOfCurrent(source.layout, row.key) };
-      if (!(yield* holdsForRecord(compare, found, source))) return false;
+    for (const { key, value } of page.rows) {
+      if (!(yield* holdsForRecord(compare, { ...decodeCurrent(value), key }, source))) return false;
     }
-    if (rows.length < PAGE_ROWS) return isEmpty ? holdsForMissing(compare) : true;
-    from = `${rows.at(-1)?.key}\0`;
-    yield* pause();
+    if (page.rest === undefined) return true;
+    page = yield* scanCurrent(source, page.rest, scan);
   }
 }
 

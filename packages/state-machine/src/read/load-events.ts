@@ -1,12 +1,17 @@
 import { type ByteString, emptyBytes, needRows, type Steps } from "@holdfast/base";
 import { type BlockEvent, readBlockEvent } from "../rows/block.ts";
 import { DamagedRowError } from "../rows/row-decoder.ts";
+import { RowEncoder } from "../rows/row-encoder.ts";
 import { blockKey, type EventReference } from "../rows/row-layout.ts";
 import type { ResponseBudget } from "./response-budget.ts";
 import type { RowSource } from "./state-point.ts";
 
-/** Maximum number of blocks in memory. Each has about 256 KiB, or one large event. */
-const BLOCKS_MAX = 8;
+/** Maximum number of events whose blocks one read requests. */
+const READ_EVENTS_MAX = 16;
+/** Reads grow until they return about this many bytes. Several large blocks together would hold the event loop for too long. */
+const READ_BYTES_TARGET = 64 * 1024;
+
+const COPIES = new RowEncoder();
 
 /** Adds a loaded event to the size of the response. */
 export type Weigh = (event: BlockEvent) => void;
@@ -17,11 +22,7 @@ export function valuesInto(budget: ResponseBudget): Weigh {
 }
 
 /**
- * Loads the events of `references`, in the same order. The last blocks stay in memory, so further
- * references to them need no read. Without `withValues` the values are empty.
- *
- * Each block is a read of its own: several large ones together would hold the event loop for tens of
- * milliseconds.
+ * Loads the events of `references`, in the same order. Without `withValues` the values are empty.
  *
  * With `weigh`, loading stops when the response is too large, and only the first events are
  * returned.
@@ -34,53 +35,70 @@ export function* loadEvents(
   { withValues, weigh }: { readonly withValues: boolean; readonly weigh?: Weigh | undefined },
 ): Steps<readonly BlockEvent[]> {
   const events: BlockEvent[] = [];
-  const blocks = new Map<ByteString, Uint8Array>();
-  for (const reference of references) {
+  const reader = new EventReader(source, references, withValues);
+  while (events.length < references.length) {
     if (weigh !== undefined && source.budget.isExceeded) break;
-    const written = source.openBlock?.find(reference);
-    const event =
-      written === undefined
-        ? eventIn(yield* blockOf(source, reference, blocks), reference, withValues)
-        : { ...written, value: withValues ? written.value : emptyBytes() };
+    const event = yield* reader.next();
     weigh?.(event);
     events.push(event);
   }
   return events;
 }
 
-function* blockOf(
-  source: RowSource,
-  reference: EventReference,
-  blocks: Map<ByteString, Uint8Array>,
-): Steps<Uint8Array> {
-  const key = blockKey(source.layout, reference);
-  const known = blocks.get(key);
-  if (known !== undefined) return known;
-  const [block] = yield* needRows([key]);
-  if (block === undefined) {
-    throw new DamagedRowError(
-      `the block of revision ${reference.blockRevision}.${reference.blockSub} is missing`,
-    );
+/** Reads the events of a list of references, one after the other. Without `withValues` the values are empty. */
+export class EventReader {
+  readonly #source: RowSource;
+  readonly #references: readonly EventReference[];
+  readonly #withValues: boolean;
+  #at = 0;
+  /** The blocks of the last read, and their keys. */
+  #blocks: readonly (Uint8Array | undefined)[] = [];
+  #keys: readonly ByteString[] = [];
+  #eventsPerRead = 1;
+
+  constructor(source: RowSource, references: readonly EventReference[], withValues: boolean) {
+    this.#source = source;
+    this.#references = references;
+    this.#withValues = withValues;
   }
-  const [oldest] = blocks.keys();
-  if (blocks.size === BLOCKS_MAX && oldest !== undefined) blocks.delete(oldest);
-  blocks.set(key, block);
-  return block;
+
+  /** @throws DamagedRowError if the block or the event is missing */
+  *next(): Steps<BlockEvent> {
+    const at = this.#at++;
+    const reference = this.#references[at] as EventReference;
+    const written = this.#source.openBlock?.find(reference);
+    if (written !== undefined) return this.#withValues ? written : withoutValue(written);
+    const key = blockKey(this.#source.layout, reference);
+    if (!this.#keys.includes(key)) yield* this.#readFrom(at);
+    const block = this.#blocks[this.#keys.indexOf(key)];
+    if (block === undefined) {
+      const { blockRevision, blockSub } = reference;
+      throw new DamagedRowError(`the block of revision ${blockRevision}.${blockSub} is missing`);
+    }
+    const event = readBlockEvent(reference, block, reference.ordinal);
+    return this.#withValues ? detached(event, block) : withoutValue(event);
+  }
+
+  *#readFrom(at: number): Steps<void> {
+    const next = this.#references.slice(at, at + this.#eventsPerRead);
+    this.#keys = [...new Set(next.map((reference) => blockKey(this.#source.layout, reference)))];
+    this.#blocks = yield* needRows(this.#keys);
+    const bytes = this.#blocks.reduce((sum, block) => sum + (block?.length ?? 0), 0);
+    this.#eventsPerRead =
+      bytes > READ_BYTES_TARGET ? 1 : Math.min(READ_EVENTS_MAX, 2 * next.length);
+  }
 }
 
-function eventIn(block: Uint8Array, reference: EventReference, withValues: boolean): BlockEvent {
-  const event = readBlockEvent(reference, block, reference.ordinal);
-  return { ...event, value: withValues ? detached(event.value, block) : emptyBytes() };
+function withoutValue(event: BlockEvent): BlockEvent {
+  return { ...event, value: emptyBytes() };
 }
 
 /**
  * Copies a value, because a view would keep the whole block in memory. A value that is most of its
  * block stays a view.
  */
-function detached(value: Uint8Array, block: Uint8Array): Uint8Array {
-  if (2 * value.length >= block.length) return value;
-  // Not `slice`, which returns a view of a Buffer.
-  const copy = new Uint8Array(value.length);
-  copy.set(value);
-  return copy;
+function detached(event: BlockEvent, block: Uint8Array): BlockEvent {
+  const { value } = event;
+  if (2 * value.length >= block.length) return event;
+  return { ...event, value: COPIES.begin(value.length).raw(value).finish() };
 }

@@ -4,7 +4,7 @@ import { type CurrentRecord, decodeCurrent } from "../rows/current-row.ts";
 import { currentKey, type RowLayout } from "../rows/row-layout.ts";
 import { loadEvents, valuesInto } from "./load-events.ts";
 import type { ResponseBudget } from "./response-budget.ts";
-import type { StatePoint } from "./state-point.ts";
+import { type RowSource, type StatePoint, sourceAt } from "./state-point.ts";
 
 /**
  * Reads the latest versions of single keys, which are most reads of clients. Returns the same results as
@@ -20,7 +20,7 @@ export function* pointReadsSteps(
 ): Steps<Uint8Array> {
   const rows = yield* needRows(keys.map((key) => currentKey(layout, key)));
   const records = rows.map((row) => (row === undefined ? undefined : decodeCurrent(row)));
-  const values = yield* valuesOf(records, layout, budget);
+  const values = yield* valuesOf(records, sourceAt(point, layout, budget));
   const pairs = keys.map((key, at) => {
     const record = records[at];
     const value = values[at];
@@ -36,12 +36,11 @@ export function* pointReadsSteps(
 /** Loads the values that are not in the rows. */
 function* valuesOf(
   records: readonly (CurrentRecord | undefined)[],
-  layout: RowLayout,
-  budget: ResponseBudget,
+  source: RowSource,
 ): Steps<readonly (Uint8Array | undefined)[]> {
   const distant = records.filter((record) => record !== undefined && record.value === undefined);
   if (distant.length === 0) return records.map((record) => record?.value);
-  const source = { layout, openBlock: undefined, budget };
+  const { budget } = source;
   const options = { withValues: true, weigh: valuesInto(budget) };
   const events = yield* loadEvents(source, distant as readonly CurrentRecord[], options);
   budget.check();

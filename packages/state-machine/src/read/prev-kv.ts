@@ -7,7 +7,7 @@ import type { RowLayout } from "../rows/row-layout.ts";
 import { loadEvents } from "./load-events.ts";
 import { rangeSteps } from "./range-steps.ts";
 import { ResponseBudget } from "./response-budget.ts";
-import type { StatePoint } from "./state-point.ts";
+import { type RowSource, type StatePoint, sourceAt } from "./state-point.ts";
 
 /** A change, maybe with the version before it. */
 export type EventWithBefore = BlockEvent & Partial<Pick<AppliedEvent, "before">>;
@@ -46,17 +46,16 @@ function* previousPair(
   if (createsKey(event) || revision < Math.max(1, point.compactRevision)) return undefined;
   // An earlier change in the same revision does not count, because no read could see it.
   if (event.before !== undefined && event.before.modRevision <= revision)
-    return yield* pairOf(event.key, event.before, layout);
+    return yield* pairOf(event.key, event.before, sourceAt(point, layout, new ResponseBudget()));
   const query = { ...pointQuery(event.key), revision };
   const found = yield* rangeSteps(query, point, layout);
   return "kind" in found ? undefined : found.kvs[0];
 }
 
-function* pairOf(key: Uint8Array, record: CurrentRecord, layout: RowLayout): Steps<KeyValue> {
+function* pairOf(key: Uint8Array, record: CurrentRecord, source: RowSource): Steps<KeyValue> {
   const { createRevision, modRevision, version, lease } = record;
   const pair = { key, createRevision, modRevision, version, lease };
   if (record.value !== undefined) return { ...pair, value: record.value };
-  const source = { layout, openBlock: undefined, budget: new ResponseBudget() };
   const [event] = yield* loadEvents(source, [record], { withValues: true });
   return { ...pair, value: event?.value ?? new Uint8Array(0) };
 }

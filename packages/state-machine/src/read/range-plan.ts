@@ -80,7 +80,5 @@ export interface FoundKeys {
   readonly count: number;
 }
 
-/** Rows in one page with values. */
+/** The most keys that one step of a read handles. */
 export const PAGE_ROWS = 1000;
-/** Rows in one page that is only counted. */
-export const COUNT_PAGE_ROWS = 2000;

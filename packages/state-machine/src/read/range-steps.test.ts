@@ -18,6 +18,7 @@ import { expect, test } from "vitest";
 import { drive } from "../../test/memory-rows.ts";
 import { TestStore } from "../../test/test-store.ts";
 import { isReadOnlyTxn, ResponseBudget, rangeSteps, readOnlyTxnSteps } from "../index.ts";
+import { BLOCK_BYTES_MAX } from "../rows/block.ts";
 
 /** Keys a to e with values in the opposite order. e is the oldest key and has the most versions. */
 function letters(): TestStore {
@@ -115,23 +116,13 @@ test("keysOnly omits only the values", () => {
   });
 });
 
-test("a large value does not keep its whole block in memory", () => {
-  const store = TestStore.withSession();
-  store.send([put("a", "x".repeat(400)), put("b", "y".repeat(50_000))]);
-
-  const answer = store.range({ from: "a" });
-
-  if ("kind" in answer) throw new Error(answer.message);
-  expect(answer.kvs[0]?.value.buffer.byteLength).toBe(400);
-});
-
 test("compacted and future revisions fail with etcd's messages", () => {
   const { rows, machine } = letters();
   const read = (revision: number) =>
     rows.read(
       rangeSteps(
         queryOf({ from: "a", revision }),
-        { revision: 8, compactRevision: 5 },
+        { ...machine.point, revision: 8, compactRevision: 5 },
         machine.layout,
       ),
     );
@@ -259,24 +250,25 @@ test("each large value is a read of its own, so that no step of a range reads se
   expect(reads).toEqual([1, 1, 1, 1]);
 });
 
-test("a range keeps only its last eight blocks in memory", () => {
-  const store = TestStore.withSession({ inlineBytesMax: 0 });
-  const filler = "x".repeat(300_000);
-  // The keys a and j share a block. Each key between them has its own.
-  store.send([put("a", "small"), put("j", "small"), put("a0", filler)]);
-  for (const key of "bcdefghi") store.do(put(key, filler));
-  const { point, layout } = store.machine;
-  const blocksRead = (to: string): number => {
-    let blocks = 0;
-    drive(rangeSteps(queryOf({ from: "a", to }), point, layout), store.rows.published, (need) => {
-      if (need.kind === "rows") blocks += need.keys.length;
-    });
-    return blocks;
-  };
+test.each([400, 2_000, 50_000])(
+  "a read of %i bytes costs about those, whatever else its entry wrote",
+  (size) => {
+    const store = TestStore.withSession();
+    const others = Array.from({ length: 50 }, (_, at) => put(`b${at}`, "x".repeat(2_000)));
+    store.send([...others, put("a", "v".repeat(size)), put("c", "x".repeat(300_000))]);
+    const { point, layout } = store.machine;
+    const { published } = store.rows;
+    let read = 0;
 
-  expect(blocksRead("b")).toBe(1);
-  expect(blocksRead("k")).toBe(10);
-});
+    drive(rangeSteps(queryOf({ from: "a" }), point, layout), published, (need) => {
+      if (need.kind === "rows")
+        for (const key of need.keys) read += published.get(key)?.length ?? 0;
+    });
+
+    expect(read).toBeGreaterThan(size);
+    expect(read).toBeLessThanOrEqual(Math.max(BLOCK_BYTES_MAX, size + 100));
+  },
+);
 
 test("a query for one key has the same result as one for a range with only this key", () => {
   fc.assert(

@@ -1,21 +1,13 @@
-import {
-  emptyBytes,
-  fromByteString,
-  needRows,
-  pause,
-  type Steps,
-  toByteString,
-} from "@holdfast/base";
+import { emptyBytes, fromByteString, pauseIfDue, type Steps, toByteString } from "@holdfast/base";
 import type { KeyValue, RangeQuery, RangeResult, ReadRefusal } from "@holdfast/protocol/commands";
-import { decodeCurrent } from "../rows/current-row.ts";
-import { currentKey, isEmptyRange, keyRange, type RowLayout } from "../rows/row-layout.ts";
-import { findHistoric } from "./find-historic.ts";
-import { findLatest } from "./find-latest.ts";
+import { isEmptyRange, keyRange, type RowLayout } from "../rows/row-layout.ts";
+import { readCurrent } from "./current-rows.ts";
+import { findKeys } from "./find-keys.ts";
 import { loadEvents, valuesInto, type Weigh } from "./load-events.ts";
 import { boundsOf, type FoundKey, PAGE_ROWS, planRange, type RangePlan } from "./range-plan.ts";
 import { ResponseBudget } from "./response-budget.ts";
 import { orderOf, sortSteps } from "./sort-steps.ts";
-import { type RowSource, revisionRefusal, type StatePoint } from "./state-point.ts";
+import { type RowSource, revisionRefusal, type StatePoint, sourceAt } from "./state-point.ts";
 
 const NO_BYTES: Uint8Array = emptyBytes();
 
@@ -31,7 +23,7 @@ export function* rangeSteps(
   layout: RowLayout,
   budget: ResponseBudget = new ResponseBudget(),
 ): Steps<RangeResult | ReadRefusal> {
-  const source = { layout, openBlock: undefined, budget };
+  const source = sourceAt(point, layout, budget);
   const range = wantsOneLatest(query)
     ? yield* readOneLatest(query.key, point, source)
     : yield* readRange(query, point, source);
@@ -51,9 +43,8 @@ function* readOneLatest(
   { revision }: StatePoint,
   source: RowSource,
 ): Steps<RangeResult> {
-  const [row] = yield* needRows([currentKey(source.layout, toByteString(key))]);
-  if (row === undefined) return { revision, kvs: [], more: false, count: 0 };
-  const record = decodeCurrent(row);
+  const record = yield* readCurrent(source, toByteString(key));
+  if (record === undefined) return { revision, kvs: [], more: false, count: 0 };
   let { value } = record;
   source.budget.spendPair(key.length, value?.length ?? 0);
   if (value === undefined) {
@@ -71,19 +62,17 @@ function* readOneLatest(
  */
 export function* readRange(
   query: RangeQuery,
-  point: StatePoint,
+  { compactRevision }: Pick<StatePoint, "compactRevision">,
   source: RowSource,
   plan: RangePlan = planRange(query),
 ): Steps<RangeResult | ReadRefusal> {
-  const refusal = revisionRefusal(query, point);
+  const { revision } = source;
+  const refusal = revisionRefusal(query, { revision, compactRevision });
   if (refusal !== undefined) return refusal;
-  const { revision } = point;
   const range = keyRange(query);
   if (isEmptyRange(range)) return { revision, kvs: [], more: false, count: 0 };
-  const isLatest = query.revision <= 0 || query.revision === revision;
-  const { found, count } = isLatest
-    ? yield* findLatest(source, range, plan)
-    : yield* findHistoric(source, range, { ...plan, revision: query.revision });
+  const at = query.revision <= 0 ? revision : query.revision;
+  const { found, count } = yield* findKeys(source, range, at, plan);
   const sorted = yield* inOrder(source, found, plan);
   const more = plan.limit > 0 && sorted.length > plan.limit;
   const kept = more ? sorted.slice(0, plan.limit) : sorted;
@@ -109,7 +98,7 @@ function* pairsOf(
   const { keepsAllFound, withValues: wantsValues } = plan;
   const pairs: KeyValue[] = [];
   for (let at = 0; at < found.length && !source.budget.isExceeded; at += PAGE_ROWS) {
-    if (at > 0) yield* pause();
+    if (at > 0) yield* pauseIfDue();
     const page = found.slice(at, at + PAGE_ROWS);
     if (!keepsAllFound) source.budget.spendPairs(page, wantsValues);
     const full = wantsValues ? yield* withValues(source, page, valuesInto(source.budget)) : page;
@@ -153,7 +142,7 @@ export function* withValues(
       full.push(one.value === undefined ? { ...one, value: events[next++]?.value } : one);
     }
     at += PAGE_ROWS;
-    if (at < found.length) yield* pause();
+    if (at < found.length) yield* pauseIfDue();
   }
   return full;
 }
@@ -171,7 +160,7 @@ export function* rangePageSteps(
   budget: ResponseBudget,
 ): Steps<Omit<RangeResult, "count"> | ReadRefusal> {
   const plan = { ...planRange(query), countsAll: false };
-  const page = yield* readRange(query, point, { layout, openBlock: undefined, budget }, plan);
+  const page = yield* readRange(query, point, sourceAt(point, layout, budget), plan);
   budget.check();
   return page;
 }

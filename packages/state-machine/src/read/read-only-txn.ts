@@ -9,10 +9,10 @@ import type {
 } from "@holdfast/protocol/commands";
 import type { RowLayout } from "../rows/row-layout.ts";
 import { addCompareKeys, compareSteps } from "./compare-steps.ts";
-import { fetchRecords } from "./find-latest.ts";
+import { fetchRecords } from "./current-rows.ts";
 import { readRange } from "./range-steps.ts";
 import { ResponseBudget } from "./response-budget.ts";
-import { type StatePoint, txnRevisionRefusal } from "./state-point.ts";
+import { type StatePoint, sourceAt, txnRevisionRefusal } from "./state-point.ts";
 
 /** A transaction without writes in either branch. It needs no log entry. */
 export interface ReadOnlyTxn extends TxnOperation {
@@ -36,10 +36,10 @@ export function* readOnlyTxnSteps(
   layout: RowLayout,
   budget: ResponseBudget = new ResponseBudget(),
 ): Steps<TxnResult | ReadRefusal> {
-  const source = { layout, openBlock: undefined, budget };
+  const source = sourceAt(point, layout, budget);
   const keys = new Set<ByteString>();
   addCompareKeys(txn.compares, keys);
-  const records = yield* fetchRecords(keys, layout);
+  const records = yield* fetchRecords([...keys], source);
   const succeeded = yield* compareSteps(txn.compares, records, source);
   const branch = succeeded ? txn.success : txn.failure;
   for (const { query } of branch) {

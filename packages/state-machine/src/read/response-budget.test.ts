@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest";
 import { drive, MemoryRows } from "../../test/memory-rows.ts";
 import { TestStore } from "../../test/test-store.ts";
 import { AnswerTooLargeError, ResponseBudget, rangeSteps, StateMachine } from "../index.ts";
+import { PAGE_ROWS } from "./range-plan.ts";
 
 const KEYS = 3_000;
 const store = TestStore.withSession();
@@ -79,30 +80,12 @@ describe("a response", () => {
   });
 
   test("that is too large stops after the first page", () => {
-    let scans = 0;
-    const counted = TestStore.withSession();
-    const steps = rangeSteps(
-      queryOf({ from: "\0", to: "\0" }),
-      store.machine.point,
-      store.machine.layout,
-      new ResponseBudget(1000),
-    );
-    let step = steps.next();
-    try {
-      while (step.done !== true) {
-        const need = step.value;
-        if (need.kind === "scan") scans += 1;
-        step = steps.next(
-          need.kind === "scan"
-            ? store.rows.published.scan(need.scan)
-            : counted.rows.published.all(),
-        );
-      }
-    } catch (failure) {
-      expect(failure).toBeInstanceOf(AnswerTooLargeError);
-    }
+    const { machine, rows } = store.restarted();
+    const all = queryOf({ from: "\0", to: "\0" });
+    const steps = rangeSteps(all, machine.point, machine.layout, new ResponseBudget(1000));
 
-    expect(scans).toBe(1);
+    expect(() => rows.read(steps)).toThrow(AnswerTooLargeError);
+    expect(rows.published.scanned).toBe(PAGE_ROWS);
   });
 });
 

@@ -5,6 +5,7 @@ import {
   type RangeQuery,
   type ReadRefusal,
 } from "@holdfast/protocol/commands";
+import type { KeyIndex } from "../key-index/key-index.ts";
 import type { OpenBlock } from "../rows/block.ts";
 import type { RowLayout } from "../rows/row-layout.ts";
 import type { ResponseBudget } from "./response-budget.ts";
@@ -14,14 +15,27 @@ export interface StatePoint {
   readonly revision: Revision;
   /** -1 before the first compaction. */
   readonly compactRevision: Revision;
+  readonly keyIndex: KeyIndex;
 }
+
+/** The oldest and the latest revision that a read may ask for. */
+export type Revisions = Pick<StatePoint, "revision" | "compactRevision">;
 
 /** Where a read finds rows and, inside the state machine, events that are not written yet. */
 export interface RowSource {
   readonly layout: RowLayout;
+  /** The latest revision that the rows have. */
+  readonly revision: Revision;
+  readonly keyIndex: KeyIndex;
   readonly openBlock: OpenBlock | undefined;
   /** The size budget of the response. Reads stop early when it is exceeded, and the caller reports the error. */
   readonly budget: ResponseBudget;
+}
+
+/** The source of a read outside of the state machine. */
+export function sourceAt(point: StatePoint, layout: RowLayout, budget: ResponseBudget): RowSource {
+  const { revision, keyIndex } = point;
+  return { layout, revision, keyIndex, openBlock: undefined, budget };
 }
 
 /**
@@ -30,7 +44,7 @@ export interface RowSource {
  */
 export function txnRevisionRefusal(
   query: Pick<RangeQuery, "revision">,
-  point: StatePoint,
+  point: Revisions,
 ): ReadRefusal | undefined {
   if (query.revision < 0 && query.revision < point.compactRevision)
     return compactedRefusal(point.compactRevision);
@@ -40,7 +54,7 @@ export function txnRevisionRefusal(
 /** Why `query.revision` cannot be read; `undefined` if it can. 0 and negative numbers mean the latest revision. */
 export function revisionRefusal(
   query: Pick<RangeQuery, "revision">,
-  point: StatePoint,
+  point: Revisions,
 ): ReadRefusal | undefined {
   if (query.revision <= 0) return undefined;
   if (query.revision > point.revision) return futureRefusal();

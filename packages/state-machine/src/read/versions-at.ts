@@ -1,41 +1,92 @@
-import {
-  type ByteString,
-  needRows,
-  needScan,
-  type Revision,
-  type Row,
-  type Steps,
-} from "@holdfast/base";
-import { decodeCurrent } from "../rows/current-row.ts";
+import { type ByteString, needScan, pauseIfDue, type Revision, type Steps } from "@holdfast/base";
+import type { KeyScan } from "../key-index/key-index.ts";
+import { type CurrentRecord, decodeCurrent } from "../rows/current-row.ts";
 import { earlierVersionAt } from "../rows/earlier-versions.ts";
 import { decodeHistory } from "../rows/history-row.ts";
 import {
-  currentBounds,
-  currentKey,
   type EventReference,
   historyBounds,
   historyKey,
+  isEmptyRange,
   type KeyRange,
-  keyOfCurrent,
   partsOfHistory,
   type RowLayout,
 } from "../rows/row-layout.ts";
+import { rangeAfter, readCurrent, scanCurrent } from "./current-rows.ts";
 import { PAGE_ROWS } from "./range-plan.ts";
+import type { RowSource } from "./state-point.ts";
 
-/** The version of a key that existed at the revision that is read. */
-export interface VersionAt extends EventReference {
+/** A key that existed at the revision that is read: with its latest version, or with the event of an earlier one. */
+export interface VersionAt {
   readonly key: ByteString;
+  readonly version: CurrentRecord | EventReference;
+}
+
+export interface VersionsPage {
+  /** In the order of the scan. There may be fewer than its limit, or up to twice as many. */
+  readonly versions: readonly VersionAt[];
+  /** The part of the range that may have more keys. */
+  readonly rest: KeyRange | undefined;
+}
+
+/** Finds the first keys that a range had at a revision. It reads `history` rows only where the `current` rows may not suffice. */
+export function* versionsAt(
+  source: RowSource,
+  range: KeyRange,
+  revision: Revision,
+  scan: KeyScan,
+): Steps<VersionsPage> {
+  if (range.to === `${range.from}\0`) {
+    const version = yield* versionAt(source, range.from, revision);
+    return { versions: version ? [{ key: range.from, version }] : [], rest: undefined };
+  }
+  const { rows, rest } = yield* scanCurrent(source, range, scan);
+  const versions: VersionAt[] = [];
+  let lacksVersions = false;
+  for (const { key, value } of rows) {
+    const record = decodeCurrent(value);
+    const version = inCurrent(record, revision);
+    if (version !== undefined) versions.push({ key, version });
+    else lacksVersions ||= record.createRevision <= revision;
+  }
+  if (revision === source.revision) return { versions, rest };
+  const read = partBefore(rest, range, scan);
+  if (!lacksVersions && !source.keyIndex.mayHaveDeletions(read, revision))
+    return { versions, rest };
+  const history = yield* readHistory(source.layout, read, revision, scan);
+  const { last } = history;
+  return {
+    versions: merged(versions, history, scan),
+    rest: last === undefined ? rest : rangeAfter(range, last, scan.reverse),
+  };
+}
+
+/** Counts the keys that a range had at a revision. */
+export function* countKeys(source: RowSource, range: KeyRange, revision: Revision): Steps<number> {
+  if (isEmptyRange(range)) return 0;
+  let { count, uncounted } = source.keyIndex.count(range, revision);
+  yield* pauseIfDue();
+  const scan = { limit: PAGE_ROWS, reverse: false, withValues: false };
+  for (const part of uncounted) {
+    for (let rest: KeyRange | undefined = part; rest !== undefined; ) {
+      const page: VersionsPage = yield* versionsAt(source, rest, revision, scan);
+      count += page.versions.length;
+      rest = page.rest;
+    }
+  }
+  return count;
 }
 
 /** Finds the version of one key at a revision; `undefined` if the key did not exist. */
-export function* versionAt(
-  layout: RowLayout,
+function* versionAt(
+  source: RowSource,
   key: ByteString,
   revision: Revision,
-): Steps<VersionAt | undefined> {
-  const [current] = yield* needRows([currentKey(layout, key)]);
+): Steps<VersionAt["version"] | undefined> {
+  const { layout } = source;
+  const current = yield* readCurrent(source, key);
   const recent = current && inCurrent(current, revision);
-  if (recent !== undefined) return located(key, recent);
+  if (recent !== undefined || revision === source.revision) return recent;
   const { from, to } = historyBounds(layout, { from: key, to: `${key}\0` });
   const after = historyKey(layout, key, revision + 1);
   // The version is in the list of the first later row, or else in the last row up to the revision.
@@ -45,64 +96,87 @@ export function* versionAt(
   ]) {
     const [row] = yield* needScan(scan);
     const found = row && inHistory(row.value, partsOfHistory(layout, row.key).revision, revision);
-    if (found !== undefined) return found === DELETED ? undefined : located(key, found);
+    if (found !== undefined) return found === DELETED ? undefined : found;
   }
   return undefined;
 }
 
-/** Finds the versions of the keys of a range at a revision, in key order. It merges the `current` and the `history` rows. */
-export class VersionsAt {
-  readonly #layout: RowLayout;
-  readonly #revision: Revision;
-  readonly #current: PagedRows;
-  readonly #history: PagedRows;
+/** The part of a range that a scan has read when `rest` is left. */
+function partBefore(rest: KeyRange | undefined, range: KeyRange, { reverse }: KeyScan): KeyRange {
+  if (rest === undefined) return range;
+  return reverse ? { ...range, from: rest.to as ByteString } : { ...range, to: rest.from };
+}
 
-  constructor(layout: RowLayout, range: KeyRange, revision: Revision) {
-    this.#layout = layout;
-    this.#revision = revision;
-    this.#current = new PagedRows(currentBounds(layout, range));
-    this.#history = new PagedRows(historyBounds(layout, range));
-  }
+/** The versions that `history` rows have at a revision, and the last key if the limit was reached. */
+interface History {
+  readonly versions: Map<ByteString, EventReference>;
+  last: ByteString | undefined;
+}
 
-  /** Whether {@link next} has returned all versions. */
-  get isAtEnd(): boolean {
-    return this.#current.isAtEnd && this.#history.isAtEnd;
-  }
-
-  /** Reads one page of rows. Returns the versions that later rows cannot change, which may be none. */
-  *next(): Steps<readonly VersionAt[]> {
-    const [current, history] = [this.#current, this.#history];
-    if (current.isBehind(history)) {
-      for (const row of yield* current.page()) this.#addCurrent(row);
-    } else {
-      for (const row of yield* history.page()) this.#addHistory(row);
+function* readHistory(
+  layout: RowLayout,
+  range: KeyRange,
+  revision: Revision,
+  scan: KeyScan,
+): Steps<History> {
+  const { reverse } = scan;
+  const history = new HistoryBuilder(scan);
+  for (let { from, to } = historyBounds(layout, range); ; ) {
+    const rows = yield* needScan({ from, to, limit: PAGE_ROWS, reverse });
+    for (const row of rows) {
+      const parts = partsOfHistory(layout, row.key);
+      if (!history.add(parts.key, inHistory(row.value, parts.revision, revision))) return history;
     }
-    const below = (current.isBehind(history) ? current : history).completeBelow;
-    return merged(current.take(below), history.take(below));
+    const last = rows[PAGE_ROWS - 1];
+    if (last === undefined) return history;
+    if (reverse) to = last.key;
+    else from = `${last.key}\0`;
+  }
+}
+
+/** Takes `history` rows in the order of a scan. Of the rows of a key, the latest one with a version counts. */
+class HistoryBuilder implements History {
+  readonly versions = new Map<ByteString, EventReference>();
+  last: ByteString | undefined;
+  readonly #scan: KeyScan;
+  #key: ByteString | undefined;
+
+  constructor(scan: KeyScan) {
+    this.#scan = scan;
   }
 
-  #addCurrent(row: Row): void {
-    const key = keyOfCurrent(this.#layout, row.key);
-    this.#current.add(key, inCurrent(row.value, this.#revision));
+  /** Returns false if the row is beyond the limit. */
+  add(key: ByteString, found: Found): boolean {
+    if (found === undefined || (key === this.#key && this.#scan.reverse)) return true;
+    if (key !== this.#key && this.versions.size >= this.#scan.limit) {
+      this.last = this.#key;
+      return false;
+    }
+    this.#key = key;
+    if (found === DELETED) this.versions.delete(key);
+    else this.versions.set(key, found);
+    return true;
   }
+}
 
-  #addHistory(row: Row): void {
-    const { key, revision } = partsOfHistory(this.#layout, row.key);
-    this.#history.add(key, inHistory(row.value, revision, this.#revision));
-  }
+/** For a key in both, the `current` row has the later version. */
+function merged(
+  current: readonly VersionAt[],
+  { versions, last }: History,
+  { reverse }: KeyScan,
+): readonly VersionAt[] {
+  const isBefore = (a: ByteString, b: ByteString): boolean => (reverse ? a > b : a < b);
+  const all = current.filter(({ key }) => last === undefined || !isBefore(last, key));
+  for (const { key } of all) versions.delete(key);
+  for (const [key, version] of versions) all.push({ key, version });
+  return all.sort((a, b) => (isBefore(a.key, b.key) ? -1 : 1));
 }
 
 const DELETED = "deleted";
 /** A row's version at the revision that is read; `undefined` if all its versions are later. */
 type Found = EventReference | typeof DELETED | undefined;
 
-interface KeyFound {
-  readonly key: ByteString;
-  readonly found: NonNullable<Found>;
-}
-
-function inCurrent(row: Uint8Array, revision: Revision): EventReference | undefined {
-  const record = decodeCurrent(row);
+function inCurrent(record: CurrentRecord, revision: Revision): VersionAt["version"] | undefined {
   if (record.modRevision <= revision) return record;
   return record.earlier && earlierVersionAt(record.earlier, revision);
 }
@@ -112,75 +186,4 @@ function inHistory(row: Uint8Array, rowRevision: Revision, revision: Revision): 
   if (rowRevision > revision) return earlierVersionAt(earlier, revision);
   // Without an event, a later row has the version.
   return event?.tombstone === true ? DELETED : event;
-}
-
-function located(key: ByteString, event: EventReference): VersionAt {
-  const { blockRevision, blockSub, ordinal } = event;
-  return { key, blockRevision, blockSub, ordinal };
-}
-
-/** Merges two lists in key order. For a key in both, the `current` row has the later version. */
-function merged(current: readonly KeyFound[], history: readonly KeyFound[]): VersionAt[] {
-  const versions: VersionAt[] = [];
-  const add = ({ key, found }: KeyFound): void => {
-    if (found !== DELETED) versions.push(located(key, found));
-  };
-  let at = 0;
-  for (const recent of current) {
-    for (let old = history[at]; old !== undefined && old.key <= recent.key; old = history[++at]) {
-      if (old.key < recent.key) add(old);
-    }
-    add(recent);
-  }
-  for (const old of history.slice(at)) add(old);
-  return versions;
-}
-
-/** Scans one kind of rows, and keeps the versions that the caller has not taken yet. */
-class PagedRows {
-  #from: ByteString;
-  readonly #to: ByteString;
-  #isAtEnd = false;
-  #lastKey: ByteString = "";
-  readonly #keys: KeyFound[] = [];
-
-  constructor(bounds: { readonly from: ByteString; readonly to: ByteString }) {
-    this.#from = bounds.from;
-    this.#to = bounds.to;
-  }
-
-  get isAtEnd(): boolean {
-    return this.#isAtEnd;
-  }
-
-  /** No further row has a key below this one; `undefined` at the end. */
-  get completeBelow(): ByteString | undefined {
-    return this.#isAtEnd ? undefined : this.#lastKey;
-  }
-
-  /** Whether this scan must continue before the other one. */
-  isBehind(other: PagedRows): boolean {
-    return !this.#isAtEnd && (other.#isAtEnd || this.#lastKey <= other.#lastKey);
-  }
-
-  *page(): Steps<readonly Row[]> {
-    const rows = yield* needScan({ from: this.#from, to: this.#to, limit: PAGE_ROWS });
-    this.#from = `${rows.at(-1)?.key}\0`;
-    this.#isAtEnd = rows.length < PAGE_ROWS;
-    return rows;
-  }
-
-  /** Call this for each row, in order. A later row of the same key has later versions. */
-  add(key: ByteString, found: Found): void {
-    this.#lastKey = key;
-    if (found === undefined) return;
-    if (this.#keys.at(-1)?.key === key) this.#keys.pop();
-    this.#keys.push({ key, found });
-  }
-
-  /** Removes and returns the keys below a key, or all. */
-  take(below: ByteString | undefined): readonly KeyFound[] {
-    const end = below === undefined ? -1 : this.#keys.findIndex(({ key }) => key >= below);
-    return this.#keys.splice(0, end < 0 ? this.#keys.length : end);
-  }
 }

@@ -5,8 +5,11 @@ import { DamagedRowError, RowDecoder } from "./row-decoder.ts";
 import type { RowEncoder } from "./row-encoder.ts";
 import type { BlockId, EventReference } from "./row-layout.ts";
 
-/** A new block starts when the current one has about this many bytes. An event is never split. */
-export const BLOCK_BYTES_TARGET: number = 256 * 1024;
+/**
+ * A block has at most this many bytes, or one larger event. LevelDB reads 4 KiB at a time, so a read of a value costs about its own
+ * bytes (decision 5).
+ */
+export const BLOCK_BYTES_MAX: number = 4 * 1024;
 
 /** A change as a block stores it. */
 export interface BlockEvent extends KeyEvent {
@@ -88,7 +91,7 @@ export function readBlockEvent(id: BlockId, block: Uint8Array, ordinal: number):
   return { kind: "put", key, value, createRevision, modRevision, sub, version, lease };
 }
 
-/** The positions of all events in a block. Faster than a decoder for each event, as a block may have thousands. */
+/** The positions of all events in a block. Faster than a decoder for each event. */
 export class BlockTable {
   readonly count: number;
   readonly #block: Uint8Array;
@@ -189,9 +192,8 @@ export class OpenBlock {
   #events: BlockEvent[] = [];
   #bytes = 0;
 
-  /** An upper bound for its size, in bytes. */
-  get bytes(): number {
-    return this.#bytes;
+  hasRoomFor(event: BlockEvent): boolean {
+    return this.#bytes + eventBytesMax(event) <= BLOCK_BYTES_MAX;
   }
 
   get isEmpty(): boolean {
@@ -227,14 +229,13 @@ export class OpenBlock {
 }
 
 const BLOCKS_MIN = 4;
-/** Even if all blocks have full size, one scan reads only 16 MiB. */
 const BLOCKS_MAX = 64;
 /** The target size of a page, in bytes. */
-const PAGE_BYTES: number = 4 * BLOCK_BYTES_TARGET;
+const PAGE_BYTES: number = 1024 * 1024;
 
 /**
- * Decides how many blocks to read together. A block has 256 KiB in a busy store but maybe one event
- * in a quiet store, so the size of the last scan determines the next one.
+ * Decides how many blocks to read together. A block may have one small event or a value of a
+ * megabyte, so the size of the last scan determines the next one.
  */
 export class ScanSize {
   #blocks = BLOCKS_MIN;

@@ -27,6 +27,9 @@ const VERSION = 1;
 const INLINE = 1;
 const LEASED = 2;
 const LISTS_EARLIER = 4;
+/** Only in the key index: the stored row has the value. */
+const SHORT = 8;
+const FLAGS_AT = 1;
 const HEADER_BYTES_MAX = 2 + 7 * 8 + 8;
 
 export function encodeCurrent(encoder: RowEncoder, record: CurrentRecord): Uint8Array {
@@ -52,13 +55,30 @@ export function encodeCurrent(encoder: RowEncoder, record: CurrentRecord): Uint8
 }
 
 const SHORT_ROWS = new RowEncoder();
+/** The varints that follow the flags. */
+const VARINT_FIELDS = 6;
+/** A value of this many bytes, such as a counter, adds too little to a row to remove it. */
+const KEPT_VALUE_BYTES = 8;
 
 /** Returns a `current` row without its value. Both rows describe the same version, whose block has the value too (decision 52). */
 export function shortCurrentRow(row: Uint8Array): Uint8Array {
-  const record = decodeCurrent(row);
-  return record.value === undefined
-    ? row
-    : encodeCurrent(SHORT_ROWS, { ...record, value: undefined });
+  const flags = row[FLAGS_AT] as number;
+  if ((flags & INLINE) === 0) return row;
+  // Each put calls this, and a decoded record would cost more than the rest.
+  const decoder = new RowDecoder(row, "current", FLAGS_AT + 1);
+  for (let field = 0; field < VARINT_FIELDS; field++) decoder.varint();
+  if ((flags & LEASED) !== 0) decoder.skip(8);
+  if ((flags & LISTS_EARLIER) !== 0) decoder.skip(decoder.varint());
+  const end = decoder.position;
+  if (row.length - end <= KEPT_VALUE_BYTES) return row;
+  const short = SHORT_ROWS.begin(end).raw(row.subarray(0, end)).finish();
+  short[FLAGS_AT] = (flags & ~INLINE) | SHORT;
+  return short;
+}
+
+/** Whether {@link shortCurrentRow} has removed the value. */
+export function isShortRow(row: Uint8Array): boolean {
+  return ((row[FLAGS_AT] as number) & SHORT) !== 0;
 }
 
 /** @throws DamagedRowError on bytes that {@link encodeCurrent} never makes */

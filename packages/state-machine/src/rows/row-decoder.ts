@@ -19,6 +19,10 @@ export class RowDecoder {
     return this.#at === this.#end;
   }
 
+  get position(): number {
+    return this.#at;
+  }
+
   byte(): number {
     const value = this.#at < this.#end ? this.#bytes[this.#at] : undefined;
     if (value === undefined) throw this.#damage();
@@ -68,11 +72,15 @@ export class RowDecoder {
     throw this.#damage();
   }
 
+  skip(length: number): void {
+    if (length > this.#end - this.#at) throw this.#damage();
+    this.#at += length;
+  }
+
   /** A view of the next `length` bytes. */
   raw(length: number): Uint8Array {
     const start = this.#at;
-    if (length > this.#end - start) throw this.#damage();
-    this.#at = start + length;
+    this.skip(length);
     return this.#bytes.subarray(start, this.#at);
   }
 

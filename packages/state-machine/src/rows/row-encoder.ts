@@ -1,6 +1,6 @@
 const SLAB_BYTES = 32 * 1024;
 /** Larger rows get their own buffer. */
-const SLAB_ROW_BYTES_MAX = 2 * 1024;
+const SLAB_ROW_BYTES_MAX = 5 * 1024;
 /** If a row uses less than this share of its own buffer, the used part is copied. */
 const WORTH_KEEPING = 0.8;
 

@@ -21,6 +21,9 @@ export interface RowLayout {
   /** Users, roles, and one row for whether authentication is on. */
   readonly authPrefix: ByteString;
   readonly authEnd: ByteString;
+  /** The counts of the key index. */
+  readonly pagePrefix: ByteString;
+  readonly pageEnd: ByteString;
   readonly currentPrefix: ByteString;
   readonly currentEnd: ByteString;
   readonly historyPrefix: ByteString;
@@ -56,6 +59,7 @@ const LEASE = 0x05;
 const ATTACHMENT = 0x06;
 const ALARM = 0x07;
 const AUTH = 0x08;
+const PAGE = 0x0f;
 const CURRENT = 0x10;
 const HISTORY = 0x20;
 const GARBAGE = 0x21;
@@ -87,6 +91,8 @@ export function rowLayout(group: GroupId): RowLayout {
     alarmEnd: prefix(ALARM + 1),
     authPrefix: prefix(AUTH),
     authEnd: prefix(AUTH + 1),
+    pagePrefix: prefix(PAGE),
+    pageEnd: prefix(PAGE + 1),
     currentPrefix: prefix(CURRENT),
     currentEnd: prefix(CURRENT + 1),
     historyPrefix: prefix(HISTORY),

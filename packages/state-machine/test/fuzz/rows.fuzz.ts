@@ -13,6 +13,7 @@ import { decodeEarlierVersions } from "../../src/rows/earlier-versions.ts";
 import { decodeHistory } from "../../src/rows/history-row.ts";
 import { decodeLease, encodeLease } from "../../src/rows/lease-row.ts";
 import { decodeMeta, encodeMeta, NewerStateError } from "../../src/rows/meta-row.ts";
+import { decodePage, encodePage } from "../../src/rows/page-row.ts";
 import { DamagedRowError } from "../../src/rows/row-decoder.ts";
 import { RowEncoder } from "../../src/rows/row-encoder.ts";
 import { rowLayout } from "../../src/rows/row-layout.ts";
@@ -54,6 +55,14 @@ export const ROW_TARGETS: readonly FuzzTarget[] = [
     examples: rowsOf(layout.currentPrefix),
     read: decodeCurrent,
     write: (row) => encodeCurrent(encoder, row),
+  }),
+  bytesTarget({
+    name: "page-row",
+    inputCount,
+    refusals,
+    examples: rowsOf(layout.pagePrefix),
+    read: decodePage,
+    write: (count) => encodePage(encoder, count),
   }),
   bytesTarget({
     name: "history-row",

@@ -10,8 +10,8 @@ import { NO_RECORD, type RecordId, RowTable } from "./row-table.ts";
 /** The value of a row in memory; `null` if the row does not exist, and `undefined` if a lower layer must be asked. */
 export type KnownValue = Uint8Array | null | undefined;
 
-/** A larger value is not in its record, because each read would copy it. */
-const COPIED_BYTES_MAX = 2 * 1024;
+/** A larger value is not in its record, because each read would copy it. A block of small events fits. */
+const COPIED_BYTES_MAX = 4 * 1024;
 /** The maximum number of unsorted keys that a scan accepts. Sorting them takes less than a slice (decision 4). */
 export const UNSORTED_KEYS_MAX = 4_096;
 /**

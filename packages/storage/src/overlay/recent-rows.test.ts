@@ -7,10 +7,7 @@ import { RecentRows } from "./recent-rows.ts";
 const VALUE = new Uint8Array(100).fill(1);
 
 function recentRows(prefix = "") {
-  const rows = new RecentRows(
-    { recentPrefix: prefix, recentBytesMax: 10_000, keyCacheBytesMax: 0 },
-    new ChunkPool(),
-  );
+  const rows = new RecentRows({ recentPrefix: prefix, recentBytesMax: 10_000 }, new ChunkPool());
   return {
     rows,
     add: (key: string, value: Uint8Array | undefined) => rows.add(rowKeyOf(key), value),

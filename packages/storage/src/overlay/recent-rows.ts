@@ -2,13 +2,12 @@ import type { ByteString } from "@holdfast/base";
 import type { RowChange } from "../engine.ts";
 import type { ChunkPool } from "./chunk-pool.ts";
 import type { KnownValue, StoredChange } from "./generation-rows.ts";
-import { KeyCache } from "./key-cache.ts";
 import { RowKey } from "./row-key.ts";
 import { NO_RECORD, RowTable } from "./row-table.ts";
 import type { StateLimits, StateStoreOptions } from "./state-store-options.ts";
 
-export type RecentRowsOptions = Pick<StateStoreOptions, "recentPrefix" | "shortRowOf"> &
-  Pick<StateLimits, "recentBytesMax" | "keyCacheBytesMax">;
+export type RecentRowsOptions = Pick<StateStoreOptions, "recentPrefix"> &
+  Pick<StateLimits, "recentBytesMax">;
 
 /** The memory of a row in addition to its record: its entry in the index. */
 const ROW_BYTES = 32;
@@ -17,15 +16,12 @@ const ROW_BYTES = 32;
  * Copies of durable rows that were written or read recently, so that the engine need not be asked again.
  *
  * The rows are in two tables. When the newer one is full, it replaces the older one. A row that is found in the older table
- * moves to the newer one. Once a table has been full, written rows also go to the key cache, in their short form.
+ * moves to the newer one.
  */
 export class RecentRows {
   readonly #prefix: ByteString;
   readonly #halfBytesMax: number;
-  readonly #options: RecentRowsOptions;
   readonly #pool: ChunkPool;
-  /** Invariant: it has the last row of a key that {@link adding} has returned, or none. */
-  #keyCache: KeyCache | undefined;
   #newer: RowTable;
   #older: RowTable;
   #newerRows = 0;
@@ -33,7 +29,6 @@ export class RecentRows {
   constructor(options: RecentRowsOptions, pool: ChunkPool) {
     this.#prefix = options.recentPrefix ?? "";
     this.#halfBytesMax = options.recentBytesMax / 2;
-    this.#options = options;
     this.#pool = pool;
     this.#newer = new RowTable(pool);
     this.#older = new RowTable(pool);
@@ -47,11 +42,6 @@ export class RecentRows {
     const value = this.#older.value(older);
     this.#set(key, value);
     return value ?? null;
-  }
-
-  /** Returns the short form of a row; `undefined` if the key cache does not have it. */
-  findShort(key: RowKey): Uint8Array | undefined {
-    return key.startsWith(this.#prefix) ? this.#keyCache?.find(key) : undefined;
   }
 
   /** Copies a row as it is in the engine now. */
@@ -72,11 +62,7 @@ export class RecentRows {
   *#addEach(changes: Iterable<StoredChange>): IterableIterator<RowChange> {
     const key = new RowKey();
     for (const change of changes) {
-      const { value } = change;
-      if (change.readKey(key).startsWith(this.#prefix)) {
-        this.#set(key, value);
-        this.#keyCache?.set(key, value && this.#options.shortRowOf?.(value));
-      }
+      this.add(change.readKey(key), change.value);
       yield change;
     }
   }
@@ -91,8 +77,5 @@ export class RecentRows {
     this.#older = this.#newer;
     this.#newer = new RowTable(this.#pool);
     this.#newerRows = 0;
-    const { keyCacheBytesMax } = this.#options;
-    if (keyCacheBytesMax > 0)
-      this.#keyCache ??= new KeyCache(this.#prefix.length, keyCacheBytesMax);
   }
 }

@@ -30,12 +30,6 @@ export interface StateLimits {
    */
   readonly recentBytesMax: number;
   /**
-   * Maximum memory of the key cache, which has the short forms of written rows (decision 52). With 0 there is no such cache.
-   *
-   * @default 512 MiB
-   */
-  readonly keyCacheBytesMax: number;
-  /**
    * How long a view may stay open, in ms.
    *
    * @default 60000
@@ -56,7 +50,6 @@ export const STATE_LIMITS: StateLimits = Object.freeze({
   flushBytes: 20 * MIB,
   flushDelayMs: 1_000,
   recentBytesMax: 32 * MIB,
-  keyCacheBytesMax: 512 * MIB,
   viewMillisMax: 60_000,
   viewsMax: 1_024,
 });
@@ -73,23 +66,14 @@ export interface StateStoreOptions {
    * @default all rows
    */
   readonly recentPrefix?: ByteString;
-  /**
-   * Returns a shorter form of such a row, for the key cache.
-   *
-   * @default the key cache stays empty
-   */
-  readonly shortRowOf?: (row: Uint8Array) => Uint8Array;
 }
 
 /** The reads of the applier, which also see its unpublished writes. It must not write during a scan. */
 export interface RowReads {
   /** Whether the row or its deletion is in memory, so that {@link peek} does not read from the engine. */
-  isInMemory(key: ByteString, mayBeShort?: boolean): boolean;
-  /**
-   * Reads synchronously: from memory, or in some microseconds from the engine. With `mayBeShort`, it prefers the row's short
-   * form in the key cache to the engine.
-   */
-  peek(key: ByteString, mayBeShort?: boolean): Uint8Array | undefined;
+  isInMemory(key: ByteString): boolean;
+  /** Reads synchronously: from memory, or in some microseconds from the engine. */
+  peek(key: ByteString): Uint8Array | undefined;
   rows(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]>;
   scan(scan: RowScan): Promise<readonly Row[]>;
 }

@@ -165,8 +165,8 @@ export class StateStore implements RowWriter {
   /** The reads of the applier: see {@link RowReads}. */
   applyReads(): RowReads {
     return {
-      isInMemory: (key, mayBeShort) => this.#isInMemory(key, this.#write.sequence, mayBeShort),
-      peek: (key, mayBeShort) => this.#get(key, this.#write.sequence, mayBeShort),
+      isInMemory: (key) => this.#isInMemory(key, this.#write.sequence),
+      peek: (key) => this.#get(key, this.#write.sequence),
       rows: (keys) => this.#read((layers) => readRows(layers, keys)),
       scan: (scan) => this.#read((layers) => layeredScan(layers, scan, () => undefined)),
     };
@@ -218,19 +218,18 @@ export class StateStore implements RowWriter {
     return this.#views.read({ generations: this.#generations, sequence }, read);
   }
 
-  #isInMemory(key: ByteString, sequence: number, mayBeShort = false): boolean {
-    return this.#findKnown(key, sequence, mayBeShort) !== undefined;
+  #isInMemory(key: ByteString, sequence: number): boolean {
+    return this.#findKnown(key, sequence) !== undefined;
   }
 
-  #findKnown(key: ByteString, sequence: number, mayBeShort: boolean): KnownValue {
+  #findKnown(key: ByteString, sequence: number): KnownValue {
     const rowKey = rowKeyOf(key);
     const written = findInMemory(this.#generations, rowKey, sequence);
-    const known = written === undefined ? this.#recent.find(rowKey) : written;
-    return known === undefined && mayBeShort ? this.#recent.findShort(rowKey) : known;
+    return written === undefined ? this.#recent.find(rowKey) : written;
   }
 
-  #get(key: ByteString, sequence: number, mayBeShort = false): Uint8Array | undefined {
-    const known = this.#findKnown(key, sequence, mayBeShort);
+  #get(key: ByteString, sequence: number): Uint8Array | undefined {
+    const known = this.#findKnown(key, sequence);
     if (known !== undefined) return known ?? undefined;
     const value = this.#slowReads.measure(() => this.#engine.getSync(key));
     this.#recent.add(rowKeyOf(key), value);

@@ -101,7 +101,7 @@ class StoreRun {
     this.#engine = engine;
     const limits = { flushBytes: 600, flushDelayMs: 50, viewMillisMax: 1e9, recentBytesMax: 1_000 };
     const { clock, logger } = { clock: this.#clock, logger: silentLogger };
-    this.#store = StateStore.open({ engine, clock, logger, limits, shortRowOf: (row) => row });
+    this.#store = StateStore.open({ engine, clock, logger, limits });
   }
 
   async take(one: Action): Promise<void> {
@@ -138,7 +138,6 @@ class StoreRun {
   async #read(one: Action & { kind: "read" }): Promise<void> {
     const held = this.#views[one.which];
     const reads = this.#store.applyReads();
-    expect(text(reads.peek(one.key, true))).toBe(this.#applied.get(one.key));
     expect(text(this.#store.get(one.key))).toBe(this.#published.get(one.key));
     expect(text(reads.peek(one.key))).toBe(this.#applied.get(one.key));
     expect(shown(await reads.scan(one.scan))).toEqual(scanned(this.#applied, one.scan));

@@ -1,0 +1,84 @@
+import {
+  type ByteString,
+  needRows,
+  needScan,
+  pause,
+  pauseIfDue,
+  type Row,
+  type Steps,
+} from "@holdfast/base";
+import type { KeyScan } from "../key-index/key-index.ts";
+import { type CurrentRecord, decodeCurrent, isShortRow } from "../rows/current-row.ts";
+import {
+  currentBounds,
+  currentKey,
+  isEmptyRange,
+  type KeyRange,
+  keyOfCurrent,
+} from "../rows/row-layout.ts";
+import type { RowSource } from "./state-point.ts";
+
+/** Reads the latest version of a key, with its inline value; `undefined` for a missing key. */
+export function* readCurrent(source: RowSource, key: ByteString): Steps<CurrentRecord | undefined> {
+  const known = source.keyIndex.get(key, source.revision);
+  if (known === undefined || (known !== null && isShortRow(known))) {
+    const [row] = yield* needRows([currentKey(source.layout, key)]);
+    return row && decodeCurrent(row);
+  }
+  yield* pauseIfDue();
+  return known === null ? undefined : decodeCurrent(known);
+}
+
+/** Reads the first keys of a range with their `current` rows. `rest` is the part of the range that may have more. */
+export function* scanCurrent(
+  source: RowSource,
+  range: KeyRange,
+  scan: KeyScan,
+): Steps<{ readonly rows: readonly Row[]; readonly rest: KeyRange | undefined }> {
+  if (isEmptyRange(range)) return { rows: [], rest: undefined };
+  const { layout, keyIndex, revision } = source;
+  const { limit, reverse } = scan;
+  let rows = keyIndex.scan(range, revision, scan);
+  if (rows === undefined) {
+    const stored = yield* needScan({ ...currentBounds(layout, range), limit, reverse });
+    rows = stored.map(({ key, value }) => ({ key: keyOfCurrent(layout, key), value }));
+  } else yield* pauseIfDue();
+  const last = rows[limit - 1];
+  return { rows, rest: last && rangeAfter(range, last.key, reverse) };
+}
+
+/** The part of a range that a scan reads after a key; `undefined` if it is empty. */
+export function rangeAfter(
+  { from, to }: KeyRange,
+  key: ByteString,
+  reverse: boolean,
+): KeyRange | undefined {
+  const rest = reverse ? { from, to: key } : { from: `${key}\0`, to };
+  return isEmptyRange(rest) ? undefined : rest;
+}
+
+/** Rows that are read together. Reading and decoding them fits into one slice. */
+const KEYS_PER_READ = 1000;
+
+/** Reads the latest versions of keys, maybe without their values; `undefined` for a missing key. */
+export function* fetchRecords(
+  keys: readonly ByteString[],
+  { layout, keyIndex, revision }: RowSource,
+): Steps<Map<ByteString, CurrentRecord | undefined>> {
+  const records = new Map<ByteString, CurrentRecord | undefined>();
+  for (let first = 0; first < keys.length; first += KEYS_PER_READ) {
+    if (first > 0) yield* pause();
+    const unknown = keys.slice(first, first + KEYS_PER_READ).filter((key) => {
+      const row = keyIndex.get(key, revision);
+      records.set(key, row ? decodeCurrent(row) : undefined);
+      return row === undefined;
+    });
+    yield* pauseIfDue();
+    if (unknown.length === 0) continue;
+    const rows = yield* needRows(unknown.map((key) => currentKey(layout, key)));
+    for (const [at, row] of rows.entries()) {
+      records.set(unknown[at] as ByteString, row && decodeCurrent(row));
+    }
+  }
+  return records;
+}

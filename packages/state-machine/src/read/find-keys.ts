@@ -1,0 +1,93 @@
+import type { Revision, Steps } from "@holdfast/base";
+import type { BlockEvent } from "../rows/block.ts";
+import type { CurrentRecord } from "../rows/current-row.ts";
+import type { KeyRange } from "../rows/row-layout.ts";
+import { EventReader } from "./load-events.ts";
+import { type FoundKey, type FoundKeys, PAGE_ROWS, type RangePlan } from "./range-plan.ts";
+import { keepFirst } from "./sort-steps.ts";
+import type { RowSource } from "./state-point.ts";
+import { countKeys, type VersionAt, type VersionsPage, versionsAt } from "./versions-at.ts";
+
+/** Finds the keys that a range had at a revision, in key order, page by page. */
+export function* findKeys(
+  source: RowSource,
+  range: KeyRange,
+  revision: Revision,
+  plan: RangePlan,
+): Steps<FoundKeys> {
+  const found: FoundKey[] = [];
+  const withValues = wantsAllValues(plan);
+  let rest: KeyRange | undefined = range;
+  let count = 0;
+  for (let pages = 0; rest !== undefined && found.length < plan.take; pages++) {
+    // Filters and later creations leave pages short, so further pages grow.
+    const limit = Math.min(PAGE_ROWS, (plan.take - found.length) * 4 ** pages);
+    const scan = { limit, reverse: plan.descendingKeys, withValues };
+    const page: VersionsPage = yield* versionsAt(source, rest, revision, scan);
+    count += page.versions.length;
+    rest = page.rest;
+    yield* take(source, page.versions, plan, found);
+    yield* keepFirst(found, plan);
+    if (source.budget.isExceeded) return { found: [], count };
+  }
+  if (rest !== undefined && plan.countsAll) count += yield* countKeys(source, rest, revision);
+  return { found, count };
+}
+
+/** Whether the read needs the value of each found key. Otherwise it loads those of its result at the end. */
+function wantsAllValues({ withValues, keepsAllFound, sort }: RangePlan): boolean {
+  return (withValues && keepsAllFound) || sort?.target === "value";
+}
+
+function* take(
+  source: RowSource,
+  versions: readonly VersionAt[],
+  plan: RangePlan,
+  found: FoundKey[],
+): Steps<void> {
+  const withValues = wantsAllValues(plan);
+  const earlier = versions.map(({ version }) => version).filter((version) => !isLatest(version));
+  const events = new EventReader(source, earlier, withValues);
+  for (const at of versions) {
+    if (found.length >= plan.take || source.budget.isExceeded) return;
+    const record = isLatest(at.version) ? at.version : yield* events.next();
+    const one = toFoundKey(at, record, withValues);
+    if (plan.matches?.(one) !== false) weigh(source, plan, one, found.push(one));
+  }
+}
+
+function isLatest(version: VersionAt["version"]): version is CurrentRecord {
+  return "createRevision" in version;
+}
+
+function toFoundKey(
+  { key, version: { blockRevision, blockSub, ordinal } }: VersionAt,
+  { createRevision, modRevision, version, lease, value }: CurrentRecord | BlockEvent,
+  withValue: boolean,
+): FoundKey {
+  return {
+    key,
+    createRevision,
+    modRevision,
+    version,
+    lease,
+    value: withValue ? value : undefined,
+    // The list of earlier versions would keep its buffer in memory.
+    earlier: undefined,
+    blockRevision,
+    blockSub,
+    ordinal,
+  };
+}
+
+/**
+ * Counts a value that is known already as if it were loaded at the end. So the size of a response does not depend on which values
+ * are inline, which may differ between members.
+ */
+function weigh({ budget }: RowSource, plan: RangePlan, one: FoundKey, number: number): void {
+  const valueBytes = one.value?.length ?? 0;
+  // The key after the limit only shows that there are more.
+  const isBeyond = plan.limit > 0 && number > plan.limit;
+  if (plan.keepsAllFound) budget.spendPair(one.key.length, isBeyond ? 0 : valueBytes);
+  else budget.spendValue(valueBytes);
+}
