@@ -11,8 +11,10 @@ async function keeping(): Promise<LeaseFixture> {
   return fixture;
 }
 
-test("has no timer while another member leads", async () => {
+test("has no timer without leases, or while another member leads", async () => {
   const fixture = await keeping();
+  expect(fixture.time.timers).toBe(0);
+  fixture.grant(7n, 2);
   expect(fixture.time.timers).toBe(1);
 
   fixture.keeper.stop();
@@ -117,21 +119,15 @@ describe("a leader", () => {
     expect(fixture.has(7n)).toBe(false);
   });
 
-  test("ends 1,000 leases per second, with at most as many pending proposals", async () => {
+  test("ends many leases in limited batches, each as soon as the one before is applied", async () => {
     const fixture = await keeping();
     for (let id = 1n; id <= 3_000n; id++) fixture.grant(id, 2);
-    await fixture.time.advance(2_000);
-
-    await fixture.time.advance(1_000);
-    expect(fixture.keeper.expiredCount).toBeGreaterThanOrEqual(900);
-    expect(fixture.keeper.expiredCount).toBeLessThanOrEqual(1_100);
 
     fixture.held = true;
-    const before = fixture.proposed.length;
     await fixture.time.advance(5_000);
-    expect(fixture.proposed.length - before).toBe(EXPIRIES_UNDER_WAY_MAX);
+    expect(fixture.proposed.length).toBe(EXPIRIES_UNDER_WAY_MAX);
     fixture.release();
-    await fixture.time.advance(2_000);
+    await fixture.time.advance(1);
     expect(fixture.machine.leases.count).toBe(0);
   });
 

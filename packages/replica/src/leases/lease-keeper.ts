@@ -10,9 +10,10 @@ import { DeadlineQueue } from "./deadline-queue.ts";
 
 /** The interval at which deadlines are checked, in ms. */
 const CHECK_MS = 100;
-/** The maximum number of leases that one check ends: 1,000 per second, as in etcd. */
-const EXPIRIES_PER_CHECK = 100;
-/** The maximum number of proposals to end a lease that are not applied yet. */
+/**
+ * The number of leases and their keys whose end is proposed and not applied yet. Writes of clients wait behind them. The last
+ * lease may exceed it.
+ */
 export const EXPIRIES_UNDER_WAY_MAX = 1000;
 /** The pause before a proposal to end a lease is repeated, in ms. */
 const RETRY_MS = 500;
@@ -55,7 +56,7 @@ export class LeaseKeeper implements LeaseObserver {
   #underWay = 0;
   #expiredCount = 0;
   #warnedAt: Millis = Number.NEGATIVE_INFINITY;
-  /** Cancels the checks; `undefined` while this member is not the leader. */
+  /** Cancels the checks; `undefined` while this member is not the leader, or there are no leases. */
   #cancel: Cancel | undefined;
 
   constructor(
@@ -90,9 +91,13 @@ export class LeaseKeeper implements LeaseObserver {
 
   /** Call this when this member no longer leads. */
   stop(): void {
+    this.#stopChecks();
+    this.#clear();
+  }
+
+  #stopChecks(): void {
     this.#cancel?.();
     this.#cancel = undefined;
-    this.#clear();
   }
 
   #checkLater(): void {
@@ -114,6 +119,7 @@ export class LeaseKeeper implements LeaseObserver {
   }
 
   begun({ id, ttlSeconds, isOpen }: Lease): void {
+    this.start();
     const now = this.#time.now();
     this.#deadlines.set(id, now + ttlSeconds * 1000);
     // The first checkpoint closes a shared lease, so further keys must not delay it.
@@ -141,6 +147,7 @@ export class LeaseKeeper implements LeaseObserver {
     if (this.#term === undefined || this.#isTakingOver) return;
     this.#expire(this.#term, now);
     this.#checkpoint(now);
+    if (this.#state.machine.leases.count === 0) this.#stopChecks();
   }
 
   /** The term that this member leads; `undefined` if it is not the leader. */
@@ -183,8 +190,7 @@ export class LeaseKeeper implements LeaseObserver {
 
   #expire(term: Term, now: Millis): void {
     if (this.#state.machine.alarms.refusal(ANY_EXPIRY) !== undefined) return;
-    for (let ended = 0; ended < EXPIRIES_PER_CHECK; ended++) {
-      if (this.#underWay >= EXPIRIES_UNDER_WAY_MAX) return;
+    while (this.#underWay < EXPIRIES_UNDER_WAY_MAX) {
       const id = this.#deadlines.takeDue(now);
       if (id === undefined) return;
       this.#end(id, term).catch((failure) => this.#warn(failure));
@@ -196,7 +202,8 @@ export class LeaseKeeper implements LeaseObserver {
     const lease = this.#state.machine.leases.find(id);
     if (lease === undefined) return;
     const expiry = { renewedIndex: lease.renewedIndex, term };
-    this.#underWay++;
+    const weight = 1 + lease.keys;
+    this.#underWay += weight;
     try {
       const operation = { kind: "lease-revoke", id, expiry } as const;
       const result = await this.#session.propose(operation, {
@@ -204,9 +211,11 @@ export class LeaseKeeper implements LeaseObserver {
       });
       if (result.kind === "lease-revoke") this.#expiredCount++;
     } finally {
-      this.#underWay--;
+      this.#underWay -= weight;
       this.#retryLater(id, term);
     }
+    // The next batch does not wait for the next check.
+    if (this.#underWay === 0 && this.#term === term) this.#expire(term, this.#time.now());
   }
 
   /** Schedules another attempt, unless the lease was renewed or has ended. */

@@ -5,13 +5,13 @@ import { ManualTime } from "../../test/manual-time.ts";
 import { testContext } from "../../test/test-context.ts";
 import { LeaseRenewals, RENEWALS_PENDING_MAX } from "./lease-renewals.ts";
 
-function createFixture() {
+function createFixture(commitMs = 0) {
   const time = new ManualTime();
   const sent: { readonly at: number; readonly ids: readonly bigint[] }[] = [];
   const answers: OperationResult[] = [];
   const leader = { isKnown: true };
   const renewals = new LeaseRenewals(
-    testContext({ clock: time, electionTimeoutMs: ELECTION_TIMEOUT_MS }),
+    testContext({ clock: time, eventLoop: time, electionTimeoutMs: ELECTION_TIMEOUT_MS }),
     {
       get leader() {
         return leader.isKnown ? (1 as MemberId) : undefined;
@@ -22,6 +22,7 @@ function createFixture() {
         const { ids } = operation as LeaseRenewOperation;
         sent.push({ at: time.now(), ids });
         if (!leader.isKnown) return new Promise(() => undefined);
+        if (commitMs > 0) await new Promise<void>((resume) => time.timer(commitMs, resume));
         const renewed = { kind: "lease-renew", revision: 1, ttls: ids.map(ttlOf) } as const;
         return answers.shift() ?? renewed;
       },
@@ -41,20 +42,31 @@ function ttlOf(id: bigint): number {
 }
 
 describe("renewals", () => {
-  test("are proposed at once after a pause, and then together every 50 ms", async () => {
+  test("do not wait if none is in flight", async () => {
     const { time, sent, renew } = createFixture();
+
+    for (const id of [2n, 4n, 6n]) await Promise.all([renew(id), time.runDeferred()]);
+
+    expect(sent.map(({ at }) => at)).toEqual([0, 0, 0]);
+  });
+
+  test.each([
+    ["until the one in flight has its result", 30, 1_030],
+    ["for at most 50 ms", 500, 1_060],
+  ])("gather %s", async (_how, commitMs, sentAt) => {
+    const { time, sent, renew } = createFixture(commitMs);
     await time.advance(1_000);
     const all = [renew(2n)];
     await time.advance(10);
     for (const id of [4n, 5n, 4n]) all.push(renew(id));
     await time.advance(10);
     all.push(renew(6n));
-    await time.advance(40);
+    await time.advance(1_000);
 
     await expect(Promise.all(all)).resolves.toEqual([20, 40, 0, 40, 60]);
     expect(sent).toEqual([
       { at: 1_000, ids: [2n] },
-      { at: 1_050, ids: [4n, 5n, 6n] },
+      { at: sentAt, ids: [4n, 5n, 6n] },
     ]);
   });
 

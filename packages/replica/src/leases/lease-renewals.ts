@@ -7,8 +7,8 @@ import type { NodeSession } from "../propose/node-session.ts";
 import type { ReplicaCall } from "../replica-api.ts";
 import { OverloadedError, RequestTimedOutError } from "../replica-errors.ts";
 
-/** The minimum time between two entries with renewals, in ms. Renewals that arrive meanwhile share the next entry (decision 13). */
-const GATHER_MS: Millis = 50;
+/** The longest time that renewals wait for the result of earlier ones, in ms. They then share one entry (decision 13). */
+const GATHER_MS_MAX: Millis = 50;
 /** The maximum number of times that renewals are proposed if their result is lost. */
 const ATTEMPTS = 3;
 /** The maximum number of renewals without a result. */
@@ -23,14 +23,16 @@ interface Caller {
 /** Callers by the lease that they renew. */
 type Renewals = readonly (readonly [bigint, readonly Caller[]])[];
 
-/** Renews leases for the clients of this node, many with one log entry. The first one after a pause is proposed at once. */
+/** Renews leases for the clients of this node, many with one log entry. They wait only while others are in flight. */
 export class LeaseRenewals {
   readonly #context: MemberContext;
   readonly #session: Pick<NodeSession, "propose">;
   readonly #leaderMonitor: LeaderMonitor;
   #gathered = new Map<bigint, Caller[]>();
   #pending = 0;
-  #sentAt: Millis = Number.NEGATIVE_INFINITY;
+  /** The number of proposals without a result. */
+  #inFlight = 0;
+  #isDeferred = false;
   #cancel: Cancel | undefined;
 
   constructor(
@@ -78,44 +80,52 @@ export class LeaseRenewals {
   /** Fails the renewals that are not proposed yet. The session fails the others. */
   failAll(failure: HoldfastError): void {
     this.#leaderMonitor.stop();
-    this.#cancel?.();
-    this.#cancel = undefined;
     for (const callers of this.#take().values()) {
       for (const { reject } of callers) reject(failure);
     }
   }
 
   #schedule(): void {
-    if (this.#cancel !== undefined) return;
-    const { clock } = this.#context;
-    const waitMs = Math.max(0, this.#sentAt + GATHER_MS - clock.now());
-    this.#cancel = clock.timer(waitMs, () => {
-      this.#cancel = undefined;
-      this.#sentAt = clock.now();
-      this.#send([...this.#take()]);
+    if (this.#isDeferred || this.#gathered.size === 0) return;
+    const { clock, eventLoop } = this.#context;
+    if (this.#inFlight > 0) {
+      this.#cancel ??= clock.timer(GATHER_MS_MAX, () => this.#send());
+      return;
+    }
+    this.#isDeferred = true;
+    eventLoop.defer(() => {
+      this.#isDeferred = false;
+      this.#send();
     });
   }
 
   #take(): Map<bigint, Caller[]> {
+    this.#cancel?.();
+    this.#cancel = undefined;
     const gathered = this.#gathered;
     this.#gathered = new Map();
     return gathered;
   }
 
-  #send(renewals: Renewals): void {
+  #send(): void {
+    const renewals = [...this.#take()];
     for (let at = 0; at < renewals.length; at += LEASE_IDS_MAX) {
-      const part = renewals.slice(at, at + LEASE_IDS_MAX);
-      this.#propose(part).then(
-        (ttls) => {
-          for (const [index, [, callers]] of part.entries()) {
-            for (const { resolve } of callers) resolve(ttls[index] ?? 0);
-          }
-        },
-        (failure) => {
-          for (const [, callers] of part) for (const { reject } of callers) reject(failure);
-        },
-      );
+      void this.#renewAll(renewals.slice(at, at + LEASE_IDS_MAX));
     }
+  }
+
+  async #renewAll(renewals: Renewals): Promise<void> {
+    this.#inFlight++;
+    try {
+      const ttls = await this.#propose(renewals);
+      for (const [index, [, callers]] of renewals.entries()) {
+        for (const { resolve } of callers) resolve(ttls[index] ?? 0);
+      }
+    } catch (failure) {
+      for (const [, callers] of renewals) for (const { reject } of callers) reject(failure);
+    }
+    this.#inFlight--;
+    this.#schedule();
   }
 
   async #propose(renewals: Renewals): Promise<readonly number[]> {

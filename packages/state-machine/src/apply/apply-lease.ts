@@ -7,7 +7,7 @@ import type {
   LeaseResult,
   LeaseRevokeOperation,
 } from "@holdfast/protocol/commands";
-import { LEASES_MAX } from "../leases/lease-table.ts";
+import { LEASES_MAX, type Lease } from "../leases/lease-table.ts";
 import { attachmentBounds, keyOfAttachment } from "../rows/lease-row.ts";
 import type { RevisionWriter } from "./revision-writer.ts";
 
@@ -73,12 +73,19 @@ function* revoke(
   if (expiry !== undefined && (isRenewed || expiry.term !== term)) {
     return failed(writer, "expiry-overtaken");
   }
-  const deleted = yield* deleteAttached(id, writer);
+  const deleted = yield* deleteAttached(lease, writer);
   writer.leases.end(id);
   return { kind: "lease-revoke", revision: writer.revision, deleted };
 }
 
-function* deleteAttached(id: bigint, writer: RevisionWriter): Steps<number> {
+function* deleteAttached(lease: Lease, writer: RevisionWriter): Steps<number> {
+  const { id } = lease;
+  const known = writer.leases.knownKeys(lease);
+  if (known !== undefined) {
+    for (const key of known) writer.removeAttached(key, id);
+    if (writer.work.spend(UNITS_PER_KEY * known.length)) yield* pause();
+    return known.length;
+  }
   let { from, to } = attachmentBounds(writer.layout, id);
   let deleted = 0;
   while (true) {

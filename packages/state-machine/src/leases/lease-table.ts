@@ -37,6 +37,9 @@ const MANY_LEASES: number = LEASES_MAX / 4;
 const FIRST_SHARED_ID: bigint = 2n ** 52n;
 
 const PAGE_ROWS = 1000;
+/** The size of the keys of one lease that stay in memory, with {@link KEY_OVERHEAD_BYTES} for each. */
+const KNOWN_KEYS_BYTES_MAX = 512;
+const KEY_OVERHEAD_BYTES = 24;
 
 export interface Lease extends LeaseRecord {
   readonly id: bigint;
@@ -54,7 +57,7 @@ export interface LeaseObserver {
 type MutableLease = { -readonly [Field in keyof Lease]: Lease[Field] };
 
 /**
- * All leases, in memory. The keys attached to them are only in rows.
+ * All leases, in memory. The keys attached to them are in rows, and also in memory if they are few.
  *
  * {@link write} stores the leases that an entry has changed.
  */
@@ -67,6 +70,8 @@ export class LeaseTable {
   /** The open shared lease of each {@link ttlClass}. */
   readonly #open = new Map<number, MutableLease>();
   #entry: LogIndex = 0;
+  /** All keys of some leases. Members may know those of different leases: a start loads none. */
+  readonly #knownKeys = new Map<bigint, readonly ByteString[]>();
   /** Counted since the state was loaded, not replicated. `revoked` includes expired leases. */
   readonly counts: { granted: number; revoked: number; renewed: number } = {
     granted: 0,
@@ -87,6 +92,12 @@ export class LeaseTable {
 
   find(id: bigint): Lease | undefined {
     return this.#leases.get(id);
+  }
+
+  /** All keys of a lease, in order; `undefined` if only its rows have them all. A scan costs far more than the end of a lease. */
+  knownKeys({ id, keys }: Lease): readonly ByteString[] | undefined {
+    const known = this.#knownKeys.get(id) ?? [];
+    return known.length === keys ? known.toSorted() : undefined;
   }
 
   /** In no particular order. */
@@ -181,6 +192,7 @@ export class LeaseTable {
     if (lease === undefined) return;
     if (lease.isOpen) this.#close(lease);
     this.#leases.delete(id);
+    this.#knownKeys.delete(id);
     this.#changed.delete(lease);
     this.checks.ended(id);
     this.counts.revoked++;
@@ -193,12 +205,12 @@ export class LeaseTable {
     if (from === to) return;
     if (from !== 0n) {
       this.#rows.delete(attachmentKey(this.#layout, from, key));
-      this.#count(from, -1);
+      this.#count(from, key, -1);
       this.checks.detached(from, key);
     }
     if (to !== 0n) {
       this.#rows.put(attachmentKey(this.#layout, to, key), ATTACHED);
-      this.#count(to, 1);
+      this.#count(to, key, 1);
       this.checks.attached(to, key);
     }
   }
@@ -230,11 +242,17 @@ export class LeaseTable {
     this.#changed.add(shared);
   }
 
-  #count(id: bigint, by: number): void {
+  #count(id: bigint, key: ByteString, by: 1 | -1): void {
     const lease = this.#leases.get(id);
     if (lease === undefined) return;
     lease.keys += by;
     this.#changed.add(lease);
+    const before = this.#knownKeys.get(id) ?? [];
+    if (before.length + by !== lease.keys) return;
+    const known = by > 0 ? before.concat(key) : before.filter((other) => other !== key);
+    const bytes = known.reduce((sum, { length }) => sum + length + KEY_OVERHEAD_BYTES, 0);
+    if (bytes <= KNOWN_KEYS_BYTES_MAX) this.#knownKeys.set(id, known);
+    else this.#knownKeys.delete(id);
   }
 }
 

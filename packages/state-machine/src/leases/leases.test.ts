@@ -55,6 +55,23 @@ describe("a lease", () => {
     expect(attached(store)).toEqual([]);
   });
 
+  test.each([
+    ["few keys", 3, false],
+    ["more keys than stay in memory", 40, false],
+    ["keys from before a restart", 3, true],
+  ])("with %s deletes exactly those that are still attached", (_what, keys, restarts) => {
+    let store = leased();
+    for (let at = 0; at < keys; at++) store.do(put(`k${at}`, "v", { lease: LEASE }));
+    if (restarts) store = store.restarted();
+    const changes = [put("a", "v", { lease: LEASE }), put("k0", "detached"), del("k1")];
+
+    const results = store.send([...changes, revoke()], { firstSequence: 100 });
+
+    expect(results.at(-1)).toMatchObject({ deleted: keys - 1 });
+    expect(plain(store.range({ from: "a", to: "z" }))).toMatchObject({ kvs: [{ key: "k0" }] });
+    expect(attached(store)).toEqual([]);
+  });
+
   test("without keys ends without a new revision", () => {
     const store = leased();
 
