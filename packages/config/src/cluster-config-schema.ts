@@ -40,6 +40,8 @@ export const DISK_RESERVE_BYTES_MAX: number = 1024 * 1024 * 1024 * 1024;
 /** Each check reads all data, so checks must not run too often. */
 export const HASH_CHECK_MS_MIN = 1_000;
 export const HASH_CHECK_MS_MAX: number = 30 * 24 * 3_600_000;
+/** The largest pair must fit, and gRPC has 32 bits for the size of a message. */
+const RANGE_BYTES = { min: 2 ** 21, max: 2 ** 32 - 1 };
 export const STALL_LIMIT_MS_MIN = 1_000;
 export const STALL_LIMIT_MS_MAX: number = 24 * 3_600_000;
 export const SLOW_REQUEST_MS_MAX = 3_600_000;
@@ -179,6 +181,7 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
             SNAPSHOT_BYTES_PER_SECOND_MIN,
             SNAPSHOT_BYTES_PER_SECOND_MAX,
           ).optional(),
+          rangeBytesMax: bytes(RANGE_BYTES.min, RANGE_BYTES.max).optional(),
           quotaBytes: quotaSchema.optional(),
           hashCheckMs: milliseconds(HASH_CHECK_MS_MAX, HASH_CHECK_MS_MIN).optional(),
           stallLimitMs: milliseconds(STALL_LIMIT_MS_MAX, STALL_LIMIT_MS_MIN).optional(),
@@ -187,7 +190,7 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
         },
         {
           error: onlyFields(
-            "diskReserveBytes, snapshotBytesPerSecond, quotaBytes, hashCheckMs, stallLimitMs, slowRequestMs, keyIndexBytes",
+            "diskReserveBytes, snapshotBytesPerSecond, rangeBytesMax, quotaBytes, hashCheckMs, stallLimitMs, slowRequestMs, keyIndexBytes",
           ),
         },
       )

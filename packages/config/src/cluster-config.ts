@@ -52,6 +52,13 @@ export interface ClusterLimits {
    */
   readonly quotaBytes: number;
   /**
+   * Limit for the response to one Range of an etcd client, in bytes. A node streams a large response,
+   * so its memory does not depend on this limit.
+   *
+   * @default 2147483648 (2 GiB, as in etcd)
+   */
+  readonly rangeBytesMax: number;
+  /**
    * Time between two corruption checks of the members' disks, in ms. Each check reads all data.
    * Members also compare the hashes of applied entries, which needs no reads (decision 17).
    *
@@ -88,6 +95,7 @@ export const CLUSTER_LIMITS: ClusterLimits = Object.freeze({
   diskReserveBytes: 64 * MIB,
   snapshotBytesPerSecond: 12 * MIB,
   quotaBytes: 2048 * MIB,
+  rangeBytesMax: 2048 * MIB,
   hashCheckMs: 600_000,
   stallLimitMs: 30_000,
   slowRequestMs: 300,

@@ -156,6 +156,7 @@ function withDefaults(
       diskReserveBytes: limits?.diskReserveBytes ?? CLUSTER_LIMITS.diskReserveBytes,
       snapshotBytesPerSecond:
         limits?.snapshotBytesPerSecond ?? CLUSTER_LIMITS.snapshotBytesPerSecond,
+      rangeBytesMax: limits?.rangeBytesMax ?? CLUSTER_LIMITS.rangeBytesMax,
       hashCheckMs: limits?.hashCheckMs ?? CLUSTER_LIMITS.hashCheckMs,
       stallLimitMs: limits?.stallLimitMs ?? CLUSTER_LIMITS.stallLimitMs,
       slowRequestMs: limits?.slowRequestMs ?? CLUSTER_LIMITS.slowRequestMs,

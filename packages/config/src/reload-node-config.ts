@@ -19,12 +19,18 @@ export function reloadNodeConfig(
 ): ReloadedNodeConfig {
   const { config, node } = running;
   const { limits, backup, compaction, healing, http } = read.config;
-  const { diskReserveBytes, stallLimitMs, keyIndexBytes } = config.limits;
+  const { diskReserveBytes, rangeBytesMax, stallLimitMs, keyIndexBytes } = config.limits;
   const { logLevel } = read;
   const next: ClusterConfig = Object.freeze({
     ...config,
     logLevel: read.config.logLevel,
-    limits: Object.freeze({ ...limits, diskReserveBytes, stallLimitMs, keyIndexBytes }),
+    limits: Object.freeze({
+      ...limits,
+      diskReserveBytes,
+      rangeBytesMax,
+      stallLimitMs,
+      keyIndexBytes,
+    }),
     compaction,
     healing,
     http,

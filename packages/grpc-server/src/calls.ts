@@ -37,6 +37,21 @@ export interface Delivery {
   abort(): void;
 }
 
+/**
+ * The response of a unary call that is too large for memory. The server takes the next part only when it has sent the one before.
+ * `parts` may throw a {@link import("./message-reader.ts").MessageError} to end the call with that status.
+ */
+export class StreamedResponse {
+  /** The size of the encoded message, which gRPC sends first. Less than 4 GiB. */
+  readonly bytes: number;
+  readonly parts: AsyncIterable<Buffer>;
+
+  constructor(bytes: number, parts: AsyncIterable<Buffer>) {
+    this.bytes = bytes;
+    this.parts = parts;
+  }
+}
+
 /** A unary call. It has those members of grpc-js's `ServerUnaryCall` that the handlers use. */
 export class UnaryCall extends EventEmitter {
   /** A {@link import("./served-methods.ts").HandlerWrapper} may replace it. */
@@ -48,6 +63,8 @@ export class UnaryCall extends EventEmitter {
   cancelled = false;
   /** Set during the handler's callback if the response cannot be sent at once. */
   delivery: Delivery | undefined;
+  /** Whether the handler may answer with a {@link StreamedResponse}. */
+  takesStreamedResponse = false;
   readonly #deadline: number;
 
   constructor(

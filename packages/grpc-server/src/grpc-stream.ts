@@ -6,6 +6,7 @@ import {
   fullStatus,
   type ResponseWriter,
   StreamCall,
+  StreamedResponse,
   UnaryCall,
   unexpectedStatus,
 } from "./calls.ts";
@@ -224,6 +225,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
         return;
       }
       const call = new UnaryCall(this.#request ?? {}, parts);
+      call.takesStreamedResponse = true;
       this.#call = call;
       serve(call, (failure, response) => {
         if (failure) this.#fail(failure);
@@ -237,6 +239,10 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
 
   #respond(call: UnaryCall, response: object): void {
     if (this.#isOver) return;
+    if (response instanceof StreamedResponse) {
+      call.delivery = { ended: this.#stream(response), abort: this.abort.bind(this) };
+      return;
+    }
     const message = this.#method.definition.responseSerialize(response);
     if (!this.#connection.respond(this, message)) {
       // Small responses may always wait, because they acknowledge writes.
@@ -254,6 +260,26 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     this.#isOver = true;
   }
 
+  async #stream({ bytes, parts }: StreamedResponse): Promise<void> {
+    this.#open();
+    void this.#sendParts([], bytes);
+    let left = bytes;
+    try {
+      for await (const part of parts) {
+        left -= part.length;
+        if (this.#isOver) return;
+        if (left < 0) break;
+        await this.#connection.send(this, part);
+      }
+      if (left !== 0) throw new Error(`the parts of a response do not have ${bytes} bytes`);
+      this.end(undefined);
+    } catch (failure) {
+      if (failure instanceof MessageError) return this.#fail(failure.status);
+      this.#connection.handlerFailed(failure, this.#method.definition.path);
+      this.#fail(unexpectedStatus(failure));
+    }
+  }
+
   #send(message: Buffer): Promise<void> | undefined {
     if (message.length < COPIED_BYTES_MAX) {
       return this.#connection.send(this, encodeMessage(message));
@@ -261,13 +287,12 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     return this.#sendParts([message]);
   }
 
-  #sendParts(parts: readonly Buffer[]): Promise<void> | undefined {
+  #sendParts(
+    parts: readonly Buffer[],
+    bytes = parts.reduce((sum, { length }) => sum + length, 0),
+  ): Promise<void> | undefined {
     const prefix = Buffer.allocUnsafe(PREFIX_BYTES);
-    writePrefix(
-      prefix,
-      0,
-      parts.reduce((bytes, { length }) => bytes + length, 0),
-    );
+    writePrefix(prefix, 0, bytes);
     let sent = this.#connection.send(this, prefix);
     for (const part of parts) sent = this.#connection.send(this, part);
     return sent;

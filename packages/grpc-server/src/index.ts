@@ -6,6 +6,7 @@ export {
   fullStatus,
   type ResponseWriter,
   StreamCall,
+  StreamedResponse,
   UnaryCall,
 } from "./calls.ts";
 export { ClientConnection } from "./client-connection.ts";

@@ -10,7 +10,7 @@ const NOTHING: Buffer = Buffer.alloc(0);
 /** Added to the size of each decompressed message, in bytes, because even an empty one takes time. */
 const DECOMPRESSION_OVERHEAD_BYTES = 8 * 1024;
 
-/** The server cannot read a request, and ends the call with this status. */
+/** The server cannot read a request or complete a response, and ends the call with this status. */
 export class MessageError extends Error {
   readonly status: CallStatus;
 

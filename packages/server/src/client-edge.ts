@@ -24,6 +24,7 @@ import {
   SessionService,
   WatchService,
 } from "@holdfast/service";
+import { REPLY_BYTES_MAX } from "@holdfast/state-machine";
 import { ClientPort, type ClientPortOptions } from "./client-port/client-port.ts";
 import { createSharedLimits, receiveBytesMax } from "./client-port/shared-limits.ts";
 import type { ClientEdgePorts, ClientServices } from "./client-services.ts";
@@ -61,6 +62,10 @@ export interface ClientEdgeOptions
   readonly shared?: SharedLimits;
   /** See {@link import("@holdfast/config").ClusterLimits.slowRequestMs}. */
   readonly slowRequestMs?: number;
+  /** See {@link import("@holdfast/config").ClusterLimits.rangeBytesMax}. */
+  readonly rangeBytesMax?: number;
+  /** The size limit of a read that is not streamed. Default: REPLY_BYTES_MAX, or `rangeBytesMax` if that is less. */
+  readonly replyBytesMax?: number;
 }
 
 const NO_WATCHES = { streams: 0, watches: 0, behind: 0, events: 0 } as const;
@@ -152,7 +157,9 @@ export class ClientEdge {
       ...this.#ports,
       ...(progressMs && { limits: { progressMs } }),
     });
-    const kv = new KvService({ replica, calls, limits, layout });
+    const { rangeBytesMax = CLUSTER_LIMITS.rangeBytesMax } = this.#options;
+    const { replyBytesMax = Math.min(rangeBytesMax, REPLY_BYTES_MAX) } = this.#options;
+    const kv = new KvService({ replica, calls, limits, layout, replyBytesMax });
     const lease = new LeaseService({ replica, calls, random, limits, layout });
     this.#keepAlives = new KeepAliveStreams(replica, lease, headers, clock);
     const queue = new LockQueue(kv, this.#watches, lease);
@@ -162,6 +169,7 @@ export class ClientEdge {
       calls,
       writeAnswers,
       kv,
+      rangeBytesMax,
       lease,
       locks: new LockService(kv, queue),
       elections: new ElectionService(kv, queue, this.#watches),

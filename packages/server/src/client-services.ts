@@ -68,6 +68,8 @@ export interface ClientEdgePorts {
 /** The services of a node. The gRPC handlers call them, also for the requests of the JSON gateway. */
 export interface ClientServices extends ClientEdgePorts {
   readonly kv: KvService;
+  /** See {@link import("@holdfast/config").ClusterLimits.rangeBytesMax}. */
+  readonly rangeBytesMax: number;
   readonly watches: WatchService;
   readonly lease: LeaseService;
   readonly locks: LockService;

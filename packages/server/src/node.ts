@@ -349,7 +349,7 @@ function continuousBackup(
 }
 
 function edgeOptions(
-  { limits: { slowRequestMs }, clients, tls }: ClusterConfig,
+  { limits: { slowRequestMs, rangeBytesMax }, clients, tls }: ClusterConfig,
   { listen }: NodeConfig,
   connectionsMax: number,
 ): ClientEdgeOptions {
@@ -361,6 +361,7 @@ function edgeOptions(
     certificateUsers: tls.client?.certificateUsers,
     connectionsMax,
     slowRequestMs,
+    rangeBytesMax,
   };
 }
 
@@ -404,6 +405,7 @@ function replicaOptions({
 }: ClusterConfig): ReplicaOptions {
   const {
     diskReserveBytes: _,
+    rangeBytesMax: _range,
     stallLimitMs: __,
     slowRequestMs: ___,
     keyIndexBytes,

@@ -38,6 +38,8 @@ export function requestLimitMs(electionTimeoutMs: number): number {
 export class ReplicaCalls {
   readonly admission: Admission;
   readonly answers: LargeAnswers;
+  /** Streamed answers may take minutes, so they must not use the reservations of the others. */
+  readonly streamedAnswers: LargeAnswers;
   readonly #clock: Clock;
   readonly #limitMs: number;
 
@@ -54,6 +56,7 @@ export class ReplicaCalls {
     this.#limitMs = requestLimitMs(replica.status().electionTimeoutMs);
     this.admission = new Admission({ clock, status: () => replica.status() }, limits);
     this.answers = new LargeAnswers(clock, ports.answerLimits);
+    this.streamedAnswers = new LargeAnswers(clock, ports.answerLimits);
   }
 
   /**

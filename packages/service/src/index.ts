@@ -5,7 +5,7 @@ export {
   LARGE_ANSWER_LIMITS,
   type LargeAnswerLimits,
 } from "./admission/large-answers.ts";
-export { type CallContext, ReplicaCalls } from "./call-context.ts";
+export { type CallContext, type ReadContext, ReplicaCalls } from "./call-context.ts";
 export { type ClusterMember, ClusterService, type MembershipChange } from "./cluster-service.ts";
 export { type ElectedLeader, ElectionService } from "./concurrency/election-service.ts";
 export { LockQueue, RecipeRefusedError } from "./concurrency/lock-queue.ts";

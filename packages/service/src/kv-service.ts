@@ -73,7 +73,7 @@ export class KvService {
     );
   }
 
-  /** Reads a range in chunks. {@link import("./range-stream.ts").whyUnstreamable} must return `undefined` for the query. */
+  /** Reads a range in chunks. A range that is not sorted by key must fit into one chunk. */
   rangeStream(
     query: RangeQuery,
     context: ReadContext,

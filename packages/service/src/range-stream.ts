@@ -37,18 +37,24 @@ export interface RangeStreamPorts {
   readonly layout: RowLayout;
 }
 
-/** Why a range cannot be streamed, with etcd's message; `undefined` if it can. */
+/** Why etcd's RangeStream refuses a range, with its message; `undefined` if it does not. */
 export function whyUnstreamable(query: RangeQuery): string | undefined {
   const { sortOrder, sortTarget } = query;
   if (sortOrder === "descend" || (sortOrder === "ascend" && sortTarget !== "key")) {
     return "RangeStream does not support custom sort orders";
   }
+  return hasFilters(query) ? "RangeStream does not support revision filters" : undefined;
+}
+
+function hasFilters(query: RangeQuery): boolean {
   const { minModRevision, maxModRevision, minCreateRevision, maxCreateRevision } = query;
-  const isBounded = [minModRevision, maxModRevision, minCreateRevision, maxCreateRevision].some(
+  return [minModRevision, maxModRevision, minCreateRevision, maxCreateRevision].some(
     (bound) => bound !== 0,
   );
-  return isBounded ? "RangeStream does not support revision filters" : undefined;
 }
+
+/** The part of a range that is not read yet. */
+type Rest = Pick<RangeQuery, "key" | "rangeEnd">;
 
 /**
  * Reads a range in chunks, all at one revision: the requested one, or that of the store at the first
@@ -63,34 +69,29 @@ export async function* rangeChunks(
   const pages = new Pages(query, context, ports);
   // A sort needs all pairs, so they must fit into one chunk.
   if (query.countOnly || query.sortTarget !== "key") {
-    const whole = await (query.countOnly ? pages.count(query.key) : pages.all());
+    const whole = await (query.countOnly ? pages.count() : pages.all());
     yield isRefused(whole) ? whole : { kvs: whole.kvs, end: whole };
     return;
   }
   let sent = 0;
-  for (let from = query.key; ; ) {
-    const chunk = await chunkFrom(from, pages, sent);
+  for (let rest: Rest = query; ; ) {
+    const chunk = await chunkOf(rest, pages, sent);
     yield chunk;
     if (isRefused(chunk) || chunk.end !== undefined) return;
     sent += chunk.kvs.length;
-    from = keyAfter(chunk.kvs.at(-1));
+    rest = restAfter(chunk.kvs.at(-1), query);
   }
 }
 
-async function chunkFrom(
-  from: Uint8Array,
-  pages: Pages,
-  sent: number,
-): Promise<RangeChunk | ReadRefusal> {
+async function chunkOf(rest: Rest, pages: Pages, sent: number): Promise<RangeChunk | ReadRefusal> {
   const left = pages.limit - sent;
-  const page = await pages.next(from, left);
+  const page = await pages.next(rest, left);
   if (isRefused(page)) return page;
   const { kvs, more } = page;
   if (more && kvs.length < left) return { kvs, end: undefined };
-  const rest = more ? await pages.count(keyAfter(kvs.at(-1))) : { count: 0 };
-  if (isRefused(rest)) return rest;
-  const count = sent + kvs.length + rest.count;
-  return { kvs, end: { revision: pages.storeRevision, more, count } };
+  const all = more || pages.skipsKeys ? await pages.count() : { count: sent + kvs.length };
+  if (isRefused(all)) return all;
+  return { kvs, end: { revision: pages.storeRevision, more, count: all.count } };
 }
 
 /** The reads of one stream. Only the first one may need the leader; the others use the same revision on this node. */
@@ -111,12 +112,19 @@ class Pages {
     return this.#query.limit > 0 ? this.#query.limit : Number.POSITIVE_INFINITY;
   }
 
+  get skipsKeys(): boolean {
+    return hasFilters(this.#query);
+  }
+
   /** The store's revision at the first read. */
   get storeRevision(): Revision {
     return this.#storeRevision ?? 0;
   }
 
-  async next(from: Uint8Array, left: number): Promise<Omit<RangeResult, "count"> | ReadRefusal> {
+  async next(
+    { key, rangeEnd }: Rest,
+    left: number,
+  ): Promise<Omit<RangeResult, "count"> | ReadRefusal> {
     while (true) {
       const limit = Math.min(this.#pairs, left);
       // A single pair may be larger than a chunk.
@@ -125,7 +133,7 @@ class Pages {
       );
       try {
         const page = await this.#read((query, point) =>
-          rangePageSteps({ ...query, key: from, limit }, point, this.#ports.layout, budget),
+          rangePageSteps({ ...query, key, rangeEnd, limit }, point, this.#ports.layout, budget),
         );
         if (!isRefused(page)) this.#adapt(page.kvs);
         return page;
@@ -141,10 +149,10 @@ class Pages {
     return this.#read((query, point) => rangeSteps(query, point, this.#ports.layout, budget));
   }
 
-  /** Counts the pairs from a key on. */
-  count(from: Uint8Array): Promise<RangeResult | ReadRefusal> {
+  /** Counts the keys of the whole range. */
+  count(): Promise<RangeResult | ReadRefusal> {
     return this.#read((query, point) =>
-      rangeSteps({ ...query, key: from, limit: 0, countOnly: true }, point, this.#ports.layout),
+      rangeSteps({ ...query, limit: 0, countOnly: true }, point, this.#ports.layout),
     );
   }
 
@@ -179,11 +187,11 @@ function isRefused(found: object): found is ReadRefusal {
   return "kind" in found;
 }
 
-/** The lowest possible key after that of `last`. */
-function keyAfter(last: KeyValue | undefined): Uint8Array {
+function restAfter(last: KeyValue | undefined, query: RangeQuery): Rest {
   assert(last !== undefined, "a range with more pairs has returned one");
   const { key } = last;
+  if (query.sortOrder === "descend") return { key: query.key, rangeEnd: key };
   const next = new Uint8Array(key.length + 1);
   next.set(key);
-  return next;
+  return { key: next, rangeEnd: query.rangeEnd };
 }

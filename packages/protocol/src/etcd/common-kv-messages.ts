@@ -18,8 +18,8 @@ import {
 } from "./message-fields.ts";
 
 /**
- * Returns `etcdserverpb.KV` with faster code for the most common messages: a put without options, and a read of one key. The
- * results are the same as those of the generated code, which still handles all other messages.
+ * Returns `etcdserverpb.KV` with faster code for the most common messages: a put without options, a read of one key, and the
+ * response of a range. The results are the same as those of the generated code, which still handles all other messages.
  */
 export function withCommonKvMessages(service: ServiceDefinition): ServiceDefinition {
   const put = service["Put"] as MethodDefinition<object, object>;
@@ -34,7 +34,7 @@ export function withCommonKvMessages(service: ServiceDefinition): ServiceDefinit
     Range: {
       ...range,
       requestDeserialize: (bytes) => decodeOneKey(bytes) ?? range.requestDeserialize(bytes),
-      responseSerialize: (message) => encodeOneKey(message) ?? range.responseSerialize(message),
+      responseSerialize: (message) => encodePairs(message) ?? range.responseSerialize(message),
     },
   };
 }
@@ -98,16 +98,18 @@ function encodePlainPut({ header, prev_kv }: PutResponse): Buffer | undefined {
   return bytes;
 }
 
-function encodeOneKey({ header, kvs, more, count }: RangeResponse): Buffer | undefined {
-  if (!isHeader(header) || kvs === undefined || more !== false) return undefined;
-  if (kvs.length > 1 || count !== kvs.length) return undefined;
-  const pair = kvs[0];
-  if (pair !== undefined && !isPair(pair)) return undefined;
-  const pairLength = pair === undefined ? 0 : nestedBytes(pairBytes(pair));
-  const bytes = Buffer.allocUnsafe(nestedBytes(headerBytes(header)) + pairLength + 4);
-  let at = writeHeader(bytes, header);
-  if (pair !== undefined) at = writePair(bytes, at, bytesField(2), pair);
-  at = write(bytes, at, numberField(3), 0);
-  write(bytes, at, numberField(4), kvs.length);
+/** A part of a large response has only `kvs`. */
+function encodePairs({ header, kvs, more, count }: RangeResponse): Buffer | undefined {
+  if (kvs === undefined || !kvs.every(isPair)) return undefined;
+  const isWhole = isHeader(header) && more !== undefined && typeof count === "number";
+  if (!isWhole && (header ?? more ?? count) !== undefined) return undefined;
+  let length = isWhole ? nestedBytes(headerBytes(header)) + 3 + varintBytes(count) : 0;
+  for (const pair of kvs) length += nestedBytes(pairBytes(pair));
+  const bytes = Buffer.allocUnsafe(length);
+  let at = isWhole ? writeHeader(bytes, header) : 0;
+  for (const pair of kvs) at = writePair(bytes, at, bytesField(2), pair);
+  if (!isWhole) return bytes;
+  at = write(bytes, at, numberField(3), Number(more));
+  write(bytes, at, numberField(4), count);
   return bytes;
 }

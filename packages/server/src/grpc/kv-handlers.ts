@@ -5,6 +5,7 @@ import {
   type UntypedServiceImplementation,
 } from "@grpc/grpc-js";
 import { assert } from "@holdfast/base";
+import { StreamedResponse } from "@holdfast/grpc-server";
 import {
   decodeCompaction,
   decodeDeleteRange,
@@ -37,6 +38,7 @@ import type { ClientServices } from "../client-services.ts";
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { isLarge, LargeKvResponse } from "./large-kv-responses.ts";
 import { RefusedCallError, serverStream } from "./server-stream.ts";
+import { StreamedRanges } from "./streamed-ranges.ts";
 import { unaryCall } from "./unary-call.ts";
 import type { WriteAnswers } from "./write-answers.ts";
 
@@ -52,30 +54,13 @@ export function kvHandlers(
 ): Served & UntypedServiceImplementation {
   const { kv, headers, ledger } = services;
   const header = (revision: number): WireHeader => encodeHeader(headers.at(revision));
-  const { encodeRangeIfLarge, encodeReadsIfLarge, encodeResultIfLarge } = encodersOfLarge(
+  const { encodeReadsIfLarge, encodeResultIfLarge } = encodersOfLarge(
     service,
     header,
     services.writeAnswers,
   );
   return {
-    Range: unaryCall({
-      calls: kvMethod(ledger, "Range"),
-      serve: (request, context) => {
-        const { serializable } = request;
-        const query = decodeRange(request);
-        const found = kv.range(query, { ...context, serializable });
-        return found instanceof Promise
-          ? found.then<RangeAnswer | Buffer>(encodeRangeIfLarge)
-          : found;
-      },
-      refusal: (range) => (Buffer.isBuffer(range) ? undefined : statusOfResult(range)),
-      encode: (range) => {
-        // Already encoded: `acceptEncoded` makes the serializer return it unchanged.
-        if (Buffer.isBuffer(range)) return range as unknown as RangeResponse;
-        assert(!("kind" in range), "the result of a range is a range");
-        return encodeRange(header(range.revision), range);
-      },
-    }),
+    Range: rangeCall(services, service),
     RangeStream: rangeStreamCall(services),
     Put: unaryCall({
       calls: kvMethod(ledger, "Put"),
@@ -134,6 +119,41 @@ export function kvHandlers(
   };
 }
 
+/** Range: a small response is encoded at once, a large one in slices, and one that is too large for memory while it is sent. */
+function rangeCall(services: ClientServices, service: ServiceDefinition): Served["Range"] {
+  const { kv, headers, ledger } = services;
+  const large = new LargeKvResponse(service);
+  const streamed = new StreamedRanges(services, service);
+  const encodeIfLarge = (answer: RangeAnswer): RangeAnswer | Promise<Buffer> =>
+    isReadRefusal(answer) || !isLarge(answer)
+      ? answer
+      : large.range(encodeHeader(headers.at(answer.revision)), answer);
+  return unaryCall({
+    calls: kvMethod(ledger, "Range"),
+    serve: (request, context) => {
+      const query = decodeRange(request);
+      const read = { ...context, serializable: request.serializable };
+      const found = kv.range(query, read);
+      if (!(found instanceof Promise)) return found;
+      return found.then<RangeAnswer | Buffer, StreamedResponse | ReadRefusal>(
+        encodeIfLarge,
+        (failure) => streamed.insteadOf(failure, query, read),
+      );
+    },
+    refusal: (range) => (isEncoded(range) ? undefined : statusOfResult(range)),
+    encode: (range) => {
+      if (isEncoded(range)) return range as unknown as RangeResponse;
+      assert(!("kind" in range), "the result of a range is a range");
+      return encodeRange(encodeHeader(headers.at(range.revision)), range);
+    },
+  });
+}
+
+/** Whether the server sends a response as it is. `acceptEncoded` makes the serializer return a buffer unchanged. */
+function isEncoded(response: object): response is Buffer | StreamedResponse {
+  return Buffer.isBuffer(response) || response instanceof StreamedResponse;
+}
+
 /** Returns functions that encode a large result in parts, and return a small one unchanged. */
 function encodersOfLarge(
   service: ServiceDefinition,
@@ -142,10 +162,6 @@ function encodersOfLarge(
 ) {
   const large = new LargeKvResponse(service);
   return {
-    encodeRangeIfLarge: (answer: RangeAnswer): RangeAnswer | Promise<Buffer> =>
-      isReadRefusal(answer) || !isLarge(answer)
-        ? answer
-        : large.range(header(answer.revision), answer),
     encodeReadsIfLarge: (result: OperationResult | ReadRefusal) =>
       result.kind === "txn" && isLarge(result)
         ? large.txn(header(result.revision), result)

@@ -78,7 +78,7 @@ type GrpcCall = Pick<
   ServerUnaryCall<unknown, unknown>,
   "cancelled" | "getPeer" | "metadata" | "on" | "off" | "request"
 > &
-  Partial<Pick<UnaryCall, "delivery">>;
+  Partial<Pick<UnaryCall, "delivery" | "takesStreamedResponse">>;
 
 /** The caller of a gRPC call. Each connection counts as one client, because an etcd client has one connection to a node. */
 class GrpcCaller implements Caller, MeasuredCall, AbortSignalLike {
@@ -116,6 +116,10 @@ class GrpcCaller implements Caller, MeasuredCall, AbortSignalLike {
 
   get aborted(): boolean {
     return this.#call.cancelled;
+  }
+
+  get takesParts(): boolean {
+    return this.#call.takesStreamedResponse === true;
   }
 
   keep(reservation: AnswerReservation): void {

@@ -94,6 +94,19 @@ test("reads that fail or are cancelled keep no reservation", async () => {
   expect(await Promise.all([read(100), read(100)])).toEqual([100, 100]);
 });
 
+test("a client that keeps receiving parts keeps its answer", async () => {
+  const { read, kept, pass, fill } = setUp();
+  await fill();
+  const aborted: number[] = [];
+  for (const [at, one] of kept.entries()) one.sending(() => aborted.push(at));
+  await pass(LIMITS.sendMs);
+
+  kept[0]?.progressed();
+  await read(60);
+
+  expect(aborted).toEqual([1]);
+});
+
 test("a cancelled read does not cost a slow client its answer", async () => {
   const { read, kept, pass, fill } = setUp();
   await fill();

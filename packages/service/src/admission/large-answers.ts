@@ -27,6 +27,8 @@ export const LARGE_ANSWER_LIMITS: LargeAnswerLimits = Object.freeze({
 export interface AnswerReservation {
   /** Call this when the answer begins to wait for the client. `abort` must discard the answer. */
   sending(abort: () => void): void;
+  /** Call this when the client has received a part of a streamed answer. It gets `sendMs` again for the next one. */
+  progressed(): void;
   /** Call this when the answer is sent or discarded. Further calls have no effect. */
   release(): void;
 }
@@ -36,6 +38,8 @@ export interface AnswerReceiver {
   readonly signal: { readonly aborted: boolean };
   /** Takes over the reservation of a large answer. Without this method, the reservation ends with the read. */
   keep?(reservation: AnswerReservation): void;
+  /** Whether the client can receive one answer in parts. */
+  readonly takesParts?: boolean;
 }
 
 export interface AnswerTerms {
@@ -89,6 +93,11 @@ export class LargeAnswers {
         return this.#readLater({ ...terms, bytesMax, deadline }, attempt);
       },
     );
+  }
+
+  /** Waits for a reservation of a known size. Rejects with OverloadedError if there is no memory in time. */
+  async reserve(bytes: number, { timeoutMs, receiver }: AnswerTerms): Promise<AnswerReservation> {
+    return this.#reserveLater(bytes, this.#clock.now() + timeoutMs, receiver);
   }
 
   async #readLater<Answer>(
@@ -145,6 +154,7 @@ export class LargeAnswers {
   #reserve(reserved: number): Reservation {
     let bytes = reserved;
     let cancelTimer: Cancel | undefined;
+    let abortAnswer: (() => void) | undefined;
     this.#reservedBytes += bytes;
     const reservation: Reservation = {
       shrink: (to) => {
@@ -154,12 +164,19 @@ export class LargeAnswers {
         this.#startWaiting();
       },
       sending: (abort) => {
+        abortAnswer = abort;
         cancelTimer = this.#clock.timer(this.#limits.sendMs, () => {
           this.#overdue.set(reservation, abort);
           this.#startWaiting();
         });
       },
+      progressed: () => {
+        cancelTimer?.();
+        this.#overdue.delete(reservation);
+        if (abortAnswer !== undefined) reservation.sending(abortAnswer);
+      },
       release: () => {
+        abortAnswer = undefined;
         cancelTimer?.();
         this.#overdue.delete(reservation);
         reservation.shrink(0);
