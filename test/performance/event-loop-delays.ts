@@ -10,6 +10,8 @@ export const PROBE_FLAGS: readonly string[] = [
 /** How late the timers of a node were, without the time in which it waited for a processor core. */
 export interface EventLoopDelay {
   readonly p99Ms: number;
+  /** The longest delay, including the wait for a core. */
+  readonly maxMs: number;
   readonly timers: number;
 }
 

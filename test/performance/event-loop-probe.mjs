@@ -7,6 +7,7 @@ const INTERVAL_MS = 10;
 const SCHEDULER = "/proc/self/schedstat";
 
 let delays = [];
+let maxMs = 0;
 let last = performance.now();
 let waited = waitedMs();
 
@@ -17,6 +18,7 @@ function waitedMs() {
 setInterval(() => {
   const [now, waitedNow] = [performance.now(), waitedMs()];
   delays.push(now - last - INTERVAL_MS - (waitedNow - waited));
+  maxMs = Math.max(maxMs, now - last - INTERVAL_MS);
   [last, waited] = [now, waitedNow];
 }, INTERVAL_MS).unref();
 
@@ -24,6 +26,7 @@ process.on("SIGUSR2", () => {
   const sorted = delays.sort((a, b) => a - b);
   const p99Ms = sorted[Math.floor(sorted.length * 0.99)] ?? 0;
   delays = [];
-  const line = { level: "info", msg: "event-loop delay", p99Ms, timers: sorted.length };
+  const line = { level: "info", msg: "event-loop delay", p99Ms, maxMs, timers: sorted.length };
+  maxMs = 0;
   process.stdout.write(`${JSON.stringify(line)}\n`);
 });

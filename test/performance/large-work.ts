@@ -15,12 +15,6 @@ export interface WorkReport {
   readonly writes: { readonly acknowledged: number; readonly failures: readonly string[] };
 }
 
-/**
- * prom-client resets this metric with each request for the metrics. It measures full
- * intervals, which must be subtracted.
- */
-const LAG_MAX = "nodejs_eventloop_lag_max_seconds";
-const RESOLUTION_MS = 10;
 const VALUE = "v".repeat(200);
 const FILLERS = 2048;
 const WRITERS = 32;
@@ -161,9 +155,10 @@ async function look(
     if (value === undefined) throw new Error(`${node.id} has no metric ${name}`);
     return value;
   };
+  const { p99Ms, maxMs } = await finishMeasurement(node);
   return {
-    p99Ms: (await finishMeasurement(node)).p99Ms,
-    maxMs: Math.max(0, of(LAG_MAX) * 1000 - RESOLUTION_MS),
+    p99Ms,
+    maxMs,
     term: of("holdfast_raft_term"),
   };
 }

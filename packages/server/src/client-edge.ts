@@ -78,6 +78,7 @@ const NO_WATCHES = { streams: 0, watches: 0, behind: 0, events: 0 } as const;
 export class ClientEdge {
   readonly metrics: NodeMetrics;
   readonly eventLoopDelay: EventLoopDelay = new EventLoopDelay();
+  readonly #scrapedDelay = new EventLoopDelay();
   readonly #ports: ClientEdgePorts;
   readonly #options: ClientEdgeOptions;
   readonly #meter: RequestMeter;
@@ -119,6 +120,7 @@ export class ClientEdge {
       ...sources,
       ledger: this.#ledger,
       eventLoopDelay: this.eventLoopDelay,
+      scrapedDelay: this.#scrapedDelay,
       peers: () => ports.peers?.() ?? [],
       space: ports.space,
       certificates: ports.certificates,
@@ -231,6 +233,7 @@ export class ClientEdge {
 
   #startReports(): void {
     this.eventLoopDelay.start();
+    this.#scrapedDelay.start();
     this.#history.start();
     this.#endStallLog = logStalls(this.#ports.logger);
     this.#health.isServing = true;
@@ -260,6 +263,7 @@ export class ClientEdge {
     await this.#port?.drain(graceMs);
     this.#metricsPort?.stop();
     this.eventLoopDelay.stop();
+    this.#scrapedDelay.stop();
     this.#history.stop();
     this.#load.stop();
     this.#endStallLog();

@@ -12,7 +12,8 @@ test("measures a blocked event loop until the next reset", async () => {
   onTestFinished(() => delay.stop());
   await expect.poll(() => delay.read().max).toBeGreaterThan(0);
 
-  block(120);
+  // An idle process has 250 ms between two samples.
+  block(370);
   await expect.poll(() => delay.read().max).toBeGreaterThan(0.08);
   const late = delay.read();
   delay.reset();

@@ -1,4 +1,4 @@
-import { type IntervalHistogram, monitorEventLoopDelay } from "node:perf_hooks";
+import { createHistogram, performance } from "node:perf_hooks";
 import type { Logger } from "@holdfast/base";
 
 /** Delays of the event loop, in seconds. */
@@ -8,55 +8,91 @@ export interface DelayWindow {
   readonly max: number;
 }
 
-const RESOLUTION_MS = 10;
-const NANOS = 1e9;
+/** The time between two samples while the process works, and while it is idle, in ms. */
+const SAMPLE_MS = { busy: 10, idle: 250 };
+/** The process is idle if its event loop has worked for a smaller share of the last `SAMPLE_MS.idle`. */
+const BUSY_SHARE = 0.05;
+const MICROS = 1e6;
+
+/**
+ * Measures how late one timer is, for all listeners of the process. Each `monitorEventLoopDelay` of Node.js would wake the
+ * process 100 times a second, which costs more than all other work of an idle node.
+ */
+class Sampler {
+  readonly #listeners = new Set<(lateMs: number) => void>();
+  #timer: NodeJS.Timeout | undefined;
+  #intervalMs = SAMPLE_MS.busy;
+  #usage = performance.eventLoopUtilization();
+
+  /** Calls `listener` with each sample, until the caller calls the returned function. */
+  listen(listener: (lateMs: number) => void): () => void {
+    if (this.#listeners.size === 0) this.#wait();
+    this.#listeners.add(listener);
+    return () => {
+      this.#listeners.delete(listener);
+      if (this.#listeners.size === 0) clearTimeout(this.#timer);
+    };
+  }
+
+  #wait(): void {
+    const due = performance.now() + this.#intervalMs;
+    this.#timer = setTimeout(() => this.#sample(due), this.#intervalMs).unref();
+  }
+
+  #sample(due: number): void {
+    const lateMs = performance.now() - due;
+    const { idle, active, utilization } = performance.eventLoopUtilization(this.#usage);
+    if (this.#intervalMs === SAMPLE_MS.idle || idle + active >= SAMPLE_MS.idle) {
+      this.#intervalMs = utilization < BUSY_SHARE ? SAMPLE_MS.idle : SAMPLE_MS.busy;
+      this.#usage = performance.eventLoopUtilization();
+    }
+    this.#wait();
+    for (const listener of this.#listeners) listener(lateMs);
+  }
+}
+
+const SAMPLER = new Sampler();
 
 /** Measures the delay of timers since the start or the last {@link reset}. */
 export class EventLoopDelay {
-  readonly #histogram: IntervalHistogram = monitorEventLoopDelay({ resolution: RESOLUTION_MS });
+  readonly #histogram = createHistogram({ figures: 2 });
+  #stop: (() => void) | undefined;
 
   start(): void {
-    this.#histogram.enable();
+    // A histogram takes only positive integers.
+    this.#stop ??= SAMPLER.listen((ms) =>
+      this.#histogram.record(Math.max(1, Math.round(ms * 1000))),
+    );
   }
 
   stop(): void {
-    this.#histogram.disable();
+    this.#stop?.();
+    this.#stop = undefined;
   }
 
   reset(): void {
     this.#histogram.reset();
   }
 
-  /** Subtracts the resolution, because the histogram records whole intervals. */
   read(): DelayWindow {
     return {
-      p50: delaySeconds(this.#histogram.percentile(50)),
-      p99: delaySeconds(this.#histogram.percentile(99)),
-      max: delaySeconds(this.#histogram.max),
+      p50: this.#histogram.percentile(50) / MICROS,
+      p99: this.#histogram.percentile(99) / MICROS,
+      max: this.#histogram.max / MICROS,
     };
   }
 }
 
-function delaySeconds(nanos: number): number {
-  return Math.max(0, nanos / NANOS - RESOLUTION_MS / 1000);
-}
-
-const CHECK_MS = 250;
 /** Shorter interruptions are not logged, in ms. */
 const STALL_MS_MIN = 1_000;
 
 /** Logs each interruption of this process, until the caller calls the returned function. */
 export function logStalls(logger: Logger): () => void {
-  let checkedAt = performance.now();
-  const timer = setInterval(() => {
-    const now = performance.now();
-    const ms = Math.round(now - checkedAt - CHECK_MS);
-    checkedAt = now;
+  return SAMPLER.listen((lateMs) => {
+    const ms = Math.round(lateMs);
     if (ms < STALL_MS_MIN) return;
     const message =
       "this process did not run: its event loop was blocked, or the machine paused it";
     logger.warn({ event: "stall", ms }, message);
-  }, CHECK_MS);
-  timer.unref();
-  return () => clearInterval(timer);
+  });
 }

@@ -34,6 +34,8 @@ export interface MetricSources {
   readonly ledger: CallLedger;
   readonly meter: RequestMeter;
   readonly eventLoopDelay: EventLoopDelay;
+  /** Each request for the metrics resets it. */
+  readonly scrapedDelay: EventLoopDelay;
   readonly connections: () => number;
   grpcBytes(): { readonly received: number; readonly sent: number };
   peers(): readonly PeerStats[];
@@ -69,7 +71,7 @@ export class NodeMetrics {
   #leader: MemberId | undefined;
 
   constructor(sources: MetricSources) {
-    collectDefaultMetrics({ register: this.#registry });
+    this.#defaultMetrics(sources.scrapedDelay);
     this.#leaderChanges = new Counter({
       name: "etcd_server_leader_changes_seen_total",
       help: "Changes of the leader that this member has seen.",
@@ -372,6 +374,20 @@ export class NodeMetrics {
           gauge.set({ grpc_service: name.service, grpc_method: name.method }, inFlight);
         }
       },
+    });
+  }
+
+  /** prom-client cannot leave out its monitor of the event loop, which would wake an idle node. So its series are replaced. */
+  #defaultMetrics(delay: EventLoopDelay): void {
+    collectDefaultMetrics({ register: this.#registry, eventLoopMonitoringPrecision: 2 ** 31 - 1 });
+    for (const figure of ["min", "max", "mean", "stddev", "p50", "p90", "p99"]) {
+      this.#registry.removeSingleMetric(`nodejs_eventloop_lag_${figure}_seconds`);
+    }
+    const help = "99th percentile of the event loop's delay since the last scrape.";
+    this.#gauge("nodejs_eventloop_lag_p99_seconds", help, () => {
+      const { p99 } = delay.read();
+      delay.reset();
+      return p99;
     });
   }
 
