@@ -1,4 +1,4 @@
-import { readdir, readFile } from "node:fs/promises";
+import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { EtcdEndpoint, type NodeUp } from "@holdfast/client";
@@ -174,7 +174,10 @@ async function startBaseline(checkout?: string, electionTimeoutMs?: number): Pro
   const cluster = await startCluster({ ...HOLDFAST, ...timeout, start: [] });
   for (const node of cluster.nodes) node.command = join(checkout, "packages/cli/bin/holdfast.mjs");
   try {
-    await cluster.start();
+    // The other build may have other limits, and uses its own defaults.
+    const file = await readFile(cluster.configPath, "utf8");
+    await writeFile(cluster.configPath, file.replace(/^limits:\n( .*\n)*/m, ""));
+    await Promise.all(cluster.nodes.map((node) => node.start()));
     await leaderOfEqualNodes(cluster);
     return cluster;
   } catch (failure) {
