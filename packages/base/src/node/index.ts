@@ -14,6 +14,8 @@ const { clearImmediate, clearTimeout, setImmediate, setTimeout } = timers;
 
 /** The longest delay of `setTimeout`: Node replaces longer ones by 1 ms. Longer timers are set in parts. */
 const TIMEOUT_MS_MAX = 2 ** 31 - 1;
+/** A timer of this length gets a millisecond more, in ms. If it fired early, it would wake the process twice. */
+const LONG_TIMER_MS = 50;
 
 /** The system's monotonic clock. */
 export class SystemClock implements Clock {
@@ -35,7 +37,8 @@ export class SystemClock implements Clock {
       // Runs after one poll phase, so that messages that have already arrived are handled first (decision 25).
       else immediate = setImmediate(fire);
     };
-    let timeout = this.setTimeout(check, Math.min(delayMs, TIMEOUT_MS_MAX));
+    const firstMs = delayMs < LONG_TIMER_MS ? delayMs : Math.ceil(delayMs) + 1;
+    let timeout = this.setTimeout(check, Math.min(firstMs, TIMEOUT_MS_MAX));
     return () => {
       clearTimeout(timeout);
       clearImmediate(immediate);

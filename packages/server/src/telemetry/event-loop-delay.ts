@@ -10,19 +10,19 @@ export interface DelayWindow {
 
 /** The time between two samples while the process works, and while it is idle, in ms. */
 const SAMPLE_MS = { busy: 10, idle: 250 };
-/** The process is idle if its event loop has worked for a smaller share of the last `SAMPLE_MS.idle`. */
-const BUSY_SHARE = 0.05;
+/** The process is idle if it has used a smaller share of a core in the last `SAMPLE_MS.idle`. */
+const BUSY_SHARE = 0.1;
 const MICROS = 1e6;
 
 /**
  * Measures how late one timer is, for all listeners of the process. Each `monitorEventLoopDelay` of Node.js would wake the
- * process 100 times a second, which costs more than all other work of an idle node.
+ * process 100 times a second, also while it is idle.
  */
 class Sampler {
   readonly #listeners = new Set<(lateMs: number) => void>();
   #timer: NodeJS.Timeout | undefined;
   #intervalMs = SAMPLE_MS.busy;
-  #usage = performance.eventLoopUtilization();
+  #usage = { at: 0, cpuMs: 0 };
 
   /** Calls `listener` with each sample, until the caller calls the returned function. */
   listen(listener: (lateMs: number) => void): () => void {
@@ -40,14 +40,17 @@ class Sampler {
   }
 
   #sample(due: number): void {
-    const lateMs = performance.now() - due;
-    const { idle, active, utilization } = performance.eventLoopUtilization(this.#usage);
-    if (this.#intervalMs === SAMPLE_MS.idle || idle + active >= SAMPLE_MS.idle) {
-      this.#intervalMs = utilization < BUSY_SHARE ? SAMPLE_MS.idle : SAMPLE_MS.busy;
-      this.#usage = performance.eventLoopUtilization();
+    const now = performance.now();
+    const spanMs = now - this.#usage.at;
+    if (this.#intervalMs === SAMPLE_MS.idle || spanMs >= SAMPLE_MS.idle) {
+      const { user, system } = process.cpuUsage();
+      const cpuMs = (user + system) / 1000;
+      const isIdle = cpuMs - this.#usage.cpuMs < BUSY_SHARE * spanMs;
+      this.#intervalMs = isIdle ? SAMPLE_MS.idle : SAMPLE_MS.busy;
+      this.#usage = { at: now, cpuMs };
     }
     this.#wait();
-    for (const listener of this.#listeners) listener(lateMs);
+    for (const listener of this.#listeners) listener(now - due);
   }
 }
 
