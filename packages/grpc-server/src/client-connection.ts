@@ -57,8 +57,8 @@ import { encodeSettings, readStreamWindow, SETTINGS_ACK } from "./settings.ts";
 import { StoppedStreams } from "./stopped-streams.ts";
 import { UnservedRequests } from "./unserved-requests.ts";
 
-/** The server sends a WINDOW_UPDATE for a stream after this many bytes of its DATA. */
-const CREDIT_BYTES = 16_384;
+/** The server sends a WINDOW_UPDATE for a stream when the client has used this share of its window. */
+const CREDIT_SHARE = 1 / 4;
 /**
  * The flow-control window of a connection, in bytes. To slow a client down, the server stops reading the socket instead. With
  * HTTP/2's initial window, calls would queue in the client during such a pause, and expire there.
@@ -355,12 +355,16 @@ export class ClientConnection implements StreamConnection {
     this.#sendWaiting();
   }
 
-  consumed(stream: ClientStream, bytes: number): void {
+  consumed(stream: ClientStream, bytes: number, awaitedBytes = 0): void {
     stream.uncredited += bytes;
-    if (stream.uncredited < CREDIT_BYTES || !this.#streams.has(stream.id)) return;
-    this.write(encodeNumberFrame(WINDOW_UPDATE, stream.id, stream.uncredited));
-    stream.window += stream.uncredited;
-    stream.uncredited = 0;
+    const lacking =
+      awaitedBytes === 0 || this.budget.isAnonymous ? 0 : awaitedBytes - stream.window;
+    const credit = Math.max(stream.uncredited, lacking);
+    if (credit < CREDIT_SHARE * this.#options.streamWindowBytes) return;
+    if (!this.#streams.has(stream.id)) return;
+    this.write(encodeNumberFrame(WINDOW_UPDATE, stream.id, credit));
+    stream.window += credit;
+    stream.uncredited -= credit;
   }
 
   /** Opens a stream, or ends its request. `headers` is undefined if they continue in the next frame. */
@@ -454,8 +458,8 @@ export class ClientConnection implements StreamConnection {
   }
 
   /** Without a RST_STREAM, the client may wait for window space to send the rest of its request (section 8.1). */
-  #stopRequest(streamId: number): void {
-    this.#stopped.add(streamId, this.#options.streamWindowBytes);
+  #stopRequest(streamId: number, window = 0): void {
+    this.#stopped.add(streamId, Math.max(window, this.#options.streamWindowBytes));
     this.write(encodeNumberFrame(RST_STREAM, streamId, NO_ERROR));
   }
 
@@ -517,7 +521,7 @@ export class ClientConnection implements StreamConnection {
   end(stream: ClientStream, frames: Buffer): void {
     if (this.#responses.endLater(stream, frames)) return;
     this.write(frames);
-    if (!stream.hasWholeRequest) this.#stopRequest(stream.id);
+    if (!stream.hasWholeRequest) this.#stopRequest(stream.id, stream.window);
     this.#remove(stream);
     this.#endIfIdle();
   }

@@ -18,7 +18,7 @@ export abstract class ClientStream {
   credit = 0;
   /** The number of bytes of DATA that the client may still send. */
   window: number = INITIAL_WINDOW_BYTES;
-  /** Bytes of DATA that the handler has read since the last WINDOW_UPDATE for this stream. */
+  /** Bytes of DATA that the handler has read since the last WINDOW_UPDATE for this stream. Negative after an advance. */
   uncredited = 0;
   /** The value of {@link unservedBytes} in the connection's total. */
   countedBytes = 0;
@@ -59,8 +59,11 @@ export interface StreamOutput {
   send(stream: ClientStream, data: Buffer): Promise<void> | undefined;
   /** Sends the last frames of a stream after its waiting data. */
   end(stream: ClientStream, frames: Buffer): void;
-  /** The handler has read this many bytes of DATA. */
-  consumed(stream: ClientStream, bytes: number): void;
+  /**
+   * The handler has read this many bytes of DATA. If it needs `awaitedBytes` more before it can run, a user may send them all at
+   * once, instead of one window for each round trip.
+   */
+  consumed(stream: ClientStream, bytes: number, awaitedBytes?: number): void;
 }
 
 const NOT_GRPC: Buffer = encodeHeaders([":status", "415", "content-type", "text/plain"]);

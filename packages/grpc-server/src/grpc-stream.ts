@@ -118,7 +118,8 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
       this.#refuseMessage(failure.status);
       return 0;
     }
-    if (reading === undefined) this.#connection.consumed(this, bytes - left);
+    const awaited = this.#method.definition.requestStream ? 0 : this.#reader.missingBytes;
+    if (reading === undefined) this.#connection.consumed(this, bytes - left, awaited);
     else void reading.then(() => this.#connection.consumed(this, bytes - left));
     return left;
   }

@@ -55,6 +55,11 @@ export class MessageReader {
     return Math.max(this.#partBytes, this.#part.length >>> 1);
   }
 
+  /** The size of the rest of an incomplete message, in bytes; 0 if that is unknown. */
+  get missingBytes(): number {
+    return (this.#messageBytes ?? this.#partBytes) - this.#partBytes;
+  }
+
   /**
    * Adds data, and calls `take` with each complete message. Stops at a compressed message that must wait for its turn.
    * Returns the number of bytes at the end of `data` that the caller must push again then.

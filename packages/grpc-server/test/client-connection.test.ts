@@ -14,6 +14,7 @@ import {
   HEADERS,
   PING,
   SETTINGS,
+  WINDOW_UPDATE,
 } from "../src/frames.ts";
 import { PING_ANSWER_MS } from "../src/ping-answers.ts";
 import { REFUSED_PAUSE_MS } from "../src/read-pause.ts";
@@ -66,6 +67,22 @@ test("a request of the largest size arrives in pieces, and a larger one is refus
 
   const codes = (await Promise.all([whole, tooLarge].map(responseTo))).map(({ code }) => code);
   expect(codes).toEqual([status.OK, status.RESOURCE_EXHAUSTED]);
+});
+
+test("the prefix of a large request opens the window for all of it", async () => {
+  const { port } = await openServer();
+  const client = new RawClient(port);
+  const message = withPrefix(Buffer.alloc(MESSAGE_BYTES_MAX));
+
+  client.send(
+    headers(1, `${KV}/Range`),
+    encodeFrame(DATA, { streamId: 1 }, message.subarray(0, 5)),
+  );
+
+  const update = await client.frame(
+    ({ type, streamId }) => type === WINDOW_UPDATE && streamId === 1,
+  );
+  expect(65_535 + update.payload.readUInt32BE()).toBe(message.length);
 });
 
 /** Fixes the random part of pauses after refusals: 0.5 to 1.5 times their average length. */
