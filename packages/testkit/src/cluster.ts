@@ -1,6 +1,7 @@
 import { rmSync } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { type ConnectOptions, connect, type Holdfast, type NodeUp } from "@holdfast/client";
 import {
   type AuditConfig,
@@ -18,14 +19,23 @@ import {
   type NodeRole,
   type TlsPorts,
 } from "@holdfast/config";
+import { Cleaner } from "./cleaner.ts";
 import { eventually } from "./eventually.ts";
 import { freePorts } from "./free-ports.ts";
 import { LOOPBACK_HOST, type NodeHost, NodeProcess } from "./node-process.ts";
 import { type TemporaryDirectory, temporaryDirectory } from "./temporary-directory.ts";
 
+/** A node of a cluster, or its id, such as `n1`. */
+export type NodeOrId = NodeProcess | string;
+
 export interface ClusterOptions {
   /** @default 3 */
   readonly nodes?: number;
+  /**
+   * An application that embeds the members. Each node then is a process `node APP CONFIG ID`, which must call
+   * `open({ config, node })` with these two arguments. Default: each node is a process of `holdfast serve`.
+   */
+  readonly app?: string | URL;
   /** @default 100 */
   readonly heartbeatMs?: number;
   /** @default 1000 */
@@ -40,9 +50,10 @@ export interface ClusterOptions {
   /**
    * Time limit for the first election, in ms.
    *
-   * @default 20000
+   * @default 40000
    */
   readonly within?: number;
+  /** Flags for Node.js, such as `["--import", "tsx"]`. */
   readonly nodeFlags?: readonly string[];
   /**
    * The Node.js program.
@@ -54,7 +65,7 @@ export interface ClusterOptions {
   readonly hosts?: readonly NodeHost[];
   /** The zones of n1, n2, and so on. */
   readonly zones?: readonly string[];
-  /** Starts the nodes with `--enable-faults`. */
+  /** Starts the nodes with `--enable-faults`, which `partition` needs. On by default in `holdfast/testing`. */
   readonly enableFaults?: boolean;
   /** The roles of nodes by their ids. Default: all vote. */
   readonly roles?: Readonly<Record<string, NodeRole>>;
@@ -77,12 +88,13 @@ export interface ClusterOptions {
  * `await using` kills the processes and deletes temporary files.
  */
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
+  const { nodes = 3 } = options;
+  if (!Number.isInteger(nodes) || nodes < 1)
+    throw new Error(`nodes must be a whole number of at least 1, not ${nodes}`);
   const temporary = options.directory === undefined ? await temporaryDirectory() : undefined;
   const directory = options.directory ?? temporary?.path ?? "";
   const config = await clusterConfig(directory, options);
-  const { nodeFlags, program, hosts, enableFaults } = options;
-  const place = { directory, temporary, nodeFlags, program, hosts, enableFaults };
-  const cluster = new Cluster(config, place);
+  const cluster = new Cluster(config, { ...options, directory, temporary });
   try {
     await cluster.start(options);
     return cluster;
@@ -97,10 +109,11 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
 export class Cluster implements AsyncDisposable {
   readonly directory: string;
   readonly configPath: string;
-  readonly #nodeFlags: readonly string[] | undefined;
-  readonly #program: string | undefined;
+  readonly #options: ClusterOptions;
   readonly #hosts: readonly NodeHost[];
-  readonly #enableFaults: boolean | undefined;
+  /** The ids in each group of a partition; empty without one. */
+  #groups: readonly (readonly string[])[] = [];
+  #cleaner: Cleaner | undefined;
   #config: ClusterConfig;
   #nodes: readonly NodeProcess[];
   #lastNumber: number;
@@ -113,21 +126,15 @@ export class Cluster implements AsyncDisposable {
 
   constructor(
     config: ClusterConfig,
-    place: {
+    place: ClusterOptions & {
       readonly directory: string;
       readonly temporary: TemporaryDirectory | undefined;
-      readonly nodeFlags?: readonly string[] | undefined;
-      readonly program?: string | undefined;
-      readonly hosts?: readonly NodeHost[] | undefined;
-      readonly enableFaults?: boolean | undefined;
     },
   ) {
     this.directory = place.directory;
     this.#temporary = place.temporary;
-    this.#nodeFlags = place.nodeFlags;
-    this.#program = place.program;
+    this.#options = place;
     this.#hosts = place.hosts ?? [];
-    this.#enableFaults = place.enableFaults;
     this.configPath = join(place.directory, "cluster.yaml");
     this.#config = config;
     this.#nodes = config.nodes.map((node) => this.#process(node));
@@ -147,12 +154,92 @@ export class Cluster implements AsyncDisposable {
   }
 
   async start({ start, within = LEADER_WITHIN_MS }: ClusterOptions = {}): Promise<void> {
+    this.#cleaner ??= new Cleaner(this.#temporary?.path);
     await mkdir(this.directory, { recursive: true });
     await writeFile(this.configPath, formatClusterConfig(this.config));
     process.once("exit", this.#killAll);
     const chosen = start === undefined ? this.nodes : start.map((id) => this.node(id));
     await Promise.all(chosen.map((node) => node.start()));
-    if (start === undefined) await this.leader({ within });
+    if (start !== undefined) return;
+    const hasEnded = (): boolean => this.nodes.some((node) => !node.isRunning);
+    await eventually(async () => hasEnded() || (await this.#agreedLeader()), {
+      within,
+      what: AGREED_LEADER,
+    });
+    if (hasEnded()) throw new Error("a node has ended during its start");
+  }
+
+  /** Ends a node as `kill -9` does. Its files stay. */
+  async kill(node: NodeOrId): Promise<void> {
+    await this.node(node).kill();
+  }
+
+  /** Freezes a node until `resume` or `heal`. Its connections stay open, as those of a machine that hangs. */
+  pause(node: NodeOrId): void {
+    this.node(node).pause();
+  }
+
+  resume(node: NodeOrId): void {
+    this.node(node).resume();
+  }
+
+  /** Kills a node if it runs, starts it with its files, and waits until it responds. Then a partition applies to it again. */
+  async restart(node: NodeOrId): Promise<void> {
+    const restarted = this.node(node);
+    await restarted.kill();
+    await restarted.start();
+    const what = `a response of ${restarted.id}`;
+    await eventually(async () => (await restarted.status()).kind === "up", {
+      within: LEADER_WITHIN_MS,
+      what,
+    });
+    if (this.#groups.length > 0) await this.#setLinks();
+  }
+
+  /**
+   * Drops all traffic between groups of nodes, until `heal`, the next partition, or for ten minutes. Each argument is a
+   * group, and the remaining nodes are another. Clients still reach all nodes.
+   *
+   * ```ts
+   * await cluster.partition(await cluster.leader());
+   * await cluster.partition(["n1", "n2"], ["n3"]);
+   * ```
+   */
+  async partition(...groups: readonly (NodeOrId | readonly NodeOrId[])[]): Promise<void> {
+    const given = groups.map((group) => [group].flat().map((node) => this.node(node).id));
+    const remaining = this.nodes.map(({ id }) => id).filter((id) => !given.flat().includes(id));
+    const all = [...given, remaining].filter((group) => group.length > 0);
+    if (all.length < 2 || all.flat().length > this.nodes.length) {
+      throw new Error(
+        'a partition needs two or more groups without a common node, as in partition("n1")',
+      );
+    }
+    this.#groups = all;
+    await this.#setLinks();
+  }
+
+  /** Ends the partition and resumes all paused nodes. A killed node needs `restart`. */
+  async heal(): Promise<void> {
+    for (const node of this.nodes) node.resume();
+    if (this.#groups.length === 0) return;
+    this.#groups = [];
+    await this.#setLinks();
+  }
+
+  /** Both ends block each link, so that a partition also holds for a node that is paused or restarts. */
+  async #setLinks(): Promise<void> {
+    const blocked = { send: { blocked: true }, receive: { blocked: true } };
+    await Promise.all(
+      this.#awake.map((node) => {
+        const others = this.#groups.filter((group) => !group.includes(node.id)).flat();
+        const links = Object.fromEntries(others.map((id) => [id, blocked]));
+        return others.length === 0 ? node.endFaults() : node.injectFaults({ links });
+      }),
+    );
+  }
+
+  get #awake(): readonly NodeProcess[] {
+    return this.nodes.filter((node) => node.isRunning && !node.isPaused);
   }
 
   /** Adds a node to the cluster file, without starting it or making it a member. */
@@ -188,22 +275,20 @@ export class Cluster implements AsyncDisposable {
     await this.#rewrite({ ...this.#config, nodes });
   }
 
-  node(id: string): NodeProcess {
+  node(wanted: NodeOrId): NodeProcess {
+    const id = typeof wanted === "string" ? wanted : wanted.id;
     const found = this.nodes.find((node) => node.id === id);
     if (found === undefined) throw new Error(`there is no node ${id}`);
     return found;
   }
 
-  /** Waits until all nodes that respond have the same leader. */
+  /** Waits until all nodes that respond have the same leader. In a partition, only the largest group counts. */
   async leader({
     within = LEADER_WITHIN_MS,
   }: {
     readonly within?: number;
   } = {}): Promise<NodeProcess> {
-    return eventually(() => this.#agreedLeader(), {
-      within,
-      what: "a leader known to all running nodes",
-    });
+    return eventually(() => this.#agreedLeader(), { within, what: AGREED_LEADER });
   }
 
   others(node: NodeProcess): readonly NodeProcess[] {
@@ -231,6 +316,8 @@ export class Cluster implements AsyncDisposable {
     await Promise.all(this.nodes.map((node) => node.kill()));
     process.removeListener("exit", this.#killAll);
     await this.#temporary?.remove();
+    await this.#cleaner?.close();
+    this.#cleaner = undefined;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -238,12 +325,15 @@ export class Cluster implements AsyncDisposable {
   }
 
   #process(node: NodeConfig): NodeProcess {
+    const { nodeFlags, program, enableFaults, app } = this.#options;
     return new NodeProcess(node, {
       configPath: this.configPath,
       logPath: join(this.directory, `${node.id}.log`),
-      nodeFlags: this.#nodeFlags,
-      program: this.#program,
-      enableFaults: this.#enableFaults,
+      nodeFlags,
+      program,
+      enableFaults,
+      app: app instanceof URL ? fileURLToPath(app) : app,
+      changed: () => this.#cleaner?.setProcesses(this.nodes.flatMap(({ pid }) => pid ?? [])),
       enter: hostOf(this.#hosts, Number(node.id.slice(1))).enter,
     });
   }
@@ -254,7 +344,8 @@ export class Cluster implements AsyncDisposable {
   }
 
   async #agreedLeader(): Promise<NodeProcess | undefined> {
-    const running = this.nodes.filter((node) => node.isRunning);
+    const [largest] = this.#groups.toSorted((a, b) => b.length - a.length);
+    const running = this.#awake.filter(({ id }) => largest?.includes(id) ?? true);
     const exited = this.nodes.length - running.length;
     if (running.length === 0) throw new Error(`none of the ${exited} nodes runs`);
     const statuses = await Promise.all(
@@ -268,6 +359,7 @@ export class Cluster implements AsyncDisposable {
   }
 }
 
+const AGREED_LEADER = "a leader known to all running nodes";
 const LEADER_WITHIN_MS = 40_000;
 /** Short, because a paused node must not delay the search for a leader. */
 const STATUS_MS = 1000;

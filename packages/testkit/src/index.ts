@@ -1,4 +1,4 @@
-export { Cluster, type ClusterOptions, startCluster } from "./cluster.ts";
+export { Cluster, type ClusterOptions, type NodeOrId, startCluster } from "./cluster.ts";
 export { eventually } from "./eventually.ts";
 export { freePorts } from "./free-ports.ts";
 export { LOOPBACK_HOST, type NodeHost, NodeProcess } from "./node-process.ts";

@@ -42,6 +42,10 @@ export interface NodeProcessOptions {
   readonly enter?: readonly string[] | undefined;
   /** Starts the node with `--enable-faults`. */
   readonly enableFaults?: boolean | undefined;
+  /** The path of an application that runs in place of `holdfast serve`. */
+  readonly app?: string | undefined;
+  /** Called when the process has started or ended. */
+  changed(): void;
 }
 
 const COMMAND_PATH = fileURLToPath(new URL("../../cli/bin/holdfast.mjs", import.meta.url));
@@ -62,6 +66,7 @@ export class NodeProcess {
   /** The `holdfast` command for the next start. Default: that of this build. */
   command: string = COMMAND_PATH;
   #child: ChildProcess | undefined;
+  #isPaused = false;
   #ended: Promise<ExitStatus> | undefined;
 
   constructor({ id, client, peer, data, zone }: NodeConfig, options: NodeProcessOptions) {
@@ -81,23 +86,33 @@ export class NodeProcess {
     return this.#child !== undefined;
   }
 
+  get isPaused(): boolean {
+    return this.isRunning && this.#isPaused;
+  }
+
   /** Starts the process unless it runs. Does not wait until it serves requests. */
   async start(): Promise<void> {
     if (this.#child !== undefined) return;
     const log = openSync(this.#options.logPath, "a");
     const { nodeFlags = [], enter = [], configPath, program: node, enableFaults } = this.#options;
-    const command = [this.command, "serve", "--config", configPath, "--node", this.id];
-    if (enableFaults) command.push("--enable-faults");
+    const { app, changed } = this.#options;
+    const serve = [this.command, "serve", "--config", configPath, "--node", this.id];
+    if (enableFaults) serve.push("--enable-faults");
+    const command = app === undefined ? serve : [app, configPath, this.id];
+    const faults = app !== undefined && enableFaults ? { HOLDFAST_ENABLE_FAULTS: "true" } : {};
     const [program = "", ...args] = [...enter, node ?? process.execPath, ...nodeFlags, ...command];
     const child = spawn(program, args, {
       stdio: ["ignore", log, log],
-      env: { ...process.env, UV_THREADPOOL_SIZE: LIBUV_THREADS },
+      env: { ...process.env, ...faults, UV_THREADPOOL_SIZE: LIBUV_THREADS },
     });
     closeSync(log);
     this.#child = child;
+    this.#isPaused = false;
+    changed();
     this.#ended = once(child, "exit").then(
       ([code, signal]: readonly (number | string | null)[]) => {
         if (this.#child === child) this.#child = undefined;
+        changed();
         return {
           code: Number.isInteger(code) ? Number(code) : undefined,
           signal: signal?.toString(),
@@ -205,6 +220,7 @@ export class NodeProcess {
   }
 
   signal(signal: NodeJS.Signals): void {
+    if (signal === "SIGSTOP" || signal === "SIGCONT") this.#isPaused = signal === "SIGSTOP";
     this.#child?.kill(signal);
   }
 }
