@@ -1,6 +1,8 @@
 import { BUILD, buildName } from "@holdfast/base";
-import { Command, Option } from "commander";
+import { Argument, Command, Option } from "commander";
 import { benchFailover, benchPut } from "./commands/bench.ts";
+import type { Shell } from "./commands/completion.ts";
+import { EXIT } from "./exit-codes.ts";
 import { OUTPUT_FORMATS, useAccessOptions } from "./global-options.ts";
 import { addAuthCommands } from "./program/auth-commands.ts";
 import { addBackupCommands } from "./program/backup-commands.ts";
@@ -13,7 +15,7 @@ import { addKeyCommands } from "./program/key-commands.ts";
 import { addMemberCommands } from "./program/member-commands.ts";
 import { addResilienceCommands } from "./program/resilience-commands.ts";
 import { addSnapshotCommands } from "./program/snapshot-commands.ts";
-import type { Terminal } from "./terminal.ts";
+import { type Terminal, write } from "./terminal.ts";
 
 const EXIT_STATUSES = `
 Exit status:
@@ -49,6 +51,8 @@ export function makeProgram(terminal: Terminal, finish: (exitCode: number) => vo
     .option("--key <file>", "the key of the client's certificate (HOLDFAST_KEY)")
     .addHelpText("after", EXIT_STATUSES)
     .hook("preAction", async (_program, command) => {
+      // A shell runs this command at its start, where it must not ask for a password.
+      if (command.name() === "completion") return;
       await useAccessOptions(command.optsWithGlobals(), terminal);
       // Client commands report connection errors themselves. grpc-js would print a line for each attempt.
       if (!NODE_COMMANDS.has(command.name())) process.env["GRPC_VERBOSITY"] ??= "NONE";
@@ -78,7 +82,31 @@ export function makeProgram(terminal: Terminal, finish: (exitCode: number) => vo
   addBackupCommands(context);
   addResilienceCommands(context);
   addMeasuringCommands(context);
+  addCompletionCommand(context);
   return program;
+}
+
+function addCompletionCommand({ program, action }: Context): void {
+  program.commandsGroup("Shell:");
+  program
+    .command("completion")
+    .description("print a script that completes commands and options")
+    .addArgument(new Argument("<shell>", "your shell").choices(["bash", "zsh", "fish"]))
+    .addHelpText(
+      "after",
+      examples(
+        ["source <(holdfast completion bash)", "in ~/.bashrc"],
+        ["source <(holdfast completion zsh)", "in ~/.zshrc, after compinit"],
+        ["holdfast completion fish | source", "in ~/.config/fish/config.fish"],
+      ),
+    )
+    .action(
+      action(async (terminal, shell: Shell) => {
+        const { completionScript } = await import("./commands/completion.ts");
+        await write(terminal.out, completionScript(program, shell));
+        return EXIT.ok;
+      }),
+    );
 }
 
 function addMeasuringCommands({ program, action }: Context): void {
