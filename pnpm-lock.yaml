@@ -146,9 +146,6 @@ importers:
       '@holdfast/checker':
         specifier: workspace:*
         version: link:packages/checker
-      '@holdfast/cli':
-        specifier: workspace:*
-        version: link:packages/cli
       '@holdfast/client':
         specifier: workspace:*
         version: link:packages/client
@@ -185,9 +182,15 @@ importers:
       fast-check:
         specifier: 4.10.2
         version: 4.10.2
+      holdfast:
+        specifier: workspace:@holdfast/cli@*
+        version: link:packages/cli
       knip:
         specifier: 6.44.2
         version: 6.44.2
+      pino:
+        specifier: 'catalog:'
+        version: 10.4.0
       playwright-core:
         specifier: 1.66.1
         version: 1.66.1
@@ -357,12 +360,18 @@ importers:
       '@holdfast/config':
         specifier: workspace:*
         version: link:../config
+      '@holdfast/embedded':
+        specifier: workspace:*
+        version: link:../embedded
       '@holdfast/server':
         specifier: workspace:*
         version: link:../server
       '@holdfast/storage':
         specifier: workspace:*
         version: link:../storage
+      '@holdfast/testkit':
+        specifier: workspace:*
+        version: link:../testkit
       cli-progress:
         specifier: 'catalog:'
         version: 3.12.0
@@ -376,9 +385,6 @@ importers:
         specifier: 'catalog:'
         version: 1.1.1
     devDependencies:
-      '@holdfast/testkit':
-        specifier: workspace:*
-        version: link:../testkit
       '@types/cli-progress':
         specifier: 'catalog:'
         version: 3.11.6
@@ -457,6 +463,27 @@ importers:
       '@holdfast/sim':
         specifier: workspace:*
         version: link:../sim
+
+  packages/embedded:
+    dependencies:
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../base
+      '@holdfast/client':
+        specifier: workspace:*
+        version: link:../client
+      '@holdfast/config':
+        specifier: workspace:*
+        version: link:../config
+      '@holdfast/server':
+        specifier: workspace:*
+        version: link:../server
+      '@holdfast/service':
+        specifier: workspace:*
+        version: link:../service
+      '@holdfast/storage':
+        specifier: workspace:*
+        version: link:../storage
 
   packages/grpc-server:
     dependencies:

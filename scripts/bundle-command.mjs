@@ -58,7 +58,12 @@ const { version } = JSON.parse(readFileSync(at("package.json"), "utf8"));
 const build = { version, commit: findCommit(root) };
 
 const bundle = await rolldown({
-  input: at("dist/main.js"),
+  input: [
+    "dist/main.js",
+    "dist/index.js",
+    "dist/testing.js",
+    "../embedded/dist/member-thread.js",
+  ].map(at),
   platform: "node",
   // packages/base/src/build.ts reads it.
   transform: { define: { HOLDFAST_BUILD: JSON.stringify(build) } },

@@ -77,9 +77,21 @@ const MAY_IMPORT = {
     "config",
     "console",
   ],
+  embedded: ["base", "storage", "service", "config", "client", "server"],
   testkit: ["base", "config", "client"],
   chaos: ["base", "checker", "config", "client", "testkit"],
-  cli: ["base", "certificates", "backup", "config", "client", "server", "storage", "chaos"],
+  cli: [
+    "base",
+    "certificates",
+    "backup",
+    "config",
+    "client",
+    "server",
+    "storage",
+    "embedded",
+    "testkit",
+    "chaos",
+  ],
   dev: ["base", "raft", "sim"],
 };
 

@@ -22,13 +22,27 @@ const CLIENT_DEPENDENCIES = {
   msgpackr: "protocol",
 };
 
-const COMMAND_FILES = ["packages/cli/bin", "packages/cli/bundle", "cluster-configs", "docs"];
+const FILE_EXPORTS = { "./proto/*": "./proto/*", "./package.json": "./package.json" };
+
+const COMMAND_FILES = [
+  "packages/cli/bin",
+  "packages/cli/bundle",
+  "cluster-configs",
+  "docs",
+  "proto",
+];
 
 /** Fills `directory` with the files of the package `holdfast`, at the same paths as in the repository: the command finds them there. */
-function writeCommand(directory) {
+async function writeCommand(directory) {
   for (const path of COMMAND_FILES.filter((path) => !path.startsWith("!"))) {
     cpSync(join(root, path), join(directory, path), { recursive: true });
   }
+  const types = ["index", "testing"].map((name) => join(root, `packages/cli/dist/${name}.d.ts`));
+  await bundleTypes(types, join(directory, "packages/cli/bundle"));
+  const entry = (name) => ({
+    types: `./packages/cli/bundle/${name}.d.ts`,
+    default: `./packages/cli/bundle/${name}.js`,
+  });
   const readme = readFileSync(join(root, "packages/cli/README.md"), "utf8");
   writeFileSync(join(directory, "README.md"), readme.replaceAll("](../../", "]("));
   const { version, type, bin, optionalDependencies } = read("packages/cli/package.json");
@@ -40,6 +54,7 @@ function writeCommand(directory) {
     bin: Object.fromEntries(
       Object.entries(bin).map(([name, path]) => [name, join("packages/cli", path)]),
     ),
+    exports: { ".": entry("index"), "./testing": entry("testing"), ...FILE_EXPORTS },
     files: COMMAND_FILES,
     optionalDependencies,
   };
@@ -71,6 +86,10 @@ async function writeClient(directory) {
     files: ["index.js", "index.d.ts", "THIRD-PARTY-LICENSES.txt"],
     dependencies: Object.fromEntries(installed),
   };
+}
+
+function bundleTypes(input, directory) {
+  return bundle(input, directory, [dts({ dtsInput: true, emitDtsOnly: true, tsconfig: false })]);
 }
 
 async function bundle(input, directory, plugins) {

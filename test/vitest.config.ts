@@ -63,6 +63,7 @@ const GROUPS = [
     name: "faults",
     include: [
       "test/{failover,faults}/*.test.ts",
+      "test/embedded/process.*test.ts",
       "test/operations/{process,rolling-upgrade}.*test.ts",
       "test/security/{bad-*,many-connections}.*test.ts",
       "test/support/private-network.*test.ts",

@@ -10,6 +10,7 @@ export {
   longestGapMs,
   UniqueWrites,
 } from "./load/unique-writes.ts";
+export { median } from "./percentiles.ts";
 export { CHAPTERS } from "./practices.ts";
 export { putLoadCommand } from "./put-load.ts";
 export { resilienceCommand } from "./resilience-command.ts";

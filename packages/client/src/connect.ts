@@ -1,57 +1,17 @@
-import {
-  type Priority,
-  SystemClock,
-  SystemEventLoop,
-  SystemRandom,
-} from "@holdfast/protocol/runtime";
-import { startCallSpan } from "./call-spans.ts";
+import { SystemClock, SystemRandom } from "@holdfast/protocol/runtime";
 import { AddressBook, parseAddresses } from "./core/address-book.ts";
-import { CALL_FIELDS } from "./core/call-options.ts";
-import { CLIENT_LIMITS, type ClientLimits, toLimits } from "./core/client-limits.ts";
-import { checkFields, type Fields, RECORD, TEXT } from "./core/fields.ts";
-import { Holdfast } from "./core/holdfast.ts";
+import { CLIENT_LIMITS, toLimits } from "./core/client-limits.ts";
+import { checkFields } from "./core/fields.ts";
+import type { Holdfast } from "./core/holdfast.ts";
 import type { KeySelector } from "./core/key-selector.ts";
-import { SessionClient } from "./core/session-client.ts";
 import { WATCH_FIELDS, Watch, type WatchOptions } from "./core/watch/watch.ts";
 import { GrpcStatusSource } from "./grpc/etcd-endpoint.ts";
 import { GrpcSessionTransport } from "./grpc/grpc-session-transport.ts";
 import { GrpcWatchTransport } from "./grpc/grpc-watch-transport.ts";
 import { ACCESS_FIELDS, type AccessOptions, NodeAccess } from "./grpc/node-access.ts";
+import { CLIENT_FIELDS, type ClientOptions, startClient } from "./start-client.ts";
 
-export type ConnectOptions = AccessOptions & {
-  /** Cancels the attempt to connect. It has no effect once the client is connected. */
-  readonly signal?: AbortSignal;
-  /**
-   * Timeout for reaching a node, in ms.
-   *
-   * @default 5000
-   */
-  readonly timeoutMs?: number;
-  /**
-   * The default timeout of calls, in ms.
-   *
-   * @default 5000
-   */
-  readonly callTimeoutMs?: number;
-  /**
-   * The default priority of calls. See {@link CallOptions.priority}.
-   *
-   * @default "normal"
-   */
-  readonly priority?: Priority;
-  /** The zone of this client. Serializable reads use the nodes in this zone of the cluster file, if there are any. */
-  readonly zone?: string;
-  /** Overrides some of {@link CLIENT_LIMITS}. */
-  readonly limits?: Partial<ClientLimits>;
-};
-
-const CONNECT_FIELDS: Fields<ConnectOptions> = {
-  callTimeoutMs: CALL_FIELDS.timeoutMs,
-  zone: TEXT,
-  limits: RECORD,
-  ...CALL_FIELDS,
-  ...ACCESS_FIELDS,
-};
+export type ConnectOptions = AccessOptions & ClientOptions;
 
 /**
  * Connects to a cluster by the address of any of its nodes. The client learns the other addresses
@@ -64,34 +24,15 @@ export async function connect(
   addresses: string | readonly string[],
   options: ConnectOptions = {},
 ): Promise<Holdfast> {
-  checkFields("the options of connect", options, CONNECT_FIELDS);
-  const limits = toLimits(options.limits);
-  const { signal, timeoutMs = 5000, callTimeoutMs = 5000, priority, zone } = options;
+  checkFields("the options of connect", options, { ...CLIENT_FIELDS, ...ACCESS_FIELDS });
   const access = new NodeAccess(options);
-  const clock = new SystemClock();
-  const random = new SystemRandom();
-  const session = new SessionClient(
-    {
-      clock,
-      eventLoop: new SystemEventLoop(),
-      random,
-      transport: new GrpcSessionTransport(access),
-    },
-    {
-      addresses: parseAddresses(addresses, limits.addressesMax),
-      limits,
-      warn: (message) => process.emitWarning(message, "HoldfastWarning"),
-    },
-  );
-  await session.open({ signal, timeoutMs });
-  const watching = { ports: { clock, random, transport: new GrpcWatchTransport(access) }, limits };
-  return new Holdfast(session, new GrpcStatusSource(access), {
-    timeoutMs: callTimeoutMs,
-    priority,
-    zone,
-    watching,
-    startSpan: startCallSpan,
-  });
+  const transports = {
+    sessions: new GrpcSessionTransport(access),
+    watches: new GrpcWatchTransport(access),
+    status: new GrpcStatusSource(access),
+  };
+  const { addressesMax } = toLimits(options.limits);
+  return startClient(parseAddresses(addresses, addressesMax), transports, options);
 }
 
 /**

@@ -1,5 +1,4 @@
 import type { BackupConfig } from "./backup-config.ts";
-import type { CompactionConfig } from "./compaction-config.ts";
 import type { HttpConfig } from "./http-config.ts";
 import type { LogLevel } from "./log-levels.ts";
 
@@ -124,6 +123,21 @@ export interface ClientsConfig {
   /** Whether the node serves the JSON gateway. Default: true. */
   readonly gateway?: boolean;
 }
+
+/** Automatic compaction; the same on every node (decision 15). */
+export type CompactionConfig =
+  /** Compact revisions that were replaced longer ago than `retentionMs`. */
+  | { readonly mode: "periodic"; readonly retentionMs: number }
+  /** Keep this many revisions. */
+  | { readonly mode: "revision"; readonly revisions: number }
+  /** Compact only when a client requests it. */
+  | { readonly mode: "off" };
+
+/** Applies if neither the file nor a flag or variable sets compaction. */
+export const COMPACTION_DEFAULT: CompactionConfig = Object.freeze({
+  mode: "periodic",
+  retentionMs: 3_600_000,
+});
 
 /** How the leader replaces voters that have failed (decision 37). */
 export interface HealingConfig {

@@ -1,22 +1,8 @@
 import { z } from "zod";
+import { COMPACTION_DEFAULT, type CompactionConfig } from "./cluster-config.ts";
 import { durationMs } from "./duration.ts";
 
-/** Automatic compaction; the same on every node (decision 15). */
-export type CompactionConfig =
-  /** Compact revisions that were replaced longer ago than `retentionMs`. */
-  | { readonly mode: "periodic"; readonly retentionMs: number }
-  /** Keep this many revisions. */
-  | { readonly mode: "revision"; readonly revisions: number }
-  /** Compact only when a client requests it. */
-  | { readonly mode: "off" };
-
 const HOUR_MS = 3_600_000;
-
-/** Applies if neither the file nor a flag or variable sets compaction. */
-export const COMPACTION_DEFAULT: CompactionConfig = Object.freeze({
-  mode: "periodic",
-  retentionMs: HOUR_MS,
-});
 
 /** The longest retention: a year. */
 export const RETENTION_MS_MAX: number = 366 * 24 * HOUR_MS;

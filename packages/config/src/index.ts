@@ -7,6 +7,8 @@ export {
   type ClientsConfig,
   type ClusterConfig,
   type ClusterLimits,
+  COMPACTION_DEFAULT,
+  type CompactionConfig,
   HEALING_DEFAULT,
   type HealingConfig,
   type JwtConfig,
@@ -15,10 +17,6 @@ export {
   type TlsConfig,
   type TlsPorts,
 } from "./cluster-config.ts";
-export {
-  COMPACTION_DEFAULT,
-  type CompactionConfig,
-} from "./compaction-config.ts";
 export { ConfigError } from "./config-error.ts";
 export { type Environment, NODE_VARIABLES } from "./environment.ts";
 export {

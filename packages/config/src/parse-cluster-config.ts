@@ -7,6 +7,7 @@ import { type BrokenRule, checkClusterConfig, formatPath } from "./check-cluster
 import {
   CLUSTER_LIMITS,
   type ClusterConfig,
+  type CompactionConfig,
   HEALING_DEFAULT,
   type NodeConfig,
 } from "./cluster-config.ts";
@@ -15,7 +16,7 @@ import {
   type WrittenConfig,
   type WrittenNode,
 } from "./cluster-config-schema.ts";
-import { type CompactionConfig, readCompaction } from "./compaction-config.ts";
+import { readCompaction } from "./compaction-config.ts";
 import { ConfigError, type ConfigProblem } from "./config-error.ts";
 import { nearest } from "./nearest.ts";
 

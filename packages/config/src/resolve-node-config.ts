@@ -3,6 +3,7 @@ import { checkClusterConfig, formatPath } from "./check-cluster-config.ts";
 import {
   CLUSTER_LIMITS,
   type ClusterConfig,
+  type CompactionConfig,
   type ListenConfig,
   type NodeConfig,
 } from "./cluster-config.ts";
@@ -17,7 +18,6 @@ import {
   quotaSchema,
 } from "./cluster-config-schema.ts";
 import {
-  type CompactionConfig,
   compactionModeSchema,
   readCompaction,
   retentionSchema,

@@ -89,6 +89,7 @@ export class ClientEdge {
   #admission: Pick<Admission, "hasRefused"> = { hasRefused: () => false };
   #sessions: SessionService | undefined;
   #watches: WatchService | undefined;
+  #services: ClientServices | undefined;
   #methods: ServedMethods | undefined;
   #keepAlives: KeepAliveStreams | undefined;
   #port: ClientPort | undefined;
@@ -191,6 +192,7 @@ export class ClientEdge {
 
   async #open(): Promise<void> {
     const services = this.#createServices();
+    this.#services = services;
     const { replica, calls, headers, certificates, logger } = services;
     const methods = createGrpcServices(services);
     this.#methods = methods;
@@ -242,6 +244,11 @@ export class ClientEdge {
   /** See {@link import("@holdfast/config").ClusterLimits.slowRequestMs}. */
   set slowRequestMs(limitMs: number) {
     this.#meter.slow.limitMs = limitMs;
+  }
+
+  /** The services behind the port, after `start`. */
+  get services(): ClientServices | undefined {
+    return this.#services;
   }
 
   /** The gRPC methods with their handlers, after `start`. */

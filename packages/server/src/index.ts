@@ -2,5 +2,6 @@ export { checkFiles } from "./check-files.ts";
 export { findPortHolder } from "./client-port/port-holder.ts";
 export type { NodeSupervisor } from "./faults/fault-service.ts";
 export type { StartOptions } from "./node.ts";
-export { type NodeStatus, type RunningNode, runNode } from "./run-node.ts";
+export type { NodeStatus } from "./node-status.ts";
+export { type RunningNode, runNode } from "./run-node.ts";
 export { pinoLogger } from "./telemetry/pino-logger.ts";

@@ -2,7 +2,8 @@ import { totalmem } from "node:os";
 import { type Logger, silentLogger } from "@holdfast/base";
 import { type NodeConfig, parseClusterConfig } from "@holdfast/config";
 import { expect, test } from "vitest";
-import { keyIndexBytesMax, logOpenAccess } from "./node.ts";
+import { logOpenAccess } from "./node.ts";
+import { keyIndexBytesMax } from "./replica-options.ts";
 
 test.each([
   ["{}", []],

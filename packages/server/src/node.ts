@@ -1,31 +1,25 @@
-import { totalmem } from "node:os";
 import { setTimeout as pause } from "node:timers/promises";
 import { AuditLog, JwtTokens } from "@holdfast/auth";
 import { ContinuousBackup, openBackupStore, systemHost } from "@holdfast/backup";
 import {
   addressOf,
   type BootId,
-  type ClusterId,
   FIRST_GROUP,
   type Logger,
-  messageOf,
   randomBytes,
   toHex,
 } from "@holdfast/base";
 import { SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
 import { type ClusterConfig, isLoopbackAddress, type NodeConfig } from "@holdfast/config";
 import { DEFAULT_OPERATION_LIMITS } from "@holdfast/protocol/commands";
-import { resolveRaftOptions } from "@holdfast/raft";
 import {
   type ConfiguredNode,
   forceNewCluster,
   Replica,
-  type ReplicaOptions,
   type ReplicaParts,
-  resolveReplicaOptions,
 } from "@holdfast/replica";
-import { KEY_INDEX_LIMITS, rowLayout } from "@holdfast/state-machine";
-import { DataDirectory, NodeDisk, type NodeDiskParts } from "@holdfast/storage";
+import { rowLayout } from "@holdfast/state-machine";
+import { DataDirectory, type NodeDisk } from "@holdfast/storage";
 import { decodeMembership, encodeMembership, GrpcPeerNetwork } from "@holdfast/transport";
 import { ClientEdge, type ClientEdgeOptions } from "./client-edge.ts";
 import { CLIENT_PORT_DEFAULTS } from "./client-port/client-port.ts";
@@ -33,9 +27,12 @@ import { clusterFile } from "./cluster-file.ts";
 import { EventExchange } from "./events/event-exchange.ts";
 import type { EventLog } from "./events/event-log.ts";
 import { FaultService, type NodeSupervisor } from "./faults/fault-service.ts";
+import { openDisk, recordMember } from "./member-directory.ts";
 import { NodeCertificates } from "./node-certificates.ts";
 import { connectionLimits, openFilesLimit } from "./open-files.ts";
 import { finishRebuildWhenVoting } from "./rebuild/finish-rebuild.ts";
+import { replicaOptions } from "./replica-options.ts";
+import { metricsObserver } from "./telemetry/metrics-observer.ts";
 import type { RequestTraces } from "./telemetry/request-traces.ts";
 
 /** How a node starts, besides its configuration. */
@@ -273,13 +270,7 @@ async function openOn(
     diskSpace: disk.space,
     openEngine: (...wanted) => disk.openEngine(...wanted),
     openStagingEngine: (...wanted) => disk.openStagingEngine(...wanted),
-    observe: {
-      logWritten: (seconds) => edge.metrics.noteWalWrite(seconds),
-      stateWritten: (seconds) => edge.metrics.noteStateCommit(seconds),
-      appliedSlowly: () => edge.metrics.noteSlowApply(),
-      snapshotsUnderWay: (direction, count) => edge.metrics.snapshots.underWay(direction, count),
-      snapshotEnded: (transfer) => edge.metrics.snapshots.ended(transfer),
-    },
+    observe: metricsObserver(() => edge.metrics),
   });
   const connections = checkedConnectionLimits(logger);
   const network: GrpcPeerNetwork = new GrpcPeerNetwork({
@@ -396,60 +387,6 @@ function checkedConnectionLimits(logger: Logger): ReturnType<typeof connectionLi
   return connections;
 }
 
-function replicaOptions({
-  raft,
-  limits,
-  compaction,
-  healing,
-  clients,
-}: ClusterConfig): ReplicaOptions {
-  const {
-    diskReserveBytes: _,
-    rangeBytesMax: _range,
-    stallLimitMs: __,
-    slowRequestMs: ___,
-    keyIndexBytes,
-    ...others
-  } = limits;
-  const { leaderZone, ...timings } = raft;
-  return resolveReplicaOptions({
-    ...others,
-    entryBytesMax: Math.max(
-      clients?.requestBytesMax ?? 0,
-      DEFAULT_OPERATION_LIMITS.requestBytesMax,
-    ),
-    keyIndex: { ...KEY_INDEX_LIMITS, loadedBytesMax: keyIndexBytesMax(keyIndexBytes) },
-    raft: resolveRaftOptions(timings),
-    compaction,
-    healing: { ...healing, leaderZone },
-  });
-}
-
-/** Opens the log, and checks that a member has not lost it. */
-async function openDisk(
-  directory: DataDirectory,
-  parts: Omit<NodeDiskParts, "path">,
-): Promise<NodeDisk> {
-  const disk = await NodeDisk.open({ ...parts, path: directory.path });
-  try {
-    directory.checkLog(disk.recovered.get(FIRST_GROUP)?.head.clusterId !== undefined);
-    return disk;
-  } catch (failure) {
-    await disk.close();
-    throw failure;
-  }
-}
-
-function recordMember(directory: DataDirectory, clusterId: ClusterId, logger: Logger): void {
-  directory.recordMember(clusterId).catch((failure: unknown) => {
-    // The next start tries again, because the log has the membership.
-    logger.warn(
-      { why: messageOf(failure) },
-      "the membership could not be recorded in the identity of the store",
-    );
-  });
-}
-
 /** Returns the names of all other nodes in the cluster file or the membership. */
 function otherNames(
   { nodes }: ClusterConfig,
@@ -465,19 +402,6 @@ function otherNames(
 function configured({ id, peer, client, zone, role }: NodeConfig): ConfiguredNode {
   const roles = { isStandby: role !== "voter", isReadReplica: role === "read-replica" };
   return { name: id, peerAddress: peer, clientAddress: client, zone, ...roles };
-}
-
-/** The key index gets at most this share of the node's memory, so that a small container does not run out of it. */
-const KEY_INDEX_SHARE_MAX = 0.25;
-
-/** The limit of the key index for the value of `limits.keyIndexBytes`. */
-export function keyIndexBytesMax(configured: number, memoryBytes: number = nodeMemory()): number {
-  return Math.min(configured, Math.floor(KEY_INDEX_SHARE_MAX * memoryBytes));
-}
-
-/** Without a limit, `constrainedMemory` returns 0, `undefined` or a huge number, depending on the system. */
-function nodeMemory(): number {
-  return Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
 }
 
 /**

@@ -4,38 +4,23 @@ import {
   type DamagedStoreError,
   damageIn,
   ETCD_VERSION,
-  hexId,
   type Logger,
   messageOf,
 } from "@holdfast/base";
 import { SystemRandom } from "@holdfast/base/node";
 import type { ResolvedNodeConfig } from "@holdfast/config";
 import { LastCopyError } from "@holdfast/raft";
-import { REMOVED_REASON, type ReplicaStatus, StateDivergedError } from "@holdfast/replica";
+import { REMOVED_REASON, StateDivergedError } from "@holdfast/replica";
 import { replaceDamagedStore } from "@holdfast/storage";
 import { EventLog } from "./events/event-log.ts";
 import { EventLogger } from "./events/event-logger.ts";
 import type { NodeSupervisor } from "./faults/fault-service.ts";
 import { Node, type StartOptions } from "./node.ts";
+import { type NodeEnd, type NodeStatus, statusOf } from "./node-status.ts";
 import { askOthers, whyCannotRebuild } from "./rebuild/check-other-members.ts";
 import { RunningConfig } from "./running-config.ts";
 import { logTo } from "./telemetry/log-output.ts";
 import { pinoLogger } from "./telemetry/pino-logger.ts";
-
-/** The state of a node, for `holdfast up`. */
-export interface NodeStatus {
-  readonly role: string;
-  /** The name of the known leader. */
-  readonly leader: string | undefined;
-  readonly term: number;
-  /** Why the node does not serve clients; `undefined` if it does. */
-  readonly notServingReason: string | undefined;
-}
-
-export interface NodeEnd {
-  readonly reason: "stopped" | "failed";
-  readonly message?: string | undefined;
-}
 
 /** A started node. */
 export interface RunningNode {
@@ -62,6 +47,8 @@ export interface RunOptions extends ResolvedNodeConfig, StartOptions {
   readonly supervisor?: NodeSupervisor | undefined;
   /** Called when an operator stops the node with a request. The caller then calls `stop`. */
   readonly requestStop: () => void;
+  /** Default: lines of JSON on standard output. */
+  readonly logger?: Logger;
 }
 
 /** The interval at which a damaged node checks whether the other members can rebuild it, in ms. */
@@ -76,9 +63,11 @@ const RETRY_MS_MAX = 300_000;
  */
 export async function runNode(options: RunOptions): Promise<RunningNode> {
   const config = new RunningConfig(options, options.readConfig);
-  const logger = pinoLogger(() => config.logLevel, logTo(options.logFds)).child({
-    node: options.node.id,
-  });
+  const logger = (options.logger ?? pinoLogger(() => config.logLevel, logTo(options.logFds))).child(
+    {
+      node: options.node.id,
+    },
+  );
   logger.info(
     {
       ...BUILD,
@@ -340,14 +329,4 @@ class NodeRun implements RunningNode {
     this.#status = status;
     for (const listener of this.#listeners) listener(status);
   }
-}
-
-function statusOf({ role, leader, term, membership, notServingReason }: ReplicaStatus): NodeStatus {
-  const name = membership.profiles.find(({ id }) => id === leader)?.name;
-  return {
-    role,
-    leader: name ?? (leader === undefined ? undefined : hexId(leader)),
-    term,
-    notServingReason,
-  };
 }

@@ -4,7 +4,7 @@ export {
   RESTORING,
   storedIdentity,
 } from "./directory/data-directory.ts";
-export { lockDirectory } from "./directory/directory-lock.ts";
+export { DirectoryInUseError, lockDirectory } from "./directory/directory-lock.ts";
 export { NodeDisk, type NodeDiskParts } from "./directory/node-disk.ts";
 export { replaceDamagedStore } from "./directory/replace-damaged-store.ts";
 export type { NodePlace } from "./directory/store-identity.ts";

@@ -1,8 +1,8 @@
 import { messageOf } from "@holdfast/base";
 
 export interface EventuallyOptions {
-  /** Time limit, in ms. */
-  readonly within: number;
+  /** Time limit, in ms. Default: 30000. */
+  readonly within?: number;
   /** Describes the condition for the error message. */
   readonly what?: string;
 }
@@ -16,7 +16,7 @@ const PAUSE_MS = { min: 5, max: 200 } as const;
  */
 export async function eventually<Value>(
   condition: () => Promise<Value> | Value,
-  { within, what = "the condition" }: EventuallyOptions,
+  { within = 30_000, what = "the condition" }: EventuallyOptions = {},
 ): Promise<Exclude<Value, false | undefined>> {
   const deadline = performance.now() + within;
   let lastFailure: unknown;

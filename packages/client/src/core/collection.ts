@@ -3,6 +3,7 @@ import type { CallOptions, ListSettings } from "./call-options.ts";
 import type { Entry } from "./entry.ts";
 import type { KeySelector } from "./key-selector.ts";
 import type { Lifetime } from "./operations.ts";
+import { recognizeCopies } from "./recognize-copies.ts";
 import { invalidArgument, RequestError, refused } from "./request-error.ts";
 
 /** A namespace or a transaction. */
@@ -15,6 +16,10 @@ interface CollectionStore {
 
 /** A value is not JSON, or does not match the schema of its collection. The code is `INVALID_VALUE`. */
 export class InvalidValueError extends RequestError {
+  static {
+    recognizeCopies(InvalidValueError, "InvalidValueError");
+  }
+
   /** With the prefix of the collection. */
   readonly key: string;
   readonly issues: readonly StandardSchemaV1.Issue[];

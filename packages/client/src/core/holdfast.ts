@@ -13,6 +13,7 @@ import {
   resultError,
 } from "./operation-answer.ts";
 import { toCompact, toRaiseRevision } from "./operations.ts";
+import { recognizeCopies } from "./recognize-copies.ts";
 import type { Resilience } from "./resilience.ts";
 import type { SessionClient } from "./session-client.ts";
 
@@ -27,6 +28,10 @@ import type { SessionClient } from "./session-client.ts";
  * - A missing key is `undefined`, not an exception. All exceptions are `HoldfastError`s.
  */
 export class Holdfast extends Namespace implements AsyncDisposable {
+  static {
+    recognizeCopies(Holdfast, "Holdfast");
+  }
+
   readonly #session: SessionClient;
   readonly #statusSource: StatusSource;
   readonly #connection: Connection;

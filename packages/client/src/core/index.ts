@@ -1,13 +1,20 @@
 // The client without gRPC, for use with another transport.
 
+export {
+  CLIENT_FIELDS,
+  type ClientOptions,
+  startClient,
+  type Transports,
+} from "../start-client.ts";
 export { AddressBook } from "./address-book.ts";
 export type { Lock } from "./claims/lock.ts";
 export { CLIENT_LIMITS, type ClientLimits } from "./client-limits.ts";
 export type { ClusterMember } from "./cluster-admin.ts";
 export { Entry } from "./entry.ts";
+export { checkFields, rule } from "./fields.ts";
 export { Holdfast } from "./holdfast.ts";
 export type { TxnRequestOperation } from "./operations.ts";
-export { RequestError } from "./request-error.ts";
+export { abortedError, invalidArgument, RequestError } from "./request-error.ts";
 export { SessionClient } from "./session-client.ts";
 export type {
   RequestFrame,
@@ -22,6 +29,7 @@ export type { Change } from "./watch/watch.ts";
 export { CompactedError, Watch } from "./watch/watch.ts";
 export type {
   OpenWatch,
+  ReportedChange,
   WatchListener,
   WatchRequest,
   WatchTransport,

@@ -1,5 +1,6 @@
 import type { ReadRefusal } from "@holdfast/protocol/commands";
 import { HoldfastError, type Outcome } from "@holdfast/protocol/runtime";
+import { recognizeCopies } from "./recognize-copies.ts";
 
 export interface RequestErrorDetails {
   readonly code: string;
@@ -20,6 +21,10 @@ export interface RequestErrorDetails {
  * `TOO_MANY_KEYS`, `UNAVAILABLE` and `WATCH_REFUSED`. Other codes come from the node.
  */
 export class RequestError extends HoldfastError {
+  static {
+    recognizeCopies(RequestError, "RequestError");
+  }
+
   readonly code: string;
   readonly outcome: Outcome;
   override readonly retryable: boolean;

@@ -5,6 +5,7 @@ import { clusterChangedError } from "../cluster-identity.ts";
 import { Entry, textOf } from "../entry.ts";
 import { BOOLEAN, COUNT, type Fields, oneOf, SIGNAL } from "../fields.ts";
 import { type KeySelector, toKeyRange } from "../key-selector.ts";
+import { recognizeCopies } from "../recognize-copies.ts";
 import { abortedError, closedError, RequestError } from "../request-error.ts";
 import { RetryBudget } from "../retry-budget.ts";
 import { RetryTimer } from "../retry-timer.ts";
@@ -37,6 +38,10 @@ export class Change {
 
 /** The next changes were compacted. Read the keys again, and watch from the revision after that read. */
 export class CompactedError extends RequestError {
+  static {
+    recognizeCopies(CompactedError, "CompactedError");
+  }
+
   /** The lowest revision that is still readable. */
   readonly compactRevision: Revision;
 

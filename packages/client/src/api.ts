@@ -1,0 +1,58 @@
+// What a client takes and returns. The package `holdfast` exports it too, so it must not load gRPC.
+
+export type { ConnectOptions } from "./connect.ts";
+export type {
+  AddOptions,
+  CallOptions,
+  DeleteOptions,
+  GetOptions,
+  ListOptions,
+  ListSettings,
+  PutOptions,
+  RangeOptions,
+  ReadOptions,
+} from "./core/call-options.ts";
+export type { ClaimOptions } from "./core/claims/claim.ts";
+export { Leadership } from "./core/claims/election.ts";
+export { Lock } from "./core/claims/lock.ts";
+export { CLIENT_LIMITS, type ClientLimits } from "./core/client-limits.ts";
+export type {
+  EndpointStatus,
+  NodeDescription,
+  NodeDown,
+  NodeUp,
+  StatusSource,
+} from "./core/cluster-status.ts";
+export { Collection, InvalidValueError } from "./core/collection.ts";
+export { Entry } from "./core/entry.ts";
+export { Holdfast } from "./core/holdfast.ts";
+export type { BytesLike, KeySelector } from "./core/key-selector.ts";
+export { Lease, type LeaseOptions } from "./core/lease.ts";
+export { Namespace } from "./core/namespace.ts";
+export type {
+  AddAnswer,
+  CompactAnswer,
+  DeleteAnswer,
+  PutAnswer,
+  RangeAnswer,
+  TxnAnswer,
+  TxnBranchAnswer,
+} from "./core/operation-answer.ts";
+export type {
+  AddSettings,
+  Comparison,
+  Lifetime,
+  PutSettings,
+  RangeSelection,
+  TxnRequest,
+  TxnRequestOperation,
+} from "./core/operations.ts";
+export { RequestError } from "./core/request-error.ts";
+export type { BreakerState, NodeResilience, Resilience } from "./core/resilience.ts";
+export type { TransactionOptions } from "./core/transactions/run-transaction.ts";
+export { Transaction } from "./core/transactions/transaction.ts";
+export { Mirror, type MirrorOptions } from "./core/watch/mirror.ts";
+export { Change, CompactedError, Watch, type WatchOptions } from "./core/watch/watch.ts";
+export type { LogInOptions } from "./grpc/log-in.ts";
+export type { AccessOptions, ClientTls } from "./grpc/node-access.ts";
+export type { ClientOptions } from "./start-client.ts";

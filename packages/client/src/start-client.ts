@@ -1,0 +1,91 @@
+import {
+  type Priority,
+  SystemClock,
+  SystemEventLoop,
+  SystemRandom,
+} from "@holdfast/protocol/runtime";
+import { startCallSpan } from "./call-spans.ts";
+import { CALL_FIELDS } from "./core/call-options.ts";
+import { type ClientLimits, toLimits } from "./core/client-limits.ts";
+import type { StatusSource } from "./core/cluster-status.ts";
+import { type Fields, RECORD, TEXT } from "./core/fields.ts";
+import { Holdfast } from "./core/holdfast.ts";
+import { SessionClient } from "./core/session-client.ts";
+import type { SessionTransport } from "./core/session-transport.ts";
+import type { WatchTransport } from "./core/watch/watch-transport.ts";
+
+/** The settings of a client, however it reaches the nodes. */
+export interface ClientOptions {
+  /** Cancels the attempt to connect. It has no effect once the client is connected. */
+  readonly signal?: AbortSignal;
+  /**
+   * Timeout for reaching a node, in ms.
+   *
+   * @default 5000
+   */
+  readonly timeoutMs?: number;
+  /**
+   * The default timeout of calls, in ms.
+   *
+   * @default 5000
+   */
+  readonly callTimeoutMs?: number;
+  /**
+   * The default priority of calls. See {@link CallOptions.priority}.
+   *
+   * @default "normal"
+   */
+  readonly priority?: Priority;
+  /** The zone of this client. Serializable reads use the nodes in this zone of the cluster file, if there are any. */
+  readonly zone?: string;
+  /** Overrides some of {@link CLIENT_LIMITS}. */
+  readonly limits?: Partial<ClientLimits>;
+}
+
+export const CLIENT_FIELDS: Fields<ClientOptions> = {
+  callTimeoutMs: CALL_FIELDS.timeoutMs,
+  zone: TEXT,
+  limits: RECORD,
+  ...CALL_FIELDS,
+};
+
+/** How a client reaches the nodes: over gRPC, or inside its process. */
+export interface Transports {
+  readonly sessions: SessionTransport;
+  readonly watches: WatchTransport;
+  readonly status: StatusSource;
+}
+
+/** Returns a client when a node has accepted it. The caller has checked the arguments. */
+export async function startClient(
+  addresses: readonly string[],
+  transports: Transports,
+  options: ClientOptions,
+): Promise<Holdfast> {
+  const limits = toLimits(options.limits);
+  const { signal, timeoutMs = 5000, callTimeoutMs = 5000, priority, zone } = options;
+  const clock = new SystemClock();
+  const random = new SystemRandom();
+  const session = new SessionClient(
+    {
+      clock,
+      eventLoop: new SystemEventLoop(),
+      random,
+      transport: transports.sessions,
+    },
+    {
+      addresses,
+      limits,
+      warn: (message) => process.emitWarning(message, "HoldfastWarning"),
+    },
+  );
+  await session.open({ signal, timeoutMs });
+  const watching = { ports: { clock, random, transport: transports.watches }, limits };
+  return new Holdfast(session, transports.status, {
+    timeoutMs: callTimeoutMs,
+    priority,
+    zone,
+    watching,
+    startSpan: startCallSpan,
+  });
+}

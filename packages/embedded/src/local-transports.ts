@@ -1,0 +1,162 @@
+import { SystemClock } from "@holdfast/base/node";
+import type { EndpointStatus, RequestError } from "@holdfast/client";
+import type {
+  OpenWatch,
+  ReportedChange,
+  SessionReply,
+  SessionStream,
+  SessionStreamHandlers,
+  Transports,
+  WatchListener,
+  WatchRequest,
+} from "@holdfast/client/core";
+import {
+  type FromStream,
+  type StatusReply,
+  type StreamReply,
+  type StreamRequest,
+  type StreamStart,
+  type ToStream,
+  type WatchReply,
+  withOwnBuffer,
+} from "./messages.ts";
+
+interface Handlers<Reply> {
+  received(reply: Reply): void;
+  ended(reason: string): void;
+  /** Called when the member has stopped, so that another attempt would fail too. */
+  failed(failure: RequestError): void;
+}
+
+interface Stream {
+  send(request: StreamRequest): void;
+  close(): void;
+}
+
+/** Carries the streams of a client to the member in its own process, in place of gRPC. */
+export class LocalTransports implements Transports {
+  readonly sessions: Transports["sessions"] = { open: (_, handlers) => this.#session(handlers) };
+  readonly watches: Transports["watches"] = {
+    open: (_, request, listener) => this.#watch(request, listener),
+    close: () => undefined,
+  };
+  readonly status: Transports["status"] = { status: (...asked) => this.#status(...asked) };
+  readonly #post: (message: ToStream) => void;
+  readonly #streams = new Map<number, Handlers<StreamReply>>();
+  #lastId = 0;
+  #failure: RequestError | undefined;
+
+  constructor(post: (message: ToStream) => void) {
+    this.#post = post;
+  }
+
+  receive(message: FromStream): void {
+    if (message.kind === "reply") this.#streams.get(message.id)?.received(message.reply);
+    else this.#close(message.id)?.ended(message.reason);
+  }
+
+  /** Ends all present and future streams. */
+  fail(failure: RequestError): void {
+    this.#failure = failure;
+    for (const id of [...this.#streams.keys()]) this.#close(id)?.failed(failure);
+  }
+
+  #open<Reply extends StreamReply>(start: StreamStart, handlers: Handlers<Reply>): Stream {
+    const id = ++this.#lastId;
+    this.#streams.set(id, handlers);
+    if (this.#failure === undefined) this.#post({ kind: "open", id, start });
+    else void Promise.resolve(this.#failure).then((failure) => this.fail(failure));
+    return {
+      send: (request) => this.#post({ kind: "request", id, request }),
+      close: () => void this.#close(id),
+    };
+  }
+
+  #close(id: number): Handlers<StreamReply> | undefined {
+    const handlers = this.#streams.get(id);
+    if (this.#streams.delete(id)) this.#post({ kind: "close", id });
+    return handlers;
+  }
+
+  #session({ received, ended }: SessionStreamHandlers): SessionStream {
+    const failed = ({ code, message, outcome, retryable }: RequestError): void => {
+      received({ kind: "failure", firstSequence: 0, readId: 0, code, message, outcome, retryable });
+    };
+    const { send, close } = this.#open<SessionReply>(
+      { kind: "session" },
+      { received, ended, failed },
+    );
+    return {
+      send: (frame) => {
+        if (frame.kind !== "request") return send(frame);
+        const [commands, queries] = [withOwnBuffer(frame.commands), withOwnBuffer(frame.queries)];
+        send({ ...frame, commands, queries });
+      },
+      close,
+    };
+  }
+
+  #watch(request: WatchRequest, listener: WatchListener): OpenWatch {
+    let parts: (readonly ReportedChange[])[] = [];
+    let isPaused = false;
+    let bytes = 0;
+    // The member stops sending while too many bytes are not confirmed.
+    const confirm = (): void => {
+      if (isPaused || bytes === 0) return;
+      send({ kind: "taken", bytes });
+      bytes = 0;
+    };
+    const received = (reply: WatchReply): void => {
+      if (reply.kind === "created") return listener.created(reply.revision);
+      if (reply.kind === "progress") return listener.changed([], reply.revision);
+      if (reply.kind !== "changed") {
+        close();
+        return "reason" in reply
+          ? listener[reply.kind](reply.reason)
+          : listener.compacted(reply.revision);
+      }
+      bytes += reply.bytes;
+      parts.push(reply.changes);
+      if (!reply.isPart) {
+        listener.changed(parts.flat(), reply.revision);
+        parts = [];
+      }
+      confirm();
+    };
+    const { ended, refused: failed } = listener;
+    const { send, close } = this.#open({ kind: "watch", request }, { received, ended, failed });
+    return {
+      requestProgress: () => send({ kind: "progress" }),
+      pause: () => {
+        isPaused = true;
+      },
+      resume: () => {
+        isPaused = false;
+        confirm();
+      },
+      close,
+    };
+  }
+
+  #status(endpoint: string, timeoutMs: number): Promise<EndpointStatus> {
+    return new Promise((resolve) => {
+      const finish = (status: EndpointStatus): void => {
+        cancel();
+        close();
+        resolve(status);
+      };
+      const ended = (reason: string): void => finish({ kind: "down", endpoint, reason });
+      const cancel = new SystemClock().timer(timeoutMs, () =>
+        ended(`no response within ${timeoutMs} ms`),
+      );
+      const { close } = this.#open<StatusReply>(
+        { kind: "status" },
+        {
+          received: (status) => finish({ ...status, endpoint }),
+          ended,
+          failed: ({ message }) => ended(message),
+        },
+      );
+    });
+  }
+}

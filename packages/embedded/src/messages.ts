@@ -1,0 +1,70 @@
+// What an application and its member send each other. Both sides come from one build, so neither checks the messages.
+import type { NodeUp } from "@holdfast/client";
+import type {
+  ReportedChange,
+  SessionFrame,
+  SessionReply,
+  WatchRequest,
+} from "@holdfast/client/core";
+import type { ResolvedNodeConfig } from "@holdfast/config";
+import type { NodeStatus } from "@holdfast/server";
+import type { LoneOptions } from "@holdfast/server/lone";
+
+/** Which member to run. */
+export interface MemberPlan {
+  readonly node: LoneOptions | (ResolvedNodeConfig & { readonly enableFaults: boolean });
+  /** `unread[0]` counts the lines on their way to the application. Both threads share its memory. */
+  readonly log: { readonly level: "debug" | "info"; readonly unread: Int32Array } | undefined;
+}
+
+/** The first message of a stream. */
+export type StreamStart =
+  | { readonly kind: "session" | "status" }
+  | { readonly kind: "watch"; readonly request: WatchRequest };
+
+export type StreamRequest =
+  | SessionFrame
+  | { readonly kind: "progress" }
+  /** The watch has room again for changes of this size. */
+  | { readonly kind: "taken"; readonly bytes: number };
+
+export type WatchReply =
+  | { readonly kind: "created" | "progress" | "compacted"; readonly revision: number }
+  | { readonly kind: "refused" | "overloaded"; readonly reason: string }
+  | {
+      readonly kind: "changed";
+      readonly changes: readonly ReportedChange[];
+      readonly revision: number;
+      /** Whether the next reply continues the last revision. */
+      readonly isPart: boolean;
+      readonly bytes: number;
+    };
+
+export type StatusReply = Omit<NodeUp, "endpoint">;
+export type StreamReply = SessionReply | WatchReply | StatusReply;
+
+export type ToStream =
+  | { readonly kind: "open"; readonly id: number; readonly start: StreamStart }
+  | { readonly kind: "request"; readonly id: number; readonly request: StreamRequest }
+  | { readonly kind: "close"; readonly id: number };
+
+export type FromStream =
+  | { readonly kind: "reply"; readonly id: number; readonly reply: StreamReply }
+  | { readonly kind: "ended"; readonly id: number; readonly reason: string };
+
+export type ToMember = ToStream | { readonly kind: "stop" };
+
+export type FromMember =
+  | FromStream
+  | { readonly kind: "status"; readonly status: NodeStatus }
+  | { readonly kind: "log"; readonly line: string }
+  /** The last message: the member has closed its files and ports. */
+  | {
+      readonly kind: "stopped";
+      readonly failure?: { readonly code: string; readonly message: string };
+    };
+
+/** A message port copies the whole buffer behind a view, which may have megabytes. */
+export function withOwnBuffer(bytes: Uint8Array): Uint8Array {
+  return bytes.length === bytes.buffer.byteLength ? bytes : new Uint8Array(bytes);
+}

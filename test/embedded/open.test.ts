@@ -1,0 +1,151 @@
+import { symlink, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { Holdfast, RequestError } from "@holdfast/client";
+import { temporaryDirectory } from "@holdfast/testkit";
+import { type EmbeddedStore, type OpenOptions, open } from "holdfast";
+import { pino } from "pino";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { runProgram } from "./run-program.ts";
+
+const MIB = 1024 * 1024;
+const directory = await temporaryDirectory();
+afterAll(() => directory.remove());
+
+describe.for([
+  { where: "in memory", options: {} },
+  { where: "in a directory", options: { data: join(directory.path, "new/state") } },
+])("a store $where", ({ options }) => {
+  const lines: unknown[] = [];
+  const logger = pino({ base: { app: "shop" } }, { write: (line) => lines.push(JSON.parse(line)) });
+  let store: EmbeddedStore;
+  beforeAll(async () => {
+    store = await open({ ...options, logger, callTimeoutMs: 60_000 });
+  });
+  afterAll(() => store.close());
+
+  test("is the client of connect, with keys, history and a status", async () => {
+    const { revision } = await store.put("a", "1");
+    await store.put("a", "2");
+
+    expect(store).toBeInstanceOf(Holdfast);
+    expect((await store.get("a", { revision }))?.text()).toBe("1");
+    expect((await store.get("a", { serializable: true }))?.text()).toBe("2");
+    expect(await store.status()).toMatchObject([{ kind: "up", isLeader: true, errors: [] }]);
+    expect(store.member.status).toMatchObject({ role: "leader", leader: "n1" });
+  });
+
+  test("keeps a mirror current while transactions change it and other keys", async () => {
+    await using mirror = await store.mirror({ prefix: "counters/" });
+    await store.transaction((tx) => tx.add("counters/a", 2));
+    const { revision } = await store.add("elsewhere", 1);
+
+    await mirror.sync();
+
+    expect([mirror.get("counters/a")?.text(), mirror.revision]).toEqual(["2", revision]);
+  });
+
+  test("passes a lock to the next caller", async () => {
+    const first = await store.lock("job");
+    const second = store.lock("job");
+    await first.release();
+
+    expect((await second).token).toBeGreaterThan(first.token);
+  });
+
+  test("shares no bytes with its caller", async () => {
+    await using watch = store.watch("bytes");
+    const value = Uint8Array.of(1);
+    await store.put("bytes", value);
+
+    value.fill(2);
+    (await store.get("bytes"))?.value.fill(3);
+    (await watch.next()).value?.entry?.value.fill(4);
+
+    expect((await store.get("bytes"))?.value[0]).toBe(1);
+  });
+
+  test("gives all changes to a watch that is read late, also those of one large revision", async () => {
+    const keys = Array.from({ length: 3000 }, (_, at) => `many/${at}`);
+    await using watch = store.watch({ prefix: "many/" });
+    await Promise.all(keys.map((key) => store.put(key, "x".repeat(2000))));
+    await store.delete({ prefix: "many/" });
+
+    const seen: string[] = [];
+    for await (const { kind, key } of watch) if (seen.push(`${kind} ${key}`) === 6000) break;
+
+    expect(seen.sort()).toEqual(keys.flatMap((key) => [`put ${key}`, `delete ${key}`]).sort());
+  });
+
+  test("stores the largest value, and refuses a watch of compacted changes", async () => {
+    const { revision } = await store.put("large", new Uint8Array(1.5 * MIB - 1000));
+    await store.compact(revision);
+
+    expect((await store.get("large"))?.value).toHaveLength(1.5 * MIB - 1000);
+    await expect(store.watch("large", { from: 1 }).next()).rejects.toMatchObject({
+      code: "COMPACTED",
+    });
+  });
+
+  test("logs through the given logger", () => {
+    expect(lines).toContainEqual(
+      expect.objectContaining({ level: 30, app: "shop", node: "n1", msg: "node serves" }),
+    );
+  });
+});
+
+test("stores in memory are independent, and work with fake timers", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  await using one = await open();
+  await using other = await open();
+
+  await one.put("a", "1");
+  await one.close();
+
+  expect(await other.get("a")).toBeUndefined();
+  await expect(one.get("a")).rejects.toMatchObject({ code: "CLOSED" });
+});
+
+test("a directory is refused while it is open, under any path and to any process", async () => {
+  const [data, link] = [join(directory.path, "once"), join(directory.path, "link")];
+  await using first = await open({ data });
+  await symlink(data, link);
+
+  for (const path of [data, link]) {
+    const message = `${path} is already open in this process: share that store, or close it first`;
+    await expect(open({ data: path })).rejects.toMatchObject({ code: "DIRECTORY_IN_USE", message });
+  }
+  const other = `import { open } from "holdfast";
+    await open({ data: process.argv[1] }).then((store) => store.close(), (error) => console.log(error.code, error.message));`;
+  expect(await runProgram(other, data)).toContain(
+    `DIRECTORY_IN_USE ${data} is used by process ${process.pid}`,
+  );
+
+  await first.put("a", "1");
+  await first.close();
+  await using again = await open({ data });
+  expect((await again.get("a"))?.text()).toBe("1");
+});
+
+const FILE = join(directory.path, "file");
+await writeFile(FILE, "");
+
+test.for<[object, string]>([
+  [{ path: "x" }, 'unknown field "path"'],
+  [{ data: "" }, "must be text that is not empty"],
+  [{ data: undefined }, "data is undefined"],
+  [{ data: FILE }, FILE],
+  [{ listen: 2379 }, "must be host:port"],
+  [{ logger: {} }, "must be a logger of pino"],
+  [{ node: "n1" }, "node needs config"],
+  [{ user: "app", password: "secret" }, "user needs config"],
+  [{ config: FILE }, "config needs node"],
+  [{ config: FILE, node: "n1", listen: "127.0.0.1:1" }, "listen cannot be used with config"],
+  [{ config: "cluster-configs/three-nodes.yaml", node: "n4" }, "one of the ids n1, n2, n3"],
+  [{ signal: AbortSignal.abort() }, "cancelled"],
+])("open refuses %j", async ([options, message]) => {
+  const refused = open(options as OpenOptions);
+
+  await expect(refused).rejects.toThrow(RequestError);
+  await expect(refused).rejects.toThrow(message);
+});
