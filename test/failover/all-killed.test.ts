@@ -16,7 +16,7 @@ test("kill -9 of all three nodes loses no acknowledged write, and the history is
   }
   await writes.untilMore(500);
 
-  await Promise.all(cluster().nodes.map((node) => node.kill()));
+  await Promise.all(cluster().nodes.map((node) => cluster().kill(node)));
   await writes.stop();
   await Promise.all(cluster().nodes.map((node) => node.start()));
   await contended.untilMore(300);

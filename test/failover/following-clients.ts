@@ -1,5 +1,5 @@
 import { type Change, connect, type Holdfast, type Watch } from "@holdfast/client";
-import { type Cluster, eventually } from "@holdfast/testkit";
+import { type Cluster, eventually } from "holdfast/testing";
 
 /** A change that a watch has received. */
 export interface ReceivedChange {

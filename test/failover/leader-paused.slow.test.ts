@@ -1,7 +1,7 @@
 import { KeyWorkload, RecordedEndpoint, recordHistory } from "@holdfast/chaos";
 import type { HistoryRecorder } from "@holdfast/checker";
 import { RequestError } from "@holdfast/client";
-import { eventually, type NodeProcess } from "@holdfast/testkit";
+import { eventually, type NodeProcess } from "holdfast/testing";
 import { expect, test } from "vitest";
 import { expectLinearizable } from "../support/history-checks.ts";
 import { repair, sharedCluster } from "../support/shared-cluster.ts";
@@ -20,7 +20,7 @@ test("a leader that is paused for 5 s is replaced, and returns no outdated value
   for (const node of cluster().nodes) contended.addEtcd(node, 1);
   await contended.untilMore(100);
   const pausedAt = performance.now();
-  old.pause();
+  cluster().pause(old);
   // The node gets these reads while it is paused. It answers them when it continues and still
   // believes that it leads.
   const early = readRepeatedly(old, history, () => 0);
@@ -44,7 +44,7 @@ test("a leader that is paused for 5 s is replaced, and returns no outdated value
   );
   const late = readRepeatedly(old, history, () => acknowledged);
 
-  old.resume();
+  cluster().resume(old);
   await eventually(
     writeUntil(() => late.answers.length + early.answers.length >= 200),
     { within: 10_000, what: "200 linearizable reads through the resumed node" },

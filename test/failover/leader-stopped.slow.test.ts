@@ -1,5 +1,5 @@
 import { KeyWorkload, longestGapMs, recordHistory, UniqueWrites } from "@holdfast/chaos";
-import type { NodeProcess } from "@holdfast/testkit";
+import type { NodeProcess } from "holdfast/testing";
 import { beforeAll, describe, expect, test } from "vitest";
 import { expectLinearizable } from "../support/history-checks.ts";
 import { repair, sharedCluster } from "../support/shared-cluster.ts";

@@ -1,5 +1,5 @@
-import { type Cluster, eventually, type NodeProcess } from "@holdfast/testkit";
 import { Etcd3 } from "etcd3";
+import { type Cluster, eventually, type NodeProcess } from "holdfast/testing";
 import { expect, onTestFinished, test } from "vitest";
 import { repair, sharedCluster } from "../support/shared-cluster.ts";
 import { show } from "../support/show.ts";
@@ -50,7 +50,7 @@ test("a lease that is renewed survives the death of the leader; one that is not 
   await client.lease(TTL_S, { autoKeepAlive: false }).put("left").value("alone");
   const grantedAt = performance.now();
 
-  await leader.kill();
+  await cluster().kill(leader);
   let diedAt = Number.NaN;
   const dying = eventually(
     async () => {
@@ -78,9 +78,9 @@ test("a lease that is renewed survives a paused leader that continues later", as
   const kept = await KeptLease.grant(clientOf(others), "kept", TTL_S);
   onTestFinished(() => kept.stop());
 
-  leader.pause();
+  cluster().pause(leader);
   const whileStopped = await isHeldFor(kept, 1.5 * TTL_MS);
-  leader.resume();
+  cluster().resume(leader);
   const afterwards = await isHeldFor(kept, TTL_MS);
 
   expect({ whileStopped, afterwards, lostAt: kept.lostAt }).toEqual({
@@ -98,10 +98,10 @@ test("a lease survives if all nodes are paused for longer than its time to live"
   const before = kept.renewals;
   await eventually(async () => kept.renewals > before, { within: 5_000 });
 
-  for (const node of cluster().nodes) node.pause();
+  for (const node of cluster().nodes) cluster().pause(node);
   const pausedAt = performance.now();
   await eventually(async () => performance.now() - pausedAt >= 1.5 * TTL_MS, { within: 10_000 });
-  for (const node of cluster().nodes) node.resume();
+  for (const node of cluster().nodes) cluster().resume(node);
   const isHeld = await isHeldFor(kept, 1.5 * TTL_MS);
 
   expect({ isHeld, lostAt: kept.lostAt }).toEqual({ isHeld: true, lostAt: undefined });

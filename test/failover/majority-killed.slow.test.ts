@@ -1,6 +1,6 @@
 import { KeyWorkload, recordHistory } from "@holdfast/chaos";
 import { connect, connectAdmin, EtcdEndpoint, type Holdfast, RequestError } from "@holdfast/client";
-import { eventually, type NodeProcess } from "@holdfast/testkit";
+import { eventually, type NodeProcess } from "holdfast/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { expectLinearizable } from "../support/history-checks.ts";
 import { repair, sharedCluster } from "../support/shared-cluster.ts";
@@ -30,7 +30,7 @@ beforeAll(async () => {
   await Promise.all(
     cluster()
       .others(survivor)
-      .map((node) => node.kill()),
+      .map((node) => cluster().kill(node)),
   );
   await untilLeaderless(survivor);
   const since = performance.now();

@@ -1,6 +1,6 @@
 import { KeyWorkload, recordHistory, UniqueWrites } from "@holdfast/chaos";
 import type { HistoryRecorder } from "@holdfast/checker";
-import type { NodeProcess } from "@holdfast/testkit";
+import type { NodeProcess } from "holdfast/testing";
 import { beforeAll, describe, expect, test } from "vitest";
 import { expectLinearizable } from "../support/history-checks.ts";
 import { repair, sharedCluster } from "../support/shared-cluster.ts";
@@ -31,7 +31,7 @@ async function killDuringWrites(prefix: string, victim: NodeProcess): Promise<Ki
   }
   await writes.untilMore(300);
   const killedAt = performance.now();
-  await victim.kill();
+  await cluster().kill(victim);
   await writes.untilMore(300);
   await Promise.all([writes.stop(), contended.stop()]);
   const leaderAfter = await cluster().leader();

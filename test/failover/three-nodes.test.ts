@@ -1,5 +1,5 @@
 import { EtcdEndpoint } from "@holdfast/client";
-import type { NodeProcess } from "@holdfast/testkit";
+import type { NodeProcess } from "holdfast/testing";
 import { afterAll, expect, test } from "vitest";
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
 

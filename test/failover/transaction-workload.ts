@@ -2,7 +2,7 @@ import { below, HoldfastError, RateLimiter, SeededRandom } from "@holdfast/base"
 import { SystemClock } from "@holdfast/base/node";
 import type { Operation } from "@holdfast/checker";
 import type { Holdfast } from "@holdfast/client";
-import { type Cluster, eventually } from "@holdfast/testkit";
+import { type Cluster, eventually } from "holdfast/testing";
 import type { Transaction } from "./transaction-model.ts";
 
 /** Few, so that transactions conflict. */

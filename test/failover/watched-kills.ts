@@ -1,5 +1,5 @@
 import { UniqueWrites } from "@holdfast/chaos";
-import type { Cluster } from "@holdfast/testkit";
+import type { Cluster } from "holdfast/testing";
 import { expect } from "vitest";
 import { repair } from "../support/shared-cluster.ts";
 import { disorderIn, FollowingClients } from "./following-clients.ts";

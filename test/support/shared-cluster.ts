@@ -4,7 +4,7 @@ import {
   eventually,
   type NodeProcess,
   startCluster,
-} from "@holdfast/testkit";
+} from "holdfast/testing";
 import { afterAll, beforeAll, beforeEach, expect } from "vitest";
 
 const ERROR_LEVELS: ReadonlySet<unknown> = new Set(["error", "fatal"]);
@@ -38,7 +38,8 @@ export function sharedCluster(
   let options: SharedClusterOptions | undefined;
   beforeAll(async () => {
     options = typeof given === "function" ? given() : given;
-    if (options !== undefined) cluster = await startCluster(options);
+    // Unless a test needs faults, the nodes run as they do in production.
+    if (options !== undefined) cluster = await startCluster({ enableFaults: false, ...options });
   });
   beforeEach(({ onTestFailed }) => {
     onTestFailed(async () => {
