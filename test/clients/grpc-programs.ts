@@ -22,7 +22,7 @@ export interface GrpcProgram {
 
 const SOURCES = fileURLToPath(new URL("./programs/", import.meta.url));
 const { XDG_CACHE_HOME: cache = join(homedir(), ".cache") } = process.env;
-const cached = (name: string): string => join(cache, "holdfast", "grpc-programs", name);
+export const cached = (name: string): string => join(cache, "holdfast", "grpc-programs", name);
 const CARGO_PROJECT = ["--quiet", "--locked", "--manifest-path=rust/Cargo.toml"];
 const OUTPUT_BYTES_MAX = 64 * 1024 * 1024;
 
