@@ -27,7 +27,20 @@ export interface EtcdClusterOptions {
  *
  * `await using` kills the processes and deletes the files.
  */
-export async function startEtcd({
+export async function startEtcd(options?: EtcdClusterOptions): Promise<EtcdCluster> {
+  const cluster = await prepareEtcd(options);
+  try {
+    await cluster.start();
+    return cluster;
+  } catch (failure) {
+    const logs = await cluster.lastLogLines();
+    await cluster.stop();
+    throw new Error(`etcd did not start\n${logs}`, { cause: failure });
+  }
+}
+
+/** Like {@link startEtcd}, but starts no process. */
+export async function prepareEtcd({
   nodes = 1,
   flags = [],
 }: EtcdClusterOptions = {}): Promise<EtcdCluster> {
@@ -40,18 +53,10 @@ export async function startEtcd({
   });
   const members = places.map((place) => `${place.name}=http://${place.peer}`).join(",");
   const shared = [`--initial-cluster=${members}`, "--initial-cluster-state=new", ...flags];
-  const cluster = new EtcdCluster(
+  return new EtcdCluster(
     directory,
     places.map((place) => new EtcdNode(place, { directory: directory.path, flags: shared })),
   );
-  try {
-    await cluster.start();
-    return cluster;
-  } catch (failure) {
-    const logs = await cluster.lastLogLines();
-    await cluster.stop();
-    throw new Error(`etcd did not start\n${logs}`, { cause: failure });
-  }
 }
 
 interface EtcdPlace {
