@@ -60,7 +60,9 @@ describe.each(["README.md", "docs/tutorial.md"])("%s", (page) => {
     if (program === "etcdctl") requireTool("etcdctl", context);
 
     if (program === "save") {
-      expect(steps.map((step) => step.command)).toContain(`node ${argument}`);
+      const runsIt = (step: Step) =>
+        step.command === `node ${argument}` || step.text.includes(`app: "${argument}"`);
+      expect(steps.some(runsIt), `a step that runs ${argument}`).toBe(true);
       await writeFile(join(directory.path, argument), withFreePorts(text));
     } else if (command === "npm start") {
       expect(await start()).toMatch(patternOf(text));
