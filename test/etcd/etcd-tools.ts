@@ -16,6 +16,8 @@ const PACKAGES: Readonly<Record<EtcdTool, string>> = {
   etcdctl: "go.etcd.io/etcd/etcdctl/v3",
   etcdutl: "go.etcd.io/etcd/etcdutl/v3",
 };
+const SUITES = "go.etcd.io/etcd/tests/v3";
+const run = promisify(execFile);
 
 /**
  * The program to run for a tool of etcd: the one in the directory that `HOLDFAST_ETCD_TOOLS` names, else
@@ -36,28 +38,41 @@ export function etcdTool(name: EtcdTool): string {
  * @throws Error with the compiler's messages.
  */
 export async function buildEtcdTools(): Promise<boolean> {
-  const run = promisify(execFile);
   const hasGo = await run("go", ["version"]).then(
     () => true,
     () => false,
   );
   if (!hasGo) return false;
-  const directory = cacheDirectory();
-  await mkdir(directory, { recursive: true });
-  for (const tool of ["etcd", "etcdctl", "etcdutl"] as const) {
-    const path = join(directory, tool);
-    if (existsSync(path)) continue;
-    process.stdout.write(
-      `building ${tool} from its Go module into ${directory}; the first time takes minutes\n`,
-    );
-    // Another process may build the same tool.
-    const partial = `${path}.${process.pid}`;
-    await run("go", ["build", "-mod=readonly", "-ldflags=-s -w", "-o", partial, PACKAGES[tool]], {
-      cwd: MODULE,
-    });
-    await rename(partial, path);
-  }
+  for (const [tool, source] of Object.entries(PACKAGES)) await build(tool, ["build"], source);
   return true;
+}
+
+/** Like {@link buildEtcdTools}, for one of etcd's test suites. `sources` is the directory of their module. */
+export async function buildSuite(
+  suite: string,
+): Promise<{ readonly program: string; readonly sources: string }> {
+  const command = ["test", "-c", "-vet=off", "-tags=e2e"];
+  const program = await build(`${suite}.test`, command, `${SUITES}/${suite}`);
+  const { stdout } = await run("go", ["mod", "download", "-json", SUITES], { cwd: MODULE });
+  return { program, sources: JSON.parse(stdout).Dir };
+}
+
+/** Returns the path of the program in the cache. */
+async function build(name: string, command: readonly string[], source: string): Promise<string> {
+  const directory = cacheDirectory();
+  const path = join(directory, name);
+  if (existsSync(path)) return path;
+  await mkdir(directory, { recursive: true });
+  process.stdout.write(
+    `building ${name} from its Go module into ${directory}; the first time takes minutes\n`,
+  );
+  // Another process may build the same program.
+  const partial = `${path}.${process.pid}`;
+  await run("go", [...command, "-mod=readonly", "-ldflags=-s -w", "-o", partial, source], {
+    cwd: MODULE,
+  });
+  await rename(partial, path);
+  return path;
 }
 
 /** Builds the pinned release of etcd for `npm run build:etcd`. Resolves with the exit status. */

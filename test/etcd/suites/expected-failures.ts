@@ -1,0 +1,73 @@
+import type { Exception } from "./outcomes.ts";
+
+/** Tests in which Holdfast behaves differently from etcd. They run, count as failed, and must fail. */
+export const EXPECTED_FAILURES: readonly Exception[] = [
+  {
+    why: "etcd refuses changes of members for 5 s after they have connected. Holdfast accepts them as soon as they are safe.",
+    tests: ["common/TestMember*/StrictReconfigCheck/NoWaitForQuorum/Peer*"],
+  },
+];
+
+/** Tests of etcd's implementation instead of its behaviour. They do not run, and do not count. */
+export const OUT_OF_SCOPE: readonly Exception[] = [
+  {
+    why: "They need failpoints in etcd's code.",
+    tests: [
+      "e2e/TestDefragNoSpace",
+      "e2e/TestFailoverOnDefrag",
+      "e2e/TestHTTPHealthHandler",
+      "e2e/TestHTTPLivezReadyzHandler",
+      "e2e/TestIssue20271",
+      "e2e/TestLeaseRevoke*",
+      "e2e/TestRecoverSnapshotBackend",
+      "e2e/TestReproduce17780",
+      "e2e/TestReproduce19406",
+      "e2e/TestResumeCompactionOnTombstone",
+      "e2e/TestSnapDB*",
+    ],
+  },
+  {
+    why: "They open a data directory or a snapshot as a file of bbolt, themselves or with etcdutl.",
+    tests: [
+      "e2e/TestCompactHashCheckDetectCorruption",
+      "e2e/TestCompactHashCheckDetectCorruptionWithFeatureGate",
+      "e2e/TestCtlV3AuthSnapshot*",
+      "e2e/TestCtlV3DefragOffline",
+      "e2e/TestCtlV3Snapshot*",
+      "e2e/TestEtcdCorruptHash",
+      "e2e/TestEtctlutlMigrate",
+      "e2e/TestForceNewCluster_BackendConsistentIndexAheadOfWAL",
+      "e2e/TestForceNewCluster_MemberCount",
+      "e2e/TestIssue6361",
+      "e2e/TestPeriodicCheckDetectsCorruption",
+      "e2e/TestRestoreCompactionRevBump",
+    ],
+  },
+  {
+    why: "They wait for texts in etcd's log.",
+    tests: [
+      "common/TestAuthority",
+      "e2e/TestBootstrapDefragFlag",
+      "e2e/TestBreakConsistentIndexNewerThanSnapshot",
+      "e2e/TestCompactHashCheckDetectCorruptionInterrupt*",
+      "e2e/TestConnectionRejectMessage",
+      "e2e/TestEtcdDeprecatedFlags",
+      "e2e/TestEtcdListenMetricsURLsWithMissingClientTLSInfo",
+      "e2e/TestEtcdPeer*",
+      "e2e/TestServerJsonLogging",
+      "e2e/TestSnapshotCatchupEntriesFlag",
+      "e2e/TestWarningApplyDuration",
+    ],
+  },
+  { why: "They are about the store of API v2.", tests: ["e2e/TestV2Deprecation*"] },
+  {
+    why: "They need files that the Go module lacks: an earlier release of etcd, or its sample configuration.",
+    tests: [
+      "e2e/TestClusterUpgradeAfterPromotingMembers",
+      "e2e/TestDowngrade*",
+      "e2e/TestEtcdExampleConfig",
+      "e2e/TestMixVersions*",
+      "e2e/TestReleaseUpgrade*",
+    ],
+  },
+];
