@@ -175,6 +175,7 @@ describe("HTTP", () => {
       etcdcluster: "3.7.0",
       storage: "3.7.0",
     });
+    expect(JSON.parse(await text("/debug/vars"))["raft.status"].term).toBeGreaterThan(0);
   });
 
   test("without a leader the member is live but not ready", async () => {

@@ -144,3 +144,18 @@ test("members of an existing cluster never form a new one", async () => {
   await logged(start("b"), "node serves");
   await logged(start("a"), "no member of the existing cluster responds");
 });
+
+test("members find each other through a discovery service, and a further one is refused", async () => {
+  const [members, at] = [await EtcdMembers.open(), await addresses()];
+  const [service] = await ready(members.start(urlFlags("http://127.0.0.1:0")));
+  const start = (n: number) =>
+    members.start(`--name m${n} ${urlFlags(`http://${at(n, "client")}`, `http://${at(n, "peer")}`)}
+      --discovery-token t --discovery-endpoints http://${service}`);
+  await logged(start(0), "first put the number of members");
+  await members.etcdctl(`--endpoints ${service} put /_etcd/registry/t/_config/size 2`);
+
+  await Promise.all([ready(start(0)), ready(start(1))]);
+
+  expect(await members.etcdctl(`--endpoints ${at(0, "client")} member list`)).toContain("m1");
+  await logged(start(2), "has its 2 members already");
+});

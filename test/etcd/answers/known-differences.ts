@@ -303,6 +303,12 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     why: "The state reaches the disk about a second after the log, and a node without a quorum must be able to say so. No write is lost. Not compared.",
   },
   {
+    where: "`/debug/vars`",
+    etcd: "the command line, Go's memory, the status of Raft",
+    holdfast: "`term`, `commit` and `applied` of `raft.status`",
+    why: "The page needs no log-in. Not compared.",
+  },
+  {
     where: "Tokens",
     etcd: "known to the members that applied the log-in; 5 minutes",
     holdfast:

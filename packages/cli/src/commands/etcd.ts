@@ -6,6 +6,8 @@ import {
   ETCD_FLAGS,
   FlagError,
   GivenFlags,
+  type Machine,
+  ownMember,
   type TranslatedFlags,
   translateFlags,
 } from "@holdfast/config/etcd";
@@ -22,7 +24,11 @@ export async function etcd(terminal: Terminal, args: readonly string[]): Promise
   try {
     const flags = GivenFlags.ofArguments(args);
     if (!flags.isOn("help") && !flags.isOn("version")) {
-      return await serve(() => GivenFlags.ofArguments(args).resolve(terminal.env), report);
+      return await serve(
+        terminal,
+        () => GivenFlags.ofArguments(args).resolve(terminal.env),
+        report,
+      );
     }
     await write(terminal.out, flags.isOn("help") ? helpText() : versionText());
     return EXIT.ok;
@@ -33,16 +39,24 @@ export async function etcd(terminal: Terminal, args: readonly string[]): Promise
 }
 
 async function serve(
+  terminal: Terminal,
   readFlags: () => Promise<GivenFlags>,
   report: (failure: unknown) => Promise<void>,
 ): Promise<number> {
   const flags = await readFlags();
   const { storedIdentity } = await import("@holdfast/storage");
   const identity = await storedIdentity(dataDirectoryOf(flags));
-  const machine = { isMember: identity?.born === true, ...ownNetwork() };
+  let machine: Machine = { isMember: identity?.born === true, ...ownNetwork() };
   // A restore has taken the name of the cluster from its cluster file.
   const translate = (given: GivenFlags) => translateFlags(given, machine, identity?.cluster);
-  const translated = translate(flags);
+  let translated = translate(flags);
+  if (flags.has("discovery-token") && !machine.isMember) {
+    const { discoverMembers } = await import("../serve/discover-members.ts");
+    const waiting = (message: string) => terminal.err.write(`holdfast-etcd: ${message}\n`);
+    const discovered = await discoverMembers(flags, ownMember(flags, machine), waiting);
+    machine = { ...machine, discovered };
+    translated = translate(flags);
+  }
   const logFds = [...new Set(flags.list("log-outputs").map(openLog))];
   await createCertificates(translated, Number(flags.value("self-signed-cert-validity")));
   return serveNode(translated, {

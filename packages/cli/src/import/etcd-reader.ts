@@ -69,6 +69,11 @@ export class EtcdReader implements Disposable {
     return lease?.grantedSeconds;
   }
 
+  /** The only write, for discovery. The cluster may apply it twice. */
+  async put(key: string, value: string): Promise<void> {
+    await this.#ask((node, call) => node.put(key, value, call));
+  }
+
   leases(): Promise<readonly bigint[]> {
     return this.#ask((node, call) => node.leases(call));
   }

@@ -77,6 +77,10 @@ export const ETCD_FLAGS: readonly EtcdFlag[] = [
   mapped("initial-advertise-peer-urls", "urls", "The peer URLs of a new member.", PEER_URL),
   mapped("initial-cluster", "list", "NAME=URL of each member. A new cluster forms when all of them have started."),
   mapped("initial-cluster-state", "text", "With existing, a new member only joins, and never forms a cluster.", { default: "new" }),
+  mapped("discovery-token", "text", "Instead of --initial-cluster: the name under which new members register in a discovery service."),
+  mapped("discovery-endpoints", "list", "That service: a running cluster of Holdfast or etcd."),
+  mapped("discovery-insecure-transport", "boolean", "Allows connections to it without TLS.", { default: "true" }),
+  ...flags("mapped", "For the access to the discovery service.", { text: "discovery-cacert discovery-cert discovery-key discovery-user discovery-password" }),
   mapped("force-new-cluster", "boolean", "Drops all other members and keeps the data. The member gets a new id."),
   mapped("heartbeat-interval", "integer", "The interval of heartbeats, in ms.", to("raft.heartbeatMs", { default: "100" })),
   mapped("election-timeout", "integer", "The election timeout, in ms.", to("raft.electionTimeoutMs", { default: "1000" })),
@@ -143,10 +147,11 @@ export const ETCD_FLAGS: readonly EtcdFlag[] = [
   ...flags("no effect", "Set OTEL_EXPORTER_OTLP_ENDPOINT to export traces.", { boolean: "enable-distributed-tracing", text: "distributed-tracing-address distributed-tracing-service-name distributed-tracing-instance-id", integer: "distributed-tracing-sampling-rate" }),
   ...flags("no effect", "Holdfast does not serve API v2.", { boolean: "enable-v2", text: "v2-deprecation enable-v2v3", integer: "proxy-failure-wait proxy-refresh-interval proxy-dial-timeout proxy-write-timeout proxy-read-timeout" }),
   ...flags("no effect", "Holdfast has no such timer.", { duration: "downgrade-check-time wait-cluster-ready-timeout" }),
-  ...flags("no effect", "It only matters for discovery.", { text: "discovery-fallback discovery-proxy discovery-srv-name discovery-cert discovery-key discovery-cacert discovery-user discovery-password", duration: "discovery-dial-timeout discovery-request-timeout discovery-keepalive-time discovery-keepalive-timeout", boolean: "discovery-insecure-transport discovery-insecure-skip-tls-verify" }),
+  ...flags("no effect", "Discovery has fixed timeouts, and no proxy.", { text: "discovery-fallback discovery-proxy discovery-srv-name", duration: "discovery-dial-timeout discovery-request-timeout discovery-keepalive-time discovery-keepalive-timeout" }),
   ...flags("no effect", "It has no effect in etcd either.", { boolean: "force snapshot v vv", text: "config cluster-active-size cluster-remove-delay cluster-sync-interval max-result-buffer max-retry-attempts peer-heartbeat-interval peer-election-timeout retry-interval" }),
 
-  ...flags("refused", "Holdfast has no discovery: list the members in --initial-cluster.", { text: "discovery discovery-srv discovery-token", list: "discovery-endpoints" }),
+  ...flags("refused", "Holdfast has no discovery by DNS or API v2: use --initial-cluster or --discovery-token.", { text: "discovery discovery-srv" }),
+  { name: "discovery-insecure-skip-tls-verify", type: "boolean", use: "refused", note: "The discovery service decides who is a member: name its CA in --discovery-cacert.", default: "false" },
   { name: "proxy", type: "text", use: "refused", note: "Holdfast is no proxy for API v2.", default: "off" },
 ];
 

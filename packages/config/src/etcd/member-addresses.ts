@@ -12,6 +12,8 @@ export interface Machine {
   /** An address at which other machines reach this one. */
   readonly host: string | undefined;
   readonly hasIpv6: boolean;
+  /** The items of `--initial-cluster`, if discovery has found them. */
+  readonly discovered?: readonly string[];
 }
 
 export interface MemberAddresses extends Pick<NodeConfig, "client" | "peer" | "listen"> {
@@ -40,7 +42,7 @@ export function memberAddresses(flags: GivenFlags, machine: Machine): MemberAddr
     endpointsOf(flags.text(name)).map((endpoint) => asGoListens(endpoint, machine)),
   );
   const advertised = advertisedPeer(flags, machine);
-  const members = initialCluster(flags);
+  const members = initialCluster(machine.discovered ?? flags.list("initial-cluster"));
   const name = flags.text("name");
   if (!machine.isMember && members.size > 0) checkIsListed(name, advertised, members);
   const initial = [
@@ -67,6 +69,13 @@ export function memberAddresses(flags: GivenFlags, machine: Machine): MemberAddr
     },
     others: new Map([...members].map(([other, endpoints]) => [other, addressList(endpoints)])),
   };
+}
+
+/** This member, in the form of `--initial-cluster`. */
+export function ownMember(flags: GivenFlags, machine: Machine): string {
+  return advertisedPeer(flags, machine)
+    .map((at) => `${flags.text("name")}=${urlList([at])}`)
+    .join(",");
 }
 
 function checkListening(flags: GivenFlags): void {
@@ -106,10 +115,10 @@ function advertisedPeer(flags: GivenFlags, { host }: Machine): readonly Endpoint
     : endpointsOf(flags.text(ADVERTISED_PEER));
 }
 
-function initialCluster(flags: GivenFlags): Map<string, readonly Endpoint[]> {
+function initialCluster(items: readonly string[]): Map<string, readonly Endpoint[]> {
   const members = new Map<string, readonly Endpoint[]>();
   const owners = new Map<string, string>();
-  for (const item of flags.list("initial-cluster")) {
+  for (const item of items) {
     const [, name = "", url = ""] = /^([^=]*)=(.*)$/.exec(item) ?? [];
     const endpoint = parseEndpoint(url);
     if (endpoint?.tls === undefined) {

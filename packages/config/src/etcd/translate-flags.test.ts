@@ -70,6 +70,12 @@ test.each([
   ["--force-new-cluster false", 1, '"false" is not a flag'],
   ["--name a/b", 1, "--name: expected a name"],
   ["--config-file missing.yml", undefined, "missing.yml: expected a file"],
+  ["--discovery-token t", 1, "need each other"],
+  [
+    "--discovery-token t --discovery-endpoints a:1 --initial-cluster a=http://a:2",
+    1,
+    "exclude each other",
+  ],
   ["--discovery-srv example.com", 1, "--discovery-srv is refused"],
   ["--election-timeout 400", 1, "that is 500"],
   ["--auto-compaction-retention 1d", 1, "--auto-compaction-retention: expected"],

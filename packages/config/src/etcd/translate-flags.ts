@@ -40,6 +40,7 @@ export function translateFlags(
 ): TranslatedFlags {
   const file = new ClusterFile(flags, cluster);
   checkContradictions(flags);
+  checkDiscovery(flags);
   const { usesTls, others, ...addresses } = memberAddresses(flags, machine);
   const mustJoin = flags.text("initial-cluster-state") === "existing";
   if (mustJoin && others.size === 0 && !machine.isMember) {
@@ -72,6 +73,17 @@ export function translateFlags(
     autoTls,
     warnings,
   };
+}
+
+function checkDiscovery(flags: GivenFlags): void {
+  if (flags.has("discovery-token") !== flags.has("discovery-endpoints")) {
+    throw new FlagError("--discovery-token and --discovery-endpoints need each other: set both");
+  }
+  if (flags.has("discovery-token") && flags.has("initial-cluster")) {
+    throw new FlagError(
+      "--discovery-token and --initial-cluster exclude each other: remove one of them",
+    );
+  }
 }
 
 function checkContradictions(flags: GivenFlags): void {

@@ -103,6 +103,11 @@ export async function createHttpServers(parts: HttpParts): Promise<HttpServers> 
       parts.headers.replicaStatus().clusterId === undefined ? "not_decided" : ETCD_CLUSTER_VERSION,
     storage: ETCD_CLUSTER_VERSION,
   }));
+  // Of etcd's variables only these, which the metrics show too. The command line may contain secrets.
+  app.get("/debug/vars", () => {
+    const { term, committed: commit, applied } = parts.headers.replicaStatus();
+    return { "raft.status": { term, commit, applied } };
+  });
   metricsRoute(app, parts.metrics);
   const { faults, events } = parts;
   const { authorize } = parts.methods;
