@@ -75,10 +75,13 @@ async function build(name: string, command: readonly string[], source: string): 
   return path;
 }
 
-/** Builds the pinned release of etcd for `npm run build:etcd`. Resolves with the exit status. */
-export async function main(): Promise<number> {
+/** Builds the pinned release of etcd for `npm run build:etcd`, and the named test suites. Resolves with the exit status. */
+export async function main(suites: readonly string[] = []): Promise<number> {
   // Without this check, the tests that need this release would be skipped.
-  if ((await buildEtcdTools()) && hasPinnedEtcd()) return 0;
+  if ((await buildEtcdTools()) && hasPinnedEtcd()) {
+    for (const suite of suites) await buildSuite(suite);
+    return 0;
+  }
   process.stderr.write(
     "The pinned release of etcd is missing. Install Go, and unset HOLDFAST_ETCD_TOOLS.\n",
   );

@@ -6,9 +6,25 @@ export const EXPECTED_FAILURES: readonly Exception[] = [
     why: "etcd refuses changes of members for 5 s after they have connected. Holdfast accepts them as soon as they are safe.",
     tests: ["common/TestMember*/StrictReconfigCheck/NoWaitForQuorum/Peer*"],
   },
+  {
+    why: "Holdfast adds a member while voters are down, because a new member counts in no quorum until it has caught up.",
+    tests: ["e2e/TestCtlV3MemberAddAsLearnerWithOneMemberDown/*reject_adding_member"],
+  },
+  {
+    why: "The test expects the cluster id that etcd computes from the URLs. Holdfast gives each new cluster another id.",
+    tests: ["e2e/TestCtlV3GetFormat"],
+  },
+  {
+    why: "Holdfast has the metrics of etcd's alerts and dashboard, but not all others, such as etcd_mvcc_put_total.",
+    tests: ["e2e/TestNoMetricsMissing", "e2e/TestV3Metrics*"],
+  },
+  {
+    why: "holdfast-etcd is only a server. It lacks the subcommands gateway and grpc-proxy.",
+    tests: ["e2e/TestGateway", "e2e/TestGrpcProxy*"],
+  },
 ];
 
-/** Tests of etcd's implementation instead of its behaviour. They do not run, and do not count. */
+/** Tests that cannot judge another server than etcd. They do not run, and do not count. */
 export const OUT_OF_SCOPE: readonly Exception[] = [
   {
     why: "They need failpoints in etcd's code.",
@@ -57,6 +73,14 @@ export const OUT_OF_SCOPE: readonly Exception[] = [
       "e2e/TestServerJsonLogging",
       "e2e/TestSnapshotCatchupEntriesFlag",
       "e2e/TestWarningApplyDuration",
+    ],
+  },
+  {
+    why: "They pass without proving anything: they start no server, or accept every answer.",
+    tests: [
+      "e2e/Test*CompletionBash",
+      "e2e/TestGrpcproxyAnd*",
+      "e2e/TestCurlV3_MaxStreams_ReachLimit*",
     ],
   },
   { why: "They are about the store of API v2.", tests: ["e2e/TestV2Deprecation*"] },

@@ -106,7 +106,9 @@ async function runTest(name: string, runner: SuiteRunner, settings: Settings): P
   };
   const kept = await read().catch((): Cases => new Map());
   if (kept.size > 0 && isExpected(kept)) return kept;
-  const done = [...kept].filter((each) => isExpected([each])).map(([each]) => each.slice(`${suite}/`.length));
+  const done = [...kept]
+    .filter((each) => isExpected([each]))
+    .map(([each]) => each.slice(`${suite}/`.length));
   const start = performance.now();
   await appendFile(log, await runner.run(test, settings.server, done));
   const cases = await read();
