@@ -44,6 +44,7 @@ import type { Timeline } from "../timeline.ts";
 import { LocalClock } from "./local-clock.ts";
 import type { MachineDisk } from "./machine-disk.ts";
 import { ProcessTime } from "./process-time.ts";
+import { withSlowScans } from "./slow-scans.ts";
 
 /** A computer with its disk. One process at a time runs on it. */
 export interface Machine {
@@ -297,7 +298,7 @@ export class Process {
       },
       directories: new StateDirectories(files),
       diskSpace: { diskFullReason: undefined, onChange: () => undefined },
-      openEngine,
+      openEngine: async (path) => withSlowScans(await openEngine(path), time, machine.dice),
       openStagingEngine: openEngine,
     });
     this.#replica = replica;
