@@ -4,6 +4,7 @@ import type { Reader } from "./reader.ts";
 
 /** While loads displace other pages, the pause after a load is this many times as long as the load. */
 const REST_FACTOR = 20;
+const REST_MS_MAX: Millis = 1_000;
 /** The pause after a load that could not run, in ms. */
 const RETRY_MS: Millis = 20;
 
@@ -52,10 +53,11 @@ export class PageLoader {
   async #load(): Promise<void> {
     const { keyIndex } = this.#machine;
     const since = this.#clock.now();
+    const { evictions } = keyIndex;
     try {
       const hasRun = await this.#reader.read(() => keyIndex.loadNext(this.#machine.revision));
-      const restMs = keyIndex.isFull ? REST_FACTOR * (this.#clock.now() - since) : 0;
-      this.#loadAfter(hasRun ? restMs : RETRY_MS);
+      const restMs = keyIndex.evictions > evictions ? REST_FACTOR * (this.#clock.now() - since) : 0;
+      this.#loadAfter(hasRun ? Math.min(restMs, REST_MS_MAX) : RETRY_MS);
     } catch (failure) {
       // A read also fails if too many run, or if writes need the memory of its view.
       if (damageIn(failure) === undefined) this.#loadAfter(RETRY_MS);

@@ -5,6 +5,7 @@ import {
   hashKvSteps,
   hashStateSteps,
   type ImportedPart,
+  KEY_INDEX_LIMITS,
   type StateMachine,
   type StatePoint,
 } from "@holdfast/state-machine";
@@ -15,6 +16,8 @@ import { AppliedState, openState } from "./applied-state.ts";
 
 /** How long the state may take to become durable, in ms. */
 const FLUSH_MS_MAX: Millis = 600_000;
+/** A drill runs beside the state of its node, so its key index gets little memory. */
+const KEY_INDEX_BYTES_MAX = 32 * 1024 * 1024;
 
 /** A state outside of a cluster. It starts with a snapshot, and applies archived entries like a member. */
 export class ReplayedState {
@@ -34,6 +37,7 @@ export class ReplayedState {
   ): Promise<ReplayedState> {
     const options = resolveReplicaOptions({
       raft: resolveRaftOptions(),
+      keyIndex: { ...KEY_INDEX_LIMITS, loadedBytesMax: KEY_INDEX_BYTES_MAX },
       snapshotBytesPerSecond: Number.POSITIVE_INFINITY,
     });
     const files = await openState("", {

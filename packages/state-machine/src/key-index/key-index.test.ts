@@ -238,11 +238,14 @@ test("readers and loads do not see the writes of an unfinished entry", () => {
   }
 });
 
-test("keys that share a very long prefix stay out of memory", () => {
+test("keys that share a very long prefix stay out of memory, and do not affect others", () => {
   const store = filled("", "k".repeat(BOUND_BYTES_MAX));
 
   expect(measured(store, { ...ALL, countOnly: true }).count).toBe(KEYS);
   expect(store.machine.keyIndex).toMatchObject({ loadedBytes: 0, hasRequests: false });
+
+  store.send([put("a"), put("z"), del("a")]);
+  for (const from of ["a", "z"]) expect(measured(store, { from }).rowsRead).toBe(0);
 });
 
 test("a state without page rows gets them from its keys", () => {

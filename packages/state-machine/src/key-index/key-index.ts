@@ -35,6 +35,12 @@ export interface KeyScan {
   readonly withValues: boolean;
 }
 
+/** The caller must add the keys of the `uncounted` parts. */
+export interface PartialCount {
+  readonly count: number;
+  readonly uncounted: readonly KeyRange[];
+}
+
 /**
  * The keys in order, divided into pages (decision 52). The index knows the number of keys in each page, and has the `current` rows
  * of the loaded pages. Its methods never wait: where the index cannot answer, the caller reads the rows, and the index requests a
@@ -71,9 +77,9 @@ export class KeyIndex {
     return this.#pages.loadedBytes;
   }
 
-  /** Whether a load may displace another page. */
-  get isFull(): boolean {
-    return this.#pages.isFull;
+  /** See {@link PageTable.evictions}. */
+  get evictions(): number {
+    return this.#pages.evictions;
   }
 
   /** Whether {@link loadNext} has work. */
@@ -130,14 +136,11 @@ export class KeyIndex {
     return found;
   }
 
-  /** Counts the keys of a range that is not empty, at a revision. The caller must add those of the `uncounted` parts. */
-  count(
-    range: KeyRange,
-    revision: Revision,
-  ): { readonly count: number; readonly uncounted: readonly KeyRange[] } {
+  /** Counts the keys of a range that is not empty, at a revision. */
+  count(range: KeyRange, revision: Revision): PartialCount {
     const { counted, count, changedAt } = this.#countLatest(range);
     const growth = changedAt > revision ? this.#changes.growthAfter(revision, counted) : 0;
-    if (growth === undefined || isEmptyRange(counted)) return { count: 0, uncounted: [range] };
+    if (growth === undefined || isEmptyRange(counted)) return this.#countUnchanged(range, revision);
     const uncounted: KeyRange[] = [{ from: range.from, to: counted.from }];
     if (counted.to !== undefined) uncounted.push({ from: counted.to, to: range.to });
     return { count: count - growth, uncounted: uncounted.filter((part) => !isEmptyRange(part)) };
@@ -152,20 +155,20 @@ export class KeyIndex {
 
   /**
    * Loads the next requested page from the published rows at `revision`, while entries are applied. Calls must not overlap. Returns
-   * false if the page has unpublished changes: then call again later.
+   * false if all requested pages have unpublished changes: then call again later.
    *
    * @throws DamagedRowError
    */
   *loadNext(revision: Revision): Steps<boolean> {
-    const [request] = this.#requested;
-    if (request === undefined) return true;
-    const [page, withValues] = request;
-    if (page.changedAt > revision) return false;
-    const position = this.#pages.positionOf(page.from);
-    // A merge may have removed the page.
-    if (this.#pages.at(position) === page) yield* this.#load(position, withValues);
-    this.#requested.delete(page);
-    return true;
+    for (const [page, withValues] of this.#requested) {
+      if (page.changedAt > revision) continue;
+      const position = this.#pages.positionOf(page.from);
+      // A merge may have removed the page.
+      if (this.#pages.at(position) === page) yield* this.#load(position, withValues);
+      this.#requested.delete(page);
+      return true;
+    }
+    return false;
   }
 
   *#load(position: number, withValues: boolean): Steps<void> {
@@ -230,6 +233,22 @@ export class KeyIndex {
       changedAt = Math.max(changedAt, page.changedAt);
     }
     return { counted: { from, to }, count, changedAt };
+  }
+
+  /** Counts the inner pages of a range that have not changed after a revision. */
+  #countUnchanged(range: KeyRange, revision: Revision): PartialCount {
+    const { first, last } = this.#pages.positionsOf(range);
+    const uncounted: KeyRange[] = [];
+    let { from } = range;
+    let count = 0;
+    for (let at = first + 1; at < last; at++) {
+      const page = this.#pages.at(at);
+      if (page.changedAt > revision) continue;
+      count += page.count;
+      if (from < page.from) uncounted.push({ from, to: page.from });
+      from = this.#pages.at(at + 1).from;
+    }
+    return { count, uncounted: [...uncounted, { from, to: range.to }] };
   }
 
   #use(position: number): Page {

@@ -54,9 +54,7 @@ export class PackedRows {
     const start = this.#starts[at] as number;
     const row = start + HEADER_BYTES + this.#view.getInt32(start);
     const length = this.#view.getInt32(start + ROW_LENGTH);
-    return COPIES.begin(length)
-      .raw(this.#bytes.subarray(row, row + length))
-      .finish();
+    return COPIES.copyOf(this.#bytes, row, row + length);
   }
 
   /** Copies the key's new row. */

@@ -13,13 +13,11 @@ import { RowEncoder } from "../rows/row-encoder.ts";
 import type { KeyRange, RowLayout } from "../rows/row-layout.ts";
 import type { KeyIndexLimits } from "./key-index-limits.ts";
 import { PackedRows } from "./packed-rows.ts";
-import { boundBetween, PAGE_BYTES_MAX, Page } from "./page.ts";
+import { boundBetween, boundsAround, PAGE_BYTES_MAX, Page } from "./page.ts";
 
 const SCAN_ROWS = 1000;
 /** Two neighbours become one page if together they have at most this share of a full page. */
 const MERGED_SHARE = 0.25;
-/** Above this share of a memory limit, the next load may displace another page. */
-const FULL_SHARE = 0.95;
 
 /** The pages of the key index in order. It splits and merges them, limits their memory, and stores their counts. */
 export class PageTable {
@@ -34,6 +32,8 @@ export class PageTable {
   #valueBytes = 0;
   /** The memory of the loaded pages. */
   loadedBytes = 0;
+  /** How often a page has lost its rows or its values for lack of memory. */
+  evictions = 0;
 
   constructor(rows: RowWriter, layout: RowLayout, limits: KeyIndexLimits) {
     this.#rows = rows;
@@ -66,12 +66,6 @@ export class PageTable {
       else this.#rows.put(key, encodePage(this.#encoder, count));
     }
     this.#unwritten.clear();
-  }
-
-  get isFull(): boolean {
-    const { loadedBytesMax, valueBytesMax } = this.#limits;
-    if (this.#valueBytes > FULL_SHARE * valueBytesMax) return true;
-    return this.loadedBytes >= FULL_SHARE * loadedBytesMax;
   }
 
   at(position: number): Page {
@@ -139,12 +133,17 @@ export class PageTable {
     if (rows === undefined || rows.size < 2) return;
     if (rows.size <= this.#limits.pageKeysMax && rows.liveBytes <= PAGE_BYTES_MAX) return;
     const half = rows.size >>> 1;
-    const bound = boundBetween(rows.keyAt(half - 1), rows.keyAt(half));
+    const { from, to } = this.rangeOf(position);
+    const isInside = (key: ByteString): boolean => key > from && (to === undefined || key < to);
+    // Keys that cannot be divided get a page of their own.
+    const bound =
+      boundBetween(rows.keyAt(half - 1), rows.keyAt(half)) ??
+      boundsAround(rows.keyAt(half)).find(isInside);
     if (bound === undefined) {
       page.isIndivisible = true;
       return this.#unload(page);
     }
-    this.#split(position, bound, half);
+    this.#split(position, bound, rows.rank(bound));
     this.#splitIfLarge(position + 1);
     this.#splitIfLarge(position);
   }
@@ -170,6 +169,7 @@ export class PageTable {
       lower.count + upper.count <= MERGED_SHARE * this.#limits.pageKeysMax &&
       bytes <= MERGED_SHARE * PAGE_BYTES_MAX;
     if (!isSmall && lower.count > 0 && upper.count > 0) return false;
+    if ([lower, upper].some((page) => page.isIndivisible && page.count > 0)) return false;
     this.#addMemory(lower, -1);
     this.#addMemory(upper, -1);
     lower.merge(upper);
@@ -181,17 +181,19 @@ export class PageTable {
 
   #limitMemory(): void {
     while (this.#valueBytes > this.#limits.valueBytesMax) {
-      const page = this.#leastUsed(({ hasValues }) => hasValues);
+      const page = this.#chooseForEviction(({ hasValues }) => hasValues);
       this.#addMemory(page, -1);
       page.dropValues();
       this.#addMemory(page, 1);
     }
     while (this.loadedBytes > this.#limits.loadedBytesMax) {
-      this.#unload(this.#leastUsed(({ rows }) => rows !== undefined));
+      this.#unload(this.#chooseForEviction(({ rows }) => rows !== undefined));
     }
   }
 
-  #leastUsed(isCandidate: (page: Page) => boolean): Page {
+  /** Returns the least recently used candidate. */
+  #chooseForEviction(isCandidate: (page: Page) => boolean): Page {
+    this.evictions++;
     return this.#pages.filter(isCandidate).reduce((a, b) => (b.usedAt < a.usedAt ? b : a));
   }
 

@@ -91,6 +91,15 @@ export class Page {
   }
 }
 
+/** The bounds of all keys that share their first {@link BOUND_BYTES_MAX} with a key. There is no bound after the highest ones. */
+export function boundsAround(key: ByteString): readonly ByteString[] {
+  const bytes = Array.from(key.slice(0, BOUND_BYTES_MAX), (byte) => byte.charCodeAt(0));
+  const lower = String.fromCharCode(...bytes);
+  while (bytes.at(-1) === 0xff) bytes.pop();
+  const last = bytes.pop();
+  return last === undefined ? [lower] : [lower, String.fromCharCode(...bytes, last + 1)];
+}
+
 /** The shortest bound above `lower` and not above `upper`; `undefined` if it exceeds {@link BOUND_BYTES_MAX}. */
 export function boundBetween(lower: ByteString, upper: ByteString): ByteString | undefined {
   // Not `slice`, whose result can keep the whole key in memory.

@@ -30,7 +30,9 @@ export function* findKeys(
     yield* keepFirst(found, plan);
     if (source.budget.isExceeded) return { found: [], count };
   }
-  if (rest !== undefined && plan.countsAll) count += yield* countKeys(source, rest, revision);
+  // The number of keys that the pages had differs between members.
+  if (!plan.countsAll) return { found, count: 0 };
+  if (rest !== undefined) count += yield* countKeys(source, rest, revision);
   return { found, count };
 }
 
@@ -51,7 +53,7 @@ function* take(
   for (const at of versions) {
     if (found.length >= plan.take || source.budget.isExceeded) return;
     const record = isLatest(at.version) ? at.version : yield* events.next();
-    const one = toFoundKey(at, record, withValues);
+    const one = toFoundKey(at, record, withValues || record === at.version);
     if (plan.matches?.(one) !== false) weigh(source, plan, one, found.push(one));
   }
 }
@@ -85,7 +87,7 @@ function toFoundKey(
  * are inline, which may differ between members.
  */
 function weigh({ budget }: RowSource, plan: RangePlan, one: FoundKey, number: number): void {
-  const valueBytes = one.value?.length ?? 0;
+  const valueBytes = wantsAllValues(plan) ? (one.value?.length ?? 0) : 0;
   // The key after the limit only shows that there are more.
   const isBeyond = plan.limit > 0 && number > plan.limit;
   if (plan.keepsAllFound) budget.spendPair(one.key.length, isBeyond ? 0 : valueBytes);

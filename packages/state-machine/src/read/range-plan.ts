@@ -76,7 +76,7 @@ export interface FoundKey extends CurrentRecord {
 
 export interface FoundKeys {
   readonly found: FoundKey[];
-  /** All keys of the range, regardless of filter and limit; fewer without `countsAll`. */
+  /** All keys of the range, regardless of filter and limit; 0 without `countsAll`. */
   readonly count: number;
 }
 

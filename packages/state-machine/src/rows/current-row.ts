@@ -71,7 +71,7 @@ export function shortCurrentRow(row: Uint8Array): Uint8Array {
   if ((flags & LISTS_EARLIER) !== 0) decoder.skip(decoder.varint());
   const end = decoder.position;
   if (row.length - end <= KEPT_VALUE_BYTES) return row;
-  const short = SHORT_ROWS.begin(end).raw(row.subarray(0, end)).finish();
+  const short = SHORT_ROWS.copyOf(row, 0, end);
   short[FLAGS_AT] = (flags & ~INLINE) | SHORT;
   return short;
 }

@@ -3,6 +3,8 @@ const SLAB_BYTES = 32 * 1024;
 const SLAB_ROW_BYTES_MAX = 5 * 1024;
 /** If a row uses less than this share of its own buffer, the used part is copied. */
 const WORTH_KEEPING = 0.8;
+/** A loop copies this many bytes faster than V8 creates a view of them. */
+const LOOPED_BYTES_MAX = 96;
 
 /**
  * Builds the values of rows, field by field.
@@ -88,6 +90,17 @@ export class RowEncoder {
     this.#bytes.set(bytes, this.#at);
     this.#at += bytes.length;
     return this;
+  }
+
+  /** Returns a value that is a copy of `bytes[start, end)`. */
+  copyOf(bytes: Uint8Array, start: number, end: number): Uint8Array {
+    this.begin(end - start);
+    if (end - start > LOOPED_BYTES_MAX) return this.raw(bytes.subarray(start, end)).finish();
+    const into = this.#bytes;
+    let at = this.#at;
+    for (let from = start; from < end; from++) into[at++] = bytes[from] as number;
+    this.#at = at;
+    return this.finish();
   }
 
   finish(): Uint8Array {
