@@ -268,6 +268,7 @@ export class StateMachine {
     );
     this.#state = "busy";
     this.#entry = entry;
+    this.#revision.copiedBytes = 0;
     if (this.#imported !== undefined) yield* this.#import(this.#imported);
     this.#leases.beginEntry(entry.index);
     const results = entry.payload === undefined ? [] : yield* this.#applyCommands(entry);
@@ -333,7 +334,7 @@ export class StateMachine {
           sessionBatch,
         ) ?? (yield* this.#answer(operation, sequence, sessionBatch)),
       );
-      if (this.#revision.takePartEnd() && sessionBatch !== undefined && mayEndPart)
+      if (sessionBatch !== undefined && mayEndPart && this.#revision.takePartEnd())
         yield* this.#endPart(sessionBatch);
       if (this.#revision.work.spend()) yield* pause();
     }

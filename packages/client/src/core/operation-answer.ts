@@ -186,6 +186,11 @@ function failureDetails(failure: ApplyFailure): RequestErrorDetails {
       );
     case "future-revision":
       return refused("FUTURE_REVISION", "the requested revision is higher than the store's");
+    case "too-many-copies":
+      return refused(
+        "REQUEST_TOO_LARGE",
+        "the puts would copy too many stored values: use several requests",
+      );
     case "too-many-deletions":
       return refused(
         "TOO_MANY_KEYS",

@@ -288,6 +288,8 @@ type StateFailure =
   | "sequence-beyond-window"
   /** A deletion or a transaction would delete more keys than one revision may. */
   | "too-many-deletions"
+  /** Puts with `ignoreValue` would copy more bytes than one revision may. */
+  | "too-many-copies"
   /** A lease with this id exists. */
   | "lease-exists"
   /** The limit of leases is reached. */

@@ -99,10 +99,12 @@ export {
   LEASE_TTL_SECONDS_MAX,
   type OperationLimits,
   operationBytes,
+  PART_COPIED_BYTES,
   PART_DELETIONS,
   PERMISSIONS_MAX,
   RAISED_REVISION_MAX,
   REQUEST_PARTS_MAX,
+  REVISION_COPIED_BYTES_MAX,
   REVISION_DELETIONS_MAX,
   SESSION_WINDOW,
 } from "./validate/operation-limits.ts";

@@ -4,6 +4,7 @@ import {
   AUTH_NAMES_MAX,
   LEASE_IDS_MAX,
   PERMISSIONS_MAX,
+  REVISION_COPIED_BYTES_MAX,
   REVISION_DELETIONS_MAX,
 } from "./validate/operation-limits.ts";
 
@@ -126,6 +127,10 @@ const FAILURES: Readonly<Record<ApplyFailure["reason"], readonly [RefusalCode, s
   "too-many-deletions": [
     "RESOURCE_EXHAUSTED",
     `holdfast: the request would delete more than ${REVISION_DELETIONS_MAX} keys: delete them in parts`,
+  ],
+  "too-many-copies": [
+    "RESOURCE_EXHAUSTED",
+    `holdfast: the puts with ignore_value would copy more than ${REVISION_COPIED_BYTES_MAX} bytes: use several requests`,
   ],
   "lease-exists": ["FAILED_PRECONDITION", "etcdserver: lease already exists"],
   "too-many-leases": ["RESOURCE_EXHAUSTED", "holdfast: too many leases"],

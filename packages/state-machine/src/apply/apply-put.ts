@@ -9,8 +9,10 @@ import {
   type ApplyFailure,
   type FailedResult,
   type KeyValue,
+  PART_COPIED_BYTES,
   type PutOperation,
   type PutResult,
+  REVISION_COPIED_BYTES_MAX,
   sumOf,
 } from "@holdfast/protocol/commands";
 import { toPair, withValues } from "../read/range-steps.ts";
@@ -24,6 +26,7 @@ export function* applyPut(
   const failure =
     leaseFailure(put, writer) ??
     keyFailure(put, writer) ??
+    (put.ignoreValue ? yield* copyFailure([put], writer) : undefined) ??
     (put.amount === undefined ? undefined : yield* additionFailure(put, writer));
   if (failure !== undefined) return { kind: "failed", revision: writer.revision, failure };
   return yield* writePut(put, writer);
@@ -53,6 +56,24 @@ export function* additionFailure(
   return typeof sum === "number" ? undefined : { reason: sum };
 }
 
+/** Why one revision cannot have these puts with `ignoreValue`. Its rows must fit in memory (decision 10). */
+export function* copyFailure(
+  puts: readonly PutOperation[],
+  writer: RevisionWriter,
+): Steps<ApplyFailure | undefined> {
+  const tooMany = { reason: "too-many-copies" } as const;
+  // A full part has not ended, so this entry cannot have parts.
+  if (writer.copiedBytes >= PART_COPIED_BYTES) return tooMany;
+  // One value is no larger than the request that wrote it.
+  if (puts.length === 1) return undefined;
+  let bytes = 0;
+  for (const put of puts) {
+    bytes += (yield* storedValue(put, writer))?.length ?? 0;
+    if (bytes > REVISION_COPIED_BYTES_MAX) return tooMany;
+  }
+  return undefined;
+}
+
 /** Writes a put that has passed all checks. */
 export function* writePut(put: PutOperation, writer: RevisionWriter): Steps<PutResult> {
   if (put.amount !== undefined) return yield* writeSum(put, writer);
@@ -71,6 +92,7 @@ export function* writePut(put: PutOperation, writer: RevisionWriter): Steps<PutR
       writer.budget.spendPair(key.length, before.length);
     }
   }
+  if (put.ignoreValue) writer.copiedBytes += value.length;
   const lease = put.ignoreLease ? (previous?.lease ?? 0n) : newLease(put, writer);
   writer.put(key, previous, { key: put.key, value, lease });
   return { kind: "put", revision: writer.revision, prevKv };
@@ -88,10 +110,14 @@ function* writeSum(put: PutOperation, writer: RevisionWriter): Steps<PutResult> 
 }
 
 function* readSum(put: PutOperation, writer: RevisionWriter): Steps<ReturnType<typeof sumOf>> {
+  return sumOf(yield* storedValue(put, writer), put.amount ?? 0);
+}
+
+function* storedValue(put: PutOperation, writer: RevisionWriter): Steps<Uint8Array | undefined> {
   const key = toByteString(put.key);
   const record = writer.records.get(key);
   const [full] = record === undefined ? [] : yield* withValues(writer, [{ ...record, key }]);
-  return sumOf(full?.value, put.amount ?? 0);
+  return full?.value;
 }
 
 function newLease({ lease, ttlSeconds }: PutOperation, writer: RevisionWriter): bigint {

@@ -13,7 +13,7 @@ import { compareSteps } from "../read/compare-steps.ts";
 import { readRange } from "../read/range-steps.ts";
 import { type Revisions, txnRevisionRefusal } from "../read/state-point.ts";
 import { deleteRange } from "./apply-delete-range.ts";
-import { additionFailure, putFailure, writePut } from "./apply-put.ts";
+import { additionFailure, copyFailure, putFailure, writePut } from "./apply-put.ts";
 import { exceedsDeletionLimit } from "./revision-deletions.ts";
 import type { RevisionWriter } from "./revision-writer.ts";
 
@@ -34,8 +34,8 @@ type BranchResult = TxnResult["responses"][number];
 /**
  * Applies a transaction as etcd does. It evaluates all comparisons, including those of nested
  * transactions, on the state before the transaction. Then it checks the operations of the chosen
- * branches on that state: all puts, all ranges, all additions, and the number of deletions. Only
- * then does it write.
+ * branches on that state: all puts, all ranges, the size of copied values, all additions, and the
+ * number of deletions. Only then does it write.
  */
 export function* applyTxn(
   txn: TxnOperation,
@@ -45,9 +45,13 @@ export function* applyTxn(
   const decided = yield* decideBranches(txn, writer);
   const operations = operationsOf(decided);
   const point = { revision: writer.revision, compactRevision };
+  const copies = operations.filter(
+    (one): one is PutOperation => one.kind === "put" && one.ignoreValue,
+  );
   const failure =
     failureOf(operations, (operation) => putFailureOf(operation, writer)) ??
-    failureOf(operations, (operation) => rangeFailureOf(operation, point));
+    failureOf(operations, (operation) => rangeFailureOf(operation, point)) ??
+    (copies.length > 0 ? yield* copyFailure(copies, writer) : undefined);
   if (failure !== undefined) return { kind: "failed", revision: writer.revision, failure };
   for (const operation of operations) {
     if (operation.kind !== "put" || operation.amount === undefined) continue;

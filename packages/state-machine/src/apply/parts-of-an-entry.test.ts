@@ -56,6 +56,60 @@ function rowsOf(store: TestStore): readonly string[] {
   return rows.map(({ key, value }) => `${key}=${Buffer.from(value).toString("hex")}`);
 }
 
+describe("an entry that copies stored values", () => {
+  const keys = Array.from({ length: 9 }, (_, at) => `large${at}`);
+  const copy = (key: string) => put(key, "", { ignoreValue: true });
+  const TOO_MANY = { kind: "failed", failure: { reason: "too-many-copies" } };
+
+  /** Two of these values fill a part, and eight a revision. */
+  function withLargeValues(count: number): TestStore {
+    const store = TestStore.withSession();
+    const value = new Uint8Array(8 * 1024 * 1024);
+    for (const key of keys.slice(0, count)) store.do({ ...put(key), value });
+    return store;
+  }
+
+  test("becomes durable in the same parts, also after a restart", () => {
+    const store = withLargeValues(1);
+    store.do(copy("large0"));
+    // A batch of puts reads its keys in groups. The count must continue across them.
+    const others = Array.from({ length: 70 }, () => put("small"));
+    const operations = Array.from({ length: 5 }, () => [copy("large0"), ...others]).flat();
+
+    const whole = applied(store, operations);
+    expect(whole.parts.length).toBe(2);
+    const again = applied(new TestStore(whole.parts[0]), operations);
+
+    expect(again.parts.length).toBe(1);
+    expect(plain(again.results)).toEqual(plain(whole.results));
+  });
+
+  test("refuses a transaction that copies more than 64 MiB, and changes nothing", () => {
+    const store = withLargeValues(9);
+    const { revision } = store.machine;
+    const most = txn([], keys.slice(1).map(copy), []);
+
+    expect(store.do(txn([], [copy("large0"), most], []))).toMatchObject({ ...TOO_MANY, revision });
+    expect(store.do(most)).toMatchObject({ kind: "txn", revision: revision + 1 });
+  });
+
+  test("refuses further copies if it cannot have parts", () => {
+    const one = copy("large0");
+    const operations = [
+      put("early"),
+      { kind: "session-open" } as const,
+      one,
+      one,
+      one,
+      txn([], [one], []),
+    ];
+
+    const { results } = applied(withLargeValues(1), operations, { session: sessionId(2) });
+
+    expect(results.slice(3)).toMatchObject([{ kind: "put" }, TOO_MANY, TOO_MANY]);
+  });
+});
+
 describe("an entry with many deletions", () => {
   test("becomes durable in parts, each after a whole operation", () => {
     expect(applied(filled()).parts).toHaveLength(3);

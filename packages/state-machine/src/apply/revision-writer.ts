@@ -1,5 +1,9 @@
 import { type ByteString, fromByteString, type Revision, type RowWriter } from "@holdfast/base";
-import { PART_DELETIONS, REVISION_DELETIONS_MAX } from "@holdfast/protocol/commands";
+import {
+  PART_COPIED_BYTES,
+  PART_DELETIONS,
+  REVISION_DELETIONS_MAX,
+} from "@holdfast/protocol/commands";
 import type { KeyIndex } from "../key-index/key-index.ts";
 import type { LeaseTable } from "../leases/lease-table.ts";
 import { ResponseBudget } from "../read/response-budget.ts";
@@ -54,6 +58,8 @@ export class RevisionWriter implements RowSource {
   #unpublishedBytes = 0;
   /** Keys deleted since the last part became durable. */
   #deletions = 0;
+  /** The size of the stored values that puts have copied in this part of the entry. */
+  copiedBytes = 0;
   /** The approximate size of all rows written so far, see {@link rowBytesOf}. */
   writtenBytes = 0;
 
@@ -173,7 +179,8 @@ export class RevisionWriter implements RowSource {
 
   /** Returns true once when the changes so far should become durable before the next operation. */
   takePartEnd(): boolean {
-    if (this.#deletions < this.#partDeletions) return false;
+    if (this.#deletions < this.#partDeletions && this.copiedBytes < PART_COPIED_BYTES) return false;
+    this.copiedBytes = 0;
     this.#deletions = 0;
     return true;
   }

@@ -79,6 +79,7 @@ const FAILURE_REASONS = [
   "foreign-session",
   "not-an-integer",
   "overflow",
+  "too-many-copies",
 ] as const;
 const REFUSAL_REASONS: readonly ReadRefusal["reason"][] = ["compacted", "future-revision"];
 

@@ -136,3 +136,9 @@ export const REVISION_DELETIONS_MAX = 1_048_576;
  * in memory. Each part has its own block of events, so the limit must be the same on every member.
  */
 export const PART_DELETIONS = 65_536;
+
+/** The stored values that the puts with `ignoreValue` of one transaction may copy, in bytes. The same on every member. */
+export const REVISION_COPIED_BYTES_MAX: number = 64 * 1024 * 1024;
+
+/** Like {@link PART_DELETIONS}, for the bytes that such puts copy. */
+export const PART_COPIED_BYTES: number = 16 * 1024 * 1024;
