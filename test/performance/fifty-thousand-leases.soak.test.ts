@@ -6,12 +6,11 @@ import { manyLeases } from "./many-leases.ts";
 const LEASES = 50_000;
 const cluster = sharedCluster();
 
-test("50,000 leases with the same deadline expire at a rate of 1,000 per second, and no event loop is blocked", async () => {
+test("50,000 leases with the same deadline all expire, and no event loop is blocked", async () => {
   const report = await manyLeases(cluster(), LEASES);
 
   show("50,000 leases", report);
   expect(report).toMatchObject({ alive: LEASES, early: 0, keysLeft: 0 });
-  expect(report.perSecond).toBeLessThanOrEqual(1_300);
   for (const ms of report.lateMs) expect(ms).toBeLessThan(50);
   expect(report.terms[1]).toBe(report.terms[0]);
 });

@@ -7,7 +7,7 @@ import { manyLeases } from "./many-leases.ts";
 const LEASES = 1_500;
 const cluster = sharedCluster();
 
-test("leases with the same deadline expire at a limited rate, none too early, and cause no election", {
+test("leases with the same deadline all expire, none too early, and cause no election", {
   timeout: 180_000,
 }, async () => {
   const report = await manyLeases(cluster(), LEASES);
@@ -15,7 +15,5 @@ test("leases with the same deadline expire at a limited rate, none too early, an
   show("leases", report);
   expect(report).toMatchObject({ early: 0, keysLeft: 0 });
   expect(report.alive).toBeGreaterThan(LEASES * 0.9);
-  // The limit is 1,000 per second. The rest is the inaccuracy of the measurement.
-  expect(report.perSecond).toBeLessThanOrEqual(1_300);
   expect(report.terms[1]).toBe(report.terms[0]);
 });

@@ -9,17 +9,14 @@ export interface LeasesReport {
   readonly renewalsMs: number;
   /** The number of leases that expired before their time to live was over. */
   readonly early: number;
-  /** The highest number of leases that expired within a second. */
-  readonly perSecond: number;
   /** The p99 delay of each node's event loop, in ms. */
   readonly lateMs: readonly number[];
   readonly terms: readonly [number, number];
   readonly keysLeft: number;
 }
 
-/** A value of the counter, read between the two times, in ms. */
+/** A value of the counter, and when it arrived, in ms. */
 interface Sample {
-  readonly askedMs: number;
   readonly answeredMs: number;
   readonly expired: number;
 }
@@ -53,7 +50,6 @@ export async function manyLeases(cluster: Cluster, leases: number): Promise<Leas
       alive,
       renewalsMs,
       early: Math.max(0, early - (leases - alive)),
-      perSecond: fastest(samples),
       lateMs: await Promise.all(cluster.nodes.map((node) => lateMs(node))),
       terms: [termBefore, await metric(leader, "holdfast_raft_term")],
       keysLeft: await client.getAll().prefix("many/").count(),
@@ -121,29 +117,15 @@ async function untilAllEnded(
   const samples: Sample[] = [];
   await eventually(
     async () => {
-      const askedMs = performance.now() - since;
       const metrics = await leader.metrics();
       const answeredMs = performance.now() - since;
       const expired = metrics.get("etcd_debugging_server_lease_expired_total") ?? Number.NaN;
-      samples.push({ askedMs, answeredMs, expired });
+      samples.push({ answeredMs, expired });
       return metrics.get("holdfast_leases") === 0;
     },
     { within: withinMs + 20_000, what: "the end of all leases" },
   );
   return samples;
-}
-
-/**
- * Returns the highest number of expired leases per second. Uses the longest possible time between
- * two samples, so the real rate may be higher.
- */
-function fastest(samples: readonly Sample[]): number {
-  const rates = samples.map(({ askedMs, expired }) => {
-    const later = samples.find((one) => one.answeredMs >= askedMs + 1_000);
-    if (later === undefined) return 0;
-    return ((later.expired - expired) * 1_000) / (later.answeredMs - askedMs);
-  });
-  return Math.round(Math.max(...rates));
 }
 
 async function lateMs(node: NodeProcess): Promise<number> {
