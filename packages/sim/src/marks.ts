@@ -39,6 +39,8 @@ export const SITUATIONS = [
   "lease renewed",
   "lease ended",
   "lease revoked",
+  "bank used",
+  "mirror stale",
   "lock held",
   "lock lost",
   "write without the lock refused",

@@ -67,6 +67,8 @@ export async function runPhases(cluster: SimulatedCluster): Promise<void> {
   await completed(cluster, cluster.clients.leaseClients.check());
   await completed(cluster, cluster.clients.sdkClients.checkUniqueWrites());
   await completed(cluster, cluster.clients.userClients.check());
+  if (cluster.plan.workload.bankClients > 0)
+    await completed(cluster, cluster.clients.bankClients.check());
   await requireCompleteWatches(cluster);
   cluster.clients.lockChecker.check();
   checkHistory(cluster);

@@ -3,7 +3,8 @@ import { focused, type Plan, runSeed, violationReport } from "../src/index.ts";
 import { settle } from "./settle.ts";
 
 test("a restore passes over a snapshot of a copy of its cluster", async () => {
-  const run = await runSeed({ seed: 1798421351240, settle });
+  const adjust = (plan: Plan) => focused(plan, { workload: { bankClients: 0 } });
+  const run = await runSeed({ seed: 1798421351240, adjust, settle });
 
   expect(run.violation, violationReport(run)).toBeUndefined();
 });
@@ -24,8 +25,9 @@ test.each([
   // A grant of a permission timed out, reached a node 16 s after it was sent, and replaced a later grant (I30).
   { seed: 1798355427547, faultsMs: 40_000 },
 ])("seed $seed violates no invariant", async ({ seed, faultsMs }) => {
-  // A backup would change the order of the events that led to the bug.
-  const adjust = (plan: Plan) => focused(plan, { backup: { isOn: false } });
+  // A backup or a bank would change the order of the events that led to the bug.
+  const adjust = (plan: Plan) =>
+    focused(plan, { backup: { isOn: false }, workload: { bankClients: 0 } });
   const run = await runSeed({ seed, faultsMs, adjust, settle });
 
   expect(run.violation, violationReport(run)).toBeUndefined();

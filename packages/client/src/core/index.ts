@@ -10,9 +10,11 @@ export { AddressBook } from "./address-book.ts";
 export type { Lock } from "./claims/lock.ts";
 export { CLIENT_LIMITS, type ClientLimits } from "./client-limits.ts";
 export type { ClusterMember } from "./cluster-admin.ts";
+export { InvalidValueError } from "./collection.ts";
 export { Entry } from "./entry.ts";
 export { checkFields, rule } from "./fields.ts";
 export { Holdfast } from "./holdfast.ts";
+export type { Namespace } from "./namespace.ts";
 export type { TxnRequestOperation } from "./operations.ts";
 export { abortedError, invalidArgument, RequestError } from "./request-error.ts";
 export { SessionClient } from "./session-client.ts";
@@ -25,6 +27,8 @@ export type {
   SessionTransport,
   StartFrame,
 } from "./session-transport.ts";
+export type { Transaction } from "./transactions/transaction.ts";
+export type { Mirror } from "./watch/mirror.ts";
 export type { Change } from "./watch/watch.ts";
 export { CompactedError, Watch } from "./watch/watch.ts";
 export type {

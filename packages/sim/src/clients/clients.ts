@@ -6,6 +6,7 @@ import { PermissionChecker } from "../invariants/permission-checker.ts";
 import { UniqueWrites } from "../invariants/unique-writes.ts";
 import { WatchChecker } from "../invariants/watch-checker.ts";
 import type { Plan } from "../plan/plan.ts";
+import { BankClients } from "./bank-clients.ts";
 import { Compactor } from "./compactor.ts";
 import { EtcdClients } from "./etcd-clients.ts";
 import { FinalRequests } from "./final-requests.ts";
@@ -21,6 +22,7 @@ export class Clients {
   readonly history: HistoryRecorder;
   readonly uniqueWrites: UniqueWrites = new UniqueWrites();
   readonly sdkClients: SdkClients;
+  readonly bankClients: BankClients;
   readonly leaseClients: LeaseClients;
   readonly watchClients: WatchClients;
   readonly finalRequests: FinalRequests;
@@ -50,6 +52,7 @@ export class Clients {
     this.#lockClients = new LockClients(workload, streams.stream("locks"), this.lockChecker);
     this.finalRequests = new FinalRequests(workload, streams.stream("owed"));
     this.userClients = new UserClients(workload, streams.stream("users"), new PermissionChecker());
+    this.bankClients = new BankClients(workload, streams.stream("bank"));
     this.#compactor = new Compactor(workload, streams.stream("compactions"));
     this.watchClients = new WatchClients(workload, streams.stream("followers"), new WatchChecker());
   }
@@ -72,7 +75,14 @@ export class Clients {
   }
 
   get #callers() {
-    const { sdkClients, leaseClients, userClients } = this;
-    return [sdkClients, this.#etcdClients, leaseClients, this.#lockClients, userClients];
+    const { sdkClients, leaseClients, userClients, bankClients } = this;
+    return [
+      sdkClients,
+      this.#etcdClients,
+      leaseClients,
+      this.#lockClients,
+      userClients,
+      bankClients,
+    ];
   }
 }

@@ -1,4 +1,5 @@
 import { BACKUP_MUTANTS } from "./backup-mutants.ts";
+import { BANK_MUTANTS } from "./bank-mutants.ts";
 import type { Mutant } from "./mutant.ts";
 
 /** Clusters whose nodes often change their addresses. */
@@ -28,7 +29,7 @@ const USERS: Mutant["focus"] = {
 };
 
 /** Mutants that only a simulation of whole nodes detects. `packages/raft/test/mutants` has those that the Raft core's tests detect. */
-export const MUTANTS: readonly Mutant[] = [
+const NODE_MUTANTS: readonly Mutant[] = [
   ...BACKUP_MUTANTS,
   {
     name: "entries-count-as-durable-before-the-write",
@@ -538,4 +539,13 @@ export const MUTANTS: readonly Mutant[] = [
     seeds: 60,
     focus: USERS,
   },
+];
+
+/** Only its own mutants run with the bank. It would often detect the others before the invariant that they test. */
+export const MUTANTS: readonly Mutant[] = [
+  ...NODE_MUTANTS.map(({ focus, ...mutant }) => ({
+    ...mutant,
+    focus: { ...focus, workload: { ...focus?.workload, bankClients: 0 } },
+  })),
+  ...BANK_MUTANTS,
 ];

@@ -155,9 +155,10 @@ export function drawPlan(dice: Dice, faultsMs: Millis): Plan {
     standbys > 0 && dice.chance(0.3) ? dice.logarithmic(2_000, 20_000) : undefined;
   const hasLeaderZone = plan.nodes > 1 && dice.chance(0.2);
   const users = dice.chance(0.25) ? dice.between(1, 3) : 0;
-  const workload = { ...plan.workload, users };
   const backup = drawBackup(dice);
   const backupTarget = backup.isOn ? every(4, 20) : undefined;
+  const bankClients = dice.chance(0.2) ? dice.between(1, 3) : 0;
+  const workload = { ...plan.workload, users, bankClients };
   const allFaults = { ...faults, damage, goBack, absence, pauseHealing, backupTarget };
   return {
     ...plan,

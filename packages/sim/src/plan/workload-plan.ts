@@ -20,6 +20,8 @@ export interface WorkloadPlan {
   readonly compactMs: Millis | undefined;
   readonly leaseClients: number;
   readonly lockClients: number;
+  /** SDK clients with transactions as functions, counters, a mirror and keys with a time to live. */
+  readonly bankClients: number;
   /** Watches of all keys. */
   readonly watchClients: number;
   /** Users whose permissions change. If there are any, authentication is on, and all other clients have the role `root`. */
@@ -57,5 +59,6 @@ export function drawWorkload(dice: Dice): WorkloadPlan {
     valueBytesMax: dice.pick([10, 200, 2_000]),
     compactMs: dice.chance(0.5) ? dice.logarithmic(1_000, 10_000) : undefined,
     users: 0,
+    bankClients: 0,
   };
 }

@@ -54,6 +54,7 @@ export const SIMPLIFICATIONS: readonly Simplification[] = [
   { name: "no leases", apply: workload({ leaseClients: 0 }) },
   { name: "one lease client", apply: onlyOne("leaseClients") },
   { name: "no locks", apply: workload({ lockClients: 0 }) },
+  { name: "no bank", apply: workload({ bankClients: 0 }) },
   { name: "no users", apply: workload({ users: 0 }) },
   { name: "no watches", apply: workload({ watchClients: 0 }) },
   { name: "one watch", apply: onlyOne("watchClients") },
