@@ -44,3 +44,5 @@ confirmModulesPurge: false # without a terminal pnpm 10 otherwise stops and asks
 verifyDepsBeforeRun: false
 # rolldown-plugin-dts only bundles declarations here, without the TypeScript compiler.
 peerDependencyRules: { allowedVersions: { typescript: "7" } }
+# Keyv's test suite lists these, but imports neither.
+overrides: { "@keyv/test-suite>sqlite3": "-", "@keyv/test-suite>@vitest/coverage-v8": "-" }

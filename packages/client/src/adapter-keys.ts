@@ -1,0 +1,13 @@
+import type { Namespace } from "./core/namespace.ts";
+import type { Lifetime } from "./core/operations.ts";
+
+/** The keys of one name. Slashes are escaped, so that the name `a` contains neither `ab` nor `a/b`. */
+export function folderOf(store: Namespace, name: string): Namespace {
+  return store.namespace(`${encodeURIComponent(name)}/`);
+}
+
+/** Rounds up, to at least a second. 0 and infinity mean that the key stays. */
+export function lifetimeOf(seconds: number): Lifetime {
+  if (seconds === 0 || seconds === Number.POSITIVE_INFINITY) return {};
+  return { ttlSeconds: Math.max(1, Math.ceil(seconds)) };
+}

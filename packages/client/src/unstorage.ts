@@ -1,0 +1,90 @@
+import { folderOf, lifetimeOf } from "./adapter-keys.ts";
+import { checkFields, type Fields, rule, TEXT } from "./core/fields.ts";
+import type { Namespace } from "./core/namespace.ts";
+import type { Mirror } from "./core/watch/mirror.ts";
+
+export interface HoldfastDriverOptions {
+  /**
+   * Drivers with different bases share no key.
+   *
+   * @default "default"
+   */
+  readonly base?: string;
+  /**
+   * The time to live of items without their own `ttl`, in seconds. Both are rounded up.
+   *
+   * @default 0: none
+   */
+  readonly ttl?: number;
+}
+
+const DRIVER_FIELDS: Fields<HoldfastDriverOptions> = {
+  base: TEXT,
+  ttl: rule("a number of at least 0", (value) => typeof value === "number" && value >= 0),
+};
+
+/** A part of unstorage's `Driver`, so that the SDK does not depend on that package. */
+export interface HoldfastDriver {
+  readonly name: string;
+  readonly flags: { readonly ttl: true };
+  hasItem(key: string): Promise<boolean>;
+  getItem(key: string): Promise<string | null>;
+  getItemRaw(key: string): Promise<Uint8Array | null>;
+  setItem(key: string, value: string | Uint8Array, options?: { ttl?: number }): Promise<void>;
+  setItemRaw: HoldfastDriver["setItem"];
+  removeItem(key: string): Promise<void>;
+  getKeys(base?: string): Promise<string[]>;
+  clear(base?: string): Promise<void>;
+  watch(changed: (event: "update" | "remove", key: string) => void): Promise<() => void>;
+  dispose(): void;
+}
+
+/**
+ * Returns a driver for unstorage, below the prefix `unstorage/<base>/`. It does not close the client. `watch` reports
+ * the changes of all clients; it keeps a mirror of the items in memory, so that it survives compactions.
+ *
+ * ```ts
+ * const storage = createStorage({ driver: holdfastDriver(client, { base: "app" }) });
+ * ```
+ */
+export function holdfastDriver(
+  store: Namespace,
+  options: HoldfastDriverOptions = {},
+): HoldfastDriver {
+  checkFields("the options of holdfastDriver", options, DRIVER_FIELDS);
+  const { base = "default", ttl = 0 } = options;
+  const items = folderOf(store.namespace("unstorage/"), base);
+  const mirrors = new Set<Mirror>();
+  const unwatch = (mirror: Mirror): void => {
+    mirror.close();
+    mirrors.delete(mirror);
+  };
+  const setItem: HoldfastDriver["setItem"] = async (key, value, own) => {
+    await items.put(key, value, lifetimeOf(own?.ttl ?? ttl));
+  };
+  return {
+    name: "holdfast",
+    flags: { ttl: true },
+    hasItem: async (key) => (await items.range(key, { countOnly: true })).count > 0,
+    getItem: async (key) => (await items.get(key))?.text() ?? null,
+    getItemRaw: async (key) => (await items.get(key))?.value ?? null,
+    setItem,
+    setItemRaw: setItem,
+    removeItem: async (key) => void (await items.delete(key)),
+    async getKeys(prefix = "") {
+      const keys: string[] = [];
+      for await (const { key } of items.list({ prefix }, { keysOnly: true })) keys.push(key);
+      return keys;
+    },
+    clear: async (prefix = "") => void (await items.delete({ prefix })),
+    async watch(changed) {
+      const mirror = await items.mirror({ prefix: "" });
+      mirrors.add(mirror);
+      mirror.onChange((changes) => {
+        for (const { kind, key } of changes) changed(kind === "put" ? "update" : "remove", key);
+      });
+      return () => unwatch(mirror);
+    },
+    dispose: () => mirrors.forEach(unwatch),
+  };
+}
