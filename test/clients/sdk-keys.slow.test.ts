@@ -126,6 +126,7 @@ describe("a collection", () => {
       ),
     ).toEqual([2, 4]);
     expect(await written(z.string().transform(BigInt), "7")).toEqual(["7", 7n]);
+    expect(await written(z.string().transform(decodeURI), "%25")).toEqual(["%25", "%"]);
     await expect(written(z.date(), new Date())).rejects.toThrow("the value as JSON is invalid");
     for (const value of [undefined, 1n, new Set([1])])
       await expect(written(z.any(), value)).rejects.toThrow("it is not JSON");

@@ -89,8 +89,11 @@ export class Collection<Input, Output = Input> {
   async put(key: string, value: Input, options?: Lifetime & CallOptions): Promise<void> {
     const whole = this.#keyOf(key);
     const output = valid(whole, "the value", await this.#schema.validate(value));
-    const json = (await this.#stableJson(output)) ?? jsonOf(value) ?? "";
-    valid(whole, "the value as JSON", await this.#parse(json));
+    let json = await this.#stableJson(output);
+    if (json === undefined) {
+      json = jsonOf(value) ?? "";
+      valid(whole, "the value as JSON", await this.#parse(json));
+    }
     await this.#store.put(whole, json, options);
   }
 
@@ -112,7 +115,8 @@ export class Collection<Input, Output = Input> {
   async #stableJson(output: Output): Promise<string | undefined> {
     const json = jsonOf(output);
     if (json === undefined) return undefined;
-    const read = await this.#parse(json);
+    // A transformation may throw when it gets its own output.
+    const read = await this.#parse(json).catch(() => ({ issues: [] }));
     return read.issues === undefined && jsonOf(read.value) === json ? json : undefined;
   }
 

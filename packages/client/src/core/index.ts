@@ -10,7 +10,6 @@ export { AddressBook } from "./address-book.ts";
 export type { Lock } from "./claims/lock.ts";
 export { CLIENT_LIMITS, type ClientLimits } from "./client-limits.ts";
 export type { ClusterMember } from "./cluster-admin.ts";
-export { InvalidValueError } from "./collection.ts";
 export { Entry } from "./entry.ts";
 export { checkFields, rule } from "./fields.ts";
 export { Holdfast } from "./holdfast.ts";

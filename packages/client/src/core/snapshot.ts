@@ -21,7 +21,7 @@ const PAGE_BYTES: number = 1024 * 1024;
 export class Snapshot {
   readonly #keys: KeySpace;
   readonly #options: () => CallOptions;
-  readonly #clusterChange: RequestError | undefined;
+  #clusterChange: RequestError | undefined;
   #revision: Revision;
   #compaction: RequestError | undefined;
 
@@ -42,6 +42,7 @@ export class Snapshot {
 
   /** Why the revision is gone: `COMPACTED` or `CLUSTER_CHANGED`. */
   get loss(): RequestError | undefined {
+    if (this.#revision === 0) return undefined;
     const { lastClusterChange } = this.#keys.connection;
     return lastClusterChange === this.#clusterChange ? this.#compaction : lastClusterChange;
   }
@@ -56,6 +57,7 @@ export class Snapshot {
       });
     if (this.loss !== undefined) throw this.loss;
     this.#revision ||= range.revision;
+    this.#clusterChange = this.#keys.connection.lastClusterChange;
     // A concurrent read may have chosen another revision meanwhile.
     return revision > 0 || range.revision === this.#revision ? range : this.read(query);
   }
