@@ -61,6 +61,8 @@ const bundle = await rolldown({
   input: [
     "dist/main.js",
     "dist/index.js",
+    "dist/keyv.js",
+    "dist/unstorage.js",
     "dist/testing.js",
     "../embedded/dist/member-thread.js",
   ].map(at),

@@ -1,0 +1,2 @@
+// What applications import from "holdfast/keyv".
+export * from "@holdfast/client/keyv";

@@ -1,0 +1,2 @@
+// What applications import from "holdfast/unstorage".
+export * from "@holdfast/client/unstorage";
