@@ -357,8 +357,8 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "peer-addresses-in-the-cluster-file-are-ignored",
     file: "transport/dist/peer-address.js",
-    code: "return [peerAddress, ...otherAddresses];",
-    instead: "return [peerAddress];",
+    code: "return [peerAddress, ...otherAddresses]",
+    instead: "return [peerAddress]",
     seenBy: ["liveness"],
     seeds: 60,
     focus: MOVING,
