@@ -12,7 +12,6 @@ test("Node.js 20 gets its default budget back when the node has applied entries 
       applied = listener;
     },
   });
-  expect(cachedDataVersionTag(), "while the node is idle").toBe(withDefaults);
   for (let times = 0; times < 4_999; times++) applied();
   expect(cachedDataVersionTag() !== withDefaults).toBe(process.versions.node.startsWith("20."));
 

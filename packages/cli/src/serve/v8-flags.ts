@@ -17,8 +17,6 @@ export function letHeapGrow(): void {
 
 /** The bytes of bytecode that a function runs between two checks whether to optimize it. */
 const INTERRUPT_BUDGET = { early: 16_000, default: 67_584 };
-/** Until the node has applied entries this many times, it is idle. To optimize its timers would cost more than to run them. */
-const IDLE_APPLIES = 20;
 /** After the node has applied entries this many times, V8 has optimized the code that runs once for each entry. */
 const EARLY_APPLIES = 5_000;
 
@@ -31,11 +29,10 @@ const EARLY_APPLIES = 5_000;
  */
 export function optimizeEarlier(node: Pick<RunningNode, "onApplied">): void {
   if (!process.versions.v8.startsWith("11.")) return;
+  setFlagsFromString(`--interrupt-budget=${INTERRUPT_BUDGET.early}`);
   let applies = 0;
   node.onApplied(() => {
-    if (++applies === IDLE_APPLIES)
-      setFlagsFromString(`--interrupt-budget=${INTERRUPT_BUDGET.early}`);
-    else if (applies === EARLY_APPLIES)
+    if (++applies === EARLY_APPLIES)
       setFlagsFromString(`--interrupt-budget=${INTERRUPT_BUDGET.default}`);
   });
 }
