@@ -10,7 +10,8 @@ import {
   parseCertificates,
   type TlsSettings,
 } from "./port-certificates.ts";
-import { hasAllowedName, serialOf } from "./tls-rules.ts";
+import { serialOf } from "./revoked-serials.ts";
+import { hasAllowedName } from "./tls-rules.ts";
 
 /** The paths of PEM files. */
 export interface CertificatePaths extends TlsSettings {
@@ -65,13 +66,7 @@ export class CertificateFiles {
    */
   static async open(paths: CertificatePaths, options: OpenOptions): Promise<CertificateFiles> {
     try {
-      const texts = await readTexts(paths);
-      const files = new CertificateFiles(
-        paths,
-        texts,
-        await parseCertificates(texts, paths),
-        options,
-      );
+      const files = new CertificateFiles(paths, await readTexts(paths), options);
       files.#problems = await findProblems(files.#used, options);
       for (const reason of files.#problems) {
         files.#logger.error({ reason }, "connections will fail with these certificate files");
@@ -85,13 +80,12 @@ export class CertificateFiles {
   private constructor(
     paths: CertificatePaths,
     texts: CertificateTexts,
-    used: PortCertificates,
     { logger, checkMs = CHECK_MS, ...use }: OpenOptions,
   ) {
     this.#paths = paths;
     this.#logger = logger.child({ certFile: paths.certFile });
     this.#use = use;
-    this.#used = used;
+    this.#used = parseCertificates(texts, paths);
     this.#found = texts;
     this.#timer = setInterval(() => void this.refresh({ retry: true }), checkMs).unref();
   }
@@ -184,7 +178,7 @@ export class CertificateFiles {
   /** @throws Error with the reason to keep the old files */
   async #replace(found: CertificateTexts | string): Promise<void> {
     if (typeof found === "string") throw new Error(found);
-    const changed = await parseCertificates(found, this.#paths);
+    const changed = parseCertificates(found, this.#paths);
     const problems = await findProblems(changed, this.#use);
     // A problem of the old files must not stop their renewal: the clients may use another host name, for example.
     const added = problems.filter((problem) => !this.#problems.includes(problem));

@@ -8,7 +8,8 @@ import {
 } from "node:tls";
 import { codeOf } from "@holdfast/base";
 import { endOf, type PortCertificates } from "./port-certificates.ts";
-import { hasAllowedName, REASONS, serialOf, setCertificates } from "./tls-rules.ts";
+import { serialOf } from "./revoked-serials.ts";
+import { hasAllowedName, REASONS, setCertificates } from "./tls-rules.ts";
 
 /** What the other side of a port expects of its certificate. */
 export interface CertificateUse {

@@ -1,5 +1,6 @@
 import { X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContextOptions } from "node:tls";
+import { revokedSerials } from "./revoked-serials.ts";
 
 /** The contents of the files of a port. */
 export interface CertificateTexts {
@@ -37,20 +38,17 @@ const CERTIFICATE = /-----BEGIN [A-Z0-9 ]*CERTIFICATE-----.+?-----END [A-Z0-9 ]*
 const REVOCATION_LIST = /-----BEGIN X509 CRL-----.+?-----END X509 CRL-----/gs;
 
 /** @throws Error if OpenSSL does not accept the files, or if the key does not belong to the certificate */
-export async function parseCertificates(
+export function parseCertificates(
   { cert, key, ca, crl, dialCert = cert, dialKey = key }: CertificateTexts,
   { crlMode = "strict", minVersion = "TLSv1.2", maxVersion, ciphers }: TlsSettings,
-): Promise<PortCertificates> {
+): PortCertificates {
   // Node.js ignores empty texts. Without `ca` it would trust the public CAs.
   for (const text of [cert, key, ca, dialCert, dialKey]) {
     if (text?.includes("-----BEGIN") === false) throw new Error("a file has no PEM text");
   }
   const lists = crl === undefined ? undefined : revocationListsIn(crl);
   const isStrict = lists !== undefined && crlMode === "strict";
-  const revoked =
-    lists === undefined || isStrict
-      ? new Set<bigint>()
-      : (await import("./revoked-serials.ts")).revokedSerials(lists);
+  const revoked = new Set(isStrict ? [] : lists?.map(derOf).flatMap(revokedSerials));
   const options: SecureContextOptions = {
     cert,
     key,
@@ -111,4 +109,8 @@ function revocationListsIn(crl: string): string[] {
   return [
     `-----BEGIN X509 CRL-----\n${base64.replace(/.{64}/g, "$&\n")}\n-----END X509 CRL-----\n`,
   ];
+}
+
+function derOf(pem: string): Buffer {
+  return Buffer.from(pem.replace(/-----.+?-----/g, ""), "base64");
 }

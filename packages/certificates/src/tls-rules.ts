@@ -58,11 +58,3 @@ export function hasAllowedName(
     return commonNames.includes(name) || checkServerIdentity(name, certificate) === undefined;
   });
 }
-
-/** Reads a serial number in hexadecimal. Some CAs issue negative ones: the result is then that of their bytes. */
-export function serialOf(hex: string): bigint {
-  if (!hex.startsWith("-")) return BigInt(`0x${hex}`);
-  const magnitude = BigInt(`0x${hex.slice(1)}`);
-  const bits = 8 * Math.ceil(((magnitude - 1n).toString(2).length + 1) / 8);
-  return BigInt.asUintN(bits, -magnitude);
-}

@@ -1,3 +1,5 @@
+import { writeFile } from "node:fs/promises";
+import { createRevocationList } from "@holdfast/certificates/create";
 import { eventually, freePorts } from "@holdfast/testkit";
 import { Etcd3 } from "etcd3";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
@@ -158,4 +160,28 @@ test("members find each other through a discovery service, and a further one is 
 
   expect(await members.etcdctl(`--endpoints ${at(0, "client")} member list`)).toContain("m1");
   await logged(start(2), "has its 2 members already");
+});
+
+test("a member checks the certificate with which a peer dials", async () => {
+  const [members, at] = [await EtcdMembers.open(), await addresses()];
+  await members.issue("peer");
+  await members.issue("stranger", ["127.0.0.1", "peer"]);
+  const list = await createRevocationList(
+    await members.authority(),
+    [await members.issue("old")],
+    new Date(0),
+  );
+  await writeFile(`${members.path}/ca.crl`, list);
+  const start = (n: number, dialsAs: string) =>
+    members.start(`--name m${n} ${urlFlags("http://127.0.0.1:0", `https://${at(n, "peer")}`)}
+      --initial-cluster ${[0, 1, 2].map((m) => `m${m}=https://${at(m, "peer")}`)}
+      --peer-cert-file peer.crt --peer-key-file peer.key --peer-trusted-ca-file ca.crt --peer-crl-file ca.crl
+      --peer-client-cert-file ${dialsAs}.crt --peer-client-key-file ${dialsAs}.key --peer-cert-allowed-cn peer,old`);
+
+  const [member] = [start(0, "peer"), start(1, "stranger"), start(2, "old")];
+
+  await logged(member, "a certificate without an allowed name");
+  await logged(member, "a revoked certificate");
+  // The others have accepted its certificate.
+  await logged(member, "cluster formed");
 });
