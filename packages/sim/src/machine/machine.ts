@@ -13,6 +13,7 @@ import {
 import { DEFAULT_OPERATION_LIMITS, type UserName } from "@holdfast/protocol/commands";
 import {
   type ConfiguredNode,
+  forceNewCluster,
   type PeerEvents,
   type PeerMessage,
   Replica,
@@ -75,6 +76,8 @@ export interface Machine {
   copy: OldCopy | undefined;
   /** Whether a write of its current process fails or has failed. Then the process may stop. */
   diskFailed: boolean;
+  /** Whether its processes drop all other members when they start. */
+  forcesNewCluster?: boolean;
 }
 
 export interface OldCopy {
@@ -274,19 +277,25 @@ export class Process {
     this.#log = log;
     const { name, peerAddress, clientAddress, storeId } = machine;
     const isStandby = nodes.find((node) => node.name === name)?.isStandby;
-    const replica = new Replica({
+    const store = {
       self: { name, peerAddress, clientAddress, storeId, isStandby },
+      membershipCodec: { encode: encodeMembership, decode: decodeMembership },
+      random: machine.dice.random,
+      logger,
+      log,
+    };
+    let found = recovered.get(FIRST_GROUP);
+    if (found && machine.forcesNewCluster) found = await forceNewCluster(found, store);
+    if (time.hasEnded) return;
+    const replica = new Replica({
+      ...store,
       bootId: storeIdOf(machine.dice) as string as BootId,
       nodes,
       bootstrap: false,
       options,
       clock: time,
       eventLoop: time,
-      random: machine.dice.random,
-      logger,
-      log,
-      recovered: recovered.get(FIRST_GROUP),
-      membershipCodec: { encode: encodeMembership, decode: decodeMembership },
+      recovered: found,
       observe: {
         logWritten: () => undefined,
         stateWritten: () => undefined,
