@@ -47,6 +47,10 @@ const TOOLS: Readonly<Record<string, Tool>> = {
   },
   go: { probe: ["go", "version"], remedy: "install Go" },
   grpcurl: { probe: ["grpcurl", "--version"], remedy: "micromamba install -c conda-forge grpcurl" },
+  "kube-apiserver": {
+    probe: ["kube-apiserver", "--version"],
+    remedy: "micromamba install -c conda-forge kubernetes-server",
+  },
   promtool: { probe: ["promtool", "--version"], remedy: "apt-get install prometheus" },
   chromium: { probe: ["chromium", "--version"], remedy: "apt-get install chromium" },
   prlimit: { probe: ["prlimit", "--version"], remedy: "apt-get install util-linux" },

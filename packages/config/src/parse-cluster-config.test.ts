@@ -269,3 +269,15 @@ test("names a missing file", async () => {
     /^no-such-file\.yaml: expected a file that can be read, found none$/,
   );
 });
+
+test("a node may have several addresses, with URLs, sockets and free ports", () => {
+  const node = (listen: string) =>
+    `cluster: c\nnodes: [{ id: a, data: a, client: ["http://a:1", "unix:///s"], peer: ["b:2", "a:2"], listen: ${listen} }]`;
+
+  expect(parseClusterConfig(node('{ client: "a:0", peer: "a:0" }'), "f").nodes).toMatchObject([
+    { client: "http://a:1,unix:///s", peer: "a:2,b:2", listen: { client: "a:0" } },
+  ]);
+  expect(refusal(node('{ metrics: "https://a:3" }'))).toContain("because a:3 uses TLS");
+  expect(refusal(node('{ peer: "https://a:2" }'))).toContain("tls.peer decides");
+  expect(refusal(node('{ peer: "unix:///s" }'))).toContain("a port of its own");
+});
