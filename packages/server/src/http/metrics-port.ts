@@ -40,7 +40,7 @@ export class MetricsPort {
     const handshakes = files && new TlsHandshakes(files, logger, serve, HANDSHAKES);
     // Starts the time limits of requests.
     this.#server.emit("listening");
-    const options = { connectionsMax: CONNECTIONS_MAX, noDelay: true };
+    const options = { connectionsMax: CONNECTIONS_MAX, noDelay: true, allowHalfOpen: true };
     this.#listeners = new Listeners(logger, options);
     return listen(this.#listeners, list, false, (socket, tls) => {
       this.#sockets.add(socket);
