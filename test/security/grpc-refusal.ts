@@ -24,7 +24,8 @@ const ANSWER_WITHIN_MS = 10_000;
  * @throws Error if the stream fails without a status
  */
 export async function grpcRefusal(address: string, call: BadCall): Promise<GrpcRefusal> {
-  const session = connect(`http://${address}`);
+  // By default, Node.js reads no response while more than 10 MB of the request wait.
+  const session = connect(`http://${address}`, { maxSessionMemory: 32 });
   try {
     return await new Promise<GrpcRefusal>((resolve, reject) => {
       session.once("error", reject);
