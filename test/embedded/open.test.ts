@@ -76,8 +76,9 @@ describe.for([
     expect(seen.sort()).toEqual(keys.flatMap((key) => [`put ${key}`, `delete ${key}`]).sort());
   });
 
-  test("stores the largest value, and refuses a watch of compacted changes", async () => {
-    const { revision } = await store.put("large", new Uint8Array(1.5 * MIB - 1000));
+  test("stores the largest values, and refuses a watch of compacted changes", async () => {
+    const put = () => store.put("large", new Uint8Array(1.5 * MIB - 1000));
+    const [{ revision }] = await Promise.all([put(), put(), put()]);
     await store.compact(revision);
 
     expect((await store.get("large"))?.value).toHaveLength(1.5 * MIB - 1000);

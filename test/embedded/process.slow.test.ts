@@ -47,6 +47,14 @@ test.for(["memory", "listen", "data", "config"] as const)(
   },
 );
 
+test("a store in memory loads neither LevelDB nor gRPC, which would double the time of its start", async () => {
+  const code = `import { open } from "holdfast";
+    await (await open()).close();
+    console.log(process.report.getReport().sharedObjects.join(), process.moduleLoadList.join());`;
+
+  expect(await runProgram(code)).not.toMatch(/classic-level|NativeModule http2/);
+});
+
 test.for(['process.kill(process.pid, "SIGKILL")', "process.exit(7)"])(
   "acknowledged writes survive %s",
   async (end) => {

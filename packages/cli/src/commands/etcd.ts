@@ -11,6 +11,7 @@ import {
   type TranslatedFlags,
   translateFlags,
 } from "@holdfast/config/etcd";
+import { storedIdentity } from "@holdfast/storage";
 import { describeFailure } from "../describe-failure.ts";
 import { EXIT } from "../exit-codes.ts";
 import { serveNode } from "../serve/serve-node.ts";
@@ -44,7 +45,6 @@ async function serve(
   report: (failure: unknown) => Promise<void>,
 ): Promise<number> {
   const flags = await readFlags();
-  const { storedIdentity } = await import("@holdfast/storage");
   const identity = await storedIdentity(dataDirectoryOf(flags));
   let machine: Machine = { isMember: identity?.born === true, ...ownNetwork() };
   // A restore has taken the name of the cluster from its cluster file.

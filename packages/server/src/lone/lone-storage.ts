@@ -32,7 +32,7 @@ export interface LoneContext {
 }
 
 /** The largest entry fits. The default size would make each store of a test slow to open. */
-const SEGMENT_BYTES = 4 * 1024 * 1024;
+const SEGMENT_BYTES = 2 * 1024 * 1024;
 
 export async function openMemory({ clock, random, logger }: LoneContext): Promise<LoneStorage> {
   const files = new MemoryFiles();
