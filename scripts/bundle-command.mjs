@@ -25,6 +25,9 @@ const copies = new Map();
 const filesOfPackages = {
   name: "files-of-packages",
   transform(code, id) {
+    if (id.endsWith("/auth/dist/hash-thread.js")) {
+      return code.replace('"bcryptjs"', '"./files/bcryptjs/umd/index.js"');
+    }
     const [, directory, name, path] =
       /^(.*\/node_modules\/((?:@[^/]+\/)?[^/]+))\/(.*)$/.exec(id) ?? [];
     if (INSTALLED_PACKAGES.includes(name)) {
@@ -86,8 +89,7 @@ for (const { fileName } of output) {
   writeFileSync(path, withStableSpreads(escapeNonAscii(readFileSync(path, "utf8"), path)));
 }
 // The package consists of ES modules, the bundle of CommonJS modules.
-const manifest = { type: "commonjs", imports: { "#bcrypt": "./files/bcryptjs/umd/index.js" } };
-writeFileSync(join(DIRECTORY, "package.json"), `${JSON.stringify(manifest)}\n`);
+writeFileSync(join(DIRECTORY, "package.json"), '{ "type": "commonjs" }\n');
 // A thread loads this package, so it stays a file of its own.
 for (const file of ["umd/index.js", "LICENSE"]) {
   cpSync(at(`../auth/node_modules/bcryptjs/${file}`), join(FILES, "bcryptjs", file));

@@ -5,7 +5,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { rolldown } from "rolldown";
-import { dts } from "rolldown-plugin-dts";
+import { bundleTypes } from "./bundle-types.mjs";
 import { licencesOf, packagesOf } from "./licences-of.mjs";
 import { root } from "./source-files.mjs";
 
@@ -22,27 +22,26 @@ const CLIENT_DEPENDENCIES = {
   msgpackr: "protocol",
 };
 
-const FILE_EXPORTS = { "./proto/*": "./proto/*", "./package.json": "./package.json" };
+/** Entry points of the SDK that only packages of this repository use. */
+const INTERNAL_ENTRIES = ["./api", "./core", "./tolerance"];
 
 const COMMAND_FILES = [
   "packages/cli/bin",
   "packages/cli/bundle",
   "cluster-configs",
   "docs",
+  "examples",
   "proto",
 ];
 
 /** Fills `directory` with the files of the package `holdfast`, at the same paths as in the repository: the command finds them there. */
 async function writeCommand(directory) {
   for (const path of COMMAND_FILES.filter((path) => !path.startsWith("!"))) {
-    cpSync(join(root, path), join(directory, path), { recursive: true });
+    // Running an example leaves its data behind.
+    const filter = (file) => !/\/(\.data|node_modules)$/.test(file);
+    cpSync(join(root, path), join(directory, path), { recursive: true, filter });
   }
-  const types = ["index", "testing"].map((name) => join(root, `packages/cli/dist/${name}.d.ts`));
-  await bundleTypes(types, join(directory, "packages/cli/bundle"));
-  const entry = (name) => ({
-    types: `./packages/cli/bundle/${name}.d.ts`,
-    default: `./packages/cli/bundle/${name}.js`,
-  });
+  const entries = await writeTypes("cli", directory, "./packages/cli/bundle");
   const readme = readFileSync(join(root, "packages/cli/README.md"), "utf8");
   writeFileSync(join(directory, "README.md"), readme.replaceAll("](../../", "]("));
   const { version, type, bin, optionalDependencies } = read("packages/cli/package.json");
@@ -54,7 +53,7 @@ async function writeCommand(directory) {
     bin: Object.fromEntries(
       Object.entries(bin).map(([name, path]) => [name, join("packages/cli", path)]),
     ),
-    exports: { ".": entry("index"), "./testing": entry("testing"), ...FILE_EXPORTS },
+    ...entries,
     files: COMMAND_FILES,
     optionalDependencies,
   };
@@ -63,13 +62,12 @@ async function writeCommand(directory) {
 /** Fills `directory` with the files of the package `@holdfast/client`. */
 async function writeClient(directory) {
   const from = join(root, "packages/client");
-  const { name, version, description, type, sideEffects } = read("packages/client/package.json");
-  const output = [
-    ...(await bundle(join(from, "dist/index.js"), directory, [])),
-    ...(await bundle(join(from, "dist/index.d.ts"), directory, [
-      dts({ dtsInput: true, emitDtsOnly: true, tsconfig: false }),
-    ])),
-  ];
+  const { name, version, description, sideEffects } = read("packages/client/package.json");
+  const output = await bundle(
+    entriesOf("client").map((entry) => join(from, `dist/${entry}.js`)),
+    directory,
+  );
+  cpSync(join(root, "proto"), join(directory, "proto"), { recursive: true });
   writeFileSync(join(directory, "THIRD-PARTY-LICENSES.txt"), licencesOf(packagesOf(output)));
   cpSync(join(from, "README.md"), join(directory, "README.md"));
   const installed = Object.entries(CLIENT_DEPENDENCIES).map(([dependency, user]) => {
@@ -80,23 +78,48 @@ async function writeClient(directory) {
     name,
     version,
     description,
-    type,
+    // One copy then serves both `import` and `require`.
+    type: "commonjs",
     sideEffects,
-    exports: { ".": { types: "./index.d.ts", default: "./index.js" } },
-    files: ["index.js", "index.d.ts", "THIRD-PARTY-LICENSES.txt"],
+    ...(await writeTypes("client", directory, ".")),
+    files: ["*.js", "*.d.ts", "proto", "THIRD-PARTY-LICENSES.txt"],
     dependencies: Object.fromEntries(installed),
   };
 }
 
-function bundleTypes(input, directory) {
-  return bundle(input, directory, [dts({ dtsInput: true, emitDtsOnly: true, tsconfig: false })]);
+/** The names of the public entry points of a package of the workspace. */
+function entriesOf(source) {
+  return Object.keys(read(`packages/${source}/package.json`).exports)
+    .filter((path) => !INTERNAL_ENTRIES.includes(path))
+    .map((path) => path.slice("./".length) || "index");
 }
 
-async function bundle(input, directory, plugins) {
+/** Writes the types of a package's entry points beside their code in `folder`. Returns the fields of the manifest that name both. */
+async function writeTypes(source, directory, folder) {
+  const names = entriesOf(source);
+  const files = await bundleTypes(names.map((name) => `packages/${source}/dist/${name}.d.ts`));
+  for (const { fileName, code } of files) writeFileSync(join(directory, folder, fileName), code);
+  const entry = (name) => ({ types: `${folder}/${name}.d.ts`, default: `${folder}/${name}.js` });
+  const others = names.filter((name) => name !== "index");
+  return {
+    exports: {
+      ".": entry("index"),
+      ...Object.fromEntries(others.map((name) => [`./${name}`, entry(name)])),
+      "./proto/*": "./proto/*",
+      "./package.json": "./package.json",
+    },
+    // For tools that ignore `exports`.
+    main: entry("index").default,
+    types: entry("index").types,
+    typesVersions: { "*": Object.fromEntries(others.map((name) => [name, [entry(name).types]])) },
+  };
+}
+
+async function bundle(input, directory) {
   const external = [/^node:/, ...Object.keys(CLIENT_DEPENDENCIES)];
   const checks = { pluginTimings: false };
-  const build = await rolldown({ cwd: root, input, platform: "node", external, plugins, checks });
-  const { output } = await build.write({ dir: directory, format: "es" });
+  const build = await rolldown({ cwd: root, input, platform: "node", external, checks });
+  const { output } = await build.write({ dir: directory, format: "cjs" });
   await build.close();
   return output;
 }

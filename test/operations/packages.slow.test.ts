@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { readdir, readFile, writeFile } from "node:fs/promises";
+import { cp, mkdir, readdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
@@ -10,10 +10,16 @@ import { holdfast, RunningCommand } from "../support/run-command.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const MINUTES = 60_000;
+/** The package with the newest release of Node. */
+const NEWEST_NODE = `node-${process.platform}-${process.arch}`;
+const NEWEST_VERSION = "26.15.1";
 const CONSOLE_LIBRARIES = ["preact", "uplot"];
 
 const PROGRAM = `
-import { connect } from "@holdfast/client";
+import { CompactedError, connect, Holdfast, RequestError } from "@holdfast/client";
+import { KeyvHoldfast } from "@holdfast/client/keyv";
+import { open } from "holdfast";
+import "holdfast/unstorage";
 
 const [address = ""] = process.argv.slice(2);
 await using store = await connect(address);
@@ -21,6 +27,11 @@ const { revision } = await store.put("greeting", JSON.stringify({ text: "hello" 
 const greeting = (await store.get("greeting"))?.json<{ text: string }>();
 const at: number = revision;
 console.log(greeting?.text, at);
+
+await using embedded: Holdfast = await open();
+await new KeyvHoldfast(embedded).set("key", "value");
+const error: unknown = await embedded.put("", "").catch((failure: unknown) => failure);
+console.log(embedded instanceof Holdfast, error instanceof RequestError, error instanceof CompactedError);
 `;
 
 const TSCONFIG = {
@@ -40,16 +51,22 @@ const TSCONFIG = {
 const PAGES = {
   readme: "README.md",
   tutorial: "docs/tutorial.md",
+  embed: "docs/guides/embed.md",
+  failover: "docs/guides/test-failover.md",
   sdk: "packages/client/README.md",
 };
 
 let packed: TemporaryDirectory;
+/** A directory with nothing but the installed packages. */
+let project: string;
 let packages: readonly string[];
 
 beforeAll(async () => {
   packed = await temporaryDirectory();
   packages = await pack(packed.path);
-}, 3 * MINUTES);
+  project = join(packed.path, "project");
+  await install(project, packages);
+}, 5 * MINUTES);
 
 afterAll(() => packed[Symbol.asyncDispose]());
 
@@ -65,12 +82,13 @@ test("packing twice gives the same bytes", { timeout: 3 * MINUTES }, async () =>
 });
 
 test("the packages' manifests and types are valid for npm and TypeScript", async () => {
-  for (const path of packages) await run("publint", ["--strict", path]);
-  const client = packages.find((path) => path.includes("client")) ?? "";
-  await run("attw", ["--profile", "esm-only", client]);
+  for (const path of packages) {
+    await run("publint", ["--strict", path]);
+    await run("attw", [path]);
+  }
 });
 
-test("each package has our licence, and the notices of all that it bundles", async () => {
+test("each package has the .proto files, our licence, and the notices of all that it bundles", async () => {
   for (const path of packages) {
     await using directory = await temporaryDirectory();
     await promisify(execFile)("tar", ["-xzf", path, "--strip-components=1", "-C", directory.path]);
@@ -82,6 +100,7 @@ test("each package has our licence, and the notices of all that it bundles", asy
       return (await Promise.all(paths.map((file) => readFile(file, "utf8")))).join("\n");
     };
 
+    expect(files).toContain("proto/etcd/rpc.proto");
     expect(await read(/^LICENSE$/)).toContain("Apache License");
     expect(JSON.parse(await read(/^package\.json$/)).license).toBe("Apache-2.0");
     const notices = (await read(/THIRD-PARTY-LICENSES\.txt$/)).split(/^## (?=\S+ \d)/m).slice(1);
@@ -96,10 +115,7 @@ test("each package has our licence, and the notices of all that it bundles", asy
 test("the packages and the examples in the READMEs work in an empty directory", {
   timeout: 5 * MINUTES,
 }, async () => {
-  await using directory = await temporaryDirectory();
-  const cwd = directory.path;
-  const options = ["--prefer-offline", "--no-audit", "--no-fund"];
-  await promisify(execFile)("npm", ["install", ...options, ...packages], { cwd });
+  const cwd = project;
   await writeFile(join(cwd, "main.mts"), PROGRAM);
   const { path, config } = await writeClusterFile(cwd, { nodes: 1 });
   const address = config.nodes[0]?.client ?? "";
@@ -113,13 +129,76 @@ test("the packages and the examples in the READMEs work in an empty directory", 
   await node.prints(/"msg":"node serves"/, { within: MINUTES });
 
   const sdk = await promisify(execFile)(process.execPath, ["main.mjs", address], { cwd });
-  expect(sdk.stdout).toBe("hello 2\n");
+  expect(sdk.stdout).toBe("hello 2\ntrue true false\n");
   const get = await holdfast(["get", "greeting", "--endpoints", address], { program, cwd });
   expect(get.stdout).toBe('{"text":"hello"}\n');
   await using example = new RunningCommand([], { program: "sdk-0.mjs", cwd });
   await example.prints(/\n/, { within: MINUTES });
   expect(example.stdout).toBe("hello\n");
 });
+
+/** Each run takes about 15 s, so only `npm run test:soak` tries all combinations. */
+const RUNS = [
+  ["this", "import"],
+  ["newest", "require"],
+  ["this", "require"],
+  ["newest", "import"],
+].slice(0, process.env["TESTS"] === "soak" ? 4 : 2);
+
+test.for(RUNS)(
+  "the examples work on %s Node with %s",
+  { timeout: 10 * MINUTES },
+  async ([version, loader], { skip }) => {
+    const cwd = join(project, `${version}-${loader}`);
+    await mkdir(join(cwd, "node_modules"), { recursive: true });
+    let node = process.execPath;
+    if (version === "newest") {
+      skip(process.platform !== "linux", "needs Linux");
+      await install(cwd, [`${NEWEST_NODE}@${NEWEST_VERSION}`]);
+      node = join(cwd, "node_modules", NEWEST_NODE, "bin/node");
+    }
+    await symlink(join(ROOT, "node_modules/vitest"), join(cwd, "node_modules/vitest"));
+    await cp(join(project, "node_modules/holdfast/examples"), join(cwd, "examples"), {
+      recursive: true,
+    });
+    if (loader === "require") await rewriteToRequire(join(cwd, "examples"));
+    const env = { ...process.env, NO_COLOR: "1" };
+    const run = (...args: string[]) => promisify(execFile)(node, args, { cwd, env });
+
+    expect(await run("examples/feature-flags.mjs")).toEqual({
+      stdout: "customers see the old checkout\ncustomers see the new checkout\n",
+      stderr: "",
+    });
+    expect((await run("examples/bank.mjs")).stdout).toMatch(
+      /^[1-9].*\n(\w+: \d+\n){3}total: 300\n$/,
+    );
+    expect((await run("--print", 'typeof require("@holdfast/client").connect')).stdout).toBe(
+      "function\n",
+    );
+    const tests = await run("node_modules/vitest/vitest.mjs", "run", "--no-file-parallelism");
+    expect(tests.stdout).toMatch(/Tests +3 passed \(3\)/);
+  },
+);
+
+async function install(directory: string, wanted: readonly string[]): Promise<void> {
+  const options = ["--prefer-offline", "--no-audit", "--no-fund", "--prefix", directory];
+  await promisify(execFile)("npm", ["install", ...options, ...wanted]);
+}
+
+/** Makes the programs in a directory load `holdfast` with `require`. */
+async function rewriteToRequire(directory: string): Promise<void> {
+  const require = 'process.getBuiltinModule("module").createRequire(import.meta.url)';
+  for (const name of await readdir(directory, { recursive: true })) {
+    if (!name.endsWith(".mjs")) continue;
+    const code = await readFile(join(directory, name), "utf8");
+    const changed = code.replace(
+      /import (\{.*\}) from ("holdfast.*")/g,
+      `const $1 = ${require}($2)`,
+    );
+    expect(changed).not.toBe(code);
+    await writeFile(join(directory, name), changed);
+  }
+}
 
 /** Returns the outside dependencies of packages of the workspace. */
 async function librariesOf(names: readonly string[]): Promise<string[]> {

@@ -25,8 +25,8 @@ export function scryptInThread(
 
 /** Returns the bcrypt hash of a password, with the cost and salt of another hash. */
 export function bcryptInThread(password: string, other: string): Promise<Buffer> {
-  // The nearest package.json maps this name: that of this package, or that of the bundle.
-  const path = createRequire(import.meta.url).resolve("#bcrypt");
+  // scripts/bundle-command.mjs replaces this name by the path of its copy.
+  const path = createRequire(import.meta.url).resolve("bcryptjs");
   return inThread(path, "hashSync", [password, other]);
 }
 
