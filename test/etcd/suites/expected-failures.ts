@@ -7,6 +7,10 @@ export const EXPECTED_FAILURES: readonly Exception[] = [
     tests: ["common/TestMember*/StrictReconfigCheck/NoWaitForQuorum/Peer*"],
   },
   {
+    why: "After a compaction, etcd answers HashKV for that revision with the hash of the removed history. Holdfast hashes the data that it has.",
+    tests: ["common/TestVerifyHashKVAfterCompactAndDefrag"],
+  },
+  {
     why: "Holdfast adds a member while voters are down, because a new member counts in no quorum until it has caught up.",
     tests: ["e2e/TestCtlV3MemberAddAsLearnerWithOneMemberDown/*reject_adding_member"],
   },
@@ -21,6 +25,10 @@ export const EXPECTED_FAILURES: readonly Exception[] = [
   {
     why: "holdfast-etcd is only a server. It lacks the subcommands gateway and grpc-proxy.",
     tests: ["e2e/TestGateway", "e2e/TestGrpcProxy*"],
+  },
+  {
+    why: "holdfast-etcd refuses --discovery-insecure-skip-tls-verify, because the discovery service decides who is a member.",
+    tests: ["e2e/TestClusterOf3UsingV3Discovery*"],
   },
 ];
 

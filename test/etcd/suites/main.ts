@@ -14,7 +14,7 @@ const USAGE = `Runs etcd's own test suites against holdfast-etcd. Needs Go and c
 npm run test:etcd-suites -- [OPTIONS] [TESTS...]
 
   TESTS            such as common, e2e/TestCtlV3Lock or 'e2e/TestCurl*' (default: all)
-  --results DIR    keeps the logs there; a case that has the expected result there does not run again
+  --results DIR    keeps the logs there; a second run repeats only what was unexpected
   --jobs N         tests at a time; more than 1 needs network namespaces, and so root (default: 1)
   --server FILE    another program to test, such as etcd itself
 `;
@@ -107,7 +107,7 @@ async function runTest(name: string, runner: SuiteRunner, settings: Settings): P
   const kept = await read().catch((): Cases => new Map());
   if (kept.size > 0 && isExpected(kept)) return kept;
   const done = [...kept]
-    .filter((each) => isExpected([each]))
+    .filter((each) => each[1] !== "FAIL" && isExpected([each]))
     .map(([each]) => each.slice(`${suite}/`.length));
   const start = performance.now();
   await appendFile(log, await runner.run(test, settings.server, done));
