@@ -193,3 +193,19 @@ test("a commit whose result is too large for the session succeeds once after a l
 
     expect(cluster.machine.versionOf("n0")).toBe(1);
   }));
+
+test("a read of its own write shows the lease that the key keeps", () =>
+  running(async ({ client }) => {
+    for (const key of ["added", "kept"]) await client.put(key, "1", { ttlSeconds: 60 });
+    const leasesIn = (reader: Pick<Transaction, "get">) =>
+      Promise.all(["added", "kept"].map(async (key) => (await reader.get(key))?.lease));
+
+    const seen = await client.transaction((tx) => {
+      tx.add("added", 1);
+      tx.put("kept", "2", { keepLease: true });
+      return leasesIn(tx);
+    });
+
+    expect(seen).not.toContain(0n);
+    expect(seen).toEqual(await leasesIn(client));
+  }));

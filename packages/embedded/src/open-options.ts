@@ -31,7 +31,7 @@ export interface MemberOptions {
   /** Receives the member's log. Default: no log. */
   readonly logger?: MemberLogger;
   /**
-   * How long `open` waits for the member to start and to know a leader, in ms.
+   * How long `open` waits for the member to start and to know a leader, in ms. It does not interrupt the recovery of the files.
    *
    * @default 60000
    */

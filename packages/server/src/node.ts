@@ -19,7 +19,7 @@ import {
   type ReplicaParts,
 } from "@holdfast/replica";
 import { rowLayout } from "@holdfast/state-machine";
-import { DataDirectory, type NodeDisk } from "@holdfast/storage";
+import { DataDirectory, type NodeDisk, WrongDirectoryError } from "@holdfast/storage";
 import { decodeMembership, encodeMembership, GrpcPeerNetwork } from "@holdfast/transport";
 import { ClientEdge, type ClientEdgeOptions } from "./client-edge.ts";
 import { CLIENT_PORT_DEFAULTS } from "./client-port/client-port.ts";
@@ -242,6 +242,11 @@ async function openOn(
 ): Promise<Node> {
   const { config, settings, node, logger, bootstrap, mustJoin, keepsPeerAddress, certificates } =
     parts;
+  if (parts.forceNewCluster && directory.rebuild !== undefined) {
+    throw new WrongDirectoryError(
+      `${directory.path} is being rebuilt and may lack data: force the new cluster on another member`,
+    );
+  }
   const clock = new SystemClock();
   const eventLoop = new SystemEventLoop();
   const { diskReserveBytes: reserveBytes } = config.limits;

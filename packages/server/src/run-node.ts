@@ -138,7 +138,7 @@ class NodeRun implements RunningNode {
   }
 
   async start(): Promise<void> {
-    const damage = await this.#open();
+    const damage = await this.#open(this.#options.forceNewCluster);
     if (damage === undefined) return;
     if (this.#options.config.nodes.length === 1) throw damage;
     this.#beginRebuild(damage);
@@ -173,11 +173,12 @@ class NodeRun implements RunningNode {
   }
 
   /** Starts the node. Returns the damage if the store is damaged; rejects for any other reason. */
-  async #open(): Promise<DamagedStoreError | undefined> {
+  async #open(forceNewCluster = false): Promise<DamagedStoreError | undefined> {
     const { client, peer, listen } = this.#options.node;
     try {
       const node = await Node.open({
         ...this.#options,
+        forceNewCluster,
         config: this.#config.cluster,
         settings: () => this.#config.cluster,
         logger: this.#logger,

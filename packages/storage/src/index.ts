@@ -1,5 +1,5 @@
 export {
-  DataDirectory,
+  DataDirectory, WrongDirectoryError,
   makeDirectory,
   RESTORING,
   storedIdentity,

@@ -53,6 +53,8 @@ const COMMAND_PATH = fileURLToPath(new URL("../../cli/bin/holdfast.mjs", import.
 const REQUEST_MS = 10_000;
 const LOGGED_MS = 15_000;
 const LIBUV_THREADS = "8";
+/** The lines of output that a test shows when an application fails. */
+const CRASH_LINES = 20;
 
 /** The process of one node. Tests kill, pause, stop and restart it. */
 export class NodeProcess {
@@ -113,6 +115,8 @@ export class NodeProcess {
       ([code, signal]: readonly (number | string | null)[]) => {
         if (this.#child === child) this.#child = undefined;
         changed();
+        // Otherwise the test would show only that the cluster has no leader.
+        if (app !== undefined && typeof code === "number" && code !== 0) void this.#showCrash(code);
         return {
           code: Number.isInteger(code) ? Number(code) : undefined,
           signal: signal?.toString(),
@@ -120,6 +124,11 @@ export class NodeProcess {
       },
     );
     await once(child, "spawn");
+  }
+
+  async #showCrash(code: number): Promise<void> {
+    const output = (await this.logs()).split("\n").slice(-CRASH_LINES).join("\n");
+    process.stderr.write(`${this.id} exited with code ${code}. Its last output:\n${output}\n`);
   }
 
   /** Sends SIGKILL and waits for the exit. */

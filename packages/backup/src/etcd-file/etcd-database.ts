@@ -116,6 +116,8 @@ function* revisionsOf(
   const withEndedLease = new Set<ByteString>();
   let changes: KeyEvent[] = [];
   for (const [place, value] of database.entries("key")) {
+    // `etcdutl snapshot restore --bump-revision` leaves an empty record, whose revision it marks as compacted.
+    if (value.length === 0) continue;
     const event = eventOf(place, value);
     if (changes.length > 0 && changes[0]?.modRevision !== event.modRevision) {
       yield changes;

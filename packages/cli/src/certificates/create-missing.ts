@@ -86,8 +86,8 @@ async function save(
 ): Promise<void> {
   await mkdir(dirname(certFile), { recursive: true });
   await mkdir(dirname(keyFile), { recursive: true });
-  await writeFile(keyFile, issued.key, { mode: 0o600 });
-  await writeFile(certFile, issued.certificate);
+  await writeFile(keyFile, issued.key, { mode: 0o600, flush: true });
+  await writeFile(certFile, issued.certificate, { flush: true });
 }
 
 /** @throws UsageError if only one of the files exists */

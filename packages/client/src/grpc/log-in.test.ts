@@ -103,10 +103,10 @@ test("calls use the old token while the client renews it", async () => {
 test("a call ends at its deadline if the node has not responded to the log-in", async () => {
   const node = await AuthNode.start();
   const logIn = new LogIn({ user: "alice", password: "secret" });
-  const late = node.call(logIn, 100);
+  const late = node.call(logIn, 100).catch((failure: unknown) => failure);
   await expect.poll(() => node.logIns).toHaveLength(1);
 
-  await expect(late).rejects.toMatchObject({ code: status.DEADLINE_EXCEEDED });
+  expect(await late).toMatchObject({ code: status.DEADLINE_EXCEEDED });
   node.logIns[0]?.();
   await node.call(logIn);
 });

@@ -70,7 +70,7 @@ export const ETCD_FLAGS: readonly EtcdFlag[] = [
   mapped("name", "text", "The member's name. It cannot change later.", to("nodes.0.id", { default: "default" })),
   mapped("data-dir", "text", "The data directory. Without the flag it is NAME.etcd.", to("nodes.0.data")),
   mapped("listen-client-urls", "urls", "Where the member listens for clients.", CLIENT_URL),
-  mapped("listen-client-http-urls", "urls", "Further URLs for clients. Each client URL serves both gRPC and HTTP."),
+  mapped("listen-client-http-urls", "urls", "Further URLs for clients. Each client URL serves both gRPC and HTTP. Without the gateway, these serve only metrics and health checks."),
   mapped("listen-peer-urls", "urls", "Where the member listens for peers. All peer URLs use TLS, or none does.", PEER_URL),
   mapped("listen-metrics-urls", "urls", "Further URLs for the metrics and the health checks."),
   mapped("advertise-client-urls", "urls", "The client URLs in the member list.", CLIENT_URL),

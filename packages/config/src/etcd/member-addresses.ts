@@ -55,13 +55,15 @@ export function memberAddresses(flags: GivenFlags, machine: Machine): MemberAddr
     );
   }
   members.delete(name);
+  // Without the gateway, etcd serves no keys on the URLs for HTTP, so they may lack the protection of the others.
+  const hasGateway = flags.isOn("enable-grpc-gateway");
   return {
     client: flags.text("advertise-client-urls"),
     peer: addressList(advertised),
     listen: {
-      client: urlList([...grpc, ...http]),
+      client: urlList(hasGateway ? [...grpc, ...http] : grpc),
       peer: addressList(peer),
-      metrics: urlList(metrics) || undefined,
+      metrics: urlList(hasGateway ? metrics : [...metrics, ...http]) || undefined,
     },
     usesTls: {
       client: [...grpc, ...http, ...metrics].some(({ tls }) => tls),

@@ -46,6 +46,7 @@ test.each([
     `${TLS} --trusted-ca-file a --client-cert-auth`,
     { tls: { client: { certificateUsers: true } } },
   ],
+  ["--listen-client-http-urls http://127.0.0.1:9 --enable-grpc-gateway=false", { nodes: [{ listen: { client: "http://127.0.0.1:2379", metrics: "http://127.0.0.1:9" } }] }],
   [PEER_TLS, { tls: { peer: { verify: "server" } } }],
 ])("%s is mapped", async (line, config) => {
   expect((await translated(line)).config).toMatchObject(config);
@@ -53,6 +54,8 @@ test.each([
 
 test.each([
   ["--unsafe-no-fsync --unsafe-no-fsync", "--unsafe-no-fsync has no effect"],
+  [`${PEER_TLS} --peer-trusted-ca-file a`, "at any address"],
+  ["--auto-compaction-mode revision --auto-compaction-retention 30m", "nothing is compacted"],
   ["--client-cert-auth", "no client URL uses TLS"],
   ["--peer-trusted-ca-file a", "--peer-trusted-ca-file has no effect"],
   ["--max-request-bytes 33554432", "clients.requestBytesMax is 10485760"],

@@ -139,6 +139,11 @@ class ClusterFile {
       else if (flags.has(flag.name)) this.#skip(flag);
     }
     this.#mapTokens();
+    const isTime = /[a-z]$/.test(flags.text("auto-compaction-retention"));
+    if (isTime && flags.text("auto-compaction-mode") === "revision") {
+      this.#fields.set("compaction.retention", 0);
+      this.warnings.push("--auto-compaction-retention is a time, but the mode is revision: as in etcd, nothing is compacted");
+    }
   }
 
   /** Call this if a URL of the port uses TLS. */
@@ -163,6 +168,7 @@ class ClusterFile {
       set("certFile", join(dataDirectoryOf(flags), "fixtures", port, "cert.pem"));
       set("keyFile", join(dataDirectoryOf(flags), "fixtures", port, "key.pem"));
     }
+    if (port === "peer" && hasCa) this.#warnOfPeerNames();
     set("crlMode", "serials");
     if (port === "client") {
       set("clientCertAuth", hasCa);
@@ -217,6 +223,14 @@ class ClusterFile {
     if (use === "no effect") this.warnings.push(`--${name} has no effect. ${note}`);
     else if (this.#flags.text(name) !== harmless)
       throw new FlagError(`--${name} is refused. ${note}`);
+  }
+
+  #warnOfPeerNames(): void {
+    const choices = ["peer-cert-allowed-cn", "peer-cert-allowed-hostname", "peer-skip-client-san-verification"];
+    if (choices.some((name) => this.#flags.has(name))) return;
+    this.warnings.push(
+      "unlike in etcd, each certificate of --peer-trusted-ca-file is valid for a peer at any address: limit them with --peer-cert-allowed-cn",
+    );
   }
 
   #mapTokens(): void {

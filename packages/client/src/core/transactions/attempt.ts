@@ -39,7 +39,7 @@ export class Attempt {
     // A read must not see the writes that follow it while it waits.
     const writes = new WriteSet(this.writes);
     let stored: KeyValue | undefined;
-    if (writes.needsStored(key)) {
+    if (writes.needsStored(key) || writes.keepsLease(key)) {
       [stored] = (await this.snapshot.read(pointQuery(fromByteString(key)))).kvs;
       this.#keys.set(key, stored?.modRevision ?? 0);
     }

@@ -46,7 +46,8 @@ export class WriteSet {
 
   delete(span: KeySpan): void {
     for (const key of this.putsIn(span)) this.#puts.delete(key);
-    this.#deletions.push(span);
+    const isKnown = this.#deletions.some(({ from, to }) => from <= span.from && span.to <= to);
+    if (!isKnown) this.#deletions.push(span);
   }
 
   /** The keys in a span that have a put or an addition, in order. */
@@ -61,6 +62,12 @@ export class WriteSet {
     return !this.#deletions.some((span) => contains(span, key));
   }
 
+  /** Whether a written key keeps the lease that it has in the cluster. */
+  keepsLease(key: ByteString): boolean {
+    const put = this.#puts.get(key);
+    return put !== undefined && (put.ignoreLease || put.amount !== undefined);
+  }
+
   /** Returns a key as it is after these writes. */
   over(key: ByteString, stored: KeyValue | undefined): KeyValue | undefined {
     const put = this.#puts.get(key);
@@ -69,7 +76,7 @@ export class WriteSet {
     return {
       key: toBytes(put.key),
       value,
-      lease: put.lease,
+      lease: this.keepsLease(key) ? (stored?.lease ?? put.lease) : put.lease,
       createRevision: 0,
       modRevision: 0,
       version: 0,
