@@ -56,6 +56,7 @@ export async function main(args: readonly string[]): Promise<number> {
     `${version}, Node.js ${process.version}, ${availableParallelism()} cores`,
     `median (lowest–highest) of ${rounds} rounds, ${seconds} s for each case and store, in turns`,
     `Each new cluster first gets ${WARM_UP_SECONDS} s of puts and gets that do not count, because V8 compiles code at the start.`,
+    "Lists, counts, updates, queues, locks and large puts also get that time with their own load.",
   ];
   show(`${notes.join("\n")}\n`);
   const options = { rounds, seconds, warmUpSeconds: WARM_UP_SECONDS, checkout };

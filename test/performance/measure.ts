@@ -121,6 +121,8 @@ async function* measureLoads(
       sides,
       loads.filter((one) => one.usesSdk === usesSdk),
       seconds,
+      // The puts and gets of the first warm-up do not run the code of these cases.
+      first ? warmUpSeconds : 0,
     );
   }
 }
@@ -130,9 +132,12 @@ async function* measureSides(
   sides: [Side, Side],
   cases: readonly Case[],
   seconds: number,
+  warmUpSeconds: number,
 ): AsyncGenerator<[Case, Pair]> {
   for (const load of new Set(cases.map((one) => one.load))) {
-    const pair = await (load.includes("list:") ? measureLists : takeTurns)(sides, load, seconds);
+    const run = load.includes("list:") ? measureLists : takeTurns;
+    if (warmUpSeconds > 0) await run(sides, load, warmUpSeconds);
+    const pair = await run(sides, load, seconds);
     for (const one of cases) if (one.load === load) yield [one, pair];
   }
 }

@@ -1,8 +1,9 @@
 export {
-  DataDirectory, WrongDirectoryError,
+  DataDirectory,
   makeDirectory,
   RESTORING,
   storedIdentity,
+  WrongDirectoryError,
 } from "./directory/data-directory.ts";
 export { DirectoryInUseError, lockDirectory } from "./directory/directory-lock.ts";
 export { NodeDisk, type NodeDiskParts } from "./directory/node-disk.ts";

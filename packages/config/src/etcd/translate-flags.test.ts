@@ -46,7 +46,10 @@ test.each([
     `${TLS} --trusted-ca-file a --client-cert-auth`,
     { tls: { client: { certificateUsers: true } } },
   ],
-  ["--listen-client-http-urls http://127.0.0.1:9 --enable-grpc-gateway=false", { nodes: [{ listen: { client: "http://127.0.0.1:2379", metrics: "http://127.0.0.1:9" } }] }],
+  [
+    "--listen-client-http-urls http://127.0.0.1:9 --enable-grpc-gateway=false",
+    { nodes: [{ listen: { client: "http://127.0.0.1:2379", metrics: "http://127.0.0.1:9" } }] },
+  ],
   [PEER_TLS, { tls: { peer: { verify: "server" } } }],
 ])("%s is mapped", async (line, config) => {
   expect((await translated(line)).config).toMatchObject(config);

@@ -142,7 +142,9 @@ class ClusterFile {
     const isTime = /[a-z]$/.test(flags.text("auto-compaction-retention"));
     if (isTime && flags.text("auto-compaction-mode") === "revision") {
       this.#fields.set("compaction.retention", 0);
-      this.warnings.push("--auto-compaction-retention is a time, but the mode is revision: as in etcd, nothing is compacted");
+      this.warnings.push(
+        "--auto-compaction-retention is a time, but the mode is revision: as in etcd, nothing is compacted",
+      );
     }
   }
 
@@ -226,7 +228,11 @@ class ClusterFile {
   }
 
   #warnOfPeerNames(): void {
-    const choices = ["peer-cert-allowed-cn", "peer-cert-allowed-hostname", "peer-skip-client-san-verification"];
+    const choices = [
+      "peer-cert-allowed-cn",
+      "peer-cert-allowed-hostname",
+      "peer-skip-client-san-verification",
+    ];
     if (choices.some((name) => this.#flags.has(name))) return;
     this.warnings.push(
       "unlike in etcd, each certificate of --peer-trusted-ca-file is valid for a peer at any address: limit them with --peer-cert-allowed-cn",

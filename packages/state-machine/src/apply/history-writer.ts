@@ -3,7 +3,7 @@ import type { CurrentRecord } from "../rows/current-row.ts";
 import { EARLIER_BYTES_MAX, NO_EARLIER_VERSIONS, withVersion } from "../rows/earlier-versions.ts";
 import { encodeHistory, type HistoryEvent } from "../rows/history-row.ts";
 import { RowEncoder } from "../rows/row-encoder.ts";
-import { type BlockId, historyKey, type RowLayout } from "../rows/row-layout.ts";
+import { type BlockId, historyKey, isSameBlock, type RowLayout } from "../rows/row-layout.ts";
 
 /** The change of one key. */
 export interface KeyChange {
@@ -66,9 +66,7 @@ export class HistoryWriter {
     }
     const list = this.#written.get(key) ?? previous?.earlier ?? NO_EARLIER_VERSIONS;
     if (previous?.modRevision !== revision) return list;
-    const sharesBlock =
-      previous.blockRevision === block.blockRevision && previous.blockSub === block.blockSub;
-    return sharesBlock ? list : withVersion(this.#encoder, list, previous);
+    return isSameBlock(previous, block) ? list : withVersion(this.#encoder, list, previous);
   }
 
   #write(change: KeyChange, event: HistoryEvent | undefined, earlier: Uint8Array): void {

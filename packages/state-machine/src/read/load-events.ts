@@ -1,8 +1,8 @@
-import { type ByteString, emptyBytes, needRows, type Steps } from "@holdfast/base";
+import { emptyBytes, needRows, type Steps } from "@holdfast/base";
 import { type BlockEvent, readBlockEvent } from "../rows/block.ts";
 import { DamagedRowError } from "../rows/row-decoder.ts";
 import { RowEncoder } from "../rows/row-encoder.ts";
-import { blockKey, type EventReference } from "../rows/row-layout.ts";
+import { blockKey, type EventReference, isSameBlock } from "../rows/row-layout.ts";
 import type { ResponseBudget } from "./response-budget.ts";
 import type { RowSource } from "./state-point.ts";
 
@@ -51,9 +51,9 @@ export class EventReader {
   readonly #references: readonly EventReference[];
   readonly #withValues: boolean;
   #at = 0;
-  /** The blocks of the last read, and their keys. */
+  /** The blocks of the last read, for the references from `#first` on. */
   #blocks: readonly (Uint8Array | undefined)[] = [];
-  #keys: readonly ByteString[] = [];
+  #first = 0;
   #eventsPerRead = 1;
 
   constructor(source: RowSource, references: readonly EventReference[], withValues: boolean) {
@@ -68,9 +68,8 @@ export class EventReader {
     const reference = this.#references[at] as EventReference;
     const written = this.#source.openBlock?.find(reference);
     if (written !== undefined) return this.#withValues ? written : withoutValue(written);
-    const key = blockKey(this.#source.layout, reference);
-    if (!this.#keys.includes(key)) yield* this.#readFrom(at);
-    const block = this.#blocks[this.#keys.indexOf(key)];
+    if (at >= this.#first + this.#blocks.length) yield* this.#readFrom(at);
+    const block = this.#blocks[at - this.#first];
     if (block === undefined) {
       const { blockRevision, blockSub } = reference;
       throw new DamagedRowError(`the block of revision ${blockRevision}.${blockSub} is missing`);
@@ -81,9 +80,14 @@ export class EventReader {
 
   *#readFrom(at: number): Steps<void> {
     const next = this.#references.slice(at, at + this.#eventsPerRead);
-    this.#keys = [...new Set(next.map((reference) => blockKey(this.#source.layout, reference)))];
-    this.#blocks = yield* needRows(this.#keys);
-    const bytes = this.#blocks.reduce((sum, block) => sum + (block?.length ?? 0), 0);
+    const distinct = next.filter((one, place) => !isSameBlock(one, next[place - 1]));
+    const blocks = yield* needRows(distinct.map((id) => blockKey(this.#source.layout, id)));
+    let read = -1;
+    this.#blocks = next.map(
+      (one, place) => blocks[isSameBlock(one, next[place - 1]) ? read : ++read],
+    );
+    this.#first = at;
+    const bytes = blocks.reduce((sum, block) => sum + (block?.length ?? 0), 0);
     this.#eventsPerRead =
       bytes > READ_BYTES_TARGET ? 1 : Math.min(READ_EVENTS_MAX, 2 * next.length);
   }

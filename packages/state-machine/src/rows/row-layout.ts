@@ -156,6 +156,10 @@ export function blockKey(layout: RowLayout, id: BlockId): ByteString {
   return layout.blockPrefix + uint64Key(id.blockRevision) + uint32Key(id.blockSub);
 }
 
+export function isSameBlock(one: BlockId, other: BlockId | undefined): boolean {
+  return one.blockRevision === other?.blockRevision && one.blockSub === other.blockSub;
+}
+
 export function blockOf(layout: RowLayout, rowKey: ByteString): BlockId {
   const at = layout.blockPrefix.length;
   return { blockRevision: uint64At(rowKey, at), blockSub: uint32At(rowKey, at + REVISION_BYTES) };
