@@ -1,5 +1,8 @@
 import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { silentLogger } from "@holdfast/base";
 import { createRevocationList } from "@holdfast/certificates/create";
+import { replaceDamagedStore } from "@holdfast/storage";
 import { eventually, freePorts } from "@holdfast/testkit";
 import { Etcd3 } from "etcd3";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
@@ -102,6 +105,22 @@ test("a forced cluster keeps its data, ignores the former majority, and grows ag
   await ready(start(1, `${cluster(0, 1)} --initial-cluster-state existing --data-dir new`));
 
   expect(await ctl(1, "get key --prefix")).toBe("key\nbefore\nkey2\nafter\n");
+});
+
+test("a member whose store is being rebuilt cannot force a cluster", async () => {
+  const [members, at] = [await EtcdMembers.open(), await addresses()];
+  const flags = urlFlags(`http://${at(0, "client")}`, `http://${at(0, "peer")}`);
+  const first = members.start(flags);
+  await ready(first);
+  await first[Symbol.asyncDispose]();
+  const place = { path: join(members.path, "default.etcd"), name: "default", cluster: "etcd" };
+  const damage = { why: "a test", committed: 1, isIntact: false };
+  await replaceDamagedStore(place, damage, { uint32: () => 7 }, silentLogger);
+
+  const forced = members.start(`${flags} --force-new-cluster`);
+
+  await logged(forced, "is being rebuilt");
+  expect(await forced.exited).not.toBe(0);
 });
 
 test("members with several peer URLs and different limits apply the same large writes", async () => {

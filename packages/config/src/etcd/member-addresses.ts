@@ -110,6 +110,16 @@ function asGoListens(endpoint: Endpoint, { hasIpv6 }: Machine): Endpoint {
 }
 
 function advertisedPeer(flags: GivenFlags, { host }: Machine): readonly Endpoint[] {
+  // The forced member would record the default, at which it may not listen.
+  if (
+    flags.isOn("force-new-cluster") &&
+    flags.has("listen-peer-urls") &&
+    !flags.has(ADVERTISED_PEER)
+  ) {
+    throw new FlagError(
+      `--force-new-cluster needs --${ADVERTISED_PEER}: the URLs that new members dial`,
+    );
+  }
   const [first] = endpointsOf(flags.text("listen-peer-urls"));
   const isEverywhere = first !== undefined && "host" in first && first.host === "0.0.0.0";
   return isEverywhere && host !== undefined && !flags.has(ADVERTISED_PEER)

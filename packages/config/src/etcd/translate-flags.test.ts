@@ -74,6 +74,7 @@ test.each([
   ["--listen-peer-urls http://127.0.0.1:1/", 2, "expected URLs"],
   ["--feature-gates Other=true", 2, "found Other=true"],
   ["--force-new-cluster false", 1, '"false" is not a flag'],
+  ["--force-new-cluster --listen-peer-urls http://10.0.0.7:1", 1, "that new members dial"],
   ["--name a/b", 1, "--name: expected a name"],
   ["--config-file missing.yml", undefined, "missing.yml: expected a file"],
   ["--discovery-token t", 1, "need each other"],
