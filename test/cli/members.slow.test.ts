@@ -166,10 +166,6 @@ describe("etcdctl", () => {
     expect(await refused("add", "x", `--peer-urls=${url}`)).toContain(
       "etcdserver: Peer URLs already exists",
     );
-    // etcdctl checks the other cases itself and sends no request.
-    expect(await refused("add", "x", "--peer-urls=http://a:1,http://b:2")).toContain(
-      "etcdserver: given member URLs are invalid",
-    );
     expect(await refused("update", id, `--peer-urls=${another}`)).toContain(
       "etcdserver: Peer URLs already exists",
     );

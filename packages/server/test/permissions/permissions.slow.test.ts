@@ -32,7 +32,7 @@ const MUTANTS = {
   },
   "the previous pair of a put": {
     file: ACCESS,
-    line: "if (operation.prevKv) access.reads.push(rangeOfKey(operation.key));",
+    line: "operation.prevKv || ",
     instead: "",
   },
   "a watch": {
