@@ -106,10 +106,16 @@ function rangeFailureOf(operation: DecidedOperation, point: Revisions): ApplyFai
 }
 
 /** The operations in their order, with those of nested transactions in place. */
-function operationsOf(decided: DecidedTxn): readonly DecidedOperation[] {
-  return decided.operations.flatMap((operation) =>
-    operation.kind === "decided" ? operationsOf(operation) : operation,
-  );
+function operationsOf(
+  decided: DecidedTxn,
+  into: DecidedOperation[] = [],
+): readonly DecidedOperation[] {
+  // `flatMap` would copy the operations once for each level.
+  for (const operation of decided.operations) {
+    if (operation.kind === "decided") operationsOf(operation, into);
+    else into.push(operation);
+  }
+  return into;
 }
 
 function asFailure(refusal: ReadRefusal): ApplyFailure {
