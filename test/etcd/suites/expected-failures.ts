@@ -27,7 +27,7 @@ export const EXPECTED_FAILURES: readonly Exception[] = [
     tests: ["e2e/TestGateway", "e2e/TestGrpcProxy*"],
   },
   {
-    why: "holdfast-etcd refuses --discovery-insecure-skip-tls-verify, because the discovery service decides who is a member.",
+    why: "holdfast-etcd refuses --discovery-insecure-skip-tls-verify, because the discovery service chooses the members.",
     tests: ["e2e/TestClusterOf3UsingV3Discovery*"],
   },
 ];

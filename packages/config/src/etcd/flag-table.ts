@@ -151,7 +151,7 @@ export const ETCD_FLAGS: readonly EtcdFlag[] = [
   ...flags("no effect", "It has no effect in etcd either.", { boolean: "force snapshot v vv", text: "config cluster-active-size cluster-remove-delay cluster-sync-interval max-result-buffer max-retry-attempts peer-heartbeat-interval peer-election-timeout retry-interval" }),
 
   ...flags("refused", "Holdfast has no discovery by DNS or API v2: use --initial-cluster or --discovery-token.", { text: "discovery discovery-srv" }),
-  { name: "discovery-insecure-skip-tls-verify", type: "boolean", use: "refused", note: "The discovery service decides who is a member: name its CA in --discovery-cacert.", default: "false" },
+  { name: "discovery-insecure-skip-tls-verify", type: "boolean", use: "refused", note: "The discovery service chooses the members: name its CA in --discovery-cacert.", default: "false" },
   { name: "proxy", type: "text", use: "refused", note: "Holdfast is no proxy for API v2.", default: "off" },
 ];
 
