@@ -523,6 +523,24 @@ importers:
         specifier: workspace:*
         version: link:../protocol
 
+  packages/keyspaces:
+    dependencies:
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../base
+      '@holdfast/raft':
+        specifier: workspace:*
+        version: link:../raft
+      '@holdfast/replica':
+        specifier: workspace:*
+        version: link:../replica
+      '@holdfast/storage':
+        specifier: workspace:*
+        version: link:../storage
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
+
   packages/protocol:
     dependencies:
       '@bufbuild/protobuf':
@@ -598,6 +616,9 @@ importers:
       '@holdfast/grpc-server':
         specifier: workspace:*
         version: link:../grpc-server
+      '@holdfast/keyspaces':
+        specifier: workspace:*
+        version: link:../keyspaces
       '@holdfast/protocol':
         specifier: workspace:*
         version: link:../protocol

@@ -16,6 +16,7 @@ const MAY_IMPORT = {
   "grpc-server": [],
   replica: ["base", "raft", "protocol", "state-machine", "storage"],
   service: ["base", "protocol", "state-machine", "storage", "replica"],
+  keyspaces: ["base", "raft", "storage", "replica"],
   transport: [
     "base",
     "certificates",
@@ -56,6 +57,7 @@ const MAY_IMPORT = {
     "protocol",
     "replica",
     "service",
+    "keyspaces",
     "transport",
     "backup",
     "client",
@@ -71,6 +73,7 @@ const MAY_IMPORT = {
     "grpc-server",
     "replica",
     "service",
+    "keyspaces",
     "transport",
     "backup",
     "auth",
@@ -99,7 +102,7 @@ const MAY_IMPORT = {
 const FOR_TESTS = ["@holdfast/storage/faults", "@holdfast/base/fuzz", "@holdfast/protocol/samples"];
 
 // These packages run without Node's modules. Of `protocol`, only the commands do so too.
-const PURE = ["state-machine", "replica", "service"];
+const PURE = ["state-machine", "replica", "service", "keyspaces"];
 
 const VAGUE_NAME = /\b(utils?|helpers?|common|types|misc|manager)(\.test)?\.ts$/;
 

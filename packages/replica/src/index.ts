@@ -3,12 +3,18 @@ export { ReplayedState } from "./apply/replayed-state.ts";
 export { foundingMembership } from "./bootstrap.ts";
 export { StateDivergedError } from "./corruption-check.ts";
 export { quotaWarning } from "./disk-space/quota.ts";
-export { isStandby } from "./healing/review-healing.ts";
+export {
+  type HealingView,
+  isStandby,
+  type Observed,
+  seconds,
+  stableMs,
+} from "./healing/review-healing.ts";
 export { LeaderMonitor } from "./leader-monitor.ts";
 export { isCritical } from "./membership/critical-node.ts";
 export { forceNewCluster } from "./membership/force-new-cluster.ts";
 export type { MembershipRequest } from "./membership/leader-request.ts";
-export { isReserved } from "./membership/plan-change.ts";
+export { isReserved, majority } from "./membership/plan-change.ts";
 export { rebuildMajority } from "./membership/rebuild-majority.ts";
 export { REMOVED_REASON } from "./membership/removal.ts";
 export { PeerRequests } from "./peers/peer-requests.ts";
@@ -21,6 +27,7 @@ export {
 export type { SnapshotObserver, SnapshotTransfer } from "./ports/observers.ts";
 export type {
   ForwardRefusal,
+  KeyspaceMessage,
   PeerMessage,
   RequestFailure,
   SnapshotAnswer,
@@ -31,6 +38,7 @@ export type {
   PeerEvents,
   PeerIdentity,
   PeerNetwork,
+  PeerProcess,
   PeerTarget,
   SnapshotSource,
 } from "./ports/peer-network.ts";

@@ -280,6 +280,9 @@ export class Member {
         return this.proposer.forwardRefused(message, message.reason);
       case "disk-space":
         return this.#diskSpace.reported(message.from, message.hasSpace);
+      case "keyspace":
+        // It belongs to another replica of this node.
+        return;
       case "request":
       case "response":
       case "notification":

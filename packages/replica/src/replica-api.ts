@@ -178,6 +178,8 @@ export interface ReplicaStatus {
   readonly leader: MemberId | undefined;
   readonly term: Term;
   readonly membership: Membership;
+  /** The entry that contains the membership. */
+  readonly membershipIndex: LogIndex;
   readonly lastIndex: LogIndex;
   readonly committed: LogIndex;
   readonly applied: LogIndex;

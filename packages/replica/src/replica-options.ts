@@ -30,6 +30,8 @@ export interface ReplicaParts {
   readonly keepsPeerAddress?: boolean | undefined;
   /** Why this node had to discard its former store. If it had to, it never creates a cluster. */
   readonly rebuildReason?: string | undefined;
+  /** Whether it belongs to a named keyspace. Then its removal needs no operator. */
+  readonly isMovable?: boolean;
   readonly options: ReplicaOptions;
   readonly clock: Clock;
   readonly eventLoop: EventLoop;

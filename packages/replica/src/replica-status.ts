@@ -43,6 +43,7 @@ export function replicaStatus(
     leader: isStopped ? undefined : raft?.leader,
     term: raft?.term ?? log.head(FIRST_GROUP).hardState.term,
     membership: raft?.membership ?? NO_MEMBERSHIP,
+    membershipIndex: raft?.membershipIndex ?? 0,
     lastIndex: raft?.lastIndex ?? 0,
     committed: raft?.commit ?? 0,
     applied: applied.applied,

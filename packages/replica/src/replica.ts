@@ -16,6 +16,7 @@ import type { Engine, WalRecovered } from "@holdfast/storage";
 import { permittedSteps, untilUsersKnown } from "./apply/permitted-steps.ts";
 import { Bootstrap, type JoinedCluster } from "./bootstrap.ts";
 import { StateSize } from "./disk-space/quota.ts";
+import type { HealingView } from "./healing/review-healing.ts";
 import { Maintenance } from "./maintenance/maintenance.ts";
 import { Member } from "./member.ts";
 import { AddressAnnouncement } from "./membership/address-announcement.ts";
@@ -278,6 +279,18 @@ export class Replica implements ReplicaApi {
     return decisions;
   }
 
+  /** What the leader has observed of the members; `undefined` on all others. */
+  healingView(): HealingView | undefined {
+    return this.#serving()?.admin.healing.view();
+  }
+
+  /** See {@link import("./membership/membership-changes.ts").MembershipChanges.replaceCatalogue}. */
+  replaceCatalogue(basedOn: LogIndex, catalogue: string): Promise<boolean> {
+    return (
+      this.#serving()?.admin.changes.replaceCatalogue(basedOn, catalogue) ?? this.#notServing()
+    );
+  }
+
   transferLeadership(to: MemberId | undefined, call: ReplicaCall): Promise<MemberId> {
     const { admin } = this.#serving() ?? {};
     return admin?.request({ kind: "transfer-leadership", to }, call) ?? this.#notServing();
@@ -365,6 +378,11 @@ export class Replica implements ReplicaApi {
     return member === this.#member?.id
       ? this.#parts.self.isReadReplica === true
       : this.#presence.isReadReplica(member);
+  }
+
+  /** Whether the replica runs, and has the data from before it became a member. */
+  get isServing(): boolean {
+    return this.#serving()?.hasJoined === true;
   }
 
   /** The number of operations that were proposed here and have no result yet. */
@@ -537,8 +555,9 @@ export class Replica implements ReplicaApi {
   }
 
   #removed(): void {
-    this.#parts.logger.warn({ event: "member", name: this.#parts.self.name }, REMOVED_REASON);
-    this.#end(REMOVED_REASON, { flush: true });
+    const { logger, self, isMovable } = this.#parts;
+    if (!isMovable) logger.warn({ event: "member", name: self.name }, REMOVED_REASON);
+    this.#end(isMovable ? "the replica has moved to another node" : REMOVED_REASON, { flush: true });
     this.#notifyChange();
   }
 

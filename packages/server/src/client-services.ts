@@ -1,6 +1,7 @@
 import type { AuditLog, Authenticator, JwtTokens } from "@holdfast/auth";
 import type { ContinuousBackup } from "@holdfast/backup";
 import type { Clock, EventLoop, Logger, Random } from "@holdfast/base";
+import type { Keyspaces } from "@holdfast/keyspaces";
 import type { ReplicaApi } from "@holdfast/replica";
 import type {
   AlarmService,
@@ -32,6 +33,8 @@ import type { RequestTraces } from "./telemetry/request-traces.ts";
 /** What the rest of a node provides for serving clients. */
 export interface ClientEdgePorts {
   readonly replica: ReplicaApi;
+  /** Optional: without it, the node has only the keyspace `default`. */
+  readonly keyspaces?: Keyspaces | undefined;
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly random: Random;

@@ -11,6 +11,7 @@ import {
 } from "@holdfast/base";
 import { SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
 import { type ClusterConfig, isLoopbackAddress, type NodeConfig } from "@holdfast/config";
+import type { Keyspaces } from "@holdfast/keyspaces";
 import { DEFAULT_OPERATION_LIMITS } from "@holdfast/protocol/commands";
 import {
   type ConfiguredNode,
@@ -29,6 +30,7 @@ import type { EventLog } from "./events/event-log.ts";
 import { FaultService, type NodeSupervisor } from "./faults/fault-service.ts";
 import { openDisk, recordMember } from "./member-directory.ts";
 import { NodeCertificates } from "./node-certificates.ts";
+import { nodeKeyspaces } from "./node-keyspaces.ts";
 import { connectionLimits, openFilesLimit } from "./open-files.ts";
 import { finishRebuildWhenVoting } from "./rebuild/finish-rebuild.ts";
 import { replicaOptions } from "./replica-options.ts";
@@ -72,6 +74,7 @@ const DRAIN_MS_MIN = 500;
 /** Creates, connects and stops the parts of a node: directory, log, replica, peer network, client port. */
 export class Node {
   readonly replica: Replica;
+  readonly keyspaces: Keyspaces;
   readonly #directory: DataDirectory;
   readonly #disk: NodeDisk;
   readonly #network: GrpcPeerNetwork;
@@ -116,6 +119,7 @@ export class Node {
     readonly directory: DataDirectory;
     readonly disk: NodeDisk;
     readonly replica: Replica;
+    readonly keyspaces: Keyspaces;
     readonly network: GrpcPeerNetwork;
     readonly edge: ClientEdge;
     readonly faults: FaultService | undefined;
@@ -127,6 +131,7 @@ export class Node {
     this.#directory = opened.directory;
     this.#disk = opened.disk;
     this.replica = opened.replica;
+    this.keyspaces = opened.keyspaces;
     this.#network = opened.network;
     this.#edge = opened.edge;
     this.#faults = opened.faults;
@@ -146,6 +151,7 @@ export class Node {
     try {
       await this.#disk.space.start();
       await this.#network.listen(peerAddress);
+      await this.keyspaces.start(this.#network);
       const opened = this.replica.start(this.#network);
       await endOrTimeout(opened, OPENING_MS_MAX);
       // The replica may have failed meanwhile, and then the node stops.
@@ -187,6 +193,7 @@ export class Node {
       compaction,
       healing,
     });
+    this.keyspaces.adjust();
     this.#edge.slowRequestMs = config.limits.slowRequestMs;
   }
 
@@ -201,10 +208,15 @@ export class Node {
     // A blocked connection or a stalled write would never end.
     this.#faults?.end("the node is stopping");
     const { electionTimeoutMs } = this.replica.status();
-    await this.replica.transferBeforeStop(Math.min(electionTimeoutMs, STOP_GRACE_MS));
+    const transferMs = Math.min(electionTimeoutMs, STOP_GRACE_MS);
+    await Promise.all([
+      this.replica.transferBeforeStop(transferMs),
+      this.keyspaces.transferBeforeStop(transferMs),
+    ]);
     const leftMs = STOP_GRACE_MS - (performance.now() - since);
     await this.#edge.drain(Math.max(DRAIN_MS_MIN, leftMs));
     await this.#backup?.stop();
+    await this.keyspaces.stop();
     try {
       await this.replica.stop();
     } finally {
@@ -242,11 +254,7 @@ async function openOn(
 ): Promise<Node> {
   const { config, settings, node, logger, bootstrap, mustJoin, keepsPeerAddress, certificates } =
     parts;
-  if (parts.forceNewCluster && directory.rebuild !== undefined) {
-    throw new WrongDirectoryError(
-      `${directory.path} is being rebuilt and may lack data: force the new cluster on another member`,
-    );
-  }
+  if (parts.forceNewCluster) checkIsComplete(directory);
   const clock = new SystemClock();
   const eventLoop = new SystemEventLoop();
   const { diskReserveBytes: reserveBytes } = config.limits;
@@ -277,12 +285,13 @@ async function openOn(
     openStagingEngine: (...wanted) => disk.openStagingEngine(...wanted),
     observe: metricsObserver(() => edge.metrics),
   });
+  const keyspaces = nodeKeyspaces(replica, { ...parts, ...store, clock, eventLoop }, faults);
   const connections = checkedConnectionLimits(logger);
   const network: GrpcPeerNetwork = new GrpcPeerNetwork({
     roundTrip: (to, seconds) => edge.metrics.peers.roundTrip(to, seconds),
     limits: { connectionsMax: connections.peer },
     identity: () => replica.identity(),
-    events: new EventExchange(parts.events, replica.requests).before(replica.events),
+    events: new EventExchange(parts.events, replica.requests).before(keyspaces.events),
     linkFaults: faults?.links,
     tls: certificates.peer,
     clock,
@@ -294,6 +303,7 @@ async function openOn(
     {
       ...parts,
       replica,
+      keyspaces,
       clock,
       eventLoop,
       random,
@@ -315,7 +325,14 @@ async function openOn(
     if (clusterId !== undefined) recordMember(directory, clusterId, logger);
   });
   finishRebuildWhenVoting(directory, replica, clock, logger);
-  return new Node({ ...parts, directory, disk, replica, network, edge, faults, backup });
+  return new Node({ ...parts, directory, disk, replica, keyspaces, network, edge, faults, backup });
+}
+
+function checkIsComplete({ path, rebuild }: DataDirectory): void {
+  if (rebuild === undefined) return;
+  throw new WrongDirectoryError(
+    `${path} is being rebuilt and may lack data: force the new cluster on another member`,
+  );
 }
 
 function continuousBackup(

@@ -265,6 +265,7 @@ export class SingleReplica implements ReplicaApi {
       rebuildReason: undefined,
       diskFullReason: this.diskFullReason,
       stateAgeMs: 0,
+      membershipIndex: 0,
       hasJoined: this.hasJoined,
       alarms: this.#machine.alarms.all(),
       electionTimeoutMs: this.electionTimeoutMs,

@@ -1,5 +1,6 @@
 export {
   DataDirectory,
+  LogLostError,
   makeDirectory,
   RESTORING,
   storedIdentity,

@@ -1,4 +1,4 @@
-import { FIRST_GROUP, type GroupId, type Outcome } from "@holdfast/base";
+import { type ClusterId, FIRST_GROUP, type GroupId, type Outcome } from "@holdfast/base";
 import { ENTRY_OVERHEAD_BYTES, entryBytes } from "@holdfast/raft";
 import type { ForwardRefusal, PeerMessage, RequestFailure } from "@holdfast/replica";
 import { packPeerData, packVersionedPeerData, unpackPeerData } from "./codec/peer-data.ts";
@@ -25,6 +25,7 @@ const REQUEST = 4;
 const RESPONSE = 5;
 const DISK_SPACE = 6;
 const NOTIFICATION = 7;
+const KEYSPACE = 8;
 
 /** The maximum length of the id of a request. The receiver keeps the id and sends it back. */
 const REQUEST_ID_LENGTH_MAX = 64;
@@ -78,6 +79,8 @@ export function peerMessageBytes(peerMessage: PeerMessage): number {
       return packPeerData(fieldsOfMessage(peerMessage)).length + SMALL_MESSAGE_BYTES;
     case "disk-space":
       return SMALL_MESSAGE_BYTES;
+    case "keyspace":
+      return peerMessageBytes(peerMessage.message) + ENVELOPE_BYTES;
     case "raft":
       break;
   }
@@ -89,8 +92,8 @@ export function peerMessageBytes(peerMessage: PeerMessage): number {
   }
   if (message.kind === "snapshot-offer") {
     let bytes = SMALL_MESSAGE_BYTES;
-    const { profiles, promotions } = message.meta.membership;
-    bytes += promotions.length * PROMOTION_BYTES;
+    const { profiles, promotions, catalogue = "" } = message.meta.membership;
+    bytes += promotions.length * PROMOTION_BYTES + 3 * catalogue.length;
     for (const { name, peerAddress, clientAddress } of profiles) {
       bytes += 3 * (name.length + peerAddress.length + clientAddress.length) + PROFILE_BYTES;
     }
@@ -103,6 +106,8 @@ export function peerMessageBytes(peerMessage: PeerMessage): number {
 const SMALL_MESSAGE_BYTES = 96 + ENTRY_OVERHEAD_BYTES;
 /** A profile's id, store id and headers, and its id in up to four lists. */
 const PROFILE_BYTES = 128;
+/** Three ids, a kind and a header. */
+const ENVELOPE_BYTES = 32;
 /** Two ids, a flag and a header. */
 const PROMOTION_BYTES = 24;
 
@@ -128,6 +133,10 @@ function fieldsOfMessage(peerMessage: PeerMessage): readonly unknown[] {
       return [NOTIFICATION, peerMessage.from, peerMessage.name, peerMessage.body];
     case "disk-space":
       return [DISK_SPACE, peerMessage.from, peerMessage.hasSpace];
+    case "keyspace": {
+      const { from, keyspace, to, message } = peerMessage;
+      return [KEYSPACE, from, keyspace, to, fieldsOfMessage(message)];
+    }
   }
 }
 
@@ -143,6 +152,8 @@ function messageOfFields(value: unknown): PeerMessage {
     }
     case FORWARD_REFUSED:
       return forwardRefused(exactFields(value, 5, "forward-refused"));
+    case KEYSPACE:
+      return keyspaceMessage(exactFields(value, 5, "keyspace"));
     case REQUEST:
       return request(exactFields(value, 6, "request"));
     case RESPONSE:
@@ -168,6 +179,20 @@ function messageOfFields(value: unknown): PeerMessage {
     default:
       throw new MalformedPeerDataError(`unknown kind ${kind} of a peer message`);
   }
+}
+
+function keyspaceMessage(fields: readonly unknown[]): PeerMessage {
+  const message = messageOfFields(fields[4]);
+  if (message.kind === "keyspace") {
+    throw new MalformedPeerDataError("keyspace: the message contains another one of its kind");
+  }
+  return {
+    kind: "keyspace",
+    from: memberIdAt(fields, 1, "keyspace"),
+    keyspace: countAt(fields, 2, "keyspace") as ClusterId,
+    to: memberIdAt(fields, 3, "keyspace"),
+    message,
+  };
 }
 
 function request(fields: readonly unknown[]): PeerMessage {

@@ -21,7 +21,7 @@ export function isJoint({ outgoing }: Membership): boolean {
 export function planChange(current: Membership, target: MembershipTarget): Membership | undefined {
   const isPaused = target.healingPaused ?? current.healingPaused ?? false;
   const clusterVersion = Math.max(current.clusterVersion, target.clusterVersion ?? 0);
-  const goal = plain(target, clusterVersion, isPaused);
+  const goal = plain(target, clusterVersion, isPaused, target.catalogue ?? current.catalogue);
   if (membershipProblem(goal) !== undefined) return undefined;
   if (sameIds(goal.voters, current.voters)) return goal;
   const votes = (id: MemberId): boolean => current.voters.includes(id);
@@ -41,7 +41,8 @@ export function leaveJoint(joint: Membership): Membership {
   const { voters, promotions, profiles, clusterVersion, healingPaused = false } = joint;
   const learners = ascending([...joint.learners, ...joint.learnersNext]);
   const staying = profiles.filter(({ id }) => voters.includes(id) || learners.includes(id));
-  return plain({ voters, learners, promotions, profiles: staying }, clusterVersion, healingPaused);
+  const target = { voters, learners, promotions, profiles: staying };
+  return plain(target, clusterVersion, healingPaused, joint.catalogue);
 }
 
 /** The membership after a learner was promoted and the voter that it replaces has left. */
@@ -58,6 +59,7 @@ function plain(
   { voters, learners, promotions, profiles }: MembershipTarget,
   clusterVersion: FeatureLevel,
   isHealingPaused: boolean,
+  catalogue: string | undefined,
 ): Membership {
   return {
     voters: ascending(voters),
@@ -69,6 +71,7 @@ function plain(
     profiles: byId(profiles),
     clusterVersion,
     ...(isHealingPaused && { healingPaused: true }),
+    ...(catalogue !== undefined && { catalogue }),
   };
 }
 

@@ -47,6 +47,8 @@ export interface Membership {
   readonly clusterVersion: FeatureLevel;
   /** An operator has paused the replacement of failed voters (decision 37). Absent if not. */
   readonly healingPaused?: true;
+  /** The encoded catalogue of keyspaces (decision 70). The core only passes it on. Absent if there is none. */
+  readonly catalogue?: string;
 }
 
 export const NO_MEMBERSHIP: Membership = {
@@ -74,6 +76,8 @@ export interface MembershipTarget {
   readonly clusterVersion?: FeatureLevel;
   /** Pauses or resumes the replacement of failed voters; absent: no change. */
   readonly healingPaused?: boolean;
+  /** Replaces the catalogue; absent: no change. */
+  readonly catalogue?: string;
 }
 
 /** All members that receive the log, sorted. */

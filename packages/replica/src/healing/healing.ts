@@ -89,6 +89,12 @@ export class Healing {
     return decision === undefined ? decisions : [...decisions, decision];
   }
 
+  /** What this member has observed of the others; `undefined` if it is not the leader. */
+  view(): HealingView | undefined {
+    const status = this.#core.status();
+    return status.role === "leader" ? this.#view(status) : undefined;
+  }
+
   stop(): void {
     this.#cancel?.();
     this.#cancel = undefined;

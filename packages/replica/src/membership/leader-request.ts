@@ -19,6 +19,8 @@ export type MembershipRequest =
       readonly clientAddress: string;
       /** Whether the member remains a learner. Otherwise it becomes a voter once it has caught up (decision 8). */
       readonly learner: boolean;
+      /** The voter that leaves when the new member becomes one. Only the leader itself sets it. */
+      readonly replaces?: MemberId | undefined;
     }
   | { readonly kind: "remove"; readonly id: MemberId }
   /** Promotes a learner that has caught up. */

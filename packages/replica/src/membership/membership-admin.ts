@@ -31,19 +31,19 @@ export class MembershipAdmin {
   readonly clusterVersion: ClusterVersion;
   readonly joinRequests: JoinRequests;
   readonly healing: Healing;
+  readonly changes: MembershipChanges;
   readonly #parts: MembershipAdminParts;
-  readonly #changes: MembershipChanges;
   #isRemoved = false;
 
   constructor(parts: MembershipAdminParts) {
     const { core, presence } = parts;
     this.#parts = parts;
-    this.#changes = new MembershipChanges(parts, core, presence, parts.peerAddress);
-    this.joinRequests = new JoinRequests(parts, core, presence, this.#changes);
-    this.clusterVersion = new ClusterVersion(parts, core, presence, this.#changes);
-    this.healing = new Healing(parts, core, presence, this.#changes, parts.zones);
+    this.changes = new MembershipChanges(parts, core, presence, parts.peerAddress);
+    this.joinRequests = new JoinRequests(parts, core, presence, this.changes);
+    this.clusterVersion = new ClusterVersion(parts, core, presence, this.changes);
+    this.healing = new Healing(parts, core, presence, this.changes, parts.zones);
     parts.requests.handle(LEADER_REQUEST, (request, { deadline }) =>
-      this.#changes.serve(request, deadline),
+      this.changes.serve(request, deadline),
     );
   }
 
@@ -61,7 +61,7 @@ export class MembershipAdmin {
     }
     const { leader } = core;
     if (leader === undefined) throw new NoLeaderError("no leader is known");
-    if (leader === self) return this.#changes.serve(request, call.deadline);
+    if (leader === self) return this.changes.serve(request, call.deadline);
     try {
       return await requests.request(leader, LEADER_REQUEST, request, call.deadline - clock.now());
     } catch (failure) {
@@ -109,6 +109,6 @@ export class MembershipAdmin {
   failAll(): void {
     this.clusterVersion.stop();
     this.healing.stop();
-    this.#changes.failAll();
+    this.changes.failAll();
   }
 }

@@ -63,6 +63,19 @@ export class MembershipChanges {
     return this.#request((token) => ({ kind: "change-membership", token, basedOn, target }));
   }
 
+  /**
+   * Replaces the catalogue of keyspaces in the membership at log index `basedOn`. Resolves with true when that is
+   * committed, and with false if nothing has changed: this member does not lead, or the membership is changing.
+   *
+   * @throws {PeerRequestError} if the outcome is unknown.
+   */
+  async replaceCatalogue(basedOn: number, catalogue: string): Promise<boolean> {
+    const outcome = await this.propose(basedOn, { ...this.#core.status().membership, catalogue });
+    if (outcome?.kind === "membership-done") return true;
+    if (outcome?.kind === "membership-refused") return false;
+    throw unknownOutcome("the change may be in the log, but this member no longer leads");
+  }
+
   /** Call this when the core stops. The outcome of the open requests remains unknown. */
   failAll(): void {
     for (const settle of this.#open) settle(undefined);

@@ -106,7 +106,7 @@ function planAdd(
   request: Extract<MembershipRequest, { readonly kind: "add" }>,
   view: ClusterView,
 ): PlannedChange {
-  const { name, peerAddress, clientAddress, learner } = request;
+  const { name, peerAddress, clientAddress, learner, replaces } = request;
   refuseTaken(current, undefined, request);
   if (current.profiles.length >= MEMBERS_MAX) {
     const message = `a cluster has at most ${MEMBERS_MAX} members`;
@@ -116,10 +116,10 @@ function planAdd(
     const message = `there are already ${current.learners.length} learners, including new voters that are catching up; at most ${LEARNERS_MAX} are allowed`;
     throw new MembershipRefusedError("TOO_MANY_LEARNERS", message);
   }
-  if (!learner) requireQuorumWithOneMore(current, view);
+  if (!learner && replaces === undefined) requireQuorumWithOneMore(current, view);
   const id = view.newId();
   const profile = { id, name, storeId: RESERVED_STORE, peerAddress, clientAddress };
-  const promotion = { learner: id, replaces: undefined };
+  const promotion = { learner: id, replaces };
   return {
     member: id,
     target: {

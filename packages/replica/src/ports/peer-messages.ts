@@ -1,4 +1,4 @@
-import type { MemberId, Millis, Outcome, Term } from "@holdfast/base";
+import type { ClusterId, MemberId, Millis, Outcome, Term } from "@holdfast/base";
 import type { EntryId, Epoch, Message } from "@holdfast/raft";
 import type { SnapshotChunk } from "@holdfast/storage";
 
@@ -19,6 +19,7 @@ export type PeerMessage =
     }
   /** A follower reports whether its disk has space. It repeats the report regularly. */
   | { readonly kind: "disk-space"; readonly from: MemberId; readonly hasSpace: boolean }
+  | KeyspaceMessage
   | RequestMessage
   | ResponseMessage
   | {
@@ -27,6 +28,18 @@ export type PeerMessage =
       readonly name: string;
       readonly body: unknown;
     };
+
+/** Carries a message between two replicas of a keyspace, over the connection between their nodes (decision 70). */
+export interface KeyspaceMessage {
+  readonly kind: "keyspace";
+  /** The sending node, as a member of the system group. */
+  readonly from: MemberId;
+  readonly keyspace: ClusterId;
+  /** The receiving member of the keyspace. */
+  readonly to: MemberId;
+  /** Any other kind of message. */
+  readonly message: PeerMessage;
+}
 
 /** Carries a request of any type, so a new type needs no new kind of message. See `PeerRequests`. */
 export interface RequestMessage {
@@ -69,6 +82,8 @@ export interface SnapshotRequest {
   readonly epoch: Epoch;
   readonly last: EntryId;
   readonly sequence: number;
+  /** For a snapshot of a keyspace: its id, and its member that asks. `from` and `to` then name the two nodes. */
+  readonly keyspace?: { readonly id: ClusterId; readonly member: MemberId };
 }
 
 export type SnapshotAnswer =

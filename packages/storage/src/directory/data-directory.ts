@@ -55,6 +55,7 @@ export const RESTORING = "restoring";
  * store/         a small LevelDB: its LOCK file locks the directory (decision 34), its one row is the identity
  * wal/           the log
  * state.N/       the applied state; the log has the current N
+ * keyspaces/     the replicas of named keyspaces, if there are any (decision 70)
  * ballast        the reserved disk space (decision 9)
  * events.json    what happened in the cluster, for `holdfast events`
  * damaged/       the damaged store, while the node is rebuilt (decision 21)

@@ -29,6 +29,7 @@ export function encodeMembership(membership: Membership): Uint8Array {
     membership.profiles.map(profileFields),
     membership.promotions.map(promotionFields),
     membership.healingPaused === true,
+    ...(membership.catalogue === undefined ? [] : [membership.catalogue]),
   ]);
   const bytes = new Uint8Array(1 + packed.length);
   bytes[0] = FORMAT;
@@ -47,7 +48,8 @@ export function decodeMembership(bytes: Uint8Array): Membership {
   if (format !== FORMAT) {
     throw new MalformedPeerDataError(`there is no membership of format ${format}`);
   }
-  const fields = exactFields(unpacked, 9, "membership");
+  const hasCatalogue = fieldsOf(unpacked, "membership").length === 10;
+  const fields = exactFields(unpacked, hasCatalogue ? 10 : 9, "membership");
   const membership: Membership = {
     clusterVersion: countAt(fields, 0, "membership"),
     voters: memberIds(fields[1], "voters"),
@@ -58,6 +60,7 @@ export function decodeMembership(bytes: Uint8Array): Membership {
     profiles: fieldsOf(fields[6], "profiles").map(profileOf),
     promotions: fieldsOf(fields[7], "promotions").map(promotionOf),
     ...(flagAt(fields, 8, "membership") && { healingPaused: true }),
+    ...(hasCatalogue && { catalogue: textAt(fields, 9, "membership") }),
   };
   checkAscending(
     membership.profiles.map(({ id }) => id),

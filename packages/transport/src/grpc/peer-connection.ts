@@ -17,6 +17,7 @@ export const STREAM_NAMES: readonly StreamName[] = ["raft", "heartbeat"];
 
 /** The stream that a message is sent on. */
 export function streamNameOf(peerMessage: PeerMessage): StreamName {
+  if (peerMessage.kind === "keyspace") return streamNameOf(peerMessage.message);
   if (peerMessage.kind !== "raft") return "raft";
   switch (peerMessage.message.kind) {
     case "append-request":

@@ -75,6 +75,8 @@ export interface WireSnapshotRequest {
   readonly last_term: string;
   readonly last_index: string;
   readonly sequence: string;
+  readonly keyspace_id?: string;
+  readonly keyspace_member?: string;
 }
 
 export interface WireSnapshotChunk {

@@ -1,4 +1,4 @@
-import { FIRST_GROUP, isWireId, type MemberId } from "@holdfast/base";
+import { type ClusterId, FIRST_GROUP, isWireId, type MemberId } from "@holdfast/base";
 import type { PeerIdentity, SnapshotAnswer, SnapshotRequest } from "@holdfast/replica";
 import { MalformedPeerDataError } from "../codec/peer-fields.ts";
 import type { SnapshotCaller } from "../handshake.ts";
@@ -10,7 +10,7 @@ export function encodeSnapshotRequest(
   request: SnapshotRequest,
   identity: PeerIdentity,
 ): WireSnapshotRequest {
-  const { from, to, term, epoch, last, sequence } = request;
+  const { from, to, term, epoch, last, sequence, keyspace } = request;
   return {
     cluster_id: String(identity.clusterId ?? 0),
     group_id: FIRST_GROUP,
@@ -22,6 +22,7 @@ export function encodeSnapshotRequest(
     last_term: String(last.term),
     last_index: String(last.index),
     sequence: String(sequence),
+    ...(keyspace && { keyspace_id: String(keyspace.id), keyspace_member: String(keyspace.member) }),
   };
 }
 
@@ -36,6 +37,7 @@ export function decodeSnapshotRequest(wire: WireSnapshotRequest): {
   const from = memberId(wire.from, "from");
   const to = memberId(wire.to, "to");
   const clusterId = count(wire.cluster_id, "cluster id");
+  const id = count(wire.keyspace_id ?? "0", "keyspace id") as ClusterId;
   return {
     caller: { clusterId, from, storeId: wire.store_id, to },
     request: {
@@ -48,6 +50,9 @@ export function decodeSnapshotRequest(wire: WireSnapshotRequest): {
         index: count(wire.last_index, "last index"),
       },
       sequence: count(wire.sequence, "sequence"),
+      ...(id !== 0 && {
+        keyspace: { id, member: memberId(wire.keyspace_member ?? "0", "keyspace member") },
+      }),
     },
   };
 }

@@ -1,0 +1,244 @@
+import type { ClusterId } from "@holdfast/base";
+import { COUNT, type PeerRequest } from "@holdfast/replica";
+import { z } from "zod";
+import {
+  type Catalogue,
+  DEFAULT_KEYSPACE,
+  FOUNDER,
+  type Founder,
+  KEYSPACE_ID,
+  type Keyspace,
+  KeyspaceError,
+  type KeyspaceSettings,
+  type KeyspaceUpdate,
+  NODE_REPLICAS_MAX,
+  SETTINGS,
+  UPDATE,
+  withKeyspace,
+} from "./catalogue.ts";
+import { candidates, isAvailable, type NodeView } from "./choose-nodes.ts";
+
+/** The maximum length of the name of a keyspace. */
+const NAME_LENGTH_MAX = 63;
+/** The maximum total length of the names of all bound users. */
+const BOUND_USERS_LENGTH_MAX = 32 * 1024;
+/** The number of dropped keyspaces that the catalogue remembers. */
+const DROPPED_MAX = 1024;
+
+/** What an operator asks for. Each request names its keyspace by id, so it is safe to repeat. */
+export type CatalogueRequest =
+  | {
+      readonly kind: "create";
+      readonly id: ClusterId;
+      readonly settings: KeyspaceSettings;
+      readonly level: number;
+      /** The store that has the restored data. */
+      readonly restored?: Founder | undefined;
+    }
+  | { readonly kind: "update"; readonly id: ClusterId; readonly settings: KeyspaceUpdate }
+  | { readonly kind: "drop"; readonly id: ClusterId }
+  | { readonly kind: "drain"; readonly node: string; readonly isDrained: boolean };
+
+/** Goes to the leader of the system group. The response is the committed catalogue. */
+export const CHANGE_CATALOGUE: PeerRequest<CatalogueRequest, string> = {
+  name: "change-catalogue",
+  request: z.union([
+    z.object({
+      kind: z.literal("create"),
+      id: KEYSPACE_ID,
+      settings: SETTINGS,
+      level: COUNT,
+      restored: FOUNDER.optional(),
+    }),
+    z.object({ kind: z.literal("update"), id: KEYSPACE_ID, settings: UPDATE }),
+    z.object({ kind: z.literal("drop"), id: KEYSPACE_ID }),
+    z.object({ kind: z.literal("drain"), node: z.string(), isDrained: z.boolean() }),
+  ]),
+  response: z.string(),
+  pendingMax: 128,
+};
+
+/** @throws {KeyspaceError} unless this can be the name of a named keyspace. */
+export function checkName(name: string): void {
+  if (name === DEFAULT_KEYSPACE) {
+    throw invalid(
+      'the keyspace "default" always exists, and the cluster file has its settings: choose another name',
+    );
+  }
+  if (name.length <= NAME_LENGTH_MAX && /^[a-z0-9][a-z0-9_-]*$/.test(name)) return;
+  throw invalid(
+    `${JSON.stringify(name.slice(0, 2 * NAME_LENGTH_MAX))} is not a valid name of a keyspace: use 1 to ${NAME_LENGTH_MAX} ` +
+      'lowercase letters, digits, "-" and "_", and begin with a letter or a digit',
+  );
+}
+
+/** @throws {KeyspaceError} if a setting is invalid in any cluster. */
+export function checkSettings(settings: Partial<KeyspaceSettings>): void {
+  const { name, replicas = 3, quotaBytes = 0, requestsPerSecond = 0, users = [] } = settings;
+  if (name !== undefined) checkName(name);
+  if (replicas !== 3 && replicas !== 5)
+    throw invalid(`a keyspace has 3 or 5 replicas, not ${replicas}`);
+  for (const [what, value] of Object.entries({
+    quota: quotaBytes,
+    "rate limit": requestsPerSecond,
+  })) {
+    if (!z.validate(COUNT, value))
+      throw invalid(`the ${what} must be a whole number from 0 on, not ${value}`);
+  }
+  if (users.includes("")) throw invalid("the name of a bound user must not be empty");
+  if (users.includes("root"))
+    throw invalid("root cannot be bound, because each keyspace has its own: bind another user");
+}
+
+/**
+ * Computes the catalogue after a request, with the same version.
+ *
+ * @throws {KeyspaceError}
+ */
+export function changeCatalogue(
+  catalogue: Catalogue,
+  request: CatalogueRequest,
+  nodes: readonly NodeView[],
+): Catalogue {
+  if (request.kind === "drain") return drain(catalogue, request, nodes);
+  const { keyspaces, dropped } = catalogue;
+  const found = keyspaces.find(({ id }) => id === request.id);
+  if (request.kind === "drop") {
+    if (found === undefined) return catalogue;
+    const others = keyspaces.filter((each) => each !== found);
+    return { ...catalogue, keyspaces: others, dropped: [...dropped, found.id].slice(-DROPPED_MAX) };
+  }
+  if (request.kind === "create" && !dropped.includes(request.id)) {
+    return found === undefined ? create(catalogue, request, nodes) : catalogue;
+  }
+  if (found === undefined)
+    throw new KeyspaceError("KEYSPACE_NOT_FOUND", "the keyspace was dropped just now");
+  return withKeyspace(catalogue, updated(catalogue, found, request.settings, nodes));
+}
+
+function create(
+  catalogue: Catalogue,
+  { id, settings, level, restored }: Extract<CatalogueRequest, { readonly kind: "create" }>,
+  nodes: readonly NodeView[],
+): Catalogue {
+  const { name, replicas } = settings;
+  if (catalogue.keyspaces.some((each) => each.name === name)) {
+    throw new KeyspaceError(
+      "KEYSPACE_EXISTS",
+      `there is a keyspace "${name}" already: choose another name, or drop it first`,
+    );
+  }
+  const keyspace = updated(catalogue, { id, name, replicas, level, nodes: [] }, settings, nodes);
+  const placement: string[] = [];
+  while (placement.length < replicas) {
+    const possible = candidates(catalogue, keyspace, placement, nodes);
+    const next = possible.find((node) => node.name === restored?.name) ?? possible[0];
+    if (next === undefined) throw noPlace(catalogue, keyspace, nodes);
+    placement.push(next.name);
+  }
+  if (restored !== undefined && !placement.includes(restored.name)) {
+    throw invalid(
+      `node ${restored.name} takes no further replica: restore through ${placement[0]}`,
+    );
+  }
+  const placed = {
+    ...keyspace,
+    nodes: placement,
+    ...(restored && { founders: [restored], isRestoring: true }),
+  };
+  return { ...catalogue, keyspaces: [...catalogue.keyspaces, placed] };
+}
+
+function updated(
+  catalogue: Catalogue,
+  keyspace: Keyspace,
+  update: KeyspaceUpdate,
+  nodes: readonly NodeView[],
+): Keyspace {
+  checkSettings(update);
+  const zones = new Set(nodes.flatMap(({ zone }) => zone ?? []));
+  if (update.leaderZone && !zones.has(update.leaderZone)) {
+    const next =
+      zones.size === 0
+        ? "give the nodes zones in the cluster file"
+        : `choose one of ${[...zones].join(", ")}`;
+    throw invalid(`no node is in zone "${update.leaderZone}": ${next}`);
+  }
+  const users = [...new Set(update.users ?? keyspace.users)];
+  checkUsers(
+    users,
+    catalogue.keyspaces.filter(({ id }) => id !== keyspace.id),
+  );
+  return {
+    ...keyspace,
+    quotaBytes: (update.quotaBytes ?? keyspace.quotaBytes) || undefined,
+    leaderZone: (update.leaderZone ?? keyspace.leaderZone) || undefined,
+    requestsPerSecond: (update.requestsPerSecond ?? keyspace.requestsPerSecond) || undefined,
+    users: users.length === 0 ? undefined : users,
+  };
+}
+
+function checkUsers(users: readonly string[], others: readonly Keyspace[]): void {
+  const bound = new Map(
+    others.flatMap((other) => (other.users ?? []).map((user) => [user, other.name])),
+  );
+  if (JSON.stringify([...users, ...bound.keys()]).length > BOUND_USERS_LENGTH_MAX) {
+    throw invalid(
+      `the names of all bound users may have ${BOUND_USERS_LENGTH_MAX} characters together: let further clients choose their keyspace by metadata or by port`,
+    );
+  }
+  const taken = users.find((user) => bound.has(user));
+  if (taken !== undefined) {
+    throw invalid(
+      `user "${taken}" is bound to the keyspace "${bound.get(taken)}": remove that binding first`,
+    );
+  }
+}
+
+function drain(
+  catalogue: Catalogue,
+  { node, isDrained }: Extract<CatalogueRequest, { readonly kind: "drain" }>,
+  nodes: readonly NodeView[],
+): Catalogue {
+  if (catalogue.drained.includes(node) === isDrained) return catalogue;
+  if (!isDrained)
+    return { ...catalogue, drained: catalogue.drained.filter((name) => name !== node) };
+  if (!nodes.some(({ name }) => name === node))
+    throw new KeyspaceError("MEMBER_NOT_FOUND", `there is no node ${node}`);
+  const changed = { ...catalogue, drained: [...catalogue.drained, node] };
+  // A trial of all moves, so that an impossible drain fails now instead of waiting forever.
+  let trial: Catalogue = changed;
+  for (const keyspace of catalogue.keyspaces.filter((each) => each.nodes.includes(node))) {
+    const placement = keyspace.nodes.filter((name) => !changed.drained.includes(name));
+    while (placement.length < keyspace.replicas) {
+      const [next] = candidates(trial, keyspace, placement, nodes);
+      if (next === undefined) throw noPlace(trial, keyspace, nodes, `without ${node} `);
+      placement.push(next.name);
+    }
+    trial = withKeyspace(trial, { ...keyspace, nodes: placement });
+  }
+  return changed;
+}
+
+function noPlace(
+  catalogue: Catalogue,
+  { name, replicas }: Keyspace,
+  nodes: readonly NodeView[],
+  condition = "",
+): KeyspaceError {
+  const available = nodes.filter((node) => isAvailable(catalogue, node)).map((node) => node.name);
+  const needs = `the keyspace "${name}" needs ${replicas} nodes`;
+  return available.length < replicas
+    ? new KeyspaceError(
+        "TOO_FEW_NODES",
+        `${needs}, but ${condition}only ${available.length} can take a replica (${available.join(", ")}): start or add a node`,
+      )
+    : new KeyspaceError(
+        "TOO_MANY_REPLICAS",
+        `${needs}, but ${condition}too few have room: a node runs at most ${NODE_REPLICAS_MAX} replicas, including that of "default". Add a node, or drop a keyspace`,
+      );
+}
+
+function invalid(message: string): KeyspaceError {
+  return new KeyspaceError("INVALID_KEYSPACE", message);
+}

@@ -1,0 +1,11 @@
+export {
+  DEFAULT_KEYSPACE,
+  type Keyspace,
+  KeyspaceError,
+  type KeyspaceSettings,
+  type KeyspaceUpdate,
+  NODE_REPLICAS_MAX,
+} from "./catalogue.ts";
+export type { KeyspaceHost, LocalKeyspace, ReplicaDisk } from "./keyspace-host.ts";
+export type { KeyspaceState } from "./keyspace-state.ts";
+export { type ClusterNode, Keyspaces } from "./keyspaces.ts";

@@ -1,0 +1,81 @@
+import { type Millis, messageOf } from "@holdfast/base";
+import type { Replica } from "@holdfast/replica";
+import { type Catalogue, decodeCatalogue, NO_CATALOGUE } from "./catalogue.ts";
+import { KeyspaceFiles } from "./keyspace-files.ts";
+import type { KeyspaceHost } from "./keyspace-host.ts";
+import { RepeatedStep } from "./repeated-step.ts";
+
+/** The interval at which a node checks whether a change in its log is committed, in ms. */
+export const COMMIT_CHECK_MS: Millis = 20;
+/** The pause after a failed write of the catalogue, in ms. */
+const RETRY_MS: Millis = 5_000;
+
+/**
+ * The latest catalogue that this node knows to be committed. The node keeps a copy on its disk, because after a restart
+ * only a quorum of the system group could say which entries are committed.
+ */
+export class KnownCatalogue {
+  current: Catalogue = NO_CATALOGUE;
+  readonly #system: Replica;
+  readonly #host: KeyspaceHost;
+  readonly #changed: () => void;
+  readonly #files: KeyspaceFiles;
+  readonly #following: RepeatedStep;
+  readonly #saving: RepeatedStep;
+  /** The last committed text in this node's log. */
+  #text: string | undefined;
+
+  constructor(system: Replica, host: KeyspaceHost, changed: () => void) {
+    this.#system = system;
+    this.#host = host;
+    this.#changed = changed;
+    this.#files = new KeyspaceFiles(host.files);
+    this.#following = new RepeatedStep(host.clock, () =>
+      this.follow() ? undefined : COMMIT_CHECK_MS,
+    );
+    this.#saving = new RepeatedStep(host.clock, () => this.#save());
+  }
+
+  async start(): Promise<void> {
+    this.current = (await this.#files.readCatalogue()) ?? NO_CATALOGUE;
+    this.#system.onChange(({ membership }) => {
+      if (membership.catalogue !== this.#text) this.#following.wake();
+    });
+  }
+
+  /** Takes the catalogue from this node's log. Returns false if it is not known to be committed yet. */
+  follow(): boolean {
+    const { membership, membershipIndex, committed } = this.#system.status();
+    if (membership.catalogue === this.#text) return true;
+    if (membershipIndex > committed) return false;
+    this.#text = membership.catalogue;
+    if (this.#text !== undefined) this.learn(this.#text);
+    return true;
+  }
+
+  /** Takes a committed catalogue, unless this node knows a later one. */
+  learn(text: string): void {
+    const catalogue = decodeCatalogue(text);
+    if (catalogue === undefined || catalogue.version <= this.current.version) return;
+    this.current = catalogue;
+    this.#saving.wake();
+    this.#changed();
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all([this.#following.stop(), this.#saving.stop()]);
+  }
+
+  async #save(): Promise<Millis | undefined> {
+    try {
+      await this.#files.writeCatalogue(this.current);
+      return undefined;
+    } catch (failure) {
+      this.#host.logger.warn(
+        { why: messageOf(failure) },
+        "the node could not save the catalogue of keyspaces, and tries again",
+      );
+      return RETRY_MS;
+    }
+  }
+}

@@ -1,0 +1,169 @@
+import type { ClusterId, MemberId, Millis } from "@holdfast/base";
+import {
+  type ConfiguredNode,
+  isReserved,
+  NoLeaderError,
+  type PeerMessage,
+  type PeerNetwork,
+  type PeerProcess,
+  type PeerRequest,
+  type Replica,
+  type SnapshotSource,
+} from "@holdfast/replica";
+import type { KeyspaceHost } from "./keyspace-host.ts";
+import { GroupView, type NodeReport, REPORT, REPORT_MS } from "./reports.ts";
+
+/** The controller ignores a report that is older than this, in ms. */
+const REPORT_AGE_MS_MAX = 2 * REPORT_MS;
+
+/** This node, or one that it is connected to. */
+export interface LinkedNode extends PeerProcess {
+  /** Its member id in the system group. */
+  readonly id: MemberId;
+  /** The last report of its current process. */
+  readonly report: NodeReport | undefined;
+}
+
+/** The connections of the system group, which all keyspaces share, and the reports that arrive on them. */
+export class NodeLinks {
+  /** All nodes, as the replicas of keyspaces address them: by name. The array changes with the cluster. */
+  readonly addresses: ConfiguredNode[] = [];
+  network: PeerNetwork | undefined;
+  readonly #system: Replica;
+  readonly #host: KeyspaceHost;
+  readonly #changed: () => void;
+  readonly #processes = new Map<MemberId, PeerProcess>();
+  /** A report may arrive before the connection to its sender is open. */
+  readonly #reports = new Map<MemberId, { readonly report: NodeReport; readonly at: Millis }>();
+  readonly #groups = new Map<ClusterId, GroupView>();
+  #nodes: readonly LinkedNode[] = [];
+  #unsent = new Map<MemberId, PeerMessage[]>();
+  #self: MemberId | undefined;
+
+  constructor(system: Replica, host: KeyspaceHost, changed: () => void) {
+    this.#system = system;
+    this.#host = host;
+    this.#changed = changed;
+    system.requests.listen(REPORT, (report, from) => this.#reported(report, from));
+    system.onChange(({ memberId, membership }) => {
+      const names = new Set(
+        membership.profiles.filter((each) => !isReserved(each)).map(({ name }) => name),
+      );
+      this.addresses.length = 0;
+      for (const name of names) this.addresses.push({ name, peerAddress: name, clientAddress: "" });
+      if (memberId === undefined || this.#self !== undefined) return;
+      this.#self = memberId;
+      this.connected(memberId, system.identity());
+    });
+  }
+
+  get nodes(): readonly LinkedNode[] {
+    return this.#nodes;
+  }
+
+  get hasReports(): boolean {
+    return this.#reports.size > 0;
+  }
+
+  named(name: string): LinkedNode | undefined {
+    return this.#nodes.findLast((node) => node.name === name);
+  }
+
+  recentReport(name: string): NodeReport | undefined {
+    const node = this.named(name);
+    const at = node && this.#reports.get(node.id)?.at;
+    return at !== undefined && this.#host.clock.now() - at <= REPORT_AGE_MS_MAX
+      ? node?.report
+      : undefined;
+  }
+
+  group(id: ClusterId): GroupView {
+    const group = this.#groups.get(id) ?? new GroupView(id, this.#nodes);
+    this.#groups.set(id, group);
+    return group;
+  }
+
+  connected(peer: MemberId, { name, bootId, readsLevel, zone }: PeerProcess): void {
+    this.#processes.set(peer, { name, bootId, readsLevel, zone });
+    this.#update();
+  }
+
+  disconnected(peer: MemberId): void {
+    this.#processes.delete(peer);
+    this.#update();
+  }
+
+  /** Sends a report to all nodes, including this one. */
+  broadcast(report: NodeReport): void {
+    for (const peer of this.#processes.keys()) this.#system.requests.notify(peer, REPORT, report);
+  }
+
+  /** The messages of all keyspaces from one event-loop iteration share a frame. */
+  send(node: MemberId, keyspace: ClusterId, to: MemberId, messages: readonly PeerMessage[]): void {
+    const from = this.#self;
+    if (from === undefined) return;
+    if (this.#unsent.size === 0) this.#host.eventLoop.defer(() => this.#flush());
+    const unsent = this.#unsent.get(node) ?? [];
+    this.#unsent.set(node, unsent);
+    for (const message of messages) unsent.push({ kind: "keyspace", from, keyspace, to, message });
+  }
+
+  /** See `PeerRequests.request`. Also rejects if the node is not connected. */
+  async request<Request, Response>(
+    name: string,
+    type: PeerRequest<Request, Response>,
+    body: NoInfer<Request>,
+    timeoutMs: Millis,
+  ): Promise<Response> {
+    const node = this.named(name);
+    if (node === undefined) throw new NoLeaderError(`node ${name} is not connected`);
+    return this.#system.requests.request(node.id, type, body, timeoutMs);
+  }
+
+  /** Opens a connection for a snapshot of a keyspace. `node` may return `undefined` until the sender's report arrives. */
+  snapshotSource(id: ClusterId, node: () => MemberId | undefined): SnapshotSource {
+    let source: SnapshotSource | undefined;
+    let to: MemberId | undefined;
+    let isClosed = false;
+    return {
+      request: async (request, timeoutMs) => {
+        const from = this.#self;
+        to ??= node();
+        if (isClosed || from === undefined || to === undefined || this.network === undefined) {
+          throw new NoLeaderError("the node with the snapshot is not connected");
+        }
+        source ??= this.network.snapshotSource(to);
+        return source.request(
+          { ...request, from, to, keyspace: { id, member: request.from } },
+          timeoutMs,
+        );
+      },
+      close: () => {
+        isClosed = true;
+        source?.close();
+      },
+    };
+  }
+
+  #flush(): void {
+    const unsent = this.#unsent;
+    this.#unsent = new Map();
+    for (const [node, messages] of unsent) this.network?.send(node, messages);
+  }
+
+  #reported(report: NodeReport, from: MemberId): void {
+    const before = this.#reports.get(from)?.report;
+    if (before?.bootId === report.bootId && before.sequence >= report.sequence) return;
+    this.#reports.set(from, { report, at: this.#host.clock.now() });
+    this.#update();
+  }
+
+  #update(): void {
+    this.#nodes = [...this.#processes].map(([id, process]) => {
+      const report = this.#reports.get(id)?.report;
+      return { ...process, id, report: report?.bootId === process.bootId ? report : undefined };
+    });
+    this.#groups.clear();
+    this.#changed();
+  }
+}

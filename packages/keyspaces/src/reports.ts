@@ -1,0 +1,149 @@
+import type { BootId, ClusterId, LogIndex, MemberId, Millis, StoreId } from "@holdfast/base";
+import { COUNT, MEMBER_ID, type PeerNotification, type ReplicaStatus } from "@holdfast/replica";
+import { z } from "zod";
+import { KEYSPACE_ID, STORE_ID } from "./catalogue.ts";
+
+/** A node repeats its report at this interval, in ms. It also sends one after each change. */
+export const REPORT_MS: Millis = 2_000;
+
+/** What a node tells the other nodes about its replicas of named keyspaces. */
+export interface NodeReport {
+  readonly bootId: string;
+  /** Grows with each report of a process. */
+  readonly sequence: number;
+  /** False while the node stops, or while its disk is full. */
+  readonly takesWork: boolean;
+  readonly replicas: readonly ReplicaReport[];
+}
+
+export interface ReplicaReport {
+  readonly keyspace: ClusterId;
+  /** Absent while the node has no store for the keyspace. */
+  readonly storeId?: StoreId | undefined;
+  /** Present while the replica runs as a member of its group. */
+  readonly member?: MemberReport | undefined;
+  /** Why the replica does not run, and for how long it has not. */
+  readonly problem?: { readonly text: string; readonly forMs: Millis } | undefined;
+}
+
+export interface MemberReport {
+  readonly id: MemberId;
+  readonly term: number;
+  readonly isLeader: boolean;
+  /** Whether it has the data from before its addition, and so can serve clients. */
+  readonly hasJoined: boolean;
+  readonly membershipIndex: LogIndex;
+  /** Whether its membership is joint or not committed. */
+  readonly isChanging: boolean;
+  readonly members: readonly GroupMember[];
+  readonly revision: number;
+  readonly stateBytes: number;
+  readonly alarms: readonly string[];
+}
+
+/** A member in the membership of a keyspace. While a node replaces its store, it has two. */
+export interface GroupMember {
+  readonly id: MemberId;
+  readonly node: string;
+  readonly votes: boolean;
+}
+
+export const BOOT_ID: z.ZodType<BootId> = z.custom<BootId>((value) => typeof value === "string");
+
+const MEMBER_REPORT: z.ZodType<MemberReport> = z.object({
+  id: MEMBER_ID,
+  term: COUNT,
+  isLeader: z.boolean(),
+  hasJoined: z.boolean(),
+  membershipIndex: COUNT,
+  isChanging: z.boolean(),
+  members: z.array(z.object({ id: MEMBER_ID, node: z.string(), votes: z.boolean() })),
+  revision: COUNT,
+  stateBytes: z.number(),
+  alarms: z.array(z.string()),
+});
+
+export const REPORT: PeerNotification<NodeReport> = {
+  name: "replicas",
+  request: z.object({
+    bootId: BOOT_ID,
+    sequence: COUNT,
+    takesWork: z.boolean(),
+    replicas: z.array(
+      z.object({
+        keyspace: KEYSPACE_ID,
+        storeId: STORE_ID.optional(),
+        member: MEMBER_REPORT.optional(),
+        problem: z.object({ text: z.string(), forMs: z.number() }).optional(),
+      }),
+    ),
+  }),
+};
+
+export function isChanging({ membership, membershipIndex, committed }: ReplicaStatus): boolean {
+  return membership.outgoing.length > 0 || membershipIndex > committed;
+}
+
+export function memberReport(status: ReplicaStatus): MemberReport | undefined {
+  const { memberId, role, term, hasJoined, membership, membershipIndex, revision, stateBytes } =
+    status;
+  if (memberId === undefined || role === "stopped") return undefined;
+  return {
+    id: memberId,
+    term,
+    isLeader: role === "leader",
+    hasJoined,
+    membershipIndex,
+    isChanging: isChanging(status),
+    members: membership.profiles.map(({ id, name }) => ({
+      id,
+      node: name,
+      votes: !membership.learners.includes(id),
+    })),
+    revision,
+    stateBytes,
+    alarms: [...new Set(status.alarms.map(({ kind }) => kind))],
+  };
+}
+
+/** The reports about one keyspace. */
+export class GroupView {
+  /** By the names of the nodes. */
+  readonly replicas: Map<string, ReplicaReport> = new Map();
+  /** The leader with the latest term. */
+  readonly leader: (MemberReport & { readonly node: string }) | undefined;
+  /** The leader's report, or else the one with the latest membership. */
+  readonly latest: MemberReport | undefined;
+
+  constructor(
+    id: ClusterId,
+    nodes: Iterable<{ readonly name: string; readonly report: NodeReport | undefined }>,
+  ) {
+    for (const { name, report } of nodes) {
+      const replica = report?.replicas.find(({ keyspace }) => keyspace === id);
+      if (replica !== undefined) this.replicas.set(name, replica);
+    }
+    const running = [...this.replicas].flatMap(([node, { member }]) =>
+      member ? [{ ...member, node }] : [],
+    );
+    this.leader = running.filter(({ isLeader }) => isLeader).sort((a, b) => b.term - a.term)[0];
+    this.latest = this.leader ?? running.sort((a, b) => b.membershipIndex - a.membershipIndex)[0];
+  }
+
+  get members(): readonly GroupMember[] {
+    return this.latest?.members ?? [];
+  }
+
+  /** The nodes of the voters that run. */
+  get voting(): readonly string[] {
+    return this.members
+      .filter(({ id, node, votes }) => votes && this.replicas.get(node)?.member?.id === id)
+      .map(({ node }) => node);
+  }
+
+  /** Whether the group has a leader, a running voter on each of these nodes, and no other members. */
+  isSettledOn(nodes: readonly string[]): boolean {
+    if (this.leader?.isChanging !== false || this.members.length !== nodes.length) return false;
+    return nodes.every((node) => this.voting.includes(node));
+  }
+}

@@ -1,0 +1,221 @@
+import { below, type ClusterId, type MemberId, SeededRandom } from "@holdfast/base";
+import { expect, test } from "vitest";
+import { type Catalogue, type KeyspaceUpdate, NO_CATALOGUE, withKeyspace } from "./catalogue.ts";
+import { changeCatalogue } from "./change-catalogue.ts";
+import { type NodeView, replicaCount } from "./choose-nodes.ts";
+import type { GroupMember, ReplicaReport } from "./reports.ts";
+import { type Move, type PlacementReview, reviewPlacement } from "./review-placement.ts";
+
+const DEAD_MS = 60_000;
+
+/** Nodes n1, n2 and so on, whose groups do at once what the controller asks. */
+class Model {
+  catalogue: Catalogue = NO_CATALOGUE;
+  zones: string;
+  isPaused = false;
+  readonly changes: Record<string, Partial<NodeView>> = {};
+  readonly groups = new Map<ClusterId, { leader: string; members: readonly GroupMember[] }>();
+  #lastId = 0;
+
+  /** @param zones One letter for each node. */
+  constructor(zones: string, keyspaces: number, settings: KeyspaceUpdate = {}) {
+    this.zones = zones;
+    for (let count = 1; count <= keyspaces; count++) {
+      const id = count as ClusterId;
+      const request = {
+        kind: "create",
+        id,
+        level: 1,
+        settings: { name: `k${id}`, replicas: 3, ...settings },
+      } as const;
+      const created = changeCatalogue(this.catalogue, request, this.nodes);
+      this.catalogue = {
+        ...created,
+        keyspaces: created.keyspaces.map((each) => ({ ...each, founders: [] })),
+      };
+      const nodes = created.keyspaces.at(-1)?.nodes ?? [];
+      this.groups.set(id, {
+        leader: nodes[0] ?? "",
+        members: nodes.map((node) => this.#voter(node)),
+      });
+    }
+  }
+
+  get nodes(): readonly NodeView[] {
+    return [...this.zones].map((zone, at) => {
+      const name = `n${at + 1}`;
+      const report = { bootId: "", sequence: 1, takesWork: true, replicas: this.#replicas(name) };
+      return {
+        name,
+        zone,
+        missingMs: undefined,
+        isStable: true,
+        isReadReplica: false,
+        report,
+        ...this.changes[name],
+      };
+    });
+  }
+
+  get replicaCounts(): number[] {
+    return this.nodes.map(({ name }) => replicaCount(this.catalogue, name));
+  }
+
+  get leaderCounts(): number[] {
+    return this.nodes.map(
+      ({ name }) => [...this.groups.values()].filter(({ leader }) => leader === name).length,
+    );
+  }
+
+  kill(name: string, missingMs = DEAD_MS): void {
+    this.changes[name] = { missingMs, isStable: false, report: undefined };
+    for (const group of this.groups.values()) {
+      if (group.leader === name)
+        group.leader = group.members.find(({ node }) => node !== name)?.node ?? "";
+    }
+  }
+
+  drain(node: string): void {
+    this.catalogue = changeCatalogue(
+      this.catalogue,
+      { kind: "drain", node, isDrained: true },
+      this.nodes,
+    );
+  }
+
+  review(): PlacementReview {
+    const { catalogue, nodes, isPaused } = this;
+    return reviewPlacement({
+      catalogue,
+      nodes,
+      isPaused,
+      deadAfterMs: DEAD_MS,
+      justTransferred: new Set(),
+    });
+  }
+
+  step(): boolean {
+    const { moves } = this.review();
+    for (const move of moves) this.#carryOut(move);
+    return moves.length > 0;
+  }
+
+  settle(): void {
+    for (let steps = 0; this.step(); steps++) expect(steps).toBeLessThan(200);
+    for (const { id, nodes } of this.catalogue.keyspaces) {
+      expect(
+        this.groups
+          .get(id)
+          ?.members.map(({ node }) => node)
+          .sort(),
+      ).toEqual(nodes.toSorted());
+    }
+  }
+
+  #carryOut(move: Move): void {
+    if ("placed" in move) {
+      this.catalogue = withKeyspace(this.catalogue, move.placed);
+      return;
+    }
+    const { keyspace, change } = move.request;
+    const group = this.groups.get(keyspace) ?? expect.unreachable();
+    if (change.kind === "add")
+      group.members = [
+        ...group.members.filter(({ id }) => id !== change.replaces),
+        this.#voter(change.node),
+      ];
+    else group.leader = group.members.find(({ id }) => id === change.member)?.node ?? "";
+  }
+
+  #voter(node: string): GroupMember {
+    return { id: ++this.#lastId as MemberId, node, votes: true };
+  }
+
+  #replicas(name: string): readonly ReplicaReport[] {
+    const same = {
+      term: 1,
+      hasJoined: true,
+      membershipIndex: 0,
+      isChanging: false,
+      revision: 1,
+      stateBytes: 0,
+      alarms: [],
+    };
+    return [...this.groups].flatMap(([keyspace, { leader, members }]) =>
+      members
+        .filter(({ node }) => node === name)
+        .map(({ id }) => ({
+          keyspace,
+          member: { ...same, id, members, isLeader: leader === name },
+        })),
+    );
+  }
+}
+
+test("new keyspaces use all zones and nodes, and their leaders spread", () => {
+  const model = new Model("abcabc", 6);
+  expect(model.replicaCounts).toEqual([3, 3, 3, 3, 3, 3]);
+  model.settle();
+  expect(model.leaderCounts).toEqual([1, 1, 1, 1, 1, 1]);
+});
+
+test("leaders stay in their leader zone", () => {
+  const model = new Model("abcabc", 6, { leaderZone: "c" });
+  for (const group of model.groups.values()) group.leader = group.members[1]?.node ?? "";
+  model.settle();
+  expect(model.leaderCounts).toEqual([0, 0, 3, 0, 0, 3]);
+});
+
+test("the replicas of a dead node stay in its zone, and three keyspaces move at a time", () => {
+  const model = new Model("abcabc", 12);
+  model.kill("n1");
+  expect(model.review().moves).toHaveLength(3);
+  model.settle();
+  expect(model.replicaCounts).toEqual([0, 6, 6, 12, 6, 6]);
+});
+
+test.each<[string, (model: Model) => unknown]>([
+  ["healing is paused", (model) => Object.assign(model, { isPaused: true })],
+  ["n1 has been unreachable for 59 s of 60 s", (model) => model.kill("n1", DEAD_MS - 1)],
+  ["3 of 6 nodes are unreachable", (model) => ["n5", "n6"].map((name) => model.kill(name))],
+  ["n6 has not reported", (model) => Object.assign(model.changes, { n6: { report: undefined } })],
+])("nothing moves while %s", (reason, cause) => {
+  const model = new Model("abcabc", 1);
+  model.kill("n1");
+  cause(model);
+  expect(model.review()).toEqual({ moves: [], decisions: [expect.stringContaining(reason)] });
+});
+
+test("a move whose target dies gets another target", () => {
+  const model = new Model("abcabc", 1);
+  model.drain("n1");
+  model.step();
+  model.kill("n4");
+  model.settle();
+  expect(model.replicaCounts).toEqual([0, 1, 1, 0, 1, 0]);
+});
+
+test("an impossible drain and the 33rd replica are refused", () => {
+  expect(() => new Model("abc", 31).drain("n1")).toThrow("without n1 only 2 can take a replica");
+  expect(() => new Model("abc", 32)).toThrow("at most 32 replicas");
+});
+
+test("in random clusters the moves end, with even counts within each zone", () => {
+  const random = new SeededRandom(1);
+  const zones = (length: number): string =>
+    Array.from({ length }, () => "abcd"[below(random, 4)]).join("");
+  for (let round = 0; round < 60; round++) {
+    const model = new Model(zones(4 + below(random, 3)), 1 + below(random, 20));
+    model.kill("n1");
+    model.step();
+    model.zones += zones(1 + below(random, 3));
+    model.drain("n2");
+    model.settle();
+    const counts = model.replicaCounts;
+    expect(counts.slice(0, 2)).toEqual([0, 0]);
+    for (const zone of model.zones.slice(2)) {
+      const inZone = counts.filter((_, at) => at >= 2 && model.zones[at] === zone);
+      expect(Math.max(...inZone) - Math.min(...inZone)).toBeLessThanOrEqual(1);
+    }
+  }
+});

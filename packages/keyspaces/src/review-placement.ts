@@ -1,0 +1,278 @@
+import type { ClusterId, Millis } from "@holdfast/base";
+import { seconds } from "@holdfast/replica";
+import { balanceLeaders, balanceReplicas } from "./balance.ts";
+import { type Catalogue, type Keyspace, withKeyspace } from "./catalogue.ts";
+import { candidates, isAvailable, type NodeView } from "./choose-nodes.ts";
+import type { GroupChange, GroupRequest } from "./group-requests.ts";
+import { GroupView } from "./reports.ts";
+
+/** The controller begins no further move while this number of keyspaces move a replica. */
+const MOVES_MAX = 3;
+
+/** What the leader of the system group knows. */
+export interface PlacementView {
+  readonly catalogue: Catalogue;
+  /** Sorted by name. */
+  readonly nodes: readonly NodeView[];
+  readonly isPaused: boolean;
+  readonly deadAfterMs: Millis;
+  /** The keyspaces whose leadership the controller has transferred a short time ago. */
+  readonly justTransferred: ReadonlySet<ClusterId>;
+}
+
+/** A change of the catalogue, or a request to the leader of a keyspace. `text` describes it for operators. */
+export type Move = { readonly text: string } & (
+  | { readonly placed: Keyspace }
+  | { readonly leader: string; readonly request: GroupRequest }
+);
+
+export interface PlacementReview {
+  /** One sentence for each decision. */
+  readonly decisions: readonly string[];
+  /** At most one for each keyspace. */
+  readonly moves: readonly Move[];
+}
+
+/** Decides what the controller does next (decision 70). */
+export function reviewPlacement(view: PlacementView): PlacementReview {
+  return new Review(view).run();
+}
+
+/** Why the controller must not move anything; `undefined` if it may. */
+function whyStopped({ nodes, isPaused }: PlacementView): string | undefined {
+  if (isPaused) return "healing is paused";
+  const missing = nodes.filter(({ missingMs }) => missingMs !== undefined).length;
+  if (3 * missing > nodes.length) {
+    return `${missing} of ${nodes.length} nodes are unreachable, which is more than a third`;
+  }
+  const silent = nodes.find(
+    ({ missingMs, report }) => missingMs === undefined && report === undefined,
+  );
+  return silent && `${silent.name} has not reported its replicas`;
+}
+
+class Review {
+  readonly #view: PlacementView;
+  readonly #groups: ReadonlyMap<Keyspace, GroupView>;
+  readonly #decisions: string[] = [];
+  readonly #moves: Move[] = [];
+  /** With the moves so far. */
+  #catalogue: Catalogue;
+  #moving: number;
+
+  constructor(view: PlacementView) {
+    const { catalogue, nodes } = view;
+    this.#view = view;
+    this.#catalogue = catalogue;
+    const groups = catalogue.keyspaces.map(
+      (keyspace) => [keyspace, new GroupView(keyspace.id, nodes)] as const,
+    );
+    // A keyspace that lacks a voter moves before one that only leaves a drained node.
+    this.#groups = new Map(groups.sort(([, a], [, b]) => a.voting.length - b.voting.length));
+    this.#moving = groups.filter(
+      ([keyspace, group]) => group.leader && arriving(keyspace, group).length > 0,
+    ).length;
+  }
+
+  run(): PlacementReview {
+    const reason = whyStopped(this.#view);
+    if (reason !== undefined)
+      this.#decisions.push(`no replica or leader of a keyspace moves: ${reason}`);
+    for (const [keyspace, group] of this.#groups) {
+      if (!this.#create(keyspace, group) && reason === undefined) this.#repair(keyspace, group);
+    }
+    if (reason === undefined && this.#moves.length === 0) this.#balance();
+    if (this.#decisions.length === 0)
+      this.#decisions.push("all keyspaces have their replicas, and no move improves the balance");
+    return { decisions: this.#decisions, moves: this.#moves };
+  }
+
+  /** Continues what an operator has begun. That moves nothing, so it also happens while healing has stopped. */
+  #create(keyspace: Keyspace, group: GroupView): boolean {
+    const { nodes, isRestoring } = keyspace;
+    if (keyspace.founders === undefined) {
+      const founders = nodes.flatMap((name) => {
+        const storeId = group.replicas.get(name)?.storeId;
+        return storeId === undefined ? [] : [{ name, storeId }];
+      });
+      if (founders.length < nodes.length) return false;
+      this.#place({ ...keyspace, founders }, `it begins on ${nodes.join(", ")}`);
+    } else if (isRestoring && group.isSettledOn(nodes)) {
+      this.#place({ ...keyspace, isRestoring: undefined }, "all replicas have the restored data");
+    } else if (
+      isRestoring &&
+      group.members.length < nodes.length &&
+      group.isSettledOn(group.voting)
+    ) {
+      const [node = ""] = arriving(keyspace, group);
+      this.#ask(keyspace, { kind: "add", node }, `${node} receives the restored data`);
+    } else return false;
+    return true;
+  }
+
+  #repair(keyspace: Keyspace, group: GroupView): void {
+    const { leader } = group;
+    if (keyspace.founders !== undefined) {
+      if (leader === undefined)
+        return this.#note(keyspace, "it has no leader, so its replicas cannot move");
+      if (leader.isChanging) return this.#note(keyspace, "its membership is changing");
+    }
+    // While a replica arrives, only that one may get another node.
+    const pending = arriving(keyspace, group);
+    const movable = pending.length > 0 ? pending : keyspace.nodes;
+    const isRunning = (node: string): number => Number(group.voting.includes(node));
+    for (const node of movable.toSorted((a, b) => isRunning(a) - isRunning(b))) {
+      const why = this.#whyLeave(keyspace, node, group);
+      if (why !== undefined && this.#replace(keyspace, { node, why }, group)) return;
+    }
+    if (leader === undefined) this.#note(keyspace, "its nodes create their stores");
+    else this.#followCatalogue(keyspace, group);
+  }
+
+  /** Why a replica must leave its node; `undefined` if it stays for now. */
+  #whyLeave(keyspace: Keyspace, name: string, group: GroupView): string | undefined {
+    const { nodes, deadAfterMs, catalogue } = this.#view;
+    const node = nodes.find((each) => each.name === name);
+    if (node === undefined) return `${name} has left the cluster`;
+    if (catalogue.drained.includes(name)) return `${name} is drained`;
+    const forMs = node.missingMs ?? group.replicas.get(name)?.problem?.forMs;
+    if (forMs === undefined) return undefined;
+    const what =
+      node.missingMs === undefined
+        ? `its replica on ${name} has failed`
+        : `${name} has been unreachable`;
+    if (forMs >= deadAfterMs) return `${what} for ${seconds(forMs)}`;
+    this.#note(keyspace, `${what} for ${seconds(forMs)} of ${seconds(deadAfterMs)}`);
+    return undefined;
+  }
+
+  #replace(
+    keyspace: Keyspace,
+    { node, why }: { node: string; why: string },
+    group: GroupView,
+  ): boolean {
+    const { nodes } = this.#view;
+    const staying = keyspace.nodes.filter((name) => name !== node);
+    const isUnderWay = arriving(keyspace, group).length > 0;
+    // If the target of a move fails, the replica that was to leave stays, and the next review decides again.
+    const target =
+      group.members.find((member) => member.votes && !keyspace.nodes.includes(member.node))?.node ??
+      candidates(this.#catalogue, keyspace, staying, nodes).find(
+        ({ name, isStable }) => isStable && name !== node,
+      )?.name;
+    if (target === undefined || (!isUnderWay && this.#moving >= MOVES_MAX)) {
+      const but =
+        target === undefined
+          ? "no other node is ready for the replica"
+          : `${MOVES_MAX} keyspaces move first`;
+      this.#note(keyspace, `${why}, but ${but}`);
+      return false;
+    }
+    if (!isUnderWay) this.#moving++;
+    this.#place(
+      { ...keyspace, nodes: [...staying, target] },
+      `${target} replaces ${node}, because ${why}`,
+    );
+    return true;
+  }
+
+  /** Takes one step from the membership of the group towards the nodes in the catalogue. */
+  #followCatalogue(keyspace: Keyspace, group: GroupView): void {
+    const { members, leader, voting } = group;
+    const unwanted = members.filter(({ node }) => !keyspace.nodes.includes(node));
+    const abandoned = unwanted.find(({ votes }) => !votes);
+    if (abandoned !== undefined) {
+      return this.#ask(
+        keyspace,
+        { kind: "remove-learner", member: abandoned.id },
+        `the learner on ${abandoned.node} leaves`,
+      );
+    }
+    const learner = members.find(({ votes }) => !votes);
+    if (learner !== undefined) return this.#note(keyspace, `${learner.node} catches up`);
+    const [node] = arriving(keyspace, group);
+    if (node === undefined) return;
+    const leaving = unwanted.find((member) => !voting.includes(member.node)) ?? unwanted[0];
+    const successor = members.find(
+      (member) => !unwanted.includes(member) && voting.includes(member.node),
+    );
+    if (
+      leaving?.id === leader?.id &&
+      successor !== undefined &&
+      !this.#view.justTransferred.has(keyspace.id)
+    ) {
+      return this.#ask(
+        keyspace,
+        { kind: "transfer", member: successor.id },
+        `the leadership moves to ${successor.node}, because ${leaving?.node} leaves`,
+      );
+    }
+    this.#ask(keyspace, { kind: "add", node, replaces: leaving?.id }, `${node} joins as a learner`);
+  }
+
+  #balance(): void {
+    const { catalogue, nodes, deadAfterMs, justTransferred } = this.#view;
+    const settled = [...this.#groups].flatMap(([keyspace, group]) =>
+      group.isSettledOn(keyspace.nodes) ? [keyspace] : [],
+    );
+    const ready = nodes.filter((node) => node.isStable && isAvailable(catalogue, node));
+    // A node that restarts would otherwise cause moves that the controller soon has to undo.
+    const isCalm = nodes.every(
+      ({ missingMs }) => missingMs === undefined || missingMs >= deadAfterMs,
+    );
+    const move =
+      isCalm && this.#moving < MOVES_MAX ? balanceReplicas(catalogue, settled, nodes) : undefined;
+    if (move !== undefined) {
+      const { keyspace, from, to, why } = move;
+      const placement = keyspace.nodes.map((name) => (name === from ? to : name));
+      return this.#place({ ...keyspace, nodes: placement }, `${to} replaces ${from}, ${why}`);
+    }
+    const leaders = new Map(
+      [...this.#groups].map(([keyspace, { leader }]) => [keyspace, leader?.node]),
+    );
+    const transfer = balanceLeaders(
+      leaders,
+      settled.filter(({ id }) => !justTransferred.has(id)),
+      ready,
+    );
+    if (transfer === undefined) return;
+    const { keyspace, from, to, why } = transfer;
+    const member = this.#groups.get(keyspace)?.members.find(({ node }) => node === to)?.id;
+    if (member !== undefined)
+      this.#ask(
+        keyspace,
+        { kind: "transfer", member },
+        `the leadership moves from ${from} to ${to}, ${why}`,
+      );
+  }
+
+  #place(placed: Keyspace, what: string): void {
+    this.#catalogue = withKeyspace(this.#catalogue, placed);
+    this.#note(placed, what);
+    this.#moves.push({ placed, text: sentence(placed, what) });
+  }
+
+  #ask(keyspace: Keyspace, change: GroupChange, what: string): void {
+    const leader = this.#groups.get(keyspace)?.leader;
+    if (leader === undefined) return;
+    const request = { keyspace: keyspace.id, basedOn: leader.membershipIndex, change };
+    this.#note(keyspace, what);
+    this.#moves.push({ leader: leader.node, request, text: sentence(keyspace, what) });
+  }
+
+  #note(keyspace: Keyspace, what: string): void {
+    this.#decisions.push(sentence(keyspace, what));
+  }
+}
+
+function sentence({ name }: Keyspace, what: string): string {
+  return `keyspace ${name}: ${what}`;
+}
+
+/** The wanted nodes that have no voter yet, or whose new store has not replaced the former one yet. */
+function arriving({ nodes }: Keyspace, { members }: GroupView): readonly string[] {
+  return nodes.filter((name) => {
+    const there = members.filter(({ node }) => node === name);
+    return there.length === 0 || there.some(({ votes }) => !votes);
+  });
+}
