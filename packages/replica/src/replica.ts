@@ -557,7 +557,9 @@ export class Replica implements ReplicaApi {
   #removed(): void {
     const { logger, self, isMovable } = this.#parts;
     if (!isMovable) logger.warn({ event: "member", name: self.name }, REMOVED_REASON);
-    this.#end(isMovable ? "the replica has moved to another node" : REMOVED_REASON, { flush: true });
+    this.#end(isMovable ? "the replica has moved to another node" : REMOVED_REASON, {
+      flush: true,
+    });
     this.#notifyChange();
   }
 
