@@ -168,13 +168,19 @@ export class AuditLog {
   }
 
   #write(
-    { identity: known, connection, metadata }: AuthorizedCall,
+    {
+      identity: known,
+      connection,
+      metadata,
+      keyspace,
+    }: AuthorizedCall & { readonly keyspace?: string },
     { method, access, request, failure }: Entry,
   ): void {
     if (access !== undefined && !this.#isWanted(access)) return;
     const identity = known as Identity | undefined;
     const isLogIn = `/${method}` === LOG_IN;
     const line = this.#line({
+      keyspace,
       user: isLogIn
         ? excerpt((request as { readonly name: string }).name)
         : identity && (readableText(identity.name) || undefined),

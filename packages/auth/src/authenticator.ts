@@ -10,7 +10,7 @@ import type { User } from "@holdfast/state-machine";
 import { FailedLogins } from "./failed-logins.ts";
 import type { JwtTokens } from "./jwt-tokens.ts";
 import { type LogInCaller, matchesHash, matchNothing } from "./passwords.ts";
-import { Tokens } from "./tokens.ts";
+import { keyspaceOfToken, Tokens } from "./tokens.ts";
 
 const NOT_ENABLED = precondition("authentication is not enabled");
 const FAILED = invalid("authentication failed, invalid user ID or password");
@@ -22,6 +22,8 @@ const NO_PASSWORD: WireStatus = {
 
 /** No user has a revision below 0, so every node refuses this identity as an invalid token. */
 const INVALID_TOKEN: Identity = { name: "", since: -1 };
+/** No user has an empty name, so every node denies this identity all permissions. */
+const NO_USER: Identity = { name: "" };
 
 /** Users whose last password is remembered. */
 const REMEMBERED_MAX = 10_000;
@@ -33,13 +35,24 @@ export interface AuthenticatorOptions {
   readonly tokenMs?: number | undefined;
   /** Whether the CommonName of a client's certificate names its user. Default: true. */
   readonly certificateUsers?: boolean | undefined;
+  /** Default: the users are those of `default`. */
+  readonly keyspace?: { readonly name: string; readonly id: number } | undefined;
+  /** Returns the named keyspace to which a user is bound. */
+  readonly keyspaceOf?: (user: string) => string | undefined;
+  /** For a named keyspace: checks the log-ins while only `default` has authentication on. */
+  readonly cluster?: Authenticator | undefined;
+}
+
+interface Credentials {
+  readonly name: string;
+  readonly password: string;
 }
 
 /** Checks passwords and tokens. */
 export class Authenticator {
   readonly #replica: ReplicaApi;
   readonly #calls: ReplicaCalls;
-  readonly #tokens = new Tokens(() => Date.now());
+  readonly #tokens: Tokens;
   readonly #jwt: JwtTokens | undefined;
   readonly #options: AuthenticatorOptions;
   readonly #failedLogins: FailedLogins;
@@ -58,20 +71,19 @@ export class Authenticator {
   ) {
     this.#replica = replica;
     this.#calls = calls;
+    this.#tokens = new Tokens(() => Date.now(), options.keyspace);
     this.#jwt = options.jwt;
     this.#options = options;
     this.#failedLogins = new FailedLogins(clock);
   }
 
   /** Returns a token, or why there is none. */
-  async logIn(
-    { name, password }: { readonly name: string; readonly password: string },
-    context: CallContext,
-  ): Promise<string | WireStatus> {
+  async logIn({ name, password }: Credentials, context: CallContext): Promise<string | WireStatus> {
     // When the leader dies, clientv3 opens its watches again, and logs in for them with their requirement of a leader. The watches
     // wait for the next leader, so the log-in waits too.
     await this.#replica.barrier({ ...this.#calls.call(context), requireLeader: false });
-    if (this.#replica.auth?.isEnabled !== true) return NOT_ENABLED;
+    if (this.#replica.auth?.isEnabled !== true)
+      return this.#logInWhileOff({ name, password }, context);
     const userName = nameOf(name);
     // The node would remember the name with its failures.
     if (userName.length > AUTH_NAME_BYTES_MAX) return FAILED;
@@ -94,6 +106,26 @@ export class Authenticator {
     );
   }
 
+  async #logInWhileOff(given: Credentials, context: CallContext): Promise<string | WireStatus> {
+    const { cluster, keyspace, keyspaceOf } = this.#options;
+    // After etcd's usual answer, the client would continue without a token, and so in `default`.
+    if (keyspace !== undefined && keyspaceOf?.(given.name) === keyspace.name) {
+      const details = `holdfast: this user is bound to the keyspace "${keyspace.name}", which has authentication off: enable it there`;
+      return { code: status.FAILED_PRECONDITION, details };
+    }
+    if (cluster === undefined) return NOT_ENABLED;
+    return cluster.#replica.auth?.isEnabled ? cluster.logIn(given, context) : NOT_ENABLED;
+  }
+
+  /** The named keyspace to which the credentials of a call lead. That keyspace verifies them. */
+  keyspaceOf(call: Omit<AuthorizedCall, "identity">): string | undefined {
+    const token = tokenOf(call.metadata);
+    const named = token === undefined ? undefined : keyspaceOfToken(token);
+    if (named !== undefined) return named;
+    const user = token === undefined ? this.#certificateUser(call) : this.#jwt?.claimedUser(token);
+    return user === undefined ? undefined : this.#options.keyspaceOf?.(user);
+  }
+
   /**
    * Verifies the call's token if it is a new one of the identity provider. {@link identify} needs the result.
    *
@@ -106,25 +138,36 @@ export class Authenticator {
   }
 
   /** The user of a call, from its token or from the certificate of the client; `undefined` if it has neither, or authentication is off. */
-  identify({ metadata, connection }: AuthorizedCall): Identity | undefined {
-    const token = tokenOf(metadata);
+  identify(call: AuthorizedCall): Identity | undefined {
+    const token = tokenOf(call.metadata);
     const { auth } = this.#replica;
     if (auth?.isEnabled !== true) return undefined;
     if (token === undefined) {
-      const { certificateName } = connection;
-      // A browser sends its user's certificate with the requests of every web page.
-      const isWebPage = metadata.get("origin").length > 0;
-      return certificateName === undefined || isWebPage || this.#options.certificateUsers === false
-        ? undefined
-        : { name: nameOf(certificateName) };
+      const user = this.#certificateUser(call);
+      if (user === undefined) return undefined;
+      return this.#isBoundElsewhere(user) ? NO_USER : { name: nameOf(user) };
     }
     const jwtUser = this.#jwt?.userOf(token);
     if (jwtUser !== undefined) {
+      if (this.#isBoundElsewhere(jwtUser)) return NO_USER;
       const name = nameOf(jwtUser);
       const since = auth.user(name)?.since;
       return since === undefined ? { name } : { name, since };
     }
     return this.#tokens.verify(token, auth.secret) ?? INVALID_TOKEN;
+  }
+
+  #certificateUser({ metadata, connection }: Omit<AuthorizedCall, "identity">): string | undefined {
+    if (connection.certificateName === undefined || this.#options.certificateUsers === false)
+      return undefined;
+    // A browser sends its user's certificate with the requests of every web page.
+    return metadata.get("origin").length > 0 ? undefined : connection.certificateName;
+  }
+
+  /** A certificate or a JWT proves only a name, and another keyspace may have a different user with that name. */
+  #isBoundElsewhere(user: string): boolean {
+    const bound = this.#options.keyspaceOf?.(user);
+    return bound !== undefined && bound !== this.#options.keyspace?.name;
   }
 
   async #matches(

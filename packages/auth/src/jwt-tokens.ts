@@ -4,6 +4,7 @@ import { codeOf, HoldfastError, type Logger, messageOf } from "@holdfast/base";
 import type { JwtConfig } from "@holdfast/config";
 import {
   createLocalJWKSet,
+  decodeJwt,
   errors,
   type JSONWebKeySet,
   type JWTPayload,
@@ -75,6 +76,17 @@ export class JwtTokens {
   userOf(token: string): string | undefined {
     const known = this.#verified.get(token);
     return known !== undefined && Date.now() < known.expiresAt ? known.user : undefined;
+  }
+
+  /** The user that a token names, whether or not it is valid. */
+  claimedUser(token: string): string | undefined {
+    if (token.split(".").length !== 3) return undefined;
+    try {
+      const user = this.#verified.get(token)?.user ?? decodeJwt(token)["username"];
+      return typeof user === "string" ? user : undefined;
+    } catch {
+      return undefined;
+    }
   }
 
   /** Resolves when {@link userOf} can tell whose token it is. Returns `undefined` if it was verified a moment ago. */

@@ -14,15 +14,18 @@ interface Claims extends Identity {
 
 /**
  * Tokens that every node can verify, because the key is part of the replicated state (decision 41): the claims as JSON, a dot, and
- * an HMAC-SHA256 of the claims, both in base64url.
+ * an HMAC-SHA256 of the claims, both in base64url. In a named keyspace, the signed text begins with `NAME~ID~`: the name leads
+ * the client's calls there, and the id keeps the token out of a restored copy.
  */
 export class Tokens {
   readonly #now: () => number;
+  readonly #prefix: string;
   readonly #verified = new Map<string, Claims>();
   #secret: Uint8Array = new Uint8Array(0);
 
   /** @param now the wall-clock time in ms since the epoch */
-  constructor(now: () => number) {
+  constructor(now: () => number, keyspace?: { readonly name: string; readonly id: number }) {
+    this.#prefix = keyspace === undefined ? "" : `${keyspace.name}~${keyspace.id}~`;
     this.#now = now;
   }
 
@@ -33,7 +36,7 @@ export class Tokens {
   ): string {
     const claims: Claims = { name, since, expires: (this.#now() + lifeMs) / 1000 };
     const text = Buffer.from(JSON.stringify(claims)).toString("base64url");
-    return signed(text, secret);
+    return signed(this.#prefix + text, secret);
   }
 
   /** Returns the user of a token; `undefined` if the token is malformed, has expired, or has another signature. */
@@ -47,10 +50,10 @@ export class Tokens {
   }
 
   #check(token: string, secret: Uint8Array): Claims | undefined {
-    const [text = ""] = token.split(".", 1);
+    const [text = ""] = token.slice(token.lastIndexOf("~") + 1).split(".", 1);
     // Compares the whole token. Otherwise a user could add text to it, and the node would remember each variant.
     const given = Buffer.from(token);
-    const expected = Buffer.from(signed(text, secret));
+    const expected = Buffer.from(signed(this.#prefix + text, secret));
     if (given.length !== expected.length || !timingSafeEqual(given, expected)) return undefined;
     const claims = JSON.parse(Buffer.from(text, "base64url").toString()) as Claims;
     const [oldest] = this.#verified.keys();
@@ -63,6 +66,11 @@ export class Tokens {
   #seconds(): number {
     return this.#now() / 1000;
   }
+}
+
+/** Returns the keyspace that a token names, without verifying the token. */
+export function keyspaceOfToken(token: string): string | undefined {
+  return token.includes("~") ? /^([^~]+)~\d+~/.exec(token)?.[1] : undefined;
 }
 
 function signed(text: string, secret: Uint8Array): string {

@@ -24,6 +24,7 @@ export function checkClusterConfig(config: ClusterConfig): readonly BrokenRule[]
     ...checkIds(config.nodes),
     ...checkAddresses(config.nodes),
     ...checkListening(config.nodes),
+    ...config.nodes.flatMap(checkKeyspacePorts),
     ...checkClientCertificates(config.tls),
     ...checkPeerCertificates(config.tls),
     ...checkTls(config.tls, "client"),
@@ -93,6 +94,24 @@ function checkListening(nodes: readonly NodeConfig[]): readonly BrokenRule[] {
     if (!isShared) return [];
     const found = `${listen.peer}, while nodes[${index}] listens on ${listen.client} for clients`;
     return [{ path: ["nodes", index, "listen", "peer"], expected: "a port of its own", found }];
+  });
+}
+
+/** A node tells the keyspace of a connection by the number of its port. */
+function checkKeyspacePorts(
+  { listen, keyspacePorts = {} }: NodeConfig,
+  index: number,
+): readonly BrokenRule[] {
+  const portsOf = (list = ""): number[] =>
+    endpointsOf(list).flatMap((one) => ("port" in one ? one.port : []));
+  const taken = [listen.client, listen.peer, listen.metrics].flatMap((list) => portsOf(list));
+  return Object.entries(keyspacePorts).flatMap(([name, port]) => {
+    const path = ["nodes", index, "keyspacePorts", name];
+    if (portsOf(listen.client).length === 0)
+      return { path, expected: "a node with a TCP port for clients", found: listen.client };
+    if (taken.includes(port)) return { path, expected: "a port of its own", found: String(port) };
+    taken.push(port);
+    return [];
   });
 }
 

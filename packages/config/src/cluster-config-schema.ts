@@ -125,6 +125,13 @@ export interface WrittenNode extends Omit<NodeConfig, "listen" | "zone" | "role"
   readonly role?: NodeConfig["role"] | undefined;
 }
 
+const PORT_EXPECTED = { error: "a port from 1 to 65535" };
+const keyspacePorts = z.record(
+  z.string().regex(/^(?!default$)[a-z0-9][a-z0-9_-]*$/),
+  z.int(PORT_EXPECTED).min(1, PORT_EXPECTED).max(65_535, PORT_EXPECTED),
+  { error: "names of keyspaces other than default with their ports, such as { shop: 2479 }" },
+);
+
 const file = path(FILE_EXPECTED);
 const NAMES_EXPECTED = "a list of names in certificates";
 const PATTERNS_EXPECTED = "a list of keys, or of prefixes that end with *";
@@ -261,6 +268,7 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
                 { error: onlyFields("client, peer, metrics") },
               )
               .optional(),
+            keyspacePorts: keyspacePorts.optional(),
             data: dataSchema,
             zone: name.optional(),
             role: z
@@ -269,7 +277,7 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
               })
               .optional(),
           },
-          { error: onlyFields("id, client, peer, listen, data, zone, role") },
+          { error: onlyFields("id, client, peer, listen, data, zone, role, keyspacePorts") },
         ),
         { error: `a list of 1 to ${NODES_MAX} nodes` },
       )

@@ -249,6 +249,8 @@ export interface NodeConfig {
   /** The addresses that the node advertises to peers: `host:port` or `unix://path`, separated by commas. */
   readonly peer: string;
   readonly listen: ListenConfig;
+  /** Further client ports that each serve only one keyspace, by its name. They use the hosts of the client port. */
+  readonly keyspacePorts?: Readonly<Record<string, number>> | undefined;
   /** The data directory, relative to the working directory. */
   readonly data: string;
   /** The failure domain, such as a data centre. `holdfast status` shows it. */

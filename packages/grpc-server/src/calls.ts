@@ -11,6 +11,8 @@ const DETAILS_CHARACTERS_MAX = 2_048;
 export interface CallStatus {
   readonly code: status;
   readonly details: string;
+  /** Further trailers. */
+  readonly metadata?: Metadata;
 }
 
 export interface CallConnection {
@@ -19,6 +21,8 @@ export interface CallConnection {
   /** The CommonName of the client's certificate; `undefined` if the client has not sent a trusted one. */
   readonly certificateName: string | undefined;
   readonly budget: ConnectionBudget;
+  /** The TCP port to which the client has connected. */
+  readonly localPort?: number | undefined;
 }
 
 /** What the server knows about a call besides its requests. */
@@ -141,7 +145,9 @@ export class StreamCall extends Duplex {
     this.#writer = writer;
     this.#deadline = deadline;
     // As in gRPC, a handler refuses a call by emitting its status as an error.
-    this.on("error", (refused: Partial<CallStatus>) => this.#end(fullStatus(refused)));
+    this.on("error", (refused: Partial<CallStatus>) =>
+      this.#end({ ...refused, ...fullStatus(refused) }),
+    );
   }
 
   /** Whether the call has ended: there are no more requests and responses. */
@@ -219,7 +225,7 @@ export class StreamCall extends Duplex {
       () => done(),
       (failure: unknown) => {
         done();
-        this.#fail(unexpectedStatus(failure));
+        this.fail(unexpectedStatus(failure));
       },
     );
   }
@@ -229,8 +235,8 @@ export class StreamCall extends Duplex {
     done();
   }
 
-  /** Ends the call and cancels the handler, because a response could not be written. */
-  #fail(failure: CallStatus): void {
+  /** Ends the call and cancels the handler. */
+  fail(failure: CallStatus): void {
     if (this.#isOver) return;
     this.#end(failure);
     this.#cancelHandler();

@@ -68,8 +68,6 @@ const CONNECTION_WINDOW_BYTES = 16 * 1024 * 1024;
 const INITIAL_CONNECTION_WINDOW_BYTES = 65_535;
 /** The server sends a WINDOW_UPDATE for the connection after this many bytes of DATA. */
 const CONNECTION_CREDIT_BYTES = 1024 * 1024;
-/** If responses of this size wait for the client, in bytes, the server starts no further calls of the connection. */
-const WAITING_RESPONSE_BYTES_MAX = 32 * 1024 * 1024;
 /** A SETTINGS frame counts as this many control frames, because it may change the windows of all streams. */
 const SETTINGS_COST = 100;
 const GRPC_TYPE = "application/grpc";
@@ -81,6 +79,7 @@ const NOTHING: Buffer = Buffer.alloc(0);
 export class ClientConnection implements StreamConnection {
   readonly peer: string;
   readonly certificateName: string | undefined;
+  readonly localPort: number | undefined;
   readonly budget: ConnectionBudget;
   readonly #socket: ClientSocket;
   readonly #parts: ConnectionParts;
@@ -135,6 +134,7 @@ export class ClientConnection implements StreamConnection {
     const { peer, certificateName } = describeConnection(socket);
     this.peer = peer;
     this.certificateName = certificateName;
+    this.localPort = socket.localPort;
     this.#socket = socket;
     this.#output = new FrameOutput(socket, () => this.#drained());
     this.#responses = new ResponseData(this.#output, (stream, frames) => this.end(stream, frames), {
@@ -207,7 +207,7 @@ export class ClientConnection implements StreamConnection {
     this.#mayContinue = false;
     this.#responses.sendWaiting();
     for (const stream of this.#held) {
-      if (this.#responses.waitingBytes >= WAITING_RESPONSE_BYTES_MAX) return;
+      if (this.#responses.waitingBytes >= this.#options.waitingBytesMax) return;
       this.#held.delete(stream);
       this.#serve(stream);
     }
@@ -333,7 +333,7 @@ export class ClientConnection implements StreamConnection {
   #requestEnded(stream: ClientStream): void {
     if (Math.abs(stream.missingBytes) > 0) return this.#breakStream(stream.id, PROTOCOL_ERROR);
     stream.hasWholeRequest = true;
-    if (this.#responses.waitingBytes < WAITING_RESPONSE_BYTES_MAX) return this.#serve(stream);
+    if (this.#responses.waitingBytes < this.#options.waitingBytesMax) return this.#serve(stream);
     this.#held.add(stream);
     this.#unserved.count(stream);
   }
@@ -409,7 +409,7 @@ export class ClientConnection implements StreamConnection {
       this.#add(new ForeignStream(streamId, request.contentLength, this), ends);
       return;
     }
-    if (this.#parts.overload.refuses(path, this.peer, metadata)) {
+    if (this.#parts.overload.refuses(path, this.peer, metadata, this)) {
       return this.#refuse(streamId, this.#overloaded(), ends);
     }
     const method = this.#parts.methods.get(path);

@@ -1,5 +1,6 @@
 import { type Metadata, type StatusObject, status } from "@grpc/grpc-js";
 import type { ByteTurns } from "./byte-turns.ts";
+import type { CallConnection } from "./calls.ts";
 import type { SharedBudget } from "./connection-budget.ts";
 import { INITIAL_WINDOW_BYTES } from "./frames.ts";
 import type { MemoryLimit } from "./memory-limit.ts";
@@ -9,7 +10,7 @@ import type { ServedMethods } from "./served-methods.ts";
 export interface Overload {
   /** The status of refused calls. */
   readonly status: Partial<StatusObject>;
-  refuses(path: string, peer: string, metadata: Metadata): boolean;
+  refuses(path: string, peer: string, metadata: Metadata, connection: CallConnection): boolean;
 }
 
 /** No call is refused. */
@@ -58,6 +59,8 @@ export interface ConnectionOptions {
   readonly messageBytesMax: number;
   /** Maximum size of the responses of a connection that wait for the client, in bytes. */
   readonly unreadResponseBytesMax: number;
+  /** If responses of this size wait for the client, in bytes, the server starts no further calls of the connection. */
+  readonly waitingBytesMax: number;
   /** How many bytes a client may send on one stream before the handler has read them (RFC 9113, section 5.2). */
   readonly streamWindowBytes: number;
 }
@@ -73,6 +76,7 @@ export const CONNECTION_DEFAULTS: ConnectionOptions = Object.freeze({
   controlFramesMax: 10_000,
   messageBytesMax: 4 * 1024 * 1024,
   unreadResponseBytesMax: 512 * 1024 * 1024,
+  waitingBytesMax: 32 * 1024 * 1024,
   streamWindowBytes: INITIAL_WINDOW_BYTES,
 });
 

@@ -5,7 +5,8 @@ import type { CallConnection } from "./calls.ts";
 import { ConnectionBudget } from "./connection-budget.ts";
 
 /** The parts of a TCP socket that a connection uses. */
-export type ClientSocket = Duplex & Pick<Socket, "remoteAddress" | "remotePort">;
+export type ClientSocket = Duplex &
+  Pick<Socket, "remoteAddress" | "remotePort"> & { readonly localPort?: number | undefined };
 
 /** Returns what handlers may know about the connection of a call. */
 export function describeConnection(socket: ClientSocket): CallConnection {
@@ -13,6 +14,7 @@ export function describeConnection(socket: ClientSocket): CallConnection {
     peer: `${socket.remoteAddress}:${socket.remotePort}`,
     certificateName: certificateNameOf(socket),
     budget: ConnectionBudget.of(socket),
+    localPort: socket.localPort,
   };
 }
 

@@ -25,9 +25,14 @@ export { type ClientSocket, describeConnection } from "./describe-connection.ts"
 export { GrpcServer, type GrpcServerOptions } from "./grpc-server.ts";
 export { encodeMessage } from "./grpc-stream.ts";
 export { MemoryLimit } from "./memory-limit.ts";
-export { MessageError, MessageReader } from "./message-reader.ts";
+export { MessageError, MessageReader, PREFIX_BYTES } from "./message-reader.ts";
 export type { CallEvents } from "./outgoing-call.ts";
-export { type OpenCall, OutgoingConnection, type OutgoingOptions } from "./outgoing-connection.ts";
+export {
+  type OpenCall,
+  OutgoingConnection,
+  type OutgoingOptions,
+  type RelayedCall,
+} from "./outgoing-connection.ts";
 export {
   ALLOW_ALL,
   type Authorization,

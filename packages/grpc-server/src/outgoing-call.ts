@@ -1,6 +1,6 @@
 import { status } from "@grpc/grpc-js";
 import type { CallStatus } from "./calls.ts";
-import type { HeaderField } from "./header-blocks.ts";
+import type { HeaderField, HeaderList } from "./header-blocks.ts";
 import { MessageReader } from "./message-reader.ts";
 import type { UnsentRequest } from "./unsent-request.ts";
 
@@ -10,10 +10,21 @@ export interface CallEvents<Response> {
   ended(end: CallStatus): void;
 }
 
+/** The settings and further events of a call that a proxy passes on. */
+export interface Relay {
+  /** Further headers of the request. */
+  readonly headers: HeaderList;
+  /** Called before `ended` if the server has ended the call. */
+  trailers(fields: readonly HeaderField[]): void;
+  /** Called before `ended` if the server has certainly not started the call. */
+  unserved(): void;
+}
+
 /** The state of one call of an {@link import("./outgoing-connection.ts").OutgoingConnection}. */
 export class OutgoingCall {
   readonly id: number;
   readonly events: CallEvents<Buffer>;
+  readonly relay: Relay | undefined;
   readonly reader: MessageReader;
   readonly unsent: UnsentRequest[] = [];
   /** `ending`: no request follows those in {@link unsent}. `ended`: the server knows that. */
@@ -25,7 +36,8 @@ export class OutgoingCall {
   /** The status if the server ends the stream now. */
   status: CallStatus = { code: status.UNAVAILABLE, details: "the response has no status" };
 
-  constructor(id: number, events: CallEvents<Buffer>, messageBytesMax: number) {
+  constructor(id: number, events: CallEvents<Buffer>, messageBytesMax: number, relay?: Relay) {
+    this.relay = relay;
     this.id = id;
     this.events = events;
     this.reader = new MessageReader("identity", messageBytesMax);

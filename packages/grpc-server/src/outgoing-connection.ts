@@ -25,6 +25,7 @@ import {
   PREFACE,
   PROTOCOL_ERROR,
   PUSH_PROMISE,
+  REFUSED_STREAM,
   RST_STREAM,
   SETTINGS,
   WINDOW_BYTES_MAX,
@@ -34,7 +35,7 @@ import {
 import { encodeHeaders, HeaderBlockError } from "./header-blocks.ts";
 import { HeaderFrames, type StreamHeaders } from "./header-frames.ts";
 import { MessageError } from "./message-reader.ts";
-import { type CallEvents, OutgoingCall } from "./outgoing-call.ts";
+import { type CallEvents, OutgoingCall, type Relay } from "./outgoing-call.ts";
 import { encodeClientSettings, readStreamWindow, SETTINGS_ACK } from "./settings.ts";
 import { UnsentRequest } from "./unsent-request.ts";
 
@@ -60,6 +61,13 @@ export interface OpenCall<Request> {
   cancel(reason: CallStatus): void;
 }
 
+/** A call that a proxy passes on. */
+export interface RelayedCall extends OpenCall<Uint8Array> {
+  /** Lets the server send this many further bytes. */
+  consumed(bytes: number): void;
+}
+
+const STREAM_ID_MAX = 2 ** 31 - 1;
 /** Maximum number of answers to control frames that the socket has not accepted. Above it, the connection is closed. */
 export const UNSENT_ANSWERS_MAX = 1_024;
 /** The client sends a WINDOW_UPDATE when the server has used this share of a window. */
@@ -78,6 +86,8 @@ export class OutgoingConnection {
   readonly #frames = new FrameReader((frame) => this.#take(frame));
   readonly #headers = new HeaderFrames();
   readonly #calls = new Map<number, OutgoingCall>();
+  /** The calls whose requests wait for the server's windows. */
+  readonly #blocked = new Set<OutgoingCall>();
   #nextStreamId = 1;
   /** The server's windows for the connection and for a new stream, in bytes. */
   #window = INITIAL_WINDOW_BYTES;
@@ -113,10 +123,33 @@ export class OutgoingConnection {
    * consist of parts, which the connection joins. Its bytes must not change until it is taken.
    */
   call(path: string, events: CallEvents<Buffer>): OpenCall<Uint8Array | readonly Uint8Array[]> {
-    const call = new OutgoingCall(this.#nextStreamId, events, this.#options.messageBytesMax);
+    return this.#start(
+      new OutgoingCall(this.#nextStreamId, events, this.#options.messageBytesMax),
+      path,
+    );
+  }
+
+  /**
+   * Like {@link call}, but `received` gets the bytes of the responses as they arrive, with their prefixes. The server sends at most
+   * one window more than the caller has consumed.
+   */
+  relay(path: string, events: CallEvents<Buffer> & Relay): RelayedCall {
+    const call = new OutgoingCall(this.#nextStreamId, events, 0, events);
+    const consumed = (bytes: number): void => {
+      call.uncredited += bytes;
+      if (call.uncredited < this.#options.streamWindowBytes * CREDIT_SHARE) return;
+      if (this.#calls.has(call.id))
+        this.#write(encodeNumberFrame(WINDOW_UPDATE, call.id, call.uncredited));
+      call.uncredited = 0;
+    };
+    return { ...this.#start(call, path), consumed };
+  }
+
+  #start(call: OutgoingCall, path: string): OpenCall<Uint8Array | readonly Uint8Array[]> {
     if (this.isClosed) {
+      call.relay?.unserved();
       const details = this.#reason ?? "the server is closing the connection";
-      process.nextTick(() => events.ended({ code: status.UNAVAILABLE, details }));
+      process.nextTick(() => call.events.ended({ code: status.UNAVAILABLE, details }));
     } else this.#open(call, path);
     return {
       write: (request, taken) => {
@@ -150,6 +183,7 @@ export class OutgoingConnection {
 
   #open(call: OutgoingCall, path: string): void {
     this.#nextStreamId += 2;
+    if (this.#nextStreamId > STREAM_ID_MAX) this.#isDraining = true;
     this.#calls.set(call.id, call);
     const headers = {
       ":method": "POST",
@@ -159,7 +193,10 @@ export class OutgoingConnection {
       "content-type": "application/grpc+proto",
       te: "trailers",
     };
-    const block = encodeHeaders(Object.entries(headers).flat());
+    const block = encodeHeaders([
+      ...Object.entries(headers).flat(),
+      ...(call.relay?.headers ?? []),
+    ]);
     this.#write(encodeHeaderFrames(block, { streamId: call.id, flags: 0 }));
   }
 
@@ -167,6 +204,7 @@ export class OutgoingConnection {
   #send(call: OutgoingCall): void {
     for (let next = call.unsent[0]; next !== undefined; next = call.unsent[0]) {
       const length = Math.min(next.length, this.#window, this.#streamWindow + call.credit);
+      if (length < next.length) this.#blocked.add(call);
       if (length <= 0) return;
       this.#window -= length;
       call.credit -= length;
@@ -216,7 +254,9 @@ export class OutgoingConnection {
     }
     // The frames may have enlarged the windows. Short requests go first, so that long ones cannot use the whole window of the
     // connection.
-    const calls = [...this.#calls.values()].sort((a, b) => a.nextBytes - b.nextBytes);
+    if (this.#blocked.size === 0) return;
+    const calls = [...this.#blocked].sort((a, b) => a.nextBytes - b.nextBytes);
+    this.#blocked.clear();
     for (const call of calls) this.#send(call);
   }
 
@@ -259,6 +299,11 @@ export class OutgoingConnection {
     const { length } = frame.payload;
     this.#uncredited = this.#creditServer(0, this.#uncredited + length, WINDOW_BYTES_MAX);
     if (call === undefined) return;
+    if (call.relay !== undefined) {
+      call.events.received(withoutPadding(frame));
+      if ((frame.flags & END_STREAM) !== 0) this.#responseEnded(call);
+      return;
+    }
     try {
       call.reader.push(withoutPadding(frame), (message) => {
         if (this.#calls.has(call.id)) call.events.received(message);
@@ -282,7 +327,9 @@ export class OutgoingConnection {
   #takeHeaders(headers: StreamHeaders | undefined, call: OutgoingCall | undefined): void {
     if (headers === undefined || call === undefined) return;
     call.readStatus(headers.fields);
-    if (headers.ends) this.#responseEnded(call);
+    if (!headers.ends) return;
+    call.relay?.trailers(headers.fields);
+    this.#responseEnded(call);
   }
 
   #responseEnded(call: OutgoingCall): void {
@@ -314,11 +361,16 @@ export class OutgoingConnection {
     this.#isDraining = true;
     const last = payload.readUInt32BE(0) & WINDOW_BYTES_MAX;
     const end = { code: status.UNAVAILABLE, details: "the server is closing the connection" };
-    for (const call of this.#calls.values()) if (call.id > last) this.#end(call, end);
+    for (const call of this.#calls.values()) {
+      if (call.id <= last) continue;
+      call.relay?.unserved();
+      this.#end(call, end);
+    }
     if (this.#calls.size === 0) this.close();
   }
 
   #refused(call: OutgoingCall, code: number): void {
+    if (code === REFUSED_STREAM) call.relay?.unserved();
     const details = `the server reset the stream with the HTTP/2 error ${code}`;
     this.#end(call, { code: status.UNAVAILABLE, details });
   }
@@ -330,6 +382,7 @@ export class OutgoingConnection {
 
   #end(call: OutgoingCall, end: CallStatus): void {
     if (!this.#calls.delete(call.id)) return;
+    this.#blocked.delete(call);
     if (this.#isDraining && this.#calls.size === 0) this.close();
     call.events.ended(end);
   }

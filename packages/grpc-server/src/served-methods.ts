@@ -96,6 +96,15 @@ export class ServedMethods {
     return this.#methods.get(path);
   }
 
+  /** Returns a copy with other methods. Their handlers must authorize the calls, or pass them on to the original handlers. */
+  map(replace: (method: ServedMethod) => ServedMethod, logIns?: LogIns): ServedMethods {
+    const copy = new ServedMethods(this.authorize, this.#wrap, logIns);
+    for (const [path, method] of this.#methods) {
+      copy.#methods.set(path, method.handler === undefined ? method : replace(method));
+    }
+    return copy;
+  }
+
   #authorized(
     { path, responseStream }: MethodDefinition<object, object>,
     handler: UntypedHandleCall,

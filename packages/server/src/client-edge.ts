@@ -1,42 +1,19 @@
-import { Authenticator } from "@holdfast/auth";
 import { CLUSTER_LIMITS, type ClientsConfig } from "@holdfast/config";
-import type { ServedMethods, SharedLimits } from "@holdfast/grpc-server";
-import { DEFAULT_OPERATION_LIMITS, type OperationLimits } from "@holdfast/protocol/commands";
-import {
-  ADMISSION_LIMITS,
-  type Admission,
-  type AdmissionLimits,
-  AlarmService,
-  ClusterService,
-  degradationLevel,
-  ElectionService,
-  Headers,
-  HealthService,
-  KvService,
-  type LargeAnswerLimits,
-  LeaseService,
-  LockQueue,
-  LockService,
-  MaintenanceService,
-  ReplicaCalls,
-  RequestMeter,
-  SESSION_LIMITS,
-  SessionService,
-  WatchService,
-} from "@holdfast/service";
-import { REPLY_BYTES_MAX } from "@holdfast/state-machine";
+import type { ClientSocket, ServedMethods, SharedLimits } from "@holdfast/grpc-server";
+import { DEFAULT_OPERATION_LIMITS } from "@holdfast/protocol/commands";
+import { type Admission, degradationLevel, RequestMeter } from "@holdfast/service";
 import { ClientPort, type ClientPortOptions } from "./client-port/client-port.ts";
 import { createSharedLimits, receiveBytesMax } from "./client-port/shared-limits.ts";
 import type { ClientEdgePorts, ClientServices } from "./client-services.ts";
+import { createServices, endStreams, type ServiceOptions } from "./create-services.ts";
 import { GrpcHealth } from "./grpc/grpc-health.ts";
 import { createGrpcServices } from "./grpc/grpc-server.ts";
-import { KeepAliveStreams } from "./grpc/keep-alive-streams.ts";
-import { OverloadedMethods } from "./grpc/overloaded-methods.ts";
-import { WriteAnswers } from "./grpc/write-answers.ts";
 import { createHttpServers } from "./http/http-server.ts";
 import { MetricsPort } from "./http/metrics-port.ts";
 import { WebAccess } from "./http/web-access.ts";
-import { NodeCertificates } from "./node-certificates.ts";
+import { healthOf } from "./keyspaces/keyspace-health.ts";
+import { onPort } from "./keyspaces/keyspace-ports.ts";
+import { KeyspaceRouter } from "./keyspaces/keyspace-router.ts";
 import { CallLedger } from "./requests/call-ledger.ts";
 import { EventLoopDelay, logStalls } from "./telemetry/event-loop-delay.ts";
 import { LoadHistory } from "./telemetry/load-history.ts";
@@ -46,26 +23,15 @@ import { nodeReport } from "./telemetry/node-report.ts";
 
 export interface ClientEdgeOptions
   extends Partial<ClientPortOptions>,
-    Pick<ClientsConfig, "watchProgressMs" | "tokenMs" | "gateway"> {
+    ServiceOptions,
+    Pick<ClientsConfig, "gateway"> {
   readonly listen: string;
   /** The endpoints at which the metrics and the health checks are also available, separated by commas. */
   readonly metrics?: string | undefined;
-  /** Whether a client's certificate names its user. Default: true. */
-  readonly certificateUsers?: boolean | undefined;
-  /** @default DEFAULT_OPERATION_LIMITS */
-  readonly operationLimits?: OperationLimits;
-  /** @default ADMISSION_LIMITS */
-  readonly admissionLimits?: AdmissionLimits;
-  /** @default LARGE_ANSWER_LIMITS */
-  readonly answerLimits?: LargeAnswerLimits;
   /** @default the limits of {@link createSharedLimits} */
   readonly shared?: SharedLimits;
   /** See {@link import("@holdfast/config").ClusterLimits.slowRequestMs}. */
   readonly slowRequestMs?: number;
-  /** See {@link import("@holdfast/config").ClusterLimits.rangeBytesMax}. */
-  readonly rangeBytesMax?: number;
-  /** The size limit of a read that is not streamed. Default: REPLY_BYTES_MAX, or `rangeBytesMax` if that is less. */
-  readonly replyBytesMax?: number;
 }
 
 const NO_WATCHES = { streams: 0, watches: 0, behind: 0, events: 0 } as const;
@@ -81,17 +47,16 @@ export class ClientEdge {
   readonly #scrapedDelay = new EventLoopDelay();
   readonly #ports: ClientEdgePorts;
   readonly #options: ClientEdgeOptions;
+  readonly #limits: { readonly shared: SharedLimits; readonly messageBytesMax: number };
   readonly #meter: RequestMeter;
   readonly #load: NodeLoad;
   readonly #ledger: CallLedger;
   readonly #health = new GrpcHealth();
   readonly #history: LoadHistory;
   #admission: Pick<Admission, "hasRefused"> = { hasRefused: () => false };
-  #sessions: SessionService | undefined;
-  #watches: WatchService | undefined;
   #services: ClientServices | undefined;
   #methods: ServedMethods | undefined;
-  #keepAlives: KeepAliveStreams | undefined;
+  #router: KeyspaceRouter | undefined;
   #port: ClientPort | undefined;
   #starting: Promise<void> | undefined;
   #metricsPort: MetricsPort | undefined;
@@ -100,6 +65,8 @@ export class ClientEdge {
   constructor(ports: ClientEdgePorts, options: ClientEdgeOptions) {
     this.#ports = ports;
     this.#options = options;
+    const { shared = createSharedLimits(), operationLimits = DEFAULT_OPERATION_LIMITS } = options;
+    this.#limits = { shared, messageBytesMax: receiveBytesMax(operationLimits.requestBytesMax) };
     const { slowRequestMs = CLUSTER_LIMITS.slowRequestMs } = options;
     this.#meter = new RequestMeter(ports.clock, ports.random, ports.logger, slowRequestMs);
     this.#meter.trace = ports.traces?.record;
@@ -114,7 +81,7 @@ export class ClientEdge {
       meter: this.#meter,
       connections: () => this.#port?.connections ?? 0,
       grpcBytes: () => this.#port?.grpcBytes ?? { received: 0, sent: 0 },
-      watches: () => this.#watches?.counts() ?? NO_WATCHES,
+      watches: () => this.#services?.watches.counts() ?? NO_WATCHES,
     };
     this.#load = new NodeLoad(sources);
     this.metrics = new NodeMetrics({
@@ -138,69 +105,29 @@ export class ClientEdge {
     return this.#starting;
   }
 
-  #createServices(): ClientServices {
-    const { replica, clock, eventLoop, random, layout, jwt, zones = new Map() } = this.#ports;
-    const { certificates = new NodeCertificates() } = this.#ports;
-    const headers = new Headers(replica, eventLoop);
-    const { admissionLimits = ADMISSION_LIMITS, answerLimits } = this.#options;
-    const calls = new ReplicaCalls({ clock, replica, limits: admissionLimits, answerLimits });
-    this.#admission = calls.admission;
-    const limits = this.#options.operationLimits ?? DEFAULT_OPERATION_LIMITS;
-    const writeAnswers = new WriteAnswers();
-    this.#sessions = new SessionService({
-      ...this.#ports,
-      calls,
-      operationLimits: limits,
-      limits: SESSION_LIMITS,
-      meter: this.#meter,
-      encode: (results) => writeAnswers.encodeBatch(results),
-    });
-    const { watchProgressMs: progressMs } = this.#options;
-    this.#watches = new WatchService({
-      ...this.#ports,
-      ...(progressMs && { limits: { progressMs } }),
-    });
-    const { rangeBytesMax = CLUSTER_LIMITS.rangeBytesMax } = this.#options;
-    const { replyBytesMax = Math.min(rangeBytesMax, REPLY_BYTES_MAX) } = this.#options;
-    const kv = new KvService({ replica, calls, limits, layout, replyBytesMax });
-    const lease = new LeaseService({ replica, calls, random, limits, layout });
-    this.#keepAlives = new KeepAliveStreams(replica, lease, headers, clock);
-    const queue = new LockQueue(kv, this.#watches, lease);
-    return {
-      ...this.#ports,
-      certificates,
-      calls,
-      writeAnswers,
-      kv,
-      rangeBytesMax,
-      lease,
-      locks: new LockService(kv, queue),
-      elections: new ElectionService(kv, queue, this.#watches),
-      authenticator: new Authenticator(replica, calls, clock, { ...this.#options, jwt }),
-      keepAlives: this.#keepAlives,
-      cluster: new ClusterService(replica, calls, zones),
-      alarms: new AlarmService(replica, calls),
-      maintenance: new MaintenanceService(replica, calls, headers, layout),
-      sessions: this.#sessions,
-      watches: this.#watches,
-      headers,
+  async #open(): Promise<void> {
+    const own = {
       health: this.#health,
+      meter: this.#meter,
       ledger: this.#ledger,
       load: this.#load,
     };
-  }
-
-  async #open(): Promise<void> {
-    const services = this.#createServices();
+    const services = createServices({ ...this.#ports, ...own }, this.#options);
     this.#services = services;
     const { replica, calls, headers, certificates, logger } = services;
-    const methods = createGrpcServices(services);
-    this.#methods = methods;
-    const { shared = createSharedLimits(), operationLimits = DEFAULT_OPERATION_LIMITS } =
-      this.#options;
-    const messageBytesMax = receiveBytesMax(operationLimits.requestBytesMax);
+    this.#admission = calls.admission;
+    this.#methods = createGrpcServices(services);
+    const router = new KeyspaceRouter(services, this.#methods, this.#options);
+    this.#router = router;
+    const { methods } = router;
+    const { shared, messageBytesMax } = this.#limits;
+    const { listen, self } = this.#options;
+    const keyspacePorts = Object.values(self?.keyspacePorts ?? {}).map((port) =>
+      onPort(listen, port),
+    );
     const http = await createHttpServers({
-      health: new HealthService(replica, calls),
+      healthOf: (request) => healthOf(request, router, services),
+      isKeyspacePort: (port) => router.isKeyspacePort(port),
       headers,
       metrics: this.metrics,
       methods,
@@ -216,14 +143,14 @@ export class ClientEdge {
     this.#port = new ClientPort(
       {
         methods,
-        overload: new OverloadedMethods(calls.admission, this.#ledger),
+        overload: router,
         http,
         shared,
-        calls: this.#ledger,
+        calls: router,
         certificates: certificates.client,
         logger,
       },
-      { messageBytesMax, ...this.#options },
+      { messageBytesMax, ...this.#options, listen: [listen, ...keyspacePorts].join(",") },
     );
     await this.#port.start();
     if (this.#options.metrics !== undefined) {
@@ -244,14 +171,22 @@ export class ClientEdge {
   /** See {@link import("@holdfast/config").ClusterLimits.slowRequestMs}. */
   set slowRequestMs(limitMs: number) {
     this.#meter.slow.limitMs = limitMs;
+    for (const { meter } of this.#router?.services().values() ?? []) meter.slow.limitMs = limitMs;
   }
 
-  /** The services behind the port, after `start`. */
+  /** Serves a connection of the peer port over which another node forwards the calls of its clients. */
+  serveForwarded(socket: ClientSocket): void {
+    const local = this.#router?.local;
+    if (local === undefined || this.#methods === undefined) socket.destroy();
+    else local.accept(socket, this.#methods, this.#limits.shared, this.#limits.messageBytesMax);
+  }
+
+  /** The services of `default`, after `start`. */
   get services(): ClientServices | undefined {
     return this.#services;
   }
 
-  /** The gRPC methods with their handlers, after `start`. */
+  /** The gRPC methods of `default` with their handlers, after `start`. */
   get methods(): ServedMethods | undefined {
     return this.#methods;
   }
@@ -268,6 +203,7 @@ export class ClientEdge {
     this.#health.isServing = false;
     this.endStreams();
     await this.#port?.drain(graceMs);
+    this.#router?.stop();
     this.#metricsPort?.stop();
     this.eventLoopDelay.stop();
     this.#scrapedDelay.stop();
@@ -278,9 +214,8 @@ export class ClientEdge {
 
   /** Ends all streams and refuses new ones, so that their clients continue on another node. */
   endStreams(): void {
-    this.#sessions?.drain();
-    this.#watches?.drain();
-    this.#keepAlives?.drain();
+    if (this.#services !== undefined) endStreams(this.#services);
+    this.#router?.endStreams();
   }
 
   stop(): Promise<void> {

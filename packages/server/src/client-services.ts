@@ -1,7 +1,8 @@
+import type { Duplex } from "node:stream";
 import type { AuditLog, Authenticator, JwtTokens } from "@holdfast/auth";
 import type { ContinuousBackup } from "@holdfast/backup";
 import type { Clock, EventLoop, Logger, Random } from "@holdfast/base";
-import type { Keyspaces } from "@holdfast/keyspaces";
+import type { Keyspaces, LocalKeyspace } from "@holdfast/keyspaces";
 import type { ReplicaApi } from "@holdfast/replica";
 import type {
   AlarmService,
@@ -13,6 +14,7 @@ import type {
   LockService,
   MaintenanceService,
   ReplicaCalls,
+  RequestMeter,
   SessionService,
   WatchService,
 } from "@holdfast/service";
@@ -60,6 +62,8 @@ export interface ClientEdgePorts {
   readonly traces?: RequestTraces | undefined;
   /** Default: the node allows only the origins and host names of the members. */
   readonly settings?: WebSettings;
+  /** Connects to another node, to forward calls to it. */
+  dialForwarding?(node: string): Duplex | undefined;
   /** Begins to stop the process of this node, for an operator. */
   stopNode(): void;
   /** Returns a cluster file for a node that joins. */
@@ -68,8 +72,10 @@ export interface ClientEdgePorts {
   peers?(): readonly PeerStats[];
 }
 
-/** The services of a node. The gRPC handlers call them, also for the requests of the JSON gateway. */
+/** The services of one keyspace on a node. The gRPC handlers call them, also for the requests of the JSON gateway. */
 export interface ClientServices extends ClientEdgePorts {
+  /** Missing for `default`. */
+  readonly keyspace?: LocalKeyspace;
   readonly kv: KvService;
   /** See {@link import("@holdfast/config").ClusterLimits.rangeBytesMax}. */
   readonly rangeBytesMax: number;
@@ -88,6 +94,7 @@ export interface ClientServices extends ClientEdgePorts {
   readonly writeAnswers: WriteAnswers;
   readonly keepAlives: KeepAliveStreams;
   readonly health: GrpcHealth;
+  readonly meter: RequestMeter;
   readonly ledger: CallLedger;
   readonly load: NodeLoad;
 }

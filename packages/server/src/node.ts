@@ -292,6 +292,7 @@ async function openOn(
     limits: { connectionsMax: connections.peer },
     identity: () => replica.identity(),
     events: new EventExchange(parts.events, replica.requests).before(keyspaces.events),
+    serveForwarded: (socket) => edge.serveForwarded(socket),
     linkFaults: faults?.links,
     tls: certificates.peer,
     clock,
@@ -310,6 +311,7 @@ async function openOn(
       layout: rowLayout(FIRST_GROUP),
       space: disk.space,
       zones: replica.zones,
+      dialForwarding: (name) => network.dialForwarding(name),
       peers: () => network.stats(),
       faults,
       backup,
@@ -363,14 +365,15 @@ function continuousBackup(
 
 function edgeOptions(
   { limits: { slowRequestMs, rangeBytesMax }, clients, tls }: ClusterConfig,
-  { listen }: NodeConfig,
+  self: NodeConfig,
   connectionsMax: number,
 ): ClientEdgeOptions {
   return {
     ...clients,
     operationLimits: { ...DEFAULT_OPERATION_LIMITS, ...clients },
-    listen: listen.client,
-    metrics: listen.metrics,
+    self,
+    listen: self.listen.client,
+    metrics: self.listen.metrics,
     certificateUsers: tls.client?.certificateUsers,
     connectionsMax,
     slowRequestMs,

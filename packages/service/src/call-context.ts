@@ -50,13 +50,16 @@ export class ReplicaCalls {
     readonly limits?: AdmissionLimits;
     /** @default LARGE_ANSWER_LIMITS */
     readonly answerLimits?: LargeAnswerLimits | undefined;
+    /** For a named keyspace: the calls of `default`, whose memory for large answers it shares. */
+    readonly node?: ReplicaCalls | undefined;
   }) {
     const { clock, replica, limits } = ports;
     this.#clock = clock;
     this.#limitMs = requestLimitMs(replica.status().electionTimeoutMs);
     this.admission = new Admission({ clock, status: () => replica.status() }, limits);
-    this.answers = new LargeAnswers(clock, ports.answerLimits);
-    this.streamedAnswers = new LargeAnswers(clock, ports.answerLimits);
+    this.answers = ports.node?.answers ?? new LargeAnswers(clock, ports.answerLimits);
+    this.streamedAnswers =
+      ports.node?.streamedAnswers ?? new LargeAnswers(clock, ports.answerLimits);
   }
 
   /**

@@ -36,6 +36,11 @@ export interface ClusterMember {
   readonly jointHalf: "both" | "new" | "old";
 }
 
+/** Finds the addresses of a node by its name. The membership of a named keyspace lacks them. */
+export type AddressesOf = (
+  name: string,
+) => Pick<ClusterMember, "peerAddress" | "clientAddress"> | undefined;
+
 /** The cluster would lose its quorum if this node stopped. */
 export class NodeCriticalError extends HoldfastError {
   readonly code = "NODE_CRITICAL";
@@ -55,9 +60,16 @@ export class ClusterService {
   readonly #replica: ReplicaApi;
   readonly #calls: ReplicaCalls;
   readonly #zones: ReadonlyMap<string, string>;
+  readonly #addressesOf: AddressesOf | undefined;
 
   /** @param zones The zones of the nodes by their names. */
-  constructor(replica: ReplicaApi, calls: ReplicaCalls, zones: ReadonlyMap<string, string>) {
+  constructor(
+    replica: ReplicaApi,
+    calls: ReplicaCalls,
+    zones: ReadonlyMap<string, string>,
+    addressesOf?: AddressesOf,
+  ) {
+    this.#addressesOf = addressesOf;
     this.#replica = replica;
     this.#calls = calls;
     this.#zones = zones;
@@ -136,7 +148,8 @@ export class ClusterService {
       return voters.includes(id) ? "new" : "old";
     };
     return profiles.map((profile) => {
-      const { id, name, peerAddress, clientAddress } = profile;
+      const { id, name } = profile;
+      const { peerAddress, clientAddress } = this.#addressesOf?.(name) ?? profile;
       const promotion = promotions.find(({ learner }) => learner === id);
       return {
         id,

@@ -8,6 +8,8 @@ import type { Logger } from "../logger.ts";
 export interface ListenersOptions extends ServerOpts {
   /** Maximum number of open connections on all endpoints together. Further ones are closed at once. */
   readonly connectionsMax: number;
+  /** Returns the number of open connections that have a limit of their own. Default: none. */
+  readonly uncounted?: () => number;
   /** Called for each connection above that limit. */
   readonly dropped?: () => void;
 }
@@ -33,9 +35,9 @@ export class Listeners {
 
   /** Rejects with the error of the system, such as `EADDRINUSE`. */
   async listen(endpoint: Endpoint, accept: (socket: Socket) => void): Promise<void> {
-    const { connectionsMax, dropped, ...options } = this.#options;
+    const { connectionsMax, uncounted, dropped, ...options } = this.#options;
     const server = createServer(options, (socket) => {
-      if (this.#connections >= connectionsMax) {
+      if (this.#connections - (uncounted?.() ?? 0) >= connectionsMax) {
         socket.destroy();
         return dropped?.();
       }

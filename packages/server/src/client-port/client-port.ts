@@ -6,12 +6,12 @@ import {
   ClientConnection,
   CONNECTION_DEFAULTS,
   type ConnectionOptions,
+  type Overload,
   type ServedMethods,
   type SharedLimits,
   SOCKET_OPTIONS,
 } from "@holdfast/grpc-server";
 import { endLater } from "@holdfast/protocol";
-import type { OverloadedMethods } from "../grpc/overloaded-methods.ts";
 import type { HttpServers } from "../http/http-server.ts";
 import type { CallLedger } from "../requests/call-ledger.ts";
 import { listen, type TlsUse } from "./listen.ts";
@@ -56,10 +56,10 @@ interface ByteCounts {
 
 export interface ClientPortParts {
   readonly methods: ServedMethods;
-  readonly overload: OverloadedMethods;
+  readonly overload: Overload;
   /** The servers for HTTP/1.1, which do not listen themselves. */
   readonly http: HttpServers;
-  readonly calls: CallLedger;
+  readonly calls: Pick<CallLedger, "idle">;
   /** Optional: without it, only the limits of each connection apply. */
   readonly shared?: SharedLimits;
   /** Without certificates, the port does not use TLS. */

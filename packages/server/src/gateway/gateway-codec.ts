@@ -2,7 +2,8 @@ import { Metadata, type MethodDefinition } from "@grpc/grpc-js";
 import { excerpt, isMetadata } from "@holdfast/grpc-server";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import type { JsonMethod } from "@holdfast/protocol/json";
-import { MESSAGES_MAX, withTooManyParts } from "../grpc/bounded-requests.ts";
+import { encodeTooManyParts, MESSAGES_MAX } from "../grpc/bounded-requests.ts";
+import { KEYSPACE_HEADER } from "../keyspaces/routed-call.ts";
 import { decodeInSteps } from "../requests/decode-in-steps.ts";
 import { SLICES } from "../requests/shared-slices.ts";
 import { withFastBase64 } from "./fast-base64.ts";
@@ -38,8 +39,7 @@ export async function gatewayCodec(): Promise<GatewayCodec> {
       const parsed = parse(text);
       if (isLong) yield;
       const bytes = yield* json.request.encode(parsed, MESSAGES_MAX);
-      if (bytes === undefined) return withTooManyParts(method);
-      return method.requestDeserialize(bytes);
+      return method.requestDeserialize(bytes ?? encodeTooManyParts(method));
     }
     return {
       request: (text) => decodeInSteps(steps(text), text.length),
@@ -98,7 +98,8 @@ export class InvalidHeaderError extends Error {
 }
 
 /**
- * Returns the gRPC metadata of an HTTP request. As in etcd's gateway: `Authorization` and all `Grpc-Metadata-…` headers.
+ * Returns the gRPC metadata of an HTTP request. As in etcd's gateway: `Authorization` and all `Grpc-Metadata-…` headers. Also
+ * the choice of a keyspace.
  *
  * @throws InvalidHeaderError
  */
@@ -109,8 +110,9 @@ export function metadataOf(headers: Readonly<Record<string, unknown>>): Metadata
     metadata.set(key, value);
   };
   for (const [name, value] of Object.entries(headers)) {
-    const key = name === "authorization" ? name : name.slice(METADATA_PREFIX.length);
-    const isWanted = name === "authorization" || name.startsWith(METADATA_PREFIX);
+    const keepsName = name === "authorization" || name === KEYSPACE_HEADER;
+    const key = keepsName ? name : name.slice(METADATA_PREFIX.length);
+    const isWanted = keepsName || name.startsWith(METADATA_PREFIX);
     if (isWanted && key !== "" && typeof value === "string") set(key, value);
   }
   if (headers["origin"] !== undefined) set("origin", String(headers["origin"]));

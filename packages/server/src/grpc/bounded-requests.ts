@@ -20,6 +20,8 @@ const TOO_DEEP = /depth exceeded/;
 const UNCHECKED_BYTES_MAX = 16_384;
 /** The node decodes a transaction within these limits in one step, in about a millisecond. */
 const ONE_STEP = { messagesMax: 256, fieldsMax: 2_048 };
+const TOO_MANY_PARTS = `the request has more than ${MESSAGES_MAX} messages, or ${FIELDS_MAX} fields`;
+const EMPTY_COMPARISON = Buffer.of(0x0a, 0);
 
 export const TXN_PATH = "/etcdserverpb.KV/Txn";
 
@@ -84,9 +86,15 @@ export class BoundedRequests {
  *
  * @throws Error for the requests of other methods
  */
-export function withTooManyParts(method: MethodDefinition<object, object>): object {
+function withTooManyParts(method: MethodDefinition<object, object>): object {
   if (method.path === TXN_PATH) return tooManyComparisons(method);
-  throw new Error(`the request has more than ${MESSAGES_MAX} messages, or ${FIELDS_MAX} fields`);
+  throw new Error(TOO_MANY_PARTS);
+}
+
+/** Encodes a request that is refused like one with too many parts, also by a node to which it is forwarded. */
+export function encodeTooManyParts(method: MethodDefinition<object, object>): Buffer {
+  if (method.path !== TXN_PATH) throw new Error(TOO_MANY_PARTS);
+  return Buffer.alloc(2 * (MESSAGES_MAX + 1), EMPTY_COMPARISON);
 }
 
 /**
@@ -94,6 +102,6 @@ export function withTooManyParts(method: MethodDefinition<object, object>): obje
  * of `TxnRequest`), more than any limit, so the client gets etcd's status for a transaction that is too long.
  */
 function tooManyComparisons(method: MethodDefinition<object, object>): object {
-  const txn = method.requestDeserialize(Buffer.of(0x0a, 0)) as { readonly compare: object[] };
+  const txn = method.requestDeserialize(EMPTY_COMPARISON) as { readonly compare: object[] };
   return { ...txn, compare: new Array(REQUEST_PARTS_MAX + 1).fill(txn.compare[0]) };
 }

@@ -1,6 +1,6 @@
 import type { ServiceDefinition } from "@grpc/grpc-js";
 import { authorization, logIns } from "@holdfast/auth";
-import { ServedMethods } from "@holdfast/grpc-server";
+import { type Authorization, ServedMethods } from "@holdfast/grpc-server";
 import { CLIENT_DEFINITION, withCommonKvMessages } from "@holdfast/protocol";
 import type { ClientServices } from "../client-services.ts";
 import { adminHandlers } from "./admin-handlers.ts";
@@ -18,13 +18,16 @@ import { maintenanceHandlers } from "./maintenance-handlers.ts";
 import { sessionHandlers, withoutLargeCopies } from "./session-handlers.ts";
 import { watchHandlers } from "./watch-handlers.ts";
 
-/** Creates the gRPC services of the client port. */
-export function createGrpcServices(services: ClientServices): ServedMethods {
+/** Creates the gRPC services of one keyspace. `restrict` may refuse more calls than its permissions do. */
+export function createGrpcServices(
+  services: ClientServices,
+  restrict: (own: Authorization) => Authorization = (own) => own,
+): ServedMethods {
   const { replica, calls, authenticator, audit, locks, elections, sessions, headers, ledger } =
     services;
   const bounded = new BoundedRequests();
   const methods = new ServedMethods(
-    authorization(replica, calls, authenticator),
+    restrict(authorization(replica, calls, authenticator)),
     (method, handler) => {
       const audited = audit?.wrap(method, handler) ?? handler;
       return method.path === TXN_PATH ? decodingLongTransactions(audited) : audited;

@@ -1,41 +1,45 @@
 import type { HealthFinding, HealthService } from "@holdfast/service";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 
+export type HealthChecks = Pick<HealthService, keyof HealthService>;
+/** Returns the checks of the keyspace that a request chooses. */
+export type HealthOf = (request: FastifyRequest) => Promise<HealthChecks>;
+
 interface Check {
   readonly name: string;
-  find(): HealthFinding | Promise<HealthFinding>;
+  find(health: HealthChecks): HealthFinding | Promise<HealthFinding>;
 }
 
 /** Adds `/health`, `/livez` and `/readyz`, with etcd's responses. */
 export function healthRoutes(
   app: FastifyInstance,
-  health: HealthService,
+  healthOf: HealthOf,
   checked: (isHealthy: boolean) => void,
 ): void {
   const serializableRead: Check = {
     name: "serializable_read",
-    find: () => health.checkReads({ linearizable: false }),
+    find: (health) => health.checkReads({ linearizable: false }),
   };
   app.get("/health", async (request, reply) => {
-    const finding = await findProblem(health, request);
+    const finding = await findProblem(await healthOf(request), request);
     checked(finding === undefined);
     return reply
       .code(finding === undefined ? 200 : 503)
       .send({ health: String(finding === undefined), reason: finding ?? "" });
   });
-  checkRoutes(app, "/livez", [serializableRead]);
-  checkRoutes(app, "/readyz", [
+  checkRoutes(app, healthOf, "/livez", [serializableRead]);
+  checkRoutes(app, healthOf, "/readyz", [
     {
       name: "data_corruption",
-      find: () => health.checkRunning() ?? health.checkAlarms(["NOSPACE"]),
+      find: (health) => health.checkRunning() ?? health.checkAlarms(["NOSPACE"]),
     },
     serializableRead,
-    { name: "linearizable_read", find: () => health.checkReads({ linearizable: true }) },
-    { name: "non_learner", find: () => health.checkVoter() },
+    { name: "linearizable_read", find: (health) => health.checkReads({ linearizable: true }) },
+    { name: "non_learner", find: (health) => health.checkVoter() },
   ]);
 }
 
-async function findProblem(health: HealthService, request: FastifyRequest): Promise<HealthFinding> {
+async function findProblem(health: HealthChecks, request: FastifyRequest): Promise<HealthFinding> {
   const serializable = parameters(request, "serializable").includes("true");
   const excluded = parameters(request, "exclude");
   return (
@@ -46,23 +50,31 @@ async function findProblem(health: HealthService, request: FastifyRequest): Prom
   );
 }
 
-function checkRoutes(app: FastifyInstance, path: string, checks: readonly Check[]): void {
+function checkRoutes(
+  app: FastifyInstance,
+  healthOf: HealthOf,
+  path: string,
+  checks: readonly Check[],
+): void {
   app.get(path, async (request, reply) => {
     const excluded = parameters(request, "exclude");
     const wanted = checks.filter(({ name }) => !excluded.includes(name));
-    return answerChecks(request, reply, wanted);
+    return answerChecks(request, reply, await healthOf(request), wanted);
   });
   for (const check of checks) {
-    app.get(`${path}/${check.name}`, (request, reply) => answerChecks(request, reply, [check]));
+    app.get(`${path}/${check.name}`, async (request, reply) =>
+      answerChecks(request, reply, await healthOf(request), [check]),
+    );
   }
 }
 
 async function answerChecks(
   request: FastifyRequest,
   reply: FastifyReply,
+  health: HealthChecks,
   checks: readonly Check[],
 ): Promise<FastifyReply> {
-  const findings = await Promise.all(checks.map((check) => check.find()));
+  const findings = await Promise.all(checks.map((check) => check.find(health)));
   const lines = checks.map(({ name }, at) =>
     findings[at] === undefined ? `[+]${name} ok\n` : `[-]${name} failed: ${findings[at]}\n`,
   );

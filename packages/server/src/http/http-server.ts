@@ -2,7 +2,7 @@ import type { Server } from "node:http";
 import { status } from "@grpc/grpc-js";
 import { ETCD_VERSION, type Logger } from "@holdfast/base";
 import { excerpt, ServedMethods, type SharedLimits } from "@holdfast/grpc-server";
-import { ETCD_CLUSTER_VERSION, type Headers, type HealthService } from "@holdfast/service";
+import { ETCD_CLUSTER_VERSION, type Headers } from "@holdfast/service";
 import { type FastifyInstance, type FastifyReply, fastify } from "fastify";
 import type { EventLog } from "../events/event-log.ts";
 import type { FaultService } from "../faults/fault-service.ts";
@@ -15,7 +15,7 @@ import type { NodeMetrics } from "../telemetry/node-metrics.ts";
 import { consoleRoutes, type NodeReportSource, nodeReportRoute } from "./console-routes.ts";
 import { eventRoutes } from "./event-routes.ts";
 import { faultRoutes } from "./fault-routes.ts";
-import { healthRoutes } from "./health-routes.ts";
+import { type HealthOf, healthRoutes } from "./health-routes.ts";
 import { metricsRoute } from "./metrics-route.ts";
 import { queueRequests } from "./request-queue.ts";
 import type { WebAccess } from "./web-access.ts";
@@ -27,15 +27,19 @@ const REQUEST_MS_MAX = 30_000;
 
 /** Probes and scrapers use these routes under names that the node cannot know. The routes return no keys. */
 const ROUTES_FOR_ANY_HOST = /^\/(health|livez|readyz|metrics|version)\b/;
+/** Besides the gateway, a keyspace's own port has only these routes. The others concern the whole node. */
+const ROUTES_OF_A_KEYSPACE = /^\/(health|livez|readyz|version)\b/;
 
 const CORS_HEADERS: Readonly<Record<string, string>> = {
-  "access-control-allow-headers": "accept, content-type, authorization",
+  "access-control-allow-headers": "accept, content-type, authorization, holdfast-keyspace",
   "access-control-allow-methods": "POST, GET, OPTIONS, PUT, DELETE",
   vary: "origin",
 };
 
 export interface HttpParts extends NodeReportSource {
-  readonly health: HealthService;
+  readonly healthOf: HealthOf;
+  /** Whether a port serves only one keyspace. */
+  isKeyspacePort(port: number | undefined): boolean;
   readonly headers: Headers;
   readonly metrics: NodeMetrics;
   readonly methods: ServedMethods;
@@ -83,7 +87,7 @@ export async function createHttpServers(parts: HttpParts): Promise<HttpServers> 
   });
   closeLateUpgrades(app);
   refuseForeignPages(app, parts.access);
-  refuseUnknownPaths(app, parts.logger);
+  refuseUnknownPaths(app, parts);
   app.setErrorHandler((failure, request, reply) => {
     const { statusCode } = failure as { readonly statusCode?: number };
     if (statusCode !== undefined && statusCode < 500) {
@@ -95,7 +99,7 @@ export async function createHttpServers(parts: HttpParts): Promise<HttpServers> 
     );
     return reply.code(500).send({ error: "the request failed unexpectedly; see the node's log" });
   });
-  healthRoutes(app, parts.health, (isHealthy) => parts.metrics.noteHealth(isHealthy));
+  healthRoutes(app, parts.healthOf, (isHealthy) => parts.metrics.noteHealth(isHealthy));
   if (parts.hasGateway) await app.register(gatewayRoutes, { prefix: "/v3", methods });
   app.get("/version", () => ({
     etcdserver: ETCD_VERSION,
@@ -153,10 +157,11 @@ function refuseForeignPages(app: FastifyInstance, access: WebAccess): void {
  *
  * A not-found handler would run too late: fastify first parses the body, and reports its errors as JSON.
  */
-function refuseUnknownPaths(app: FastifyInstance, logger: Logger): void {
+function refuseUnknownPaths(app: FastifyInstance, { logger, isKeyspacePort }: HttpParts): void {
   let hasWarned = false;
   app.addHook("onRequest", ({ is404, url, socket }, reply, next) => {
-    if (!is404 || isOfGateway(url)) return next();
+    const isHidden = isKeyspacePort(socket.localPort) && !ROUTES_OF_A_KEYSPACE.test(url);
+    if (!(is404 || isHidden) || isOfGateway(url)) return next();
     if (!hasWarned && url.startsWith("/v2/")) {
       hasWarned = true;
       logger.warn(

@@ -1,6 +1,7 @@
 import { type Cancel, type Clock, type Millis, mainAddress } from "@holdfast/base";
 import { isReserved, type ReplicaApi } from "@holdfast/replica";
 import type { Admission } from "../admission/admission.ts";
+import type { AddressesOf } from "../cluster-service.ts";
 import { degradationLevel } from "../degradation-level.ts";
 import type { SessionMembers } from "./session-messages.ts";
 
@@ -10,6 +11,7 @@ export interface MembershipPollerParts {
   readonly admission: Pick<Admission, "hasRefused">;
   /** The zones of the nodes by their names. */
   readonly zones: ReadonlyMap<string, string>;
+  readonly addressesOf?: AddressesOf | undefined;
   /** Called when the members, the leader or the degradation level of this node have changed. */
   changed(members: SessionMembers): void;
   /** Called when this node has stopped, for example because it was removed. */
@@ -30,9 +32,11 @@ export class MembershipPoller {
   }
 
   members(): SessionMembers {
-    const { replica, zones } = this.#parts;
+    const { replica, zones, addressesOf } = this.#parts;
     const { membership, leader } = replica.status();
-    const joined = membership.profiles.filter((profile) => !isReserved(profile));
+    const joined = membership.profiles
+      .filter((profile) => !isReserved(profile))
+      .map((profile) => ({ ...profile, ...addressesOf?.(profile.name) }));
     // During an election the former leader stays, so that clients hear only of its successor.
     this.#leaderEndpoint =
       joined.find(({ id }) => id === leader)?.clientAddress ?? this.#leaderEndpoint;

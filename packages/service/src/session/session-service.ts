@@ -1,4 +1,5 @@
 import { OverloadedError } from "@holdfast/replica";
+import type { AddressesOf } from "../cluster-service.ts";
 import type { Identity } from "../identity.ts";
 import { MembershipPoller } from "./membership-poller.ts";
 import { SessionCloser } from "./session-closer.ts";
@@ -8,6 +9,7 @@ import { type SessionPorts, SessionStream } from "./session-stream.ts";
 interface SessionServicePorts extends SessionPorts {
   /** The zones of the nodes by their names. */
   readonly zones?: ReadonlyMap<string, string>;
+  readonly addressesOf?: AddressesOf | undefined;
 }
 
 /** The session streams of a node. It informs their clients about changes of the membership and of the degradation level. */
@@ -18,7 +20,7 @@ export class SessionService {
   readonly #closer: SessionCloser;
   #isDraining = false;
 
-  constructor({ zones = new Map(), ...ports }: SessionServicePorts) {
+  constructor({ zones = new Map(), addressesOf, ...ports }: SessionServicePorts) {
     const { clock } = ports;
     this.#ports = ports;
     this.#members = new MembershipPoller({
@@ -26,6 +28,7 @@ export class SessionService {
       replica: ports.replica,
       admission: ports.calls.admission,
       zones,
+      addressesOf,
       changed: (members) => {
         for (const stream of this.#streams) stream.changed(members);
       },

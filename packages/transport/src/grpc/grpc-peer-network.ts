@@ -1,3 +1,5 @@
+import { connect, Socket } from "node:net";
+import type { Duplex } from "node:stream";
 import {
   type Cancel,
   type Clock,
@@ -7,6 +9,7 @@ import {
   messageOf,
   type Random,
 } from "@holdfast/base";
+import type { ClientSocket } from "@holdfast/grpc-server";
 import type {
   PeerEvents,
   PeerIdentity,
@@ -25,7 +28,7 @@ import { decodeIdentity, encodeIdentity } from "./identity-codec.ts";
 import { PeerClient } from "./peer-client.ts";
 import { PeerLinks } from "./peer-links.ts";
 import { PeerReceiver } from "./peer-receiver.ts";
-import { PeerServer } from "./peer-server.ts";
+import { FORWARDING_PREFACE, PeerServer } from "./peer-server.ts";
 import { dialWithTls, type PeerTls } from "./peer-tls.ts";
 import type { Dial } from "./tcp-probe.ts";
 
@@ -41,6 +44,8 @@ export interface GrpcPeerNetworkParts {
   readonly linkFaults?: LinkFaults | undefined;
   /** Without it, the peers are not authenticated. */
   readonly tls?: PeerTls | undefined;
+  /** Takes the connections of {@link GrpcPeerNetwork.dialForwarding}. Default: the node closes them. */
+  readonly serveForwarded?: (socket: ClientSocket) => void;
   /** Called every 5 s for each connected peer with its response time. */
   readonly roundTrip?: (to: MemberId, seconds: number) => void;
 }
@@ -139,6 +144,16 @@ export class GrpcPeerNetwork implements PeerNetwork {
     });
     this.#sources.add(source);
     return source;
+  }
+
+  /** Opens a connection for the calls of clients to the member with this name; `undefined` if it is not a peer. */
+  dialForwarding(name: string): Duplex | undefined {
+    const address = this.#links.all.findLast(({ profile }) => profile.name === name)?.address;
+    if (address === undefined) return undefined;
+    const socket = this.#connect?.(address) ?? connect(parsePeerAddress(address));
+    if (socket instanceof Socket) socket.setNoDelay(true);
+    socket.write(FORWARDING_PREFACE);
+    return socket;
   }
 
   stats(): readonly PeerStats[] {

@@ -43,8 +43,13 @@ import { decodeSnapshotRequest, encodeSnapshotChunk } from "./snapshot-codec.ts"
 
 /** The first bytes of every HTTP/2 connection (RFC 9113, section 3.4). */
 const PREFACE = Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", "latin1");
+/** A node sends these bytes before HTTP/2 on a connection for the calls of its clients. As long as {@link PREFACE}. */
+export const FORWARDING_PREFACE: Buffer = Buffer.from("HOLDFAST FORWARDING/1.0\n", "latin1");
+/** The limit of such connections, as a multiple of that of the others. They must not keep a member from connecting. */
+const FORWARDING_CONNECTIONS_FACTOR = 2;
 
 export interface PeerServerParts {
+  readonly serveForwarded?: (socket: ClientSocket) => void;
   readonly identity: () => PeerIdentity;
   readonly limits: PeerLimits;
   readonly clock: Clock;
@@ -70,6 +75,7 @@ export class PeerServer {
   /** All open sockets, and the connections of those that have sent the HTTP/2 preface. */
   readonly #sockets = new Map<ClientSocket, ClientConnection | undefined>();
   readonly #streams = new Set<IncomingStream>();
+  #forwarding = 0;
   #stopping: Promise<void> | undefined;
 
   constructor(parts: PeerServerParts, receiver: PeerReceiver, links: PeerLinks) {
@@ -77,7 +83,8 @@ export class PeerServer {
     this.#receiver = receiver;
     this.#links = links;
     const { connectionsMax } = parts.limits;
-    this.#listeners = new Listeners(parts.logger, { noDelay: true, connectionsMax });
+    const uncounted = (): number => this.#forwarding;
+    this.#listeners = new Listeners(parts.logger, { noDelay: true, connectionsMax, uncounted });
     this.#handshakes =
       parts.tls &&
       new TlsHandshakes(
@@ -164,15 +171,27 @@ export class PeerServer {
       if (!Buffer.isBuffer(chunk)) return;
       seen = Buffer.concat([seen, chunk]);
       const compared = Math.min(seen.length, PREFACE.length);
-      if (PREFACE.compare(seen, 0, compared, 0, compared) !== 0) socket.destroy();
+      const preface = seen[0] === PREFACE[0] ? PREFACE : FORWARDING_PREFACE;
+      if (preface.compare(seen, 0, compared, 0, compared) !== 0) socket.destroy();
       if (socket.destroyed || seen.length < PREFACE.length) return;
       cancel();
       socket.off("readable", look);
+      if (preface !== PREFACE) return this.#handOver(socket, seen.subarray(preface.length));
       socket.unshift(seen);
       this.#serve(socket);
     };
     socket.on("readable", look);
     socket.once("end", () => socket.destroy());
+  }
+
+  #handOver(socket: ClientSocket, received: Buffer): void {
+    const { serveForwarded, limits } = this.#parts;
+    const isFull = this.#forwarding >= FORWARDING_CONNECTIONS_FACTOR * limits.connectionsMax;
+    if (serveForwarded === undefined || isFull) return void socket.destroy();
+    this.#forwarding++;
+    socket.once("close", () => this.#forwarding--);
+    socket.unshift(received);
+    serveForwarded(socket);
   }
 
   #serve(socket: ClientSocket): void {
