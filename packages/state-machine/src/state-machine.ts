@@ -40,7 +40,7 @@ import { nextRollingHash, RecentHashes } from "./hash/rolling-hash.ts";
 import { KeyIndex } from "./key-index/key-index.ts";
 import { KEY_INDEX_LIMITS } from "./key-index/key-index-limits.ts";
 import { LeaseTable } from "./leases/lease-table.ts";
-import { fetchRecords } from "./read/current-rows.ts";
+
 import type { StatePoint } from "./read/state-point.ts";
 import { decodeMeta, encodeMeta, FRESH_STATE, type StateMeta } from "./rows/meta-row.ts";
 import { RowEncoder } from "./rows/row-encoder.ts";
@@ -317,7 +317,7 @@ export class StateMachine {
     for (const operation of this.#operationsOf(prepared)) {
       sequence++;
       const keys = keysToFetch(prepared, sequence - batch.firstSequence);
-      if (keys) this.#revision.begin(yield* fetchRecords(keys, this.#revision));
+      if (keys) yield* this.#revision.begin(keys);
       if (operation.kind === "session-open" && sessionBatch === undefined) {
         const opened = this.#sessions.open(batch, operation, index);
         if (typeof opened === "string") {
@@ -387,11 +387,8 @@ export class StateMachine {
     if (key === undefined || operation.kind !== "put" || !isPlainPut(operation)) return undefined;
     if (this.#auth.isEnabled || this.#alarms.refusal(operation) !== undefined) return undefined;
     if (sessionBatch?.statusOf(sequence) !== "new") return undefined;
-    return this.#endOperation(
-      applyPlainPut(key, operation, this.#revision),
-      sequence,
-      sessionBatch,
-    );
+    const result = applyPlainPut(key, operation, this.#revision);
+    return result && this.#endOperation(result, sequence, sessionBatch);
   }
 
   /** Applies an operation unless its session shows that it was applied before (decision 29). */
@@ -404,6 +401,7 @@ export class StateMachine {
       return { kind: "session-open", revision: this.#revision.revision };
     }
     if (sessionBatch === undefined) return this.#failed({ reason: "session-expired" });
+    if (!this.#revision.isFetched) yield* this.#revision.fetch();
     switch (sessionBatch.statusOf(sequence)) {
       case "forgotten":
         return this.#failed({ reason: "sequence-forgotten" });

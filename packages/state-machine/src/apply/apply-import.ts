@@ -1,7 +1,7 @@
 import { assert, type LogIndex, type Revision, type Steps, toByteString } from "@holdfast/base";
 import type { AuthChange, KeyEvent } from "@holdfast/protocol/commands";
 import type { Lease } from "../leases/lease-table.ts";
-import { fetchRecords } from "../read/current-rows.ts";
+
 import type { RevisionWriter } from "./revision-writer.ts";
 
 /** A part of the data of another store. The state machine trusts it, so the caller checks all limits. */
@@ -27,7 +27,8 @@ export function* applyImport(
     writer.leases.checkpoint({ ...lease, renewedIndex: index });
   }
   const keys = new Set(events.map(({ key }) => toByteString(key)));
-  writer.begin(yield* fetchRecords([...keys], writer));
+  yield* writer.begin([...keys]);
+  yield* writer.fetch();
   for (const [at, event] of events.entries()) {
     if (event.modRevision !== events[at - 1]?.modRevision) {
       writer.endOperation();

@@ -32,13 +32,15 @@ export function* applyPut(
   return yield* writePut(put, writer);
 }
 
-/** Like {@link applyPut}, for a put without options. It cannot fail, and reads no rows. */
+/** Like {@link applyPut}, for a put without options. It reads no rows, and returns `undefined` if it would have to. */
 export function applyPlainPut(
   key: ByteString,
   put: PutOperation,
   writer: RevisionWriter,
-): PutResult {
-  writer.put(key, writer.records.get(key), put);
+): PutResult | undefined {
+  const previous = writer.known(key);
+  if (previous === undefined) return undefined;
+  writer.put(key, previous ?? undefined, put);
   return { kind: "put", revision: writer.revision, prevKv: undefined };
 }
 

@@ -1,4 +1,12 @@
-import { type ByteString, fromByteString, type Revision, type RowWriter } from "@holdfast/base";
+import {
+  assert,
+  type ByteString,
+  fromByteString,
+  pauseIfDue,
+  type Revision,
+  type RowWriter,
+  type Steps,
+} from "@holdfast/base";
 import {
   PART_COPIED_BYTES,
   PART_DELETIONS,
@@ -6,10 +14,16 @@ import {
 } from "@holdfast/protocol/commands";
 import type { KeyIndex } from "../key-index/key-index.ts";
 import type { LeaseTable } from "../leases/lease-table.ts";
+import { fetchRecords } from "../read/current-rows.ts";
 import { ResponseBudget } from "../read/response-budget.ts";
 import type { RowSource } from "../read/state-point.ts";
 import { eventBytesMax, OpenBlock, rowBytesOf, tombstone } from "../rows/block.ts";
-import { type CurrentRecord, encodeCurrent, INLINE_VALUE_BYTES } from "../rows/current-row.ts";
+import {
+  type CurrentRecord,
+  decodeCurrent,
+  encodeCurrent,
+  INLINE_VALUE_BYTES,
+} from "../rows/current-row.ts";
 import { RowEncoder } from "../rows/row-encoder.ts";
 import { blockKey, currentKey, type EventReference, type RowLayout } from "../rows/row-layout.ts";
 import type { StateMachineOptions } from "../state-machine-options.ts";
@@ -52,7 +66,8 @@ export class RevisionWriter implements RowSource {
   readonly #history: HistoryWriter;
   readonly #encoder = new RowEncoder();
   readonly #inlineBytesMax: number;
-  #records = new Map<ByteString, CurrentRecord | undefined>();
+  #keys: readonly ByteString[] = [];
+  #records: Map<ByteString, CurrentRecord | undefined> | undefined;
   #lastRevision: Revision;
   #sub = 0;
   #unpublishedBytes = 0;
@@ -94,13 +109,32 @@ export class RevisionWriter implements RowSource {
 
   /** The latest versions of the prefetched keys, including all changes so far. */
   get records(): ReadonlyMap<ByteString, CurrentRecord | undefined> {
+    assert(this.#records !== undefined, "the keys of an operation are fetched before it runs");
     return this.#records;
   }
 
-  /** Starts an entry, or a part of an entry of puts, with its prefetched records. */
-  begin(records: Map<ByteString, CurrentRecord | undefined>): void {
-    this.#records = records;
+  /** The latest version of a key that the entry puts; `null` if there is none, `undefined` if it must be fetched. */
+  known(key: ByteString): CurrentRecord | null | undefined {
+    if (this.#records !== undefined) return this.#records.get(key) ?? null;
+    const row = this.keyIndex.get(key, this.revision);
+    return row && decodeCurrent(row);
+  }
+
+  get isFetched(): boolean {
+    return this.#records !== undefined;
+  }
+
+  /** Starts an entry, or a part of an entry of puts, that looks up these keys. */
+  *begin(keys: readonly ByteString[]): Steps<void> {
+    this.#keys = keys;
+    this.#records = undefined;
     this.#deletions = 0;
+    yield* pauseIfDue();
+  }
+
+  /** Reads the {@link records}. Plain puts need none while the key index knows their keys. */
+  *fetch(): Steps<void> {
+    this.#records = yield* fetchRecords(this.#keys, this);
   }
 
   /** Writes a new version of a key; `previous` is its latest one. A version from another store keeps its `imported` numbers. */
@@ -146,7 +180,7 @@ export class RevisionWriter implements RowSource {
       blockSub,
       ordinal,
     };
-    this.#records.set(key, record);
+    this.#records?.set(key, record);
     const row = encodeCurrent(this.#encoder, record);
     this.#rows.put(currentKey(this.layout, key), row);
     this.keyIndex.set(key, row, modRevision, previous !== undefined);
@@ -208,12 +242,12 @@ export class RevisionWriter implements RowSource {
     this.#deletions++;
     const revision = this.#lastRevision + 1;
     const at = { key: fromByteString(key), modRevision: revision, sub: this.#sub++ };
-    const event: AppliedEvent = { ...tombstone(at), before: this.#records.get(key) };
+    const event: AppliedEvent = { ...tombstone(at), before: this.records.get(key) };
     this.changes.add(event);
     const reference = this.#addToBlock(event);
     // Only prefetched keys can be put.
-    const mayRepeat = this.#records.has(key);
-    if (mayRepeat) this.#records.set(key, undefined);
+    const mayRepeat = this.records.has(key);
+    if (mayRepeat) this.#records?.set(key, undefined);
     this.#rows.delete(currentKey(this.layout, key));
     this.keyIndex.set(key, undefined, revision, true);
     this.leases.moveKey(key, lease, 0n);

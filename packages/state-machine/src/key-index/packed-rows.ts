@@ -22,6 +22,8 @@ export class PackedRows {
   /** Where the live entries start, in the order of their keys. */
   #starts = new Int32Array(0);
   #end = 0;
+  /** The position that {@link get} has found last. A write usually follows a read of its key. */
+  #found = 0;
   size = 0;
   /** The size of the live entries. */
   liveBytes = 0;
@@ -40,6 +42,7 @@ export class PackedRows {
   /** Returns a copy of the key's row. */
   get(key: ByteString): Uint8Array | undefined {
     const at = this.#search(key);
+    this.#found = at < 0 ? ~at : at;
     return at < 0 ? undefined : this.rowAt(at);
   }
 
@@ -60,7 +63,7 @@ export class PackedRows {
   /** Copies the key's new row. */
   set(key: ByteString, row: Uint8Array): void {
     const start = this.#append(key, row);
-    const at = this.#search(key);
+    const at = this.#search(key, Math.min(this.#found, this.size - 1));
     if (at < 0) this.#insert(~at, start);
     else {
       this.liveBytes -= this.#bytesAt(at);
@@ -85,16 +88,15 @@ export class PackedRows {
     return part;
   }
 
-  /** Returns the position of a key, or else the bitwise complement of its rank. */
-  #search(key: ByteString): number {
+  /** Returns the position of a key, or else the bitwise complement of its rank. Tries `guess` first. */
+  #search(key: ByteString, guess: number = this.size >>> 1): number {
     const bytes = this.#bytes;
     let low = 0;
     let high = this.size;
     // All keys between two keys have the prefix that both share with `key`, so a comparison skips it.
     let sharedBelow = 0;
     let sharedAbove = 0;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
+    for (let middle = guess; low < high; middle = (low + high) >>> 1) {
       const start = this.#starts[middle] as number;
       const length = this.#view.getInt32(start);
       const first = start + HEADER_BYTES;

@@ -29,6 +29,9 @@ export class PageTable {
   readonly #pages: Page[] = [];
   /** The counts that differ from the `page` rows, by lower bound; `undefined` if the page is gone. */
   readonly #unwritten = new Map<ByteString, number | undefined>();
+  /** The last result of {@link positionOf}. A write usually follows a read of its key. */
+  #lastKey: ByteString | undefined;
+  #lastPosition = 0;
   #valueBytes = 0;
   /** The memory of the loaded pages. */
   loadedBytes = 0;
@@ -74,6 +77,7 @@ export class PageTable {
 
   /** The position of the page whose range has the key. */
   positionOf(key: ByteString): number {
+    if (key === this.#lastKey) return this.#lastPosition;
     let low = 0;
     let high = this.#pages.length - 1;
     while (low < high) {
@@ -81,6 +85,8 @@ export class PageTable {
       if (this.at(middle).from <= key) low = middle;
       else high = middle - 1;
     }
+    this.#lastKey = key;
+    this.#lastPosition = low;
     return low;
   }
 
@@ -152,6 +158,7 @@ export class PageTable {
     const lower = this.at(position);
     this.#addMemory(lower, -1);
     const upper = lower.splitOff(bound, count);
+    this.#lastKey = undefined;
     this.#pages.splice(position + 1, 0, upper);
     for (const page of [lower, upper]) {
       this.#addMemory(page, 1);
@@ -174,6 +181,7 @@ export class PageTable {
     this.#addMemory(upper, -1);
     lower.merge(upper);
     this.#addMemory(lower, 1);
+    this.#lastKey = undefined;
     this.#pages.splice(position + 1, 1);
     this.#unwritten.set(lower.from, lower.count).set(upper.from, undefined);
     return true;

@@ -59,8 +59,19 @@ export class RowDecoder {
 
   varint(): number {
     let value = 0;
-    let scale = 1;
-    for (let length = 0; length < 8; length++) {
+    // Four bytes fit into an integer, for which V8 needs no floating point.
+    for (let shift = 0; shift < 28; shift += 7) {
+      const byte = this.byte();
+      value |= (byte & 0x7f) << shift;
+      if (byte < 0x80) return value;
+    }
+    return this.#longVarint(value);
+  }
+
+  #longVarint(low: number): number {
+    let value = low;
+    let scale = 2 ** 28;
+    for (let length = 4; length < 8; length++) {
       const byte = this.byte();
       value += (byte & 0x7f) * scale;
       if (byte < 0x80) {

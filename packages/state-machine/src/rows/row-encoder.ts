@@ -13,6 +13,8 @@ const LOOPED_BYTES_MAX = 96;
  */
 export class RowEncoder {
   #slab: Uint8Array = new Uint8Array(0);
+  /** Reading `buffer`, as `subarray` does, costs as much as creating a view. */
+  #slabBuffer: ArrayBufferLike = this.#slab.buffer;
   #start = 0;
   #at = 0;
   #bytes: Uint8Array = this.#slab;
@@ -33,6 +35,7 @@ export class RowEncoder {
     }
     if (this.#start + bytesMax > this.#slab.length) {
       this.#slab = new Uint8Array(SLAB_BYTES);
+      this.#slabBuffer = this.#slab.buffer;
       this.#start = 0;
     }
     this.#bytes = this.#slab;
@@ -78,12 +81,16 @@ export class RowEncoder {
 
   /** Seven bits in each byte, lowest first, for a whole number below 2^53: 1 to 8 bytes. */
   varint(value: number): this {
+    const bytes = this.#bytes;
+    let at = this.#at;
     let left = value;
     while (left >= 0x80) {
-      this.byte((left % 0x80) | 0x80);
+      bytes[at++] = left | 0x80;
       left = left > 0x7fff_ffff ? Math.floor(left / 0x80) : left >>> 7;
     }
-    return this.byte(left);
+    bytes[at++] = left;
+    this.#at = at;
+    return this;
   }
 
   raw(bytes: Uint8Array): this {
@@ -105,7 +112,7 @@ export class RowEncoder {
 
   finish(): Uint8Array {
     if (this.#own) return this.#finishOwn();
-    const row = this.#bytes.subarray(this.#start, this.#at);
+    const row = new Uint8Array(this.#slabBuffer, this.#start, this.#at - this.#start);
     this.#start = this.#at;
     return row;
   }
