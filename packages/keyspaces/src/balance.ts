@@ -24,7 +24,7 @@ export function balanceReplicas(
   );
   const shifts = movable.flatMap((keyspace) =>
     targets
-      .filter(({ name }) => !keyspace.nodes.includes(name))
+      .filter(({ name, failed }) => !keyspace.nodes.includes(name) && !failed?.has(keyspace.name))
       .flatMap(({ name: to }) =>
         keyspace.nodes.map((from) => {
           const after = keyspace.nodes.map((name) => (name === from ? to : name));

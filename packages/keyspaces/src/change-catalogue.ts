@@ -25,7 +25,7 @@ const BOUND_USERS_LENGTH_MAX = 32 * 1024;
 /** The number of dropped keyspaces that the catalogue remembers. */
 const DROPPED_MAX = 1024;
 
-/** What an operator asks for. Each request names its keyspace by id, so it is safe to repeat. */
+/** What an operator asks for. Each request names its keyspace by id, so it never hits a later one of the same name. */
 export type CatalogueRequest =
   | {
       readonly kind: "create";

@@ -12,6 +12,8 @@ export interface NodeView {
   readonly isStable: boolean;
   /** Such a node never votes, so it gets no replicas. */
   readonly isReadReplica: boolean;
+  /** The names of the keyspaces whose replica has recently failed there. They do not move to this node. */
+  readonly failed?: ReadonlySet<string>;
   /** `undefined` without a recent one. */
   readonly report: NodeReport | undefined;
 }
@@ -67,5 +69,6 @@ export function candidates(
       (node) =>
         !placement.includes(node.name) && isAvailable(catalogue, node) && hasRoom(catalogue, node),
     )
+    .filter(({ failed }) => !failed?.has(keyspace.name))
     .sort((a, b) => cost(a) - cost(b) || count(a) - count(b));
 }

@@ -22,6 +22,8 @@ const REVIEW_MS: Millis = 1_000;
 const AFTER_MOVES_MS: Millis = 250;
 /** The longest pause between two transfers of a keyspace's leadership, in ms. */
 const TRANSFER_PAUSE_MS_MAX = 300_000;
+/** A keyspace avoids a node on which its replica has failed for this many times `deadAfterMs`. */
+const AVOIDED_DEAD_TIMES = 5;
 
 /**
  * Changes the catalogue and carries out the moves of {@link reviewPlacement}, while this node leads the system group.
@@ -38,6 +40,8 @@ export class Controller {
     ClusterId,
     { readonly at: Millis; readonly to: number; readonly pauseMs: Millis }
   >();
+  /** When a node has last reported a lasting failure of its replica of a keyspace. */
+  readonly #failedAt = new Map<string, Millis>();
   #isRunning = false;
 
   constructor(system: Replica, catalogue: KnownCatalogue, links: NodeLinks, host: KeyspaceHost) {
@@ -155,6 +159,21 @@ export class Controller {
     this.#transfers.set(keyspace, { at, to, pauseMs: Math.min(pauseMs, TRANSFER_PAUSE_MS_MAX) });
   }
 
+  /** See {@link NodeView.failed}. The node itself forgets the failure when it deletes the replica. */
+  #failedOn(node: string, deadAfterMs: Millis): ReadonlySet<string> {
+    const now = this.#host.clock.now();
+    for (const { keyspace, problem } of this.#links.recentReport(node)?.replicas ?? []) {
+      if ((problem?.forMs ?? 0) >= deadAfterMs) this.#failedAt.set(`${keyspace} ${node}`, now);
+    }
+    for (const [key, at] of this.#failedAt) {
+      if (now - at > AVOIDED_DEAD_TIMES * deadAfterMs) this.#failedAt.delete(key);
+    }
+    const { keyspaces } = this.#catalogue.current;
+    return new Set(
+      keyspaces.filter(({ id }) => this.#failedAt.has(`${id} ${node}`)).map(({ name }) => name),
+    );
+  }
+
   /**
    * Returns `undefined` unless this node leads.
    *
@@ -178,6 +197,7 @@ export class Controller {
         missingMs,
         isStable: condition === "healthy" && forMs >= stableMs(healing),
         isReadReplica: this.#system.isReadReplica(id),
+        failed: this.#failedOn(name, healing.deadAfterMs),
         report: this.#links.recentReport(name),
       });
     }

@@ -24,6 +24,8 @@ import { memberReport, type ReplicaReport } from "./reports.ts";
 const CHECK_MS: Millis = 500;
 /** The pause before a node opens a failed replica again doubles up to this time, in ms. */
 const RETRY_MS_MAX = 30_000;
+/** A replica has recovered from its failures when it has run for this time, in ms. */
+const RECOVERED_MS = 10_000;
 
 /** What the replicas of a node share. */
 export interface Hosting {
@@ -55,6 +57,7 @@ export class HostedKeyspace {
   #failingSince: Millis | undefined;
   #failedAt: Millis = Number.NEGATIVE_INFINITY;
   #retryMs: Millis = 0;
+  #undeleted: string | undefined;
   #closing: Promise<void> | undefined;
 
   constructor(id: ClusterId, hosting: Hosting, host: KeyspaceHost) {
@@ -109,10 +112,12 @@ export class HostedKeyspace {
         return undefined;
       }
       await this.#run(stores.find(({ state }) => state === undefined));
-      const isDone = this.#isInService && stores.every(({ state }) => state !== "damaged");
+      const isDone =
+        this.#isInService && stores.every(({ state }) => state === undefined || state === "kept");
       return isDone || this.#keyspace === undefined ? undefined : CHECK_MS;
     } catch (failure) {
-      this.#failed(failure);
+      // A running replica reports its own failures.
+      if (this.open === undefined) this.#failed(failure);
       return Math.max(CHECK_MS, this.#retryMs);
     }
   }
@@ -142,11 +147,27 @@ export class HostedKeyspace {
         );
       } else if (await this.#isUnneeded(store)) {
         if (isCurrent) await this.#release();
-        await this.#files.remove(store);
-        this.#host.logger.info({ path: pathOf(store) }, "the node has deleted a replica");
+        await this.#delete(store);
       }
     }
     return this.#stores();
+  }
+
+  /** A directory that cannot be deleted must not keep the next store from running. */
+  async #delete(store: Store): Promise<void> {
+    const path = pathOf(store);
+    try {
+      await this.#files.remove(store);
+      this.#host.logger.info({ path }, "the node has deleted a replica");
+    } catch (failure) {
+      if (store.state === undefined) throw failure;
+      if (path !== this.#undeleted)
+        this.#host.logger.warn(
+          { path, why: messageOf(failure) },
+          "the node cannot delete a former replica",
+        );
+      this.#undeleted = path;
+    }
   }
 
   /** The state that the current store gets after its failure; `undefined` if it may run again. */
@@ -214,10 +235,9 @@ export class HostedKeyspace {
       this.#steps.wake();
     };
     open.replica.onFailure(failed);
-    open.replica.onChange(({ role, leader, hasJoined }) => {
+    open.replica.onChange(({ role, leader }) => {
       // A removed replica stops again after each start, until its group confirms the removal.
       if (role === "stopped") this.#pauseOpening();
-      if (leader !== undefined && hasJoined) this.#failingSince = undefined;
       if (leader === undefined) this.#steps.wake();
       this.#hosting.changed();
     });
@@ -232,7 +252,10 @@ export class HostedKeyspace {
     }
     // A later error must not hide that the store is damaged.
     if (this.#verdict() === undefined) this.#failure = { cause };
-    this.#failingSince ??= this.#host.clock.now();
+    const now = this.#host.clock.now();
+    // A replica that fails again soon after each start has not recovered.
+    if (now - this.#failedAt > this.#retryMs + RECOVERED_MS) this.#failingSince = now;
+    this.#failingSince ??= now;
     this.#pauseOpening();
     this.#hosting.changed();
   }

@@ -312,8 +312,7 @@ export class Keyspaces {
       } catch (failure) {
         if (!(failure instanceof HoldfastError)) throw failure;
         if (failure.outcome === "unknown") unknown = failure;
-        const mayPass = failure.retryable || failure === unknown;
-        if (!mayPass || !(await this.#pause(call))) throw unknown ?? failure;
+        if (!mayRepeat(request, failure) || !(await this.#pause(call))) throw unknown ?? failure;
       }
     }
   }
@@ -361,6 +360,11 @@ export class Keyspaces {
 }
 
 type Creation = Extract<CatalogueRequest, { readonly kind: "create" }>;
+
+function mayRepeat({ kind }: CatalogueRequest, { outcome, retryable }: HoldfastError): boolean {
+  // A second update or drain could undo another operator's change.
+  return outcome === "unknown" ? kind === "create" || kind === "drop" : retryable;
+}
 
 function byName(a: { readonly name: string }, b: { readonly name: string }): number {
   return a.name < b.name ? -1 : 1;

@@ -195,6 +195,26 @@ test("a move whose target dies gets another target", () => {
   expect(model.replicaCounts).toEqual([0, 1, 1, 0, 1, 0]);
 });
 
+test.each<Partial<NodeView>>([
+  { report: { bootId: "", sequence: 1, takesWork: false, replicas: [] } },
+  {
+    failed: new Set(["k1"]),
+    report: {
+      bootId: "",
+      sequence: 1,
+      takesWork: true,
+      replicas: [{ keyspace: 1 as ClusterId, problem: { text: "", forMs: DEAD_MS } }],
+    },
+  },
+])("a move whose target has a full or broken disk gets another target", (change) => {
+  const model = new Model("abcabc", 1);
+  model.kill("n1");
+  model.step();
+  model.changes["n4"] = change;
+  model.settle();
+  expect(model.replicaCounts).toEqual([0, 1, 1, 0, 1, 0]);
+});
+
 test("an impossible drain and the 33rd replica are refused", () => {
   expect(() => new Model("abc", 31).drain("n1")).toThrow("without n1 only 2 can take a replica");
   expect(() => new Model("abc", 32)).toThrow("at most 32 replicas");

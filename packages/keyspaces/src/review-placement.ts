@@ -8,6 +8,8 @@ import { GroupView } from "./reports.ts";
 
 /** The controller begins no further move while this number of keyspaces move a replica. */
 const MOVES_MAX = 3;
+/** The same for a move that only improves the balance, so that such moves cannot block a repair. */
+const BALANCING_MOVES_MAX = 2;
 
 /** What the leader of the system group knows. */
 export interface PlacementView {
@@ -117,6 +119,16 @@ class Review {
         return this.#note(keyspace, "it has no leader, so its replicas cannot move");
       if (leader.isChanging) return this.#note(keyspace, "its membership is changing");
     }
+    const abandoned = group.members.find(
+      ({ node, votes }) => !votes && !keyspace.nodes.includes(node),
+    );
+    if (abandoned !== undefined) {
+      return this.#ask(
+        keyspace,
+        { kind: "remove-learner", member: abandoned.id },
+        `the learner on ${abandoned.node} leaves`,
+      );
+    }
     // While a replica arrives, only that one may get another node.
     const pending = arriving(keyspace, group);
     const movable = pending.length > 0 ? pending : keyspace.nodes;
@@ -135,6 +147,8 @@ class Review {
     const node = nodes.find((each) => each.name === name);
     if (node === undefined) return `${name} has left the cluster`;
     if (catalogue.drained.includes(name)) return `${name} is drained`;
+    const hasVoter = group.members.some((member) => member.node === name && member.votes);
+    if (!hasVoter && node.report?.takesWork === false) return `${name} stops or has a full disk`;
     const forMs = node.missingMs ?? group.replicas.get(name)?.problem?.forMs;
     if (forMs === undefined) return undefined;
     const what =
@@ -180,14 +194,6 @@ class Review {
   #followCatalogue(keyspace: Keyspace, group: GroupView): void {
     const { members, leader, voting } = group;
     const unwanted = members.filter(({ node }) => !keyspace.nodes.includes(node));
-    const abandoned = unwanted.find(({ votes }) => !votes);
-    if (abandoned !== undefined) {
-      return this.#ask(
-        keyspace,
-        { kind: "remove-learner", member: abandoned.id },
-        `the learner on ${abandoned.node} leaves`,
-      );
-    }
     const learner = members.find(({ votes }) => !votes);
     if (learner !== undefined) return this.#note(keyspace, `${learner.node} catches up`);
     const [node] = arriving(keyspace, group);
@@ -221,7 +227,9 @@ class Review {
       ({ missingMs }) => missingMs === undefined || missingMs >= deadAfterMs,
     );
     const move =
-      isCalm && this.#moving < MOVES_MAX ? balanceReplicas(catalogue, settled, nodes) : undefined;
+      isCalm && this.#moving < BALANCING_MOVES_MAX
+        ? balanceReplicas(catalogue, settled, nodes)
+        : undefined;
     if (move !== undefined) {
       const { keyspace, from, to, why } = move;
       const placement = keyspace.nodes.map((name) => (name === from ? to : name));

@@ -16,13 +16,19 @@ export async function forceNewCluster(
 ): Promise<WalRecovered> {
   const { self, log, membershipCodec, random, logger } = parts;
   const memberships = loggedMemberships(recovered, membershipCodec);
-  const { profiles, clusterVersion } = memberships.at(-1) ?? NO_MEMBERSHIP;
+  const { profiles, clusterVersion, catalogue } = memberships.at(-1) ?? NO_MEMBERSHIP;
   const others = profiles.filter(({ storeId }) => storeId !== self.storeId);
   if (others.length === 0) return recovered;
   const id = randomWireId(random) as MemberId;
   const { name, storeId, peerAddress, clientAddress } = self;
   const own = { id, name, storeId, peerAddress, clientAddress };
-  const alone = { ...NO_MEMBERSHIP, clusterVersion, voters: [id], profiles: [own] };
+  const alone = {
+    ...NO_MEMBERSHIP,
+    clusterVersion,
+    voters: [id],
+    profiles: [own],
+    ...(catalogue !== undefined && { catalogue }),
+  };
   const index = recovered.lastIndex + 1;
   const term = recovered.head.hardState.term + 1;
   const entry = {
