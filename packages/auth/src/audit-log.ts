@@ -27,6 +27,8 @@ const QUIET: ReadonlySet<string> = new Set([
   "/holdfast.v1.Admin/ExplainHealing",
   "/holdfast.v1.Admin/DescribeNode",
   "/holdfast.v1.Admin/DescribeLoad",
+  "/holdfast.v1.Keyspaces/ListKeyspaces",
+  "/holdfast.v1.Keyspaces/DescribeKeyspace",
   "/grpc.health.v1.Health/Check",
   "/grpc.health.v1.Health/Watch",
   "/grpc.health.v1.Health/List",
@@ -48,7 +50,8 @@ const SHOWN_FIELDS: ReadonlySet<string> = new Set(
   (
     "name user role roles perm permission permType type key range_end rangeEnd range action change " +
     "ID id memberID targetID target_id peerURLs isLearner alarm revision " +
-    "add remove promote update healing peer_address client_address learner paused force"
+    "add remove promote update healing peer_address client_address learner paused force " +
+    "replicas settings quota_bytes leader_zone requests_per_second users names undo"
   ).split(" "),
 );
 

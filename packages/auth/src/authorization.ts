@@ -52,6 +52,11 @@ export const RULES: Readonly<Record<string, Rule>> = {
     "holdfast.v1.Admin",
     "ChangeMembership MoveLeader StopNode GetClusterFile DescribeLoad",
   ),
+  ...all(
+    "root",
+    "holdfast.v1.Keyspaces",
+    "CreateKeyspace ListKeyspaces DescribeKeyspace UpdateKeyspace DropKeyspace DrainNode",
+  ),
   ...all("anyone", "grpc.health.v1.Health", "Check Watch List"),
   ...all("anyone", "grpc.reflection.v1.ServerReflection", "ServerReflectionInfo"),
   ...all("anyone", "grpc.reflection.v1alpha.ServerReflection", "ServerReflectionInfo"),

@@ -73,6 +73,7 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   NODE_CRITICAL: "first start the nodes that holdfast status shows as down, or add a node",
   NODES_NOT_READY: "see holdfast status; start the node if it is down, then run the command again",
   RESTART_UNSAFE: "correct the files on its machine, or use --force if the node need not return",
+  KEYSPACE_NOT_FOUND: "holdfast keyspace list shows the keyspaces",
   LAST_VOTER: "a cluster needs a voter; to end the cluster, stop its node",
   BAD_TRANSFER_TARGET: "choose a voter from holdfast member list",
   OUTCOME_UNKNOWN: "holdfast member list shows whether the change took effect",

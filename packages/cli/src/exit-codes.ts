@@ -4,7 +4,7 @@ export const EXIT: {
   readonly ok: 0;
   /** Wrong command line or configuration, a problem of this machine, or a bug. */
   readonly usage: 1;
-  /** The key or lease to show does not exist. */
+  /** The key, lease or keyspace does not exist. */
   readonly notFound: 2;
   /** The state of the cluster does not allow it, such as a read of a compacted revision. */
   readonly conflict: 3;
@@ -19,6 +19,7 @@ const USAGE_CODES = new Set([
   "NOT_A_SNAPSHOT",
   "CONFIG_INVALID",
   "INVALID_ARGUMENT",
+  "INVALID_KEYSPACE",
   "REQUEST_TOO_LARGE",
   "NOT_AUTHENTICATED",
   "PERMISSION_DENIED",
@@ -58,6 +59,10 @@ const CONFLICT_CODES = new Set([
   "BAD_TRANSFER_TARGET",
   "NODE_CRITICAL",
   "RESTART_UNSAFE",
+  // Refused changes of keyspaces.
+  "KEYSPACE_EXISTS",
+  "TOO_FEW_NODES",
+  "TOO_MANY_REPLICAS",
   // Refused changes of users and roles.
   "FAILED_PRECONDITION",
 ]);
@@ -68,5 +73,6 @@ const LOCAL_COMMANDS = new Set(["up", "serve"]);
 export function exitCodeOf(failure: unknown, command: string | undefined): number {
   if (command !== undefined && LOCAL_COMMANDS.has(command)) return EXIT.usage;
   if (!(failure instanceof HoldfastError) || USAGE_CODES.has(failure.code)) return EXIT.usage;
+  if (failure.code === "KEYSPACE_NOT_FOUND") return EXIT.notFound;
   return CONFLICT_CODES.has(failure.code) ? EXIT.conflict : EXIT.unavailable;
 }

@@ -17,6 +17,8 @@ export type OutputFormat = (typeof OUTPUT_FORMATS)[number];
 /** Options of all commands. */
 export interface GivenGlobals {
   readonly endpoints?: string | undefined;
+  /** From the option or the environment; `undefined` for `default`. */
+  readonly keyspace?: string | undefined;
   readonly output?: OutputFormat | undefined;
   readonly timeout?: string | undefined;
   readonly cacert?: string | undefined;

@@ -12,6 +12,7 @@ import { examples, GLOBAL_OPTIONS_HELP } from "./program/context.ts";
 import { addCoordinationCommands } from "./program/coordination-commands.ts";
 import { addIncidentCommands } from "./program/incident-commands.ts";
 import { addKeyCommands } from "./program/key-commands.ts";
+import { addKeyspaceCommands, useKeyspace } from "./program/keyspace-commands.ts";
 import { addMemberCommands } from "./program/member-commands.ts";
 import { addResilienceCommands } from "./program/resilience-commands.ts";
 import { addSnapshotCommands } from "./program/snapshot-commands.ts";
@@ -42,6 +43,7 @@ export function makeProgram(terminal: Terminal, finish: (exitCode: number) => vo
       "--endpoints <list>",
       "client addresses of the nodes, separated by commas (HOLDFAST_ENDPOINTS; default: three local nodes)",
     )
+    .option("--keyspace <name>", "use this keyspace instead of default (HOLDFAST_KEYSPACE)")
     .addOption(new Option("-o, --output <format>", "output format").choices(OUTPUT_FORMATS))
     .option("--timeout <ms>", "timeout for requests to the cluster (default: 5000)")
     .option("--user <name>", "log in as this user; NAME:PASSWORD is possible too (HOLDFAST_USER)")
@@ -53,6 +55,7 @@ export function makeProgram(terminal: Terminal, finish: (exitCode: number) => vo
     .hook("preAction", async (_program, command) => {
       // A shell runs this command at its start, where it must not ask for a password.
       if (command.name() === "completion") return;
+      useKeyspace(program, command, terminal);
       await useAccessOptions(command.optsWithGlobals(), terminal);
       // Client commands report connection errors themselves. grpc-js would print a line for each attempt.
       if (!NODE_COMMANDS.has(command.name())) process.env["GRPC_VERBOSITY"] ??= "NONE";
@@ -77,6 +80,7 @@ export function makeProgram(terminal: Terminal, finish: (exitCode: number) => vo
   addClusterCommands(context);
   addIncidentCommands(context);
   addMemberCommands(context);
+  addKeyspaceCommands(context);
   addAuthCommands(context);
   addSnapshotCommands(context);
   addBackupCommands(context);

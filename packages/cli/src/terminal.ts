@@ -75,3 +75,18 @@ export async function askPassword({ input, err }: Terminal, question: string): P
     if (isTerminal) err.write("\n");
   }
 }
+
+/** Asks for one line. Returns `undefined` at the end of the input. */
+export async function askLine(
+  { input, err }: Terminal,
+  question: string,
+): Promise<string | undefined> {
+  err.write(`${question}: `);
+  const lines = createInterface({ input });
+  try {
+    for await (const line of lines) return line;
+    return undefined;
+  } finally {
+    lines.close();
+  }
+}

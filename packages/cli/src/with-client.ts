@@ -1,4 +1,4 @@
-import type { ClusterAdmin, Holdfast } from "@holdfast/client";
+import type { ClusterAdmin, GrpcKeyspaces, Holdfast } from "@holdfast/client";
 import { endpointsOf, type GivenGlobals, timeoutOf } from "./global-options.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -69,4 +69,13 @@ export async function withStore<T>(
     callTimeoutMs: timeoutMs,
   });
   return await work(store);
+}
+
+/** Returns a client for the keyspaces of the cluster at `endpoints`. It keeps no connection. */
+export async function keyspacesAt(
+  endpoints: readonly string[],
+  timeoutMs: number,
+): Promise<GrpcKeyspaces> {
+  const { connectKeyspaces } = await import("@holdfast/client");
+  return connectKeyspaces(endpoints, timeoutMs);
 }

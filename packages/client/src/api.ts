@@ -25,8 +25,14 @@ export type {
 } from "./core/cluster-status.ts";
 export { Collection, InvalidValueError } from "./core/collection.ts";
 export { Entry } from "./core/entry.ts";
-export { Holdfast } from "./core/holdfast.ts";
+export { Holdfast, type KeyspaceOptions } from "./core/holdfast.ts";
 export type { BytesLike, KeySelector } from "./core/key-selector.ts";
+export type {
+  KeyspaceCall,
+  KeyspaceDescription,
+  KeyspaceSettings,
+  Keyspaces,
+} from "./core/keyspaces.ts";
 export { Lease, type LeaseOptions } from "./core/lease.ts";
 export { Namespace } from "./core/namespace.ts";
 export type {

@@ -4,6 +4,7 @@ import { CLIENT_LIMITS } from "./core/client-limits.ts";
 import { ClusterAdmin } from "./core/cluster-admin.ts";
 import { checkFields } from "./core/fields.ts";
 import { AdminEndpoint } from "./grpc/admin-endpoint.ts";
+import { GrpcKeyspaces } from "./grpc/grpc-keyspaces.ts";
 import { ACCESS_FIELDS, type AccessOptions, NodeAccess } from "./grpc/node-access.ts";
 
 /**
@@ -21,4 +22,21 @@ export function connectAdmin(
   const parsed = parseAddresses(addresses, CLIENT_LIMITS.addressesMax);
   const nodes = parsed.map((address) => new AdminEndpoint(address, access));
   return new ClusterAdmin(nodes, { clock: new SystemClock() });
+}
+
+/**
+ * Returns a client for the keyspaces of a cluster. The certificates and the user come from the environment variables.
+ *
+ * @throws RequestError `INVALID_ARGUMENT`
+ */
+export function connectKeyspaces(
+  addresses: string | readonly string[],
+  timeoutMs: number,
+): GrpcKeyspaces {
+  const parsed = parseAddresses(addresses, CLIENT_LIMITS.addressesMax);
+  return new GrpcKeyspaces(
+    { addresses: () => parsed },
+    timeoutMs,
+    new NodeAccess({ keyspace: false }),
+  );
 }

@@ -2,14 +2,24 @@ import { SystemClock, SystemRandom } from "@holdfast/protocol/runtime";
 import { AddressBook, parseAddresses } from "./core/address-book.ts";
 import { CLIENT_LIMITS, toLimits } from "./core/client-limits.ts";
 import { checkFields } from "./core/fields.ts";
-import type { Holdfast } from "./core/holdfast.ts";
+import type { Holdfast, KeyspaceOptions } from "./core/holdfast.ts";
 import type { KeySelector } from "./core/key-selector.ts";
+import { closedError, invalidArgument } from "./core/request-error.ts";
+import type { SessionClient } from "./core/session-client.ts";
 import { WATCH_FIELDS, Watch, type WatchOptions } from "./core/watch/watch.ts";
 import { GrpcStatusSource } from "./grpc/etcd-endpoint.ts";
+import { GrpcKeyspaces, type KeyspaceNodes } from "./grpc/grpc-keyspaces.ts";
 import { GrpcSessionTransport } from "./grpc/grpc-session-transport.ts";
 import { GrpcWatchTransport } from "./grpc/grpc-watch-transport.ts";
 import { ACCESS_FIELDS, type AccessOptions, NodeAccess } from "./grpc/node-access.ts";
-import { CLIENT_FIELDS, type ClientOptions, startClient } from "./start-client.ts";
+import {
+  CALL_TIMEOUT_MS,
+  CLIENT_FIELDS,
+  type ClientOptions,
+  createClient,
+  startClient,
+  type Transports,
+} from "./start-client.ts";
 
 export type ConnectOptions = AccessOptions & ClientOptions;
 
@@ -18,21 +28,66 @@ export type ConnectOptions = AccessOptions & ClientOptions;
  * from that node. It refuses nodes of other clusters, and emits a process warning `HoldfastWarning` for each.
  *
  * @throws RequestError `INVALID_ARGUMENT` for an invalid address, option or certificate; `TIMEOUT` with the error
- * of each address if no node was reached in time; `ABORTED`; a node's code if each refuses the client.
+ * of each address if no node was reached in time; `ABORTED`; a node's code if each refuses the client;
+ * `INVALID_KEYSPACE` and `KEYSPACE_NOT_FOUND` for the option `keyspace`.
  */
 export async function connect(
   addresses: string | readonly string[],
   options: ConnectOptions = {},
 ): Promise<Holdfast> {
   checkFields("the options of connect", options, { ...CLIENT_FIELDS, ...ACCESS_FIELDS });
+  const given = parseAddresses(addresses, toLimits(options.limits).addressesMax);
+  return startClient(given, grpcTransports(given, { ...options }), options);
+}
+
+function grpcTransports(
+  given: readonly string[],
+  options: ConnectOptions,
+  parent?: SessionClient,
+): Transports {
   const access = new NodeAccess(options);
-  const transports = {
+  return {
     sessions: new GrpcSessionTransport(access),
     watches: new GrpcWatchTransport(access),
     status: new GrpcStatusSource(access),
+    route: access.keyspace === undefined ? undefined : { entry: () => parent?.address },
+    keyspaces: (session) => ({
+      admin: () => keyspacesOf(session, options),
+      open: (keyspace, own) => {
+        const all = { ...inherit(options, own), keyspace };
+        const child = createClient(given, grpcTransports(given, all, session), all);
+        child.session.start();
+        return child.client;
+      },
+    }),
   };
-  const { addressesMax } = toLimits(options.limits);
-  return startClient(parseAddresses(addresses, addressesMax), transports, options);
+}
+
+function keyspacesOf(session: SessionClient, options: ConnectOptions): GrpcKeyspaces {
+  const nodes: KeyspaceNodes = {
+    addresses: () => {
+      if (session.isClosed) throw closedError("not-applied");
+      return session.addresses;
+    },
+    accepts: (address, ids) => session.acceptsNode(address, ids),
+  };
+  const access = new NodeAccess({ ...options, keyspace: false });
+  return new GrpcKeyspaces(nodes, options.callTimeoutMs ?? CALL_TIMEOUT_MS, access);
+}
+
+function inherit(parent: ConnectOptions, own: KeyspaceOptions): ConnectOptions {
+  const { keyspace: _, ...accessFields } = ACCESS_FIELDS;
+  const { callTimeoutMs, priority } = CLIENT_FIELDS;
+  checkFields("the options of keyspace", own, { ...accessFields, callTimeoutMs, priority });
+  const given = Object.entries(own).filter(([, value]) => value !== undefined);
+  const hasLogIn = ["user", "password", "token"].some((field) => field in own);
+  const { user, password, token } = hasLogIn ? own : parent;
+  // A tenant whose credentials are missing by mistake must not get those of the parent or the environment.
+  if (hasLogIn && (user ?? token) === undefined)
+    throw invalidArgument(
+      "the user or token of the keyspace is undefined: give one, or omit these fields",
+    );
+  return { ...parent, ...Object.fromEntries(given), user, password, token } as ConnectOptions;
 }
 
 /**

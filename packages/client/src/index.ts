@@ -1,6 +1,6 @@
 export * from "./api.ts";
 export { connect, watchNodes } from "./connect.ts";
-export { connectAdmin } from "./connect-admin.ts";
+export { connectAdmin, connectKeyspaces } from "./connect-admin.ts";
 export type { CallTerms } from "./core/call.ts";
 export type {
   ClusterMember,
@@ -19,6 +19,7 @@ export {
   EtcdEndpoint,
   type SnapshotPart,
 } from "./grpc/etcd-endpoint.ts";
+export type { GrpcKeyspaces, Placement } from "./grpc/grpc-keyspaces.ts";
 export { NodeAccess } from "./grpc/node-access.ts";
 export { findOtherClusters, otherClustersAmong } from "./grpc/other-clusters.ts";
 export {

@@ -9,8 +9,9 @@ import { CALL_FIELDS } from "./core/call-options.ts";
 import { type ClientLimits, toLimits } from "./core/client-limits.ts";
 import type { StatusSource } from "./core/cluster-status.ts";
 import { type Fields, RECORD, TEXT } from "./core/fields.ts";
-import { Holdfast } from "./core/holdfast.ts";
+import { Holdfast, type KeyspacePorts } from "./core/holdfast.ts";
 import { SessionClient } from "./core/session-client.ts";
+import type { KeyspaceRoute } from "./core/session-link.ts";
 import type { SessionTransport } from "./core/session-transport.ts";
 import type { WatchTransport } from "./core/watch/watch-transport.ts";
 
@@ -42,6 +43,8 @@ export interface ClientOptions {
   readonly limits?: Partial<ClientLimits>;
 }
 
+export const CALL_TIMEOUT_MS = 5000;
+
 export const CLIENT_FIELDS: Fields<ClientOptions> = {
   callTimeoutMs: CALL_FIELDS.timeoutMs,
   zone: TEXT,
@@ -54,6 +57,10 @@ export interface Transports {
   readonly sessions: SessionTransport;
   readonly watches: WatchTransport;
   readonly status: StatusSource;
+  /** Present if the transports choose a keyspace. */
+  readonly route?: KeyspaceRoute | undefined;
+  /** Absent in a store without a cluster. */
+  keyspaces?(session: SessionClient): KeyspacePorts;
 }
 
 /** Returns a client when a node has accepted it. The caller has checked the arguments. */
@@ -62,8 +69,20 @@ export async function startClient(
   transports: Transports,
   options: ClientOptions,
 ): Promise<Holdfast> {
+  const { signal, timeoutMs = 5000 } = options;
+  const { client, session } = createClient(addresses, transports, options);
+  await session.open({ signal, timeoutMs });
+  return client;
+}
+
+/** Returns a client whose session has not begun to connect. */
+export function createClient(
+  addresses: readonly string[],
+  transports: Transports,
+  options: ClientOptions,
+): { readonly client: Holdfast; readonly session: SessionClient } {
   const limits = toLimits(options.limits);
-  const { signal, timeoutMs = 5000, callTimeoutMs = 5000, priority, zone } = options;
+  const { callTimeoutMs = CALL_TIMEOUT_MS, priority, zone } = options;
   const clock = new SystemClock();
   const random = new SystemRandom();
   const session = new SessionClient(
@@ -76,16 +95,18 @@ export async function startClient(
     {
       addresses,
       limits,
+      route: transports.route,
       warn: (message) => process.emitWarning(message, "HoldfastWarning"),
     },
   );
-  await session.open({ signal, timeoutMs });
   const watching = { ports: { clock, random, transport: transports.watches }, limits };
-  return new Holdfast(session, transports.status, {
+  const settings = {
     timeoutMs: callTimeoutMs,
     priority,
     zone,
     watching,
     startSpan: startCallSpan,
-  });
+  };
+  const keyspaces = transports.keyspaces?.(session);
+  return { client: new Holdfast(session, transports.status, settings, keyspaces), session };
 }

@@ -61,6 +61,7 @@ const FIELDS = {
   password: CHECKED_BY_CONNECT,
   token: CHECKED_BY_CONNECT,
   tls: CHECKED_BY_CONNECT,
+  keyspace: CHECKED_BY_CONNECT,
 };
 
 /** @throws RequestError `INVALID_ARGUMENT` */
@@ -74,7 +75,7 @@ export function checkOpenOptions(options: OpenOptions): void {
       throw invalidArgument(`listen cannot be used with config: set the addresses in ${config}`);
     return;
   }
-  for (const name of ["node", "user", "password", "token", "tls"] as const) {
+  for (const name of ["node", "user", "password", "token", "tls", "keyspace"] as const) {
     if (options[name] !== undefined)
       throw invalidArgument(`${name} needs config, the path of a cluster file`);
   }

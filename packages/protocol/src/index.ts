@@ -94,9 +94,20 @@ export type {
   DescribeLoadReply,
   DescribeLoadReply__Output,
 } from "./generated/holdfast/v1/DescribeLoadReply.ts";
+export type {
+  KeyspaceDescription as WireKeyspace,
+  KeyspaceDescription__Output as WireKeyspaceRead,
+} from "./generated/holdfast/v1/KeyspaceDescription.ts";
+export type {
+  KeyspaceSettings as WireKeyspaceSettings,
+  KeyspaceSettings__Output as WireKeyspaceSettingsRead,
+} from "./generated/holdfast/v1/KeyspaceSettings.ts";
+export type { KeyspacesClient, KeyspacesHandlers } from "./generated/holdfast/v1/Keyspaces.ts";
+export type { ListKeyspacesReply__Output as WireKeyspaceList } from "./generated/holdfast/v1/ListKeyspacesReply.ts";
 export type { SessionClient, SessionHandlers } from "./generated/holdfast/v1/Session.ts";
 export type { SessionFrame, SessionFrame__Output } from "./generated/holdfast/v1/SessionFrame.ts";
 export type { SessionReply, SessionReply__Output } from "./generated/holdfast/v1/SessionReply.ts";
+export type { ProtoGrpcType as KeyspacesProtocol } from "./generated/keyspaces.ts";
 export type { ProtoGrpcType as EtcdProtocol } from "./generated/rpc.ts";
 export type { ElectionHandlers } from "./generated/v3electionpb/Election.ts";
 export type { LeaderKey__Output as WireLeaderKey } from "./generated/v3electionpb/LeaderKey.ts";

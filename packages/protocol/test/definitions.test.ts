@@ -26,6 +26,7 @@ const FILES = [
   ["etcd/v3lock.proto", CLIENT_DEFINITION],
   ["etcd/v3election.proto", CLIENT_DEFINITION],
   ["holdfast/v1/admin.proto", CLIENT_DEFINITION],
+  ["holdfast/v1/keyspaces.proto", CLIENT_DEFINITION],
   ["holdfast/v1/session.proto", CLIENT_DEFINITION],
   ["holdfast/v1/peer.proto", PEER_DEFINITION],
 ] as const;

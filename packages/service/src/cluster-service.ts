@@ -127,13 +127,22 @@ export class ClusterService {
   }
 
   /**
-   * Resolves if the other connected voters have a quorum, so that this node may stop.
+   * Resolves if the other connected voters have a quorum, also in each named keyspace, so that this node may stop.
    *
    * @throws NodeCriticalError
    */
-  async checkStop(context: CallContext): Promise<void> {
+  async checkStop(
+    context: CallContext,
+    keyspaces?: { criticalFor(node: string): readonly string[] },
+  ): Promise<void> {
     await this.#replica.barrier(this.#calls.call(context));
     const { name, memberId, membership } = this.#replica.status();
+    const needing = keyspaces?.criticalFor(name) ?? [];
+    if (needing.length > 0) {
+      throw new NodeCriticalError(
+        `${name} is critical: without it, these keyspaces have no quorum: ${needing.join(", ")}`,
+      );
+    }
     if (!isCritical(memberId, membership, (id) => this.#replica.isConnected(id))) return;
     throw new NodeCriticalError(
       `${name} is critical: without it, the connected voters have no quorum`,

@@ -61,11 +61,11 @@ async function sourceAccess(terminal: Terminal, options: ImportOptions): Promise
     cert: readPem("--source-cert", sourceCert),
     key: readPem("--source-key", sourceKey),
   };
-  if (sourceUser === undefined) return { tls, user: "" };
+  if (sourceUser === undefined) return { tls, keyspace: false, user: "" };
   const [user, afterColon] = splitUser(sourceUser);
   const given = sourcePassword ?? afterColon;
   const password = given ?? (await askPassword(terminal, `Password of ${user} in the source`));
-  return { tls, user, password };
+  return { tls, keyspace: false, user, password };
 }
 
 /** @throws UsageError */

@@ -49,7 +49,7 @@ export async function rollingRestart(
     await restart(node, name, { timeoutMs, force });
     await untilReady(`${name} has restarted, but it or a voter did not catch up`, async () => {
       view = await askAll();
-      return haveCaughtUp(view, node);
+      return haveCaughtUp(view, node) && !opensReplicas(view, name);
     });
     const ms = Math.round(performance.now() - startedAt);
     const progress = `${done.size + 1} of ${done.size + plan.waiting.length}`;
@@ -100,6 +100,15 @@ function haveCaughtUp(view: ClusterView, restarted: NodeUp): boolean {
     (member) => votes(member) || member.id === restarted.memberId,
   );
   return needed?.every((member) => nodeOf(member, view) && !view.behind?.has(member.id)) === true;
+}
+
+/** Whether a replica on the node has yet to rejoin a keyspace that works. */
+function opensReplicas({ placement }: ClusterView, name: string): boolean {
+  return (placement?.keyspaces ?? []).some(
+    ({ health, members }) =>
+      health === "degraded" &&
+      members.some(({ node, role }) => node === name && role === "joining"),
+  );
 }
 
 function votes({ isLearner, becomesVoter }: ClusterMember): boolean {

@@ -4,11 +4,12 @@ import { statusJson } from "../output/etcd-json.ts";
 import { table } from "../output/table.ts";
 import { askCluster } from "../status/ask-cluster.ts";
 import { clusterVerdict, type Verdict } from "../status/cluster-verdict.ts";
+import { keyspaceSection } from "../status/keyspace-status.ts";
 import { STATUS_HEAD, statusRow } from "../status/status-row.ts";
 import { type Terminal, write } from "../terminal.ts";
 
 /**
- * Prints what the cluster can lose, then the status of each node.
+ * Prints what the cluster can lose, then the status of each node and each named keyspace.
  *
  * @returns the exit status: 4 if the cluster accepts no writes
  */
@@ -23,7 +24,7 @@ export async function status(terminal: Terminal, options: GivenGlobals): Promise
     terminal.out,
     options.output === "json"
       ? `${JSON.stringify(nodes.map(statusJson))}\n`
-      : formatted(terminal, verdict, rows),
+      : formatted(terminal, verdict, rows) + keyspaceSection(terminal, view),
   );
   return verdict.acceptsWrites ? EXIT.ok : EXIT.unavailable;
 }

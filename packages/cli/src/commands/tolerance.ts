@@ -2,6 +2,7 @@ import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GivenGlobals, timeoutOf } from "../global-options.ts";
 import { askCluster } from "../status/ask-cluster.ts";
 import { clusterTolerance, clusterVerdict, countOf, lossesOf } from "../status/cluster-verdict.ts";
+import { keyspaceSection, keyspaceTolerance, toleranceTable } from "../status/keyspace-status.ts";
 import { type Terminal, write } from "../terminal.ts";
 
 /**
@@ -27,10 +28,16 @@ export async function tolerance(terminal: Terminal, options: GivenGlobals): Prom
     ? rows.map(([what = "", value = ""]) => `${colours.dim(what.padEnd(15))} ${value}`)
     : [colours.red(sentence)];
   const warnings = found.warnings.map((warning) => colours.yellow(`warning: ${warning}`));
+  const keyspaces = view.placement?.keyspaces.map((keyspace) => ({
+    name: keyspace.name,
+    ...keyspaceTolerance(keyspace),
+  }));
   const text =
     options.output === "json"
-      ? JSON.stringify({ acceptsWrites, verdict: sentence, ...found })
-      : [...lines, ...warnings].join("\n");
+      ? JSON.stringify({ acceptsWrites, verdict: sentence, ...found, keyspaces })
+      : [...lines, ...warnings, keyspaceSection(terminal, view, toleranceTable)]
+          .join("\n")
+          .trimEnd();
   await write(terminal.out, `${text}\n`);
   return acceptsWrites ? EXIT.ok : EXIT.unavailable;
 }

@@ -2,6 +2,7 @@ import { buildName } from "@holdfast/base";
 import type { ClusterMember } from "@holdfast/client";
 import { clusterTolerance, clusterVerdict } from "../status/cluster-verdict.ts";
 import { byteCount } from "../status/status-row.ts";
+import { keyspaceFindings } from "./keyspace-rules.ts";
 import { nodeFindings } from "./node-rules.ts";
 import type { Finding, NodeObservation, Observation } from "./observation.ts";
 
@@ -20,6 +21,7 @@ export function findingsOf(observation: Observation): readonly Finding[] {
   const found = [
     ...RULES.flatMap((rule) => rule(observation)),
     ...observation.nodes.flatMap(nodeFindings),
+    ...keyspaceFindings(observation.view),
   ];
   return found.sort((a, b) => a.severity.localeCompare(b.severity));
 }

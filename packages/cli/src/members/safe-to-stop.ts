@@ -1,6 +1,8 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { HoldfastError, type Outcome } from "@holdfast/base";
+import type { NodeUp } from "@holdfast/client";
 import { type ClusterView, clusterTolerance } from "../status/cluster-verdict.ts";
+import { keyspaceTolerance } from "../status/keyspace-status.ts";
 import { nameOf } from "./find-member.ts";
 
 /** How long a command waits for nodes that start or catch up, in ms. */
@@ -26,7 +28,7 @@ export class NodesNotReadyError extends HoldfastError {
 }
 
 /**
- * Waits until the cluster would keep its quorum without the node `name`. Other nodes may have to catch up first.
+ * Waits until all keyspaces would keep their quorums without the node `name`. Other nodes may have to catch up first.
  *
  * @throws CriticalNodeError immediately if the node is critical because others are down
  * @throws RestartUnsafeError immediately if the node reports that it could not return
@@ -49,14 +51,34 @@ export async function untilSafeToStop(
         failedNodes.length === 0 ? "" : `${failedNodes.join(", ")} does not work, and `;
       throw new CriticalNodeError(`${name} is critical: ${reason}writes would stop without it`);
     }
-    return !clusterTolerance(view).criticalNodes.includes(name);
+    return keyspacesSurvive(name, view) && !clusterTolerance(view).criticalNodes.includes(name);
   });
 }
 
-function checkRestart(name: string, { nodes, known }: ClusterView): void {
+/** @throws CriticalNodeError if a keyspace needs the node because others are down */
+function keyspacesSurvive(name: string, view: ClusterView): boolean {
+  if (view.placementFailure !== undefined) throw view.placementFailure;
+  const needing = (view.placement?.keyspaces ?? []).filter((keyspace) =>
+    keyspaceTolerance(keyspace).criticalNodes.includes(name),
+  );
+  for (const keyspace of needing) {
+    // The replica of a node that responds may still open or catch up.
+    const missing = keyspaceTolerance(keyspace).failedNodes;
+    if (missing.some((node) => nodeNamed(node, view) !== undefined)) continue;
+    throw new CriticalNodeError(
+      `${name} is critical: ${missing.join(", ")} does not work, and the keyspace ${keyspace.name} would stop without it`,
+    );
+  }
+  return needing.length === 0;
+}
+
+function nodeNamed(name: string, { nodes, known }: ClusterView): NodeUp | undefined {
   const id = known?.members.find((member) => nameOf(member) === name)?.id;
-  const node = nodes.filter((one) => one.kind === "up").find(({ memberId }) => memberId === id);
-  const problems = node?.description?.restartProblems ?? [];
+  return nodes.filter((one) => one.kind === "up").find(({ memberId }) => memberId === id);
+}
+
+function checkRestart(name: string, view: ClusterView): void {
+  const problems = nodeNamed(name, view)?.description?.restartProblems ?? [];
   if (problems.length === 0) return;
   throw new RestartUnsafeError(`${name} would not work after a restart: ${problems.join("; ")}`);
 }

@@ -1,4 +1,4 @@
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import { drain } from "../commands/drain.ts";
 import { healExplain, healPause, healResume } from "../commands/heal.ts";
 import {
@@ -135,6 +135,16 @@ function addDrain({ program, action }: Context): void {
       "prepare a node for shutdown: check that the cluster keeps its quorum without it, then move its leadership",
     )
     .option("--force", "move the leadership of a critical node too")
+    .option(
+      "--keep-replicas",
+      "for a restart: do not move its replicas of named keyspaces to other nodes",
+    )
+    .addOption(
+      new Option("--undo", "let the node take replicas of named keyspaces again").conflicts([
+        "force",
+        "keepReplicas",
+      ]),
+    )
     .addHelpText(
       "after",
       examples([
@@ -169,7 +179,9 @@ function addHeal({ program, action }: Context): void {
     .usage("explain|pause|resume [OPTIONS]");
   heal
     .command("explain")
-    .description("show which voters the leader replaces, and why not the others")
+    .description(
+      "show which voters the leader replaces and which replicas it moves, and why not the others",
+    )
     .addHelpText(
       "after",
       examples([

@@ -1,4 +1,5 @@
 import type { EndpointStatus } from "@holdfast/client";
+import { keyspacesAt } from "../with-client.ts";
 import type { ClusterView, KnownMembers } from "./cluster-verdict.ts";
 import { membersBehind } from "./members-behind.ts";
 
@@ -11,7 +12,24 @@ export async function askCluster(
   timeoutMs: number,
 ): Promise<ClusterView> {
   const { nodes, known } = await askAll(endpoints, timeoutMs);
-  return { nodes, known, behind: await membersBehind(nodes, ask) };
+  const behind = await membersBehind(nodes, ask);
+  return { nodes, known, behind, ...(await askPlacement(nodes, timeoutMs)) };
+}
+
+async function askPlacement(
+  nodes: readonly EndpointStatus[],
+  timeoutMs: number,
+): Promise<Pick<ClusterView, "placement" | "placementFailure">> {
+  const knowing = nodes.filter((node) => node.kind === "up" && node.description?.hasKeyspaces);
+  if (knowing.length === 0) return {};
+  const keyspaces = await keyspacesAt(
+    knowing.map(({ endpoint }) => endpoint),
+    timeoutMs,
+  );
+  return keyspaces.placement().then(
+    (placement) => ({ placement }),
+    (placementFailure: unknown) => ({ placementFailure }),
+  );
 }
 
 /** Requests the status of the given nodes, then of the other members that they know. */

@@ -1,4 +1,4 @@
-import type { ClusterMember, EndpointStatus, NodeUp } from "@holdfast/client";
+import type { ClusterMember, EndpointStatus, NodeUp, Placement } from "@holdfast/client";
 import {
   faultTolerance,
   type Tolerance,
@@ -29,6 +29,10 @@ export interface ClusterView {
   readonly known?: KnownMembers | undefined;
   /** The ids of the members that do not catch up. */
   readonly behind?: ReadonlySet<number>;
+  /** Absent if the cluster has no named keyspaces, or if the view shows one of them. */
+  readonly placement?: Placement;
+  /** Why `placement` is absent although there are named keyspaces. */
+  readonly placementFailure?: unknown;
 }
 
 const NONE: ReadonlySet<number> = new Set();
@@ -91,7 +95,11 @@ export function clusterTolerance({ nodes, known, behind = NONE }: ClusterView): 
 }
 
 /** Formats what can fail, such as `any 1 node, or zone a, b or c`. */
-export function lossesOf({ nodes, zones, criticalNodes }: Tolerance): string {
+export function lossesOf({
+  nodes,
+  zones,
+  criticalNodes,
+}: Pick<Tolerance, "nodes" | "zones" | "criticalNodes">): string {
   if (nodes === 0) {
     return criticalNodes.length === 0
       ? "no node"

@@ -64,6 +64,11 @@ export class AddressBook {
     this.#at = at < 0 ? this.#addresses.length - 1 : at;
   }
 
+  /** Keeps only the user's addresses. */
+  forget(): void {
+    this.adopt(this.#given);
+  }
+
   /** Adopts the addresses of another book, and keeps the current one if it is still known. */
   adopt(addresses: readonly string[]): void {
     const at = addresses.indexOf(this.current);

@@ -211,39 +211,42 @@ export class ClusterAdmin implements Disposable {
     }
   }
 
-  async #retry<Answer>(
+  #retry<Answer>(
     { timeoutMs }: AdminCall,
     attempt: (leftMs: () => number) => Promise<Answer>,
   ): Promise<Answer> {
     if (timeoutMs === undefined) throw invalidArgument("the call needs timeoutMs");
-    const deadline = this.#clock.now() + timeoutMs;
-    const leftMs = (): number => Math.max(1, deadline - this.#clock.now());
-    let reason: RequestError | undefined;
-    for (;;) {
-      try {
-        return await attempt(leftMs);
-      } catch (failure) {
-        if (!(failure instanceof RequestError)) throw failure;
-        // The last attempt may have too little time to learn the reason again.
-        if (failure.code === "TIMEOUT" && reason !== undefined)
-          throw timeoutError(timeoutMs, failure.outcome, reason);
-        if (!isTransient(failure)) throw failure;
-        reason = failure;
-        this.#lastResponding = undefined;
-        await this.#pause(timeoutMs, deadline, failure);
-      }
-    }
-  }
-
-  /** @throws RequestError if there is no time for another round. */
-  #pause(timeoutMs: number, deadline: Millis, failure: RequestError): Promise<void> {
-    if (this.#clock.now() + ROUND_MS >= deadline) {
-      throw timeoutError(timeoutMs, failure.outcome, failure);
-    }
-    return new Promise((resolve) => {
-      this.#clock.timer(ROUND_MS, resolve);
+    return retryTransient(this.#clock, timeoutMs, attempt, () => {
+      this.#lastResponding = undefined;
     });
   }
+}
+
+/** Repeats `attempt` until the timeout while it fails with a temporary error and was certainly not applied. */
+export async function retryTransient<Answer>(
+  clock: Clock,
+  timeoutMs: Millis,
+  attempt: (leftMs: () => number) => Promise<Answer>,
+  beforeRetry?: () => void,
+): Promise<Answer> {
+  const deadline = clock.now() + timeoutMs;
+  const leftMs = (): number => Math.max(1, deadline - clock.now());
+  let reason: RequestError | undefined;
+  do {
+    if (reason !== undefined) await new Promise<void>((resume) => clock.timer(ROUND_MS, resume));
+    try {
+      return await attempt(leftMs);
+    } catch (failure) {
+      if (!(failure instanceof RequestError)) throw failure;
+      // The last attempt may have too little time to learn the reason again.
+      if (failure.code === "TIMEOUT" && reason !== undefined)
+        throw timeoutError(timeoutMs, failure.outcome, reason);
+      if (!isTransient(failure)) throw failure;
+      reason = failure;
+      beforeRetry?.();
+    }
+  } while (leftMs() > ROUND_MS);
+  throw timeoutError(timeoutMs, reason.outcome, reason);
 }
 
 function isTransient({ code, outcome, retryable }: RequestError): boolean {
@@ -274,7 +277,7 @@ function withAddress(address: string, failure: RequestError): RequestError {
 }
 
 /** Combines the errors of all nodes. A list request changes nothing, so the outcome is `not-applied`. */
-function combinedError(failures: readonly unknown[]): unknown {
+export function combinedError(failures: readonly unknown[]): unknown {
   const known = failures.filter((failure) => failure instanceof RequestError);
   // The error of a node that replied says more than that of an unreachable one. A timeout means that the call's time is over.
   const first =
@@ -282,6 +285,6 @@ function combinedError(failures: readonly unknown[]): unknown {
     known.find(({ code }) => code === "TIMEOUT") ??
     known[0];
   if (first === undefined) return failures[0] ?? invalidArgument("no address given");
-  const message = known.map((failure) => failure.message).join("; ");
+  const message = [...new Set(known.map((failure) => failure.message))].join("; ");
   return new RequestError({ ...detailsOf(first), message, outcome: "not-applied" });
 }

@@ -23,6 +23,17 @@ export class ClusterIdentity {
     this.#warn = warn;
   }
 
+  /** 0 if the client knows no cluster. */
+  get id(): number {
+    return this.#id;
+  }
+
+  /** Accepts the next cluster that answers. */
+  forget(): void {
+    this.#id = 0;
+    this.#foreign.clear();
+  }
+
   /** Returns why the client must not use a node that has reported this cluster id; `undefined` if it may. */
   check(address: string, clusterId: number): string | undefined {
     this.#id ||= clusterId;

@@ -40,6 +40,8 @@ export interface NodeDescription {
   readonly warnings: readonly string[];
   /** Why the node would not work after a restart, such as invalid certificate files. */
   readonly restartProblems: readonly string[];
+  /** Whether the cluster has named keyspaces. */
+  readonly hasKeyspaces?: boolean;
 }
 
 export interface NodeDown {

@@ -133,6 +133,7 @@ export class Connection {
     if (this.#watching === undefined)
       throw invalidArgument("this client has no transport for watches");
     if (this.#isClosed) throw closedError("not-applied");
+    this.#session.wake();
     const { ports, limits } = this.#watching;
     const addresses = new AddressBook(this.#session.addresses, {
       max: limits.addressesMax,
@@ -145,6 +146,7 @@ export class Connection {
       limits,
       sink,
       knownAddresses: () => this.#session.addresses,
+      preferredAddresses: () => this.#session.replicaAddresses,
       acceptsCluster: (address, id) => this.#session.cluster.check(address, id) === undefined,
       revisionNow: (key, signal) => this.#session.revisionNow(prefix?.key(key) ?? key, signal),
       closed: (ended) => void this.#watches.delete(ended),

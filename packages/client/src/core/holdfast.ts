@@ -1,9 +1,12 @@
+import type { Priority } from "@holdfast/protocol/runtime";
+import type { LogInOptions } from "../grpc/log-in.ts";
+import type { AccessOptions } from "../grpc/node-access.ts";
 import { same, TIMEOUT } from "./call.ts";
 import { CALL_FIELDS, type CallOptions } from "./call-options.ts";
 import type { EndpointStatus, StatusSource } from "./cluster-status.ts";
 import { Connection, type HoldfastOptions } from "./connection.ts";
 import { checkFields } from "./fields.ts";
-import { KeySpace } from "./key-space.ts";
+import { checkKeyspaceName, type Keyspaces, NO_KEYSPACES, noClusterError } from "./keyspaces.ts";
 import { toLeaseId, toRevoke } from "./lease.ts";
 import { Namespace } from "./namespace.ts";
 import {
@@ -13,9 +16,30 @@ import {
   resultError,
 } from "./operation-answer.ts";
 import { toCompact, toRaiseRevision } from "./operations.ts";
+import { PrefixedKeys } from "./prefixed-keys.ts";
 import { recognizeCopies } from "./recognize-copies.ts";
+import { closedError, RequestError, refused } from "./request-error.ts";
 import type { Resilience } from "./resilience.ts";
 import type { SessionClient } from "./session-client.ts";
+
+/** What the client of a keyspace does not inherit. Any of `user`, `password` and `token` replaces all three. */
+export type KeyspaceOptions = LogInOptions &
+  Pick<AccessOptions, "tls"> & {
+    /** The default timeout of calls, in ms. */
+    readonly callTimeoutMs?: number;
+    /** The default priority of calls. */
+    readonly priority?: Priority;
+  };
+
+/** How a client reaches the other keyspaces of its cluster. */
+export interface KeyspacePorts {
+  admin(): Keyspaces;
+  /** Returns a client that connects in the background. */
+  open(name: string, options: KeyspaceOptions): Holdfast;
+}
+
+/** The maximum number of open clients from {@link Holdfast.keyspace} of one client. */
+const KEYSPACE_CLIENTS_MAX = 1024;
 
 /**
  * A connection to a cluster.
@@ -35,18 +59,66 @@ export class Holdfast extends Namespace implements AsyncDisposable {
   readonly #session: SessionClient;
   readonly #statusSource: StatusSource;
   readonly #connection: Connection;
+  readonly #ports: KeyspacePorts | undefined;
+  #keyspaces: Keyspaces | undefined;
+  /** The clients of keyspaces. Those without options have their keyspace's name as the key. */
+  readonly #children = new Map<string | symbol, Holdfast>();
+  #leaveParent: (() => void) | undefined;
 
-  constructor(session: SessionClient, statusSource: StatusSource, options: HoldfastOptions) {
+  constructor(
+    session: SessionClient,
+    statusSource: StatusSource,
+    options: HoldfastOptions,
+    ports?: KeyspacePorts,
+  ) {
     const connection = new Connection(session, options);
-    super(new KeySpace(connection));
+    super(new PrefixedKeys(connection));
     this.#connection = connection;
     this.#session = session;
     this.#statusSource = statusSource;
+    this.#ports = ports;
   }
 
-  /** The known addresses of the cluster's nodes, `host:port`. */
+  /** Creates, lists, changes and drops the keyspaces of the cluster. */
+  get keyspaces(): Keyspaces {
+    this.#keyspaces ??= this.#ports?.admin() ?? NO_KEYSPACES;
+    return this.#keyspaces;
+  }
+
+  /**
+   * Returns a client of a keyspace, which connects to that keyspace's nodes and closes with this client. Its calls fail
+   * with `KEYSPACE_NOT_FOUND` while the keyspace does not exist.
+   *
+   * Without `options`, all callers share one client for each name until it is closed. With `options`, each call
+   * returns a new client.
+   *
+   * @throws RequestError `INVALID_KEYSPACE` for an invalid name; `INVALID_ARGUMENT`; `CLOSED`; `OVERLOADED` above
+   * 1,024 open clients; `KEYSPACE_NOT_FOUND` in a store without a cluster.
+   */
+  keyspace(name: string, options?: KeyspaceOptions): Holdfast {
+    checkKeyspaceName(name);
+    if (this.#session.isClosed) throw closedError("not-applied");
+    if (this.#ports === undefined) {
+      if (name === "default" && options === undefined) return this;
+      throw noClusterError("KEYSPACE_NOT_FOUND");
+    }
+    const key = options === undefined ? name : Symbol(name);
+    const shared = this.#children.get(key);
+    if (shared !== undefined) return shared;
+    if (this.#children.size >= KEYSPACE_CLIENTS_MAX) {
+      const message = `${KEYSPACE_CLIENTS_MAX} clients of keyspaces are open: close those that you no longer use`;
+      throw new RequestError(refused("OVERLOADED", message));
+    }
+    const child = this.#ports.open(name, options ?? {});
+    this.#children.set(key, child);
+    child.#leaveParent = () => this.#children.delete(key);
+    return child;
+  }
+
+  /** The known addresses of the cluster's nodes, `host:port`; with a keyspace, those of its nodes. */
   get endpoints(): readonly string[] {
-    return this.#session.addresses;
+    const { replicaAddresses, addresses } = this.#session;
+    return replicaAddresses.length > 0 ? replicaAddresses : addresses;
   }
 
   /** The address of the connected node; `undefined` while the client is connecting. */
@@ -133,10 +205,12 @@ export class Holdfast extends Namespace implements AsyncDisposable {
   /**
    * Closes the connection, ends all watches and mirrors, and gives up all locks and leaderships after their `lost` signals. Other
    * leases expire. Open and later calls fail with `CLOSED`. Resolves when the node has ended the session, after a
-   * second at most. A lock that no node has released by then ends with its lease.
+   * second at most. A lock that no node has released by then ends with its lease. Also closes the clients from
+   * {@link keyspace}.
    */
   async close(): Promise<void> {
-    await this.#connection.close();
+    if (!this.#session.isClosed) this.#leaveParent?.();
+    await Promise.all([this.#connection, ...this.#children.values()].map((open) => open.close()));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

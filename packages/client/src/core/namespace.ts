@@ -32,7 +32,6 @@ import {
   toKey,
   toKeyRange,
 } from "./key-selector.ts";
-import type { KeySpace } from "./key-space.ts";
 import { LEASE_FIELDS, type Lease, type LeaseOptions } from "./lease.ts";
 import {
   type AddAnswer,
@@ -57,6 +56,7 @@ import {
   toQuery,
   toTxn,
 } from "./operations.ts";
+import type { PrefixedKeys } from "./prefixed-keys.ts";
 import { invalidArgument } from "./request-error.ts";
 import { Snapshot } from "./snapshot.ts";
 import {
@@ -73,9 +73,9 @@ import { WATCH_FIELDS, type Watch, type WatchOptions } from "./watch/watch.ts";
  * prefix.
  */
 export class Namespace {
-  readonly #keys: KeySpace;
+  readonly #keys: PrefixedKeys;
 
-  constructor(keys: KeySpace) {
+  constructor(keys: PrefixedKeys) {
     this.#keys = keys;
   }
 

@@ -26,6 +26,7 @@ import type { Resilience } from "./resilience.ts";
 import { RetryBudget } from "./retry-budget.ts";
 import {
   END_SESSION_MS,
+  type KeyspaceRoute,
   SessionLink,
   type SessionMember,
   type SessionPorts,
@@ -44,6 +45,8 @@ export interface SessionClientOptions {
   readonly repeatsCalls?: boolean;
   /** The cluster of another session. Only that session may move to a new cluster. */
   readonly cluster?: ClusterIdentity;
+  /** Present if the client has chosen a keyspace. */
+  readonly route?: KeyspaceRoute | undefined;
   /** Called with a text for the operator when a node belongs to another cluster. */
   readonly warn?: (message: string) => void;
 }
@@ -75,7 +78,7 @@ export class SessionClient {
   readonly ports: SessionPorts;
   readonly limits: ClientLimits;
   readonly cluster: ClusterIdentity;
-  /** Called when the client has moved to another cluster, with the error of its open writes. */
+  /** Called when the client has moved to another cluster or its keyspace is gone, with the error of its open writes. */
   onClusterChanged: ((error: RequestError) => void) | undefined;
   readonly #link: SessionLink;
   readonly #writes: WriteWindow;
@@ -85,12 +88,14 @@ export class SessionClient {
   readonly #breaker: QuorumBreaker;
   readonly #health: NodeHealth;
   readonly #connecting = new Set<ConnectCall>();
+  readonly #hasKeyspace: boolean;
   #closing: Promise<void> | undefined;
 
   constructor(ports: SessionPorts, options: SessionClientOptions) {
     const { addresses, limits, repeatsCalls = true } = options;
     this.ports = ports;
     this.limits = limits;
+    this.#hasKeyspace = options.route !== undefined;
     const ownsCluster = options.cluster === undefined;
     this.cluster = options.cluster ?? new ClusterIdentity(ports.clock, options.warn);
     if (ownsCluster) this.cluster.onForeign = () => this.#link.updateAddresses();
@@ -104,6 +109,13 @@ export class SessionClient {
       health: this.#health,
       budget,
       cluster: this.cluster,
+      route: options.route,
+      keyspaceMissing: (error) => {
+        this.#failCalls(error, () => true);
+        if (!ownsCluster) return;
+        this.cluster.forget();
+        this.#leaveCluster(error);
+      },
       clusterChanged: ownsCluster ? (address, id) => this.#changeCluster(address, id) : undefined,
       startFrame: () => ({
         kind: "start",
@@ -151,6 +163,21 @@ export class SessionClient {
     return this.#link.members;
   }
 
+  /** The nodes with a replica of the chosen keyspace; empty if the client has chosen none, or knows none yet. */
+  get replicaAddresses(): readonly string[] {
+    if (!this.#hasKeyspace) return [];
+    return this.addresses.filter((known) => this.members.some(({ address }) => address === known));
+  }
+
+  get isClosed(): boolean {
+    return this.#closing !== undefined;
+  }
+
+  /** Whether a node belongs to the cluster of this client. `ids` are those of all its keyspaces. */
+  acceptsNode(address: string, ids: readonly number[]): boolean {
+    return this.cluster.id === 0 ? this.#link.isTrusted(address) : ids.includes(this.cluster.id);
+  }
+
   /** See `Holdfast.resilience`. */
   get resilience(): Resilience {
     const nodes = this.addresses.map((address) => ({
@@ -178,6 +205,16 @@ export class SessionClient {
       void this.close();
       throw error;
     }
+  }
+
+  /** Connects in the background, in place of {@link open}. Calls wait for the connection. */
+  start(): void {
+    this.#link.open();
+  }
+
+  /** Connects again if the keyspace was missing. Reads and writes do so by themselves. */
+  wake(): void {
+    this.#link.wake();
   }
 
   /**
@@ -259,6 +296,10 @@ export class SessionClient {
   #changeCluster(address: string, clusterId: number): void {
     const error = this.cluster.replace(address, clusterId);
     this.#failCalls(error, ({ kind }) => kind === "write");
+    this.#leaveCluster(error);
+  }
+
+  #leaveCluster(error: RequestError): void {
     this.#breaker.succeeded();
     this.#dispatcher.clusterChanged();
     this.onClusterChanged?.(error);
@@ -302,7 +343,10 @@ export class SessionClient {
 
   #enqueue(call: WriteCall | ReadCall, refusal: RequestError | undefined): void {
     if (refusal !== undefined) call.fail(refusal);
-    else if (this.#begin(call)) this.#dispatcher.scheduleSend();
+    else if (this.#begin(call)) {
+      this.#link.wake();
+      this.#dispatcher.scheduleSend();
+    }
   }
 
   /** Starts to watch a call's signal and deadline; false if the signal has fired already. */

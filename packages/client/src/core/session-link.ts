@@ -57,8 +57,16 @@ export interface LinkEvents {
    * restart or close the link. Without this function the link refuses the node.
    */
   readonly clusterChanged: ((address: string, clusterId: number) => void) | undefined;
+  /** Called when the keyspace does not exist. The link connects again only after {@link SessionLink.wake}. */
+  keyspaceMissing(error: RequestError): void;
   /** Whether all requests have a reply. */
   isIdle(): boolean;
+}
+
+/** For a client that has chosen a keyspace. Nodes without a replica forward its requests. */
+export interface KeyspaceRoute {
+  /** A working node of the right cluster. It leads to the keyspace when all known nodes are gone. */
+  entry(): string | undefined;
 }
 
 /** One attempt to connect, and its stream. A reply of an earlier attempt is ignored. */
@@ -89,6 +97,7 @@ export class SessionLink {
   readonly #health: NodeHealth;
   readonly #budget: RetryBudget;
   readonly #cluster: ClusterIdentity;
+  readonly #route: KeyspaceRoute | undefined;
   /** Addresses at which no stream could be started, since the last accepted stream. */
   readonly #notStarted = new Set<string>();
   /** What the node reported last. */
@@ -113,6 +122,8 @@ export class SessionLink {
   #secondStream: { readonly attempt: Attempt; reply: StartedReply | undefined } | undefined;
   #cancelHomeTimer: Cancel = noop;
   #isClosed = false;
+  /** Set while the link makes no attempts, because the keyspace does not exist. */
+  #isSuspended = false;
   /** Resolves the promise of {@link endSession}. */
   #sessionEnded: () => void = noop;
 
@@ -124,11 +135,13 @@ export class SessionLink {
       health,
       budget,
       cluster,
+      route,
       ...events
     }: LinkEvents & {
       readonly health: NodeHealth;
       readonly budget: RetryBudget;
       readonly cluster: ClusterIdentity;
+      readonly route?: KeyspaceRoute | undefined;
     },
   ) {
     this.#ports = ports;
@@ -139,6 +152,8 @@ export class SessionLink {
     this.#events = events;
     const start = below(ports.random, addresses.length);
     this.#book = new AddressBook(addresses, { max: limits.addressesMax, start });
+    this.#route = route;
+    this.#chooseEntry();
     this.#home = this.#book.current;
   }
 
@@ -188,6 +203,26 @@ export class SessionLink {
       },
       failed: (why) => this.#lose(attempt, why),
     });
+  }
+
+  /** Call this for each new call: its keyspace may have been created meanwhile. */
+  wake(): void {
+    if (!this.#isSuspended || this.#isClosed) return;
+    this.#isSuspended = false;
+    this.#chooseEntry();
+    this.open();
+  }
+
+  #chooseEntry(): void {
+    const entry = this.#route?.entry();
+    if (entry === undefined) return;
+    this.updateAddresses();
+    this.#book.choose(entry);
+  }
+
+  /** Whether an address certainly leads to the user's cluster. An advertised one may not. */
+  isTrusted(address: string): boolean {
+    return this.#book.isGiven(address) || address === this.#route?.entry();
   }
 
   #connect(
@@ -326,12 +361,15 @@ export class SessionLink {
   }
 
   #started(attempt: Attempt, reply: StartedReply): void {
-    const hasNewLeader = this.#learn(reply);
+    // The first node of a keyspace's client is any node of the cluster, so the client leaves it at once.
+    const isFirst = this.#route !== undefined && this.#members.length === 0;
+    const toLeaderMs = isFirst ? AT_ONCE_MS : TO_LEADER_MS;
+    const hasNewLeader = this.#learn(reply) || isFirst;
     this.#health.keepOnly(this.#book.all);
     attempt.degradationLevel = reply.degradationLevel;
     // Nodes send `started` again when the members, the leader or the degradation level have changed.
     if (attempt.startedAt !== undefined) {
-      if (hasNewLeader) this.#scheduleReturn(TO_LEADER_MS);
+      if (hasNewLeader) this.#scheduleReturn(toLeaderMs);
       return;
     }
     attempt.cancelOpening();
@@ -340,7 +378,7 @@ export class SessionLink {
     this.#failureByAddress.clear();
     this.#notStarted.clear();
     this.#unavailable.delete(attempt.address);
-    this.#scheduleReturn(hasNewLeader ? TO_LEADER_MS : RETURN_HOME_MS);
+    this.#scheduleReturn(hasNewLeader ? toLeaderMs : RETURN_HOME_MS);
     this.#events.started(reply);
   }
 
@@ -348,11 +386,8 @@ export class SessionLink {
   #metOtherCluster(attempt: Attempt, clusterId: number, refusal: string): void {
     const { address } = attempt;
     const { clusterChanged } = this.#events;
-    const mayIntroduce = clusterId !== 0 && !this.isReady && this.#book.isGiven(address);
-    const isLast = this.#book.all.every(
-      (other) => other === address || this.#notStarted.has(other),
-    );
-    if (clusterChanged !== undefined && mayIntroduce && isLast) {
+    const mayIntroduce = clusterId !== 0 && !this.isReady && this.isTrusted(address);
+    if (clusterChanged !== undefined && mayIntroduce && this.#isLast(address)) {
       this.#notStarted.clear();
       this.#unavailable.clear();
       clusterChanged(address, clusterId);
@@ -362,10 +397,19 @@ export class SessionLink {
     }
   }
 
+  #isLast(address: string): boolean {
+    return this.#book.all.every((other) => other === address || this.#notStarted.has(other));
+  }
+
   /** Makes the addresses of the members known, except those at which another cluster has answered. */
   updateAddresses(): void {
     const advertised = this.#members.map(({ address }) => address);
-    this.#book.learn(advertised, (address) => this.#cluster.isDropped(address));
+    const entry = this.#route?.entry();
+    if (entry !== undefined) advertised.push(entry);
+    this.#book.learn(
+      advertised,
+      (address) => address !== entry && this.#cluster.isDropped(address),
+    );
   }
 
   /** Returns whether the node named another leader than before. */
@@ -385,6 +429,8 @@ export class SessionLink {
       message: `${attempt.address}: ${reply.message}`,
       outcome: "not-applied",
     });
+    if (reply.code === "KEYSPACE_NOT_FOUND" && this.#knowsKeyspaces(attempt.address))
+      return this.#suspend(attempt, new RequestError({ ...reply, outcome: "not-applied" }));
     if (reply.retryable) this.#refusedBy.delete(attempt.address);
     else this.#refusedBy.add(attempt.address);
     this.#lose(attempt, error);
@@ -392,6 +438,27 @@ export class SessionLink {
       this.#refusedBy.clear();
       this.#events.refusedByAll(error);
     }
+  }
+
+  /** A node of another cluster lacks the keyspace too, and must not end a session that works elsewhere. */
+  #knowsKeyspaces(address: string): boolean {
+    return (
+      this.isReady || (this.isTrusted(address) && (this.#cluster.id === 0 || this.#isLast(address)))
+    );
+  }
+
+  #suspend(attempt: Attempt, why: RequestError): void {
+    this.#drop(attempt);
+    this.#isSuspended = true;
+    this.#members = [];
+    this.#failedAttempts = 0;
+    this.#notStarted.clear();
+    this.#refusedBy.clear();
+    this.#unavailable.clear();
+    this.#failureByAddress.clear();
+    this.#book.forget();
+    this.#events.disconnected();
+    this.#events.keyspaceMissing(why);
   }
 
   #lose(attempt: Attempt, why: RequestError): void {
@@ -512,6 +579,7 @@ const RETURN_HOME_MS = { min: 30_000, max: 60_000 } as const;
 
 /** The delay before a client moves to a new leader, in ms. It is random, so that not all clients arrive at once. */
 const TO_LEADER_MS = { min: 1000, max: 10_000 } as const;
+const AT_ONCE_MS = { min: 0, max: 1 } as const;
 
 /** After this time, in ms, a returning client switches even if replies are outstanding. */
 const IDLE_WAIT_MS = 1000;

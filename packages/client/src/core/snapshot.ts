@@ -8,7 +8,7 @@ import { type Revision, toByteString } from "@holdfast/protocol/runtime";
 import { same } from "./call.ts";
 import type { CallOptions, ListOptions } from "./call-options.ts";
 import { divide, type KeySpan, rangeOf } from "./key-selector.ts";
-import type { KeySpace } from "./key-space.ts";
+import type { PrefixedKeys } from "./prefixed-keys.ts";
 import { hasCode, RequestError, refused } from "./request-error.ts";
 
 /** Keys of the first page. With the default limits, this many of the largest values fit into one response. */
@@ -19,7 +19,7 @@ const PAGE_BYTES: number = 1024 * 1024;
 
 /** Reads that all see one revision of one cluster. */
 export class Snapshot {
-  readonly #keys: KeySpace;
+  readonly #keys: PrefixedKeys;
   readonly #options: () => CallOptions;
   #clusterChange: RequestError | undefined;
   #revision: Revision;
@@ -29,7 +29,7 @@ export class Snapshot {
    * @param options returns the options of the next read
    * @param revision 0: that of the first response
    */
-  constructor(keys: KeySpace, options: () => CallOptions, revision: Revision = 0) {
+  constructor(keys: PrefixedKeys, options: () => CallOptions, revision: Revision = 0) {
     this.#keys = keys;
     this.#options = options;
     this.#revision = revision;

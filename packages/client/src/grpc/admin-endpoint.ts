@@ -25,6 +25,7 @@ import type { FrequentKey, NodeLoad } from "../core/node-load.ts";
 import { RequestError } from "../core/request-error.ts";
 import type { EndpointCall } from "./etcd-endpoint.ts";
 import { failureReason, wasNeverSent } from "./failure-reason.ts";
+import { keyspaceError } from "./keyspace-metadata.ts";
 import { accessError } from "./log-in.ts";
 import { NodeAccess } from "./node-access.ts";
 
@@ -120,6 +121,7 @@ export class AdminEndpoint implements AdminNode {
       bootId: wire.boot_id,
       warnings: wire.warnings,
       restartProblems: wire.restart_problems,
+      hasKeyspaces: wire.has_keyspaces,
     };
   }
 
@@ -191,7 +193,7 @@ export class AdminEndpoint implements AdminNode {
     return new Promise((resolve, reject) => {
       start((error, reply) => {
         if (error === null && reply !== undefined) resolve(reply);
-        else reject(requestErrorOf(this.address, error));
+        else reject(adminErrorOf(this.address, error));
       });
     });
   }
@@ -215,6 +217,7 @@ interface WireNodeDescription {
   readonly boot_id: string;
   readonly warnings: readonly string[];
   readonly restart_problems: readonly string[];
+  readonly has_keyspaces: boolean;
 }
 
 function memberOf(wire: WireAdminMemberRead): ClusterMember {
@@ -265,7 +268,7 @@ const OUTCOMES: ReadonlySet<string> = new Set(["not-applied", "applied", "unknow
  * Refusals carry a code and an outcome. An error without them means that the connection broke, or
  * that the node has no Admin service.
  */
-function requestErrorOf(address: string, error: ServiceError | null): RequestError {
+export function adminErrorOf(address: string, error: ServiceError | null): RequestError {
   const header = (name: string): string => error?.metadata?.get(name)[0]?.toString() ?? "";
   const code = header("holdfast-code");
   const outcome = header("holdfast-outcome");
@@ -278,7 +281,7 @@ function requestErrorOf(address: string, error: ServiceError | null): RequestErr
       cause: error,
     });
   }
-  const refusal = accessError(error?.details ?? "", error);
+  const refusal = keyspaceError(error) ?? accessError(error?.details ?? "", error);
   if (refusal !== undefined) return refusal;
   const hasNoAdminService = error?.code === UNIMPLEMENTED;
   const isNotApplied = error !== null && (hasNoAdminService || wasNeverSent(error));

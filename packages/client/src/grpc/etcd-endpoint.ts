@@ -14,6 +14,7 @@ import type { RangeAnswer } from "../core/operation-answer.ts";
 import { RequestError } from "../core/request-error.ts";
 import { decodeKeyValue, loadEtcdProtocol, type WireKeyValue } from "./etcd-protocol.ts";
 import { failureReason } from "./failure-reason.ts";
+import { keyspaceError } from "./keyspace-metadata.ts";
 import { accessError } from "./log-in.ts";
 import { NodeAccess } from "./node-access.ts";
 
@@ -402,7 +403,7 @@ const REFUSALS: ReadonlyMap<number, string> = new Map([
 const DEADLINE_EXCEEDED = 4;
 
 export function requestErrorOf(address: string, error: ServiceError | undefined): RequestError {
-  const accessRefusal = accessError(error?.details ?? "", error);
+  const accessRefusal = keyspaceError(error) ?? accessError(error?.details ?? "", error);
   if (accessRefusal !== undefined) return accessRefusal;
   const status = error?.code ?? 2;
   const refusal = REFUSALS.get(status);

@@ -12,6 +12,7 @@ import type {
   SessionTransport,
 } from "../core/session-transport.ts";
 import { failureReason } from "./failure-reason.ts";
+import { keyspaceError } from "./keyspace-metadata.ts";
 import type { LogIn } from "./log-in.ts";
 import type { NodeAccess } from "./node-access.ts";
 import { decodeReply, encodeFrame } from "./session-wire-codec.ts";
@@ -66,7 +67,7 @@ class GrpcSessionStream implements SessionStream {
       else handlers.received(reply);
     });
     this.#call.on("error", (error: ServiceError) => {
-      const refusal = logIn.refusalOf(error.details);
+      const refusal = keyspaceError(error) ?? logIn.refusalOf(error.details);
       if (refusal !== undefined && !this.#isOver) {
         const { code, message, outcome, retryable } = refusal;
         const whole = { firstSequence: 0, readId: 0 };

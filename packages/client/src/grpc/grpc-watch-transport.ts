@@ -16,6 +16,7 @@ import type {
 } from "../core/watch/watch-transport.ts";
 import { decodeKeyValue, loadEtcdProtocol, type WireKeyValue } from "./etcd-protocol.ts";
 import { failureReason } from "./failure-reason.ts";
+import { keyspaceError } from "./keyspace-metadata.ts";
 import { accessError, type LogIn } from "./log-in.ts";
 import type { NodeAccess } from "./node-access.ts";
 
@@ -117,7 +118,7 @@ class GrpcWatch implements OpenWatch {
     this.#call = client.Watch(metadata) as unknown as Call;
     this.#call.on("data", (response) => this.#received(response));
     this.#call.on("error", (error: ServiceError) => {
-      const refusal = logIn.refusalOf(error.details);
+      const refusal = keyspaceError(error) ?? logIn.refusalOf(error.details);
       if (refusal === undefined || this.#isOver) return this.#end(failureReason(error, address));
       this.close();
       listener.notLoggedIn(refusal);

@@ -14,6 +14,7 @@ import { TIMEOUT_MS_MAX } from "../core/call.ts";
 import { invalidArgument, RequestError } from "../core/request-error.ts";
 import { clientArguments } from "./client-arguments.ts";
 import { loadEtcdProtocol } from "./etcd-protocol.ts";
+import { choosing } from "./keyspace-metadata.ts";
 
 /** Who the client is, for clusters with authentication. */
 export type LogInOptions = {
@@ -57,13 +58,15 @@ export class LogIn {
   readonly #provider: LogInOptions["token"];
   readonly #user: string | undefined;
   readonly #password: string | undefined;
+  /** Each keyspace has its own users and tokens. */
+  readonly #keyspace: string | undefined;
   /** The newest token. All nodes accept it. */
   #token: Token | undefined;
   /** The log-ins without a response, by address: a node that does not respond must not delay calls to the others. */
   readonly #pending = new Map<string, Promise<string>>();
 
   /** @throws RequestError INVALID_ARGUMENT */
-  constructor(given: LogInOptions = {}) {
+  constructor(given: LogInOptions = {}, keyspace?: string) {
     const {
       user = process.env["HOLDFAST_USER"],
       password = process.env["HOLDFAST_PASSWORD"],
@@ -77,6 +80,7 @@ export class LogIn {
     this.#provider = token;
     this.#user = user || undefined;
     this.#password = password;
+    this.#keyspace = keyspace;
   }
 
   /** Returns the interceptors for a client of the node at `address`. */
@@ -87,9 +91,10 @@ export class LogIn {
         new InterceptingCall(nextCall(options), {
           start: (metadata, listener, next) => {
             const failed = (failure: unknown): void => {
-              const { code = status.UNAUTHENTICATED } = failure as Partial<ServiceError>;
+              const { code = status.UNAUTHENTICATED, metadata: trailers = new Metadata() } =
+                failure as Partial<ServiceError>;
               const details = (failure as Partial<ServiceError>).details ?? messageOf(failure);
-              listener.onReceiveStatus({ code, details, metadata: new Metadata() });
+              listener.onReceiveStatus({ code, details, metadata: trailers });
             };
             beforeDeadline(this.tokenFor(address, credentials), options.deadline).then((token) => {
               if (token !== "") metadata.set("token", token);
@@ -147,7 +152,7 @@ export class LogIn {
 
   #authenticate(address: string, credentials: ChannelCredentials): Promise<Token> {
     const client = new (loadEtcdProtocol().etcdserverpb.Auth)(
-      ...clientArguments(address, credentials),
+      ...clientArguments(address, credentials, choosing(this.#keyspace)),
     );
     const request = { name: this.#user ?? "", password: this.#password ?? "" };
     const since = Date.now();

@@ -3,8 +3,10 @@ import { createSecureContext, type SecureContextOptions } from "node:tls";
 import { type ChannelCredentials, type ClientOptions, credentials } from "@grpc/grpc-js";
 import { messageOf } from "@holdfast/protocol/runtime";
 import { BYTES, checkFields, type Fields, isRecord, rule, TEXT } from "../core/fields.ts";
+import { checkKeyspaceName } from "../core/keyspaces.ts";
 import { invalidArgument } from "../core/request-error.ts";
 import { clientArguments } from "./client-arguments.ts";
+import { choosing } from "./keyspace-metadata.ts";
 import { LogIn, type LogInOptions } from "./log-in.ts";
 
 /** Certificates and keys as PEM. */
@@ -30,6 +32,12 @@ export type AccessOptions = LogInOptions & {
    * @default the files that the environment variables HOLDFAST_CACERT, HOLDFAST_CERT and HOLDFAST_KEY name; without them no TLS
    */
   readonly tls?: ClientTls | (() => ClientTls) | false | undefined;
+  /**
+   * The keyspace that the client uses. `false`: no choice, whatever the environment says.
+   *
+   * @default the environment variable HOLDFAST_KEYSPACE; without it the keyspace to which the user is bound, or `default`
+   */
+  readonly keyspace?: string | false | undefined;
 };
 
 export const ACCESS_FIELDS: Fields<AccessOptions> = {
@@ -43,25 +51,33 @@ export const ACCESS_FIELDS: Fields<AccessOptions> = {
     "an object, a function or false",
     (value) => isRecord(value) || typeof value === "function" || value === false,
   ),
+  keyspace: rule("text or false", (value) => typeof value === "string" || value === false),
 };
 const TLS_FIELDS: Fields<ClientTls> = { ca: BYTES, cert: BYTES, key: BYTES };
 
 export interface HttpAccess {
   /** `undefined`: no TLS. */
   readonly tls: SecureContextOptions | undefined;
-  readonly headers: { readonly authorization?: string };
+  readonly headers: { readonly authorization?: string; readonly "holdfast-keyspace"?: string };
 }
 
 /** Creates the credentials of connections, and logs in. */
 export class NodeAccess {
   readonly logIn: LogIn;
+  readonly keyspace: string | undefined;
   readonly #tls: AccessOptions["tls"];
   #credentials: ChannelCredentials;
 
-  /** @throws RequestError INVALID_ARGUMENT for invalid certificates, or a user without a password */
-  constructor({ tls = filesIn(process.env), ...user }: AccessOptions = {}) {
+  /** @throws RequestError INVALID_ARGUMENT for invalid certificates, or a user without a password; INVALID_KEYSPACE */
+  constructor({
+    tls = filesIn(process.env),
+    keyspace = process.env["HOLDFAST_KEYSPACE"] || false,
+    ...user
+  }: AccessOptions = {}) {
+    if (keyspace !== false) checkKeyspaceName(keyspace);
+    this.keyspace = keyspace || undefined;
     this.#tls = tls;
-    this.logIn = new LogIn(user);
+    this.logIn = new LogIn(user, this.keyspace);
     try {
       this.#credentials = create(tls);
     } catch (failure) {
@@ -73,13 +89,16 @@ export class NodeAccess {
   to(address: string): readonly [string, ChannelCredentials, ClientOptions] {
     const credentials = this.#newCredentials();
     const interceptors = this.logIn.interceptors(address, credentials);
-    return clientArguments(address, credentials, interceptors);
+    return clientArguments(address, credentials, [...choosing(this.keyspace), ...interceptors]);
   }
 
-  /** The certificates and the header for HTTP requests to the node at `address`. */
+  /** The certificates and the headers for HTTP requests to the node at `address`. */
   async forHttp(address: string): Promise<HttpAccess> {
     const token = await this.logIn.tokenFor(address, this.#newCredentials());
-    const headers = token === "" ? {} : { authorization: token };
+    const headers = {
+      ...(token !== "" && { authorization: token }),
+      ...(this.keyspace !== undefined && { "holdfast-keyspace": this.keyspace }),
+    };
     const tls = typeof this.#tls === "function" ? this.#tls() : this.#tls;
     return { tls: tls ? tlsOptions(tls) : undefined, headers };
   }

@@ -83,8 +83,15 @@ const STATUS_BY_CODE: Readonly<Record<string, WireStatus>> = {
   DAMAGED_STATE: CORRUPT,
 };
 
-/** The message of this error includes the limit, as in etcd's gRPC library. */
-const ANSWER_TOO_LARGE = "ANSWER_TOO_LARGE";
+/** Errors for which etcd has no fixed text. Clients get their own messages. */
+const WITH_OWN_MESSAGE: Readonly<Record<string, status>> = {
+  ANSWER_TOO_LARGE: status.RESOURCE_EXHAUSTED,
+  KEYSPACE_NOT_FOUND: status.NOT_FOUND,
+  KEYSPACE_EXISTS: status.ALREADY_EXISTS,
+  INVALID_KEYSPACE: status.INVALID_ARGUMENT,
+  TOO_FEW_NODES: status.FAILED_PRECONDITION,
+  TOO_MANY_REPLICAS: status.FAILED_PRECONDITION,
+};
 
 /** The message of this error names the clusters, and says what to do. */
 const WRONG_CLUSTER = "WRONG_CLUSTER";
@@ -95,9 +102,8 @@ const CLUSTER_VERSION = "CLUSTER_VERSION";
 /** The status of an error; `undefined` for unexpected errors. */
 export function statusOfError(failure: unknown): WireStatus | undefined {
   if (!(failure instanceof HoldfastError)) return undefined;
-  if (failure.code === ANSWER_TOO_LARGE) {
-    return { code: status.RESOURCE_EXHAUSTED, details: failure.message };
-  }
+  const code = WITH_OWN_MESSAGE[failure.code];
+  if (code !== undefined) return { code, details: failure.message };
   if (failure.code === WRONG_CLUSTER) return unavailable(failure.message);
   if (failure.code === CLUSTER_VERSION) return unavailable(`not capable: ${failure.message}`);
   return STATUS_BY_CODE[failure.code];

@@ -25,6 +25,7 @@ export function adminHandlers({
   stopNode,
   clusterFile,
   load,
+  keyspaces,
 }: ClientServices): AdminHandlers & UntypedServiceImplementation {
   const method = (name: string): MethodCalls =>
     ledger.method({ service: "holdfast.v1.Admin", method: name, type: "unary" });
@@ -62,7 +63,7 @@ export function adminHandlers({
       calls: method("ExplainHealing"),
       failed: detailedStatus,
       serve: () => cluster.explainHealing(),
-      encode: (decisions) => ({ decisions: [...decisions] }),
+      encode: (decisions) => ({ decisions: [...decisions, ...(keyspaces?.explain() ?? [])] }),
     }),
     DescribeNode: unaryCall({
       calls: method("DescribeNode"),
@@ -76,6 +77,7 @@ export function adminHandlers({
         boot_id: headers.replicaStatus().bootId,
         warnings: [...certificates.warnings()],
         restart_problems: [...certificates.refusals()],
+        has_keyspaces: (keyspaces?.list().length ?? 0) > 0,
       }),
     }),
     DescribeLoad: unaryCall({
@@ -88,7 +90,7 @@ export function adminHandlers({
       calls: method("StopNode"),
       failed: detailedStatus,
       serve: async ({ force }, context) => {
-        if (!force) await cluster.checkStop(context);
+        if (!force) await cluster.checkStop(context, keyspaces);
         logger.info({ force }, "an operator stops this node");
         stopNode();
       },
@@ -146,7 +148,10 @@ function wireMember(member: ClusterMember): WireAdminMember {
 const JOINT_HALVES = { both: "BOTH", new: "NEW", old: "OLD" } as const;
 
 /** Returns the full message and the outcome, because etcd's texts say little about the cause. */
-function detailedStatus(failure: HoldfastError, { code }: WireStatus): Partial<StatusObject> {
+export function detailedStatus(
+  failure: HoldfastError,
+  { code }: WireStatus,
+): Partial<StatusObject> {
   const metadata = new Metadata();
   metadata.set("holdfast-code", failure.code);
   metadata.set("holdfast-outcome", failure.outcome);

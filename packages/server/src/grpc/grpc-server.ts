@@ -9,6 +9,7 @@ import { BoundedRequests, TXN_PATH } from "./bounded-requests.ts";
 import { clusterHandlers } from "./cluster-handlers.ts";
 import { electionHandlers, lockHandlers } from "./concurrency-handlers.ts";
 import { acceptEncoded } from "./encode-in-slices.ts";
+import { keyspaceHandlers } from "./keyspace-handlers.ts";
 import { kvHandlers } from "./kv-handlers.ts";
 import { LARGE_KV_RESPONSES } from "./large-kv-responses.ts";
 import { addLazyReflection } from "./lazy-reflection.ts";
@@ -49,6 +50,7 @@ export function createGrpcServices(
   );
   methods.addService(service("etcdserverpb.Auth"), authHandlers(services));
   methods.addService(service("holdfast.v1.Admin"), adminHandlers(services));
+  methods.addService(service("holdfast.v1.Keyspaces"), keyspaceHandlers(services));
   methods.addService(
     withoutLargeCopies(service("holdfast.v1.Session")),
     sessionHandlers(sessions, ledger, audit),

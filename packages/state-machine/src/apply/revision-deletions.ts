@@ -44,7 +44,7 @@ function mergeRanges(ranges: readonly KeyRange[]): readonly KeyRange[] {
   return merged;
 }
 
-/** `undefined` means the end of the key space. */
+/** `undefined` means that the range has no end. */
 function laterEnd(a: ByteString | undefined, b: ByteString | undefined): ByteString | undefined {
   if (a === undefined || b === undefined) return undefined;
   return a < b ? b : a;

@@ -2,8 +2,8 @@ import type { OperationResult } from "@holdfast/protocol/commands";
 import { below } from "@holdfast/protocol/runtime";
 import { CALL_FIELDS, type CallOptions } from "../call-options.ts";
 import { type Fields, POSITIVE } from "../fields.ts";
-import type { KeySpace } from "../key-space.ts";
 import { txnAnswer } from "../operation-answer.ts";
+import type { PrefixedKeys } from "../prefixed-keys.ts";
 import { RequestError, refused } from "../request-error.ts";
 import { Snapshot } from "../snapshot.ts";
 import { Deadline } from "../waiting.ts";
@@ -37,7 +37,7 @@ const PAUSE_MS_MAX = 250;
 
 /** Runs the function until its writes are committed on the state that it has read (decision 61). */
 export async function runTransaction<Result>(
-  keys: KeySpace,
+  keys: PrefixedKeys,
   run: (tx: Transaction) => Result | Promise<Result>,
   { attemptsMax = ATTEMPTS_MAX, ...options }: TransactionOptions,
 ): Promise<Result> {
@@ -85,7 +85,7 @@ async function runOnce<Result>(
 }
 
 /** Returns false after a conflict. */
-async function commit(keys: KeySpace, attempt: Attempt, deadline: Deadline): Promise<boolean> {
+async function commit(keys: PrefixedKeys, attempt: Attempt, deadline: Deadline): Promise<boolean> {
   const success = attempt.writes.operations();
   // Without writes, the transaction took effect at the revision of its reads.
   if (success.length === 0) return true;

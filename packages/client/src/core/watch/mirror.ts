@@ -20,7 +20,7 @@ import {
   toBytes,
   toKeyRange,
 } from "../key-selector.ts";
-import type { KeySpace } from "../key-space.ts";
+import type { PrefixedKeys } from "../prefixed-keys.ts";
 import { hasCode, invalidArgument, RequestError, refused } from "../request-error.ts";
 import { backoffMs } from "../retry-budget.ts";
 import { Snapshot } from "../snapshot.ts";
@@ -64,7 +64,7 @@ const PROGRESS_MS = { backoffMs: { min: 10, max: 500 } };
  * again. It iterates in no particular order.
  */
 export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
-  readonly #keys: KeySpace;
+  readonly #keys: PrefixedKeys;
   readonly #range: KeyRange;
   readonly #clock: Clock;
   readonly #staleAfterMs: Millis;
@@ -82,7 +82,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
   #currentAt: Millis = Number.NEGATIVE_INFINITY;
   #error: RequestError | undefined;
 
-  private constructor(keys: KeySpace, selector: KeySelector, options: MirrorOptions) {
+  private constructor(keys: PrefixedKeys, selector: KeySelector, options: MirrorOptions) {
     this.#keys = keys;
     this.#range = toKeyRange(selector);
     this.#clock = keys.connection.ports.clock;
@@ -92,7 +92,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
 
   /** @internal */
   static async open(
-    keys: KeySpace,
+    keys: PrefixedKeys,
     selector: KeySelector,
     options: MirrorOptions,
   ): Promise<Mirror> {
@@ -237,10 +237,18 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
         this.#watch = undefined;
         this.#error = failure;
         if (hasCode(failure, "CLOSED", "MIRROR_TOO_LARGE")) this.#end(failure);
+        if (hasCode(failure, "KEYSPACE_NOT_FOUND")) this.#clear();
         const pauseMs = backoffMs(RELOAD_MS, this.#keys.connection.ports.random, ++failures);
         await within(this.#clock, pauseMs, undefined, signal);
       }
     }
+  }
+
+  #clear(): void {
+    const deletions = differences(this.#pairs, new Map(), this.#revision);
+    this.#pairs = new Map();
+    this.#bytes = 0;
+    this.#publish(deletions, this.#revision);
   }
 
   /** Replaces all keys at once, and watches from their revision on. */

@@ -110,12 +110,16 @@ const QUEUED_CHANGES_MAX = 1024;
  * If a node fails, the watch continues on the next one after the last received change. It fails
  * only if the next changes were compacted (`COMPACTED`), if a node refuses it (`WATCH_REFUSED`, or
  * `PERMISSION_DENIED` and `NOT_AUTHENTICATED` because of its user), if no node has capacity for it
- * (`OVERLOADED`), if another cluster has replaced its own (`CLUSTER_CHANGED`), or by its signal (`ABORTED`).
+ * (`OVERLOADED`), if another cluster has replaced its own (`CLUSTER_CHANGED`), if its keyspace is gone
+ * (`KEYSPACE_NOT_FOUND`), or by its signal (`ABORTED`).
  */
 export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   readonly #ports: WatchPorts;
   readonly #addresses: AddressBook;
   readonly #knownAddresses: () => readonly string[];
+  readonly #preferredAddresses: (() => readonly string[]) | undefined;
+  /** The preferred addresses that the watch has tried since a node last accepted it. */
+  readonly #tried = new Set<string>();
   readonly #signal: AbortSignal | undefined;
   readonly #request: Omit<WatchRequest, "startRevision">;
   readonly #retry: RetryTimer;
@@ -151,6 +155,8 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       readonly limits: ClientLimits;
       /** The addresses that the client knows now. A watch may outlive all nodes that existed when it began. */
       knownAddresses(): readonly string[];
+      /** The nodes to try first, because all others would forward the watch to them. */
+      readonly preferredAddresses?: () => readonly string[];
       /** Fixes the start of a watch without `from`. Default: the revision of the first node that accepts the watch. */
       revisionNow?(key: Uint8Array, signal: AbortSignal): Promise<Revision>;
       /** Whether the watch may use a node of this cluster. Default: it fails if a second cluster answers. */
@@ -166,6 +172,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     this.#signal = options.signal;
     this.#addresses = addresses;
     this.#knownAddresses = () => parts.knownAddresses();
+    this.#preferredAddresses = parts.preferredAddresses;
     this.#closed = (watch) => parts.closed(watch);
     this.#acceptsCluster =
       parts.acceptsCluster ?? ((address, id) => this.#keepsCluster(address, id));
@@ -256,12 +263,13 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   #open(): void {
     this.#isPaused = false;
     const request = { ...this.#request, startRevision: this.#nextRevision };
-    const address = this.#addresses.current;
+    const address = this.#nextAddress();
     this.#stream = this.#ports.transport.open(address, request, {
       acceptsCluster: (clusterId) => this.#acceptsCluster(address, clusterId),
       created: (revision) => {
         if (this.#nextRevision === 0) this.#nextRevision = revision + 1;
         this.#refusals = 0;
+        this.#tried.clear();
         this.#retry.succeeded();
         this.#started(this.#createdAt ?? revision);
       },
@@ -274,6 +282,14 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       notLoggedIn: (refusal) => this.#failUnlessOthersAccept(refusal),
       overloaded: (reason) => this.#failUnlessOthersAccept(overloadedError(reason)),
     });
+  }
+
+  #nextAddress(): string {
+    const untried = this.#preferredAddresses?.().filter((one) => !this.#tried.has(one)) ?? [];
+    if (untried.length === 0) return this.#addresses.current;
+    const address = untried[this.#ports.random.uint32() % untried.length] as string;
+    this.#tried.add(address);
+    return address;
   }
 
   #keepsCluster(address: string, clusterId: number): boolean {

@@ -13,7 +13,7 @@ import type { ReadAnswer } from "./read-queue.ts";
 import type { ChangeSink, Watch, WatchOptions } from "./watch/watch.ts";
 
 /** The keys below a prefix, or all keys. Every request of a namespace that names a key passes through here. */
-export class KeySpace {
+export class PrefixedKeys {
   readonly connection: Connection;
   readonly prefix: KeyPrefix | undefined;
 
@@ -22,9 +22,9 @@ export class KeySpace {
     this.prefix = prefix;
   }
 
-  below(prefix: Uint8Array): KeySpace {
+  below(prefix: Uint8Array): PrefixedKeys {
     const text = (this.prefix?.text ?? "") + toByteString(prefix);
-    return new KeySpace(this.connection, new KeyPrefix(text));
+    return new PrefixedKeys(this.connection, new KeyPrefix(text));
   }
 
   write<Result>(

@@ -1,0 +1,139 @@
+import type { KeyspaceDescription, KeyspaceSettings, Keyspaces } from "@holdfast/client";
+import { EXIT } from "../exit-codes.ts";
+import { endpointsOf, type GivenGlobals, timeoutOf, wholeNumber } from "../global-options.ts";
+import { printable } from "../output/printable.ts";
+import { table } from "../output/table.ts";
+import { healthText, keyspaceLosses, keyspaceTable } from "../status/keyspace-status.ts";
+import { byteCount } from "../status/status-row.ts";
+import { askLine, type Terminal, write } from "../terminal.ts";
+import { UsageError } from "../usage-error.ts";
+import { keyspacesAt } from "../with-client.ts";
+
+export interface SettingsOptions extends GivenGlobals {
+  readonly replicas?: string | undefined;
+  readonly quota?: string | undefined;
+  readonly leaderZone?: string | undefined;
+  readonly rateLimit?: string | undefined;
+  readonly users?: string | undefined;
+}
+
+export async function keyspaceCreate(
+  terminal: Terminal,
+  name: string,
+  options: SettingsOptions,
+): Promise<number> {
+  const settings = { ...settingsOf(options), replicas: Number(options.replicas ?? 3) };
+  const created = await (await keyspacesOf(terminal, options)).create(name, settings);
+  return show(
+    terminal,
+    options,
+    created,
+    `created the keyspace ${name} on ${created.nodes.toSorted().join(", ")}\n`,
+  );
+}
+
+export async function keyspaceList(terminal: Terminal, options: GivenGlobals): Promise<number> {
+  const keyspaces = await (await keyspacesOf(terminal, options)).list();
+  const none = "there is only the keyspace default; holdfast keyspace create NAME adds one\n";
+  return show(
+    terminal,
+    options,
+    { keyspaces },
+    keyspaces.length === 0 ? none : keyspaceTable(terminal, keyspaces),
+  );
+}
+
+export async function keyspaceDescribe(
+  terminal: Terminal,
+  name: string,
+  options: GivenGlobals,
+): Promise<number> {
+  const keyspace = await (await keyspacesOf(terminal, options)).describe(name);
+  return show(terminal, options, keyspace, details(terminal, keyspace));
+}
+
+export async function keyspaceUpdate(
+  terminal: Terminal,
+  name: string,
+  options: SettingsOptions,
+): Promise<number> {
+  const settings = settingsOf(options);
+  if (Object.values(settings).every((value) => value === undefined))
+    throw new UsageError("give at least one of --quota, --leader-zone, --rate-limit and --users");
+  const updated = await (await keyspacesOf(terminal, options)).update(name, settings);
+  return show(terminal, options, updated, `updated the keyspace ${name}\n`);
+}
+
+export async function keyspaceDrop(
+  terminal: Terminal,
+  name: string,
+  options: GivenGlobals & { readonly yes?: boolean | undefined },
+): Promise<number> {
+  const keyspaces = await keyspacesOf(terminal, options);
+  if (options.yes !== true) {
+    const { stateBytes } = await keyspaces.describe(name);
+    const effect = `this deletes the keyspace ${name} with all its data (${byteCount(stateBytes)})`;
+    if (terminal.input.isTTY !== true) throw new UsageError(`${effect}: confirm it with --yes`);
+    if ((await askLine(terminal, `${effect}\nType its name to confirm`))?.trim() !== name)
+      throw new UsageError("the name differs: nothing was changed");
+  }
+  await keyspaces.drop(name);
+  return show(terminal, options, { dropped: name }, `dropped the keyspace ${name}\n`);
+}
+
+/** @throws UsageError */
+function settingsOf({ quota, leaderZone, rateLimit, users }: SettingsOptions): KeyspaceSettings {
+  return {
+    quotaBytes: quota === undefined ? undefined : quotaBytesOf(quota),
+    leaderZone,
+    requestsPerSecond:
+      rateLimit === undefined ? undefined : wholeNumber("--rate-limit", rateLimit, 0, 1e9),
+    users: users?.split(",").flatMap((user) => user.trim() || []),
+  };
+}
+
+function quotaBytesOf(text: string): number {
+  const [, amount, prefix = "", binary] =
+    /^(\d+(?:\.\d+)?) ?(?:([KMGT])(I)?)?B?$/.exec(text.toUpperCase()) ?? [];
+  const bytes = Number(amount) * (binary ? 1024 : 1000) ** ["", "K", "M", "G", "T"].indexOf(prefix);
+  const whole = prefix === "" ? bytes : Math.round(bytes);
+  if (Number.isSafeInteger(whole)) return whole;
+  throw new UsageError(`--quota expects bytes, or a size such as 500MB or 2GiB, found "${text}"`);
+}
+
+function keyspacesOf(terminal: Terminal, options: GivenGlobals): Promise<Keyspaces> {
+  return keyspacesAt(endpointsOf(options, terminal), timeoutOf(options));
+}
+
+async function show(
+  terminal: Terminal,
+  { output }: GivenGlobals,
+  json: object,
+  text: string,
+): Promise<number> {
+  await write(terminal.out, output === "json" ? `${JSON.stringify(json)}\n` : text);
+  return EXIT.ok;
+}
+
+function details(terminal: Terminal, keyspace: KeyspaceDescription): string {
+  const { quotaBytes, requestsPerSecond, users = [] } = keyspace;
+  const facts = Object.entries({
+    keyspace: `${keyspace.name} (${keyspace.id.toString(16)})`,
+    health: healthText(terminal, keyspace),
+    replicas: keyspace.replicas,
+    "can lose now": keyspaceLosses(keyspace),
+    revision: keyspace.revision,
+    size: byteCount(keyspace.stateBytes),
+    quota: quotaBytes === undefined ? "as in the cluster file" : byteCount(quotaBytes),
+    "rate limit": requestsPerSecond === undefined ? "none" : `${requestsPerSecond} requests/s`,
+    "leader zone": keyspace.leaderZone ?? "any",
+    "bound users": printable(Buffer.from(users.join(", "))) || "none",
+  }).map(([what, value]) => `${terminal.colours.dim(what.padEnd(13))} ${value}\n`);
+  const rows = keyspace.members.map(({ node, zone = "-", role, problem = "-" }) => [
+    node,
+    zone,
+    keyspace.nodes.includes(node) ? role : `${role}, leaving`,
+    printable(Buffer.from(problem)),
+  ]);
+  return `${facts.join("")}\n${table(terminal, ["NODE", "ZONE", "ROLE", "PROBLEM"], rows)}`;
+}

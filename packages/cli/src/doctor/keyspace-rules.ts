@@ -1,0 +1,78 @@
+import { messageOf } from "@holdfast/base";
+import type { KeyspaceDescription } from "@holdfast/client";
+import type { ClusterView } from "../status/cluster-verdict.ts";
+import { keyspaceTolerance } from "../status/keyspace-status.ts";
+import { byteCount } from "../status/status-row.ts";
+import type { Finding } from "./observation.ts";
+
+/** A keyspace should use less than this share of its quota. */
+const QUOTA_SHARE = 0.8;
+
+/** Returns the findings about the named keyspaces of a cluster. */
+export function keyspaceFindings({ placement, placementFailure }: ClusterView): readonly Finding[] {
+  if (placementFailure === undefined) {
+    return (placement?.keyspaces ?? []).flatMap((keyspace) =>
+      [replicas, alarms, quota, zones].flatMap((rule) => rule(keyspace) ?? []),
+    );
+  }
+  return [
+    {
+      code: "keyspaces-unchecked",
+      severity: "warning",
+      problem: "the named keyspaces were not checked",
+      cause: messageOf(placementFailure),
+      next: "run the command again, as a user with the role root",
+    },
+  ];
+}
+
+function replicas({ name, health, members }: KeyspaceDescription): Finding | undefined {
+  if (health === "healthy" || health === "moving") return undefined;
+  const what = {
+    creating: "does not serve yet",
+    degraded: "lacks a replica",
+    unavailable: "has no leader",
+  };
+  const states = members.map(({ node, role, problem }) => `${node}: ${problem ?? role}`);
+  return {
+    code: `keyspace-${health}`,
+    severity: health === "unavailable" ? "error" : "warning",
+    problem: `the keyspace ${name} ${what[health]}`,
+    cause: states.join("; "),
+    next: "start the nodes that are down; holdfast heal explain shows what the cluster does by itself",
+  };
+}
+
+function alarms({ name, alarms: active }: KeyspaceDescription): Finding | undefined {
+  if (active.length === 0) return undefined;
+  return {
+    code: "keyspace-alarm",
+    severity: "error",
+    problem: `the keyspace ${name} refuses ${active.includes("CORRUPT") ? "writes" : "puts"}`,
+    cause: `it has the alarm ${active.join(" and ")}`,
+    next: `holdfast status --keyspace ${name}, then docs/guides/recover.md#alarms`,
+  };
+}
+
+function quota({ name, stateBytes, quotaBytes }: KeyspaceDescription): Finding | undefined {
+  if (quotaBytes === undefined || stateBytes < QUOTA_SHARE * quotaBytes) return undefined;
+  return {
+    code: "keyspace-quota",
+    severity: "warning",
+    problem: `the keyspace ${name} uses ${Math.round((100 * stateBytes) / quotaBytes)} % of its quota`,
+    cause: `it has ${byteCount(stateBytes)} of ${byteCount(quotaBytes)}`,
+    next: `delete keys and compact, or run holdfast keyspace update ${name} --quota SIZE`,
+  };
+}
+
+function zones(keyspace: KeyspaceDescription): Finding | undefined {
+  const [cause] = keyspaceTolerance(keyspace).warnings;
+  if (cause === undefined || keyspace.health !== "healthy") return undefined;
+  return {
+    code: "keyspace-layout",
+    severity: "warning",
+    problem: `the keyspace ${keyspace.name} depends on one zone`,
+    cause,
+    next: "add or start a node in another zone",
+  };
+}

@@ -1,0 +1,52 @@
+import { setTimeout as pause } from "node:timers/promises";
+import { HoldfastError } from "@holdfast/base";
+import type { Keyspaces } from "@holdfast/client";
+import { countOf } from "../status/cluster-verdict.ts";
+import { NODES_WAIT_MS, NodesNotReadyError } from "./safe-to-stop.ts";
+
+const POLL_MS = 250;
+
+/**
+ * Drains a node, and shows the progress until it has no replica of a named keyspace.
+ *
+ * @throws NodesNotReadyError if no replica moves for {@link NODES_WAIT_MS}. The node stays drained.
+ */
+export async function emptyNode(
+  keyspaces: Keyspaces,
+  name: string,
+  show: (line: string) => unknown,
+): Promise<void> {
+  await keyspaces.drain(name).catch((failure: unknown) => {
+    if (
+      failure instanceof HoldfastError &&
+      ["TOO_FEW_NODES", "TOO_MANY_REPLICAS"].includes(failure.code)
+    )
+      failure.message += `\nfor a restart, the replicas can stay: holdfast drain ${name} --keep-replicas`;
+    throw failure;
+  });
+  let fewest = Number.POSITIVE_INFINITY;
+  let progressAt = performance.now();
+  for (;;) {
+    const all = await keyspaces.list();
+    const left = all.filter(({ members }) => members.some(({ node }) => node === name));
+    if (left.length === 0) break;
+    const line = `${name} still has ${countOf(left.length, "replica")}: ${left.map((keyspace) => keyspace.name).join(", ")}`;
+    // The copy of a large keyspace may take long.
+    const isCopying = all.some(
+      ({ leader, members }) =>
+        leader !== undefined && members.some(({ role }) => role === "learner"),
+    );
+    if (isCopying || left.length < fewest) progressAt = performance.now();
+    if (left.length < fewest) await show(line);
+    fewest = Math.min(fewest, left.length);
+    if (performance.now() - progressAt >= NODES_WAIT_MS) {
+      throw new NodesNotReadyError(
+        `${line}\nnone has moved for ${NODES_WAIT_MS / 1000} s, and holdfast heal explain says why; the drain continues until holdfast drain ${name} --undo`,
+      );
+    }
+    await pause(POLL_MS);
+  }
+  await show(
+    `${name} has no replicas of named keyspaces, and takes none until holdfast drain ${name} --undo`,
+  );
+}

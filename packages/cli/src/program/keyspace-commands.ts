@@ -1,0 +1,92 @@
+import { type Command, Option } from "commander";
+import {
+  keyspaceCreate,
+  keyspaceDescribe,
+  keyspaceDrop,
+  keyspaceList,
+  keyspaceUpdate,
+} from "../commands/keyspace.ts";
+import type { Terminal } from "../terminal.ts";
+import { UsageError } from "../usage-error.ts";
+import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
+
+/** The commands that act on one keyspace, with their subcommands. All others refuse `--keyspace`. */
+const ON_A_KEYSPACE: ReadonlySet<string> = new Set([
+  ...["get", "put", "del", "txn", "watch", "lease", "lock", "elect", "import", "bench put"],
+  ...["status", "tolerance", "doctor", "top", "hash", "compact", "alarm"],
+  ...["member list", "move-leader", "auth", "user", "role", "snapshot save"],
+]);
+
+/**
+ * Passes the chosen keyspace to the options of `command`, and to all clients in this process.
+ *
+ * @throws UsageError if the command would ignore it
+ */
+export function useKeyspace(program: Command, command: Command, { env }: Terminal): void {
+  const group = (command.parent === program ? command : command.parent)?.name() ?? "";
+  const path = command.parent === program ? group : `${group} ${command.name()}`;
+  const option: string | undefined = program.getOptionValue("keyspace");
+  // The argument of these commands overrides the variable.
+  const name = option ?? (group === "keyspace" ? undefined : env["HOLDFAST_KEYSPACE"] || undefined);
+  if (name === undefined) return;
+  if (name === "")
+    throw new UsageError("--keyspace is empty: give the name of a keyspace, or default");
+  if (name !== "default" && !ON_A_KEYSPACE.has(group) && !ON_A_KEYSPACE.has(path)) {
+    const next =
+      option === undefined
+        ? "unset HOLDFAST_KEYSPACE, or add --keyspace default"
+        : "omit --keyspace";
+    throw new UsageError(`holdfast ${path} does not run inside a keyspace: ${next}`);
+  }
+  process.env["HOLDFAST_KEYSPACE"] = name;
+  program.setOptionValue("keyspace", name === "default" ? undefined : name);
+}
+
+/** Adds the commands that manage keyspaces. */
+export function addKeyspaceCommands({ program, action }: Context): void {
+  program.commandsGroup("Keyspaces:");
+  const keyspace = program
+    .command("keyspace")
+    .description("manage separate stores on the same nodes")
+    .usage("create|list|describe|update|drop [ARGUMENTS] [OPTIONS]");
+  const add = (usage: string, description: string, example: readonly [string, string]): Command =>
+    keyspace
+      .command(usage)
+      .description(description)
+      .addHelpText("after", examples(example))
+      .addHelpText("after", GLOBAL_OPTIONS_HELP);
+  const create = add("create <name>", "create a keyspace, and wait until it has a leader", [
+    "holdfast keyspace create shop --quota 1GiB",
+    "then: holdfast put greeting hello --keyspace shop",
+  ]).addOption(
+    new Option("--replicas <n>", "nodes with its data (default: 3)").choices(["3", "5"]),
+  );
+  addSettings(create).action(action(keyspaceCreate));
+  add("list", "list the named keyspaces with their health and their nodes", [
+    "holdfast keyspace list -o json",
+    "with all settings",
+  ]).action(action(keyspaceList));
+  add("describe <name>", "show the settings and the replicas of a keyspace", [
+    "holdfast keyspace describe shop",
+    "exit status 2 if it does not exist",
+  ]).action(action(keyspaceDescribe));
+  const update = add("update <name>", 'change settings of a keyspace; 0 or "" clears one', [
+    "holdfast keyspace update shop --quota 4GiB --rate-limit 0",
+    "more space, and no rate limit",
+  ]);
+  addSettings(update).action(action(keyspaceUpdate));
+  add("drop <name>", "delete a keyspace with all its data", [
+    "holdfast keyspace drop shop",
+    "asks you to type the name again",
+  ])
+    .option("-y, --yes", "do not ask; required without a terminal")
+    .action(action(keyspaceDrop));
+}
+
+function addSettings(command: Command): Command {
+  return command
+    .option("--quota <size>", "its maximum size on each node, such as 500MB or 2GiB")
+    .option("--leader-zone <zone>", "the zone in which its leader should be")
+    .option("--rate-limit <n>", "its maximum number of requests per second")
+    .option("--users <list>", "users who get it without choosing it, separated by commas");
+}

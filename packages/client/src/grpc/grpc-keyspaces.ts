@@ -1,0 +1,231 @@
+import { loadPackageDefinition, type ServiceError } from "@grpc/grpc-js";
+import {
+  CLIENT_DEFINITION,
+  endLater,
+  type KeyspacesClient,
+  type KeyspacesProtocol,
+  type WireKeyspaceList,
+  type WireKeyspaceRead,
+  type WireKeyspaceSettings,
+} from "@holdfast/protocol";
+import { SystemClock } from "@holdfast/protocol/runtime";
+import { TIMEOUT } from "../core/call.ts";
+import { combinedError, retryTransient } from "../core/cluster-admin.ts";
+import { BOOLEAN, COUNT, checkFields, type Fields, rule, TEXT } from "../core/fields.ts";
+import {
+  checkKeyspaceName,
+  type KeyspaceCall,
+  type KeyspaceDescription,
+  type KeyspaceSettings,
+  type Keyspaces,
+} from "../core/keyspaces.ts";
+import { invalidArgument, RequestError } from "../core/request-error.ts";
+import { adminErrorOf } from "./admin-endpoint.ts";
+import type { NodeAccess } from "./node-access.ts";
+
+/** The nodes that {@link GrpcKeyspaces} may ask. */
+export interface KeyspaceNodes {
+  addresses(): readonly string[];
+  /** Whether a node belongs to the right cluster. `ids` are those of all its keyspaces. Default: each node does. */
+  accepts?(address: string, ids: readonly number[]): boolean;
+}
+
+/** The keyspaces of a cluster, and the nodes that take no replicas. */
+export interface Placement {
+  readonly keyspaces: readonly KeyspaceDescription[];
+  readonly drainedNodes: readonly string[];
+}
+
+type Request<Reply> = (
+  client: KeyspacesClient,
+  options: { readonly deadline: number },
+  settle: (error: ServiceError | null, reply?: Reply) => void,
+) => void;
+
+interface NodeList extends WireKeyspaceList {
+  readonly address: string;
+}
+
+const CALL_FIELDS: Fields<KeyspaceCall> = { timeoutMs: TIMEOUT };
+const UPDATE_FIELDS: Fields<KeyspaceSettings & KeyspaceCall> = {
+  quotaBytes: COUNT,
+  leaderZone: TEXT,
+  requestsPerSecond: COUNT,
+  users: rule("an array of names", (value) => Array.isArray(value) && value.every(TEXT.accepts)),
+  ...CALL_FIELDS,
+};
+
+/** How long the client waits for a confirmed list after one that may be old, in ms. */
+const CONFIRMATION_MS = 1000;
+
+const clock = new SystemClock();
+
+/** Calls the service `holdfast.v1.Keyspaces`. It keeps no connection between calls. */
+export class GrpcKeyspaces implements Keyspaces {
+  readonly #nodes: KeyspaceNodes;
+  readonly #timeoutMs: number;
+  readonly #access: NodeAccess;
+
+  /** @param access It must choose no keyspace, because the service needs a token of `default`. */
+  constructor(nodes: KeyspaceNodes, timeoutMs: number, access: NodeAccess) {
+    this.#nodes = nodes;
+    this.#timeoutMs = timeoutMs;
+    this.#access = access;
+  }
+
+  async create(
+    name: string,
+    options: Parameters<Keyspaces["create"]>[1] = {},
+  ): Promise<KeyspaceDescription> {
+    checkKeyspaceName(name);
+    checkFields("the options of create", options, { replicas: COUNT, ...UPDATE_FIELDS });
+    const request = { name, replicas: options.replicas ?? 3, settings: wireSettings(options) };
+    return descriptionOf(
+      await this.#send(options, (node, ...call) => node.CreateKeyspace(request, ...call)),
+    );
+  }
+
+  async list(options: KeyspaceCall = {}): Promise<readonly KeyspaceDescription[]> {
+    return (await this.placement(options)).keyspaces;
+  }
+
+  async placement(options: KeyspaceCall = {}): Promise<Placement> {
+    checkFields("the options of list", options, CALL_FIELDS);
+    const { timeoutMs = this.#timeoutMs } = options;
+    const list = await retryTransient(clock, timeoutMs, (leftMs) => this.#bestList(leftMs()));
+    return { keyspaces: list.keyspaces.map(descriptionOf), drainedNodes: list.drained_nodes };
+  }
+
+  async describe(name: string, options: KeyspaceCall = {}): Promise<KeyspaceDescription> {
+    checkKeyspaceName(name);
+    checkFields("the options of describe", options, CALL_FIELDS);
+    return descriptionOf(
+      await this.#send(options, (node, ...call) => node.DescribeKeyspace({ name }, ...call)),
+    );
+  }
+
+  async update(
+    name: string,
+    settings: KeyspaceSettings & KeyspaceCall,
+  ): Promise<KeyspaceDescription> {
+    checkKeyspaceName(name);
+    checkFields("the settings of update", settings, UPDATE_FIELDS);
+    const request = { name, settings: wireSettings(settings) };
+    return descriptionOf(
+      await this.#send(settings, (node, ...call) => node.UpdateKeyspace(request, ...call)),
+    );
+  }
+
+  async drop(name: string, options: KeyspaceCall = {}): Promise<void> {
+    checkKeyspaceName(name);
+    checkFields("the options of drop", options, CALL_FIELDS);
+    await this.#send(options, (node, ...call) => node.DropKeyspace({ name }, ...call));
+  }
+
+  async drain(name: string, options: Parameters<Keyspaces["drain"]>[1] = {}): Promise<void> {
+    if (!TEXT.accepts(name)) throw invalidArgument('drain needs the name of a node, such as "n1"');
+    checkFields("the options of drain", options, { undo: BOOLEAN, ...CALL_FIELDS });
+    const { undo = false } = options;
+    await this.#send(options, (node, ...call) => node.DrainNode({ name, undo }, ...call));
+  }
+
+  /** Sends a request to a node that has just responded. At a dead node, its outcome would be unknown. */
+  #send<Reply>(
+    { timeoutMs = this.#timeoutMs }: KeyspaceCall,
+    request: Request<Reply>,
+  ): Promise<Reply> {
+    return retryTransient(clock, timeoutMs, async (leftMs) => {
+      const { address } = await this.#bestList(leftMs());
+      return this.#ask(address, leftMs(), request);
+    });
+  }
+
+  /** Asks all nodes at once. Returns the first confirmed list, or else that of the node which sees the most leaders. */
+  async #bestList(timeoutMs: number): Promise<NodeList> {
+    const cancels: (() => void)[] = [];
+    const cancelAll = (): void => {
+      for (const cancel of cancels.splice(0)) cancel();
+    };
+    const unconfirmed: NodeList[] = [];
+    const asked = this.#nodes.addresses().map(async (address) => {
+      const list = await this.#ask<WireKeyspaceList>(address, timeoutMs, (node, ...options) => {
+        const call = node.ListKeyspaces({}, ...options);
+        cancels.push(() => endLater(() => call.cancel()));
+      });
+      const ids = [list.cluster_id, ...list.keyspaces.map(({ id }) => id)].map(Number);
+      if (this.#nodes.accepts?.(address, ids) === false)
+        throw unusable(`${address}: the node belongs to another cluster`);
+      if (list.confirmed) return { ...list, address };
+      unconfirmed.push({ ...list, address });
+      cancels.push(clock.timer(Math.min(CONFIRMATION_MS, timeoutMs / 4), cancelAll));
+      throw unusable(`${address}: the node has no quorum`);
+    });
+    try {
+      return await Promise.any(asked);
+    } catch (failure) {
+      const leaders = ({ keyspaces }: NodeList) =>
+        keyspaces.filter(({ leader }) => leader !== "").length;
+      const [best] = unconfirmed.sort((a, b) => leaders(b) - leaders(a));
+      if (best === undefined) throw combinedError((failure as AggregateError).errors);
+      return best;
+    } finally {
+      cancelAll();
+    }
+  }
+
+  #ask<Reply>(address: string, timeoutMs: number, request: Request<Reply>): Promise<Reply> {
+    protocol ??= loadPackageDefinition(CLIENT_DEFINITION) as unknown as KeyspacesProtocol;
+    const client = new protocol.holdfast.v1.Keyspaces(...this.#access.to(address));
+    return new Promise<Reply>((resolve, reject) => {
+      request(client, { deadline: Date.now() + timeoutMs }, (error, reply) => {
+        if (error === null && reply !== undefined) resolve(reply);
+        else reject(adminErrorOf(address, error));
+      });
+    }).finally(() => endLater(() => client.close()));
+  }
+}
+
+let protocol: KeyspacesProtocol | undefined;
+
+function unusable(message: string): RequestError {
+  return new RequestError({
+    code: "UNAVAILABLE",
+    message,
+    outcome: "not-applied",
+    retryable: true,
+  });
+}
+
+function wireSettings(settings: KeyspaceSettings): WireKeyspaceSettings {
+  const { quotaBytes, leaderZone, requestsPerSecond, users } = settings;
+  return {
+    ...(quotaBytes !== undefined && { quota_bytes: quotaBytes }),
+    ...(leaderZone !== undefined && { leader_zone: leaderZone }),
+    ...(requestsPerSecond !== undefined && { requests_per_second: requestsPerSecond }),
+    ...(users !== undefined && { users: { names: [...users] } }),
+  };
+}
+
+function descriptionOf({ settings, ...wire }: WireKeyspaceRead): KeyspaceDescription {
+  return {
+    name: wire.name,
+    id: Number(wire.id),
+    replicas: wire.replicas,
+    quotaBytes: Number(settings?.quota_bytes) || undefined,
+    leaderZone: settings?.leader_zone || undefined,
+    requestsPerSecond: Number(settings?.requests_per_second) || undefined,
+    users: settings?.users?.names ?? [],
+    health: wire.health as KeyspaceDescription["health"],
+    leader: wire.leader || undefined,
+    revision: Number(wire.revision),
+    stateBytes: Number(wire.state_bytes),
+    alarms: wire.alarms,
+    nodes: wire.nodes,
+    members: wire.members.map(({ node, zone, role, problem }) => ({
+      node,
+      zone: zone || undefined,
+      role: role as KeyspaceDescription["members"][number]["role"],
+      problem: problem || undefined,
+    })),
+  };
+}

@@ -1,0 +1,139 @@
+import type { UntypedServiceImplementation } from "@grpc/grpc-js";
+import {
+  KeyspaceError,
+  type KeyspaceState,
+  type Keyspaces,
+  type KeyspaceUpdate,
+} from "@holdfast/keyspaces";
+import type { KeyspacesHandlers, WireKeyspace, WireKeyspaceSettingsRead } from "@holdfast/protocol";
+import type { ReplicaCall } from "@holdfast/replica";
+import { type CallContext, confirmRoot } from "@holdfast/service";
+import type { ClientServices } from "../client-services.ts";
+import { detailedStatus } from "./admin-handlers.ts";
+import { unaryCall } from "./unary-call.ts";
+
+/** holdfast.v1.Keyspaces. `services` are those of the keyspace `default`. */
+export function keyspaceHandlers(
+  services: ClientServices,
+): KeyspacesHandlers & UntypedServiceImplementation {
+  const { replica, calls, ledger, keyspaces } = services;
+  const method = <Request, Reply>(
+    name: string,
+    serve: (request: Request, context: CallContext) => Promise<Reply>,
+  ) =>
+    unaryCall<Request, Promise<Reply>, Reply>({
+      calls: ledger.method({ service: "holdfast.v1.Keyspaces", method: name, type: "unary" }),
+      failed: detailedStatus,
+      serve,
+      encode: (reply) => reply,
+    });
+  const change = <Request, Reply>(
+    name: string,
+    serve: (request: Request, call: ReplicaCall) => Promise<Reply>,
+  ) =>
+    method(name, async (request: Request, context) => {
+      const call = calls.call(context);
+      await confirmRoot(replica, call, context.identity);
+      return serve(request, call);
+    });
+  return {
+    CreateKeyspace: change("CreateKeyspace", async ({ name, replicas, settings }, call) => {
+      await required(keyspaces).create(
+        { name, replicas: Number(replicas ?? 3), ...settingsOf(settings) },
+        call,
+      );
+      return describe(keyspaces, name);
+    }),
+    ListKeyspaces: method("ListKeyspaces", async (_request, context) => ({
+      confirmed: await catchUp(services, context),
+      keyspaces: keyspaces?.list().map(wireKeyspace) ?? [],
+      cluster_id: replica.status().clusterId ?? 0,
+      drained_nodes:
+        keyspaces?.nodes().flatMap(({ name, isDrained }) => (isDrained ? name : [])) ?? [],
+    })),
+    DescribeKeyspace: method("DescribeKeyspace", async ({ name }, context) => {
+      await catchUp(services, context);
+      await keyspaces?.require(name, calls.call(context));
+      return describe(keyspaces, name);
+    }),
+    UpdateKeyspace: change("UpdateKeyspace", async ({ name, settings }, call) => {
+      await required(keyspaces).update(name, settingsOf(settings), call);
+      return describe(keyspaces, name);
+    }),
+    DropKeyspace: change("DropKeyspace", async ({ name }, call) => {
+      await required(keyspaces).drop(name, call);
+      return {};
+    }),
+    DrainNode: change("DrainNode", async ({ name, undo }, call) => {
+      await required(keyspaces).drain(name, !undo, call);
+      return {};
+    }),
+  };
+}
+
+function required(keyspaces: Keyspaces | undefined): Keyspaces {
+  if (keyspaces !== undefined) return keyspaces;
+  throw new KeyspaceError(
+    "TOO_FEW_NODES",
+    "named keyspaces need 3 nodes, but this store has no cluster: start it with a cluster file",
+  );
+}
+
+/** Returns whether this node knows the latest catalogue. It leaves time to respond with an older one. */
+async function catchUp(
+  { keyspaces, calls, replica }: ClientServices,
+  context: CallContext,
+): Promise<boolean> {
+  const timeoutMs = Math.min(context.timeoutMs / 2, replica.status().electionTimeoutMs);
+  try {
+    await keyspaces?.refresh(calls.call({ ...context, timeoutMs, requireLeader: true }));
+    return true;
+  } catch (failure) {
+    // A new node has no catalogue that it could return.
+    if (!replica.status().hasJoined) throw failure;
+    return false;
+  }
+}
+
+function describe(keyspaces: Keyspaces | undefined, name: string): WireKeyspace {
+  const found = keyspaces?.list().find((keyspace) => keyspace.name === name);
+  if (found !== undefined) return wireKeyspace(found);
+  throw new KeyspaceError("KEYSPACE_NOT_FOUND", "there is no keyspace of this name");
+}
+
+function settingsOf(wire: WireKeyspaceSettingsRead | null): KeyspaceUpdate {
+  const numberOf = (text: string | undefined) => (text === undefined ? undefined : Number(text));
+  return {
+    quotaBytes: numberOf(wire?.quota_bytes),
+    leaderZone: wire?.leader_zone,
+    requestsPerSecond: numberOf(wire?.requests_per_second),
+    users: wire?.users?.names,
+  };
+}
+
+function wireKeyspace(keyspace: KeyspaceState): WireKeyspace {
+  const { name, id, replicas, health, leader = "", revision, users = [] } = keyspace;
+  return {
+    name,
+    id,
+    replicas,
+    health,
+    leader,
+    revision,
+    settings: {
+      quota_bytes: keyspace.quotaBytes ?? 0,
+      leader_zone: keyspace.leaderZone ?? "",
+      requests_per_second: keyspace.requestsPerSecond ?? 0,
+      users: { names: [...users] },
+    },
+    state_bytes: Math.round(keyspace.stateBytes),
+    alarms: [...keyspace.alarms],
+    nodes: [...keyspace.nodes],
+    members: keyspace.members.map(({ node, zone = "", role, problem = "" }) => ({
+      node,
+      zone,
+      role,
+      problem,
+    })),
+  };
+}
