@@ -47,6 +47,24 @@ export function needsNode({ voting, members }: GroupView, node: string): boolean
   );
 }
 
+/**
+ * Returns why a node must stay in the cluster; `undefined` if it may leave. A keyspace that has no quorum now also keeps
+ * its nodes, because a removed node never returns.
+ */
+export function refusalToRemove(
+  node: string,
+  keyspaces: readonly KeyspaceState[],
+): string | undefined {
+  const needing = keyspaces.filter(({ members, replicas }) => {
+    const others = members.filter((member) => member.node !== node);
+    const voting = others.filter(({ role }) => role === "leader" || role === "follower");
+    return others.length < members.length && voting.length < majority(replicas);
+  });
+  if (needing.length === 0) return undefined;
+  const names = needing.map(({ name }) => name).join(", ");
+  return `without ${node}, these keyspaces have no quorum: ${names}. Start their other nodes, drain ${node}, or drop them`;
+}
+
 function roleOf(node: string, group: GroupView): KeyspaceState["members"][number]["role"] {
   const { member, problem } = group.replicas.get(node) ?? {};
   if (member === undefined) return problem === undefined ? "joining" : "failed";

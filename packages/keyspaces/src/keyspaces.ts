@@ -35,7 +35,7 @@ import {
 import { Controller } from "./controller.ts";
 import { KeyspaceFiles } from "./keyspace-files.ts";
 import type { Attachment, KeyspaceHost, LocalKeyspace } from "./keyspace-host.ts";
-import { type KeyspaceState, keyspaceState, needsNode } from "./keyspace-state.ts";
+import { type KeyspaceState, keyspaceState, needsNode, refusalToRemove } from "./keyspace-state.ts";
 import { COMMIT_CHECK_MS, KnownCatalogue } from "./known-catalogue.ts";
 import { NodeLinks } from "./node-links.ts";
 import { NodeReplicas } from "./node-replicas.ts";
@@ -82,6 +82,7 @@ export class Keyspaces {
     this.#replicas = new NodeReplicas(system, this.#catalogue, this.#links, host);
     this.#controller = new Controller(system, this.#catalogue, this.#links, host);
     this.events = this.#replicas.events;
+    system.refusalToRemove = (node) => refusalToRemove(node, this.list());
     system.onChange(({ notServingReason }) => {
       if (notServingReason === REMOVED_REASON) void this.stop();
     });
@@ -263,10 +264,19 @@ export class Keyspaces {
     await this.#change({ kind: "update", id, settings }, call);
   }
 
-  /** Resolves when the drop is committed. Each node deletes its replica when it learns of that. */
+  /**
+   * Resolves when the drop is committed. Each node deletes its replica when it learns of that. The call waits up to an
+   * election timeout for the connected ones, so that they no longer serve the caller's next request.
+   */
   async drop(name: string, call: ReplicaCall): Promise<void> {
     const { id } = await this.#latest(name, call);
     await this.#change({ kind: "drop", id }, call);
+    const now = this.#host.clock.now();
+    const deadline =
+      now + Math.min((call.deadline - now) / 2, this.#system.status().electionTimeoutMs);
+    while (this.#links.group(id).latest !== undefined) {
+      if (!(await this.#pause({ ...call, deadline }))) return;
+    }
   }
 
   /** Lets the controller move all replicas away from a node, or lets the node take replicas again. */

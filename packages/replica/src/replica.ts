@@ -87,6 +87,11 @@ interface Task {
  * it permanently (decision 27).
  */
 export class Replica implements ReplicaApi {
+  /**
+   * Returns why a node must stay in the cluster, if it must. The leader asks in the step in which it proposes the
+   * removal, so concurrent removals cannot count on each other's nodes.
+   */
+  refusalToRemove: ((node: string) => string | undefined) | undefined;
   /** Requests and notifications between this node and other members. */
   readonly requests: PeerRequests;
   readonly #parts: ReplicaParts;
@@ -474,6 +479,7 @@ export class Replica implements ReplicaApi {
     });
     if (this.#stopReason !== undefined) return member.stop({ flush: false });
     this.#member = member;
+    member.admin.changes.refusalToRemove = (node) => this.refusalToRemove?.(node);
     this.#transitionLog.startsWith(member.core.status().membership);
     this.#published({ ...member.state.machine.point, events: undefined, isAuthChanged: true });
     this.#notServingReason = undefined;

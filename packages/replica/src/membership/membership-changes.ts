@@ -27,6 +27,8 @@ const STOPPING = "the node is stopping";
  * membership from the current one, proposes it to the core, and responds when it is committed.
  */
 export class MembershipChanges {
+  /** See {@link import("../replica.ts").Replica.refusalToRemove}. */
+  refusalToRemove: ((node: string) => string | undefined) | undefined;
   readonly #context: MemberContext;
   readonly #core: Pick<CoreLoop, "status" | "request">;
   readonly #presence: Pick<PeerPresence, "isConnected" | "addressOf" | "isReadReplica">;
@@ -119,6 +121,7 @@ export class MembershipChanges {
       throw new MembershipRefusedError("NOT_A_LEARNER", message);
     }
     const { target, member } = planChange(status.membership, request, this.#view(status));
+    this.#checkRemovals(status.membership, target);
     const outcome = await this.propose(status.membershipIndex, target);
     switch (outcome?.kind) {
       case "membership-done":
@@ -130,6 +133,14 @@ export class MembershipChanges {
         throw unknownOutcome(STOPPING);
       default:
         throw unknownOutcome("the change is in the log, but this member no longer leads");
+    }
+  }
+
+  #checkRemovals(current: MembershipTarget, target: MembershipTarget): void {
+    for (const { name } of current.profiles) {
+      const stays = target.profiles.some((profile) => profile.name === name);
+      const refusal = stays ? undefined : this.refusalToRemove?.(name);
+      if (refusal !== undefined) throw new MembershipRefusedError("QUORUM_NOT_CONNECTED", refusal);
     }
   }
 
