@@ -55,6 +55,7 @@ export {
   type Term,
 } from "./ids.ts";
 export { type LogFields, type Logger, silentLogger } from "./logger.ts";
+export type { MemoryUser } from "./memory-user.ts";
 export { arrayLength, checkMessagePack } from "./message-pack.ts";
 export { type Priority, priorityOf } from "./priority.ts";
 export { below, type Random, randomBytes, randomWireId, SeededRandom } from "./random.ts";

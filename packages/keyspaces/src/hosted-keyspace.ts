@@ -13,7 +13,7 @@ import { StateDivergedError } from "@holdfast/replica";
 import type { Keyspace } from "./catalogue.ts";
 import { LIST_STORES } from "./group-requests.ts";
 import { KeyspaceFiles, pathOf, type Store } from "./keyspace-files.ts";
-import type { Attachment, KeyspaceHost } from "./keyspace-host.ts";
+import type { Attachment, ReplicaHost } from "./keyspace-host.ts";
 import type { KnownCatalogue } from "./known-catalogue.ts";
 import type { NodeLinks } from "./node-links.ts";
 import { OpenReplica } from "./open-replica.ts";
@@ -47,7 +47,7 @@ export class HostedKeyspace {
   open: OpenReplica | undefined;
   readonly #id: ClusterId;
   readonly #hosting: Hosting;
-  readonly #host: KeyspaceHost;
+  readonly #host: ReplicaHost;
   readonly #files: KeyspaceFiles;
   readonly #steps: RepeatedStep;
   #storeId: StoreId | undefined;
@@ -60,7 +60,7 @@ export class HostedKeyspace {
   #undeleted: string | undefined;
   #closing: Promise<void> | undefined;
 
-  constructor(id: ClusterId, hosting: Hosting, host: KeyspaceHost) {
+  constructor(id: ClusterId, hosting: Hosting, host: ReplicaHost) {
     this.#id = id;
     this.#hosting = hosting;
     this.#host = {

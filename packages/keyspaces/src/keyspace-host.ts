@@ -18,6 +18,11 @@ export interface KeyspaceHost
   openDisk(directory: string, logger: Logger): Promise<ReplicaDisk>;
 }
 
+/** The host with what its replicas share. */
+export interface ReplicaHost extends KeyspaceHost {
+  readonly budgets: Replica["budgets"];
+}
+
 /** The log and the applied states of one replica. */
 export interface ReplicaDisk
   extends Pick<

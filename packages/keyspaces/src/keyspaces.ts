@@ -112,6 +112,11 @@ export class Keyspaces {
     await this.#stopping;
   }
 
+  /** Whether this node runs several replicas, including that of `default`. */
+  get isNodeShared(): boolean {
+    return this.#system.budgets.isShared;
+  }
+
   find(name: string): Keyspace | undefined {
     return this.#catalogue.current.keyspaces.find((keyspace) => keyspace.name === name);
   }

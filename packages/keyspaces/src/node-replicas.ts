@@ -1,10 +1,11 @@
 import type { ClusterId, Millis } from "@holdfast/base";
 import { NoLeaderError, type PeerEvents, type Replica } from "@holdfast/replica";
+import { AlignedClock } from "./aligned-clock.ts";
 import { HELLO } from "./group-network.ts";
 import { CHANGE_GROUP, changeGroup, LIST_STORES, listStores } from "./group-requests.ts";
 import { HostedKeyspace, type Hosting } from "./hosted-keyspace.ts";
 import { KeyspaceFiles, pathOf } from "./keyspace-files.ts";
-import type { Attachment, KeyspaceHost } from "./keyspace-host.ts";
+import type { Attachment, KeyspaceHost, ReplicaHost } from "./keyspace-host.ts";
 import type { KnownCatalogue } from "./known-catalogue.ts";
 import type { NodeLinks } from "./node-links.ts";
 import type { OpenReplica } from "./open-replica.ts";
@@ -20,7 +21,7 @@ export class NodeReplicas implements Hosting {
   readonly links: NodeLinks;
   readonly attachments: Attachment[] = [];
   readonly #system: Replica;
-  readonly #host: KeyspaceHost;
+  readonly #host: ReplicaHost;
   readonly #hosted = new Map<ClusterId, HostedKeyspace>();
   readonly #reporting: RepeatedStep;
   #sequence = 0;
@@ -30,7 +31,8 @@ export class NodeReplicas implements Hosting {
     this.#system = system;
     this.catalogue = catalogue;
     this.links = links;
-    this.#host = host;
+    const clock = new AlignedClock(host.clock, system.status().electionTimeoutMs);
+    this.#host = { ...host, clock, budgets: system.budgets };
     this.#reporting = new RepeatedStep(host.clock, () => this.#report());
     const { requests } = system;
     requests.handle(HELLO, ({ keyspace, caller }) =>

@@ -12,8 +12,11 @@ import { LogLostError, type WalRecovered } from "@holdfast/storage";
 import type { Keyspace } from "./catalogue.ts";
 import { GroupNetwork } from "./group-network.ts";
 import { KeyspaceFiles, pathOf, type Store } from "./keyspace-files.ts";
-import type { Attachment, KeyspaceHost, LocalKeyspace, ReplicaDisk } from "./keyspace-host.ts";
+import type { Attachment, LocalKeyspace, ReplicaDisk, ReplicaHost } from "./keyspace-host.ts";
 import type { NodeLinks } from "./node-links.ts";
+
+/** Heartbeats are most of the work of an idle replica. The shared connections report a dead node without them. */
+const HEARTBEATS_PER_ELECTION = 5;
 
 /** The first membership of a keyspace. All founders compute the same one, and announce their client addresses later. */
 export function firstMembership({
@@ -39,7 +42,7 @@ export class OpenReplica implements LocalKeyspace {
   readonly network: GroupNetwork;
   readonly logger: Logger;
   readonly directory: string;
-  readonly #host: KeyspaceHost;
+  readonly #host: ReplicaHost;
   readonly #disk: ReplicaDisk;
   readonly #detachments: ReturnType<Attachment>[] = [];
 
@@ -48,7 +51,7 @@ export class OpenReplica implements LocalKeyspace {
     keyspace: Keyspace,
     store: Store,
     links: NodeLinks,
-    host: KeyspaceHost,
+    host: ReplicaHost,
   ): Promise<OpenReplica> {
     const files = new KeyspaceFiles(host.files);
     const disk = await host.openDisk(pathOf(store), host.logger);
@@ -86,7 +89,7 @@ export class OpenReplica implements LocalKeyspace {
       isNew: boolean;
     },
     links: NodeLinks,
-    host: KeyspaceHost,
+    host: ReplicaHost,
   ) {
     const { store, disk, recovered, isNew } = opened;
     const { name, clientAddress, zone } = host.self;
@@ -95,26 +98,29 @@ export class OpenReplica implements LocalKeyspace {
     this.directory = pathOf(store);
     this.#host = host;
     this.#disk = disk;
-    this.replica = new Replica({
-      ...host,
-      self: { name, peerAddress: name, clientAddress, zone, storeId: store.storeId },
-      bootId: toHex(randomBytes(host.random, 16)) as BootId,
-      nodes: links.addresses,
-      bootstrap: false,
-      mustJoin: true,
-      isMovable: true,
-      options: this.#options(),
-      log: disk.log,
-      recovered,
-      directories: disk.directories,
-      diskSpace: disk.space,
-      openEngine: async (directory) => {
-        // A member opens its state after the first write to its log, and before it votes.
-        if (isNew) await new KeyspaceFiles(host.files).recordMember(store);
-        return disk.openEngine(directory);
+    this.replica = new Replica(
+      {
+        ...host,
+        self: { name, peerAddress: name, clientAddress, zone, storeId: store.storeId },
+        bootId: toHex(randomBytes(host.random, 16)) as BootId,
+        nodes: links.addresses,
+        bootstrap: false,
+        mustJoin: true,
+        isMovable: true,
+        options: this.#options(),
+        log: disk.log,
+        recovered,
+        directories: disk.directories,
+        diskSpace: disk.space,
+        openEngine: async (directory) => {
+          // A member opens its state after the first write to its log, and before it votes.
+          if (isNew) await new KeyspaceFiles(host.files).recordMember(store);
+          return disk.openEngine(directory);
+        },
+        openStagingEngine: (directory) => disk.openStagingEngine(directory),
       },
-      openStagingEngine: (directory) => disk.openStagingEngine(directory),
-    });
+      host.budgets,
+    );
     this.network = new GroupNetwork(keyspace.id, this.replica, links, host);
   }
 
@@ -148,7 +154,10 @@ export class OpenReplica implements LocalKeyspace {
   #options(): ReplicaOptions {
     const options = this.#host.options();
     const { quotaBytes = options.quotaBytes } = this.keyspace;
+    const { heartbeatMs, electionTimeoutMs } = options.raft;
+    const rareMs = Math.floor(electionTimeoutMs / HEARTBEATS_PER_ELECTION);
+    const raft = { ...options.raft, heartbeatMs: Math.max(heartbeatMs, rareMs) };
     // The controller places the leaders of keyspaces.
-    return { ...options, quotaBytes, healing: { ...options.healing, leaderZone: undefined } };
+    return { ...options, raft, quotaBytes, healing: { ...options.healing, leaderZone: undefined } };
   }
 }

@@ -1,3 +1,4 @@
+import type { MemoryUser } from "@holdfast/base";
 import { assert, type LogIndex, type Millis, type Term } from "@holdfast/base";
 import { createState, type RaftParts } from "./create-state.ts";
 import { handle } from "./handle.ts";
@@ -65,6 +66,11 @@ export class Raft {
   /** Entries from memory; `undefined` if the caller must read them from the log on disk. */
   entriesInMemory(from: LogIndex, to: LogIndex, bytesMax: number): readonly Entry[] | undefined {
     return this.#state.log.slice(from, to, bytesMax);
+  }
+
+  /** The entries in memory. A change of their limit has no effects. */
+  get logCache(): MemoryUser {
+    return this.#state.log;
   }
 
   /** Lets the core free the memory of entries up to `index`, which the caller has applied. It has no effects. */

@@ -17,6 +17,7 @@ import { MemberLevels } from "./levels/member-levels.ts";
 import type { MemberContext } from "./member-context.ts";
 import { MembershipAdmin } from "./membership/membership-admin.ts";
 import { OwnMembership } from "./membership/removal.ts";
+import type { NodeBudgets, ReplicaMemory } from "./node-budgets.ts";
 import type { PeerPresence } from "./peers/peer-presence.ts";
 import type { PeerRequests } from "./peers/peer-requests.ts";
 import { PeerSet } from "./peers/peer-set.ts";
@@ -50,6 +51,7 @@ export interface MemberParts extends RecoveryParts {
   readonly network: PeerNetwork;
   readonly requests: PeerRequests;
   readonly presence: PeerPresence;
+  readonly budgets: NodeBudgets;
   readonly clusterId: ClusterId;
   readonly observe: DiskObserver & SnapshotObserver;
   readonly directories: StateDirectories;
@@ -141,7 +143,7 @@ export class Member {
     this.#snapshots = new Snapshots({
       ...connected,
       state: this.state,
-      bytesPerSecond: () => options.snapshotBytesPerSecond,
+      pace: parts.budgets.snapshots,
       openEngine: (directory) => parts.openStagingEngine(directory),
     });
     const slowDisk = new SlowDiskWatch(context, this.core, this.admin);
@@ -176,6 +178,30 @@ export class Member {
     return this.#settled;
   }
 
+  get memory(): ReplicaMemory {
+    const {
+      store,
+      machine: { keyIndex },
+    } = this.state.files;
+    const { session, proposer } = this;
+    return {
+      keyIndex: {
+        memoryBytes: keyIndex.loadedBytes,
+        limitMemory: (max) => keyIndex.limitLoaded(max),
+      },
+      overlay: store,
+      recentRows: store.recentRows,
+      logCache: this.core.logCache,
+      pending: {
+        memoryBytes: Math.max(session.openBytes, proposer.pendingBytes),
+        limitMemory: (max) => {
+          // The largest entry must fit beside another one.
+          proposer.shareBytes = Math.max(max, 2 * this.#parts.options.entryBytesMax);
+        },
+      },
+    };
+  }
+
   /** Returns applied entries from `from` on, at least one and none after `to`. */
   entries(from: LogIndex, to: LogIndex): readonly Entry[] | Promise<readonly Entry[]> {
     return this.#logReader.entries(from, to);
@@ -184,6 +210,7 @@ export class Member {
   start(): void {
     const { membershipIndex: index, membership } = this.core.status();
     this.#peers.changed({ index, membership });
+    this.#parts.budgets.add(this);
     this.core.start();
     this.#diskSpace.start();
     this.#corruptionCheck.start();
@@ -226,6 +253,7 @@ export class Member {
 
   /** Resolves when everything is closed. With `flush`, it first makes the applied entries durable. */
   async stop(options: { readonly flush: boolean }): Promise<void> {
+    this.#parts.budgets.delete(this);
     this.core.stop();
     this.#diskSpace.stop();
     this.leases.stop();

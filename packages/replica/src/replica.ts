@@ -28,6 +28,7 @@ import {
   loggedMemberships,
   REMOVED_REASON,
 } from "./membership/removal.ts";
+import { NodeBudgets } from "./node-budgets.ts";
 import { PeerPresence } from "./peers/peer-presence.ts";
 import { PeerRequests } from "./peers/peer-requests.ts";
 import type { PeerEvents, PeerIdentity, PeerNetwork } from "./ports/peer-network.ts";
@@ -94,6 +95,7 @@ export class Replica implements ReplicaApi {
   refusalToRemove: ((node: string) => string | undefined) | undefined;
   /** Requests and notifications between this node and other members. */
   readonly requests: PeerRequests;
+  readonly budgets: NodeBudgets;
   readonly #parts: ReplicaParts;
   readonly #presence: PeerPresence;
   readonly #transitionLog: TransitionLog;
@@ -116,7 +118,12 @@ export class Replica implements ReplicaApi {
   #opening: Promise<void> = Promise.resolve();
   #closing: Promise<void> | undefined;
 
-  constructor(parts: ReplicaParts) {
+  /** @param budgets Those of another replica on the same node. */
+  constructor(
+    parts: ReplicaParts,
+    budgets: NodeBudgets = new NodeBudgets(parts.clock, parts.options),
+  ) {
+    this.budgets = budgets;
     this.#parts = parts;
     this.#transitionLog = new TransitionLog(parts.clock, parts.logger);
     this.#presence = new PeerPresence(parts.clock);
@@ -469,6 +476,7 @@ export class Replica implements ReplicaApi {
       network,
       requests: this.requests,
       presence: this.#presence,
+      budgets: this.budgets,
       zones: this.zones,
       clusterId,
       openEngine: (directory) => this.#openEngine(directory),
@@ -508,7 +516,7 @@ export class Replica implements ReplicaApi {
       removed: () => this.#removed(),
       changed: () => this.#notifyChange(),
     });
-    this.#maintenance = new Maintenance(member, () => this.#stateSize);
+    this.#maintenance = new Maintenance(member, this.budgets, () => this.#stateSize);
     return [
       this.#maintenance,
       this.#membershipWatch,

@@ -1,4 +1,4 @@
-import { fromByteString, toByteString } from "@holdfast/base";
+import { fromByteString, RateLimiter, toByteString } from "@holdfast/base";
 import { type Engine, MemoryEngine, StagedState } from "@holdfast/storage";
 import { expect, onTestFinished, test } from "vitest";
 import { openState } from "../src/apply/applied-state.ts";
@@ -30,7 +30,7 @@ async function createFixture(entries = 50) {
     ...state,
     clock: time,
     eventLoop: time,
-    bytesPerSecond: Number.POSITIVE_INFINITY,
+    pace: new RateLimiter(time, Number.POSITIVE_INFINITY),
     applied: () => applied.index,
     fail: (failure) => failures.push(failure),
   });

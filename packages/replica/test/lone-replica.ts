@@ -13,36 +13,39 @@ const codec: MembershipCodec = {
 };
 
 /** The uninitialized replica of a cluster with one node. */
-export async function replicaOn(disk: MemoryDisk, time: ManualTime) {
+export async function replicaOn(disk: MemoryDisk, time: ManualTime, budgets?: Replica["budgets"]) {
   const wal = { files: disk.files, directory: "wal", logger: silentLogger };
   const opening = WriteAheadLog.open({ ...wal, segmentBytes: 64 * 1024 });
   const { log, recovered } = await time.until(opening);
   const openEngine = (directory: string): Promise<Engine> => disk.openEngine(directory);
-  const replica = new Replica({
-    self: { ...NODE, storeId: "1".repeat(32) as StoreId },
-    bootId: "2".repeat(32) as BootId,
-    nodes: [NODE],
-    bootstrap: false,
-    options: resolveReplicaOptions({ raft: resolveRaftOptions() }),
-    clock: time,
-    eventLoop: time,
-    random: new SeededRandom(1),
-    logger: silentLogger,
-    log,
-    recovered: recovered.get(FIRST_GROUP),
-    membershipCodec: codec,
-    observe: {
-      logWritten: () => undefined,
-      stateWritten: () => undefined,
-      appliedSlowly: () => undefined,
-      snapshotsUnderWay: () => undefined,
-      snapshotEnded: () => undefined,
+  const replica = new Replica(
+    {
+      self: { ...NODE, storeId: "1".repeat(32) as StoreId },
+      bootId: "2".repeat(32) as BootId,
+      nodes: [NODE],
+      bootstrap: false,
+      options: resolveReplicaOptions({ raft: resolveRaftOptions() }),
+      clock: time,
+      eventLoop: time,
+      random: new SeededRandom(1),
+      logger: silentLogger,
+      log,
+      recovered: recovered.get(FIRST_GROUP),
+      membershipCodec: codec,
+      observe: {
+        logWritten: () => undefined,
+        stateWritten: () => undefined,
+        appliedSlowly: () => undefined,
+        snapshotsUnderWay: () => undefined,
+        snapshotEnded: () => undefined,
+      },
+      directories: new StateDirectories(disk.files),
+      diskSpace: { diskFullReason: undefined, onChange: () => undefined },
+      openEngine,
+      openStagingEngine: openEngine,
     },
-    directories: new StateDirectories(disk.files),
-    diskSpace: { diskFullReason: undefined, onChange: () => undefined },
-    openEngine,
-    openStagingEngine: openEngine,
-  });
+    budgets,
+  );
   const network = {
     setPeers: () => undefined,
     send: () => undefined,

@@ -1,4 +1,4 @@
-import { type MemberId, silentLogger } from "@holdfast/base";
+import { type MemberId, RateLimiter, silentLogger } from "@holdfast/base";
 import { type Input, NO_MEMBERSHIP, type SnapshotFetch, type SnapshotMeta } from "@holdfast/raft";
 import { StateDirectories } from "@holdfast/storage";
 import type { OpenState } from "../src/apply/applied-state.ts";
@@ -61,7 +61,7 @@ export class SnapshotFixture {
     const shared = { clock: time, eventLoop: time, logger: silentLogger, observe, nameOf: String };
     this.server = new SnapshotServer({
       ...shared,
-      bytesPerSecond: 64 * 1024 * 1024,
+      pace: new RateLimiter(time, 64 * 1024 * 1024),
       engine: () => leader.engine,
       core: {
         status: () => ({

@@ -1,9 +1,7 @@
-import { join } from "node:path";
 import type { ClusterConfig, NodeConfig } from "@holdfast/config";
 import { type KeyspaceHost, Keyspaces } from "@holdfast/keyspaces";
 import type { Replica } from "@holdfast/replica";
-import { NodeDisk, nodeFiles } from "@holdfast/storage";
-import type { FaultService } from "./faults/fault-service.ts";
+import { type NodeDisk, nodeFiles } from "@holdfast/storage";
 import { replicaOptions } from "./replica-options.ts";
 import { metricsObserver } from "./telemetry/metrics-observer.ts";
 
@@ -16,7 +14,7 @@ interface HostingNode extends Omit<KeyspaceHost, "files" | "options" | "observe"
 export function nodeKeyspaces(
   system: Replica,
   { node, settings, self, clock, eventLoop, random, logger, membershipCodec }: HostingNode,
-  faults: FaultService | undefined,
+  disk: NodeDisk,
 ): Keyspaces {
   return new Keyspaces(system, {
     self,
@@ -28,16 +26,6 @@ export function nodeKeyspaces(
     files: nodeFiles(node.data),
     options: () => replicaOptions(settings()),
     observe: metricsObserver(() => undefined),
-    openDisk: async (directory, replicaLogger) => {
-      const disk = await NodeDisk.open({
-        path: join(node.data, directory),
-        reserveBytes: settings().limits.diskReserveBytes,
-        clock,
-        logger: replicaLogger,
-        faults: faults?.disk,
-      });
-      await disk.space.start();
-      return disk;
-    },
+    openDisk: (directory, replicaLogger) => disk.openKeyspace(directory, replicaLogger),
   });
 }

@@ -285,7 +285,7 @@ async function openOn(
     openStagingEngine: (...wanted) => disk.openStagingEngine(...wanted),
     observe: metricsObserver(() => edge.metrics),
   });
-  const keyspaces = nodeKeyspaces(replica, { ...parts, ...store, clock, eventLoop }, faults);
+  const keyspaces = nodeKeyspaces(replica, { ...parts, ...store, clock, eventLoop }, disk);
   const connections = checkedConnectionLimits(logger);
   const network: GrpcPeerNetwork = new GrpcPeerNetwork({
     roundTrip: (to, seconds) => edge.metrics.peers.roundTrip(to, seconds),

@@ -34,6 +34,7 @@ export { type LevelEngineOptions, openLevelEngine } from "./level/level-engine.t
 export { LevelManifest } from "./level/level-manifest.ts";
 export { MemoryEngine } from "./memory/memory-engine.ts";
 export { MemoryFiles } from "./memory/memory-files.ts";
+export { ChunkPool } from "./overlay/chunk-pool.ts";
 export { StateStore } from "./overlay/state-store.ts";
 export type { RowReads } from "./overlay/state-store-options.ts";
 export { STATE_LIMITS, type StateLimits } from "./overlay/state-store-options.ts";

@@ -152,6 +152,16 @@ export class RaftLog {
     return this.#trailing.beyond(bytesMax);
   }
 
+  get memoryBytes(): number {
+    return this.#tail.bytes;
+  }
+
+  /** Replaces `cacheBytesMax`. */
+  limitMemory(bytesMax: number): void {
+    this.#tail.bytesMax = bytesMax;
+    this.#tail.evict(this.durable);
+  }
+
   /** Compares the tail with the terms, entry by entry. */
   checkDeeply(): void {
     const { first } = this.#tail;

@@ -19,14 +19,14 @@ const LARGE_ENTRY_BYTES = 4 * 1024;
  * Contiguous; may be empty.
  */
 export class Tail {
-  readonly #bytesMax: number;
+  bytesMax: number;
   #entries: (Entry | undefined)[] = [];
   /** Number of evicted slots at the start of `#entries`. */
   #head = 0;
   #bytes = 0;
 
   constructor(bytesMax: number) {
-    this.#bytesMax = bytesMax;
+    this.bytesMax = bytesMax;
   }
 
   get bytes(): number {
@@ -61,7 +61,7 @@ export class Tail {
 
   /** Drops the oldest durable entries while the tail exceeds its limit. */
   evict(durable: LogIndex): void {
-    this.#drop(durable, this.#bytesMax);
+    this.#drop(durable, this.bytesMax);
   }
 
   /** Drops the oldest large entries up to `unneeded`, which are durable, while the tail exceeds {@link UNNEEDED_BYTES_MAX}. */

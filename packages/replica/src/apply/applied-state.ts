@@ -27,6 +27,7 @@ import {
 } from "@holdfast/storage";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { LogReader } from "../consensus/log-reader.ts";
+import { NodeBudgets } from "../node-budgets.ts";
 import type { DiskObserver } from "../ports/observers.ts";
 import type { Proposer } from "../propose/proposer.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
@@ -43,6 +44,7 @@ export interface OpenStateParts {
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly options: Pick<ReplicaOptions, "sliceMs" | "state" | "keyIndex">;
+  readonly budgets?: NodeBudgets;
   readonly logger: Logger;
   openEngine(directory: string): Promise<Engine>;
   /** Called when readers can see new revisions, or a compaction. */
@@ -67,7 +69,13 @@ export async function openState(directory: string, parts: OpenStateParts): Promi
     const group = FIRST_GROUP;
     // Keep only the latest versions of keys in memory: each get reads one. Other rows are rarely read again.
     const recentPrefix = rowLayout(group).currentPrefix;
-    const store = StateStore.open({ ...parts, engine, limits, recentPrefix });
+    const store = StateStore.open({
+      ...parts,
+      engine,
+      limits,
+      recentPrefix,
+      chunks: parts.budgets?.chunks,
+    });
     const rows = new PrefetchedRows(store);
     const machine = new StateMachine({
       group,
@@ -88,6 +96,8 @@ export interface AppliedStateParts {
   readonly eventLoop: EventLoop;
   readonly logger: Logger;
   readonly options: ReplicaOptions;
+  /** Default: the state shares nothing. */
+  readonly budgets?: NodeBudgets;
   readonly observe: DiskObserver;
   readonly core: Pick<CoreLoop, "enqueue">;
   readonly log: Pick<LogReader, "entries">;
@@ -113,12 +123,18 @@ export class AppliedState {
 
   constructor(files: OpenState, parts: AppliedStateParts) {
     const { clock, eventLoop, logger, options, core, observe, fail } = parts;
+    const { budgets = new NodeBudgets(clock, options) } = parts;
     const { machine, store } = files;
     this.files = files;
     this.#logger = logger;
     this.#fail = fail;
-    this.applier = new Applier({ ...files, ...parts, sliceMs: options.sliceMs });
-    this.#reader = new Reader(store, clock, eventLoop, options);
+    this.applier = new Applier({
+      ...files,
+      ...parts,
+      sliceMs: options.sliceMs,
+      busy: budgets.applying,
+    });
+    this.#reader = new Reader(store, clock, eventLoop, options, budgets.reading);
     this.#pages = new PageLoader(machine, this.#reader, clock, fail);
     this.collector = new GarbageCollector({
       machine,
@@ -132,7 +148,7 @@ export class AppliedState {
       ...files,
       clock,
       eventLoop,
-      bytesPerSecond: () => options.snapshotBytesPerSecond,
+      pace: budgets.backups,
       applied: () => this.applier.applied,
       fail,
     });
@@ -200,6 +216,8 @@ export class AppliedState {
 
 export interface ActiveStateParts extends AppliedStateParts, OpenStateParts {
   readonly options: ReplicaOptions;
+  /** Default: the state shares nothing. */
+  readonly budgets?: NodeBudgets;
   readonly directories: StateDirectories;
   /** Called when an installed snapshot has become the active state. */
   replaced(): void;

@@ -22,6 +22,8 @@ export interface ApplierParts {
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly sliceMs: number;
+  /** See the constructor of {@link Slices}. */
+  readonly busy?: Set<Slices>;
   readonly log: Pick<LogReader, "entries">;
   /** Gets the results of each applied batch. */
   readonly proposer: Pick<Proposer, "applied">;
@@ -46,7 +48,7 @@ export class Applier {
 
   constructor(parts: ApplierParts) {
     this.#parts = parts;
-    this.#slices = new Slices(parts.clock, parts.eventLoop, parts.sliceMs);
+    this.#slices = new Slices(parts.clock, parts.eventLoop, parts.sliceMs, parts.busy);
     this.#groups = new EntryGroups(parts.machine, parts.rows, this.#slices);
     this.#applied = parts.machine.applied.index;
     this.#target = this.#applied;

@@ -36,10 +36,11 @@ export class Reader {
     clock: Clock,
     eventLoop: EventLoop,
     options: Pick<ReplicaOptions, "sliceMs" | "pendingReadsMax" | "longReadsMax">,
+    busy?: Set<Slices>,
   ) {
     this.#store = store;
     this.#options = options;
-    this.#slices = new Slices(clock, eventLoop, options.sliceMs);
+    this.#slices = new Slices(clock, eventLoop, options.sliceMs, busy);
   }
 
   /**

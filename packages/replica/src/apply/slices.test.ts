@@ -32,6 +32,31 @@ test("a slice begins with the first check of an iteration", async () => {
   expect(slices.checkOver()).toBe(false);
 });
 
+test("replicas with waiting work divide the slice equally, and the last one gets all of it", async () => {
+  const time = new ManualTime();
+  const busy = new Set<Slices>();
+  // Node.js runs all microtasks between two immediates, and `ManualTime` does not.
+  const eventLoop = {
+    defer: setImmediate,
+    next: () => new Promise<void>((go) => setImmediate(go)),
+  };
+  let log = "";
+  const run = async (name: string, steps: number): Promise<void> => {
+    const slices = new Slices(time, eventLoop, 4, busy);
+    for (let left = steps; left > 0; log += " ") {
+      await slices.next();
+      for (; left > 0 && !slices.checkOver(); left--) {
+        log += name;
+        time.stall(1);
+      }
+    }
+  };
+
+  await Promise.all([run("a", 12), run("b", 4)]);
+
+  expect(log).toBe("aa bb aa bb aaaa aaaa ");
+});
+
 test("idle slices do not use the event loop", async () => {
   const { time, slices } = createFixture();
 

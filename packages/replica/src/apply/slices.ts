@@ -9,13 +9,16 @@ export class Slices {
   readonly #clock: Clock;
   readonly #eventLoop: EventLoop;
   readonly #sliceMs: Millis;
+  readonly #busy: Set<Slices>;
   /** Callbacks of the work that waits for its next slice. */
   readonly #waiting = new Set<() => void>();
   /** When the slice of this iteration ends; `undefined` if it has not begun. */
   #end: Millis | undefined;
   #isScheduled = false;
 
-  constructor(clock: Clock, eventLoop: EventLoop, sliceMs: Millis) {
+  /** @param busy The slices of all replicas in which this kind of work waits. They divide `sliceMs` equally. */
+  constructor(clock: Clock, eventLoop: EventLoop, sliceMs: Millis, busy: Set<Slices> = new Set()) {
+    this.#busy = busy;
     this.#clock = clock;
     this.#eventLoop = eventLoop;
     this.#sliceMs = sliceMs;
@@ -29,7 +32,7 @@ export class Slices {
   checkOver(): boolean {
     const now = this.#clock.now();
     if (this.#end === undefined) {
-      this.#end = now + this.#sliceMs;
+      this.#end = now + this.#sliceMs / Math.max(1, this.#busy.size);
       this.#schedule();
     }
     return now >= this.#end;
@@ -37,6 +40,7 @@ export class Slices {
 
   /** Resolves when all earlier callers have resumed, in an iteration whose slice is not used up. */
   next(): Promise<void> {
+    this.#busy.add(this);
     this.#schedule();
     return new Promise((resume) => this.#waiting.add(resume));
   }
@@ -58,5 +62,6 @@ export class Slices {
       await undefined;
     }
     if (this.#waiting.size > 0) this.#schedule();
+    else this.#busy.delete(this);
   }
 }

@@ -1,3 +1,4 @@
+import type { MemoryUser } from "@holdfast/base";
 import { type Cancel, type LogIndex, type MemberId, RenewedMap, type Term } from "@holdfast/base";
 import type { Effects, Input, Outcome, Raft, RaftStatus, Token } from "@holdfast/raft";
 import type { MemberContext } from "../member-context.ts";
@@ -42,6 +43,10 @@ export class CoreLoop {
 
   get term(): Term {
     return this.#raft.term;
+  }
+
+  get logCache(): MemoryUser {
+    return this.#raft.logCache;
   }
 
   status(): RaftStatus {

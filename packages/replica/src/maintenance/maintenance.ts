@@ -1,5 +1,6 @@
 import { QuotaWatch, type StateSize } from "../disk-space/quota.ts";
 import type { Member } from "../member.ts";
+import type { NodeBudgets } from "../node-budgets.ts";
 import type { CompactionRule } from "../replica-options.ts";
 import { AutoCompaction } from "./auto-compaction.ts";
 import { SessionExpiry } from "./session-expiry.ts";
@@ -11,10 +12,14 @@ export class Maintenance {
   readonly #compaction: AutoCompaction;
 
   /** @param size Returns the size of the active state. */
-  constructor({ context, core, state, session }: Member, size: () => StateSize | undefined) {
+  constructor(
+    { context, core, state, session }: Member,
+    { tableChecks }: NodeBudgets,
+    size: () => StateSize | undefined,
+  ) {
     this.#compaction = new AutoCompaction(context, core, state, session);
     this.#tasks = [
-      new TableCheck(context, () => state.files.engine),
+      new TableCheck(context, () => state.files.engine, tableChecks),
       new SessionExpiry(context, core, state, session),
       this.#compaction,
       new QuotaWatch({ ...context, core, state, session, size }),

@@ -1,3 +1,4 @@
+import { RateLimiter } from "@holdfast/base";
 import { StateDamagedError } from "@holdfast/storage";
 import { expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
@@ -13,6 +14,7 @@ function checkOf(verify: (pace: Pace) => Promise<void>) {
   const check = new TableCheck(
     testContext({ clock: time, fail: (failure) => failures.push(failure) }),
     () => engine,
+    new RateLimiter(time, TABLE_CHECK_BYTES_PER_SECOND),
   );
   check.start();
   return { time, failures, check };

@@ -1,8 +1,8 @@
-import { type Cancel, damageIn, type Millis, messageOf } from "@holdfast/base";
+import { type Cancel, damageIn, type Millis, messageOf, type RateLimiter } from "@holdfast/base";
 import type { Engine } from "@holdfast/storage";
 import type { MemberContext } from "../member-context.ts";
 
-/** The speed of the check in bytes per second: about 2 % of a CPU core and of a slow disk. */
+/** The speed of all checks of a node in bytes per second: about 2 % of a CPU core and of a slow disk. */
 export const TABLE_CHECK_BYTES_PER_SECOND: number = 4 * 1024 * 1024;
 /** The pause between two checks, in ms. */
 export const TABLE_CHECK_REST_MS: Millis = 10_000;
@@ -14,11 +14,13 @@ export const TABLE_CHECK_REST_MS: Millis = 10_000;
 export class TableCheck {
   readonly #context: MemberContext;
   readonly #engine: () => Pick<Engine, "verify">;
+  readonly #rate: RateLimiter;
   #cancel: Cancel = () => undefined;
   #isStopped = false;
 
   /** @param engine Returns the engine of the active state. */
-  constructor(context: MemberContext, engine: () => Pick<Engine, "verify">) {
+  constructor(context: MemberContext, engine: () => Pick<Engine, "verify">, rate: RateLimiter) {
+    this.#rate = rate;
     this.#context = context;
     this.#engine = engine;
   }
@@ -53,9 +55,8 @@ export class TableCheck {
 
   #pace(bytes: number): Promise<void> {
     if (this.#isStopped) return Promise.reject(new Error("the node is stopping"));
-    return new Promise((resume) => {
-      const ms = (1_000 * bytes) / TABLE_CHECK_BYTES_PER_SECOND;
-      this.#context.clock.timer(ms, resume);
-    });
+    void this.#rate.pass(bytes);
+    // The bytes are read already, so the check also waits for their time.
+    return this.#rate.pass(0);
   }
 }

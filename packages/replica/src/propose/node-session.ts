@@ -72,7 +72,8 @@ export class NodeSession {
   readonly #state: Pick<ActiveState, "applied">;
   readonly #levels: Pick<MemberLevels, "refusal">;
   readonly #open = new RenewedSet<Caller>();
-  #openBytes = 0;
+  /** The size of the operations without a result. */
+  openBytes = 0;
   /** Callers without a batch, oldest first. Cancelled callers are removed. */
   #waiting = new RenewedSet<Caller>();
   #session: Session;
@@ -103,7 +104,7 @@ export class NodeSession {
       const caller: Caller = { operation, bytes, call, abort, resolve, reject, batch: undefined };
       call.signal?.addEventListener("abort", abort);
       this.#open.add(caller);
-      this.#openBytes += bytes;
+      this.openBytes += bytes;
       this.#waiting.add(caller);
       this.#schedule();
     });
@@ -122,7 +123,8 @@ export class NodeSession {
 
   #refusal(bytes: number, call: ReplicaCall): HoldfastError | undefined {
     const { options } = this.#context;
-    const { entryBytesMax, pendingOperationsMax, pendingBytesMax } = options;
+    const { entryBytesMax, pendingOperationsMax } = options;
+    const { pendingBytesMax } = this.#proposer;
     if (call.signal?.aborted === true) {
       return new CallAbortedError("the call was cancelled", "not-applied");
     }
@@ -134,7 +136,7 @@ export class NodeSession {
     if (this.#open.size >= pendingOperationsMax) {
       return new OverloadedError(`${pendingOperationsMax} operations are already under way`);
     }
-    if (this.#openBytes + bytes > pendingBytesMax) {
+    if (this.openBytes + bytes > pendingBytesMax) {
       return new OverloadedError(`at most ${pendingBytesMax} bytes of operations can be under way`);
     }
     if (this.#proposer.isBehind)
@@ -354,7 +356,7 @@ export class NodeSession {
   #release(caller: Caller): boolean {
     if (!this.#open.delete(caller)) return false;
     this.#waiting.delete(caller);
-    this.#openBytes -= caller.bytes;
+    this.openBytes -= caller.bytes;
     caller.call.signal?.removeEventListener("abort", caller.abort);
     return true;
   }

@@ -99,6 +99,8 @@ const ALL_DISKS_FULL =
  * callers therefore wait longer, but get no error.
  */
 export class Proposer {
+  /** This replica's part of the node's memory for pending operations. */
+  shareBytes: number = Number.POSITIVE_INFINITY;
   readonly #parts: ProposerParts;
   readonly #pending = new RenewedMap<string, PendingBatch>();
   #operations = 0;
@@ -128,11 +130,20 @@ export class Proposer {
     return new NoSpaceError(diskSpace.diskFullReason ?? "the disk is nearly full");
   }
 
+  get pendingBytes(): number {
+    return this.#bytes;
+  }
+
+  get pendingBytesMax(): number {
+    return Math.min(this.#parts.options.pendingBytesMax, this.shareBytes);
+  }
+
   /** Whether `count` more operations with `bytes` can be pending. */
   hasCapacity(count: number, bytes: number): boolean {
-    const { pendingOperationsMax, pendingBytesMax } = this.#parts.options;
+    const { pendingOperationsMax } = this.#parts.options;
     return (
-      this.#operations + count <= pendingOperationsMax && this.#bytes + bytes <= pendingBytesMax
+      this.#operations + count <= pendingOperationsMax &&
+      this.#bytes + bytes <= this.pendingBytesMax
     );
   }
 

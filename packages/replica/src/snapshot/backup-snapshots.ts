@@ -5,7 +5,7 @@ import {
   type EventLoop,
   type LogIndex,
   type Millis,
-  RateLimiter,
+  type RateLimiter,
   type Revision,
 } from "@holdfast/base";
 import type { StateMeta } from "@holdfast/state-machine";
@@ -55,7 +55,7 @@ export interface BackupSnapshotsParts {
   readonly engine: Engine;
   readonly store: StateStore;
   /** The maximum speed of all snapshots together, so that other clients are not slowed down. */
-  readonly bytesPerSecond: number | (() => number);
+  readonly pace: RateLimiter;
   applied(): LogIndex;
   /** Called when the state is damaged. */
   fail(failure: unknown): void;
@@ -64,14 +64,12 @@ export interface BackupSnapshotsParts {
 /** Opens snapshots of one applied state for backups. */
 export class BackupSnapshots {
   readonly #parts: BackupSnapshotsParts;
-  readonly #pace: RateLimiter;
   readonly #open = new Set<OpenSnapshot>();
   readonly #opening = new Set<Promise<BackupSnapshot>>();
   #isStopped = false;
 
   constructor(parts: BackupSnapshotsParts) {
     this.#parts = parts;
-    this.#pace = new RateLimiter(parts.clock, parts.bytesPerSecond);
   }
 
   /** The snapshot contains at least everything that is applied at the time of the call. */
@@ -98,7 +96,7 @@ export class BackupSnapshots {
   async #openOne(deadline: Millis): Promise<BackupSnapshot> {
     const { snapshot, meta } = await this.#takeSnapshot(deadline);
     const approximateBytes = await this.#parts.engine.approximateBytes();
-    const parts = { ...this.#parts, pace: this.#pace, snapshot, meta, approximateBytes };
+    const parts = { ...this.#parts, snapshot, meta, approximateBytes };
     const open = new OpenSnapshot(parts, () => this.#open.delete(open));
     this.#open.add(open);
     return open;

@@ -1,4 +1,4 @@
-import { type MemberId, silentLogger } from "@holdfast/base";
+import { type MemberId, RateLimiter, silentLogger } from "@holdfast/base";
 import { NO_MEMBERSHIP } from "@holdfast/raft";
 import { DiskFullError, MemoryEngine, ReopeningEngine } from "@holdfast/storage";
 import { expect, test } from "vitest";
@@ -35,7 +35,7 @@ test("no snapshot is opened while the engine is being reopened", async () => {
     clock: time,
     eventLoop: time,
     logger: silentLogger,
-    bytesPerSecond: 1_000_000,
+    pace: new RateLimiter(time, 1_000_000),
     observe: { snapshotsUnderWay: () => undefined, snapshotEnded: () => undefined },
     engine: () => engine,
     nameOf: String,

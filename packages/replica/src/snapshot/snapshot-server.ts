@@ -8,7 +8,7 @@ import {
   type MemberId,
   type Millis,
   messageOf,
-  RateLimiter,
+  type RateLimiter,
 } from "@holdfast/base";
 import {
   type EntryId,
@@ -34,7 +34,7 @@ export interface SnapshotServerParts {
   readonly eventLoop: EventLoop;
   readonly logger: Logger;
   /** The maximum speed of all transfers together. */
-  readonly bytesPerSecond: number | (() => number);
+  readonly pace: RateLimiter;
   readonly observe: SnapshotObserver;
   readonly core: { status(): OfferStatus } & Pick<CoreLoop, "enqueue">;
   /** Returns the engine of the active state. */
@@ -64,14 +64,12 @@ interface Transfer {
 /** Sends snapshots of the leader's durable state to peers that need entries which the log no longer has (decision 7). */
 export class SnapshotServer {
   readonly #parts: SnapshotServerParts;
-  readonly #pace: RateLimiter;
   readonly #transfers = new Map<MemberId, Transfer>();
   #closing: Promise<unknown> = Promise.resolve();
   #cancelCheck: Cancel | undefined;
 
   constructor(parts: SnapshotServerParts) {
     this.#parts = parts;
-    this.#pace = new RateLimiter(parts.clock, parts.bytesPerSecond);
   }
 
   /**
@@ -92,7 +90,7 @@ export class SnapshotServer {
       opened(undefined);
       return;
     }
-    const served = { epoch, last, snapshot, eventLoop, pace: this.#pace };
+    const served = { epoch, last, snapshot, eventLoop, pace: this.#parts.pace };
     this.#transfers.set(peer, {
       peer,
       snapshot: new ServedSnapshot(served, clock.now()),

@@ -1,3 +1,4 @@
+import type { RateLimiter } from "@holdfast/base";
 import { assert, type Clock, type EventLoop, type Logger, type MemberId } from "@holdfast/base";
 import type { Effects, SnapshotMeta } from "@holdfast/raft";
 import type { Engine, StateDirectories } from "@holdfast/storage";
@@ -18,7 +19,7 @@ export interface SnapshotsParts {
   readonly state: ActiveState;
   readonly network: PeerNetwork;
   readonly directories: StateDirectories;
-  readonly bytesPerSecond: number | (() => number);
+  readonly pace: RateLimiter;
   readonly observe: SnapshotObserver;
   openEngine(directory: string): Promise<Engine>;
   /** Called when the state is damaged. */

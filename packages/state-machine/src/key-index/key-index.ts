@@ -77,6 +77,11 @@ export class KeyIndex {
     return this.#pages.loadedBytes;
   }
 
+  /** Replaces `loadedBytesMax`, and unloads the pages that exceed it. */
+  limitLoaded(bytesMax: number): void {
+    this.#pages.limitLoaded(bytesMax);
+  }
+
   /** See {@link PageTable.evictions}. */
   get evictions(): number {
     return this.#pages.evictions;

@@ -23,7 +23,7 @@ const MERGED_SHARE = 0.25;
 export class PageTable {
   readonly #rows: RowWriter;
   readonly #layout: RowLayout;
-  readonly #limits: KeyIndexLimits;
+  #limits: KeyIndexLimits;
   readonly #encoder = new RowEncoder();
   /** The first page begins at the empty key. */
   readonly #pages: Page[] = [];
@@ -185,6 +185,17 @@ export class PageTable {
     this.#pages.splice(position + 1, 1);
     this.#unwritten.set(lower.from, lower.count).set(upper.from, undefined);
     return true;
+  }
+
+  /** Replaces `loadedBytesMax`. */
+  limitLoaded(loadedBytesMax: number): void {
+    this.#limits = { ...this.#limits, loadedBytesMax };
+    if (this.loadedBytes <= loadedBytesMax) return;
+    // Thousands of pages may have to go, so this sorts them once.
+    const loaded = this.#pages.filter(({ rows }) => rows !== undefined);
+    for (const page of loaded.sort((a, b) => a.usedAt - b.usedAt)) {
+      if (this.loadedBytes > loadedBytesMax) this.#unload(page);
+    }
   }
 
   #limitMemory(): void {

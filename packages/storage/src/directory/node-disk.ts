@@ -7,6 +7,7 @@ import type { Engine } from "../engine.ts";
 import { nodeFiles } from "../files/node-files.ts";
 import type { Files } from "../files.ts";
 import { openLevelEngine } from "../level/level-engine.ts";
+import { LevelJobs } from "../level/level-jobs.ts";
 import { StateDirectories } from "../snapshot/state-directories.ts";
 import type { WalRecovered } from "../wal/wal-records.ts";
 import { WriteAheadLog } from "../wal/write-ahead-log.ts";
@@ -32,6 +33,23 @@ const THREAD_POOL_DEFAULT = 4;
 const LOG_THREADS = 2;
 /** Small, because a received state is written once and not read. */
 const STAGING_CACHE_BYTES = 1024 * 1024;
+const MIB = 1024 * 1024;
+/** These sizes cannot change while a store is open, and a node may have 31 named keyspaces. So they are below the defaults. */
+const KEYSPACE_SIZES = {
+  segmentBytes: 16 * MIB,
+  cacheSize: 2 * MIB,
+  writeBufferSize: 4 * MIB,
+  indexBytesMax: 16 * MIB,
+};
+
+/** What all stores of a node share. */
+interface SharedDisk {
+  readonly reservedSpace: ReservedSpace;
+  readonly jobs: LevelJobs;
+  readonly stagingJobs: LevelJobs;
+}
+
+type StoreParts = NodeDiskParts & { readonly sizes?: typeof KEYSPACE_SIZES };
 
 /** The log, the applied states and the reserved space in a node's directory, and the monitor of the free disk space. */
 export class NodeDisk {
@@ -39,57 +57,78 @@ export class NodeDisk {
   readonly recovered: ReadonlyMap<GroupId, WalRecovered>;
   readonly directories: StateDirectories;
   readonly space: DiskSpaceMonitor;
-  readonly #parts: NodeDiskParts;
+  readonly #parts: StoreParts;
   readonly #files: Files;
-  readonly #reservedSpace: ReservedSpace;
+  readonly #shared: SharedDisk;
 
   private constructor(
-    parts: NodeDiskParts,
+    parts: StoreParts,
     files: Files,
-    opened: Pick<NodeDisk, "log" | "recovered"> & { readonly reservedSpace: ReservedSpace },
+    shared: SharedDisk,
+    { log, recovered }: Pick<NodeDisk, "log" | "recovered">,
   ) {
-    const { log, recovered, reservedSpace } = opened;
+    const { reservedSpace } = shared;
     this.#parts = parts;
     this.#files = files;
-    this.#reservedSpace = reservedSpace;
+    this.#shared = shared;
     this.log = log;
     this.recovered = recovered;
     this.directories = new StateDirectories(files);
     this.space = new DiskSpaceMonitor({ ...parts, files, log, reservedSpace });
   }
 
-  static async open(parts: NodeDiskParts): Promise<NodeDisk> {
-    const { path, reserveBytes, clock, logger, faults } = parts;
+  static open(parts: NodeDiskParts): Promise<NodeDisk> {
+    return NodeDisk.#open(parts);
+  }
+
+  /**
+   * Opens the store of a named keyspace in a subdirectory. It uses the reserved space, the threads and the checks of the free
+   * space of this disk, so its monitor needs no start.
+   */
+  async openKeyspace(directory: string, logger: Logger): Promise<NodeDisk> {
+    const parts = { ...this.#parts, path: this.#at(directory), logger, sizes: KEYSPACE_SIZES };
+    const disk = await NodeDisk.#open(parts, this.#shared);
+    disk.space.follow(this.space);
+    return disk;
+  }
+
+  static async #open(parts: StoreParts, ofNode?: SharedDisk): Promise<NodeDisk> {
+    const { path, reserveBytes, clock, logger, faults, sizes } = parts;
     const files = faults?.wrap(nodeFiles(path)) ?? nodeFiles(path);
-    const reservedSpace = await ReservedSpace.open({ files, logger });
-    const wal = { files, directory: "wal", reserveBytes, logger, clock };
+    const shared = ofNode ?? {
+      reservedSpace: await ReservedSpace.open({ files, logger }),
+      jobs: new LevelJobs(threadPoolSize() - LOG_THREADS),
+      stagingJobs: new LevelJobs(1),
+    };
+    const wal = { ...sizes, files, directory: "wal", reserveBytes, logger, clock };
     const { log, recovered } = await WriteAheadLog.open(wal);
     logger.info({ durability: files.durability, directory: path }, "log opened");
-    return new NodeDisk(parts, files, { log, recovered, reservedSpace });
+    return new NodeDisk(parts, files, shared, { log, recovered });
   }
 
   /** Opens the applied state. The engine recovers from a full disk. */
   openEngine(directory: string): Promise<Engine> {
-    const { clock, logger, faults } = this.#parts;
+    const { clock, logger, faults, sizes } = this.#parts;
     const beforeWrite = faults && (() => faults.beforeGrowth());
     const path = this.#at(directory);
-    const jobsMax = threadPoolSize() - LOG_THREADS;
+    const { jobs, reservedSpace } = this.#shared;
     return ReopeningEngine.open({
-      open: () => openLevelEngine(path, { jobsMax, beforeWrite }),
+      open: () => openLevelEngine(path, { ...sizes, jobs, beforeWrite }),
       path,
-      reservedSpace: this.#reservedSpace,
+      reservedSpace,
       freeBytes: () => this.#files.freeBytes(),
       clock,
       logger,
     });
   }
 
-  /** Opens the state that a snapshot is written to. Until it is closed, it uses one of the log's two threads. */
+  /** Opens the state that a snapshot is written to. All such states together use one of the log's two threads. */
   openStagingEngine(directory: string): Promise<Engine> {
     const { faults } = this.#parts;
     return openLevelEngine(this.#at(directory), {
       beforeWrite: faults && (() => faults.beforeGrowth()),
-      jobsMax: 1,
+      ...this.#parts.sizes,
+      jobs: this.#shared.stagingJobs,
       cacheSize: STAGING_CACHE_BYTES,
     });
   }
@@ -97,7 +136,7 @@ export class NodeDisk {
   /** Requires that the callers have closed their engines. */
   async close(): Promise<void> {
     await this.space.stop();
-    await this.#reservedSpace.idle();
+    await this.#shared.reservedSpace.idle();
     await this.log.close();
   }
 

@@ -45,6 +45,7 @@ export class DiskSpaceMonitor {
   readonly #reserveBytes: number;
   readonly #since: Millis;
   readonly #listeners: (() => void)[] = [];
+  readonly #followers = new Set<DiskSpaceMonitor>();
   #freeBytes: number | undefined;
   #diskFullReason: string | undefined;
   #cancel: Cancel = () => undefined;
@@ -63,6 +64,13 @@ export class DiskSpaceMonitor {
     await this.#checking;
     if (this.#stopped) return;
     this.#cancel = this.#parts.clock.timer(SPACE_CHECK_MS, () => void this.start());
+  }
+
+  /** Uses the checks of another monitor of the same disk until {@link stop}. Call this instead of {@link start}. */
+  follow(other: DiskSpaceMonitor): void {
+    other.#followers.add(this);
+    this.#cancel = () => other.#followers.delete(this);
+    this.#measured(other.#freeBytes);
   }
 
   async stop(): Promise<void> {
@@ -90,17 +98,24 @@ export class DiskSpaceMonitor {
   }
 
   async #check(): Promise<void> {
-    const { files, log, reservedSpace, clock } = this.#parts;
+    const { files, reservedSpace, clock } = this.#parts;
     const free = await files.freeBytes().catch(() => undefined);
     if (this.#stopped) return;
-    this.#freeBytes = free;
-    if (log.diskFullReason !== undefined) log.prepareAgain();
     const neededAgain = this.#reserveBytes * AFTER_FULL_FACTOR;
     const isTime = clock.now() - this.#since >= RESERVED_SPACE_DELAY_MS;
     if (isTime && (free === undefined || free - reservedSpace.bytes >= neededAgain)) {
       reservedSpace.make();
     }
-    const needed = this.#diskFullReason === undefined ? this.#reserveBytes : neededAgain;
+    this.#measured(free);
+    for (const follower of this.#followers) follower.#measured(free);
+  }
+
+  #measured(free: number | undefined): void {
+    const { log } = this.#parts;
+    this.#freeBytes = free;
+    if (log.diskFullReason !== undefined) log.prepareAgain();
+    const needed =
+      this.#reserveBytes * (this.#diskFullReason === undefined ? 1 : AFTER_FULL_FACTOR);
     this.#update(this.#reasonOf(free, needed));
   }
 

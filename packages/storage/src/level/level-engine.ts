@@ -7,6 +7,7 @@ import type { CompactionResult, Engine, EngineSnapshot, RowChange } from "../eng
 import { LevelBatch } from "./level-batch.ts";
 import { toOpeningError, toStorageError } from "./level-errors.ts";
 import { checkLevelFiles, checkLevelTablesInUse, currentLog } from "./level-files.ts";
+import { LevelJobs } from "./level-jobs.ts";
 import { type LevelParts, LevelSnapshot, readRow, toBuffer } from "./level-snapshot.ts";
 import { ScratchBuffer } from "./scratch-buffer.ts";
 import { loadSnappy } from "./snappy.ts";
@@ -35,13 +36,10 @@ export interface LevelEngineOptions {
    * @default true
    */
   readonly compression?: boolean;
-  /**
-   * Maximum number of LevelDB's concurrent jobs in libuv's thread pool: the pool's size minus two,
-   * so that writes of the log never wait for LevelDB (decision 26).
-   *
-   * @default 2, for Node's default pool of 4
-   */
-  readonly jobsMax?: number;
+  /** @default INDEX_BYTES_MAX */
+  readonly indexBytesMax?: number;
+  /** Default: two jobs for this engine alone, which suits Node's default pool of four threads. */
+  readonly jobs?: LevelJobs;
   /** Awaited before each batch. If it rejects, the batch fails as if the disk had reported this. For injected faults. */
   readonly beforeWrite?: (() => Promise<void>) | undefined;
 }
@@ -57,6 +55,8 @@ const BINARY = { keyEncoding: "buffer", valueEncoding: "buffer" } as const;
 const LAST_KEY = Buffer.alloc(64, 255);
 /** The key and the value of a row that readers skip. The iterators of `classic-level` need a database with a row. */
 const PLACEHOLDER = Buffer.alloc(0);
+/** A batch copies each value at once, so all engines can use the same memory. */
+const STORED = new ScratchBuffer();
 
 type Database = Level<Buffer, Buffer>;
 
@@ -89,9 +89,10 @@ export async function openLevelEngine(
     if ((await database.get(PLACEHOLDER)) === undefined) {
       await database.put(PLACEHOLDER, PLACEHOLDER, { sync: true });
     }
-    const gate = new Semaphore(options.jobsMax ?? JOBS_MAX);
-    const tables = await TableReader.open(directory);
-    return new LevelEngine({ database, directory, gate, tables }, options);
+    const { jobs = new LevelJobs(JOBS_MAX) } = options;
+    const gate = jobs.createGate();
+    const tables = await TableReader.open(directory, options.indexBytesMax);
+    return new LevelEngine({ database, directory, gate, tables }, jobs, options);
   } catch (failure) {
     await database.close();
     throw toOpeningError(failure, directory);
@@ -100,18 +101,19 @@ export async function openLevelEngine(
 
 class LevelEngine implements Engine {
   readonly #parts: LevelParts;
+  readonly #jobs: LevelJobs;
   /** The failure of a batch; no other batch is written after it. */
   #failure: unknown;
   readonly #snapshots = new Set<LevelSnapshot>();
   readonly #batch: LevelBatch;
-  readonly #stored = new ScratchBuffer();
   /** A batch and a compaction can both end LevelDB's memory table. They take turns: see {@link #pinSnapshots}. */
   readonly #turns = new Semaphore(1);
   /** The number of batches that were written. */
   #batches = 0;
   readonly #beforeWrite: LevelEngineOptions["beforeWrite"];
 
-  constructor(parts: LevelParts, { beforeWrite }: LevelEngineOptions) {
+  constructor(parts: LevelParts, jobs: LevelJobs, { beforeWrite }: LevelEngineOptions) {
+    this.#jobs = jobs;
     this.#parts = parts;
     this.#batch = new LevelBatch(parts.database);
     this.#beforeWrite = beforeWrite;
@@ -133,7 +135,7 @@ class LevelEngine implements Engine {
         const keyBytes = change.keyBytes ?? toBuffer(change.key);
         tables.willWrite(keyBytes);
         if (value === undefined) batch.delete(keyBytes);
-        else batch.put(keyBytes, toStored(keyBytes, value, this.#stored));
+        else batch.put(keyBytes, toStored(keyBytes, value, STORED));
         if (--left > 0) continue;
         await new Promise(setImmediate);
         left = BATCH_SLICE_ROWS;
@@ -190,7 +192,11 @@ class LevelEngine implements Engine {
    * Verifies the tables first: LevelDB does not, and would give a damaged row a valid checksum. The
    * compaction occupies one job of the thread pool, which waits for LevelDB's own thread.
    */
-  async compact(): Promise<CompactionResult> {
+  compact(): Promise<CompactionResult> {
+    return this.#jobs.compactions.run(() => this.#compact());
+  }
+
+  async #compact(): Promise<CompactionResult> {
     await this.verify(nextIteration);
     const { directory, gate } = this.#parts;
     const database = this.#parts.database as unknown as {

@@ -7,6 +7,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import type { Engine, EngineSnapshot } from "../engine.ts";
 import { MemoryEngine } from "../memory/memory-engine.ts";
 import { openLevelEngine } from "./level-engine.ts";
+import { LevelJobs } from "./level-jobs.ts";
 
 const bound = fc.string({ unit: fc.constantFrom("\0", "a", "b", "\xff"), maxLength: 4 });
 const key = bound.filter((text) => text !== "");
@@ -30,7 +31,7 @@ async function openEngine(existing?: string): Promise<Engine> {
   const directory = existing ?? (await mkdtemp(join(tmpdir(), "holdfast-snapshot-")));
   const engine = await openLevelEngine(directory, {
     writeBufferSize: 64 * 1024,
-    jobsMax: 1,
+    jobs: new LevelJobs(1),
   });
   onTestFinished(async () => {
     await engine.close();

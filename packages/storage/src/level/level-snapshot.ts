@@ -18,7 +18,7 @@ export interface LevelParts {
   readonly database: Level<Buffer, Buffer>;
   readonly directory: string;
   /** Limits LevelDB's jobs in the thread pool. */
-  readonly gate: Semaphore;
+  readonly gate: Pick<Semaphore, "run">;
   readonly tables: TableReader;
 }
 

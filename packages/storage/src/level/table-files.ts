@@ -1,12 +1,14 @@
 import { close, closeSync, openSync, readSync } from "node:fs";
 
-/** Maximum number of open tables. Further ones are opened for each read. */
+/** Maximum number of open tables in a process. Further ones are opened for each read. */
 export const OPEN_TABLES_MAX = 256;
 /** The time after which all tables are closed, in ms. An open file keeps its disk space after LevelDB has removed it. */
 export const OPEN_TABLE_MS = 1_000;
 
 /** Reads table files synchronously. Opening a file costs twice as much as reading a block, so this class keeps files open for a moment. */
 export class TableFiles {
+  /** The limit of open files applies to the process, so all instances share this count. */
+  static #openInProcess = 0;
   /** The total duration of the calls that could wait for the disk, in ms. */
   waitedMs = 0;
   readonly #open = new Map<string, number>();
@@ -44,12 +46,16 @@ export class TableFiles {
     this.#timer = undefined;
     // Closing a removed file frees its blocks, which can wait for the disk. Nothing was written, so no error matters.
     for (const file of this.#open.values()) close(file, () => undefined);
+    TableFiles.#openInProcess -= this.#open.size;
     this.#open.clear();
   }
 
   #openFile(path: string): number {
     const file = openSync(path, "r");
-    if (this.#open.size < OPEN_TABLES_MAX) this.#open.set(path, file);
+    if (TableFiles.#openInProcess < OPEN_TABLES_MAX) {
+      TableFiles.#openInProcess++;
+      this.#open.set(path, file);
+    }
     this.#timer ??= setTimeout(() => this.closeAll(), OPEN_TABLE_MS).unref();
     return file;
   }

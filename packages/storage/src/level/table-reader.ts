@@ -150,16 +150,25 @@ function tableWith(tables: readonly ManifestTable[], key: ByteString): ManifestT
 
 /** 1 MiB. With the 30,000 keys of a memory table, one in 2,000 other keys seems to be in the filter. */
 const WORD_BITS = 18;
+/** A filter keeps this many hashes before it allocates its words, which an idle store then never does. */
+const FIRST_HASHES_MAX = 256;
 
 /** A Bloom filter that sets two bits of one word for each key. More keys make it less exact, but not larger or slower. */
 class KeyFilter {
-  readonly #words = new Int32Array(1 << WORD_BITS);
+  readonly #first = new Set<number>();
+  #words: Int32Array | undefined;
 
   add(hash: number): void {
-    (this.#words[hash >>> (32 - WORD_BITS)] as number) |= bitsOf(hash);
+    if (this.#words !== undefined) {
+      (this.#words[hash >>> (32 - WORD_BITS)] as number) |= bitsOf(hash);
+    } else if (this.#first.add(hash).size > FIRST_HASHES_MAX) {
+      this.#words = new Int32Array(1 << WORD_BITS);
+      for (const first of this.#first) this.add(first);
+    }
   }
 
   mayContain(hash: number): boolean {
+    if (this.#words === undefined) return this.#first.has(hash);
     const bits = bitsOf(hash);
     return ((this.#words[hash >>> (32 - WORD_BITS)] as number) & bits) === bits;
   }

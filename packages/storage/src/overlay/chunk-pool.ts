@@ -14,11 +14,11 @@ export class Chunk {
   }
 }
 
-/** Maximum memory of the free chunks of a store. The garbage collector frees the others. */
+/** Maximum memory of the free chunks of a node. The garbage collector frees the others. */
 export const FREE_CHUNKS_BYTES_MAX: number = 32 * 1024 * 1024;
 /** The size of a slab, which holds several large values. Four values of 256 KiB fit with their keys. */
 export const SLAB_BYTES: number = 1088 * 1024;
-/** Maximum number of free slabs of a store. */
+/** Maximum number of free slabs of a node. */
 export const FREE_SLABS_MAX = 16;
 
 /**

@@ -20,11 +20,12 @@ const ROW_BYTES = 32;
  */
 export class RecentRows {
   readonly #prefix: ByteString;
-  readonly #halfBytesMax: number;
+  #halfBytesMax: number;
   readonly #pool: ChunkPool;
   #newer: RowTable;
   #older: RowTable;
   #newerRows = 0;
+  #olderBytes = 0;
 
   constructor(options: RecentRowsOptions, pool: ChunkPool) {
     this.#prefix = options.recentPrefix ?? "";
@@ -32,6 +33,20 @@ export class RecentRows {
     this.#pool = pool;
     this.#newer = new RowTable(pool);
     this.#older = new RowTable(pool);
+  }
+
+  get memoryBytes(): number {
+    return this.#newerBytes + this.#olderBytes;
+  }
+
+  /** Replaces `recentBytesMax`. */
+  limitMemory(bytesMax: number): void {
+    this.#halfBytesMax = bytesMax / 2;
+    for (let tables = 2; tables > 0 && this.memoryBytes > bytesMax; tables--) this.#dropOlder();
+  }
+
+  get #newerBytes(): number {
+    return this.#newer.bytes + ROW_BYTES * this.#newerRows;
   }
 
   find(key: RowKey): KnownValue {
@@ -72,7 +87,11 @@ export class RecentRows {
     if (replaced === NO_RECORD) this.#newerRows++;
     else this.#newer.free(replaced);
     this.#newer.add(key, value);
-    if (this.#newer.bytes + ROW_BYTES * this.#newerRows < this.#halfBytesMax) return;
+    if (this.#newerBytes >= this.#halfBytesMax) this.#dropOlder();
+  }
+
+  #dropOlder(): void {
+    this.#olderBytes = this.#newerBytes;
     this.#older.release();
     this.#older = this.#newer;
     this.#newer = new RowTable(this.#pool);

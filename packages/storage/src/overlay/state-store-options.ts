@@ -1,5 +1,6 @@
 import type { ByteString, Clock, Logger, Row, RowScan } from "@holdfast/base";
 import type { Engine } from "../engine.ts";
+import type { ChunkPool } from "./chunk-pool.ts";
 
 export interface StateLimits {
   /**
@@ -59,6 +60,8 @@ export interface StateStoreOptions {
   readonly engine: Engine;
   readonly clock: Clock;
   readonly logger: Logger;
+  /** Default: a pool for this store alone. */
+  readonly chunks?: ChunkPool | undefined;
   readonly limits?: Partial<StateLimits>;
   /**
    * The store keeps durable rows in memory only if their keys begin with this prefix.

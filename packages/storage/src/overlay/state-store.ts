@@ -1,3 +1,4 @@
+import type { MemoryUser } from "@holdfast/base";
 import {
   assert,
   type ByteString,
@@ -44,9 +45,11 @@ export class StateStore implements RowWriter {
   readonly #failureListeners: ((failure: unknown) => void)[] = [];
   /** The sequence of the next write. All lower ones are published. */
   readonly #write: { sequence: number; readonly readers: OpenSequences };
-  readonly #pool = new ChunkPool();
-  #active = new Generation(this.#pool);
-  #generations: readonly Generation[] = [this.#active];
+  readonly #pool: ChunkPool;
+  #active: Generation;
+  #generations: readonly Generation[];
+  #overlayBytesMax: number;
+  #flushBytes: number;
   #uncommitted = false;
   #flushing: Promise<void> | undefined;
   #flushDue = false;
@@ -62,6 +65,11 @@ export class StateStore implements RowWriter {
     this.#clock = options.clock;
     this.#slowReads = new SlowReadDetector(options.clock, options.engine);
     this.#limits = Object.freeze({ ...STATE_LIMITS, ...options.limits });
+    this.#overlayBytesMax = this.#limits.overlayBytesMax;
+    this.#flushBytes = this.#limits.flushBytes;
+    this.#pool = options.chunks ?? new ChunkPool();
+    this.#active = new Generation(this.#pool);
+    this.#generations = [this.#active];
     this.#recent = new RecentRows({ ...options, ...this.#limits }, this.#pool);
     this.#views = new OpenViews({
       ...options,
@@ -93,6 +101,21 @@ export class StateStore implements RowWriter {
    */
   get readsNeedThreadPool(): boolean {
     return this.#engine.isReopening === true || this.#slowReads.readsNeedThreadPool;
+  }
+
+  get recentRows(): MemoryUser {
+    return this.#recent;
+  }
+
+  /** The memory of the overlay. */
+  get memoryBytes(): number {
+    return this.#overlayBytes();
+  }
+
+  /** Replaces `overlayBytesMax` from the next commit point on, and changes `flushBytes` in proportion. */
+  limitMemory(bytesMax: number): void {
+    this.#overlayBytesMax = bytesMax;
+    this.#flushBytes = (this.#limits.flushBytes * bytesMax) / this.#limits.overlayBytesMax;
   }
 
   stats(): StateStats {
@@ -147,7 +170,7 @@ export class StateStore implements RowWriter {
     this.#write.sequence++;
     this.#uncommitted = false;
     this.#active.appliedIndex = appliedIndex;
-    if (this.#flushDue || this.#active.rows.bytes >= this.#limits.flushBytes) this.#startFlush();
+    if (this.#flushDue || this.#active.rows.bytes >= this.#flushBytes) this.#startFlush();
     else this.#armFlush();
     this.#checkFull();
   }
@@ -242,7 +265,7 @@ export class StateStore implements RowWriter {
     if (this.#active.rows.size === 0 || this.#closed) return;
     this.#flushTimer = this.#clock.timer(this.#limits.flushDelayMs, () => {
       this.#flushTimer = undefined;
-      const growsFast = this.#active.rows.bytes >= FAST_GROWTH_SHARE * this.#limits.flushBytes;
+      const growsFast = this.#active.rows.bytes >= FAST_GROWTH_SHARE * this.#flushBytes;
       if (mayWaitAgain && growsFast) return this.#armFlush(false);
       this.#flushDue = true;
       this.#startFlush();
@@ -279,7 +302,7 @@ export class StateStore implements RowWriter {
     this.#generations = [this.#active];
     this.#views.becameDurable(generation);
     this.#durableIndex = generation.appliedIndex;
-    if (this.#active.rows.bytes >= this.#limits.flushBytes) {
+    if (this.#active.rows.bytes >= this.#flushBytes) {
       this.#flushDue = true;
       this.#startFlush();
     } else this.#armFlush();
@@ -290,7 +313,7 @@ export class StateStore implements RowWriter {
 
   /** The writer has priority: closes the oldest views if their memory is needed. */
   #checkFull(): void {
-    const { overlayBytesMax } = this.#limits;
+    const overlayBytesMax = this.#overlayBytesMax;
     this.#views.expireOldest(() => this.#overlayBytes() > overlayBytesMax);
     const wasFull = this.#full;
     this.#full = this.#overlayBytes() > overlayBytesMax;

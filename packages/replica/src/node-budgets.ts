@@ -1,0 +1,85 @@
+import { type Cancel, type Clock, type MemoryUser, RateLimiter } from "@holdfast/base";
+import { ChunkPool } from "@holdfast/storage";
+import type { Slices } from "./apply/slices.ts";
+import { TABLE_CHECK_BYTES_PER_SECOND } from "./maintenance/table-check.ts";
+import type { ReplicaOptions } from "./replica-options.ts";
+
+/** The interval at which a node with several replicas divides its memory again, in ms. */
+export const DIVIDE_MS = 500;
+
+const MEMORY_BUDGETS = {
+  keyIndex: ({ keyIndex }: ReplicaOptions): number => keyIndex.loadedBytesMax,
+  overlay: ({ state }: ReplicaOptions): number => state.overlayBytesMax,
+  recentRows: ({ state }: ReplicaOptions): number => state.recentBytesMax,
+  logCache: ({ raft }: ReplicaOptions): number => raft.cacheBytesMax,
+  pending: ({ pendingBytesMax }: ReplicaOptions): number => pendingBytesMax,
+};
+
+/** The parts of a replica whose memory counts against a budget of the node. */
+export type ReplicaMemory = Readonly<Record<keyof typeof MEMORY_BUDGETS, MemoryUser>>;
+
+/**
+ * The memory, time and bandwidth that the replicas of a node share. Together they get what the options allow to a single
+ * replica. Each can always get an equal part, and may also use what the others leave.
+ */
+export class NodeBudgets {
+  readonly chunks: ChunkPool = new ChunkPool();
+  /** The slices in which entries wait, and those in which reads wait. */
+  readonly applying: Set<Slices> = new Set();
+  readonly reading: Set<Slices> = new Set();
+  readonly snapshots: RateLimiter;
+  readonly backups: RateLimiter;
+  readonly tableChecks: RateLimiter;
+  readonly #clock: Clock;
+  readonly #options: ReplicaOptions;
+  readonly #replicas = new Set<{ readonly memory: ReplicaMemory }>();
+  #cancel: Cancel | undefined;
+
+  /** @param options The options of the node's first replica, which adjusts them while it runs. */
+  constructor(clock: Clock, options: ReplicaOptions) {
+    this.#clock = clock;
+    this.#options = options;
+    this.snapshots = new RateLimiter(clock, () => options.snapshotBytesPerSecond);
+    this.backups = new RateLimiter(clock, () => options.snapshotBytesPerSecond);
+    this.tableChecks = new RateLimiter(clock, TABLE_CHECK_BYTES_PER_SECOND);
+  }
+
+  get isShared(): boolean {
+    return this.#replicas.size > 1;
+  }
+
+  add(replica: { readonly memory: ReplicaMemory }): void {
+    this.#replicas.add(replica);
+    if (this.isShared) this.#divide();
+  }
+
+  delete(replica: { readonly memory: ReplicaMemory }): void {
+    if (this.#replicas.delete(replica)) this.#divide();
+  }
+
+  #divide(): void {
+    const replicas = Array.from(this.#replicas, ({ memory }) => memory);
+    for (const [kind, budgetOf] of Object.entries(MEMORY_BUDGETS)) {
+      const users = replicas.map((memory) => memory[kind as keyof ReplicaMemory]);
+      const bytesMax = fairLimit(
+        budgetOf(this.#options),
+        users.map(({ memoryBytes }) => memoryBytes),
+      );
+      for (const user of users) user.limitMemory(bytesMax);
+    }
+    this.#cancel?.();
+    this.#cancel = this.isShared ? this.#clock.timer(DIVIDE_MS, () => this.#divide()) : undefined;
+  }
+}
+
+/** Returns the largest limit for each user at which all fit into the budget, if the largest one grows (max-min fairness). */
+function fairLimit(budget: number, used: number[]): number {
+  let left = budget;
+  let users = used.length;
+  for (const bytes of used.sort((a, b) => a - b)) {
+    if (users === 1 || bytes >= left / users) break;
+    left -= bytes;
+    users--;
+  }
+  return Math.floor(left / users);
+}

@@ -1,0 +1,23 @@
+import { expect, test } from "vitest";
+import { LevelJobs } from "./level-jobs.ts";
+
+test("engines share the threads, and the queue of one does not delay another", async () => {
+  const jobs = new LevelJobs(2);
+  const [busy, quiet] = [jobs.createGate(), jobs.createGate()];
+  const started: string[] = [];
+  let [running, most] = [0, 0];
+  const job = (name: string) => async () => {
+    started.push(name);
+    most = Math.max(most, ++running);
+    await new Promise(setImmediate);
+    running--;
+  };
+
+  await Promise.all([
+    ...Array.from({ length: 20 }, () => busy.run(job("busy"))),
+    quiet.run(job("quiet")),
+  ]);
+
+  expect(most).toBe(2);
+  expect(started.indexOf("quiet")).toBe(2);
+});
