@@ -9,12 +9,14 @@ import {
   ClusterService,
   ElectionService,
   Headers,
+  KeyspaceShare,
   KvService,
   type LargeAnswerLimits,
   LeaseService,
   LockQueue,
   LockService,
   MaintenanceService,
+  RateLimit,
   ReplicaCalls,
   RequestMeter,
   SESSION_LIMITS,
@@ -63,7 +65,10 @@ export function createServices(
   const { replyBytesMax = Math.min(rangeBytesMax, REPLY_BYTES_MAX) } = options;
   const limits = options.operationLimits ?? DEFAULT_OPERATION_LIMITS;
   const headers = new Headers(replica, eventLoop);
+  const local = ports.keyspace;
+  const rate = local && new RateLimit(clock, local.replica, () => local.keyspace.requestsPerSecond);
   const calls = new ReplicaCalls({
+    share: new KeyspaceShare(ports, () => keyspaces?.isNodeShared === true, rate),
     clock,
     replica,
     limits: admissionLimits,

@@ -2,6 +2,7 @@ import type { Clock, Millis } from "@holdfast/base";
 import type { ReadCall, ReplicaApi, ReplicaCall } from "@holdfast/replica";
 import { Admission, type Caller } from "./admission/admission.ts";
 import type { AdmissionLimits } from "./admission/admission-limits.ts";
+import type { KeyspaceShare } from "./admission/keyspace-share.ts";
 import {
   type AnswerReceiver,
   type LargeAnswerLimits,
@@ -46,6 +47,8 @@ export class ReplicaCalls {
   constructor(ports: {
     readonly clock: Clock;
     readonly replica: ReplicaApi;
+    /** Default: the replica has its node to itself, and no rate limit. */
+    readonly share?: KeyspaceShare;
     /** @default ADMISSION_LIMITS */
     readonly limits?: AdmissionLimits;
     /** @default LARGE_ANSWER_LIMITS */
@@ -56,7 +59,7 @@ export class ReplicaCalls {
     const { clock, replica, limits } = ports;
     this.#clock = clock;
     this.#limitMs = requestLimitMs(replica.status().electionTimeoutMs);
-    this.admission = new Admission({ clock, status: () => replica.status() }, limits);
+    this.admission = new Admission({ clock, status: () => replica.status() }, limits, ports.share);
     this.answers = ports.node?.answers ?? new LargeAnswers(clock, ports.answerLimits);
     this.streamedAnswers =
       ports.node?.streamedAnswers ?? new LargeAnswers(clock, ports.answerLimits);

@@ -1,10 +1,12 @@
 export { Admission, type Caller } from "./admission/admission.ts";
 export { ADMISSION_LIMITS, type AdmissionLimits } from "./admission/admission-limits.ts";
+export { KeyspaceShare } from "./admission/keyspace-share.ts";
 export {
   type AnswerReservation,
   LARGE_ANSWER_LIMITS,
   type LargeAnswerLimits,
 } from "./admission/large-answers.ts";
+export { RateLimit } from "./admission/rate-limit.ts";
 export { type CallContext, type ReadContext, ReplicaCalls } from "./call-context.ts";
 export { type ClusterMember, ClusterService, type MembershipChange } from "./cluster-service.ts";
 export { type ElectedLeader, ElectionService } from "./concurrency/election-service.ts";

@@ -43,6 +43,8 @@ export class ReadGroup {
 
 /** The queued reads and those in flight. */
 export class ReadQueue {
+  /** The node's limit for reads in flight. */
+  inFlightMax: number = Number.POSITIVE_INFINITY;
   readonly #limits: ClientLimits;
   readonly #waiting = {
     linearizable: new RenewedSet<ReadCall>(),
@@ -83,7 +85,7 @@ export class ReadQueue {
   take(kind: "linearizable" | "serializable"): ReadGroup | undefined {
     const { batchOperationsMax, batchBytesMax, window } = this.#limits;
     const waiting = this.#waiting[kind];
-    const room = Math.min(batchOperationsMax, window - this.#inFlight);
+    const room = Math.min(batchOperationsMax, Math.min(window, this.inFlightMax) - this.#inFlight);
     const calls: ReadCall[] = [];
     let bytes = 0;
     for (const call of waiting) {

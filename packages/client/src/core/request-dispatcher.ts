@@ -132,7 +132,7 @@ export class RequestDispatcher {
 
   /** Call this when a node has accepted the stream. */
   started(reply: StartedReply): void {
-    this.#writes.allow(reply);
+    this.#adoptLimits(reply);
     this.#resend();
     this.#send();
   }
@@ -150,6 +150,7 @@ export class RequestDispatcher {
   }
 
   received(reply: SessionReply): void {
+    if (reply.kind === "started") return this.#adoptLimits(reply);
     this.#stall.received();
     switch (reply.kind) {
       case "results":
@@ -160,8 +161,6 @@ export class RequestDispatcher {
         break;
       case "failure":
         this.#refused(reply);
-        break;
-      case "started":
         break;
     }
   }
@@ -177,6 +176,11 @@ export class RequestDispatcher {
     this.#isStopped = true;
     this.#stall.stop();
     this.#retry.stop();
+  }
+
+  #adoptLimits(reply: StartedReply): void {
+    this.#writes.allow(reply);
+    this.#reads.inFlightMax = reply.inFlightMax || Number.POSITIVE_INFINITY;
   }
 
   #send(): void {

@@ -367,8 +367,9 @@ export class SessionLink {
     const hasNewLeader = this.#learn(reply) || isFirst;
     this.#health.keepOnly(this.#book.all);
     attempt.degradationLevel = reply.degradationLevel;
-    // Nodes send `started` again when the members, the leader or the degradation level have changed.
+    // Nodes send `started` again when the members, the leader, the degradation level or the rate limit have changed.
     if (attempt.startedAt !== undefined) {
+      this.#events.received(reply);
       if (hasNewLeader) this.#scheduleReturn(toLeaderMs);
       return;
     }

@@ -46,6 +46,8 @@ export interface StartedReply {
   readonly window: number;
   /** Maximum size of one request; 0 if the node sets no limit. */
   readonly requestBytesMax: number;
+  /** The number of writes, and of reads, in flight that suits the rate limit of the keyspace; 0 or absent without one. */
+  readonly inFlightMax?: number;
   /** Client addresses of the members, `host:port`. */
   readonly endpoints: readonly string[];
   /** The zone of each endpoint, or empty text. Nodes of older versions send none. */

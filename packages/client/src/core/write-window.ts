@@ -83,6 +83,8 @@ export class WriteWindow {
    * or could not be encoded.
    */
   readonly #alone = new Set<WriteCall>();
+  /** The queued renewals of leases. */
+  readonly #renewals = new Set<WriteCall>();
   /** The numbers of the barriers that have not ended, in rising order. */
   readonly #barriers = new Set<number>();
   #lastBarrier = 0;
@@ -94,6 +96,8 @@ export class WriteWindow {
   #waitingBytes = 0;
   #inFlightBytes = 0;
   #window: number;
+  /** A smaller window for all calls except renewals; 0 unless the keyspace has a rate limit. */
+  #inFlightMax = 0;
   #batchBytesMax: number;
 
   constructor(session: Uint8Array, limits: ClientLimits) {
@@ -146,7 +150,12 @@ export class WriteWindow {
   }
 
   /** Adopts the limits of a node; 0 means that the node sets none. */
-  allow(allowed: { readonly window: number; readonly requestBytesMax: number }): void {
+  allow(allowed: {
+    readonly window: number;
+    readonly requestBytesMax: number;
+    readonly inFlightMax?: number;
+  }): void {
+    this.#inFlightMax = allowed.inFlightMax ?? 0;
     const { window, batchBytesMax } = this.#limits;
     this.#window = allowed.window > 0 ? Math.min(window, allowed.window) : window;
     this.#batchBytesMax =
@@ -172,8 +181,7 @@ export class WriteWindow {
       return overloadedError(`${queueBytesMax} bytes of writes are already queued`);
     }
     call.barrier = this.#lastBarrier;
-    this.#waiting.add(call);
-    this.#waitingBytes += call.bytes;
+    this.#queue(call);
     return undefined;
   }
 
@@ -181,7 +189,7 @@ export class WriteWindow {
   take(): WriteBatch | undefined {
     if (!this.#isOpen) return this.#takeOpening();
     for (;;) {
-      const calls = this.#takeCalls();
+      const calls = this.#takeNextCalls();
       if (calls.length === 0) return undefined;
       const batch = this.#encode(calls);
       if (batch !== undefined) return batch;
@@ -228,8 +236,7 @@ export class WriteWindow {
   /** Queues an open call again of which nothing was applied. */
   requeue(call: WriteCall): void {
     if (call.settled) return;
-    this.#waiting.add(call);
-    this.#waitingBytes += call.bytes;
+    this.#queue(call);
   }
 
   /**
@@ -324,16 +331,27 @@ export class WriteWindow {
     this.#nextSequence = OPENING_SEQUENCE;
   }
 
-  #takeCalls(): readonly WriteCall[] {
+  #queue(call: WriteCall): void {
+    this.#waiting.add(call);
+    this.#waitingBytes += call.bytes;
+    if (call.request.kind === "lease-renew") this.#renewals.add(call);
+  }
+
+  /** Renewals overtake the calls that wait for a rate limit, because their leases would expire. */
+  #takeNextCalls(): readonly WriteCall[] {
+    if (this.#inFlightMax === 0) return this.#takeCalls(this.#waiting, this.#window);
+    const renewals = this.#takeCalls(this.#renewals, this.#window);
+    if (renewals.length > 0) return renewals;
+    return this.#takeCalls(this.#waiting, Math.min(this.#inFlightMax, this.#window / 2));
+  }
+
+  #takeCalls(queued: Iterable<WriteCall>, window: number): readonly WriteCall[] {
     const { batchOperationsMax } = this.#limits;
-    const room = Math.min(
-      batchOperationsMax,
-      this.#window - (this.#nextSequence - this.#ackedBelow()),
-    );
+    const room = Math.min(batchOperationsMax, window - (this.#nextSequence - this.#ackedBelow()));
     const [firstBarrier = this.#lastBarrier + 1] = this.#barriers;
     const calls: WriteCall[] = [];
     let bytes = 0;
-    for (const call of this.#waiting) {
+    for (const call of queued) {
       if (calls.length >= room || call.barrier >= firstBarrier) break;
       const isFirst = calls.length === 0;
       if (!isFirst && bytes + call.bytes > this.#batchBytesMax) break;
@@ -360,6 +378,7 @@ export class WriteWindow {
   }
 
   #unqueue(call: WriteCall): void {
+    if (call.request.kind === "lease-renew") this.#renewals.delete(call);
     if (this.#waiting.delete(call)) this.#waitingBytes -= call.bytes;
     this.#alone.delete(call);
   }

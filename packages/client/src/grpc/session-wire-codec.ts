@@ -71,6 +71,7 @@ function decodeKnown({
       memberId: Number(started.member_id),
       window: started.window,
       requestBytesMax: started.request_bytes_max,
+      inFlightMax: started.in_flight_max,
       endpoints: started.endpoints,
       zones: started.zones,
       leaderEndpoint: started.leader_endpoint,

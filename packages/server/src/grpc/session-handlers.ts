@@ -131,6 +131,7 @@ class CallSink implements SessionSink {
           member_id: reply.memberId,
           window: reply.window,
           request_bytes_max: reply.requestBytesMax,
+          in_flight_max: reply.inFlightMax,
           endpoints: [...reply.endpoints],
           zones: [...reply.zones],
           leader_endpoint: reply.leaderEndpoint,

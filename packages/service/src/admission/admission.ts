@@ -2,6 +2,7 @@ import type { AbortSignalLike, Millis, Priority } from "@holdfast/base";
 import { CallAbortedError, OverloadedError, type RequestProgress } from "@holdfast/replica";
 import { ADMISSION_LIMITS, type AdmissionLimits } from "./admission-limits.ts";
 import { ConcurrencyLimit, type ConcurrencyLimitPorts } from "./concurrency-limit.ts";
+import type { KeyspaceShare } from "./keyspace-share.ts";
 import {
   type RequestTerms,
   type WaitingClient,
@@ -35,6 +36,9 @@ const OTHERS_WENT_FIRST = new OverloadedError(
 const TOO_LITTLE_TIME = new OverloadedError(
   "this node is overloaded: the request's deadline is too close",
 );
+const ABOVE_RATE_LIMIT = new OverloadedError(
+  "the keyspace gets more requests than its rate limit allows: send fewer, or raise the limit with holdfast keyspace update",
+);
 
 /** After a refusal, the node counts as overloaded for this time, in ms. */
 const OVERLOADED_MS = 10_000;
@@ -47,22 +51,35 @@ const OVERLOADED_MS = 10_000;
  * places for as many requests as the node can serve in `waitMs`, or for a short burst. When it is full, the node refuses either
  * the new request or a waiting one that would be served later. It also refuses a request if, when its turn comes, the caller has
  * given up or the deadline is too close.
+ *
+ * Each keyspace has its own admission, so the requests of one never take the places of another.
  */
 export class Admission {
   readonly #ports: ConcurrencyLimitPorts;
   readonly #limits: AdmissionLimits;
   readonly #concurrency: ConcurrencyLimit;
   readonly #line: WaitingLine;
+  readonly #share: KeyspaceShare | undefined;
   #underWay = 0;
   #criticalUnderWay = 0;
   /** When the node last refused a request of each priority. */
   readonly #refusedAt = new Map<Priority, Millis>();
 
-  constructor(ports: ConcurrencyLimitPorts, limits: AdmissionLimits = ADMISSION_LIMITS) {
+  constructor(
+    ports: ConcurrencyLimitPorts,
+    limits: AdmissionLimits = ADMISSION_LIMITS,
+    share?: KeyspaceShare,
+  ) {
+    this.#share = share;
     this.#ports = ports;
     this.#limits = limits;
     this.#concurrency = new ConcurrencyLimit(ports, limits);
     this.#line = new WaitingLine(ports.clock);
+  }
+
+  /** See {@link KeyspaceShare.inFlightMax}. */
+  get inFlightMax(): number {
+    return this.#share?.inFlightMax ?? 0;
   }
 
   /** Returns the number of requests with this priority that wait. */
@@ -92,11 +109,14 @@ export class Admission {
    */
   run<Answer>(asker: Asker, terms: RequestTerms, work: () => Promise<Answer>): Promise<Answer> {
     const { client, priority, signal } = asker;
-    if (this.#startsNow(priority)) return this.#start(work, asker);
-    this.#concurrency.reached();
+    const isExempt = terms.operations === 0 && this.inFlightMax > 0;
+    if (isExempt || this.#startsNow(priority)) return this.#start(work, asker, terms);
+    if (!this.#canServe("normal")) this.#concurrency.reached();
+    // Otherwise the end of another request starts this one.
+    if (this.#canServe(priority)) this.#share?.retryLater(this.#retry);
     return new Promise((resolve, reject) => {
       const start = (): void => {
-        this.#start(work, asker).then(resolve, reject);
+        this.#start(work, asker, terms).then(resolve, reject);
       };
       this.#enqueue(this.#line.client(client, priority), { ...terms, signal, start, reject });
     });
@@ -106,7 +126,7 @@ export class Admission {
   #startsNow(priority: Priority): boolean {
     const next = this.#line.nextPriority;
     const isNext = next === undefined || (priority === "critical" && next !== "critical");
-    return isNext && this.#canServe(priority);
+    return isNext && this.#canServe(priority) && !this.#share?.isUsedUp;
   }
 
   /** The node serves some critical requests beyond its limit, so that they need not wait for slow requests to end. */
@@ -116,7 +136,8 @@ export class Admission {
     return priority === "critical" && this.#criticalUnderWay < Math.min(underWayMin, underWayMax);
   }
 
-  #start<Answer>(work: () => Promise<Answer>, asker: Asker): Promise<Answer> {
+  #start<Answer>(work: () => Promise<Answer>, asker: Asker, terms: RequestTerms): Promise<Answer> {
+    this.#share?.started(terms);
     const since = this.#ports.clock.now();
     asker.admittedAt = since;
     const critical = asker.priority === "critical" ? 1 : 0;
@@ -137,7 +158,7 @@ export class Admission {
   #enqueue(client: WaitingClient, request: WaitingRequest): void {
     if (!this.#hasPlaceFor(client, request.bytes)) {
       this.#noteRefusal(client);
-      request.reject(TOO_MANY_WAIT);
+      request.reject(this.#rateError ?? TOO_MANY_WAIT);
       return;
     }
     this.#line.add(client, request);
@@ -150,12 +171,19 @@ export class Admission {
     const last = this.#line.takeLast();
     if (last === undefined) return;
     this.#refusedAt.set(last.priority, this.#ports.clock.now());
-    last.request.reject(OTHERS_WENT_FIRST);
+    last.request.reject(this.#rateError ?? OTHERS_WENT_FIRST);
   }
 
   #noteRefusal(client: WaitingClient): void {
     this.#line.refused(client);
     this.#refusedAt.set(client.priority, this.#ports.clock.now());
+  }
+
+  /** The reason for a refusal if the rate limit is what keeps the queue short. */
+  get #rateError(): OverloadedError | undefined {
+    return this.#waitingMax === this.#share?.admittedWithin(this.#limits.waitMs)
+      ? ABOVE_RATE_LIMIT
+      : undefined;
   }
 
   get #waitingMax(): number {
@@ -164,7 +192,8 @@ export class Admission {
     // If there have been waiting requests for longer, the overload lasts, and a longer queue would only delay them all.
     const isBurst = this.#line.busyMs < burstMs;
     const ofBurst = isBurst ? Math.min(this.#concurrency.servedWithin(burstMs), burst) : 0;
-    return Math.min(Math.ceil(Math.max(inTime, ofBurst)), waitingMax);
+    const withinRate = this.#share?.admittedWithin(waitMs) ?? waitingMax;
+    return Math.min(Math.ceil(Math.max(inTime, ofBurst)), waitingMax, withinRate);
   }
 
   /** Returns whether the client gets a place in the queue: one of its fair share, or that of a request that would be served later. */
@@ -179,8 +208,12 @@ export class Admission {
     return isFair || line.mayReplaceLast(client);
   }
 
+  readonly #retry = (): void => this.#startNext(this.#ports.clock.now());
+
   #startNext(now: Millis): void {
     while (this.#canServe(this.#line.nextPriority)) {
+      if (this.#line.requests > 0 && this.#share?.isUsedUp)
+        return this.#share.retryLater(this.#retry);
       const next = this.#line.takeFirst();
       if (next === undefined) return;
       if (next.signal.aborted) {

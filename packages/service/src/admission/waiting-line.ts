@@ -6,6 +6,8 @@ export interface RequestTerms {
   readonly deadline: Millis;
   /** Size of the keys and values, in bytes. */
   readonly bytes: number;
+  /** The operations that count for the share of the keyspace. Default: 1. With 0, the rate limit does not apply. */
+  readonly operations?: number;
 }
 
 /** A request that waits for its turn. */

@@ -8,7 +8,7 @@ import type { SessionMembers } from "./session-messages.ts";
 export interface MembershipPollerParts {
   readonly clock: Clock;
   readonly replica: Pick<ReplicaApi, "status">;
-  readonly admission: Pick<Admission, "hasRefused">;
+  readonly admission: Pick<Admission, "hasRefused" | "inFlightMax">;
   /** The zones of the nodes by their names. */
   readonly zones: ReadonlyMap<string, string>;
   readonly addressesOf?: AddressesOf | undefined;
@@ -76,6 +76,10 @@ export class MembershipPoller {
 
   #summary(members: SessionMembers): string {
     const { replica, admission } = this.#parts;
-    return JSON.stringify([degradationLevel(replica.status(), admission), members]);
+    return JSON.stringify([
+      degradationLevel(replica.status(), admission),
+      admission.inFlightMax,
+      members,
+    ]);
   }
 }

@@ -46,6 +46,8 @@ export interface SessionStartedReply extends SessionMembers {
   readonly memberId: number;
   readonly window: number;
   readonly requestBytesMax: number;
+  /** The number of writes, and of reads, that the client may have in flight; 0 without a rate limit. */
+  readonly inFlightMax: number;
   readonly degradationLevel: DegradationLevel;
 }
 

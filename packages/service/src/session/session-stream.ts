@@ -32,7 +32,6 @@ import {
 import {
   type ReadPoint,
   type ReplicaApi,
-  type ReplicaCall,
   ReplicaStoppedError,
   type SessionBatch,
 } from "@holdfast/replica";
@@ -166,6 +165,7 @@ export class SessionStream {
       clusterId: status.clusterId ?? 0,
       memberId: status.memberId ?? 0,
       window: SESSION_WINDOW,
+      inFlightMax: calls.admission.inFlightMax,
       requestBytesMax: this.#ports.operationLimits.requestBytesMax,
       ...members,
       degradationLevel: degradationLevel(status, calls.admission),
@@ -258,7 +258,8 @@ export class SessionStream {
         ended(messageOf(failure));
       };
       const proposed = { bytes, session: this.#session, firstSequence, count, user };
-      this.#propose(proposed, request, caller).then(async (results) => {
+      const counted = opens || batch.operations.every(isRenewal) ? 0 : count;
+      this.#propose(proposed, counted, request, caller).then(async (results) => {
         const refusal = foreignSessionError(results);
         if (refusal !== undefined) return failed(refusal);
         const encoding = encode(results);
@@ -347,7 +348,12 @@ export class SessionStream {
       const attempt = (budget: ResponseBudget, timeoutMs: number): Promise<Uint8Array> => {
         const context = { timeoutMs, requireLeader: false, identity: this.#owner.identity };
         const call = { ...calls.read(context, !request.serializable, read), progress: caller };
-        return this.#admit(caller, call, request.queries, () =>
+        const size = {
+          deadline: call.deadline,
+          bytes: request.queries.length,
+          operations: Math.max(1, countOf(read)),
+        };
+        return calls.admission.run(caller, size, () =>
           replica.read((point) => {
             if (request.serializable) ageMs = knownAge(replica.status().stateAgeMs);
             // The replica may begin a read again.
@@ -386,20 +392,17 @@ export class SessionStream {
     return { client: this.#name, priority, signal: this.#signal, since, traceParents };
   }
 
-  #propose(batch: SessionBatch, { timeoutMs }: SessionRequest, caller: RequestCaller) {
+  #propose(
+    batch: SessionBatch,
+    operations: number,
+    { timeoutMs }: SessionRequest,
+    caller: RequestCaller,
+  ) {
     const { replica, calls } = this.#ports;
     const deadline = calls.deadline(timeoutMs || Number.POSITIVE_INFINITY);
     const call = { deadline, progress: caller };
-    return this.#admit(caller, call, batch.bytes, () => replica.submit(batch, call));
-  }
-
-  #admit<Answer>(
-    caller: RequestCaller,
-    { deadline }: ReplicaCall,
-    { length: bytes }: Uint8Array,
-    work: () => Promise<Answer>,
-  ): Promise<Answer> {
-    return this.#ports.calls.admission.run(caller, { deadline, bytes }, work);
+    const terms = { deadline, bytes: batch.bytes.length, operations };
+    return calls.admission.run(caller, terms, () => replica.submit(batch, call));
   }
 
   #settleFailed(inFlight: RequestInFlight, part: Part, failure: unknown): void {
@@ -495,6 +498,10 @@ function describerOf(batch: CommandBatch, commands: Uint8Array): () => RequestDe
     const { operations } = decodeBatch(commands);
     return { method, operations: count, keyOf: (at) => operations[at] && firstKey(operations[at]) };
   };
+}
+
+function isRenewal({ kind }: Operation): boolean {
+  return kind === "lease-renew";
 }
 
 function isTxn({ kind }: Operation): boolean {

@@ -39,6 +39,7 @@ const KEYSPACE_SIZES = {
   segmentBytes: 16 * MIB,
   cacheSize: 2 * MIB,
   writeBufferSize: 4 * MIB,
+  reusedBatchBytesMax: 2 * MIB,
   indexBytesMax: 16 * MIB,
 };
 

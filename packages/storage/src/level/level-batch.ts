@@ -19,10 +19,12 @@ interface ChainedBatch {
  */
 export class LevelBatch {
   readonly #database: Level<Buffer, Buffer>;
+  readonly #reusedBytesMax: number;
   #batch: ChainedBatch | undefined;
   #bytes = 0;
 
-  constructor(database: Level<Buffer, Buffer>) {
+  constructor(database: Level<Buffer, Buffer>, reusedBytesMax: number = REUSED_BATCH_BYTES_MAX) {
+    this.#reusedBytesMax = reusedBytesMax;
     this.#database = database;
   }
 
@@ -44,7 +46,7 @@ export class LevelBatch {
     const batch = this.#open();
     await batch._write({ sync: true });
     batch._clear();
-    const isReused = this.#bytes <= REUSED_BATCH_BYTES_MAX;
+    const isReused = this.#bytes <= this.#reusedBytesMax;
     this.#bytes = 0;
     if (isReused) return;
     this.#batch = undefined;

@@ -36,6 +36,8 @@ export interface LevelEngineOptions {
    * @default true
    */
   readonly compression?: boolean;
+  /** @default REUSED_BATCH_BYTES_MAX */
+  readonly reusedBatchBytesMax?: number;
   /** @default INDEX_BYTES_MAX */
   readonly indexBytesMax?: number;
   /** Default: two jobs for this engine alone, which suits Node's default pool of four threads. */
@@ -112,10 +114,14 @@ class LevelEngine implements Engine {
   #batches = 0;
   readonly #beforeWrite: LevelEngineOptions["beforeWrite"];
 
-  constructor(parts: LevelParts, jobs: LevelJobs, { beforeWrite }: LevelEngineOptions) {
+  constructor(
+    parts: LevelParts,
+    jobs: LevelJobs,
+    { beforeWrite, reusedBatchBytesMax }: LevelEngineOptions,
+  ) {
     this.#jobs = jobs;
     this.#parts = parts;
-    this.#batch = new LevelBatch(parts.database);
+    this.#batch = new LevelBatch(parts.database, reusedBatchBytesMax);
     this.#beforeWrite = beforeWrite;
   }
 

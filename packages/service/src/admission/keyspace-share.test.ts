@@ -1,0 +1,116 @@
+import { type BootId, type MemberId, silentLogger } from "@holdfast/base";
+import { type PeerMessage, PeerRequests, type ReplicaStatus } from "@holdfast/replica";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { Admission } from "./admission.ts";
+import { ADMISSION_LIMITS } from "./admission-limits.ts";
+import { KeyspaceShare } from "./keyspace-share.ts";
+import { RateLimit } from "./rate-limit.ts";
+
+/** A clock and an event loop in which each iteration takes 1 ms. */
+function fakeTime() {
+  vi.useFakeTimers({ now: 0 });
+  onTestFinished(() => void vi.useRealTimers());
+  return {
+    now: () => Date.now(),
+    timer: (ms: number, fire: () => void) => {
+      const timer = setTimeout(fire, ms);
+      return () => clearTimeout(timer);
+    },
+    defer: (task: () => void) => void setTimeout(task, 1),
+    advance: async (ms: number) => void vi.advanceTimersByTime(ms),
+  };
+}
+
+/** The admissions of one keyspace on three nodes. */
+function keyspaceWith(perSecond: number | undefined, hasNeighbours = true) {
+  const time = fakeTime();
+  const members = new Map<MemberId, PeerRequests>();
+  const send = (to: MemberId, message: PeerMessage) => members.get(to)?.received(message);
+  const settings = { perSecond };
+  const profiles = [1, 2, 3].map((id) => ({ id: id as MemberId }));
+  const admissions = profiles.map(({ id }) => {
+    const status = () => ({ memberId: id, membership: { profiles } }) as unknown as ReplicaStatus;
+    const requests = new PeerRequests(
+      { bootId: String(id) as BootId, memberId: () => id, send },
+      time,
+      silentLogger,
+    );
+    members.set(id, requests);
+    const rate = new RateLimit(time, { requests, status }, () => settings.perSecond);
+    const share = new KeyspaceShare({ clock: time, eventLoop: time }, () => hasNeighbours, rate);
+    return new Admission({ clock: time, status }, ADMISSION_LIMITS, share);
+  });
+  const served: { readonly client: string; readonly iteration: number }[] = [];
+  const refused: string[] = [];
+  const ask = (client: string, node = 0, operations = 1): void => {
+    const asker = { client, priority: "normal", signal: { aborted: false } } as const;
+    const terms = { deadline: time.now() + 5_000, bytes: 0, operations };
+    const work = async () => served.push({ client, iteration: time.now() });
+    admissions[node]
+      ?.run(asker, terms, work)
+      .catch(({ message }) => refused.push(`${client}: ${message}`));
+  };
+  const servedOf = (name: string): number => served.filter(({ client }) => client === name).length;
+  return { time, settings, served, servedOf, refused, ask };
+}
+
+test.for([
+  { nodes: 1, operations: 1 },
+  { nodes: 3, operations: 1 },
+  { nodes: 3, operations: 5 },
+])(
+  "a flood through $nodes nodes in batches of $operations gets the rate of the keyspace",
+  async ({ nodes, operations }) => {
+    const { time, served, refused, ask } = keyspaceWith(50);
+
+    for (let at = 0; at < 2_500; at++) {
+      ask("flood", at % nodes, operations);
+      await time.advance(4);
+    }
+
+    // Ten seconds, and one saved second.
+    expect((served.length * operations) / 550).toBeCloseTo(1, 1);
+    expect(refused.at(-1)).toContain("rate limit");
+  },
+);
+
+test("a quiet client and renewals are served during a flood", async () => {
+  const { time, servedOf, ask } = keyspaceWith(50);
+
+  for (let at = 0; at < 1_000; at++) {
+    ask("flood");
+    if (at % 100 === 0) for (const node of [0, 1]) ask("quiet", node);
+    ask("renewal", 0, 0);
+    await time.advance(4);
+  }
+
+  expect([servedOf("quiet"), servedOf("renewal")]).toEqual([20, 1_000]);
+});
+
+test("waiting requests start when the limit is removed", async () => {
+  const { time, settings, served, ask } = keyspaceWith(1);
+  ask("client", 0, 1_000);
+  ask("client");
+  await time.advance(2_000);
+  expect(served).toHaveLength(1);
+
+  settings.perSecond = undefined;
+  await time.advance(100);
+
+  expect(served).toHaveLength(2);
+});
+
+test.for([
+  { hasNeighbours: true, iterations: [0, 0, 1, 5] },
+  { hasNeighbours: false, iterations: [0, 0, 0, 0] },
+])(
+  "a keyspace takes turns only beside others ($hasNeighbours)",
+  async ({ hasNeighbours, iterations }) => {
+    const { time, served, ask } = keyspaceWith(undefined, hasNeighbours);
+
+    for (const operations of [128, 128, 1024, 1]) ask("client", 0, operations);
+    await time.advance(10);
+
+    expect(served.map(({ iteration }) => iteration)).toEqual(iterations);
+  },
+);

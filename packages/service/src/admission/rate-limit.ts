@@ -1,0 +1,71 @@
+import type { Clock, Millis } from "@holdfast/base";
+import { COUNT, type PeerNotification, type Replica } from "@holdfast/replica";
+
+/** A keyspace saves the unused operations of at most this time, in ms. */
+const SAVED_MS_MAX = 1_000;
+/** The longest time for which earlier operations can delay later ones, in ms. */
+const DEBT_MS_MAX = 10_000;
+/** A node tells the other replicas about admitted operations after this time, in ms. */
+const USAGE_REPORT_MS = 100;
+
+const ADMITTED: PeerNotification<number> = { name: "admitted", request: COUNT };
+
+/**
+ * The rate limit of a keyspace, for all its replicas together. Each replica has a token bucket with the whole rate, and also
+ * takes tokens for the operations that the others report. So the clients of one node can use all that others leave, and no
+ * request waits for another node.
+ */
+export class RateLimit {
+  readonly #clock: Clock;
+  readonly #replica: Pick<Replica, "requests" | "status">;
+  readonly #perSecond: () => number | undefined;
+  /** When the bucket had, or will have, exactly no tokens. */
+  #emptyAt: Millis = Number.NEGATIVE_INFINITY;
+  #unreported = 0;
+
+  /** @param perSecond Returns the current limit in operations per second; `undefined` for none. */
+  constructor(
+    clock: Clock,
+    replica: Pick<Replica, "requests" | "status">,
+    perSecond: () => number | undefined,
+  ) {
+    this.#clock = clock;
+    this.#replica = replica;
+    this.#perSecond = perSecond;
+    replica.requests.listen(ADMITTED, (operations) => this.#takeTokens(operations));
+  }
+
+  get perSecond(): number | undefined {
+    return this.#perSecond();
+  }
+
+  /** The time until the next request may start, in ms. */
+  get waitMs(): Millis {
+    const { perSecond } = this;
+    if (perSecond === undefined) return 0;
+    return Math.max(0, this.#emptyAt + 1000 / perSecond - this.#clock.now());
+  }
+
+  /** Call this when a request starts. It may take more tokens than there are. */
+  take(operations: number): void {
+    if (this.perSecond === undefined || operations === 0) return;
+    this.#takeTokens(operations);
+    if (this.#unreported === 0) this.#clock.timer(USAGE_REPORT_MS, () => this.#report());
+    this.#unreported += operations;
+  }
+
+  #takeTokens(operations: number): void {
+    const { perSecond = Number.POSITIVE_INFINITY } = this;
+    const now = this.#clock.now();
+    const from = Math.max(this.#emptyAt, now - SAVED_MS_MAX);
+    this.#emptyAt = Math.min(from + (1000 * operations) / perSecond, now + DEBT_MS_MAX);
+  }
+
+  #report(): void {
+    const { memberId, membership } = this.#replica.status();
+    for (const { id } of membership.profiles) {
+      if (id !== memberId) this.#replica.requests.notify(id, ADMITTED, this.#unreported);
+    }
+    this.#unreported = 0;
+  }
+}
