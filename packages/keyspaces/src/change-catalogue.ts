@@ -37,6 +37,8 @@ export type CatalogueRequest =
     }
   | { readonly kind: "update"; readonly id: ClusterId; readonly settings: KeyspaceUpdate }
   | { readonly kind: "drop"; readonly id: ClusterId }
+  /** Ends a restore whose `create` may or may not arrive: the id counts as dropped, unless the keyspace exists. */
+  | { readonly kind: "abandon"; readonly id: ClusterId }
   | { readonly kind: "drain"; readonly node: string; readonly isDrained: boolean };
 
 /** Goes to the leader of the system group. The response is the committed catalogue. */
@@ -51,7 +53,7 @@ export const CHANGE_CATALOGUE: PeerRequest<CatalogueRequest, string> = {
       restored: FOUNDER.optional(),
     }),
     z.object({ kind: z.literal("update"), id: KEYSPACE_ID, settings: UPDATE }),
-    z.object({ kind: z.literal("drop"), id: KEYSPACE_ID }),
+    z.object({ kind: z.literal(["drop", "abandon"]), id: KEYSPACE_ID }),
     z.object({ kind: z.literal("drain"), node: z.string(), isDrained: z.boolean() }),
   ]),
   response: z.string(),
@@ -103,10 +105,15 @@ export function changeCatalogue(
   if (request.kind === "drain") return drain(catalogue, request, nodes);
   const { keyspaces, dropped } = catalogue;
   const found = keyspaces.find(({ id }) => id === request.id);
-  if (request.kind === "drop") {
-    if (found === undefined) return catalogue;
+  if (request.kind === "drop" || request.kind === "abandon") {
+    const isUnknown = found === undefined && !dropped.includes(request.id);
+    if (request.kind === "drop" ? found === undefined : !isUnknown) return catalogue;
     const others = keyspaces.filter((each) => each !== found);
-    return { ...catalogue, keyspaces: others, dropped: [...dropped, found.id].slice(-DROPPED_MAX) };
+    return {
+      ...catalogue,
+      keyspaces: others,
+      dropped: [...dropped, request.id].slice(-DROPPED_MAX),
+    };
   }
   if (request.kind === "create" && !dropped.includes(request.id)) {
     return found === undefined ? create(catalogue, request, nodes) : catalogue;

@@ -228,6 +228,7 @@ function describe(request: CatalogueRequest, { keyspaces }: Catalogue): string {
   if (request.kind === "drain")
     return `${request.node} ${request.isDrained ? "is drained" : "takes replicas again"}`;
   if (request.kind === "create") return `keyspace ${request.settings.name} was created`;
+  if (request.kind === "abandon") return "an interrupted restore of a keyspace was abandoned";
   const name = keyspaces.find(({ id }) => id === request.id)?.name;
   return `keyspace ${name} ${request.kind === "drop" ? "was dropped" : "has new settings"}`;
 }

@@ -111,6 +111,7 @@ export class HostedKeyspace {
         this.#hosting.emptied(this.#id);
         return undefined;
       }
+      if (stores.some(({ state }) => state === "prepared")) return await this.#abandonRestore();
       await this.#run(stores.find(({ state }) => state === undefined));
       const isDone =
         this.#isInService && stores.every(({ state }) => state === undefined || state === "kept");
@@ -145,6 +146,8 @@ export class HostedKeyspace {
           fields,
           "the node has set a damaged replica aside: the other replicas rebuild it",
         );
+      } else if (store.state === "prepared" && this.#keyspace !== undefined) {
+        await this.#files.setState(store, undefined);
       } else if (await this.#isUnneeded(store)) {
         if (isCurrent) await this.#release();
         await this.#delete(store);
@@ -170,6 +173,15 @@ export class HostedKeyspace {
     }
   }
 
+  /** The call that prepared a store has failed, or its process has ended. The response says whether the keyspace exists. */
+  async #abandonRestore(): Promise<Millis> {
+    const deadline = this.#host.clock.now() + this.#host.options().raft.electionTimeoutMs;
+    await this.#hosting.catalogue
+      .change({ kind: "abandon", id: this.#id }, { deadline })
+      .catch(() => undefined);
+    return CHECK_MS;
+  }
+
   /** The state that the current store gets after its failure; `undefined` if it may run again. */
   #verdict(stores: readonly Store[] = []): Store["state"] {
     const cause = this.#failure?.cause;
@@ -182,10 +194,12 @@ export class HostedKeyspace {
   async #isUnneeded(store: Store): Promise<boolean> {
     if (store.state === "temporary" || this.#hosting.catalogue.current.dropped.includes(this.#id))
       return true;
-    if (store.state === "kept") return false;
+    if (store.state === "kept" || store.state === "prepared") return false;
     if (store.state === undefined) {
       if (this.#isInService) return false;
-      if (await this.#files.isNew(store)) {
+      // A founder counts as a voter before it has run.
+      const isFounder = this.#keyspace?.founders?.some(({ storeId }) => storeId === store.storeId);
+      if (!isFounder && (await this.#files.isNew(store))) {
         if (this.#isWanted || this.#keyspace === undefined) return false;
         // The store could become a member while the node deletes it.
         await this.#close();

@@ -13,7 +13,7 @@ import { type Catalogue, decodeCatalogue, encodeCatalogue } from "./catalogue.ts
 const ROOT = "keyspaces";
 const CATALOGUE = `${ROOT}/catalogue`;
 const NEW = "new";
-const STORE_NAME = /^([0-9a-f]{1,16})-([0-9a-f]{32})(?:\.(temporary|damaged|kept))?$/;
+const STORE_NAME = /^([0-9a-f]{1,16})-([0-9a-f]{32})(?:\.(temporary|prepared|damaged|kept))?$/;
 
 /** The directory of a replica. Its name is its identity. */
 export interface Store {
@@ -22,8 +22,9 @@ export interface Store {
   /**
    * Absent for a store that may run. `temporary`: it is being created or deleted. `damaged`: it stays until its group
    * has removed it. `kept`: it contradicts the other replicas and may be right, so it stays until the keyspace is dropped.
+   * `prepared`: it has restored data, and waits for its entry in the catalogue.
    */
-  readonly state?: "temporary" | "damaged" | "kept" | undefined;
+  readonly state?: "temporary" | "prepared" | "damaged" | "kept" | undefined;
 }
 
 export function pathOf({ keyspace, storeId, state }: Store): string {
@@ -68,7 +69,7 @@ export class KeyspaceFiles {
       await this.remove(temporary);
       throw failure;
     }
-    await this.setState(temporary, undefined);
+    await this.setState(temporary, store.state);
   }
 
   async isNew(store: Store): Promise<boolean> {
@@ -83,11 +84,16 @@ export class KeyspaceFiles {
 
   async setState(store: Store, state: Store["state"]): Promise<void> {
     await this.#files.rename(pathOf(store), pathOf({ ...store, state }));
-    await this.#files.syncDirectory(ROOT);
+    await this.syncNames();
+  }
+
+  /** Call this before relying on the state of a store: a killed process may have renamed it without a sync. */
+  syncNames(): Promise<void> {
+    return this.#files.syncDirectory(ROOT);
   }
 
   async remove(store: Store): Promise<void> {
-    if (store.state !== "temporary") await this.setState(store, "temporary");
+    await (store.state === "temporary" ? this.syncNames() : this.setState(store, "temporary"));
     await this.#files.removeDirectory(pathOf({ ...store, state: "temporary" }));
   }
 

@@ -27,7 +27,6 @@ import {
 } from "./catalogue.ts";
 import {
   type CatalogueRequest,
-  CHANGE_CATALOGUE,
   changeCatalogue,
   checkName,
   checkSettings,
@@ -244,19 +243,21 @@ export class Keyspaces {
     const request = { ...this.#creation(settings), restored };
     await this.#tryOut(request);
     const files = new KeyspaceFiles(this.#host.files);
-    const store = { keyspace: request.id, storeId: restored.storeId };
+    const store = { keyspace: request.id, storeId: restored.storeId, state: "prepared" } as const;
     const membership = firstMembership({ ...request, founders: [restored] });
-    await files.create(store, (directory) =>
-      prepare(directory, { clusterId: request.id, membership }),
-    );
-    const call = { deadline: clock.now() + timeoutMs };
+    let call: ReplicaCall | undefined;
     try {
+      await files.create(store, (directory) =>
+        prepare(directory, { clusterId: request.id, membership }),
+      );
+      call = { deadline: clock.now() + timeoutMs };
       await this.#change(request, call);
     } catch (failure) {
-      if (failure instanceof HoldfastError && failure.outcome === "not-applied")
+      if (call && failure instanceof HoldfastError && failure.outcome === "not-applied")
         await files.remove(store);
       throw failure;
     } finally {
+      // After a failure, this deletes what is left as soon as it is certain that the keyspace does not exist.
       this.#replicas.add(request.id);
       this.#replicas.review();
     }
@@ -323,24 +324,13 @@ export class Keyspaces {
     let unknown: HoldfastError | undefined;
     for (;;) {
       try {
-        return this.#catalogue.learn(await this.#askLeader(request, call));
+        return await this.#catalogue.change(request, call);
       } catch (failure) {
         if (!(failure instanceof HoldfastError)) throw failure;
         if (failure.outcome === "unknown") unknown = failure;
         if (!mayRepeat(request, failure) || !(await this.#pause(call))) throw unknown ?? failure;
       }
     }
-  }
-
-  #askLeader(request: CatalogueRequest, { deadline }: ReplicaCall): Promise<string> {
-    const { leader, notServingReason } = this.#system.status();
-    if (leader === undefined) throw new NoLeaderError(notServingReason ?? "no leader is known");
-    return this.#system.requests.request(
-      leader,
-      CHANGE_CATALOGUE,
-      request,
-      deadline - this.#host.clock.now(),
-    );
   }
 
   async #untilServing({ id, settings: { name } }: Creation, call: ReplicaCall): Promise<Keyspace> {

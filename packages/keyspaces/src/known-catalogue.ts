@@ -1,6 +1,7 @@
 import { type Millis, messageOf } from "@holdfast/base";
-import type { Replica } from "@holdfast/replica";
+import { NoLeaderError, type Replica, type ReplicaCall } from "@holdfast/replica";
 import { type Catalogue, decodeCatalogue, NO_CATALOGUE } from "./catalogue.ts";
+import { type CatalogueRequest, CHANGE_CATALOGUE } from "./change-catalogue.ts";
 import { KeyspaceFiles } from "./keyspace-files.ts";
 import type { KeyspaceHost } from "./keyspace-host.ts";
 import { RepeatedStep } from "./repeated-step.ts";
@@ -60,6 +61,14 @@ export class KnownCatalogue {
     this.current = catalogue;
     this.#saving.wake();
     this.#changed();
+  }
+
+  /** Sends a request to the leader of the system group once, and takes the catalogue in its response. */
+  async change(request: CatalogueRequest, { deadline }: ReplicaCall): Promise<void> {
+    const { leader, notServingReason } = this.#system.status();
+    if (leader === undefined) throw new NoLeaderError(notServingReason ?? "no leader is known");
+    const timeoutMs = deadline - this.#host.clock.now();
+    this.learn(await this.#system.requests.request(leader, CHANGE_CATALOGUE, request, timeoutMs));
   }
 
   async stop(): Promise<void> {

@@ -92,7 +92,8 @@ export class NodeReplicas implements Hosting {
     const known = new Set([...keyspaces.map(({ id }) => id), ...dropped]);
     for (const store of await new KeyspaceFiles(this.#host.files).stores()) {
       this.add(store.keyspace);
-      if (known.has(store.keyspace) || store.state === "temporary") continue;
+      if (known.has(store.keyspace) || store.state === "temporary" || store.state === "prepared")
+        continue;
       this.#host.logger.warn(
         { path: pathOf(store) },
         "the node keeps a store whose keyspace it does not know: delete it if holdfast keyspace list lacks its id",

@@ -54,6 +54,7 @@ export class OpenReplica implements LocalKeyspace {
     host: ReplicaHost,
   ): Promise<OpenReplica> {
     const files = new KeyspaceFiles(host.files);
+    await files.syncNames();
     const disk = await host.openDisk(pathOf(store), host.logger);
     try {
       let recovered = disk.recovered.get(FIRST_GROUP);

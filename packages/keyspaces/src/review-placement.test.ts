@@ -239,3 +239,15 @@ test("in random clusters the moves end, with even counts within each zone", () =
     }
   }
 });
+
+test("a replica does not wait for a target whose disk has become full", () => {
+  const model = new Model("abcaa", 1);
+  model.drain("n1");
+  model.step();
+  expect(model.replicaCounts).toEqual([0, 1, 1, 1, 0]);
+
+  model.changes["n4"] = { report: { bootId: "", sequence: 2, takesWork: false, replicas: [] } };
+  model.settle();
+
+  expect(model.replicaCounts).toEqual([0, 1, 1, 0, 1]);
+});
