@@ -17,7 +17,9 @@ const promotions =
         { learner: LEARNER, replaces: undefined },
         { learner: A, replaces: B },
       ];
-const memberships = [MEMBERSHIP, { ...MEMBERSHIP, promotions }].map(encodeMembership);
+const memberships = [MEMBERSHIP, { ...MEMBERSHIP, promotions, catalogue: "{}" }].map(
+  encodeMembership,
+);
 
 /** Half of the values are messages with one or two changes, to get past the first checks. */
 function editedMessage(random: Random): Uint8Array {

@@ -1,4 +1,4 @@
-import type { MemberId } from "@holdfast/base";
+import type { ClusterId, MemberId } from "@holdfast/base";
 import type { PeerMessage } from "@holdfast/replica";
 
 const from = 1_000 as MemberId;
@@ -6,8 +6,7 @@ const to = 2_000 as MemberId;
 const session = new Uint8Array(16).fill(7);
 const link = { from, to, term: 5 } as const;
 
-/** At least one message of each kind. */
-export const PEER_MESSAGES: readonly PeerMessage[] = [
+const GROUP_MESSAGES: readonly PeerMessage[] = [
   {
     kind: "raft",
     message: { kind: "vote-request", ...link, last: { term: 4, index: 9 }, transfer: false },
@@ -49,3 +48,9 @@ export const PEER_MESSAGES: readonly PeerMessage[] = [
   },
   { kind: "notification", from, name: "n", body: "ü" },
 ];
+
+/** At least one message of each kind, alone and inside the message of a keyspace. */
+export const PEER_MESSAGES: readonly PeerMessage[] = GROUP_MESSAGES.flatMap((message) => [
+  message,
+  { kind: "keyspace", from, keyspace: 77 as ClusterId, to, message },
+]);

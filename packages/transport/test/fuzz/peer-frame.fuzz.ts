@@ -1,5 +1,6 @@
 import { below, FIRST_GROUP, type Random } from "@holdfast/base";
 import { bytesTarget, editValue, type FuzzTarget, mutateBytes, pick } from "@holdfast/base/fuzz";
+import type { PeerMessage } from "@holdfast/replica";
 import { packPeerData, unpackPeerData } from "../../src/codec/peer-data.ts";
 import { MalformedPeerDataError } from "../../src/codec/peer-fields.ts";
 import { decodePeerFrame, encodePeerFrame, peerMessageBytes } from "../../src/peer-codec.ts";
@@ -17,6 +18,12 @@ function editedFrame(random: Random): Uint8Array {
   return Uint8Array.of(1, ...packPeerData(Array.isArray(fields) ? fields : [fields]));
 }
 
+/** A body may have any shape here. The target "hostile-messages" tests the checks of bodies. */
+function withoutBody(message: PeerMessage): PeerMessage {
+  if (message.kind === "keyspace") return { ...message, message: withoutBody(message.message) };
+  return "body" in message ? { ...message, body: 0 } : message;
+}
+
 export const PEER_FRAME_TARGETS: readonly FuzzTarget[] = [
   bytesTarget({
     name: "peer-frame",
@@ -29,9 +36,7 @@ export const PEER_FRAME_TARGETS: readonly FuzzTarget[] = [
       // The size of received messages must be computable too.
       const weight = frame.messages.reduce((sum, message) => sum + peerMessageBytes(message), 0);
       if (!Number.isSafeInteger(weight)) throw new Error(`a frame weighs ${weight}`);
-      // A body may have any shape here. The target "hostile-messages" tests the checks of bodies.
-      const messages = frame.messages.map((one) => ("body" in one ? { ...one, body: 0 } : one));
-      return { ...frame, messages };
+      return { ...frame, messages: frame.messages.map(withoutBody) };
     },
     write: encodePeerFrame,
   }),

@@ -43,6 +43,7 @@ const IDENTITY: PeerIdentity = {
 const REQUEST = {
   ...{ from: 1_000 as MemberId, to: 2_000 as MemberId, term: 3, epoch: 1 },
   ...{ last: { term: 2, index: 9 }, sequence: 4 },
+  keyspace: { id: 78 as ClusterId, member: 3_000 as MemberId },
 };
 const CHUNK = { sequence: 4, bytes: Uint8Array.of(1, 2), crc: 9, end: { rows: 1, bytes: 2 } };
 
