@@ -713,6 +713,9 @@ importers:
       '@holdfast/client':
         specifier: workspace:*
         version: link:../client
+      '@holdfast/keyspaces':
+        specifier: workspace:*
+        version: link:../keyspaces
       '@holdfast/protocol':
         specifier: workspace:*
         version: link:../protocol

@@ -26,6 +26,7 @@ export interface Examination {
   /** The planted bug of this process, if any. */
   readonly mutant: string | undefined;
   readonly faultsMs: number | undefined;
+  readonly hasKeyspaces: boolean;
   readonly isVerbose: boolean;
   /** The file for the plan of a simpler run. */
   readonly shrink: string | undefined;
@@ -59,16 +60,18 @@ export async function examineRun(examination: Examination): Promise<boolean> {
   return violation === undefined;
 }
 
-function runFirst({ seed, plan: path, mutant, faultsMs, isVerbose }: Examination) {
+function runFirst({ seed, plan: path, mutant, faultsMs, hasKeyspaces, isVerbose }: Examination) {
   const settings = { settle, listener: isVerbose ? print : undefined };
   if (path !== undefined) {
     const { seed, plan } = parsePlanFile(readFileSync(path, "utf8"));
     return runSeed({ ...settings, seed, adjust: () => plan });
   }
-  const focus = MUTANTS.find(({ name }) => name === mutant)?.focus;
+  const planted = MUTANTS.find(({ name }) => name === mutant);
+  const focus = planted?.focus;
   return runSeed({
     ...settings,
     seed: seed ?? 0,
+    hasKeyspaces: hasKeyspaces || planted?.hasKeyspaces,
     faultsMs: faultsMs ?? (mutant === undefined ? undefined : MUTANT_FAULTS_MS),
     adjust: focus && ((drawn: Plan) => focused(drawn, focus)),
   });

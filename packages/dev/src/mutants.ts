@@ -59,11 +59,17 @@ export async function detectInProcess({ name }: Mutant): Promise<HuntResult> {
 
 /** Runs the mutant's seeds in this process until one violates an invariant. Prints the result as JSON, and always returns true. */
 export async function detectMutant(name: string): Promise<boolean> {
-  const { seeds, focus } = mutantNamed(name);
+  const { seeds, focus, hasKeyspaces } = mutantNamed(name);
   const adjust = focus && ((drawn: Plan) => focused(drawn, focus));
   let result: HuntResult = { name, seenBy: undefined, message: undefined, seeds };
   for (let seed = 1; seed <= seeds; seed++) {
-    const { violation } = await runSeed({ seed, faultsMs: MUTANT_FAULTS_MS, adjust, settle });
+    const { violation } = await runSeed({
+      seed,
+      faultsMs: MUTANT_FAULTS_MS,
+      hasKeyspaces,
+      adjust,
+      settle,
+    });
     if (violation === undefined) continue;
     result = { name, seenBy: violation.invariant, message: violation.message, seeds: seed };
     break;

@@ -22,6 +22,8 @@ export interface SeedRange {
   readonly faultsMs: number | undefined;
   /** Skips the seeds whose plan has no backup. */
   readonly needsBackup: boolean;
+  /** The multiples of this number run with named keyspaces; `undefined`: no seed does. */
+  readonly keyspacesEvery: number | undefined;
 }
 
 /** What a worker process sends. */
@@ -63,7 +65,8 @@ export async function runSeeds({
 
 /** Runs the seeds of one worker process. Sends the results to its parent process, and returns true. */
 export async function runWorker(json: string): Promise<boolean> {
-  const { first, last, forMs, stride, faultsMs, needsBackup }: WorkerRange = JSON.parse(json);
+  const { first, last, forMs, stride, faultsMs, needsBackup, keyspacesEvery }: WorkerRange =
+    JSON.parse(json);
   process.once("disconnect", () => process.exit());
   const send = (message: WorkerMessage): void => void process.send?.(message);
   const end = performance.now() + (forMs ?? Number.POSITIVE_INFINITY);
@@ -71,7 +74,8 @@ export async function runWorker(json: string): Promise<boolean> {
   let reportedAt = performance.now();
   for (let seed = first; seed <= (last ?? seed) && performance.now() < end; seed += stride) {
     if (needsBackup && !planOf(seed).backup.isOn) continue;
-    const run = await runSeed({ seed, faultsMs, settle });
+    const hasKeyspaces = keyspacesEvery !== undefined && seed % keyspacesEvery === 0;
+    const run = await runSeed({ seed, faultsMs, hasKeyspaces, settle });
     countRun(figures, run);
     if (run.violation !== undefined) send({ kind: "violation", text: violationReport(run) });
     if (performance.now() - reportedAt < REPORT_MS) continue;

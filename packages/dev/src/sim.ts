@@ -26,6 +26,7 @@ one run:
   --plan <file>          repeat the run of a plan
   --mutant <name>        plant this bug
 
+  --keyspaces            clusters with named keyspaces. Default: a fifth of new seeds, and no seed that you name
   --faults-ms <ms>       how long faults occur, in simulated time. Default: 40000, with a mutant 20000
 
 planted bugs:
@@ -37,11 +38,13 @@ const FAULTS_MS_MAX = 86_400_000;
 const MINUTES_MAX = 10_000;
 const JOBS_MAX = 256;
 const NEW_SEEDS = 100;
+const KEYSPACES_EVERY = 5;
 
 const OPTIONS = {
   minutes: { type: "string" },
   seeds: { type: "string" },
   backups: { type: "boolean" },
+  keyspaces: { type: "boolean" },
   jobs: { type: "string" },
   seed: { type: "string" },
   verbose: { type: "boolean" },
@@ -85,6 +88,7 @@ function runOne(values: Values): Promise<boolean> {
   return examineRun({
     seed: optional(seed, (text) => wholeNumber("--seed", text, 0, SEED_MAX)),
     faultsMs: faultsMsOf(values),
+    hasKeyspaces: values.keyspaces === true,
     shrinkSeconds: wholeNumber("--shrink-seconds", values["shrink-seconds"] ?? "120", 0, 86_400),
     ...{ plan, mutant, isVerbose: verbose, shrink },
   });
@@ -98,10 +102,17 @@ function runMany(values: Values, jobs: number | undefined): Promise<boolean> {
   return runSeeds({
     ...seedsOf(values.seeds, minutes !== undefined),
     needsBackup: values.backups === true,
+    keyspacesEvery: keyspacesEveryOf(values),
     forMs: (minutes ?? Number.POSITIVE_INFINITY) * 60_000,
     jobs: jobs ?? (minutes === undefined ? 1 : availableParallelism()),
     faultsMs: faultsMsOf(values),
   });
+}
+
+function keyspacesEveryOf({ keyspaces, backups, seeds }: Values): number | undefined {
+  if (keyspaces && backups) throw new UsageError("use --keyspaces or --backups, not both");
+  if (keyspaces) return 1;
+  return backups || seeds !== undefined ? undefined : KEYSPACES_EVERY;
 }
 
 function faultsMsOf({ "faults-ms": given }: Values): number | undefined {

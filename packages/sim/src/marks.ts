@@ -67,7 +67,26 @@ export const SITUATIONS = [
   "history checked completely",
 ] as const;
 
-export type Situation = (typeof SITUATIONS)[number];
+/** The same for runs with named keyspaces. */
+export const KEYSPACE_SITUATIONS = [
+  "keyspace updated",
+  "keyspace dropped",
+  "keyspace created again",
+  "keyspace restored",
+  "node drained",
+  "replica left a drained node",
+  "replica left a dead node",
+  "replica left a working node",
+  "dead machine replaced",
+  "snapshot of a keyspace",
+  "write of a keyspace failed",
+  "damaged store set aside",
+  "removed store deleted",
+  "dropped store deleted",
+  "keyspace served without the system group",
+] as const;
+
+export type Situation = (typeof SITUATIONS | typeof KEYSPACE_SITUATIONS)[number];
 
 /** Counts how many times a run reached each situation. */
 export class Marks {

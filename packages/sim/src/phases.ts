@@ -1,10 +1,12 @@
 import type { Millis } from "@holdfast/base";
 import { NEWEST_LEVEL } from "@holdfast/base";
-import { checkKeyValueHistory } from "@holdfast/checker";
+import { checkKeyValueHistory, type HistoryRecorder } from "@holdfast/checker";
 import type { Identity } from "@holdfast/service";
 import { BackupPhases } from "./backup/backup-phases.ts";
 import { describeNodes, leaderOf, membersOf, statusOf, votersOf } from "./cluster-status.ts";
 import { Nemesis } from "./faults/nemesis.ts";
+import { KeyspacePhases } from "./keyspaces/keyspace-phases.ts";
+import type { SimulatedKeyspaces } from "./keyspaces/simulated-keyspaces.ts";
 import { LEADER_ZONE, type Machine, zoneOf } from "./machine/machine.ts";
 import type { SimulatedCluster } from "./simulated-cluster.ts";
 import { ensure, Violation } from "./violation.ts";
@@ -42,12 +44,9 @@ export async function runPhases(cluster: SimulatedCluster): Promise<void> {
   await requireSettled(cluster, FORMATION_FACTOR * patience(cluster), "after the start");
   cluster.marks.hit("cluster formed");
   await completed(cluster, cluster.clients.userClients.prepare());
-  cluster.faultsFrom = cluster.timeline.now;
-  cluster.clients.start();
-  const nemesis = new Nemesis(cluster);
-  nemesis.start();
+  if (cluster.keyspaces !== undefined) return runWithKeyspaces(cluster, cluster.keyspaces);
+  const nemesis = startFaults(cluster);
   await cluster.run(cluster.plan.faultsMs);
-  cluster.trace.note(cluster.timeline.now, "the faults end", 0);
   nemesis.stop();
   await requireSettled(cluster, patience(cluster), "after the faults");
   await requireNewestVersion(cluster);
@@ -71,9 +70,42 @@ export async function runPhases(cluster: SimulatedCluster): Promise<void> {
     await completed(cluster, cluster.clients.bankClients.check());
   await requireCompleteWatches(cluster);
   cluster.clients.lockChecker.check();
-  checkHistory(cluster);
+  checkHistory(cluster, cluster.clients.history);
   if (cluster.agreement.elections > 1) cluster.marks.hit("leader elected again");
   if (cluster.backups !== undefined) await new BackupPhases(cluster, cluster.backups).run();
+}
+
+/** Leaves out the phases that concern only a single group. */
+async function runWithKeyspaces(
+  cluster: SimulatedCluster,
+  keyspaces: SimulatedKeyspaces,
+): Promise<void> {
+  const phases = new KeyspacePhases(cluster, keyspaces, patience(cluster));
+  await phases.createAll();
+  const nemesis = startFaults(cluster);
+  await cluster.run(cluster.plan.faultsMs);
+  nemesis.stop();
+  await phases.replaceDead(nemesis.operator);
+  await requireSettled(cluster, patience(cluster), "after the faults");
+  keyspaces.stopClients();
+  await requireCallsToEnd(cluster);
+  await requireAdministration(cluster, nemesis);
+  await requireAddresses(cluster);
+  await phases.requirePlacement();
+  await phases.requireServiceWithoutSystem();
+  await phases.requireData();
+  await requireEqualStates(cluster);
+  await completed(cluster, cluster.clients.sdkClients.checkUniqueWrites());
+  for (const { clients } of [cluster, ...keyspaces.tenants.values()])
+    checkHistory(cluster, clients.history);
+}
+
+function startFaults(cluster: SimulatedCluster): Nemesis {
+  cluster.faultsFrom = cluster.timeline.now;
+  cluster.clients.start();
+  const nemesis = new Nemesis(cluster);
+  nemesis.start();
+  return nemesis;
 }
 
 /** The membership must contain the current address of each member. */
@@ -315,7 +347,7 @@ function completed<Value>(cluster: SimulatedCluster, promise: Promise<Value>): P
   return cluster.runUntilResolved(promise, 4 * patience(cluster));
 }
 
-function checkHistory({ clients: { history }, marks }: SimulatedCluster): void {
+function checkHistory({ marks }: SimulatedCluster, history: HistoryRecorder): void {
   const { kind, text } = checkKeyValueHistory(history.history, { stepsMax: STEPS_MAX });
   if (kind === "illegal") throw new Violation("I14", text);
   // "unknown": the check reached its limit.

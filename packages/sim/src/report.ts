@@ -1,9 +1,11 @@
-import { SITUATIONS } from "./marks.ts";
+import { KEYSPACE_SITUATIONS, SITUATIONS } from "./marks.ts";
 import { FAULTS_MS_DEFAULT, type RunResult } from "./run-seed.ts";
 
 /** Totals of many runs, as plain data for other processes. */
 export interface RunFigures {
   runs: number;
+  /** Those of the runs that had named keyspaces. */
+  keyspaceRuns: number;
   events: number;
   virtualMs: number;
   elections: number;
@@ -16,6 +18,7 @@ export interface RunFigures {
 export function noFigures(): RunFigures {
   return {
     runs: 0,
+    keyspaceRuns: 0,
     events: 0,
     virtualMs: 0,
     elections: 0,
@@ -28,6 +31,7 @@ export function noFigures(): RunFigures {
 export function countRun(figures: RunFigures, run: RunResult): void {
   addFigures(figures, {
     runs: 1,
+    keyspaceRuns: run.plan.keyspaces > 0 ? 1 : 0,
     events: run.events,
     virtualMs: run.virtualMs,
     elections: run.elections,
@@ -45,14 +49,20 @@ export function addFigures(figures: RunFigures, { marks, ...totals }: RunFigures
 }
 
 /** Situations that no run reached. */
-export function missedSituations({ marks }: RunFigures): readonly string[] {
-  return SITUATIONS.filter((situation) => marks[situation] === undefined);
+export function missedSituations(figures: RunFigures): readonly string[] {
+  return situationsOf(figures).filter((situation) => figures.marks[situation] === undefined);
+}
+
+function situationsOf({ runs, keyspaceRuns }: RunFigures): readonly string[] {
+  if (keyspaceRuns === 0) return SITUATIONS;
+  return keyspaceRuns === runs ? KEYSPACE_SITUATIONS : [...SITUATIONS, ...KEYSPACE_SITUATIONS];
 }
 
 /** The last line of a command's output. */
 export function summaryLine(figures: RunFigures, seconds: number): string {
   const { runs, events, violations, virtualMs } = figures;
-  const reached = SITUATIONS.length - missedSituations(figures).length;
+  const situations = situationsOf(figures).length;
+  const reached = situations - missedSituations(figures).length;
   const perSecond = (all: number): number => (seconds > 0 ? Math.round(all / seconds) : 0);
   return [
     `${violations === 0 ? "ok" : "FAILED"}: ${count(runs, "seed")}`,
@@ -63,7 +73,7 @@ export function summaryLine(figures: RunFigures, seconds: number): string {
     count(figures.elections, "election"),
     count(figures.committed, "committed entry", "committed entries"),
     count(violations, "violation"),
-    `marks ${reached}/${SITUATIONS.length}`,
+    `marks ${reached}/${situations}`,
   ].join(", ");
 }
 
@@ -72,7 +82,7 @@ const EVENTS_SHOWN = 60;
 /** The command that repeats a run. */
 export function replayOf({ seed, plan }: RunResult): string {
   const faults = plan.faultsMs === FAULTS_MS_DEFAULT ? "" : ` --faults-ms ${plan.faultsMs}`;
-  return `npm run sim -- --seed ${seed}${faults}`;
+  return `npm run sim -- --seed ${seed}${plan.keyspaces > 0 ? " --keyspaces" : ""}${faults}`;
 }
 
 /** Describes a violation, with the last events and the command that repeats the run. */

@@ -1,6 +1,7 @@
 import type { Millis } from "@holdfast/base";
 import { RandomStreams } from "./dice.ts";
 import { runPhases } from "./phases.ts";
+import { withKeyspaces } from "./plan/keyspace-plan.ts";
 import { drawPlan, type Plan } from "./plan/plan.ts";
 import type { Settle } from "./settling.ts";
 import { type RecordedFault, SimulatedCluster } from "./simulated-cluster.ts";
@@ -19,6 +20,8 @@ export interface RunSettings {
   readonly faultsMs?: Millis | undefined;
   /** Runs all promise callbacks between two events. */
   readonly settle: Settle;
+  /** Whether the cluster has named keyspaces. */
+  readonly hasKeyspaces?: boolean | undefined;
   /** Changes the plan of the seed. */
   readonly adjust?: ((plan: Plan) => Plan) | undefined;
   /** Receives each event as text. */
@@ -51,15 +54,21 @@ export interface RunResult {
 }
 
 /** Returns the options that a seed determines. */
-export function planOf(seed: number, faultsMs: Millis = FAULTS_MS_DEFAULT): Plan {
-  return drawPlan(new RandomStreams(seed).stream("plan"), faultsMs);
+export function planOf(
+  seed: number,
+  faultsMs: Millis = FAULTS_MS_DEFAULT,
+  hasKeyspaces = false,
+): Plan {
+  const dice = new RandomStreams(seed).stream("plan");
+  const plan = drawPlan(dice, faultsMs);
+  return hasKeyspaces ? withKeyspaces(plan, dice) : plan;
 }
 
 /** Simulates one cluster. The seed and the settings determine the whole run. */
 export async function runSeed(settings: RunSettings): Promise<RunResult> {
   const { seed, faultsMs = FAULTS_MS_DEFAULT, settle, listener } = settings;
   const { eventsMax = Number.POSITIVE_INFINITY } = settings;
-  const drawn = planOf(seed, faultsMs);
+  const drawn = planOf(seed, faultsMs, settings.hasKeyspaces);
   const plan = settings.adjust?.(drawn) ?? drawn;
   const cluster = new SimulatedCluster({ seed, plan, settle, listener, eventsMax });
   const violation = await runUntilViolation(cluster);

@@ -2,12 +2,12 @@ import { damageIn, type FeatureLevel, type Millis, messageOf } from "@holdfast/b
 import {
   BuildTooOldError,
   type ConfiguredNode,
+  type PeerMessage,
   type ReplicaStatus,
   resolveReplicaOptions,
 } from "@holdfast/replica";
 import { KEY_INDEX_LIMITS, type KeyIndexLimits } from "@holdfast/state-machine";
 import { STATE_LIMITS } from "@holdfast/storage";
-import { CrashedError, DiskError } from "@holdfast/storage/faults";
 import { MemoryPeerHub } from "@holdfast/transport/memory";
 import { SimulatedBackups } from "./backup/simulated-backups.ts";
 import { Clients } from "./clients/clients.ts";
@@ -15,8 +15,10 @@ import { canRebuild, isSettled, isToBeReplaced } from "./cluster-status.ts";
 import type { Dice } from "./dice.ts";
 import { RandomStreams } from "./dice.ts";
 import { AgreementChecker } from "./invariants/agreement-checker.ts";
+import { isReport } from "./invariants/controller-checker.ts";
 import { HealingChecker } from "./invariants/healing-checker.ts";
 import { LevelChecker } from "./invariants/level-checker.ts";
+import { SimulatedKeyspaces } from "./keyspaces/simulated-keyspaces.ts";
 import {
   drawDownTime,
   LEADER_ZONE,
@@ -26,7 +28,7 @@ import {
   storeIdOf,
   zoneOf,
 } from "./machine/machine.ts";
-import { MachineDisk } from "./machine/machine-disk.ts";
+import { isOfDisk, MachineDisk } from "./machine/machine-disk.ts";
 import { ProcessTime } from "./machine/process-time.ts";
 import { Marks } from "./marks.ts";
 import { Network } from "./network/network.ts";
@@ -83,6 +85,8 @@ export class SimulatedCluster {
   readonly clients: Clients;
   /** `undefined` if the plan has no backup. */
   readonly backups: SimulatedBackups | undefined;
+  /** `undefined` if the plan has no named keyspaces. */
+  readonly keyspaces: SimulatedKeyspaces | undefined;
   readonly faults: RecordedFault[] = [];
   /** When the faults began. */
   faultsFrom: Millis | undefined;
@@ -149,6 +153,10 @@ export class SimulatedCluster {
       this.#streams,
       plan.clockDrift,
     );
+    this.keyspaces =
+      plan.keyspaces > 0
+        ? new SimulatedKeyspaces(plan, this.clients.workload, this.stream("keyspace clients"))
+        : undefined;
   }
 
   /** Returns the random numbers of one purpose, which do not depend on those of other purposes. */
@@ -194,7 +202,7 @@ export class SimulatedCluster {
   }
 
   start(machine: Machine): void {
-    if (machine.process !== undefined) return;
+    if (machine.process !== undefined || machine.isDead) return;
     machine.lives++;
     machine.restarting = false;
     machine.plannedCrash = undefined;
@@ -232,7 +240,10 @@ export class SimulatedCluster {
       },
       receives: (messages) => {
         this.#catchViolation(() => this.levels.received(machine, messages, levels));
+        if (process.replica) this.keyspaces?.controller.received(process.replica, messages);
       },
+      sends: (messages) => this.#sends(machine, messages),
+      keyspacesOf: (...attached) => this.keyspaces?.attach(machine, ...attached),
       backupOf: (...attached) => this.backups?.attach(this.backups.first, ...attached),
       snapshotReceived: () => this.marks.hit("snapshot received"),
       failed: (failure) => this.#stopped(machine, failure),
@@ -282,10 +293,11 @@ export class SimulatedCluster {
     machine.readsLevel = readsLevel;
   }
 
-  /** Replaces the disk with an empty one. The machine starts as a new node. */
-  wipe(machine: Machine): void {
+  /** Empties the disk, apart from the directory `kept`. The machine starts as a new node. */
+  wipe(machine: Machine, kept?: string): void {
     this.#end(machine, { powerLost: true, reason: "its disk is wiped" });
-    machine.disk = this.#diskOf(machine.slot);
+    if (kept === undefined) machine.disk = this.#diskOf(machine.slot);
+    for (const name of machine.disk.list("")) if (name !== kept) machine.disk.remove(name);
     machine.storeId = storeIdOf(machine.dice);
     machine.isDamaged = false;
     this.#startLater(machine);
@@ -319,6 +331,17 @@ export class SimulatedCluster {
     return true;
   }
 
+  #sends(
+    { process, reportsLostUntil }: Machine,
+    messages: readonly PeerMessage[],
+  ): readonly PeerMessage[] {
+    const { keyspaces, timeline } = this;
+    const system = process?.replica;
+    if (keyspaces && system)
+      this.#catchViolation(() => keyspaces.controller.sends(system, messages));
+    return timeline.now < reportsLostUntil ? messages.filter((one) => !isReport(one)) : messages;
+  }
+
   #changed(machine: Machine, status: ReplicaStatus): void {
     this.#catchViolation(() => this.agreement.checkStatus(machine.name, status));
     this.#catchViolation(() => this.healing.changed(machine, status, this.timeline.now));
@@ -327,6 +350,7 @@ export class SimulatedCluster {
   /** Checks the status and the applied entries of all nodes. */
   check(): void {
     this.healing.observe(this.timeline.now);
+    this.#catchViolation(() => this.keyspaces?.observe());
     for (const { name, process, slot } of this.machines) {
       const replica = process?.replica;
       if (process === undefined || replica === undefined) continue;
@@ -378,10 +402,10 @@ export class SimulatedCluster {
     const { nodes, standbys, hasLeaderZone } = this.plan;
     return this.machines
       .filter(({ slot }) => slot < nodes + standbys || slot === machine.slot)
-      .map(({ name, peerAddress, clientAddress, slot }) => ({
+      .map(({ name, peerAddress, clientAddress, slot, zone }) => ({
         ...{ name, peerAddress, clientAddress },
         isStandby: slot >= nodes,
-        zone: hasLeaderZone ? zoneOf(slot) : undefined,
+        zone: hasLeaderZone ? zoneOf(slot) : zone,
       }));
   }
 
@@ -442,7 +466,7 @@ export class SimulatedCluster {
       if (canRebuild(machine, this.machines)) {
         this.marks.hit("damaged node rebuilt");
         machine.wiped = true;
-        this.wipe(machine);
+        this.wipe(machine, this.keyspaces && "keyspaces");
       } else this.crash(machine, { powerLost: false, reason: messageOf(failure) });
       return;
     }
@@ -477,13 +501,6 @@ export class SimulatedCluster {
     this.marks.hit("crash during a write");
     this.crash(machine, { powerLost: planned.powerLost, reason: "crash during a write" });
   }
-}
-
-function isOfDisk(failure: unknown): boolean {
-  for (let cause = failure; cause instanceof Error; cause = cause.cause) {
-    if (cause instanceof DiskError || cause instanceof CrashedError) return true;
-  }
-  return false;
 }
 
 /** Connects nodes over the simulated network, with production's handshake and codec. */

@@ -105,7 +105,7 @@ export function traceLogger(write: (message: string, fields: LogFields) => void)
     warn: log,
     info: log,
     debug: () => undefined,
-    child: () => traceLogger(write),
+    child: (bound) => traceLogger((message, fields) => write(message, { ...bound, ...fields })),
   };
 }
 

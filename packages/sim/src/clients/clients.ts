@@ -19,6 +19,7 @@ import type { Workload } from "./workload.ts";
 
 /** All clients of a cluster, with the checkers of their responses. */
 export class Clients {
+  readonly workload: Workload;
   readonly history: HistoryRecorder;
   readonly uniqueWrites: UniqueWrites = new UniqueWrites();
   readonly sdkClients: SdkClients;
@@ -42,6 +43,7 @@ export class Clients {
     const { history, uniqueWrites } = this;
     const addresses = cluster.machines.map(({ clientAddress }) => clientAddress);
     const workload = { ...cluster, addresses, history, uniqueWrites };
+    this.workload = workload;
     this.sdkClients = new SdkClients(workload, streams.stream("workload"));
     this.#etcdClients = new EtcdClients(workload, streams.stream("plain"));
     this.leaseClients = new LeaseClients(

@@ -4,21 +4,35 @@ import {
   type KeyValue,
   type PutOperation,
   pointQuery,
+  type RangeQuery,
   type RangeResult,
 } from "@holdfast/protocol/commands";
 import type { CallContext, KvService } from "@holdfast/service";
 import type { Dice } from "../dice.ts";
 import type { Machine } from "../machine/machine.ts";
+import { CallLostError } from "../wire/unary-wire.ts";
 import { CallLoops, sharedKey, uniqueKey } from "./call-loop.ts";
 import type { Workload } from "./workload.ts";
+
+/** A named keyspace, as its clients reach it. */
+export interface KvTarget {
+  /** Each value begins with it. */
+  readonly label: string;
+  redirect(asked: Machine): Machine;
+  /** `undefined` if the node does not serve the keyspace. */
+  serviceOn(machine: Machine): KvService | undefined;
+}
 
 /** Clients of etcd's KV API. They have no session, and send each request once, to a random node. */
 export class EtcdClients {
   readonly #workload: Workload;
   readonly #dice: Dice;
   readonly #loops: CallLoops;
+  readonly #target: KvTarget | undefined;
 
-  constructor(workload: Workload, dice: Dice) {
+  /** @param target Without one, the clients use `default`. */
+  constructor(workload: Workload, dice: Dice, target?: KvTarget) {
+    this.#target = target;
     this.#workload = workload;
     this.#dice = dice;
     this.#loops = new CallLoops(workload, dice);
@@ -47,7 +61,7 @@ export class EtcdClients {
   async #act(number: number, name: string): Promise<void> {
     const { plan, history } = this.#workload;
     const timeoutMs = this.#loops.drawTimeout(0.3);
-    if (this.#loops.drawIsUnique(0.5)) return this.#putUnique(number, timeoutMs);
+    if (this.#loops.drawIsUnique(0.5)) return this.putUnique(number, timeoutMs);
     const key = sharedKey(this.#dice.below(plan.keys));
     if (this.#dice.chance(plan.readShare)) return this.#get(name, key, timeoutMs);
     const value = this.#value();
@@ -59,7 +73,7 @@ export class EtcdClients {
     );
   }
 
-  async #putUnique(number: number, timeoutMs: Millis): Promise<void> {
+  async putUnique(number: number, timeoutMs: Millis): Promise<void> {
     const { uniqueWrites } = this.#workload;
     const key = uniqueKey(`plain ${number}`, uniqueWrites.size);
     uniqueWrites.begin(key);
@@ -76,14 +90,14 @@ export class EtcdClients {
     const { history } = this.#workload;
     await history.record(
       { client: name, input: { kind: "get", key } },
-      () => this.#range(key, timeoutMs),
+      () => this.range(pointQuery(fromByteString(key)), timeoutMs),
       ({ revision, kvs: [found] }) => ({ revision, before: observed(found) }),
     );
   }
 
-  async #range(key: string, timeoutMs: Millis): Promise<RangeResult> {
+  async range(query: RangeQuery, timeoutMs: Millis): Promise<RangeResult> {
     const answer = await this.#call(timeoutMs, async (kv, context) =>
-      kv.range(pointQuery(fromByteString(key)), { ...context, serializable: false }),
+      kv.range(query, { ...context, serializable: false }),
     );
     if (!("kvs" in answer)) throw new Error("a read failed permanently");
     return answer;
@@ -118,13 +132,18 @@ export class EtcdClients {
     const { machines, unary } = this.#workload;
     const { identity } = unary;
     const requireLeader = this.#dice.chance(0.2);
-    return unary.call(this.#dice.pick(machines) as Machine, timeoutMs, (kv, _lease, caller) =>
-      act(kv, { timeoutMs, requireLeader, caller, identity }),
-    );
+    const asked = this.#dice.pick(machines) as Machine;
+    const machine = this.#target?.redirect(asked) ?? asked;
+    return unary.call(machine, timeoutMs, (kv, _lease, caller) => {
+      const service = this.#target === undefined ? kv : this.#target.serviceOn(machine);
+      return service === undefined
+        ? Promise.reject(new CallLostError("the node does not serve the keyspace", "not-applied"))
+        : act(service, { timeoutMs, requireLeader, caller, identity });
+    });
   }
 
   #value(): string {
-    return `plain ${this.#loops.newValue()}`;
+    return `${this.#target?.label ?? "plain"} ${this.#loops.newValue()}`;
   }
 }
 

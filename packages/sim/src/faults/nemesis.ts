@@ -2,12 +2,15 @@ import { type Millis, NEWEST_LEVEL } from "@holdfast/base";
 import type { SimulatedBackups } from "../backup/simulated-backups.ts";
 import { isSettled, leaderOf, membersOf, statusOf, votersOf } from "../cluster-status.ts";
 import type { Dice } from "../dice.ts";
+import type { SimulatedKeyspaces } from "../keyspaces/simulated-keyspaces.ts";
+import { storesOn } from "../keyspaces/store-disk.ts";
 import { type Machine, peerAddressOf } from "../machine/machine.ts";
 import { cutsOneWay, type DirectedLink, drawPartition } from "../network/partition.ts";
 import { type FaultKind, NEXT_LEVEL } from "../plan/plan.ts";
 import type { Retries } from "../retries.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";
 import { formatMs } from "../trace.ts";
+import { KeyspaceOperator } from "./keyspace-operator.ts";
 import { Operator } from "./operator.ts";
 
 /** The pause between two restores during the faults, in ms. */
@@ -44,7 +47,8 @@ export class Nemesis {
     this.#every("goBack", (dice) => this.#goBack(dice));
     this.#every("absence", (dice) => this.#turnOff(dice));
     this.#every("pauseHealing", (dice) => this.operator.pauseHealing(dice));
-    const { backups } = this.#cluster;
+    const { backups, keyspaces } = this.#cluster;
+    if (keyspaces !== undefined) this.#disturbKeyspaces(keyspaces);
     if (backups === undefined) return;
     backups.target.isFaulty = true;
     this.#every("backupTarget", (dice) => this.#disturbTarget(backups, dice));
@@ -57,16 +61,67 @@ export class Nemesis {
     const cluster = this.#cluster;
     const { clientSlot } = cluster;
     const slots = [...cluster.machines.map(({ slot }) => slot), clientSlot];
+    cluster.trace.note(cluster.timeline.now, "the faults end", 0);
     cluster.network.faulty = false;
     cluster.backups?.target.heal();
     for (const from of slots) for (const to of slots) cluster.network.heal(from, to);
     for (const machine of cluster.machines) {
       machine.plannedCrash = undefined;
+      machine.reportsLostUntil = 0;
       machine.disk.heal();
       machine.process?.time.resume();
       cluster.start(machine);
     }
     this.#upgradeAll();
+  }
+
+  #disturbKeyspaces(keyspaces: SimulatedKeyspaces): void {
+    const operator = new KeyspaceOperator(this.#cluster, keyspaces);
+    this.#every("keyspaceRequest", () => operator.changeAny());
+    this.#every("drain", () => operator.drainAny());
+    this.#every("keyspaceDamage", (dice) => this.#damageKeyspace(keyspaces, dice));
+    this.#every("lostReports", (dice) => this.#loseReports(dice));
+    this.#every("death", (dice) => this.#destroy(dice));
+  }
+
+  #damageKeyspace({ harmed }: SimulatedKeyspaces, dice: Dice): void {
+    const cluster = this.#cluster;
+    const machine = this.#drawTarget(dice);
+    const store = dice.pick(storesOn(machine));
+    if (store === undefined || !this.operator.areKeyspacesRedundant) return;
+    const part = `${store.path}/${dice.pick(machine.disk.list(store.path))}`;
+    const [action, path] = dice.pick<readonly ["flipByte" | "remove", string]>([
+      ["flipByte", `${store.path}/wal`],
+      ["flipByte", "keyspaces/catalogue"],
+      ["remove", part],
+      ["remove", store.path],
+    ]);
+    const reason = `${path} ${action === "remove" ? "disappears" : "is damaged"}`;
+    cluster.recordFault("keyspaceDamage", `on node ${machine.slot}, ${reason}`);
+    cluster.crash(machine, { powerLost: true, reason });
+    machine.disk[action](path);
+    if (path.startsWith(store.path)) harmed.add(store.storeId);
+  }
+
+  #loseReports(dice: Dice): void {
+    const cluster = this.#cluster;
+    const machine = dice.pick(cluster.machines) as Machine;
+    const forMs = dice.logarithmic(3_000, 15_000);
+    cluster.recordFault(
+      "lostReports",
+      `the reports of node ${machine.slot} are lost for ${formatMs(forMs)}`,
+    );
+    machine.reportsLostUntil = cluster.timeline.now + forMs;
+  }
+
+  /** Destroys at most one machine in a run. */
+  #destroy(dice: Dice): void {
+    const cluster = this.#cluster;
+    if (!this.#canLoseStore() || cluster.machines.some(({ isDead }) => isDead)) return;
+    const machine = dice.pick(membersOf(cluster.machines)) as Machine;
+    cluster.recordFault("death", `node ${machine.slot} never starts again`);
+    machine.isDead = true;
+    cluster.turnOff(machine, true);
   }
 
   #disturbTarget({ target }: SimulatedBackups, dice: Dice): void {
@@ -236,7 +291,9 @@ export class Nemesis {
   /** Whether the other voters have a quorum and every acknowledged entry if a member loses its store (decision 28). */
   #canLoseStore(): boolean {
     const { machines } = this.#cluster;
-    return votersOf(machines).length >= 3 && isSettled(machines);
+    return (
+      votersOf(machines).length >= 3 && isSettled(machines) && this.operator.areKeyspacesRedundant
+    );
   }
 
   #wipe(dice: Dice): void {
@@ -258,7 +315,7 @@ export class Nemesis {
     const machine = dice.pick(members) as Machine;
     cluster.marks.hit("log damaged");
     cluster.recordFault("damage", `a byte of the log of node ${machine.slot} changes`);
-    cluster.damage(machine, "its log is damaged", (disk) => disk.damageLog());
+    cluster.damage(machine, "its log is damaged", (disk) => disk.flipByte("wal"));
   }
 
   /** Copies a member's disk, or puts an earlier copy back, as if a virtual machine were restored. */
@@ -280,6 +337,7 @@ export class Nemesis {
     cluster.marks.hit("older disk copy used");
     cluster.recordFault("goBack", `the disk of node ${slot} is replaced by an older copy`);
     cluster.damage(machine, "an older copy of its disk is used", (disk) => disk.putBack(copy.disk));
+    for (const { storeId } of storesOn(machine)) cluster.keyspaces?.harmed.add(storeId);
   }
 
   /**

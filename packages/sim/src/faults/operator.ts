@@ -2,6 +2,7 @@ import { HoldfastError, type Millis } from "@holdfast/base";
 import type { MembershipRequest, Replica } from "@holdfast/replica";
 import {
   hasEmptyStore,
+  isSettled,
   knowsItsRemoval,
   leaderOf,
   membersOf,
@@ -9,15 +10,20 @@ import {
   votersOf,
 } from "../cluster-status.ts";
 import type { Dice } from "../dice.ts";
+import { storesOn } from "../keyspaces/store-disk.ts";
 import type { Machine } from "../machine/machine.ts";
 import { Retries } from "../retries.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";
 
 const VOTERS_LEAST = 2;
+/** The longest deadline of a request, in election timeouts. */
+const TIMEOUTS_MAX = 10;
 
 /** Requests leadership transfers and membership changes from random nodes. */
 export class Operator {
   readonly #cluster: SimulatedCluster;
+  /** Until then, the cluster may still carry out a removal. */
+  #removesUntil: Millis = 0;
 
   constructor(cluster: SimulatedCluster) {
     this.#cluster = cluster;
@@ -45,6 +51,22 @@ export class Operator {
     );
   }
 
+  resumeHealing(dice: Dice): Promise<void> {
+    return this.#request(dice, (replica, deadline) =>
+      replica.changeMembership({ kind: "resume-healing" }, { deadline }),
+    ).then(() => undefined);
+  }
+
+  /** Whether each named keyspace would keep a quorum and all acknowledged writes if a machine lost its disk now. */
+  get areKeyspacesRedundant(): boolean {
+    const { keyspaces, machines, timeline } = this.#cluster;
+    if (keyspaces === undefined) return true;
+    if (timeline.now < this.#removesUntil || !isSettled(machines)) return false;
+    // A restore that has begun has a single store.
+    if (machines.flatMap(storesOn).some(({ suffix }) => suffix === "prepared")) return false;
+    return keyspaces.present.every(({ group }) => group.isRedundant);
+  }
+
   /** Adds or removes a random member. */
   changeMembership(dice: Dice): void {
     const cluster = this.#cluster;
@@ -55,7 +77,7 @@ export class Operator {
     if (added !== undefined && dice.chance(0.7)) this.#add(added, dice);
     else if (votersOf(cluster.machines).length > VOTERS_LEAST) {
       const machine = dice.pick(members) as Machine;
-      if (this.#canRemove(machine)) this.#remove(machine, dice);
+      if (this.#canRemove(machine) && this.areKeyspacesRedundant) this.#remove(machine, dice);
     }
   }
 
@@ -87,11 +109,7 @@ export class Operator {
       );
     }
     if (cluster.plan.faults.pauseHealing !== undefined) {
-      retries.add("the end of the pause of healing", () =>
-        this.#request(dice, (replica, deadline) =>
-          replica.changeMembership({ kind: "resume-healing" }, { deadline }),
-        ).then(() => undefined),
-      );
+      retries.add("the end of the pause of healing", () => this.resumeHealing(dice));
     }
     for (const machine of cluster.machines) {
       if (members.includes(machine)) continue;
@@ -132,6 +150,8 @@ export class Operator {
     const id = statusOf(machine)?.memberId;
     if (id === undefined) return;
     cluster.recordFault("membership", `node ${machine.slot} is to be removed`);
+    this.#removesUntil =
+      cluster.timeline.now + 2 * TIMEOUTS_MAX * cluster.plan.raft.electionTimeoutMs;
     this.#try(dice, (replica, deadline) =>
       replica.changeMembership({ kind: "remove", id }, { deadline }).then(() => {
         cluster.marks.hit("member removed");
@@ -157,7 +177,7 @@ export class Operator {
     }
     return new Promise((resolve, reject) => {
       process.time.run(() => {
-        const patience = cluster.plan.raft.electionTimeoutMs * dice.logarithmic(1, 10);
+        const patience = cluster.plan.raft.electionTimeoutMs * dice.logarithmic(1, TIMEOUTS_MAX);
         // If the process ends, there is no response.
         cluster.timeline.after(2 * patience, () => reject(new NotYetError("no response")));
         request(replica, process.time.now() + patience).then(resolve, reject);

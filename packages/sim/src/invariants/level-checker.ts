@@ -61,6 +61,7 @@ export class LevelChecker {
 
 function levelNeeded(message: PeerMessage, build: BuildLevels): FeatureLevel {
   if (message.kind === "raft") return levelOfMessage(message.message, build);
+  if (message.kind === "keyspace") return levelNeeded(message.message, build);
   if (message.kind === "forward") return levelOfBatch(message.batch, build);
   return build.messages[message.kind] ?? FIRST_LEVEL;
 }

@@ -4,7 +4,9 @@ import {
   type Changed,
   type Crash,
   CrashDisk,
+  CrashedError,
   type DiskCopy,
+  DiskError,
 } from "@holdfast/storage/faults";
 import type { Dice } from "../dice.ts";
 import type { Timeline } from "../timeline.ts";
@@ -21,6 +23,14 @@ export interface MachineDiskParts {
   process(): ProcessTime | undefined;
   /** Called when a write begins and when it ends. The process may crash at these points. */
   atCrashPoint(): void;
+}
+
+/** Whether the simulated disk has caused a failure. */
+export function isOfDisk(failure: unknown): boolean {
+  for (let cause = failure; cause instanceof Error; cause = cause.cause) {
+    if (cause instanceof DiskError || cause instanceof CrashedError) return true;
+  }
+  return false;
 }
 
 /** A disk with slow writes, which may stall, fail, and lose unsynced data. */
@@ -55,9 +65,16 @@ export class MachineDisk {
     this.#disk.putBack(copy);
   }
 
-  /** Changes a byte of the log. */
-  damageLog(): void {
-    this.#disk.flipByte("wal");
+  list(directory: string): readonly string[] {
+    return this.#disk.list(directory);
+  }
+
+  remove(path: string): void {
+    this.#disk.remove(path);
+  }
+
+  flipByte(path: string): void {
+    this.#disk.flipByte(path);
   }
 
   stall(until: Millis): void {

@@ -10,14 +10,16 @@ import {
   type StoreId,
   toHex,
 } from "@holdfast/base";
+import type { Keyspaces } from "@holdfast/keyspaces";
 import { DEFAULT_OPERATION_LIMITS, type UserName } from "@holdfast/protocol/commands";
 import {
   type ConfiguredNode,
   forceNewCluster,
-  type PeerEvents,
   type PeerMessage,
+  type PeerNetwork,
   Replica,
   type ReplicaOptions,
+  type ReplicaParts,
   type ReplicaStatus,
 } from "@holdfast/replica";
 import {
@@ -36,7 +38,7 @@ import {
 } from "@holdfast/service";
 import { rowLayout } from "@holdfast/state-machine";
 import { StateDirectories, WriteAheadLog } from "@holdfast/storage";
-import type { DiskCopy } from "@holdfast/storage/faults";
+import type { Boot, DiskCopy } from "@holdfast/storage/faults";
 import { decodeMembership, encodeMembership } from "@holdfast/transport";
 import type { MemoryPeerHub } from "@holdfast/transport/memory";
 import type { Dice } from "../dice.ts";
@@ -54,6 +56,8 @@ export interface Machine {
   /** Changes only while no process runs. */
   peerAddress: string;
   readonly clientAddress: string;
+  /** The zone that it announces. */
+  readonly zone: string | undefined;
   readonly dice: Dice;
   readonly clock: LocalClock;
   disk: MachineDisk;
@@ -68,6 +72,10 @@ export interface Machine {
   /** The number of processes that have run on it. */
   lives: number;
   restarting: boolean;
+  /** Whether no process can start on it. */
+  isDead: boolean;
+  /** Until then, its reports about keyspaces are lost. */
+  reportsLostUntil: Millis;
   /** A crash during one of the next writes. */
   plannedCrash: PlannedCrash | undefined;
   /** Whether its disk was damaged or replaced by an older copy. Then the process may stop. */
@@ -101,6 +109,7 @@ export function newMachine(
     name: `n${slot + 1}`,
     peerAddress: peerAddressOf(slot),
     clientAddress: clientAddressOf(slot),
+    zone: plan.zones === 0 ? undefined : `z${slot % plan.zones}`,
     dice,
     clock: clockOf(dice, plan.clockDrift),
     disk,
@@ -111,6 +120,8 @@ export function newMachine(
     process: undefined,
     lives: 0,
     restarting: false,
+    isDead: false,
+    reportsLostUntil: 0,
     plannedCrash: undefined,
     isDamaged: false,
     copy: undefined,
@@ -163,6 +174,10 @@ export interface ProcessParts {
   changed(status: ReplicaStatus): void;
   /** Called for messages of peers. */
   receives(messages: readonly PeerMessage[]): void;
+  /** Called for messages to peers. Returns those that leave the process. */
+  sends?(messages: readonly PeerMessage[]): readonly PeerMessage[];
+  /** Returns `undefined` if the cluster has no named keyspaces. */
+  keyspacesOf?(system: Replica, parts: ReplicaParts, boot: Boot): Keyspaces | undefined;
   snapshotReceived(): void;
   /** Returns `undefined` if the cluster has no backup. */
   backupOf(replica: Replica, time: ProcessTime, logger: Logger): ContinuousBackup | undefined;
@@ -186,6 +201,7 @@ export class Process {
   #lease: LeaseService | undefined;
   #watches: WatchService | undefined;
   #backup: ContinuousBackup | undefined;
+  #keyspaces: Keyspaces | undefined;
   #isStopping = false;
 
   constructor(parts: ProcessParts) {
@@ -231,6 +247,10 @@ export class Process {
     return this.#backup;
   }
 
+  get keyspaces(): Keyspaces | undefined {
+    return this.#keyspaces;
+  }
+
   get maintenance(): MaintenanceService | undefined {
     return this.#maintenance;
   }
@@ -253,10 +273,14 @@ export class Process {
     this.#isStopping = true;
     const replica = this.#replica;
     if (replica === undefined) return;
-    await replica.transferBeforeStop(this.#parts.options.raft.electionTimeoutMs);
+    const { electionTimeoutMs } = this.#parts.options.raft;
+    const transfers = this.#keyspaces?.transferBeforeStop(electionTimeoutMs);
+    await replica.transferBeforeStop(electionTimeoutMs);
+    if (transfers !== undefined) await transfers;
     this.#sessions?.drain();
     this.#watches?.drain();
     if (this.#backup !== undefined) await this.#backup.stop();
+    if (this.#keyspaces !== undefined) await this.#keyspaces.stop();
     await replica.stop();
     await this.#log?.close();
   }
@@ -270,15 +294,16 @@ export class Process {
   async #start(): Promise<void> {
     const { machine, nodes, options, logger, segmentBytes, hub } = this.#parts;
     const { time } = this;
-    const { files, openEngine } = machine.disk.boot();
+    const boot = machine.disk.boot();
+    const { files, openEngine } = boot;
     const wal = { files, directory: "wal", segmentBytes, logger, clock: time };
     const { log, recovered } = await WriteAheadLog.open(wal);
     if (time.hasEnded) return;
     this.#log = log;
-    const { name, peerAddress, clientAddress, storeId } = machine;
+    const { name, peerAddress, clientAddress, storeId, zone } = machine;
     const isStandby = nodes.find((node) => node.name === name)?.isStandby;
     const store = {
-      self: { name, peerAddress, clientAddress, storeId, isStandby },
+      self: { name, peerAddress, clientAddress, storeId, isStandby, zone },
       membershipCodec: { encode: encodeMembership, decode: decodeMembership },
       random: machine.dice.random,
       logger,
@@ -287,7 +312,7 @@ export class Process {
     let found = recovered.get(FIRST_GROUP);
     if (found && machine.forcesNewCluster) found = await forceNewCluster(found, store);
     if (time.hasEnded) return;
-    const replica = new Replica({
+    const parts: ReplicaParts = {
       ...store,
       bootId: storeIdOf(machine.dice) as string as BootId,
       nodes,
@@ -309,17 +334,14 @@ export class Process {
       diskSpace: { diskFullReason: undefined, onChange: () => undefined },
       openEngine: async (path) => withSlowScans(await openEngine(path), time, machine.dice),
       openStagingEngine: openEngine,
-    });
+    };
+    const replica = new Replica(parts);
     this.#replica = replica;
+    this.#keyspaces = this.#parts.keyspacesOf?.(replica, parts, boot);
     replica.onFailure((failure) => {
       if (!time.hasEnded) this.#parts.failed(failure);
     });
-    const network = hub.join({
-      address: peerAddress,
-      identity: () => replica.identity(),
-      events: eventsOf(replica, this.#parts),
-      run: (task) => time.run(task),
-    });
+    const network = this.#connect(replica);
     // The allowed connections change with the membership.
     replica.onChange((status) => {
       hub.refresh();
@@ -327,8 +349,33 @@ export class Process {
     });
     this.#serve(replica);
     this.#backup = this.#parts.backupOf(replica, time, logger);
+    if (this.#keyspaces !== undefined) await this.#keyspaces.start(network);
     await replica.start(network);
     this.#backup?.start();
+  }
+
+  /** Joins the network, and shows the messages in both directions to the checkers. */
+  #connect(replica: Replica): PeerNetwork {
+    const { hub, machine, receives, sends } = this.#parts;
+    const { events } = this.#keyspaces ?? replica;
+    const network = hub.join({
+      address: machine.peerAddress,
+      identity: () => replica.identity(),
+      events: {
+        ...events,
+        received: (messages) => {
+          receives(messages);
+          events.received(messages);
+        },
+      },
+      run: (task) => this.time.run(task),
+    });
+    return {
+      setPeers: (...peers) => network.setPeers(...peers),
+      send: (to, messages) => network.send(to, sends?.(messages) ?? messages),
+      hello: (address, timeoutMs) => network.hello(address, timeoutMs),
+      snapshotSource: (from) => network.snapshotSource(from),
+    };
   }
 
   #serve(replica: Replica): void {
@@ -356,15 +403,4 @@ export class Process {
       layout,
     });
   }
-}
-
-/** The peer events of a replica, with a check of each message that it receives. */
-function eventsOf({ events }: Replica, { receives }: Pick<ProcessParts, "receives">): PeerEvents {
-  return {
-    ...events,
-    received: (messages) => {
-      receives(messages);
-      events.received(messages);
-    },
-  };
 }

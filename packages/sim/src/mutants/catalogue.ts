@@ -1,5 +1,6 @@
 import { BACKUP_MUTANTS } from "./backup-mutants.ts";
 import { BANK_MUTANTS } from "./bank-mutants.ts";
+import { KEYSPACE_MUTANTS } from "./keyspace-mutants.ts";
 import type { Mutant } from "./mutant.ts";
 
 /** Clusters whose nodes often change their addresses. */
@@ -548,4 +549,5 @@ export const MUTANTS: readonly Mutant[] = [
     focus: { ...focus, workload: { ...focus?.workload, bankClients: 0 } },
   })),
   ...BANK_MUTANTS,
+  ...KEYSPACE_MUTANTS,
 ];

@@ -16,6 +16,8 @@ export interface Mutant {
   readonly seeds: number;
   /** Options for bugs that random plans reach too rarely. */
   readonly focus?: PlanFocus;
+  /** Whether its runs have named keyspaces. */
+  readonly hasKeyspaces?: boolean;
   /** Whether it is detected so quickly that each run of the slow tests can check it. */
   readonly quick?: boolean;
 }

@@ -38,6 +38,16 @@ export const FAULT_KINDS = [
   "pauseHealing",
   /** The target of the backup refuses requests for a while, or loses objects. */
   "backupTarget",
+  /** An operator creates, updates, drops or restores a keyspace. */
+  "keyspaceRequest",
+  /** An operator drains a node, or ends that. */
+  "drain",
+  /** Files of one keyspace on one node, or its copy of the catalogue, change or disappear. */
+  "keyspaceDamage",
+  /** For a while, the reports of a node's replicas do not arrive, but its other messages do. */
+  "lostReports",
+  /** A machine never starts again. */
+  "death",
 ] as const;
 
 export type FaultKind = (typeof FAULT_KINDS)[number];
@@ -72,6 +82,10 @@ export interface Plan {
   readonly deadAfterMs: Millis;
   /** Whether the nodes have zones, and the leader should be in one of them. */
   readonly hasLeaderZone: boolean;
+  /** The number of names of keyspaces, besides `default`. */
+  readonly keyspaces: number;
+  /** The number of zones that the nodes announce, for the placement of keyspaces. */
+  readonly zones: number;
   /** Nodes that are not members at the start. */
   readonly spares: number;
   readonly raft: RaftOptions;
@@ -159,12 +173,22 @@ export function drawPlan(dice: Dice, faultsMs: Millis): Plan {
   const backupTarget = backup.isOn ? every(4, 20) : undefined;
   const bankClients = dice.chance(0.2) ? dice.between(1, 3) : 0;
   const workload = { ...plan.workload, users, bankClients };
-  const allFaults = { ...faults, damage, goBack, absence, pauseHealing, backupTarget };
+  const allFaults = {
+    ...faults,
+    damage,
+    goBack,
+    absence,
+    pauseHealing,
+    backupTarget,
+    ...NO_KEYSPACE_FAULTS,
+  };
   return {
     ...plan,
     standbys,
     deadAfterMs,
     hasLeaderZone,
+    keyspaces: 0,
+    zones: 0,
     addsFormats,
     faults: allFaults,
     workload,
@@ -172,8 +196,22 @@ export function drawPlan(dice: Dice, faultsMs: Millis): Plan {
   };
 }
 
+const NO_KEYSPACE_FAULTS = {
+  keyspaceRequest: undefined,
+  drain: undefined,
+  keyspaceDamage: undefined,
+  lostReports: undefined,
+  death: undefined,
+};
+
 /** Kinds of faults that are drawn last. */
-type LaterFault = "damage" | "goBack" | "absence" | "pauseHealing" | "backupTarget";
+type LaterFault =
+  | "damage"
+  | "goBack"
+  | "absence"
+  | "pauseHealing"
+  | "backupTarget"
+  | keyof typeof NO_KEYSPACE_FAULTS;
 
 function drawBuilds(
   dice: Dice,

@@ -29,6 +29,11 @@ const FAULT_NAMES: Record<FaultKind, string> = {
   absence: "long absences",
   pauseHealing: "pauses of healing",
   backupTarget: "outages of the backup target",
+  keyspaceRequest: "changes of keyspaces",
+  drain: "drains",
+  keyspaceDamage: "damaged keyspaces",
+  lostReports: "lost reports",
+  death: "dead machines",
 };
 
 const THINK_MS_MAX = 20_000;
@@ -43,6 +48,11 @@ export const SIMPLIFICATIONS: readonly Simplification[] = [
     name: `no ${FAULT_NAMES[kind]}`,
     apply: without(kind),
   })),
+  {
+    name: "one keyspace",
+    apply: (plan) => changed(plan, { keyspaces: Math.min(plan.keyspaces, 1) }),
+  },
+  { name: "no zones", apply: (plan) => changed(plan, { zones: 0 }) },
   { name: "no spares", apply: (plan) => changed(plan, { spares: 0 }) },
   { name: "no leader zone", apply: (plan) => changed(plan, { hasLeaderZone: false }) },
   { name: "no standbys", apply: (plan) => changed(plan, { standbys: 0 }) },
@@ -135,7 +145,8 @@ function halfTheCalls(plan: Plan): Plan | undefined {
 }
 
 function fewerNodes(plan: Plan, nodes: number): Plan | undefined {
-  return nodes < 1 || nodes >= plan.nodes ? undefined : { ...plan, nodes };
+  const least = plan.keyspaces > 0 ? 3 : 1;
+  return nodes < least || nodes >= plan.nodes ? undefined : { ...plan, nodes };
 }
 
 /** Reduces the number to one. */

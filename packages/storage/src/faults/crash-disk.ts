@@ -133,9 +133,25 @@ export class CrashDisk {
     this.#root = copy.durableCopy();
   }
 
-  /** Inverts a byte of a file in `directory`, as a bad disk does. Only after a power cut. */
-  flipByte(directory: string): void {
+  /** The names in a directory, without a process. */
+  list(directory: string): readonly string[] {
     const found = this.#root.at(directory);
+    return found instanceof CrashDirectory ? found.names() : [];
+  }
+
+  /** Removes a file or a directory durably. Only after a power cut. */
+  remove(path: string): void {
+    const at = path.lastIndexOf("/") + 1;
+    const parent = this.#root.at(path.slice(0, at));
+    if (!(parent instanceof CrashDirectory)) return;
+    parent.change([[path.slice(at), undefined]]);
+    parent.makeDurable(parent.changes);
+  }
+
+  /** Inverts a byte of a file, or of any file in a directory, as a bad disk does. Only after a power cut. */
+  flipByte(path: string): void {
+    const found = this.#root.at(path);
+    if (found instanceof TornContent) found.flipByte(this.#random);
     if (!(found instanceof CrashDirectory)) return;
     const files = found.names().map((name) => found.get(name));
     const file = files[below(this.#random, files.length)];
