@@ -5,6 +5,9 @@ import { EtcdctlSide } from "./etcdctl/compare-case.ts";
 import { isRun, nameOf } from "./etcdctl/etcdctl-case.ts";
 import { type StorePair, startPair } from "./stores/store-pair.ts";
 
+/** The cases that list or change the members: see {@link StorePair.isKeyspace}. */
+const OF_MEMBERS = /^member | --cluster/;
+
 /** A new node of etcd and one of Holdfast, both used with etcdctl. */
 export class EtcdctlPair implements AsyncDisposable {
   readonly etcd: EtcdctlSide;
@@ -19,7 +22,7 @@ export class EtcdctlPair implements AsyncDisposable {
     const { endpoints, peers } = etcd;
     this.etcd = new EtcdctlSide({ endpoints, peers, directory: directories[0].path });
     this.holdfast = new EtcdctlSide({
-      endpoints: holdfast.endpoints,
+      endpoints: pair.endpoints,
       peers: holdfast.nodes.map(({ peer }) => peer),
       directory: directories[1].path,
     });
@@ -31,19 +34,21 @@ export class EtcdctlPair implements AsyncDisposable {
   }
 }
 
-export async function startEtcdctlPair(): Promise<EtcdctlPair> {
+export async function startEtcdctlPair(isKeyspace = false): Promise<EtcdctlPair> {
   const directories = await Promise.all([temporaryDirectory(), temporaryDirectory()]);
-  return new EtcdctlPair(await startPair(1), directories);
+  return new EtcdctlPair(await startPair(1, isKeyspace), directories);
 }
 
 /**
  * Runs all cases against both stores and prints the differences. Resolves with whether there were
  * none.
  */
-export async function compareCommands(): Promise<boolean> {
-  await using pair = await startEtcdctlPair();
+export async function compareCommands(isKeyspace = false): Promise<boolean> {
+  await using pair = await startEtcdctlPair(isKeyspace);
   let different = 0;
-  const cases = ETCDCTL_CASES.filter(isRun);
+  const cases = ETCDCTL_CASES.filter(
+    (one) => isRun(one) && !(isKeyspace && OF_MEMBERS.test(nameOf(one))),
+  );
   for (const one of cases) {
     const [etcd, holdfast] = await Promise.all([pair.etcd.run(one), pair.holdfast.run(one)]);
     if (isDeepStrictEqual(etcd, holdfast)) continue;

@@ -60,8 +60,9 @@ export async function compareRequests(
   let state: StoreState = { revision: 1, compacted: 0, nodes: pair.nodes };
   let at = 0;
   while (at < requests && differences.length < differencesMax) {
-    at += 1;
     const asked = drawRequest(random, state);
+    if (pair.isKeyspace && asked.method.startsWith("Member")) continue;
+    at += 1;
     const node = below(random, pair.nodes);
     const [etcd, holdfast] = await Promise.all([
       pair.etcd.call(asked, node),

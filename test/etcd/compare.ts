@@ -7,7 +7,7 @@ import { describeReport } from "./describe-report.ts";
 import { buildEtcdTools, hasPinnedEtcd } from "./etcd-tools.ts";
 import { startPair } from "./stores/store-pair.ts";
 
-const USAGE = `npm run compare -- [--requests N] [--watches N] [--users N] [--etcdctl] [--seed S] [--nodes N] [--differences N]
+const USAGE = `npm run compare -- [--requests N] [--watches N] [--users N] [--etcdctl] [--keyspace] [--seed S] [--nodes N] [--differences N]
 
   --requests N     number of random requests
   --watches N      number of random steps with writes and watches
@@ -15,6 +15,8 @@ const USAGE = `npm run compare -- [--requests N] [--watches N] [--users N] [--et
   --etcdctl        run all commands of etcdctl
                    (default: 20000 requests, 2000 steps with watches, 5000 requests of users, and etcdctl,
                    each on new clusters)
+  --keyspace       use a named keyspace, through nodes that hold none of its replicas;
+                   without the requests that list or change members
   --seed S         seed of the random numbers (default: from the clock; printed)
   --nodes N        nodes of each cluster, except for users and etcdctl (default 1)
   --differences N  stop after this many different responses (default 1)`;
@@ -29,6 +31,7 @@ interface Plan {
   readonly watches: number;
   readonly users: number;
   readonly etcdctl: boolean;
+  readonly keyspace: boolean;
   readonly seed: number;
   readonly nodes: number;
   readonly differencesMax: number;
@@ -44,14 +47,16 @@ export async function main(args: readonly string[]): Promise<number> {
   const { requests, watches, users, etcdctl } = plan;
   const isBuilt = await buildEtcdTools();
   if (!isBuilt) show("Go is not installed: comparing with the etcd on the PATH");
-  show(`seed ${plan.seed}, ${plan.nodes} nodes of each`);
+  show(
+    `seed ${plan.seed}, ${plan.nodes} nodes of each${plan.keyspace ? ", forwarding to a keyspace" : ""}`,
+  );
   let isEqual = true;
   if (requests > 0) isEqual = (await timed(() => compareAllRequests(plan))) && isEqual;
   if (watches > 0) isEqual = (await timed(() => compareAllWatches(plan))) && isEqual;
   if (users > 0 && !hasPinnedEtcd())
     show("users are only compared with the pinned release of etcd");
   else if (users > 0) isEqual = (await timed(() => compareAllUsers(plan))) && isEqual;
-  if (etcdctl) isEqual = (await timed(compareCommands)) && isEqual;
+  if (etcdctl) isEqual = (await timed(() => compareCommands(plan.keyspace))) && isEqual;
   return isEqual ? 0 : 1;
 }
 
@@ -64,6 +69,7 @@ function planOf(args: readonly string[]): Plan | undefined {
       watches: { type: "string" },
       users: { type: "string" },
       etcdctl: { type: "boolean", default: false },
+      keyspace: { type: "boolean", default: false },
       seed: { type: "string", default: String(Date.now() % 2 ** 31) },
       nodes: { type: "string", default: "1" },
       differences: { type: "string", default: "1" },
@@ -82,18 +88,18 @@ function planOf(args: readonly string[]): Plan | undefined {
   };
   const isUsable = Object.values(plan).every((value) => Number.isSafeInteger(value) && value >= 0);
   if (given.help || !isUsable || plan.nodes < 1) return undefined;
-  return { ...plan, etcdctl: given.etcdctl || isAll };
+  return { ...plan, keyspace: given.keyspace, etcdctl: given.etcdctl || isAll };
 }
 
 async function compareAllRequests(plan: Plan): Promise<boolean> {
-  await using pair = await startPair(plan.nodes);
+  await using pair = await startPair(plan.nodes, plan.keyspace);
   const report = await compareRequests(pair, plan);
   show(describeReport(report));
   return report.differences.length === 0;
 }
 
-async function compareAllWatches({ nodes, seed, watches }: Plan): Promise<boolean> {
-  await using pair = await startPair(nodes);
+async function compareAllWatches({ nodes, seed, watches, keyspace }: Plan): Promise<boolean> {
+  await using pair = await startPair(nodes, keyspace);
   try {
     const report = await compareWatches(pair, { seed, steps: watches });
     show(`watches: ${JSON.stringify(report)}, all received the same events`);
@@ -104,8 +110,8 @@ async function compareAllWatches({ nodes, seed, watches }: Plan): Promise<boolea
   }
 }
 
-async function compareAllUsers({ seed, users }: Plan): Promise<boolean> {
-  await using pair = await startPair(1);
+async function compareAllUsers({ seed, users, keyspace }: Plan): Promise<boolean> {
+  await using pair = await startPair(1, keyspace);
   const { differences, requests, refused } = await compareUsers(pair, { seed, requests: users });
   for (const difference of differences) show(JSON.stringify(difference));
   show(`users: ${requests} requests, ${refused} refused, ${differences.length} differences`);
