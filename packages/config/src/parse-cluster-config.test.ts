@@ -174,6 +174,16 @@ test.each([
     says: /nodes\[0\]\.listen\.peer: expected a port of its own, found 127\.0\.0\.1:1002/,
   },
   {
+    wrong: "one port for two keyspaces",
+    text: file({ nodes: [N1.replace("data:", "keyspacePorts: { a: 7, b: 7 }, data:")] }),
+    says: /nodes\[0\]\.keyspacePorts\.b: expected a port of its own, found 7/,
+  },
+  {
+    wrong: "a port for the keyspace default",
+    text: file({ nodes: [N1.replace("data:", "keyspacePorts: { default: 7 }, data:")] }),
+    says: /keyspacePorts\.default: expected names of keyspaces other than default/,
+  },
+  {
     wrong: "an unknown key",
     text: file({ raft: "{ heartbeatMS: 100 }" }),
     says: 'demo.yaml:2: raft.heartbeatMS: expected only the fields heartbeatMs, electionTimeoutMs, leaderZone, found "heartbeatMS" (did you mean heartbeatMs?)',

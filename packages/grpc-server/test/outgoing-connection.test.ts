@@ -67,6 +67,31 @@ describe("with Node's HTTP/2 server", () => {
     stream.pipe(stream);
   }
 
+  test("a relayed call gets only one window more than its caller has consumed", async () => {
+    const connection = await connectTo(echo);
+    let bytes = 0;
+    const ignore = (): void => undefined;
+    const received = ({ length }: Buffer): void => {
+      bytes += length;
+    };
+    const call = connection.relay("/test.Echo/Echo", {
+      headers: [],
+      received,
+      trailers: ignore,
+      unserved: ignore,
+      ended: ignore,
+    });
+    call.write(Buffer.alloc(MIB));
+    for (const windows of [1, 2]) {
+      const other = callOn(connection);
+      other.write(Buffer.alloc(MIB));
+      other.end();
+      await other.ended;
+      expect(bytes).toBe(windows * OPTIONS.streamWindowBytes);
+      call.consumed(OPTIONS.streamWindowBytes);
+    }
+  });
+
   test.each([4_000, 65_535, MIB])(
     "two calls exchange messages that exceed the server's window of %i bytes",
     async (initialWindowSize) => {

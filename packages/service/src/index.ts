@@ -17,7 +17,6 @@ export { type HealthFinding, HealthService } from "./health-service.ts";
 export {
   confirmRoot,
   type Identity,
-  InvalidTokenError,
   identityProblem,
   rootProblem,
 } from "./identity.ts";

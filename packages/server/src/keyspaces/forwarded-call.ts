@@ -26,11 +26,10 @@ const TIMEOUT_MS_MAX = 99_999_999;
 
 /** Whether another replica may run a unary call again, because its own has left and a second run changes nothing. */
 export function mayRepeat(path: string, { request }: RoutedCall, failure: CallStatus): boolean {
-  if (failure !== CONNECTION_LOST && failure.details !== STOPPED.details) return false;
-  // A second claim with the same lease takes the first one over.
-  return (
-    READS.test(path) || (CLAIMS.test(path) && Number((request as { lease: string }).lease) !== 0)
-  );
+  const hasStopped = failure.details === STOPPED.details;
+  if (READS.test(path)) return hasStopped || failure === CONNECTION_LOST;
+  // A second claim with the same lease takes the first one over. After a lost connection, the first call may still run.
+  return hasStopped && CLAIMS.test(path) && Number((request as { lease: string }).lease) !== 0;
 }
 
 /** Passes the requests of a client's call to another node, and the responses back. Each side waits for the other. */

@@ -35,6 +35,7 @@ export class Forwarder {
   readonly #routes = new Map<string, readonly string[]>();
   readonly #calls = new Map<ForwardedCall, Promise<unknown>>();
   #isDraining = false;
+  #isStopped = false;
 
   constructor(node: ClientServices, keyspaces: Keyspaces, local: LocalKeyspaces) {
     this.#node = node;
@@ -66,6 +67,7 @@ export class Forwarder {
   }
 
   stop(): void {
+    this.#isStopped = true;
     for (const { connection } of this.#open) connection.close();
   }
 
@@ -132,7 +134,7 @@ export class Forwarder {
     const key = `${keyspace} ${node}`;
     const known = this.#links.get(key);
     if (known?.connection.isClosed === false) return known;
-    const socket = this.#node.dialForwarding?.(node);
+    const socket = this.#isStopped ? undefined : this.#node.dialForwarding?.(node);
     if (socket === undefined) return undefined;
     const link = new ForwardingLink(node, socket);
     this.#links.set(key, link);

@@ -4,7 +4,7 @@ import type { Authorization, AuthorizedCall, CallStatus } from "@holdfast/grpc-s
 import type { LocalKeyspace } from "@holdfast/keyspaces";
 import { statusOfError } from "@holdfast/protocol";
 import { NoLeaderError } from "@holdfast/replica";
-import { InvalidTokenError, rootProblem } from "@holdfast/service";
+import { rootProblem } from "@holdfast/service";
 import type { ClientServices } from "../client-services.ts";
 
 /** The methods that act only on their keyspace. A new method of `Cluster` or `Admin` is refused until it is listed here. */
@@ -38,11 +38,15 @@ export class KeyspaceAccess {
   restrict(own: Authorization): Authorization {
     return (path, call) => {
       if (!OF_A_KEYSPACE.test(path)) return OF_THE_CLUSTER;
-      const verdict = own(path, call);
-      if (RULES[path] === "anyone") return verdict;
-      return verdict instanceof Promise
-        ? verdict.then((refusal) => refusal ?? this.#admit(call))
-        : (verdict ?? this.#admit(call));
+      if (RULES[path] === "anyone") return own(path, call);
+      const decide = (): Verdict => {
+        const verdict = own(path, call);
+        if (!(verdict instanceof Promise)) return verdict ?? this.checkSetUp(call);
+        return verdict.then((refusal) => refusal ?? this.checkSetUp(call));
+      };
+      const isOpen = this.#hasCaughtUp && this.#node.replica.auth?.isEnabled === false;
+      if (isOpen || this.#local.replica.auth?.isEnabled) return decide();
+      return this.#catchUp(call).then((refusal) => refusal ?? decide());
     };
   }
 
@@ -56,29 +60,16 @@ export class KeyspaceAccess {
     return statusOfError(rootProblem(replica.auth, identity));
   }
 
-  #admit(call: AuthorizedCall): Verdict {
-    if (this.#local.replica.auth?.isEnabled) return undefined;
-    if (this.#hasCaughtUp && this.#node.replica.auth?.isEnabled === false) return undefined;
-    return this.#admitLater(call);
-  }
-
-  async #admitLater(call: AuthorizedCall): Promise<CallStatus | undefined> {
+  /** Learns the latest users of both keyspaces, before the first call and before a refusal. */
+  async #catchUp(call: AuthorizedCall): Promise<CallStatus | undefined> {
     const { replica, calls, authenticator } = this.#node;
-    await authenticator.verifyJwt(call);
     if (!this.#hasCaughtUp || this.checkSetUp(call) !== undefined) {
-      await replica
-        .barrier(calls.call({ timeoutMs: CATCH_UP_MS, requireLeader: false }))
-        .catch(() => undefined);
-      await authenticator.verifyJwt(call);
+      const briefly = calls.call({ timeoutMs: CATCH_UP_MS, requireLeader: false });
+      await Promise.allSettled([replica.barrier(briefly), this.#local.replica.barrier(briefly)]);
     }
-    if (replica.auth === undefined || !replica.status().hasJoined) {
-      return statusOfError(
-        new NoLeaderError("this node does not know the users of the cluster yet"),
-      );
-    }
-    this.#hasCaughtUp = true;
-    // The keyspace has not checked this call against users that it got meanwhile.
-    if (this.#local.replica.auth?.isEnabled) return statusOfError(new InvalidTokenError());
-    return this.checkSetUp(call);
+    await authenticator.verifyJwt(call);
+    this.#hasCaughtUp = replica.auth !== undefined && replica.status().hasJoined;
+    if (this.#hasCaughtUp) return undefined;
+    return statusOfError(new NoLeaderError("this node does not know the users of the cluster yet"));
   }
 }

@@ -1,10 +1,11 @@
 import { runFuzz } from "@holdfast/base/fuzz";
 import { test } from "vitest";
+import { ORIGIN_TARGETS } from "./forwarded-headers.fuzz.ts";
 import { JSON_TARGETS } from "./json-sequence.fuzz.ts";
 
 const SEED = 1;
 
-test.for(JSON_TARGETS)("$name", async (target) => {
+test.for([...JSON_TARGETS, ...ORIGIN_TARGETS])("$name", async (target) => {
   await runFuzz(target, {
     seed: SEED,
     inputCount: target.inputCount,

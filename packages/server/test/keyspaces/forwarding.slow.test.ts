@@ -1,0 +1,245 @@
+import { status } from "@grpc/grpc-js";
+import { eventually } from "@holdfast/testkit";
+import { describe, expect, test } from "vitest";
+import { type Answer, bytes, openEdge } from "../open-edge.ts";
+import { commands, OPEN, put, resultsOf, SESSION } from "../session-call.ts";
+import { choose, clientAt, patiently, startFourNodes, type TestClient } from "./four-nodes.ts";
+
+const cluster = await startFourNodes();
+const { keyspaces, create, holder, forwarder } = cluster;
+const [shop] = await Promise.all([create("shop"), create("ported")]);
+const START = { start: { protocol: 1, session_id: SESSION } };
+const MIB = "x".repeat(1024 * 1024);
+
+function post(address: string, path: string, body: object, headers = {}): Promise<Response> {
+  return fetch(`http://${address}${path}`, { method: "POST", body: JSON.stringify(body), headers });
+}
+
+/** Takes a lock, and lets a second call wait for it. */
+async function contend(client: TestClient, name: string, signal?: AbortSignal) {
+  const lock = async () => {
+    const { ID: lease } = await client.call("Lease/LeaseGrant", { TTL: 600 });
+    return client.call("Lock/Lock", { name: bytes(name), lease }, signal);
+  };
+  const range = { key: bytes(`${name}/`), range_end: bytes(`${name}0`) };
+  const claims = async () => (await client.call("KV/Range", range)).kvs.length;
+  const { key } = await lock();
+  const waiting = lock().catch((failure) => failure);
+  await eventually(async () => (await claims()) === 2);
+  return { key, waiting, claims };
+}
+
+describe.each(["holder", "forwarder"] as const)("through the %s", (role) => {
+  const address = cluster[role];
+
+  test("metadata chooses a keyspace with its own keys", async () => {
+    const { header } = await clientAt(address, choose("shop")).put(role, "1");
+    expect(header.cluster_id).toBe(String(shop.id));
+    expect(await clientAt(address, choose("shop")).get(role)).toBe("1");
+    for (const other of [{}, choose("default"), choose("ported")])
+      expect(await clientAt(address, other).get(role)).toBeUndefined();
+  });
+
+  test("an unknown or invalid name is refused", async () => {
+    const client = clientAt(address, choose("none"));
+    for (const failure of [
+      await client.put("a").catch((one) => one),
+      await client.open("Session/Open", START).ended,
+    ]) {
+      expect(failure.code).toBe(status.NOT_FOUND);
+      expect(failure.metadata.get("holdfast-code")).toEqual(["KEYSPACE_NOT_FOUND"]);
+    }
+    for (const name of ["", "../a"])
+      await expect(clientAt(address, choose(name)).put("a")).rejects.toThrow("not a valid name");
+  });
+
+  test("a session writes, a watch sees it, and both ends of a stream pass", async () => {
+    await create(role);
+    const client = clientAt(address, choose(role));
+    const watch = await client.watch("a");
+    const session = client.open("Session/Open", START);
+    expect((await session.next()).started.endpoints.sort()).toEqual(
+      cluster.config.nodes
+        .slice(0, 3)
+        .map((node) => node.client)
+        .sort(),
+    );
+    const results = async (): Promise<Answer> => {
+      const reply = await session.next();
+      return reply?.started ? results() : reply && resultsOf(reply);
+    };
+    session.stream.write({ request: { commands: commands(1, OPEN) } });
+    await results();
+    session.stream.end({ request: { commands: commands(2, put("a", MIB)) } });
+    expect(await results()).toMatchObject([{ kind: "put" }]);
+    expect(await results()).toBeUndefined();
+    expect((await watch.next()).events[0].kv.value).toHaveLength(MIB.length);
+
+    await keyspaces.drop(role, patiently());
+    await expect(watch.next()).rejects.toThrow(`NOT_FOUND: the keyspace "${role}" was dropped`);
+    await create(role);
+    expect(await client.get("a")).toBeUndefined();
+    await keyspaces.drop(role, patiently());
+  });
+
+  test("a cancelled call ends on the replica", async () => {
+    const cancel = new AbortController();
+    const { claims } = await contend(clientAt(address, choose("shop")), role, cancel.signal);
+    cancel.abort();
+    await eventually(async () => (await claims()) === 1);
+  });
+
+  test("the member list has real addresses, and nodes and members are out of reach", async () => {
+    const client = clientAt(address, choose("shop"));
+    const { members } = await client.call("Cluster/MemberList");
+    expect(
+      members.map((one: Answer) => [one.name, ...one.peerURLs, ...one.clientURLs]).sort(),
+    ).toEqual(
+      cluster.config.nodes
+        .slice(0, 3)
+        .map((node) => [node.id, `http://${node.peer}`, `http://${node.client}`]),
+    );
+    for (const method of [
+      "Cluster/MemberAdd",
+      "Cluster/MemberRemove",
+      "Admin/ChangeMembership",
+      "Admin/StopNode",
+      "Admin/GetClusterFile",
+    ]) {
+      await expect(client.call(method)).rejects.toThrow("concerns the whole cluster");
+    }
+  });
+
+  test("a keyspace's own port leads nowhere else", async () => {
+    const port = cluster.ported[role];
+    const client = clientAt(port);
+    await client.put("port", role);
+    expect(await clientAt(address, choose("ported")).get("port")).toBe(role);
+    const { started } = await client.open("Session/Open", START).next();
+    const shown = [
+      [...started.endpoints, started.leader_endpoint || port],
+      (await client.call("Admin/ListMembers")).members.map((one: Answer) => one.client_address),
+      (await client.call("Cluster/MemberList")).members.map(
+        (one: Answer) => new URL(one.clientURLs).host,
+      ),
+    ];
+    for (const list of shown) expect(new Set(list)).toEqual(new Set([cluster.ported.holder, port]));
+    await expect(clientAt(port, choose("default")).get("a")).rejects.toThrow('chooses "ported"');
+    expect(await (await post(port, "/v3/kv/range", { key: btoa("port") })).json()).toMatchObject({
+      count: "1",
+    });
+    for (const path of ["/events", "/faults", "/metrics", "/console/node"])
+      expect((await fetch(`http://${port}${path}`)).status).toBe(404);
+  });
+
+  test("the JSON gateway and the health checks take the header", async () => {
+    const key = btoa(`json ${role}`);
+    await post(address, "/v3/kv/put", { key, value: btoa("1") }, choose("shop"));
+    expect(await clientAt(address, choose("shop")).get(atob(key))).toBe("1");
+    const renewed = await post(address, "/v3/lease/keepalive", { ID: 7 }, choose("shop"));
+    expect(await renewed.json()).toMatchObject({
+      result: { header: { cluster_id: String(shop.id) } },
+    });
+    expect((await post(address, "/v3/kv/put", { key }, choose("none"))).status).toBe(404);
+
+    const health = async (name: string) =>
+      (await fetch(`http://${address}/health`, { headers: choose(name) })).status;
+    const alarm = (action: string) =>
+      clientAt(address, choose("shop")).call("Maintenance/Alarm", {
+        action,
+        alarm: "NOSPACE",
+        memberID: 1,
+      });
+    await alarm("ACTIVATE");
+    await eventually(async () => (await health("shop")) === 503);
+    expect(await Promise.all(["default", "ported", "none"].map(health))).toEqual([200, 200, 404]);
+    await alarm("DEACTIVATE");
+  });
+});
+
+test("a node without keyspaces refuses the choice of one", async () => {
+  const { target, url } = await openEdge();
+  await expect(clientAt(target, choose("shop")).put("a")).rejects.toThrow(
+    'NOT_FOUND: there is no keyspace "shop"',
+  );
+  expect((await fetch(`${url}/health`, { headers: choose("shop") })).status).toBe(404);
+  expect(await clientAt(target, choose("default")).get("a")).toBeUndefined();
+});
+
+test("large answers pass while another client does not read, and that client misses nothing", async () => {
+  const client = clientAt(forwarder, choose("shop"));
+  const range = { key: bytes("large/"), range_end: bytes("large0") };
+  const slow = clientAt(forwarder, choose("shop")).open("Watch/Watch", { create_request: range });
+  await slow.next();
+  const large = MIB.slice(0, 300_000);
+  const keys = Array.from({ length: 20 }, (_, at) => `large/${at}`);
+  for (const key of keys) await client.put(key, large);
+  const { kvs } = await client.call("KV/Range", range);
+  expect(kvs.filter(({ value }: Answer) => String(value) === large)).toHaveLength(keys.length);
+  const seen: string[] = [];
+  while (seen.length < keys.length)
+    seen.push(...(await slow.next()).events.map(({ kv }: Answer) => String(kv.key)));
+  expect(seen).toEqual(keys);
+  await keyspaces.drop("shop", patiently());
+});
+
+test("metadata above the limit fails only its own call", async () => {
+  const large = clientAt(forwarder, { ...choose("ported"), token: "x".repeat(30_000) });
+  await expect(large.get("a")).rejects.toThrow("may have at most 24576 bytes");
+});
+
+test("after a lost connection, a node repeats a read, but not a write", async () => {
+  await create("cut");
+  const client = clientAt(forwarder, choose("cut"));
+  await client.put("count");
+  const direct = clientAt(holder, choose("cut"));
+  const version = async () =>
+    (await direct.call("KV/Range", { key: bytes("count") })).kvs[0].version;
+  const faults = `http://${forwarder}/faults`;
+  const body = JSON.stringify({ links: { "*": { receive: { blocked: true } } } });
+  await fetch(faults, { method: "PUT", body, headers: { "content-type": "application/json" } });
+  const write = client.put("count").catch((failure) => failure);
+  const read = client.get("count");
+  expect((await write).details).toContain("possibly due to connection lost");
+  await fetch(faults, { method: "DELETE" });
+  expect(await read).toBe("");
+  expect(await version()).toBe("2");
+  await keyspaces.drop("cut", patiently());
+});
+
+test("no request fails and no write repeats while a replica moves and the leader's node stops", async () => {
+  const clients = [holder, forwarder].map((address) => clientAt(address, choose("ported")));
+  const [client] = clients as [TestClient];
+  const watch = await client.watch("count");
+  const lock = await contend(client, "moved");
+  let isDone = false;
+  let writes = 0;
+  const load = Promise.all(
+    [...clients, ...clients].map(async (one) => {
+      for (; !isDone; writes++) await Promise.all([one.put("count"), one.get("count")]);
+    }),
+  );
+  await keyspaces.drain("n4", false, patiently());
+  await keyspaces.drain("n1", true, patiently());
+  await eventually(() => cluster.nodes[0]?.keyspaces.local("ported") === undefined);
+  await expect(async () => {
+    while (await watch.next());
+  }).rejects.toThrow("UNAVAILABLE");
+  // The clients' own nodes must stay.
+  const leader = await eventually(async () => {
+    const name = keyspaces.list().find((one) => one.name === "ported")?.leader;
+    if (name !== "n4") return name !== "n1" && name;
+    await client.call("Admin/MoveLeader");
+    return false;
+  });
+  await cluster.nodes.find(({ replica }) => replica.status().name === leader)?.stop();
+  isDone = true;
+  await load;
+
+  expect((await client.call("KV/Range", { key: bytes("count") })).kvs[0].version).toBe(
+    String(writes),
+  );
+  expect((await (await client.watch("count", 1)).next()).events[0].kv.version).toBe("1");
+  await client.call("Lock/Unlock", { key: lock.key });
+  expect(await lock.waiting).toHaveProperty("key");
+});
