@@ -4,7 +4,7 @@ import { compareRequests } from "./compare-requests.ts";
 import { compareUsers } from "./compare-users.ts";
 import { compareWatches } from "./compare-watches.ts";
 import { describeReport } from "./describe-report.ts";
-import { hasPinnedEtcd } from "./etcd-tools.ts";
+import { etcdctl, hasPinnedEtcd } from "./etcd-tools.ts";
 import { startPair } from "./stores/store-pair.ts";
 
 /** `npm run test:soak` makes more requests. `npm run compare` makes any number. */
@@ -40,4 +40,25 @@ test("random users with random permissions get the same responses as in etcd", a
 
   expect(report.differences).toEqual([]);
   expect(report.refused).toBeGreaterThan(REQUESTS / 5);
+});
+
+test("a forwarded keyspace responds like etcd, and etcdctl reaches it as a bound user", async () => {
+  await using pair = await startPair(1, true);
+
+  const report = await compareRequests(pair, { seed: 20_263, requests: REQUESTS / 4 });
+  expect(report.differences, describeReport(report)).toEqual([]);
+
+  const users = ["root", "alice"].flatMap((name) => [
+    `user add ${name}:secret`,
+    `user grant-role ${name} root`,
+  ]);
+  for (const line of ["put bound yes", ...users, "auth enable"])
+    await etcdctl(pair, line.split(" "));
+  await using store = await pair.clusters.holdfast.connect();
+  await store.keyspaces.update("compared", { users: ["alice"] });
+  const sharedPort = { endpoints: pair.clusters.holdfast.endpoints.slice(-1) };
+  expect(await etcdctl(sharedPort, ["get", "bound", "--user=alice:secret"])).toMatchObject({
+    stdout: "bound\nyes\n",
+  });
+  expect(await etcdctl(sharedPort, ["get", "bound"])).toMatchObject({ code: 0, stdout: "" });
 });

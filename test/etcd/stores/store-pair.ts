@@ -52,7 +52,7 @@ async function startKeyspace(forwarders: number): Promise<Cluster> {
     await cluster.start();
     await using store = await cluster.connect();
     for (const id of ids) await store.keyspaces.drain(id);
-    await store.keyspaces.create(KEYSPACE);
+    await store.keyspaces.create(KEYSPACE, { timeoutMs: 30_000 });
     await eventually(async () => {
       const { health, members } = await store.keyspaces.describe(KEYSPACE);
       return health === "healthy" && members.every(({ node }) => !ids.includes(node));
