@@ -1,4 +1,4 @@
-// Follows the README and the tutorial as a reader does. Only the ports and the working directory differ.
+// Follows the README, the tutorial and the start of a guide as a reader does. Only the ports and the directory differ.
 import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { mkdir, symlink, writeFile } from "node:fs/promises";
@@ -25,7 +25,19 @@ interface Step {
 
 const read = (path: string) => readFileSync(join(ROOT, path), "utf8");
 
-describe.each(["README.md", "docs/tutorial.md"])("%s", (page) => {
+const PAGES = {
+  "README.md": read("README.md"),
+  "docs/tutorial.md": read("docs/tutorial.md"),
+  // The other sections need other clusters.
+  "docs/guides/keyspaces.md": read("docs/guides/keyspaces.md")
+    .split(/^## /m)
+    .filter((section) =>
+      /^(Create a keyspace|Use it from a program|Drop a keyspace)\n/.test(section),
+    )
+    .join(""),
+};
+
+describe.each(Object.entries(PAGES))("%s", (_path, page) => {
   const addresses = new Map<string, string>();
   const withFreePorts = (text: string) =>
     text.replace(ADDRESS, (shown) => addresses.get(shown) ?? "");
@@ -53,7 +65,7 @@ describe.each(["README.md", "docs/tutorial.md"])("%s", (page) => {
   });
 
   // `npm test` is the command that runs this file.
-  const steps = stepsOf(read(page)).filter(({ command }) => command !== "npm test");
+  const steps = stepsOf(page).filter(({ command }) => command !== "npm test");
 
   test.for(steps)("$command", async ({ command, text }, context) => {
     const [program, argument = ""] = command.split(" ");

@@ -1,0 +1,134 @@
+import { connect, type Holdfast } from "@holdfast/client";
+import { type Cluster, eventually, startCluster } from "@holdfast/testkit";
+import { afterAll, beforeAll, expect, test } from "vitest";
+
+const LONG = { timeout: 60_000 };
+const PATIENT = { timeoutMs: 30_000, callTimeoutMs: 30_000 };
+const VOTERS = ["n1", "n2", "n3"];
+const STANDBYS = ["n4", "n5", "n6"];
+const MISSING = { code: "KEYSPACE_NOT_FOUND", outcome: "not-applied" };
+
+let cluster: Cluster;
+let store: Holdfast;
+
+const addressOf = (node = "") => cluster.node(node).client;
+const textIn = async (client: Holdfast, key: string) => (await client.get(key))?.text();
+
+beforeAll(async () => {
+  cluster = await startCluster({
+    nodes: 6,
+    roles: { n4: "standby", n5: "standby", n6: "standby" },
+  });
+  store = await connect(addressOf("n1"), PATIENT);
+  await eventually(() => store.endpoints.length === 6, { within: LONG.timeout, what: "six members" });
+  for (const node of STANDBYS) await store.keyspaces.drain(node);
+}, 120_000);
+
+afterAll(async () => {
+  await store.close();
+  await cluster.stop();
+});
+
+test("an update changes only the given settings", async () => {
+  const settings = { quotaBytes: 2 ** 33, requestsPerSecond: 900, users: ["ann"] };
+  expect(await store.keyspaces.create("blog", settings)).toMatchObject({
+    name: "blog",
+    replicas: 3,
+    ...settings,
+  });
+
+  await store.keyspaces.update("blog", { requestsPerSecond: 0 });
+
+  expect(await store.keyspaces.list()).toMatchObject([
+    { ...settings, requestsPerSecond: undefined },
+  ]);
+  expect(await store.keyspaces.update("blog", { users: [] })).toMatchObject({ users: [] });
+  await store.keyspaces.drop("blog");
+});
+
+test("an unknown or invalid name never leads to default", async () => {
+  const unknown = store.keyspace("nowhere");
+  await expect(unknown.put("stray", "1")).rejects.toMatchObject(MISSING);
+  await expect(unknown.watch("stray", { from: 1 }).next()).rejects.toMatchObject(MISSING);
+  await expect(cluster.connect({ ...PATIENT, keyspace: "nowhere" })).rejects.toMatchObject(MISSING);
+  for (const name of ["", "Shop", "a/b", "café", "x".repeat(64), undefined as never])
+    expect(() => store.keyspace(name)).toThrow("is not a valid name");
+  await expect(cluster.connect({ keyspace: "" })).rejects.toThrow("is not a valid name");
+  expect(() => store.keyspace("shop", { token: undefined })).toThrow("is undefined");
+  expect(await store.get("stray")).toBeUndefined();
+});
+
+test("callers share a keyspace's client, which closes with its parent", async () => {
+  const parent = await cluster.connect(PATIENT);
+  const first = parent.keyspace("default");
+  expect(parent.keyspace("default")).toBe(first);
+  await first.close();
+  const children = [
+    parent.keyspace("default"),
+    parent.keyspace("default", { priority: "background" }),
+  ];
+  for (const child of children) await child.add("visits", 1);
+
+  await parent.close();
+
+  expect(await textIn(store, "visits")).toBe("2");
+  for (const child of children) await expect(child.get("visits")).rejects.toThrow("was closed");
+  await expect(parent.keyspaces.list()).rejects.toThrow("was closed");
+  expect(() => parent.keyspace("shop")).toThrow("was closed");
+});
+
+test("nothing of a dropped keyspace reaches a new one with its name", LONG, async () => {
+  await store.keyspaces.create("shop");
+  const shop = store.keyspace("shop");
+  await shop.put("old", "1");
+  const lock = await shop.lock("till");
+  await using mirror = await shop.mirror({ prefix: "" });
+  const watch = shop.watch("new");
+  await watch.startRevision;
+  // These reads open connections to the other replicas.
+  for (let read = 0; read < 20; read++) await shop.get("old", { serializable: true });
+
+  await store.keyspaces.drop("shop");
+
+  await expect(watch.next()).rejects.toMatchObject(MISSING);
+  await expect.poll(() => [lock.lost.aborted, mirror.size], LONG).toEqual([true, 0]);
+  await store.keyspaces.create("shop");
+  expect(await shop.put("new", "2")).toMatchObject({ revision: 2 });
+  expect(await shop.get("old", { serializable: true })).toBeUndefined();
+  await mirror.sync();
+  expect([mirror.get("old"), mirror.get("new")?.text()]).toEqual([undefined, "2"]);
+});
+
+test("a client follows when all replicas move, and needs no quorum of default", {
+  timeout: 180_000,
+}, async () => {
+  const shop = store.keyspace("shop");
+  await using watch = shop.watch("count");
+  await watch.startRevision;
+  expect(shop.endpoints.toSorted()).toEqual(VOTERS.map(addressOf).sort());
+  let count = 0;
+  const write = async () => {
+    await shop.add("count", 1);
+    expect((await watch.next()).value?.entry?.text()).toBe(String(++count));
+  };
+  const state = async () => {
+    const { health, members } = await store.keyspaces.describe("shop");
+    return [health, ...members.map(({ node }) => node)].join(" ");
+  };
+
+  for (const node of STANDBYS) await store.keyspaces.drain(node, { undo: true });
+  for (const node of VOTERS) await store.keyspaces.drain(node);
+  while ((await state()) !== "healthy n4 n5 n6") await write();
+  await expect.poll(() => shop.endpoints.toSorted(), LONG).toEqual(STANDBYS.map(addressOf).sort());
+  await Promise.all(VOTERS.map((node) => cluster.kill(node)));
+
+  await write();
+  // The only address that this client was given is dead.
+  const late = store.keyspace("shop", {});
+  expect(await textIn(late, "count")).toBe(String(count));
+  const isAtLeader = async () =>
+    late.endpoint === addressOf((await store.keyspaces.describe("shop")).leader);
+  await expect.poll(isAtLeader, LONG).toBe(true);
+  await using alone = await connect(addressOf("n4"), { ...PATIENT, keyspace: "shop" });
+  expect(await alone.keyspaces.list()).toMatchObject([{ name: "shop" }]);
+});
