@@ -70,6 +70,14 @@ test("the variable chooses a keyspace, and is never ignored", async () => {
   expect(await run("heal pause", env)).toMatchObject(failure(1, /unset HOLDFAST_KEYSPACE/));
 });
 
+test("the status of a keyspace shows its own nodes, and nothing of other keyspaces", async () => {
+  const { stdout } = await run("status --keyspace shop");
+
+  const shown = cluster.nodes.filter(({ client }) => stdout.includes(client));
+  expect(shown.map(({ id }) => id)).toEqual(["n1", "n2", "n3"]);
+  expect(stdout).not.toMatch(/keyspace/i);
+});
+
 test("a node that only a keyspace needs is neither stopped nor removed", LONG, async () => {
   await untilShopIs("healthy");
   await cluster.kill("n1");
@@ -108,7 +116,7 @@ test("drain empties a node", LONG, async () => {
 
 test("the 33rd replica of a node is refused", LONG, async () => {
   const added = Array.from({ length: 30 }, (_, at) => `tenant-${at}`);
-  for (const name of added) await store.keyspaces.create(name);
+  await Promise.all(added.map((name) => store.keyspaces.create(name, { timeoutMs: LONG.timeout })));
 
   expect(await run("keyspace create blog")).toMatchObject(
     failure(3, /TOO_MANY_REPLICAS: .*at most 32 replicas/),

@@ -17,6 +17,7 @@ const CALLS: readonly (readonly [string, object, string])[] = [
   ["etcdserverpb.Watch/Watch", { create_request: { key: "aw==", start_revision: 1 } }, '"aw=="'],
   ["grpc.health.v1.Health/List", {}, '"SERVING"'],
   ["holdfast.v1.Admin/ListMembers", {}, '"name": "n1"'],
+  ["holdfast.v1.Keyspaces/ListKeyspaces", {}, '"confirmed": true'],
   [
     "holdfast.v1.Session/Open",
     { start: { protocol: 1, session_id: btoa("0123456789abcdef") } },

@@ -1,4 +1,6 @@
-import { connect, type Holdfast } from "@holdfast/client";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { AuthEndpoint, connect, type Holdfast, NodeAccess } from "@holdfast/client";
 import { type Cluster, eventually, startCluster } from "@holdfast/testkit";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
@@ -17,10 +19,14 @@ const textIn = async (client: Holdfast, key: string) => (await client.get(key))?
 beforeAll(async () => {
   cluster = await startCluster({
     nodes: 6,
+    audit: { file: "audit.log" },
     roles: { n4: "standby", n5: "standby", n6: "standby" },
   });
   store = await connect(addressOf("n1"), PATIENT);
-  await eventually(() => store.endpoints.length === 6, { within: LONG.timeout, what: "six members" });
+  await eventually(() => store.endpoints.length === 6, {
+    within: LONG.timeout,
+    what: "six members",
+  });
   for (const node of STANDBYS) await store.keyspaces.drain(node);
 }, 120_000);
 
@@ -43,8 +49,46 @@ test("an update changes only the given settings", async () => {
     { ...settings, requestsPerSecond: undefined },
   ]);
   expect(await store.keyspaces.update("blog", { users: [] })).toMatchObject({ users: [] });
-  await store.keyspaces.drop("blog");
+  const audit = async () =>
+    (
+      await Promise.all(cluster.nodes.map(({ data }) => readFile(join(data, "audit.log"), "utf8")))
+    ).join("");
+  await expect.poll(audit, LONG).toMatch(/Keyspaces\/CreateKeyspace.*"blog".*"ann"/);
 });
+
+test(
+  "a tenant has its own credentials, and does not reach default after a drop",
+  LONG,
+  async () => {
+    const ann = { user: "ann", password: "secret" };
+    const call = { timeoutMs: PATIENT.timeoutMs };
+    using auth = new AuthEndpoint(addressOf("n1"), new NodeAccess({ keyspace: "blog" }));
+    for (const user of ["root", "ann"]) {
+      await auth.addUser(user, user === "ann" ? ann.password : undefined, call);
+      await auth.grantRole(user, "root", call);
+    }
+    await auth.enable(call);
+    await store.keyspaces.update("blog", { users: ["ann"] });
+    await using chosen = store.keyspace("blog", ann);
+    await using bound = await connect(addressOf("n1"), { ...PATIENT, ...ann });
+
+    await chosen.put("post", "first");
+    expect(await textIn(bound, "post")).toBe("first");
+    await expect(store.keyspace("blog").get("post")).rejects.toMatchObject({
+      code: "NOT_AUTHENTICATED",
+    });
+
+    await store.keyspaces.drop("blog");
+    await expect.poll(() => bound.get("post").catch((error) => error), LONG).toMatchObject(MISSING);
+    await store.keyspaces.create("blog");
+    await bound.put("post", "second");
+    expect([await textIn(store, "post"), await textIn(chosen, "post")]).toEqual([
+      undefined,
+      "second",
+    ]);
+    await store.keyspaces.drop("blog");
+  },
+);
 
 test("an unknown or invalid name never leads to default", async () => {
   const unknown = store.keyspace("nowhere");

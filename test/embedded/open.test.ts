@@ -150,3 +150,12 @@ test.for<[object, string]>([
   await expect(refused).rejects.toThrow(RequestError);
   await expect(refused).rejects.toThrow(message);
 });
+
+test("a store without a cluster has only the keyspace default", async () => {
+  await using store = await open();
+
+  expect(await store.keyspaces.list()).toEqual([]);
+  await expect(store.keyspaces.create("shop")).rejects.toMatchObject({ code: "TOO_FEW_NODES" });
+  expect(() => store.keyspace("shop")).toThrow("this store has no cluster");
+  await expect(open({ keyspace: "shop" })).rejects.toThrow("keyspace needs config");
+});

@@ -1,3 +1,4 @@
+import { HoldfastError } from "@holdfast/base";
 import type { ClusterAdmin, GrpcKeyspaces, Holdfast } from "@holdfast/client";
 import { endpointsOf, type GivenGlobals, timeoutOf } from "./global-options.ts";
 import type { Terminal } from "./terminal.ts";
@@ -78,4 +79,9 @@ export async function keyspacesAt(
 ): Promise<GrpcKeyspaces> {
   const { connectKeyspaces } = await import("@holdfast/client");
   return connectKeyspaces(endpoints, timeoutMs);
+}
+
+/** Call this before you report a node as down. @throws the failure if it says that the chosen keyspace does not exist */
+export function throwIfKeyspaceMissing(failure: unknown): undefined {
+  if (failure instanceof HoldfastError && failure.code === "KEYSPACE_NOT_FOUND") throw failure;
 }

@@ -1,5 +1,6 @@
 import { buildName } from "@holdfast/base";
 import type { ClusterMember } from "@holdfast/client";
+import { isOfNamedKeyspace } from "../status/ask-cluster.ts";
 import { clusterTolerance, clusterVerdict } from "../status/cluster-verdict.ts";
 import { byteCount } from "../status/status-row.ts";
 import { keyspaceFindings } from "./keyspace-rules.ts";
@@ -18,8 +19,9 @@ const LEADERS_MIN = 5;
 
 /** Returns what an operator should act on, the errors first. */
 export function findingsOf(observation: Observation): readonly Finding[] {
+  const rules = isOfNamedKeyspace(observation.view.nodes) ? KEYSPACE_RULES : RULES;
   const found = [
-    ...RULES.flatMap((rule) => rule(observation)),
+    ...rules.flatMap((rule) => rule(observation)),
     ...observation.nodes.flatMap(nodeFindings),
     ...keyspaceFindings(observation.view),
   ];
@@ -317,6 +319,9 @@ function faults({ nodes }: Observation): readonly Finding[] {
 function namesOf(nodes: readonly { readonly name: string }[]): string {
   return nodes.map(({ name }) => name).join(", ");
 }
+
+/** The other rules use metrics, events and settings of `default`. */
+const KEYSPACE_RULES: readonly Rule[] = [writesRefused, alarms, nodesDown, behind, layout];
 
 const RULES: readonly Rule[] = [
   writesRefused,

@@ -1,5 +1,5 @@
 import type { EndpointStatus } from "@holdfast/client";
-import { keyspacesAt } from "../with-client.ts";
+import { keyspacesAt, throwIfKeyspaceMissing } from "../with-client.ts";
 import type { ClusterView, KnownMembers } from "./cluster-verdict.ts";
 import { membersBehind } from "./members-behind.ts";
 
@@ -44,9 +44,18 @@ async function askAll(
     up.map(({ endpoint }) => endpoint),
     timeoutMs,
   );
+  // A node without a replica of the keyspace returns the status of another node.
+  const shown =
+    known !== undefined && isOfNamedKeyspace(up)
+      ? given.filter(({ endpoint }) =>
+          known.members.some(({ clientAddress }) => clientAddress === endpoint),
+        )
+      : given;
   const others = (known?.members ?? []).filter(
     ({ id, isStarted, clientAddress }) =>
-      isStarted && !endpoints.includes(clientAddress) && up.every((node) => node.memberId !== id),
+      isStarted &&
+      !endpoints.includes(clientAddress) &&
+      shown.every((node) => node.kind === "down" || node.memberId !== id),
   );
   const asked = await Promise.all(others.map(({ clientAddress }) => ask(clientAddress, timeoutMs)));
   const { otherClustersAmong } = await import("@holdfast/client");
@@ -55,7 +64,14 @@ async function askAll(
     const reason = foreign.get(node.endpoint);
     return reason === undefined ? node : { kind: "down", endpoint: node.endpoint, reason };
   });
-  return { nodes: [...given, ...members], known };
+  const nodes = [...shown, ...members];
+  // This machine may reach none of the advertised addresses.
+  return { nodes: nodes.some(({ kind }) => kind === "up") ? nodes : given, known };
+}
+
+/** Whether the statuses describe a named keyspace, which the options, the user or the port have chosen. */
+export function isOfNamedKeyspace(nodes: readonly EndpointStatus[]): boolean {
+  return nodes.some((node) => node.kind === "up" && node.description?.keyspace !== undefined);
 }
 
 /** Returns the members as a quorum confirms them, or as one node knows them. */
@@ -84,7 +100,7 @@ export async function ask(endpoint: string, timeoutMs: number): Promise<Endpoint
   const [status, description] = await Promise.all([
     node.status({ timeoutMs }),
     // Nodes of etcd do not have this method.
-    admin.describe({ timeoutMs }).catch(() => undefined),
+    admin.describe({ timeoutMs }).catch(throwIfKeyspaceMissing),
   ]);
   return status.kind === "up" ? { ...status, description } : status;
 }

@@ -40,8 +40,10 @@ export interface NodeDescription {
   readonly warnings: readonly string[];
   /** Why the node would not work after a restart, such as invalid certificate files. */
   readonly restartProblems: readonly string[];
-  /** Whether the cluster has named keyspaces. */
+  /** Whether the cluster has named keyspaces. Only `default` says so. */
   readonly hasKeyspaces?: boolean;
+  /** The named keyspace that has responded, perhaps from another node. */
+  readonly keyspace?: string | undefined;
 }
 
 export interface NodeDown {

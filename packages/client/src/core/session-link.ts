@@ -361,10 +361,12 @@ export class SessionLink {
   }
 
   #started(attempt: Attempt, reply: StartedReply): void {
-    // The first node of a keyspace's client is any node of the cluster, so the client leaves it at once.
-    const isFirst = this.#route !== undefined && this.#members.length === 0;
-    const toLeaderMs = isFirst ? AT_ONCE_MS : TO_LEADER_MS;
-    const hasNewLeader = this.#learn(reply) || isFirst;
+    // A keyspace's client leaves its first node at once, and also one that only forwards to the replicas.
+    const isDetour =
+      this.#route !== undefined &&
+      (this.#members.length === 0 || !reply.endpoints.includes(attempt.address));
+    const toLeaderMs = isDetour ? AT_ONCE_MS : TO_LEADER_MS;
+    const hasNewLeader = this.#learn(reply) || isDetour;
     this.#health.keepOnly(this.#book.all);
     attempt.degradationLevel = reply.degradationLevel;
     // Nodes send `started` again when the members, the leader, the degradation level or the rate limit have changed.

@@ -25,7 +25,6 @@ import type { FrequentKey, NodeLoad } from "../core/node-load.ts";
 import { RequestError } from "../core/request-error.ts";
 import type { EndpointCall } from "./etcd-endpoint.ts";
 import { failureReason, wasNeverSent } from "./failure-reason.ts";
-import { keyspaceError } from "./keyspace-metadata.ts";
 import { accessError } from "./log-in.ts";
 import { NodeAccess } from "./node-access.ts";
 
@@ -122,6 +121,7 @@ export class AdminEndpoint implements AdminNode {
       warnings: wire.warnings,
       restartProblems: wire.restart_problems,
       hasKeyspaces: wire.has_keyspaces,
+      keyspace: wire.keyspace || undefined,
     };
   }
 
@@ -218,6 +218,7 @@ interface WireNodeDescription {
   readonly warnings: readonly string[];
   readonly restart_problems: readonly string[];
   readonly has_keyspaces: boolean;
+  readonly keyspace: string;
 }
 
 function memberOf(wire: WireAdminMemberRead): ClusterMember {
@@ -281,7 +282,7 @@ export function adminErrorOf(address: string, error: ServiceError | null): Reque
       cause: error,
     });
   }
-  const refusal = keyspaceError(error) ?? accessError(error?.details ?? "", error);
+  const refusal = accessError(error?.details ?? "", error);
   if (refusal !== undefined) return refusal;
   const hasNoAdminService = error?.code === UNIMPLEMENTED;
   const isNotApplied = error !== null && (hasNoAdminService || wasNeverSent(error));

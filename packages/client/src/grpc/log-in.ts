@@ -14,7 +14,7 @@ import { TIMEOUT_MS_MAX } from "../core/call.ts";
 import { invalidArgument, RequestError } from "../core/request-error.ts";
 import { clientArguments } from "./client-arguments.ts";
 import { loadEtcdProtocol } from "./etcd-protocol.ts";
-import { choosing } from "./keyspace-metadata.ts";
+import { choosing, KEYSPACE_HEADER } from "./keyspace-metadata.ts";
 
 /** Who the client is, for clusters with authentication. */
 export type LogInOptions = {
@@ -41,6 +41,8 @@ const INVALID_TOKEN = "etcdserver: invalid auth token";
 /** Each change of users or roles ends the JWTs of etcd. */
 const OLD_TOKEN = "etcdserver: revision of auth store is old";
 const WRONG_PASSWORD = /authentication failed/;
+/** The tokens of a named keyspace begin with its name and its id. */
+const KEYSPACE_PREFIX = /^([\w-]+)~\d+~/;
 
 interface Token {
   /** Empty while authentication is off. */
@@ -58,8 +60,8 @@ export class LogIn {
   readonly #provider: LogInOptions["token"];
   readonly #user: string | undefined;
   readonly #password: string | undefined;
-  /** Each keyspace has its own users and tokens. */
-  readonly #keyspace: string | undefined;
+  /** The chosen keyspace, or that of the first token. After a drop, a bound user must not continue in `default`. */
+  #keyspace: string | undefined;
   /** The newest token. All nodes accept it. */
   #token: Token | undefined;
   /** The log-ins without a response, by address: a node that does not respond must not delay calls to the others. */
@@ -98,6 +100,7 @@ export class LogIn {
             };
             beforeDeadline(this.tokenFor(address, credentials), options.deadline).then((token) => {
               if (token !== "") metadata.set("token", token);
+              if (this.#keyspace !== undefined) metadata.set(KEYSPACE_HEADER, this.#keyspace);
               next(metadata, {
                 onReceiveStatus: (final, pass) => {
                   this.refused(final.details);
@@ -143,6 +146,7 @@ export class LogIn {
     const renewed = this.#authenticate(address, credentials)
       .then((token) => {
         this.#token = token;
+        this.#keyspace ??= KEYSPACE_PREFIX.exec(token.text)?.[1];
         return token.text;
       })
       .finally(() => this.#pending.delete(address));
@@ -204,7 +208,7 @@ export function accessError(details: string, cause?: unknown): RequestError | un
 
 /** When a token expires, in ms on the wall clock. Only tokens of Holdfast say that; others are renewed when a node refuses them. */
 function expiryOf(token: string): number {
-  const [claims = ""] = token.split(".");
+  const [claims = ""] = token.replace(KEYSPACE_PREFIX, "").split(".");
   try {
     const text = Buffer.from(claims, "base64url").toString();
     // A JWT also starts with JSON, but without this field.

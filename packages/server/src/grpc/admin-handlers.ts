@@ -25,8 +25,11 @@ export function adminHandlers({
   stopNode,
   clusterFile,
   load,
-  keyspaces,
+  keyspace,
+  keyspaces: all,
 }: ClientServices): AdminHandlers & UntypedServiceImplementation {
+  // The users of a named keyspace learn nothing about the others.
+  const keyspaces = keyspace === undefined ? all : undefined;
   const method = (name: string): MethodCalls =>
     ledger.method({ service: "holdfast.v1.Admin", method: name, type: "unary" });
   const wireMembers = (members: readonly ClusterMember[]): WireAdminMember[] =>
@@ -77,6 +80,7 @@ export function adminHandlers({
         boot_id: headers.replicaStatus().bootId,
         warnings: [...certificates.warnings()],
         restart_problems: [...certificates.refusals()],
+        keyspace: keyspace?.keyspace.name ?? "",
         has_keyspaces: (keyspaces?.list().length ?? 0) > 0,
       }),
     }),
