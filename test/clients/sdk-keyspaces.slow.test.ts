@@ -1,7 +1,13 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { AuthEndpoint, connect, type Holdfast, NodeAccess } from "@holdfast/client";
-import { type Cluster, eventually, startCluster } from "@holdfast/testkit";
+import {
+  type Cluster,
+  eventually,
+  startCluster,
+  type TemporaryDirectory,
+  temporaryDirectory,
+} from "@holdfast/testkit";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
 const LONG = { timeout: 60_000 };
@@ -10,6 +16,7 @@ const VOTERS = ["n1", "n2", "n3"];
 const STANDBYS = ["n4", "n5", "n6"];
 const MISSING = { code: "KEYSPACE_NOT_FOUND", outcome: "not-applied" };
 
+let directory: TemporaryDirectory;
 let cluster: Cluster;
 let store: Holdfast;
 
@@ -17,9 +24,10 @@ const addressOf = (node = "") => cluster.node(node).client;
 const textIn = async (client: Holdfast, key: string) => (await client.get(key))?.text();
 
 beforeAll(async () => {
+  directory = await temporaryDirectory();
   cluster = await startCluster({
     nodes: 6,
-    audit: { file: "audit.log" },
+    audit: { file: join(directory.path, "audit.log") },
     roles: { n4: "standby", n5: "standby", n6: "standby" },
   });
   store = await connect(addressOf("n1"), PATIENT);
@@ -33,6 +41,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await store.close();
   await cluster.stop();
+  await directory.remove();
 });
 
 test("an update changes only the given settings", async () => {
@@ -49,10 +58,7 @@ test("an update changes only the given settings", async () => {
     { ...settings, requestsPerSecond: undefined },
   ]);
   expect(await store.keyspaces.update("blog", { users: [] })).toMatchObject({ users: [] });
-  const audit = async () =>
-    (
-      await Promise.all(cluster.nodes.map(({ data }) => readFile(join(data, "audit.log"), "utf8")))
-    ).join("");
+  const audit = () => readFile(join(directory.path, "audit.log"), "utf8");
   await expect.poll(audit, LONG).toMatch(/Keyspaces\/CreateKeyspace.*"blog".*"ann"/);
 });
 

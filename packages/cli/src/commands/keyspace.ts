@@ -22,7 +22,8 @@ export async function keyspaceCreate(
   name: string,
   options: SettingsOptions,
 ): Promise<number> {
-  const settings = { ...settingsOf(options), replicas: Number(options.replicas ?? 3) };
+  const timeoutMs = options.timeout === undefined ? undefined : timeoutOf(options);
+  const settings = { ...settingsOf(options), timeoutMs, replicas: Number(options.replicas ?? 3) };
   const created = await (await keyspacesOf(terminal, options)).create(name, settings);
   return show(
     terminal,

@@ -39,7 +39,7 @@ export interface KeyspaceDescription extends KeyspaceSettings {
 }
 
 export interface KeyspaceCall {
-  /** The timeout in ms. Default: the client's `callTimeoutMs`. */
+  /** The timeout in ms. Default: the client's `callTimeoutMs`, and at least 30 s for `create`. */
   readonly timeoutMs?: number | undefined;
 }
 

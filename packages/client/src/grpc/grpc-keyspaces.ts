@@ -57,6 +57,8 @@ const UPDATE_FIELDS: Fields<KeyspaceSettings & KeyspaceCall> = {
 
 /** How long the client waits for a confirmed list after one that may be old, in ms. */
 const CONFIRMATION_MS = 1000;
+/** The shortest default timeout of a creation, once a node has responded, in ms. */
+const CREATE_MS = 30_000;
 
 const clock = new SystemClock();
 
@@ -81,7 +83,11 @@ export class GrpcKeyspaces implements Keyspaces {
     checkFields("the options of create", options, { replicas: COUNT, ...UPDATE_FIELDS });
     const request = { name, replicas: options.replicas ?? 3, settings: wireSettings(options) };
     return descriptionOf(
-      await this.#send(options, (node, ...call) => node.CreateKeyspace(request, ...call)),
+      await this.#send(
+        options,
+        (node, ...call) => node.CreateKeyspace(request, ...call),
+        options.timeoutMs === undefined ? CREATE_MS : 0,
+      ),
     );
   }
 
@@ -133,10 +139,11 @@ export class GrpcKeyspaces implements Keyspaces {
   #send<Reply>(
     { timeoutMs = this.#timeoutMs }: KeyspaceCall,
     request: Request<Reply>,
+    responseMsMin = 0,
   ): Promise<Reply> {
     return retryTransient(clock, timeoutMs, async (leftMs) => {
       const { address } = await this.#bestList(leftMs());
-      return this.#ask(address, leftMs(), request);
+      return this.#ask(address, Math.max(leftMs(), responseMsMin), request);
     });
   }
 

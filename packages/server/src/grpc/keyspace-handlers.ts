@@ -12,6 +12,9 @@ import type { ClientServices } from "../client-services.ts";
 import { detailedStatus } from "./admin-handlers.ts";
 import { unaryCall } from "./unary-call.ts";
 
+/** The longest time for a change, in ms. It is above that of other requests, because a new keyspace needs an election. */
+const CHANGE_MS_MAX = 120_000;
+
 /** holdfast.v1.Keyspaces. `services` are those of the keyspace `default`. */
 export function keyspaceHandlers(
   services: ClientServices,
@@ -32,9 +35,11 @@ export function keyspaceHandlers(
     serve: (request: Request, call: ReplicaCall) => Promise<Reply>,
   ) =>
     method(name, async (request: Request, context) => {
+      // The client gets the reason of a timeout before its own deadline.
+      const deadline = services.clock.now() + Math.min(0.95 * context.timeoutMs, CHANGE_MS_MAX);
       const call = calls.call(context);
       await confirmRoot(replica, call, context.identity);
-      return serve(request, call);
+      return serve(request, { ...call, deadline });
     });
   return {
     CreateKeyspace: change("CreateKeyspace", async ({ name, replicas, settings }, call) => {
