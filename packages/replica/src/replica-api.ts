@@ -67,6 +67,14 @@ export interface LeaseCounts {
   readonly expired: number;
 }
 
+export const NO_LEASES: LeaseCounts = Object.freeze({
+  leases: 0,
+  granted: 0,
+  revoked: 0,
+  renewed: 0,
+  expired: 0,
+});
+
 /** Access to leases, on any node. Granting and revoking are operations for {@link ReplicaApi.propose}. */
 export interface ReplicaLeases {
   /** Finds a lease in the applied state of this node. */

@@ -32,16 +32,16 @@ import { NodeBudgets } from "./node-budgets.ts";
 import { PeerPresence } from "./peers/peer-presence.ts";
 import { PeerRequests } from "./peers/peer-requests.ts";
 import type { PeerEvents, PeerIdentity, PeerNetwork } from "./ports/peer-network.ts";
-import type {
-  LeaseCounts,
-  ReadCall,
-  ReadPoint,
-  ReplicaApi,
-  ReplicaCall,
-  ReplicaLeases,
-  ReplicaStatus,
-  Responder,
-  SessionBatch,
+import {
+  NO_LEASES,
+  type ReadCall,
+  type ReadPoint,
+  type ReplicaApi,
+  type ReplicaCall,
+  type ReplicaLeases,
+  type ReplicaStatus,
+  type Responder,
+  type SessionBatch,
 } from "./replica-api.ts";
 import {
   BuildTooOldError,
@@ -54,14 +54,6 @@ import type { AdjustableOptions, ReplicaParts } from "./replica-options.ts";
 import { replicaIdentity, replicaStatus } from "./replica-status.ts";
 import type { BackupSnapshot } from "./snapshot/backup-snapshots.ts";
 import { TransitionLog } from "./transition-log.ts";
-
-const NO_LEASES: LeaseCounts = Object.freeze({
-  leases: 0,
-  granted: 0,
-  revoked: 0,
-  renewed: 0,
-  expired: 0,
-});
 
 /** Up to where a member's entries can be archived: all of them are committed and applied. */
 export interface ArchivePoint {
