@@ -4,6 +4,7 @@ export { failoverCommand } from "./failover.ts";
 export { filesOf, flipBytes, kindOf } from "./faults/flip-bytes.ts";
 export { KeyWorkload } from "./load/key-workload.ts";
 export { RecordedClient, RecordedEndpoint, recordHistory } from "./load/recorded-clients.ts";
+export { Tenants, untilBalanced } from "./load/tenants.ts";
 export {
   type Acknowledged,
   type FailedWrite,
@@ -11,6 +12,8 @@ export {
   UniqueWrites,
 } from "./load/unique-writes.ts";
 export { median } from "./percentiles.ts";
+export { showFullQuota } from "./practices/isolation.ts";
+export { showSpreadLeaders, showSpreadReplicas } from "./practices/spreading.ts";
 export { CHAPTERS } from "./practices.ts";
 export { putLoadCommand } from "./put-load.ts";
 export { resilienceCommand } from "./resilience-command.ts";

@@ -9,6 +9,7 @@ import { showCircuitBreaker } from "./practices/circuit-breaker.ts";
 import { showDegradation } from "./practices/degradation.ts";
 import { showDocumentation } from "./practices/documentation.ts";
 import { showHealing } from "./practices/healing.ts";
+import { showFullQuota } from "./practices/isolation.ts";
 import { showMonitoring } from "./practices/monitoring.ts";
 import { showOverload } from "./practices/overload.ts";
 import { showRedundancy } from "./practices/redundancy.ts";
@@ -16,6 +17,7 @@ import { showReturningClients } from "./practices/returning-clients.ts";
 import { showScaling } from "./practices/scaling.ts";
 import { showScrubbing } from "./practices/scrubbing.ts";
 import { showServices } from "./practices/services.ts";
+import { showSpreadLeaders, showSpreadReplicas } from "./practices/spreading.ts";
 import { runScenario } from "./run-scenario.ts";
 import { readScenario, scenarioPath } from "./scenario.ts";
 
@@ -33,7 +35,11 @@ export const CHAPTERS: readonly {
       { id: "redundancy", name: "Redundancy", run: showRedundancy },
       { id: "failover", name: "Failover", run: byScenario("leader-killed") },
       { id: "replication", name: "Replication", run: byScenario("all-killed") },
-      { id: "isolation", name: "Isolation", run: byScenario("slow-follower") },
+      {
+        id: "isolation",
+        name: "Isolation",
+        run: inTurn(byScenario("slow-follower"), showFullQuota, tenants),
+      },
       {
         id: "degradation",
         name: "Graceful degradation",
@@ -54,7 +60,7 @@ export const CHAPTERS: readonly {
         run: inTurn(showCircuitBreaker, showReturningClients),
       },
       { id: "healing", name: "Automated healing", run: showHealing },
-      { id: "scaling", name: "Dynamic scaling", run: showScaling },
+      { id: "scaling", name: "Dynamic scaling", run: inTurn(showScaling, showSpreadReplicas) },
     ],
   },
   {
@@ -71,7 +77,7 @@ export const CHAPTERS: readonly {
         run: (print) => showDocumentation(DEPLOY_PAGE, print),
       },
       { id: "immutable", name: "Immutable infrastructure", run: byScenario("node-replaced") },
-      { id: "balancing", name: "Load balancing", run: showBalancing },
+      { id: "balancing", name: "Load balancing", run: inTurn(showBalancing, showSpreadLeaders) },
     ],
   },
   {

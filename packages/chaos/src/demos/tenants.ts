@@ -1,80 +1,67 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
+import { execFile } from "node:child_process";
 import { setTimeout as pause } from "node:timers/promises";
-import { RequestError } from "@holdfast/client";
+import { promisify } from "node:util";
 import { type Cluster, startCluster } from "@holdfast/testkit";
+import { Tenants } from "../load/tenants.ts";
 import { percentile } from "../percentiles.ts";
 import { count, type Shown } from "../practice.ts";
 
-const TENANTS = 20;
-const PER_SECOND = 5;
-const ALONE_MS = 3000;
-const TOGETHER_SECONDS = 6;
-const FLOOD_PROCESSES = 2;
+const TENANTS = 10;
+const PER_SECOND = 10;
+const WARM_UP_MS = 3000;
+const MEASURED_SECONDS = 6;
+const RATE_LIMIT = 1000;
 const FLOOD_IN_FLIGHT = 2000;
-/** An overloaded node answers within about a second (decision 22). */
-const P99_MS_MAX = 1500;
-const CALL_TIMEOUT_MS = 10_000;
+const SLOWDOWN_MAX = 3;
+/** The p99 of a few hundred writes varies by this much without a flood, in ms. */
+const NOISE_MS = 10;
 
-/** Tenants write at a modest rate, each with its own client. Then another tenant floods the cluster from other processes. */
+/** Tenants write at a modest rate, each to its own keyspace. Then another tenant sends far more than its rate limit allows. */
 export async function tenants(print: (line: string) => void): Promise<Shown> {
   await using cluster = await startCluster();
-  const clients = await Promise.all(
-    Array.from({ length: TENANTS }, () => cluster.connect({ callTimeoutMs: CALL_TIMEOUT_MS })),
-  );
-  let [times, failures]: [number[], number] = [[], 0];
-  let isOver = false;
-  const work = clients.map(async (client, tenant) => {
-    while (!isOver) {
-      await pause((2 * Math.random() * 1000) / PER_SECOND);
-      const since = performance.now();
-      try {
-        await client.put(`tenants/${tenant}/last-seen`, String(Date.now()));
-        times.push(performance.now() - since);
-      } catch (failure) {
-        if (!(failure instanceof RequestError)) throw failure;
-        failures += 1;
-      }
-    }
-  });
-  try {
-    await pause(ALONE_MS);
-    const aloneMs = percentile(times, 99);
-    [times, failures] = [[], 0];
-    print("one tenant floods the cluster");
-    const rates = await Promise.all(Array.from({ length: FLOOD_PROCESSES }, () => flood(cluster)));
-    const floodedMs = percentile(times, 99);
-    const { length } = times;
-    return {
-      did: `one tenant floods the cluster while ${TENANTS} others write ${PER_SECOND} times per second each`,
-      found: `${failures} of ${count(length + failures)} writes of the others failed; the flood got ${rates.join(" and ")}`,
-      isCorrect: failures === 0,
-      budgets: [
-        { what: "p99 of the others, alone", ms: aloneMs, limitMs: P99_MS_MAX },
-        { what: "p99 of the others, during the flood", ms: floodedMs, limitMs: P99_MS_MAX },
-      ],
-      outcomes: [],
-    };
-  } finally {
-    isOver = true;
-    await Promise.all(work);
-    await Promise.all(clients.map((client) => client.close()));
-  }
+  await using quiet = new Tenants(cluster, "keyspaces");
+  print(`create a keyspace for each of ${TENANTS + 1} tenants`);
+  const noisy = await quiet.add("noisy", { requestsPerSecond: RATE_LIMIT });
+  await quiet.addWriting(TENANTS, PER_SECOND);
+  const recentP99 = (): number =>
+    percentile(quiet.durations(performance.now() - 1000 * MEASURED_SECONDS), 99);
+  await pause(WARM_UP_MS + 1000 * MEASURED_SECONDS);
+  const aloneMs = recentP99();
+  print(`one tenant floods its keyspace, whose limit is ${count(RATE_LIMIT)} requests per second`);
+  const perSecond = await flood(cluster, noisy);
+  const floodedMs = recentP99();
+  const { found, isCorrect } = await quiet.finish();
+  return {
+    did: `one tenant floods its keyspace while ${TENANTS} others write ${PER_SECOND} times per second each`,
+    found: `the others had ${found}; their p99 was ${count(aloneMs)} ms before the flood`,
+    isCorrect,
+    budgets: [
+      {
+        what: "p99 of the others, during the flood",
+        ms: floodedMs,
+        limitMs: SLOWDOWN_MAX * Math.max(aloneMs, NOISE_MS),
+      },
+      // The keyspace has saved the operations of one second.
+      {
+        what: "writes of the flood",
+        perSecond,
+        limitPerSecond: RATE_LIMIT * (1 + 1 / MEASURED_SECONDS),
+      },
+    ],
+    outcomes: [],
+  };
 }
 
-/** Runs `holdfast bench put` in a process of its own, which does not slow this one down. Returns what it prints. */
-async function flood({ endpoints, nodes }: Cluster): Promise<string> {
-  const args = ["--seconds", String(TOGETHER_SECONDS), "--in-flight", String(FLOOD_IN_FLIGHT)];
-  const command = nodes[0]?.command ?? "";
-  const child = spawn(
-    process.execPath,
-    [command, "bench", "put", ...args, "--endpoints", endpoints.join(",")],
-    { stdio: ["ignore", "pipe", "inherit"] },
-  );
-  let printed = "";
-  child.stdout.setEncoding("utf8").on("data", (text: string) => {
-    printed += text;
-  });
-  await once(child, "close");
-  return /^[\d,]+ writes per second/.exec(printed)?.[0] ?? "no answer";
+/** Runs `holdfast bench put` in a process of its own, which does not slow this one down. Returns its writes per second. */
+async function flood({ endpoints, nodes }: Cluster, keyspace: string): Promise<number> {
+  const load = [`--seconds=${MEASURED_SECONDS}`, `--in-flight=${FLOOD_IN_FLIGHT}`];
+  const target = [`--endpoints=${endpoints.join(",")}`, `--keyspace=${keyspace}`];
+  const { stdout } = await promisify(execFile)(process.execPath, [
+    nodes[0]?.command ?? "",
+    "bench",
+    "put",
+    ...load,
+    ...target,
+  ]);
+  return Number.parseInt(stdout.replaceAll(",", ""), 10);
 }

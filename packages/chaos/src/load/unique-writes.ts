@@ -1,7 +1,13 @@
 import { RateLimiter } from "@holdfast/base";
 import { SystemClock } from "@holdfast/base/node";
 import type { HistoryRecorder } from "@holdfast/checker";
-import { connect, EtcdEndpoint, type Holdfast, RequestError } from "@holdfast/client";
+import {
+  type ConnectOptions,
+  connect,
+  EtcdEndpoint,
+  type Holdfast,
+  RequestError,
+} from "@holdfast/client";
 import { eventually, type NodeProcess } from "@holdfast/testkit";
 import type { Target } from "../target.ts";
 import { observed, recordHistory } from "./recorded-clients.ts";
@@ -58,8 +64,12 @@ export class UniqueWrites implements AsyncDisposable {
   }
 
   /** Adds `loops` writers that share an SDK client. */
-  async addSdk(cluster: Pick<Target, "endpoints">, loops: number): Promise<void> {
-    const client = await connect(cluster.endpoints);
+  async addSdk(
+    cluster: Pick<Target, "endpoints">,
+    loops: number,
+    options?: ConnectOptions,
+  ): Promise<void> {
+    const client = await connect(cluster.endpoints, options);
     this.#closers.push(() => client.close());
     this.#add(loops, { node: undefined, put: (key, value) => client.put(key, value) });
   }
