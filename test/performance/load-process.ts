@@ -52,6 +52,8 @@ interface Reachable {
 }
 
 export interface Data {
+  /** Default: the client chooses none. */
+  readonly keyspace?: string;
   readonly keys?: number | undefined;
   readonly valueBytes?: number | undefined;
   /** Chooses one of the `shapes` in `overload/clients/objects.go`. Any number from 0 on. */
@@ -78,6 +80,7 @@ export async function goProgram(): Promise<GoProgram> {
       `-value=${data.valueBytes ?? VALUE_BYTES_DEFAULT}`,
       `-shape=${data.shape ?? 0}`,
       `-object=${data.objectBytes ?? 0}`,
+      `-keyspace=${data.keyspace ?? ""}`,
       "-runs=-",
     ]);
   return {

@@ -321,7 +321,11 @@ async function fill(
 }
 
 /** The CPU time of all threads of all nodes. Linux only. `/proc/PID/stat` counts in steps of 10 ms, which is too coarse. */
-async function cpuMs({ nodes }: Store): Promise<number> {
+export async function cpuMs({
+  nodes,
+}: {
+  readonly nodes: readonly { readonly pid: number | undefined }[];
+}): Promise<number> {
   let ns = 0;
   for (const { pid } of nodes)
     for (const thread of await readdir(`/proc/${pid}/task`))

@@ -26,6 +26,7 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
+	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 )
@@ -80,6 +81,7 @@ func main() {
 	duration := flag.Duration("duration", 5*time.Second, "length of each run")
 	shapeNumber := flag.Int("shape", 0, "chooses the keys and sizes of objects, and the pages and churn of lists")
 	objectBytes := flag.Int("object", 0, "size of each object, in bytes, instead of that of the shape")
+	chosen := flag.String("keyspace", "", "the keyspace of Holdfast that all calls choose")
 	flag.Parse()
 	shape = shapes[*shapeNumber%len(shapes)]
 	if *objectBytes > 0 {
@@ -89,7 +91,7 @@ func main() {
 	// Less garbage collection, so that the clients can send more.
 	debug.SetGCPercent(400)
 
-	connected, err := connect(strings.Split(*endpoints, ","), *clients)
+	connected, err := connect(strings.Split(*endpoints, ","), *clients, keyspace(*chosen))
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -130,12 +132,25 @@ func cpuTime() time.Duration {
 	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }
 
+// keyspace adds its name to the metadata of each call.
+type keyspace string
+
+func (name keyspace) GetRequestMetadata(context.Context, ...string) (map[string]string, error) {
+	return map[string]string{"holdfast-keyspace": string(name)}, nil
+}
+
+func (keyspace) RequireTransportSecurity() bool { return false }
+
 // connect returns the clients. Each has sent one request.
-func connect(endpoints []string, clients int) ([]*clientv3.Client, error) {
+func connect(endpoints []string, clients int, chosen keyspace) ([]*clientv3.Client, error) {
+	var options []grpc.DialOption
+	if chosen != "" {
+		options = append(options, grpc.WithPerRPCCredentials(chosen))
+	}
 	connected := make([]*clientv3.Client, clients)
 	for at := range connected {
 		client, err := clientv3.New(clientv3.Config{
-			Endpoints: endpoints, DialTimeout: connectTimeout, Logger: zap.NewNop(),
+			Endpoints: endpoints, DialTimeout: connectTimeout, Logger: zap.NewNop(), DialOptions: options,
 		})
 		if err != nil {
 			return nil, err
