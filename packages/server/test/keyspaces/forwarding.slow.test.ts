@@ -189,6 +189,10 @@ test("metadata above the limit fails only its own call", async () => {
 });
 
 test("after a lost connection, a node repeats a read, but not a write", async () => {
+  // The node has an open connection only to the leader, so the controller must not change the leader.
+  const pause = (paused: boolean) =>
+    clientAt(holder).call("Admin/ChangeMembership", { healing: { paused } });
+  await eventually(() => pause(true).catch(() => false));
   await create("cut");
   const client = clientAt(forwarder, choose("cut"));
   await client.put("count");
@@ -205,6 +209,7 @@ test("after a lost connection, a node repeats a read, but not a write", async ()
   expect(await read).toBe("");
   expect(await version()).toBe("2");
   await keyspaces.drop("cut", patiently());
+  await eventually(() => pause(false).catch(() => false));
 });
 
 test("no request fails and no write repeats while a replica moves and the leader's node stops", async () => {
@@ -229,7 +234,7 @@ test("no request fails and no write repeats while a replica moves and the leader
   const leader = await eventually(async () => {
     const name = keyspaces.list().find((one) => one.name === "ported")?.leader;
     if (name !== "n4") return name !== "n1" && name;
-    await client.call("Admin/MoveLeader");
+    await client.call("Admin/MoveLeader").catch(() => undefined);
     return false;
   });
   await cluster.nodes.find(({ replica }) => replica.status().name === leader)?.stop();
