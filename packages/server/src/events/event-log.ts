@@ -115,11 +115,12 @@ export class EventLog {
     await this.#writing;
   }
 
-  /** Removes the oldest events of the nodes and kinds that have the most, so that a frequent event does not displace a rare one. */
+  /** Removes the oldest events of the nodes, kinds and severities that have the most, so that a frequent event does not displace a rare one. */
   #removeOldest(): void {
     const groups = new Map<string, [string, ClusterEvent][]>();
     for (const entry of [...this.#events].sort(([, a], [, b]) => b.at - a.at)) {
-      const key = `${entry[1].kind} ${entry[1].node}`;
+      const [, { kind, severity, node }] = entry;
+      const key = `${kind} ${severity} ${node}`;
       const group = groups.get(key);
       if (group === undefined) groups.set(key, [entry]);
       else group.push(entry);

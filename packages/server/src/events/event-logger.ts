@@ -2,7 +2,25 @@ import { hexId, type LogFields, type Logger } from "@holdfast/base";
 import type { ClusterEvent, EventLog } from "./event-log.ts";
 
 /** Fields that the text of an event does not need: its node is shown beside it. */
-const OMITTED: ReadonlySet<string> = new Set(["event", "node", "role", "leader", "reason", "why"]);
+const OMITTED: ReadonlySet<string> = new Set([
+  "event",
+  "node",
+  "keyspace",
+  "role",
+  "leader",
+  "reason",
+  "why",
+]);
+
+/** Each keyspace logs these steps whenever a node fails or a replica moves. As events, they would hide the cause. */
+const ROUTINE_IN_KEYSPACES: ReadonlySet<string> = new Set([
+  "cluster-version",
+  "connection",
+  "election",
+  "leader",
+  "member",
+  "transfer",
+]);
 
 /** A logger that also records the lines with the field `event`. */
 export class EventLogger implements Logger {
@@ -49,7 +67,13 @@ export class EventLogger implements Logger {
   #record(severity: ClusterEvent["severity"], fields: LogFields, message: string): void {
     const { event: kind } = fields;
     if (typeof kind !== "string") return;
-    this.#events.record({ severity, kind, text: this.#textOf(message, fields) });
+    const text = this.#textOf(message, fields);
+    const keyspace = fields["keyspace"] ?? this.#fields["keyspace"];
+    if (typeof keyspace !== "string") return this.#events.record({ severity, kind, text });
+    if (severity !== "error" && ROUTINE_IN_KEYSPACES.has(kind)) return;
+    // Readers conclude from kinds such as `failure` what happened to the cluster or to the node.
+    const ownKind = kind === "backup" ? kind : "keyspace";
+    this.#events.record({ severity, kind: ownKind, text: `keyspace ${keyspace}: ${text}` });
   }
 
   /** Formats a log line as a sentence, such as `started an election (term 6): the leader's process has ended`. */
