@@ -22,6 +22,7 @@ const ALWAYS_READ = [
   "packages/console/src/simulator/simulator.css",
   "packages/console/src/pages/data.css",
   "packages/console/src/pages/topology.css",
+  "packages/console/src/pages/keyspaces.css",
   "pnpm-lock.yaml",
 ];
 

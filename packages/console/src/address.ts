@@ -1,4 +1,5 @@
 import { Observable } from "./observable.ts";
+import { chosenKeyspace } from "./requests.ts";
 
 /** The page and its parameters, as in `/console#/data?prefix=orders/`. So every view has a link. */
 export interface Address {
@@ -15,6 +16,11 @@ addEventListener("hashchange", () => {
 export function linkTo(path: string, parameters: Readonly<Record<string, string>> = {}): string {
   const given = Object.entries(parameters).filter(([, value]) => value !== "");
   return given.length === 0 ? `#/${path}` : `#/${path}?${new URLSearchParams(given)}`;
+}
+
+/** Returns the link to other data of the chosen keyspace. */
+export function linkToData(parameters: Readonly<Record<string, string>>): string {
+  return linkTo("data", { keyspace: chosenKeyspace(), ...parameters });
 }
 
 function current(): Address {

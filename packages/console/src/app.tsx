@@ -27,7 +27,13 @@ export function App() {
     const why = refusal === undefined ? "" : ` The last attempt failed: ${refusal}`;
     return <p class="waiting">Connecting…{why}</p>;
   }
-  return kind === "must-log-in" ? <LogIn /> : <Frame />;
+  return kind === "must-log-in" ? (
+    <main class="log-in">
+      <LogIn />
+    </main>
+  ) : (
+    <Frame />
+  );
 }
 
 function Frame() {

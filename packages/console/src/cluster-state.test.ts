@@ -68,7 +68,6 @@ const REPORT: NodeReport = {
   leaderId: 1,
   term: 2,
   revision: 5,
-  compactRevision: -1,
   lastIndex: 9,
   committed: 9,
   applied: 9,

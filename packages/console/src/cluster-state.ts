@@ -5,7 +5,8 @@ import {
   votesNow,
 } from "@holdfast/client/tolerance";
 import { alternatives, countOf, duration } from "./format.ts";
-import type { LoadSample, NodeReport, ReportedMember } from "./node-report.ts";
+import { CONDITIONS, conditionOf, keyspacesSummary } from "./keyspace-state.ts";
+import type { LoadSample, NodeReport, ReportedKeyspace, ReportedMember } from "./node-report.ts";
 
 /** A node as this browser sees it. */
 export interface SeenNode {
@@ -51,6 +52,14 @@ export function bestReport({ nodes }: ClusterState): NodeReport | undefined {
     .filter(({ isUp }) => isUp)
     .flatMap(({ report }) => report ?? [])
     .toSorted((a, b) => b.term - a.term || b.committed - a.committed)[0];
+}
+
+/** Returns the named keyspaces, by name. */
+export function keyspacesOf(cluster: ClusterState): readonly ReportedKeyspace[] {
+  // A node that is cut off takes all keyspaces for unavailable, and may have as many entries as the leader.
+  const leader = leaderOf(cluster);
+  const report = leader?.isUp ? leader.report : bestReport(cluster);
+  return (report?.keyspaces ?? []).toSorted((a, b) => a.name.localeCompare(b.name));
 }
 
 export function leaderOf(cluster: ClusterState): SeenNode | undefined {
@@ -103,7 +112,16 @@ export function summaryOf(cluster: ClusterState): Summary {
   if (report.putsRefused !== "") {
     return bad("The cluster refuses writes.", "An alarm is active. Reads still work.");
   }
+  const keyspaces = keyspacesSummary(keyspacesOf(cluster));
+  if (keyspaces.state === "bad") return bad("Not all keyspaces take writes.", keyspaces.sentence);
   const isWhole = tolerance.failedNodes.length === 0;
+  if (isWhole && keyspaces.state === "warning") {
+    return {
+      state: "warning",
+      sentence: "Degraded. A replica is missing.",
+      detail: keyspaces.sentence,
+    };
+  }
   const none = isWhole ? "No node" : "No other node";
   const some = countOf(tolerance.nodes, isWhole ? "node" : "more node");
   const may = `${tolerance.nodes === 0 ? none : some} may fail.`;
@@ -154,7 +172,24 @@ export function problemsOf(cluster: ClusterState): readonly Problem[] {
     const [cause = "", next = ""] = warning.split(": ");
     found.push({ severity: "warning", title: "The layout of the cluster is weak", cause, next });
   }
+  found.push(...problemsOfKeyspaces(keyspacesOf(cluster)));
   return found.toSorted((a, b) => a.severity.localeCompare(b.severity));
+}
+
+/** One problem for each condition, because a failed node affects many keyspaces. */
+function problemsOfKeyspaces(keyspaces: readonly ReportedKeyspace[]): readonly Problem[] {
+  return Object.entries(CONDITIONS).flatMap(([condition, { state, words }]) => {
+    const names = keyspaces
+      .filter((each) => conditionOf(each) === condition)
+      .map(({ name }) => name);
+    if (state === "good" || names.length === 0) return [];
+    return {
+      severity: state,
+      title: `${countOf(names.length, "keyspace")} ${words}`,
+      cause: names.join(", "),
+      next: "The page “Keyspaces” shows the replicas and their repair.",
+    };
+  });
 }
 
 function problemsOfNode(node: SeenNode): readonly Problem[] {

@@ -12,8 +12,6 @@ export interface NodeReport {
   readonly leaderId: number;
   readonly term: number;
   readonly revision: number;
-  /** The oldest revision whose values can still be read. */
-  readonly compactRevision: number;
   /** The last entry in the log of this node. */
   readonly lastIndex: number;
   readonly committed: number;
@@ -40,11 +38,33 @@ export interface NodeReport {
   readonly hasFaults: boolean;
   /** The members as this node knows them. */
   readonly members: readonly ReportedMember[];
+  /** The named keyspaces as this node knows them; missing if there are none. */
+  readonly keyspaces?: readonly ReportedKeyspace[];
+  /** The nodes that must hold no replicas of named keyspaces. */
+  readonly drainedNodes?: readonly string[];
   /** The load of this node in the last seconds, the oldest first. */
   readonly load: readonly LoadSample[];
 }
 
 export type ReportedMember = ClusterMember;
+
+/** A named keyspace. docs/guides/keyspaces.md explains its health and the roles. */
+export interface ReportedKeyspace {
+  readonly name: string;
+  readonly health: "creating" | "healthy" | "moving" | "degraded" | "unavailable";
+  readonly leader: string | undefined;
+  readonly revision: number;
+  readonly stateBytes: number;
+  readonly alarms: readonly string[];
+  /** The nodes that should hold its replicas. */
+  readonly nodes: readonly string[];
+  /** The replicas that it has. */
+  readonly members: readonly {
+    readonly node: string;
+    readonly role: "leader" | "follower" | "learner" | "joining" | "failed" | "unreachable";
+    readonly problem: string | undefined;
+  }[];
+}
 
 /** The load of one second. Durations are in ms. */
 export type LoadSample = readonly [

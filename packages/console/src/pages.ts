@@ -2,6 +2,7 @@ import type { ComponentType } from "preact";
 import type { NodeReport } from "./node-report.ts";
 import { ChaosLab } from "./pages/chaos-lab.tsx";
 import { Data } from "./pages/data.tsx";
+import { Keyspaces } from "./pages/keyspaces.tsx";
 import { Overview } from "./pages/overview.tsx";
 import { Simulator } from "./pages/simulator.tsx";
 import { Topology } from "./pages/topology.tsx";
@@ -27,6 +28,12 @@ export const PAGES: readonly Page[] = [
     path: "topology",
     title: "Topology",
     Content: Topology,
+  },
+  {
+    path: "keyspaces",
+    title: "Keyspaces",
+    Content: Keyspaces,
+    isShown: ({ keyspaces }) => keyspaces !== undefined,
   },
   {
     path: "data",

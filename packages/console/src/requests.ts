@@ -14,6 +14,11 @@ export const visitor: Observable<Visitor> = new Observable<Visitor>({ kind: "unk
 /** The node that answers the requests of the pages: the one that serves the console, as long as it responds. Empty: that one. */
 export const gateway: Observable<string> = new Observable("");
 
+/** A named keyspace that has refused the visitor. Each keyspace has its own users. */
+export const lockedKeyspace: Observable<string | undefined> = new Observable<string | undefined>(
+  undefined,
+);
+
 /** The browser forgets it when the tab is closed. */
 const TOKEN_KEY = "holdfast-token";
 const USER_KEY = "holdfast-user";
@@ -35,6 +40,8 @@ export class RequestFailure extends Error {
 export interface RequestOptions {
   /** The URL of the node. Default: {@link gateway}. */
   readonly node?: string | undefined;
+  /** Empty or missing: `default`. */
+  readonly keyspace?: string | undefined;
   readonly timeoutMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
 }
@@ -49,31 +56,46 @@ export async function call<Answer>(
   return answerOf<Answer>(response);
 }
 
+/** The keyspace whose data the page shows; empty for `default`. */
+export function chosenKeyspace(): string {
+  return new URLSearchParams(location.hash.split("?")[1]).get("keyspace") ?? "";
+}
+
+/** Like {@link call}, in the keyspace that the page shows. */
+export function callChosen<Answer>(path: string, request: object): Promise<Answer> {
+  return call(path, request, { keyspace: chosenKeyspace() });
+}
+
 export async function get<Answer>(path: string, options?: RequestOptions): Promise<Answer> {
   const response = await send(path, { method: "GET" }, options);
   return answerOf<Answer>(response);
 }
 
-/** Calls a streaming method, and yields each response until `signal` is aborted. */
+/** Calls a streaming method in the keyspace that the page shows, and yields each response until `signal` is aborted. */
 export async function* stream<Answer>(
   path: string,
   request: object,
   signal: AbortSignal,
 ): AsyncGenerator<Answer, void> {
-  const options = { signal, timeoutMs: Number.POSITIVE_INFINITY };
+  const options = { signal, keyspace: chosenKeyspace(), timeoutMs: Number.POSITIVE_INFINITY };
   const response = await send(path, { method: "POST", body: JSON.stringify(request) }, options);
   const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
   let rest = "";
-  for (;;) {
-    const piece = await reader?.read();
-    if (piece?.value === undefined) return;
-    const lines = (rest + piece.value).split("\n");
-    rest = lines.pop() ?? "";
-    for (const line of lines) {
-      const { result, error } = JSON.parse(line) as { result?: Answer; error?: GatewayError };
-      if (error !== undefined) throw new RequestFailure(error.message, error.code);
-      if (result !== undefined) yield result;
+  try {
+    for (;;) {
+      const piece = await reader?.read();
+      if (piece?.value === undefined) return;
+      const lines = (rest + piece.value).split("\n");
+      rest = lines.pop() ?? "";
+      for (const line of lines) {
+        const { result, error } = JSON.parse(line) as { result?: Answer; error?: GatewayError };
+        if (error !== undefined) throw new RequestFailure(error.message, error.code);
+        if (result !== undefined) yield result;
+      }
     }
+  } finally {
+    // A browser opens only six connections to a node.
+    await reader?.cancel().catch(() => undefined);
   }
 }
 
@@ -83,25 +105,35 @@ export async function recognizeVisitor(): Promise<void> {
   const name = sessionStorage.getItem(USER_KEY);
   if (isSecured && name !== null) visitor.value = { kind: "user", name };
   else {
-    sessionStorage.clear();
+    sessionStorage.removeItem(TOKEN_KEY);
+    sessionStorage.removeItem(USER_KEY);
     visitor.value = { kind: "anyone" };
   }
 }
 
 /** @throws {RequestFailure} */
-export async function logIn(name: string, password: string): Promise<void> {
-  const { token } = await call<{ readonly token: string }>("/v3/auth/authenticate", {
-    name,
-    password,
-  });
+export async function logIn(name: string, password: string, keyspace = ""): Promise<void> {
+  const { token } = await call<{ readonly token: string }>(
+    "/v3/auth/authenticate",
+    {
+      name,
+      password,
+    },
+    { keyspace },
+  );
+  if (keyspace !== "") {
+    sessionStorage.setItem(`${TOKEN_KEY}/${keyspace}`, token);
+    lockedKeyspace.value = undefined;
+    return;
+  }
   sessionStorage.setItem(TOKEN_KEY, token);
   sessionStorage.setItem(USER_KEY, name);
   visitor.value = { kind: "user", name };
 }
 
 export function logOut(reason = ""): void {
-  sessionStorage.removeItem(TOKEN_KEY);
-  sessionStorage.removeItem(USER_KEY);
+  sessionStorage.clear();
+  lockedKeyspace.value = undefined;
   visitor.value = { kind: "must-log-in", reason };
 }
 
@@ -120,16 +152,21 @@ interface GatewayError {
 export async function send(
   path: string,
   init: RequestInit,
-  { node = gateway.value, timeoutMs = REQUEST_MS, signal }: RequestOptions = {},
+  { node = gateway.value, timeoutMs = REQUEST_MS, signal, keyspace = "" }: RequestOptions = {},
 ): Promise<Response> {
-  const token = sessionStorage.getItem(TOKEN_KEY);
+  // The cluster's root may use a keyspace that has no users yet.
+  const token =
+    sessionStorage.getItem(`${TOKEN_KEY}/${keyspace}`) ?? sessionStorage.getItem(TOKEN_KEY);
   const signals = Number.isFinite(timeoutMs) ? [AbortSignal.timeout(timeoutMs)] : [];
   if (signal !== undefined) signals.push(signal);
   let response: Response;
   try {
     response = await fetch(`${node}${path}`, {
       ...init,
-      headers: token === null ? {} : { authorization: token },
+      headers: {
+        ...(token !== null && { authorization: token }),
+        ...(keyspace !== "" && { "holdfast-keyspace": keyspace }),
+      },
       signal: AbortSignal.any(signals),
     });
   } catch (failure) {
@@ -140,8 +177,14 @@ export async function send(
   const { message, code } = await errorOf(response);
   const text = message.replace(/^etcdserver: /, "");
   const mustLogIn = response.status === 401 || code === UNAUTHENTICATED || text === NO_USER;
-  if (mustLogIn) logOut(token === null ? "" : "Your log-in has ended. Log in again.");
+  if (mustLogIn) askForLogIn(keyspace, token);
   throw new RequestFailure(text, code ?? response.status);
+}
+
+function askForLogIn(keyspace: string, token: string | null): void {
+  if (keyspace === "") return logOut(token === null ? "" : "Your log-in has ended. Log in again.");
+  sessionStorage.removeItem(`${TOKEN_KEY}/${keyspace}`);
+  lockedKeyspace.value = keyspace;
 }
 
 /** What a node answers without a token while authentication is on. */

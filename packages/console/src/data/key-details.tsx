@@ -2,7 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import { cluster } from "../cluster-poller.ts";
 import { byteCount, number } from "../format.ts";
 import { useValue } from "../observable.ts";
-import { call } from "../requests.ts";
+import { callChosen, chosenKeyspace } from "../requests.ts";
 import { useKeptFocus } from "../use-kept-focus.ts";
 import { bytesOf, fromBase64, keyName, textOf, toBase64 } from "./bytes.ts";
 import { type KeyChange, useKeyHistory } from "./key-history.ts";
@@ -17,6 +17,9 @@ const CHANGES_SHOWN = 20;
 export function KeyDetails({ id, close }: { readonly id: string; readonly close: string }) {
   const { changes, since, isRead, failure } = useKeyHistory(id);
   const state = useValue(cluster);
+  // The nodes remember the times of revisions only for `default`.
+  const timeOf = (revision: number, before: string, after = ""): string =>
+    chosenKeyspace() === "" ? before + whenCreatedExactly(revision, state) + after : "";
   const [isEditing, setEditing] = useState(false);
   const [shown, setShown] = useState(CHANGES_SHOWN);
   const [latest] = changes;
@@ -36,8 +39,8 @@ export function KeyDetails({ id, close }: { readonly id: string; readonly close:
       {isRead && value === undefined && <p class="muted">This key does not exist.</p>}
       {latest !== undefined && (
         <p class="muted">
-          {value === undefined ? "Deleted" : "Changed"} {whenCreatedExactly(latest.revision, state)}
-          , at revision {number(latest.revision)}
+          {value === undefined ? "Deleted" : "Changed"}
+          {timeOf(latest.revision, " ", ",")} at revision {number(latest.revision)}
           {value !== undefined && ` · ${byteCount(value.length)}`}
           {latest.lease !== "0" && ` · with lease ${leaseName(latest.lease)}`}
         </p>
@@ -61,7 +64,8 @@ export function KeyDetails({ id, close }: { readonly id: string; readonly close:
         {changes.slice(0, shown).map((change, at) => (
           <li key={change.revision}>
             <small>
-              revision {number(change.revision)} · {whenCreatedExactly(change.revision, state)}
+              revision {number(change.revision)}
+              {timeOf(change.revision, " · ")}
             </small>
             <ChangeText change={change} before={changes[at + 1]} />
           </li>
@@ -206,7 +210,7 @@ async function writeKey({ key, revision, value }: KeyWrite): Promise<boolean> {
     value === undefined
       ? { request_delete_range: { key } }
       : { request_put: { key, value: toBase64(value), ignore_lease: revision > 0 } };
-  const { succeeded } = await call<{ readonly succeeded?: boolean }>("/v3/kv/txn", {
+  const { succeeded } = await callChosen<{ readonly succeeded?: boolean }>("/v3/kv/txn", {
     compare: [unchanged],
     success: [change],
   });

@@ -1,7 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { cluster } from "../cluster-poller.ts";
-import { bestReport } from "../cluster-state.ts";
-import { call, RequestFailure, stream } from "../requests.ts";
+import { callChosen, RequestFailure, stream } from "../requests.ts";
 import { fromBase64 } from "./bytes.ts";
 
 /** One change of a key. */
@@ -65,16 +63,25 @@ export function useKeyHistory(key: string): KeyHistory {
 type Show = (change: (history: KeyHistory) => KeyHistory) => void;
 
 async function follow(key: string, signal: AbortSignal, show: Show): Promise<void> {
+  let compacted = 0;
   while (!signal.aborted) {
-    await watch(key, signal, show).catch((failure: Error) => {
+    const found = await watch(key, signal, show, compacted).catch((failure: Error) => {
       if (!signal.aborted) show((last) => ({ ...last, failure: failure.message }));
+      return undefined;
     });
-    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    if (found !== undefined) compacted = found;
+    else await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
   }
 }
 
-async function watch(key: string, signal: AbortSignal, show: Show): Promise<void> {
-  const { header, kvs = [] } = await call<{
+/** Returns the compact revision if the store has compacted more than `compacted`. */
+async function watch(
+  key: string,
+  signal: AbortSignal,
+  show: Show,
+  compacted: number,
+): Promise<number | undefined> {
+  const { header, kvs = [] } = await callChosen<{
     readonly header: { readonly revision: string };
     readonly kvs?: readonly GatewayPair[];
   }>("/v3/kv/range", { key, serializable: true });
@@ -83,11 +90,12 @@ async function watch(key: string, signal: AbortSignal, show: Show): Promise<void
   // Reading the past may take long, so the value comes first.
   show(() => ({ changes: current, since: revision, isRead: true, failure: "" }));
   const lastChange = current[0]?.revision;
-  const firstReadable = (bestReport(cluster.value)?.compactRevision ?? 0) + 1;
-  const since = Math.max(1, firstReadable, Math.min(lastChange ?? revision, revision - REVISIONS));
+  const since = Math.max(compacted + 1, Math.min(lastChange ?? revision, revision - REVISIONS));
   let changes: readonly KeyChange[] = [];
   const request = { create_request: { key, start_revision: since } };
   for await (const response of stream<WatchResponse>("/v3/watch", request, signal)) {
+    const compactRevision = Number(response.compact_revision ?? 0);
+    if (compactRevision > compacted) return compactRevision;
     if (response.canceled) throw new RequestFailure(response.cancel_reason ?? "the watch ended");
     const newest = (response.events ?? []).map(changeOf).toReversed();
     changes = [...newest, ...changes].slice(0, CHANGES_MAX);
@@ -97,6 +105,7 @@ async function watch(key: string, signal: AbortSignal, show: Show): Promise<void
       show(() => ({ changes, since: oldest, isRead: true, failure: "" }));
     }
   }
+  return undefined;
 }
 
 /** Whether a change is the latest one, and not one of the past that the watch is still reading. */

@@ -1,4 +1,4 @@
-import { linkTo } from "../address.ts";
+import { linkToData } from "../address.ts";
 import { number } from "../format.ts";
 import { fromBase64, keyName } from "./bytes.ts";
 import { type Lease, leaseName, readLeases } from "./leases.ts";
@@ -34,7 +34,7 @@ export function LeaseList() {
               </td>
               <td data-label="Keys" class="wrapping">
                 {(lease.keys ?? []).slice(0, KEYS_SHOWN).map((key) => (
-                  <a key={key} href={linkTo("data", { key })}>
+                  <a key={key} href={linkToData({ key })}>
                     {keyName(fromBase64(key))}
                   </a>
                 ))}

@@ -1,4 +1,4 @@
-import { call } from "../requests.ts";
+import { callChosen } from "../requests.ts";
 
 export interface Lease {
   readonly ID: string;
@@ -16,10 +16,9 @@ export const LEASES_READ = 50;
 export async function readLeases(
   first = 0,
 ): Promise<{ readonly leases: readonly Lease[]; readonly total: number }> {
-  const { leases: all = [] } = await call<{ readonly leases?: readonly { readonly ID: string }[] }>(
-    "/v3/lease/leases",
-    {},
-  );
+  const { leases: all = [] } = await callChosen<{
+    readonly leases?: readonly { readonly ID: string }[];
+  }>("/v3/lease/leases", {});
   const leases = await Promise.all(
     all.slice(first, first + LEASES_READ).map(({ ID }) => readLease(ID)),
   );
@@ -27,7 +26,7 @@ export async function readLeases(
 }
 
 export function readLease(id: string): Promise<Lease> {
-  return call<Lease>("/v3/lease/timetolive", { ID: id, keys: true });
+  return callChosen<Lease>("/v3/lease/timetolive", { ID: id, keys: true });
 }
 
 export function isActive({ TTL = "0" }: Lease): boolean {

@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { linkTo } from "../address.ts";
+import { linkToData } from "../address.ts";
 import { number } from "../format.ts";
 import { TimeLeft } from "./lease-list.tsx";
 import { leaseName } from "./leases.ts";
@@ -67,7 +67,7 @@ export function LockList() {
 
 function Client({ claim: { key, lease, value } }: { readonly claim: Claim }) {
   return (
-    <a href={linkTo("data", { key })} title={`lease ${leaseName(lease)}`}>
+    <a href={linkToData({ key })} title={`lease ${leaseName(lease)}`}>
       {value === "" ? <code>{leaseName(lease)}</code> : value}
     </a>
   );

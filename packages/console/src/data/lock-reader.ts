@@ -1,4 +1,4 @@
-import { call } from "../requests.ts";
+import { callChosen } from "../requests.ts";
 import { bytesOf, fromBase64, prefixRange, textOf } from "./bytes.ts";
 import type { GatewayPair } from "./key-history.ts";
 import { isActive, LEASES_READ, type Lease, readLease, readLeases } from "./leases.ts";
@@ -54,7 +54,7 @@ export class LockReader {
   }
 
   async #readLock(name: string): Promise<LockQueue | undefined> {
-    const { kvs = [], count } = await call<{
+    const { kvs = [], count } = await callChosen<{
       readonly kvs?: readonly GatewayPair[];
       readonly count?: string;
     }>("/v3/kv/range", {

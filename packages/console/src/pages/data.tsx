@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import { address, linkTo } from "../address.ts";
+import { address, linkTo, linkToData } from "../address.ts";
 import { cluster } from "../cluster-poller.ts";
-import { bestReport } from "../cluster-state.ts";
+import { bestReport, keyspacesOf } from "../cluster-state.ts";
 import { bytesOf, fromBase64, keyName, prefixRange, toBase64 } from "../data/bytes.ts";
 import { KeyDetails } from "../data/key-details.tsx";
 import type { GatewayPair } from "../data/key-history.ts";
@@ -10,8 +10,9 @@ import { LockList } from "../data/lock-list.tsx";
 import { whenCreated } from "../data/revision-time.ts";
 import { usePolled } from "../data/use-polled.ts";
 import { number } from "../format.ts";
+import { LogIn } from "../log-in.tsx";
 import { useValue } from "../observable.ts";
-import { call } from "../requests.ts";
+import { callChosen, chosenKeyspace, lockedKeyspace } from "../requests.ts";
 
 const KEYS_PER_STEP = 100;
 
@@ -29,17 +30,19 @@ interface Keys {
 export function Data() {
   const { parameters } = useValue(address);
   const prefix = parameters.get("prefix") ?? "";
-  const key = parameters.get("key") ?? "";
+  const keyspace = chosenKeyspace();
+  const isLocked = useValue(lockedKeyspace) === keyspace;
   const shown = parameters.get("kind") ?? "";
   return (
     <>
       <div class="section-head">
         <h1>Data</h1>
+        <KeyspaceChoice keyspace={keyspace} kind={shown} />
         <nav class="choice" aria-label="Kind of data">
           {KINDS.map(({ kind, title }) => (
             <a
               key={kind}
-              href={linkTo("data", { prefix, kind })}
+              href={linkToData({ prefix, kind })}
               aria-current={kind === shown ? "true" : undefined}
             >
               {title}
@@ -47,6 +50,56 @@ export function Data() {
           ))}
         </nav>
       </div>
+      {isLocked ? (
+        <div class="log-in">
+          <LogIn keyspace={keyspace} />
+        </div>
+      ) : (
+        <Content
+          key={keyspace}
+          shown={shown}
+          prefix={prefix}
+          selected={parameters.get("key") ?? ""}
+        />
+      )}
+    </>
+  );
+}
+
+function KeyspaceChoice({ keyspace, kind }: { readonly keyspace: string; readonly kind: string }) {
+  const known = keyspacesOf(useValue(cluster)).map(({ name }) => name);
+  const names = [...new Set(["", ...known, keyspace])];
+  if (names.length === 1) return null;
+  return (
+    <label class="keyspace-choice">
+      <span class="muted">Keyspace</span>
+      <select
+        value={keyspace}
+        onChange={({ currentTarget }) => {
+          location.hash = linkTo("data", { keyspace: currentTarget.value, kind });
+        }}
+      >
+        {names.map((name) => (
+          <option key={name} value={name}>
+            {name || "default"}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+function Content({
+  shown,
+  prefix,
+  selected: key,
+}: {
+  readonly shown: string;
+  readonly prefix: string;
+  readonly selected: string;
+}) {
+  return (
+    <>
       {shown === "leases" && <LeaseList />}
       {shown === "locks" && <LockList />}
       {shown === "" && (
@@ -55,7 +108,7 @@ export function Data() {
           {key === "" ? (
             <p class="card empty muted">Choose a key to see its value and its history.</p>
           ) : (
-            <KeyDetails key={key} id={key} close={linkTo("data", { prefix })} />
+            <KeyDetails key={key} id={key} close={linkToData({ prefix })} />
           )}
         </div>
       )}
@@ -67,10 +120,14 @@ export function Data() {
 function KeyList({ prefix, selected }: { readonly prefix: string; readonly selected: string }) {
   const [limit, setLimit] = useState(KEYS_PER_STEP);
   const state = useValue(cluster);
-  const hasLeader = (bestReport(state)?.leaderId ?? 0) !== 0;
+  const keyspace = chosenKeyspace();
+  const hasLeader =
+    keyspace === ""
+      ? (bestReport(state)?.leaderId ?? 0) !== 0
+      : keyspacesOf(state).find(({ name }) => name === keyspace)?.health !== "unavailable";
   const { answer, failure } = usePolled(
     () =>
-      call<Keys>("/v3/kv/range", {
+      callChosen<Keys>("/v3/kv/range", {
         ...prefixRange(bytesOf(prefix)),
         limit,
         keys_only: true,
@@ -105,11 +162,15 @@ function KeyList({ prefix, selected }: { readonly prefix: string; readonly selec
               ref={(link) => {
                 if (link !== null && key === selected) lastOpened.current = link;
               }}
-              href={linkTo("data", { prefix, key })}
+              href={linkToData({ prefix, key })}
               aria-current={key === selected ? "true" : undefined}
             >
               <span class="key">{keyName(fromBase64(key))}</span>
-              <small>{whenCreated(Number(mod_revision), state)}</small>
+              <small>
+                {keyspace === ""
+                  ? whenCreated(Number(mod_revision), state)
+                  : `revision ${number(Number(mod_revision))}`}
+              </small>
             </a>
           </li>
         ))}
@@ -135,7 +196,7 @@ function Search({
   const typed = toBase64(bytesOf(text));
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    location.hash = linkTo("data", { prefix: text });
+    location.hash = linkToData({ prefix: text });
   };
   return (
     <search>
@@ -152,7 +213,7 @@ function Search({
         />
         <button type="submit">Search</button>
         {text !== "" && !text.endsWith("/") && !known.includes(typed) && (
-          <a class="open" href={linkTo("data", { prefix, key: typed })}>
+          <a class="open" href={linkToData({ prefix, key: typed })}>
             Create “{text}”, or see its past
           </a>
         )}

@@ -19,7 +19,6 @@ export function nodeReport(
     leaderId: status.leader ?? 0,
     term: status.term,
     revision: status.revision,
-    compactRevision: status.compactRevision,
     lastIndex: status.lastIndex,
     committed: status.committed,
     applied: status.applied,
@@ -39,6 +38,21 @@ export function nodeReport(
       jointHalf: jointHalf === "both" ? undefined : jointHalf,
       clientUrl: certificates.urlOf("client", clientEndpoints),
     })),
+    ...keyspacesReport(services),
     load: history.after(since),
+  };
+}
+
+/** Leaves out the settings, because every user of `default` may read the report. */
+function keyspacesReport({
+  keyspaces,
+}: ClientServices): Pick<NodeReport, "keyspaces" | "drainedNodes"> {
+  const all = keyspaces?.list() ?? [];
+  if (keyspaces === undefined || all.length === 0) return {};
+  return {
+    keyspaces: all.map(({ name, health, leader, revision, stateBytes, alarms, nodes, members }) => {
+      return { name, health, leader, revision, stateBytes, alarms, nodes, members };
+    }),
+    drainedNodes: keyspaces.nodes().flatMap(({ name, isDrained }) => (isDrained ? name : [])),
   };
 }

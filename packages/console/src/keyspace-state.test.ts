@@ -1,0 +1,31 @@
+import { expect, test } from "vitest";
+import { keyspacesSummary, moveOf } from "./keyspace-state.ts";
+import type { ReportedKeyspace } from "./node-report.ts";
+
+const MOVING: ReportedKeyspace = {
+  name: "shop",
+  health: "moving",
+  leader: "n1",
+  revision: 1,
+  stateBytes: 0,
+  alarms: [],
+  nodes: ["n1", "n2", "n4"],
+  members: (["leader", "follower", "follower", "learner"] as const).map((role, at) => ({
+    node: `n${at + 1}`,
+    role,
+    problem: undefined,
+  })),
+};
+
+test("a move leads from the unwanted replica to the one that does not vote yet", () => {
+  expect(moveOf(MOVING)).toEqual({ from: ["n3"], to: ["n4"] });
+});
+
+test("the summary begins with the worst keyspaces", () => {
+  const full = { ...MOVING, alarms: ["NOSPACE"] };
+
+  expect(keyspacesSummary([MOVING, full, MOVING])).toEqual({
+    state: "bad",
+    sentence: "3 keyspaces: 1 with an alarm, 2 moving.",
+  });
+});
