@@ -79,9 +79,7 @@ export class Authenticator {
 
   /** Returns a token, or why there is none. */
   async logIn({ name, password }: Credentials, context: CallContext): Promise<string | WireStatus> {
-    // When the leader dies, clientv3 opens its watches again, and logs in for them with their requirement of a leader. The watches
-    // wait for the next leader, so the log-in waits too.
-    await this.#replica.barrier({ ...this.#calls.call(context), requireLeader: false });
+    await this.#catchUp(name, context);
     if (this.#replica.auth?.isEnabled !== true)
       return this.#logInWhileOff({ name, password }, context);
     const userName = nameOf(name);
@@ -104,6 +102,26 @@ export class Authenticator {
       auth.secret,
       this.#options.tokenMs,
     );
+  }
+
+  /**
+   * Waits for the latest users. In a named keyspace without a leader, `root` logs in with this replica's copy instead:
+   * nothing can force its quorum, so a snapshot is the only way to its data.
+   */
+  async #catchUp(name: string, context: CallContext): Promise<void> {
+    const mayUseCopy = this.#options.keyspace !== undefined && name === "root";
+    const timeoutMs = mayUseCopy ? context.timeoutMs / 2 : context.timeoutMs;
+    try {
+      // When the leader dies, clientv3 opens its watches again, and logs in for them with their requirement of a leader. The watches
+      // wait for the next leader, so the log-in waits too.
+      await this.#replica.barrier({
+        ...this.#calls.call({ ...context, timeoutMs }),
+        requireLeader: false,
+      });
+    } catch (failure) {
+      const { leader, hasJoined } = this.#replica.status();
+      if (!mayUseCopy || leader !== undefined || !hasJoined) throw failure;
+    }
   }
 
   async #logInWhileOff(given: Credentials, context: CallContext): Promise<string | WireStatus> {
