@@ -295,6 +295,9 @@ importers:
       '@holdfast/config':
         specifier: workspace:*
         version: link:../config
+      '@holdfast/keyspaces':
+        specifier: workspace:*
+        version: link:../keyspaces
       '@holdfast/protocol':
         specifier: workspace:*
         version: link:../protocol

@@ -34,6 +34,7 @@ const MAY_IMPORT = {
     "storage",
     "protocol",
     "replica",
+    "keyspaces",
     "transport",
     "config",
   ],

@@ -118,27 +118,62 @@ groups:
         expr: holdfast_backup_lag_seconds{job="holdfast"} > 60
         labels: { severity: critical }
         annotations:
-          summary: "The continuous backup cannot restore the last {{ $value | humanizeDuration }} of {{ $labels.instance }}."
+          summary: "The continuous backup{{ with $labels.keyspace }} of keyspace {{ . }}{{ end }} cannot restore the last {{ $value | humanizeDuration }} of {{ $labels.instance }}."
           next: "Its log says why. If the cluster lost all nodes now, the writes since then would be lost."
 
       - alert: HoldfastBackupFailing
-        expr: max by (job) (holdfast_backup_failing{job="holdfast"}) == 1
+        expr: max by (job, keyspace) (holdfast_backup_failing{job="holdfast"}) == 1
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "The leader cannot write a part of the continuous backup, or a drill has found damage."
+          summary: "The leader cannot write a part of the continuous backup{{ with $labels.keyspace }} of keyspace {{ . }}{{ end }}, or a drill has found damage."
           next: "`holdfast doctor` says why: docs/guides/backup.md#continuous-backup."
 
       - alert: HoldfastBackupSnapshotOld
         expr: holdfast_backup_snapshot_age_seconds{job="holdfast"} > 2 * holdfast_backup_snapshot_interval_seconds{job="holdfast"}
         labels: { severity: warning }
         annotations:
-          summary: "The continuous backup has had no new snapshot for {{ $value | humanizeDuration }}."
+          summary: "The continuous backup{{ with $labels.keyspace }} of keyspace {{ . }}{{ end }} has had no new snapshot for {{ $value | humanizeDuration }}."
           next: "`holdfast doctor` says why. The backup grows, and a restore takes longer."
 
       - alert: HoldfastBackupNotTested
-        expr: max by (job) (holdfast_backup_drill_age_seconds{job="holdfast"}) > 172800
+        expr: max by (job, keyspace) (holdfast_backup_drill_age_seconds{job="holdfast"}) > 172800
         labels: { severity: warning }
         annotations:
-          summary: "No restore of the continuous backup has been tested successfully for {{ $value | humanizeDuration }}."
+          summary: "No restore of the continuous backup{{ with $labels.keyspace }} of keyspace {{ . }}{{ end }} has been tested successfully for {{ $value | humanizeDuration }}."
           next: "`holdfast backup drill TARGET` says why: docs/guides/backup.md#continuous-backup."
+
+      - alert: HoldfastKeyspaceNoLeader
+        expr: max by (job, keyspace) (holdfast_keyspace_has_leader{job="holdfast"}) == 0
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: "Keyspace {{ $labels.keyspace }} has no leader, so its writes and linearizable reads fail."
+          next: "Start its missing nodes: docs/guides/monitor.md#alerts-of-keyspaces."
+
+      - alert: HoldfastKeyspaceAlarm
+        expr: max by (job, keyspace) (holdfast_keyspace_alarms{job="holdfast"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Keyspace {{ $labels.keyspace }} refuses writes, because it has an alarm."
+          next: "Usually its quota is used up: docs/guides/monitor.md#alerts-of-keyspaces."
+
+      - alert: HoldfastKeyspaceDegraded
+        # A node that is cut off misses all replicas, so the best view counts.
+        expr: min by (job, keyspace) (holdfast_keyspace_missing_replicas{job="holdfast"}) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "Keyspace {{ $labels.keyspace }} lacks replicas, and the cluster has not replaced them."
+          next: "`holdfast heal explain` says why: docs/guides/monitor.md#alerts-of-keyspaces."
+
+      - alert: HoldfastKeyspaceQuotaNearlyUsed
+        expr: >-
+          max by (job, keyspace) (holdfast_keyspace_size_bytes{job="holdfast"}
+          / (holdfast_keyspace_quota_bytes{job="holdfast"} > 0)) > 0.8
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "Keyspace {{ $labels.keyspace }} uses more than 80 % of its quota. At 100 % it refuses writes."
+          next: "Compact, delete keys, or raise the quota: docs/guides/monitor.md#alerts-of-keyspaces."

@@ -233,3 +233,42 @@ tests:
           - { labels: '{alertname="HoldfastBackupFailing"}', value: 1 }
           - { labels: '{alertname="HoldfastBackupSnapshotOld"}', value: 1 }
           - { labels: '{alertname="HoldfastBackupNotTested"}', value: 1 }
+
+  - name: one keyspace is in trouble, and a node that is cut off misjudges another
+    interval: 1m
+    input_series:
+      - series: 'holdfast_keyspace_has_leader{job="holdfast", instance="n1", keyspace="well"}'
+        values: "1x30"
+      - series: 'holdfast_keyspace_has_leader{job="holdfast", instance="n2", keyspace="well"}'
+        values: "0x30"
+      - series: 'holdfast_keyspace_missing_replicas{job="holdfast", instance="n1", keyspace="well"}'
+        values: "0x30"
+      - series: 'holdfast_keyspace_missing_replicas{job="holdfast", instance="n2", keyspace="well"}'
+        values: "2x30"
+      - series: 'holdfast_keyspace_alarms{job="holdfast", instance="n1", keyspace="well"}'
+        values: "0x30"
+      - series: 'holdfast_keyspace_size_bytes{job="holdfast", instance="n1", keyspace="well"}'
+        values: "90x30"
+      - series: 'holdfast_keyspace_quota_bytes{job="holdfast", instance="n1", keyspace="well"}'
+        values: "-1x30"
+      - series: 'holdfast_keyspace_has_leader{job="holdfast", instance="n1", keyspace="shop"}'
+        values: "0x30"
+      - series: 'holdfast_keyspace_missing_replicas{job="holdfast", instance="n1", keyspace="shop"}'
+        values: "2x30"
+      - series: 'holdfast_keyspace_alarms{job="holdfast", instance="n1", keyspace="shop"}'
+        values: "1x30"
+      - series: 'holdfast_keyspace_size_bytes{job="holdfast", instance="n1", keyspace="shop"}'
+        values: "90x30"
+      - series: 'holdfast_keyspace_quota_bytes{job="holdfast", instance="n1", keyspace="shop"}'
+        values: "100x30"
+      - series: 'holdfast_backup_failing{job="holdfast", instance="n1", keyspace="shop"}'
+        values: "1x30"
+    promql_expr_test:
+      - expr: count by (alertname, keyspace) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="HoldfastKeyspaceNoLeader", keyspace="shop"}', value: 1 }
+          - { labels: '{alertname="HoldfastKeyspaceAlarm", keyspace="shop"}', value: 1 }
+          - { labels: '{alertname="HoldfastKeyspaceDegraded", keyspace="shop"}', value: 1 }
+          - { labels: '{alertname="HoldfastKeyspaceQuotaNearlyUsed", keyspace="shop"}', value: 1 }
+          - { labels: '{alertname="HoldfastBackupFailing", keyspace="shop"}', value: 1 }

@@ -2,11 +2,15 @@ import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { expect, test } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 import { requireTool } from "../support/require-tool.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
-const cluster = sharedCluster({ nodes: 1 });
+const cluster = sharedCluster();
+beforeAll(async () => {
+  await using store = await cluster().connect({ callTimeoutMs: 60_000 });
+  await store.keyspaces.create("shop");
+});
 const ALERTS = new URL("../../cluster-configs/monitoring/alerts.yaml", import.meta.url);
 const CASES = fileURLToPath(new URL("./alert-cases.yaml", import.meta.url));
 const DASHBOARD = new URL(
@@ -15,8 +19,6 @@ const DASHBOARD = new URL(
 );
 /** The names of the series in a query. */
 const SERIES = /\b(etcd|grpc|holdfast|process|nodejs)_\w+(?=\{)/g;
-/** A cluster of one node has no peers. */
-const ONLY_WITH_PEERS = ["etcd_network_peer_round_trip_time_seconds_bucket"];
 /** Only clusters with TLS have this series. */
 const ONLY_WITH_TLS = "holdfast_certificate_expiry_days";
 
@@ -30,14 +32,17 @@ test("Prometheus raises each alert in the cases for it, and none for a healthy c
 
 test.each([
   { who: "alerts", file: ALERTS, missing: [ONLY_WITH_TLS] },
-  { who: "dashboard", file: DASHBOARD, missing: ONLY_WITH_PEERS },
+  { who: "dashboard", file: DASHBOARD, missing: [] },
 ])("a node has all series that the $who read", async ({ file, missing }) => {
   const [node] = cluster().nodes;
   await node?.status();
-  const metrics = await (await fetch(`http://${node?.client}/metrics`)).text();
-  const series = new Set(metrics.match(/^\w+/gm));
   const read = (await readFile(file, "utf8")).match(SERIES) ?? [];
+  const lacking = async () => {
+    const metrics = await (await fetch(`http://${node?.client}/metrics`)).text();
+    const series = new Set(metrics.match(/^\w+/gm));
+    return read.filter((name) => !series.has(name));
+  };
 
   expect(read.length).toBeGreaterThan(10);
-  expect(read.filter((name) => !series.has(name))).toEqual(missing);
+  await expect.poll(lacking, { timeout: 60_000, interval: 250 }).toEqual(missing);
 });

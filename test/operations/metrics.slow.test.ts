@@ -7,6 +7,7 @@ const cluster = sharedCluster();
 const DOCUMENT = new URL("../../docs/reference/metrics.md", import.meta.url);
 /** The nodes measure the round-trip times to their peers every 5 s. */
 const MEASURED_WITHIN_MS = 15_000;
+const POLL = { timeout: 60_000, interval: 250 };
 
 /** The series and labels that etcd's alert rules and dashboard use (contrib/mixin). */
 const USED_BY_ETCD_RULES = [
@@ -59,9 +60,37 @@ const CERTIFICATE_SAMPLE = `${CERTIFICATE_DAYS}{port="client"} 60`;
 test("docs/reference/metrics.md lists each series of a node, with its type and labels", async () => {
   const [node] = cluster().nodes;
   if (node === undefined) throw new Error("the cluster has no node");
-  const answer = await fetch(`http://${node.client}/metrics`);
+  const series = async () => exposed(await (await fetch(`http://${node.client}/metrics`)).text());
+  const page = await readFile(DOCUMENT, "utf8");
+  const withoutKeyspaces = documented(page.slice(0, page.indexOf("## Keyspaces")));
+  await using store = await cluster().connect({ callTimeoutMs: POLL.timeout });
 
-  expect(documented(await readFile(DOCUMENT, "utf8"))).toEqual(exposed(await answer.text()));
+  expect(await series()).toEqual(withoutKeyspaces);
+  await store.keyspaces.create("brief");
+  await expect.poll(series, POLL).toEqual(documented(page));
+  await store.keyspaces.drop("brief");
+  await expect.poll(series, POLL).toEqual(withoutKeyspaces);
+});
+
+test("the writes of a keyspace count for it and for its nodes", async () => {
+  await using store = await cluster().connect({ callTimeoutMs: POLL.timeout });
+  await store.keyspaces.create("shop", { quotaBytes: 1e9 });
+  const total = async (series: string) => {
+    const all = await Promise.all(cluster().nodes.map((node) => node.metrics()));
+    return all.reduce((sum, metrics) => sum + (metrics.get(series) ?? Number.NaN), 0);
+  };
+  const ofShop = (name: string) =>
+    expect.poll(() => total(`holdfast_keyspace_${name}{keyspace="shop"}`), POLL);
+
+  const shop = store.keyspace("shop");
+  await Promise.all(Array.from({ length: 50 }, (_, at) => shop.put(`k${at}`, "")));
+
+  await ofShop("writes_total").toBeGreaterThanOrEqual(50);
+  await ofShop("revision").toBe(3 * 51);
+  await ofShop("quota_bytes").toBe(3e9);
+  await ofShop("is_leader").toBe(1);
+  await ofShop("missing_replicas").toBe(0);
+  expect(await total('holdfast_operation_seconds_count{kind="write"}')).toBeGreaterThanOrEqual(50);
 });
 
 async function missingOn(node: NodeProcess): Promise<readonly string[]> {

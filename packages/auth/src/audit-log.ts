@@ -64,11 +64,14 @@ const LINE_CHARACTERS_MAX = 64 * 1024;
 const TEXT_CHARACTERS_MAX: readonly number[] = [4_096, 1_024, 256, 64];
 
 const LOG_IN = "/etcdserverpb.Auth/Authenticate";
+/** Its stream is one request in parts. */
+const RESTORE = "/holdfast.v1.Keyspaces/RestoreKeyspace";
 const EVERYTHING: KeyRange = { from: "", to: undefined };
 
 type Call = AuthorizedCall & {
   readonly request?: object | undefined;
   on(event: "error", listener: (failure: Partial<CallStatus>) => void): unknown;
+  on(event: "finish" | "cancelled", listener: () => void): unknown;
   write(...message: unknown[]): boolean;
 };
 
@@ -112,7 +115,7 @@ export class AuditLog {
   /** Returns a handler that also writes the calls to the log. For streams of requests, it writes only refusals. */
   readonly wrap: HandlerWrapper = ({ path, requestStream, responseStream }, handler) => {
     const serve = handler as unknown as (call: Call, callback?: sendUnaryData<object>) => void;
-    const isQuiet = requestStream || QUIET.has(path);
+    const isQuiet = (requestStream && path !== RESTORE) || QUIET.has(path);
     const ended = (call: Call, failed: Partial<CallStatus> | null): void => {
       const failure = failed === null ? undefined : fullStatus(failed);
       if (isQuiet && !isRefusal(failure)) return;
@@ -126,6 +129,7 @@ export class AuditLog {
           // A later request of a stream may be refused after responses to earlier ones.
           if (requestStream) call.on("error", note);
           else onOutcome(call, note);
+          if (path === RESTORE) onEnd(call, note);
           serve(call);
         }
       : (call: Call, callback: sendUnaryData<object>) =>
@@ -297,4 +301,10 @@ function shownValue(value: unknown): unknown {
   if (Array.isArray(value)) return listed(value.map(String));
   if (typeof value === "object" && value !== null) return shown(value);
   return value === null || value === "" || value === false ? undefined : value;
+}
+
+/** Calls `note` when a stream ends without an error of its handler. */
+function onEnd(call: Call, note: (failure: Partial<CallStatus> | null) => void): void {
+  call.on("finish", () => note(null));
+  call.on("cancelled", () => note({ code: status.CANCELLED }));
 }

@@ -11,12 +11,20 @@ export {
   namedHistories,
 } from "./archive/choose-history.ts";
 export { History, NotRestorableError, type RestorePoint } from "./archive/history.ts";
+export {
+  type ArchivedSettings,
+  archivedKeyspaces,
+  keyspaceStore,
+  readSettings,
+} from "./archive/keyspace-archive.ts";
 export { readHistories, readHistory } from "./archive/read-histories.ts";
 export type { BackupHost, BackupSettings } from "./backup-host.ts";
 export { type BackupHealth, ContinuousBackup } from "./continuous-backup.ts";
 export { drillWithoutCluster, runDrill } from "./drill.ts";
 export { exportForEtcd } from "./etcd-file/export-for-etcd.ts";
-export { isEtcdSnapshot, readSnapshot } from "./etcd-file/read-snapshot.ts";
+export { isEtcdSnapshot, readSnapshot, withSnapshotContent } from "./etcd-file/read-snapshot.ts";
+export { KeyspaceBackups } from "./keyspace-backups.ts";
+export { KeyspaceRestorer } from "./restore/keyspace-restorer.ts";
 export { restoreCluster } from "./restore/restore-cluster.ts";
 export {
   type RestoredState,

@@ -104,6 +104,9 @@ export type {
 } from "./generated/holdfast/v1/KeyspaceSettings.ts";
 export type { KeyspacesClient, KeyspacesHandlers } from "./generated/holdfast/v1/Keyspaces.ts";
 export type { ListKeyspacesReply__Output as WireKeyspaceList } from "./generated/holdfast/v1/ListKeyspacesReply.ts";
+export type { RestoreKeyspaceReply__Output as WireRestoreReply } from "./generated/holdfast/v1/RestoreKeyspaceReply.ts";
+export type { RestoreKeyspaceRequest__Output as WireRestoreRequest } from "./generated/holdfast/v1/RestoreKeyspaceRequest.ts";
+export type { RestoreStart as WireRestoreStart } from "./generated/holdfast/v1/RestoreStart.ts";
 export type { SessionClient, SessionHandlers } from "./generated/holdfast/v1/Session.ts";
 export type { SessionFrame, SessionFrame__Output } from "./generated/holdfast/v1/SessionFrame.ts";
 export type { SessionReply, SessionReply__Output } from "./generated/holdfast/v1/SessionReply.ts";

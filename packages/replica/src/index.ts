@@ -60,6 +60,7 @@ export {
   BuildTooOldError,
   CallAbortedError,
   NoLeaderError,
+  NoSpaceError,
   NotPermittedError,
   OverloadedError,
   ReplicaStoppedError,

@@ -16,6 +16,7 @@ import { onPort } from "./keyspaces/keyspace-ports.ts";
 import { KeyspaceRouter } from "./keyspaces/keyspace-router.ts";
 import { CallLedger } from "./requests/call-ledger.ts";
 import { EventLoopDelay, logStalls } from "./telemetry/event-loop-delay.ts";
+import { keyspaceMetrics } from "./telemetry/keyspace-metrics.ts";
 import { LoadHistory } from "./telemetry/load-history.ts";
 import { NodeLoad } from "./telemetry/node-load.ts";
 import { NodeMetrics } from "./telemetry/node-metrics.ts";
@@ -94,6 +95,9 @@ export class ClientEdge {
       certificates: ports.certificates,
       audit: ports.audit,
       backup: ports.backup,
+      keyspaceSeries: () =>
+        keyspaceMetrics(ports.keyspaces, (name) => this.#router?.services().get(name)?.meter),
+      keyspaceBackups: ports.keyspaceBackups,
       leases: () => ports.replica.leases.counts(),
       degradationLevel: () => degradationLevel(ports.replica.status(), this.#admission),
     });

@@ -1,6 +1,6 @@
 import type { Duplex } from "node:stream";
 import type { AuditLog, Authenticator, JwtTokens } from "@holdfast/auth";
-import type { ContinuousBackup } from "@holdfast/backup";
+import type { ContinuousBackup, KeyspaceBackups, KeyspaceRestorer } from "@holdfast/backup";
 import type { Clock, EventLoop, Logger, Random } from "@holdfast/base";
 import type { Keyspaces, LocalKeyspace } from "@holdfast/keyspaces";
 import type { ReplicaApi } from "@holdfast/replica";
@@ -58,6 +58,9 @@ export interface ClientEdgePorts {
   readonly jwt?: JwtTokens | undefined;
   /** Optional: without it, there is no continuous backup. */
   readonly backup?: ContinuousBackup | undefined;
+  readonly keyspaceBackups?: KeyspaceBackups;
+  /** Optional: without it, the node restores no keyspaces. */
+  readonly restorer?: KeyspaceRestorer;
   /** Optional: without it, the node exports no traces. */
   readonly traces?: RequestTraces | undefined;
   /** Default: the node allows only the origins and host names of the members. */

@@ -126,6 +126,7 @@ export function createKeyspaceServices(
   const { replica, logger } = keyspace;
   const meter = new RequestMeter(node.clock, node.random, logger, node.meter.slow.limitMs);
   meter.trace = node.meter.trace;
+  meter.ofNode = node.meter;
   const load = new NodeLoad({
     status: () => replica.status(),
     meter,

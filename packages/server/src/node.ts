@@ -1,6 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { AuditLog, JwtTokens } from "@holdfast/auth";
-import { ContinuousBackup, openBackupStore, systemHost } from "@holdfast/backup";
+import type { ContinuousBackup } from "@holdfast/backup";
 import {
   addressOf,
   type BootId,
@@ -29,6 +29,7 @@ import { EventExchange } from "./events/event-exchange.ts";
 import type { EventLog } from "./events/event-log.ts";
 import { FaultService, type NodeSupervisor } from "./faults/fault-service.ts";
 import { openDisk, recordMember } from "./member-directory.ts";
+import { nodeBackups } from "./node-backups.ts";
 import { NodeCertificates } from "./node-certificates.ts";
 import { nodeKeyspaces } from "./node-keyspaces.ts";
 import { connectionLimits, openFilesLimit } from "./open-files.ts";
@@ -299,10 +300,10 @@ async function openOn(
     random,
     logger,
   });
-  const backup = continuousBackup(replica, directory, parts);
+  const opened = { ...parts, ...nodeBackups(replica, keyspaces, directory, parts) };
   const edge: ClientEdge = new ClientEdge(
     {
-      ...parts,
+      ...opened,
       replica,
       keyspaces,
       clock,
@@ -314,7 +315,6 @@ async function openOn(
       dialForwarding: (name) => network.dialForwarding(name),
       peers: () => network.stats(),
       faults,
-      backup,
       stopNode: parts.requestStop,
       clusterFile: () => clusterFile(settings(), replica),
     },
@@ -327,7 +327,7 @@ async function openOn(
     if (clusterId !== undefined) recordMember(directory, clusterId, logger);
   });
   finishRebuildWhenVoting(directory, replica, clock, logger);
-  return new Node({ ...parts, directory, disk, replica, keyspaces, network, edge, faults, backup });
+  return new Node({ ...opened, directory, disk, replica, keyspaces, network, edge, faults });
 }
 
 function checkIsComplete({ path, rebuild }: DataDirectory): void {
@@ -335,32 +335,6 @@ function checkIsComplete({ path, rebuild }: DataDirectory): void {
   throw new WrongDirectoryError(
     `${path} is being rebuilt and may lack data: force the new cluster on another member`,
   );
-}
-
-function continuousBackup(
-  replica: Replica,
-  directory: DataDirectory,
-  { settings, logger }: NodeParts,
-): ContinuousBackup | undefined {
-  const { backup, cluster: clusterName } = settings();
-  if (backup === undefined) return undefined;
-  const { target } = backup;
-  const recorded = () => {
-    const { backupDirectory } = directory.identity;
-    return backupDirectory?.target === target ? backupDirectory : undefined;
-  };
-  const record = (isMountPoint: boolean) =>
-    directory.record({ backupDirectory: { target, isMountPoint } });
-  const store = openBackupStore(target, { recorded, record });
-  const hasUsedTarget = recorded() !== undefined;
-  const { restoredFrom } = directory.identity;
-  const current = () => ({
-    ...(settings().backup ?? backup),
-    clusterName,
-    restoredFrom,
-    hasUsedTarget,
-  });
-  return new ContinuousBackup(replica, systemHost(store, logger), current);
 }
 
 function edgeOptions(

@@ -101,6 +101,7 @@ const METHODS: readonly Row[] = [
   ["holdfast.v1.Admin/DescribeLoad", "-ddddo", {}],
   ["holdfast.v1.Admin/ChangeMembership", "-ddddo", { remove: { id: 5 } }],
   ["holdfast.v1.Keyspaces/CreateKeyspace", "-ddddo", {}],
+  ["holdfast.v1.Keyspaces/RestoreKeyspace", "-ddddo", {}],
   ["holdfast.v1.Keyspaces/ListKeyspaces", "-ddddo", {}],
   ["holdfast.v1.Keyspaces/DescribeKeyspace", "-ddddo", {}],
   ["holdfast.v1.Keyspaces/UpdateKeyspace", "-ddddo", {}],

@@ -67,6 +67,8 @@ export class RequestMeter {
   readonly slow: SlowRequests;
   /** `undefined`: the node exports no traces. */
   trace: TraceRequest | undefined;
+  /** In a named keyspace: the meter that also counts its operations, but gets none of its keys. */
+  ofNode: RequestMeter | undefined;
   readonly #clock: Clock;
   #slowestMs: Millis = 0;
   /** The totals at the last call of {@link takeLoad}. */
@@ -95,13 +97,17 @@ export class RequestMeter {
     const now = this.#clock.now();
     const ms = now - times.since;
     if (kind !== undefined) {
-      const counts = kind === "read" ? this.reads : this.writes;
-      counts.add(count, ms / 1000, failure !== undefined);
+      this.#count(kind, count, ms, failure !== undefined);
       this.keys.requested(kind, count, describe);
-      if (ms > this.#slowestMs) this.#slowestMs = ms;
     }
     if (ms >= this.slow.limitMs) this.slow.ended(times, failure, describe);
     this.trace?.(times, now, failure, describe);
+  }
+
+  #count(kind: "read" | "write", count: number, ms: Millis, hasFailed: boolean): void {
+    (kind === "read" ? this.reads : this.writes).add(count, ms / 1000, hasFailed);
+    if (ms > this.#slowestMs) this.#slowestMs = ms;
+    if (this.ofNode !== undefined) this.ofNode.#count(kind, count, ms, hasFailed);
   }
 
   takeLoad(): RecentLoad {

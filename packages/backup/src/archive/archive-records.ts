@@ -22,10 +22,11 @@ export function writeRecord(store: BackupStore, name: string, fields: object): P
 export async function decodeRecord(
   name: string,
   content: AsyncIterable<Uint8Array>,
+  bytesMax: number = RECORD_BYTES_MAX,
 ): Promise<Readonly<Record<string, unknown>>> {
   let bytes: Buffer = Buffer.alloc(0);
   for await (const piece of content) {
-    if (bytes.length + piece.length > RECORD_BYTES_MAX) throw damaged(name);
+    if (bytes.length + piece.length > bytesMax) throw damaged(name);
     bytes = Buffer.concat([bytes, piece]);
   }
   const json = bytes.subarray(JSON_AT);

@@ -11,6 +11,7 @@ import { BackupDamagedError, BLOCK_BYTES, HASH_BYTES } from "../snapshot-file/ba
 import {
   type BackupListener,
   type BackupSummary,
+  contentOf,
   decodeBackup,
   type RowListener,
   readBackup,
@@ -50,12 +51,41 @@ export async function readSnapshot(
   });
 }
 
+/**
+ * Calls `use` with the bytes of a snapshot file. Converts a snapshot of etcd first, in a temporary directory.
+ *
+ * @throws like {@link readSnapshot}, but `use` must check the bytes
+ */
+export async function withSnapshotContent<Result>(
+  path: string,
+  listener: Pick<BackupListener, "progress">,
+  use: (content: AsyncIterable<Uint8Array>) => Promise<Result>,
+): Promise<Result> {
+  if (!(await isEtcdSnapshot(path))) return use(contentOf(path, listener));
+  return withFile(path, listener.progress, (file) => {
+    checkedHash(file);
+    return withDirectory(tmpdir(), async (directory) =>
+      withConverted(file, await openLevelEngine(directory), use),
+    );
+  });
+}
+
 /** Writes etcd's database to an empty engine, passes the resulting rows to `listener`, and closes the engine. */
-export async function convertDatabase(
+export function convertDatabase(
   database: BoltSource,
   engine: Engine,
   listener?: RowListener,
 ): Promise<BackupSummary> {
+  return withConverted(database, engine, (content) =>
+    decodeBackup("its converted state", content, listener),
+  );
+}
+
+async function withConverted<Result>(
+  database: BoltSource,
+  engine: Engine,
+  use: (content: AsyncIterable<Uint8Array>) => Promise<Result>,
+): Promise<Result> {
   const state = await ReplayedState.open(
     engine,
     new SystemClock(),
@@ -64,11 +94,7 @@ export async function convertDatabase(
   );
   try {
     for (const part of importedParts(new BoltReader(database))) await state.import(part);
-    return await decodeBackup(
-      "its converted state",
-      snapshotFileOf(state, { cluster: "0" }),
-      listener,
-    );
+    return await use(snapshotFileOf(state, { cluster: "0" }));
   } finally {
     await state.close();
   }

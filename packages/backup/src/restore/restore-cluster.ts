@@ -1,6 +1,5 @@
 import {
   type ClusterId,
-  FIRST_GROUP,
   hexId,
   type Logger,
   NEWEST_LEVEL,
@@ -10,10 +9,10 @@ import {
 } from "@holdfast/base";
 import type { ClusterConfig } from "@holdfast/config";
 import { foundingMembership } from "@holdfast/replica";
-import { restoredRow, rowLayout } from "@holdfast/state-machine";
 import { encodeMembership } from "@holdfast/transport";
 import type { BackupSummary, RowListener } from "../snapshot-file/read-backup.ts";
 import { NodeRestorer } from "./node-restorer.ts";
+import { type RestoredRows, restoreRows } from "./replica-restorer.ts";
 import { StagedDirectory } from "./staged-directory.ts";
 
 export interface RestoreRequest {
@@ -32,13 +31,8 @@ export interface RestoreRequest {
   readonly logger: Logger;
 }
 
-export interface RestoredCluster {
+export interface RestoredCluster extends RestoredRows {
   readonly clusterId: ClusterId;
-  /** The first revision of the new cluster. */
-  readonly revision: Revision;
-  readonly compactRevision: Revision;
-  /** What was restored. */
-  readonly snapshot: BackupSummary;
 }
 
 /**
@@ -80,14 +74,8 @@ async function restoreInto(
   directory: string,
   { config, read, startAfter, history, random }: RestoreRequest,
 ): Promise<RestoredCluster> {
-  const layout = rowLayout(FIRST_GROUP);
-  let revision = 0;
-  const snapshot = await read(async (rows, head) => {
-    revision ||= startAfter(head.revision);
-    const bumpRevision = revision - head.revision;
-    const kept = rows.flatMap((row) => restoredRow(row, layout, { bumpRevision }) ?? []);
-    await Promise.all(nodes.map((node) => node.write(kept)));
-  }, directory);
+  const replicas = nodes.map(({ replica }) => replica);
+  const restored = await restoreRows(replicas, (rows) => read(rows, directory), startAfter);
   const clusterId = randomWireId(random) as ClusterId;
   const founders = config.nodes.map(({ id, peer, client, role }, at) => ({
     name: id,
@@ -98,11 +86,10 @@ async function restoreInto(
     isStandby: role !== "voter",
   }));
   const membership = encodeMembership(foundingMembership(clusterId, founders));
-  const { appliedIndex: index, appliedTerm: term } = snapshot;
+  const { snapshot } = restored;
   const restoredFrom = history ?? hexId(snapshot.clusterId);
   await Promise.all(
-    nodes.map((node) => node.initialize({ clusterId, membership, index, term, restoredFrom })),
+    nodes.map((node) => node.initialize({ clusterId, membership }, snapshot, restoredFrom)),
   );
-  const compactRevision = revision === snapshot.revision ? snapshot.compactRevision : revision;
-  return { clusterId, revision, compactRevision, snapshot };
+  return { clusterId, ...restored };
 }

@@ -18,7 +18,11 @@ const PART_BYTES_MAX = 32 * 1024;
  */
 export async function* backupParts(
   snapshot: BackupSnapshot,
-  source: { readonly clusterId: number; readonly memberId: number },
+  source: {
+    readonly clusterId: number;
+    readonly memberId: number;
+    readonly otherKeyspaces?: number;
+  },
 ): AsyncGenerator<BackupPart> {
   const hash = createHash("sha256");
   let sent = 0;
@@ -30,7 +34,7 @@ export async function* backupParts(
     remainingBytes = isLast ? 0 : Math.min(remainingBytes, estimate);
     return { blob, remainingBytes };
   };
-  yield part(encodeHead({ ...source, ...headOf(snapshot) }));
+  yield part(encodeHead({ otherKeyspaces: 0, ...source, ...headOf(snapshot) }));
   while (true) {
     const { bytes, crc, end } = await snapshot.next();
     for (let from = 0; from < bytes.length; from += PART_BYTES_MAX) {
@@ -53,7 +57,7 @@ export async function* backupBytes(
 
 function headOf(
   snapshot: BackupSnapshot,
-): Omit<Parameters<typeof encodeHead>[0], "clusterId" | "memberId"> {
+): Omit<Parameters<typeof encodeHead>[0], "clusterId" | "memberId" | "otherKeyspaces"> {
   const { appliedIndex, appliedTerm, revision, compactRevision } = snapshot;
   return { appliedIndex, appliedTerm, revision, compactRevision };
 }

@@ -31,6 +31,8 @@ export interface BackupHead {
   readonly revision: Revision;
   /** -1 before the first compaction. */
   readonly compactRevision: Revision;
+  /** In a snapshot of `default`: the number of named keyspaces, which it lacks. */
+  readonly otherKeyspaces: number;
 }
 
 /** The last block: number, size and checksum of the rows. */
@@ -51,7 +53,7 @@ const CRC_AT = BLOCK_BYTES - 4;
 export function encodeHead(head: BackupHead): Buffer {
   const { clusterId, memberId, appliedIndex, appliedTerm, revision, compactRevision } = head;
   const numbers = [clusterId, memberId, appliedIndex, appliedTerm, revision, compactRevision + 1];
-  return block(HEAD_MAGIC, numbers);
+  return block(HEAD_MAGIC, [...numbers, head.otherKeyspaces]);
 }
 
 /** Returns `undefined` for malformed bytes, and the version number if this build does not know it. */
@@ -65,6 +67,7 @@ export function decodeHead(bytes: Buffer): BackupHead | number | undefined {
     appliedTerm: numberAt(bytes, 3),
     revision: numberAt(bytes, 4),
     compactRevision: numberAt(bytes, 5) - 1,
+    otherKeyspaces: numberAt(bytes, 6),
   };
 }
 

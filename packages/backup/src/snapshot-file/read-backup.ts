@@ -74,7 +74,15 @@ export function decodeBackup(
   return new BackupDecoder(name, listener).decode(content);
 }
 
-async function* contentOf(path: string, { progress }: BackupListener): AsyncGenerator<Uint8Array> {
+/**
+ * Yields the bytes of a snapshot file, unchecked.
+ *
+ * @throws NotASnapshotError
+ */
+export async function* contentOf(
+  path: string,
+  { progress }: BackupListener,
+): AsyncGenerator<Uint8Array> {
   if (path.includes("://")) throw new NotASnapshotError(`${path} is a URL, not the path of a file`);
   const file = await open(path).catch((cause: unknown) => {
     throw new NotASnapshotError(`${path} cannot be read: ${messageOf(cause)}`, { cause });

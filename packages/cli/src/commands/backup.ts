@@ -24,7 +24,7 @@ export async function backupStatus(
 ): Promise<number> {
   const { namedHistories } = await import("@holdfast/backup");
   const { noBackupAt, readTarget } = await import("../snapshot/backup-target.ts");
-  const { histories } = await readTarget(target, options.cluster);
+  const { histories, keyspaces } = await readTarget(target, options);
   const shown = lastWrittenFirst(namedHistories(histories, options.cluster));
   const [latest, ...others] = shown;
   const text =
@@ -33,11 +33,19 @@ export async function backupStatus(
           restorable: [],
           ...(latest && historyJson(latest)),
           others: others.map(historyJson),
+          ...(keyspaces.length > 0 && { keyspaces }),
         })
-      : shown.map(historyText).join("\n\n") || noBackupAt(target);
+      : shown.map((each) => historyText(each, options.keyspace)).join("\n\n") ||
+        noBackupAt(target, options.keyspace);
   await write(terminal.out, `${text}\n`);
+  await write(terminal.err, otherKeyspacesNote(keyspaces));
   if (latest === undefined || latest.intact.ranges().length === 0) return EXIT.notFound;
   return latest.isComplete ? EXIT.ok : EXIT.conflict;
+}
+
+function otherKeyspacesNote(keyspaces: readonly string[]): string {
+  if (keyspaces.length === 0) return "";
+  return `this covers only the keyspace default; add --keyspace for the backups of ${keyspaces.join(", ")}\n`;
 }
 
 function lastWrittenFirst(histories: readonly History[]): readonly History[] {
@@ -58,8 +66,8 @@ function historyJson(history: History): object {
   };
 }
 
-function historyText(history: History): string {
-  const title = `cluster ${history.id} (${history.title})`;
+function historyText(history: History, keyspace: string | undefined): string {
+  const title = `${keyspace === undefined ? "" : `keyspace ${keyspace}, `}cluster ${history.id} (${history.title})`;
   const ranges = history.intact.ranges();
   const damage = history.objects
     .filter(({ isDamaged }) => isDamaged)
@@ -103,8 +111,9 @@ export async function backupDrill(
 ): Promise<number> {
   const backup = await import("@holdfast/backup");
   const { noBackupAt, readTarget } = await import("../snapshot/backup-target.ts");
-  const { store, histories } = await readTarget(target, options.cluster);
-  if (histories.length === 0) throw new backup.NotRestorableError(noBackupAt(target));
+  const { store, histories, keyspaces } = await readTarget(target, options);
+  if (histories.length === 0)
+    throw new backup.NotRestorableError(noBackupAt(target, options.keyspace));
   const host = backup.systemHost(store, silentLogger);
   const nodes = await Promise.all(
     endpointsOf(options, terminal).map((address) => ask(address, timeoutOf(options))),
@@ -143,6 +152,7 @@ export async function backupDrill(
       ? JSON.stringify({ history: history.id, ...passed })
       : `PASSED: revision ${revision} was restored and equals the cluster${earlier}; no damage in ${countOf(objects, "object")} with ${bytes} B; ${seconds.toFixed(1)} s`;
   await write(terminal.out, `${text}\n`);
+  await write(terminal.err, otherKeyspacesNote(keyspaces));
   if (named.length > 1) {
     await write(
       terminal.err,

@@ -83,7 +83,12 @@ export async function keyspaceDrop(
 }
 
 /** @throws UsageError */
-function settingsOf({ quota, leaderZone, rateLimit, users }: SettingsOptions): KeyspaceSettings {
+export function settingsOf({
+  quota,
+  leaderZone,
+  rateLimit,
+  users,
+}: SettingsOptions): KeyspaceSettings {
   return {
     quotaBytes: quota === undefined ? undefined : quotaBytesOf(quota),
     leaderZone,

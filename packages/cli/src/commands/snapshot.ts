@@ -3,7 +3,7 @@ import { HoldfastError, messageOf } from "@holdfast/base";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GivenGlobals } from "../global-options.ts";
 import { progressBar } from "../snapshot/progress-bar.ts";
-import { summaryText } from "../snapshot/summary-text.ts";
+import { otherKeyspacesWarning, summaryText } from "../snapshot/summary-text.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 
@@ -23,6 +23,7 @@ export async function snapshotSave(
     const summary = await readSnapshot(unfinished, {});
     await onDisk(path, () => rename(unfinished, path));
     await write(terminal.out, summaryText(terminal, { ...summary, file: path }, options.output));
+    await write(terminal.err, otherKeyspacesWarning(summary));
     return EXIT.ok;
   } catch (failure) {
     await rm(unfinished, { force: true });
@@ -30,20 +31,23 @@ export async function snapshotSave(
   }
 }
 
-/** Tries the nodes in order, and throws the last error if all fail. If the local file fails, tries no other node. */
+/** Tries the nodes in order, and prefers the error of one that responded if all fail. If the local file fails, tries no other node. */
 async function fetchTo(
   path: string,
   terminal: Terminal,
   endpoints: readonly string[],
 ): Promise<void> {
   const { RequestError } = await import("@holdfast/client");
-  for (const [at, endpoint] of endpoints.entries()) {
+  const failures: HoldfastError[] = [];
+  for (const endpoint of endpoints) {
     try {
       return await fetchFrom(endpoint, path, terminal);
     } catch (failure) {
-      if (!(failure instanceof RequestError) || at === endpoints.length - 1) throw failure;
+      if (!(failure instanceof RequestError)) throw failure;
+      failures.push(failure);
     }
   }
+  throw failures.find(({ code }) => code !== "UNAVAILABLE") ?? failures.at(-1);
 }
 
 async function fetchFrom(endpoint: string, path: string, terminal: Terminal): Promise<void> {
@@ -94,6 +98,7 @@ export async function snapshotStatus(
     const summary = await readSnapshot(file, { progress: (...at) => bar.update(...at) });
     bar.stop();
     await write(terminal.out, summaryText(terminal, { ...summary, file }, options.output));
+    await write(terminal.err, otherKeyspacesWarning(summary));
     return EXIT.ok;
   } finally {
     bar.stop();

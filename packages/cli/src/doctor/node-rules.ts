@@ -131,11 +131,25 @@ function audit({ name, after }: NodeObservation): readonly Finding[] {
   ];
 }
 
-function backup({ name, after }: NodeObservation): readonly Finding[] {
-  const gauge = (part: string): number => Math.round(after.get(`holdfast_backup_${part}`) ?? 0);
+/** If the target fails, it does so for all keyspaces. So the first finding is enough. */
+function backup(node: NodeObservation): readonly Finding[] {
+  const keyspaces = [...node.after.keys()].flatMap(
+    (series) => /^holdfast_backup_failing\{keyspace="(.+)"\}$/.exec(series)?.[1] ?? [],
+  );
+  return [undefined, ...keyspaces].flatMap((keyspace) => backupOf(node, keyspace)).slice(0, 1);
+}
+
+function backupOf(
+  { name, after }: NodeObservation,
+  keyspace: string | undefined,
+): readonly Finding[] {
+  const label = keyspace === undefined ? "" : `{keyspace="${keyspace}"}`;
+  const about = keyspace === undefined ? "" : `keyspace ${keyspace}: `;
+  const gauge = (part: string): number =>
+    Math.round(after.get(`holdfast_backup_${part}${label}`) ?? 0);
   const next = "holdfast events --since 1h says why: docs/guides/backup.md#continuous-backup";
   const found = (problem: string, cause: string): readonly Finding[] => [
-    { code: "backup", severity: "error", problem, cause, next },
+    { code: "backup", severity: "error", problem: about + problem, cause, next },
   ];
   const lag = gauge("lag_seconds");
   if (lag >= BACKUP_SECONDS_MAX)

@@ -262,6 +262,11 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
   ],
   [
     "backup",
+    /^keyspace shop: the continuous backup fails$/,
+    { nodes: [node(1, { 'holdfast_backup_failing{keyspace="shop"}': 1 }), node(2), node(3)] },
+  ],
+  [
+    "backup",
     /^the continuous backup fails$/,
     { nodes: [node(1, { holdfast_backup_failing: 1 }), node(2), node(3)] },
   ],

@@ -15,6 +15,7 @@ const ON_A_KEYSPACE: ReadonlySet<string> = new Set([
   ...["get", "put", "del", "txn", "watch", "lease", "lock", "elect", "import", "bench put"],
   ...["status", "tolerance", "doctor", "top", "hash", "compact", "alarm"],
   ...["member list", "move-leader", "auth", "user", "role", "snapshot save"],
+  ...["snapshot restore", "backup"],
 ]);
 
 /**
@@ -83,7 +84,8 @@ export function addKeyspaceCommands({ program, action }: Context): void {
     .action(action(keyspaceDrop));
 }
 
-function addSettings(command: Command): Command {
+/** Adds the options for the settings of a keyspace. */
+export function addSettings(command: Command): Command {
   return command
     .option("--quota <size>", "its maximum size on each node, such as 500MB or 2GiB")
     .option("--leader-zone <zone>", "the zone in which its leader should be")

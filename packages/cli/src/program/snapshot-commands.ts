@@ -1,8 +1,9 @@
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import { importFrom } from "../commands/import.ts";
 import { restore } from "../commands/restore.ts";
 import { snapshotExport, snapshotSave, snapshotStatus } from "../commands/snapshot.ts";
 import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
+import { addSettings } from "./keyspace-commands.ts";
 
 const OUTPUT_ONLY = "\nThe option -o is also accepted; see holdfast --help.\n";
 
@@ -48,17 +49,20 @@ function addStatus(snapshot: Command, { action }: Context): void {
 }
 
 function addRestore(snapshot: Command, { action }: Context): void {
-  snapshot
+  const command = snapshot
     .command("restore <from>")
     .description(
-      "create a new cluster from a snapshot or a backup, or restore some keys of the running one",
+      "create a new cluster or keyspace from a snapshot or a backup, or restore some keys",
     )
     .option(
       "--config <file>",
       "cluster file of the new cluster; all data directories that it names are created on this machine",
     )
     .option("--prefix <prefix>", "write the keys that start with PREFIX to the running cluster")
-    .option("--into <prefix>", "with --prefix: replace PREFIX in the written keys")
+    .option(
+      "--into <name>",
+      "with --prefix: replace PREFIX in the written keys; otherwise the name of the new keyspace",
+    )
     .option("--dry-run", "with --prefix: only show what would be written")
     .option(
       "--bump-revision <n>",
@@ -90,6 +94,10 @@ function addRestore(snapshot: Command, { action }: Context): void {
           "keeps the revisions; safe only if no client has seen a later one than the snapshot's",
         ],
         [
+          "holdfast snapshot restore shop.db --keyspace shop",
+          "creates this keyspace in the running cluster",
+        ],
+        [
           "holdfast snapshot restore backup.db --prefix shop/cart/ --dry-run",
           "shows which keys of the running cluster would be created or replaced; without --dry-run it writes them",
         ],
@@ -97,6 +105,12 @@ function addRestore(snapshot: Command, { action }: Context): void {
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(restore));
+  addSettings(command.optionsGroup("Options for a new keyspace:")).addOption(
+    new Option("--replicas <n>", "nodes with its data (default: as in the backup, or 3)").choices([
+      "3",
+      "5",
+    ]),
+  );
 }
 
 function addExport(snapshot: Command, { action }: Context): void {

@@ -1,9 +1,11 @@
 import { existsSync, statSync } from "node:fs";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import {
+  archivedKeyspaces,
   type BackupStore,
   earlierHistoriesOf,
   type History,
+  keyspaceStore,
   objectOf,
   openBackupStore,
   readHistories,
@@ -14,20 +16,24 @@ import { UsageError } from "../usage-error.ts";
 /**
  * Lists the continuous backups at a target of the command line. Returns no histories if the target has none.
  *
- * @param cluster the option `--cluster`
  * @throws UsageError if the argument is malformed or close to a real target, BackupTargetError
  * @throws EarlierBuildError if an earlier build wrote all backups, or that of `cluster`
  */
 export async function readTarget(
   target: string,
-  cluster: string | undefined,
+  {
+    cluster,
+    keyspace,
+  }: { readonly cluster?: string | undefined; readonly keyspace?: string | undefined },
 ): Promise<{
   readonly store: BackupStore;
   readonly histories: readonly History[];
   /** The ids of the backups that earlier builds wrote. */
   readonly earlier: readonly string[];
+  /** Without `keyspace`: the named keyspaces of which the target has backups too. */
+  readonly keyspaces: readonly string[];
 }> {
-  const store = opened(target);
+  const store = keyspace === undefined ? opened(target) : keyspaceStore(opened(target), keyspace);
   const histories = await readHistories(store);
   const names = await store.list("");
   const earlier = earlierHistoriesOf(names);
@@ -37,11 +43,14 @@ export async function readTarget(
   if (meant !== undefined) {
     throw new EarlierBuildError(`the backup ${meant} in ${target}`, "restore it with that build");
   }
-  if (histories.length === 0) refuseNearMiss(target, names);
-  return { store, histories, earlier };
+  const keyspaces = archivedKeyspaces(names);
+  if (histories.length === 0 && keyspaces.length === 0) refuseNearMiss(target, names);
+  return { store, histories, earlier, keyspaces };
 }
 
-export function noBackupAt(target: string): string {
+export function noBackupAt(target: string, keyspace: string | undefined): string {
+  if (keyspace !== undefined)
+    return `${target} has no backup of the keyspace ${keyspace}: holdfast backup status without --keyspace lists the keyspaces`;
   return `${target} has no continuous backup: compare it with backup.target in the cluster file`;
 }
 

@@ -1,10 +1,15 @@
 import { existsSync, statSync } from "node:fs";
 import {
+  type ArchivedSettings,
+  type BackupStore,
   ClusterNotChosenError,
   chooseHistory,
   type History,
+  keyspaceStore,
   listHistories,
   NotRestorableError,
+  readHistories,
+  readSettings,
   snapshotFileOf,
   systemHost,
   withRestoredState,
@@ -17,11 +22,16 @@ import { type PointOptions, restorePoint } from "./restore-point.ts";
 
 export interface SourceOptions extends PointOptions {
   readonly cluster?: string | undefined;
+  readonly keyspace?: string | undefined;
 }
 
 /** The state of a continuous backup that a command line names. */
 export interface ArchivedState {
   readonly history: History;
+  /** Those of a named keyspace, unless the backup has lost them. */
+  readonly settings: ArchivedSettings | undefined;
+  /** Lists the named keyspaces in the backup of `default`. */
+  otherKeyspaces(): Promise<readonly Pick<ArchivedSettings, "name" | "isDropped">[]>;
   /** The highest revision of any cluster in the target. */
   readonly highestRevision: Revision;
   /**
@@ -51,8 +61,8 @@ export async function findArchivedState(
       `--revision, --at and --cluster need a continuous backup, such as file:///var/backups/holdfast, not the path ${from}`,
     );
   }
-  const { store, histories, earlier } = await readTarget(from, options.cluster);
-  if (histories.length === 0) throw new NotRestorableError(noBackupAt(from));
+  const { store, histories, earlier, keyspaces } = await readTarget(from, options);
+  if (histories.length === 0) throw new NotRestorableError(noBackupAt(from, options.keyspace));
   // The operator may mean the earlier data, and must not get other data instead.
   if (earlier.length > 0 && options.cluster === undefined) {
     throw new ClusterNotChosenError(
@@ -75,6 +85,15 @@ export async function findArchivedState(
   };
   return {
     history,
+    settings:
+      options.keyspace === undefined ? undefined : await readSettings(store, history.cluster),
+    otherKeyspaces: () =>
+      Promise.all(
+        keyspaces.map(async (name) => ({
+          name,
+          isDropped: await isDropped(keyspaceStore(store, name)),
+        })),
+      ),
     highestRevision: Math.max(...histories.map(({ newest }) => newest?.revision ?? 0)),
     read: (directory, use) =>
       withRestoredState(
@@ -83,4 +102,10 @@ export async function findArchivedState(
         ({ state, time }) => use(snapshotFileOf(state, history), time),
       ),
   };
+}
+
+/** Whether the last keyspace of a name was dropped. */
+async function isDropped(store: BackupStore): Promise<boolean> {
+  const last = (await readHistories(store)).at(-1);
+  return last !== undefined && (await readSettings(store, last.cluster))?.isDropped === true;
 }

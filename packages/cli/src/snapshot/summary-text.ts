@@ -2,6 +2,7 @@ import type { BackupSummary } from "@holdfast/backup";
 import { hexId } from "@holdfast/base";
 import type { OutputFormat } from "../global-options.ts";
 import { table } from "../output/table.ts";
+import { countOf } from "../status/cluster-verdict.ts";
 import type { Terminal } from "../terminal.ts";
 
 const HEAD: readonly string[] = [
@@ -47,4 +48,10 @@ export function summaryText(
     hexId(memberId),
   ];
   return table(terminal, HEAD, [row]);
+}
+
+/** Says that a snapshot file is not the whole cluster. Returns an empty text if it is. */
+export function otherKeyspacesWarning({ otherKeyspaces }: BackupSummary): string {
+  if (otherKeyspaces === 0) return "";
+  return `warning: this snapshot has only the keyspace default, and lacks ${countOf(otherKeyspaces, "named keyspace")}: save and restore each with --keyspace NAME\n`;
 }

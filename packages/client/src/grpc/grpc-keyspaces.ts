@@ -19,9 +19,10 @@ import {
   type KeyspaceSettings,
   type Keyspaces,
 } from "../core/keyspaces.ts";
-import { invalidArgument, RequestError } from "../core/request-error.ts";
+import { hasCode, invalidArgument, RequestError } from "../core/request-error.ts";
 import { adminErrorOf } from "./admin-endpoint.ts";
 import type { NodeAccess } from "./node-access.ts";
+import { type RestoredKeyspace, sendSnapshot } from "./send-snapshot.ts";
 
 /** The nodes that {@link GrpcKeyspaces} may ask. */
 export interface KeyspaceNodes {
@@ -34,6 +35,14 @@ export interface KeyspaceNodes {
 export interface Placement {
   readonly keyspaces: readonly KeyspaceDescription[];
   readonly drainedNodes: readonly string[];
+}
+
+/** The settings of a restored keyspace. `RestoreStart` in keyspaces.proto explains the other fields. */
+export interface RestoreOptions extends KeyspaceSettings {
+  readonly replicas: number;
+  readonly bumpRevision: number | undefined;
+  readonly highestRevision: number;
+  readonly history: string;
 }
 
 type Request<Reply> = (
@@ -89,6 +98,46 @@ export class GrpcKeyspaces implements Keyspaces {
         options.timeoutMs === undefined ? CREATE_MS : 0,
       ),
     );
+  }
+
+  /**
+   * Creates a keyspace from the bytes of a snapshot file, in parts of up to 256 KiB. Resolves when all replicas have the data.
+   *
+   * @throws RequestError like {@link create}, or `SNAPSHOT_DAMAGED`
+   */
+  async restore(
+    name: string,
+    content: AsyncIterable<Uint8Array>,
+    options: RestoreOptions,
+  ): Promise<RestoredKeyspace> {
+    checkKeyspaceName(name);
+    const { replicas, bumpRevision, highestRevision, history } = options;
+    const start = {
+      keyspace: { name, replicas, settings: wireSettings(options) },
+      ...(bumpRevision !== undefined && { bump_revision: bumpRevision }),
+      highest_revision: highestRevision,
+      history,
+    };
+    let hasSent = false;
+    const read = (): AsyncIterable<Uint8Array> => {
+      hasSent = true;
+      return content;
+    };
+    const best = await retryTransient(clock, this.#timeoutMs, (leftMs) => this.#bestList(leftMs()));
+    let refusal: unknown;
+    for (const address of new Set([best.address, ...this.#nodes.addresses()])) {
+      const client = this.#clientOf(address);
+      try {
+        return await sendSnapshot(client, address, start, read);
+      } catch (failure) {
+        refusal ??= failure;
+        // The node keeps the first replica. So one that is drained or full refuses, and another may accept.
+        if (hasSent || !hasCode(refusal, "INVALID_KEYSPACE")) throw failure;
+      } finally {
+        endLater(() => client.close());
+      }
+    }
+    throw refusal;
   }
 
   async list(options: KeyspaceCall = {}): Promise<readonly KeyspaceDescription[]> {
@@ -180,9 +229,13 @@ export class GrpcKeyspaces implements Keyspaces {
     }
   }
 
-  #ask<Reply>(address: string, timeoutMs: number, request: Request<Reply>): Promise<Reply> {
+  #clientOf(address: string): KeyspacesClient {
     protocol ??= loadPackageDefinition(CLIENT_DEFINITION) as unknown as KeyspacesProtocol;
-    const client = new protocol.holdfast.v1.Keyspaces(...this.#access.to(address));
+    return new protocol.holdfast.v1.Keyspaces(...this.#access.to(address));
+  }
+
+  #ask<Reply>(address: string, timeoutMs: number, request: Request<Reply>): Promise<Reply> {
+    const client = this.#clientOf(address);
     return new Promise<Reply>((resolve, reject) => {
       request(client, { deadline: Date.now() + timeoutMs }, (error, reply) => {
         if (error === null && reply !== undefined) resolve(reply);

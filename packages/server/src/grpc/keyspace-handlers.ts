@@ -10,6 +10,7 @@ import type { ReplicaCall } from "@holdfast/replica";
 import { type CallContext, confirmRoot } from "@holdfast/service";
 import type { ClientServices } from "../client-services.ts";
 import { detailedStatus } from "./admin-handlers.ts";
+import { restoreHandler } from "./restore-handler.ts";
 import { unaryCall } from "./unary-call.ts";
 
 /** The longest time for a change, in ms. It is above that of other requests, because a new keyspace needs an election. */
@@ -49,6 +50,7 @@ export function keyspaceHandlers(
       );
       return describe(keyspaces, name);
     }),
+    RestoreKeyspace: restoreHandler(services, settingsOf),
     ListKeyspaces: method("ListKeyspaces", async (_request, context) => ({
       confirmed: await catchUp(services, context),
       keyspaces: keyspaces?.list().map(wireKeyspace) ?? [],

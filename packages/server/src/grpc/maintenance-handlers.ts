@@ -178,6 +178,7 @@ async function answerAlarm(
  * responses have no header.
  */
 function snapshotCall({
+  keyspaces,
   maintenance,
   headers,
   ledger,
@@ -192,7 +193,9 @@ function snapshotCall({
       const backup = await maintenance.openBackup(context);
       try {
         const { clusterId, memberId } = headers.at(backup.revision);
-        for await (const part of backupParts(backup, { clusterId, memberId })) {
+        const named = keyspaces?.list() ?? [];
+        const otherKeyspaces = named.some(({ id }) => id === clusterId) ? 0 : named.length;
+        for await (const part of backupParts(backup, { clusterId, memberId, otherKeyspaces })) {
           const { blob, remainingBytes } = part;
           yield { blob, remaining_bytes: remainingBytes, version: ETCD_CLUSTER_VERSION };
         }

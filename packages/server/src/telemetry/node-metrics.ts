@@ -1,6 +1,6 @@
 import { status } from "@grpc/grpc-js";
 import type { AuditLog } from "@holdfast/auth";
-import type { ContinuousBackup } from "@holdfast/backup";
+import type { BackupHealth, ContinuousBackup, KeyspaceBackups } from "@holdfast/backup";
 import { BUILD, ETCD_VERSION, hexId, type MemberId } from "@holdfast/base";
 import type { LeaseCounts, ReplicaStatus } from "@holdfast/replica";
 import {
@@ -46,6 +46,9 @@ export interface MetricSources {
   readonly audit?: Pick<AuditLog, "lostLines"> | undefined;
   readonly space?: { readonly status: DiskSpaceStatus } | undefined;
   readonly backup?: ContinuousBackup | undefined;
+  /** Returns the series of the named keyspaces. */
+  readonly keyspaceSeries: () => Promise<string>;
+  readonly keyspaceBackups?: KeyspaceBackups | undefined;
 }
 
 /** Methods whose calls the metrics count as proposals. */
@@ -68,9 +71,11 @@ export class NodeMetrics {
   readonly #healthChecks: { readonly good: Counter; readonly bad: Counter };
   readonly snapshots: SnapshotMetrics;
   readonly peers: PeerMetrics;
+  readonly #keyspaceSeries: () => Promise<string>;
   #leader: MemberId | undefined;
 
   constructor(sources: MetricSources) {
+    this.#keyspaceSeries = sources.keyspaceSeries;
     this.#defaultMetrics(sources.scrapedDelay);
     this.#leaderChanges = new Counter({
       name: "etcd_server_leader_changes_seen_total",
@@ -144,8 +149,8 @@ export class NodeMetrics {
     return this.#registry.contentType;
   }
 
-  text(): Promise<string> {
-    return this.#registry.metrics();
+  async text(): Promise<string> {
+    return (await this.#registry.metrics()) + (await this.#keyspaceSeries());
   }
 
   /** Call this after each change of the leader. */
@@ -198,31 +203,45 @@ export class NodeMetrics {
     });
   }
 
-  #backup({ backup }: MetricSources): void {
-    this.#gauge(
+  #backup({ backup, keyspaceBackups }: MetricSources): void {
+    const gauge = (name: string, help: string, figure: keyof BackupHealth): void => {
+      const series: Gauge = new Gauge({
+        name,
+        help,
+        labelNames: ["keyspace"],
+        registers: [this.#registry],
+        collect: () => {
+          series.reset();
+          series.set(Number(backup?.health()[figure] ?? 0));
+          for (const [keyspace, health] of keyspaceBackups?.health() ?? [])
+            series.set({ keyspace }, Number(health[figure]));
+        },
+      });
+    };
+    gauge(
       "holdfast_backup_lag_seconds",
       "Time since the continuous backup could restore everything that this leader had applied; 0 without a backup.",
-      () => backup?.health().lagSeconds ?? 0,
+      "lagSeconds",
     );
-    this.#gauge(
+    gauge(
       "holdfast_backup_drill_age_seconds",
       "Time since the continuous backup was last restored for a test, or since it began; 0 without a backup.",
-      () => backup?.health().drillAgeSeconds ?? 0,
+      "drillAgeSeconds",
     );
-    this.#gauge(
+    gauge(
       "holdfast_backup_snapshot_age_seconds",
       "On the leader: age of the newest snapshot in the continuous backup, or of the backup if it has none.",
-      () => backup?.health().snapshotAgeSeconds ?? 0,
+      "snapshotAgeSeconds",
     );
-    this.#gauge(
+    gauge(
       "holdfast_backup_snapshot_interval_seconds",
       "The setting backup.snapshotEvery; 0 without a backup.",
-      () => backup?.health().snapshotEverySeconds ?? 0,
+      "snapshotEverySeconds",
     );
-    this.#gauge(
+    gauge(
       "holdfast_backup_failing",
       "1 if this leader cannot write a part of the continuous backup, or a drill of this node found damage.",
-      () => Number(backup?.health().isFailing ?? false),
+      "isFailing",
     );
   }
 

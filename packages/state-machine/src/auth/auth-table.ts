@@ -5,6 +5,7 @@ import {
   fromByteString,
   needScan,
   pause,
+  type Row,
   type RowWriter,
   type Steps,
   toByteString,
@@ -430,4 +431,12 @@ function isSameRange(a: Range, b: Range): boolean {
 
 function byRange(a: Range, b: Range): number {
   return compareBytes(a.key, b.key) || compareBytes(a.rangeEnd, b.rangeEnd);
+}
+
+/** Replaces the key that signs tokens, if this row has it. */
+export function withSecret(row: Row, layout: RowLayout, secret: Uint8Array): Row {
+  if (row.key !== layout.authPrefix + STATE_ROW) return row;
+  const fields = decodeMessage(row.value);
+  const revision = wholeNumber(countAt(fields, 1, "revision"));
+  return { ...row, value: encodeMessage([booleanAt(fields, 0, "enabled"), revision, secret]) };
 }

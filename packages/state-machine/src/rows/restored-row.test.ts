@@ -1,4 +1,5 @@
 import { FIRST_GROUP } from "@holdfast/base";
+import { encodeMessage } from "@holdfast/protocol/commands";
 import { expect, test } from "vitest";
 import { decodeMeta, encodeMeta, FRESH_STATE } from "./meta-row.ts";
 import { restoredRow } from "./restored-row.ts";
@@ -44,4 +45,19 @@ test("drops sessions, their results and alarms, and keeps all other rows", () =>
   );
 
   expect(restored).toEqual([...kept, undefined, undefined, undefined]);
+});
+
+test("a new secret replaces the one that signs tokens, and keeps the users", () => {
+  const state = (secret: Uint8Array) => ({
+    key: `${LAYOUT.authPrefix}\0`,
+    value: encodeMessage([true, 7, secret]),
+  });
+  const user = { key: `${LAYOUT.authPrefix}\x01root`, value: VALUE };
+  const secret = Uint8Array.of(2, 3);
+
+  const restored = [state(VALUE), user].map((row) =>
+    restoredRow(row, LAYOUT, { bumpRevision: 0, secret }),
+  );
+
+  expect(restored).toEqual([state(secret), user]);
 });

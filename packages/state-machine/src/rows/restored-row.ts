@@ -1,4 +1,5 @@
 import type { Revision, Row } from "@holdfast/base";
+import { withSecret } from "../auth/auth-table.ts";
 import { decodeMeta, encodeMeta } from "./meta-row.ts";
 import { RowEncoder } from "./row-encoder.ts";
 import type { RowLayout } from "./row-layout.ts";
@@ -10,15 +11,21 @@ import type { RowLayout } from "./row-layout.ts";
  * Sessions and alarms end with the old cluster. `bumpRevision` is added to the revision, and unless
  * it is 0, all earlier revisions are compacted. If the old cluster wrote fewer revisions than that
  * after the backup, clients that watched it get an error instead of missing changes.
+ * `secret` replaces the key that signs tokens.
  */
 export function restoredRow(
   row: Row,
   layout: RowLayout,
-  { bumpRevision }: { readonly bumpRevision: Revision },
+  {
+    bumpRevision,
+    secret,
+  }: { readonly bumpRevision: Revision; readonly secret?: Uint8Array | undefined },
 ): Row | undefined {
   const { key, value } = row;
   if (key >= layout.sessionPrefix && key < layout.answersEnd) return undefined;
   if (key >= layout.alarmPrefix && key < layout.alarmEnd) return undefined;
+  if (secret !== undefined && key.startsWith(layout.authPrefix))
+    return withSecret(row, layout, secret);
   if (key !== layout.metaKey || bumpRevision === 0) return row;
   const meta = decodeMeta(value);
   const revision = meta.revision + bumpRevision;

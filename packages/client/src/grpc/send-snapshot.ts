@@ -1,0 +1,52 @@
+import type { Writable } from "node:stream";
+import { pipeline } from "node:stream/promises";
+import type { ServiceError } from "@grpc/grpc-js";
+import {
+  endLater,
+  type KeyspacesClient,
+  type WireRestoreReply,
+  type WireRestoreStart,
+} from "@holdfast/protocol";
+import { adminErrorOf } from "./admin-endpoint.ts";
+
+/** The outcome of a restore. */
+export interface RestoredKeyspace {
+  /** The first revision of the new keyspace. */
+  readonly revision: number;
+  /** What the snapshot had. */
+  readonly restored: { readonly revision: number; readonly keys: number };
+}
+
+/**
+ * Restores a keyspace through one node. Calls `content` only after the node has accepted `start`.
+ *
+ * @throws RequestError, and the errors of `content`
+ */
+export function sendSnapshot(
+  client: KeyspacesClient,
+  address: string,
+  start: WireRestoreStart,
+  content: () => AsyncIterable<Uint8Array>,
+): Promise<RestoredKeyspace> {
+  const call = client.RestoreKeyspace();
+  return new Promise<RestoredKeyspace>((resolve, reject) => {
+    async function* messages(): AsyncGenerator<object> {
+      try {
+        for await (const blob of content()) yield { blob };
+      } catch (failure) {
+        reject(failure);
+      }
+    }
+    call.on("error", (error: ServiceError) => reject(adminErrorOf(address, error)));
+    call.once("data", () => {
+      call.once("data", ({ revision, snapshot_revision, keys }: WireRestoreReply) =>
+        resolve({
+          revision: Number(revision),
+          restored: { revision: Number(snapshot_revision), keys: Number(keys) },
+        }),
+      );
+      pipeline(messages, call as Writable).catch(reject);
+    });
+    call.write({ start });
+  }).finally(() => endLater(() => call.cancel()));
+}

@@ -1,0 +1,82 @@
+import type { KeyspaceState, Keyspaces } from "@holdfast/keyspaces";
+import type { ReplicaStatus } from "@holdfast/replica";
+import type { RequestMeter } from "@holdfast/service";
+import { Counter, Gauge, Registry } from "prom-client";
+
+type Series<Source> = readonly [name: string, help: string, read: (source: Source) => number];
+
+const OF_THE_GROUP: readonly Series<KeyspaceState>[] = [
+  ["has_leader", "Whether this node knows a leader.", ({ leader }) => Number(leader !== undefined)],
+  ["missing_replicas", "Voters that the keyspace lacks.", missingReplicas],
+];
+const OF_THE_REPLICA: readonly Series<ReplicaStatus>[] = [
+  ["is_leader", "Whether this replica leads.", ({ role }) => Number(role === "leader")],
+  ["revision", "The revision of this replica.", ({ revision }) => revision],
+  ["size_bytes", "Size of the applied state on disk.", ({ stateBytes }) => stateBytes],
+  ["quota_bytes", "Limit of that size; negative: no limit.", ({ quotaBytes }) => quotaBytes],
+  ["alarms", "Active alarms.", ({ alarms }) => alarms.length],
+];
+const OF_ITS_CLIENTS: readonly Series<RequestMeter>[] = [
+  ["reads_total", "Reads.", ({ reads }) => reads.count],
+  ["writes_total", "Writes and transactions.", ({ writes }) => writes.count],
+  [
+    "failed_operations_total",
+    "Failed reads and writes.",
+    ({ reads, writes }) => reads.failed + writes.failed,
+  ],
+  [
+    "operation_seconds_total",
+    "Duration of all reads and writes.",
+    ({ reads, writes }) => reads.seconds + writes.seconds,
+  ],
+];
+
+/**
+ * Returns the series of the named keyspaces as text; none without keyspaces. They are built anew for each scrape, so a
+ * replica that has left leaves no series. There are no histograms, because their buckets would multiply with the keyspaces.
+ *
+ * @param meterOf returns `undefined` before a replica's first call
+ */
+export async function keyspaceMetrics(
+  keyspaces: Keyspaces | undefined,
+  meterOf: (keyspace: string) => RequestMeter | undefined,
+): Promise<string> {
+  const all = keyspaces?.list() ?? [];
+  if (all.length === 0) return "";
+  const registry = new Registry();
+  const add = <Source>(
+    series: readonly Series<Source>[],
+    sources: readonly (readonly [keyspace: string, source: Source | undefined])[],
+  ): void => {
+    for (const [name, help, read] of series) {
+      const options = {
+        name: `holdfast_keyspace_${name}`,
+        help,
+        labelNames: ["keyspace"],
+        registers: [registry],
+      };
+      const metric = name.endsWith("_total") ? new Counter(options) : new Gauge(options);
+      for (const [keyspace, source] of sources)
+        metric.inc({ keyspace }, source === undefined ? 0 : read(source));
+    }
+  };
+  const local = all.flatMap(({ name }) => keyspaces?.local(name) ?? []);
+  add(
+    OF_THE_GROUP,
+    all.map((state) => [state.name, state]),
+  );
+  add(
+    OF_THE_REPLICA,
+    local.map(({ keyspace, replica }) => [keyspace.name, replica.status()]),
+  );
+  add(
+    OF_ITS_CLIENTS,
+    local.map(({ keyspace: { name } }) => [name, meterOf(name)]),
+  );
+  return registry.metrics();
+}
+
+function missingReplicas({ replicas, members }: KeyspaceState): number {
+  const voters = members.filter(({ role }) => role === "leader" || role === "follower");
+  return Math.max(0, replicas - voters.length);
+}

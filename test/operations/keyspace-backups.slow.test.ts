@@ -1,0 +1,226 @@
+import { readdir, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { gunzipSync } from "node:zlib";
+import { keyspaceStore, openBackupStore, readHistories, readSettings } from "@holdfast/backup";
+import { connectKeyspaces, type Holdfast } from "@holdfast/client";
+import { type Cluster, eventually, startCluster, temporaryDirectory } from "@holdfast/testkit";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { holdfast, RunningCommand } from "../support/run-command.ts";
+
+// The tests share one cluster, and each continues where the last one ended.
+const POLL = { timeout: 60_000, interval: 200 };
+const PATIENT = { timeoutMs: POLL.timeout, callTimeoutMs: POLL.timeout };
+const HOUR_MS = 3_600_000;
+const ETCD_SNAPSHOT = new URL(
+  "../../packages/backup/test/golden/etcd-3.7.4.db.gz",
+  import.meta.url,
+);
+
+const directory = await temporaryDirectory();
+const at = (name: string): string => join(directory.path, name);
+const target = pathToFileURL(at("backup")).href;
+let cluster: Cluster;
+let store: Holdfast;
+
+beforeAll(async () => {
+  const backup = { target, snapshotEveryMs: HOUR_MS, retentionMs: HOUR_MS, drillEveryMs: HOUR_MS };
+  cluster = await startCluster({ backup, audit: { file: at("audit.log") } });
+  store = await cluster.connect(PATIENT);
+  await store.keyspaces.create("shop", { quotaBytes: 1e9, users: ["ann"] });
+  await untilArchived("shop", 1);
+  const shop = store.keyspace("shop");
+  await shop.put("price", "1");
+  await shop.put("price", "2");
+  await shop.put("leased", "x".repeat(1_000_000), { ttlSeconds: 3_600 });
+  await untilArchived("shop", 4);
+});
+
+afterAll(async () => {
+  await store.close();
+  await cluster.stop();
+  await directory.remove();
+});
+
+async function run(line: string, code = 0): Promise<string> {
+  const result = await holdfast([
+    ...line.split(" "),
+    "--endpoints",
+    cluster.endpoints.join(),
+    "--timeout",
+    "60000",
+  ]);
+  expect(result.code, `${line}: ${result.stderr}`).toBe(code);
+  return result.stdout + result.stderr;
+}
+
+/** Waits until the backup has the settings and a revision of the keyspace that has this name now. */
+async function untilArchived(name: string, revision: number): Promise<void> {
+  const id = (await store.keyspaces.describe(name)).id.toString(16);
+  const part = keyspaceStore(openBackupStore(target), name);
+  const newest = async () => (await readHistories(part, id)).at(-1)?.ranges().at(-1)?.to.revision;
+  const isArchived = async () => ((await newest()) ?? 0) >= revision && readSettings(part, id);
+  await eventually(isArchived, { within: POLL.timeout, what: `the backup of ${name}` });
+}
+
+/** Reads with a new client, because a client stays with the keyspace that first had the name. */
+async function entriesOf(keyspace: string, user = {}) {
+  await using client = await cluster.connect({ ...PATIENT, ...user, keyspace });
+  const { entries } = await client.range({ prefix: "" });
+  return entries.map(({ key, value, modRevision, version, lease }) => ({
+    key,
+    bytes: value.length,
+    modRevision,
+    version,
+    lease,
+  }));
+}
+
+test("status and drill work for a keyspace", async () => {
+  expect(await run(`backup status ${target} --keyspace shop`)).toContain("to revision 4 of");
+  expect(await run(`backup drill ${target} --keyspace shop`)).toMatch(/^PASSED: revision 4 /);
+  expect(await run(`backup status ${target} --keyspace shpo`, 2)).toContain(
+    "no backup of the keyspace shpo",
+  );
+  expect((await cluster.nodes[0]?.metrics())?.get('holdfast_backup_failing{keyspace="shop"}')).toBe(
+    0,
+  );
+});
+
+test("only a snapshot of default says that it lacks keyspaces", async () => {
+  expect(await run(`snapshot save ${at("default.db")}`)).toContain("lacks 1 named keyspace");
+  expect(await run(`snapshot save ${at("shop.db")} --keyspace shop`)).not.toContain("warning");
+});
+
+test("a damaged file, a broken transfer and a name in use leave nothing behind", async () => {
+  const files = () =>
+    Promise.all(cluster.nodes.map(({ data }) => readdir(join(data, "keyspaces"))));
+  const before = await files();
+  const bytes = await readFile(at("shop.db"));
+  await writeFile(at("damaged.db"), bytes.with(-1, (bytes.at(-1) ?? 0) ^ 1));
+  async function* broken() {
+    yield bytes.subarray(0, 600);
+    throw new Error("cannot read");
+  }
+  const options = { replicas: 3, bumpRevision: 0, highestRevision: 0, history: "" };
+
+  expect(await run(`snapshot restore ${at("damaged.db")} --keyspace copy`, 3)).toContain(
+    "its hash is wrong",
+  );
+  expect(await run(`snapshot restore ${at("shop.db")} --keyspace shop`, 3)).toContain(
+    "KEYSPACE_EXISTS",
+  );
+  await expect(
+    connectKeyspaces(cluster.endpoints, POLL.timeout).restore("copy", broken(), options),
+  ).rejects.toThrow("cannot read");
+
+  await expect.poll(files, POLL).toEqual(before);
+  expect(await store.keyspaces.list()).toMatchObject([{ name: "shop" }]);
+});
+
+test("an earlier state becomes a keyspace beside its source", async () => {
+  await run(
+    `snapshot restore ${target} --keyspace shop --revision 2 --into copy --bump-revision 0`,
+  );
+
+  expect(await entriesOf("copy")).toMatchObject([{ key: "price", modRevision: 2 }]);
+  expect(await store.keyspace("copy").put("own", "")).toMatchObject({ revision: 3 });
+  expect(await store.keyspaces.describe("copy")).toMatchObject({ quotaBytes: 1e9, users: [] });
+  expect(await entriesOf("shop")).toMatchObject([
+    { key: "leased" },
+    { key: "price", modRevision: 3 },
+  ]);
+});
+
+test("the audit log has the outcome of each restore", async () => {
+  const outcomes = async () =>
+    (await readFile(at("audit.log"), "utf8")).match(/(?<=RestoreKeyspace.*"status":")\w+/g);
+
+  await expect.poll(outcomes, POLL).toHaveLength(4);
+  expect((await outcomes())?.filter((status) => status === "OK")).toHaveLength(1);
+});
+
+test("a dropped keyspace stays restorable, apart from the next one of its name", async () => {
+  await untilArchived("copy", 3);
+  const { id } = await store.keyspaces.describe("copy");
+  await store.keyspaces.drop("copy");
+  await store.keyspaces.create("copy");
+  await untilArchived("copy", 1);
+  await store.keyspaces.drop("copy");
+  const restore = `snapshot restore ${target} --keyspace copy --into old`;
+
+  expect(await run(restore, 3)).toContain("2 backups with different data");
+  await run(`${restore} --cluster ${id.toString(16)}`);
+
+  expect(await entriesOf("old")).toMatchObject([{ key: "own" }, { key: "price" }]);
+});
+
+test("a snapshot of etcd becomes a keyspace", async () => {
+  await writeFile(at("etcd.db"), gunzipSync(await readFile(ETCD_SNAPSHOT)));
+
+  const { revision, restored } = JSON.parse(
+    await run(`snapshot restore ${at("etcd.db")} --keyspace etcd -o json`),
+  );
+
+  expect(restored.keys).toBeGreaterThan(0);
+  expect(revision).toBe(restored.revision);
+});
+
+/** A forced cluster keeps its keyspaces, and their last replicas can be saved without a quorum. */
+async function saveFromForcedCluster(): Promise<void> {
+  await using forced = new RunningCommand([
+    "serve",
+    "--config",
+    cluster.configPath,
+    "--node",
+    "n1",
+    "--force-new-cluster",
+  ]);
+  await forced.prints(/node serves/, { within: POLL.timeout });
+  const keyspaces = connectKeyspaces(cluster.endpoints, POLL.timeout);
+  await expect
+    .poll(() => keyspaces.describe("shop"), POLL)
+    .toMatchObject({ health: "unavailable", revision: 5 });
+  const save = (file: string) => `snapshot save ${at(file)} --keyspace shop --user root`;
+  const [refusal] = await Promise.all([
+    run(`${save("refused.db")}:wrong`, 1),
+    run(`${save("forced.db")}:example`),
+  ]);
+  expect(refusal).toContain("NOT_AUTHENTICATED");
+}
+
+test("after the loss of all nodes, the backup and the last replica bring back keys, leases and users", {
+  timeout: 300_000,
+}, async () => {
+  const root = { user: "root", password: "example" };
+  for (const line of ["user add root:example", "user grant-role root root", "auth enable"])
+    await run(`${line} --keyspace shop`);
+  {
+    await using shop = await cluster.connect({ ...PATIENT, ...root, keyspace: "shop" });
+    await untilArchived("shop", (await shop.put("last", "")).revision);
+  }
+  const entries = await entriesOf("shop", root);
+  const [last] = cluster.nodes;
+  const revisionOfLast = async () =>
+    (await last?.metrics())?.get('holdfast_keyspace_revision{keyspace="shop"}');
+  await expect.poll(revisionOfLast, POLL).toBe(5);
+  await store.close();
+  await Promise.all(cluster.nodes.map((node) => node.kill()));
+  await saveFromForcedCluster();
+  await Promise.all(cluster.nodes.map((node) => node.wipe()));
+
+  const printed = await run(`snapshot restore ${target} --config ${cluster.configPath}`);
+  await cluster.start();
+  await run(`snapshot restore ${target} --keyspace shop`);
+  await run(`snapshot restore ${at("forced.db")} --keyspace saved`);
+
+  expect(printed).toContain(`\n  holdfast snapshot restore '${target}' --keyspace shop\n`);
+  expect(printed).toMatch(/# was dropped: .* --keyspace copy/);
+  for (const name of ["shop", "saved"]) expect(await entriesOf(name, root)).toEqual(entries);
+  await expect(entriesOf("shop")).rejects.toMatchObject({ code: "NOT_AUTHENTICATED" });
+  store = await cluster.connect(PATIENT);
+  expect(await store.keyspaces.describe("shop")).toMatchObject({ quotaBytes: 1e9, users: ["ann"] });
+  await untilArchived("shop", 1e9);
+  const [lost, next] = await readHistories(keyspaceStore(openBackupStore(target), "shop"));
+  expect(next?.origin?.restoredFrom).toBe(lost?.id);
+});
