@@ -19,6 +19,7 @@ const REQUESTS = {
     },
   },
   end: { end: {} },
+  "traced-request": { request: { priority: "p", command_traces: ["c"], query_traces: ["q"] } },
 };
 const REPLIES = {
   started: {
@@ -45,6 +46,10 @@ const REPLIES = {
       retryable: true,
     },
   },
+  "started-with-hints": {
+    started: { degradation_level: 2, zones: ["a"], leader_endpoint: "l", in_flight_max: 5 },
+  },
+  "read-failure": { failure: { read_id: "7" } },
 };
 
 function open() {

@@ -83,7 +83,7 @@ export const HASHES: PeerRequest<Round, StateHashes> = {
 };
 
 /** Tells a member that its state differed from that of a majority in the round with this id. */
-const VERDICT: PeerNotification<number> = { name: "hash-verdict", request: COUNT };
+export const VERDICT: PeerNotification<number> = { name: "hash-verdict", request: COUNT };
 
 const NO_HASHES: StateHashes = Object.freeze({ rolling: undefined, kv: undefined });
 

@@ -67,3 +67,9 @@ export const USER_LOG: readonly CommandBatch[] = [
 
 /** Follows {@link LOG}. The rows are compared during the garbage collection and after it. */
 export const COMPACTION: CommandBatch = batch(9, 9, [{ kind: "compact", revision: 6 }]);
+
+/** A log whose session has an owner, with a counter and with keys that share a lease for their time to live. */
+export const TTL_LOG: readonly CommandBatch[] = [
+  batch(0, 0, [{ kind: "session-open" }]),
+  batch(1, 0, [put("a", "1", { ttlSeconds: 60 }), put("n", "", { amount: -7, ttlSeconds: 60 })]),
+].map((each) => ({ ...each, user: "alice" }));

@@ -3,7 +3,15 @@ import { type CommandBatch, encodeBatch } from "@holdfast/protocol/commands";
 import { readGolden } from "@holdfast/protocol/samples";
 import { expect, test } from "vitest";
 import { StateMachine } from "../src/index.ts";
-import { ALARM_LOG, COMPACTION, LEASE_LOG, LISTS_LOG, LOG, USER_LOG } from "./golden-samples.ts";
+import {
+  ALARM_LOG,
+  COMPACTION,
+  LEASE_LOG,
+  LISTS_LOG,
+  LOG,
+  TTL_LOG,
+  USER_LOG,
+} from "./golden-samples.ts";
 import { MemoryRows } from "./memory-rows.ts";
 import type { TestStoreOptions } from "./test-store.ts";
 
@@ -34,6 +42,10 @@ test("the rows of a log never change", () => {
 
 test("the rows of a log with leases never change", () => {
   expect(inHex(applied(LEASE_LOG).rows.published.all())).toEqual(goldenRows("lease-rows.hex"));
+});
+
+test("the rows of a log with times to live never change", () => {
+  expect(inHex(applied(TTL_LOG).rows.published.all())).toEqual(goldenRows("ttl-rows.hex"));
 });
 
 test("the rows of a log with alarms never change", () => {

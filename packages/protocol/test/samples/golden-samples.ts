@@ -104,6 +104,11 @@ export const BATCHES: Readonly<Record<string, CommandBatch>> = {
     ]),
     user: "a",
   },
+  "ttl-and-additions": batch(4, 3, [
+    put("k", "v", { ttlSeconds: 300 }),
+    put("n", "", { amount: -5_000_000_000 }),
+    txn([], [put("n", "", { amount: 1, ttlSeconds: 60 })]),
+  ]),
 };
 
 export const QUERIES: Readonly<Record<string, readonly RangeQuery[]>> = {
@@ -124,6 +129,10 @@ export const QUERIES: Readonly<Record<string, readonly RangeQuery[]>> = {
       maxCreateRevision: -4,
     }),
   ],
+  page: [queryOf({ from: "a", to: "b", limit: 2, skipsCount: true })],
+  sorted: (["key", "version", "create", "mod"] as const).map((sortTarget) =>
+    queryOf({ from: "a", to: "b", sortOrder: "ascend", sortTarget }),
+  ),
 };
 
 const PAIR: KeyValue = {
@@ -222,6 +231,13 @@ export const RESULTS: Readonly<Record<string, readonly OperationResult[]>> = {
     ...AUTH_FAILURES.map(
       (reason) => ({ kind: "failed", revision: 4, failure: { reason } }) as const,
     ),
+  ],
+  additions: [
+    { kind: "put", revision: 2, prevKv: undefined, sum: -5_000_000_000 },
+    { kind: "put", revision: 3, prevKv: undefined, sum: 1 },
+    { kind: "failed", revision: 4, failure: { reason: "not-an-integer" } },
+    { kind: "failed", revision: 4, failure: { reason: "overflow" } },
+    { kind: "failed", revision: 4, failure: { reason: "too-many-copies" } },
   ],
 };
 

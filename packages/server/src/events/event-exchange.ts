@@ -14,12 +14,12 @@ const MESSAGE_EVENTS_MAX = 200;
 /** The names of the nodes of which a member has events, with the number of the latest. */
 type Known = ReturnType<EventLog["latest"]>;
 
-const SUBSCRIBE: PeerNotification<Known> = {
+export const SUBSCRIBE: PeerNotification<Known> = {
   name: "subscribe-to-events",
   request: z.array(z.tuple([z.string(), COUNT])),
 };
 
-const EVENTS: PeerNotification<readonly ClusterEvent[]> = {
+export const EVENTS: PeerNotification<readonly ClusterEvent[]> = {
   name: "events",
   request: z.array(
     z.object({

@@ -8,7 +8,7 @@ const DEBT_MS_MAX = 10_000;
 /** A node tells the other replicas about admitted operations after this time, in ms. */
 const USAGE_REPORT_MS = 100;
 
-const ADMITTED: PeerNotification<number> = { name: "admitted", request: COUNT };
+export const ADMITTED: PeerNotification<number> = { name: "admitted", request: COUNT };
 
 /**
  * The rate limit of a keyspace, for all its replicas together. Each replica has a token bucket with the whole rate, and also

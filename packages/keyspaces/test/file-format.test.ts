@@ -1,0 +1,63 @@
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type ClusterId, type StoreId, toByteString } from "@holdfast/base";
+import { MemoryFiles, nodeFiles } from "@holdfast/storage";
+import { expect, onTestFinished, test } from "vitest";
+import type { Catalogue, Keyspace } from "../src/catalogue.ts";
+import { KeyspaceFiles } from "../src/keyspace-files.ts";
+
+const id = 0x1f_1234_5678_9abc as ClusterId;
+const storeId = "a".repeat(32) as StoreId;
+const SHOP: Required<Keyspace> = {
+  id,
+  name: "shop",
+  replicas: 3,
+  quotaBytes: 5_000_000_000,
+  leaderZone: "a",
+  requestsPerSecond: 100,
+  users: ["jürgen"],
+  nodes: ["n1", "n2", "n3"],
+  founders: [{ name: "n1", storeId }],
+  level: 1,
+  isRestoring: true,
+};
+
+test("the file with the catalogue never changes", async () => {
+  const disk = new MemoryFiles();
+  const files = new KeyspaceFiles(disk);
+  const catalogue: Required<Catalogue> = {
+    version: 7,
+    keyspaces: [SHOP],
+    dropped: [5 as ClusterId],
+    drained: ["n4"],
+  };
+
+  await files.writeCatalogue(catalogue);
+
+  await expect(toByteString(disk.bytes("keyspaces/catalogue"))).toMatchFileSnapshot(
+    "golden/catalogue-1.txt",
+  );
+  expect(await files.readCatalogue()).toEqual(catalogue);
+});
+
+test("the names of the directories of replicas never change", async () => {
+  const path = await mkdtemp(join(tmpdir(), "holdfast-golden-"));
+  onTestFinished(() => rm(path, { recursive: true }));
+  const disk = nodeFiles(path);
+  const files = new KeyspaceFiles(disk);
+  const stores = ([undefined, "damaged", "kept", "temporary"] as const).map((state, at) => {
+    return { keyspace: (id + at) as ClusterId, storeId, state };
+  });
+
+  for (const { state, ...store } of stores) {
+    await files.create(store);
+    if (state !== undefined) await files.setState(store, state);
+  }
+
+  const lines = (await disk.list("keyspaces"))
+    .toSorted()
+    .map(async (name) => `${name}/${await disk.list(`keyspaces/${name}`)}\n`);
+  await expect((await Promise.all(lines)).join("")).toMatchFileSnapshot("golden/directories-1.txt");
+  expect(await files.stores()).toEqual(stores);
+});

@@ -1,0 +1,36 @@
+import { Metadata } from "@grpc/grpc-js";
+import { expect, test } from "vitest";
+import { z } from "zod";
+import { EVENTS, SUBSCRIBE } from "../src/events/event-exchange.ts";
+import { NOT_HERE, type Origin, originOf } from "../src/keyspaces/forwarded-headers.ts";
+
+test("the names and fields of the events between nodes never change", async () => {
+  const lines = [EVENTS, SUBSCRIBE].flatMap((declared) =>
+    Object.entries(declared).flatMap(([part, schema]) => {
+      if (!(schema instanceof z.ZodType)) return [];
+      const { $schema: _, ...shape } = z.toJSONSchema(schema, {
+        io: "input",
+        unrepresentable: "any",
+      });
+      return `${declared.name} ${part} ${JSON.stringify(shape)}\n`;
+    }),
+  );
+
+  await expect(lines.join("")).toMatchFileSnapshot("golden/requests-1.txt");
+});
+
+test("the header and the trailer of a forwarded call never change", () => {
+  const origin: Required<Origin> = {
+    keyspace: "shop",
+    id: 5,
+    peer: "h:1",
+    certificateName: "ann",
+    keyspacePort: "shop",
+    takesParts: true,
+  };
+  const header =
+    "eyJrZXlzcGFjZSI6InNob3AiLCJpZCI6NSwicGVlciI6Img6MSIsImNlcnRpZmljYXRlTmFtZSI6ImFubiIsImtleXNwYWNlUG9ydCI6InNob3AiLCJ0YWtlc1BhcnRzIjp0cnVlfQ";
+
+  expect(originOf(Metadata.fromHttp2Headers({ "holdfast-origin": header }))).toEqual(origin);
+  expect(NOT_HERE.metadata?.getMap()).toEqual({ "holdfast-not-here": "true" });
+});
