@@ -43,6 +43,8 @@ export function isReport(message: PeerMessage): boolean {
 export class ControllerChecker {
   /** The last time at which a leader began a move, or a keyspace changed its membership. */
   movedAt: Millis = 0;
+  /** The number of replicas that leaders have begun to move. */
+  moves = 0;
   readonly #plan: Plan;
   readonly #timeline: Timeline;
   readonly #marks: Marks;
@@ -101,6 +103,7 @@ export class ControllerChecker {
       const [leaving, ...more] = without(former.nodes, nodes);
       if (leaving === undefined) continue;
       const what = `the move of ${name} from ${former.nodes} to ${nodes}`;
+      this.moves++;
       this.#checkMove(system, what);
       const voters = this.#voters.get(id);
       const isOneStep = voters?.some((names) => without(names, nodes).length <= 1) ?? true;

@@ -17,6 +17,10 @@ import type { SimulatedKeyspaces } from "./simulated-keyspaces.ts";
 const TRANSFER_PAUSE_MS = 300_000;
 /** The moves have stopped if there is none in this time plus the time after which a node counts as dead, in ms. */
 const QUIET_MS = 5_000;
+/** Without faults, each keyspace needs at most this number of moves on average. */
+const MOVES_MAX = 8;
+/** A node deletes a store within this time, in ms. After a failed write it pauses for up to 30 s. */
+const DELETION_MS = 40_000;
 const CHECK_MS = 500;
 
 /** What keyspaces must achieve without random faults. */
@@ -31,7 +35,7 @@ export class KeyspacePhases {
     this.#cluster = cluster;
     this.#keyspaces = keyspaces;
     this.#operator = new KeyspaceOperator(cluster, keyspaces);
-    this.#patienceMs = 2 * patienceMs;
+    this.#patienceMs = patienceMs;
   }
 
   async createAll(): Promise<void> {
@@ -75,11 +79,12 @@ export class KeyspacePhases {
         ]),
       );
     }
-    await this.#require("I46", () => redundancyProblems(keyspaces.present, this.#usable));
+    const movesMax = keyspaces.controller.moves + MOVES_MAX * plan.keyspaces;
     let leaderships = "";
     let changedAt = 0;
     const problems = (): readonly string[] => {
       const { present, controller } = keyspaces;
+      ensure(controller.moves <= movesMax, "I46", () => "replicas move back and forth");
       const terms = present.map(({ group }) => group.leader?.status.term).join();
       if (terms !== leaderships) [leaderships, changedAt] = [terms, timeline.now];
       const quietMs = timeline.now - Math.max(changedAt, controller.movedAt);
@@ -89,8 +94,8 @@ export class KeyspacePhases {
         ...balanceProblems(present, this.#usable),
       ];
     };
-    await this.#require("I46", problems, TRANSFER_PAUSE_MS);
-    await this.#require("I47", () => leakedStores(keyspaces.present, machines));
+    await this.#require("I46", problems, this.#patienceMs + TRANSFER_PAUSE_MS);
+    await this.#require("I47", () => leakedStores(keyspaces.present, machines), DELETION_MS);
   }
 
   /**
@@ -149,10 +154,10 @@ export class KeyspacePhases {
   async #require(
     invariant: string,
     problems: () => Iterable<string>,
-    moreMs: Millis = 0,
+    withinMs: Millis = this.#patienceMs,
   ): Promise<void> {
     const { timeline, machines } = this.#cluster;
-    const end = timeline.now + this.#patienceMs + moreMs;
+    const end = timeline.now + withinMs;
     for (let found = [...problems()]; found.length > 0; found = [...problems()]) {
       ensure(timeline.now < end, invariant, () => {
         const decisions = leaderOf(machines)?.process?.keyspaces?.explain().join("; ");

@@ -166,7 +166,10 @@ export class SimulatedKeyspaces {
       return marks.hit("damaged store set aside");
     }
     const group = this.tenants.get(keyspace)?.group;
-    ensure(group?.votes(storeId) !== true, "I40", () => {
+    const { founders = [] } = this.catalogue.keyspaces.find(({ id }) => id === keyspace) ?? {};
+    const hasBegun = group !== undefined && group.membership.profiles.length > 0;
+    const votes = hasBegun ? group.votes(storeId) : founders.some((one) => one.storeId === storeId);
+    ensure(!votes, "I40", () => {
       return `a node deletes ${path}, which votes in the keyspace ${hexId(keyspace)}`;
     });
     marks.hit("removed store deleted");

@@ -54,7 +54,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
     code: "group.isSettledOn(keyspace.nodes) ? [keyspace] : []",
     instead: "[keyspace]",
     seenBy: ["I44"],
-    focus: only({ drain: 500 }),
+    focus: only({ drain: 700, diskStall: 1_000, leaderShare: 0 }),
   },
   {
     name: "keyspaces-add-a-voter-without-removing-one",
@@ -70,6 +70,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
     code: "if (forMs >= deadAfterMs)",
     instead: "if (true)",
     seenBy: ["I45"],
+    quick: true,
     focus: only({ crash: 3_000, leaderShare: 0 }, 6_000),
   },
   {
@@ -102,6 +103,7 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
     code: "?.includes(store.storeId) === false",
     instead: "?.includes(store.storeId) !== true",
     seenBy: ["I40"],
+    quick: true,
   },
   {
     name: "keyspaces-delete-a-store-that-the-catalogue-lacks",
@@ -136,10 +138,10 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
     focus: only({ keyspaceRequest: 200, crash: 1_500, partition: 3_000 }),
   },
   {
-    name: "keyspaces-do-not-read-the-saved-catalogue",
-    file: "keyspaces/dist/known-catalogue.js",
-    code: "await this.#files.readCatalogue()",
-    instead: "undefined",
+    name: "keyspaces-need-the-leader-of-the-system-group",
+    file: "keyspaces/dist/node-links.js",
+    code: "this.network?.send(",
+    instead: "this.#system.status().leader && this.network?.send(",
     seenBy: ["I48"],
     focus: only({}),
   },
