@@ -18,6 +18,8 @@ const LAST_LINES = 15;
 export interface EtcdClusterOptions {
   /** @default 1 */
   readonly nodes?: number;
+  /** @default "127.0.0.1" */
+  readonly ip?: string;
   /** Additional flags of etcd. */
   readonly flags?: readonly string[];
 }
@@ -42,6 +44,7 @@ export async function startEtcd(options?: EtcdClusterOptions): Promise<EtcdClust
 /** Like {@link startEtcd}, but starts no process. */
 export async function prepareEtcd({
   nodes = 1,
+  ip = "127.0.0.1",
   flags = [],
 }: EtcdClusterOptions = {}): Promise<EtcdCluster> {
   const directory = await temporaryDirectory();
@@ -49,7 +52,7 @@ export async function prepareEtcd({
   const places = Array.from({ length: nodes }, (_, at) => {
     const name = `n${at + 1}`;
     const [client, peer] = ports.slice(2 * at);
-    return { name, client: `127.0.0.1:${client}`, peer: `127.0.0.1:${peer}` };
+    return { name, client: `${ip}:${client}`, peer: `${ip}:${peer}` };
   });
   const members = places.map((place) => `${place.name}=http://${place.peer}`).join(",");
   const shared = [`--initial-cluster=${members}`, "--initial-cluster-state=new", ...flags];

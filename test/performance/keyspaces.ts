@@ -157,8 +157,13 @@ async function idleKeyspaces() {
 
 async function idleEtcd() {
   const clusters = [];
+  // Each cluster listens for the exit of this process.
+  process.setMaxListeners(2 * IDLE_STORES);
   try {
-    while (clusters.length < IDLE_STORES) clusters.push(await prepareEtcd({ nodes: 3 }));
+    // One process has too few ports for all members, so each cluster gets an address of its own.
+    for (let number = 1; number <= IDLE_STORES; number++) {
+      clusters.push(await prepareEtcd({ nodes: 3, ip: `127.0.1.${number}` }));
+    }
     const starts = new Semaphore(3);
     // Each start must have ended before the clusters stop.
     const started = clusters.map((cluster) => starts.run(() => cluster.start()));
