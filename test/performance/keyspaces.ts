@@ -177,7 +177,8 @@ async function idleEtcd() {
 
 /** The sums of all processes. */
 async function idleCost(nodes: readonly { readonly pid: number | undefined }[]) {
-  await pause(15_000);
+  // Compilers and garbage collectors are still busy after the start.
+  await pause(25_000);
   const [since, before] = [performance.now(), await cpuMs({ nodes })];
   await pause(10_000);
   const [until, after] = [performance.now(), await cpuMs({ nodes })];

@@ -176,7 +176,7 @@ export class ClientConnection implements StreamConnection {
     } catch (failure) {
       this.#fail(failure);
     }
-    if (this.#hasRefused) this.#pauseReading();
+    if (this.#hasRefused) this.#pauseReading(this.#parts.overload.pauseMsMax);
     else if (this.#hasAccepted) this.#readPause.shorten();
     this.#hasAccepted = false;
     // If the output is congested, the client sends, but does not read.
@@ -192,9 +192,9 @@ export class ClientConnection implements StreamConnection {
     return this.#readPause.isActive || this.#frames.isPaused;
   }
 
-  #pauseReading(): void {
+  #pauseReading(msMax?: number): void {
     this.#hasRefused = false;
-    this.#readPause.begin(this.#streams.values());
+    this.#readPause.begin(this.#streams.values(), msMax);
   }
 
   #drained(): void {

@@ -10,6 +10,8 @@ import type { ServedMethods } from "./served-methods.ts";
 export interface Overload {
   /** The status of refused calls. */
   readonly status: Partial<StatusObject>;
+  /** The longest pause in reading a connection after a refusal, in ms. By default, the pauses grow to about a second. */
+  readonly pauseMsMax?: number | undefined;
   refuses(path: string, peer: string, metadata: Metadata, connection: CallConnection): boolean;
 }
 

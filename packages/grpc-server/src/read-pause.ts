@@ -31,11 +31,11 @@ export class ReadPause {
     return this.#timer !== undefined;
   }
 
-  begin(streams: Iterable<ClientStream>): void {
+  begin(streams: Iterable<ClientStream>, msMax: number = Number.POSITIVE_INFINITY): void {
     if (this.isActive) return;
     // In a longer pause, a lease could expire because its renewals wait too.
     if ([...streams].some((call) => !call.hasWholeRequest)) this.#pauseMs = REFUSED_PAUSE_MS;
-    const pauseMs = this.#pauseMs * (0.5 + Math.random());
+    const pauseMs = Math.min(msMax, this.#pauseMs * (0.5 + Math.random()));
     this.#pauseMs = Math.min(2 * this.#pauseMs, REFUSED_PAUSE_MS_MAX);
     this.#timer = setTimeout(() => {
       this.#timer = undefined;

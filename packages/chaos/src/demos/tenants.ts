@@ -41,11 +41,11 @@ export async function tenants(print: (line: string) => void): Promise<Shown> {
         ms: floodedMs,
         limitMs: SLOWDOWN_MAX * Math.max(aloneMs, NOISE_MS),
       },
-      // The keyspace has saved the operations of one second.
+      // The keyspace has saved some operations for a burst.
       {
         what: "writes of the flood",
         perSecond,
-        limitPerSecond: RATE_LIMIT * (1 + 1 / MEASURED_SECONDS),
+        limitPerSecond: 1.1 * RATE_LIMIT,
       },
     ],
     outcomes: [],

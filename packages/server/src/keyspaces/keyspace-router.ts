@@ -41,6 +41,9 @@ type Caller = Omit<AuthorizedCall, "identity">;
 /** The name of a keyspace, or why the client's choice is invalid. */
 type Choice = string | KeyspaceError;
 
+/** After a longer pause, a flood would arrive all at once and delay the other keyspaces. In ms. */
+const SHARED_PAUSE_MS_MAX = 10;
+
 /** Chooses the keyspace of each call, and passes the call to this node's services or to another node (decision 70). */
 export class KeyspaceRouter implements Overload {
   readonly status: StatusObject = TOO_MANY_REQUESTS;
@@ -74,6 +77,10 @@ export class KeyspaceRouter implements Overload {
       recognize: (call) =>
         this.#choose(call) === DEFAULT_KEYSPACE ? logIns.recognize(call) : this.#recognize(call),
     });
+  }
+
+  get pauseMsMax(): number | undefined {
+    return this.#node.keyspaces?.isNodeShared ? SHARED_PAUSE_MS_MAX : undefined;
   }
 
   /** Returns the choice of a client by its port or its metadata, if it has made one. */

@@ -68,8 +68,8 @@ test.for([
       await time.advance(4);
     }
 
-    // Ten seconds, and one saved second.
-    expect((served.length * operations) / 550).toBeCloseTo(1, 1);
+    // Ten seconds, and the saved operations.
+    expect((served.length * operations) / 512).toBeCloseTo(1, 1);
     expect(refused.at(-1)).toContain("rate limit");
   },
 );

@@ -1,8 +1,8 @@
 import type { Clock, Millis } from "@holdfast/base";
 import { COUNT, type PeerNotification, type Replica } from "@holdfast/replica";
 
-/** A keyspace saves the unused operations of at most this time, in ms. */
-const SAVED_MS_MAX = 1_000;
+/** A keyspace saves the unused operations of at most this time, in ms, but at least one. Bursts delay other keyspaces. */
+const SAVED_MS_MAX = 250;
 /** The longest time for which earlier operations can delay later ones, in ms. */
 const DEBT_MS_MAX = 10_000;
 /** A node tells the other replicas about admitted operations after this time, in ms. */
@@ -57,7 +57,7 @@ export class RateLimit {
   #takeTokens(operations: number): void {
     const { perSecond = Number.POSITIVE_INFINITY } = this;
     const now = this.#clock.now();
-    const from = Math.max(this.#emptyAt, now - SAVED_MS_MAX);
+    const from = Math.max(this.#emptyAt, now - Math.max(SAVED_MS_MAX, 1000 / perSecond));
     this.#emptyAt = Math.min(from + (1000 * operations) / perSecond, now + DEBT_MS_MAX);
   }
 
