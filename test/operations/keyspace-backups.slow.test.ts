@@ -205,7 +205,8 @@ test("after the loss of all nodes, the backup and the last replica bring back ke
     (await last?.metrics())?.get('holdfast_keyspace_revision{keyspace="shop"}');
   await expect.poll(revisionOfLast, POLL).toBe(5);
   await store.close();
-  await Promise.all(cluster.nodes.map((node) => node.kill()));
+  // After a crash, only a quorum could tell the last replica that its newest entries are committed.
+  await Promise.all(cluster.nodes.map((node) => (node === last ? node.stop() : node.kill())));
   await saveFromForcedCluster();
   await Promise.all(cluster.nodes.map((node) => node.wipe()));
 
