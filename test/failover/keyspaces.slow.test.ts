@@ -1,0 +1,167 @@
+import { readdir, readFile, rename, symlink, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { Holdfast } from "@holdfast/client";
+import { type Cluster, eventually, startCluster } from "@holdfast/testkit";
+import { expect, test } from "vitest";
+import { operate } from "../operations/operator.ts";
+
+const PATIENT = { within: 120_000 };
+const TEST_MS = 400_000;
+
+/** Writes and reads one key after the other, until the test checks them. */
+class Tenant implements Disposable {
+  readonly #store: Pick<Holdfast, "put" | "get">;
+  readonly #failures: string[] = [];
+  readonly #running: Promise<void>;
+  #written = 0;
+  #isStopped = false;
+
+  constructor(store: Pick<Holdfast, "put" | "get">) {
+    this.#store = store;
+    this.#running = this.#run().catch(
+      (failure: unknown) => void this.#failures.push(String(failure)),
+    );
+  }
+
+  async untilMore(): Promise<void> {
+    const wanted = this.#written + 5;
+    await eventually(() => this.#written >= wanted || this.#failures.length > 0, PATIENT);
+    expect(this.#failures).toEqual([]);
+  }
+
+  /** Checks that no request has failed, and that each acknowledged write was applied once. */
+  async check(): Promise<void> {
+    await this.untilMore();
+    this.#isStopped = true;
+    await this.#running;
+    expect(this.#failures).toEqual([]);
+    const entries = await Promise.all(
+      Array.from({ length: this.#written }, (_, at) => this.#store.get(`key/${at}`)),
+    );
+    expect(entries.filter((entry) => entry?.version !== 1)).toEqual([]);
+  }
+
+  [Symbol.dispose](): void {
+    this.#isStopped = true;
+  }
+
+  async #run(): Promise<void> {
+    while (!this.#isStopped) {
+      await this.#store.put(`key/${this.#written}`, "value");
+      expect(await this.#store.get(`key/${this.#written++}`)).toBeDefined();
+    }
+  }
+}
+
+async function storesOn(cluster: Cluster, node: string, id?: number): Promise<string[]> {
+  const root = join(cluster.node(node).data, "keyspaces");
+  const names = (await readdir(root)).filter((name) => name.includes(`${id?.toString(16) ?? ""}-`));
+  return names.map((name) => join(root, name));
+}
+
+async function untilHealth(store: Holdfast, name: string, health: string): Promise<void> {
+  await eventually(
+    async () => expect(await store.keyspaces.describe(name)).toMatchObject({ health }) ?? true,
+    PATIENT,
+  );
+}
+
+test(
+  "a keyspace exceeds its quota, loses its quorum and is damaged, and no request of the others fails",
+  async () => {
+    await using cluster = await startCluster();
+    await using store = await cluster.connect({ callTimeoutMs: 30_000 });
+    const { id } = await store.keyspaces.create("victim", { quotaBytes: 2 ** 20 });
+    await store.keyspaces.create("quiet");
+    const victim = store.keyspace("victim");
+    using first = new Tenant(store);
+    using second = new Tenant(store.keyspace("quiet"));
+    const restart = async (node: string, change: (wal: string) => Promise<void>): Promise<void> => {
+      await cluster.node(node).stop();
+      await change(join((await storesOn(cluster, node, id))[0] ?? "", "wal"));
+      await cluster.restart(node);
+      await untilHealth(store, "quiet", "healthy");
+    };
+
+    await victim.put("kept", "value");
+    const fill = async (): Promise<void> => {
+      for (let at = 0; at < 10_000; at++)
+        await victim.put(`big/${at}`, crypto.getRandomValues(new Uint8Array(65_536)));
+    };
+    await expect(fill()).rejects.toThrow("the store is full");
+    await Promise.all([first.untilMore(), second.untilMore()]);
+
+    // A log that the node cannot open is not damaged, so the node does not rebuild it.
+    const blocked: string[] = [];
+    for (const node of ["n1", "n2"]) {
+      await restart(node, async (wal) => {
+        await rename(wal, `${wal}.hidden`);
+        await symlink(wal, wal);
+        blocked.push(wal);
+      });
+    }
+    await untilHealth(store, "victim", "unavailable");
+    await Promise.all([first.untilMore(), second.untilMore()]);
+    for (const wal of blocked) {
+      await symlink(`${wal}.hidden`, `${wal}.link`);
+      await rename(`${wal}.link`, wal);
+    }
+    await untilHealth(store, "victim", "healthy");
+
+    const [damaged = ""] = await storesOn(cluster, "n3", id);
+    await restart("n3", async (wal) => {
+      for (const name of await readdir(wal)) {
+        await writeFile(join(wal, name), (await readFile(join(wal, name))).fill(7, 600, 700));
+      }
+    });
+    await eventually(
+      async () => (await storesOn(cluster, "n3", id)).every((path) => !path.startsWith(damaged)),
+      PATIENT,
+    );
+    await untilHealth(store, "victim", "healthy");
+
+    expect(await victim.get("kept")).toBeDefined();
+    await Promise.all([first.check(), second.check()]);
+  },
+  TEST_MS,
+);
+
+test(
+  "12 keyspaces under load heal after a node dies, another joins and a third is drained",
+  async () => {
+    await using cluster = await startCluster({
+      nodes: 6,
+      zones: [..."abcabc"],
+      roles: { n4: "standby", n5: "standby", n6: "standby" },
+      healing: { deadAfterMs: 3_000 },
+    });
+    await using store = await cluster.connect({ callTimeoutMs: 30_000 });
+    const names = Array.from({ length: 12 }, (_, at) => `tenant-${at}`);
+    for (const name of names) await store.keyspaces.create(name);
+    const tenants = names.map((name) => new Tenant(store.keyspace(name)));
+    await Promise.all(tenants.map((tenant) => tenant.untilMore()));
+    const untilCounts = (expected: Record<string, number>) =>
+      eventually(async () => {
+        const counts: Record<string, number> = {};
+        for (const { health, members } of await store.keyspaces.list()) {
+          expect(health).toBe("healthy");
+          expect(members.map(({ zone }) => zone).sort()).toEqual(["a", "b", "c"]);
+          for (const { node } of members) counts[node] = (counts[node] ?? 0) + 1;
+        }
+        return expect(counts).toEqual(expected) ?? true;
+      }, PATIENT);
+
+    await cluster.kill("n1");
+    await untilCounts({ n2: 6, n3: 6, n4: 12, n5: 6, n6: 6 });
+    const { id, peer } = await cluster.addNode();
+    await cluster.configure((node) => (node.id === id ? { ...node, zone: "a" } : node));
+    await operate(cluster, "member", "add", id, "--peer", peer, "--learner");
+    await cluster.node(id).start();
+    await store.keyspaces.drain("n2");
+
+    await untilCounts({ n3: 6, n4: 6, n5: 12, n6: 6, n7: 6 });
+    await eventually(async () => (await storesOn(cluster, "n2")).length === 0, PATIENT);
+    await Promise.all(tenants.map((tenant) => tenant.check()));
+  },
+  TEST_MS,
+);
