@@ -159,3 +159,9 @@ test("a store without a cluster has only the keyspace default", async () => {
   expect(() => store.keyspace("shop")).toThrow("this store has no cluster");
   await expect(open({ keyspace: "shop" })).rejects.toThrow("keyspace needs config");
 });
+
+test.for([false, "default"] as const)("keyspace: %s needs no cluster file", async (keyspace) => {
+  await using store = await open({ keyspace });
+
+  expect(await store.put("key", "value")).toMatchObject({ revision: 2 });
+});

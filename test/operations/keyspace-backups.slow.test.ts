@@ -118,6 +118,21 @@ test("a damaged file, a broken transfer and a name in use leave nothing behind",
   expect(await store.keyspaces.list()).toMatchObject([{ name: "shop" }]);
 });
 
+test("a restore does not guess its source keyspace", async () => {
+  const restore = `snapshot restore ${target}`;
+  for (const goal of ["--into copy", "--prefix price"])
+    expect(await run(`${restore} ${goal}`, 1)).toContain("--keyspace (default, shop)");
+  expect(await run(`${restore} --prefix price --dry-run --keyspace shop`)).toContain(
+    "backup of keyspace shop",
+  );
+
+  const env = { HOLDFAST_KEYSPACE: "shop" };
+  const { stderr } = await holdfast(["snapshot", "restore", target, "--config", "new.yaml"], {
+    env,
+  });
+  expect(stderr).toContain("HOLDFAST_KEYSPACE does not choose");
+});
+
 test("an earlier state becomes a keyspace beside its source", async () => {
   await run(
     `snapshot restore ${target} --keyspace shop --revision 2 --into copy --bump-revision 0`,

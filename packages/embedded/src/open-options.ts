@@ -67,7 +67,7 @@ const FIELDS = {
 /** @throws RequestError `INVALID_ARGUMENT` */
 export function checkOpenOptions(options: OpenOptions): void {
   checkFields("the options of open", options, FIELDS);
-  const { config, node, data, listen } = options;
+  const { config, node, data, listen, keyspace } = options;
   if (config !== undefined) {
     if (node === undefined)
       throw invalidArgument(`config needs node: the id of this member in ${config}, such as "n1"`);
@@ -76,6 +76,7 @@ export function checkOpenOptions(options: OpenOptions): void {
     return;
   }
   for (const name of ["node", "user", "password", "token", "tls", "keyspace"] as const) {
+    if (name === "keyspace" && (keyspace === false || keyspace === "default")) continue;
     if (options[name] !== undefined)
       throw invalidArgument(`${name} needs config, the path of a cluster file`);
   }

@@ -60,9 +60,8 @@ export class ReplicaCalls {
     this.#clock = clock;
     this.#limitMs = requestLimitMs(replica.status().electionTimeoutMs);
     this.admission = new Admission({ clock, status: () => replica.status() }, limits, ports.share);
-    this.answers = ports.node?.answers ?? new LargeAnswers(clock, ports.answerLimits);
-    this.streamedAnswers =
-      ports.node?.streamedAnswers ?? new LargeAnswers(clock, ports.answerLimits);
+    this.answers = new LargeAnswers(clock, ports.answerLimits, ports.node?.answers);
+    this.streamedAnswers = new LargeAnswers(clock, ports.answerLimits, ports.node?.streamedAnswers);
   }
 
   /**

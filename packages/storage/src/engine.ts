@@ -27,8 +27,12 @@ export interface Engine extends EngineReads {
   snapshot(): EngineSnapshot;
   /** The approximate size on disk. */
   approximateBytes(): Promise<number>;
-  /** Frees the disk space of deleted rows in the background. Absent if the engine frees it by itself. */
-  compact?(): Promise<CompactionResult>;
+  /**
+   * Frees the disk space of deleted rows in the background. Absent if the engine frees it by itself.
+   *
+   * @param onStart Called when the compaction no longer waits for those of other engines.
+   */
+  compact?(onStart?: () => void): Promise<CompactionResult>;
   /**
    * Reads all tables and checks their checksums while other reads and writes continue. After each
    * step, awaits `pace` with the number of bytes read. Absent if the engine has no checksums.

@@ -20,7 +20,6 @@ import { type SettingsOptions, settingsOf } from "./keyspace.ts";
 const BUMP_MAX = 1_000_000_000_000_000;
 
 export interface RestoreOptions extends SettingsOptions, SourceOptions {
-  readonly config?: string | undefined;
   readonly bumpRevision?: string | undefined;
   readonly prefix?: string | undefined;
   readonly into?: string | undefined;
@@ -59,6 +58,11 @@ async function restoreNodes(
   from: string,
   options: RestoreOptions & { readonly config: string },
 ): Promise<number> {
+  if (options.keyspace !== undefined && options.keyspaceFrom === "environment") {
+    throw new UsageError(
+      `HOLDFAST_KEYSPACE does not choose the data of a new cluster: unset it, or add --keyspace default or --keyspace ${options.keyspace}`,
+    );
+  }
   const { decodeBackup, readSnapshot, restoreCluster, startRevision } = await import(
     "@holdfast/backup"
   );
@@ -173,14 +177,16 @@ function givenSettings(options: RestoreOptions): object {
 /** Which state of a continuous backup was restored. */
 interface Source {
   readonly history: string;
+  readonly keyspace: string | undefined;
   readonly name: string | undefined;
   /** In UTC. */
   readonly time: string;
 }
 
-function sourceOf({ history }: ArchivedState, time: number): Source {
+function sourceOf({ history, keyspace }: ArchivedState, time: number): Source {
   return {
     history: history.id,
+    keyspace,
     name: history.origin?.clusterName,
     time: new Date(time).toISOString(),
   };
@@ -188,7 +194,8 @@ function sourceOf({ history }: ArchivedState, time: number): Source {
 
 function sourceLine(source: Source | undefined): string {
   if (source === undefined) return "";
-  return `read the state of ${source.time} from the backup of cluster ${source.history} (${source.name ?? "name unknown"})\n`;
+  const keyspace = source.keyspace === undefined ? "" : `keyspace ${source.keyspace}, `;
+  return `read the state of ${source.time} from the backup of ${keyspace}cluster ${source.history} (${source.name ?? "name unknown"})\n`;
 }
 
 async function restoreKeys(

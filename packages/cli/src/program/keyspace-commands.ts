@@ -41,6 +41,7 @@ export function useKeyspace(program: Command, command: Command, { env }: Termina
   }
   process.env["HOLDFAST_KEYSPACE"] = name;
   program.setOptionValue("keyspace", name === "default" ? undefined : name);
+  program.setOptionValue("keyspaceFrom", option === undefined ? "environment" : "option");
 }
 
 /** Adds the commands that manage keyspaces. */

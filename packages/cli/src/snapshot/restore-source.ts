@@ -23,11 +23,17 @@ import { type PointOptions, restorePoint } from "./restore-point.ts";
 export interface SourceOptions extends PointOptions {
   readonly cluster?: string | undefined;
   readonly keyspace?: string | undefined;
+  /** Where the user chose the keyspace, also if it is `default`. */
+  readonly keyspaceFrom?: "option" | "environment" | undefined;
+  /** The file of a new cluster, which begins with `default` unless the user chooses another keyspace. */
+  readonly config?: string | undefined;
 }
 
 /** The state of a continuous backup that a command line names. */
 export interface ArchivedState {
   readonly history: History;
+  /** `undefined` if the target has only `default`. */
+  readonly keyspace: string | undefined;
   /** Those of a named keyspace, unless the backup has lost them. */
   readonly settings: ArchivedSettings | undefined;
   /** Lists the named keyspaces in the backup of `default`. */
@@ -62,6 +68,7 @@ export async function findArchivedState(
     );
   }
   const { store, histories, earlier, keyspaces } = await readTarget(from, options);
+  const keyspace = sourceKeyspace(from, keyspaces, options);
   if (histories.length === 0) throw new NotRestorableError(noBackupAt(from, options.keyspace));
   // The operator may mean the earlier data, and must not get other data instead.
   if (earlier.length > 0 && options.cluster === undefined) {
@@ -85,6 +92,7 @@ export async function findArchivedState(
   };
   return {
     history,
+    keyspace,
     settings:
       options.keyspace === undefined ? undefined : await readSettings(store, history.cluster),
     otherKeyspaces: () =>
@@ -108,4 +116,18 @@ export async function findArchivedState(
 async function isDropped(store: BackupStore): Promise<boolean> {
   const last = (await readHistories(store)).at(-1);
   return last !== undefined && (await readSettings(store, last.cluster))?.isDropped === true;
+}
+
+/** @throws UsageError if the user must choose one of the keyspaces of the target */
+function sourceKeyspace(
+  from: string,
+  keyspaces: readonly string[],
+  options: SourceOptions,
+): string | undefined {
+  if (keyspaces.length > 0 && (options.keyspaceFrom ?? options.config) === undefined) {
+    throw new UsageError(
+      `${from} has backups of named keyspaces: choose the source with --keyspace (default, ${keyspaces.join(", ")})`,
+    );
+  }
+  return options.keyspace ?? (keyspaces.length > 0 ? "default" : undefined);
 }

@@ -21,6 +21,8 @@ class Fixture {
   flushing = Promise.resolve();
   /** Resolves when a compaction of the engine ends. */
   compacting = Promise.resolve();
+  /** Resolves when the compaction of another keyspace ends. */
+  neighbour = Promise.resolve();
   readonly files = { store: { whenDurable: () => this.flushing } };
   automatic: Alarm[] = [];
   byClients: Alarm[] = [];
@@ -50,8 +52,10 @@ class Fixture {
     return { ...this.revisions, alarms };
   }
 
-  async compact() {
+  async compact(onStart?: () => void) {
     this.done.push("freed space");
+    await this.neighbour;
+    onStart?.();
     await this.compacting;
     if (this.reading !== undefined) return { heldUntil: this.reading };
     this.bytes = Math.min(this.bytes, this.liveBytes);
@@ -252,6 +256,7 @@ test("the engine is compacted only when it has the deletions of the garbage coll
 test.each([
   { what: "a slow compaction", slow: "compacting", bytes: 850, isRepeated: false },
   { what: "a slow compaction of a full state", slow: "compacting", bytes: 1200, isRepeated: true },
+  { what: "a long wait for another keyspace", slow: "neighbour", bytes: 850, isRepeated: true },
   { what: "a long wait for the overlay", slow: "flushing", bytes: 850, isRepeated: true },
 ] as const)(
   "after $what, the engine is compacted again within 5 s: $isRepeated",

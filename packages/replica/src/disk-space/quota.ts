@@ -82,8 +82,8 @@ export class StateSize {
   }
 
   /** Frees the disk space of deleted rows, then measures again. */
-  async compact(): Promise<CompactionResult> {
-    const result = await this.#engine.compact?.();
+  async compact(onStart?: () => void): Promise<CompactionResult> {
+    const result = await this.#engine.compact?.(onStart);
     await this.#measure();
     return result ?? { heldUntil: undefined };
   }
@@ -257,7 +257,10 @@ export class QuotaWatch {
       .whenDurable()
       .then(() => {
         startedAt = clock.now();
-        return size.compact();
+        // The wait for the compaction of another keyspace must not lengthen the pause.
+        return size.compact(() => {
+          startedAt = clock.now();
+        });
       })
       .then(
         ({ heldUntil }) => {

@@ -60,6 +60,8 @@ export class Admission {
   readonly #concurrency: ConcurrencyLimit;
   readonly #line: WaitingLine;
   readonly #share: KeyspaceShare | undefined;
+  /** Admits batches of only lease renewals, which must not queue behind requests that wait for the rate limit. */
+  #renewals: Admission | undefined;
   #underWay = 0;
   #criticalUnderWay = 0;
   /** When the node last refused a request of each priority. */
@@ -84,11 +86,12 @@ export class Admission {
 
   /** Returns the number of requests with this priority that wait. */
   waiting(priority: Priority): number {
-    return this.#line.requestsWith(priority);
+    return this.#line.requestsWith(priority) + (this.#renewals?.waiting(priority) ?? 0);
   }
 
   /** Returns whether the node has refused a request of one of these priorities in the last few seconds. */
   hasRefused(...priorities: readonly Priority[]): boolean {
+    if (this.#renewals?.hasRefused(...priorities)) return true;
     const since = this.#ports.clock.now() - OVERLOADED_MS;
     return priorities.some((priority) => (this.#refusedAt.get(priority) ?? -Infinity) > since);
   }
@@ -109,8 +112,11 @@ export class Admission {
    */
   run<Answer>(asker: Asker, terms: RequestTerms, work: () => Promise<Answer>): Promise<Answer> {
     const { client, priority, signal } = asker;
-    const isExempt = terms.operations === 0 && this.inFlightMax > 0;
-    if (isExempt || this.#startsNow(priority)) return this.#start(work, asker, terms);
+    if (terms.operations === 0 && this.inFlightMax > 0) {
+      this.#renewals ??= new Admission(this.#ports, this.#limits, this.#share?.withoutRate());
+      return this.#renewals.run(asker, terms, work);
+    }
+    if (this.#startsNow(priority)) return this.#start(work, asker, terms);
     if (!this.#canServe("normal")) this.#concurrency.reached();
     // Otherwise the end of another request starts this one.
     if (this.#canServe(priority)) this.#share?.retryLater(this.#retry);

@@ -114,3 +114,24 @@ test.for([
     expect(served.map(({ iteration }) => iteration)).toEqual(iterations);
   },
 );
+
+test("a flood that began with a full bucket does not starve another node", async () => {
+  const { time, servedOf, ask } = keyspaceWith(1_000);
+  ask("flood", 0, 250);
+
+  for (let at = 0; at < 1_000; at++) {
+    ask("flood", 0, 10);
+    if (at % 100 === 50) ask("quiet", 1);
+    await time.advance(4);
+  }
+
+  expect(servedOf("quiet")).toBe(10);
+});
+
+test("renewals skip the rate limit, but not the limit of concurrent requests", async () => {
+  const { served, ask } = keyspaceWith(1);
+
+  for (let at = 0; at < 100; at++) ask("renewal", 0, 0);
+
+  expect(served).toHaveLength(ADMISSION_LIMITS.underWayFirst);
+});

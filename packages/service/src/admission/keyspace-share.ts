@@ -39,6 +39,14 @@ export class KeyspaceShare {
     this.#rate = rate;
   }
 
+  /** Returns a share with turns of its own and no rate limit. */
+  withoutRate(): KeyspaceShare {
+    return new KeyspaceShare(
+      { clock: this.#clock, eventLoop: this.#eventLoop },
+      this.#hasNeighbours,
+    );
+  }
+
   get isUsedUp(): boolean {
     return this.#usedOfTurn >= TURN_OPERATIONS || (this.#rate?.waitMs ?? 0) > 0;
   }
@@ -55,12 +63,12 @@ export class KeyspaceShare {
   }
 
   started({ operations = 1, bytes }: RequestTerms): void {
-    if (operations === 0) return;
     this.#rate?.take(operations);
-    this.#operationsPerRequest += LATEST_WEIGHT * (operations - this.#operationsPerRequest);
+    const counted = Math.max(1, operations);
+    this.#operationsPerRequest += LATEST_WEIGHT * (counted - this.#operationsPerRequest);
     if (!this.#hasNeighbours()) return;
     if (this.#usedOfTurn === 0) this.#eventLoop.defer(this.#nextTurn);
-    this.#usedOfTurn += operations + bytes / OPERATION_BYTES;
+    this.#usedOfTurn += counted + bytes / OPERATION_BYTES;
   }
 
   /** Calls `retry` when the share may no longer be used up. Ignores further calls until then. */

@@ -19,9 +19,12 @@ function setUp() {
   };
   const answers = new LargeAnswers(clock, LIMITS);
   const kept: AnswerReservation[] = [];
-  const read = (bytes: number, { timeoutMs = Infinity, signal = { aborted: false } } = {}) => {
+  const read = (
+    bytes: number,
+    { timeoutMs = Infinity, signal = { aborted: false }, from = answers } = {},
+  ) => {
     const receiver = { signal, keep: (one: AnswerReservation) => void kept.push(one) };
-    return answers.read({ timeoutMs, bytesMax: BYTES_MAX, receiver }, async (budget) => {
+    return from.read({ timeoutMs, bytesMax: BYTES_MAX, receiver }, async (budget) => {
       budget.spendValue(bytes);
       budget.check();
       return bytes;
@@ -33,7 +36,8 @@ function setUp() {
     for (const timer of timers) if (timer.due <= nowMs && timers.delete(timer)) timer.fire();
     await new Promise(setImmediate);
   };
-  return { read, kept, pass, fill: () => Promise.all([read(60), read(60)]) };
+  const keyspace = () => ({ from: new LargeAnswers(clock, LIMITS, answers) });
+  return { keyspace, read, kept, pass, fill: () => Promise.all([read(60), read(60)]) };
 }
 
 test("a large read waits until an answer is released, and a small one does not", async () => {
@@ -137,4 +141,20 @@ test("a cancelled read gives its place in the queue to another one", async () =>
   for (const one of kept.splice(0)) one.release();
 
   expect(await Promise.all([first, third])).toEqual([60, 60]);
+});
+
+test("a keyspace whose clients do not read delays only itself", async () => {
+  const { keyspace, read, kept, pass } = setUp();
+  const [stalled, other] = [keyspace(), keyspace()];
+  await read(60, stalled);
+  const waiting = read(60, stalled);
+  await expect(read(60, stalled)).rejects.toMatchObject({ code: "OVERLOADED" });
+
+  expect(await read(60, other)).toBe(60);
+
+  const aborted: string[] = [];
+  kept[1]?.sending(() => aborted.push("other"));
+  kept[0]?.sending(() => aborted.push("stalled"));
+  await pass(10);
+  expect([await waiting, aborted]).toEqual([60, ["stalled"]]);
 });

@@ -23,6 +23,9 @@ export const LARGE_ANSWER_LIMITS: LargeAnswerLimits = Object.freeze({
   sendMs: 10_000,
 });
 
+/** The part of `reservedBytesMax` and of `waitingMax` that one named keyspace may use. */
+const KEYSPACE_PART = 0.5;
+
 /** The memory of one large answer. */
 export interface AnswerReservation {
   /** Call this when the answer begins to wait for the client. `abort` must discard the answer. */
@@ -54,6 +57,7 @@ export interface AnswerTerms {
 type Attempt<Answer> = (budget: ResponseBudget, timeoutMs: number) => Promise<Answer>;
 
 interface Waiter {
+  readonly owner: LargeAnswers;
   readonly bytes: number;
   readonly receiver: AnswerReceiver | undefined;
   start(reservation: Reservation): void;
@@ -70,14 +74,21 @@ interface Waiter {
 export class LargeAnswers {
   readonly #clock: Clock;
   readonly #limits: LargeAnswerLimits;
-  readonly #waiting = new Set<Waiter>();
+  readonly #waiting: Set<Waiter>;
   /** The answers that have waited for their clients for longer than `sendMs`, oldest first, each with its `abort`. */
-  readonly #overdue = new Map<Reservation, () => void>();
-  #reservedBytes = 0;
+  readonly #overdue: Map<Reservation, () => void>;
+  readonly #ofNode: { reservedBytes: number };
+  readonly #part: number;
+  #ownBytes = 0;
 
-  constructor(clock: Clock, limits: LargeAnswerLimits = LARGE_ANSWER_LIMITS) {
+  /** @param node For a named keyspace: the answers of `default`. It may use a part of their memory and of their queue. */
+  constructor(clock: Clock, limits: LargeAnswerLimits = LARGE_ANSWER_LIMITS, node?: LargeAnswers) {
     this.#clock = clock;
-    this.#limits = limits;
+    this.#limits = node ? node.#limits : limits;
+    this.#waiting = node ? node.#waiting : new Set();
+    this.#overdue = node ? node.#overdue : new Map();
+    this.#ofNode = node ? node.#ofNode : { reservedBytes: 0 };
+    this.#part = node ? KEYSPACE_PART : Number.POSITIVE_INFINITY;
   }
 
   /** Runs a read once or twice. Rejects with OverloadedError if its answer is large and gets no memory in time. */
@@ -116,17 +127,27 @@ export class LargeAnswers {
     }
   }
 
-  readonly #reserveNow = (bytes: number): Reservation | undefined =>
-    this.#waiting.size === 0 && this.#fits(bytes) ? this.#reserve(bytes) : undefined;
+  readonly #reserveNow = (bytes: number): Reservation | undefined => {
+    for (const { owner, bytes: wanted } of this.#waiting) {
+      if (owner === this || owner.#fitsPart(wanted)) return undefined;
+    }
+    return this.#fitsPart(bytes) && this.#fits(bytes) ? this.#reserve(bytes) : undefined;
+  };
+
+  #isQueueFull(): boolean {
+    const { waitingMax } = this.#limits;
+    const own = [...this.#waiting].filter(({ owner }) => owner === this);
+    return this.#waiting.size >= waitingMax || own.length >= this.#part * waitingMax;
+  }
 
   #reserveLater(
     bytes: number,
     deadline: Millis,
     receiver: AnswerReceiver | undefined,
   ): Promise<Reservation> {
-    const { waitingMax, waitMs } = this.#limits;
-    if (this.#waiting.size >= waitingMax) this.#removeCancelled();
-    if (this.#waiting.size >= waitingMax) throw overloaded();
+    const { waitMs } = this.#limits;
+    if (this.#isQueueFull()) this.#removeCancelled();
+    if (this.#isQueueFull()) throw overloaded();
     return new Promise((resolve, reject) => {
       const waitedMs = Math.min(waitMs, deadline - this.#clock.now());
       const cancel = this.#clock.timer(waitedMs, () => refuse(overloaded()));
@@ -139,28 +160,35 @@ export class LargeAnswers {
         cancel();
         resolve(reservation);
       };
-      const waiter = { bytes, receiver, start, refuse };
+      const waiter = { owner: this, bytes, receiver, start, refuse };
       this.#waiting.add(waiter);
       this.#startWaiting();
     });
   }
 
   #fits(bytes: number): boolean {
-    return (
-      this.#reservedBytes === 0 || this.#reservedBytes + bytes <= this.#limits.reservedBytesMax
-    );
+    const { reservedBytes } = this.#ofNode;
+    return reservedBytes === 0 || reservedBytes + bytes <= this.#limits.reservedBytesMax;
+  }
+
+  #fitsPart(bytes: number): boolean {
+    const bytesMax = this.#part * this.#limits.reservedBytesMax;
+    return this.#ownBytes === 0 || this.#ownBytes + bytes <= bytesMax;
   }
 
   #reserve(reserved: number): Reservation {
     let bytes = reserved;
     let cancelTimer: Cancel | undefined;
     let abortAnswer: (() => void) | undefined;
-    this.#reservedBytes += bytes;
+    this.#ownBytes += bytes;
+    this.#ofNode.reservedBytes += bytes;
     const reservation: Reservation = {
+      owner: this,
       shrink: (to) => {
         const freed = Math.max(0, bytes - to);
         bytes -= freed;
-        this.#reservedBytes -= freed;
+        this.#ownBytes -= freed;
+        this.#ofNode.reservedBytes -= freed;
         this.#startWaiting();
       },
       sending: (abort) => {
@@ -194,16 +222,21 @@ export class LargeAnswers {
 
   #startWaiting(): void {
     this.#removeCancelled();
+    const full = new Set<LargeAnswers>();
     for (const waiter of this.#waiting) {
-      if (!this.#fits(waiter.bytes)) return this.#abortOverdue();
+      const { owner, bytes } = waiter;
+      if (!owner.#fitsPart(bytes)) full.add(owner);
+      if (full.has(owner)) continue;
+      if (!this.#fits(bytes)) return this.#abortOverdue();
       this.#waiting.delete(waiter);
-      waiter.start(this.#reserve(waiter.bytes));
+      waiter.start(owner.#reserve(bytes));
     }
+    if (full.size > 0) this.#abortOverdue(full);
   }
 
-  /** Aborts the oldest overdue answer. Its release starts the waiting reads, or aborts the next one. */
-  #abortOverdue(): void {
-    const [oldest] = this.#overdue;
+  /** Aborts the oldest overdue answer of `owners`, or of anyone. Its release starts the waiting reads, or aborts the next one. */
+  #abortOverdue(owners?: ReadonlySet<LargeAnswers>): void {
+    const oldest = [...this.#overdue].find(([{ owner }]) => owners?.has(owner) ?? true);
     if (oldest === undefined) return;
     const [reservation, abort] = oldest;
     this.#overdue.delete(reservation);
@@ -219,6 +252,7 @@ function overloaded(): OverloadedError {
 }
 
 interface Reservation extends AnswerReservation {
+  readonly owner: LargeAnswers;
   shrink(bytes: number): void;
 }
 

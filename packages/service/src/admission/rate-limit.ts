@@ -7,6 +7,11 @@ const SAVED_MS_MAX = 250;
 const DEBT_MS_MAX = 10_000;
 /** A node tells the other replicas about admitted operations after this time, in ms. */
 const USAGE_REPORT_MS = 100;
+/**
+ * The tokens for an operation of another replica. With 1, a difference between two buckets would last as long as a flood, and the
+ * clients of the emptier one would get nothing.
+ */
+const REPORTED_WEIGHT = 0.97;
 
 export const ADMITTED: PeerNotification<number> = { name: "admitted", request: COUNT };
 
@@ -32,7 +37,9 @@ export class RateLimit {
     this.#clock = clock;
     this.#replica = replica;
     this.#perSecond = perSecond;
-    replica.requests.listen(ADMITTED, (operations) => this.#takeTokens(operations));
+    replica.requests.listen(ADMITTED, (operations) =>
+      this.#takeTokens(REPORTED_WEIGHT * operations),
+    );
   }
 
   get perSecond(): number | undefined {

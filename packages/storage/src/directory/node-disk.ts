@@ -41,6 +41,7 @@ const KEYSPACE_SIZES = {
   writeBufferSize: 4 * MIB,
   reusedBatchBytesMax: 2 * MIB,
   indexBytesMax: 16 * MIB,
+  jobsLeftFree: 1,
 };
 
 /** What all stores of a node share. */

@@ -119,8 +119,8 @@ export class ReopeningEngine implements Engine {
     return this.#whenOpen(() => this.#inner.scan(scan));
   }
 
-  compact(): Promise<CompactionResult> {
-    return this.#whenOpen(async () => (await this.#inner.compact?.()) ?? NOTHING_HELD);
+  compact(onStart?: () => void): Promise<CompactionResult> {
+    return this.#whenOpen(async () => (await this.#inner.compact?.(onStart)) ?? NOTHING_HELD);
   }
 
   verify(pace: (bytes: number) => Promise<void>): Promise<void> {

@@ -42,6 +42,8 @@ export interface LevelEngineOptions {
   readonly indexBytesMax?: number;
   /** Default: two jobs for this engine alone, which suits Node's default pool of four threads. */
   readonly jobs?: LevelJobs;
+  /** How many of `jobs` the reads and writes of this engine leave to other engines. Default: 0. */
+  readonly jobsLeftFree?: number;
   /** Awaited before each batch. If it rejects, the batch fails as if the disk had reported this. For injected faults. */
   readonly beforeWrite?: (() => Promise<void>) | undefined;
 }
@@ -92,7 +94,7 @@ export async function openLevelEngine(
       await database.put(PLACEHOLDER, PLACEHOLDER, { sync: true });
     }
     const { jobs = new LevelJobs(JOBS_MAX) } = options;
-    const gate = jobs.createGate();
+    const gate = jobs.createGate(options.jobsLeftFree);
     const tables = await TableReader.open(directory, options.indexBytesMax);
     return new LevelEngine({ database, directory, gate, tables }, jobs, options);
   } catch (failure) {
@@ -198,13 +200,18 @@ class LevelEngine implements Engine {
    * Verifies the tables first: LevelDB does not, and would give a damaged row a valid checksum. The
    * compaction occupies one job of the thread pool, which waits for LevelDB's own thread.
    */
-  compact(): Promise<CompactionResult> {
-    return this.#jobs.compactions.run(() => this.#compact());
+  compact(onStart?: () => void): Promise<CompactionResult> {
+    return this.#jobs.compactions.run(() => {
+      onStart?.();
+      return this.#compact();
+    });
   }
 
   async #compact(): Promise<CompactionResult> {
     await this.verify(nextIteration);
-    const { directory, gate } = this.#parts;
+    const { directory } = this.#parts;
+    // The engine's own gate may admit only one job, and its reads and writes must continue.
+    const gate = this.#jobs.createGate();
     const database = this.#parts.database as unknown as {
       compactRange(from: Buffer, to: Buffer): Promise<void>;
     };

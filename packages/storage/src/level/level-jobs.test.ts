@@ -21,3 +21,11 @@ test("engines share the threads, and the queue of one does not delay another", a
   expect(most).toBe(2);
   expect(started.indexOf("quiet")).toBe(2);
 });
+
+test("an engine whose jobs hang leaves a thread to the others", async () => {
+  const jobs = new LevelJobs(2);
+  const stalled = jobs.createGate(1);
+  for (let at = 0; at < 2; at++) void stalled.run(() => new Promise(() => undefined));
+
+  expect(await jobs.createGate(1).run(async () => "done")).toBe("done");
+});

@@ -13,8 +13,8 @@ export class LevelJobs {
   }
 
   /** Returns the entrance for one engine. Its surplus jobs wait in a queue of its own, where they delay no other engine. */
-  createGate(): Pick<Semaphore, "run"> {
-    const own = new Semaphore(this.#jobsMax);
+  createGate(jobsLeftFree = 0): Pick<Semaphore, "run"> {
+    const own = new Semaphore(Math.max(1, this.#jobsMax - jobsLeftFree));
     return { run: (job) => own.run(() => this.#all.run(job)) };
   }
 }
