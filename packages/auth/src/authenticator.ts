@@ -105,7 +105,7 @@ export class Authenticator {
   }
 
   /**
-   * Waits for the latest users. In a named keyspace without a leader, `root` logs in with this replica's copy instead:
+   * Waits for the latest users. In a named keyspace without a quorum, `root` logs in with this replica's copy instead:
    * nothing can force its quorum, so a snapshot is the only way to its data.
    */
   async #catchUp(name: string, context: CallContext): Promise<void> {
@@ -119,8 +119,9 @@ export class Authenticator {
         requireLeader: false,
       });
     } catch (failure) {
-      const { leader, hasJoined } = this.#replica.status();
-      if (!mayUseCopy || leader !== undefined || !hasJoined) throw failure;
+      // The caller chooses the timeout, so the failure alone proves nothing.
+      const { lacksQuorum, hasJoined } = this.#replica.status();
+      if (!mayUseCopy || !lacksQuorum || !hasJoined) throw failure;
     }
   }
 

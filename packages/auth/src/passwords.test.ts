@@ -1,3 +1,4 @@
+import { scryptSync } from "node:crypto";
 import { hashSync } from "bcryptjs";
 import { expect, test } from "vitest";
 import { matchesHash } from "./passwords.ts";
@@ -10,4 +11,12 @@ test.each([
   const hash = Buffer.from(hashSync(stored, 4));
 
   expect(await matchesHash(given, hash, { address: "", signal: undefined })).toBe(matches);
+});
+
+test("a hash just above the highest cost matches no password", async () => {
+  const salt = Buffer.alloc(16);
+  const key = scryptSync("secret", salt, 32, { N: 2 ** 10, r: 8, p: 65 });
+  const hash = Buffer.concat([Uint8Array.of(1, 10, 8, 65), salt, key]);
+
+  expect(await matchesHash("secret", hash, { address: "", signal: undefined })).toBe(false);
 });

@@ -1,5 +1,6 @@
 import { randomBytes, type ScryptOptions, timingSafeEqual } from "node:crypto";
 import { type AbortSignalLike, Semaphore } from "@holdfast/base";
+import { BCRYPT_COST_MAX } from "@holdfast/protocol/commands";
 import { CallAbortedError, OverloadedError } from "@holdfast/replica";
 import { bcryptInThread, scryptInThread } from "./hash-thread.ts";
 
@@ -9,10 +10,12 @@ const VERSION = 1;
 const HEAD_BYTES = 4;
 const SALT_BYTES = 16;
 const KEY_BYTES = 32;
+/** The highest N * r * p of a stored hash: four times that of {@link COST}. */
+const SCRYPT_COST_MAX = 524_288;
+const BCRYPT_COST = /^\$2[aby]\$(\d\d)\$/;
 
 /** Hashes that may wait in a queue. The queues take turns. */
 const WAITING_MAX = 64;
-const newPasswords = new Semaphore(1);
 const logIns = new Semaphore(1);
 /** Of each address, only one log-in is in the queue `logIns`, so that many log-ins from one address do not delay the others. */
 const logInsByAddress = new Map<string, Semaphore>();
@@ -24,11 +27,11 @@ export interface LogInCaller {
   readonly signal: AbortSignalLike | undefined;
 }
 
-/** Hashes a password, in another thread. */
-export async function hashPassword(password: string): Promise<Uint8Array> {
+/** Hashes a password, in another thread. Each keyspace has its own `queue`, so that none can fill that of another. */
+export async function hashPassword(password: string, queue: Semaphore): Promise<Uint8Array> {
   const head = Uint8Array.of(VERSION, COST.log2N, COST.r, COST.p);
   const salt = randomBytes(SALT_BYTES);
-  const key = await enqueue(newPasswords, () => derive(password, salt, COST));
+  const key = await enqueue(queue, () => derive(password, salt, COST));
   return Buffer.concat([head, salt, key]);
 }
 
@@ -38,6 +41,7 @@ export async function matchesHash(
   hash: Uint8Array,
   caller: LogInCaller,
 ): Promise<boolean> {
+  if (!hasAllowedCost(hash)) return matchNothing(password, caller);
   if (hash[0] !== VERSION) {
     // Users of certificates often have an empty password in etcd. bcrypt treats zero bytes like an empty text.
     if (password === "" || password.startsWith("\0")) return matchNothing(password, caller);
@@ -49,6 +53,15 @@ export async function matchesHash(
   const expected = hash.subarray(HEAD_BYTES + SALT_BYTES);
   const key = await inTurn(caller, () => derive(password, salt, { log2N, r, p }));
   return timingSafeEqual(key, expected);
+}
+
+/** A restored snapshot may contain any hash, and all keyspaces share one thread for hashes. */
+function hasAllowedCost(hash: Uint8Array): boolean {
+  const [version, log2N = 0, r = 0, p = 0] = hash;
+  if (version !== VERSION)
+    return Number(BCRYPT_COST.exec(Buffer.from(hash).toString())?.[1]) <= BCRYPT_COST_MAX;
+  // Node replaces a parameter of 0 by its default.
+  return Math.min(log2N, r, p) > 0 && 2 ** log2N * r * p <= SCRYPT_COST_MAX;
 }
 
 /** Takes as long as the comparison with a real hash, so that the time does not tell whether a user exists. */

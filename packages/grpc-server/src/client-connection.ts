@@ -130,7 +130,7 @@ export class ClientConnection implements StreamConnection {
     this.budget = ConnectionBudget.of(socket, parts.methods.logIns.isRequired, parts.shared);
     this.#stopped = new StoppedStreams(this.budget);
     this.#requests = new RequestReader(this.budget);
-    this.#openHeaders = new OpenHeaders(this.budget);
+    this.#openHeaders = new OpenHeaders(this.budget, options.openHeaderBytesMax);
     const { peer, certificateName } = describeConnection(socket);
     this.peer = peer;
     this.certificateName = certificateName;

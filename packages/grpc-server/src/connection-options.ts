@@ -63,6 +63,8 @@ export interface ConnectionOptions {
   readonly unreadResponseBytesMax: number;
   /** If responses of this size wait for the client, in bytes, the server starts no further calls of the connection. */
   readonly waitingBytesMax: number;
+  /** Maximum size of the headers of the open calls, in bytes. Default: 16 MiB. */
+  readonly openHeaderBytesMax?: number;
   /** How many bytes a client may send on one stream before the handler has read them (RFC 9113, section 5.2). */
   readonly streamWindowBytes: number;
 }

@@ -12,15 +12,17 @@ const USUAL_HEADER_BYTES_MAX = 32 * 1024;
 /** Counts the headers of a connection in its budget: the work of decoding them, and the memory of those of open calls. */
 export class OpenHeaders {
   readonly #budget: ConnectionBudget;
+  readonly #bytesMax: number;
   #bytes = 0;
 
-  constructor(budget: ConnectionBudget) {
+  constructor(budget: ConnectionBudget, bytesMax: number = OPEN_HEADER_BYTES_MAX) {
     this.#budget = budget;
+    this.#bytesMax = bytesMax;
   }
 
   get isFull(): boolean {
     if (this.#bytes <= ANONYMOUS_HEADER_BYTES_MAX) return false;
-    return this.#budget.isAnonymous || this.#bytes > OPEN_HEADER_BYTES_MAX;
+    return this.#budget.isAnonymous || this.#bytes > this.#bytesMax;
   }
 
   decoded(fields: readonly HeaderField[]): void {

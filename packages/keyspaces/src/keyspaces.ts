@@ -1,4 +1,5 @@
 import {
+  type AbortSignalLike,
   type ClusterId,
   FIRST_LEVEL,
   HoldfastError,
@@ -229,6 +230,7 @@ export class Keyspaces {
    *
    * @param prepare Writes the log and the state of a member of `cluster` into a directory, which is relative to the node's.
    * @param timeoutMs The time for the steps after `prepare`.
+   * @param signal Ends the retries and the wait. A keyspace that is already in the catalogue stays.
    */
   async restore(
     settings: KeyspaceSettings,
@@ -237,6 +239,7 @@ export class Keyspaces {
       cluster: { readonly clusterId: ClusterId; readonly membership: Membership },
     ) => Promise<void>,
     timeoutMs: Millis,
+    signal?: AbortSignalLike,
   ): Promise<Keyspace> {
     const { self, random, clock } = this.#host;
     const restored = { name: self.name, storeId: toHex(randomBytes(random, 16)) as StoreId };
@@ -250,7 +253,7 @@ export class Keyspaces {
       await files.create(store, (directory) =>
         prepare(directory, { clusterId: request.id, membership }),
       );
-      call = { deadline: clock.now() + timeoutMs };
+      call = { deadline: clock.now() + timeoutMs, ...(signal && { signal }) };
       await this.#change(request, call);
     } catch (failure) {
       if (call && failure instanceof HoldfastError && failure.outcome === "not-applied")

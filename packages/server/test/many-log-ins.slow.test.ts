@@ -1,4 +1,5 @@
 import { Authenticator, hashPassword } from "@holdfast/auth";
+import { Semaphore } from "@holdfast/base";
 import { SystemClock } from "@holdfast/base/node";
 import { ReplicaCalls } from "@holdfast/service";
 import { expect, onTestFinished, test } from "vitest";
@@ -68,5 +69,5 @@ test("a new password does not wait for the log-ins", async () => {
   void Promise.allSettled(others);
   await expect(Promise.race(others)).rejects.toMatchObject({ code: "OVERLOADED" });
 
-  expect(await hashPassword("new")).toBeInstanceOf(Uint8Array);
+  expect(await hashPassword("new", new Semaphore(1))).toBeInstanceOf(Uint8Array);
 });

@@ -17,6 +17,7 @@ import {
   AUTH_NAME_BYTES_MAX,
   AUTH_NAMES_MAX,
   type AuthChange,
+  BCRYPT_COST_MAX,
   type KeyEvent,
   LEASE_TTL_SECONDS_MAX,
   PERMISSIONS_MAX,
@@ -170,10 +171,14 @@ function* authChanges(database: BoltReader): Generator<AuthChange> {
       yield { action: "role-grant", role, permission };
   }
   for (const [user, { password, roles: granted }] of users) {
-    const isKnown = password.length === 0 || BCRYPT_HASH.test(toByteString(password));
+    const cost = password.length === 0 ? 0 : BCRYPT_HASH.exec(toByteString(password))?.[1];
     checkSupported(
-      isKnown,
+      cost !== undefined,
       `an unknown kind of password hash for the user ${JSON.stringify(user)}`,
+    );
+    checkSupported(
+      Number(cost) <= BCRYPT_COST_MAX,
+      `a password with a bcrypt cost above ${BCRYPT_COST_MAX} for the user ${JSON.stringify(user)}`,
     );
     yield { action: "user-add", user, password };
     for (const role of granted) {

@@ -1,6 +1,13 @@
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import { assert, type ClusterId, hexId, type Logger, type Revision } from "@holdfast/base";
+import {
+  type AbortSignalLike,
+  assert,
+  type ClusterId,
+  hexId,
+  type Logger,
+  type Revision,
+} from "@holdfast/base";
 import type { KeyspaceSettings, Keyspaces } from "@holdfast/keyspaces";
 import { OverloadedError } from "@holdfast/replica";
 import { encodeMembership } from "@holdfast/transport";
@@ -24,6 +31,8 @@ export interface KeyspaceRestore {
   readonly content: AsyncIterable<Uint8Array>;
   /** The id of the backup's history; `undefined` for a file. */
   readonly history: string | undefined;
+  /** Aborted when the caller no longer waits. */
+  readonly signal: AbortSignalLike;
   /** Returns the first revision of the new keyspace. */
   startAfter(restored: Revision): Revision;
 }
@@ -66,6 +75,7 @@ export class KeyspaceRestorer {
         this.#sources.set(clusterId, request.history ?? hexId(restored.snapshot.clusterId));
       },
       REPLICATION_MS_MAX,
+      request.signal,
     );
     assert(restored !== undefined, "a restored keyspace must have been prepared");
     return restored;

@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { status, type UntypedServiceImplementation } from "@grpc/grpc-js";
 import { hashPassword, nameOf, textOf } from "@holdfast/auth";
+import { Semaphore } from "@holdfast/base";
 import type { AuthorizedCall } from "@holdfast/grpc-server";
 import {
   type AuthHandlers,
@@ -64,6 +65,7 @@ export function authHandlers(
 }
 
 function userHandlers(methods: AuthMethods) {
+  const newPasswords = new Semaphore(1);
   return {
     UserAdd: methods.change("UserAdd", async ({ name, password, options }: WireUserAdd) => {
       const user = nameOf(name);
@@ -74,7 +76,7 @@ function userHandlers(methods: AuthMethods) {
       if (refusal) return refusal;
       // Nobody may log in with an empty password, but such a user can use a certificate, and get a password later.
       const secret = password || randomBytes(SECRET_BYTES).toString("hex");
-      const hash = hasPassword ? await hashPassword(secret) : NO_HASH;
+      const hash = hasPassword ? await hashPassword(secret, newPasswords) : NO_HASH;
       return { action: "user-add", user, password: hash };
     }),
     UserGet: methods.read("UserGet", (auth, { name }: Named, { identity }) => {
@@ -97,7 +99,7 @@ function userHandlers(methods: AuthMethods) {
       async ({ name, password }: Named & { readonly password: string }) => {
         const invalidReason = invalidPassword(password);
         if (invalidReason !== undefined) return invalidReason;
-        const hash = await hashPassword(password);
+        const hash = await hashPassword(password, newPasswords);
         return { action: "user-password", user: nameOf(name), password: hash };
       },
     ),

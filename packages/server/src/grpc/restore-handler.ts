@@ -53,6 +53,8 @@ async function restore(
   settingsOf: DecodeSettings,
 ): Promise<void> {
   const { replica, calls, restorer } = services;
+  const caller = new AbortController();
+  call.once("cancelled", () => caller.abort());
   const messages = messagesOf(call, services);
   const { start } = (await messages.next()).value ?? {};
   if (!start?.keyspace || !/^[\da-f.]{0,32}$/.test(start.history))
@@ -71,6 +73,7 @@ async function restore(
   const { revision, snapshot } = await restorer.restore({
     settings: { name, replicas: Number(replicas ?? 3), ...settingsOf(settings) },
     content: content(),
+    signal: caller.signal,
     history: start.history || undefined,
     startAfter: (restored) => {
       const first =

@@ -12,6 +12,8 @@ const OF_A_KEYSPACE =
   /\.(KV|Watch|Lease|Maintenance|Auth|Lock|Election|Session)\/|\.Cluster\/MemberList$|\.Admin\/(ListMembers|MoveLeader|ExplainHealing|DescribeNode|DescribeLoad)$/;
 /** How long a call waits for the latest users of `default`, in ms. A keyspace also works while `default` has no quorum. */
 const CATCH_UP_MS = 500;
+/** How often a call waits that long if `default` has a leader, and this node has never caught up with it. */
+const CATCH_UP_ATTEMPTS_MAX = 8;
 
 export const OF_THE_CLUSTER: CallStatus = {
   code: status.PERMISSION_DENIED,
@@ -27,6 +29,7 @@ export class KeyspaceAccess {
   readonly #node: ClientServices;
   /** Authentication may have been enabled in `default` while this node was down. */
   #hasCaughtUp = false;
+  #hasWaited = false;
 
   /** @param node The services of `default`. */
   constructor(local: LocalKeyspace, node: ClientServices) {
@@ -44,8 +47,8 @@ export class KeyspaceAccess {
         if (!(verdict instanceof Promise)) return verdict ?? this.checkSetUp(call);
         return verdict.then((refusal) => refusal ?? this.checkSetUp(call));
       };
-      const isOpen = this.#hasCaughtUp && this.#node.replica.auth?.isEnabled === false;
-      if (isOpen || this.#local.replica.auth?.isEnabled) return decide();
+      const isOff = this.#node.replica.auth?.isEnabled === false;
+      if (this.#local.replica.auth?.isEnabled || (isOff && this.#trustsCopy)) return decide();
       return this.#catchUp(call).then((refusal) => refusal ?? decide());
     };
   }
@@ -62,14 +65,34 @@ export class KeyspaceAccess {
 
   /** Learns the latest users of both keyspaces, before the first call and before a refusal. */
   async #catchUp(call: AuthorizedCall): Promise<CallStatus | undefined> {
-    const { replica, calls, authenticator } = this.#node;
-    if (!this.#hasCaughtUp || this.checkSetUp(call) !== undefined) {
-      const briefly = calls.call({ timeoutMs: CATCH_UP_MS, requireLeader: false });
-      await Promise.allSettled([replica.barrier(briefly), this.#local.replica.barrier(briefly)]);
+    const { replica, authenticator } = this.#node;
+    if (!this.#trustsCopy || this.checkSetUp(call) !== undefined) {
+      for (let attempt = 0; attempt < CATCH_UP_ATTEMPTS_MAX; attempt++) {
+        await this.#waitForUsers();
+        if (this.#trustsCopy || !replica.status().hasJoined) break;
+      }
     }
     await authenticator.verifyJwt(call);
-    this.#hasCaughtUp = replica.auth !== undefined && replica.status().hasJoined;
-    if (this.#hasCaughtUp) return undefined;
+    if (replica.auth === undefined || !replica.status().hasJoined) this.#hasCaughtUp = false;
+    else if (this.#trustsCopy) return undefined;
     return statusOfError(new NoLeaderError("this node does not know the users of the cluster yet"));
+  }
+
+  async #waitForUsers(): Promise<void> {
+    const { replica, calls } = this.#node;
+    const briefly = calls.call({ timeoutMs: CATCH_UP_MS, requireLeader: false });
+    const [ofDefault] = await Promise.allSettled([
+      replica.barrier(briefly),
+      this.#local.replica.barrier(briefly),
+    ]);
+    this.#hasWaited = true;
+    if (ofDefault.status === "fulfilled") this.#hasCaughtUp = true;
+  }
+
+  /** A copy of `default` that has never caught up counts only while there is no leader to ask. */
+  get #trustsCopy(): boolean {
+    if (this.#hasCaughtUp) return true;
+    const { leader, hasJoined } = this.#node.replica.status();
+    return this.#hasWaited && hasJoined && leader === undefined;
   }
 }

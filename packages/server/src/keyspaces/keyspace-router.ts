@@ -1,4 +1,4 @@
-import type { Metadata, StatusObject } from "@grpc/grpc-js";
+import { type Metadata, type StatusObject, status } from "@grpc/grpc-js";
 import { keyspaceOfToken, tokenOf } from "@holdfast/auth";
 import {
   type AuthorizedCall,
@@ -138,7 +138,7 @@ export class KeyspaceRouter implements Overload {
 
   #routed(method: ServedMethod): ServedMethod {
     const { path } = method.definition;
-    const ofDefault = handlerOf(method);
+    const ofDefault = path === LOG_IN ? this.#recheckBinding(handlerOf(method)) : handlerOf(method);
     // Health and reflection describe the node.
     if (path.startsWith("/grpc.")) return method;
     if (path.startsWith("/holdfast.v1.Keyspaces/")) {
@@ -191,6 +191,29 @@ export class KeyspaceRouter implements Overload {
       keyspaceOfToken(tokenOf(call.metadata) ?? "") ??
       DEFAULT_KEYSPACE
     );
+  }
+
+  /** A joining or stale node may learn the binding of a user only during its log-in to `default`, which catches up. */
+  #recheckBinding(logIn: Handler): Handler {
+    const { keyspaces, replica, calls } = this.#node;
+    return (call, respond) => {
+      if (keyspaces === undefined || this.explicitChoice(call) !== undefined)
+        return logIn(call, respond);
+      const { name } = call.request as { readonly name: string };
+      logIn(call, (failure, response) => {
+        const finish = (): void => {
+          const bound = keyspaces.ofUser(name);
+          if (bound === undefined) respond?.(failure, response);
+          else this.#serve(bound.name, LOG_IN, call, respond);
+        };
+        // After "authentication is not enabled", clientv3 continues in `default`. So that answer needs the latest bindings.
+        const isOff = failure?.code === status.FAILED_PRECONDITION;
+        if (!isOff || replica.status().membership.catalogue === undefined) return finish();
+        keyspaces
+          .refresh(calls.call({ timeoutMs: LOOK_UP_MS, requireLeader: false }))
+          .then(finish, (cause: unknown) => refuse(call, respond, unservedStatus(cause)));
+      });
+    };
   }
 
   /** Gives a connection the budget of a user if its keyspace accepts its credentials. Only a replica can check them. */

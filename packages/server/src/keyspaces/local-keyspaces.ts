@@ -17,6 +17,7 @@ import { ServedKeyspace } from "./served-keyspace.ts";
 /** Many clients share a connection from another node. That node limits each of them, and none may stall the others. */
 const FORWARDING_CONNECTION = {
   streamsMax: 65_536,
+  openHeaderBytesMax: 256 * 1024 * 1024,
   controlFramesMax: Number.POSITIVE_INFINITY,
   waitingBytesMax: Number.POSITIVE_INFINITY,
   streamWindowBytes: FORWARDING_WINDOW_BYTES,
@@ -74,7 +75,8 @@ export class LocalKeyspaces {
   ): void {
     if (this.#isDraining) return void socket.destroy();
     this.#forwardedMethods ??= methods.map((method) =>
-      withHandler(method, (call, respond) =>
+      // The refusal of a large public request would slow down all clients of this connection.
+      withHandler({ ...method, isPublic: false }, (call, respond) =>
         this.#serveForwarded(method.definition.path, call, respond),
       ),
     );

@@ -157,6 +157,17 @@ describe.each(["holder", "forwarder"] as const)("through the %s", (role) => {
   });
 });
 
+test("the shared connection passes a long log-in of the JSON gateway to its handler", async () => {
+  const request = { name: "a", password: MIB.slice(0, 20_000) };
+  const response = await post(forwarder, "/v3/auth/authenticate", request, choose("shop"));
+  expect(await response.text()).toContain("password");
+});
+
+test("a user who is not bound learns that default has authentication off", async () => {
+  const logIn = clientAt(forwarder).call("Auth/Authenticate", { name: "a", password: "b" });
+  await expect(logIn).rejects.toThrow("authentication is not enabled");
+});
+
 test("a node without keyspaces refuses the choice of one", async () => {
   const { target, url } = await openEdge();
   await expect(clientAt(target, choose("shop")).put("a")).rejects.toThrow(

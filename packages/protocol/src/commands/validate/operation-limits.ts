@@ -71,6 +71,8 @@ export const LEASE_IDS_MAX = 1024;
  */
 export const AUTH_NAMES_MAX = 100_000;
 export const PERMISSIONS_MAX = 10_000;
+/** The highest cost of a bcrypt hash from etcd, whose default is 10. Each step doubles the time of a log-in. */
+export const BCRYPT_COST_MAX = 14;
 /**
  * Bytes in the name of a user or a role. So the name of its user fits into the {@link OPERATION_OVERHEAD_BYTES} of each
  * operation in the log.
