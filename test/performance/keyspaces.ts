@@ -98,28 +98,40 @@ async function isolation(): Promise<readonly Row[]> {
 /** All nodes share this machine, so the CPU time of the busiest node shows what nodes with equal CPUs could do. */
 async function scaling(): Promise<readonly Row[]> {
   await using program = await goProgram();
-  const putsPerCpuSecond = async (nodes: number, count: number): Promise<number> => {
-    await using cluster = await startCluster({ nodes });
+  await using three = await startCluster({ nodes: 3 });
+  await using six = await startCluster({ nodes: 6 });
+  const loaded = async (cluster: Cluster, count: number) => {
+    const { nodes } = cluster;
     const loads = (await createKeyspaces(cluster, count)).map((keyspace) => {
       const endpoints = keyspace.nodes.map((node) => cluster.node(node).client);
       return program.connect({ endpoints }, { keyspace: keyspace.name });
     });
-    const run = (seconds: number) =>
-      Promise.all(loads.map((load) => load.run(`put:${(IN_FLIGHT * nodes) / count}`, seconds)));
-    const usedMs = () => Promise.all(cluster.nodes.map((node) => cpuMs({ nodes: [node] })));
-    try {
-      // Each node gets the same CPU time to compile its code, and for the measurement.
-      await run(4 * nodes);
-      const before = await usedMs();
-      const reports = await run(3 * nodes);
-      const busiestMs = Math.max(...(await usedMs()).map((ms, at) => ms - (before[at] ?? 0)));
-      return (1000 * sum(reports.map(({ answered, seconds }) => answered * seconds))) / busiestMs;
-    } finally {
-      for (const load of loads) load[Symbol.dispose]();
-    }
+    const usedMs = () => Promise.all(nodes.map((node) => cpuMs({ nodes: [node] })));
+    return {
+      putsPerCpuSecond: async (secondsPerNode: number): Promise<number> => {
+        const before = await usedMs();
+        const puts = `put:${(IN_FLIGHT * nodes.length) / count}`;
+        const reports = await Promise.all(
+          loads.map((load) => load.run(puts, secondsPerNode * nodes.length)),
+        );
+        const busiestMs = Math.max(...(await usedMs()).map((ms, at) => ms - (before[at] ?? 0)));
+        return (1000 * sum(reports.map(({ answered, seconds }) => answered * seconds))) / busiestMs;
+      },
+      [Symbol.dispose]: () => {
+        for (const load of loads) load[Symbol.dispose]();
+      },
+    };
   };
-  const against = await putsPerCpuSecond(3, 1);
-  const measured = await putsPerCpuSecond(6, 6);
+  using small = await loaded(three, 1);
+  using large = await loaded(six, 6);
+  // V8 compiles code at the start. Then the clusters take turns, because a shared machine changes its speed.
+  for (const side of [small, large]) await side.putsPerCpuSecond(4);
+  const rounds = [];
+  for (let round = 0; round < 5; round++) {
+    rounds.push({ small: await small.putsPerCpuSecond(1), large: await large.putsPerCpuSecond(1) });
+  }
+  const against = median(rounds.map((round) => round.small));
+  const measured = median(rounds.map((round) => round.large));
   return [
     {
       name: "puts per CPU-second, 6 keyspaces on 6 nodes, 1 on 3",
