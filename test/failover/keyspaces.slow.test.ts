@@ -165,3 +165,35 @@ test(
   },
   TEST_MS,
 );
+
+test(
+  "while default has no quorum, restarted nodes serve a keyspace and forward to it",
+  async () => {
+    await using cluster = await startCluster({
+      nodes: 4,
+      roles: { n2: "standby", n3: "standby", n4: "standby" },
+    });
+    await using store = await cluster.connect({ callTimeoutMs: 30_000 });
+    const { nodes } = await store.keyspaces.create("shop");
+    const others = cluster.nodes.slice(1);
+    const putThrough = async ({ client }: { readonly client: string }): Promise<boolean> => {
+      const response = await fetch(`http://${client}/v3/kv/put`, {
+        method: "POST",
+        headers: { "holdfast-keyspace": "shop" },
+        body: JSON.stringify({ key: btoa(client), value: "" }),
+      });
+      return response.ok;
+    };
+    expect(nodes).toHaveLength(3);
+    await untilHealth(store, "shop", "healthy");
+    for (const node of others) await eventually(() => putThrough(node));
+
+    await cluster.kill("n1");
+    await Promise.all(others.map((node) => node.stop()));
+    await Promise.all(others.map((node) => node.start()));
+
+    for (const node of others) await eventually(() => putThrough(node));
+    await expect(store.put("key", "value", { timeoutMs: 300 })).rejects.toThrow();
+  },
+  TEST_MS,
+);

@@ -12,6 +12,7 @@ test("a node releases port, log and lock even if its replica fails to stop", asy
       transferBeforeStop: async () => undefined,
       stop: () => Promise.reject(new Error("EIO")),
     },
+    keyspaces: { transferBeforeStop: async () => undefined, stop: closes("keyspaces") },
     edge: { drain: closes("clients") },
     network: { stop: closes("peers") },
     disk: { close: closes("disk") },
@@ -21,5 +22,5 @@ test("a node releases port, log and lock even if its replica fails to stop", asy
 
   await expect(node.stop()).rejects.toThrow("EIO");
 
-  expect(closed).toEqual(["clients", "peers", "disk", "lock", "certificates"]);
+  expect(closed).toEqual(["clients", "keyspaces", "peers", "disk", "lock", "certificates"]);
 });
