@@ -54,6 +54,7 @@ export {
   type StoreId,
   type Term,
 } from "./ids.ts";
+export { keyspaceNameProblem } from "./keyspace-name.ts";
 export { type LogFields, type Logger, silentLogger } from "./logger.ts";
 export type { MemoryUser } from "./memory-user.ts";
 export { arrayLength, checkMessagePack } from "./message-pack.ts";

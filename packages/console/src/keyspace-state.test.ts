@@ -12,6 +12,7 @@ const MOVING: ReportedKeyspace = {
   nodes: ["n1", "n2", "n4"],
   members: (["leader", "follower", "follower", "learner"] as const).map((role, at) => ({
     node: `n${at + 1}`,
+    zone: undefined,
     role,
     problem: undefined,
   })),

@@ -1,4 +1,4 @@
-import type { ClusterMember } from "@holdfast/client/core";
+import type { ClusterMember, KeyspaceDescription } from "@holdfast/client/core";
 
 /** What a node tells the console about itself, as JSON. */
 export interface NodeReport {
@@ -48,23 +48,11 @@ export interface NodeReport {
 
 export type ReportedMember = ClusterMember;
 
-/** A named keyspace. docs/guides/keyspaces.md explains its health and the roles. */
-export interface ReportedKeyspace {
-  readonly name: string;
-  readonly health: "creating" | "healthy" | "moving" | "degraded" | "unavailable";
-  readonly leader: string | undefined;
-  readonly revision: number;
-  readonly stateBytes: number;
-  readonly alarms: readonly string[];
-  /** The nodes that should hold its replicas. */
-  readonly nodes: readonly string[];
-  /** The replicas that it has. */
-  readonly members: readonly {
-    readonly node: string;
-    readonly role: "leader" | "follower" | "learner" | "joining" | "failed" | "unreachable";
-    readonly problem: string | undefined;
-  }[];
-}
+/** A named keyspace, without its settings. */
+export type ReportedKeyspace = Pick<
+  KeyspaceDescription,
+  "name" | "health" | "leader" | "revision" | "stateBytes" | "alarms" | "nodes" | "members"
+>;
 
 /** The load of one second. Durations are in ms. */
 export type LoadSample = readonly [

@@ -115,10 +115,7 @@ export async function recognizeVisitor(): Promise<void> {
 export async function logIn(name: string, password: string, keyspace = ""): Promise<void> {
   const { token } = await call<{ readonly token: string }>(
     "/v3/auth/authenticate",
-    {
-      name,
-      password,
-    },
+    { name, password },
     { keyspace },
   );
   if (keyspace !== "") {

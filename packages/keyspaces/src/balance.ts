@@ -30,13 +30,8 @@ export function balanceReplicas(
           const after = keyspace.nodes.map((name) => (name === from ? to : name));
           const zones =
             zoneCost(keyspace, keyspace.nodes, nodes) - zoneCost(keyspace, after, nodes);
-          return {
-            keyspace,
-            from,
-            to,
-            zones,
-            gap: (counts.get(from) ?? 0) - (counts.get(to) ?? 0),
-          };
+          const gap = (counts.get(from) ?? 0) - (counts.get(to) ?? 0);
+          return { keyspace, from, to, zones, gap };
         }),
       ),
   );
@@ -70,12 +65,8 @@ export function balanceLeaders(
       ({ zone }) => zone !== undefined && zone === keyspace.leaderZone,
     );
     if (preferred[0] !== undefined && preferred.every(({ name }) => name !== from)) {
-      return {
-        keyspace,
-        from,
-        to: preferred[0].name,
-        why: `which is in zone ${keyspace.leaderZone}`,
-      };
+      const why = `which is in zone ${keyspace.leaderZone}`;
+      return { keyspace, from, to: preferred[0].name, why };
     }
     for (const { name: to } of keyspace.leaderZone === undefined ? voters : preferred) {
       possible.push({ keyspace, from, to, why: "to even out the leaders" });

@@ -1,4 +1,4 @@
-import type { ClusterId } from "@holdfast/base";
+import { type ClusterId, keyspaceNameProblem } from "@holdfast/base";
 import { COUNT, type PeerRequest } from "@holdfast/replica";
 import { z } from "zod";
 import {
@@ -18,8 +18,6 @@ import {
 } from "./catalogue.ts";
 import { candidates, isAvailable, type NodeView } from "./choose-nodes.ts";
 
-/** The maximum length of the name of a keyspace. */
-const NAME_LENGTH_MAX = 63;
 /** The maximum total length of the names of all bound users. */
 const BOUND_USERS_LENGTH_MAX = 32 * 1024;
 /** The number of dropped keyspaces that the catalogue remembers. */
@@ -67,11 +65,8 @@ export function checkName(name: string): void {
       'the keyspace "default" always exists, and the cluster file has its settings: choose another name',
     );
   }
-  if (name.length <= NAME_LENGTH_MAX && /^[a-z0-9][a-z0-9_-]*$/.test(name)) return;
-  throw invalid(
-    `${JSON.stringify(name.slice(0, 2 * NAME_LENGTH_MAX))} is not a valid name of a keyspace: use 1 to ${NAME_LENGTH_MAX} ` +
-      'lowercase letters, digits, "-" and "_", and begin with a letter or a digit',
-  );
+  const problem = keyspaceNameProblem(name);
+  if (problem !== undefined) throw invalid(problem);
 }
 
 /** @throws {KeyspaceError} if a setting is invalid in any cluster. */
@@ -80,10 +75,8 @@ export function checkSettings(settings: Partial<KeyspaceSettings>): void {
   if (name !== undefined) checkName(name);
   if (replicas !== 3 && replicas !== 5)
     throw invalid(`a keyspace has 3 or 5 replicas, not ${replicas}`);
-  for (const [what, value] of Object.entries({
-    quota: quotaBytes,
-    "rate limit": requestsPerSecond,
-  })) {
+  const counts = { quota: quotaBytes, "rate limit": requestsPerSecond };
+  for (const [what, value] of Object.entries(counts)) {
     if (!z.validate(COUNT, value))
       throw invalid(`the ${what} must be a whole number from 0 on, not ${value}`);
   }

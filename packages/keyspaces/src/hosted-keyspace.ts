@@ -124,8 +124,7 @@ export class HostedKeyspace {
   }
 
   get #isInService(): boolean {
-    const status = this.open?.replica.status();
-    return this.#isWanted && status?.leader !== undefined;
+    return this.#isWanted && this.open?.replica.status().leader !== undefined;
   }
 
   async #stores(): Promise<readonly Store[]> {

@@ -4,10 +4,9 @@ export {
   KeyspaceError,
   type KeyspaceSettings,
   type KeyspaceUpdate,
-  NODE_REPLICAS_MAX,
   SETTINGS,
 } from "./catalogue.ts";
 export { checkName } from "./change-catalogue.ts";
 export type { KeyspaceHost, LocalKeyspace, ReplicaDisk } from "./keyspace-host.ts";
 export type { KeyspaceState } from "./keyspace-state.ts";
-export { type ClusterNode, Keyspaces } from "./keyspaces.ts";
+export { Keyspaces } from "./keyspaces.ts";

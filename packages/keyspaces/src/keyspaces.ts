@@ -142,14 +142,8 @@ export class Keyspaces {
       if (isReserved(profile) || nodes.get(name)?.isConnected) continue;
       const zone = this.#system.zones.get(name);
       const isDrained = this.#catalogue.current.drained.includes(name);
-      nodes.set(name, {
-        name,
-        peerAddress,
-        clientAddress,
-        zone,
-        isConnected: this.#system.isConnected(id),
-        isDrained,
-      });
+      const isConnected = this.#system.isConnected(id);
+      nodes.set(name, { name, peerAddress, clientAddress, zone, isConnected, isDrained });
     }
     return [...nodes.values()].sort(byName);
   }
@@ -189,8 +183,8 @@ export class Keyspaces {
   }
 
   /** Returns one sentence for each decision of the controller; none unless this node leads the system group. */
-  explain(): string[] {
-    return [...this.#controller.explain()];
+  explain(): readonly string[] {
+    return this.#controller.explain();
   }
 
   /** Calls `attach` for each present and future replica on this node. */

@@ -147,15 +147,10 @@ class Review {
     const node = nodes.find((each) => each.name === name);
     if (node === undefined) return `${name} has left the cluster`;
     if (catalogue.drained.includes(name)) return `${name} is drained`;
-    // It would never catch up, and would keep the other replicas and keyspaces from moving.
-    if (
-      node.report?.takesWork === false &&
-      !group.members.some((each) => each.node === name && each.votes)
-    ) {
-      return `${name} is stopping, or its disk is full`;
-    }
     const hasVoter = group.members.some((member) => member.node === name && member.votes);
-    if (!hasVoter && node.report?.takesWork === false) return `${name} stops or has a full disk`;
+    // It would never catch up, and would keep the other replicas and keyspaces from moving.
+    if (!hasVoter && node.report?.takesWork === false)
+      return `${name} is stopping, or its disk is full`;
     const forMs = node.missingMs ?? group.replicas.get(name)?.problem?.forMs;
     if (forMs === undefined) return undefined;
     const what =

@@ -13,6 +13,7 @@ export {
   fromByteString,
   HoldfastError,
   hexId,
+  keyspaceNameProblem,
   type Millis,
   messageOf,
   type Outcome,

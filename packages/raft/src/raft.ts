@@ -1,5 +1,4 @@
-import type { MemoryUser } from "@holdfast/base";
-import { assert, type LogIndex, type Millis, type Term } from "@holdfast/base";
+import { assert, type LogIndex, type MemoryUser, type Millis, type Term } from "@holdfast/base";
 import { createState, type RaftParts } from "./create-state.ts";
 import { handle } from "./handle.ts";
 import { checkDeeply, checkInvariants } from "./invariants.ts";

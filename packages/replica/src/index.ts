@@ -3,13 +3,7 @@ export { ReplayedState } from "./apply/replayed-state.ts";
 export { foundingMembership } from "./bootstrap.ts";
 export { StateDivergedError } from "./corruption-check.ts";
 export { quotaWarning } from "./disk-space/quota.ts";
-export {
-  type HealingView,
-  isStandby,
-  type Observed,
-  seconds,
-  stableMs,
-} from "./healing/review-healing.ts";
+export { type HealingView, isStandby, seconds, stableMs } from "./healing/review-healing.ts";
 export { LeaderMonitor } from "./leader-monitor.ts";
 export { isCritical } from "./membership/critical-node.ts";
 export { forceNewCluster } from "./membership/force-new-cluster.ts";

@@ -14,12 +14,7 @@ export { LockQueue, RecipeRefusedError } from "./concurrency/lock-queue.ts";
 export { LockService } from "./concurrency/lock-service.ts";
 export { type DegradationLevel, degradationLevel } from "./degradation-level.ts";
 export { type HealthFinding, HealthService } from "./health-service.ts";
-export {
-  confirmRoot,
-  type Identity,
-  identityProblem,
-  rootProblem,
-} from "./identity.ts";
+export { confirmRoot, type Identity, identityProblem, rootProblem } from "./identity.ts";
 export type { FrequentKey } from "./key-samples.ts";
 export { KvService } from "./kv-service.ts";
 export { LeaseService } from "./lease-service.ts";

@@ -1,5 +1,4 @@
-import type { Millis } from "@holdfast/base";
-import { NEWEST_LEVEL } from "@holdfast/base";
+import { type Millis, NEWEST_LEVEL } from "@holdfast/base";
 import { checkKeyValueHistory, type HistoryRecorder } from "@holdfast/checker";
 import type { Identity } from "@holdfast/service";
 import { BackupPhases } from "./backup/backup-phases.ts";

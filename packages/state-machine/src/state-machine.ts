@@ -40,7 +40,6 @@ import { nextRollingHash, RecentHashes } from "./hash/rolling-hash.ts";
 import { KeyIndex } from "./key-index/key-index.ts";
 import { KEY_INDEX_LIMITS } from "./key-index/key-index-limits.ts";
 import { LeaseTable } from "./leases/lease-table.ts";
-
 import type { StatePoint } from "./read/state-point.ts";
 import { decodeMeta, encodeMeta, FRESH_STATE, type StateMeta } from "./rows/meta-row.ts";
 import { RowEncoder } from "./rows/row-encoder.ts";

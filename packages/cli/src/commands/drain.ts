@@ -34,11 +34,8 @@ export async function drain(
     const member = findMember(members, given);
     const draining = nameOf(member);
     if (options.keepReplicas !== true && (await hasKeyspaces(admin, call))) {
-      await emptyNode(
-        await keyspacesAt(endpointsOf(options, terminal), call.timeoutMs),
-        draining,
-        show,
-      );
+      const keyspaces = await keyspacesAt(endpointsOf(options, terminal), call.timeoutMs);
+      await emptyNode(keyspaces, draining, show);
     }
     if (options.force !== true) {
       await show(`checking that the cluster does not need ${draining}`);

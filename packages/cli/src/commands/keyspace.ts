@@ -25,23 +25,15 @@ export async function keyspaceCreate(
   const timeoutMs = options.timeout === undefined ? undefined : timeoutOf(options);
   const settings = { ...settingsOf(options), timeoutMs, replicas: Number(options.replicas ?? 3) };
   const created = await (await keyspacesOf(terminal, options)).create(name, settings);
-  return show(
-    terminal,
-    options,
-    created,
-    `created the keyspace ${name} on ${created.nodes.toSorted().join(", ")}\n`,
-  );
+  const nodes = created.nodes.toSorted().join(", ");
+  return show(terminal, options, created, `created the keyspace ${name} on ${nodes}\n`);
 }
 
 export async function keyspaceList(terminal: Terminal, options: GivenGlobals): Promise<number> {
   const keyspaces = await (await keyspacesOf(terminal, options)).list();
   const none = "there is only the keyspace default; holdfast keyspace create NAME adds one\n";
-  return show(
-    terminal,
-    options,
-    { keyspaces },
-    keyspaces.length === 0 ? none : keyspaceTable(terminal, keyspaces),
-  );
+  const text = keyspaces.length === 0 ? none : keyspaceTable(terminal, keyspaces);
+  return show(terminal, options, { keyspaces }, text);
 }
 
 export async function keyspaceDescribe(

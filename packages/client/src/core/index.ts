@@ -13,6 +13,7 @@ export type { ClusterMember } from "./cluster-admin.ts";
 export { Entry } from "./entry.ts";
 export { checkFields, rule } from "./fields.ts";
 export { Holdfast } from "./holdfast.ts";
+export type { KeyspaceDescription } from "./keyspaces.ts";
 export type { Namespace } from "./namespace.ts";
 export type { TxnRequestOperation } from "./operations.ts";
 export { abortedError, invalidArgument, RequestError } from "./request-error.ts";

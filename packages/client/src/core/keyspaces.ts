@@ -1,3 +1,4 @@
+import { keyspaceNameProblem } from "@holdfast/protocol/runtime";
 import { RequestError, refused } from "./request-error.ts";
 
 /** The settings of a keyspace that can change. In an update, 0, `""` and `[]` clear a setting. */
@@ -86,10 +87,8 @@ export interface Keyspaces {
 
 /** @throws RequestError `INVALID_KEYSPACE` */
 export function checkKeyspaceName(name: string): void {
-  if (typeof name === "string" && /^[a-z0-9][a-z0-9_-]{0,62}$/.test(name)) return;
-  const shown = typeof name === "string" ? JSON.stringify(name.slice(0, 128)) : typeof name;
-  const message = `${shown} is not a valid name of a keyspace: use 1 to 63 lowercase letters, digits, "-" and "_", and begin with a letter or a digit`;
-  throw new RequestError(refused("INVALID_KEYSPACE", message));
+  const problem = keyspaceNameProblem(name);
+  if (problem !== undefined) throw new RequestError(refused("INVALID_KEYSPACE", problem));
 }
 
 /** The keyspaces of a store without a cluster. */

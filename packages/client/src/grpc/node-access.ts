@@ -6,7 +6,7 @@ import { BYTES, checkFields, type Fields, isRecord, rule, TEXT } from "../core/f
 import { checkKeyspaceName } from "../core/keyspaces.ts";
 import { invalidArgument } from "../core/request-error.ts";
 import { clientArguments } from "./client-arguments.ts";
-import { choosing } from "./keyspace-metadata.ts";
+import { choosing, KEYSPACE_HEADER } from "./keyspace-metadata.ts";
 import { LogIn, type LogInOptions } from "./log-in.ts";
 
 /** Certificates and keys as PEM. */
@@ -97,7 +97,7 @@ export class NodeAccess {
     const token = await this.logIn.tokenFor(address, this.#newCredentials());
     const headers = {
       ...(token !== "" && { authorization: token }),
-      ...(this.keyspace !== undefined && { "holdfast-keyspace": this.keyspace }),
+      ...(this.keyspace !== undefined && { [KEYSPACE_HEADER]: this.keyspace }),
     };
     const tls = typeof this.#tls === "function" ? this.#tls() : this.#tls;
     return { tls: tls ? tlsOptions(tls) : undefined, headers };

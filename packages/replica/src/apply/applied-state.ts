@@ -216,8 +216,6 @@ export class AppliedState {
 
 export interface ActiveStateParts extends AppliedStateParts, OpenStateParts {
   readonly options: ReplicaOptions;
-  /** Default: the state shares nothing. */
-  readonly budgets?: NodeBudgets;
   readonly directories: StateDirectories;
   /** Called when an installed snapshot has become the active state. */
   replaced(): void;

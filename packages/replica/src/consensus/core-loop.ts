@@ -1,5 +1,11 @@
-import type { MemoryUser } from "@holdfast/base";
-import { type Cancel, type LogIndex, type MemberId, RenewedMap, type Term } from "@holdfast/base";
+import {
+  type Cancel,
+  type LogIndex,
+  type MemberId,
+  type MemoryUser,
+  RenewedMap,
+  type Term,
+} from "@holdfast/base";
 import type { Effects, Input, Outcome, Raft, RaftStatus, Token } from "@holdfast/raft";
 import type { MemberContext } from "../member-context.ts";
 import { GroupCommit } from "./group-commit.ts";

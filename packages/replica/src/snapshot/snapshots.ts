@@ -1,5 +1,11 @@
-import type { RateLimiter } from "@holdfast/base";
-import { assert, type Clock, type EventLoop, type Logger, type MemberId } from "@holdfast/base";
+import {
+  assert,
+  type Clock,
+  type EventLoop,
+  type Logger,
+  type MemberId,
+  type RateLimiter,
+} from "@holdfast/base";
 import type { Effects, SnapshotMeta } from "@holdfast/raft";
 import type { Engine, StateDirectories } from "@holdfast/storage";
 import type { ActiveState } from "../apply/applied-state.ts";

@@ -1,15 +1,11 @@
 import type { UntypedServiceImplementation } from "@grpc/grpc-js";
-import {
-  KeyspaceError,
-  type KeyspaceState,
-  type Keyspaces,
-  type KeyspaceUpdate,
-} from "@holdfast/keyspaces";
-import type { KeyspacesHandlers, WireKeyspace, WireKeyspaceSettingsRead } from "@holdfast/protocol";
+import { KeyspaceError, type Keyspaces } from "@holdfast/keyspaces";
+import type { KeyspacesHandlers, WireKeyspace } from "@holdfast/protocol";
 import type { ReplicaCall } from "@holdfast/replica";
 import { type CallContext, confirmRoot } from "@holdfast/service";
 import type { ClientServices } from "../client-services.ts";
 import { detailedStatus } from "./admin-handlers.ts";
+import { settingsOf, wireKeyspace } from "./keyspace-codec.ts";
 import { restoreHandler } from "./restore-handler.ts";
 import { unaryCall } from "./unary-call.ts";
 
@@ -50,7 +46,7 @@ export function keyspaceHandlers(
       );
       return describe(keyspaces, name);
     }),
-    RestoreKeyspace: restoreHandler(services, settingsOf),
+    RestoreKeyspace: restoreHandler(services),
     ListKeyspaces: method("ListKeyspaces", async (_request, context) => ({
       confirmed: await catchUp(services, context),
       keyspaces: keyspaces?.list().map(wireKeyspace) ?? [],
@@ -106,41 +102,4 @@ function describe(keyspaces: Keyspaces | undefined, name: string): WireKeyspace 
   const found = keyspaces?.list().find((keyspace) => keyspace.name === name);
   if (found !== undefined) return wireKeyspace(found);
   throw new KeyspaceError("KEYSPACE_NOT_FOUND", "there is no keyspace of this name");
-}
-
-function settingsOf(wire: WireKeyspaceSettingsRead | null): KeyspaceUpdate {
-  const numberOf = (text: string | undefined) => (text === undefined ? undefined : Number(text));
-  return {
-    quotaBytes: numberOf(wire?.quota_bytes),
-    leaderZone: wire?.leader_zone,
-    requestsPerSecond: numberOf(wire?.requests_per_second),
-    users: wire?.users?.names,
-  };
-}
-
-function wireKeyspace(keyspace: KeyspaceState): WireKeyspace {
-  const { name, id, replicas, health, leader = "", revision, users = [] } = keyspace;
-  return {
-    name,
-    id,
-    replicas,
-    health,
-    leader,
-    revision,
-    settings: {
-      quota_bytes: keyspace.quotaBytes ?? 0,
-      leader_zone: keyspace.leaderZone ?? "",
-      requests_per_second: keyspace.requestsPerSecond ?? 0,
-      users: { names: [...users] },
-    },
-    state_bytes: Math.round(keyspace.stateBytes),
-    alarms: [...keyspace.alarms],
-    nodes: [...keyspace.nodes],
-    members: keyspace.members.map(({ node, zone = "", role, problem = "" }) => ({
-      node,
-      zone,
-      role,
-      problem,
-    })),
-  };
 }

@@ -178,6 +178,7 @@ async function answerAlarm(
  * responses have no header.
  */
 function snapshotCall({
+  keyspace,
   keyspaces,
   maintenance,
   headers,
@@ -193,8 +194,7 @@ function snapshotCall({
       const backup = await maintenance.openBackup(context);
       try {
         const { clusterId, memberId } = headers.at(backup.revision);
-        const named = keyspaces?.list() ?? [];
-        const otherKeyspaces = named.some(({ id }) => id === clusterId) ? 0 : named.length;
+        const otherKeyspaces = keyspace === undefined ? (keyspaces?.list().length ?? 0) : 0;
         for await (const part of backupParts(backup, { clusterId, memberId, otherKeyspaces })) {
           const { blob, remainingBytes } = part;
           yield { blob, remaining_bytes: remainingBytes, version: ETCD_CLUSTER_VERSION };

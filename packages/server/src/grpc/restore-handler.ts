@@ -1,17 +1,13 @@
 import { status } from "@grpc/grpc-js";
 import { startRevision } from "@holdfast/backup";
 import { HoldfastError } from "@holdfast/base";
-import { KeyspaceError, type KeyspaceUpdate } from "@holdfast/keyspaces";
-import {
-  type KeyspacesHandlers,
-  statusOfError,
-  type WireKeyspaceSettingsRead,
-  type WireRestoreRequest,
-} from "@holdfast/protocol";
+import { KeyspaceError } from "@holdfast/keyspaces";
+import { type KeyspacesHandlers, statusOfError, type WireRestoreRequest } from "@holdfast/protocol";
 import { NoSpaceError, RequestTimedOutError } from "@holdfast/replica";
 import { confirmRoot } from "@holdfast/service";
 import type { ClientServices } from "../client-services.ts";
 import { detailedStatus } from "./admin-handlers.ts";
+import { settingsOf } from "./keyspace-codec.ts";
 import { contextOf } from "./unary-call.ts";
 
 /** How long the node waits for the next message of a restore, in ms. */
@@ -21,10 +17,9 @@ const REVISIONS_END = 2 ** 52;
 
 type Handler = KeyspacesHandlers["RestoreKeyspace"];
 type Call = Parameters<Handler>[0];
-type DecodeSettings = (wire: WireKeyspaceSettingsRead | null) => KeyspaceUpdate;
 
 /** holdfast.v1.Keyspaces/RestoreKeyspace. `services` are those of the keyspace `default`. */
-export function restoreHandler(services: ClientServices, settingsOf: DecodeSettings): Handler {
+export function restoreHandler(services: ClientServices): Handler {
   const calls = services.ledger.method({
     service: "holdfast.v1.Keyspaces",
     method: "RestoreKeyspace",
@@ -32,7 +27,7 @@ export function restoreHandler(services: ClientServices, settingsOf: DecodeSetti
   });
   return (call) => {
     calls.started();
-    restore(call, services, settingsOf).then(
+    restore(call, services).then(
       () => calls.ended(status.OK),
       (failure: unknown) => {
         if (call.cancelled) return calls.ended(status.CANCELLED);
@@ -47,11 +42,7 @@ export function restoreHandler(services: ClientServices, settingsOf: DecodeSetti
   };
 }
 
-async function restore(
-  call: Call,
-  services: ClientServices,
-  settingsOf: DecodeSettings,
-): Promise<void> {
+async function restore(call: Call, services: ClientServices): Promise<void> {
   const { replica, calls, restorer } = services;
   const caller = new AbortController();
   call.once("cancelled", () => caller.abort());

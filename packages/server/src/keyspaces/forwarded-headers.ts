@@ -21,7 +21,7 @@ export const NOT_HERE: CallStatus = {
   metadata: Metadata.fromHttp2Headers({ [NOT_HERE_TRAILER]: "true" }),
 };
 
-const ORIGIN = z.object({
+const ORIGIN: z.ZodType<Origin> = z.object({
   keyspace: z.string(),
   id: z.number(),
   peer: z.string(),
@@ -43,14 +43,8 @@ export interface Origin {
 export function forwardedHeaders(call: RoutedCall, { name, id }: Keyspace): string[] | undefined {
   const { peer, certificateName } = call.connection;
   const takesParts = call instanceof UnaryCall && call.takesStreamedResponse;
-  const origin: Origin = {
-    keyspace: name,
-    id,
-    peer,
-    certificateName,
-    keyspacePort: call.keyspacePort,
-    takesParts,
-  };
+  const { keyspacePort } = call;
+  const origin: Origin = { keyspace: name, id, peer, certificateName, keyspacePort, takesParts };
   const headers = [ORIGIN_HEADER, Buffer.from(JSON.stringify(origin)).toString("base64url")];
   for (const [key, value] of Object.entries(call.metadata.getMap())) {
     if (FORWARDED_NAME.test(key) && key !== ORIGIN_HEADER && typeof value === "string")

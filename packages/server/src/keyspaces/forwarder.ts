@@ -95,11 +95,8 @@ export class Forwarder {
     const deadline = calls.deadline(
       requireLeader ? Math.min(timeoutMs, electionTimeoutMs) : timeoutMs,
     );
-    for (
-      let pauseMs = PAUSE_MS.first;
-      !call.call.cancelled;
-      pauseMs = Math.min(2 * pauseMs, PAUSE_MS.max)
-    ) {
+    let pauseMs = PAUSE_MS.first;
+    while (!call.call.cancelled) {
       if (this.#keyspaces.find(name)?.id !== id) throw droppedError(name);
       if (await this.#offer(name, call, headers)) return true;
       if (call.wasStarted) return false;
@@ -107,6 +104,7 @@ export class Forwarder {
       if (this.#isDraining || clock.now() + pauseMs >= deadline)
         throw new NoLeaderError(`no node serves the keyspace "${name}"`);
       await pause(pauseMs);
+      pauseMs = Math.min(2 * pauseMs, PAUSE_MS.max);
     }
     return true;
   }

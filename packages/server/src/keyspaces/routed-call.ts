@@ -49,10 +49,7 @@ export function unservedStatus(failure: unknown): CallStatus {
   metadata.set("holdfast-code", failure.code);
   metadata.set("holdfast-outcome", "not-applied");
   metadata.set("holdfast-retryable", String(failure.retryable));
-  if (!(failure instanceof KeyspaceError))
-    return { ...(statusOfError(failure) ?? unexpectedStatus(failure)), metadata };
-  const code = failure.code === "KEYSPACE_NOT_FOUND" ? status.NOT_FOUND : status.INVALID_ARGUMENT;
-  return { code, details: failure.message, metadata };
+  return { ...(statusOfError(failure) ?? unexpectedStatus(failure)), metadata };
 }
 
 export function droppedError(name: string): KeyspaceError {

@@ -1,7 +1,6 @@
 import { assert, type LogIndex, type Revision, type Steps, toByteString } from "@holdfast/base";
 import type { AuthChange, KeyEvent } from "@holdfast/protocol/commands";
 import type { Lease } from "../leases/lease-table.ts";
-
 import type { RevisionWriter } from "./revision-writer.ts";
 
 /** A part of the data of another store. The state machine trusts it, so the caller checks all limits. */

@@ -1,10 +1,10 @@
-import type { MemoryUser } from "@holdfast/base";
 import {
   assert,
   type ByteString,
   type Cancel,
   type Clock,
   type LogIndex,
+  type MemoryUser,
   type RowWriter,
 } from "@holdfast/base";
 import type { Engine } from "../engine.ts";

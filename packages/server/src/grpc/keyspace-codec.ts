@@ -1,0 +1,39 @@
+import type { KeyspaceState, KeyspaceUpdate } from "@holdfast/keyspaces";
+import type { WireKeyspace, WireKeyspaceSettingsRead } from "@holdfast/protocol";
+
+export function settingsOf(wire: WireKeyspaceSettingsRead | null): KeyspaceUpdate {
+  const numberOf = (text: string | undefined) => (text === undefined ? undefined : Number(text));
+  return {
+    quotaBytes: numberOf(wire?.quota_bytes),
+    leaderZone: wire?.leader_zone,
+    requestsPerSecond: numberOf(wire?.requests_per_second),
+    users: wire?.users?.names,
+  };
+}
+
+export function wireKeyspace(keyspace: KeyspaceState): WireKeyspace {
+  const { name, id, replicas, health, leader = "", revision, users = [] } = keyspace;
+  return {
+    name,
+    id,
+    replicas,
+    health,
+    leader,
+    revision,
+    settings: {
+      quota_bytes: keyspace.quotaBytes ?? 0,
+      leader_zone: keyspace.leaderZone ?? "",
+      requests_per_second: keyspace.requestsPerSecond ?? 0,
+      users: { names: [...users] },
+    },
+    state_bytes: Math.round(keyspace.stateBytes),
+    alarms: [...keyspace.alarms],
+    nodes: [...keyspace.nodes],
+    members: keyspace.members.map(({ node, zone = "", role, problem = "" }) => ({
+      node,
+      zone,
+      role,
+      problem,
+    })),
+  };
+}
