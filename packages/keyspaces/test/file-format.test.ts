@@ -6,6 +6,7 @@ import { MemoryFiles, nodeFiles } from "@holdfast/storage";
 import { expect, onTestFinished, test } from "vitest";
 import type { Catalogue, Keyspace } from "../src/catalogue.ts";
 import { KeyspaceFiles } from "../src/keyspace-files.ts";
+import { firstMembership } from "../src/open-replica.ts";
 
 const id = 0x1f_1234_5678_9abc as ClusterId;
 const storeId = "a".repeat(32) as StoreId;
@@ -46,9 +47,11 @@ test("the names of the directories of replicas never change", async () => {
   onTestFinished(() => rm(path, { recursive: true }));
   const disk = nodeFiles(path);
   const files = new KeyspaceFiles(disk);
-  const stores = ([undefined, "damaged", "kept", "temporary"] as const).map((state, at) => {
-    return { keyspace: (id + at) as ClusterId, storeId, state };
-  });
+  const stores = ([undefined, "damaged", "kept", "temporary", "prepared"] as const).map(
+    (state, at) => {
+      return { keyspace: (id + at) as ClusterId, storeId, state };
+    },
+  );
 
   for (const { state, ...store } of stores) {
     await files.create(store);
@@ -60,4 +63,14 @@ test("the names of the directories of replicas never change", async () => {
     .map(async (name) => `${name}/${await disk.list(`keyspaces/${name}`)}\n`);
   await expect((await Promise.all(lines)).join("")).toMatchFileSnapshot("golden/directories-1.txt");
   expect(await files.stores()).toEqual(stores);
+});
+
+test("the first membership never changes, because founders with different builds each compute it", async () => {
+  const founders = ["b", "a", "c"].map((name) => ({ name, storeId: name.repeat(32) as StoreId }));
+
+  const membership = firstMembership({ id, founders, level: 1 });
+
+  await expect(`${JSON.stringify(membership)}\n`).toMatchFileSnapshot(
+    "golden/first-membership-1.txt",
+  );
 });

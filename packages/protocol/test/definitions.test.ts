@@ -45,6 +45,7 @@ test.each(FILES)(
 
 interface Field {
   readonly name: string;
+  readonly number: number;
   readonly label: string;
   readonly type: string;
   readonly typeName: string;
@@ -103,3 +104,18 @@ test.each(FILES)(
     expect(messages).toBeGreaterThan(0);
   },
 );
+
+test("the methods and fields of the services for SDKs and operators never change", async () => {
+  const files = ["admin", "keyspaces", "session"].map((name) => load(`holdfast/v1/${name}.proto`));
+  const lines = files
+    .flatMap((file) => Object.entries(file))
+    .flatMap(([name, entry]) => {
+      if (!("format" in entry)) return Object.values(entry).map(({ path }) => `${path}\n`);
+      const { field = [] } = (entry as unknown as MessageType).type;
+      return field.map(
+        (one) => `${name} ${one.number} ${one.name} ${one.label} ${one.typeName || one.type}\n`,
+      );
+    });
+
+  await expect(lines.join("")).toMatchFileSnapshot("golden/services-1.txt");
+});

@@ -3,6 +3,7 @@ import type { PeerIdentity, PeerMessage } from "@holdfast/replica";
 import { expect, test } from "vitest";
 import { encodeMembership } from "../src/codec/membership-codec.ts";
 import { encodeIdentity } from "../src/grpc/identity-codec.ts";
+import { FORWARDING_PREFACE } from "../src/grpc/peer-server.ts";
 import { encodeWireFrame, PEER_SERVICE } from "../src/grpc/peer-wire.ts";
 import { encodeSnapshotChunk, encodeSnapshotRequest } from "../src/grpc/snapshot-codec.ts";
 import { encodePeerFrame } from "../src/peer-codec.ts";
@@ -65,6 +66,7 @@ test("the bytes of the calls between nodes never change", async () => {
       healingPaused: true,
       catalogue: "{}",
     }),
+    "forwarding-preface": FORWARDING_PREFACE,
   };
 
   const lines = Object.entries(samples).map(
