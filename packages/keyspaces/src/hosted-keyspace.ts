@@ -57,7 +57,7 @@ export class HostedKeyspace {
   #failingSince: Millis | undefined;
   #failedAt: Millis = Number.NEGATIVE_INFINITY;
   #retryMs: Millis = 0;
-  #undeleted: string | undefined;
+  #undeleted: StoreId | undefined;
   #closing: Promise<void> | undefined;
 
   constructor(id: ClusterId, hosting: Hosting, host: ReplicaHost) {
@@ -113,6 +113,7 @@ export class HostedKeyspace {
       }
       if (stores.some(({ state }) => state === "prepared")) return await this.#abandonRestore();
       await this.#run(stores.find(({ state }) => state === undefined));
+      if (stores.some(({ state }) => state === "temporary")) return CHECK_MS;
       const isDone =
         this.#isInService && stores.every(({ state }) => state === undefined || state === "kept");
       return isDone || this.#keyspace === undefined ? undefined : CHECK_MS;
@@ -162,13 +163,15 @@ export class HostedKeyspace {
       await this.#files.remove(store);
       this.#host.logger.info({ path }, "the node has deleted a replica");
     } catch (failure) {
-      if (store.state === undefined) throw failure;
-      if (path !== this.#undeleted)
+      // After the rename, the directory is no longer the replica. So the replica has not failed.
+      if (store.state === undefined && (await this.#stores()).some(({ state }) => !state))
+        throw failure;
+      if (store.storeId !== this.#undeleted)
         this.#host.logger.warn(
           { path, why: messageOf(failure) },
           "the node cannot delete a former replica",
         );
-      this.#undeleted = path;
+      this.#undeleted = store.storeId;
     }
   }
 
