@@ -1,6 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { AuthEndpoint, connect, type Holdfast, NodeAccess } from "@holdfast/client";
+import { KeyvHoldfast } from "@holdfast/client/keyv";
+import { holdfastDriver } from "@holdfast/client/unstorage";
 import {
   type Cluster,
   eventually,
@@ -8,6 +10,9 @@ import {
   type TemporaryDirectory,
   temporaryDirectory,
 } from "@holdfast/testkit";
+import { open } from "holdfast";
+import { Keyv } from "keyv";
+import { createStorage } from "unstorage";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
 const LONG = { timeout: 60_000 };
@@ -149,6 +154,53 @@ test("nothing of a dropped keyspace reaches a new one with its name", LONG, asyn
   expect([mirror.get("old"), mirror.get("new")?.text()]).toEqual([undefined, "2"]);
 });
 
+test(
+  "claims end with a drop, while transactions and adapters continue in the new keyspace",
+  LONG,
+  async () => {
+    await store.keyspaces.create("app");
+    await using app = store.keyspace("app");
+    await app.put("stock", "old");
+    const cache = new Keyv(new KeyvHoldfast(app));
+    const storage = createStorage({ driver: holdfastDriver(app) });
+    const changes: string[] = [];
+    await storage.watch((event, key) => changes.push(`${event} ${key}`));
+    await Promise.all([cache.set("old", 1), storage.setItem("old", 1)]);
+    await expect.poll(() => changes).toEqual(["update old"]);
+    const lease = await app.lease({ id: 7n, ttlSeconds: 600 });
+    const leadership = await app.campaign("chief", "old");
+    const rival = app.campaign("chief", "rival").catch((error) => error);
+    await expect.poll(async () => (await app.range({ prefix: "chief/" })).count).toBe(2);
+    const leaders = app.observe("chief");
+    await leaders.next();
+    expect([await cache.get("old"), await store.leader("chief")]).toEqual([1, undefined]);
+
+    await app.transaction(async (tx) => {
+      const stock = (await tx.get("stock"))?.text() ?? "";
+      if (stock === "old") {
+        await store.keyspaces.drop("app");
+        await eventually(() => lease.lost.aborted);
+        await store.keyspaces.create("app");
+        // The key gets its former revision, so a comparison cannot tell the two apart.
+        await app.put("stock", "new");
+      }
+      tx.put("copy", stock);
+    });
+
+    expect(await textIn(app, "copy")).toBe("new");
+    expect((await rival).code).toBeOneOf(["LEASE_LOST", MISSING.code]);
+    await expect(leaders.next()).rejects.toMatchObject(MISSING);
+    await expect(leadership.proclaim("back")).rejects.toMatchObject({ code: "NOT_LEADER" });
+    await app.lease({ id: lease.id, ttlSeconds: 60 });
+    await lease.revoke();
+    expect(await app.renewLease(lease.id)).toBe(60);
+    expect([await cache.get("old"), await storage.getItem("old")]).toEqual([undefined, null]);
+    await storage.setItem("new", 2);
+    await expect.poll(() => changes, LONG).toEqual(["update old", "remove old", "update new"]);
+    await store.keyspaces.drop("app");
+  },
+);
+
 test("a client follows when all replicas move, and needs no quorum of default", {
   timeout: 180_000,
 }, async () => {
@@ -156,9 +208,21 @@ test("a client follows when all replicas move, and needs no quorum of default", 
   await using watch = shop.watch("count");
   await watch.startRevision;
   expect(shop.endpoints.toSorted()).toEqual(VOTERS.map(addressOf).sort());
+  const lock = await shop.lock("till", { ttlSeconds: 30 });
+  const nextLock = shop.lock("till", { ttlSeconds: 30 });
+  const leadership = await shop.campaign("chief", "before", { ttlSeconds: 30 });
+  const leaders = shop.observe("chief");
+  await leaders.next();
+  const lease = await shop.lease({ ttlSeconds: 30 });
+  await shop.put("leased", "", { lease: lease.id });
+  await shop.put("brief", "", { ttlSeconds: 3 });
+  await using mirror = await shop.mirror({ prefix: "" });
   let count = 0;
   const write = async () => {
     await shop.add("count", 1);
+    await shop.transaction(async (tx) =>
+      tx.put("sum", String(Number((await tx.get("sum"))?.text() ?? 0) + 1)),
+    );
     expect((await watch.next()).value?.entry?.text()).toBe(String(++count));
   };
   const state = async () => {
@@ -173,6 +237,17 @@ test("a client follows when all replicas move, and needs no quorum of default", 
   await Promise.all(VOTERS.map((node) => cluster.kill(node)));
 
   await write();
+  expect([lock, leadership, lease].filter(({ lost }) => lost.aborted)).toEqual([]);
+  expect(await Promise.race([nextLock, "waits"])).toBe("waits");
+  await lock[Symbol.asyncDispose]();
+  await nextLock;
+  await leadership.proclaim("after");
+  expect((await leaders.next()).value?.text()).toBe("after");
+  expect(await shop.renewLease(lease.id)).toBe(30);
+  await lease.revoke();
+  await expect
+    .poll(() => ["sum", "leased", "brief"].map((key) => mirror.get(key)?.text()), LONG)
+    .toEqual([String(count), undefined, undefined]);
   // The only address that this client was given is dead.
   const late = store.keyspace("shop", {});
   expect(await textIn(late, "count")).toBe(String(count));
@@ -181,4 +256,19 @@ test("a client follows when all replicas move, and needs no quorum of default", 
   await expect.poll(isAtLeader, LONG).toBe(true);
   await using alone = await connect(addressOf("n4"), { ...PATIENT, keyspace: "shop" });
   expect(await alone.keyspaces.list()).toMatchObject([{ name: "shop" }]);
+});
+
+test("embedded members use a keyspace on other nodes, and run replicas", LONG, async () => {
+  const options = { ...PATIENT, config: cluster.configPath };
+  const opening = open({ ...options, node: "n2", keyspace: "shop" });
+  await using plain = await open({ ...options, node: "n1" });
+  await using chosen = await opening;
+
+  await chosen.put("embedded", "1");
+
+  expect(await textIn(plain.keyspace("shop"), "embedded")).toBe("1");
+  expect(await plain.get("embedded")).toBeUndefined();
+  for (const node of ["n1", "n2"]) await plain.keyspaces.drain(node, { undo: true });
+  await plain.keyspaces.create("inside", { replicas: 5 });
+  expect(await chosen.keyspace("inside").put("first", "")).toMatchObject({ revision: 2 });
 });
