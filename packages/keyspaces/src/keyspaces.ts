@@ -224,7 +224,7 @@ export class Keyspaces {
    *
    * @param prepare Writes the log and the state of a member of `cluster` into a directory, which is relative to the node's.
    * @param timeoutMs The time for the steps after `prepare`.
-   * @param signal Ends the retries and the wait. A keyspace that is already in the catalogue stays.
+   * @param signal Cancels the restore. A keyspace that is already in the catalogue stays.
    */
   async restore(
     settings: KeyspaceSettings,
@@ -244,9 +244,11 @@ export class Keyspaces {
     const membership = firstMembership({ ...request, founders: [restored] });
     let call: ReplicaCall | undefined;
     try {
-      await files.create(store, (directory) =>
-        prepare(directory, { clusterId: request.id, membership }),
-      );
+      await files.create(store, async (directory) => {
+        await prepare(directory, { clusterId: request.id, membership });
+        if (signal?.aborted)
+          throw new RequestTimedOutError("the caller has cancelled the restore", "not-applied");
+      });
       call = { deadline: clock.now() + timeoutMs, ...(signal && { signal }) };
       await this.#change(request, call);
     } catch (failure) {

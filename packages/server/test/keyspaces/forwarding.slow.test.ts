@@ -1,6 +1,10 @@
+import { once } from "node:events";
+import { readdir } from "node:fs/promises";
+import { connect } from "node:http2";
+import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { eventually } from "@holdfast/testkit";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { type Answer, bytes, openEdge } from "../open-edge.ts";
 import { commands, OPEN, put, resultsOf, SESSION } from "../session-call.ts";
 import { choose, clientAt, patiently, startFourNodes, type TestClient } from "./four-nodes.ts";
@@ -13,6 +17,12 @@ const MIB = "x".repeat(1024 * 1024);
 
 function post(address: string, path: string, body: object, headers = {}): Promise<Response> {
   return fetch(`http://${address}${path}`, { method: "POST", body: JSON.stringify(body), headers });
+}
+
+async function inject(address: string, faults: object): Promise<void> {
+  const url = `http://${address}/faults`;
+  onTestFinished(async () => void (await fetch(url, { method: "DELETE" })));
+  expect((await fetch(url, { method: "PUT", body: JSON.stringify(faults) })).status).toBe(200);
 }
 
 /** Takes a lock, and lets a second call wait for it. */
@@ -197,6 +207,72 @@ test("large answers pass while another client does not read, and that client mis
 test("metadata above the limit fails only its own call", async () => {
   const large = clientAt(forwarder, { ...choose("ported"), token: "x".repeat(30_000) });
   await expect(large.get("a")).rejects.toThrow("may have at most 24576 bytes");
+});
+
+test("a forwarded call keeps its deadline", async () => {
+  await clientAt(forwarder, choose("ported")).put("a");
+  // The put succeeds if it waits for the disks.
+  for (const { client } of cluster.config.nodes)
+    await inject(client, { disk: { stalled: true }, forMs: 2_500 });
+  // grpc-js would end the call by itself.
+  const session = connect(`http://${forwarder}`);
+  onTestFinished(() => session.destroy());
+  const call = session.request({
+    ":method": "POST",
+    ":path": "/etcdserverpb.KV/Put",
+    "content-type": "application/grpc",
+    "grpc-timeout": "500m",
+    ...choose("ported"),
+  });
+  call.end(Buffer.from("00000000030a0161", "hex"));
+  const [headers] = await once(call, "response");
+  expect(decodeURIComponent(headers["grpc-message"])).toMatch(/timed out|deadline/);
+});
+
+test("a cancelled restore creates nothing, and frees its place and its name", async () => {
+  const saved = await (await post(holder, "/v3/maintenance/snapshot", {}, choose("ported"))).text();
+  const parts = saved
+    .trim()
+    .split("\n")
+    .map((line) => JSON.parse(line).result.blob);
+  const file = Buffer.concat(parts.map((part) => Buffer.from(part, "base64")));
+  const client = clientAt(holder);
+  const begin = async (blob: Buffer) => {
+    const call = client.open("Keyspaces/RestoreKeyspace", {
+      start: { keyspace: { name: "copy" } },
+    });
+    await call.next();
+    call.stream.write({ blob });
+    return call;
+  };
+  const stores = () => readdir(join(cluster.directory, "n1", "keyspaces"));
+  const before = await stores();
+  const calls = [await begin(file.subarray(0, 600)), await begin(file)];
+  await expect(begin(file)).rejects.toThrow("RESOURCE_EXHAUSTED");
+
+  for (const { stream } of calls) stream.cancel();
+
+  await expect
+    .poll(async () => (await stores()).filter((name) => !before.includes(name)))
+    .toEqual([]);
+  await begin(file.subarray(0, 600));
+});
+
+test("a node that has missed the binding of a user does not send it to default", async () => {
+  const first = cluster.nodes[0];
+  if (cluster.nodes[3]?.replica.status().role === "leader")
+    await clientAt(forwarder).call("Admin/MoveLeader");
+  // Longer than the first look-up of the log-in.
+  await inject(forwarder, { links: { "*": { receive: { blocked: true } } }, forMs: 1_500 });
+  await first?.keyspaces.update("ported", { users: ["late"] }, patiently());
+
+  const failure = await eventually(() =>
+    clientAt(forwarder)
+      .call("Auth/Authenticate", { name: "late", password: "b" })
+      .catch((one) => one.code !== status.UNAVAILABLE && one),
+  );
+
+  expect(failure.details).toContain('bound to the keyspace "ported"');
 });
 
 test("after a lost connection, a node repeats a read, but not a write", async () => {
