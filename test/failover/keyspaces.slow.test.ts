@@ -1,6 +1,6 @@
 import { readdir, readFile, rename, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Holdfast } from "@holdfast/client";
+import { AuthEndpoint, type Holdfast, NodeAccess } from "@holdfast/client";
 import { type Cluster, eventually, startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { operate } from "../operations/operator.ts";
@@ -167,10 +167,11 @@ test(
 );
 
 test(
-  "while default has no quorum, restarted nodes serve a keyspace and forward to it",
+  "while default has no quorum, restarted nodes serve a keyspace and forward to it, unless they have missed auth enable",
   async () => {
     await using cluster = await startCluster({
       nodes: 4,
+      enableFaults: true,
       roles: { n2: "standby", n3: "standby", n4: "standby" },
     });
     await using store = await cluster.connect({ callTimeoutMs: 30_000 });
@@ -194,6 +195,37 @@ test(
 
     for (const node of others) await eventually(() => putThrough(node));
     await expect(store.put("key", "value", { timeoutMs: 300 })).rejects.toThrow();
+
+    const stale = cluster.node(nodes.find((node) => node !== "n1") ?? "");
+    const informed = others.filter((node) => node !== stale);
+    const headers = { "holdfast-keyspace": "shop" };
+    const watch = await fetch(`http://${stale.client}/v3/watch`, {
+      method: "POST",
+      headers,
+      body: JSON.stringify({ create_request: { key: btoa("key") } }),
+    });
+    await stale.injectFaults({ links: { "*": { receive: { blocked: true } } } });
+    await cluster.restart("n1");
+    using auth = new AuthEndpoint(cluster.node("n1").client, new NodeAccess({}));
+    const call = { timeoutMs: PATIENT.within };
+    await auth.addUser("root", undefined, call);
+    await auth.grantRole("root", "root", call);
+    await auth.enable(call);
+    for (const { client } of informed)
+      await eventually(async () => !(await fetch(`http://${client}/console/node`)).ok);
+    await cluster.kill("n1");
+    await stale.endFaults();
+
+    let watched = "";
+    void watch.text().then(
+      (text) => {
+        watched = text;
+      },
+      () => undefined,
+    );
+    await expect.poll(() => watched, { timeout: 30_000 }).toContain("no leader");
+    await eventually(async () => (await fetch(`http://${stale.client}/health`, { headers })).ok);
+    expect(await putThrough(stale)).toBe(false);
   },
   TEST_MS,
 );

@@ -117,6 +117,11 @@ export class Keyspaces {
     return this.#system.budgets.isShared;
   }
 
+  /** Whether authentication is off in this node's copy of `default`, but on in the later copy of another node. */
+  get hasMissedAuth(): boolean {
+    return this.#links.hasMissedAuth;
+  }
+
   find(name: string): Keyspace | undefined {
     return this.#catalogue.current.keyspaces.find((keyspace) => keyspace.name === name);
   }

@@ -1,4 +1,4 @@
-import type { ClusterId, MemberId, Millis } from "@holdfast/base";
+import type { ClusterId, LogIndex, MemberId, Millis } from "@holdfast/base";
 import {
   type ConfiguredNode,
   isReserved,
@@ -11,7 +11,7 @@ import {
   type SnapshotSource,
 } from "@holdfast/replica";
 import type { KeyspaceHost } from "./keyspace-host.ts";
-import { GroupView, type NodeReport, REPORT, REPORT_MS } from "./reports.ts";
+import { AUTH_ENABLED, GroupView, type NodeReport, REPORT, REPORT_MS } from "./reports.ts";
 
 /** The controller ignores a report that is older than this, in ms. */
 const REPORT_AGE_MS_MAX = 2 * REPORT_MS;
@@ -39,12 +39,17 @@ export class NodeLinks {
   #nodes: readonly LinkedNode[] = [];
   #unsent = new Map<MemberId, PeerMessage[]>();
   #self: MemberId | undefined;
+  /** The highest index at which a node has reported that `default` has authentication on. */
+  #authIndex: LogIndex = 0;
 
   constructor(system: Replica, host: KeyspaceHost, changed: () => void) {
     this.#system = system;
     this.#host = host;
     this.#changed = changed;
     system.requests.listen(REPORT, (report, from) => this.#reported(report, from));
+    system.requests.listen(AUTH_ENABLED, (index) => {
+      this.#authIndex = Math.max(this.#authIndex, index);
+    });
     system.onChange(({ memberId, membership }) => {
       const names = new Set(
         membership.profiles.filter((each) => !isReserved(each)).map(({ name }) => name),
@@ -63,6 +68,11 @@ export class NodeLinks {
 
   get hasReports(): boolean {
     return this.#reports.size > 0;
+  }
+
+  get hasMissedAuth(): boolean {
+    if (this.#authIndex === 0 || this.#system.auth?.isEnabled) return false;
+    return this.#system.status().applied < this.#authIndex;
   }
 
   named(name: string): LinkedNode | undefined {
@@ -95,7 +105,11 @@ export class NodeLinks {
 
   /** Sends a report to all nodes, including this one. */
   broadcast(report: NodeReport): void {
-    for (const peer of this.#processes.keys()) this.#system.requests.notify(peer, REPORT, report);
+    const { auth, requests } = this.#system;
+    for (const peer of this.#processes.keys()) {
+      if (auth?.isEnabled) requests.notify(peer, AUTH_ENABLED, this.#system.status().applied);
+      requests.notify(peer, REPORT, report);
+    }
   }
 
   /** The messages of all keyspaces from one event-loop iteration share a frame. */

@@ -80,6 +80,9 @@ export const REPORT: PeerNotification<NodeReport> = {
   }),
 };
 
+/** Precedes each report while the sender's copy of `default` has authentication on. The body is its applied index. */
+export const AUTH_ENABLED: PeerNotification<LogIndex> = { name: "auth-enabled", request: COUNT };
+
 export function isChanging({ membership, membershipIndex, committed }: ReplicaStatus): boolean {
   return membership.outgoing.length > 0 || membershipIndex > committed;
 }

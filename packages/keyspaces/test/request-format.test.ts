@@ -3,18 +3,19 @@ import { z } from "zod";
 import { CHANGE_CATALOGUE } from "../src/change-catalogue.ts";
 import { HELLO } from "../src/group-network.ts";
 import { CHANGE_GROUP, LIST_STORES } from "../src/group-requests.ts";
-import { REPORT } from "../src/reports.ts";
+import { AUTH_ENABLED, REPORT } from "../src/reports.ts";
 
 test("the names and fields of the reports and requests about keyspaces never change", async () => {
-  const lines = [CHANGE_CATALOGUE, HELLO, CHANGE_GROUP, LIST_STORES, REPORT].flatMap((declared) =>
-    Object.entries(declared).flatMap(([part, schema]) => {
-      if (!(schema instanceof z.ZodType)) return [];
-      const { $schema: _, ...shape } = z.toJSONSchema(schema, {
-        io: "input",
-        unrepresentable: "any",
-      });
-      return `${declared.name} ${part} ${JSON.stringify(shape)}\n`;
-    }),
+  const lines = [CHANGE_CATALOGUE, HELLO, CHANGE_GROUP, LIST_STORES, REPORT, AUTH_ENABLED].flatMap(
+    (declared) =>
+      Object.entries(declared).flatMap(([part, schema]) => {
+        if (!(schema instanceof z.ZodType)) return [];
+        const { $schema: _, ...shape } = z.toJSONSchema(schema, {
+          io: "input",
+          unrepresentable: "any",
+        });
+        return `${declared.name} ${part} ${JSON.stringify(shape)}\n`;
+      }),
   );
 
   await expect(lines.join("")).toMatchFileSnapshot("golden/requests-1.txt");

@@ -47,7 +47,8 @@ export class KeyspaceAccess {
         if (!(verdict instanceof Promise)) return verdict ?? this.checkSetUp(call);
         return verdict.then((refusal) => refusal ?? this.checkSetUp(call));
       };
-      const isOff = this.#node.replica.auth?.isEnabled === false;
+      const isOff =
+        this.#node.replica.auth?.isEnabled === false && !this.#node.keyspaces?.hasMissedAuth;
       if (this.#local.replica.auth?.isEnabled || (isOff && this.#trustsCopy)) return decide();
       return this.#catchUp(call).then((refusal) => refusal ?? decide());
     };
@@ -55,8 +56,9 @@ export class KeyspaceAccess {
 
   /** While only `default` has authentication on, refuses all but the cluster's root. So a new keyspace is never open. */
   checkSetUp(call: AuthorizedCall): CallStatus | undefined {
-    const { replica, authenticator } = this.#node;
-    if (this.#local.replica.auth?.isEnabled || !replica.auth?.isEnabled) return undefined;
+    const { replica, authenticator, keyspaces } = this.#node;
+    if (this.#local.replica.auth?.isEnabled) return undefined;
+    if (!replica.auth?.isEnabled) return keyspaces?.hasMissedAuth ? usersUnknown() : undefined;
     const identity = authenticator.identify(call);
     // For the audit log. No user has this revision, so the client must log in again when the keyspace has its own users.
     call.identity = identity && { name: identity.name, since: -1 };
@@ -75,7 +77,7 @@ export class KeyspaceAccess {
     await authenticator.verifyJwt(call);
     if (replica.auth === undefined || !replica.status().hasJoined) this.#hasCaughtUp = false;
     else if (this.#trustsCopy) return undefined;
-    return statusOfError(new NoLeaderError("this node does not know the users of the cluster yet"));
+    return usersUnknown();
   }
 
   async #waitForUsers(): Promise<void> {
@@ -95,4 +97,8 @@ export class KeyspaceAccess {
     const { leader, hasJoined } = this.#node.replica.status();
     return this.#hasWaited && hasJoined && leader === undefined;
   }
+}
+
+function usersUnknown(): CallStatus | undefined {
+  return statusOfError(new NoLeaderError("this node does not know the users of the cluster yet"));
 }

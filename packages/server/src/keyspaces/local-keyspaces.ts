@@ -43,6 +43,7 @@ export class LocalKeyspaces {
     });
     keyspaces.onChange(() => {
       for (const served of this.all) served.review();
+      if (keyspaces.hasMissedAuth) for (const served of this.all) served.checkStreams();
     });
     node.replica.onRevisions(({ isAuthChanged }) => {
       if (isAuthChanged) for (const served of this.all) served.checkStreams();
