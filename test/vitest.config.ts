@@ -122,7 +122,7 @@ const projects = GROUPS.map(
 );
 
 const LONGEST =
-  /\/(backup-targets|doctor|etcdctl|paused-nodes|peer-network|seeds)\.slow\.test\.ts$/;
+  /\/(backup-targets|doctor|etcdctl|keyspaces|paused-nodes|peer-network|seeds)\.slow\.test\.ts$/;
 
 /** Starts the longest files first, so that no group ends with one busy worker. */
 class LongestFirst extends BaseSequencer {

@@ -13,6 +13,7 @@ const ONLY_IN_SOAK = new Set([
   "isolation",
   "recovery",
   "replication",
+  "scaling",
   "sessions",
   "shutdown",
   "tenants",

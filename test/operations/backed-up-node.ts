@@ -1,6 +1,7 @@
 import { mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { type History, openBackupStore, readHistories } from "@holdfast/backup";
 import { connect, type Holdfast } from "@holdfast/client";
 import {
   type Cluster,
@@ -18,9 +19,11 @@ const HOUR_MS = 3_600_000;
 
 /** Waits until the backup that was written last can restore a revision. */
 export async function untilArchived(target: string, revision: number): Promise<void> {
+  const store = openBackupStore(target);
+  const writtenAt = ({ newest, beganAt }: History): number => newest?.time ?? beganAt;
   const isArchived = async (): Promise<boolean> => {
-    const { stdout } = await holdfast(["backup", "status", target, "-o", "json"]);
-    return JSON.parse(stdout).restorable.at(-1)?.to.revision >= revision;
+    const [latest] = (await readHistories(store)).toSorted((a, b) => writtenAt(b) - writtenAt(a));
+    return (latest?.intact.ranges().at(-1)?.to.revision ?? 0) >= revision;
   };
   await eventually(isArchived, {
     within: WITHIN_MS,
