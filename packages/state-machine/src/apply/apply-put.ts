@@ -137,8 +137,11 @@ function keyFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | u
  * delete them all. Keys that the running transaction has attached are not counted yet, so it can exceed the maximum a little.
  */
 function leaseFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | undefined {
-  if (put.ttlSeconds !== undefined && !writer.leases.canShare(put.ttlSeconds))
-    return { reason: "too-many-leases" };
+  if (put.ttlSeconds !== undefined && !writer.leases.canShare(put.ttlSeconds)) {
+    const keepsLease =
+      put.amount !== undefined && writer.records.get(toByteString(put.key)) !== undefined;
+    if (!keepsLease) return { reason: "too-many-leases" };
+  }
   if (put.lease === 0n) return undefined;
   const lease = writer.leases.find(put.lease);
   if (lease === undefined) return { reason: "lease-not-found" };

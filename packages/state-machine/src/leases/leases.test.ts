@@ -11,7 +11,7 @@ import { describe, expect, test } from "vitest";
 import { drive } from "../../test/memory-rows.ts";
 import { TestStore } from "../../test/test-store.ts";
 import { hashStateSteps } from "../index.ts";
-import { attachedKeysSteps } from "./lease-table.ts";
+import { attachedKeysSteps, LEASES_MAX, type LeaseTable } from "./lease-table.ts";
 
 const LEASE = 7n;
 
@@ -40,6 +40,19 @@ function reasonOf(store: TestStore, operation: Operation): string | undefined {
   const result = store.do(operation);
   return result.kind === "failed" ? result.failure.reason : undefined;
 }
+
+test("a full lease table refuses only the operations that need a new lease", () => {
+  const store = TestStore.withSession();
+  store.do(put("counter", "1"));
+  const leases = store.machine.leases as LeaseTable;
+  for (let id = 1n; id <= LEASES_MAX; id++) leases.grant(id, 60, 1);
+  const add = (key: string): Operation => put(key, "", { amount: 1, ttlSeconds: 60 });
+
+  expect(reasonOf(store, grant(-1n))).toBe("too-many-leases");
+  expect(reasonOf(store, put("counter", "1", { ttlSeconds: 60 }))).toBe("too-many-leases");
+  expect(reasonOf(store, add("new"))).toBe("too-many-leases");
+  expect(store.do(add("counter"))).toMatchObject({ sum: 2 });
+});
 
 describe("a lease", () => {
   test("deletes its keys when it ends, in order and in one revision", () => {
