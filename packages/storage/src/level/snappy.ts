@@ -19,8 +19,13 @@ class NoWebAssemblyError extends HoldfastError {
  * @throws {NoWebAssemblyError} if the process lacks the address space for it.
  */
 export function loadSnappy(): Uncompress {
+  if (loaded !== undefined) return loaded;
+  // A large block makes the decompressor's memory grow, which detaches its buffer. At the first detached buffer, V8
+  // discards all optimized code that uses typed arrays. That is cheap now, and takes seconds under load (decision 51).
+  const buffer = new ArrayBuffer(1);
+  structuredClone(buffer, { transfer: [buffer] });
   try {
-    loaded ??= snappyUncompressor();
+    loaded = snappyUncompressor();
     return loaded;
   } catch (cause) {
     throw new NoWebAssemblyError(
