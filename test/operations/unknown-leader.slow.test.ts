@@ -17,6 +17,7 @@ test("a member that was down follows a leader that was added in the meantime", a
   const { memberId } = await statusOf(added);
 
   await away.start();
+  await eventually(() => statusOf(away), { what: `${away.id} has started` });
 
   const followed = await eventually(
     async () => {
