@@ -3,6 +3,8 @@ import type { Dice } from "../dice.ts";
 import type { Plan } from "./plan.ts";
 
 const MACHINES_MAX = 7;
+/** The limit of a cluster file. With one more standby, the leader would refuse every new voter. */
+const STANDBYS_MAX = 3;
 
 /** Gives a plan named keyspaces, enough nodes to move them, and their faults. `default` keeps only a few clients. */
 export function withKeyspaces(plan: Plan, dice: Dice): Plan {
@@ -12,7 +14,7 @@ export function withKeyspaces(plan: Plan, dice: Dice): Plan {
   return {
     ...plan,
     nodes,
-    standbys: dice.between(0, MACHINES_MAX - nodes - plan.spares),
+    standbys: Math.min(STANDBYS_MAX, dice.between(0, MACHINES_MAX - nodes - plan.spares)),
     deadAfterMs: dice.logarithmic(2_000, 10_000),
     // More heartbeats of so many groups would take most of the time.
     raft: { ...plan.raft, heartbeatMs: Math.floor(plan.raft.electionTimeoutMs / 4) },
