@@ -307,7 +307,7 @@ export class Keyspaces {
 
   #creation(settings: KeyspaceSettings): Creation {
     checkSettings(settings);
-    const level = Math.max(FIRST_LEVEL, this.#system.status().membership.clusterVersion);
+    const level = Math.max(FIRST_LEVEL, this.#links.committedVersion);
     return { kind: "create", id: randomWireId(this.#host.random) as ClusterId, settings, level };
   }
 

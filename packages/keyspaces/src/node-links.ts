@@ -1,4 +1,11 @@
-import type { ClusterId, LogIndex, MemberId, Millis } from "@holdfast/base";
+import {
+  type ClusterId,
+  type FeatureLevel,
+  FIRST_LEVEL,
+  type LogIndex,
+  type MemberId,
+  type Millis,
+} from "@holdfast/base";
 import {
   type ConfiguredNode,
   isReserved,
@@ -68,6 +75,12 @@ export class NodeLinks {
 
   get hasReports(): boolean {
     return this.#reports.size > 0;
+  }
+
+  /** A cluster version that the system group has committed. Its connections refuse older builds (decision 20). */
+  get committedVersion(): FeatureLevel {
+    const { membership, membershipIndex, committed } = this.#system.status();
+    return membershipIndex <= committed ? membership.clusterVersion : FIRST_LEVEL;
   }
 
   get hasMissedAuth(): boolean {

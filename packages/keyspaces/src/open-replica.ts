@@ -108,7 +108,7 @@ export class OpenReplica implements LocalKeyspace {
         bootstrap: false,
         mustJoin: true,
         isMovable: true,
-        options: this.#options(),
+        options: { ...this.#options(), clusterVersionMax: () => links.committedVersion },
         log: disk.log,
         recovered,
         directories: disk.directories,

@@ -172,6 +172,8 @@ export interface ReplicaOptions {
    * @default BUILD_LEVELS
    */
   readonly levels: BuildLevels;
+  /** Returns the highest cluster version that a leader may propose now. Default: only the members limit it. */
+  readonly clusterVersionMax?: () => FeatureLevel;
 }
 
 /** The options that can change while the replica runs. */

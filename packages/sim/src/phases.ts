@@ -91,6 +91,7 @@ async function runWithKeyspaces(
   await requireAdministration(cluster, nemesis);
   await requireAddresses(cluster);
   await phases.requirePlacement();
+  await requireNewestVersion(cluster);
   await phases.requireServiceWithoutSystem();
   await phases.requireData();
   await requireEqualStates(cluster);
@@ -129,12 +130,13 @@ async function requireAddresses(cluster: SimulatedCluster): Promise<void> {
   await requireSettled(cluster, patience(cluster), "after the addresses were recorded");
 }
 
-/** The cluster version must rise to the highest level that all nodes can read. */
+/** The cluster version of each group must rise to the highest level that all nodes can read. */
 async function requireNewestVersion(cluster: SimulatedCluster): Promise<void> {
-  const { machines, marks } = cluster;
+  const { machines, marks, keyspaces } = cluster;
   const level = Math.min(...machines.map(({ readsLevel }) => readsLevel));
   const isRaised = (): boolean =>
-    membersOf(machines).every((one) => statusOf(one)?.membership.clusterVersion === level);
+    membersOf(machines).every((one) => statusOf(one)?.membership.clusterVersion === level) &&
+    (keyspaces?.present ?? []).every(({ group }) => group.membership.clusterVersion === level);
   await cluster.run(patience(cluster), isRaised);
   ensure(isRaised(), "liveness", () => `the cluster version did not rise to ${level}`);
   if (level > NEWEST_LEVEL) marks.hit("cluster version raised");

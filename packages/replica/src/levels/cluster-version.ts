@@ -15,7 +15,7 @@ function lowestLevel(levels: readonly (FeatureLevel | undefined)[]): FeatureLeve
   return lowest;
 }
 
-/** The pause before a failed change is tried again, in ms. */
+/** The pause before a failed or postponed change is tried again, in ms. */
 const RETRY_MS = 50;
 
 /**
@@ -61,6 +61,8 @@ export class ClusterVersion {
         ),
     );
     if (version === undefined || version <= membership.clusterVersion) return;
+    const allowed = this.#context.options.clusterVersionMax?.() ?? version;
+    if (version > allowed) return this.#checkLater();
     this.#isProposing = true;
     const { voters, learners, promotions, profiles } = membership;
     const target = { voters, learners, promotions, profiles, clusterVersion: version };
