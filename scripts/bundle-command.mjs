@@ -3,6 +3,7 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
+import { COMPILE_AT_LOAD } from "../packages/cli/bin/load-bundle.mjs";
 import { findCommit } from "./find-commit.mjs";
 import { CONSOLE_PACKAGES, licencesOf, packagesOf } from "./licences-of.mjs";
 import { root } from "./source-files.mjs";
@@ -57,6 +58,15 @@ function escapeNonAscii(code, path) {
   return code.replace(/[^\0-\x7f]/g, toEscape);
 }
 
+/** The packages whose code runs between the crash of a leader and the next write. */
+const FAILOVER_PACKAGES =
+  /\/packages\/(keyspaces|raft|replica|service|state-machine|storage|transport)\/dist\//;
+
+/** Whether more than a third of a file's modules belong to these packages. The other files consist mostly of libraries. */
+function runsInFailover(moduleIds) {
+  return 3 * moduleIds.filter((id) => FAILOVER_PACKAGES.test(id)).length > moduleIds.length;
+}
+
 const { version } = JSON.parse(readFileSync(at("package.json"), "utf8"));
 const build = { version, commit: findCommit(root) };
 
@@ -84,9 +94,10 @@ await bundle.close();
 for (const [copy, source] of copies) cpSync(source, copy, { recursive: true });
 const bundled = [...packagesOf(output), ...JSON.parse(readFileSync(CONSOLE_PACKAGES, "utf8"))];
 writeFileSync(join(DIRECTORY, "THIRD-PARTY-LICENSES.txt"), licencesOf(bundled));
-for (const { fileName } of output) {
+for (const { fileName, moduleIds } of output) {
   const path = join(DIRECTORY, fileName);
-  writeFileSync(path, withStableSpreads(escapeNonAscii(readFileSync(path, "utf8"), path)));
+  const code = withStableSpreads(escapeNonAscii(readFileSync(path, "utf8"), path));
+  writeFileSync(path, runsInFailover(moduleIds) ? COMPILE_AT_LOAD + code : code);
 }
 // The package consists of ES modules, the bundle of CommonJS modules.
 writeFileSync(join(DIRECTORY, "package.json"), '{ "type": "commonjs" }\n');

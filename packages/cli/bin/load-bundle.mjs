@@ -1,9 +1,13 @@
 import { closeSync, openSync, readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
+import { setFlagsFromString } from "node:v8";
 import { compileFunction, constants } from "node:vm";
 
 const PARAMETERS = ["exports", "require", "module", "__filename", "__dirname"];
+
+/** V8 compiles all functions of a file that starts with this line at once, instead of at their first calls (decision 44). */
+export const COMPILE_AT_LOAD = "// The loader compiles all functions of this file at once.\n";
 
 /**
  * Runs a file of the bundle, and the files beside it when it requires them. Unlike `require`, it opens all files first: a
@@ -17,10 +21,7 @@ export function loadBundle(main) {
     if (known !== undefined) return known.exports;
     const module = { exports: {} };
     loaded.set(file, module);
-    const run = compileFunction(readOnce(opened.get(file)), PARAMETERS, {
-      filename: file,
-      importModuleDynamically: constants.USE_MAIN_CONTEXT_DEFAULT_LOADER,
-    });
+    const run = compile(file, readOnce(opened.get(file)));
     run.call(module.exports, module.exports, requireFor(file, load), module, file, dirname(file));
     return module.exports;
   };
@@ -39,6 +40,20 @@ function readOnce(opened) {
   const text = readFileSync(opened, "latin1");
   closeSync(opened);
   return text;
+}
+
+function compile(file, text) {
+  const isEager = text.startsWith(COMPILE_AT_LOAD);
+  if (isEager) setFlagsFromString("--no-lazy");
+  try {
+    return compileFunction(text, PARAMETERS, {
+      filename: file,
+      importModuleDynamically: constants.USE_MAIN_CONTEXT_DEFAULT_LOADER,
+    });
+  } finally {
+    // With other flags, Node cannot use the code cache of its own modules.
+    if (isEager) setFlagsFromString("--lazy");
+  }
 }
 
 function requireFor(file, load) {

@@ -6,7 +6,7 @@ import { watchStopSignals } from "../stop-signals.ts";
 import type { NodeMessage } from "../up/supervised-node.ts";
 import { notifySystemd } from "./notify-systemd.ts";
 import { watchForStalls } from "./stall-watch.ts";
-import { letHeapGrow, optimizeEarlier } from "./v8-flags.ts";
+import { keepBytecode, letHeapGrow, optimizeEarlier } from "./v8-flags.ts";
 
 /** How long the node may take to stop before the process exits anyway, in ms. */
 const STOP_MS_MAX = 10_000;
@@ -76,6 +76,7 @@ export async function serveNode(
   try {
     // Loaded here, because client commands start faster without the server.
     const { runNode } = await import("@holdfast/server");
+    keepBytecode();
     const { config, node, logLevel } = resolved;
     const running = await runNode({
       ...resolved,

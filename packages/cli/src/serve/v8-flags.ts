@@ -15,6 +15,14 @@ export function letHeapGrow(): void {
   setFlagsFromString(`--heap-growing-percent=${GROWTH_PERCENT}`);
 }
 
+/**
+ * Keeps the bytecode of functions that run rarely, such as those of an election (decision 44). By default, V8 discards it after
+ * some full garbage collections. Call this before the node starts, while no bytecode is old enough for that.
+ */
+export function keepBytecode(): void {
+  setFlagsFromString("--no-flush-bytecode");
+}
+
 /** The bytes of bytecode that a function runs between two checks whether to optimize it. */
 const INTERRUPT_BUDGET = { early: 16_000, default: 67_584 };
 /** After the node has applied entries this many times, V8 has optimized the code that runs once for each entry. */
