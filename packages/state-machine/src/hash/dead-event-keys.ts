@@ -1,6 +1,7 @@
 import { type ByteString, needScan, type Revision, type Steps } from "@holdfast/base";
 import { historyGarbage } from "../collect/garbage.ts";
 import { sortSteps } from "../read/sort-steps.ts";
+import type { CollectionState } from "../rows/collection-row.ts";
 import { garbageKey, type RowLayout } from "../rows/row-layout.ts";
 
 /** The most keys of dead events that a hash keeps in memory, about 16 MiB. For more, it scans the rows again. */
@@ -15,6 +16,11 @@ export interface DeadEventKeys {
   readonly more: ByteString | undefined;
 }
 
+interface Progress {
+  readonly compactRevision: Revision;
+  readonly collection: CollectionState;
+}
+
 /**
  * Finds the first dead events from the garbage key `from` on, in order. The collection may have
  * written `garbage` rows for some of them.
@@ -22,11 +28,7 @@ export interface DeadEventKeys {
 export function* deadEventKeys(
   layout: RowLayout,
   from: ByteString,
-  bounds: {
-    readonly compactRevision: Revision;
-    readonly collected: Revision;
-    readonly max: number;
-  },
+  bounds: Progress & { readonly max: number },
 ): Steps<DeadEventKeys> {
   const smallest = new SmallestKeys(from, bounds.max);
   yield* addGarbageRows(layout, from, smallest);
@@ -45,27 +47,28 @@ function* addGarbageRows(layout: RowLayout, from: ByteString, into: SmallestKeys
   }
 }
 
-function* addDeadHistory(
-  layout: RowLayout,
-  {
-    compactRevision,
-    collected,
-  }: { readonly compactRevision: Revision; readonly collected: Revision },
-  into: SmallestKeys,
-): Steps<void> {
-  if (compactRevision < 0) return;
-  let from: ByteString | undefined = layout.currentPrefix;
+function* addDeadHistory(layout: RowLayout, progress: Progress, into: SmallestKeys): Steps<void> {
+  let from = firstUnmarkedRow(layout, progress);
   while (from !== undefined) {
     const rows = yield* needScan({ from, to: layout.historyEnd, limit: PAGE_ROWS });
     const { events, resume } = historyGarbage(layout, rows, {
-      compactRevision,
-      collected,
+      compactRevision: progress.compactRevision,
+      collected: progress.collection.collected,
       limit: PAGE_ROWS,
     });
     for (const event of events) into.add(garbageKey(layout, event));
     yield* into.shrink();
     from = resume;
   }
+}
+
+/** The first row whose dead events may lack `garbage` rows; `undefined` if the collection has passed all rows. */
+function firstUnmarkedRow(
+  layout: RowLayout,
+  { compactRevision, collection }: Progress,
+): ByteString | undefined {
+  if (collection.target !== compactRevision) return layout.currentPrefix;
+  return collection.phase === "history" ? collection.resume : undefined;
 }
 
 /** Keeps the `max` smallest of all added keys, in bounded memory. */

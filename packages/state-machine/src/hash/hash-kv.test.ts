@@ -72,6 +72,55 @@ test("no step of the garbage collection changes the hash, with one pass or many"
   expect(hashOf(store)).toBe(hash);
 });
 
+/** Has 5,000 keys. Each tenth has a version that is compacted, and one that is replaced but not compacted. */
+function compactedStore(): TestStore {
+  const store = TestStore.withSession();
+  const putEach = (step: number): void => {
+    for (let from = 0; from < 5_000; from += 100) {
+      store.send(Array.from({ length: 100 / step }, (_, at) => put(`k${from + at * step}`, "v")));
+    }
+  };
+  putEach(1);
+  putEach(10);
+  store.do({ kind: "compact", revision: store.machine.revision });
+  putEach(10);
+  return store;
+}
+
+test("a hash does not scan the keys that the garbage collection has passed", () => {
+  const store = compactedStore();
+  const hash = hashOf(store);
+  const thousandsOfRows: number[] = [];
+
+  do {
+    store.rows.published.scanned = 0;
+    expect(hashOf(store)).toBe(hash);
+    thousandsOfRows.push(Math.floor(store.rows.published.scanned / 1000));
+    expect(store.hashKv(0, 100)).toMatchObject({ hash });
+  } while (store.collect(1));
+
+  expect(thousandsOfRows.slice(0, 7)).toEqual([5, 4, 3, 2, 1, 0, 0]);
+});
+
+test.each([2, 6])(
+  "changes after %d parts of a collection leave members with equal hashes",
+  (parts) => {
+    const [ahead, behind] = [compactedStore(), compactedStore()];
+    ahead.collect(parts);
+    const changes: Operation[] = [
+      del("k10"),
+      del("k990"),
+      { kind: "compact", revision: ahead.machine.revision },
+    ];
+
+    for (const change of changes) {
+      for (const store of [ahead, behind]) store.do(change);
+      expect(hashOf(ahead)).toBe(hashOf(behind));
+    }
+    while (ahead.collect(1)) expect(hashOf(ahead)).toBe(hashOf(behind));
+  },
+);
+
 test("only the rolling hashes of the last entries are kept", () => {
   const store = TestStore.withSession();
   const known: number[] = [];

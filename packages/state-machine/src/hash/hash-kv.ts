@@ -60,11 +60,7 @@ export function* hashKvSteps(
   while (from !== undefined) {
     const dead: DeadEventKeys = isGarbageCollected
       ? { keys: [], more: undefined }
-      : yield* deadEventKeys(layout, deadFrom, {
-          compactRevision,
-          collected: collection.collected,
-          max,
-        });
+      : yield* deadEventKeys(layout, deadFrom, { compactRevision, collection, max });
     const end: ByteString =
       dead.more === undefined
         ? layout.blockEnd
