@@ -17,8 +17,6 @@ const FIRST_READ_MS_MAX = 2000;
  * one is spare.
  */
 const LOG_BYTES_MAX = 160 * MIB;
-/** The default of `limits.keyIndexBytes`, 512 MiB, is meant for at least 5 million short keys (decision 52). */
-const INDEX_BYTES_PER_KEY = 100;
 const VALUE = "v".repeat(256);
 const cluster = sharedCluster({ nodeFlags: COLLECTOR_FLAGS });
 
@@ -36,13 +34,11 @@ beforeAll(async () => {
   residentWithMany = await residentAfterCollection(cluster());
 });
 
-test("besides its key index, a node needs at most 64 MiB more memory for a million keys than for ten thousand", () => {
+test("a node needs at most 64 MiB more memory for a million keys than for ten thousand", () => {
   const inMib = (all: readonly number[]) => all.map((bytes) => Math.round(bytes / MIB));
   show("resident MiB", { withFew: inMib(residentWithFew), withMany: inMib(residentWithMany) });
   for (const [at, bytes] of residentWithMany.entries()) {
-    expect(bytes - MANY * INDEX_BYTES_PER_KEY).toBeLessThanOrEqual(
-      (residentWithFew[at] ?? 0) + 64 * MIB,
-    );
+    expect(bytes).toBeLessThanOrEqual((residentWithFew[at] ?? 0) + 64 * MIB);
   }
 });
 

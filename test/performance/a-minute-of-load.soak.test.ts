@@ -4,13 +4,12 @@ import { show } from "../support/show.ts";
 import { type LoadReport, loadCluster } from "./loaded-cluster.ts";
 
 const MIB = 1024 * 1024;
-const LOAD = { inFlight: 1024, forMs: 60_000 };
 const cluster = sharedCluster();
 
 let report: LoadReport;
 beforeAll(async () => {
   await using client = await cluster().connect();
-  report = await loadCluster(cluster(), client, LOAD);
+  report = await loadCluster(cluster(), client, { inFlight: 1024, forMs: 60_000 });
   show("a minute of 1,024 puts in flight", {
     writesPerSecond: Math.round(report.acknowledged / 60),
     failed: report.failed,
@@ -34,13 +33,8 @@ test("in a minute of load, there is no election", () => {
   for (const { terms } of report.nodes) expect(terms[1]).toBe(terms[0]);
 });
 
-// The memory of a new node grows for most of the first minute.
-test("in a second minute of load, memory grows by at most 64 MiB from the second quarter to the last", async () => {
-  await using client = await cluster().connect();
-
-  const { nodes } = await loadCluster(cluster(), client, LOAD);
-
-  for (const { residentBytes } of nodes) {
+test("in a minute of load, memory grows by at most 64 MiB from the second quarter to the last", () => {
+  for (const { residentBytes } of report.nodes) {
     expect(residentBytes[1] - residentBytes[0]).toBeLessThan(64 * MIB);
   }
 });
