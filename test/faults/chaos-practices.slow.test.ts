@@ -1,10 +1,11 @@
 import { CHAPTERS } from "@holdfast/chaos";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 
 /** These practices need the whole machine, or repeat what other tests do. */
 const ONLY_IN_SOAK = new Set([
   "balancing",
   "circuit-breaker",
+  "continuous-monitoring",
   "decentralized",
   "degradation",
   "documentation",
@@ -20,13 +21,23 @@ const ONLY_IN_SOAK = new Set([
   "zones",
 ]);
 const IS_SOAK = process.env["TESTS"] === "soak";
-const tested = CHAPTERS.flatMap(({ practices }) => practices).filter(
-  ({ id }) => IS_SOAK || !ONLY_IN_SOAK.has(id),
-);
+const SLOW_OPENING = new URL("slow-state-opening.mjs", import.meta.url);
+const PRACTICES = CHAPTERS.flatMap(({ practices }) => practices);
+const tested = PRACTICES.filter(({ id }) => IS_SOAK || !ONLY_IN_SOAK.has(id));
 
 // The budgets depend on the speed of the machine, so `holdfast resilience` checks them, and not this test.
 test.for(tested)("$name: the cluster keeps its promises", { timeout: 300_000 }, async ({ run }) => {
   const shown = await run(() => undefined);
 
   expect(shown).toMatchObject({ isCorrect: true });
+});
+
+test("continuous monitoring finds the damage on a node that starts slowly", {
+  timeout: 300_000,
+}, async () => {
+  vi.stubEnv("NODE_OPTIONS", `${process.env["NODE_OPTIONS"] ?? ""} --import=${SLOW_OPENING}`);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const practice = PRACTICES.find(({ id }) => id === "continuous-monitoring");
+
+  expect(await practice?.run(() => undefined)).toMatchObject({ isCorrect: true });
 });

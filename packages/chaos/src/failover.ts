@@ -1,7 +1,8 @@
 import { cpus } from "node:os";
 import { setTimeout as pause } from "node:timers/promises";
-import { type Cluster, eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
+import { type Cluster, startCluster } from "@holdfast/testkit";
 import { median, percentile } from "./percentiles.ts";
+import { untilCaughtUp } from "./target.ts";
 import { lostWrites, WriteJournal, WriteProbe } from "./write-probe.ts";
 
 export interface FailoverOptions {
@@ -113,26 +114,12 @@ async function killLeader(round: number, cluster: Cluster, journal: WriteJournal
   await killed.exited();
   const leader = await cluster.leader({ within: ROUND_LIMIT_MS });
   await killed.start();
-  await untilCaughtUp(killed, cluster);
+  await untilCaughtUp(killed, cluster, ROUND_LIMIT_MS);
   const ms = next.acknowledgedAt - killedAt;
   return { round, killed: killed.id, leader: leader.id, acceptedBy: next.node, ms };
 }
 
 /** Waits until the node has applied the entries that the others have applied. */
-async function untilCaughtUp(node: NodeProcess, cluster: Cluster): Promise<void> {
-  await eventually(
-    async () => {
-      const others = await Promise.all(cluster.others(node).map((other) => other.status()));
-      const applied = others.map((status) =>
-        status.kind === "up" ? status.raftAppliedIndex : Number.POSITIVE_INFINITY,
-      );
-      const own = await node.status();
-      return own.kind === "up" && own.raftAppliedIndex >= Math.max(...applied);
-    },
-    { within: ROUND_LIMIT_MS, what: `${node.id} has caught up with the others` },
-  );
-}
-
 async function withinLimit<Value>(awaited: Promise<Value>): Promise<Value> {
   let timer: NodeJS.Timeout | undefined;
   const expired = new Promise<never>((_, reject) => {

@@ -3,13 +3,14 @@ import { SystemRandom } from "@holdfast/base/node";
 import { eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { filesOf, flipBytes } from "../faults/flip-bytes.ts";
 import type { Shown } from "../practice.ts";
-import { toleranceOf } from "../target.ts";
+import { toleranceOf, untilCaughtUp } from "../target.ts";
 
 const KEYS = 5000;
 const VALUE_BYTES = 200;
 /** The node verifies its tables at 4 MiB per second, and pauses for 10 s between two rounds. */
 const FOUND_MS_MAX = 20_000;
 const LIMIT_MS = 90_000;
+const TABLE_OF_STATE = /^state\.\d+\/\d+\.ldb$/;
 
 /** Damages a table that no client reads. The node must find the damage by itself, and get a new copy of the data. */
 export async function showScrubbing(print: (line: string) => void): Promise<Shown> {
@@ -19,26 +20,27 @@ export async function showScrubbing(print: (line: string) => void): Promise<Show
   await Promise.all(Array.from({ length: KEYS }, (_, at) => client.put(`archive/${at}`, value)));
   const [victim] = cluster.others(await cluster.leader());
   if (victim === undefined) throw new Error("there must be three nodes");
+  await untilCaughtUp(victim, cluster, LIMIT_MS);
   // When LevelDB opens a store, it writes the rows of its log to a table.
   await victim.stop();
   await victim.start();
-  const canLoseOne = async (): Promise<boolean> => (await toleranceOf(cluster)).nodes === 1;
-  await eventually(canLoseOne, { within: LIMIT_MS, what: `${victim.id} votes` });
+  await untilCaughtUp(victim, cluster, LIMIT_MS);
 
-  let damaged = "";
+  const damaged = new Set<string>();
   let damagedAt = 0;
   await eventually(
     async () => {
-      const tables = (await filesOf(victim)).filter((path) => path.endsWith(".ldb"));
-      const [table] = tables;
-      // LevelDB may have replaced the damaged table before the node verified it.
-      if (table !== undefined && !tables.includes(damaged) && !(await hasFoundDamage(victim))) {
+      // A compaction may replace a damaged table before the node verifies it, and the old file may stay.
+      const tables = (await filesOf(victim)).filter((path) => TABLE_OF_STATE.test(path));
+      if (await hasFoundDamage(victim)) return true;
+      for (const table of tables.filter((path) => !damaged.has(path))) {
+        const flipped = await flipBytes(join(victim.data, table), new SystemRandom());
+        if (flipped.length === 0) continue;
         print(`damage ${table} of ${victim.id}`);
-        damaged = table;
+        damaged.add(table);
         damagedAt = performance.now();
-        await flipBytes(join(victim.data, table), new SystemRandom());
       }
-      return hasFoundDamage(victim);
+      return false;
     },
     { within: LIMIT_MS, what: `${victim.id} finds the damage` },
   );
@@ -46,7 +48,8 @@ export async function showScrubbing(print: (line: string) => void): Promise<Show
   print(`${victim.id} has found the damage`);
   // LevelDB may have ended the process. A supervisor would start it again.
   await victim.start();
-  await eventually(async () => (await victim.status()).kind === "up" && (await canLoseOne()), {
+  await untilCaughtUp(victim, cluster, LIMIT_MS);
+  await eventually(async () => (await toleranceOf(cluster)).nodes === 1, {
     within: LIMIT_MS,
     what: `${victim.id} votes again`,
   });
