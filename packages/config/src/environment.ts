@@ -36,10 +36,13 @@ const OTHER_VARIABLES = [
   "HOLDFAST_LOCK_TOKEN",
   "HOLDFAST_PASSWORD",
   "HOLDFAST_REQUIRE",
+  "HOLDFAST_RUNS",
+  "HOLDFAST_SEED",
   "HOLDFAST_SIM_MUTANT",
   "HOLDFAST_USER",
   "HOLDFAST_KEYSPACE",
   "HOLDFAST_VECTORS",
+  "HOLDFAST_WRITE_GOLDEN",
 ];
 
 const PREFIX = "HOLDFAST_";
@@ -56,7 +59,7 @@ const KNOWN: readonly string[] = [
  */
 export function checkEnvironment(env: Environment): void {
   const unknown = Object.keys(env).filter(
-    (name) => name.startsWith(PREFIX) && !KNOWN.includes(name),
+    (name) => name.startsWith(PREFIX) && !KNOWN.includes(name) && !isOfKubernetes(name, env),
   );
   if (unknown.length === 0) return;
   const problems = unknown.map((name) => {
@@ -69,4 +72,13 @@ export function checkEnvironment(env: Environment): void {
     };
   });
   throw new ConfigError("environment", problems);
+}
+
+/** Whether Kubernetes has set this variable. It gives a pod several for each service, such as `holdfast-client`. */
+function isOfKubernetes(name: string, env: Environment): boolean {
+  return Object.keys(env).some((host) => {
+    const service = /^(.+_)SERVICE_HOST$/.exec(host)?.[1];
+    if (service === undefined || !name.startsWith(service)) return false;
+    return /^(SERVICE|PORT)(_|$)/.test(name.slice(service.length));
+  });
 }

@@ -134,3 +134,23 @@ test("accepts the variables of the command line, the build and the tests", () =>
 
   expect(resolve({ env }).node.id).toBe("n1");
 });
+
+test.each(["HOLDFAST", "HOLDFAST_CLIENT"])(
+  "ignores the variables that Kubernetes sets for the service %s",
+  (service) => {
+    const env = {
+      [`${service}_SERVICE_HOST`]: "10.96.0.7",
+      [`${service}_SERVICE_PORT`]: "2379",
+      [`${service}_SERVICE_PORT_CLIENT`]: "2379",
+      [`${service}_PORT`]: "tcp://10.96.0.7:2379",
+      [`${service}_PORT_2379_TCP`]: "tcp://10.96.0.7:2379",
+      [`${service}_PORT_2379_TCP_PROTO`]: "tcp",
+      [`${service}_PORT_2379_TCP_PORT`]: "2379",
+      [`${service}_PORT_2379_TCP_ADDR`]: "10.96.0.7",
+    };
+
+    expect(resolve({ env })).toEqual(resolve({}));
+    expect(() => resolve({ env: { ...env, [`${service}_DIR`]: "/data" } })).toThrow("_DIR");
+    expect(() => resolve({ env: { [`${service}_PORT`]: "2379" } })).toThrow("nothing reads");
+  },
+);
