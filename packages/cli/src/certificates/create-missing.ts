@@ -15,6 +15,8 @@ import { type CertificateFile, clientCaFile, clientFile } from "./client-file.ts
 
 const LOCAL_HOSTS = ["localhost", "127.0.0.1", "::1"];
 const DAY_MS = 24 * 3_600_000;
+/** A new CA outlasts its first certificates by this time, because a renewed certificate is valid only as long as its CA. */
+const CA_EXTRA_DAYS = 3650;
 
 /**
  * Creates the certificates that a cluster file names and that do not exist, and those of clients. The key of a new CA is next to its
@@ -42,7 +44,8 @@ export async function createMissing(
     if (exist(file)) return;
     const ca = { certFile: caFile, keyFile: `${caFile.replace(/\.[^./]*$/, "")}.key` };
     if (!existsSync(caFile) && !exist(ca)) {
-      await write(ca, await createAuthority({ name: `CA of ${cluster}`, notAfter }));
+      const caEnds = new Date(notAfter.getTime() + CA_EXTRA_DAYS * DAY_MS);
+      await write(ca, await createAuthority({ name: `CA of ${cluster}`, notAfter: caEnds }));
     }
     await write(file, await issueCertificate(await read(ca), { ...request, notAfter }));
   };
