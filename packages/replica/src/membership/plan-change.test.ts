@@ -74,6 +74,15 @@ describe("adding", () => {
       expect.objectContaining({ code: "TOO_MANY_MEMBERS" }),
     );
   });
+
+  test("the largest cluster of a cluster file can add a member after it has removed one", () => {
+    const remaining = Array.from({ length: 30 }, (_, at) => at + 1);
+    const named = { ...add, name: "x", peerAddress: "x:1" };
+
+    const { target } = planChange(cluster(remaining), named, seeing(remaining));
+
+    expect(target.profiles).toHaveLength(31);
+  });
 });
 
 describe("removing", () => {

@@ -2,8 +2,11 @@ import { HoldfastError, hexId, type MemberId, type StoreId } from "@holdfast/bas
 import type { MemberProfile, Membership, MembershipTarget } from "@holdfast/raft";
 import type { MembershipRequest } from "./leader-request.ts";
 
-/** The maximum number of members, including learners. More members make writes slower, but not safer. */
-export const MEMBERS_MAX = 9;
+/**
+ * The maximum number of members, including learners. It equals `NODES_MAX` of the cluster file, so that every cluster
+ * can add a member for one that it has removed.
+ */
+export const MEMBERS_MAX = 31;
 /** The maximum number of learners: three standbys, and one new voter. The leader sends the whole log to each. */
 export const LEARNERS_MAX = 4;
 
