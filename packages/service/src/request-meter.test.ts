@@ -21,3 +21,17 @@ test("the load counts operations, weights the average duration by them, and star
   expect(meter.takeLoad()).toEqual({ reads: 0, writes: 0, readMs: 0, writeMs: 0, slowestMs: 0 });
   expect(meter.slow.count).toBe(1);
 });
+
+test("the node's meter counts the slow requests of a keyspace", () => {
+  const clock = { now: () => 300, timer: () => () => undefined };
+  const newMeter = () => new RequestMeter(clock, new SeededRandom(1), silentLogger, 300);
+  const [node, shop] = [newMeter(), newMeter()];
+  shop.ofNode = node;
+  const describe = () => ({ method: "test", keyOf: () => "k" });
+
+  shop.ended({ since: 0 }, "write", 1, undefined, describe);
+  shop.ended({ since: 0 }, undefined, 1, undefined, describe);
+  shop.ended({ since: 1 }, "write", 1, undefined, describe);
+
+  expect(node.slow.count).toBe(2);
+});

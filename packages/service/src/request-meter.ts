@@ -100,7 +100,10 @@ export class RequestMeter {
       this.#count(kind, count, ms, failure !== undefined);
       this.keys.requested(kind, count, describe);
     }
-    if (ms >= this.slow.limitMs) this.slow.ended(times, failure, describe);
+    if (ms >= this.slow.limitMs) {
+      this.slow.ended(times, failure, describe);
+      this.ofNode?.slow.countOfKeyspace();
+    }
     this.trace?.(times, now, failure, describe);
   }
 

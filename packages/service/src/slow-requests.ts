@@ -28,6 +28,11 @@ export class SlowRequests {
     return this.#count;
   }
 
+  /** Counts a slow request that a keyspace has logged itself. */
+  countOfKeyspace(): void {
+    this.#count++;
+  }
+
   /**
    * Call this when a slow request has ended.
    *
