@@ -1,10 +1,11 @@
-import { HoldfastError, messageOf, type Outcome } from "@holdfast/base";
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+import { HoldfastError, type Logger, messageOf, type Outcome } from "@holdfast/base";
 import type { ClusterConfig, ResolvedNodeConfig } from "@holdfast/config";
 import type { NodeSupervisor, RunningNode, StartOptions } from "@holdfast/server";
 import { EXIT } from "../exit-codes.ts";
 import { watchStopSignals } from "../stop-signals.ts";
 import type { NodeMessage } from "../up/supervised-node.ts";
-import { notifySystemd } from "./notify-systemd.ts";
 import { watchForStalls } from "./stall-watch.ts";
 import { keepBytecode, letHeapGrow, optimizeEarlier } from "./v8-flags.ts";
 
@@ -13,6 +14,9 @@ const STOP_MS_MAX = 10_000;
 
 /** The pause before the watch for stalls begins, in ms: its thread takes CPU time that a starting node needs itself. */
 const WATCH_AFTER_MS = 5_000;
+
+/** How long `systemd-notify` may take, in ms. */
+const NOTIFY_MS_MAX = 10_000;
 
 export class NodeFailedError extends HoldfastError {
   readonly code = "NODE_FAILED";
@@ -127,4 +131,25 @@ async function ended(running: RunningNode): Promise<void> {
 function send(message: NodeMessage): void {
   // Errors are ignored, because the "disconnect" event stops the node when the channel is closed.
   if (process.connected) process.send?.(message, undefined, undefined, () => {});
+}
+
+/**
+ * Tells systemd that the node is ready, if a unit with `Type=notify` has started it. Never rejects.
+ *
+ * Node.js cannot send datagrams to a Unix socket, so systemd's own program sends the message.
+ */
+async function notifySystemd(logger: Logger): Promise<void> {
+  if (!process.env["NOTIFY_SOCKET"]) return;
+  try {
+    await promisify(execFile)("systemd-notify", ["--ready"], { timeout: NOTIFY_MS_MAX });
+    logger.info(
+      {},
+      "told systemd that the node is ready; a unit with User= needs NotifyAccess=all",
+    );
+  } catch (failure) {
+    logger.warn(
+      { reason: messageOf(failure) },
+      "systemd-notify failed: install it, or use Type=exec",
+    );
+  }
 }

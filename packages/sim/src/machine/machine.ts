@@ -1,6 +1,7 @@
 import type { ContinuousBackup } from "@holdfast/backup";
 import {
   type BootId,
+  type Clock,
   type FeatureLevel,
   FIRST_GROUP,
   type Logger,
@@ -37,7 +38,7 @@ import {
   WatchService,
 } from "@holdfast/service";
 import { rowLayout } from "@holdfast/state-machine";
-import { StateDirectories, WriteAheadLog } from "@holdfast/storage";
+import { type Engine, StateDirectories, WriteAheadLog } from "@holdfast/storage";
 import type { Boot, DiskCopy } from "@holdfast/storage/faults";
 import { decodeMembership, encodeMembership } from "@holdfast/transport";
 import type { MemoryPeerHub } from "@holdfast/transport/memory";
@@ -47,7 +48,6 @@ import type { Timeline } from "../timeline.ts";
 import { LocalClock } from "./local-clock.ts";
 import type { MachineDisk } from "./machine-disk.ts";
 import { ProcessTime } from "./process-time.ts";
-import { withSlowScans } from "./slow-scans.ts";
 
 /** A computer with its disk. One process at a time runs on it. */
 export interface Machine {
@@ -403,4 +403,25 @@ export class Process {
       layout,
     });
   }
+}
+
+/** The average duration of a scan. */
+const SCAN_MS = 1;
+
+/** Gives the scans of an engine's snapshots a duration, so that a member applies entries during its reads and loads. */
+function withSlowScans(engine: Engine, clock: Clock, dice: Dice): Engine {
+  return {
+    ...engine,
+    snapshot: () => {
+      const snapshot = engine.snapshot();
+      return {
+        ...snapshot,
+        scan: async (scan) => {
+          const rows = await snapshot.scan(scan);
+          await new Promise<void>((resume) => clock.timer(dice.exponential(SCAN_MS), resume));
+          return rows;
+        },
+      };
+    },
+  };
 }
