@@ -1,3 +1,4 @@
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { connect } from "@holdfast/client";
 import { eventually, freePorts, temporaryDirectory } from "@holdfast/testkit";
@@ -26,13 +27,23 @@ test("join adds a node without changes on the others, and starts it again after 
   first.signal("SIGTERM");
   expect(await first.exited).toBe(0);
   // The node at this address is not needed any more.
-  await using _second = new RunningCommand([...command.with(1, "127.0.0.1:1"), "--data", data]);
+  await using second = new RunningCommand([...command.with(1, "127.0.0.1:1"), "--data", data]);
   const read = async () => {
     await using joined = await connect(`${client}`);
     return (await joined.get("before"))?.text();
   };
 
   expect(await eventually(read, { within: WITHIN_MS, what: "n4 serves reads" })).toBe("n4");
+  second.signal("SIGTERM");
+  await second.exited;
+  await writeFile(
+    `${data}.yaml`,
+    (await readFile(`${data}.yaml`, "utf8")).replace(/^ +zone: c\n/m, ""),
+  );
+  await using _third = new RunningCommand([...command, "--data", data]);
+  const hasNoZones = async () =>
+    /^HEALTHY(?!.*ZONE)/s.test((await holdfast(["--endpoints", address, "status"])).stdout);
+  await eventually(hasNoZones, { within: WITHIN_MS, what: "the others forget the zone of n4" });
   const removed = await holdfast(["--endpoints", address, "member", "remove", "n4"]);
   expect(removed.code).toBe(0);
 });
