@@ -1,4 +1,5 @@
 import { createAuthority } from "@holdfast/certificates/create";
+import { temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { holdfast } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
@@ -37,6 +38,18 @@ test("the check and the metric count the days until the CA ends", async () => {
   expect(await check()).toMatchObject({ code: 0, stdout: expect.stringContaining(warning) });
   const metrics = await cluster().nodes[0]?.metrics();
   expect(metrics?.get('holdfast_certificate_expiry_days{port="client"}')).toBeCloseTo(2.5, 1);
+});
+
+test("join adds no member whose host the certificates lack", async () => {
+  await using directory = await temporaryDirectory();
+  const addresses = ["--client", "127.0.0.5:1", "--peer", "127.0.0.5:2"];
+  const node = ["--name", "n4", ...addresses, "--data", `${directory.path}/n4`];
+
+  const { code, stderr } = await holdfast(["join", cluster().endpoints[0] ?? "", ...node]);
+
+  expect(stderr).toContain("does not contain the advertised host 127.0.0.5");
+  expect(code).not.toBe(0);
+  expect((await run("member", "list")).stdout).not.toContain("n4");
 });
 
 test("the commands report a renewed certificate with which a node could not return", async () => {

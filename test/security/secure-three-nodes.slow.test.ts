@@ -61,6 +61,14 @@ test("secure-three-nodes.yaml starts with new certificates, and refuses everybod
     `${alice}.crt exists, but ${alice}.key does not`,
   );
 
+  await writeFile(join(cwd, "moved.yaml"), text.replaceAll("127.0.0.1", "127.0.0.5"));
+  const moved = await holdfast(["cert", "moved.yaml"], { cwd });
+  expect(moved.stderr).toMatch(/node\.crt lacks the host 127\.0\.0\.5: .*\n.*peer\.crt lacks/);
+  await writeFile(join(cwd, "no-ca.yaml"), text.replace("/ca.crt", "/lost.crt"));
+  const withoutCa = await holdfast(["cert", "no-ca.yaml"], { cwd });
+  expect(withoutCa.stderr).toMatch(/node\.crt exists, but its CA \S+lost\.crt does not/);
+  expect(await holdfast(["cert", "cluster.yaml"], { cwd })).toMatchObject({ code: 0, stderr: "" });
+
   // 21 begins a TLS alert.
   for (const { client, peer } of nodes) {
     expect([21, undefined]).toContain(await firstByte(client));

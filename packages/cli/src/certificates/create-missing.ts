@@ -1,7 +1,8 @@
 import { X509Certificate } from "node:crypto";
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
+import { checkServerIdentity } from "node:tls";
 import { endpointsOf, messageOf } from "@holdfast/base";
 import {
   type CertificateRequest,
@@ -60,6 +61,32 @@ export async function createMissing(
     await issue(tls.peer, tls.peer.trustedCaFile, { name: "node", hosts: hostsOf("peer") });
   }
   return created;
+}
+
+/** Says which existing certificates of the ports do not fit the cluster file, because {@link createMissing} keeps them. */
+export function unfitCertificates({ nodes, tls }: ClusterConfig): readonly string[] {
+  return (["client", "peer"] as const).flatMap((port) => {
+    const { certFile, trustedCaFile } = tls[port] ?? {};
+    if (certFile === undefined || !existsSync(certFile)) return [];
+    const replace = "delete it and its key, and run this command again";
+    if (trustedCaFile !== undefined && !existsSync(trustedCaFile)) {
+      return `${certFile} exists, but its CA ${trustedCaFile} does not: restore the CA. Otherwise ${replace}`;
+    }
+    const names = readCertificate(certFile).toLegacyObject();
+    const lacking = nodes
+      .flatMap((node) => endpointsOf(node[port]))
+      .flatMap((one) => ("host" in one ? one.host : []))
+      .find((host) => checkServerIdentity(host, names) !== undefined);
+    return lacking === undefined ? [] : `${certFile} lacks the host ${lacking}: ${replace}`;
+  });
+}
+
+function readCertificate(path: string): X509Certificate {
+  try {
+    return new X509Certificate(readFileSync(path));
+  } catch (cause) {
+    throw new UsageError(`cannot read the certificate ${path}: ${messageOf(cause)}`, { cause });
+  }
 }
 
 /** Creates a certificate that nobody trusts, unless a valid one exists. It encrypts connections and proves nothing. */

@@ -1,5 +1,5 @@
 import { loadClusterConfig } from "@holdfast/config";
-import { createMissing } from "../certificates/create-missing.ts";
+import { createMissing, unfitCertificates } from "../certificates/create-missing.ts";
 import { EXIT } from "../exit-codes.ts";
 import { type GivenGlobals, wholeNumber } from "../global-options.ts";
 import { type Terminal, write } from "../terminal.ts";
@@ -25,6 +25,8 @@ export async function cert(
       `${file} has neither tls.client nor tls.peer, so it names no certificates`,
     );
   }
+  for (const problem of unfitCertificates(config))
+    await write(terminal.err, `warning: ${problem}\n`);
   const created = await createMissing(config, { clients: options.client ?? [], days });
   const lines = created.map((path) => `created ${path}\n`);
   await write(terminal.out, lines.length === 0 ? "all certificates exist\n" : lines.join(""));

@@ -62,6 +62,9 @@ async function joinCluster(
   } catch (failure) {
     throw new UsageError(`the node does not fit into the cluster: ${messageOf(failure)}`);
   }
+  // A member that the others refuse would stay a learner until an operator removes it.
+  const { checkFiles } = await import("@holdfast/server");
+  await checkFiles(config, own);
 
   using admin = connectAdmin(address);
   const members = await admin.members(call);
