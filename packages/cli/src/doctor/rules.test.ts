@@ -326,3 +326,9 @@ test("without a quorum, the findings name the missing nodes", () => {
   expect(findings.map(({ code }) => code)).toEqual(["no-quorum", "node-down", "node-down"]);
   expect(findings[0]?.cause).toMatch(/^1 of 3 nodes takes part; writes stop until 1 more node/);
 });
+
+test("doctor does not advise to start a node that is no member", () => {
+  const findings = findingsOf(observation({ down: [down(4)] }));
+
+  expect(findings).toMatchObject([{ code: "no-member", next: expect.stringMatching(/^remove/) }]);
+});

@@ -75,6 +75,11 @@ function nodesDown({ view }: Observation): readonly Finding[] {
     const member = known?.members.find(({ clientAddress }) => clientAddress === node.endpoint);
     const shown = member?.name || node.endpoint;
     const cause = node.reason.split("\n")[0] ?? "";
+    if (member === undefined && known?.isConfirmed === true) {
+      const problem = `${shown} does not respond, and no member has this address`;
+      const next = "remove it from --endpoints or HOLDFAST_ENDPOINTS; do not start a former member";
+      return [{ code: "no-member", severity: "warning", problem, cause, next }];
+    }
     if (member?.isConnected === true) {
       const problem = `${shown} works, but clients cannot reach it from here`;
       const next = `check the network; if its address is wrong: holdfast member update ${shown} --client HOST:PORT`;

@@ -1,4 +1,4 @@
-import type { ClusterMember, EndpointStatus, NodeUp } from "@holdfast/client";
+import type { ClusterMember, EndpointStatus, KeyspaceDescription, NodeUp } from "@holdfast/client";
 import { expect, test } from "vitest";
 import { clusterTolerance, clusterVerdict, type KnownMembers } from "./cluster-verdict.ts";
 import { byteCount, statusRow } from "./status-row.ts";
@@ -365,4 +365,19 @@ test("a row shows an alarm with the name of its member", () => {
   const row = statusRow(up(1, { errors }), [up(1)], known([1, 2]));
 
   expect(row.at(-1)).toBe("alarm NOSPACE of n2; alarm CORRUPT of ab");
+});
+
+test.each<[KeyspaceDescription["health"], RegExp]>([
+  ["moving", /^HEALTHY: .*term 2$/],
+  ["degraded", /^DEGRADED: .*; the keyspace shop is degraded$/],
+  ["unavailable", /^DEGRADED: .*; the keyspace shop is unavailable$/],
+])("the verdict with a keyspace that is %s", (health, says) => {
+  const placement = {
+    keyspaces: [{ name: "shop", health } as KeyspaceDescription],
+    drainedNodes: [],
+  };
+
+  const verdict = clusterVerdict({ nodes: [up(1), up(2), up(3)], placement });
+
+  expect(verdict).toMatchObject({ sentence: expect.stringMatching(says), acceptsWrites: true });
 });

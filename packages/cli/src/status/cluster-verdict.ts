@@ -9,7 +9,7 @@ import {
 
 /** Whether a cluster is healthy. */
 export interface Verdict {
-  /** `good`: all voters work; `degraded`: some do not; `bad`: the cluster accepts no writes, or no node responds. */
+  /** `good`: all voters work, also those of named keyspaces; `degraded`: some do not; `bad`: the cluster accepts no writes, or no node responds. */
   readonly state: "good" | "degraded" | "bad";
   readonly sentence: string;
   readonly acceptsWrites: boolean;
@@ -51,7 +51,7 @@ interface SeenMember {
  * disk does not count as working, nor does one that does not catch up, unless fewer than a majority would remain. Learners and
  * removed nodes do not vote.
  */
-export function clusterVerdict({ nodes, known, behind = NONE }: ClusterView): Verdict {
+export function clusterVerdict({ nodes, known, behind = NONE, placement }: ClusterView): Verdict {
   const up = nodes.filter((node) => node.kind === "up");
   if (up.length === 0) return unreachable(nodes.length);
   if (known === undefined && up.every(isUninitialized)) return notFormed(up.length, nodes.length);
@@ -63,7 +63,7 @@ export function clusterVerdict({ nodes, known, behind = NONE }: ClusterView): Ve
   const voters = usable.filter(({ member }) => votesNow(member.role));
   const total = voters.length;
   const working = voters.filter(({ member }) => member.isWorking).length;
-  const takePart = working === 1 || total === 1 ? "takes part" : "take part";
+  const takePart = [working, total].includes(1) ? "takes part" : "take part";
   const workingOfTotal = `${working} of ${countOf(total, "node")}`;
 
   if (!hasQuorum) {
@@ -79,11 +79,13 @@ export function clusterVerdict({ nodes, known, behind = NONE }: ClusterView): Ve
   const refusal = refusalReason(answering, leader, tolerance);
   if (refusal !== undefined) return bad(refusal);
   const isWhole = working === total;
+  const keyspaces = impairedKeyspaces(placement);
+  const isHealthy = isWhole && keyspaces === "";
   const term = Math.max(...answering.map(({ raftTerm }) => raftTerm));
-  const sentence = `${isWhole ? "HEALTHY" : "DEGRADED"}: can lose ${lossesOf(isWhole ? { ...tolerance, criticalNodes: [] } : tolerance)}; ${workingOfTotal} ${takePart}, leader ${leaderAddress}, term ${leader?.raftTerm ?? term}`;
+  const sentence = `${isHealthy ? "HEALTHY" : "DEGRADED"}: can lose ${lossesOf(isWhole ? { ...tolerance, criticalNodes: [] } : tolerance)}; ${workingOfTotal} ${takePart}, leader ${leaderAddress}, term ${leader?.raftTerm ?? term}`;
   return {
-    state: isWhole ? "good" : "degraded",
-    sentence: `${sentence}${missingOf(voters, answering)}${problemsOf(answering, behind)}${outOfReach(answering, known)}`,
+    state: isHealthy ? "good" : "degraded",
+    sentence: `${sentence}${missingOf(voters, answering)}${problemsOf(answering, behind)}${outOfReach(answering, known)}${keyspaces}`,
     acceptsWrites: true,
   };
 }
@@ -264,6 +266,16 @@ function outOfReach(answering: readonly NodeUp[], known: KnownMembers | undefine
     .filter(({ id, isConnected }) => isConnected && answering.every((node) => node.memberId !== id))
     .map(({ name }) => name);
   return names.length === 0 ? "" : `; ${names.join(", ")} cannot be reached from here`;
+}
+
+/** Lists the named keyspaces that lack a voter or a leader. */
+function impairedKeyspaces(placement: Placement | undefined): string {
+  const [first, ...others] = ["unavailable", "degraded"].flatMap(
+    (worst) => placement?.keyspaces.filter(({ health }) => health === worst) ?? [],
+  );
+  if (first === undefined) return "";
+  const more = others.length === 0 ? "" : `; the table shows ${others.length} more`;
+  return `; the keyspace ${first.name} is ${first.health}${more}`;
 }
 
 function unreachable(count: number): Verdict {
