@@ -70,7 +70,8 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   LEARNER_NOT_READY:
     "check that its node is running, and try again when holdfast status shows a small lag",
   QUORUM_NOT_CONNECTED: "first start the nodes that holdfast status shows as down",
-  NODE_CRITICAL: "first start the nodes that holdfast status shows as down, or add a node",
+  NODE_CRITICAL:
+    "first start the nodes that holdfast status shows as down, or add a node; --force accepts that writes stop",
   NODES_NOT_READY: "see holdfast status; start the node if it is down, then run the command again",
   RESTART_UNSAFE: "correct the files on its machine, or use --force if the node need not return",
   KEYSPACE_NOT_FOUND: "holdfast keyspace list shows the keyspaces",

@@ -73,7 +73,9 @@ export function memberRemove(
     plan: (members) => ({ kind: "remove", id: findMember(members, given).id }),
     describe: (member) => ({
       done: `${nameOf(member)} is removed`,
-      next: member.isStarted ? "stop its node and remove its directory" : undefined,
+      next: member.isStarted
+        ? "stop its node, and remove its directory and the cluster file that join may have written beside it"
+        : undefined,
     }),
   });
 }
