@@ -1,3 +1,4 @@
+import { NEWEST_LEVEL } from "@holdfast/base";
 import { connectAdmin } from "@holdfast/client";
 import {
   type Cluster,
@@ -70,7 +71,9 @@ test.for(TESTED)(
     first.command = THIS_BUILD;
     await first.start();
     await eventually(() => !first.isRunning, { within: 60_000, what: "the older build ends" });
-    expect(await first.logs()).toContain("up to 1, but the cluster uses 2: start a newer build");
+    expect(await first.logs()).toContain(
+      `up to ${NEWEST_LEVEL}, but the cluster uses ${NEWEST_LEVEL + 1}: start a newer build`,
+    );
   },
 );
 

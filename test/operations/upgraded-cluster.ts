@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { NEWEST_LEVEL } from "@holdfast/base";
 import type { Cluster, NodeProcess } from "@holdfast/testkit";
 import { Etcd3 } from "etcd3";
 import { expect } from "vitest";
@@ -13,7 +14,7 @@ export const THIS_BUILD: string = join(PACKAGE, COMMAND);
 
 const LEVELS = /^const BUILD_LEVELS = [^;]+;/m;
 /** An existing operation plays the part of a new one. */
-const SECOND_LEVEL = `Object.assign(BUILD_LEVELS, { newest: 2, operations: { "lease-grant": 2 } });`;
+const NEXT_LEVEL = `BUILD_LEVELS.newest = BUILD_LEVELS.operations["lease-grant"] = ${NEWEST_LEVEL + 1};`;
 
 /** Copies this build to a directory. Returns the path of its command. */
 export async function installBuild(directory: string): Promise<string> {
@@ -23,14 +24,14 @@ export async function installBuild(directory: string): Promise<string> {
   return join(directory, COMMAND);
 }
 
-/** Like {@link installBuild}, and adds a second feature level to the copy. */
+/** Like {@link installBuild}, and adds another feature level to the copy. */
 export async function installNextBuild(directory: string): Promise<string> {
   const command = await installBuild(directory);
   const bundle = join(directory, "bundle");
   for (const name of (await readdir(bundle)).filter((found) => found.endsWith(".js"))) {
     const code = await readFile(join(bundle, name), "latin1");
     if (!LEVELS.test(code)) continue;
-    await writeFile(join(bundle, name), code.replace(LEVELS, `$&${SECOND_LEVEL}`));
+    await writeFile(join(bundle, name), code.replace(LEVELS, `$&${NEXT_LEVEL}`));
     return command;
   }
   throw new Error("no file of the bundle defines BUILD_LEVELS");

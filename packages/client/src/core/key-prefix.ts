@@ -51,6 +51,8 @@ export class KeyPrefix {
           failure: operation.failure.map((inner) => this.operation(inner)),
         };
       default:
+        // The compiler reports a new operation with a key here.
+        operation satisfies { readonly kind: string; readonly key?: never };
         throw new TypeError(`a namespace has no operation ${operation.kind}`);
     }
   }
