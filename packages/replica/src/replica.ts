@@ -133,7 +133,7 @@ export class Replica implements ReplicaApi {
     parts.diskSpace.onChange(() => this.#notifyChange());
   }
 
-  /** The zones of the nodes by their names: as they announce them, and until then as in the cluster file. */
+  /** The zones of the nodes by their names: as they announce them, or those in the cluster file. */
   readonly zones: Map<string, string>;
 
   /** Callbacks for the network. */
@@ -143,8 +143,9 @@ export class Replica implements ReplicaApi {
       for (const message of messages) this.requests.received(message);
     },
     connected: (peer, { name, readsLevel, zone, isReadReplica }, address) => {
-      if (zone === undefined) this.zones.delete(name);
-      else this.zones.set(name, zone);
+      const known = zone ?? this.#parts.nodes.find((node) => node.name === name)?.zone;
+      if (known === undefined) this.zones.delete(name);
+      else this.zones.set(name, known);
       this.#presence.connected(peer, readsLevel, address, isReadReplica);
       this.#member?.peerConnected(peer);
       this.#noteConnection(name, "a member is connected");
