@@ -24,7 +24,7 @@ test("a leader with a full disk transfers leadership, stores its state in the re
   await writes.untilMore(200);
   const full = await cluster.leader();
   const disk = small.diskOf(full);
-  await eventually(() => disk.has("ballast"), WITHIN);
+  await eventually(() => disk.hasBallast(), WITHIN);
 
   await disk.fill({ leaving: 8 * MIB });
 
@@ -40,7 +40,7 @@ test("a leader with a full disk transfers leadership, stores its state in the re
   expect(status.errors.join()).toMatch(/n\d is nearly full: .* free disk space$/);
 
   // With no free byte, the node can write its state only after it has deleted the reserved space.
-  await disk.fill({ leaving: 0 });
+  await disk.fillUntilBallastIsDeleted(WITHIN);
   await full.untilLogged("the applied state accepts writes again");
   // Now the reserved space is full as well.
   await disk.fill({ leaving: 0 });
@@ -50,7 +50,7 @@ test("a leader with a full disk transfers leadership, stores its state in the re
   await disk.free();
   await untilDiskSpaceIs(full, "enough");
   await writes.untilMore(200);
-  await eventually(() => disk.has("ballast"), WITHIN);
+  await eventually(() => disk.hasBallast(), WITHIN);
   await writes.stop();
   await untilAllCaughtUp(cluster);
   expect(writes.failed).toEqual([]);
@@ -112,7 +112,7 @@ test("a node starts on a disk without free space, reports it, and serves reads",
   await using client = await cluster.connect();
   await client.put("kept", "before");
   const disk = small.diskOf(full);
-  await eventually(() => disk.has("ballast"), WITHIN);
+  await eventually(() => disk.hasBallast(), WITHIN);
   await full.stop();
   await disk.fill({ leaving: 0 });
 

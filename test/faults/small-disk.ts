@@ -1,8 +1,10 @@
 import { spawnSync } from "node:child_process";
-import { mkdir, open, readdir, rm, statfs } from "node:fs/promises";
+import { mkdir, open, rm, stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
+import { eventually } from "@holdfast/testkit";
 
 const MIB = 1024 * 1024;
+const RESERVED_SPACE_BYTES = 64 * MIB;
 const FILLER = "filler";
 
 /** A small file system in memory for a node's directory. Tests fill it with a file of their own. */
@@ -25,9 +27,10 @@ export class SmallDisk implements AsyncDisposable {
     return bavail * bsize;
   }
 
-  /** Whether the node's directory has a file with this name. */
-  async has(name: string): Promise<boolean> {
-    return (await readdir(this.path)).includes(name);
+  /** Whether the node has written all of its reserved space. */
+  async hasBallast(): Promise<boolean> {
+    const file = await stat(join(this.path, "ballast")).catch(() => undefined);
+    return file?.size === RESERVED_SPACE_BYTES;
   }
 
   /**
@@ -35,10 +38,29 @@ export class SmallDisk implements AsyncDisposable {
    * freed space.
    */
   async fill({ leaving }: { readonly leaving: number }): Promise<void> {
+    await this.#take((await this.freeBytes()) - leaving);
+  }
+
+  /**
+   * Keeps the disk full until the node has deleted its reserved space, which then stays free. One `fill`
+   * may not suffice, because the node also deletes other files.
+   */
+  async fillUntilBallastIsDeleted({ within }: { readonly within: number }): Promise<void> {
+    const isDeleted = async (): Promise<boolean> => {
+      // In this order, `free` never includes the reserved space.
+      const free = await this.freeBytes();
+      if (!(await this.hasBallast())) return true;
+      await this.#take(free);
+      return false;
+    };
+    await eventually(isDeleted, { within, what: "the node deletes its reserved space" });
+  }
+
+  async #take(bytes: number): Promise<void> {
     const piece = new Uint8Array(MIB);
     const file = await open(join(this.path, FILLER), "a");
     try {
-      for (let left = (await this.freeBytes()) - leaving; left > 0; left -= MIB) {
+      for (let left = bytes; left > 0; left -= MIB) {
         await file.write(piece, 0, Math.min(MIB, left));
       }
     } catch (failure) {
