@@ -1,10 +1,10 @@
 import { spawnSync } from "node:child_process";
 import { mkdir, open, rm, stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
+import { RESERVED_SPACE_BYTES } from "@holdfast/storage";
 import { eventually } from "@holdfast/testkit";
 
 const MIB = 1024 * 1024;
-const RESERVED_SPACE_BYTES = 64 * MIB;
 const FILLER = "filler";
 
 /** A small file system in memory for a node's directory. Tests fill it with a file of their own. */
