@@ -1,35 +1,36 @@
-import type { Holdfast } from "@holdfast/client";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { sharedCluster } from "../support/shared-cluster.ts";
 import { show } from "../support/show.ts";
 import { PROBE_FLAGS } from "./event-loop-delays.ts";
-import { BIG, fill, largeWork, type WorkReport, whileWriting } from "./large-work.ts";
+import { BIG, fill, largeWork, whileWriting } from "./large-work.ts";
 
 const KEYS = 50_000;
+const DELAY_MS_MAX = 50;
+/**
+ * Most operations end before 100 timers have fired, so their 99th percentile is their longest delay.
+ * A garbage collection or a pause of the machine can cause that delay once. An operation that blocks
+ * the event loop causes it in every round.
+ */
+const ROUNDS_MAX = 3;
 const cluster = sharedCluster({ nodeFlags: PROBE_FLAGS });
 
-const reports: WorkReport[] = [];
-let client: Holdfast;
-beforeAll(async () => {
-  client = await cluster().connect();
-  await fill(client, { to: KEYS });
-  const work = largeWork(cluster(), client, { count: KEYS, ranges: 128 });
-  for (const [what, run] of Object.entries(work)) {
-    const report = await whileWriting(cluster(), what, run);
-    show(what, report);
-    reports.push(report);
-  }
-});
-afterAll(() => client?.close());
+test("no operation on 50,000 keys blocks an event loop or causes an election", {
+  timeout: ROUNDS_MAX * 90_000,
+}, async () => {
+  await using client = await cluster().connect();
+  const work = Object.entries(largeWork(cluster(), client, { count: KEYS, ranges: 128 }));
+  const alwaysLate = new Set(work.map(([what]) => what));
 
-test("no operation on 50,000 keys blocks an event loop or causes an election", () => {
-  expect(reports).toHaveLength(7);
-  for (const { what, delayP99Ms, elections, writes } of reports) {
-    expect(delayP99Ms, what).toBeLessThan(50);
-    expect({ elections, failures: writes.failures }, what).toEqual({ elections: 0, failures: [] });
+  for (let round = 0; round < ROUNDS_MAX && alwaysLate.size > 0; round++) {
+    await fill(client, { to: KEYS });
+    for (const [what, run] of work) {
+      const report = await whileWriting(cluster(), what, run);
+      show(what, report);
+      expect(report, what).toMatchObject({ elections: 0, writes: { failures: [] } });
+      if (report.delayP99Ms < DELAY_MS_MAX) alwaysLate.delete(what);
+    }
+    expect((await client.range({ prefix: BIG }, { countOnly: true })).count).toBe(0);
   }
-});
 
-test("the deleted keys are gone", async () => {
-  expect((await client.range({ prefix: BIG }, { countOnly: true })).count).toBe(0);
+  expect([...alwaysLate]).toEqual([]);
 });
