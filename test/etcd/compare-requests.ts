@@ -3,10 +3,9 @@ import { below, SeededRandom } from "@holdfast/base";
 import { comparable } from "./answers/comparable.ts";
 import { type Exchange, excuseOf } from "./answers/known-differences.ts";
 import { type Comparable, plainOf } from "./answers/plain-value.ts";
-import type { StoreState } from "./requests/draw-fields.ts";
 import { drawRequest } from "./requests/draw-request.ts";
+import { StoreState } from "./requests/store-state.ts";
 import type { StorePair } from "./stores/store-pair.ts";
-import type { WireAnswer, WireRequest } from "./stores/wire-method.ts";
 
 const LAST_REQUESTS = 12;
 
@@ -57,7 +56,7 @@ export async function compareRequests(
   const codes = new Map<string, number>();
   const excused = new Map<string, number>();
   const before: Comparable[] = [];
-  let state: StoreState = { revision: 1, compacted: 0, nodes: pair.nodes };
+  const state = new StoreState(pair.nodes);
   let at = 0;
   while (at < requests && differences.length < differencesMax) {
     const asked = drawRequest(random, state);
@@ -77,7 +76,7 @@ export async function compareRequests(
       if (excuse !== undefined) count(excused, excuse.where);
       else differences.push(differenceOf(exchange, { at, node, before: [...before], compared }));
     }
-    state = stateAfter(state, exchange);
+    state.record(asked, etcd);
     before.push({ [asked.method]: plainOf(asked.request), node, answer: compared[0] });
     if (before.length > LAST_REQUESTS) before.shift();
   }
@@ -103,23 +102,6 @@ function differenceOf(
   const { at, node, before } = found;
   const [etcd, holdfast] = found.compared;
   return { at, node, before, etcd, holdfast, asked: { [asked.method]: plainOf(asked.request) } };
-}
-
-/** Updates the revisions from etcd's response. */
-function stateAfter(state: StoreState, { asked, etcd }: Exchange): StoreState {
-  if (etcd.code !== "OK") return state;
-  const revision = Math.max(state.revision, revisionOf(etcd));
-  const compacted = asked.method === "Compact" ? compactedBy(asked) : 0;
-  return { ...state, revision, compacted: Math.max(state.compacted, compacted) };
-}
-
-function compactedBy({ request }: WireRequest): number {
-  return Number(request["revision"]);
-}
-
-function revisionOf({ response }: WireAnswer): number {
-  const { header } = response as { readonly header?: { readonly revision: string } | null };
-  return Number(header?.revision ?? 0);
 }
 
 function count(counts: Map<string, number>, what: string): void {

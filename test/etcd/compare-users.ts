@@ -3,8 +3,9 @@ import { below, type Random, SeededRandom } from "@holdfast/base";
 import { comparable } from "./answers/comparable.ts";
 import { type Exchange, excuseOf } from "./answers/known-differences.ts";
 import { type Comparable, plainOf } from "./answers/plain-value.ts";
-import { chance, drawKey, drawRangeEnd, pick, type StoreState } from "./requests/draw-fields.ts";
+import { chance, drawKey, drawRangeEnd, pick } from "./requests/draw-fields.ts";
 import { drawRequest } from "./requests/draw-request.ts";
+import { StoreState } from "./requests/store-state.ts";
 import type { StorePair } from "./stores/store-pair.ts";
 import type { WireAnswer, WireRequest } from "./stores/wire-method.ts";
 
@@ -68,7 +69,7 @@ export async function compareUsers(
   for (const user of EVERYBODY) await pair.logIn(user);
   const differences: Comparable[] = [];
   let refused = 0;
-  let state: StoreState = { revision: 1, compacted: 0, nodes: 1 };
+  const state = new StoreState(1);
   let at = 0;
   while (at < requests && differences.length === 0) {
     const isChange = chance(random, 25);
@@ -79,8 +80,7 @@ export async function compareUsers(
     at += exchanges.length;
     refused += exchanges.filter(({ etcd }) => etcd.code === "PERMISSION_DENIED").length;
     differences.push(...exchanges.flatMap(differencesOf));
-    const revision = Math.max(state.revision, ...exchanges.map(({ etcd }) => revisionOf(etcd)));
-    state = { ...state, revision };
+    for (const { etcd } of exchanges) state.record(asked, etcd);
   }
   return { requests: at, refused, differences };
 }
@@ -179,9 +179,4 @@ function drawAccountChange(random: Random, name: string): WireRequest {
 
 function tokenOf({ response }: WireAnswer): string {
   return (response as { readonly token?: string } | undefined)?.token ?? "";
-}
-
-function revisionOf({ response }: WireAnswer): number {
-  const { header } = (response ?? {}) as { readonly header?: { readonly revision: string } | null };
-  return Number(header?.revision ?? 0);
 }

@@ -3,9 +3,10 @@ import { below, type Random, SeededRandom } from "@holdfast/base";
 import { comparable } from "./answers/comparable.ts";
 import { excuseOf } from "./answers/known-differences.ts";
 import { isFields, plainOf } from "./answers/plain-value.ts";
-import { chance, pick, type StoreState } from "./requests/draw-fields.ts";
+import { chance, pick } from "./requests/draw-fields.ts";
 import { drawTxn } from "./requests/draw-txn.ts";
 import { drawDeleteRange, drawPut } from "./requests/draw-write.ts";
+import { StoreState } from "./requests/store-state.ts";
 import type { StorePair } from "./stores/store-pair.ts";
 import type { WireRequest } from "./stores/wire-method.ts";
 import { drawWatch } from "./watches/draw-watch.ts";
@@ -54,13 +55,13 @@ class WatchComparer {
   readonly #random: Random;
   readonly #all: WatchRecorder;
   readonly #streams: WatchPair[];
-  #state: StoreState;
+  readonly #state: StoreState;
   #watches = 0;
 
   constructor(pair: StorePair, seed: number) {
     this.#pair = pair;
     this.#random = new SeededRandom(seed);
-    this.#state = { revision: 1, compacted: 0, nodes: pair.nodes };
+    this.#state = new StoreState(pair.nodes);
     this.#all = new WatchRecorder(pair.etcd.stream("Watch", "Watch", 0));
     this.#all.ask({ create_request: EVERYTHING });
     this.#streams = Array.from({ length: STREAMS }, () => this.#openStream());
@@ -124,8 +125,8 @@ class WatchComparer {
     const { revision, compacted } = this.#state;
     const to = compacted + 1 + below(this.#random, Math.max(1, revision - compacted));
     if (to > Math.min(revision, ...this.#streams.map(({ compactable }) => compactable))) return;
+    if (!this.#state.mayCompact(to)) return;
     await this.#callBoth({ method: "Compact", request: { revision: String(to) } });
-    this.#state = { ...this.#state, compacted: to };
   }
 
   async #progress(stream: WatchPair): Promise<void> {
@@ -166,10 +167,6 @@ class WatchComparer {
     const compared = [comparable(etcd, asked), comparable(holdfast, asked)] as const;
     if (!isDeepStrictEqual(...compared) && excuseOf({ asked, etcd, holdfast }) === undefined)
       throw new WatchesDifferError(JSON.stringify(plainOf(asked.request)), ...compared);
-    const response = plainOf(etcd.response);
-    if (isFields(response) && isFields(response["header"])) {
-      const revision = Number(response["header"]["revision"]);
-      this.#state = { ...this.#state, revision: Math.max(this.#state.revision, revision) };
-    }
+    this.#state.record(asked, etcd);
   }
 }

@@ -95,6 +95,12 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     why: "Bug of etcd. Not compared.",
   },
   {
+    where: "Reads after some compactions",
+    etcd: "the process ends",
+    holdfast: "answers",
+    why: "Bug of etcd. Not compared.",
+  },
+  {
     where: "A transaction that writes, and reads at a compacted revision, on several members",
     etcd: "some members refuse it and others apply it, so they differ from then on",
     holdfast: "all members refuse it",

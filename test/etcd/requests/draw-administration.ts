@@ -1,6 +1,7 @@
 import { below, type Random } from "@holdfast/base";
 import type { WireRequest } from "../stores/wire-method.ts";
-import { drawRevision, pick, type StoreState } from "./draw-fields.ts";
+import { drawRevision, pick } from "./draw-fields.ts";
+import type { StoreState } from "./store-state.ts";
 
 const UNKNOWN_MEMBERS = ["0", "1", "12345", "18446744073709551615"];
 const INVALID_PEER_URLS: readonly (readonly string[])[] = [

@@ -1,13 +1,5 @@
 import { below, type Random } from "@holdfast/base";
-
-/** What the generators of requests know about the state of both stores, from etcd's responses. */
-export interface StoreState {
-  /** The current revision of the store. */
-  readonly revision: number;
-  /** The compact revision; 0 before the first compaction. */
-  readonly compacted: number;
-  readonly nodes: number;
-}
+import type { StoreState } from "./store-state.ts";
 
 const MAX_INT64 = "9223372036854775807";
 const MIN_INT64 = "-9223372036854775808";

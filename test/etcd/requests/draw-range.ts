@@ -1,12 +1,6 @@
 import { below, type Random } from "@holdfast/base";
-import {
-  chance,
-  drawKey,
-  drawRangeEnd,
-  drawRevision,
-  pick,
-  type StoreState,
-} from "./draw-fields.ts";
+import { chance, drawKey, drawRangeEnd, drawRevision, pick } from "./draw-fields.ts";
+import type { StoreState } from "./store-state.ts";
 
 const ORDERS = [0, 1, 2];
 const TARGETS = [0, 1, 2, 3, 4];

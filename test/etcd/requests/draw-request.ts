@@ -1,10 +1,11 @@
 import { below, type Random } from "@holdfast/base";
 import type { WireRequest } from "../stores/wire-method.ts";
 import { drawAdministration } from "./draw-administration.ts";
-import { chance, drawLease, drawRevision, pick, type StoreState } from "./draw-fields.ts";
+import { chance, drawLease, drawRevision, pick } from "./draw-fields.ts";
 import { drawRange } from "./draw-range.ts";
 import { drawTxn } from "./draw-txn.ts";
 import { drawDeleteRange, drawPut } from "./draw-write.ts";
+import type { StoreState } from "./store-state.ts";
 
 /** Returns a random request. */
 export function drawRequest(random: Random, state: StoreState): WireRequest {
@@ -22,12 +23,11 @@ export function drawRequest(random: Random, state: StoreState): WireRequest {
 function drawCompaction(random: Random, state: StoreState): Readonly<Record<string, unknown>> {
   const { revision, compacted } = state;
   const ahead = Math.floor((revision - compacted) / 2);
-  return {
-    revision: chance(random, 60)
-      ? String(compacted + below(random, Math.max(1, ahead)))
-      : drawRevision(random, state, 5),
-    physical: chance(random, 30),
-  };
+  const to = chance(random, 60)
+    ? String(compacted + below(random, Math.max(1, ahead)))
+    : drawRevision(random, state, 5);
+  if (!state.mayCompact(Number(to))) return drawCompaction(random, state);
+  return { revision: to, physical: chance(random, 30) };
 }
 
 /** Long enough that no lease expires during the comparison. The last two exceed etcd's limit. */

@@ -7,10 +7,10 @@ import {
   drawRevision,
   drawValue,
   pick,
-  type StoreState,
 } from "./draw-fields.ts";
 import { drawRange } from "./draw-range.ts";
 import { drawDeleteRange, drawPut } from "./draw-write.ts";
+import type { StoreState } from "./store-state.ts";
 
 type Draft = Readonly<Record<string, unknown>>;
 

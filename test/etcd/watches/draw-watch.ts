@@ -1,5 +1,6 @@
 import { below, type Random } from "@holdfast/base";
-import { chance, drawKey, drawRangeEnd, pick, type StoreState } from "../requests/draw-fields.ts";
+import { chance, drawKey, drawRangeEnd, pick } from "../requests/draw-fields.ts";
+import type { StoreState } from "../requests/store-state.ts";
 
 /** A request for a watch. */
 export interface WatchDraft {
