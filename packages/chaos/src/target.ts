@@ -46,5 +46,5 @@ export async function untilCaughtUp(
 export async function toleranceOf({ endpoints }: Target): Promise<Tolerance> {
   using admin = connectAdmin(endpoints);
   const members = await admin.members({ timeoutMs: MEMBERS_MS });
-  return faultTolerance(toleranceMembers(members, ({ isConnected }) => isConnected === true));
+  return faultTolerance(toleranceMembers(members, ({ isConnected }) => isConnected));
 }

@@ -30,7 +30,7 @@ export function memberTable(
  */
 export function roleOf(member: ClusterMember, members: readonly ClusterMember[]): string {
   const { isStarted, isConnected, isLearner, isReadReplica, becomesVoter, replaces } = member;
-  const disconnected = isConnected === false ? ", disconnected" : "";
+  const disconnected = isConnected ? "" : ", disconnected";
   const waiting = isStarted ? disconnected : ", its node has not joined yet";
   if (isLearner) return `${isReadReplica === true ? "read replica" : "standby"}${waiting}`;
   if (!becomesVoter)

@@ -190,8 +190,7 @@ function membersSeen(
 function membersKnown(known: KnownMembers, answering: readonly NodeUp[]): readonly SeenMember[] {
   const members = toleranceMembers(
     known.members,
-    ({ id, isConnected }) =>
-      isConnected === true || answering.some(({ memberId }) => memberId === id),
+    ({ id, isConnected }) => isConnected || answering.some(({ memberId }) => memberId === id),
   ).map((member, at) => ({ id: known.members[at]?.id ?? 0, member }));
   if (!known.isConfirmed) return members;
   // A quorum has confirmed the list, so it works, even if the responding node has no connection to it.

@@ -28,18 +28,15 @@ export interface ClusterMember {
   readonly becomesVoter: boolean;
   /** Set if a node joined again with a new data directory: the id of its old member, which this one will replace. */
   readonly replaces: number | undefined;
-  /**
-   * Whether the replying node is connected to the member's node; `undefined` if the replying node
-   * is too old to say.
-   */
-  readonly isConnected: boolean | undefined;
+  /** Whether the replying node is connected to the member's node. */
+  readonly isConnected: boolean;
   /** The member's zone in the cluster file, or empty. */
   readonly zone: string;
   /** Whether it must never vote. False if the replying node was never connected to it. */
   readonly isReadReplica?: boolean | undefined;
   /** Set during a joint change if the member votes in only one half: with the new or the old voters. */
   readonly jointHalf?: "new" | "old" | undefined;
-  /** The addresses as URLs; empty without an address. `undefined` if the replying node is too old to say. */
+  /** The addresses as URLs; `undefined` without an address. */
   readonly peerUrl?: string | undefined;
   readonly clientUrl?: string | undefined;
 }

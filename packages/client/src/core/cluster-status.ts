@@ -32,9 +32,9 @@ export interface NodeDescription {
   readonly commit: string;
   /** Why an alarm makes the cluster refuse puts; empty if it does not. */
   readonly putsRefusedReason: string;
-  /** What the node refuses (docs/reference/diagnostics.md#degradation-level). Always 0 from nodes that do not report it. */
+  /** What the node refuses (docs/reference/diagnostics.md#degradation-level). */
   readonly degradationLevel: number;
-  /** Differs after each start of the node's process; empty if the node is too old to report it. */
+  /** Differs after each start of the node's process. */
   readonly bootId: string;
   /** What an operator should do something about soon, such as a certificate that expires. */
   readonly warnings: readonly string[];

@@ -203,10 +203,10 @@ export class Holdfast extends Namespace implements AsyncDisposable {
   }
 
   /**
-   * Closes the connection, ends all watches and mirrors, and gives up all locks and leaderships after their `lost` signals. Other
-   * leases expire. Open and later calls fail with `CLOSED`. Resolves when the node has ended the session, after a
-   * second at most. A lock that no node has released by then ends with its lease. Also closes the clients from
-   * {@link keyspace}.
+   * Closes the connection, ends all watches and mirrors, and gives up all locks and leaderships after their `lost`
+   * signals. Other leases expire. Open and later calls fail with `CLOSED`. Resolves when the node has ended the
+   * session, after a second at most. A lock that no node has released by then ends with its lease. Also closes the
+   * clients from {@link keyspace}.
    */
   async close(): Promise<void> {
     if (!this.#session.isClosed) this.#leaveParent?.();

@@ -14,7 +14,7 @@ export interface Resilience {
   readonly nodes: readonly NodeResilience[];
   /**
    * What the connected node refuses: 0 nothing, 1 background calls, 2 calls, 3 writes, 4 everything except serializable reads.
-   * `undefined` without a connection. Always 0 if the node does not report it.
+   * `undefined` without a connection.
    */
   readonly degradationLevel: number | undefined;
 }

@@ -83,8 +83,8 @@ interface Attempt {
  *
  * - The first round over all addresses has no pauses. Each further round has longer ones.
  * - A reply, or a stream that lasted {@link STEADY_MS}, resets the pauses.
- * - The home node is the leader, because every other node forwards writes to it. If the nodes are too
- *   old to name the leader, it is the first node of the client. A client returns to it later.
+ * - The home node is the leader, because every other node forwards writes to it. Until a node names
+ *   the leader, it is the first node of the client. A client returns to it later.
  * - A node of another cluster gets no request.
  * - If every address refuses with an error that is not retryable, and no reply came in between, all
  *   calls fail, because a retry would fail too.

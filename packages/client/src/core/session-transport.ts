@@ -50,11 +50,11 @@ export interface StartedReply {
   readonly inFlightMax?: number;
   /** Client addresses of the members, `host:port`. */
   readonly endpoints: readonly string[];
-  /** The zone of each endpoint, or empty text. Nodes of older versions send none. */
+  /** The zone of each endpoint, or empty text. */
   readonly zones: readonly string[];
-  /** The endpoint of the latest leader; empty if the node has known none or has an older version. */
+  /** The endpoint of the latest leader; empty if the node has known none. */
   readonly leaderEndpoint: string;
-  /** What the node refuses (docs/reference/diagnostics.md#degradation-level). Always 0 from nodes that do not report it. */
+  /** What the node refuses (docs/reference/diagnostics.md#degradation-level). */
   readonly degradationLevel: number;
 }
 

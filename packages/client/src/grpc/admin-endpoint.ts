@@ -231,7 +231,7 @@ function memberOf(wire: WireAdminMemberRead): ClusterMember {
     isLearner: wire.learner,
     becomesVoter: wire.promoting,
     replaces: wire.replaces === "0" ? undefined : Number(wire.replaces),
-    isConnected: wire.connection === "UNKNOWN" ? undefined : wire.connection === "CONNECTED",
+    isConnected: wire.connection === "CONNECTED",
     zone: wire.zone,
     isReadReplica: wire.read_replica,
     jointHalf: JOINT_HALVES[wire.joint_half],
