@@ -50,7 +50,8 @@ export async function createMissing(
     }
     await write(file, await issueCertificate(await read(ca), { ...request, notAfter }));
   };
-  const hostsOf = (port: "client" | "peer") => hostsIn(nodes.map((node) => node[port]).join(","));
+  const hostsOf = (port: "client" | "peer") =>
+    withLocalHosts(nodes.flatMap((node) => hostsIn(node[port])));
 
   if (tls.client !== undefined) {
     const caFile = clientCaFile(tls.client);
@@ -74,8 +75,7 @@ export function unfitCertificates({ nodes, tls }: ClusterConfig): readonly strin
     }
     const names = readCertificate(certFile).toLegacyObject();
     const lacking = nodes
-      .flatMap((node) => endpointsOf(node[port]))
-      .flatMap((one) => ("host" in one ? one.host : []))
+      .flatMap((node) => hostsIn(node[port]))
       .find((host) => checkServerIdentity(host, names) !== undefined);
     return lacking === undefined ? [] : `${certFile} lacks the host ${lacking}: ${replace}`;
   });
@@ -101,12 +101,19 @@ export async function createUntrusted(
   const authority = await createAuthority({ name: "untrusted CA", notAfter });
   await save(
     file,
-    await issueCertificate(authority, { name: "node", hosts: hostsIn(endpoints), notAfter }),
+    await issueCertificate(authority, {
+      name: "node",
+      hosts: withLocalHosts(hostsIn(endpoints)),
+      notAfter,
+    }),
   );
 }
 
 function hostsIn(endpoints: string): readonly string[] {
-  const hosts = endpointsOf(endpoints).flatMap((one) => ("host" in one ? one.host : []));
+  return endpointsOf(endpoints).flatMap((one) => ("host" in one ? one.host : []));
+}
+
+function withLocalHosts(hosts: readonly string[]): readonly string[] {
   return [...new Set([...LOCAL_HOSTS, ...hosts])];
 }
 

@@ -381,3 +381,16 @@ test.each<[KeyspaceDescription["health"], RegExp]>([
 
   expect(verdict).toMatchObject({ sentence: expect.stringMatching(says), acceptsWrites: true });
 });
+
+test("the verdict names the keyspace with the worst health, and counts the other impaired ones", () => {
+  const keyspaces = Object.entries({ a: "degraded", b: "healthy", c: "unavailable" }).map(
+    ([name, health]) => ({ name, health }) as KeyspaceDescription,
+  );
+
+  const { sentence } = clusterVerdict({
+    nodes: [up(1), up(2), up(3)],
+    placement: { keyspaces, drainedNodes: [] },
+  });
+
+  expect(sentence).toMatch(/; the keyspace c is unavailable; the table shows 1 more$/);
+});
