@@ -44,7 +44,7 @@ test("a leader that is paused for 5 s is replaced, and returns no outdated value
   );
   const late = readRepeatedly(old, history, () => acknowledged);
 
-  cluster().resume(old);
+  await cluster().resume(old);
   await eventually(
     writeUntil(() => late.answers.length + early.answers.length >= 200),
     { within: 10_000, what: "200 linearizable reads through the resumed node" },

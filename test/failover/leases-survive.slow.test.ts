@@ -80,7 +80,7 @@ test("a lease that is renewed survives a paused leader that continues later", as
 
   cluster().pause(leader);
   const whileStopped = await isHeldFor(kept, 1.5 * TTL_MS);
-  cluster().resume(leader);
+  await cluster().resume(leader);
   const afterwards = await isHeldFor(kept, TTL_MS);
 
   expect({ whileStopped, afterwards, lostAt: kept.lostAt }).toEqual({
@@ -101,7 +101,7 @@ test("a lease survives if all nodes are paused for longer than its time to live"
   for (const node of cluster().nodes) cluster().pause(node);
   const pausedAt = performance.now();
   await eventually(async () => performance.now() - pausedAt >= 1.5 * TTL_MS, { within: 10_000 });
-  for (const node of cluster().nodes) cluster().resume(node);
+  for (const node of cluster().nodes) await cluster().resume(node);
   const isHeld = await isHeldFor(kept, 1.5 * TTL_MS);
 
   expect({ isHeld, lostAt: kept.lostAt }).toEqual({ isHeld: true, lostAt: undefined });

@@ -38,6 +38,18 @@ test("a partition holds through a restart, heal ends it and a pause, and stop le
   expect(existsSync(cluster.directory)).toBe(false);
 });
 
+test("a node that was paused while the partition changed follows the new partition", async () => {
+  await using cluster = await startCluster({ nodes: 3 });
+  await cluster.partition("n1");
+  cluster.pause("n1");
+  await cluster.partition("n2");
+
+  await cluster.resume("n1");
+
+  await using store = await cluster.connect({ callTimeoutMs: 30_000 });
+  expect(await store.put("a", "1")).toMatchObject({ revision: 2 });
+});
+
 test("kill -9 of the test leaves no file and no process, not even a paused one", async () => {
   await using program = startProgram(`import { startCluster } from "holdfast/testing";
     const cluster = await startCluster({ nodes: 1 });

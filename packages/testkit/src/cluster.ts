@@ -113,6 +113,8 @@ export class Cluster implements AsyncDisposable {
   readonly #hosts: readonly NodeHost[];
   /** The ids in each group of a partition; empty without one. */
   #groups: readonly (readonly string[])[] = [];
+  /** The nodes that were paused when the links were set last. */
+  #withOldLinks: ReadonlySet<NodeProcess> = new Set();
   #cleaner: Cleaner | undefined;
   #config: ClusterConfig;
   #nodes: readonly NodeProcess[];
@@ -179,8 +181,11 @@ export class Cluster implements AsyncDisposable {
     this.node(node).pause();
   }
 
-  resume(node: NodeOrId): void {
-    this.node(node).resume();
+  /** Lets a paused node continue. Resolves when the current partition applies to it. */
+  async resume(node: NodeOrId): Promise<void> {
+    const resumed = this.node(node);
+    resumed.resume();
+    if (this.#withOldLinks.has(resumed)) await this.#setLinks();
   }
 
   /** Kills a node if it runs, starts it with its files, and waits until it responds. Then a partition applies to it again. */
@@ -228,6 +233,7 @@ export class Cluster implements AsyncDisposable {
 
   /** Both ends block each link, so that a partition also holds for a node that is paused or restarts. */
   async #setLinks(): Promise<void> {
+    this.#withOldLinks = new Set(this.nodes.filter((node) => node.isPaused));
     const blocked = { send: { blocked: true }, receive: { blocked: true } };
     await Promise.all(
       this.#awake.map((node) => {
