@@ -6,6 +6,7 @@ import { holdfastDriver } from "@holdfast/client/unstorage";
 import {
   type Cluster,
   eventually,
+  freePorts,
   startCluster,
   type TemporaryDirectory,
   temporaryDirectory,
@@ -271,4 +272,16 @@ test("embedded members use a keyspace on other nodes, and run replicas", LONG, a
   for (const node of ["n1", "n2"]) await plain.keyspaces.drain(node, { undo: true });
   await plain.keyspaces.create("inside", { replicas: 5 });
   expect(await chosen.keyspace("inside").put("first", "")).toMatchObject({ revision: 2 });
+});
+
+test("the port of one keyspace refuses a client of another without a timeout", LONG, async () => {
+  await using single = await startCluster({ nodes: 1, start: [] });
+  const [port = 0] = await freePorts(1);
+  await single.configure((node) => ({ ...node, keyspacePorts: { shop: port } }));
+  await single.start();
+
+  await expect(connect(`127.0.0.1:${port}`, { keyspace: "blog" })).rejects.toMatchObject({
+    code: "INVALID_KEYSPACE",
+    message: expect.stringContaining('chooses "shop"'),
+  });
 });

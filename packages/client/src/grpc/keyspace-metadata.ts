@@ -17,8 +17,10 @@ export function choosing(keyspace: string | undefined): Interceptor[] {
   ];
 }
 
-/** Returns the error for a call whose keyspace does not exist; `undefined` for other failures. */
+/** Returns the error for a call whose keyspace does not exist or is not that of its port; otherwise `undefined`. */
 export function keyspaceError(error: ServiceError | undefined): RequestError | undefined {
-  if (error?.metadata?.get("holdfast-code")[0] !== "KEYSPACE_NOT_FOUND") return undefined;
-  return new RequestError({ ...refused("KEYSPACE_NOT_FOUND", error.details), cause: error });
+  if (error === undefined) return undefined;
+  const code = error.metadata?.get("holdfast-code")[0];
+  if (code !== "KEYSPACE_NOT_FOUND" && code !== "INVALID_KEYSPACE") return undefined;
+  return new RequestError({ ...refused(code, error.details), cause: error });
 }
