@@ -1,4 +1,4 @@
-import { symlink, writeFile } from "node:fs/promises";
+import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Holdfast, RequestError } from "@holdfast/client";
 import { temporaryDirectory } from "@holdfast/testkit";
@@ -130,12 +130,15 @@ test("a directory is refused while it is open, under any path and to any process
 
 const FILE = join(directory.path, "file");
 await writeFile(FILE, "");
+const PROJECT = join(directory.path, "project");
+await mkdir(join(PROJECT, "store/modules"), { recursive: true });
 
 test.for<[object, string]>([
   [{ path: "x" }, 'unknown field "path"'],
   [{ data: "" }, "must be text that is not empty"],
   [{ data: undefined }, "data is undefined"],
   [{ data: FILE }, FILE],
+  [{ data: PROJECT }, "store contains other files"],
   [{ listen: 2379 }, "must be host:port"],
   [{ logger: {} }, "must be a logger of pino"],
   [{ node: "n1" }, "node needs config"],

@@ -4,8 +4,8 @@ export {
   makeDirectory,
   RESTORING,
   storedIdentity,
-  WrongDirectoryError,
 } from "./directory/data-directory.ts";
+export { WrongDirectoryError } from "./directory/directory-format.ts";
 export { DirectoryInUseError, lockDirectory } from "./directory/directory-lock.ts";
 export { NodeDisk, type NodeDiskParts } from "./directory/node-disk.ts";
 export { replaceDamagedStore } from "./directory/replace-damaged-store.ts";

@@ -5,7 +5,6 @@ import {
   codeOf,
   DamagedStoreError,
   damageIn,
-  HoldfastError,
   type Random,
   type StoreId,
 } from "@holdfast/base";
@@ -13,7 +12,11 @@ import type { Engine } from "../engine.ts";
 import { explainIfUnusable, FilesUnusableError } from "../files/files-unusable.ts";
 import { nodeFiles } from "../files/node-files.ts";
 import { spaceLimitOf } from "../storage-errors.ts";
-import { checkDirectoryFormat, markDirectoryFormat } from "./directory-format.ts";
+import {
+  checkDirectoryFormat,
+  markDirectoryFormat,
+  WrongDirectoryError,
+} from "./directory-format.ts";
 import { lockDirectory, PID_FILE } from "./directory-lock.ts";
 import { DAMAGED, finishReplacing } from "./replace-damaged-store.ts";
 import type { NodePlace } from "./store-identity.ts";
@@ -24,12 +27,6 @@ import {
   type StoreIdentity,
   writeIdentity,
 } from "./store-identity.ts";
-
-/** The directory belongs to another node or cluster, or this version cannot read its identity. */
-export class WrongDirectoryError extends HoldfastError {
-  readonly code = "WRONG_DIRECTORY";
-  readonly outcome = "not-applied";
-}
 
 /** The log of a member is missing, and with it the votes and entries that the member has acknowledged. */
 export class LogLostError extends DamagedStoreError {

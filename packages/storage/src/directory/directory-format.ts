@@ -8,6 +8,15 @@ import { nodeFiles } from "../files/node-files.ts";
 const FORMAT_FILE = "format-1";
 const STORE_PARTS = /^(store|wal|damaged|state\.\d+)$/;
 
+/** LevelDB or the log wrote such a file. */
+const STORE_FILE = /^CURRENT$|\.wal$/;
+
+/** The directory belongs to another node, cluster or program, or this version cannot read its identity. */
+export class WrongDirectoryError extends HoldfastError {
+  readonly code = "WRONG_DIRECTORY";
+  readonly outcome = "not-applied";
+}
+
 /** etcd wrote the directory. */
 class EtcdDirectoryError extends HoldfastError {
   readonly code = "ETCD_DIRECTORY";
@@ -15,9 +24,10 @@ class EtcdDirectoryError extends HoldfastError {
 }
 
 /**
- * Refuses a data directory of etcd or of an earlier build. It only lists names, because LevelDB changes the files that it opens.
+ * Refuses a data directory of etcd, of an earlier build or of another program. It only lists names, because LevelDB
+ * changes the files that it opens.
  *
- * @throws EtcdDirectoryError, EarlierBuildError
+ * @throws EtcdDirectoryError, EarlierBuildError, WrongDirectoryError
  */
 export async function checkDirectoryFormat(path: string): Promise<void> {
   const names = await namesIn(path);
@@ -29,14 +39,22 @@ export async function checkDirectoryFormat(path: string): Promise<void> {
     );
   }
   if (names.includes(FORMAT_FILE)) return;
+  let foreign: string | undefined;
   for (const part of names.filter((name) => STORE_PARTS.test(name))) {
+    const files = await namesIn(join(path, part));
+    if (files.some((name) => STORE_FILE.test(name))) {
+      throw new EarlierBuildError(
+        `the directory ${path} has no file ${FORMAT_FILE}, so it`,
+        "run its cluster with that build",
+      );
+    }
     // An operator may have prepared the directory as a mount point.
-    if ((await namesIn(join(path, part))).every((name) => name === "lost+found")) continue;
-    throw new EarlierBuildError(
-      `the directory ${path} has no file ${FORMAT_FILE}, so it`,
-      "run its cluster with that build",
-    );
+    if (files.some((name) => name !== "lost+found")) foreign = join(path, part);
   }
+  if (foreign !== undefined)
+    throw new WrongDirectoryError(
+      `${foreign} contains other files: give the node a directory of its own`,
+    );
 }
 
 /** Marks a directory durably as one of this build. Call this before the directory gets a store. */
