@@ -1,11 +1,15 @@
 import { once } from "node:events";
-import { rm } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { AdminEndpoint } from "@holdfast/client";
 import { freePorts, temporaryDirectory } from "@holdfast/testkit";
 import { connect, open } from "holdfast";
 import { expect, test } from "vitest";
 import { writeClusterFile } from "../cli/cluster-file.ts";
 import { etcdctl } from "../etcd/etcd-tools.ts";
 import { requireTool } from "../support/require-tool.ts";
+import { holdfast, RunningCommand } from "../support/run-command.ts";
 import { runProgram, startProgram } from "./run-program.ts";
 
 /** Prints what an open store has changed in its process. V8's tag depends on its flags. */
@@ -92,6 +96,44 @@ test("with a port, etcdctl and the console work, and only other clients must log
   await expect(connect(listen)).rejects.toMatchObject({ code: "NOT_AUTHENTICATED" });
   await store.put("a", "2");
   expect((await watch.next()).value?.entry?.text()).toBe("2");
+});
+
+test("a store without a cluster file refuses a new member, and its snapshot restores it", async () => {
+  await using directory = await temporaryDirectory();
+  const listen = `127.0.0.1:${await freePorts(1)}`;
+  const run = (line: string) =>
+    holdfast(line.split(" "), { cwd: directory.path, env: { HOLDFAST_ENDPOINTS: listen } });
+  await using store = await open({ listen });
+  await store.put("a", "1");
+  using admin = new AdminEndpoint(listen);
+
+  const member = { name: "n2", peerAddress: "127.0.0.1:1", clientAddress: "", learner: false };
+  await expect(admin.change({ kind: "add", ...member }, { timeoutMs: 10_000 })).rejects.toThrow(
+    "a store without a cluster file",
+  );
+
+  await writeFile(
+    join(directory.path, "restore.yaml"),
+    'cluster: embedded\nnodes: [{ id: n1, client: "127.0.0.1:2379", peer: "127.0.0.1:2380", data: ./restored }]',
+  );
+  await run("snapshot save state.snap");
+  await run("snapshot restore state.snap --config restore.yaml");
+  await using restored = await open({ data: join(directory.path, "restored") });
+  expect((await restored.get("a"))?.text()).toBe("1");
+});
+
+test("the single-job example ends when an operator stops its member, so that its supervisor can start it again", async () => {
+  await using directory = await temporaryDirectory();
+  const { path, config } = await writeClusterFile(directory.path, { nodes: 1 });
+  const program = fileURLToPath(new URL("../../examples/single-job/app.mjs", import.meta.url));
+  await using app = new RunningCommand([path, "n1"], { program });
+  await app.prints(/runs the job/, { within: 60_000 });
+  using admin = new AdminEndpoint(config.nodes[0]?.client ?? "");
+
+  await admin.stopNode({ force: true, timeoutMs: 10_000 });
+
+  expect(await app.exited).toBe(1);
+  expect(app.stderr).toContain("an operator stopped it");
 });
 
 test("a failure of the disk arrives as an event and as errors", async () => {

@@ -8,7 +8,7 @@ export { LeaderMonitor } from "./leader-monitor.ts";
 export { isCritical } from "./membership/critical-node.ts";
 export { forceNewCluster } from "./membership/force-new-cluster.ts";
 export type { MembershipRequest } from "./membership/leader-request.ts";
-export { isReserved, majority } from "./membership/plan-change.ts";
+export { isReserved, majority, NO_PEER_ADDRESS } from "./membership/plan-change.ts";
 export { rebuildMajority } from "./membership/rebuild-majority.ts";
 export { REMOVED_REASON } from "./membership/removal.ts";
 export { PeerRequests } from "./peers/peer-requests.ts";

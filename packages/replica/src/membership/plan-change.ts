@@ -10,6 +10,9 @@ export const MEMBERS_MAX = 31;
 /** The maximum number of learners: three standbys, and one new voter. The leader sends the whole log to each. */
 export const LEARNERS_MAX = 4;
 
+/** The peer address of a member that has no peer port. Nothing can listen on port 0. */
+export const NO_PEER_ADDRESS = "localhost:0";
+
 /** The store id in the profile of a member that was added and has not joined yet (decision 8). */
 export const RESERVED_STORE: StoreId = "0".repeat(32) as StoreId;
 
@@ -110,6 +113,11 @@ function planAdd(
   view: ClusterView,
 ): PlannedChange {
   const { name, peerAddress, clientAddress, learner, replaces } = request;
+  if (current.profiles.some((profile) => profile.peerAddress === NO_PEER_ADDRESS)) {
+    const message =
+      "a store without a cluster file has no peer port, so it cannot get more members: restore its snapshot into a cluster";
+    throw new MembershipRefusedError("TOO_MANY_MEMBERS", message);
+  }
   refuseTaken(current, undefined, request);
   if (current.profiles.length >= MEMBERS_MAX) {
     const message = `a cluster has at most ${MEMBERS_MAX} members`;

@@ -15,7 +15,7 @@ import {
   HEALING_DEFAULT,
 } from "@holdfast/config/defaults";
 import { DEFAULT_OPERATION_LIMITS } from "@holdfast/protocol/commands";
-import { Replica } from "@holdfast/replica";
+import { NO_PEER_ADDRESS, Replica } from "@holdfast/replica";
 import {
   Headers,
   MaintenanceService,
@@ -52,8 +52,6 @@ export type LocalServices = Pick<
 /** The client address of a node without a port. */
 export const NO_ADDRESS = "embedded";
 const NAME = "n1";
-/** Nothing can listen on port 0. */
-const PEER_ADDRESS = "localhost:0";
 /** The time for the calls in flight on the port during a stop, in ms. */
 const DRAIN_MS = 500;
 
@@ -100,7 +98,7 @@ export class LoneNode {
 
   private constructor(storage: LoneStorage, context: LoneContext, clientAddress: string) {
     const { storeId, disk, space } = storage;
-    const self = { name: NAME, peerAddress: PEER_ADDRESS, clientAddress, storeId };
+    const self = { name: NAME, peerAddress: NO_PEER_ADDRESS, clientAddress, storeId };
     const openEngine = (directory: string) => disk.openEngine(directory);
     this.#context = context;
     this.#storage = storage;
@@ -162,7 +160,7 @@ export class LoneNode {
     const layout = rowLayout(FIRST_GROUP);
     const ports = { ...this.#context, eventLoop: this.#eventLoop, replica, layout };
     const peer = {
-      address: PEER_ADDRESS,
+      address: NO_PEER_ADDRESS,
       identity: () => replica.identity(),
       events: replica.events,
     };
