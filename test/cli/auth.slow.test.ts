@@ -41,6 +41,21 @@ test("the command needs a user with the permission", async () => {
   expect((await as("root", "user", "list")).stdout).toBe("alice\nroot\n");
 });
 
+test.for([
+  ["", "status"],
+  ["bob", "tolerance"],
+  ["", "doctor"],
+] as const)(
+  "with the user '%s', %s does not report working nodes as down",
+  async ([user, command]) => {
+    expect(await as(user, command)).toMatchObject({
+      code: 1,
+      stdout: "",
+      stderr: expect.stringContaining("error NOT_AUTHENTICATED"),
+    });
+  },
+);
+
 test("an SDK client continues on other nodes when the node where it logged in dies", async () => {
   const { endpoints, nodes } = cluster();
   const options = { user: "alice", password: "alice-password" };

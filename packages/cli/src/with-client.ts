@@ -81,7 +81,8 @@ export async function keyspacesAt(
   return connectKeyspaces(endpoints, timeoutMs);
 }
 
-/** Call this before you report a node as down. @throws the failure if it says that the chosen keyspace does not exist */
+/** Call this before you report a node as down. @throws the failure if it says that the node does not serve the chosen keyspace */
 export function throwIfKeyspaceMissing(failure: unknown): undefined {
-  if (failure instanceof HoldfastError && failure.code === "KEYSPACE_NOT_FOUND") throw failure;
+  if (!(failure instanceof HoldfastError)) return;
+  if (failure.code === "KEYSPACE_NOT_FOUND" || failure.code === "INVALID_KEYSPACE") throw failure;
 }

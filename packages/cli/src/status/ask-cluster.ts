@@ -1,3 +1,4 @@
+import { codeOf } from "@holdfast/base";
 import type { EndpointStatus } from "@holdfast/client";
 import { keyspacesAt, throwIfKeyspaceMissing } from "../with-client.ts";
 import type { ClusterView, KnownMembers } from "./cluster-verdict.ts";
@@ -6,7 +7,11 @@ import { membersBehind } from "./members-behind.ts";
 /** The longest timeout of a request for the list of the members, in ms. */
 const LIST_MS = 1000;
 
-/** Requests the state of all members, of which `endpoints` are some. */
+/**
+ * Requests the state of all members, of which `endpoints` are some.
+ *
+ * @throws RequestError `NOT_AUTHENTICATED` if the nodes that respond refuse the user
+ */
 export async function askCluster(
   endpoints: readonly string[],
   timeoutMs: number,
@@ -37,9 +42,14 @@ async function askAll(
   endpoints: readonly string[],
   timeoutMs: number,
 ): Promise<Pick<ClusterView, "nodes" | "known">> {
-  const given = await Promise.all(endpoints.map((endpoint) => ask(endpoint, timeoutMs)));
+  const answers = await Promise.all(endpoints.map((endpoint) => askNode(endpoint, timeoutMs)));
+  const given = answers.map(({ status }) => status);
   const up = given.filter((node) => node.kind === "up");
-  if (up.length === 0) return { nodes: given, known: undefined };
+  if (up.length === 0) {
+    const refusal = answers.find(({ failure }) => codeOf(failure) === "NOT_AUTHENTICATED");
+    if (refusal !== undefined) throw refusal.failure;
+    return { nodes: given, known: undefined };
+  }
   const known = await knownMembers(
     up.map(({ endpoint }) => endpoint),
     timeoutMs,
@@ -94,13 +104,25 @@ async function knownMembers(
 
 /** Requests the status and the description of one node. */
 export async function ask(endpoint: string, timeoutMs: number): Promise<EndpointStatus> {
+  return (await askNode(endpoint, timeoutMs)).status;
+}
+
+/** `failure` says why the node sent no description. */
+async function askNode(
+  endpoint: string,
+  timeoutMs: number,
+): Promise<{ readonly status: EndpointStatus; readonly failure: unknown }> {
   const { AdminEndpoint, EtcdEndpoint } = await import("@holdfast/client");
   using node = new EtcdEndpoint(endpoint);
   using admin = new AdminEndpoint(endpoint);
+  let failure: unknown;
   const [status, description] = await Promise.all([
     node.status({ timeoutMs }),
     // Nodes of etcd do not have this method.
-    admin.describe({ timeoutMs }).catch(throwIfKeyspaceMissing),
+    admin.describe({ timeoutMs }).catch((thrown: unknown) => {
+      failure = thrown;
+      return throwIfKeyspaceMissing(thrown);
+    }),
   ]);
-  return status.kind === "up" ? { ...status, description } : status;
+  return { status: status.kind === "up" ? { ...status, description } : status, failure };
 }
