@@ -40,6 +40,7 @@ test("the leader records changes of the membership", async () => {
     return true;
   }, WITHIN);
   expect((await run("events", "--since", "2099-01-01")).stderr).toBe("no events\n");
+  expect((await run("events", "--since", "2")).stderr).toContain("--since expects a duration");
   expect(await run("events", "--since", "soon")).toMatchObject({
     code: 1,
     stderr: expect.stringContaining("--since expects a duration such as 30m"),

@@ -75,8 +75,9 @@ const UNITS_MS: Readonly<Record<string, number>> = {
 function startOf(since: string | undefined, now: number): number {
   if (since === undefined) return 0;
   const [, amount, unit = ""] = /^(\d{1,9})([smhd])$/.exec(since) ?? [];
-  const start =
-    amount === undefined ? Date.parse(since) : now - Number(amount) * (UNITS_MS[unit] ?? 0);
+  // `Date.parse` alone would read "2" as a day in 2001.
+  const date = /^\d{4}-\d\d-\d\d/.test(since) ? Date.parse(since) : Number.NaN;
+  const start = amount === undefined ? date : now - Number(amount) * (UNITS_MS[unit] ?? 0);
   if (!Number.isNaN(start)) return Math.max(0, start);
   throw new UsageError(
     `--since expects a duration such as 30m, 2h or 7d, or a date such as 2026-01-31T12:00Z, found "${since}"`,
