@@ -19,14 +19,20 @@ groups:
           summary: "{{ $labels.instance }} refuses writes."
           next: "`holdfast status` has the reason: a full disk, an alarm or a missing quorum. See docs/guides/recover.md#alarms."
 
+      # A node that is down has its last role. After a week it counts as a voter.
+      - record: holdfast:voter_up
+        expr: >-
+          up{job="holdfast"}
+          unless on (job, instance) last_over_time(etcd_server_is_learner{job="holdfast"}[7d]) == 1
+
       - alert: HoldfastNextFailureStopsWrites
         expr: >-
-          count by (job) (up{job="holdfast"} == 1) <= floor(count by (job) (up{job="holdfast"}) / 2) + 1
-          and count by (job) (up{job="holdfast"} == 0) > 0
+          count by (job) (holdfast:voter_up == 1) <= floor(count by (job) (holdfast:voter_up) / 2) + 1
+          and count by (job) (holdfast:voter_up == 0) > 0
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: So many nodes are down that the cluster loses its quorum if one more fails.
+          summary: So many voters are down that the cluster loses its quorum if one more fails.
           next: "Start or replace the missing nodes now: docs/guides/members.md#replace-a-node."
 
       - alert: HoldfastNodeDown

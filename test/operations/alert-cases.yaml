@@ -122,6 +122,37 @@ tests:
           - { labels: '{alertname="HoldfastNodeDown"}', value: 1 }
           - { labels: '{alertname="HoldfastNextFailureStopsWrites"}', value: 1 }
 
+  - name: one of three voters is down, and two learners do not help
+    interval: 1m
+    input_series:
+      - { series: 'up{job="holdfast", instance="n1"}', values: "0x20" }
+      - { series: 'up{job="holdfast", instance="n2"}', values: "1x20" }
+      - { series: 'up{job="holdfast", instance="n3"}', values: "1x20" }
+      - { series: 'up{job="holdfast", instance="n4"}', values: "1x20" }
+      - { series: 'up{job="holdfast", instance="n5"}', values: "1x20" }
+      - { series: 'etcd_server_is_learner{job="holdfast", instance="n4"}', values: "1x20" }
+      - { series: 'etcd_server_is_learner{job="holdfast", instance="n5"}', values: "1x20" }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{alertname="HoldfastNodeDown"}', value: 1 }
+          - { labels: '{alertname="HoldfastNextFailureStopsWrites"}', value: 1 }
+
+  - name: a learner is down, and all three voters work
+    interval: 1m
+    input_series:
+      - { series: 'up{job="holdfast", instance="n1"}', values: "1x20" }
+      - { series: 'up{job="holdfast", instance="n2"}', values: "1x20" }
+      - { series: 'up{job="holdfast", instance="n3"}', values: "1x20" }
+      - { series: 'up{job="holdfast", instance="n4"}', values: "1 0x20" }
+      - { series: 'etcd_server_is_learner{job="holdfast", instance="n4"}', values: "1 stale" }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{alertname="HoldfastNodeDown"}', value: 1 }
+
   - name: all nodes are down
     interval: 1m
     input_series:
