@@ -1,4 +1,4 @@
-const DECODER = new TextDecoder("utf-8", { fatal: true });
+const DECODER = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 /** Control characters other than tabs and line ends: such bytes are no text for people. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: looks for them
 const CONTROL = /[\0-\x08\x0b\x0c\x0e-\x1f]/;

@@ -50,7 +50,7 @@ export function KeyDetails({ id, close }: { readonly id: string; readonly close:
       ) : (
         <>
           {value !== undefined && <ValueView value={value} />}
-          {isRead && (value === undefined || textOf(value) !== undefined) && (
+          {isRead && (value === undefined || editableText(value) !== undefined) && (
             <p>
               <button type="button" class="quiet edit" onClick={() => setEditing(true)}>
                 {value === undefined ? "Create it" : "Edit"}
@@ -108,6 +108,12 @@ function ChangeText({
 
 function lineOf(value: Uint8Array): string {
   return textOf(value) ?? readableValues(value)[0]?.text ?? "";
+}
+
+/** Returns the text of a value that the editor would save unchanged. A text area removes carriage returns. */
+export function editableText(value: Uint8Array): string | undefined {
+  const text = textOf(value);
+  return text?.includes("\r") ? undefined : text;
 }
 
 function Editor({

@@ -11,6 +11,10 @@ export interface ReadableValue {
 
 const MESSAGE_PACK = new Unpackr({ useRecords: false, int64AsType: "bigint" });
 const BYTES_PER_LINE = 16;
+/** A string, an empty object or array, a punctuation mark, or a number or word. */
+const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[[{]\s*[\]}]|[[\]{},:]|[^\s[\]{},:]+/g;
+/** Deeper levels of JSON get no more indentation. */
+const INDENTS_MAX = 32;
 
 /** Returns the value in all formats that fit it, the most readable first. */
 export function readableValues(value: Uint8Array): readonly ReadableValue[] {
@@ -31,10 +35,28 @@ export function readableValues(value: Uint8Array): readonly ReadableValue[] {
 function jsonOf(text: string): string | undefined {
   if (!/^\s*[[{]/.test(text)) return undefined;
   try {
-    return JSON.stringify(JSON.parse(text), null, 2);
+    JSON.parse(text);
+    return indented(text);
   } catch {
     return undefined;
   }
+}
+
+/** Changes only the white space of valid JSON. Parsing it would round numbers and reorder members. */
+function indented(json: string): string {
+  let depth = 0;
+  const line = (change: number): string => {
+    depth += change;
+    return `\n${"  ".repeat(Math.min(depth, INDENTS_MAX))}`;
+  };
+  const spaced = (token: string): string => {
+    if (token === "{" || token === "[") return token + line(1);
+    if (token === "}" || token === "]") return line(-1) + token;
+    if (token === ",") return token + line(0);
+    if (token === ":") return ": ";
+    return token.startsWith('"') ? token : token.replace(/\s+/, "");
+  };
+  return (json.match(JSON_TOKEN) ?? []).map(spaced).join("");
 }
 
 /** Only maps and arrays: nearly every first byte begins some MessagePack value. */
@@ -49,7 +71,8 @@ function unpackedOf(value: Uint8Array): string | undefined {
 }
 
 function readableMember(_name: string, member: unknown): unknown {
-  if (typeof member === "bigint") return Number(member);
+  if (typeof member === "bigint")
+    return Number.isSafeInteger(Number(member)) ? Number(member) : String(member);
   return member instanceof Uint8Array ? `bytes ${hexOf(member)}` : member;
 }
 

@@ -1,7 +1,7 @@
 import { pack } from "msgpackr";
 import { expect, test } from "vitest";
-import { bytesOf, fromBase64, keyName, prefixRange } from "./bytes.ts";
-import { differenceOf } from "./key-details.tsx";
+import { bytesOf, fromBase64, keyName, prefixRange, textOf } from "./bytes.ts";
+import { differenceOf, editableText } from "./key-details.tsx";
 import { readableValues } from "./value-format.ts";
 
 test.each([
@@ -26,6 +26,18 @@ test("keys that are no text are readable too", () => {
 
 test.each([
   ["JSON", bytesOf('{"a":[1]}'), ["JSON", "text", "bytes"], '{\n  "a": [\n    1\n  ]\n}'],
+  [
+    "JSON that JavaScript would change",
+    bytesOf('{"id": 12345678901234567890,"1":[1.10,{ },"\\",["]}'),
+    ["JSON", "text", "bytes"],
+    '{\n  "id": 12345678901234567890,\n  "1": [\n    1.10,\n    {},\n    "\\",["\n  ]\n}',
+  ],
+  [
+    "a 64-bit number",
+    pack([2n ** 60n + 1n]),
+    ["MessagePack", "bytes"],
+    '[\n  "1152921504606846977"\n]',
+  ],
   ["a word", bytesOf("42"), ["text", "bytes"], "42"],
   ["MessagePack", pack({ a: 1 }), ["MessagePack", "bytes"], '{\n  "a": 1\n}'],
   ["other bytes", Uint8Array.of(0xc1, 0x41), ["bytes"], expect.stringContaining("c1 41")],
@@ -41,4 +53,10 @@ test.each([
   ["aa", "aaa", { before: "aa", removed: "", added: "a", after: "" }],
 ])("%s → %s", (from, to, difference) => {
   expect(differenceOf(from, to)).toEqual(difference);
+});
+
+test("the editor takes only values that it would save unchanged", () => {
+  expect(editableText(bytesOf("\ufeffa\nb"))).toBe("\ufeffa\nb");
+  expect(textOf(bytesOf("a\r\nb"))).toBe("a\r\nb");
+  expect(editableText(bytesOf("a\r\nb"))).toBeUndefined();
 });
