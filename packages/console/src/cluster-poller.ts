@@ -1,5 +1,5 @@
 import type { ClusterState, SeenNode } from "./cluster-state.ts";
-import { bestReport } from "./cluster-state.ts";
+import { bestReport, progressOf } from "./cluster-state.ts";
 import type { LoadSample, NodeReport } from "./node-report.ts";
 import { Observable } from "./observable.ts";
 import { gateway, get, RequestFailure } from "./requests.ts";
@@ -94,13 +94,15 @@ export class ClusterPoller {
     }).catch(() => undefined);
     if (this.#isStopped || !this.#nodes.has(url)) return;
     if (report === undefined) {
-      this.#nodes.set(url, { ...before, isUp: false });
+      this.#nodes.set(url, { ...before, isUp: false, progress: undefined });
       if (before.isUp) this.#noteFailure();
     } else {
       const respondedAt = performance.now();
       const responseMs = respondedAt - began;
       const load = joined(before.load, report.load);
-      this.#nodes.set(url, { ...before, report, isUp: true, respondedAt, responseMs, load });
+      const node = { ...before, report, isUp: true, respondedAt, responseMs, load };
+      const latest = bestReport(cluster.value)?.applied ?? 0;
+      this.#nodes.set(url, { ...node, progress: progressOf(node, latest) });
     }
     this.#publish();
   }

@@ -3,6 +3,7 @@ import {
   type ClusterState,
   leaderOf,
   problemsOf,
+  progressOf,
   roleOf,
   type SeenNode,
   summaryOf,
@@ -180,4 +181,28 @@ test("a node that responds only to this browser does not count", () => {
     "cut off",
   ]);
   expect(problemsOf(cluster)).toMatchObject([{ title: "n3 is cut off" }]);
+});
+
+/** The nodes in `slow` have applied nothing for five seconds, while the others have. */
+function withSlowNodes(...slow: readonly string[]): ClusterState {
+  const nodes = clusterOf({}).nodes.map((node): SeenNode => {
+    const first = { ...node, progress: progressOf(node, 10) };
+    const applied = slow.includes(node.name) ? 9 : 10;
+    const later = { ...first, respondedAt: 5_000, report: { ...REPORT, ...node.report, applied } };
+    return { ...later, progress: progressOf(later, 20) };
+  });
+  return { nodes };
+}
+
+test("a voter that does not catch up cannot take over", () => {
+  expect(summaryOf(withSlowNodes()).state).toBe("good");
+  expect(summaryOf(withSlowNodes("n3"))).toMatchObject({
+    sentence: "Degraded. No other node may fail.",
+    detail: "n1 leads. If it fails, writes stop until it is back.",
+  });
+  expect(problemsOf(withSlowNodes("n3"))).toMatchObject([{ title: "n3 does not catch up" }]);
+});
+
+test("a majority that applies slowly is still a quorum", () => {
+  expect(summaryOf(withSlowNodes("n2", "n3")).sentence).toBe("Degraded. No other node may fail.");
 });

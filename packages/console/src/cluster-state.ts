@@ -25,6 +25,27 @@ export interface SeenNode {
   readonly responseMs: number;
   /** The oldest first. */
   readonly load: readonly LoadSample[];
+  readonly progress?: Progress | undefined;
+}
+
+/** The entry that a node must apply next to count as current, and the time since which it is due. */
+interface Progress {
+  readonly index: number;
+  readonly since: number;
+}
+
+/** The time in which a node must apply the entries that another node has applied, in ms. */
+const CATCHES_UP_WITHIN_MS = 3_000;
+
+/** Call this with each new report of a node. `latest` is the applied index of the node that knows most. */
+export function progressOf({ progress, report, respondedAt }: SeenNode, latest: number): Progress {
+  const isDue = progress !== undefined && (report?.applied ?? 0) < progress.index;
+  return isDue ? progress : { index: latest, since: respondedAt };
+}
+
+/** Whether a node responds but does not catch up, for example because its disk has stalled. */
+function isBehind({ isUp, progress, respondedAt }: SeenNode): boolean {
+  return isUp && progress !== undefined && respondedAt - progress.since > CATCHES_UP_WITHIN_MS;
 }
 
 export interface ClusterState {
@@ -82,11 +103,16 @@ function isCutOff({ isUp, member, report }: SeenNode): boolean {
 
 export function clusterTolerance(cluster: ClusterState): Tolerance {
   const members = cluster.nodes.flatMap(({ member }) => member ?? []);
-  return faultTolerance(
-    toleranceMembers(members, ({ id }) =>
-      cluster.nodes.some((node) => node.member?.id === id && isWorking(node)),
-    ),
+  const working = cluster.nodes.filter(isWorking);
+  const counted = new Set(
+    working.filter((node) => !isBehind(node)).map(({ member }) => member?.id),
   );
+  const tolerance = () => faultTolerance(toleranceMembers(members, ({ id }) => counted.has(id)));
+  // A majority has all committed entries, even if it applies them late.
+  for (const { member } of working.filter(isBehind)) {
+    if (tolerance().missing > 0) counted.add(member?.id);
+  }
+  return tolerance();
 }
 
 export function summaryOf(cluster: ClusterState): Summary {
@@ -136,7 +162,7 @@ function whenLeaderFails(cluster: ClusterState, leader: SeenNode, tolerance: Tol
   if (tolerance.criticalNodes.includes(leader.name))
     return "If it fails, writes stop until it is back.";
   const others = cluster.nodes.filter(
-    (node) => node !== leader && isWorking(node) && isVoter(node),
+    (node) => node !== leader && isWorking(node) && !isBehind(node) && isVoter(node),
   );
   const timeout = duration(2 * (bestReport(cluster)?.electionTimeoutMs ?? 0));
   const names = alternatives(others.map(({ name }) => name));
@@ -236,7 +262,19 @@ function problemsOfNode(node: SeenNode): readonly Problem[] {
   const warnings = report.warnings.map((warning): Problem => {
     return { severity: "warning", title: `${name} warns`, cause: warning, next: "" };
   });
-  return [...errors, ...warnings, ...overloadOf(name, report)];
+  return [...errors, ...warnings, ...lagOf(node), ...overloadOf(name, report)];
+}
+
+function lagOf(node: SeenNode): readonly Problem[] {
+  if (!isBehind(node) || !isWorking(node)) return [];
+  return [
+    {
+      severity: "warning",
+      title: `${node.name} does not catch up`,
+      cause: `After ${duration(CATCHES_UP_WITHIN_MS)}, it has not applied the entries that another node had applied.`,
+      next: "Look at its disk, its CPU and its network.",
+    },
+  ];
 }
 
 function overloadOf(name: string, { degradationLevel }: NodeReport): readonly Problem[] {
