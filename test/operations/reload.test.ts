@@ -55,7 +55,9 @@ test("SIGHUP applies the list of allowed origins", async () => {
   expect((await send()).status).toBe(403);
 
   const http = `http: { allowedOrigins: [${headers.origin}] }`;
-  await reload((text) => `${http}\n${text.replace("logLevel: warn", "")}`, "http.allowedOrigins");
+  const change = (text: string) => `${http}\n${text.replace("logLevel: warn", "")}`;
+  // The refusal above also names the setting, but not as a field, and the node may write that line late.
+  await reload(change, '"http.allowedOrigins":');
 
   expect((await send()).status).toBe(200);
 });
