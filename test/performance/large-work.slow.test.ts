@@ -19,6 +19,7 @@ test("no operation on 50,000 keys blocks an event loop or causes an election", {
 }, async () => {
   await using client = await cluster().connect();
   const work = Object.entries(largeWork(cluster(), client, { count: KEYS, ranges: 128 }));
+  expect(work).toHaveLength(7);
   const alwaysLate = new Set(work.map(([what]) => what));
 
   for (let round = 0; round < ROUNDS_MAX && alwaysLate.size > 0; round++) {
