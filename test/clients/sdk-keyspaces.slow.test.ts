@@ -15,6 +15,7 @@ import { open } from "holdfast";
 import { Keyv } from "keyv";
 import { createStorage } from "unstorage";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { holdfast } from "../support/run-command.ts";
 
 const LONG = { timeout: 60_000 };
 const PATIENT = { timeoutMs: 30_000, callTimeoutMs: 30_000 };
@@ -284,4 +285,6 @@ test("the port of one keyspace refuses a client of another without a timeout", L
     code: "INVALID_KEYSPACE",
     message: expect.stringContaining('chooses "shop"'),
   });
+  const status = await holdfast(["status", `--endpoints=127.0.0.1:${port}`, "--keyspace=blog"]);
+  expect(status.stderr).toContain("error INVALID_KEYSPACE");
 });

@@ -82,7 +82,7 @@ export async function keyspacesAt(
 }
 
 /** Call this before you report a node as down. @throws the failure if it says that the node does not serve the chosen keyspace */
-export function throwIfKeyspaceMissing(failure: unknown): undefined {
+export function throwIfKeyspaceRefused(failure: unknown): undefined {
   if (!(failure instanceof HoldfastError)) return;
   if (failure.code === "KEYSPACE_NOT_FOUND" || failure.code === "INVALID_KEYSPACE") throw failure;
 }

@@ -5,7 +5,7 @@ import { type HashAnswer, hashVerdict } from "../hash/hash-verdict.ts";
 import { hashJson } from "../output/etcd-json.ts";
 import { table } from "../output/table.ts";
 import { type Terminal, write } from "../terminal.ts";
-import { foreignAddresses, memberAddresses, throwIfKeyspaceMissing } from "../with-client.ts";
+import { foreignAddresses, memberAddresses, throwIfKeyspaceRefused } from "../with-client.ts";
 
 const HEAD: readonly string[] = ["ENDPOINT", "HASH", "REVISION", "COMPACT REVISION", "PROBLEMS"];
 
@@ -63,7 +63,7 @@ async function hashOf(endpoint: string, revision: number, timeoutMs: number): Pr
   try {
     return { kind: "up", endpoint, ...(await node.hashKv(revision, { timeoutMs })) };
   } catch (failure) {
-    throwIfKeyspaceMissing(failure);
+    throwIfKeyspaceRefused(failure);
     return { kind: "down", endpoint, reason: messageOf(failure) };
   }
 }

@@ -8,7 +8,7 @@ import { type NodeRates, type OperationRates, ratesOf, sumOfKeys } from "../stat
 import { byteCount } from "../status/status-row.ts";
 import { listenForStopSignal } from "../stop-signals.ts";
 import { type Terminal, write } from "../terminal.ts";
-import { foreignAddresses, throwIfKeyspaceMissing } from "../with-client.ts";
+import { foreignAddresses, throwIfKeyspaceRefused } from "../with-client.ts";
 
 export interface TopOptions extends GivenGlobals {
   readonly once?: boolean | undefined;
@@ -119,7 +119,7 @@ class Nodes implements Disposable {
       this.#before.set(endpoint, load);
       return { endpoint, load, rates: before && ratesOf(before, load) };
     } catch (failure) {
-      throwIfKeyspaceMissing(failure);
+      throwIfKeyspaceRefused(failure);
       return { endpoint, reason: messageOf(failure) };
     }
   }

@@ -1,6 +1,6 @@
 import { codeOf } from "@holdfast/base";
 import type { EndpointStatus } from "@holdfast/client";
-import { keyspacesAt, throwIfKeyspaceMissing } from "../with-client.ts";
+import { keyspacesAt, throwIfKeyspaceRefused } from "../with-client.ts";
 import type { ClusterView, KnownMembers } from "./cluster-verdict.ts";
 import { membersBehind } from "./members-behind.ts";
 
@@ -121,7 +121,7 @@ async function askNode(
     // Nodes of etcd do not have this method.
     admin.describe({ timeoutMs }).catch((thrown: unknown) => {
       failure = thrown;
-      return throwIfKeyspaceMissing(thrown);
+      return throwIfKeyspaceRefused(thrown);
     }),
   ]);
   return { status: status.kind === "up" ? { ...status, description } : status, failure };
