@@ -19,7 +19,7 @@ groups:
           summary: "{{ $labels.instance }} refuses writes."
           next: "`holdfast status` has the reason: a full disk, an alarm or a missing quorum. See docs/guides/recover.md#alarms."
 
-      # A node that is down has its last role. After a week it counts as a voter.
+      # The rule uses the last reported role of a node. A learner that is down for over a week counts as a voter.
       - record: holdfast:voter_up
         expr: >-
           up{job="holdfast"}

@@ -28,7 +28,7 @@ export interface SeenNode {
   readonly progress?: Progress | undefined;
 }
 
-/** The entry that a node must apply next to count as current, and the time since which it is due. */
+/** The index that a node must apply to count as caught up, and when the console began to wait for it. */
 interface Progress {
   readonly index: number;
   readonly since: number;

@@ -24,7 +24,7 @@ export class StoreState {
     this.revision = Math.max(this.revision, revision);
   }
 
-  /** Whether the comparison may compact at `revision`. etcd has no later answers to compare after some of the others. */
+  /** Whether the comparison may compact at `revision`. etcd 3.7.4 can crash after some compactions. */
   mayCompact(revision: number): boolean {
     return !this.#transactions.has(revision);
   }

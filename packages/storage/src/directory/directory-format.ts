@@ -8,7 +8,7 @@ import { nodeFiles } from "../files/node-files.ts";
 const FORMAT_FILE = "format-1";
 const STORE_PARTS = /^(store|wal|damaged|state\.\d+)$/;
 
-/** LevelDB or the log wrote such a file. */
+/** The names of files that show LevelDB or a write-ahead log. */
 const STORE_FILE = /^CURRENT$|\.wal$/;
 
 /** The directory belongs to another node, cluster or program, or this version cannot read its identity. */
