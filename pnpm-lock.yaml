@@ -190,8 +190,8 @@ importers:
         specifier: 4.10.2
         version: 4.10.2
       holdfast:
-        specifier: workspace:@holdfast/cli@*
-        version: link:packages/cli
+        specifier: workspace:*
+        version: link:packages/holdfast
       keyv:
         specifier: 5.6.0
         version: 5.6.0
@@ -385,18 +385,12 @@ importers:
       '@holdfast/config':
         specifier: workspace:*
         version: link:../config
-      '@holdfast/embedded':
-        specifier: workspace:*
-        version: link:../embedded
       '@holdfast/server':
         specifier: workspace:*
         version: link:../server
       '@holdfast/storage':
         specifier: workspace:*
         version: link:../storage
-      '@holdfast/testkit':
-        specifier: workspace:*
-        version: link:../testkit
       cli-progress:
         specifier: 'catalog:'
         version: 3.12.0
@@ -410,13 +404,12 @@ importers:
         specifier: 'catalog:'
         version: 1.1.1
     devDependencies:
+      '@holdfast/testkit':
+        specifier: workspace:*
+        version: link:../testkit
       '@types/cli-progress':
         specifier: 'catalog:'
         version: 3.11.6
-    optionalDependencies:
-      msgpackr-extract:
-        specifier: 3.0.7
-        version: 3.0.7
 
   packages/client:
     dependencies:
@@ -477,18 +470,6 @@ importers:
         specifier: 'catalog:'
         version: 1.6.32
 
-  packages/dev:
-    dependencies:
-      '@holdfast/base':
-        specifier: workspace:*
-        version: link:../base
-      '@holdfast/raft':
-        specifier: workspace:*
-        version: link:../raft
-      '@holdfast/sim':
-        specifier: workspace:*
-        version: link:../sim
-
   packages/embedded:
     dependencies:
       '@holdfast/base':
@@ -525,6 +506,22 @@ importers:
       '@holdfast/protocol':
         specifier: workspace:*
         version: link:../protocol
+
+  packages/holdfast:
+    dependencies:
+      '@holdfast/client':
+        specifier: workspace:*
+        version: link:../client
+      '@holdfast/embedded':
+        specifier: workspace:*
+        version: link:../embedded
+      '@holdfast/testkit':
+        specifier: workspace:*
+        version: link:../testkit
+    optionalDependencies:
+      msgpackr-extract:
+        specifier: 3.0.7
+        version: 3.0.7
 
   packages/keyspaces:
     dependencies:

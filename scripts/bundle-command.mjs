@@ -3,13 +3,13 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
-import { COMPILE_AT_LOAD } from "../packages/cli/bin/load-bundle.mjs";
+import { COMPILE_AT_LOAD } from "../packages/holdfast/bin/load-bundle.mjs";
 import { findCommit } from "./find-commit.mjs";
 import { CONSOLE_PACKAGES, licencesOf, packagesOf } from "./licences-of.mjs";
 import { root } from "./source-files.mjs";
 import { withStableSpreads } from "./stable-spreads.mjs";
 
-const at = (path) => fileURLToPath(new URL(`../packages/cli/${path}`, import.meta.url));
+const at = (path) => fileURLToPath(new URL(`../packages/holdfast/${path}`, import.meta.url));
 const DIRECTORY = at("bundle");
 const FILES = join(DIRECTORY, "files");
 
@@ -72,7 +72,7 @@ const build = { version, commit: findCommit(root) };
 
 const bundle = await rolldown({
   input: [
-    "dist/main.js",
+    "../cli/dist/main.js",
     "dist/index.js",
     "dist/keyv.js",
     "dist/unstorage.js",

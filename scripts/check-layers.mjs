@@ -84,19 +84,8 @@ const MAY_IMPORT = {
   embedded: ["base", "storage", "service", "config", "client", "server"],
   testkit: ["base", "config", "client"],
   chaos: ["base", "checker", "config", "client", "testkit"],
-  cli: [
-    "base",
-    "certificates",
-    "backup",
-    "config",
-    "client",
-    "server",
-    "storage",
-    "embedded",
-    "testkit",
-    "chaos",
-  ],
-  dev: ["base", "raft", "sim"],
+  cli: ["base", "certificates", "backup", "config", "client", "server", "storage", "chaos"],
+  holdfast: ["client", "embedded", "testkit"],
 };
 
 // Only tests and the simulator may import these: disks that lose data, fuzzing, and sample commands.
@@ -108,9 +97,10 @@ const PURE = ["state-machine", "replica", "service", "keyspaces"];
 const VAGUE_NAME = /\b(utils?|helpers?|common|types|misc|manager)(\.test)?\.ts$/;
 
 const rows = Object.keys(MAY_IMPORT);
-const problems = readdirSync(join(root, "packages"), { withFileTypes: true })
-  .filter((entry) => entry.isDirectory() && !rows.includes(entry.name))
-  .map(({ name }) => `packages/${name} has no row in scripts/check-layers.mjs`);
+const problems = readdirSync(join(root, "packages"))
+  .filter((name) => existsSync(join(root, "packages", name, "package.json")))
+  .filter((name) => !rows.includes(name))
+  .map((name) => `packages/${name} has no row in scripts/check-layers.mjs`);
 
 for (const [row, name] of rows.entries()) {
   const directory = `packages/${name}`;

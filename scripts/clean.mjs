@@ -9,7 +9,7 @@ const built = readdirSync(join(root, "packages"))
   .concat(
     "packages/console/src/generated",
     "packages/protocol/src/generated",
-    "packages/cli/bundle",
+    "packages/holdfast/bundle",
     "node_modules/.cache",
   )
   .filter((path) => existsSync(join(root, path)));

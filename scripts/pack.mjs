@@ -26,8 +26,8 @@ const CLIENT_DEPENDENCIES = {
 const INTERNAL_ENTRIES = ["./api", "./core", "./tolerance"];
 
 const COMMAND_FILES = [
-  "packages/cli/bin",
-  "packages/cli/bundle",
+  "packages/holdfast/bin",
+  "packages/holdfast/bundle",
   "cluster-configs",
   "docs",
   "examples",
@@ -41,17 +41,17 @@ async function writeCommand(directory) {
     const filter = (file) => !/\/(\.data|node_modules)$/.test(file);
     cpSync(join(root, path), join(directory, path), { recursive: true, filter });
   }
-  const entries = await writeTypes("cli", directory, "./packages/cli/bundle");
-  const readme = readFileSync(join(root, "packages/cli/README.md"), "utf8");
+  const entries = await writeTypes("holdfast", directory, "./packages/holdfast/bundle");
+  const readme = readFileSync(join(root, "packages/holdfast/npm-readme.md"), "utf8");
   writeFileSync(join(directory, "README.md"), readme.replaceAll("](../../", "]("));
-  const { version, type, bin, optionalDependencies } = read("packages/cli/package.json");
+  const { version, type, bin, optionalDependencies } = read("packages/holdfast/package.json");
   return {
     name: "holdfast",
     version,
     description: read("package.json").description,
     type,
     bin: Object.fromEntries(
-      Object.entries(bin).map(([name, path]) => [name, join("packages/cli", path)]),
+      Object.entries(bin).map(([name, path]) => [name, join("packages/holdfast", path)]),
     ),
     ...entries,
     files: COMMAND_FILES,
@@ -69,7 +69,7 @@ async function writeClient(directory) {
   );
   cpSync(join(root, "proto"), join(directory, "proto"), { recursive: true });
   writeFileSync(join(directory, "THIRD-PARTY-LICENSES.txt"), licencesOf(packagesOf(output)));
-  cpSync(join(from, "README.md"), join(directory, "README.md"));
+  cpSync(join(from, "npm-readme.md"), join(directory, "README.md"));
   const installed = Object.entries(CLIENT_DEPENDENCIES).map(([dependency, user]) => {
     const { version } = read(`packages/${user}/node_modules/${dependency}/package.json`);
     return [dependency, `^${version}`];

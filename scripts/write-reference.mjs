@@ -9,10 +9,10 @@ import { root } from "./source-files.mjs";
 
 const PAGE = "docs/reference/api.md";
 const ENTRIES = {
-  holdfast: "packages/cli/dist/index.d.ts",
-  "holdfast/testing": "packages/cli/dist/testing.d.ts",
-  "holdfast/keyv": "packages/cli/dist/keyv.d.ts",
-  "holdfast/unstorage": "packages/cli/dist/unstorage.d.ts",
+  holdfast: "packages/holdfast/dist/index.d.ts",
+  "holdfast/testing": "packages/holdfast/dist/testing.d.ts",
+  "holdfast/keyv": "packages/holdfast/dist/keyv.d.ts",
+  "holdfast/unstorage": "packages/holdfast/dist/unstorage.d.ts",
 };
 const KINDS = ["TSDeclareFunction", "ClassDeclaration", "VariableDeclaration"];
 const HEAD = `# API reference

@@ -75,7 +75,7 @@ const GROUPS = [
   {
     // Real time does not matter to these tests, so CI gives them only the CPU time that others leave.
     name: "simulator",
-    include: ["packages/{dev,sim}/test/*.slow.test.ts", "packages/raft/test/mutants/*.test.ts"],
+    include: ["packages/sim/test/*.slow.test.ts", "packages/raft/test/mutants/*.test.ts"],
     maxWorkers: 3,
     testTimeout: 1_800_000,
     sequence: { groupOrder: 1 },

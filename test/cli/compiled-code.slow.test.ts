@@ -7,8 +7,8 @@ import { expect, test } from "vitest";
 import { RunningCommand } from "../support/run-command.ts";
 import { writeClusterFile } from "./cluster-file.ts";
 
-const BUNDLE = fileURLToPath(new URL("../../packages/cli/bundle", import.meta.url));
-const LOADER = new URL("../../packages/cli/bin/load-bundle.mjs", import.meta.url);
+const BUNDLE = fileURLToPath(new URL("../../packages/holdfast/bundle", import.meta.url));
+const LOADER = new URL("../../packages/holdfast/bin/load-bundle.mjs", import.meta.url);
 const WITHIN = { within: 60_000 };
 
 /** Prints the bytes of bytecode after a statement, and whether the statement has left V8's flags unchanged. */

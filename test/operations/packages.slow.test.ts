@@ -53,7 +53,7 @@ const PAGES = {
   tutorial: "docs/tutorial.md",
   embed: "docs/guides/embed.md",
   failover: "docs/guides/test-failover.md",
-  sdk: "packages/client/README.md",
+  sdk: "packages/client/npm-readme.md",
 };
 
 let packed: TemporaryDirectory;
@@ -123,7 +123,7 @@ test("the packages and the examples in the READMEs work in an empty directory", 
   await writeFile(join(cwd, "tsconfig.json"), JSON.stringify(TSCONFIG));
   await run("tsc", ["--project", cwd]);
 
-  const program = join(cwd, "node_modules/holdfast/packages/cli/bin/holdfast.mjs");
+  const program = join(cwd, "node_modules/holdfast/packages/holdfast/bin/holdfast.mjs");
   const args = ["serve", "--config", path, "--node", "n1"];
   await using node = new RunningCommand(args, { program, cwd });
   await node.prints(/"msg":"node serves"/, { within: MINUTES });

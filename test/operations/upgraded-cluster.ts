@@ -8,7 +8,7 @@ import { Etcd3 } from "etcd3";
 import { expect } from "vitest";
 import { caughtUp } from "../faults/checked-load.ts";
 
-const PACKAGE = fileURLToPath(new URL("../../packages/cli/", import.meta.url));
+const PACKAGE = fileURLToPath(new URL("../../packages/holdfast/", import.meta.url));
 const COMMAND = "bin/holdfast.mjs";
 export const THIS_BUILD: string = join(PACKAGE, COMMAND);
 

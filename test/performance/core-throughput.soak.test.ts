@@ -4,7 +4,7 @@ import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { show } from "../support/show.ts";
 
-const BENCH = fileURLToPath(new URL("../../packages/dev/dist/bench.js", import.meta.url));
+const BENCH = fileURLToPath(new URL("../../packages/raft/dist/bench/main.js", import.meta.url));
 const PER_SECOND_MIN = 300_000;
 
 test("three connected cores commit at least 300,000 entries of 128 bytes per second", async () => {

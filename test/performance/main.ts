@@ -32,7 +32,9 @@ const KILLS = 20;
 const LARGE = { memoryKeys: 1_000_000, manyKeys: 10_000_000 };
 const KEY_COUNTS = [10_000, 100_000, 1_000_000];
 const USAGE_ERROR = 64;
-const CORE_BENCH = fileURLToPath(new URL("../../packages/dev/dist/bench.js", import.meta.url));
+const CORE_BENCH = fileURLToPath(
+  new URL("../../packages/raft/dist/bench/main.js", import.meta.url),
+);
 
 /** Runs `npm run bench`. Resolves with the exit status. */
 export async function main(args: readonly string[]): Promise<number> {
@@ -99,7 +101,7 @@ function whyUnusable(given: ReturnType<typeof parse>): string | undefined {
   if (only?.some((name) => !names.includes(name))) return `--only takes ${names.join(", ")}`;
   if (vs === undefined || vs === "etcd") return undefined;
   if (html !== undefined) return "--html needs --vs etcd";
-  const isBuilt = existsSync(resolve(vs, "packages/cli/bundle"));
+  const isBuilt = existsSync(resolve(vs, "node_modules/holdfast/bundle"));
   return isBuilt ? undefined : `${vs} is no built checkout of Holdfast; run npm run build there`;
 }
 

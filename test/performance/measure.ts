@@ -177,7 +177,9 @@ async function startBaseline(checkout?: string, electionTimeoutMs?: number): Pro
   }
   const timeout = electionTimeoutMs ? { electionTimeoutMs } : {};
   const cluster = await startCluster({ ...HOLDFAST, ...timeout, start: [] });
-  for (const node of cluster.nodes) node.command = join(checkout, "packages/cli/bin/holdfast.mjs");
+  // This link also exists in checkouts that have the package in another folder.
+  const command = join(checkout, "node_modules/holdfast/bin/holdfast.mjs");
+  for (const node of cluster.nodes) node.command = command;
   try {
     // The other build may have other limits, and uses its own defaults.
     const file = await readFile(cluster.configPath, "utf8");

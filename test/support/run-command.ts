@@ -20,7 +20,7 @@ export interface CommandOptions {
 }
 
 export const COMMAND_PATH: string = fileURLToPath(
-  new URL("../../packages/cli/bin/holdfast.mjs", import.meta.url),
+  new URL("../../packages/holdfast/bin/holdfast.mjs", import.meta.url),
 );
 const ENDS_WITHIN_MS = 10_000;
 

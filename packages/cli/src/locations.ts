@@ -1,11 +1,9 @@
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
-// dist/ and the bundle are both one level below the package, so these paths are correct for both.
-
-/** The program that starts a node. */
+/** The program that starts a node. The path is valid only from the bundle, and from its copies. */
 export const COMMAND_PATH: string = fileURLToPath(new URL("../bin/holdfast.mjs", import.meta.url));
-/** The root directory of the repository. */
+/** The root directory of the repository. The path is valid from src/, dist/ and the bundle. */
 export const REPOSITORY: URL = new URL("../../../", import.meta.url);
 
 /** Makes the names of pages, such as `docs/guides/security.md`, absolute paths unless they are valid from the working directory. */

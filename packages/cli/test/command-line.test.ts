@@ -190,7 +190,9 @@ test("without a build the command says so", () => {
   const directory = mkdtempSync(join(tmpdir(), "holdfast-bin-"));
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
   const command = join(directory, "bin/holdfast.mjs");
-  cpSync(new URL("../bin", import.meta.url), join(directory, "bin"), { recursive: true });
+  cpSync(new URL("../../holdfast/bin", import.meta.url), join(directory, "bin"), {
+    recursive: true,
+  });
 
   const { status, stderr } = spawnSync(process.execPath, [command], { encoding: "utf8" });
 

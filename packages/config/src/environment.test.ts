@@ -8,7 +8,7 @@ const PACKAGES = fileURLToPath(new URL("../../", import.meta.url));
 const NO_VARIABLE = "HOLDFAST_BUILD";
 
 test("a node starts with every variable that a part of Holdfast reads or sets", () => {
-  const names = ["cli", "client", "dev", "server"]
+  const names = ["cli", "client", "server", "sim"]
     .flatMap((name) =>
       readdirSync(`${PACKAGES}${name}/src`, { recursive: true }).map(
         (file) => `${name}/src/${file}`,

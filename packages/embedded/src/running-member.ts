@@ -11,7 +11,7 @@ import type { MemberLogger } from "./open-options.ts";
 import { runMember } from "./run-member.ts";
 
 /** This path is valid from src/, dist/ and the bundle. */
-const THREAD = "../../cli/bundle/member-thread.js";
+const THREAD = "../../holdfast/bundle/member-thread.js";
 
 /** The application's side of a member: starts it, passes on its messages, and stops it. */
 export class RunningMember extends EventEmitter<MemberEvents> implements EmbeddedMember {

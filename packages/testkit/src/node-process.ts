@@ -48,7 +48,7 @@ export interface NodeProcessOptions {
   changed(): void;
 }
 
-const COMMAND_PATH = fileURLToPath(new URL("../../cli/bin/holdfast.mjs", import.meta.url));
+const COMMAND_PATH = fileURLToPath(new URL("../../holdfast/bin/holdfast.mjs", import.meta.url));
 /** Long enough for busy machines. */
 const REQUEST_MS = 10_000;
 const LOGGED_MS = 15_000;

@@ -8,7 +8,7 @@ import { temporaryDirectory } from "@holdfast/testkit";
 import { buildSuite, etcdTool } from "../etcd-tools.ts";
 
 export const HOLDFAST_ETCD: string = fileURLToPath(
-  new URL("../../../packages/cli/bin/holdfast-etcd.mjs", import.meta.url),
+  new URL("../../../packages/holdfast/bin/holdfast-etcd.mjs", import.meta.url),
 );
 /** For one test with all its subtests. */
 const TEST_SECONDS_MAX = 400;

@@ -10,15 +10,15 @@ import {
   type Mutant,
   type Plan,
   runSeed,
-} from "@holdfast/sim";
+} from "../index.ts";
 import { settle } from "./settle.ts";
 import { UsageError } from "./usage.ts";
 
 /** The environment variable that names the planted bug of a process. `mutant-hooks.ts` inserts the bug. */
 const VARIABLE = "HOLDFAST_SIM_MUTANT";
 /** Bugs can be planted only in built files. */
-const COMMAND_PATH = fileURLToPath(new URL("../dist/sim.js", import.meta.url));
-const HOOKS = new URL("../dist/mutant-hooks.js", import.meta.url).href;
+const COMMAND_PATH = fileURLToPath(new URL("../../dist/command/main.js", import.meta.url));
+const HOOKS = new URL("../../dist/command/mutant-hooks.js", import.meta.url).href;
 
 /**
  * Checks that the simulator detects each mutant that has `part` in its name, and prints the results.

@@ -1,6 +1,6 @@
-import { MUTANTS } from "@holdfast/sim";
 import { expect, test } from "vitest";
-import { detectInProcess, isDetected } from "../src/mutants.ts";
+import { detectInProcess, isDetected } from "../src/command/mutants.ts";
+import { MUTANTS } from "../src/index.ts";
 
 const quick = MUTANTS.filter((mutant) => mutant.quick === true);
 

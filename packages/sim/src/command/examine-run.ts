@@ -15,7 +15,7 @@ import {
   type Shrunk,
   shrinkRun,
   violationReport,
-} from "@holdfast/sim";
+} from "../index.ts";
 import { settle } from "./settle.ts";
 import { UsageError } from "./usage.ts";
 

@@ -10,7 +10,7 @@ import {
   runSeed,
   summaryLine,
   violationReport,
-} from "@holdfast/sim";
+} from "../index.ts";
 import { settle } from "./settle.ts";
 
 export interface SeedRange {

@@ -1,9 +1,10 @@
 // Loaded with --import before all other modules: inserts the planted bug that HOLDFAST_SIM_MUTANT names.
 import { type LoadHook, register } from "node:module";
 import { isMainThread } from "node:worker_threads";
-import { MUTANTS, type Mutant, mutated } from "@holdfast/sim/mutants";
+import { MUTANTS } from "../mutants/catalogue.ts";
+import { type Mutant, mutated } from "../mutants/mutant.ts";
 
-const PACKAGES = new URL("../../", import.meta.url);
+const PACKAGES = new URL("../../../", import.meta.url);
 
 let mutant: Mutant | undefined;
 

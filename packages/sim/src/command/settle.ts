@@ -1,3 +1,3 @@
-import { type Settle, settling } from "@holdfast/sim";
+import { type Settle, settling } from "../index.ts";
 
 export const settle: Settle = settling({ tick: process.nextTick, turn: setImmediate });

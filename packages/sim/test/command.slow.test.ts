@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 
-const COMMAND_PATH = fileURLToPath(new URL("../dist/sim.js", import.meta.url));
+const COMMAND_PATH = fileURLToPath(new URL("../dist/command/main.js", import.meta.url));
 /** A simulated violation within a few seconds. */
 const FAILING = ["--seed", "4", "--mutant", "a-new-leader-expires-all-leases"];
 

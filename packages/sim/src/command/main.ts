@@ -1,7 +1,7 @@
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { messageOf } from "@holdfast/base";
-import { PlanFileError } from "@holdfast/sim";
+import { PlanFileError } from "../index.ts";
 import { examineRun } from "./examine-run.ts";
 import { detectMutant, detectMutants, isPlanted, repeatWithMutant } from "./mutants.ts";
 import { runSeeds, runWorker } from "./run-seeds.ts";

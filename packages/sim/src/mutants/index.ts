@@ -1,2 +1,0 @@
-export { MUTANTS } from "./catalogue.ts";
-export { type Mutant, mutated } from "./mutant.ts";
