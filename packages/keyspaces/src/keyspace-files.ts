@@ -35,7 +35,8 @@ export function pathOf({ keyspace, storeId, state }: Store): string {
  * The directory `keyspaces/` of a node. Each change is durable when it resolves, and a crash leaves none half done.
  *
  * ```
- * catalogue            the last committed catalogue: its CRC-32C in decimal digits, a line break, and JSON
+ * catalogue            the last committed catalogue: its CRC-32C in decimal digits,
+ *                      a line break, and JSON
  * KEYSPACE-STORE/      a store, with wal/ and state.N/ as in the node's own directory
  * KEYSPACE-STORE/new/  exists until the store is a member. Without it, an empty log means lost data
  * ```

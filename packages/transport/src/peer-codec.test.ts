@@ -42,7 +42,8 @@ test("the encoding of format 1 never changes", () => {
       "9201", // raft
       "9609cd03e8cd07d0030405", // heartbeat response: from, to, term, epoch, round
       "9302cd03e8c403010203", // forward: from, batch
-      "9503cd03e8c410000102030405060708090a0b0c0d0e0f0900", // refused: from, session, sequence, reason
+      // refused: from, session, sequence, reason
+      "9503cd03e8c410000102030405060708090a0b0c0d0e0f0900",
       "9503cd03e8c410000102030405060708090a0b0c0d0e0fcd012c01",
     ].join(""),
   );
@@ -69,7 +70,8 @@ test("the encoding of disk space messages never changes", () => {
   expect(toHex(bytes)).toBe(
     [
       "01920193",
-      "9503cd03e8c410000102030405060708090a0b0c0d0e0f0902", // refused: no space
+      // refused: no space
+      "9503cd03e8c410000102030405060708090a0b0c0d0e0f0902",
       "9306cd03e8c3", // disk space: from, whether there is enough
       "9306cd03e8c2",
     ].join(""),

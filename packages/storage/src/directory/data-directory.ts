@@ -49,7 +49,8 @@ export const RESTORING = "restoring";
  * ```
  * format-1       an empty file that directories of earlier builds lack
  * holdfast.pid   the process id of the node, used only in messages
- * store/         a small LevelDB: its LOCK file locks the directory (decision 34), its one row is the identity
+ * store/         a small LevelDB: its LOCK file locks the directory (decision 34),
+ *                its one row is the identity
  * wal/           the log
  * state.N/       the applied state; the log has the current N
  * keyspaces/     the replicas of named keyspaces, if there are any (decision 70)
