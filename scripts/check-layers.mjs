@@ -1,5 +1,5 @@
 // Checks that packages import only lower packages, and that package.json and tsconfig.json list exactly the imported ones.
-// Also checks that each entry point of a package has its source file.
+// Also checks that each package has a short README, and a source file for each entry point.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root, sourceFiles } from "./source-files.mjs";
@@ -123,6 +123,7 @@ for (const [row, name] of rows.entries()) {
   const declared = packagesIn(dependencies);
   const referenced = references.flatMap(({ path }) => /^\.\.\/([\w-]+)/.exec(path)?.[1] ?? []);
   problems.push(
+    ...readmeProblems(`${directory}/README.md`),
     ...missingEntryPoints(directory, exports),
     ...beyond(allowed, lower, (one) => `the row of ${name} names ${one}, which is not lower`),
     ...beyond(inTests, lower, (one) => `tests in ${directory} import ${one}, which is not lower`),
@@ -165,6 +166,13 @@ function missingEntryPoints(directory, exports = {}) {
     .flatMap((conditions) => conditions["@holdfast/source"] ?? [])
     .filter((source) => !existsSync(join(root, directory, source)))
     .map((source) => `${directory}/package.json exports ${source}, which does not exist`);
+}
+
+function readmeProblems(path) {
+  const text = existsSync(join(root, path)) ? readFileSync(join(root, path), "utf8") : "";
+  const lines = text.trimEnd().split("\n").length;
+  if (lines >= 10 && lines <= 25) return [];
+  return [`${path} needs 10 to 25 lines: the job, the imports, the invariants, the first file`];
 }
 
 function mayImport(name, target) {
