@@ -65,6 +65,8 @@ test("with all disks full, nodes refuse writes with etcd's error and serve reads
   await using writes = new UniqueWrites("all-full/", LOAD);
   await writes.addSdk(cluster, 2);
   await writes.untilMore(100);
+  // A node that still writes its reserved space would take the bytes that `fill` leaves.
+  for (const disk of disks) await eventually(() => disk.hasBallast(), WITHIN);
 
   await Promise.all(disks.map((disk) => disk.fill({ leaving: 8 * MIB })));
   await Promise.all(cluster.nodes.map((node) => untilDiskSpaceIs(node, "short")));
@@ -120,6 +122,8 @@ test("a node starts on a disk without free space, reports it, and serves reads",
 
   await using own = await connect([full.client], { timeoutMs: 15_000 });
   expect((await own.get("kept"))?.text()).toBe("before");
+  // The released space is as large as the disk reserve, so a few KiB would decide the report.
+  await disk.fill({ leaving: 8 * MIB });
   await untilDiskSpaceIs(full, "short");
   await client.put("kept", "after");
   await disk.free();
