@@ -797,6 +797,10 @@ importers:
       msgpackr:
         specifier: 'catalog:'
         version: 2.1.3
+    devDependencies:
+      '@holdfast/testkit':
+        specifier: workspace:*
+        version: link:../testkit
 
 packages:
 

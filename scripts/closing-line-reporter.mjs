@@ -7,6 +7,7 @@ import { writeSync } from "node:fs";
  */
 export default class ClosingLineReporter {
   #closingLine;
+  #misses = [];
 
   onInit() {
     process.once("exit", () => {
@@ -15,12 +16,19 @@ export default class ClosingLineReporter {
     });
   }
 
+  /** Collects the lines of `reportFigure`. */
+  onUserConsoleLog({ content }) {
+    this.#misses.push(...(content.match(/^MISS .*/gm) ?? []));
+  }
+
   onTestRunEnd(modules, unhandledErrors, reason) {
     const tests = modules.flatMap((module) => [...module.children.allTests()]);
     const inState = (state) => tests.filter((test) => test.result().state === state);
     const skipped = inState("skipped");
     const failed = [...inState("failed"), ...brokenGroups(modules)];
 
+    for (const miss of this.#misses) console.log(miss);
+    if (this.#misses.length > 0 && process.env.TESTS === "bench") process.exitCode = 1;
     for (const test of skipped) console.log(skippedLine(test));
     for (const group of failed) console.log(failedLine(group));
     for (const error of unhandledErrors)

@@ -8,9 +8,9 @@ import { mutantPlugin } from "./support/mutant-plugin.ts";
  * which files it leaves to the others. Without TESTS, Vitest runs any file that you name.
  */
 const LEFT_OUT: Record<string, string[]> = {
-  quick: ["**/*.{slow,soak}.test.ts"],
+  quick: ["**/*.{slow,soak,bench}.test.ts"],
   slow: ["**/!(*.slow).test.ts"],
-  soak: [],
+  soak: ["**/*.bench.test.ts"],
 };
 const { TESTS = "", STALLS } = process.env;
 
@@ -34,7 +34,7 @@ const execArgv = STALLS === undefined ? [] : stalls;
 const GROUPS = [
   {
     name: "soak",
-    include: ["{packages,test}/**/*.soak.test.ts"],
+    include: ["{packages,test}/**/*.{soak,bench}.test.ts"],
     maxWorkers: 1,
     isolate: true,
     testTimeout: 600_000,

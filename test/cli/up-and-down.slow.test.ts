@@ -5,7 +5,12 @@ import { createServer, type Server } from "node:net";
 import { promisify } from "node:util";
 import { connect, EtcdEndpoint } from "@holdfast/client";
 import type { ClusterConfig } from "@holdfast/config";
-import { eventually, type TemporaryDirectory, temporaryDirectory } from "@holdfast/testkit";
+import {
+  eventually,
+  reportFigure,
+  type TemporaryDirectory,
+  temporaryDirectory,
+} from "@holdfast/testkit";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { etcdTool } from "../etcd/etcd-tools.ts";
 import { requireTool } from "../support/require-tool.ts";
@@ -83,7 +88,7 @@ describe("up", () => {
     expect(next).not.toBe(leader.id);
   });
 
-  test("SIGINT stops all nodes in less than 3 s with exit status 0, and no process is left", async () => {
+  test("SIGINT stops all nodes with exit status 0, and no process is left", async () => {
     await eventually(async () => (await pidsOf(config)).length === 3, { within: 10_000 });
     const pids = await pidsOf(config);
     const since = performance.now();
@@ -91,7 +96,7 @@ describe("up", () => {
     up.signal("SIGINT");
     const code = await up.exited;
 
-    expect(performance.now() - since).toBeLessThan(ENDS_WITHIN_MS);
+    reportFigure("stop of holdfast up, ms", performance.now() - since, { below: ENDS_WITHIN_MS });
     expect({ code, stderr: up.stderr }).toEqual({ code: 0, stderr: "" });
     expect(pids.filter(isAlive)).toEqual([]);
     expect(await Promise.all(addressesOf(config).map(canListen))).toEqual(

@@ -1,4 +1,5 @@
 import { KeyWorkload, longestGapMs, recordHistory, UniqueWrites } from "@holdfast/chaos";
+import { reportFigure } from "@holdfast/testkit";
 import type { NodeProcess } from "holdfast/testing";
 import { beforeAll, describe, expect, test } from "vitest";
 import { expectLinearizable } from "../support/history-checks.ts";
@@ -45,11 +46,10 @@ describe("SIGTERM to the leader during writes", () => {
     expect(log).toContain("leadership transferred");
     expect(log.indexOf("leadership transferred")).toBeLessThan(log.indexOf("node stopped"));
     expect(status).toEqual({ code: 0, signal: undefined });
-    expect(stoppedAfterMs).toBeLessThan(STOPS_WITHIN_MS);
-  });
-
-  test("writes pause for less than half an election timeout", () => {
-    expect(gapMs).toBeLessThan(ELECTION_TIMEOUT_MS / 2);
+    reportFigure("stop of a leader, ms", stoppedAfterMs, { below: STOPS_WITHIN_MS });
+    reportFigure("pause of writes while the leader stops, ms", gapMs, {
+      below: ELECTION_TIMEOUT_MS / 2,
+    });
   });
 
   test("no write fails or is lost, and the history is linearizable", () => {

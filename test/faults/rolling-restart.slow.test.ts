@@ -1,4 +1,5 @@
 import { longestGapMs } from "@holdfast/chaos";
+import { reportFigure } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { sharedCluster } from "../support/shared-cluster.ts";
 import { show } from "../support/show.ts";
@@ -23,7 +24,8 @@ test("restarting all nodes one after the other, the leader last, fails no write 
   }
 
   show("rolling restart", { gapsMs });
-  for (const gapMs of gapsMs) expect(gapMs).toBeLessThan(GAP_MS_MAX);
+  for (const gapMs of gapsMs)
+    reportFigure("pause of writes in a rolling restart, ms", gapMs, { below: GAP_MS_MAX });
   expect(load.sdkFailures).toEqual([]);
   await load.check({ atLeast: 300 });
 });

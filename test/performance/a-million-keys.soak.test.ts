@@ -1,7 +1,7 @@
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { EtcdEndpoint, type Holdfast } from "@holdfast/client";
-import { type Cluster, eventually, type NodeProcess } from "@holdfast/testkit";
+import { type Cluster, eventually, type NodeProcess, reportFigure } from "@holdfast/testkit";
 import { beforeAll, expect, test } from "vitest";
 import { COLLECTOR_FLAGS, memoryAfterCollection } from "../support/collected-memory.ts";
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
@@ -20,29 +20,25 @@ const LOG_BYTES_MAX = 160 * MIB;
 const VALUE = "v".repeat(256);
 const cluster = sharedCluster({ nodeFlags: COLLECTOR_FLAGS });
 
-let residentWithFew: readonly number[];
-let residentWithMany: readonly number[];
 beforeAll(async () => {
   await using client = await cluster().connect();
   // The same number of writes to few keys and to many, so that only the number of keys differs.
   await write(client, { from: 0, to: MANY, keys: FEW });
-  residentWithFew = await residentAfterCollection(cluster());
+  const residentWithFew = await residentAfterCollection(cluster());
   const since = performance.now();
   await write(client, { from: 0, to: MANY, keys: MANY });
   const seconds = (performance.now() - since) / 1000;
   show("a million keys", { writesPerSecond: Math.round(MANY / seconds) });
-  residentWithMany = await residentAfterCollection(cluster());
-});
-
-test("a node needs at most 64 MiB more memory for a million keys than for ten thousand", () => {
+  const residentWithMany = await residentAfterCollection(cluster());
   const inMib = (all: readonly number[]) => all.map((bytes) => Math.round(bytes / MIB));
   show("resident MiB", { withFew: inMib(residentWithFew), withMany: inMib(residentWithMany) });
   for (const [at, bytes] of residentWithMany.entries()) {
-    expect(bytes).toBeLessThanOrEqual((residentWithFew[at] ?? 0) + 64 * MIB);
+    const addedMiB = (bytes - (residentWithFew[at] ?? 0)) / MIB;
+    reportFigure("memory that a million keys add, MiB", addedMiB, { below: 64 });
   }
 });
 
-test("with a million keys, a killed node answers its first linearizable read within 2 s", async () => {
+test("with a million keys, a killed node answers a linearizable read", async () => {
   const leader = await cluster().leader();
   const [node] = cluster().others(leader);
   if (node === undefined) throw new Error("there is no follower");
@@ -53,11 +49,12 @@ test("with a million keys, a killed node answers its first linearizable read wit
   await firstRead(node);
   const ms = performance.now() - since;
 
-  show("first read of one restarted node", { ms });
-  expect(ms).toBeLessThan(FIRST_READ_MS_MAX);
+  reportFigure("first read of a restarted node with a million keys, ms", ms, {
+    below: FIRST_READ_MS_MAX,
+  });
 });
 
-test("with a million keys, a cluster whose nodes were all killed answers its first linearizable read within 2 s", async () => {
+test("with a million keys, a cluster whose nodes were all killed answers a linearizable read", async () => {
   await Promise.all(cluster().nodes.map((node) => node.kill()));
 
   const since = performance.now();
@@ -65,8 +62,9 @@ test("with a million keys, a cluster whose nodes were all killed answers its fir
   await Promise.race(cluster().nodes.map(firstRead));
   const ms = performance.now() - since;
 
-  show("first read of the restarted cluster", { ms });
-  expect(ms).toBeLessThan(FIRST_READ_MS_MAX);
+  reportFigure("first read of a restarted cluster with a million keys, ms", ms, {
+    below: FIRST_READ_MS_MAX,
+  });
   await untilAllCaughtUp(cluster());
 });
 

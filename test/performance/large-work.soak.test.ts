@@ -1,5 +1,5 @@
 import type { Holdfast } from "@holdfast/client";
-import { eventually, type NodeProcess } from "@holdfast/testkit";
+import { eventually, type NodeProcess, reportFigure } from "@holdfast/testkit";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
 import { show } from "../support/show.ts";
@@ -26,16 +26,19 @@ async function applied(node: NodeProcess): Promise<number> {
 async function measured(what: string, run: () => Promise<unknown>): Promise<WorkReport> {
   const report = await whileWriting(cluster(), what, run);
   show(what, report);
+  reportFigure(`p99 delay with a million keys during ${what}, ms`, report.delayP99Ms, {
+    below: 50,
+  });
   return report;
 }
 
-function effects({ delayP99Ms, elections, writes }: WorkReport) {
-  return { isLate: delayP99Ms >= 50, elections, failures: writes.failures };
+function effects({ elections, writes }: WorkReport) {
+  return { elections, failures: writes.failures };
 }
 
-const NO_EFFECTS = { isLate: false, elections: 0, failures: [] };
+const NO_EFFECTS = { elections: 0, failures: [] };
 
-describe("with a million keys, while other clients write, no event loop is blocked and there is no election during", () => {
+describe("with a million keys, while other clients write, no write fails and there is no election during", () => {
   // Created in the test, because the cluster does not exist yet when the tests are defined.
   const work = () => largeWork(cluster(), client, { count: KEYS, ranges: 128 });
   test.each([

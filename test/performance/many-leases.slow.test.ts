@@ -3,7 +3,7 @@ import { sharedCluster } from "../support/shared-cluster.ts";
 import { show } from "../support/show.ts";
 import { manyLeases } from "./many-leases.ts";
 
-/** `npm run test:soak` uses 50,000, and limits the delay of the event loops. */
+/** `npm run test:soak` uses 50,000. */
 const LEASES = 1_500;
 const cluster = sharedCluster();
 

@@ -1,3 +1,4 @@
+import { reportFigure } from "@holdfast/testkit";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { bytes, openEdge } from "./open-edge.ts";
 import { longestIterationMs } from "./raw-web-socket.ts";
@@ -8,7 +9,7 @@ const VALUES = 12;
 /** Large enough for a busy machine. Encoding base64 character by character took 300 ms for a value of 1.4 MB. */
 const ITERATION_MS_MAX = 100;
 
-test("a JSON response with large values is complete and does not block the event loop", async () => {
+test("a JSON response with large values is complete", async () => {
   const { kv, url } = await openEdge();
   for (let at = 0; at < VALUES; at++) await kv("Put", { key: bytes(`G${at}`), value: VALUE });
   // The first request loads the codec.
@@ -22,7 +23,9 @@ test("a JSON response with large values is complete and does not block the event
     for await (const chunk of answer.body ?? []) chunks.push(chunk);
   });
 
-  expect(longest).toBeLessThan(ITERATION_MS_MAX);
+  reportFigure("longest iteration for a large JSON response, ms", longest, {
+    below: ITERATION_MS_MAX,
+  });
   const { kvs, count } = JSON.parse(Buffer.concat(chunks).toString());
   expect(count).toBe(String(VALUES));
   for (const { value } of kvs) expect(Buffer.from(value, "base64").equals(VALUE)).toBe(true);

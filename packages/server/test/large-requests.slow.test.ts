@@ -6,7 +6,7 @@ import { silentLogger } from "@holdfast/base";
 import { type NodeConfig, parseClusterConfig } from "@holdfast/config";
 import { encodeMessage } from "@holdfast/grpc-server";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
-import { freePorts, temporaryDirectory } from "@holdfast/testkit";
+import { freePorts, reportFigure, temporaryDirectory } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
 import { EventLog } from "../src/events/event-log.ts";
 import { Node } from "../src/node.ts";
@@ -14,9 +14,9 @@ import { bytes, openEdge } from "./open-edge.ts";
 
 /**
  * The client runs in this process too. On a fast machine these requests take 4 to 12 ms at a time, and would take 30 ms
- * or more in one step. A shared machine can be three times slower, so CI checks the bound of docs/reference/limits.md.
+ * or more in one step.
  */
-const ITERATION_MS_MAX = process.env["TESTS"] === "soak" ? 20 : 50;
+const ITERATION_MS_MAX = 20;
 const SCHEDSTAT = "/proc/thread-self/schedstat";
 const timed = test.skipIf(!existsSync(SCHEDSTAT));
 
@@ -80,7 +80,7 @@ timed.each([
     TOO_MANY_VALUES,
   ],
   ["a number of 2,000,000 digits", "range", { key, limit: "1".repeat(2e6) }, "RangeRequest.limit"],
-])("a JSON request with %s does not block the event loop", async (_, method, request, expected) => {
+])("a JSON request with %s is refused", async (what, method, request, expected) => {
   const { url } = await openEdge();
   const body = Buffer.from(JSON.stringify(request));
 
@@ -89,10 +89,10 @@ timed.each([
     expect(await response.text()).toContain(expected);
   });
 
-  expect(longest).toBeLessThan(ITERATION_MS_MAX);
+  reportFigure(`longest iteration for ${what}, ms`, longest, { below: ITERATION_MS_MAX });
 });
 
-timed("a gRPC transaction with 16,000 comparisons does not block the event loop", async () => {
+timed("a gRPC transaction with 16,000 comparisons is refused", async () => {
   const { url } = await openEdge();
   const session = connect(url);
   onTestFinished(() => session.destroy());
@@ -108,7 +108,9 @@ timed("a gRPC transaction with 16,000 comparisons does not block the event loop"
     });
   });
 
-  expect(longest).toBeLessThan(ITERATION_MS_MAX);
+  reportFigure("longest iteration for 16,000 comparisons, ms", longest, {
+    below: ITERATION_MS_MAX,
+  });
 });
 
 /** Starts a whole node, because the replica of `openEdge` applies an entry in one step. Returns its URL. */
@@ -162,7 +164,7 @@ timed.each([
   ["deletions", largestTxn((key) => ({ request_delete_range: { key } }))],
   ["ranges", largestTxn((key) => ({ request_range: { key, limit: 1 } }))],
   ["puts below 70 levels", DEEP_TXN],
-])("a valid transaction with 7,000 %s does not block the event loop", async (_, txn) => {
+])("a valid transaction with 7,000 %s succeeds", async (what, txn) => {
   const session = connect(await startNode());
   onTestFinished(() => session.destroy());
   const { Txn } = CLIENT_DEFINITION["etcdserverpb.KV"] as ServiceDefinition;
@@ -174,7 +176,9 @@ timed.each([
   // Until the code is compiled.
   for (let round = 0; round < 4; round++) await run();
 
-  expect(await longestMs(run)).toBeLessThan(ITERATION_MS_MAX);
+  reportFigure(`longest iteration for 7,000 ${what}, ms`, await longestMs(run), {
+    below: ITERATION_MS_MAX,
+  });
 });
 
 test("a transaction with thousands of operations runs all of them in order", async () => {

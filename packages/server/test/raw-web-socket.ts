@@ -1,8 +1,9 @@
 import { connect, type Socket } from "node:net";
-import { onTestFinished } from "vitest";
+import { expect, onTestFinished } from "vitest";
 
 const TEXT = 0x81;
 const MASKED = 0x80;
+const ELECTION_TIMEOUT_MS = 1000;
 
 /** A connection that requests an upgrade to a WebSocket. `received` has all data from the server. */
 export class RawWebSocket {
@@ -79,5 +80,7 @@ export async function longestIterationMs(work: () => Promise<unknown>): Promise<
   await work();
   isOver = true;
   measure();
+  // On any machine, a request must not hold a leader until its followers elect another.
+  expect(longest).toBeLessThan(ELECTION_TIMEOUT_MS);
   return longest;
 }

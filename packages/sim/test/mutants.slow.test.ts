@@ -8,8 +8,7 @@ test("more than five mutants are marked as quick", () => {
   expect(quick.length).toBeGreaterThan(5);
 });
 
-const tested = process.env["TESTS"] === "soak" ? MUTANTS : quick;
-
-test.each(tested)("the simulator detects $name", async (mutant) => {
+// `npm run sim -- --mutants` detects all.
+test.each(quick)("the simulator detects $name", async (mutant) => {
   expect(await detectInProcess(mutant)).toSatisfy((result) => isDetected(mutant, result));
 });

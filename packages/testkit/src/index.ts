@@ -2,5 +2,6 @@ export { Cluster, type ClusterOptions, type NodeOrId, startCluster } from "./clu
 export { eventually } from "./eventually.ts";
 export { freePorts } from "./free-ports.ts";
 export { LOOPBACK_HOST, type NodeHost, NodeProcess } from "./node-process.ts";
+export { reportFigure } from "./report-figure.ts";
 export { hasS3Server, type S3Server, startS3Server } from "./s3-server.ts";
 export { type TemporaryDirectory, temporaryDirectory } from "./temporary-directory.ts";
