@@ -481,6 +481,9 @@ importers:
       '@holdfast/config':
         specifier: workspace:*
         version: link:../config
+      '@holdfast/node':
+        specifier: workspace:*
+        version: link:../node
       '@holdfast/server':
         specifier: workspace:*
         version: link:../server
@@ -540,6 +543,36 @@ importers:
       zod:
         specifier: 'catalog:'
         version: 4.6.7
+
+  packages/node:
+    dependencies:
+      '@holdfast/backup':
+        specifier: workspace:*
+        version: link:../backup
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../base
+      '@holdfast/keyspaces':
+        specifier: workspace:*
+        version: link:../keyspaces
+      '@holdfast/protocol':
+        specifier: workspace:*
+        version: link:../protocol
+      '@holdfast/raft':
+        specifier: workspace:*
+        version: link:../raft
+      '@holdfast/replica':
+        specifier: workspace:*
+        version: link:../replica
+      '@holdfast/service':
+        specifier: workspace:*
+        version: link:../service
+      '@holdfast/state-machine':
+        specifier: workspace:*
+        version: link:../state-machine
+      '@holdfast/storage':
+        specifier: workspace:*
+        version: link:../storage
 
   packages/protocol:
     dependencies:
@@ -619,6 +652,9 @@ importers:
       '@holdfast/keyspaces':
         specifier: workspace:*
         version: link:../keyspaces
+      '@holdfast/node':
+        specifier: workspace:*
+        version: link:../node
       '@holdfast/protocol':
         specifier: workspace:*
         version: link:../protocol
@@ -716,6 +752,9 @@ importers:
       '@holdfast/keyspaces':
         specifier: workspace:*
         version: link:../keyspaces
+      '@holdfast/node':
+        specifier: workspace:*
+        version: link:../node
       '@holdfast/protocol':
         specifier: workspace:*
         version: link:../protocol

@@ -60,7 +60,7 @@ function escapeNonAscii(code, path) {
 
 /** The packages whose code runs between the crash of a leader and the next write. */
 const FAILOVER_PACKAGES =
-  /\/packages\/(keyspaces|raft|replica|service|state-machine|storage|transport)\/dist\//;
+  /\/packages\/(keyspaces|node|raft|replica|service|state-machine|storage|transport)\/dist\//;
 
 /** Whether more than a third of a file's modules belong to these packages. The other files consist mostly of libraries. */
 function runsInFailover(moduleIds) {

@@ -48,8 +48,20 @@ const MAY_IMPORT = {
     "service",
     "config",
   ],
+  node: [
+    "base",
+    "raft",
+    "protocol",
+    "state-machine",
+    "storage",
+    "replica",
+    "service",
+    "keyspaces",
+    "backup",
+  ],
   client: ["protocol"],
   sim: [
+    "node",
     "base",
     "checker",
     "raft",
@@ -65,6 +77,7 @@ const MAY_IMPORT = {
   ],
   console: ["base", "raft", "client"],
   server: [
+    "node",
     "base",
     "certificates",
     "raft",
@@ -81,7 +94,7 @@ const MAY_IMPORT = {
     "config",
     "console",
   ],
-  embedded: ["base", "storage", "service", "config", "client", "server"],
+  embedded: ["base", "storage", "service", "node", "config", "client", "server"],
   testkit: ["base", "config", "client"],
   chaos: ["base", "checker", "config", "client", "testkit"],
   cli: ["base", "certificates", "backup", "config", "client", "server", "storage", "chaos"],
@@ -92,7 +105,7 @@ const MAY_IMPORT = {
 const FOR_TESTS = ["@holdfast/storage/faults", "@holdfast/base/fuzz", "@holdfast/protocol/samples"];
 
 // These packages run without Node's modules. Of `protocol`, only the commands do so too.
-const PURE = ["state-machine", "replica", "service", "keyspaces"];
+const PURE = ["state-machine", "replica", "service", "keyspaces", "node"];
 
 const VAGUE_NAME = /\b(utils?|helpers?|common|types|misc|manager)(\.test)?\.ts$/;
 

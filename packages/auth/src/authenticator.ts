@@ -39,8 +39,8 @@ export interface AuthenticatorOptions {
   readonly keyspace?: { readonly name: string; readonly id: number } | undefined;
   /** Returns the named keyspace to which a user is bound. */
   readonly keyspaceOf?: (user: string) => string | undefined;
-  /** For a named keyspace: checks the log-ins while only `default` has authentication on. */
-  readonly cluster?: Authenticator | undefined;
+  /** For a named keyspace: returns what checks the log-ins while only `default` has authentication on. */
+  readonly cluster?: (() => Authenticator) | undefined;
 }
 
 interface Credentials {
@@ -126,7 +126,8 @@ export class Authenticator {
   }
 
   async #logInWhileOff(given: Credentials, context: CallContext): Promise<string | WireStatus> {
-    const { cluster, keyspace, keyspaceOf } = this.#options;
+    const { keyspace, keyspaceOf } = this.#options;
+    const cluster = this.#options.cluster?.();
     // After etcd's usual answer, the client would continue without a token, and so in `default`.
     if (keyspace !== undefined && keyspaceOf?.(given.name) === keyspace.name) {
       const details = `holdfast: this user is bound to the keyspace "${keyspace.name}", which has authentication off: enable it there`;

@@ -23,7 +23,7 @@ export { type BackupHealth, ContinuousBackup } from "./continuous-backup.ts";
 export { drillWithoutCluster, runDrill } from "./drill.ts";
 export { exportForEtcd } from "./etcd-file/export-for-etcd.ts";
 export { isEtcdSnapshot, readSnapshot, withSnapshotContent } from "./etcd-file/read-snapshot.ts";
-export { KeyspaceBackups } from "./keyspace-backups.ts";
+export { type KeyspaceBackup, KeyspaceBackups } from "./keyspace-backups.ts";
 export { KeyspaceRestorer } from "./restore/keyspace-restorer.ts";
 export { restoreCluster } from "./restore/restore-cluster.ts";
 export {

@@ -1,5 +1,6 @@
-import { type ClusterId, hexId } from "@holdfast/base";
-import { type Keyspaces, type LocalKeyspace, SETTINGS } from "@holdfast/keyspaces";
+import { type ClusterId, hexId, type Logger } from "@holdfast/base";
+import { type Keyspace, SETTINGS } from "@holdfast/keyspaces";
+import type { Replica } from "@holdfast/replica";
 import { keyspaceStore, writeSettings } from "./archive/keyspace-archive.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { type BackupHealth, ContinuousBackup } from "./continuous-backup.ts";
@@ -9,53 +10,63 @@ import type { BackupStore } from "./store/backup-store.ts";
 /** The interval at which a leader checks whether the backup has the current settings of its keyspace, in ms. */
 const SETTINGS_EVERY_MS = 1_000;
 
-/** Runs a continuous backup for each replica of a named keyspace on this node, from its start to its stop. */
+/** The continuous backup of one replica. */
+export interface KeyspaceBackup {
+  start(): void;
+  health(): BackupHealth;
+  stop(end: { readonly isDropped: boolean }): Promise<void>;
+}
+
+/** Creates the continuous backups of the replicas on a node. */
 export class KeyspaceBackups {
-  readonly #keyspaces: Keyspaces;
+  /**
+   * The histories from which this process has restored named keyspaces. It is their first leader,
+   * and so begins their new histories.
+   */
+  readonly sources: Map<ClusterId, string> = new Map();
   readonly #host: BackupHost;
-  readonly #settings: (keyspace: ClusterId) => BackupSettings;
-  readonly #running = new Map<LocalKeyspace, ContinuousBackup>();
+  readonly #settings: () => BackupSettings;
   #lastDrill: Promise<unknown> = Promise.resolve();
 
   /** @param host has the target of the whole cluster */
-  constructor(
-    keyspaces: Keyspaces,
-    host: BackupHost,
-    settings: (keyspace: ClusterId) => BackupSettings,
-  ) {
-    this.#keyspaces = keyspaces;
+  constructor(host: BackupHost, settings: () => BackupSettings) {
     this.#host = host;
     this.#settings = settings;
-    keyspaces.onReplica((local) => this.#start(local));
   }
 
-  health(): readonly (readonly [keyspace: string, health: BackupHealth])[] {
-    return [...this.#running].map(([{ keyspace }, backup]) => [keyspace.name, backup.health()]);
-  }
-
-  #start(local: LocalKeyspace): () => Promise<void> {
-    const { id, name } = local.keyspace;
-    const store = keyspaceStore(this.#host.store, name);
-    const host = { ...this.#host, store, logger: local.logger, withEngine: this.#withEngine };
-    const backup = new ContinuousBackup(local.replica, host, () => this.#settings(id));
+  /** @param keyspace Returns the current entry in the catalogue. `default` has none. */
+  create(replica: Replica, logger: Logger, keyspace: (() => Keyspace) | undefined): KeyspaceBackup {
+    const host = { ...this.#host, logger, withEngine: this.#withEngine };
+    if (keyspace === undefined) return new ContinuousBackup(replica, host, this.#settings);
+    const { id, name } = keyspace();
+    const store = keyspaceStore(host.store, name);
+    const backup = new ContinuousBackup(replica, { ...host, store }, () => ({
+      ...this.#settings(),
+      restoredFrom: this.sources.get(id),
+      hasUsedTarget: false,
+    }));
     let saved: string | undefined;
     const saving = new RepeatedTask(host.clock, async () => {
-      const current = local.replica.archivePoint()?.isLeader
-        ? JSON.stringify(local.keyspace)
-        : undefined;
-      if (current === undefined || current === saved || (await saveSettings(store, local, false)))
+      const current = replica.archivePoint()?.isLeader ? JSON.stringify(keyspace()) : undefined;
+      if (
+        current === undefined ||
+        current === saved ||
+        (await saveSettings(store, keyspace(), false))
+      )
         saved = current;
       return SETTINGS_EVERY_MS;
     });
-    this.#running.set(local, backup);
-    backup.start();
-    saving.runSoon();
-    return () => {
-      this.#running.delete(local);
-      const isDropped = this.#keyspaces.find(name)?.id !== id;
-      // The replica does not wait for this, because the target may hang.
-      void saving.stop().then(() => isDropped && saveSettings(store, local, true));
-      return backup.stop();
+    return {
+      start: () => {
+        backup.start();
+        saving.runSoon();
+      },
+      health: () => backup.health(),
+      stop: ({ isDropped }) => {
+        // The replica does not wait for this, because the target may hang.
+        void saving.stop().then(() => isDropped && saveSettings(store, keyspace(), true));
+        return backup.stop();
+      },
     };
   }
 
@@ -70,7 +81,7 @@ export class KeyspaceBackups {
 /** Returns whether the target took them. The backup of the data reports a target that fails. */
 function saveSettings(
   store: BackupStore,
-  { keyspace }: LocalKeyspace,
+  keyspace: Keyspace,
   isDropped: boolean,
 ): Promise<boolean> {
   return writeSettings(store, hexId(keyspace.id), { ...SETTINGS.parse(keyspace), isDropped }).then(

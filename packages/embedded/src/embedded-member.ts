@@ -1,6 +1,6 @@
 import type { EventEmitter } from "node:events";
 import type { RequestError } from "@holdfast/client";
-import type { NodeStatus } from "@holdfast/server/status";
+import type { NodeStatus } from "@holdfast/node/status";
 
 /** The events of an {@link EmbeddedMember}. */
 export interface MemberEvents {

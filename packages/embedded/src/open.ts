@@ -7,7 +7,7 @@ import type { MemberPlan } from "./messages.ts";
 import { checkOpenOptions, type OpenOptions } from "./open-options.ts";
 import { failed, RunningMember } from "./running-member.ts";
 
-export type { NodeStatus } from "@holdfast/server/status";
+export type { NodeStatus } from "@holdfast/node/status";
 export type { EmbeddedMember, MemberEvents } from "./embedded-member.ts";
 export type { MemberLogger, MemberOptions, OpenOptions } from "./open-options.ts";
 

@@ -1,7 +1,7 @@
 import type { MessagePort } from "node:worker_threads";
 import { codeOf, type Logger, messageOf, silentLogger } from "@holdfast/base";
 import type { RunningNode } from "@holdfast/server";
-import { LoneNode } from "@holdfast/server/lone";
+import { type LoneNode, runLoneNode } from "@holdfast/server/lone";
 import type { FromMember, MemberPlan, ToMember } from "./messages.ts";
 import { ServedStreams } from "./served-streams.ts";
 
@@ -15,7 +15,7 @@ export async function runMember(plan: MemberPlan, port: MessagePort): Promise<vo
   const post: Post = (message) => port.postMessage(message);
   try {
     const node = await startNode(plan.node, await loggerOf(plan, post));
-    const streams = node instanceof LoneNode ? new ServedStreams(node.services, post) : undefined;
+    const streams = "services" in node ? new ServedStreams(node.services, post) : undefined;
     node.onStatus((status) => post({ kind: "status", status }));
     const problem = await new Promise<string | undefined>((resolve) => {
       // The port has kept the messages that arrived during the start.
@@ -40,7 +40,7 @@ async function startNode(
   options: MemberPlan["node"],
   logger: Logger,
 ): Promise<LoneNode | RunningNode> {
-  if (!("config" in options)) return LoneNode.run(options, logger);
+  if (!("config" in options)) return runLoneNode(options, logger);
   const { runNode } = await import("@holdfast/server");
   const running: Promise<RunningNode> = runNode({
     ...options,

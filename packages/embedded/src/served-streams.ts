@@ -1,6 +1,6 @@
 import { messageOf } from "@holdfast/base";
 import type { ReportedChange, WatchRequest } from "@holdfast/client/core";
-import type { LocalServices } from "@holdfast/server/lone";
+import type { KeyspaceServices } from "@holdfast/node";
 import { type Identity, type WatchAnswer, weightOf } from "@holdfast/service";
 import {
   type FromStream,
@@ -28,11 +28,11 @@ interface ServedStream {
 
 /** Connects the streams of the application's client to the services of its member, as the gRPC handlers do for others. */
 export class ServedStreams {
-  readonly #services: LocalServices;
+  readonly #services: KeyspaceServices;
   readonly #post: (message: FromStream) => void;
   readonly #streams = new Map<number, ServedStream>();
 
-  constructor(services: LocalServices, post: (message: FromStream) => void) {
+  constructor(services: KeyspaceServices, post: (message: FromStream) => void) {
     this.#services = services;
     this.#post = post;
   }
@@ -62,7 +62,7 @@ export class ServedStreams {
   }
 }
 
-function serveSession({ sessions }: LocalServices, { reply, end }: Client): ServedStream {
+function serveSession({ sessions }: KeyspaceServices, { reply, end }: Client): ServedStream {
   /** The client's window limits these frames. */
   const waiting: StreamRequest[] = [];
   let isPaused = false;
@@ -109,7 +109,7 @@ function serveSession({ sessions }: LocalServices, { reply, end }: Client): Serv
 }
 
 function serveWatch(
-  { watches }: LocalServices,
+  { watches }: KeyspaceServices,
   request: WatchRequest,
   client: Client,
 ): ServedStream {
@@ -169,7 +169,7 @@ function copyOf(kv: ReportedChange["kv"]): ReportedChange["kv"] {
   return { key, value, createRevision, modRevision, version, lease };
 }
 
-function statusOf({ replica, maintenance }: LocalServices): StatusReply {
+function statusOf({ replica, maintenance }: KeyspaceServices): StatusReply {
   const { clusterId = 0, memberId = 0 } = replica.status();
   const { version, leader, isLearner, revision, stateBytes, errors, alarms, ...raft } =
     maintenance.status();

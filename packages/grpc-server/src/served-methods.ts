@@ -97,8 +97,12 @@ export class ServedMethods {
   }
 
   /** Returns a copy with other methods. Their handlers must authorize the calls, or pass them on to the original handlers. */
-  map(replace: (method: ServedMethod) => ServedMethod, logIns?: LogIns): ServedMethods {
-    const copy = new ServedMethods(this.authorize, this.#wrap, logIns);
+  map(
+    replace: (method: ServedMethod) => ServedMethod,
+    logIns?: LogIns,
+    authorize?: Authorization,
+  ): ServedMethods {
+    const copy = new ServedMethods(authorize ?? this.authorize, this.#wrap, logIns);
     for (const [path, method] of this.#methods) {
       copy.#methods.set(path, method.handler === undefined ? method : replace(method));
     }

@@ -1,5 +1,6 @@
 import { type ClusterId, HoldfastError, isWireId, type StoreId } from "@holdfast/base";
-import { COUNT } from "@holdfast/replica";
+import type { Membership } from "@holdfast/raft";
+import { COUNT, foundingMembership } from "@holdfast/replica";
 import { z } from "zod";
 
 /** The keyspace of clients that choose none. Its group is the system group. */
@@ -111,6 +112,23 @@ export function decodeCatalogue(text: string): Catalogue | undefined {
 export function withKeyspace(catalogue: Catalogue, changed: Keyspace): Catalogue {
   const keyspaces = catalogue.keyspaces.map((each) => (each.id === changed.id ? changed : each));
   return { ...catalogue, keyspaces };
+}
+
+/** The first membership of a keyspace. All founders compute the same one, and announce their client addresses later. */
+export function firstMembership({
+  id,
+  founders = [],
+  level,
+}: Pick<Keyspace, "id" | "founders" | "level">): Membership {
+  return foundingMembership(
+    id,
+    founders.map((founder) => ({
+      ...founder,
+      peerAddress: founder.name,
+      clientAddress: "",
+      readsLevel: level,
+    })),
+  );
 }
 
 /** A request about keyspaces was refused. Nothing has changed. */

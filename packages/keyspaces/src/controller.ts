@@ -15,6 +15,7 @@ import type { KnownCatalogue } from "./known-catalogue.ts";
 import type { NodeLinks } from "./node-links.ts";
 import { RepeatedStep } from "./repeated-step.ts";
 import { type Move, type PlacementView, reviewPlacement } from "./review-placement.ts";
+import type { SystemGroup } from "./system-group.ts";
 
 /** The interval at which the controller reviews the placement, in ms. */
 const REVIEW_MS: Millis = 1_000;
@@ -30,7 +31,7 @@ const AVOIDED_DEAD_TIMES = 5;
  * It uses the observations of that group's healing (decision 37).
  */
 export class Controller {
-  readonly #system: Replica;
+  readonly #group: SystemGroup;
   readonly #catalogue: KnownCatalogue;
   readonly #links: NodeLinks;
   readonly #host: KeyspaceHost;
@@ -44,13 +45,13 @@ export class Controller {
   readonly #failedAt = new Map<string, Millis>();
   #isRunning = false;
 
-  constructor(system: Replica, catalogue: KnownCatalogue, links: NodeLinks, host: KeyspaceHost) {
-    this.#system = system;
+  constructor(group: SystemGroup, catalogue: KnownCatalogue, links: NodeLinks, host: KeyspaceHost) {
+    this.#group = group;
     this.#catalogue = catalogue;
     this.#links = links;
     this.#host = host;
     this.#steps = new RepeatedStep(host.clock, () => this.#step());
-    system.requests.handle(CHANGE_CATALOGUE, (request, { deadline }) =>
+    links.requests.handle(CHANGE_CATALOGUE, (request, { deadline }) =>
       this.#serve(request, deadline),
     );
   }
@@ -75,6 +76,10 @@ export class Controller {
   /** A step that is under way writes no files, so this does not wait for it. */
   stop(): void {
     void this.#steps.stop();
+  }
+
+  get #system(): Replica {
+    return this.#group.replica;
   }
 
   async #serve(request: CatalogueRequest, deadline: Millis): Promise<string> {

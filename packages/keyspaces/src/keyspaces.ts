@@ -4,23 +4,19 @@ import {
   FIRST_LEVEL,
   HoldfastError,
   type Millis,
-  randomBytes,
   randomWireId,
-  type StoreId,
-  toHex,
 } from "@holdfast/base";
 import type { Membership } from "@holdfast/raft";
 import {
   isReserved,
+  NO_PEER_ADDRESS,
   NoLeaderError,
-  type PeerEvents,
-  type PeerNetwork,
-  REMOVED_REASON,
-  type Replica,
   type ReplicaCall,
   RequestTimedOutError,
 } from "@holdfast/replica";
+import { newStoreId } from "@holdfast/storage";
 import {
+  firstMembership,
   type Keyspace,
   KeyspaceError,
   type KeyspaceSettings,
@@ -34,12 +30,11 @@ import {
 } from "./change-catalogue.ts";
 import { Controller } from "./controller.ts";
 import { KeyspaceFiles } from "./keyspace-files.ts";
-import type { Attachment, KeyspaceHost, LocalKeyspace } from "./keyspace-host.ts";
+import type { KeyspaceHost } from "./keyspace-host.ts";
 import { type KeyspaceState, keyspaceState, needsNode, refusalToRemove } from "./keyspace-state.ts";
-import { COMMIT_CHECK_MS, KnownCatalogue } from "./known-catalogue.ts";
-import { NodeLinks } from "./node-links.ts";
-import { NodeReplicas } from "./node-replicas.ts";
-import { firstMembership } from "./open-replica.ts";
+import { COMMIT_CHECK_MS, type KnownCatalogue } from "./known-catalogue.ts";
+import type { NodeLinks } from "./node-links.ts";
+import type { SystemGroup } from "./system-group.ts";
 
 /** A node of the cluster. The addresses are those in the membership of the system group. */
 export interface ClusterNode {
@@ -59,67 +54,51 @@ export interface ClusterNode {
  * with the codes of {@link KeyspaceError}, or with the errors of a replica.
  */
 export class Keyspaces {
-  /** The callbacks for the node's network. They also pass everything on to `system`. */
-  readonly events: PeerEvents;
-  readonly #system: Replica;
+  readonly #system: SystemGroup;
   readonly #host: KeyspaceHost;
   readonly #catalogue: KnownCatalogue;
   readonly #links: NodeLinks;
-  readonly #replicas: NodeReplicas;
   readonly #controller: Controller;
   readonly #listeners: (() => void)[] = [];
-  #stopping: Promise<unknown> | undefined;
+  readonly #restoreListeners: ((id: ClusterId) => void)[] = [];
+  #isStopped = false;
 
-  /** @param system This node's replica of `default`. */
-  constructor(system: Replica, host: KeyspaceHost) {
+  constructor(
+    system: SystemGroup,
+    links: NodeLinks,
+    catalogue: KnownCatalogue,
+    host: KeyspaceHost,
+  ) {
     this.#system = system;
     this.#host = host;
-    this.#catalogue = new KnownCatalogue(system, host, () => {
-      this.#replicas.review();
-      this.#changed();
-    });
-    this.#links = new NodeLinks(system, host, () => this.#changed());
-    this.#replicas = new NodeReplicas(system, this.#catalogue, this.#links, host);
-    this.#controller = new Controller(system, this.#catalogue, this.#links, host);
-    this.events = this.#replicas.events;
-    system.refusalToRemove = (node) => refusalToRemove(node, this.list());
-    system.onChange(({ notServingReason }) => {
-      if (notServingReason === REMOVED_REASON) void this.stop();
-    });
+    this.#catalogue = catalogue;
+    this.#links = links;
+    this.#controller = new Controller(system, catalogue, links, host);
+    catalogue.onChange(() => this.#changed());
+    links.onChange(() => this.#changed());
   }
 
-  /** Call this before `system` starts. The replicas open in the background. */
-  async start(network: PeerNetwork): Promise<void> {
-    this.#links.network = network;
-    await this.#catalogue.start();
-    await this.#replicas.start();
-  }
+  /** The zones of the nodes by their names: as they announce them, or those in the cluster file. */
+  readonly zones: Pick<ReadonlyMap<string, string>, "get"> = {
+    get: (name) => this.#links.named(name)?.zone ?? this.#system.replica.zones.get(name),
+  };
 
-  /** Call this when the options of the host have changed. */
-  adjust(): void {
-    this.#replicas.review();
-  }
-
-  /** Transfers all leaderships of this node, and takes no new ones. Resolves within `withinMs`. */
-  transferBeforeStop(withinMs: Millis): Promise<void> {
-    return this.#replicas.transferBeforeStop(withinMs);
-  }
-
-  /** Closes all replicas. Never rejects, and may be repeated. */
-  async stop(): Promise<void> {
+  /** Never rejects, and may be repeated. */
+  stop(): Promise<void> {
+    this.#isStopped = true;
     this.#controller.stop();
-    this.#stopping ??= Promise.all([this.#replicas.stop(), this.#catalogue.stop()]);
-    await this.#stopping;
-  }
-
-  /** Whether this node runs several replicas, including that of `default`. */
-  get isNodeShared(): boolean {
-    return this.#system.budgets.isShared;
+    return this.#catalogue.stop();
   }
 
   /** Whether authentication is off in this node's copy of `default`, but on in the later copy of another node. */
   get hasMissedAuth(): boolean {
     return this.#links.hasMissedAuth;
+  }
+
+  /** Whether the replica of `default` recovers, and all that this node knows says that authentication is off there. */
+  get remembersAuthOff(): boolean {
+    const { isRecovering, hadAuthOff, replica } = this.#system;
+    return isRecovering && hadAuthOff && !replica.auth?.isEnabled && !this.hasMissedAuth;
   }
 
   find(name: string): Keyspace | undefined {
@@ -142,25 +121,17 @@ export class Keyspaces {
   /** Lists the nodes, sorted by name. */
   nodes(): ClusterNode[] {
     const nodes = new Map<string, ClusterNode>();
-    for (const profile of this.#system.status().membership.profiles) {
-      const { id, name, peerAddress, clientAddress } = profile;
-      if (isReserved(profile) || nodes.get(name)?.isConnected) continue;
-      const zone = this.#system.zones.get(name);
+    for (const profile of this.#system.membership.profiles) {
+      const { name, peerAddress, clientAddress } = profile;
+      // A node that replaces its store is two members. The connected one counts.
+      if (isReserved(profile) || (nodes.has(name) && this.#links.named(name)?.id !== profile.id))
+        continue;
+      const zone = this.zones.get(name);
       const isDrained = this.#catalogue.current.drained.includes(name);
-      const isConnected = this.#system.isConnected(id);
+      const isConnected = this.#links.named(name) !== undefined;
       nodes.set(name, { name, peerAddress, clientAddress, zone, isConnected, isDrained });
     }
     return [...nodes.values()].sort(byName);
-  }
-
-  /** Returns this node's replica, if it can serve clients. One that is about to leave serves only if no other can. */
-  local(name: string): LocalKeyspace | undefined {
-    const keyspace = this.find(name);
-    const open = keyspace && !keyspace.isRestoring ? this.#replicas.get(keyspace.id) : undefined;
-    if (!open?.replica.isServing) return undefined;
-    const { nodes } = open.keyspace;
-    if (nodes.includes(this.#host.self.name)) return open;
-    return this.route(name).some((node) => nodes.includes(node.name)) ? undefined : open;
   }
 
   /** Lists the connected nodes whose replicas can serve clients, the leader first. This node may be among them. */
@@ -192,10 +163,14 @@ export class Keyspaces {
     return this.#controller.explain();
   }
 
-  /** Calls `attach` for each present and future replica on this node. */
-  onReplica(attach: Attachment): void {
-    this.#replicas.attachments.push(attach);
-    for (const open of this.#replicas.all) open.attach(attach);
+  /** Returns why a node must stay in the cluster; `undefined` if it may leave. */
+  refusalToRemove(node: string): string | undefined {
+    return refusalToRemove(node, this.list());
+  }
+
+  /** Calls `listener` when a restore on this node may have left a store on its disk. */
+  onRestore(listener: (id: ClusterId) => void): void {
+    this.#restoreListeners.push(listener);
   }
 
   /** Calls `listener` whenever the catalogue or the routes may have changed. */
@@ -205,7 +180,8 @@ export class Keyspaces {
 
   /** Resolves when this node knows all changes of the catalogue that were committed before the call. */
   async refresh(call: ReplicaCall): Promise<void> {
-    await this.#system.barrier(call);
+    if (this.#hasNoCluster) return;
+    await this.#system.replica.barrier(call);
     while (!this.#catalogue.follow()) {
       if (!(await this.#pause(call)))
         throw new NoLeaderError("the last change of the catalogue is not committed");
@@ -241,10 +217,10 @@ export class Keyspaces {
     signal?: AbortSignalLike,
   ): Promise<Keyspace> {
     const { self, random, clock } = this.#host;
-    const restored = { name: self.name, storeId: toHex(randomBytes(random, 16)) as StoreId };
+    const restored = { name: self.name, storeId: newStoreId(random) };
     const request = { ...this.#creation(settings), restored };
     await this.#tryOut(request);
-    const files = new KeyspaceFiles(this.#host.files);
+    const files = new KeyspaceFiles(this.#host.storage.files);
     const store = { keyspace: request.id, storeId: restored.storeId, state: "prepared" } as const;
     const membership = firstMembership({ ...request, founders: [restored] });
     let call: ReplicaCall | undefined;
@@ -261,9 +237,8 @@ export class Keyspaces {
         await files.remove(store);
       throw failure;
     } finally {
-      // After a failure, this deletes what is left as soon as it is certain that the keyspace does not exist.
-      this.#replicas.add(request.id);
-      this.#replicas.review();
+      // After a failure, the node deletes what is left as soon as it is certain that the keyspace does not exist.
+      for (const listener of this.#restoreListeners) listener(request.id);
     }
     return this.#untilServing(request, call);
   }
@@ -283,15 +258,16 @@ export class Keyspaces {
     await this.#change({ kind: "drop", id }, call);
     const now = this.#host.clock.now();
     const deadline =
-      now + Math.min((call.deadline - now) / 2, this.#system.status().electionTimeoutMs);
+      now + Math.min((call.deadline - now) / 2, this.#system.replica.status().electionTimeoutMs);
     while (this.#links.group(id).latest !== undefined) {
       if (!(await this.#pause({ ...call, deadline }))) return;
     }
   }
 
   /** Lets the controller move all replicas away from a node, or lets the node take replicas again. */
-  drain(node: string, isDrained: boolean, call: ReplicaCall): Promise<void> {
-    return this.#change({ kind: "drain", node, isDrained }, call);
+  async drain(node: string, isDrained: boolean, call: ReplicaCall): Promise<void> {
+    this.#checkHasCluster();
+    await this.#change({ kind: "drain", node, isDrained }, call);
   }
 
   async #latest(name: string, call: ReplicaCall): Promise<Keyspace> {
@@ -301,11 +277,26 @@ export class Keyspaces {
     if (keyspace !== undefined) return keyspace;
     throw new KeyspaceError(
       "KEYSPACE_NOT_FOUND",
-      `there is no keyspace "${name}": create it with holdfast keyspace create ${name}`,
+      this.#hasNoCluster
+        ? `there is no keyspace "${name}": a node without a cluster has only "default"`
+        : `there is no keyspace "${name}": create it with holdfast keyspace create ${name}`,
+    );
+  }
+
+  get #hasNoCluster(): boolean {
+    return this.#host.self.peerAddress === NO_PEER_ADDRESS;
+  }
+
+  #checkHasCluster(): void {
+    if (!this.#hasNoCluster) return;
+    throw new KeyspaceError(
+      "TOO_FEW_NODES",
+      "named keyspaces need 3 nodes, but this store has no cluster: start it with a cluster file",
     );
   }
 
   #creation(settings: KeyspaceSettings): Creation {
+    this.#checkHasCluster();
     checkSettings(settings);
     const level = Math.max(FIRST_LEVEL, this.#links.committedVersion);
     return { kind: "create", id: randomWireId(this.#host.random) as ClusterId, settings, level };
@@ -314,7 +305,7 @@ export class Keyspaces {
   /** Throws the refusal that the leader would probably send. */
   async #tryOut(request: Creation): Promise<void> {
     await this.refresh({
-      deadline: this.#host.clock.now() + 5 * this.#system.status().electionTimeoutMs,
+      deadline: this.#host.clock.now() + 5 * this.#system.replica.status().electionTimeoutMs,
     });
     const nodes = this.nodes().map((node) => {
       const missingMs = node.isConnected ? undefined : 0;
@@ -357,12 +348,11 @@ export class Keyspaces {
   async #pause({ deadline, signal }: ReplicaCall): Promise<boolean> {
     const { clock } = this.#host;
     await new Promise<void>((resume) => clock.timer(COMMIT_CHECK_MS, resume));
-    return clock.now() < deadline && signal?.aborted !== true && this.#stopping === undefined;
+    return clock.now() < deadline && signal?.aborted !== true && !this.#isStopped;
   }
 
   #changed(): void {
     if (this.#catalogue.current.version === 0 && !this.#links.hasReports) return;
-    this.#replicas.linksChanged();
     this.#controller.changed();
     for (const listener of this.#listeners) listener();
   }

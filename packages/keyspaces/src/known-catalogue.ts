@@ -1,10 +1,12 @@
 import { type Millis, messageOf } from "@holdfast/base";
-import { NoLeaderError, type Replica, type ReplicaCall } from "@holdfast/replica";
+import { NoLeaderError, type ReplicaCall } from "@holdfast/replica";
 import { type Catalogue, decodeCatalogue, NO_CATALOGUE } from "./catalogue.ts";
 import { type CatalogueRequest, CHANGE_CATALOGUE } from "./change-catalogue.ts";
 import { KeyspaceFiles } from "./keyspace-files.ts";
 import type { KeyspaceHost } from "./keyspace-host.ts";
+import type { NodeLinks } from "./node-links.ts";
 import { RepeatedStep } from "./repeated-step.ts";
+import type { SystemGroup } from "./system-group.ts";
 
 /** The interval at which a node checks whether a change in its log is committed, in ms. */
 export const COMMIT_CHECK_MS: Millis = 20;
@@ -17,36 +19,41 @@ const RETRY_MS: Millis = 5_000;
  */
 export class KnownCatalogue {
   current: Catalogue = NO_CATALOGUE;
-  readonly #system: Replica;
+  readonly #system: SystemGroup;
+  readonly #links: NodeLinks;
   readonly #host: KeyspaceHost;
-  readonly #changed: () => void;
+  readonly #listeners: (() => void)[] = [];
   readonly #files: KeyspaceFiles;
   readonly #following: RepeatedStep;
   readonly #saving: RepeatedStep;
   /** The last committed text in this node's log. */
   #text: string | undefined;
 
-  constructor(system: Replica, host: KeyspaceHost, changed: () => void) {
+  constructor(system: SystemGroup, links: NodeLinks, host: KeyspaceHost) {
     this.#system = system;
     this.#host = host;
-    this.#changed = changed;
-    this.#files = new KeyspaceFiles(host.files);
+    this.#links = links;
+    this.#files = new KeyspaceFiles(host.storage.files);
     this.#following = new RepeatedStep(host.clock, () =>
       this.follow() ? undefined : COMMIT_CHECK_MS,
     );
     this.#saving = new RepeatedStep(host.clock, () => this.#save());
   }
 
+  onChange(listener: () => void): void {
+    this.#listeners.push(listener);
+  }
+
   async start(): Promise<void> {
     this.current = (await this.#files.readCatalogue()) ?? NO_CATALOGUE;
-    this.#system.onChange(({ membership }) => {
-      if (membership.catalogue !== this.#text) this.#following.wake();
+    this.#system.onChange(() => {
+      if (this.#system.replica.status().membership.catalogue !== this.#text) this.#following.wake();
     });
   }
 
   /** Takes the catalogue from this node's log. Returns false if it is not known to be committed yet. */
   follow(): boolean {
-    const { membership, membershipIndex, committed } = this.#system.status();
+    const { membership, membershipIndex, committed } = this.#system.replica.status();
     if (membership.catalogue === this.#text) return true;
     if (membershipIndex > committed) return false;
     this.#text = membership.catalogue;
@@ -60,15 +67,15 @@ export class KnownCatalogue {
     if (catalogue === undefined || catalogue.version <= this.current.version) return;
     this.current = catalogue;
     this.#saving.wake();
-    this.#changed();
+    for (const listener of this.#listeners) listener();
   }
 
   /** Sends a request to the leader of the system group once, and takes the catalogue in its response. */
   async change(request: CatalogueRequest, { deadline }: ReplicaCall): Promise<void> {
-    const { leader, notServingReason } = this.#system.status();
+    const { leader, notServingReason } = this.#system.replica.status();
     if (leader === undefined) throw new NoLeaderError(notServingReason ?? "no leader is known");
     const timeoutMs = deadline - this.#host.clock.now();
-    this.learn(await this.#system.requests.request(leader, CHANGE_CATALOGUE, request, timeoutMs));
+    this.learn(await this.#links.requests.request(leader, CHANGE_CATALOGUE, request, timeoutMs));
   }
 
   async stop(): Promise<void> {

@@ -11,14 +11,14 @@ import {
   isReserved,
   NoLeaderError,
   type PeerMessage,
-  type PeerNetwork,
   type PeerProcess,
   type PeerRequest,
-  type Replica,
+  PeerRequests,
   type SnapshotSource,
 } from "@holdfast/replica";
 import type { KeyspaceHost } from "./keyspace-host.ts";
 import { AUTH_ENABLED, GroupView, type NodeReport, REPORT, REPORT_MS } from "./reports.ts";
+import type { SystemGroup } from "./system-group.ts";
 
 /** The controller ignores a report that is older than this, in ms. */
 const REPORT_AGE_MS_MAX = 2 * REPORT_MS;
@@ -35,10 +35,12 @@ export interface LinkedNode extends PeerProcess {
 export class NodeLinks {
   /** All nodes, as the replicas of keyspaces address them: by name. The array changes with the cluster. */
   readonly addresses: ConfiguredNode[] = [];
-  network: PeerNetwork | undefined;
-  readonly #system: Replica;
+  /** Requests between nodes. Unlike those of a replica, they also work while `default` has failed. */
+  readonly requests: PeerRequests;
+  readonly #system: SystemGroup;
   readonly #host: KeyspaceHost;
-  readonly #changed: () => void;
+  readonly #listeners: (() => void)[] = [];
+  readonly #connectionListeners: ((peer: MemberId) => void)[] = [];
   readonly #processes = new Map<MemberId, PeerProcess>();
   /** A report may arrive before the connection to its sender is open. */
   readonly #reports = new Map<MemberId, { readonly report: NodeReport; readonly at: Millis }>();
@@ -49,24 +51,33 @@ export class NodeLinks {
   /** The highest index at which a node has reported that `default` has authentication on. */
   #authIndex: LogIndex = 0;
 
-  constructor(system: Replica, host: KeyspaceHost, changed: () => void) {
+  constructor(system: SystemGroup, host: KeyspaceHost) {
     this.#system = system;
     this.#host = host;
-    this.#changed = changed;
-    system.requests.listen(REPORT, (report, from) => this.#reported(report, from));
-    system.requests.listen(AUTH_ENABLED, (index) => {
+    this.requests = new PeerRequests(
+      {
+        bootId: system.bootId,
+        memberId: () => system.memberId,
+        send: (to, message) => system.network.send(to, [message]),
+      },
+      host.clock,
+      host.logger,
+    );
+    this.requests.listen(REPORT, (report, from) => this.#reported(report, from));
+    this.requests.listen(AUTH_ENABLED, (index) => {
       this.#authIndex = Math.max(this.#authIndex, index);
     });
-    system.onChange(({ memberId, membership }) => {
-      const names = new Set(
-        membership.profiles.filter((each) => !isReserved(each)).map(({ name }) => name),
-      );
-      this.addresses.length = 0;
-      for (const name of names) this.addresses.push({ name, peerAddress: name, clientAddress: "" });
-      if (memberId === undefined || this.#self !== undefined) return;
-      this.#self = memberId;
-      this.connected(memberId, system.identity());
-    });
+    system.onChange(() => this.#systemChanged());
+  }
+
+  /** Calls `listener` after a report, and when a node connects or disconnects. */
+  onChange(listener: () => void): void {
+    this.#listeners.push(listener);
+  }
+
+  /** Calls `listener` when another node has connected. */
+  onConnected(listener: (peer: MemberId) => void): void {
+    this.#connectionListeners.push(listener);
   }
 
   get nodes(): readonly LinkedNode[] {
@@ -79,13 +90,13 @@ export class NodeLinks {
 
   /** A cluster version that the system group has committed. Its connections refuse older builds (decision 20). */
   get committedVersion(): FeatureLevel {
-    const { membership, membershipIndex, committed } = this.#system.status();
+    const { membership, membershipIndex, committed } = this.#system.replica.status();
     return membershipIndex <= committed ? membership.clusterVersion : FIRST_LEVEL;
   }
 
   get hasMissedAuth(): boolean {
-    if (this.#authIndex === 0 || this.#system.auth?.isEnabled) return false;
-    return this.#system.status().applied < this.#authIndex;
+    if (this.#authIndex === 0 || this.#system.replica.auth?.isEnabled) return false;
+    return this.#system.replica.status().applied < this.#authIndex;
   }
 
   named(name: string): LinkedNode | undefined {
@@ -106,22 +117,25 @@ export class NodeLinks {
     return group;
   }
 
-  connected(peer: MemberId, { name, bootId, readsLevel, zone }: PeerProcess): void {
-    this.#processes.set(peer, { name, bootId, readsLevel, zone });
+  connected(peer: MemberId, process: PeerProcess): void {
+    this.#processes.set(peer, process);
     this.#update();
+    for (const listener of this.#connectionListeners) listener(peer);
   }
 
   disconnected(peer: MemberId): void {
+    this.requests.disconnected(peer);
     this.#processes.delete(peer);
     this.#update();
   }
 
   /** Sends a report to all nodes, including this one. */
   broadcast(report: NodeReport): void {
-    const { auth, requests } = this.#system;
+    const { replica } = this.#system;
     for (const peer of this.#processes.keys()) {
-      if (auth?.isEnabled) requests.notify(peer, AUTH_ENABLED, this.#system.status().applied);
-      requests.notify(peer, REPORT, report);
+      if (replica.auth?.isEnabled)
+        this.requests.notify(peer, AUTH_ENABLED, replica.status().applied);
+      this.requests.notify(peer, REPORT, report);
     }
   }
 
@@ -144,7 +158,7 @@ export class NodeLinks {
   ): Promise<Response> {
     const node = this.named(name);
     if (node === undefined) throw new NoLeaderError(`node ${name} is not connected`);
-    return this.#system.requests.request(node.id, type, body, timeoutMs);
+    return this.requests.request(node.id, type, body, timeoutMs);
   }
 
   /** Opens a connection for a snapshot of a keyspace. `node` may return `undefined` until the sender's report arrives. */
@@ -156,10 +170,10 @@ export class NodeLinks {
       request: async (request, timeoutMs) => {
         const from = this.#self;
         to ??= node();
-        if (isClosed || from === undefined || to === undefined || this.network === undefined) {
+        if (isClosed || from === undefined || to === undefined) {
           throw new NoLeaderError("the node with the snapshot is not connected");
         }
-        source ??= this.network.snapshotSource(to);
+        source ??= this.#system.network.snapshotSource(to);
         return source.request(
           { ...request, from, to, keyspace: { id, member: request.from } },
           timeoutMs,
@@ -172,10 +186,26 @@ export class NodeLinks {
     };
   }
 
+  #systemChanged(): void {
+    const { memberId, membership } = this.#system;
+    const names = new Set(
+      membership.profiles.filter((each) => !isReserved(each)).map(({ name }) => name),
+    );
+    this.addresses.length = 0;
+    for (const name of names) this.addresses.push({ name, peerAddress: name, clientAddress: "" });
+    if (memberId === this.#self) return;
+    if (this.#self !== undefined) this.#processes.delete(this.#self);
+    this.#self = memberId;
+    // These messages name the former member as their sender.
+    this.#unsent.clear();
+    if (memberId !== undefined) this.#processes.set(memberId, this.#system.identity());
+    this.#update();
+  }
+
   #flush(): void {
     const unsent = this.#unsent;
     this.#unsent = new Map();
-    for (const [node, messages] of unsent) this.network?.send(node, messages);
+    for (const [node, messages] of unsent) this.#system.network.send(node, messages);
   }
 
   #reported(report: NodeReport, from: MemberId): void {
@@ -191,6 +221,6 @@ export class NodeLinks {
       return { ...process, id, report: report?.bootId === process.bootId ? report : undefined };
     });
     this.#groups.clear();
-    this.#changed();
+    for (const listener of this.#listeners) listener();
   }
 }

@@ -5,8 +5,8 @@ import { type ClusterId, type StoreId, toByteString } from "@holdfast/base";
 import { MemoryFiles, nodeFiles } from "@holdfast/storage";
 import { expect, onTestFinished, test } from "vitest";
 import type { Catalogue, Keyspace } from "../src/catalogue.ts";
+import { firstMembership } from "../src/catalogue.ts";
 import { KeyspaceFiles } from "../src/keyspace-files.ts";
-import { firstMembership } from "../src/open-replica.ts";
 
 const id = 0x1f_1234_5678_9abc as ClusterId;
 const storeId = "a".repeat(32) as StoreId;

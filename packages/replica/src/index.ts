@@ -11,6 +11,7 @@ export type { MembershipRequest } from "./membership/leader-request.ts";
 export { isReserved, majority, NO_PEER_ADDRESS } from "./membership/plan-change.ts";
 export { rebuildMajority } from "./membership/rebuild-majority.ts";
 export { REMOVED_REASON } from "./membership/removal.ts";
+export { NodeBudgets } from "./node-budgets.ts";
 export { PeerRequests } from "./peers/peer-requests.ts";
 export {
   COUNT,
@@ -29,6 +30,8 @@ export type {
 } from "./ports/peer-messages.ts";
 export type {
   ConfiguredNode,
+  NodeNetwork,
+  PeerEndpoint,
   PeerEvents,
   PeerIdentity,
   PeerNetwork,
@@ -36,6 +39,7 @@ export type {
   PeerTarget,
   SnapshotSource,
 } from "./ports/peer-network.ts";
+export { otherAddressesOf } from "./ports/peer-network.ts";
 export type { RequestPhases } from "./propose/request-phases.ts";
 export { type ArchivePoint, Replica } from "./replica.ts";
 export type {

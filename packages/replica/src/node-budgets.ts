@@ -35,7 +35,7 @@ export class NodeBudgets {
   readonly #replicas = new Set<{ readonly memory: ReplicaMemory }>();
   #cancel: Cancel | undefined;
 
-  /** @param options The options of the node's first replica, which adjusts them while it runs. */
+  /** @param options The node may change this object while it runs. */
   constructor(clock: Clock, options: ReplicaOptions) {
     this.#clock = clock;
     this.#options = options;

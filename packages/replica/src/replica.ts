@@ -110,7 +110,7 @@ export class Replica implements ReplicaApi {
   #opening: Promise<void> = Promise.resolve();
   #closing: Promise<void> | undefined;
 
-  /** @param budgets Those of another replica on the same node. */
+  /** @param budgets Those of its node. */
   constructor(
     parts: ReplicaParts,
     budgets: NodeBudgets = new NodeBudgets(parts.clock, parts.options),
@@ -214,9 +214,9 @@ export class Replica implements ReplicaApi {
     await this.#serving()?.admin.transferBeforeStop(withinMs);
   }
 
-  /** Resolves when everything is closed. May be called repeatedly. */
-  stop(): Promise<void> {
-    this.#end("the node is stopping", { flush: true });
+  /** Resolves when everything is closed. May be called repeatedly. Clients get the first reason. */
+  stop(reason = "the node is stopping"): Promise<void> {
+    this.#end(reason, { flush: true });
     return this.#closing ?? Promise.resolve();
   }
 

@@ -1,106 +1,99 @@
-import { CLUSTER_LIMITS, type ClientsConfig } from "@holdfast/config";
+import type { ClientsConfig, NodeConfig } from "@holdfast/config";
 import type { ClientSocket, ServedMethods, SharedLimits } from "@holdfast/grpc-server";
 import { DEFAULT_OPERATION_LIMITS } from "@holdfast/protocol/commands";
-import { type Admission, degradationLevel, RequestMeter } from "@holdfast/service";
 import { ClientPort, type ClientPortOptions } from "./client-port/client-port.ts";
 import { createSharedLimits, receiveBytesMax } from "./client-port/shared-limits.ts";
-import type { ClientEdgePorts, ClientServices } from "./client-services.ts";
-import { createServices, endStreams, type ServiceOptions } from "./create-services.ts";
-import { GrpcHealth } from "./grpc/grpc-health.ts";
-import { createGrpcServices } from "./grpc/grpc-server.ts";
+import type { ClientEdgeParts } from "./client-services.ts";
 import { createHttpServers } from "./http/http-server.ts";
 import { MetricsPort } from "./http/metrics-port.ts";
 import { WebAccess } from "./http/web-access.ts";
+import { ForwardedConnections } from "./keyspaces/forwarded-connections.ts";
+import { Forwarder } from "./keyspaces/forwarder.ts";
+import { KeyspaceDispatch } from "./keyspaces/keyspace-dispatch.ts";
 import { healthOf } from "./keyspaces/keyspace-health.ts";
 import { onPort } from "./keyspaces/keyspace-ports.ts";
-import { KeyspaceRouter } from "./keyspaces/keyspace-router.ts";
-import { CallLedger } from "./requests/call-ledger.ts";
+import { type HandlerOptions, ServedKeyspaces } from "./keyspaces/served-keyspaces.ts";
 import { EventLoopDelay, logStalls } from "./telemetry/event-loop-delay.ts";
 import { keyspaceMetrics } from "./telemetry/keyspace-metrics.ts";
 import { LoadHistory } from "./telemetry/load-history.ts";
-import { NodeLoad } from "./telemetry/node-load.ts";
 import { NodeMetrics } from "./telemetry/node-metrics.ts";
 import { nodeReport } from "./telemetry/node-report.ts";
 
 export interface ClientEdgeOptions
   extends Partial<ClientPortOptions>,
-    ServiceOptions,
-    Pick<ClientsConfig, "gateway"> {
+    HandlerOptions,
+    Pick<ClientsConfig, "gateway" | "requestBytesMax"> {
   readonly listen: string;
+  /** This node in the cluster file. Default: no keyspace has a port of its own. */
+  readonly self?: Pick<NodeConfig, "client" | "keyspacePorts">;
   /** The endpoints at which the metrics and the health checks are also available, separated by commas. */
   readonly metrics?: string | undefined;
   /** @default the limits of {@link createSharedLimits} */
   readonly shared?: SharedLimits;
-  /** See {@link import("@holdfast/config").ClusterLimits.slowRequestMs}. */
-  readonly slowRequestMs?: number;
 }
 
-const NO_WATCHES = { streams: 0, watches: 0, behind: 0, events: 0 } as const;
-
 /**
- * The services that a node offers to clients, on one port.
+ * Offers the keyspaces of a node to clients, over gRPC and HTTP on one port.
  *
  * The port opens with `start`. `drain` and `stop` may be called several times.
  */
 export class ClientEdge {
   readonly metrics: NodeMetrics;
-  readonly eventLoopDelay: EventLoopDelay = new EventLoopDelay();
+  readonly #eventLoopDelay = new EventLoopDelay();
   readonly #scrapedDelay = new EventLoopDelay();
-  readonly #ports: ClientEdgePorts;
+  readonly #parts: ClientEdgeParts;
   readonly #options: ClientEdgeOptions;
   readonly #limits: { readonly shared: SharedLimits; readonly messageBytesMax: number };
-  readonly #meter: RequestMeter;
-  readonly #load: NodeLoad;
-  readonly #ledger: CallLedger;
-  readonly #health = new GrpcHealth();
   readonly #history: LoadHistory;
-  #admission: Pick<Admission, "hasRefused"> = { hasRefused: () => false };
-  #services: ClientServices | undefined;
-  #methods: ServedMethods | undefined;
-  #router: KeyspaceRouter | undefined;
+  readonly #served: ServedKeyspaces;
+  readonly #forwarder: Forwarder;
+  readonly #forwarded: ForwardedConnections;
+  readonly #dispatch: KeyspaceDispatch;
   #port: ClientPort | undefined;
   #starting: Promise<void> | undefined;
   #metricsPort: MetricsPort | undefined;
   #endStallLog: () => void = () => undefined;
 
-  constructor(ports: ClientEdgePorts, options: ClientEdgeOptions) {
-    this.#ports = ports;
+  constructor(parts: ClientEdgeParts, options: ClientEdgeOptions) {
+    const { node, peers, logger } = parts;
+    const { meter } = node.replicas.services;
+    const {
+      shared = createSharedLimits(),
+      requestBytesMax = DEFAULT_OPERATION_LIMITS.requestBytesMax,
+    } = options;
+    const connections = () => this.#port?.connections ?? 0;
+    const grpcBytes = () => this.#port?.grpcBytes ?? { received: 0, sent: 0 };
+    this.#parts = parts;
     this.#options = options;
-    const { shared = createSharedLimits(), operationLimits = DEFAULT_OPERATION_LIMITS } = options;
-    this.#limits = { shared, messageBytesMax: receiveBytesMax(operationLimits.requestBytesMax) };
-    const { slowRequestMs = CLUSTER_LIMITS.slowRequestMs } = options;
-    this.#meter = new RequestMeter(ports.clock, ports.random, ports.logger, slowRequestMs);
-    this.#meter.trace = ports.traces?.record;
-    this.#ledger = new CallLedger(ports.logger, this.#meter);
-    const revision = (): number => {
-      const { leader, revision: known } = ports.replica.status();
-      return leader === undefined ? 0 : known;
-    };
-    this.#history = new LoadHistory(this.#meter, revision);
-    const sources = {
-      status: () => ports.replica.status(),
-      meter: this.#meter,
-      connections: () => this.#port?.connections ?? 0,
-      grpcBytes: () => this.#port?.grpcBytes ?? { received: 0, sent: 0 },
-      watches: () => this.#services?.watches.counts() ?? NO_WATCHES,
-    };
-    this.#load = new NodeLoad(sources);
-    this.metrics = new NodeMetrics({
-      ...sources,
-      ledger: this.#ledger,
-      eventLoopDelay: this.eventLoopDelay,
-      scrapedDelay: this.#scrapedDelay,
-      peers: () => ports.peers?.() ?? [],
-      space: ports.space,
-      certificates: ports.certificates,
-      audit: ports.audit,
-      backup: ports.backup,
-      keyspaceSeries: () =>
-        keyspaceMetrics(ports.keyspaces, (name) => this.#router?.services().get(name)?.meter),
-      keyspaceBackups: ports.keyspaceBackups,
-      leases: () => ports.replica.leases.counts(),
-      degradationLevel: () => degradationLevel(ports.replica.status(), this.#admission),
+    this.#limits = { shared, messageBytesMax: receiveBytesMax(requestBytesMax) };
+    this.#served = new ServedKeyspaces(parts, { connections, grpcBytes }, options);
+    this.#forwarder = new Forwarder(node, this.#served, peers);
+    this.#forwarded = new ForwardedConnections(node.router, this.#served, logger);
+    this.#dispatch = new KeyspaceDispatch(node, this.#served, this.#forwarder, options.self);
+    this.#history = new LoadHistory(meter, () => {
+      const { leader, revision } = node.services.replica.status();
+      return leader === undefined ? 0 : revision;
     });
+    this.metrics = new NodeMetrics({
+      meter,
+      connections,
+      grpcBytes,
+      ledger: this.#served.ledger,
+      eventLoopDelay: this.#eventLoopDelay,
+      scrapedDelay: this.#scrapedDelay,
+      replicaMetrics: parts.replicaMetrics,
+      replicas: node.replicas,
+      space: parts.space,
+      certificates: parts.certificates,
+      audit: parts.audit,
+      peers: () => peers?.stats() ?? [],
+      status: () => node.services.replica.status(),
+      watches: () => node.services.watches.counts(),
+      leases: () => node.services.replica.leases.counts(),
+      degradationLevel: () => node.services.maintenance.degradationLevel(),
+      keyspaceSeries: () => keyspaceMetrics(node),
+    });
+    node.onStatus(() => this.metrics.noteLeader(node.replicas.default.replica.status().leader));
   }
 
   /** @throws PortTakenError, ListenError */
@@ -110,47 +103,37 @@ export class ClientEdge {
   }
 
   async #open(): Promise<void> {
-    const own = {
-      health: this.#health,
-      meter: this.#meter,
-      ledger: this.#ledger,
-      load: this.#load,
-    };
-    const services = createServices({ ...this.#ports, ...own }, this.#options);
-    this.#services = services;
-    const { replica, calls, headers, certificates, logger } = services;
-    this.#admission = calls.admission;
-    this.#methods = createGrpcServices(services);
-    const router = new KeyspaceRouter(services, this.#methods, this.#options);
-    this.#router = router;
-    const { methods } = router;
+    const { node, certificates, logger, settings, faults, events } = this.#parts;
+    const dispatch = this.#dispatch;
+    const { methods } = dispatch;
     const { shared, messageBytesMax } = this.#limits;
     const { listen, self } = this.#options;
     const keyspacePorts = Object.values(self?.keyspacePorts ?? {}).map((port) =>
       onPort(listen, port),
     );
     const http = await createHttpServers({
-      healthOf: (request) => healthOf(request, router, services),
-      isKeyspacePort: (port) => router.isKeyspacePort(port),
-      headers,
+      healthOf: (request) => healthOf(request, dispatch, node),
+      isKeyspacePort: (port) => dispatch.isKeyspacePort(port),
+      status: () => node.services.headers.replicaStatus(),
       metrics: this.metrics,
       methods,
       shared,
       messageBytesMax,
       hasGateway: this.#options.gateway !== false,
-      access: new WebAccess(replica, logger, this.#ports.settings),
+      access: new WebAccess(() => node.services.replica, logger, settings),
       logger,
-      report: (since) => nodeReport(services, this.#history, since),
-      faults: this.#ports.faults,
-      events: this.#ports.events,
+      report: (since) => nodeReport(this.#served.default.services, this.#history, since),
+      faults,
+      events,
     });
+    const calls = { idle: () => this.#idle() };
     this.#port = new ClientPort(
       {
         methods,
-        overload: router,
+        overload: dispatch,
         http,
         shared,
-        calls: router,
+        calls,
         certificates: certificates.client,
         logger,
       },
@@ -161,38 +144,22 @@ export class ClientEdge {
       this.#metricsPort = new MetricsPort(http, methods.logIns, shared);
       await this.#metricsPort.start(this.#options.metrics, certificates.client, logger);
     }
-    this.#startReports();
-  }
-
-  #startReports(): void {
-    this.eventLoopDelay.start();
+    this.#eventLoopDelay.start();
     this.#scrapedDelay.start();
     this.#history.start();
-    this.#endStallLog = logStalls(this.#ports.logger);
-    this.#health.isServing = true;
-  }
-
-  /** See {@link import("@holdfast/config").ClusterLimits.slowRequestMs}. */
-  set slowRequestMs(limitMs: number) {
-    this.#meter.slow.limitMs = limitMs;
-    for (const { meter } of this.#router?.services().values() ?? []) meter.slow.limitMs = limitMs;
+    this.#endStallLog = logStalls(logger);
+    this.#served.health.isServing = true;
   }
 
   /** Serves a connection of the peer port over which another node forwards the calls of its clients. */
   serveForwarded(socket: ClientSocket): void {
-    const local = this.#router?.local;
-    if (local === undefined || this.#methods === undefined) socket.destroy();
-    else local.accept(socket, this.#methods, this.#limits.shared, this.#limits.messageBytesMax);
+    if (this.#starting === undefined) socket.destroy();
+    else this.#forwarded.accept(socket, this.#limits.shared, this.#limits.messageBytesMax);
   }
 
-  /** The services of `default`, after `start`. */
-  get services(): ClientServices | undefined {
-    return this.#services;
-  }
-
-  /** The gRPC methods of `default` with their handlers, after `start`. */
-  get methods(): ServedMethods | undefined {
-    return this.#methods;
+  /** The gRPC methods of `default` with their handlers. */
+  get methods(): ServedMethods {
+    return this.#served.default.methods;
   }
 
   /** Where the port listens, after `start`. */
@@ -204,25 +171,32 @@ export class ClientEdge {
   async drain(graceMs: number): Promise<void> {
     // A node whose replica fails while it starts would otherwise keep its port, and could not start again.
     await this.#starting?.catch(() => undefined);
-    this.#health.isServing = false;
+    this.#served.health.isServing = false;
     this.endStreams();
     await this.#port?.drain(graceMs);
-    this.#router?.stop();
+    this.#forwarder.stop();
     this.#metricsPort?.stop();
-    this.eventLoopDelay.stop();
+    this.#eventLoopDelay.stop();
     this.#scrapedDelay.stop();
     this.#history.stop();
-    this.#load.stop();
     this.#endStallLog();
   }
 
   /** Ends all streams and refuses new ones, so that their clients continue on another node. */
   endStreams(): void {
-    if (this.#services !== undefined) endStreams(this.#services);
-    this.#router?.endStreams();
+    this.#parts.node.router.drain();
+    this.#forwarded.drain();
+    for (const served of this.#served.all) served.close();
+    this.#forwarder.endStreams();
   }
 
   stop(): Promise<void> {
     return this.drain(0);
+  }
+
+  /** Resolves when the calls of all keyspaces have ended. */
+  async #idle(): Promise<void> {
+    await Promise.all(this.#served.all.map(({ services }) => services.ledger.idle()));
+    await this.#forwarder.idle();
   }
 }

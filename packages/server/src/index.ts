@@ -1,7 +1,7 @@
+export type { NodeStatus } from "@holdfast/node";
 export { checkFiles } from "./check-files.ts";
 export { findPortHolder } from "./client-port/port-holder.ts";
 export type { NodeSupervisor } from "./faults/fault-service.ts";
-export type { StartOptions } from "./node.ts";
-export type { NodeStatus } from "./node-status.ts";
+export type { StartOptions } from "./node-server.ts";
 export { type RunningNode, runNode } from "./run-node.ts";
 export { pinoLogger } from "./telemetry/pino-logger.ts";

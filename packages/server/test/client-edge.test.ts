@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { createEdge } from "./open-edge.ts";
 
 test("a client port that is still opening when the node stops is closed afterwards", async () => {
-  const edge = createEdge();
+  const edge = await createEdge();
 
   const starting = edge.start();
   await Promise.all([edge.drain(0), starting]);

@@ -8,8 +8,8 @@ import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { encodeQueries, type Operation, pointQuery } from "@holdfast/protocol/commands";
 import { LARGE_ANSWER_LIMITS } from "@holdfast/service";
 import { expect, onTestFinished, test } from "vitest";
-import type { ClientEdgeOptions } from "../src/client-edge.ts";
 import { createSharedLimits } from "../src/client-port/shared-limits.ts";
+import type { EdgeOptions } from "./open-edge.ts";
 import { bytes, openEdge } from "./open-edge.ts";
 import { RawWebSocket } from "./raw-web-socket.ts";
 import { commands, inSession, put, resultsOf, SESSION, started, valuesOf } from "./session-call.ts";
@@ -22,7 +22,7 @@ const VALUES = 16;
 const THREE = { ...ALL, limit: 3 };
 const ONE_AT_A_TIME = { ...LARGE_ANSWER_LIMITS, reservedBytesMax: 1 };
 
-async function withValues(options: Partial<ClientEdgeOptions>) {
+async function withValues(options: EdgeOptions) {
   const edge = await openEdge(options);
   for (let at = 0; at < VALUES; at++) await edge.kv("Put", { key: bytes(`G${at}`), value: VALUE });
   return edge;

@@ -1,6 +1,7 @@
 import { status } from "@grpc/grpc-js";
 import { freePorts } from "@holdfast/testkit";
 import { describe, expect, test } from "vitest";
+import { ReplicaMetrics } from "../src/telemetry/replica-metrics.ts";
 import { openEdge } from "./open-edge.ts";
 import { MEMBER } from "./single-replica.ts";
 
@@ -197,11 +198,12 @@ describe("HTTP", () => {
   });
 
   test("/metrics has the calls and the replica's state, with etcd's names", async () => {
-    const { url, kv, edge } = await openEdge();
+    const replicaMetrics = new ReplicaMetrics();
+    const { url, kv, edge } = await openEdge({}, { replicaMetrics });
     await kv("Put", { key: Buffer.from("a") });
     await kv("Put", {}).catch(() => undefined);
     edge.metrics.noteLeader(MEMBER);
-    edge.metrics.noteWalWrite(0.003);
+    replicaMetrics.observerOf("default")?.logWritten(0.003);
 
     const response = await fetch(`${url}/metrics`);
     const lines = (await response.text()).split("\n");

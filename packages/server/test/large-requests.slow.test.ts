@@ -9,7 +9,7 @@ import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { freePorts, reportFigure, temporaryDirectory } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
 import { EventLog } from "../src/events/event-log.ts";
-import { Node } from "../src/node.ts";
+import { NodeServer } from "../src/node-server.ts";
 import { bytes, openEdge } from "./open-edge.ts";
 
 /**
@@ -121,18 +121,17 @@ async function startNode(): Promise<string> {
   const nodes = [{ id: "n1", client, peer, data: directory.path }];
   const config = parseClusterConfig(JSON.stringify({ cluster: "test", nodes }), "cluster.yaml");
   const events = new EventLog("n1", silentLogger);
-  const node = await Node.open({
-    config,
+  const node = await NodeServer.open({
     settings: () => config,
-    node: config.nodes[0] as NodeConfig,
-    bootstrap: true,
+    self: config.nodes[0] as NodeConfig,
+    start: { bootstrap: true },
     logger: silentLogger,
     events,
     requestStop: () => undefined,
   });
   onTestFinished(() => node.stop().then(() => events.close()));
   await node.start(peer as string);
-  await expect.poll(() => node.replica.status().role, { timeout: 10_000 }).toBe("leader");
+  await node.node.untilReady();
   return `http://${client}`;
 }
 

@@ -52,7 +52,6 @@ export type ObservedNode = Awaited<ReturnType<typeof openObservedNode>>;
 /** Serves the handlers of a new node through one of the two servers, and records all calls. */
 export async function openObservedNode(server: "holdfast" | "grpc-js") {
   const { edge, replica, target: own, kv, auth } = await openEdge();
-  assert(edge.methods !== undefined, "the edge has started");
   const target = server === "holdfast" ? own : await serveWithGrpcJs(edge.methods);
   const calls: ObservedCall[] = [];
   const open = (name: string, settings: CallSettings = {}): ObservedCall => {

@@ -11,10 +11,19 @@ import {
 } from "@grpc/grpc-js";
 import { silentLogger } from "@holdfast/base";
 import { SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
+import { CLUSTER_LIMITS } from "@holdfast/config";
+import { Node, type ServiceOptions } from "@holdfast/node";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
+import { resolveRaftOptions } from "@holdfast/raft";
+import { NO_PEER_ADDRESS, resolveReplicaOptions } from "@holdfast/replica";
+import { memoryStorage } from "@holdfast/storage";
+import { MEMBERSHIP_CODEC } from "@holdfast/transport";
 import { onTestFinished } from "vitest";
 import { ClientEdge, type ClientEdgeOptions } from "../src/client-edge.ts";
-import type { ClientEdgePorts } from "../src/client-services.ts";
+import type { ClientEdgeParts } from "../src/client-services.ts";
+import { WriteAnswers } from "../src/grpc/write-answers.ts";
+import { NodeCertificates } from "../src/node-certificates.ts";
+import { ReplicaMetrics } from "../src/telemetry/replica-metrics.ts";
 import { SingleReplica } from "./single-replica.ts";
 
 const HOST = "127.0.0.1";
@@ -36,28 +45,49 @@ export type CallMethod = (
 ) => Promise<Answer>;
 
 type EdgeParts = Partial<
-  Pick<ClientEdgePorts, "faults" | "audit" | "jwt" | "settings" | "logger">
+  Pick<ClientEdgeParts, "faults" | "audit" | "jwt" | "settings" | "logger" | "replicaMetrics">
 > & {
   readonly replica?: SingleReplica;
   readonly stopNode?: () => void;
 };
 
-/** Creates the client port of a replica in memory. */
-export function createEdge(
-  options: Partial<ClientEdgeOptions> = {},
-  { replica = new SingleReplica(), stopNode = () => undefined, ...others }: EdgeParts = {},
-): ClientEdge {
+export type EdgeOptions = Partial<ClientEdgeOptions & ServiceOptions>;
+
+/** Creates the client port of a node in memory. The node never starts: its services call `replica`. */
+export async function createEdge(
+  options: EdgeOptions = {},
+  {
+    replica = new SingleReplica(),
+    stopNode = () => undefined,
+    logger = silentLogger,
+    ...others
+  }: EdgeParts = {},
+): Promise<ClientEdge> {
+  const [clock, eventLoop, random] = [new SystemClock(), new SystemEventLoop(), new SystemRandom()];
+  const self = { name: "n1", peerAddress: NO_PEER_ADDRESS, clientAddress: "" };
+  const writeAnswers = new WriteAnswers();
+  const node = await Node.open({
+    ...{ clock, eventLoop, random, logger, self, nodes: [self] },
+    storage: memoryStorage(clock, random),
+    membershipCodec: MEMBERSHIP_CODEC,
+    joining: { bootstrap: false },
+    replicaOptions: resolveReplicaOptions({ raft: resolveRaftOptions({}) }),
+    serviceOptions: {
+      slowRequestMs: CLUSTER_LIMITS.slowRequestMs,
+      encodeResults: (results) => writeAnswers.encodeBatch(results),
+      ...options,
+    },
+  });
+  onTestFinished(() => node.stop());
+  const services = node.replicas.services.create({ keyspace: undefined, replica, logger });
+  Object.assign(node.replicas.default, { services });
   return new ClientEdge(
     {
-      replica,
-      clock: new SystemClock(),
-      eventLoop: new SystemEventLoop(),
-      random: new SystemRandom(),
-      logger: silentLogger,
-      layout: replica.layout,
-      ...others,
+      ...{ node, clock, eventLoop, logger, writeAnswers, stopNode },
+      certificates: new NodeCertificates(),
+      replicaMetrics: new ReplicaMetrics(),
       clusterFile: () => "cluster: test",
-      stopNode,
+      ...others,
     },
     { listen: `${HOST}:0`, ...options },
   );
@@ -65,14 +95,14 @@ export function createEdge(
 
 /** Opens the client port of a replica in memory, with gRPC clients. The end of the test closes them. */
 export async function openEdge(
-  options: Partial<ClientEdgeOptions> = {},
+  options: EdgeOptions = {},
   { replica = new SingleReplica(), ...others }: Omit<EdgeParts, "stopNode"> = {},
 ) {
   let stopsRequested = 0;
   const stopNode = (): void => {
     stopsRequested++;
   };
-  const edge = createEdge(options, { replica, stopNode, ...others });
+  const edge = await createEdge(options, { replica, stopNode, ...others });
   await edge.start();
   onTestFinished(() => edge.stop());
   const target = `${HOST}:${edge.listening?.port}`;

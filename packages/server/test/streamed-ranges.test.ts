@@ -6,7 +6,7 @@ import { encodeMessage } from "@holdfast/grpc-server";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { LARGE_ANSWER_LIMITS } from "@holdfast/service";
 import { expect, onTestFinished, test } from "vitest";
-import type { ClientEdgeOptions } from "../src/client-edge.ts";
+import type { EdgeOptions } from "./open-edge.ts";
 import { type Answer, bytes, openEdge } from "./open-edge.ts";
 
 const KV = CLIENT_DEFINITION["etcdserverpb.KV"] as ServiceDefinition;
@@ -22,7 +22,7 @@ const STREAMING = {
 const LARGE = 20_000;
 
 /** Writes ten keys in each of the revisions 2 to 11. */
-async function filled(valueBytes: number, options: Partial<ClientEdgeOptions> = STREAMING) {
+async function filled(valueBytes: number, options: EdgeOptions = STREAMING) {
   const edge = await openEdge(options);
   const puts = Array.from({ length: KEYS }, (_, at) => ({
     request_put: { key: bytes(`k${(at * 37) % KEYS}`), value: Buffer.alloc(valueBytes, at) },

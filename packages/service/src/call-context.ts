@@ -3,11 +3,7 @@ import type { ReadCall, ReplicaApi, ReplicaCall } from "@holdfast/replica";
 import { Admission, type Caller } from "./admission/admission.ts";
 import type { AdmissionLimits } from "./admission/admission-limits.ts";
 import type { KeyspaceShare } from "./admission/keyspace-share.ts";
-import {
-  type AnswerReceiver,
-  type LargeAnswerLimits,
-  LargeAnswers,
-} from "./admission/large-answers.ts";
+import { type AnswerReceiver, LargeAnswers } from "./admission/large-answers.ts";
 import type { Identity } from "./identity.ts";
 
 /** What the caller of a service specifies for a call. */
@@ -51,17 +47,16 @@ export class ReplicaCalls {
     readonly share?: KeyspaceShare;
     /** @default ADMISSION_LIMITS */
     readonly limits?: AdmissionLimits;
-    /** @default LARGE_ANSWER_LIMITS */
-    readonly answerLimits?: LargeAnswerLimits | undefined;
-    /** For a named keyspace: the calls of `default`, whose memory for large answers it shares. */
-    readonly node?: ReplicaCalls | undefined;
+    /** Default for both: memory that no other keyspace shares. */
+    readonly answers?: LargeAnswers;
+    readonly streamedAnswers?: LargeAnswers;
   }) {
     const { clock, replica, limits } = ports;
     this.#clock = clock;
     this.#limitMs = requestLimitMs(replica.status().electionTimeoutMs);
     this.admission = new Admission({ clock, status: () => replica.status() }, limits, ports.share);
-    this.answers = new LargeAnswers(clock, ports.answerLimits, ports.node?.answers);
-    this.streamedAnswers = new LargeAnswers(clock, ports.answerLimits, ports.node?.streamedAnswers);
+    this.answers = ports.answers ?? new LargeAnswers(clock);
+    this.streamedAnswers = ports.streamedAnswers ?? new LargeAnswers(clock);
   }
 
   /**

@@ -59,14 +59,14 @@ export interface MembershipChange {
 export class ClusterService {
   readonly #replica: ReplicaApi;
   readonly #calls: ReplicaCalls;
-  readonly #zones: ReadonlyMap<string, string>;
+  readonly #zones: Pick<ReadonlyMap<string, string>, "get">;
   readonly #addressesOf: AddressesOf | undefined;
 
   /** @param zones The zones of the nodes by their names. */
   constructor(
     replica: ReplicaApi,
     calls: ReplicaCalls,
-    zones: ReadonlyMap<string, string>,
+    zones: Pick<ReadonlyMap<string, string>, "get">,
     addressesOf?: AddressesOf,
   ) {
     this.#addressesOf = addressesOf;

@@ -5,6 +5,7 @@ export {
   type AnswerReservation,
   LARGE_ANSWER_LIMITS,
   type LargeAnswerLimits,
+  LargeAnswers,
 } from "./admission/large-answers.ts";
 export { RateLimit } from "./admission/rate-limit.ts";
 export { type CallContext, type ReadContext, ReplicaCalls } from "./call-context.ts";
@@ -40,6 +41,7 @@ export { Headers } from "./response-header.ts";
 export {
   type RequestAudit,
   SESSION_LIMITS,
+  type SessionLimits,
   type SessionSink,
   type SessionStartedReply,
 } from "./session/session-messages.ts";

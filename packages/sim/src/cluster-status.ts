@@ -1,4 +1,4 @@
-import { type ReplicaStatus, rebuildMajority } from "@holdfast/replica";
+import type { ReplicaStatus } from "@holdfast/replica";
 import type { Machine } from "./machine/machine.ts";
 
 /** The leader with the highest term, if there is one. */
@@ -18,7 +18,9 @@ export function statusOf({ process }: Machine): ReplicaStatus | undefined {
 
 /** Whether the machine runs with an empty store. The status of a member that still opens its store is uninitialized too. */
 export function hasEmptyStore({ process }: Machine): boolean {
-  return process?.replica !== undefined && process.replica.identity().clusterId === undefined;
+  return (
+    process?.node !== undefined && process.node.endpoint.helloIdentity().clusterId === undefined
+  );
 }
 
 /** Whether the machine's replica has stopped because the cluster has removed this member. */
@@ -77,13 +79,6 @@ export function isSettled(machines: readonly Machine[]): boolean {
       own.applied === status.lastIndex
     );
   });
-}
-
-/** Whether the other machines could rebuild this one. */
-export function canRebuild(machine: Machine, machines: readonly Machine[]): boolean {
-  const others = machines.filter((other) => other !== machine);
-  const majority = rebuildMajority(others.flatMap((other) => statusOf(other) ?? []));
-  return majority !== undefined && majority.found >= majority.needed;
 }
 
 /** Describes the status of all machines for error messages. */

@@ -84,6 +84,12 @@ export const KEYSPACE_SITUATIONS = [
   "removed store deleted",
   "dropped store deleted",
   "keyspace served without the system group",
+  "call forwarded",
+  "call to default forwarded",
+  "rate limit reached",
+  "replica moved under load",
+  "keyspace served by a damaged node",
+  "keyspace restored from its backup",
 ] as const;
 
 export type Situation = (typeof SITUATIONS | typeof KEYSPACE_SITUATIONS)[number];

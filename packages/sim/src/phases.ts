@@ -92,8 +92,11 @@ async function runWithKeyspaces(
   await requireAddresses(cluster);
   await phases.requirePlacement();
   await requireNewestVersion(cluster);
+  await phases.tryOne();
+  await requireSettled(cluster, patience(cluster), "after the trial of a keyspace");
   await phases.requireServiceWithoutSystem();
   await phases.requireData();
+  await phases.requireBackups();
   await requireEqualStates(cluster);
   await completed(cluster, cluster.clients.sdkClients.checkUniqueWrites());
   for (const { clients } of [cluster, ...keyspaces.tenants.values()])
@@ -332,7 +335,7 @@ async function requireEqualStates(cluster: SimulatedCluster): Promise<void> {
 
 async function hashOf({ process }: Machine, identity: Identity | undefined): Promise<number> {
   const context = { timeoutMs: Number.POSITIVE_INFINITY, requireLeader: false, identity };
-  const found = await process?.maintenance?.hash(context);
+  const found = await process?.services?.maintenance.hash(context);
   if (found === undefined) throw new Violation("liveness", "a node stopped without a fault");
   return found.hash;
 }

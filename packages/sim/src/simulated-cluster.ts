@@ -1,17 +1,20 @@
 import { damageIn, type FeatureLevel, type Millis, messageOf } from "@holdfast/base";
+import { DEFAULT_KEYSPACE } from "@holdfast/keyspaces";
+import type { OpenReplica } from "@holdfast/node";
 import {
   BuildTooOldError,
   type ConfiguredNode,
   type PeerMessage,
+  type Replica,
   type ReplicaStatus,
   resolveReplicaOptions,
 } from "@holdfast/replica";
 import { KEY_INDEX_LIMITS, type KeyIndexLimits } from "@holdfast/state-machine";
-import { STATE_LIMITS } from "@holdfast/storage";
+import { type NodeStorage, newStoreId, STATE_LIMITS } from "@holdfast/storage";
 import { MemoryPeerHub } from "@holdfast/transport/memory";
 import { SimulatedBackups } from "./backup/simulated-backups.ts";
 import { Clients } from "./clients/clients.ts";
-import { canRebuild, isSettled, isToBeReplaced } from "./cluster-status.ts";
+import { isSettled, isToBeReplaced } from "./cluster-status.ts";
 import type { Dice } from "./dice.ts";
 import { RandomStreams } from "./dice.ts";
 import { AgreementChecker } from "./invariants/agreement-checker.ts";
@@ -25,7 +28,6 @@ import {
   type Machine,
   newMachine,
   Process,
-  storeIdOf,
   zoneOf,
 } from "./machine/machine.ts";
 import { isOfDisk, MachineDisk } from "./machine/machine-disk.ts";
@@ -96,7 +98,7 @@ export class SimulatedCluster {
   readonly #settle: Settle;
   readonly #streams: RandomStreams;
   readonly #eventsMax: number;
-  readonly #checkedUpTo = new Map<Process, number>();
+  readonly #checkedUpTo = new WeakMap<Replica, number>();
   #failure: unknown;
   #awaitsSettling = false;
   #isSettled = false;
@@ -134,7 +136,7 @@ export class SimulatedCluster {
     const user = rootIn(plan.workload);
     const streams = { timeline, machines, network, clientSlot, user };
     this.wire = new SessionWire({ ...streams, dice: this.#streams.stream("streams") });
-    this.unary = new UnaryWire(timeline, network, clientSlot, user && { name: user });
+    this.unary = new UnaryWire({ timeline, network, machines, marks }, user && { name: user });
     this.watchWire = new WatchWire({ ...streams, dice: this.#streams.stream("watch streams") });
     this.clients = new Clients(
       {
@@ -208,7 +210,7 @@ export class SimulatedCluster {
     machine.plannedCrash = undefined;
     machine.diskFailed = false;
     this.trace.note(this.timeline.now, "starts", machine.slot, machine.lives);
-    const { raft, batchOperationsMax, readBytesMax, sessionIdleMs, segmentBytes } = this.plan;
+    const { raft, batchOperationsMax, readBytesMax, sessionIdleMs } = this.plan;
     // Every second member forgets its recent rows.
     const recentBytesMax = machine.slot % 2 === 0 ? STATE_LIMITS.recentBytesMax : 1;
     const state = { ...STATE_LIMITS, flushDelayMs: this.plan.flushDelayMs, recentBytesMax };
@@ -228,24 +230,22 @@ export class SimulatedCluster {
       hub: this.hub,
       nodes: this.#configuredFor(machine),
       options: resolveReplicaOptions(limits),
-      segmentBytes,
-      watchLimits: this.plan.watchLimits,
-      underWayMax: this.plan.underWayMax,
-      closeDelayMs: this.plan.closeDelayMs,
+      plan: this.plan,
       logger: traceLogger((line, fields) => {
         this.trace.note(this.timeline.now, line, machine.slot, 0, 0, fields);
       }),
-      changed: (status) => {
-        if (machine.process === process) this.#changed(machine, status);
-      },
+      watch: (storage) => this.#watch(machine, storage),
+      opened: (open, time) => this.#opened(machine, open, time),
       receives: (messages) => {
         this.#catchViolation(() => this.levels.received(machine, messages, levels));
         if (process.replica) this.keyspaces?.controller.received(process.replica, messages);
       },
       sends: (messages) => this.#sends(machine, messages),
-      keyspacesOf: (...attached) => this.keyspaces?.attach(machine, ...attached),
-      backupOf: (...attached) => this.backups?.attach(this.backups.first, ...attached),
-      snapshotReceived: () => this.marks.hit("snapshot received"),
+      backupsOf: (time) => this.backups?.create(this.backups.first, time),
+      snapshotReceived: (keyspace) =>
+        this.marks.hit(
+          keyspace === DEFAULT_KEYSPACE ? "snapshot received" : "snapshot of a keyspace",
+        ),
       failed: (failure) => this.#stopped(machine, failure),
     });
     machine.process = process;
@@ -293,12 +293,12 @@ export class SimulatedCluster {
     machine.readsLevel = readsLevel;
   }
 
-  /** Empties the disk, apart from the directory `kept`. The machine starts as a new node. */
-  wipe(machine: Machine, kept?: string): void {
+  /** Empties the disk. The machine starts as a new node. */
+  wipe(machine: Machine): void {
     this.#end(machine, { powerLost: true, reason: "its disk is wiped" });
-    if (kept === undefined) machine.disk = this.#diskOf(machine.slot);
-    for (const name of machine.disk.list("")) if (name !== kept) machine.disk.remove(name);
-    machine.storeId = storeIdOf(machine.dice);
+    machine.disk = this.#diskOf(machine.slot);
+    machine.storeId = newStoreId(machine.dice.random);
+    machine.rebuild = undefined;
     machine.isDamaged = false;
     this.#startLater(machine);
   }
@@ -356,10 +356,10 @@ export class SimulatedCluster {
       if (process === undefined || replica === undefined) continue;
       this.#catchViolation(() => {
         this.levels.checkStatus(slot, replica.status());
-        const from = this.#checkedUpTo.get(process) ?? 0;
-        this.#checkedUpTo.set(process, this.agreement.checkHashes(name, replica, from));
+        const from = this.#checkedUpTo.get(replica) ?? 0;
+        this.#checkedUpTo.set(replica, this.agreement.checkHashes(name, replica, from));
       });
-      const behind = process.watches?.hub.watchersBehind ?? 0;
+      const behind = process.services?.watches.hub.watchersBehind ?? 0;
       if (behind > 0) this.marks.hit("watch read events from disk");
     }
   }
@@ -428,7 +428,6 @@ export class SimulatedCluster {
     this.check();
     machine.process = undefined;
     machine.plannedCrash = undefined;
-    this.#checkedUpTo.delete(process);
     machine.disk.crash(powerLost ? "power cut" : "kill");
     this.network.disconnect(machine.slot);
     process.end();
@@ -449,7 +448,45 @@ export class SimulatedCluster {
     });
   }
 
-  /** A node may stop only because of a failed or damaged disk, or an old build. */
+  /** A node may replace only a damaged store of `default`. */
+  #watch(machine: Machine, storage: NodeStorage): NodeStorage {
+    const { lives } = machine;
+    return {
+      ...storage,
+      files: this.keyspaces?.watch(machine, storage.files) ?? storage.files,
+      replaceDefault: async (damage) => {
+        if (machine.process === undefined || machine.lives !== lives) return;
+        ensure(
+          machine.isDamaged,
+          "stop",
+          () => `${machine.name} gives up an intact store: ${damage.why}`,
+        );
+        this.marks.hit("damaged node rebuilt");
+        machine.wiped = true;
+        machine.isDamaged = false;
+        await storage.replaceDefault(damage);
+      },
+    };
+  }
+
+  #opened(machine: Machine, open: OpenReplica, time: ProcessTime): void {
+    const { replica } = open;
+    this.keyspaces?.opened(machine, open);
+    this.backups?.record(this.backups.first, open, time);
+    if (open.name !== DEFAULT_KEYSPACE) return;
+    replica.onChange((status) => time.hasEnded || this.#changed(machine, status));
+    replica.onFailure((failure) => {
+      if (time.hasEnded) return;
+      this.check();
+      const isOfFault =
+        (machine.diskFailed && isOfDisk(failure)) ||
+        (machine.isDamaged && damageIn(failure) !== undefined);
+      // After a fault, the node decides whether it continues.
+      if (!isOfFault) this.#stopped(machine, failure);
+    });
+  }
+
+  /** A node may stop only because of a failed disk or an old build. */
   #stopped(machine: Machine, failure: unknown): void {
     if (machine.diskFailed && isOfDisk(failure)) {
       this.marks.hit("write failed, node stopped");
@@ -459,15 +496,6 @@ export class SimulatedCluster {
     if (failure instanceof BuildTooOldError && this.levels.isTooOld(machine)) {
       this.marks.hit("older build refused to start");
       this.changeBuild(machine, NEXT_LEVEL);
-      return;
-    }
-    if (machine.isDamaged && damageIn(failure) !== undefined) {
-      // `holdfast serve` keeps the data as well until the other members can rebuild the node.
-      if (canRebuild(machine, this.machines)) {
-        this.marks.hit("damaged node rebuilt");
-        machine.wiped = true;
-        this.wipe(machine, this.keyspaces && "keyspaces");
-      } else this.crash(machine, { powerLost: false, reason: messageOf(failure) });
       return;
     }
     const what = `node ${machine.slot} stopped: ${messageOf(failure)}`;

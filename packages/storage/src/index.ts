@@ -7,9 +7,10 @@ export {
 } from "./directory/data-directory.ts";
 export { WrongDirectoryError } from "./directory/directory-format.ts";
 export { DirectoryInUseError, lockDirectory } from "./directory/directory-lock.ts";
-export { NodeDisk, type NodeDiskParts } from "./directory/node-disk.ts";
+export { DirectoryStorage } from "./directory/directory-storage.ts";
 export { replaceDamagedStore } from "./directory/replace-damaged-store.ts";
-export type { NodePlace } from "./directory/store-identity.ts";
+export { StoreDisk } from "./directory/store-disk.ts";
+export { type NodePlace, newStoreId, type Rebuild } from "./directory/store-identity.ts";
 export {
   DiskSpaceMonitor,
   type DiskSpaceStatus,
@@ -34,6 +35,13 @@ export { type LevelEngineOptions, openLevelEngine } from "./level/level-engine.t
 export { LevelManifest } from "./level/level-manifest.ts";
 export { MemoryEngine } from "./memory/memory-engine.ts";
 export { MemoryFiles } from "./memory/memory-files.ts";
+export { memoryStorage } from "./memory/memory-storage.ts";
+export {
+  type DefaultIdentity,
+  type NodeStorage,
+  openUnlimitedStore,
+  type ReplicaDisk,
+} from "./node-storage.ts";
 export { ChunkPool } from "./overlay/chunk-pool.ts";
 export { StateStore } from "./overlay/state-store.ts";
 export type { RowReads } from "./overlay/state-store-options.ts";

@@ -1,4 +1,4 @@
-export { decodeMembership, encodeMembership } from "./codec/membership-codec.ts";
+export { decodeMembership, encodeMembership, MEMBERSHIP_CODEC } from "./codec/membership-codec.ts";
 export { type LinkFault, LinkFaults } from "./faults/link-faults.ts";
 export { GrpcPeerNetwork } from "./grpc/grpc-peer-network.ts";
 export type { PeerTls } from "./grpc/peer-tls.ts";

@@ -1,16 +1,10 @@
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import {
-  type AbortSignalLike,
-  assert,
-  type ClusterId,
-  hexId,
-  type Logger,
-  type Revision,
-} from "@holdfast/base";
+import { type AbortSignalLike, assert, hexId, type Logger, type Revision } from "@holdfast/base";
 import type { KeyspaceSettings, Keyspaces } from "@holdfast/keyspaces";
 import { OverloadedError } from "@holdfast/replica";
 import { encodeMembership } from "@holdfast/transport";
+import type { KeyspaceBackups } from "../keyspace-backups.ts";
 import { decodeBackup, type RowListener } from "../snapshot-file/read-backup.ts";
 import {
   ReplicaRestorer,
@@ -42,19 +36,20 @@ export class KeyspaceRestorer {
   readonly #keyspaces: Keyspaces;
   readonly #path: string;
   readonly #logger: Logger;
-  readonly #sources = new Map<ClusterId, string>();
+  readonly #backups: KeyspaceBackups | undefined;
   #receiving = 0;
 
   /** @param path the node's directory */
-  constructor(keyspaces: Keyspaces, path: string, logger: Logger) {
+  constructor(
+    keyspaces: Keyspaces,
+    backups: KeyspaceBackups | undefined,
+    path: string,
+    logger: Logger,
+  ) {
+    this.#backups = backups;
     this.#keyspaces = keyspaces;
     this.#path = path;
     this.#logger = logger;
-  }
-
-  /** The history from which this process has restored a keyspace. It is the first leader, and so begins the new history. */
-  sourceOf(keyspace: ClusterId): string | undefined {
-    return this.#sources.get(keyspace);
   }
 
   /**
@@ -72,7 +67,10 @@ export class KeyspaceRestorer {
         this.#receiving++;
         const group = { clusterId, membership: encodeMembership(membership) };
         restored = await this.#write(directory, group, request).finally(() => this.#receiving--);
-        this.#sources.set(clusterId, request.history ?? hexId(restored.snapshot.clusterId));
+        this.#backups?.sources.set(
+          clusterId,
+          request.history ?? hexId(restored.snapshot.clusterId),
+        );
       },
       REPLICATION_MS_MAX,
       request.signal,

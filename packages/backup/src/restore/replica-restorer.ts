@@ -1,7 +1,7 @@
 import { type ClusterId, FIRST_GROUP, type Logger, type Revision, type Row } from "@holdfast/base";
 import { SystemClock } from "@holdfast/base/node";
 import { restoredRow, rowLayout } from "@holdfast/state-machine";
-import { type Engine, NodeDisk } from "@holdfast/storage";
+import { type Engine, StoreDisk } from "@holdfast/storage";
 import { RowBatches } from "../row-batches.ts";
 import type { BackupHead } from "../snapshot-file/backup-format.ts";
 import type { BackupSummary, RowListener } from "../snapshot-file/read-backup.ts";
@@ -23,12 +23,12 @@ export interface RestoredRows {
 
 /** Creates the log and the applied state of a replica from a snapshot. */
 export class ReplicaRestorer {
-  readonly #disk: NodeDisk;
+  readonly #disk: StoreDisk;
   readonly #stateDirectory: string;
   readonly #engine: Engine;
   readonly #batches: RowBatches;
 
-  private constructor(disk: NodeDisk, stateDirectory: string, engine: Engine) {
+  private constructor(disk: StoreDisk, stateDirectory: string, engine: Engine) {
     this.#disk = disk;
     this.#stateDirectory = stateDirectory;
     this.#engine = engine;
@@ -36,7 +36,7 @@ export class ReplicaRestorer {
   }
 
   static async open(path: string, logger: Logger): Promise<ReplicaRestorer> {
-    const disk = await NodeDisk.open({ path, reserveBytes: 0, clock: new SystemClock(), logger });
+    const disk = await StoreDisk.open({ path, reserveBytes: 0, clock: new SystemClock(), logger });
     try {
       const state = disk.log.head(FIRST_GROUP).stateDirectory;
       await disk.directories.keepOnly(state);

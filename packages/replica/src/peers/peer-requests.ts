@@ -87,6 +87,11 @@ export class PeerRequests {
     this.#handlers.set(name, { running: new Set(), run });
   }
 
+  /** Whether a message is a request for one of the handlers here. */
+  handles(message: PeerMessage): boolean {
+    return message.kind === "request" && this.#handlers.has(message.name);
+  }
+
   /**
    * Sends a request to a member, which may be this one, and resolves with the response.
    *

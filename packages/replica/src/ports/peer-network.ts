@@ -20,6 +20,24 @@ export interface PeerNetwork {
   snapshotSource(from: MemberId): SnapshotSource;
 }
 
+/** The network of a whole node. */
+export interface NodeNetwork extends PeerNetwork {
+  /**
+   * Ends the streams from and to all peers, and forgets the peers. Call this when the identity of
+   * the node has changed, because only a handshake carries it.
+   */
+  disconnectAll(): void;
+}
+
+/** A node as its network sees it. */
+export interface PeerEndpoint {
+  /** The current identity, for handshakes and requests for snapshots. */
+  readonly identity: () => PeerIdentity;
+  /** The identity in the request and the response of a `Hello`. Default: the same. */
+  readonly helloIdentity?: () => PeerIdentity;
+  readonly events: PeerEvents;
+}
+
 /** The events that a network reports to its replica. */
 export interface PeerEvents {
   received(messages: readonly PeerMessage[]): void;
@@ -32,7 +50,7 @@ export interface PeerEvents {
   /**
    * A node requests the identity of this one. From an uninitialized node, this is also a join
    * request (decision 8). Resolves with {@link PeerIdentity.membershipConfirmed} when the identity
-   * may be sent. Never rejects.
+   * may be sent. Rejects if the node does not answer.
    */
   identityRequested(caller: PeerIdentity): Promise<boolean>;
   /** A peer of the same cluster requests a chunk of a snapshot. Never rejects. */
@@ -76,7 +94,7 @@ export interface PeerIdentity {
 /** A connected process. */
 export type PeerProcess = Pick<
   PeerIdentity,
-  "name" | "bootId" | "readsLevel" | "zone" | "isReadReplica"
+  "name" | "bootId" | "readsLevel" | "zone" | "isReadReplica" | "problem"
 >;
 
 /** A member to connect to. */

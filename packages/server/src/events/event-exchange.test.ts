@@ -1,6 +1,6 @@
 import { type BootId, type MemberId, silentLogger } from "@holdfast/base";
 import { SystemClock } from "@holdfast/base/node";
-import { type PeerEvents, type PeerMessage, PeerRequests } from "@holdfast/replica";
+import { type PeerMessage, PeerRequests } from "@holdfast/replica";
 import { expect, test } from "vitest";
 import { EventExchange } from "./event-exchange.ts";
 import { EventLog } from "./event-log.ts";
@@ -9,34 +9,33 @@ const EVENT = { severity: "info", kind: "leader" } as const;
 
 /** Members whose connections the test opens one by one: messages from A to B need the connection that A has opened. */
 class Members {
-  readonly #received = new Map<MemberId, PeerEvents>();
+  readonly #requests = new Map<MemberId, PeerRequests>();
+  readonly #connected = new Map<number, (peer: MemberId) => void>();
   readonly #open = new Set<string>();
 
   add(id: number): EventLog {
     const self = id as MemberId;
     const log = new EventLog(`n${id}`, silentLogger);
     const send = (to: MemberId, message: PeerMessage) => {
-      if (this.#open.has(`${self} ${to}`)) this.#received.get(to)?.received([message]);
+      if (this.#open.has(`${self} ${to}`)) this.#requests.get(to)?.received(message);
     };
     const sender = { bootId: "boot" as BootId, memberId: () => self, send };
     const requests = new PeerRequests(sender, new SystemClock(), silentLogger);
-    const exchange = new EventExchange(log, requests);
-    const received = ([message]: [PeerMessage]) => requests.received(message);
-    const ignore = () => undefined;
-    const replica = { received, connected: ignore, disconnected: ignore };
-    this.#received.set(self, exchange.before(replica as unknown as PeerEvents));
+    this.#requests.set(self, requests);
+    new EventExchange(log, {
+      requests,
+      onConnected: (listener) => this.#connected.set(id, listener),
+    });
     return log;
   }
 
   connect(from: number, to: number): void {
     this.#open.add(`${from} ${to}`);
-    const node = { name: `n${to}` } as Parameters<PeerEvents["connected"]>[1];
-    this.#received.get(from as MemberId)?.connected(to as MemberId, node, "127.0.0.1:1");
+    this.#connected.get(from)?.(to as MemberId);
   }
 
   disconnect(from: number, to: number): void {
     this.#open.delete(`${from} ${to}`);
-    this.#received.get(from as MemberId)?.disconnected(to as MemberId);
   }
 }
 

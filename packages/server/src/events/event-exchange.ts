@@ -1,10 +1,6 @@
 import type { MemberId } from "@holdfast/base";
-import {
-  COUNT,
-  type PeerEvents,
-  type PeerNotification,
-  type PeerRequests,
-} from "@holdfast/replica";
+import type { NodeLinks } from "@holdfast/keyspaces";
+import { COUNT, type PeerNotification, type PeerRequests } from "@holdfast/replica";
 import { z } from "zod";
 import type { ClusterEvent, EventLog } from "./event-log.ts";
 
@@ -41,11 +37,11 @@ export const EVENTS: PeerNotification<readonly ClusterEvent[]> = {
 export class EventExchange {
   readonly #log: EventLog;
   readonly #requests: PeerRequests;
-  readonly #connected = new Set<MemberId>();
   /** The last subscription of each member. It may arrive before the connection to that member is open. */
   readonly #subscriptions = new Map<MemberId, Known>();
 
-  constructor(log: EventLog, requests: PeerRequests) {
+  constructor(log: EventLog, links: Pick<NodeLinks, "requests" | "onConnected">) {
+    const { requests } = links;
     this.#log = log;
     this.#requests = requests;
     requests.listen(EVENTS, (events) => log.merge(events));
@@ -54,37 +50,20 @@ export class EventExchange {
       this.#sendMissing(peer, known);
     });
     log.onRecorded((event) => {
-      for (const peer of this.#subscriptions.keys()) this.#send(peer, [event]);
+      for (const peer of this.#subscriptions.keys()) this.#requests.notify(peer, EVENTS, [event]);
     });
-  }
-
-  /** Returns the callbacks for the network: they follow the connections, and pass everything on to `events`. */
-  before(events: PeerEvents): PeerEvents {
-    return {
-      ...events,
-      connected: (peer, node, address) => {
-        events.connected(peer, node, address);
-        this.#connected.add(peer);
-        this.#requests.notify(peer, SUBSCRIBE, this.#log.latest());
-        const known = this.#subscriptions.get(peer);
-        if (known !== undefined) this.#sendMissing(peer, known);
-      },
-      disconnected: (peer) => {
-        this.#connected.delete(peer);
-        events.disconnected(peer);
-      },
-    };
+    links.onConnected((peer) => {
+      requests.notify(peer, SUBSCRIBE, log.latest());
+      const known = this.#subscriptions.get(peer);
+      if (known !== undefined) this.#sendMissing(peer, known);
+    });
   }
 
   #sendMissing(peer: MemberId, known: Known): void {
     const numbers = new Map(known);
     const missing = this.#log.all().filter(({ node, number }) => number > (numbers.get(node) ?? 0));
     for (let at = 0; at < missing.length; at += MESSAGE_EVENTS_MAX) {
-      this.#send(peer, missing.slice(at, at + MESSAGE_EVENTS_MAX));
+      this.#requests.notify(peer, EVENTS, missing.slice(at, at + MESSAGE_EVENTS_MAX));
     }
-  }
-
-  #send(peer: MemberId, events: readonly ClusterEvent[]): void {
-    if (this.#connected.has(peer)) this.#requests.notify(peer, EVENTS, events);
   }
 }

@@ -42,10 +42,11 @@ export class FaultService {
   #endsAt: Millis = 0;
   #cancel: Cancel = () => undefined;
 
-  constructor(parts: FaultServiceParts) {
+  /** @param disk Those that the storage of the node uses. */
+  constructor(parts: FaultServiceParts, disk: DiskFaults = new DiskFaults(parts.clock)) {
     this.#parts = parts;
     this.links = new LinkFaults(parts.clock, parts.random);
-    this.disk = new DiskFaults(parts.clock);
+    this.disk = disk;
   }
 
   /** The active faults, with the time that they have left. */

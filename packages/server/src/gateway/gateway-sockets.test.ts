@@ -12,7 +12,7 @@ test("the server for WebSockets has the request timeout of the HTTP server", asy
   const http = createServer({ requestTimeout: 12_000 });
 
   const methods = new ServedMethods(ALLOW_ALL);
-  const access = new WebAccess(new SingleReplica(), silentLogger);
+  const access = new WebAccess(() => new SingleReplica(), silentLogger);
   const sockets = gatewaySocketServer(
     http,
     new GatewayMethods(methods, await gatewayCodec()),

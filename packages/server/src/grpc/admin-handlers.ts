@@ -19,17 +19,14 @@ export function adminHandlers({
   cluster,
   headers,
   maintenance,
-  certificates,
   ledger,
   logger,
-  stopNode,
-  clusterFile,
   load,
   keyspace,
-  keyspaces: all,
+  edge: { node, certificates, stopNode, clusterFile },
 }: ClientServices): AdminHandlers & UntypedServiceImplementation {
   // The users of a named keyspace learn nothing about the others.
-  const keyspaces = keyspace === undefined ? all : undefined;
+  const keyspaces = keyspace === undefined ? node.keyspaces : undefined;
   const method = (name: string): MethodCalls =>
     ledger.method({ service: "holdfast.v1.Admin", method: name, type: "unary" });
   const wireMembers = (members: readonly ClusterMember[]): WireAdminMember[] =>
@@ -80,7 +77,7 @@ export function adminHandlers({
         boot_id: headers.replicaStatus().bootId,
         warnings: [...certificates.warnings()],
         restart_problems: [...certificates.refusals()],
-        keyspace: keyspace?.keyspace.name ?? "",
+        keyspace: keyspace?.().name ?? "",
         has_keyspaces: (keyspaces?.list().length ?? 0) > 0,
       }),
     }),

@@ -24,7 +24,8 @@ import { unaryCall } from "./unary-call.ts";
 export function clusterHandlers(
   services: ClientServices,
 ): ClusterHandlers & UntypedServiceImplementation {
-  const { cluster, headers, certificates, ledger } = services;
+  const { cluster, headers, ledger } = services;
+  const { certificates } = services.edge;
   /** etcd's clients show a member without a name as unstarted. */
   const wireMember = ({ isStarted, ...member }: ClusterMember): WireMember => ({
     ID: member.id,

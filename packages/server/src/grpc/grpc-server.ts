@@ -24,8 +24,8 @@ export function createGrpcServices(
   services: ClientServices,
   restrict: (own: Authorization) => Authorization = (own) => own,
 ): ServedMethods {
-  const { replica, calls, authenticator, audit, locks, elections, sessions, headers, ledger } =
-    services;
+  const { replica, calls, authenticator, locks, elections, sessions, headers, ledger } = services;
+  const { audit } = services.edge;
   const bounded = new BoundedRequests();
   const methods = new ServedMethods(
     restrict(authorization(replica, calls, authenticator)),
@@ -55,7 +55,7 @@ export function createGrpcServices(
     withoutLargeCopies(service("holdfast.v1.Session")),
     sessionHandlers(sessions, ledger, audit),
   );
-  methods.addService(service("grpc.health.v1.Health"), services.health.handlers);
+  methods.addService(service("grpc.health.v1.Health"), services.grpcHealth.handlers);
   addLazyReflection(methods, services.logger);
   return methods;
 

@@ -16,7 +16,8 @@ const CHANGE_MS_MAX = 120_000;
 export function keyspaceHandlers(
   services: ClientServices,
 ): KeyspacesHandlers & UntypedServiceImplementation {
-  const { replica, calls, ledger, keyspaces } = services;
+  const { replica, calls, ledger } = services;
+  const { keyspaces } = services.edge.node;
   const method = <Request, Reply>(
     name: string,
     serve: (request: Request, context: CallContext) => Promise<Reply>,
@@ -33,14 +34,15 @@ export function keyspaceHandlers(
   ) =>
     method(name, async (request: Request, context) => {
       // The client gets the reason of a timeout before its own deadline.
-      const deadline = services.clock.now() + Math.min(0.95 * context.timeoutMs, CHANGE_MS_MAX);
+      const deadline =
+        services.edge.clock.now() + Math.min(0.95 * context.timeoutMs, CHANGE_MS_MAX);
       const call = calls.call(context);
       await confirmRoot(replica, call, context.identity);
       return serve(request, { ...call, deadline });
     });
   return {
     CreateKeyspace: change("CreateKeyspace", async ({ name, replicas, settings }, call) => {
-      await required(keyspaces).create(
+      await keyspaces.create(
         { name, replicas: Number(replicas ?? 3), ...settingsOf(settings) },
         call,
       );
@@ -49,47 +51,38 @@ export function keyspaceHandlers(
     RestoreKeyspace: restoreHandler(services),
     ListKeyspaces: method("ListKeyspaces", async (_request, context) => ({
       confirmed: await catchUp(services, context),
-      keyspaces: keyspaces?.list().map(wireKeyspace) ?? [],
+      keyspaces: keyspaces.list().map(wireKeyspace),
       cluster_id: replica.status().clusterId ?? 0,
-      drained_nodes:
-        keyspaces?.nodes().flatMap(({ name, isDrained }) => (isDrained ? name : [])) ?? [],
+      drained_nodes: keyspaces.nodes().flatMap(({ name, isDrained }) => (isDrained ? name : [])),
     })),
     DescribeKeyspace: method("DescribeKeyspace", async ({ name }, context) => {
       await catchUp(services, context);
-      await keyspaces?.require(name, calls.call(context));
+      await keyspaces.require(name, calls.call(context));
       return describe(keyspaces, name);
     }),
     UpdateKeyspace: change("UpdateKeyspace", async ({ name, settings }, call) => {
-      await required(keyspaces).update(name, settingsOf(settings), call);
+      await keyspaces.update(name, settingsOf(settings), call);
       return describe(keyspaces, name);
     }),
     DropKeyspace: change("DropKeyspace", async ({ name }, call) => {
-      await required(keyspaces).drop(name, call);
+      await keyspaces.drop(name, call);
       return {};
     }),
     DrainNode: change("DrainNode", async ({ name, undo }, call) => {
-      await required(keyspaces).drain(name, !undo, call);
+      await keyspaces.drain(name, !undo, call);
       return {};
     }),
   };
 }
 
-function required(keyspaces: Keyspaces | undefined): Keyspaces {
-  if (keyspaces !== undefined) return keyspaces;
-  throw new KeyspaceError(
-    "TOO_FEW_NODES",
-    "named keyspaces need 3 nodes, but this store has no cluster: start it with a cluster file",
-  );
-}
-
 /** Returns whether this node knows the latest catalogue. It leaves time to respond with an older one. */
 async function catchUp(
-  { keyspaces, calls, replica }: ClientServices,
+  { edge, calls, replica }: ClientServices,
   context: CallContext,
 ): Promise<boolean> {
   const timeoutMs = Math.min(context.timeoutMs / 2, replica.status().electionTimeoutMs);
   try {
-    await keyspaces?.refresh(calls.call({ ...context, timeoutMs, requireLeader: true }));
+    await edge.node.keyspaces.refresh(calls.call({ ...context, timeoutMs, requireLeader: true }));
     return true;
   } catch (failure) {
     // A new node has no catalogue that it could return.
@@ -98,8 +91,8 @@ async function catchUp(
   }
 }
 
-function describe(keyspaces: Keyspaces | undefined, name: string): WireKeyspace {
-  const found = keyspaces?.list().find((keyspace) => keyspace.name === name);
+function describe(keyspaces: Keyspaces, name: string): WireKeyspace {
+  const found = keyspaces.list().find((keyspace) => keyspace.name === name);
   if (found !== undefined) return wireKeyspace(found);
   throw new KeyspaceError("KEYSPACE_NOT_FOUND", "there is no keyspace of this name");
 }

@@ -57,7 +57,7 @@ export function kvHandlers(
   const { encodeReadsIfLarge, encodeResultIfLarge } = encodersOfLarge(
     service,
     header,
-    services.writeAnswers,
+    services.edge.writeAnswers,
   );
   return {
     Range: rangeCall(services, service),

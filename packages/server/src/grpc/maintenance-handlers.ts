@@ -179,7 +179,7 @@ async function answerAlarm(
  */
 function snapshotCall({
   keyspace,
-  keyspaces,
+  edge,
   maintenance,
   headers,
   ledger,
@@ -194,7 +194,7 @@ function snapshotCall({
       const backup = await maintenance.openBackup(context);
       try {
         const { clusterId, memberId } = headers.at(backup.revision);
-        const otherKeyspaces = keyspace === undefined ? (keyspaces?.list().length ?? 0) : 0;
+        const otherKeyspaces = keyspace === undefined ? edge.node.keyspaces.list().length : 0;
         for await (const part of backupParts(backup, { clusterId, memberId, otherKeyspaces })) {
           const { blob, remainingBytes } = part;
           yield { blob, remaining_bytes: remainingBytes, version: ETCD_CLUSTER_VERSION };

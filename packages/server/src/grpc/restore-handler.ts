@@ -43,7 +43,8 @@ export function restoreHandler(services: ClientServices): Handler {
 }
 
 async function restore(call: Call, services: ClientServices): Promise<void> {
-  const { replica, calls, restorer } = services;
+  const { replica, calls } = services;
+  const { restorer } = services.edge;
   const caller = new AbortController();
   call.once("cancelled", () => caller.abort());
   const messages = messagesOf(call, services);
@@ -84,7 +85,7 @@ async function restore(call: Call, services: ClientServices): Promise<void> {
 /** Fails if the client is silent, or if the disk fills up: the other keyspaces need it too. */
 async function* messagesOf(
   call: Call,
-  { clock, space }: ClientServices,
+  { edge: { clock, space } }: ClientServices,
 ): AsyncGenerator<WireRestoreRequest, undefined> {
   const messages = call.iterator({ destroyOnReturn: false });
   for (;;) {

@@ -28,8 +28,7 @@ export function watchHandlers({
   watches,
   headers,
   ledger,
-  eventLoop,
-  audit,
+  edge: { eventLoop, audit },
 }: ClientServices): WatchHandlers & UntypedServiceImplementation {
   const name = { service: "etcdserverpb.Watch", method: "Watch", type: "bidi_stream" } as const;
   const calls = ledger.method(name);

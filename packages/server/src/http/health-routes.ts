@@ -1,7 +1,7 @@
-import type { HealthFinding, HealthService } from "@holdfast/service";
+import type { HealthChecks } from "@holdfast/node";
+import type { HealthFinding } from "@holdfast/service";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 
-export type HealthChecks = Pick<HealthService, keyof HealthService>;
 /** Returns the checks of the keyspace that a request chooses. */
 export type HealthOf = (request: FastifyRequest) => Promise<HealthChecks>;
 

@@ -2,7 +2,8 @@ import type { Server } from "node:http";
 import { status } from "@grpc/grpc-js";
 import { ETCD_VERSION, type Logger } from "@holdfast/base";
 import { excerpt, ServedMethods, type SharedLimits } from "@holdfast/grpc-server";
-import { ETCD_CLUSTER_VERSION, type Headers } from "@holdfast/service";
+import type { ReplicaStatus } from "@holdfast/replica";
+import { ETCD_CLUSTER_VERSION } from "@holdfast/service";
 import { type FastifyInstance, type FastifyReply, fastify } from "fastify";
 import type { EventLog } from "../events/event-log.ts";
 import type { FaultService } from "../faults/fault-service.ts";
@@ -40,7 +41,8 @@ export interface HttpParts extends NodeReportSource {
   readonly healthOf: HealthOf;
   /** Whether a port serves only one keyspace. */
   isKeyspacePort(port: number | undefined): boolean;
-  readonly headers: Headers;
+  /** Returns the status of the replica of `default`. */
+  status(): ReplicaStatus;
   readonly metrics: NodeMetrics;
   readonly methods: ServedMethods;
   readonly shared: SharedLimits;
@@ -103,13 +105,12 @@ export async function createHttpServers(parts: HttpParts): Promise<HttpServers> 
   if (parts.hasGateway) await app.register(gatewayRoutes, { prefix: "/v3", methods });
   app.get("/version", () => ({
     etcdserver: ETCD_VERSION,
-    etcdcluster:
-      parts.headers.replicaStatus().clusterId === undefined ? "not_decided" : ETCD_CLUSTER_VERSION,
+    etcdcluster: parts.status().clusterId === undefined ? "not_decided" : ETCD_CLUSTER_VERSION,
     storage: ETCD_CLUSTER_VERSION,
   }));
   // Of etcd's variables only these, which the metrics show too. The command line may contain secrets.
   app.get("/debug/vars", () => {
-    const { term, committed: commit, applied } = parts.headers.replicaStatus();
+    const { term, committed: commit, applied } = parts.status();
     return { "raft.status": { term, commit, applied } };
   });
   metricsRoute(app, parts.metrics);

@@ -24,12 +24,12 @@ const LOOPBACK_HOST = /^(localhost|127\.\d+\.\d+\.\d+|\[::1\])$/;
  * The page then looks like the console, and only `Host` shows the foreign name.
  */
 export class WebAccess {
-  readonly #replica: Pick<ReplicaApi, "status" | "auth">;
+  readonly #replica: () => Pick<ReplicaApi, "status" | "auth">;
   readonly #refusals: RefusalLog;
   readonly #settings: WebSettings;
 
   constructor(
-    replica: Pick<ReplicaApi, "status" | "auth">,
+    replica: () => Pick<ReplicaApi, "status" | "auth">,
     logger: Logger,
     settings: WebSettings = () => ({ nodes: [] }),
   ) {
@@ -52,7 +52,7 @@ export class WebAccess {
   checkHost(request: IncomingMessage): string | undefined {
     const { headers, socket } = request;
     // Browsers always send the header. With authentication, a foreign page has no token.
-    if (!headers.host || this.#replica.auth?.isEnabled === true) return undefined;
+    if (!headers.host || this.#replica().auth?.isEnabled === true) return undefined;
     const name = hostNameOf(headers.host);
     const isAllowed =
       LITERAL_HOST.test(name) ||
@@ -82,7 +82,9 @@ export class WebAccess {
   #nodeAddresses(): readonly string[] {
     return [
       ...this.#settings().nodes.map(({ client }) => client),
-      ...this.#replica.status().membership.profiles.map(({ clientAddress }) => clientAddress),
+      ...this.#replica()
+        .status()
+        .membership.profiles.map(({ clientAddress }) => clientAddress),
     ].flatMap((list) => endpointsOf(list).map(addressOf));
   }
 

@@ -9,14 +9,12 @@ import {
   StreamedResponse,
   type UnaryCall,
 } from "@holdfast/grpc-server";
+import type { Attempt } from "@holdfast/node";
 import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
 import { CONNECTION_LOST, ForwardingAttempt } from "./forwarding-attempt.ts";
 import { FORWARDING_WINDOW_BYTES } from "./forwarding-link.ts";
 import { bytesOf, type Respond, type RoutedCall, refuse, STOPPED } from "./routed-call.ts";
 
-const READS =
-  /\/(Range|LeaseTimeToLive|LeaseLeases|MemberList|ListMembers|Status|Leader|Authenticate|AuthStatus|(User|Role)(Get|List))$/;
-const CLAIMS = /\/(Lock|Campaign)$/;
 /** Until its first response, the node keeps this much of the requests of a stream for another attempt, in bytes. */
 const KEPT_BYTES_MAX = 2 * 1024 * 1024;
 /** What a decoded request needs in memory besides its bytes. */
@@ -24,21 +22,11 @@ const REQUEST_OVERHEAD_BYTES = 256;
 /** `grpc-timeout` has at most 8 digits. */
 const TIMEOUT_MS_MAX = 99_999_999;
 
-/** Whether another replica may run a unary call again, because its own has left and a second run changes nothing. */
-export function mayRepeat(path: string, { request }: RoutedCall, failure: CallStatus): boolean {
-  const hasStopped = failure.details === STOPPED.details;
-  if (READS.test(path)) return hasStopped || failure === CONNECTION_LOST;
-  // A second claim with the same lease takes the first one over. After a lost connection, the first call may still run.
-  return hasStopped && CLAIMS.test(path) && Number((request as { lease: string }).lease) !== 0;
-}
-
 /** Passes the requests of a client's call to another node, and the responses back. Each side waits for the other. */
 export class ForwardedCall {
   readonly path: string;
   readonly call: RoutedCall;
   readonly respond: Respond;
-  /** Whether a node has started the call. */
-  wasStarted = false;
   /** The requests of a stream that earlier attempts have taken; `undefined` if the node no longer has all of them. */
   #kept: object[] | undefined = [];
   #attempt: ForwardingAttempt | undefined;
@@ -55,10 +43,10 @@ export class ForwardedCall {
     return this.call.request !== undefined || this.#attempt === undefined;
   }
 
-  /** Runs the call over a connection. Returns false if the client has got nothing, and another node may run the call. */
-  async run(connection: OutgoingConnection, headers: readonly string[]): Promise<boolean> {
+  /** Runs the call over a connection. Unless it has `ended`, the client has got nothing. */
+  async run(connection: OutgoingConnection, headers: readonly string[]): Promise<Attempt> {
     const { call } = this;
-    if (call.cancelled) return true;
+    if (call.cancelled) return "ended";
     const leftMs = Math.ceil(call.getDeadline() - Date.now());
     const timeout = leftMs > 0 && leftMs <= TIMEOUT_MS_MAX ? ["grpc-timeout", `${leftMs}m`] : [];
     const { budget } = call.connection;
@@ -74,7 +62,6 @@ export class ForwardedCall {
         ? this.#stream(call, attempt, held.set)
         : this.#unary(call, attempt, held.set));
     } finally {
-      this.wasStarted = !attempt.isUnserved;
       attempt.close();
       held.close();
     }
@@ -93,7 +80,7 @@ export class ForwardedCall {
     call: UnaryCall,
     attempt: ForwardingAttempt,
     hold: (bytes: number) => void,
-  ): Promise<boolean> {
+  ): Promise<Attempt> {
     const parts: Buffer[] = [];
     let bytes = 0;
     for (let part = await attempt.next(); part !== undefined; part = await attempt.next()) {
@@ -104,21 +91,23 @@ export class ForwardedCall {
       const begun = Buffer.concat(parts.splice(0));
       this.respond?.(null, new StreamedResponse(begun.readUInt32BE(1), partsOf(begun, attempt)));
       await call.delivery?.ended;
-      return true;
+      return "ended";
     }
     const { end = CONNECTION_LOST, isUnserved } = attempt;
-    if (isUnserved || mayRepeat(this.path, call, end)) return false;
-    if (call.cancelled) return true;
+    if (call.cancelled) return "ended";
+    if (isUnserved) return "unserved";
+    if (end === CONNECTION_LOST) return "lost";
+    if (end.details === STOPPED.details) return "stopped";
     if (end.code === status.OK) this.respond?.(null, Buffer.concat(parts).subarray(PREFIX_BYTES));
     else this.fail(end);
-    return true;
+    return "ended";
   }
 
   async #stream(
     call: StreamCall,
     attempt: ForwardingAttempt,
     hold: (bytes: number) => void,
-  ): Promise<boolean> {
+  ): Promise<Attempt> {
     const stop = call.request === undefined ? this.#sendRequests(call, attempt) : undefined;
     const reader = new MessageReader("identity", Number.POSITIVE_INFINITY);
     for (let part = await attempt.next(); part !== undefined; part = await attempt.next()) {
@@ -130,10 +119,10 @@ export class ForwardedCall {
     }
     stop?.();
     const { end = CONNECTION_LOST, isUnserved } = attempt;
-    if (isUnserved && this.#kept !== undefined) return false;
+    if (isUnserved && this.#kept !== undefined) return "unserved";
     if (end.code === status.OK) call.end();
     else this.fail(isUnserved ? STOPPED : end);
-    return true;
+    return "ended";
   }
 
   /** Sends the client's requests while they arrive. Returns the function that stops that. */

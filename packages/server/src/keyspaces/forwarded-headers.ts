@@ -1,6 +1,6 @@
 import { Metadata, status } from "@grpc/grpc-js";
 import { type CallStatus, UnaryCall } from "@holdfast/grpc-server";
-import type { Keyspace } from "@holdfast/keyspaces";
+import type { Destination } from "@holdfast/node";
 import { z } from "zod";
 import type { RoutedCall } from "./routed-call.ts";
 
@@ -40,7 +40,10 @@ export interface Origin {
 }
 
 /** Returns the names and values of the headers with which a node forwards a call; `undefined` if they are too large. */
-export function forwardedHeaders(call: RoutedCall, { name, id }: Keyspace): string[] | undefined {
+export function forwardedHeaders(
+  call: RoutedCall,
+  { name, id }: Destination,
+): string[] | undefined {
   const { peer, certificateName } = call.connection;
   const takesParts = call instanceof UnaryCall && call.takesStreamedResponse;
   const { keyspacePort } = call;

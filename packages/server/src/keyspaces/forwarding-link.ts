@@ -7,6 +7,8 @@ export const FORWARDING_WINDOW_BYTES: number = 256 * 1024;
 const CONNECT_MS_MAX = 2_000;
 /** The interval of pings, in ms. The node closes a connection that has had no call or no answer for a whole interval. */
 const CHECK_MS = 15_000;
+/** The time in which a node that has disconnected from this one must connect again, in ms. */
+const RECONNECT_MS_MAX = 500;
 
 /** The connection over which a node forwards the calls of one keyspace to one other node. */
 export class ForwardingLink {
@@ -15,6 +17,7 @@ export class ForwardingLink {
   readonly #socket: Duplex;
   /** Resolves when the other node has answered, or the connection has failed. */
   readonly #settled: Promise<void>;
+  #closing: NodeJS.Timeout | undefined;
   #calls = 0;
   #wasUsed = true;
   #hasHeard = true;
@@ -53,6 +56,15 @@ export class ForwardingLink {
     } finally {
       this.#calls--;
     }
+  }
+
+  /** A node that only changes its identity connects again at once, and its calls continue (decision 71). */
+  closeUnless(isConnected: () => boolean): void {
+    if (isConnected()) return;
+    this.#closing ??= setTimeout(() => {
+      this.#closing = undefined;
+      if (!isConnected()) this.connection.close();
+    }, RECONNECT_MS_MAX).unref();
   }
 
   #check(): void {

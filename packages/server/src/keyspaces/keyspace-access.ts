@@ -1,9 +1,9 @@
 import { status } from "@grpc/grpc-js";
 import { RULES } from "@holdfast/auth";
 import type { Authorization, AuthorizedCall, CallStatus } from "@holdfast/grpc-server";
-import type { LocalKeyspace } from "@holdfast/keyspaces";
+import type { Keyspaces } from "@holdfast/keyspaces";
 import { statusOfError } from "@holdfast/protocol";
-import { NoLeaderError } from "@holdfast/replica";
+import { NoLeaderError, type ReplicaApi } from "@holdfast/replica";
 import { rootProblem } from "@holdfast/service";
 import type { ClientServices } from "../client-services.ts";
 
@@ -25,16 +25,21 @@ type Verdict = ReturnType<Authorization>;
 
 /** What a named keyspace refuses in addition to its own permissions. */
 export class KeyspaceAccess {
-  readonly #local: LocalKeyspace;
-  readonly #node: ClientServices;
-  /** Authentication may have been enabled in `default` while this node was down. */
-  #hasCaughtUp = false;
-  #hasWaited = false;
+  readonly #replica: ReplicaApi;
+  readonly #keyspaces: Keyspaces;
+  readonly #ofDefault: () => ClientServices;
+  /**
+   * The replicas of `default` that have caught up, and those for which a call has waited.
+   * Authentication may have been enabled before a replica opened.
+   */
+  readonly #caughtUp = new WeakSet<ReplicaApi>();
+  readonly #awaited = new WeakSet<ReplicaApi>();
 
-  /** @param node The services of `default`. */
-  constructor(local: LocalKeyspace, node: ClientServices) {
-    this.#local = local;
-    this.#node = node;
+  /** @param ofDefault Returns the services of the current replica of `default`. */
+  constructor(replica: ReplicaApi, keyspaces: Keyspaces, ofDefault: () => ClientServices) {
+    this.#replica = replica;
+    this.#keyspaces = keyspaces;
+    this.#ofDefault = ofDefault;
   }
 
   /** @param own The authorization by the keyspace's users. */
@@ -48,17 +53,22 @@ export class KeyspaceAccess {
         return verdict.then((refusal) => refusal ?? this.checkSetUp(call));
       };
       const isOff =
-        this.#node.replica.auth?.isEnabled === false && !this.#node.keyspaces?.hasMissedAuth;
-      if (this.#local.replica.auth?.isEnabled || (isOff && this.#trustsCopy)) return decide();
+        this.#ofDefault().replica.auth?.isEnabled === false && !this.#keyspaces.hasMissedAuth;
+      if (
+        this.#replica.auth?.isEnabled ||
+        this.#keyspaces.remembersAuthOff ||
+        (isOff && this.#trustsCopy)
+      )
+        return decide();
       return this.#catchUp(call).then((refusal) => refusal ?? decide());
     };
   }
 
   /** While only `default` has authentication on, refuses all but the cluster's root. So a new keyspace is never open. */
   checkSetUp(call: AuthorizedCall): CallStatus | undefined {
-    const { replica, authenticator, keyspaces } = this.#node;
-    if (this.#local.replica.auth?.isEnabled) return undefined;
-    if (!replica.auth?.isEnabled) return keyspaces?.hasMissedAuth ? usersUnknown() : undefined;
+    const { replica, authenticator } = this.#ofDefault();
+    if (this.#replica.auth?.isEnabled) return undefined;
+    if (!replica.auth?.isEnabled) return this.#keyspaces.hasMissedAuth ? usersUnknown() : undefined;
     const identity = authenticator.identify(call);
     // For the audit log. No user has this revision, so the client must log in again when the keyspace has its own users.
     call.identity = identity && { name: identity.name, since: -1 };
@@ -67,7 +77,7 @@ export class KeyspaceAccess {
 
   /** Learns the latest users of both keyspaces, before the first call and before a refusal. */
   async #catchUp(call: AuthorizedCall): Promise<CallStatus | undefined> {
-    const { replica, authenticator } = this.#node;
+    const { replica, authenticator } = this.#ofDefault();
     if (!this.#trustsCopy || this.checkSetUp(call) !== undefined) {
       for (let attempt = 0; attempt < CATCH_UP_ATTEMPTS_MAX; attempt++) {
         await this.#waitForUsers();
@@ -75,27 +85,28 @@ export class KeyspaceAccess {
       }
     }
     await authenticator.verifyJwt(call);
-    if (replica.auth === undefined || !replica.status().hasJoined) this.#hasCaughtUp = false;
+    if (replica.auth === undefined || !replica.status().hasJoined) this.#caughtUp.delete(replica);
     else if (this.#trustsCopy) return undefined;
     return usersUnknown();
   }
 
   async #waitForUsers(): Promise<void> {
-    const { replica, calls } = this.#node;
+    const { replica, calls } = this.#ofDefault();
     const briefly = calls.call({ timeoutMs: CATCH_UP_MS, requireLeader: false });
     const [ofDefault] = await Promise.allSettled([
       replica.barrier(briefly),
-      this.#local.replica.barrier(briefly),
+      this.#replica.barrier(briefly),
     ]);
-    this.#hasWaited = true;
-    if (ofDefault.status === "fulfilled") this.#hasCaughtUp = true;
+    this.#awaited.add(replica);
+    if (ofDefault.status === "fulfilled") this.#caughtUp.add(replica);
   }
 
   /** A copy of `default` that has never caught up counts only while there is no leader to ask. */
   get #trustsCopy(): boolean {
-    if (this.#hasCaughtUp) return true;
-    const { leader, hasJoined } = this.#node.replica.status();
-    return this.#hasWaited && hasJoined && leader === undefined;
+    const { replica } = this.#ofDefault();
+    if (this.#caughtUp.has(replica)) return true;
+    const { leader, hasJoined } = replica.status();
+    return this.#awaited.has(replica) && hasJoined && leader === undefined;
   }
 }
 

@@ -1,7 +1,7 @@
 import { addressOf, endpointsOf, mainAddress, urlOf } from "@holdfast/base";
 import { StreamCall } from "@holdfast/grpc-server";
 import type { SessionReply, WireAdminMember, WireMember } from "@holdfast/protocol";
-import type { ClientServices } from "../client-services.ts";
+import type { ClientEdgeParts } from "../client-services.ts";
 import type { Respond, RoutedCall } from "./routed-call.ts";
 
 /** Returns the TCP endpoints in a list with another port. */
@@ -19,12 +19,12 @@ export function onPort(list: string, port: number): string {
 export function showKeyspacePorts(
   call: RoutedCall,
   respond: Respond,
-  { keyspaces, settings, certificates }: ClientServices,
+  { node: { keyspaces }, settings, certificates }: ClientEdgeParts,
 ): Respond {
   const { keyspace = "", keyspacePort = "" } = call;
   const endpointsFor = (shared: string | undefined = ""): string => {
     const node = keyspaces
-      ?.nodes()
+      .nodes()
       .find(({ clientAddress }) => mainAddress(clientAddress) === mainAddress(shared));
     const port = settings?.().nodes.find(({ id }) => id === node?.name)?.keyspacePorts?.[keyspace];
     return node !== undefined && typeof port === "number"

@@ -6,7 +6,7 @@ import {
   StreamCall,
   type UnaryCall,
 } from "@holdfast/grpc-server";
-import { KeyspaceError } from "@holdfast/keyspaces";
+import type { CallKind } from "@holdfast/node";
 import { statusOfError, unexpectedStatus } from "@holdfast/protocol";
 
 /** The gRPC metadata or HTTP header with which a client chooses a keyspace. */
@@ -52,8 +52,27 @@ export function unservedStatus(failure: unknown): CallStatus {
   return { ...(statusOfError(failure) ?? unexpectedStatus(failure)), metadata };
 }
 
-export function droppedError(name: string): KeyspaceError {
-  return new KeyspaceError("KEYSPACE_NOT_FOUND", `the keyspace "${name}" was dropped`);
+const READS =
+  /\/(Range|LeaseTimeToLive|LeaseLeases|MemberList|ListMembers|Status|Leader|Authenticate|AuthStatus|(User|Role)(Get|List))$/;
+const CLAIMS = /\/(Lock|Campaign)$/;
+const OF_THIS_MEMBER =
+  /\/(Status|Hash|HashKV|MoveLeader|Describe(Node|Load)|ExplainHealing|StopNode)$/;
+
+/** What the router must know about a gRPC method. See `ClientCall`. */
+export interface RoutedMethod {
+  readonly path: string;
+  readonly kind: CallKind;
+  readonly isOfMember: boolean;
+}
+
+export function routedMethod(path: string): RoutedMethod {
+  const kind = READS.test(path) ? "read" : CLAIMS.test(path) ? "claim" : "write";
+  return { path, kind, isOfMember: OF_THIS_MEMBER.test(path) };
+}
+
+/** A second claim takes the first one over only if both name the same lease. */
+export function kindOf({ kind }: RoutedMethod, { request }: RoutedCall): CallKind {
+  return kind === "claim" && Number((request as { lease: string }).lease) === 0 ? "write" : kind;
 }
 
 const ENCODED: unique symbol = Symbol("the bytes of a request");

@@ -125,7 +125,12 @@ export class CallLedger {
     this.#meter = meter;
   }
 
+  /** The handlers of a replica that replaces another one continue its counts. */
   method(name: MethodName): MethodCalls {
+    const known = this.#methods.find(
+      (one) => one.name.service === name.service && one.name.method === name.method,
+    );
+    if (known !== undefined) return known;
     const calls = new MethodCalls(name, () => this.#callEnded(), this.#logger, this.#meter);
     this.#methods.push(calls);
     return calls;

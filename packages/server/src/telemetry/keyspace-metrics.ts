@@ -1,4 +1,5 @@
-import type { KeyspaceState, Keyspaces } from "@holdfast/keyspaces";
+import type { KeyspaceState } from "@holdfast/keyspaces";
+import type { Node } from "@holdfast/node";
 import type { ReplicaStatus } from "@holdfast/replica";
 import type { RequestMeter } from "@holdfast/service";
 import { Counter, Gauge, Registry } from "prom-client";
@@ -34,19 +35,14 @@ const OF_ITS_CLIENTS: readonly Series<RequestMeter>[] = [
 /**
  * Returns the series of the named keyspaces as text; none without keyspaces. They are built anew for each scrape, so a
  * replica that has left leaves no series. There are no histograms, because their buckets would multiply with the keyspaces.
- *
- * @param meterOf returns `undefined` before a replica's first call
  */
-export async function keyspaceMetrics(
-  keyspaces: Keyspaces | undefined,
-  meterOf: (keyspace: string) => RequestMeter | undefined,
-): Promise<string> {
-  const all = keyspaces?.list() ?? [];
+export async function keyspaceMetrics({ keyspaces, router }: Node): Promise<string> {
+  const all = keyspaces.list();
   if (all.length === 0) return "";
   const registry = new Registry();
   const add = <Source>(
     series: readonly Series<Source>[],
-    sources: readonly (readonly [keyspace: string, source: Source | undefined])[],
+    sources: readonly (readonly [keyspace: string, source: Source])[],
   ): void => {
     for (const [name, help, read] of series) {
       const options = {
@@ -56,22 +52,21 @@ export async function keyspaceMetrics(
         registers: [registry],
       };
       const metric = name.endsWith("_total") ? new Counter(options) : new Gauge(options);
-      for (const [keyspace, source] of sources)
-        metric.inc({ keyspace }, source === undefined ? 0 : read(source));
+      for (const [keyspace, source] of sources) metric.inc({ keyspace }, read(source));
     }
   };
-  const local = all.flatMap(({ name }) => keyspaces?.local(name) ?? []);
+  const local = all.flatMap(({ name }) => router.local(name, true) ?? []);
   add(
     OF_THE_GROUP,
     all.map((state) => [state.name, state]),
   );
   add(
     OF_THE_REPLICA,
-    local.map(({ keyspace, replica }) => [keyspace.name, replica.status()]),
+    local.map(({ name, replica }) => [name, replica.status()]),
   );
   add(
     OF_ITS_CLIENTS,
-    local.map(({ keyspace: { name } }) => [name, meterOf(name)]),
+    local.map(({ name, services }) => [name, services.meter]),
   );
   return registry.metrics();
 }

@@ -1,7 +1,8 @@
 import { status } from "@grpc/grpc-js";
 import type { AuditLog } from "@holdfast/auth";
-import type { BackupHealth, ContinuousBackup, KeyspaceBackups } from "@holdfast/backup";
+import type { BackupHealth } from "@holdfast/backup";
 import { BUILD, ETCD_VERSION, hexId, type MemberId } from "@holdfast/base";
+import type { OpenReplica } from "@holdfast/node";
 import type { LeaseCounts, ReplicaStatus } from "@holdfast/replica";
 import {
   type DegradationLevel,
@@ -11,13 +12,13 @@ import {
 } from "@holdfast/service";
 import type { DiskSpaceStatus } from "@holdfast/storage";
 import type { PeerStats } from "@holdfast/transport";
-import { Counter, collectDefaultMetrics, Gauge, type Metric, Registry } from "prom-client";
+import { Counter, collectDefaultMetrics, Gauge, type Metric, type Registry } from "prom-client";
 import type { NodeCertificates } from "../node-certificates.ts";
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
-import { DurationCounts } from "./duration-counts.ts";
+import type { DurationCounts } from "./duration-counts.ts";
 import type { EventLoopDelay } from "./event-loop-delay.ts";
 import { PeerMetrics } from "./peer-metrics.ts";
-import { SnapshotMetrics } from "./snapshot-metrics.ts";
+import type { ReplicaMetrics } from "./replica-metrics.ts";
 
 /** Numbers about the watches of a node. */
 export interface WatchCounts {
@@ -45,36 +46,32 @@ export interface MetricSources {
   readonly certificates?: NodeCertificates | undefined;
   readonly audit?: Pick<AuditLog, "lostLines"> | undefined;
   readonly space?: { readonly status: DiskSpaceStatus } | undefined;
-  readonly backup?: ContinuousBackup | undefined;
+  readonly replicaMetrics: ReplicaMetrics;
+  readonly replicas: { readonly all: readonly OpenReplica[] };
   /** Returns the series of the named keyspaces. */
   readonly keyspaceSeries: () => Promise<string>;
-  readonly keyspaceBackups?: KeyspaceBackups | undefined;
 }
 
 /** Methods whose calls the metrics count as proposals. */
 const WRITES: ReadonlySet<string> = new Set(["Put", "DeleteRange", "Txn"]);
 /** Codes of failed proposals. Invalid requests get other codes. */
 const FAILED = [status.UNKNOWN, status.UNAVAILABLE, status.RESOURCE_EXHAUSTED, status.INTERNAL];
-/** 1 ms to 8 s, like etcd's disk metrics. */
-const DISK_BUCKETS = Array.from({ length: 14 }, (_, power) => 0.001 * 2 ** power);
 
 /**
  * The metrics of a node (docs/reference/metrics.md). Metrics with the same meaning have etcd's names, so that dashboards and alert rules for
  * etcd work.
  */
 export class NodeMetrics {
-  readonly #registry = new Registry();
+  readonly #registry: Registry;
   readonly #leaderChanges: Counter;
-  readonly #walFsync: DurationCounts;
-  readonly #stateCommit: DurationCounts;
-  readonly #slowApplies: Counter;
   readonly #healthChecks: { readonly good: Counter; readonly bad: Counter };
-  readonly snapshots: SnapshotMetrics;
   readonly peers: PeerMetrics;
   readonly #keyspaceSeries: () => Promise<string>;
   #leader: MemberId | undefined;
 
   constructor(sources: MetricSources) {
+    const { replicaMetrics } = sources;
+    this.#registry = replicaMetrics.registry;
     this.#keyspaceSeries = sources.keyspaceSeries;
     this.#defaultMetrics(sources.scrapedDelay);
     this.#leaderChanges = new Counter({
@@ -82,22 +79,24 @@ export class NodeMetrics {
       help: "Changes of the leader that this member has seen.",
       registers: [this.#registry],
     });
-    this.#walFsync = this.#seconds(
+    this.#seconds(
       "etcd_disk_wal_fsync_duration_seconds",
       "Duration of durable writes to the log.",
+      replicaMetrics.logWrites,
     );
-    this.#stateCommit = this.#seconds(
+    this.#seconds(
       "etcd_disk_backend_commit_duration_seconds",
       "Duration of durable writes to the applied state.",
+      replicaMetrics.stateWrites,
     );
-    this.snapshots = new SnapshotMetrics(this.#registry);
     this.peers = new PeerMetrics(this.#registry, {
       own: () => sources.status().memberId,
       peers: () => sources.peers(),
     });
-    this.#slowApplies = this.#count(
+    this.#total(
       "etcd_server_slow_apply_total",
       "Entries that took more than 100 ms to apply.",
+      () => replicaMetrics.slowApplies,
     );
     this.#healthChecks = {
       good: this.#count("etcd_server_health_success", "Successful health checks."),
@@ -131,7 +130,7 @@ export class NodeMetrics {
     this.#leases(sources);
     if (sources.certificates !== undefined) this.#certificates(sources.certificates);
     const { space, audit } = sources;
-    if (space !== undefined) this.#disk(space);
+    if (space !== undefined) this.#disk(space, sources);
     this.#total(
       "holdfast_audit_lost_lines_total",
       "Lines that are missing in the audit log.",
@@ -158,18 +157,6 @@ export class NodeMetrics {
     if (leader === undefined || leader === this.#leader) return;
     if (this.#leader !== undefined) this.#leaderChanges.inc();
     this.#leader = leader;
-  }
-
-  noteWalWrite(seconds: number): void {
-    this.#walFsync.add(seconds);
-  }
-
-  noteStateCommit(seconds: number): void {
-    this.#stateCommit.add(seconds);
-  }
-
-  noteSlowApply(): void {
-    this.#slowApplies.inc();
   }
 
   /** Counts a check on `/health`. */
@@ -203,7 +190,7 @@ export class NodeMetrics {
     });
   }
 
-  #backup({ backup, keyspaceBackups }: MetricSources): void {
+  #backup({ replicas }: MetricSources): void {
     const gauge = (name: string, help: string, figure: keyof BackupHealth): void => {
       const series: Gauge = new Gauge({
         name,
@@ -212,9 +199,11 @@ export class NodeMetrics {
         registers: [this.#registry],
         collect: () => {
           series.reset();
-          series.set(Number(backup?.health()[figure] ?? 0));
-          for (const [keyspace, health] of keyspaceBackups?.health() ?? [])
-            series.set({ keyspace }, Number(health[figure]));
+          series.set(0);
+          for (const { name: keyspace, services, backup } of replicas.all) {
+            if (backup)
+              series.set(services.keyspace ? { keyspace } : {}, Number(backup.health()[figure]));
+          }
         },
       });
     };
@@ -472,7 +461,7 @@ export class NodeMetrics {
     });
   }
 
-  #disk(space: { readonly status: DiskSpaceStatus }): void {
+  #disk(space: { readonly status: DiskSpaceStatus }, { status: read }: MetricSources): void {
     this.#gauge(
       "holdfast_disk_free_bytes",
       "Free space on the disk with the data directory; NaN if the system does not report it.",
@@ -486,7 +475,7 @@ export class NodeMetrics {
     this.#gauge(
       "holdfast_disk_short",
       "1 while the node refuses writes because its disk is full.",
-      () => Number(space.status.diskFullReason !== undefined),
+      () => Number((space.status.diskFullReason ?? read().diskFullReason) !== undefined),
     );
   }
 
@@ -533,10 +522,8 @@ export class NodeMetrics {
     return new Counter({ name, help, registers: [this.#registry] });
   }
 
-  #seconds(name: string, help: string): DurationCounts {
-    const durations = new DurationCounts(DISK_BUCKETS);
+  #seconds(name: string, help: string, durations: DurationCounts): void {
     this.#histograms(name, help, () => histogramValues(name, {}, durations));
-    return durations;
   }
 }
 

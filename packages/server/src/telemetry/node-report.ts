@@ -1,5 +1,6 @@
 import { BUILD } from "@holdfast/base";
 import type { NodeReport } from "@holdfast/console";
+import type { Keyspaces } from "@holdfast/keyspaces";
 import type { ClientServices } from "../client-services.ts";
 import type { LoadHistory } from "./load-history.ts";
 
@@ -9,7 +10,8 @@ export function nodeReport(
   history: LoadHistory,
   since: number,
 ): NodeReport {
-  const { replica, cluster, maintenance, certificates, space, faults } = services;
+  const { replica, cluster, maintenance } = services;
+  const { node, certificates, space, faults } = services.edge;
   const status = replica.status();
   return {
     name: status.name,
@@ -38,17 +40,15 @@ export function nodeReport(
       jointHalf: jointHalf === "both" ? undefined : jointHalf,
       clientUrl: certificates.urlOf("client", clientEndpoints),
     })),
-    ...keyspacesReport(services),
+    ...keyspacesReport(node.keyspaces),
     load: history.after(since),
   };
 }
 
 /** Leaves out the settings, because every user of `default` may read the report. */
-function keyspacesReport({
-  keyspaces,
-}: ClientServices): Pick<NodeReport, "keyspaces" | "drainedNodes"> {
-  const all = keyspaces?.list() ?? [];
-  if (keyspaces === undefined || all.length === 0) return {};
+function keyspacesReport(keyspaces: Keyspaces): Pick<NodeReport, "keyspaces" | "drainedNodes"> {
+  const all = keyspaces.list();
+  if (all.length === 0) return {};
   return {
     keyspaces: all.map(({ name, health, leader, revision, stateBytes, alarms, nodes, members }) => {
       return { name, health, leader, revision, stateBytes, alarms, nodes, members };

@@ -260,11 +260,11 @@ test("a cancelled restore creates nothing, and frees its place and its name", as
 
 test("a node that has missed the binding of a user does not send it to default", async () => {
   const first = cluster.nodes[0];
-  if (cluster.nodes[3]?.replica.status().role === "leader")
+  if (cluster.nodes[3]?.node.services.replica.status().role === "leader")
     await clientAt(forwarder).call("Admin/MoveLeader");
   // Longer than the first look-up of the log-in.
   await inject(forwarder, { links: { "*": { receive: { blocked: true } } }, forMs: 1_500 });
-  await first?.keyspaces.update("ported", { users: ["late"] }, patiently());
+  await first?.node.keyspaces.update("ported", { users: ["late"] }, patiently());
 
   const failure = await eventually(() =>
     clientAt(forwarder)
@@ -313,7 +313,7 @@ test("no request fails and no write repeats while a replica moves and the leader
   );
   await keyspaces.drain("n4", false, patiently());
   await keyspaces.drain("n1", true, patiently());
-  await eventually(() => cluster.nodes[0]?.keyspaces.local("ported") === undefined);
+  await eventually(() => cluster.nodes[0]?.node.router.local("ported", true) === undefined);
   await expect(async () => {
     while (await watch.next());
   }).rejects.toThrow("UNAVAILABLE");
@@ -324,7 +324,7 @@ test("no request fails and no write repeats while a replica moves and the leader
     await client.call("Admin/MoveLeader").catch(() => undefined);
     return false;
   });
-  await cluster.nodes.find(({ replica }) => replica.status().name === leader)?.stop();
+  await cluster.nodes.find(({ node }) => node.services.replica.status().name === leader)?.stop();
   isDone = true;
   await load;
 

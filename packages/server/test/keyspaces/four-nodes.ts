@@ -14,7 +14,7 @@ import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { eventually, freePorts, temporaryDirectory } from "@holdfast/testkit";
 import { afterAll, onTestFinished } from "vitest";
 import { EventLog } from "../../src/events/event-log.ts";
-import { Node } from "../../src/node.ts";
+import { NodeServer } from "../../src/node-server.ts";
 import { type Answer, bytes, callerOf } from "../open-edge.ts";
 
 export const patiently = () => ({ deadline: performance.now() + 30_000 });
@@ -49,18 +49,16 @@ export async function startFourNodes(
   const nodes = await Promise.all(
     config.nodes.map(async (node) => {
       const events = new EventLog(node.id, silentLogger);
-      const opened = await Node.open({
-        config,
+      const opened = await NodeServer.open({
+        start: { enableFaults: true, bootstrap: false },
         settings: () => config,
-        node,
+        self: node,
         logger: silentLogger,
         events,
-        enableFaults: true,
-        bootstrap: false,
         requestStop: () => undefined,
       });
       await opened.start(node.peer);
-      await opened.caughtUp();
+      await opened.node.untilReady();
       return opened;
     }),
   );
@@ -68,7 +66,7 @@ export async function startFourNodes(
     await Promise.all(nodes.map((node) => node.stop()));
     await directory.remove();
   });
-  const { keyspaces } = nodes[3] as Node;
+  const { keyspaces } = (nodes[3] as NodeServer).node;
   await keyspaces.drain("n4", true, patiently());
   const create = async (name: string, more: Partial<KeyspaceSettings> = {}) => {
     const created = await keyspaces.create({ name, replicas: 3, ...more }, patiently());

@@ -81,14 +81,22 @@ export class LargeAnswers {
   readonly #part: number;
   #ownBytes = 0;
 
-  /** @param node For a named keyspace: the answers of `default`. It may use a part of their memory and of their queue. */
-  constructor(clock: Clock, limits: LargeAnswerLimits = LARGE_ANSWER_LIMITS, node?: LargeAnswers) {
+  /**
+   * @param node The answers of the node, whose memory and queue these share.
+   * @param isNamed Whether they belong to a named keyspace, which may use only a part of both.
+   */
+  constructor(
+    clock: Clock,
+    limits: LargeAnswerLimits = LARGE_ANSWER_LIMITS,
+    node?: LargeAnswers,
+    isNamed: boolean = node !== undefined,
+  ) {
     this.#clock = clock;
     this.#limits = node ? node.#limits : limits;
     this.#waiting = node ? node.#waiting : new Set();
     this.#overdue = node ? node.#overdue : new Map();
     this.#ofNode = node ? node.#ofNode : { reservedBytes: 0 };
-    this.#part = node ? KEYSPACE_PART : Number.POSITIVE_INFINITY;
+    this.#part = isNamed ? KEYSPACE_PART : Number.POSITIVE_INFINITY;
   }
 
   /** Runs a read once or twice. Rejects with OverloadedError if its answer is large and gets no memory in time. */

@@ -10,7 +10,7 @@ export interface MembershipPollerParts {
   readonly replica: Pick<ReplicaApi, "status">;
   readonly admission: Pick<Admission, "hasRefused" | "inFlightMax">;
   /** The zones of the nodes by their names. */
-  readonly zones: ReadonlyMap<string, string>;
+  readonly zones: Pick<ReadonlyMap<string, string>, "get">;
   readonly addressesOf?: AddressesOf | undefined;
   /** Called when the members, the leader or the degradation level of this node have changed. */
   changed(members: SessionMembers): void;

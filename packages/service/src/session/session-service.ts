@@ -8,7 +8,7 @@ import { type SessionPorts, SessionStream } from "./session-stream.ts";
 
 interface SessionServicePorts extends SessionPorts {
   /** The zones of the nodes by their names. */
-  readonly zones?: ReadonlyMap<string, string>;
+  readonly zones?: Pick<ReadonlyMap<string, string>, "get">;
   readonly addressesOf?: AddressesOf | undefined;
 }
 

@@ -79,7 +79,9 @@ export interface SessionPorts {
    *
    * @default encodeResults, in one step
    */
-  readonly encode?: (results: readonly OperationResult[]) => Uint8Array | Promise<Uint8Array>;
+  readonly encode?:
+    | ((results: readonly OperationResult[]) => Uint8Array | Promise<Uint8Array>)
+    | undefined;
 }
 
 interface StreamOwner {

@@ -7,6 +7,7 @@ import {
   startRevision,
 } from "@holdfast/backup";
 import { codeOf, FIRST_GROUP, hexId, type Millis, type Row } from "@holdfast/base";
+import type { OpenReplica } from "@holdfast/node";
 import { restoredRow, rowLayout } from "@holdfast/state-machine";
 import { leaderOf, statusOf } from "../cluster-status.ts";
 import type { Dice } from "../dice.ts";
@@ -20,13 +21,13 @@ import { LATE_MS_MAX } from "./simulated-target.ts";
 import { StateRecord } from "./state-record.ts";
 
 /** After this time without faults, late writes have arrived and each leader has checked its backup, in ms. */
-const QUIET_MS: Millis = 2 * LATE_MS_MAX + 10_000;
+export const QUIET_MS: Millis = 2 * LATE_MS_MAX + 10_000;
 /** A backup is healthy if its lag is below this, in seconds. */
 const LAG_SECONDS_MAX = 2;
 /** Without faults a backup must be healthy after this time, in ms. */
-const HEALS_MS = 120_000;
+export const HEALS_MS = 120_000;
 /** The time limit of the operator's commands, in ms. */
-const COMMAND_MS = 600_000;
+export const COMMAND_MS = 600_000;
 /** The number of random restores in each check. */
 const RESTORES = 4;
 
@@ -225,7 +226,11 @@ export class BackupPhases {
 }
 
 function isHealthy({ machines }: Running): boolean {
-  const lag = leaderOf(machines)?.process?.backup?.health().lagSeconds ?? 0;
+  return hasHealthyBackup(leaderOf(machines)?.process?.node?.replicas.default);
+}
+
+export function hasHealthyBackup(leader: OpenReplica | undefined): boolean {
+  const lag = leader?.backup?.health().lagSeconds ?? 0;
   // A new leader reports 0 until it has applied an entry.
   return lag > 0 && lag < LAG_SECONDS_MAX;
 }

@@ -109,10 +109,11 @@ export class LoneCluster {
     const logger = traceLogger((line, fields) =>
       run.trace.note(timeline.now, line, machine.slot, 0, 0, fields),
     );
-    const ignore = (): void => undefined;
     machine.process = new Process({
-      ...plan,
-      ...{ machine, timeline, logger, changed: ignore, receives: ignore, snapshotReceived: ignore },
+      plan,
+      machine,
+      timeline,
+      logger,
       hub: new MemoryPeerHub(network, network),
       nodes: [machine],
       options: resolveReplicaOptions({
@@ -120,13 +121,15 @@ export class LoneCluster {
         readBytesMax: plan.readBytesMax,
       }),
       failed: (failure) => run.fail(failure),
-      backupOf: (replica, time) => {
+      backupsOf: (time) => run.backups?.create(this, time),
+      opened: (open, time) => {
+        const { replica } = open;
         replica.onRevisions(() => {
           if (this.#original !== undefined)
             this.record = new StateRecord(this.#original, replica.status());
           this.#original = undefined;
         });
-        return run.backups?.attach(this, replica, time, logger);
+        run.backups?.record(this, open, time);
       },
     });
     machine.process.start();

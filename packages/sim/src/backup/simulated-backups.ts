@@ -1,9 +1,11 @@
-import { type BackupHost, ContinuousBackup } from "@holdfast/backup";
-import { type Logger, silentLogger } from "@holdfast/base";
-import type { Replica } from "@holdfast/replica";
+import { type BackupHost, KeyspaceBackups, keyspaceStore } from "@holdfast/backup";
+import { hexId, silentLogger } from "@holdfast/base";
+import type { Keyspace } from "@holdfast/keyspaces";
+import type { OpenReplica } from "@holdfast/node";
 import { MemoryEngine } from "@holdfast/storage";
 import type { Dice } from "../dice.ts";
 import { BackupChecker, wallTimeAt } from "../invariants/backup-checker.ts";
+import { restoredKey } from "../keyspaces/restored-store.ts";
 import { ProcessTime } from "../machine/process-time.ts";
 import type { Marks } from "../marks.ts";
 import type { BackupPlan } from "../plan/backup-plan.ts";
@@ -27,6 +29,11 @@ export interface BackedUpCluster {
   readonly restoredFrom?: string | undefined;
 }
 
+interface BackedUpKeyspace {
+  readonly record: StateRecord;
+  readonly checker: BackupChecker;
+}
+
 /** Connects the backup code of all processes of a run with one target and its checker. */
 export class SimulatedBackups {
   readonly target: SimulatedTarget;
@@ -34,46 +41,76 @@ export class SimulatedBackups {
   /** The cluster on which the run's clients work. */
   readonly first: BackedUpCluster = { record: new StateRecord() };
   readonly #run: Run;
+  readonly #checkers = new Map<string, BackupChecker>();
+  /** By the ids of the keyspaces, in hexadecimal digits. */
+  readonly #named = new Map<string, BackedUpKeyspace>();
 
   constructor(run: Run) {
     const { plan, timeline, marks } = run;
     this.#run = run;
     this.target = new SimulatedTarget(timeline, run.stream("backup target"), plan.backup);
-    const operator = this.#host(new ProcessTime(timeline), silentLogger, undefined);
+    const operator = this.#host(new ProcessTime(timeline), undefined);
     this.checker = new BackupChecker(operator, marks, plan.backup);
   }
 
-  /** Creates the backup of a process, and records the states of its replica. */
-  attach(
-    cluster: BackedUpCluster,
-    replica: Replica,
-    time: ProcessTime,
-    logger: Logger,
-  ): ContinuousBackup {
-    const { plan, timeline } = this.#run;
-    replica.onRevisions((revisions) => {
-      if (!time.hasEnded) cluster.record.published(replica, revisions, timeline.now);
-    });
+  /** Creates the backups of a process. */
+  create(cluster: BackedUpCluster, time: ProcessTime): KeyspaceBackups {
     const settings = {
-      ...plan.backup,
+      ...this.#run.plan.backup,
       clusterName: "simulated",
       restoredFrom: cluster.restoredFrom,
     };
-    return new ContinuousBackup(replica, this.#host(time, logger, cluster), () => settings);
+    return new KeyspaceBackups(this.#host(time, cluster), () => settings);
   }
 
-  #host(time: ProcessTime, logger: Logger, writer: BackedUpCluster | undefined): BackupHost {
+  /** Records the states of a replica. */
+  record(
+    cluster: BackedUpCluster,
+    { replica, services: { keyspace } }: OpenReplica,
+    time: ProcessTime,
+  ): void {
+    const owner = keyspace === undefined ? cluster : this.of(keyspace());
+    replica.onRevisions((revisions) => {
+      if (!time.hasEnded) owner.record.published(replica, revisions, this.#run.timeline.now);
+    });
+  }
+
+  of({ id, name, isRestoring }: Keyspace): BackedUpKeyspace {
+    const known = this.#named.get(hexId(id));
+    if (known !== undefined) return known;
+    const { host } = this.checker;
+    const { marks, plan } = this.#run;
+    // Keyspaces of one name share their part of the target.
+    const checker =
+      this.#checkers.get(name) ??
+      new BackupChecker({ ...host, store: keyspaceStore(host.store, name) }, marks, plan.backup);
+    this.#checkers.set(name, checker);
+    const record = new StateRecord();
+    if (isRestoring) record.imported(restoredKey(id));
+    this.#named.set(hexId(id), { record, checker });
+    return { record, checker };
+  }
+
+  #host(time: ProcessTime, writer: BackedUpCluster | undefined): BackupHost {
     const run = this.#run;
+    const ownerOf = (path: string) => {
+      const [, name = path, id = ""] = /^keyspaces\/\w+\/((\w+).*)/.exec(path) ?? [];
+      return { name, checker: this.checker, record: writer?.record, ...this.#named.get(id) };
+    };
     const store = this.target.storeOf(time, {
-      stored: (name) => this.checker.stored(name, writer?.record),
-      removes: (name) => {
-        const violation = this.checker.removalProblem(name);
+      stored: (path) => {
+        const { name, checker, record } = ownerOf(path);
+        checker.stored(name, record);
+      },
+      removes: (path) => {
+        const { name, checker } = ownerOf(path);
+        const violation = checker.removalProblem(name);
         if (violation !== undefined) run.fail(violation);
       },
     });
     return {
       store,
-      logger,
+      logger: silentLogger,
       clock: time,
       eventLoop: time,
       random: run.stream("backup").random,

@@ -51,6 +51,12 @@ export class StateRecord {
     return this.#revisions.get(revision);
   }
 
+  /** Call it with a key that the cluster had before its first entry. */
+  imported(kv: KeyValue): void {
+    const changes = new Map([[toByteString(kv.key), describeKey(kv)]]);
+    this.#revisions.set(kv.modRevision, { index: 0, changes, firstAt: 0, lastAt: 0 });
+  }
+
   /** Call it while the replica publishes an entry. */
   published(replica: Replica, { events }: PublishedRevisions, now: Millis): void {
     if (events === undefined || replica.auth === undefined) return;

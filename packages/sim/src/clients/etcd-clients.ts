@@ -1,5 +1,6 @@
-import { fromByteString, HoldfastError, type Millis, type Revision } from "@holdfast/base";
+import { fromByteString, HoldfastError, hexId, type Millis, type Revision } from "@holdfast/base";
 import type { ObservedKey } from "@holdfast/checker";
+import type { CallKind, Destination } from "@holdfast/node";
 import {
   type KeyValue,
   type PutOperation,
@@ -10,28 +11,18 @@ import {
 import type { CallContext, KvService } from "@holdfast/service";
 import type { Dice } from "../dice.ts";
 import type { Machine } from "../machine/machine.ts";
-import { CallLostError } from "../wire/unary-wire.ts";
 import { CallLoops, sharedKey, uniqueKey } from "./call-loop.ts";
 import type { Workload } from "./workload.ts";
-
-/** A named keyspace, as its clients reach it. */
-export interface KvTarget {
-  /** Each value begins with it. */
-  readonly label: string;
-  redirect(asked: Machine): Machine;
-  /** `undefined` if the node does not serve the keyspace. */
-  serviceOn(machine: Machine): KvService | undefined;
-}
 
 /** Clients of etcd's KV API. They have no session, and send each request once, to a random node. */
 export class EtcdClients {
   readonly #workload: Workload;
   readonly #dice: Dice;
   readonly #loops: CallLoops;
-  readonly #target: KvTarget | undefined;
+  readonly #target: Destination | undefined;
 
-  /** @param target Without one, the clients use `default`. */
-  constructor(workload: Workload, dice: Dice, target?: KvTarget) {
+  /** @param target A named keyspace, with whose id each value begins. Default: `default`. */
+  constructor(workload: Workload, dice: Dice, target?: Destination) {
     this.#target = target;
     this.#workload = workload;
     this.#dice = dice;
@@ -73,12 +64,13 @@ export class EtcdClients {
     );
   }
 
-  async putUnique(number: number, timeoutMs: Millis): Promise<void> {
+  /** @param patientlyOn A node on which the put waits for a leader. Default: any node, and it may not wait. */
+  async putUnique(number: number, timeoutMs: Millis, patientlyOn?: Machine): Promise<void> {
     const { uniqueWrites } = this.#workload;
     const key = uniqueKey(`plain ${number}`, uniqueWrites.size);
     uniqueWrites.begin(key);
     try {
-      const { revision } = await this.#put(key, this.#value(), timeoutMs);
+      const { revision } = await this.#put(key, this.#value(), timeoutMs, patientlyOn);
       uniqueWrites.acknowledged(key, revision);
     } catch (failure) {
       uniqueWrites.failed(key, failure instanceof HoldfastError ? failure.outcome : "unknown");
@@ -96,7 +88,7 @@ export class EtcdClients {
   }
 
   async range(query: RangeQuery, timeoutMs: Millis): Promise<RangeResult> {
-    const answer = await this.#call(timeoutMs, async (kv, context) =>
+    const answer = await this.#call("read", timeoutMs, async (kv, context) =>
       kv.range(query, { ...context, serializable: false }),
     );
     if (!("kvs" in answer)) throw new Error("a read failed permanently");
@@ -107,6 +99,7 @@ export class EtcdClients {
     key: string,
     value: string,
     timeoutMs: Millis,
+    patientlyOn?: Machine,
   ): Promise<{ readonly revision: Revision; readonly previous: KeyValue | undefined | "unknown" }> {
     const operation: PutOperation = {
       kind: "put",
@@ -117,7 +110,12 @@ export class EtcdClients {
       ignoreValue: false,
       ignoreLease: false,
     };
-    const answer = await this.#call(timeoutMs, async (kv, context) => kv.put(operation, context));
+    const answer = await this.#call(
+      "write",
+      timeoutMs,
+      async (kv, context) => kv.put(operation, context),
+      patientlyOn,
+    );
     if (!("kind" in answer)) throw new Error("a put failed permanently");
     // The node repeated the put, and the first response was too large to be kept.
     if (answer.kind === "answer-gone") return { revision: answer.revision, previous: "unknown" };
@@ -126,24 +124,24 @@ export class EtcdClients {
   }
 
   #call<Answer>(
+    kind: CallKind,
     timeoutMs: Millis,
     act: (kv: KvService, context: CallContext) => Promise<Answer>,
+    patientlyOn?: Machine,
   ): Promise<Answer> {
     const { machines, unary } = this.#workload;
     const { identity } = unary;
-    const requireLeader = this.#dice.chance(0.2);
-    const asked = this.#dice.pick(machines) as Machine;
-    const machine = this.#target?.redirect(asked) ?? asked;
-    return unary.call(machine, timeoutMs, (kv, _lease, caller) => {
-      const service = this.#target === undefined ? kv : this.#target.serviceOn(machine);
-      return service === undefined
-        ? Promise.reject(new CallLostError("the node does not serve the keyspace", "not-applied"))
-        : act(service, { timeoutMs, requireLeader, caller, identity });
-    });
+    const requireLeader = patientlyOn === undefined && this.#dice.chance(0.2);
+    return unary.call(
+      patientlyOn ?? (this.#dice.pick(machines) as Machine),
+      timeoutMs,
+      (kv, _lease, caller) => act(kv, { timeoutMs, requireLeader, caller, identity }),
+      { keyspace: this.#target, kind },
+    );
   }
 
   #value(): string {
-    return `${this.#target?.label ?? "plain"} ${this.#loops.newValue()}`;
+    return `${this.#target ? hexId(this.#target.id) : "plain"} ${this.#loops.newValue()}`;
   }
 }
 

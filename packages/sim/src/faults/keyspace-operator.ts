@@ -42,7 +42,10 @@ export class KeyspaceOperator {
       this.#try(mark, request);
     };
     if (this.#exists(name)) {
-      const update = { leaderZone: settings.leaderZone ?? "" };
+      const update = {
+        leaderZone: settings.leaderZone ?? "",
+        requestsPerSecond: settings.requestsPerSecond ?? 0,
+      };
       if (dice.chance(0.4)) attempt("keyspace dropped", (on, call) => on.drop(name, call));
       else attempt("keyspace updated", (on, call) => on.update(name, update, call));
     } else if (dice.chance(0.6)) {
@@ -71,8 +74,7 @@ export class KeyspaceOperator {
   request(request: Request): Promise<unknown> {
     const { machines, plan, timeline } = this.#cluster;
     const machine = this.#dice.pick(machines) as Machine;
-    const { keyspaces, time } = machine.process ?? {};
-    const host = this.#keyspaces.hosts.get(machine);
+    const { keyspaces, time, host } = machine.process ?? {};
     const timeoutMs: Millis = plan.raft.electionTimeoutMs * this.#dice.logarithmic(1, 10);
     return new Promise((resolve, reject) => {
       const lost = (): void => reject(new CallLostError("no response", "unknown"));
@@ -103,6 +105,7 @@ export class KeyspaceOperator {
       name,
       replicas: members.length >= 5 && this.#dice.chance(0.2) ? 5 : 3,
       leaderZone: this.#dice.chance(0.3) ? this.#dice.pick(members)?.zone : undefined,
+      requestsPerSecond: this.#dice.chance(0.3) ? this.#dice.between(1, 5) : undefined,
     };
   }
 }

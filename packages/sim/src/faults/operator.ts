@@ -10,7 +10,7 @@ import {
   votersOf,
 } from "../cluster-status.ts";
 import type { Dice } from "../dice.ts";
-import { storesOn } from "../keyspaces/store-disk.ts";
+import { storesOn } from "../keyspaces/found-store.ts";
 import type { Machine } from "../machine/machine.ts";
 import { Retries } from "../retries.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";

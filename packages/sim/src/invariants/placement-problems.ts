@@ -1,6 +1,6 @@
 import type { Keyspace } from "@holdfast/keyspaces";
+import { storesOn } from "../keyspaces/found-store.ts";
 import { type GroupRecord, votingNodes } from "../keyspaces/group-record.ts";
-import { storesOn } from "../keyspaces/store-disk.ts";
 import type { Machine } from "../machine/machine.ts";
 
 interface Placed {

@@ -2,14 +2,11 @@ import { fromByteString, hexId, toByteString } from "@holdfast/base";
 import { HistoryRecorder } from "@holdfast/checker";
 import type { Keyspace } from "@holdfast/keyspaces";
 import { pointQuery } from "@holdfast/protocol/commands";
-import type { Replica } from "@holdfast/replica";
-import type { KvService } from "@holdfast/service";
 import { UNIQUE_PREFIX, uniqueKey } from "../clients/call-loop.ts";
-import { EtcdClients, type KvTarget } from "../clients/etcd-clients.ts";
+import { EtcdClients } from "../clients/etcd-clients.ts";
 import type { Workload } from "../clients/workload.ts";
 import type { Dice } from "../dice.ts";
 import { UniqueWrites } from "../invariants/unique-writes.ts";
-import type { Machine } from "../machine/machine.ts";
 import { ensure } from "../violation.ts";
 
 /** A restored keyspace begins with this key at this revision. */
@@ -20,38 +17,20 @@ export const RESTORED: { readonly key: string; readonly revision: number } = {
 const CALL_MS = 5_000;
 
 /** The clients of one keyspace, from its creation to its drop. Each of their values begins with its id. */
-export class KeyspaceClients implements KvTarget {
-  readonly label: string;
+export class KeyspaceClients {
   readonly history: HistoryRecorder;
   readonly callers: EtcdClients;
-  readonly services: WeakMap<Replica, KvService> = new WeakMap();
   readonly #keyspace: Keyspace;
-  readonly #machines: readonly Machine[];
-  readonly #dice: Dice;
   readonly #uniqueWrites = new UniqueWrites();
 
   constructor(keyspace: Keyspace, workload: Workload, dice: Dice) {
-    this.label = hexId(keyspace.id);
     this.history = new HistoryRecorder({ now: () => workload.timeline.now });
     this.#keyspace = keyspace;
-    this.#machines = workload.machines;
-    this.#dice = dice;
     const own = { ...workload, history: this.history, uniqueWrites: this.#uniqueWrites };
-    this.callers = new EtcdClients(own, dice, this);
+    this.callers = new EtcdClients(own, dice, keyspace);
     if (!keyspace.isRestoring) return;
     this.#uniqueWrites.begin(RESTORED.key);
     this.#uniqueWrites.acknowledged(RESTORED.key, RESTORED.revision);
-  }
-
-  /** Follows the route that a node knows. */
-  redirect(asked: Machine): Machine {
-    const node = this.#dice.pick(asked.process?.keyspaces?.route(this.#keyspace.name) ?? []);
-    return this.#machines.find(({ name }) => name === node?.name) ?? asked;
-  }
-
-  serviceOn({ process }: Machine): KvService | undefined {
-    const local = process?.keyspaces?.local(this.#keyspace.name);
-    return local && this.services.get(local.replica);
   }
 
   /** Writes a key, reads all keys, and compares them with the responses so far. The callers must have stopped. */
@@ -61,7 +40,7 @@ export class KeyspaceClients implements KvTarget {
     const { kvs } = await this.callers.range(all, CALL_MS);
     const found = kvs.map((pair) => [toByteString(pair.key), pair] as const);
     for (const [key, { value }] of found) {
-      ensure(toByteString(value).startsWith(this.label), "I39", () => {
+      ensure(toByteString(value).startsWith(hexId(this.#keyspace.id)), "I39", () => {
         return `${key} in ${this.#keyspace.name} has a value of another keyspace`;
       });
     }

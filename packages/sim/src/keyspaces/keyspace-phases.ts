@@ -1,4 +1,11 @@
-import type { Millis } from "@holdfast/base";
+import { type Millis, messageOf } from "@holdfast/base";
+import type { OpenReplica } from "@holdfast/node";
+import {
+  QUIET_MS as BACKUP_QUIET_MS,
+  COMMAND_MS,
+  HEALS_MS,
+  hasHealthyBackup,
+} from "../backup/backup-phases.ts";
 import { describeNodes, leaderOf, membersOf, votersOf } from "../cluster-status.ts";
 import { KeyspaceOperator } from "../faults/keyspace-operator.ts";
 import type { Operator } from "../faults/operator.ts";
@@ -22,6 +29,14 @@ const MOVES_MAX = 8;
 /** A node deletes a store within this time, in ms. After a failed write it pauses for up to 30 s. */
 const DELETION_MS = 40_000;
 const CHECK_MS = 500;
+/** The rate limit under a flood, in requests a second, and the duration of the flood. */
+const FLOOD = { perSecond: 10, ms: 8_000, writers: 8 };
+/** The replicas learn of each other's requests with a delay, and their clocks differ. */
+const RATE_TOLERANCE = 1.5;
+const CALL_MS = 20_000;
+const WRITE_PAUSE_MS = 10;
+
+type Present = SimulatedKeyspaces["present"][number];
 
 /** What keyspaces must achieve without random faults. */
 export class KeyspacePhases {
@@ -115,6 +130,132 @@ export class KeyspacePhases {
     await this.requireData("I48", able);
     if (able.length > 0) cluster.marks.hit("keyspace served without the system group");
     cluster.startAll();
+  }
+
+  /** Puts one keyspace through one of three trials. All of them in each run would take too long. */
+  async tryOne(): Promise<void> {
+    const dice = this.#cluster.stream("trial");
+    const tenant = dice.pick(this.#keyspaces.present);
+    if (tenant === undefined) return;
+    const machines = dice.shuffled(
+      this.#usable.filter(({ name }) => tenant.keyspace.nodes.includes(name)),
+    );
+    if (machines.length < tenant.keyspace.replicas) return;
+    await dice.pick([
+      () => this.#requireRateLimit(tenant),
+      () => this.#requireUnnoticedMove(tenant, machines),
+      () => this.#requireVoteOfDamagedNode(tenant, machines),
+    ])();
+  }
+
+  /** All nodes together must keep the rate limit of a keyspace (I49). */
+  async #requireRateLimit(tenant: Present): Promise<void> {
+    const { timeline, marks } = this.#cluster;
+    await this.#limitRate(tenant, FLOOD.perSecond);
+    const since = timeline.now;
+    const { written } = await this.#writeDuring(tenant, FLOOD.writers, () =>
+      this.#cluster.run(FLOOD.ms),
+    );
+    const allowed = (FLOOD.perSecond * (timeline.now - since)) / 1000;
+    ensure(written <= RATE_TOLERANCE * allowed, "I49", () => {
+      return `${tenant.keyspace.name} took ${written} writes, but its limit allows ${allowed.toFixed(0)}`;
+    });
+    if (written > allowed / 2) marks.hit("rate limit reached");
+  }
+
+  /** No write may fail because its replica leaves a drained node (I50). */
+  async #requireUnnoticedMove(tenant: Present, [leaving]: readonly Machine[]): Promise<void> {
+    const { keyspace, group } = tenant;
+    if (leaving === undefined || this.#usable.length <= keyspace.replicas) return;
+    await this.#limitRate(tenant, 0);
+    const { failures } = await this.#writeDuring(tenant, 2, async () => {
+      await this.#succeed("liveness", [
+        [
+          "the drain",
+          () => this.#operator.request((on, call) => on.drain(leaving.name, true, call)),
+        ],
+      ]);
+      await this.#require("I46", () =>
+        group.membership.profiles.flatMap(({ name }) =>
+          name === leaving.name ? `${keyspace.name} stays on ${name}` : [],
+        ),
+      );
+    });
+    ensure(failures.length === 0, "I50", () => {
+      return `a write failed while ${keyspace.name} left ${leaving.name}: ${messageOf(failures[0])}`;
+    });
+    this.#cluster.marks.hit("replica moved under load");
+    await this.requirePlacement();
+  }
+
+  /** A keyspace must serve if its majority needs a node that has lost the log of `default` (I51). */
+  async #requireVoteOfDamagedNode(
+    tenant: Present,
+    [damaged, ...others]: readonly Machine[],
+  ): Promise<void> {
+    const cluster = this.#cluster;
+    if (damaged === undefined || votersOf(cluster.machines).length < 3) return;
+    for (const machine of others.slice(others.length / 2)) cluster.turnOff(machine, true);
+    cluster.damage(damaged, "it loses its log", (disk) => disk.remove("wal"));
+    await this.requireData("I51", [tenant]);
+    cluster.marks.hit("keyspace served by a damaged node");
+    cluster.startAll();
+    await this.requirePlacement();
+  }
+
+  async #limitRate({ keyspace: { name } }: Present, requestsPerSecond: number): Promise<void> {
+    const update = () =>
+      this.#operator.request((on, call) => on.update(name, { requestsPerSecond }, call));
+    await this.#succeed("liveness", [[`the update of ${name}`, update]]);
+    await this.#cluster.run(QUIET_MS);
+  }
+
+  /** Writes through random nodes until `work` has ended. */
+  async #writeDuring({ clients }: Present, writers: number, work: () => Promise<void>) {
+    const cluster = this.#cluster;
+    const counts = { written: 0, failures: [] as unknown[] };
+    const members = membersOf(cluster.machines);
+    let isOver = false;
+    const loops = Array.from({ length: writers }, async (_, writer) => {
+      while (!isOver) {
+        await clients.callers
+          .putUnique(writer, CALL_MS, cluster.stream("trial").pick(members))
+          .then(
+            () => counts.written++,
+            (failure: unknown) => counts.failures.push(failure),
+          );
+        await cluster.timeline.pause(WRITE_PAUSE_MS);
+      }
+    });
+    await work();
+    isOver = true;
+    await cluster.runUntilResolved(Promise.all(loops), 2 * CALL_MS);
+    return counts;
+  }
+
+  /** The backup of each keyspace must become healthy, and then restore its leader's state (I31, I32). */
+  async requireBackups(): Promise<void> {
+    const cluster = this.#cluster;
+    const { backups } = cluster;
+    if (backups === undefined) return;
+    await cluster.run(BACKUP_QUIET_MS);
+    for (const { keyspace, group } of this.#keyspaces.present) {
+      const leader = () => group.leader?.machine.process?.node?.router.local(keyspace.name, true);
+      await this.#require(
+        "liveness",
+        () =>
+          hasHealthyBackup(leader()) ? [] : [`the backup of ${keyspace.name} stays unhealthy`],
+        HEALS_MS,
+      );
+      const { replica } = leader() as OpenReplica;
+      const { checker, record } = backups.of(keyspace);
+      await cluster.runUntilResolved(
+        checker.requireRestorable(replica, record, replica.status().revision),
+        COMMAND_MS,
+      );
+      await cluster.runUntilResolved(checker.restoreAny(), COMMAND_MS);
+      cluster.marks.hit("keyspace restored from its backup");
+    }
   }
 
   /** Each keyspace must serve, and have the writes of its own clients and no others. */

@@ -1,24 +1,9 @@
-import {
-  type ClusterId,
-  damageIn,
-  FIRST_GROUP,
-  hexId,
-  messageOf,
-  type StoreId,
-} from "@holdfast/base";
-import {
-  type Keyspace,
-  type KeyspaceHost,
-  Keyspaces,
-  type LocalKeyspace,
-} from "@holdfast/keyspaces";
-import { DEFAULT_OPERATION_LIMITS } from "@holdfast/protocol/commands";
+import { type ClusterId, damageIn, hexId, messageOf, type StoreId } from "@holdfast/base";
+import type { Keyspace } from "@holdfast/keyspaces";
+import type { OpenReplica } from "@holdfast/node";
 import { type Membership, NO_MEMBERSHIP } from "@holdfast/raft";
-import { BuildTooOldError, type Replica, type ReplicaParts } from "@holdfast/replica";
-import { ADMISSION_LIMITS, KvService, ReplicaCalls } from "@holdfast/service";
-import { rowLayout } from "@holdfast/state-machine";
+import { BuildTooOldError } from "@holdfast/replica";
 import type { Files } from "@holdfast/storage";
-import type { Boot } from "@holdfast/storage/faults";
 import type { Workload } from "../clients/workload.ts";
 import type { Dice } from "../dice.ts";
 import { ControllerChecker } from "../invariants/controller-checker.ts";
@@ -26,10 +11,10 @@ import type { Machine } from "../machine/machine.ts";
 import { isOfDisk } from "../machine/machine-disk.ts";
 import { NEXT_LEVEL, type Plan } from "../plan/plan.ts";
 import { ensure, Violation } from "../violation.ts";
+import { type FoundStore, storeAt } from "./found-store.ts";
 import { GroupRecord } from "./group-record.ts";
 import { KeyspaceClients } from "./keyspace-clients.ts";
 import { catalogueIn, type LoggedCatalogue } from "./logged-catalogue.ts";
-import { type FoundStore, openStore, storeAt } from "./store-disk.ts";
 
 /** A keyspace from its creation on, also after its drop. */
 export interface Tenant {
@@ -37,7 +22,7 @@ export interface Tenant {
   readonly clients: KeyspaceClients;
 }
 
-/** Runs `Keyspaces` in all processes, gives each keyspace clients, and checks what the nodes do to its stores. */
+/** Gives each named keyspace clients, and checks what the nodes do to its stores. */
 export class SimulatedKeyspaces {
   /** The latest committed one. */
   catalogue: LoggedCatalogue = catalogueIn(NO_MEMBERSHIP);
@@ -45,16 +30,12 @@ export class SimulatedKeyspaces {
   readonly controller: ControllerChecker;
   /** The stores that a fault has damaged or set back in time. */
   readonly harmed: Set<StoreId> = new Set();
-  /** The host of each machine's latest process. */
-  readonly hosts: Map<Machine, KeyspaceHost> = new Map();
-  readonly #plan: Plan;
   readonly #workload: Workload;
   readonly #dice: Dice;
   readonly #system = new GroupRecord((membership) => this.#committed(membership));
   #hasClients = true;
 
   constructor(plan: Plan, workload: Workload, dice: Dice) {
-    this.#plan = plan;
     this.#workload = workload;
     this.#dice = dice;
     this.controller = new ControllerChecker(plan, workload.timeline, workload.marks);
@@ -66,53 +47,43 @@ export class SimulatedKeyspaces {
     return this.catalogue.keyspaces.map((keyspace) => ({ keyspace, ...this.#tenant(keyspace) }));
   }
 
-  /** Creates the keyspaces of a process, as `packages/server` does. */
-  attach(machine: Machine, system: Replica, parts: ReplicaParts, boot: Boot): Keyspaces {
-    const { self, clock, eventLoop, random, logger, membershipCodec, options } = parts;
-    const { segmentBytes } = this.#plan;
-    const { process } = machine;
-    const checked = (check: () => void): void => {
+  /** Returns the files for the machine's next process. */
+  watch(machine: Machine, files: Files): Files {
+    const checked = this.#checkerOf(machine);
+    return watched(files, (store, suffix) => checked(() => this.#checkLoss(store, suffix)));
+  }
+
+  /** Call this with each replica before it starts. */
+  opened(machine: Machine, open: OpenReplica): void {
+    const { replica, services } = open;
+    const checked = this.#checkerOf(machine);
+    if (services.keyspace === undefined) {
+      this.#system.add(machine, replica);
+      replica.onChange((status) =>
+        checked(() => {
+          this.observe();
+          this.controller.changed(replica, status);
+        }),
+      );
+      return;
+    }
+    this.#system.observe();
+    const { group } = this.#tenant(services.keyspace());
+    group.add(machine, replica);
+    replica.onChange(() => checked(() => group.observe()));
+    replica.onFailure((failure) => checked(() => this.#checkFailure(machine, open, failure)));
+  }
+
+  /** Returns a function that runs checks while the current process lives. The node must not catch a violation. */
+  #checkerOf(machine: Machine): (check: () => void) => void {
+    const { lives } = machine;
+    return (check) => {
       try {
-        if (machine.process === process) check();
+        if (machine.process !== undefined && machine.lives === lives) check();
       } catch (failure) {
         this.#workload.failed(failure);
       }
     };
-    const host: KeyspaceHost = {
-      ...{ self, clock, eventLoop, random, logger, membershipCodec },
-      observe: {
-        ...parts.observe,
-        snapshotEnded: ({ isComplete }) => {
-          if (isComplete) this.#workload.marks.hit("snapshot of a keyspace");
-        },
-      },
-      files: watched(boot.files, (store, suffix) => checked(() => this.#checkLoss(store, suffix))),
-      options: () => options,
-      openDisk: (directory, own) =>
-        openStore(boot, directory, { segmentBytes, clock, logger: own }),
-    };
-    const keyspaces = new Keyspaces(system, host);
-    this.hosts.set(machine, host);
-    this.#system.add(machine, system);
-    system.onChange((status) =>
-      checked(() => {
-        this.observe();
-        this.controller.changed(system, status);
-      }),
-    );
-    keyspaces.onReplica((local) => {
-      const { replica } = local;
-      this.#system.observe();
-      const { group, clients } = this.#tenant(local.keyspace);
-      const calls = new ReplicaCalls({ clock, replica, limits: ADMISSION_LIMITS });
-      const [limits, layout] = [DEFAULT_OPERATION_LIMITS, rowLayout(FIRST_GROUP)];
-      clients.services.set(replica, new KvService({ replica, calls, limits, layout }));
-      checked(() => group.add(machine, replica));
-      replica.onChange(() => checked(() => group.observe()));
-      replica.onFailure((failure) => checked(() => this.#checkFailure(machine, local, failure)));
-      return () => undefined;
-    });
-    return keyspaces;
   }
 
   /** Call this often, and before a process ends. */
@@ -143,13 +114,12 @@ export class SimulatedKeyspaces {
   }
 
   /** A replica may stop only because of a failed or damaged disk, or an old build. */
-  #checkFailure(machine: Machine, { directory }: LocalKeyspace, cause: unknown): void {
-    const store = storeAt(directory);
+  #checkFailure(machine: Machine, { name, replica }: OpenReplica, cause: unknown): void {
     if (machine.diskFailed && isOfDisk(cause))
       return this.#workload.marks.hit("write of a keyspace failed");
-    if (store && this.harmed.has(store.storeId) && damageIn(cause) !== undefined) return;
+    if (this.harmed.has(replica.status().storeId) && damageIn(cause) !== undefined) return;
     if (cause instanceof BuildTooOldError && machine.readsLevel < NEXT_LEVEL) return;
-    throw new Violation("stop", `${directory} on ${machine.name}: ${messageOf(cause)}`, { cause });
+    throw new Violation("stop", `${name} on ${machine.name}: ${messageOf(cause)}`, { cause });
   }
 
   /** Checks I40 when a node deletes a store, or gives it a suffix. */

@@ -1,56 +1,35 @@
-import type { ContinuousBackup } from "@holdfast/backup";
+import type { KeyspaceBackups } from "@holdfast/backup";
 import {
-  type BootId,
-  type Clock,
   type FeatureLevel,
-  FIRST_GROUP,
   type Logger,
   type MemberId,
   type Millis,
   NEWEST_LEVEL,
-  type StoreId,
-  toHex,
 } from "@holdfast/base";
 import type { Keyspaces } from "@holdfast/keyspaces";
-import { DEFAULT_OPERATION_LIMITS, type UserName } from "@holdfast/protocol/commands";
-import {
-  type ConfiguredNode,
-  forceNewCluster,
-  type PeerMessage,
-  type PeerNetwork,
+import { type KeyspaceServices, Node, type NodeParts, type OpenReplica } from "@holdfast/node";
+import type { UserName } from "@holdfast/protocol/commands";
+import type {
+  ConfiguredNode,
+  NodeNetwork,
+  PeerMessage,
   Replica,
-  type ReplicaOptions,
-  type ReplicaParts,
-  type ReplicaStatus,
+  ReplicaOptions,
 } from "@holdfast/replica";
-import {
-  ADMISSION_LIMITS,
-  type Admission,
-  Headers,
-  type Identity,
-  KvService,
-  LeaseService,
-  MaintenanceService,
-  ReplicaCalls,
-  SESSION_LIMITS,
-  SessionService,
-  type WatchLimits,
-  WatchService,
-} from "@holdfast/service";
-import { rowLayout } from "@holdfast/state-machine";
-import { type Engine, StateDirectories, WriteAheadLog } from "@holdfast/storage";
-import type { Boot, DiskCopy } from "@holdfast/storage/faults";
-import { decodeMembership, encodeMembership } from "@holdfast/transport";
+import { ADMISSION_LIMITS, type Identity, SESSION_LIMITS } from "@holdfast/service";
+import { type NodeStorage, newStoreId } from "@holdfast/storage";
+import type { DiskCopy } from "@holdfast/storage/faults";
+import { MEMBERSHIP_CODEC } from "@holdfast/transport";
 import type { MemoryPeerHub } from "@holdfast/transport/memory";
 import type { Dice } from "../dice.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { Timeline } from "../timeline.ts";
 import { LocalClock } from "./local-clock.ts";
-import type { MachineDisk } from "./machine-disk.ts";
+import { bootStorage, type MachineStore } from "./machine-storage.ts";
 import { ProcessTime } from "./process-time.ts";
 
 /** A computer with its disk. One process at a time runs on it. */
-export interface Machine {
+export interface Machine extends MachineStore {
   readonly slot: number;
   readonly name: string;
   /** Changes only while no process runs. */
@@ -60,8 +39,6 @@ export interface Machine {
   readonly zone: string | undefined;
   readonly dice: Dice;
   readonly clock: LocalClock;
-  disk: MachineDisk;
-  storeId: StoreId;
   /** Whether its disk was wiped while it was a member. */
   wiped: boolean;
   /** The feature level of its build. */
@@ -113,7 +90,7 @@ export function newMachine(
     dice,
     clock: clockOf(dice, plan.clockDrift),
     disk,
-    storeId: storeIdOf(dice),
+    storeId: newStoreId(dice.random),
     wiped: false,
     readsLevel: NEWEST_LEVEL,
     readBefore: NEWEST_LEVEL,
@@ -150,10 +127,6 @@ export function zoneOf(slot: number): string {
   return slot % 3 === 0 ? LEADER_ZONE : "b";
 }
 
-export function storeIdOf(dice: Dice): StoreId {
-  return toHex(Uint8Array.from({ length: 16 }, () => dice.below(256))) as StoreId;
-}
-
 /** Draws the time from a crash to the next start. */
 export function drawDownTime(dice: Dice, electionTimeoutMs: Millis): Millis {
   return dice.logarithmic(1, 6 * electionTimeoutMs);
@@ -165,124 +138,104 @@ export interface ProcessParts {
   readonly hub: MemoryPeerHub;
   readonly nodes: readonly ConfiguredNode[];
   readonly options: ReplicaOptions;
-  readonly segmentBytes: number;
-  readonly watchLimits: Partial<WatchLimits>;
-  readonly underWayMax: number;
-  readonly closeDelayMs: Millis;
+  readonly plan: Plan;
   readonly logger: Logger;
-  /** Called when the status of the replica changes. */
-  changed(status: ReplicaStatus): void;
+  /** Returns a storage that shows the checkers what the node does. */
+  watch?(storage: NodeStorage): NodeStorage;
+  /** Returns `undefined` if the cluster has no backup. */
+  backupsOf(time: ProcessTime): KeyspaceBackups | undefined;
+  /** Called with each replica before it starts. */
+  opened(open: OpenReplica, time: ProcessTime): void;
   /** Called for messages of peers. */
-  receives(messages: readonly PeerMessage[]): void;
+  receives?(messages: readonly PeerMessage[]): void;
   /** Called for messages to peers. Returns those that leave the process. */
   sends?(messages: readonly PeerMessage[]): readonly PeerMessage[];
-  /** Returns `undefined` if the cluster has no named keyspaces. */
-  keyspacesOf?(system: Replica, parts: ReplicaParts, boot: Boot): Keyspaces | undefined;
-  snapshotReceived(): void;
-  /** Returns `undefined` if the cluster has no backup. */
-  backupOf(replica: Replica, time: ProcessTime, logger: Logger): ContinuousBackup | undefined;
-  /** Called if the replica stops with an error or cannot start. */
+  snapshotReceived?(keyspace: string): void;
+  /** Called if the node cannot start or continue. */
   failed(failure: unknown): void;
 }
 
-/**
- * One process of a node: log, replica and services, connected as `packages/server` connects them, with a simulated clock, disk and
- * network. Its inputs pass through {@link time}.
- */
+/** One process: a {@link Node} with a simulated clock, disk and network. Its inputs pass through {@link time}. */
 export class Process {
   readonly time: ProcessTime;
+  /** What the node runs on. */
+  readonly host: NodeParts;
+  /** `undefined` while the log is being opened. Then the ports are closed. */
+  node: Node | undefined;
   readonly #parts: ProcessParts;
-  #log: WriteAheadLog | undefined;
-  #replica: Replica | undefined;
-  #sessions: SessionService | undefined;
-  #maintenance: MaintenanceService | undefined;
-  #kv: KvService | undefined;
-  #admission: Admission | undefined;
-  #lease: LeaseService | undefined;
-  #watches: WatchService | undefined;
-  #backup: ContinuousBackup | undefined;
-  #keyspaces: Keyspaces | undefined;
   #isStopping = false;
 
   constructor(parts: ProcessParts) {
+    const { machine, nodes, logger } = parts;
+    const { name, peerAddress, clientAddress, zone, dice } = machine;
+    const { segmentBytes, underWayMax, watchLimits, closeDelayMs } = parts.plan;
+    const time = new ProcessTime(parts.timeline, machine.clock);
+    const storage = bootStorage(machine, time, dice, segmentBytes);
+    const isStandby = nodes.find((node) => node.name === name)?.isStandby;
     this.#parts = parts;
-    this.time = new ProcessTime(parts.timeline, parts.machine.clock);
+    this.time = time;
+    this.host = {
+      clock: time,
+      eventLoop: time,
+      random: dice.random,
+      logger,
+      storage: parts.watch?.(storage) ?? storage,
+      membershipCodec: MEMBERSHIP_CODEC,
+      self: { name, peerAddress, clientAddress, isStandby, zone },
+      nodes,
+      joining: { bootstrap: false, forceNewCluster: machine.forcesNewCluster },
+      replicaOptions: parts.options,
+      serviceOptions: {
+        slowRequestMs: Number.POSITIVE_INFINITY,
+        admissionLimits: { ...ADMISSION_LIMITS, underWayMax, waitingMax: 2 * underWayMax },
+        sessionLimits: { ...SESSION_LIMITS, closeDelayMs },
+        watchLimits,
+      },
+      backups: parts.backupsOf(time),
+      observerOf: (keyspace) => ({
+        snapshotEnded: ({ direction, isComplete }) => {
+          if (direction === "received" && isComplete) parts.snapshotReceived?.(keyspace);
+        },
+      }),
+    };
   }
 
   get isStopping(): boolean {
     return this.#isStopping;
   }
 
-  /** `undefined` while the log is being opened. */
+  /** That of `default`. */
   get replica(): Replica | undefined {
-    return this.#replica;
+    return this.node?.replicas.default.replica;
   }
 
-  /** `undefined` while the port is not open. */
-  get sessions(): SessionService | undefined {
-    return this.#sessions;
-  }
-
-  /** `undefined` while the port is not open. */
-  get kv(): KvService | undefined {
-    return this.#kv;
-  }
-
-  /** `undefined` while the port is not open. */
-  get admission(): Admission | undefined {
-    return this.#admission;
-  }
-
-  /** `undefined` while the port is not open. */
-  get watches(): WatchService | undefined {
-    return this.#watches;
-  }
-
-  /** `undefined` while the port is not open. */
-  get lease(): LeaseService | undefined {
-    return this.#lease;
-  }
-
-  get backup(): ContinuousBackup | undefined {
-    return this.#backup;
+  /** Those of `default`. */
+  get services(): KeyspaceServices | undefined {
+    return this.node?.services;
   }
 
   get keyspaces(): Keyspaces | undefined {
-    return this.#keyspaces;
-  }
-
-  get maintenance(): MaintenanceService | undefined {
-    return this.#maintenance;
+    return this.node?.keyspaces;
   }
 
   /** The identity of a client that logs in on this node. */
   logIn(name: UserName | undefined): Identity | undefined {
-    const since = name === undefined ? undefined : this.#replica?.auth?.user(name)?.since;
+    const since = name === undefined ? undefined : this.replica?.auth?.user(name)?.since;
     return name === undefined ? undefined : { name, ...(since !== undefined && { since }) };
   }
 
-  /** Opens the log and starts the replica. Errors go to `failed`. */
   start(): void {
-    this.#start().catch((failure: unknown) => {
+    this.#run().catch((failure: unknown) => {
       if (!this.time.hasEnded) this.#parts.failed(failure);
     });
   }
 
-  /** Stops as after SIGTERM: transfers the leadership, ends the calls, and writes the applied state. */
+  /** Stops as after SIGTERM: transfers the leaderships, ends the calls, and writes the applied states. */
   async stop(): Promise<void> {
+    const { node } = this;
     this.#isStopping = true;
-    const replica = this.#replica;
-    if (replica === undefined) return;
-    const { electionTimeoutMs } = this.#parts.options.raft;
-    const transfers = this.#keyspaces?.transferBeforeStop(electionTimeoutMs);
-    await replica.transferBeforeStop(electionTimeoutMs);
-    if (transfers !== undefined) await transfers;
-    this.#sessions?.drain();
-    this.#watches?.drain();
-    if (this.#backup !== undefined) await this.#backup.stop();
-    if (this.#keyspaces !== undefined) await this.#keyspaces.stop();
-    await replica.stop();
-    await this.#log?.close();
+    await node?.transferBeforeStop(this.#parts.options.raft.electionTimeoutMs);
+    await node?.stop();
   }
 
   /** Ends immediately, as after SIGKILL. */
@@ -291,137 +244,40 @@ export class Process {
     this.#parts.hub.crash(this.#parts.machine.peerAddress);
   }
 
-  async #start(): Promise<void> {
-    const { machine, nodes, options, logger, segmentBytes, hub } = this.#parts;
+  async #run(): Promise<void> {
     const { time } = this;
-    const boot = machine.disk.boot();
-    const { files, openEngine } = boot;
-    const wal = { files, directory: "wal", segmentBytes, logger, clock: time };
-    const { log, recovered } = await WriteAheadLog.open(wal);
+    const node = await Node.open(this.host);
     if (time.hasEnded) return;
-    this.#log = log;
-    const { name, peerAddress, clientAddress, storeId, zone } = machine;
-    const isStandby = nodes.find((node) => node.name === name)?.isStandby;
-    const store = {
-      self: { name, peerAddress, clientAddress, storeId, isStandby, zone },
-      membershipCodec: { encode: encodeMembership, decode: decodeMembership },
-      random: machine.dice.random,
-      logger,
-      log,
-    };
-    let found = recovered.get(FIRST_GROUP);
-    if (found && machine.forcesNewCluster) found = await forceNewCluster(found, store);
-    if (time.hasEnded) return;
-    const parts: ReplicaParts = {
-      ...store,
-      bootId: storeIdOf(machine.dice) as string as BootId,
-      nodes,
-      bootstrap: false,
-      options,
-      clock: time,
-      eventLoop: time,
-      recovered: found,
-      observe: {
-        logWritten: () => undefined,
-        stateWritten: () => undefined,
-        appliedSlowly: () => undefined,
-        snapshotsUnderWay: () => undefined,
-        snapshotEnded: ({ direction, isComplete }) => {
-          if (direction === "received" && isComplete) this.#parts.snapshotReceived();
-        },
-      },
-      directories: new StateDirectories(files),
-      diskSpace: { diskFullReason: undefined, onChange: () => undefined },
-      openEngine: async (path) => withSlowScans(await openEngine(path), time, machine.dice),
-      openStagingEngine: openEngine,
-    };
-    const replica = new Replica(parts);
-    this.#replica = replica;
-    this.#keyspaces = this.#parts.keyspacesOf?.(replica, parts, boot);
-    replica.onFailure((failure) => {
-      if (!time.hasEnded) this.#parts.failed(failure);
-    });
-    const network = this.#connect(replica);
+    this.node = node;
     // The allowed connections change with the membership.
-    replica.onChange((status) => {
-      hub.refresh();
-      this.#parts.changed(status);
-    });
-    this.#serve(replica);
-    this.#backup = this.#parts.backupOf(replica, time, logger);
-    if (this.#keyspaces !== undefined) await this.#keyspaces.start(network);
-    await replica.start(network);
-    this.#backup?.start();
+    node.onStatus(() => this.#parts.hub.refresh());
+    node.replicas.onOpen((open) => time.hasEnded || this.#parts.opened(open, time));
+    await node.start(this.#connect(node));
+    throw await node.failed;
   }
 
   /** Joins the network, and shows the messages in both directions to the checkers. */
-  #connect(replica: Replica): PeerNetwork {
+  #connect({ endpoint: { identity, helloIdentity, events } }: Node): NodeNetwork {
     const { hub, machine, receives, sends } = this.#parts;
-    const { events } = this.#keyspaces ?? replica;
     const network = hub.join({
       address: machine.peerAddress,
-      identity: () => replica.identity(),
+      identity,
+      helloIdentity,
       events: {
         ...events,
         received: (messages) => {
-          receives(messages);
+          receives?.(messages);
           events.received(messages);
         },
       },
       run: (task) => this.time.run(task),
     });
     return {
-      setPeers: (...peers) => network.setPeers(...peers),
+      setPeers: (peers) => network.setPeers(peers),
+      disconnectAll: () => network.disconnectAll(),
       send: (to, messages) => network.send(to, sends?.(messages) ?? messages),
       hello: (address, timeoutMs) => network.hello(address, timeoutMs),
       snapshotSource: (from) => network.snapshotSource(from),
     };
   }
-
-  #serve(replica: Replica): void {
-    const { logger, machine } = this.#parts;
-    const layout = rowLayout(FIRST_GROUP);
-    const { underWayMax } = this.#parts;
-    const admission = { ...ADMISSION_LIMITS, underWayMax, waitingMax: 2 * underWayMax };
-    const calls = new ReplicaCalls({ clock: this.time, replica, limits: admission });
-    this.#admission = calls.admission;
-    const headers = new Headers(replica, this.time);
-    this.#maintenance = new MaintenanceService(replica, calls, headers, layout);
-    const limits = DEFAULT_OPERATION_LIMITS;
-    this.#kv = new KvService({ replica, calls, limits, layout });
-    const { random } = machine.dice;
-    const ports = { clock: this.time, eventLoop: this.time, random, logger, layout };
-    this.#watches = new WatchService({ ...ports, replica, limits: this.#parts.watchLimits });
-    this.#lease = new LeaseService({ replica, calls, random, limits, layout });
-    this.#sessions = new SessionService({
-      clock: this.time,
-      replica,
-      calls,
-      logger,
-      operationLimits: DEFAULT_OPERATION_LIMITS,
-      limits: { ...SESSION_LIMITS, closeDelayMs: this.#parts.closeDelayMs },
-      layout,
-    });
-  }
-}
-
-/** The average duration of a scan. */
-const SCAN_MS = 1;
-
-/** Gives the scans of an engine's snapshots a duration, so that a member applies entries during its reads and loads. */
-function withSlowScans(engine: Engine, clock: Clock, dice: Dice): Engine {
-  return {
-    ...engine,
-    snapshot: () => {
-      const snapshot = engine.snapshot();
-      return {
-        ...snapshot,
-        scan: async (scan) => {
-          const rows = await snapshot.scan(scan);
-          await new Promise<void>((resume) => clock.timer(dice.exponential(SCAN_MS), resume));
-          return rows;
-        },
-      };
-    },
-  };
 }

@@ -21,7 +21,8 @@ function only(faults: Partial<FaultPlan>, deadAfterMs = 3_000): PlanFocus {
 }
 
 const REVIEW = "keyspaces/dist/review-placement.js";
-const HOSTED = "keyspaces/dist/hosted-keyspace.js";
+const HOSTED = "node/dist/named-keyspace.js";
+const ROUTER = "node/dist/router.js";
 
 const BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
@@ -140,10 +141,50 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
   {
     name: "keyspaces-need-the-leader-of-the-system-group",
     file: "keyspaces/dist/node-links.js",
-    code: "this.network?.send(",
-    instead: "this.#system.status().leader && this.network?.send(",
+    code: "this.#system.network.send(",
+    instead: "this.#system.replica.status().leader && this.#system.network.send(",
     seenBy: ["I48"],
     focus: only({}),
+  },
+  {
+    name: "keyspaces-forward-a-write-again-after-a-lost-connection",
+    file: ROUTER,
+    code: "if (!mayRepeat(call.kind, attempt))",
+    instead: "if (false)",
+    seenBy: ["I12", "I13", "I14"],
+    focus: { ...only({ crash: 1_000, partition: 1_000 }), workload: { thinkMs: 50 } },
+  },
+  {
+    name: "keyspaces-keep-clients-on-a-replica-that-leaves",
+    file: ROUTER,
+    code: "this.#moving.add(open);",
+    instead: "",
+    seenBy: ["I50"],
+    focus: only({ drain: undefined }),
+  },
+  {
+    name: "keyspaces-give-each-replica-the-whole-rate",
+    file: "service/dist/admission/rate-limit.js",
+    code: "REPORTED_WEIGHT * operations",
+    instead: "0",
+    seenBy: ["I49"],
+    focus: { ...only({}), standbys: 0 },
+  },
+  {
+    name: "keyspaces-back-up-to-the-place-of-default",
+    file: "backup/dist/keyspace-backups.js",
+    code: "keyspaceStore(host.store, name)",
+    instead: "host.store",
+    seenBy: ["I31", "I32"],
+    focus: { ...only({}), backup: { isOn: true } },
+  },
+  {
+    name: "keyspaces-lose-the-vote-of-a-node-with-a-damaged-default",
+    file: "node/dist/default-keyspace.js",
+    code: "this.#system.connectAs(former)",
+    instead: "undefined",
+    seenBy: ["I51"],
+    focus: { ...only({}), standbys: 0 },
   },
 ];
 

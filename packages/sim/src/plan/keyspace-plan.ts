@@ -21,7 +21,6 @@ export function withKeyspaces(plan: Plan, dice: Dice): Plan {
     hasLeaderZone: false,
     keyspaces: dice.between(2, 4),
     zones: dice.pick([0, 2, 3, 3]),
-    backup: { ...plan.backup, isOn: false },
     workload: {
       ...plan.workload,
       ...{ clients: 0, leaseClients: 0, lockClients: 0, bankClients: 0, watchClients: 0, users: 0 },
@@ -30,7 +29,6 @@ export function withKeyspaces(plan: Plan, dice: Dice): Plan {
     },
     faults: {
       ...plan.faults,
-      backupTarget: undefined,
       absence: every(8_000, 30_000, 0.5),
       pauseHealing: every(3_000, 20_000, 0.3),
       keyspaceRequest: every(1_000, 10_000, 0.7),

@@ -40,7 +40,7 @@ function serve(
   connection: ServerStream<SessionReply>,
   user: UserName | undefined,
 ): ServerHandlers<SessionFrame> | undefined {
-  const served = process.sessions?.open(sinkOf(connection), process.logIn(user));
+  const served = process.services?.sessions.open(sinkOf(connection), process.logIn(user));
   if (served === undefined) return undefined;
   return {
     receive: (frame) => {

@@ -101,7 +101,7 @@ function serve(
     },
     fail: (failure) => connection.end(failure.message),
   };
-  const stream = process.watches?.open(sink, {
+  const stream = process.services?.watches.open(sink, {
     requireLeader: true,
     identity: process.logIn(user),
   });

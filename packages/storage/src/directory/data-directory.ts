@@ -65,6 +65,7 @@ export class DataDirectory {
   readonly #store: Engine;
   #identity: StoreIdentity;
   #writing: Promise<void> = Promise.resolve();
+  #isClosed = false;
 
   private constructor(path: string, store: Engine, identity: StoreIdentity) {
     this.path = path;
@@ -142,7 +143,10 @@ export class DataDirectory {
     await this.#update({ rebuild: undefined });
   }
 
+  /** May be repeated. */
   async close(): Promise<void> {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
     await this.#writing.catch(() => undefined);
     await rm(join(this.path, PID_FILE), { force: true });
     await this.#store.close();

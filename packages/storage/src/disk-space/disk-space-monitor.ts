@@ -5,7 +5,8 @@ export interface DiskSpaceMonitorParts {
   readonly files: Pick<Files, "freeBytes">;
   /** The path of the data directory, for messages. */
   readonly path: string;
-  readonly log: { readonly diskFullReason: string | undefined; prepareAgain(): void };
+  /** Absent in the monitor of a whole node. */
+  readonly log?: { readonly diskFullReason: string | undefined; prepareAgain(): void };
   readonly reservedSpace: { readonly bytes: number; make(): void };
   readonly clock: Clock;
   readonly logger: Logger;
@@ -89,7 +90,7 @@ export class DiskSpaceMonitor {
 
   /** The result of the last check, or a lack of space that the log has found since. */
   get diskFullReason(): string | undefined {
-    return this.#diskFullReason ?? this.#explain(this.#parts.log.diskFullReason);
+    return this.#diskFullReason ?? this.#explain(this.#parts.log?.diskFullReason);
   }
 
   /** Registers a listener for each change between full and not full. */
@@ -113,14 +114,14 @@ export class DiskSpaceMonitor {
   #measured(free: number | undefined): void {
     const { log } = this.#parts;
     this.#freeBytes = free;
-    if (log.diskFullReason !== undefined) log.prepareAgain();
+    if (log?.diskFullReason !== undefined) log.prepareAgain();
     const needed =
       this.#reserveBytes * (this.#diskFullReason === undefined ? 1 : AFTER_FULL_FACTOR);
     this.#update(this.#reasonOf(free, needed));
   }
 
   #reasonOf(free: number | undefined, needed: number): string | undefined {
-    if (free === undefined || free >= needed) return this.#parts.log.diskFullReason;
+    if (free === undefined || free >= needed) return this.#parts.log?.diskFullReason;
     return `${mebibytes(free)} are free, and ${mebibytes(needed)} are needed (limits.diskReserveBytes)`;
   }
 

@@ -15,7 +15,7 @@ import {
   type StoreIdentity,
   writeIdentity,
 } from "../../src/directory/store-identity.ts";
-import { DataDirectory, MemoryEngine, NodeDisk } from "../../src/index.ts";
+import { DataDirectory, MemoryEngine, StoreDisk } from "../../src/index.ts";
 
 const IDENTITY: Required<StoreIdentity> = {
   name: "n1",
@@ -47,7 +47,7 @@ test("the names in the directory of a node never change", async () => {
     { path, name: "n1", cluster: "shop" },
     new SystemRandom(),
   );
-  const disk = await NodeDisk.open({
+  const disk = await StoreDisk.open({
     path,
     reserveBytes: 0,
     clock: new SystemClock(),

@@ -1,5 +1,5 @@
 import { type MemberId, NEWEST_LEVEL, newerBuildMessage, type StoreId } from "@holdfast/base";
-import type { MemberProfile, Membership, Promotion } from "@holdfast/raft";
+import type { MemberProfile, Membership, MembershipCodec, Promotion } from "@holdfast/raft";
 import { packPeerData, unpackPeerData } from "./peer-data.ts";
 import {
   countAt,
@@ -121,3 +121,8 @@ function checkAscending(ids: readonly MemberId[], what: string): void {
     }
   }
 }
+
+export const MEMBERSHIP_CODEC: MembershipCodec = {
+  encode: encodeMembership,
+  decode: decodeMembership,
+};

@@ -11,10 +11,10 @@ import {
 } from "@holdfast/base";
 import type { ClientSocket } from "@holdfast/grpc-server";
 import type {
-  PeerEvents,
+  NodeNetwork,
+  PeerEndpoint,
   PeerIdentity,
   PeerMessage,
-  PeerNetwork,
   PeerTarget,
   SnapshotSource,
 } from "@holdfast/replica";
@@ -32,10 +32,7 @@ import { FORWARDING_PREFACE, PeerServer } from "./peer-server.ts";
 import { dialWithTls, type PeerTls } from "./peer-tls.ts";
 import type { Dial } from "./tcp-probe.ts";
 
-export interface GrpcPeerNetworkParts {
-  /** This node's current identity, sent with each handshake. */
-  readonly identity: () => PeerIdentity;
-  readonly events: PeerEvents;
+export interface GrpcPeerNetworkParts extends PeerEndpoint {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -44,6 +41,9 @@ export interface GrpcPeerNetworkParts {
   readonly linkFaults?: LinkFaults | undefined;
   /** Without it, the peers are not authenticated. */
   readonly tls?: PeerTls | undefined;
+}
+
+export interface PeerPortListeners {
   /** Takes the connections of {@link GrpcPeerNetwork.dialForwarding}. Default: the node closes them. */
   readonly serveForwarded?: (socket: ClientSocket) => void;
   /** Called every 5 s for each connected peer with its response time. */
@@ -58,7 +58,7 @@ const ROUND_TRIP_EVERY_MS = 5_000;
  *
  * Call `listen` before `setPeers`, which starts the dials. After `stop` nothing more happens.
  */
-export class GrpcPeerNetwork implements PeerNetwork {
+export class GrpcPeerNetwork implements NodeNetwork {
   readonly #parts: GrpcPeerNetworkParts;
   readonly #limits: PeerLimits;
   readonly #connect: Dial | undefined;
@@ -92,9 +92,17 @@ export class GrpcPeerNetwork implements PeerNetwork {
    * @throws PeerPortTakenError if another process listens there.
    * @throws PeerAddressError if the address is not one of this host.
    */
-  async listen(address: string): Promise<void> {
-    await this.#server.listen(address);
-    if (this.#parts.roundTrip !== undefined) this.#measureLater(this.#parts.roundTrip);
+  async listen(
+    address: string,
+    { serveForwarded, roundTrip }: PeerPortListeners = {},
+  ): Promise<void> {
+    await this.#server.listen(address, serveForwarded);
+    if (roundTrip !== undefined) this.#measureLater(roundTrip);
+  }
+
+  disconnectAll(): void {
+    this.#server.endStreams("the identity of the node has changed");
+    this.#links.removeAll();
   }
 
   /** Closes the port, ends the streams and closes all connections. */
@@ -117,8 +125,8 @@ export class GrpcPeerNetwork implements PeerNetwork {
   }
 
   async #helloAt(address: string, timeoutMs: number): Promise<PeerIdentity> {
-    const request = encodeIdentity(this.#parts.identity());
-    const { clock } = this.#parts;
+    const { clock, identity, helloIdentity = identity } = this.#parts;
+    const request = encodeIdentity(helloIdentity());
     const client = new PeerClient(address, clock, this.#limits, this.#connect);
     try {
       return decodeIdentity(await client.hello(request, timeoutMs));

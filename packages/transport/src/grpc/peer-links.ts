@@ -90,6 +90,11 @@ export class PeerLinks {
     this.#add(peer);
   }
 
+  removeAll(): void {
+    this.#unknownPeers.clear();
+    for (const link of this.all) this.#remove(link);
+  }
+
   async close(): Promise<void> {
     this.#isClosed = true;
     const links = this.all;

@@ -1,13 +1,11 @@
 import type { Clock, Logger, MemberId } from "@holdfast/base";
-import type { PeerEvents, PeerIdentity, PeerMessage } from "@holdfast/replica";
+import type { PeerEndpoint, PeerIdentity, PeerMessage } from "@holdfast/replica";
 import { isAboutToJoin, isAddressed, refusalOfCaller, wantsAnswer } from "../handshake.ts";
 import { decodeIdentity } from "./identity-codec.ts";
 import type { PeerLinks } from "./peer-links.ts";
 import type { WireIdentity } from "./peer-wire.ts";
 
-export interface PeerReceiverParts {
-  readonly identity: () => PeerIdentity;
-  readonly events: PeerEvents;
+export interface PeerReceiverParts extends PeerEndpoint {
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -23,7 +21,7 @@ const REFUSALS_KEPT_MAX = 64;
 export class PeerReceiver {
   readonly #parts: PeerReceiverParts;
   readonly #links: PeerLinks;
-  /** It never changes once it is known, and building the identity for each frame would take long. */
+  /** From the last handshake, because building the identity for each frame would take long. */
   #ownId: MemberId | undefined;
   #misaddressedLogAt = 0;
   #misaddressed = 0;
@@ -37,6 +35,7 @@ export class PeerReceiver {
   /** Why messages of this caller are rejected; `undefined` if they are accepted. */
   refusalOf(caller: PeerIdentity): string | undefined {
     const own = this.#parts.identity();
+    this.#ownId = own.memberId;
     const refusal = refusalOfCaller(own, caller);
     if (refusal !== undefined && !isAboutToJoin(own, caller)) this.#logRefusal(caller, refusal);
     return refusal;
@@ -46,7 +45,6 @@ export class PeerReceiver {
   received(caller: PeerIdentity, messages: readonly PeerMessage[], bytes: number): void {
     if (this.#links.isClosed) return;
     this.#links.get(caller.memberId)?.countReceived(bytes);
-    this.#ownId ??= this.#parts.identity().memberId;
     const own = this.#ownId;
     const mine = messages.filter((message) => isAddressed(message, caller.memberId, own));
     if (mine.length < messages.length) this.#logMisaddressed(caller, messages.length - mine.length);
@@ -56,10 +54,10 @@ export class PeerReceiver {
 
   /** Answers a `Hello`, even if the caller's identity is unreadable: the caller only wants this node's identity. */
   async hello(wire: WireIdentity): Promise<PeerIdentity> {
-    const { identity, events } = this.#parts;
+    const { identity, helloIdentity = identity, events } = this.#parts;
     const caller = this.#links.isClosed ? undefined : readable(wire);
     const membershipConfirmed = caller !== undefined && (await events.identityRequested(caller));
-    return { ...identity(), membershipConfirmed };
+    return { ...helloIdentity(), membershipConfirmed };
   }
 
   /** A refused peer retries several times a second, so each reason is logged at intervals. */

@@ -49,7 +49,6 @@ export const FORWARDING_PREFACE: Buffer = Buffer.from("HOLDFAST FORWARDING/1.0\n
 const FORWARDING_CONNECTIONS_FACTOR = 2;
 
 export interface PeerServerParts {
-  readonly serveForwarded?: (socket: ClientSocket) => void;
   readonly identity: () => PeerIdentity;
   readonly limits: PeerLimits;
   readonly clock: Clock;
@@ -75,6 +74,7 @@ export class PeerServer {
   /** All open sockets, and the connections of those that have sent the HTTP/2 preface. */
   readonly #sockets = new Map<ClientSocket, ClientConnection | undefined>();
   readonly #streams = new Set<IncomingStream>();
+  #serveForwarded: ((socket: ClientSocket) => void) | undefined;
   #forwarding = 0;
   #stopping: Promise<void> | undefined;
 
@@ -104,7 +104,8 @@ export class PeerServer {
    * @throws PeerPortTakenError if another process listens there.
    * @throws PeerAddressError if the address is not one of this host.
    */
-  async listen(addresses: string): Promise<void> {
+  async listen(addresses: string, serveForwarded?: (socket: ClientSocket) => void): Promise<void> {
+    this.#serveForwarded = serveForwarded;
     for (const address of addresses.split(",")) {
       const endpoint = parsePeerAddress(address);
       try {
@@ -125,6 +126,10 @@ export class PeerServer {
     return this.#stopping;
   }
 
+  endStreams(reason: string): void {
+    for (const stream of this.#streams) stream.end(status.UNAVAILABLE, reason);
+  }
+
   #stopAll(): Promise<void> {
     const { clock, limits } = this.#parts;
     return new Promise((resolve) => {
@@ -135,7 +140,7 @@ export class PeerServer {
         cancel();
         resolve();
       });
-      for (const stream of this.#streams) stream.end(status.UNAVAILABLE, "the node is stopping");
+      this.endStreams("the node is stopping");
       for (const [socket, connection] of this.#sockets) {
         if (connection === undefined) socket.destroy();
         else connection.drain();
@@ -185,7 +190,8 @@ export class PeerServer {
   }
 
   #handOver(socket: ClientSocket, received: Buffer): void {
-    const { serveForwarded, limits } = this.#parts;
+    const { limits } = this.#parts;
+    const serveForwarded = this.#serveForwarded;
     const isFull = this.#forwarding >= FORWARDING_CONNECTIONS_FACTOR * limits.connectionsMax;
     if (serveForwarded === undefined || isFull) return void socket.destroy();
     this.#forwarding++;
@@ -222,9 +228,10 @@ export class PeerServer {
       ) => {
         if (!mayArrive(request.name)) return;
         activity.heard();
-        void this.#receiver
-          .hello(request)
-          .then((identity) => answer(null, encodeIdentity(identity)));
+        void this.#receiver.hello(request).then(
+          (identity) => answer(null, encodeIdentity(identity)),
+          (failure: unknown) => answer({ code: status.UNAVAILABLE, details: messageOf(failure) }),
+        );
       },
       exchange: (call: ServerStream) => this.#exchange(call, connection),
       fetchSnapshot: (

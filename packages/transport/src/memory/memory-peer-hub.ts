@@ -122,8 +122,9 @@ export class MemoryPeerHub implements MemoryWire {
     const carried = encode
       ? decodePeerFrame(encodePeerFrame({ groupId: FIRST_GROUP, messages })).messages
       : [...messages];
+    const { generation } = to;
     const arrive = (): void => {
-      if (from.running) to.take(from, carried);
+      if (from.running && to.generation === generation) to.take(from, carried);
     };
     this.#carry(from.address, to, arrive, carried);
   }
@@ -142,11 +143,12 @@ export class MemoryPeerHub implements MemoryWire {
         const tell = (told: PeerIdentity | undefined): void =>
           this.#carry(address, from, () => answer(told));
         if (network === undefined) return tell(undefined);
-        const { identity } = from;
-        const caller = identity;
-        void network.events.identityRequested(caller).then((membershipConfirmed) => {
-          if (network.running) tell({ ...network.identity, membershipConfirmed });
-        });
+        network.events.identityRequested(from.helloIdentity).then(
+          (membershipConfirmed) => {
+            if (network.running) tell({ ...network.helloIdentity, membershipConfirmed });
+          },
+          () => tell(undefined),
+        );
       });
     });
   }
@@ -247,7 +249,8 @@ export class MemoryPeerHub implements MemoryWire {
     const isRefused =
       answering !== undefined &&
       refusalOfAnswer(network.identity, link.profile, answering.identity) !== undefined;
-    if (link.connectedTo !== undefined && (link.connectedTo !== answering || isRefused)) {
+    const hasEnded = link.connectedTo !== answering || link.generation !== answering?.generation;
+    if (link.connectedTo !== undefined && (hasEnded || isRefused)) {
       link.connectedTo = undefined;
       network.run(() => network.events.disconnected(id));
     }
@@ -269,6 +272,7 @@ export class MemoryPeerHub implements MemoryWire {
     if (address === undefined || answering === undefined) return;
     link.addresses.setCurrent(address);
     link.connectedTo = answering;
+    link.generation = answering.generation;
     const { identity } = answering;
     const { bootId: found } = identity;
     const isAnother = link.bootId !== undefined && link.bootId !== found;

@@ -1,9 +1,10 @@
 import type { BootId, MemberId } from "@holdfast/base";
 import type {
+  NodeNetwork,
+  PeerEndpoint,
   PeerEvents,
   PeerIdentity,
   PeerMessage,
-  PeerNetwork,
   PeerTarget,
   SnapshotAnswer,
   SnapshotRequest,
@@ -13,12 +14,9 @@ import { isAddressed, profileOfCaller, UNKNOWN_PEERS_MAX, wantsAnswer } from "..
 import { PeerAddresses } from "../peer-address.ts";
 
 /** One process on a {@link MemoryPeerHub}. */
-export interface MemoryPeerParts {
+export interface MemoryPeerParts extends PeerEndpoint {
   /** The address for other processes. */
   readonly address: string;
-  /** This node's current identity, sent with each handshake. */
-  readonly identity: () => PeerIdentity;
-  readonly events: PeerEvents;
   /**
    * Runs incoming events in the process: now, later or never.
    *
@@ -55,6 +53,8 @@ export interface MemoryLink {
   readonly addresses: PeerAddresses;
   /** The peer's network while connected. */
   connectedTo: MemoryPeerNetwork | undefined;
+  /** The {@link MemoryPeerNetwork.generation} of that network at the handshake. */
+  generation: number;
   /** The peer's last known process. */
   bootId: BootId | undefined;
   goneReported: boolean;
@@ -66,7 +66,9 @@ export interface MemoryLink {
  * An in-memory peer network with the same guarantees as the one over gRPC: `send` delivers nothing synchronously,
  * messages keep their order, and the same handshake decides about connections. Created by a `MemoryPeerHub`.
  */
-export class MemoryPeerNetwork implements PeerNetwork {
+export class MemoryPeerNetwork implements NodeNetwork {
+  /** Counts the calls of {@link disconnectAll}. Earlier connections carry no messages. */
+  generation = 0;
   readonly #wire: MemoryWire;
   readonly #parts: MemoryPeerParts;
   readonly #links = new Map<MemberId, MemoryLink>();
@@ -95,7 +97,18 @@ export class MemoryPeerNetwork implements PeerNetwork {
     return this.#parts.identity();
   }
 
-  /** Fixed once the process is a member; `undefined` before. */
+  get helloIdentity(): PeerIdentity {
+    return this.#parts.helloIdentity?.() ?? this.identity;
+  }
+
+  disconnectAll(): void {
+    this.generation++;
+    this.#memberId = undefined;
+    for (const id of [...this.#links.keys()]) this.forget(id);
+    this.#wire.refresh();
+  }
+
+  /** `undefined` until the process is a member. Then fixed until {@link disconnectAll}. */
   get memberId(): MemberId | undefined {
     this.#memberId ??= this.identity.memberId;
     return this.#memberId;
@@ -175,14 +188,27 @@ export class MemoryPeerNetwork implements PeerNetwork {
     const connectedTo = undefined;
     const bootId = undefined;
     const addresses = new PeerAddresses(profile);
-    const link = { profile, addresses, connectedTo, bootId, goneReported: false, isUnknown };
+    const link = {
+      profile,
+      addresses,
+      connectedTo,
+      generation: 0,
+      bootId,
+      goneReported: false,
+      isUnknown,
+    };
     this.#links.set(profile.id, link);
     return link;
   }
 
   send(to: MemberId, messages: readonly PeerMessage[]): void {
-    const target = this.#links.get(to)?.connectedTo;
-    if (this.#running && target !== undefined && messages.length > 0) {
+    const { connectedTo: target, generation } = this.#links.get(to) ?? {};
+    if (
+      this.#running &&
+      target !== undefined &&
+      target.generation === generation &&
+      messages.length > 0
+    ) {
       this.#wire.deliver(this, target, messages);
     }
   }

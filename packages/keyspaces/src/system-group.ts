@@ -1,0 +1,196 @@
+import {
+  assert,
+  type BootId,
+  type ClusterId,
+  type MemberId,
+  randomBytes,
+  toHex,
+} from "@holdfast/base";
+import type { Membership } from "@holdfast/raft";
+import {
+  isReserved,
+  type NodeNetwork,
+  otherAddressesOf,
+  type PeerEvents,
+  type PeerIdentity,
+  type PeerNetwork,
+  type Replica,
+  ReplicaStoppedError,
+} from "@holdfast/replica";
+import type { KeyspaceHost } from "./keyspace-host.ts";
+
+/** The member of `default` that a node has been. */
+export type FormerMember = Pick<PeerIdentity, "clusterId" | "memberId" | "storeId" | "membership">;
+
+const NO_MEMBER = { clusterId: undefined, memberId: undefined, membership: undefined };
+/** With this cluster id and no member id, the other members neither admit a node nor let it vote. */
+const NO_CLUSTER = 1 as ClusterId;
+
+/**
+ * This node in the group of `default`, whose members are the nodes of the cluster (decision 71).
+ *
+ * The node is *absent* from the failure of its replica until another one runs as a member. Then:
+ * 1. It connects as its former member, so that the named keyspaces reach their peers.
+ * 2. No message of `default` passes these connections, in either direction.
+ * 3. The replicas of `default` on the other nodes take the former member for ended.
+ */
+export class SystemGroup {
+  /** Identifies the process. It stays when the replica changes. */
+  readonly bootId: BootId;
+  /** Whether authentication was off in the last failed replica that had caught up. */
+  hadAuthOff = false;
+  readonly #host: KeyspaceHost;
+  readonly #listeners: (() => void)[] = [];
+  /** The peers that the replica counts as connected. */
+  readonly #present = new Set<MemberId>();
+  #replica: Replica | undefined;
+  #network: NodeNetwork | undefined;
+  /** Why the node is absent; `undefined` if it is not. */
+  #problem: string | undefined;
+  #former: FormerMember | undefined;
+  #wasAbsent = false;
+
+  constructor(host: KeyspaceHost) {
+    this.#host = host;
+    this.bootId = toHex(randomBytes(host.random, 16)) as BootId;
+  }
+
+  /** The latest replica of `default`. It may have stopped. Do not keep it. */
+  get replica(): Replica {
+    assert(this.#replica !== undefined, "the node must have opened default");
+    return this.#replica;
+  }
+
+  get network(): NodeNetwork {
+    assert(this.#network !== undefined, "the node must have started");
+    return this.#network;
+  }
+
+  get isAbsent(): boolean {
+    return this.#problem !== undefined;
+  }
+
+  /** Whether the replica has failed, and no later one has caught up yet. */
+  get isRecovering(): boolean {
+    if (this.isAbsent) return true;
+    if (!this.#wasAbsent || this.replica.isServing) return false;
+    // A removed member does not recover.
+    return this.replica.status().role !== "stopped";
+  }
+
+  /** The nodes of the cluster, as far as this node knows them. */
+  get membership(): Membership {
+    return this.#former?.membership ?? this.replica.status().membership;
+  }
+
+  /** The member as which this node connects. */
+  get memberId(): MemberId | undefined {
+    if (this.isAbsent) return this.#former?.memberId;
+    return this.replica.responder().memberId ?? this.replica.identity().memberId;
+  }
+
+  identity(): PeerIdentity {
+    const own = { ...this.replica.identity(), bootId: this.bootId };
+    const problem = this.#problem;
+    if (problem === undefined) return own;
+    return { ...own, ...(this.#former ?? NO_MEMBER), membershipCommitted: false, problem };
+  }
+
+  /** A new store asks for its admission with its own identity. A failed one only names its problem. */
+  helloIdentity(): PeerIdentity {
+    if (this.#hasFailed) return { ...this.identity(), ...NO_MEMBER, clusterId: NO_CLUSTER };
+    return { ...this.replica.identity(), bootId: this.bootId };
+  }
+
+  /** Calls `listener` when the replica, its status or the identity of the node has changed. */
+  onChange(listener: () => void): void {
+    this.#listeners.push(listener);
+  }
+
+  start(network: NodeNetwork): void {
+    this.#network = network;
+  }
+
+  /** Call this with each new replica of `default`. Returns the network for it. */
+  attach(replica: Replica): PeerNetwork {
+    this.#replica = replica;
+    replica.onChange(() => this.#changed());
+    return {
+      // Only a running member sets its peers.
+      setPeers: (peers) => {
+        if (replica.status().role === "stopped") return;
+        if (this.isAbsent) this.#setIdentity(undefined, undefined);
+        this.network.setPeers(peers);
+      },
+      send: (to, messages) => {
+        if (this.#problem === undefined) this.network.send(to, messages);
+      },
+      hello: (address, timeoutMs) => this.network.hello(address, timeoutMs),
+      snapshotSource: (from) => this.network.snapshotSource(from),
+    };
+  }
+
+  /** Makes the node absent. `problem` tells operators on other nodes why, and what to do. */
+  leave(problem: string): void {
+    const { clusterId, memberId, storeId, membership } = this.identity();
+    if (this.replica.status().hasJoined) this.hadAuthOff = this.replica.auth?.isEnabled === false;
+    this.#wasAbsent = true;
+    this.#setIdentity(problem, memberId && { clusterId, memberId, storeId, membership });
+  }
+
+  /** Changes the member as which an absent node connects. Without one it has no connections. */
+  connectAs(former: FormerMember | undefined): void {
+    if (this.isAbsent) this.#setIdentity(this.#problem, former);
+  }
+
+  /** Passes on what concerns the replica. */
+  readonly events: PeerEvents = {
+    received: (messages) => {
+      if (this.#problem === undefined) this.replica.events.received(messages);
+    },
+    connected: (peer, node, address) => {
+      if (this.isAbsent) return;
+      if (node.problem !== undefined) return this.replica.events.gone(peer);
+      this.#present.add(peer);
+      this.replica.events.connected(peer, node, address);
+    },
+    disconnected: (peer) => {
+      if (this.#present.delete(peer)) this.replica.events.disconnected(peer);
+    },
+    gone: (peer) => this.replica.events.gone(peer),
+    identityRequested: async (caller) => {
+      const isConfirmed = await this.replica.events.identityRequested(caller);
+      // Another damaged node must not count on the entries of this one.
+      if (this.#hasFailed) throw new ReplicaStoppedError("the replica has failed", "not-applied");
+      return isConfirmed;
+    },
+    snapshotRequested: (request) => this.replica.events.snapshotRequested(request),
+  };
+
+  get #hasFailed(): boolean {
+    return this.isAbsent && this.replica.status().role === "stopped";
+  }
+
+  #setIdentity(problem: string | undefined, former: FormerMember | undefined): void {
+    const isSame =
+      this.isAbsent === (problem !== undefined) && this.#former?.memberId === former?.memberId;
+    this.#problem = problem;
+    this.#former = former;
+    if (!isSame) this.#network?.disconnectAll();
+    if (former?.membership !== undefined) {
+      this.#network?.setPeers(
+        former.membership.profiles
+          .filter((profile) => !isReserved(profile))
+          .map((profile) => ({
+            ...profile,
+            otherAddresses: otherAddressesOf(profile, this.#host.nodes),
+          })),
+      );
+    }
+    this.#changed();
+  }
+
+  #changed(): void {
+    for (const listener of this.#listeners) listener();
+  }
+}

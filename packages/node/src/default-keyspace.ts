@@ -1,0 +1,283 @@
+import { damageIn, FIRST_GROUP, type LogIndex, type Millis, messageOf } from "@holdfast/base";
+import type { Keyspaces, SystemGroup } from "@holdfast/keyspaces";
+import { LastCopyError } from "@holdfast/raft";
+import {
+  BuildTooOldError,
+  forceNewCluster,
+  REMOVED_REASON,
+  type ReplicaOptions,
+  StateDivergedError,
+} from "@holdfast/replica";
+import {
+  LogVersionError,
+  memoryStorage,
+  type NodeStorage,
+  WrongDirectoryError,
+} from "@holdfast/storage";
+import { finishRebuild } from "./finish-rebuild.ts";
+import { HostedKeyspace } from "./hosted-keyspace.ts";
+import type { LocalReplicas } from "./local-replicas.ts";
+import type { NamedKeyspaces } from "./named-keyspaces.ts";
+import type { NodeParts } from "./node-parts.ts";
+import type { OpenReplica } from "./open-replica.ts";
+import { askOtherMembers } from "./other-members.ts";
+
+/**
+ * A leader of version 0.1.0 admits no store while the former member is connected. So the node
+ * disconnects if a majority has not admitted it for this many election timeouts.
+ */
+const ADMISSION_TIMEOUTS_MAX = 10;
+const SAVE_LAST_COPY =
+  "Copy its directory now. To save the data, start the copy where it cannot reach the other members, and run holdfast snapshot save there";
+
+interface DefaultKeyspaceParts {
+  readonly system: SystemGroup;
+  readonly keyspaces: Keyspaces;
+  readonly replicas: LocalReplicas;
+  readonly named: NamedKeyspaces;
+}
+
+/** The store of `default` on this node, which also makes the node a member (decisions 21 and 71). */
+export class DefaultKeyspace extends HostedKeyspace {
+  /** Why a damaged store is not replaced yet. */
+  waitReason: string | undefined;
+  /** The failure after which the node cannot continue. */
+  fatal: { readonly cause: unknown } | undefined;
+  readonly #system: SystemGroup;
+  readonly #keyspaces: Keyspaces;
+  readonly #replicas: LocalReplicas;
+  readonly #named: NamedKeyspaces;
+  readonly #parts: NodeParts;
+  readonly #listeners: (() => void)[] = [];
+  /** The last entry that the current store has known to be committed. */
+  #committed: LogIndex = 0;
+  #isRebuilding = false;
+  /** Since then, a majority could have admitted the empty store. */
+  #admissibleSince: Millis | undefined;
+
+  constructor({ system, keyspaces, replicas, named }: DefaultKeyspaceParts, parts: NodeParts) {
+    super(parts.clock);
+    this.#system = system;
+    this.#keyspaces = keyspaces;
+    this.#replicas = replicas;
+    this.#named = named;
+    this.#parts = parts;
+  }
+
+  get isRemoved(): boolean {
+    return this.#system.replica.status().notServingReason === REMOVED_REASON;
+  }
+
+  /** Calls `listener` when the status, {@link waitReason} or {@link fatal} may have changed. */
+  onChange(listener: () => void): void {
+    this.#listeners.push(listener);
+  }
+
+  /** Opens the log, so that the node has an identity for its network. Rejects with a fatal failure. */
+  async prepare(): Promise<void> {
+    const { storage, joining, clock, random } = this.#parts;
+    try {
+      this.open = await this.#openIn(storage, joining.forceNewCluster);
+    } catch (failure) {
+      if (joining.forceNewCluster || this.#isFatal(failure)) throw failure;
+      // Clients and operators need an answer. A replica that never starts gives them the reason.
+      this.open = await this.#openIn(memoryStorage(clock, random));
+      this.fail(failure);
+    }
+  }
+
+  /** Resolves when the state is open, or has failed. Rejects with a fatal failure. */
+  async start(): Promise<void> {
+    this.steps.wake();
+    if (this.open !== undefined && this.failure === undefined) await this.run(this.open);
+    if (this.fatal !== undefined) throw this.fatal.cause;
+  }
+
+  protected options(): ReplicaOptions {
+    return { ...this.#replicas.options };
+  }
+
+  protected async setAside(cause: unknown): Promise<boolean> {
+    const { storage, logger } = this.#parts;
+    const obstacle = await this.#askOthers();
+    const damage = damageIn(cause);
+    if (damage === undefined) {
+      // The last copy stays. The other members know of it now.
+      if (this.#named.isEmpty) this.#end(cause);
+      return false;
+    }
+    const why = damage.message;
+    this.#waitFor(obstacle, why);
+    if (obstacle !== undefined) return false;
+    try {
+      const isIntact = damage instanceof StateDivergedError;
+      await storage.replaceDefault({ why, committed: this.#committed, isIntact });
+    } catch (failure) {
+      logger.error({ event: "rebuild", why: messageOf(failure) }, "this node could not be rebuilt");
+      // The node may no longer have the lock of its directory.
+      this.#end(failure);
+      return false;
+    }
+    this.#committed = 0;
+    this.#named.start();
+    return true;
+  }
+
+  protected async tidy(): Promise<boolean> {
+    const { storage, logger } = this.#parts;
+    if (this.isRemoved) return false;
+    if (this.#system.isAbsent && !this.isDamaged) await this.#askOthers();
+    if (this.#isRebuilding && this.open !== undefined) {
+      this.#isRebuilding = !(await finishRebuild(
+        storage.identity(),
+        this.open.replica,
+        storage.path,
+        logger,
+      ));
+    }
+    return this.#system.isAbsent || this.#isRebuilding;
+  }
+
+  protected async openStore(): Promise<OpenReplica | undefined> {
+    return this.isRemoved || this.fatal ? undefined : this.#openIn(this.#parts.storage);
+  }
+
+  protected reportFailure(cause: unknown, isNew: boolean): void {
+    if (this.#isFatal(cause)) return this.#end(cause);
+    this.#committed = Math.max(this.#committed, this.open?.replica.status().committed ?? 0);
+    if (isNew) this.#system.leave(this.#logFailure(cause));
+  }
+
+  protected changed(): void {
+    for (const listener of this.#listeners) listener();
+  }
+
+  async #openIn(storage: NodeStorage, isForced = false): Promise<OpenReplica> {
+    const { nodes, joining, clock, random, logger, membershipCodec } = this.#parts;
+    const identity = storage.identity();
+    const { storeId, rebuild } = identity;
+    if (isForced && rebuild !== undefined) {
+      throw new WrongDirectoryError(
+        `${storage.path} is being rebuilt and may lack data: force the new cluster on another member`,
+      );
+    }
+    const self = { ...this.#parts.self, storeId };
+    const disk = await storage.openStore("", logger);
+    try {
+      const { log } = disk;
+      const found = disk.recovered.get(FIRST_GROUP);
+      const isMember = found?.head.clusterId !== undefined;
+      identity.checkLog(isMember);
+      const open = this.#replicas.create({
+        keyspace: undefined,
+        self,
+        nodes,
+        joining,
+        rebuildReason: rebuild?.why,
+        options: this.options(),
+        clock,
+        logger,
+        disk,
+        recovered:
+          found && isForced
+            ? await forceNewCluster(found, { self, log, membershipCodec, random, logger })
+            : found,
+        recordMember: async () => {
+          const { clusterId } = log.head(FIRST_GROUP);
+          if (clusterId === undefined) return;
+          // The next start tries again, because the log has the membership.
+          await identity
+            .recordMember(clusterId)
+            .catch((failure: unknown) =>
+              logger.warn(
+                { why: messageOf(failure) },
+                "the membership could not be recorded in the identity of the store",
+              ),
+            );
+        },
+        connect: (replica) => this.#system.attach(replica),
+      });
+      open.replica.refusalToRemove = (node) => this.#keyspaces.refusalToRemove(node);
+      this.#isRebuilding = rebuild !== undefined;
+      if (rebuild !== undefined && !isMember && !this.#system.isAbsent)
+        this.#system.leave(`its store was damaged (${rebuild.why}), and is being rebuilt`);
+      return open;
+    } catch (failure) {
+      await disk.close().catch(() => undefined);
+      throw failure;
+    }
+  }
+
+  /** A node ends if nothing else runs on it and no other node can help, or if it needs a newer build. */
+  #isFatal(cause: unknown): boolean {
+    if (cause instanceof BuildTooOldError || cause instanceof LogVersionError) return true;
+    if (cause instanceof LastCopyError || !this.#named.isEmpty) return false;
+    return damageIn(cause) === undefined || this.#parts.nodes.length === 1;
+  }
+
+  #end(cause: unknown): void {
+    this.fatal ??= { cause };
+    void this.steps.stop();
+    this.changed();
+  }
+
+  /** Returns the problem as the other members report it. */
+  #logFailure(cause: unknown): string {
+    const {
+      logger,
+      storage: { path },
+    } = this.#parts;
+    if (cause instanceof LastCopyError) {
+      // A repair is impossible, because the other members have written different entries since.
+      const what = "the other members have lost committed entries that this node has";
+      logger.error(
+        { event: "data", path },
+        `${what}: it has the last copy, and stops. ${SAVE_LAST_COPY}`,
+      );
+      return `it has the last copy of committed entries that the other members have lost, and has stopped. ${SAVE_LAST_COPY}. Its directory is ${path}`;
+    }
+    const damage = damageIn(cause);
+    const why = messageOf(damage ?? cause);
+    if (damage === undefined) {
+      logger.error(
+        { event: "failure", why },
+        "the replica of default has failed: the other keyspaces continue",
+      );
+      return `its replica of default has failed (${why}). The node tries to open it again`;
+    }
+    logger.error(
+      { event: "data", code: damage.code, why },
+      "the store of this node is damaged, so the node stops serving clients from its replica of default",
+    );
+    return `its store is damaged (${why}), and stays in ${path} until the other members can rebuild it. If they are lost, copy that directory: it may hold the last copy`;
+  }
+
+  #waitFor(obstacle: string | undefined, why: string): void {
+    const {
+      logger,
+      storage: { path },
+    } = this.#parts;
+    const before = this.waitReason;
+    this.waitReason =
+      obstacle &&
+      `the store is damaged (${why}); it stays in ${path} until the other members can rebuild it: ${obstacle}. If they are lost, copy that directory: it may hold the last copy`;
+    if (obstacle === undefined || this.waitReason === before) return;
+    logger.warn(
+      { reason: obstacle, path },
+      "the node waits for the other members before it replaces its damaged store",
+    );
+    this.changed();
+  }
+
+  /** Keeps an absent node connected. Returns why the other members cannot rebuild it, if they cannot. */
+  async #askOthers(): Promise<string | undefined> {
+    const { obstacle, former } = await askOtherMembers(this.#system, this.#parts);
+    const now = this.#parts.clock.now();
+    const isAdmissible = obstacle === undefined && this.open?.replica.identity().isRebuilt === true;
+    this.#admissibleSince = isAdmissible ? (this.#admissibleSince ?? now) : undefined;
+    const limitMs = ADMISSION_TIMEOUTS_MAX * this.#replicas.options.raft.electionTimeoutMs;
+    if (now - (this.#admissibleSince ?? now) > limitMs) this.#system.connectAs(undefined);
+    else if (former !== undefined) this.#system.connectAs(former);
+    return obstacle;
+  }
+}

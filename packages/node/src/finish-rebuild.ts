@@ -1,0 +1,67 @@
+import { type Logger, messageOf } from "@holdfast/base";
+import { isStandby, type Replica, type ReplicaRole } from "@holdfast/replica";
+import type { DefaultIdentity } from "@holdfast/storage";
+
+const VOTING: ReadonlySet<ReplicaRole> = new Set([
+  "follower",
+  "candidate",
+  "pre-candidate",
+  "leader",
+]);
+
+/**
+ * Removes the damaged store after a rebuild. The new store must be a voter in a committed configuration, and so have all
+ * committed entries, or a standby that has caught up. The node keeps a store that knew of more committed entries or was intact, because it may be the correct one.
+ *
+ * @param path The node's directory, for messages.
+ * @returns whether the rebuild is over
+ */
+export async function finishRebuild(
+  directory: Pick<DefaultIdentity, "rebuild" | "finishRebuild">,
+  replica: Pick<Replica, "status" | "identity">,
+  path: string,
+  logger: Logger,
+): Promise<boolean> {
+  const { rebuild } = directory;
+  if (rebuild === undefined) return true;
+  const { role, committed, membership, memberId } = replica.status();
+  if (role === "stopped") return false;
+  // A standby never votes. It is complete when it has as many committed entries as the damaged store.
+  const isCompleteStandby =
+    memberId !== undefined && isStandby(membership, memberId) && committed >= rebuild.committed;
+  const isComplete = VOTING.has(role) || isCompleteStandby;
+  if (!isComplete || !replica.identity().membershipCommitted) return false;
+  if (committed < rebuild.committed) {
+    logger.error(
+      {
+        event: "rebuild",
+        path: `${path}/damaged`,
+        committed,
+        formerly: rebuild.committed,
+      },
+      "the damaged store of this node knew of more committed entries than the cluster has: the node keeps it. " +
+        "Copy it before you do anything else with this node",
+    );
+    return true;
+  }
+  await directory.finishRebuild().then(
+    () => {
+      const { why, isKept } = rebuild;
+      const event = "rebuild";
+      if (!isKept) {
+        logger.info({ event, why }, "this node votes again, and has removed its damaged store");
+      } else {
+        logger.warn(
+          { event, why, path: `${path}/damaged` },
+          "this node votes again, and keeps its former store: examine and then remove it",
+        );
+      }
+    },
+    (failure: unknown) =>
+      logger.warn(
+        { why: messageOf(failure) },
+        "the damaged store could not be removed; the next start tries again",
+      ),
+  );
+  return true;
+}

@@ -1,0 +1,158 @@
+import { type Clock, damageIn, type Millis, messageOf } from "@holdfast/base";
+import { RepeatedStep } from "@holdfast/keyspaces";
+import { LastCopyError } from "@holdfast/raft";
+import type { PeerNetwork, ReplicaOptions } from "@holdfast/replica";
+import type { OpenReplica } from "./open-replica.ts";
+
+/** The interval at which a node checks a replica that waits for its group, in ms. */
+const CHECK_MS: Millis = 500;
+/** The pause before a node opens a failed replica again doubles up to this time, in ms. */
+const RETRY_MS_MAX = 30_000;
+/** A replica has recovered from its failures when it has run for this time, in ms. */
+const RECOVERED_MS = 10_000;
+
+/**
+ * The life cycle of one keyspace on a node (decision 71). A failure here stops no other keyspace.
+ *
+ * ```
+ * closed ──▶ open ──▶ failed ──▶ closed again, and opened after a growing pause
+ *                       └──▶ damaged ──▶ set aside when the others have a quorum ──▶ an empty store
+ * ```
+ *
+ * The subclasses know where the stores are, and how to reach the other replicas.
+ */
+export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> {
+  open: OpenReplica<Network> | undefined;
+  /** Why the current store does not run. */
+  protected failure: { readonly cause: unknown } | undefined;
+  protected readonly steps: RepeatedStep;
+  readonly #clock: Clock;
+  /** The first of the failures since the replica last worked. */
+  #failingSince: Millis | undefined;
+  #failedAt: Millis = Number.NEGATIVE_INFINITY;
+  #retryMs: Millis = 0;
+  #closing: Promise<readonly unknown[]> = Promise.resolve([]);
+  #isStopped = false;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+    this.steps = new RepeatedStep(clock, () => this.#step());
+  }
+
+  /** Returns the current options for the replica. */
+  protected abstract options(): ReplicaOptions;
+  /** Sets a damaged store aside if the other replicas prove a quorum. Returns whether it did. */
+  protected abstract setAside(cause: unknown): Promise<boolean>;
+  /** Deletes the stores that are no longer needed. Returns whether it must look again later. */
+  protected abstract tidy(): Promise<boolean>;
+  /** Opens the log of the current store. Returns `undefined` if no store should run now. */
+  protected abstract openStore(): Promise<OpenReplica<Network> | undefined>;
+  /** Called after each failure. `isNew` is false if it only repeats the last one. */
+  protected abstract reportFailure(cause: unknown, isNew: boolean): void;
+  /** Called when the replica has changed its status, failed or closed. */
+  protected abstract changed(): void;
+
+  /** Call this when the catalogue or the node's settings have changed. */
+  review(): void {
+    if (this.open !== undefined) {
+      const { snapshotBytesPerSecond, hashCheckMs, quotaBytes, compaction, healing } =
+        this.options();
+      this.open.replica.adjust({
+        snapshotBytesPerSecond,
+        hashCheckMs,
+        quotaBytes,
+        compaction,
+        healing,
+      });
+    }
+    this.steps.wake();
+  }
+
+  /** Closes the replica for good. Returns the failures of the parts that did not close. */
+  async stop(): Promise<readonly unknown[]> {
+    this.#isStopped = true;
+    const wasRunning = this.open !== undefined && this.failure === undefined;
+    const [failures] = await Promise.all([this.close(), this.steps.stop()]);
+    await this.close();
+    return wasRunning ? failures : [];
+  }
+
+  /** For how long the replica has failed again and again, in ms. */
+  protected get failingMs(): Millis {
+    const now = this.#clock.now();
+    return now - (this.#failingSince ?? now);
+  }
+
+  /** Whether the current store must never run again. */
+  protected get isDamaged(): boolean {
+    const cause = this.failure?.cause;
+    return cause instanceof LastCopyError || damageIn(cause) !== undefined;
+  }
+
+  /** Resolves when the replica has opened its state, or has failed. */
+  protected run(open: OpenReplica<Network>): Promise<void> {
+    const failed = (failure: unknown): void => {
+      if (this.open !== open) return;
+      this.fail(failure);
+      this.steps.wake();
+    };
+    this.failure = undefined;
+    open.replica.onFailure(failed);
+    open.replica.onChange(({ role, leader }) => {
+      // A removed replica stops again after each start, until its group confirms the removal.
+      if (role === "stopped") this.#pauseOpening();
+      if (leader === undefined) this.steps.wake();
+      this.changed();
+    });
+    return open.start().catch(failed);
+  }
+
+  protected fail(cause: unknown): void {
+    const isNew = this.failure === undefined || messageOf(this.failure.cause) !== messageOf(cause);
+    // A later error must not hide that the store is damaged.
+    if (!this.isDamaged) this.failure = { cause };
+    // A replica that could not start has not stopped itself. `close` reports a failure of this stop.
+    this.open?.replica.stop(`stopped by a failure: ${messageOf(cause)}`).catch(() => undefined);
+    const now = this.#clock.now();
+    // A replica that fails again soon after each start has not recovered.
+    if (now - this.#failedAt > this.#retryMs + RECOVERED_MS) this.#failingSince = now;
+    this.#pauseOpening();
+    this.#failingSince ??= now;
+    this.reportFailure(cause, isNew);
+    this.changed();
+  }
+
+  protected close(): Promise<readonly unknown[]> {
+    const { open } = this;
+    this.open = undefined;
+    if (open !== undefined) this.#closing = open.close().finally(() => this.changed());
+    return this.#closing;
+  }
+
+  async #step(): Promise<Millis | undefined> {
+    try {
+      if (this.open?.replica.status().role === "stopped") await this.close();
+      if (this.isDamaged && (await this.setAside(this.failure?.cause))) this.failure = undefined;
+      const isUnfinished = await this.tidy();
+      const isDue = this.#clock.now() >= this.#failedAt + this.#retryMs;
+      if (this.open === undefined && isDue && !this.isDamaged && !this.#isStopped) {
+        this.open = await this.openStore();
+        if (this.open !== undefined && !this.#isStopped) void this.run(this.open);
+      }
+      return isUnfinished ? CHECK_MS : undefined;
+    } catch (failure) {
+      // A running replica reports its own failures.
+      if (this.open === undefined) this.fail(failure);
+      return CHECK_MS;
+    }
+  }
+
+  #pauseOpening(): void {
+    const now = this.#clock.now();
+    const sinceMs = now - this.#failedAt;
+    if (sinceMs < this.#retryMs) return;
+    this.#retryMs =
+      sinceMs > 2 * RETRY_MS_MAX ? CHECK_MS : Math.min(2 * this.#retryMs, RETRY_MS_MAX);
+    this.#failedAt = now;
+  }
+}

@@ -1,0 +1,171 @@
+import type { Clock, ClusterId, Millis } from "@holdfast/base";
+import {
+  CHANGE_GROUP,
+  changeGroup,
+  type GroupNetwork,
+  HELLO,
+  KeyspaceFiles,
+  type KeyspaceHost,
+  type Keyspaces,
+  type KnownCatalogue,
+  LIST_STORES,
+  listStores,
+  type NodeLinks,
+  pathOf,
+  REPORT_MS,
+  RepeatedStep,
+  type SystemGroup,
+} from "@holdfast/keyspaces";
+import { NoLeaderError } from "@holdfast/replica";
+import { AlignedClock } from "./aligned-clock.ts";
+import type { LocalReplicas } from "./local-replicas.ts";
+import { type Hosting, NamedKeyspace } from "./named-keyspace.ts";
+import type { OpenReplica } from "./open-replica.ts";
+
+/** The interval of reports while a replica waits for a commit, which causes no event, in ms. */
+const WAITING_REPORT_MS: Millis = 100;
+
+interface NamedKeyspacesParts extends Pick<Hosting, "catalogue" | "links" | "replicas"> {
+  readonly system: SystemGroup;
+  readonly keyspaces: Keyspaces;
+}
+
+/** The named keyspaces that have or should have a store on this node. Reports them to all nodes. */
+export class NamedKeyspaces implements Hosting {
+  readonly catalogue: KnownCatalogue;
+  readonly links: NodeLinks;
+  readonly replicas: LocalReplicas;
+  readonly clock: Clock;
+  readonly #system: SystemGroup;
+  readonly #host: KeyspaceHost;
+  readonly #hosted = new Map<ClusterId, NamedKeyspace>();
+  readonly #reporting: RepeatedStep;
+  #sequence = 0;
+  #isStarted = false;
+  #isStopping = false;
+
+  constructor(
+    { system, catalogue, links, keyspaces, replicas }: NamedKeyspacesParts,
+    host: KeyspaceHost,
+  ) {
+    this.#system = system;
+    this.catalogue = catalogue;
+    this.links = links;
+    this.replicas = replicas;
+    this.clock = new AlignedClock(host.clock, replicas.options.raft.electionTimeoutMs);
+    this.#host = host;
+    this.#reporting = new RepeatedStep(host.clock, () => this.#report());
+    catalogue.onChange(() => this.review());
+    keyspaces.onChange(() => this.#linksChanged());
+    keyspaces.onRestore((id) => {
+      this.#add(id);
+      this.review();
+    });
+    links.onConnected(() => {
+      if (this.#sequence > 0) this.changed();
+    });
+    const { requests } = links;
+    requests.handle(HELLO, ({ keyspace, caller }) =>
+      this.#require(keyspace).network.helloReceived(caller),
+    );
+    requests.handle(CHANGE_GROUP, (request) =>
+      changeGroup(this.#require(request.keyspace).replica, request),
+    );
+    requests.handle(LIST_STORES, (keyspace, { deadline }) =>
+      listStores(this.#require(keyspace).replica, deadline),
+    );
+  }
+
+  get isEmpty(): boolean {
+    return this.#hosted.size === 0;
+  }
+
+  get all(): readonly OpenReplica<GroupNetwork>[] {
+    return [...this.#hosted.values()].flatMap(({ open }) => open ?? []);
+  }
+
+  get(id: ClusterId): OpenReplica<GroupNetwork> | undefined {
+    return this.#hosted.get(id)?.open;
+  }
+
+  /** Finds the stores on the disk. */
+  async findStores(): Promise<void> {
+    const { keyspaces, dropped } = this.catalogue.current;
+    const known = new Set([...keyspaces.map(({ id }) => id), ...dropped]);
+    for (const store of await new KeyspaceFiles(this.#host.storage.files).stores()) {
+      this.#add(store.keyspace);
+      if (known.has(store.keyspace) || store.state === "temporary" || store.state === "prepared")
+        continue;
+      this.#host.logger.warn(
+        { path: pathOf(store) },
+        "the node keeps a store whose keyspace it does not know: delete it if holdfast keyspace list lacks its id",
+      );
+    }
+  }
+
+  /** Opens the stores in the background, if the directory is locked. May be repeated. */
+  start(): void {
+    if (this.#isStarted || !this.#host.storage.isLocked) return;
+    this.#isStarted = true;
+    this.review();
+  }
+
+  /** Call this when the catalogue or the node's settings have changed. */
+  review(): void {
+    if (!this.#isStarted) return;
+    for (const { id, nodes } of this.catalogue.current.keyspaces) {
+      if (nodes.includes(this.#host.self.name)) this.#add(id);
+    }
+    for (const hosted of this.#hosted.values()) hosted.review();
+  }
+
+  /** Takes care of the stores of a keyspace, from the next {@link review} on. */
+  #add(id: ClusterId): void {
+    if (this.#isStopping || this.#hosted.has(id)) return;
+    this.#hosted.set(id, new NamedKeyspace(id, this, this.#host));
+  }
+
+  #linksChanged(): void {
+    if (this.#sequence === 0) this.changed();
+    for (const { network } of this.all) network.linksChanged();
+  }
+
+  changed(): void {
+    this.#reporting.wake();
+  }
+
+  emptied(id: ClusterId): void {
+    this.#hosted.delete(id);
+    this.changed();
+  }
+
+  /** Tells the controller that this node takes no more replicas or leaderships. */
+  refuseWork(): void {
+    this.#isStopping = true;
+    if (this.#sequence > 0) this.changed();
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopping = true;
+    await Promise.all([...this.#hosted.values()].map((hosted) => hosted.stop()));
+    await this.#reporting.stop();
+  }
+
+  #require(id: ClusterId): OpenReplica<GroupNetwork> {
+    const open = this.get(id);
+    if (open === undefined) throw new NoLeaderError("this node runs no replica of the keyspace");
+    return open;
+  }
+
+  #report(): Millis {
+    const { bootId, replica, isAbsent } = this.#system;
+    // A closed replica no longer follows the free space.
+    const { diskFullReason } =
+      (isAbsent ? this.#host.storage.space?.status : replica.status()) ?? {};
+    const replicas = [...this.#hosted.values()].map((hosted) => hosted.report());
+    const takesWork = !this.#isStopping && diskFullReason === undefined;
+    this.links.broadcast({ bootId, sequence: ++this.#sequence, takesWork, replicas });
+    const isWaiting = replicas.some(({ member }) => member?.isChanging && member.isLeader);
+    return isWaiting ? WAITING_REPORT_MS : REPORT_MS;
+  }
+}

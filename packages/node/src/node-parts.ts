@@ -1,0 +1,21 @@
+import type { KeyspaceBackups } from "@holdfast/backup";
+import type { KeyspaceHost } from "@holdfast/keyspaces";
+import type { ReplicaOptions, ReplicaParts } from "@holdfast/replica";
+import type { ServiceOptions } from "./keyspace-services.ts";
+
+/** All that a node needs, except its network. */
+export interface NodeParts extends KeyspaceHost {
+  readonly joining: Joining;
+  readonly replicaOptions: ReplicaOptions;
+  readonly serviceOptions: ServiceOptions;
+  /** Default: no continuous backup. */
+  readonly backups?: KeyspaceBackups | undefined;
+  /** Returns what receives the measurements of a keyspace's replicas, if anything does. */
+  readonly observerOf?: (keyspace: string) => Partial<ReplicaParts["observe"]> | undefined;
+}
+
+/** How a node finds its cluster. */
+export interface Joining extends Pick<ReplicaParts, "bootstrap" | "mustJoin" | "keepsPeerAddress"> {
+  /** Whether the node drops all other members before it starts. */
+  readonly forceNewCluster?: boolean | undefined;
+}

@@ -1,0 +1,188 @@
+import type { Millis } from "@holdfast/base";
+import {
+  DEFAULT_KEYSPACE,
+  KeyspaceError,
+  Keyspaces,
+  KnownCatalogue,
+  NodeLinks,
+  SystemGroup,
+} from "@holdfast/keyspaces";
+import type { NodeNetwork, PeerEndpoint, ReplicaOptions } from "@holdfast/replica";
+import { DefaultKeyspace } from "./default-keyspace.ts";
+import type { KeyspaceServices } from "./keyspace-services.ts";
+import { LocalReplicas } from "./local-replicas.ts";
+import { NamedKeyspaces } from "./named-keyspaces.ts";
+import type { NodeParts } from "./node-parts.ts";
+import { type NodeStatus, statusOf } from "./node-status.ts";
+import { peerEvents } from "./peer-events.ts";
+import { type HealthChecks, reportedHealth } from "./reported-health.ts";
+import { Router } from "./router.ts";
+
+/** A starting node waits this long for a linearizable read, and pauses before the next one, in ms. */
+const CATCH_UP = { timeoutMs: 5_000, pauseMs: 20 };
+/** How long a health check waits to learn whether an unknown keyspace exists, in ms. */
+const LOOK_UP_MS = 1_000;
+
+/**
+ * One node: a set of keyspaces, of which `default` is one (decision 71). It opens no socket and
+ * reads no clock of its own, so the server, the embedded store and the simulator all run it.
+ *
+ * The owner calls {@link Node.open}, connects a network to {@link endpoint}, and calls
+ * {@link start}. It must call {@link stop}, also after a failure. Then it closes the network and
+ * the storage.
+ */
+export class Node {
+  readonly links: NodeLinks;
+  readonly keyspaces: Keyspaces;
+  readonly replicas: LocalReplicas;
+  readonly router: Router;
+  readonly endpoint: Required<PeerEndpoint>;
+  /** Resolves with a failure after which the node cannot continue. */
+  readonly failed: Promise<unknown>;
+  readonly #parts: NodeParts;
+  readonly #system: SystemGroup;
+  readonly #catalogue: KnownCatalogue;
+  readonly #named: NamedKeyspaces;
+  readonly #default: DefaultKeyspace;
+  #stopping: Promise<void> | undefined;
+
+  /** Finds the stores, and opens the log of `default`. After a rejection no store is open. */
+  static async open(parts: NodeParts): Promise<Node> {
+    const node = new Node(parts);
+    await node.#catalogue.start();
+    await node.#named.findStores();
+    await node.#default.prepare();
+    return node;
+  }
+
+  private constructor(parts: NodeParts) {
+    const system = new SystemGroup(parts);
+    const links = new NodeLinks(system, parts);
+    const catalogue = new KnownCatalogue(system, links, parts);
+    const keyspaces = new Keyspaces(system, links, catalogue, parts);
+    const replicas = new LocalReplicas(keyspaces, parts);
+    const named = new NamedKeyspaces({ system, links, catalogue, keyspaces, replicas }, parts);
+    const ofDefault = new DefaultKeyspace({ system, keyspaces, replicas, named }, parts);
+    this.router = new Router({ system, links, keyspaces, replicas, named }, parts);
+    this.endpoint = {
+      identity: () => system.identity(),
+      helloIdentity: () => system.helloIdentity(),
+      events: peerEvents(system, links, named),
+    };
+    this.failed = new Promise((resolve) =>
+      ofDefault.onChange(() => {
+        if (ofDefault.fatal !== undefined) resolve(ofDefault.fatal.cause);
+        else if (ofDefault.isRemoved) void Promise.all([keyspaces.stop(), named.stop()]);
+      }),
+    );
+    this.links = links;
+    this.keyspaces = keyspaces;
+    this.replicas = replicas;
+    this.#parts = parts;
+    this.#system = system;
+    this.#catalogue = catalogue;
+    this.#named = named;
+    this.#default = ofDefault;
+  }
+
+  /**
+   * Resolves when `default` has opened its state, or has failed in a way that the node survives.
+   * Named keyspaces open in the background, and a new node joins its cluster there.
+   *
+   * @param listen Lets the network accept peers. No store runs before it has resolved.
+   */
+  async start(network: NodeNetwork, listen?: () => Promise<void>): Promise<void> {
+    this.#system.start(network);
+    await listen?.();
+    this.#named.start();
+    await this.#default.start();
+  }
+
+  /** The services of the latest replica of `default`. Do not keep them. */
+  get services(): KeyspaceServices {
+    return this.replicas.default.services;
+  }
+
+  /** Calls `listener` with the current status, then after each change. */
+  onStatus(listener: (status: NodeStatus) => void): void {
+    const report = (): void => {
+      const status = statusOf(this.#system.replica.status());
+      listener({
+        ...status,
+        notServingReason: this.#default.waitReason ?? status.notServingReason,
+      });
+    };
+    this.#default.onChange(report);
+    report();
+  }
+
+  /** Waits until `default` has all writes that its cluster has acknowledged so far. Returns false if the node stops first. */
+  async untilReady(): Promise<boolean> {
+    const { clock } = this.#parts;
+    while (this.#stopping === undefined && !this.#default.isRemoved) {
+      try {
+        await this.#system.replica.barrier({ deadline: clock.now() + CATCH_UP.timeoutMs });
+        return true;
+      } catch {
+        await new Promise<void>((resume) => clock.timer(CATCH_UP.pauseMs, resume));
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Returns the checks of liveness and readiness for a keyspace.
+   *
+   * @throws KeyspaceError if there is no such keyspace
+   */
+  async health(name: string): Promise<HealthChecks> {
+    const { keyspaces, router, services } = this;
+    if (name === DEFAULT_KEYSPACE) return services.health;
+    try {
+      await keyspaces.require(
+        name,
+        services.calls.call({ timeoutMs: LOOK_UP_MS, requireLeader: true }),
+      );
+    } catch (failure) {
+      if (failure instanceof KeyspaceError) throw failure;
+      return reportedHealth(undefined, false);
+    }
+    const state = keyspaces.list().find((one) => one.name === name);
+    return (
+      router.local(name, false)?.services.health ??
+      reportedHealth(state, keyspaces.route(name).length > 0)
+    );
+  }
+
+  /** Applies the settings that can change at run time. */
+  adjust(options: ReplicaOptions, slowRequestMs: Millis): void {
+    Object.assign(this.replicas.options, options);
+    this.#default.review();
+    this.#named.review();
+    for (const { services } of [this.replicas, ...this.replicas.all])
+      services.meter.slow.limitMs = slowRequestMs;
+  }
+
+  /** Transfers all leaderships of this node, and takes no new ones. Resolves within `withinMs`. */
+  async transferBeforeStop(withinMs: Millis): Promise<void> {
+    this.#named.refuseWork();
+    await Promise.all(this.replicas.all.map(({ replica }) => replica.transferBeforeStop(withinMs)));
+  }
+
+  /** Closes all keyspaces. Then rejects if `default` could not write its state. May be repeated. */
+  stop(): Promise<void> {
+    this.#stopping ??= this.#stop();
+    return this.#stopping;
+  }
+
+  async #stop(): Promise<void> {
+    this.router.drain();
+    this.links.requests.stop();
+    const [failures] = await Promise.all([
+      this.#default.stop(),
+      this.#named.stop(),
+      this.keyspaces.stop(),
+    ]);
+    if (failures.length > 0) throw failures[0];
+  }
+}

@@ -1,0 +1,78 @@
+import type { KeyspaceBackup } from "@holdfast/backup";
+import { messageOf } from "@holdfast/base";
+import { DEFAULT_KEYSPACE, type Keyspaces } from "@holdfast/keyspaces";
+import type { PeerNetwork, Replica } from "@holdfast/replica";
+import type { ReplicaDisk } from "@holdfast/storage";
+import { endStreams, type KeyspaceServices } from "./keyspace-services.ts";
+
+interface OpenReplicaParts<Network> {
+  readonly disk: ReplicaDisk;
+  readonly replica: Replica;
+  readonly network: Network;
+  readonly services: KeyspaceServices;
+  readonly backup: KeyspaceBackup | undefined;
+  readonly keyspaces: Keyspaces;
+}
+
+/** One run of a replica, with its disk, services and backup. All their caches end with it. */
+export class OpenReplica<Network extends PeerNetwork = PeerNetwork> {
+  /** The name of its keyspace. */
+  readonly name: string;
+  readonly replica: Replica;
+  readonly network: Network;
+  readonly services: KeyspaceServices;
+  readonly backup: KeyspaceBackup | undefined;
+  readonly #disk: ReplicaDisk;
+  readonly #keyspaces: Keyspaces;
+  readonly #closeListeners: (() => void)[] = [];
+  #isClosed = false;
+
+  constructor({ disk, replica, network, services, backup, keyspaces }: OpenReplicaParts<Network>) {
+    this.name = services.keyspace?.().name ?? DEFAULT_KEYSPACE;
+    this.replica = replica;
+    this.network = network;
+    this.services = services;
+    this.backup = backup;
+    this.#disk = disk;
+    this.#keyspaces = keyspaces;
+  }
+
+  get isDropped(): boolean {
+    return this.#keyspaces.find(this.name)?.id !== this.services.keyspace?.().id;
+  }
+
+  /** Calls `listener` before anything closes. */
+  onClose(listener: () => void): void {
+    this.#closeListeners.push(listener);
+  }
+
+  /** See {@link Replica.start}. */
+  async start(): Promise<void> {
+    await this.replica.start(this.network);
+    if (!this.#isClosed) this.backup?.start();
+  }
+
+  /** Closes all parts, also after one has failed to close. Logs and returns these failures. */
+  async close(): Promise<readonly unknown[]> {
+    this.#isClosed = true;
+    const failures: unknown[] = [];
+    for (const close of [
+      ...this.#closeListeners,
+      () => endStreams(this.services),
+      () => this.backup?.stop({ isDropped: this.isDropped }),
+      () => this.replica.stop(),
+      () => this.#disk.close(),
+    ]) {
+      try {
+        await close();
+      } catch (failure) {
+        this.services.logger.warn(
+          { why: messageOf(failure) },
+          "a part of the replica did not close",
+        );
+        failures.push(failure);
+      }
+    }
+    return failures;
+  }
+}

@@ -1,0 +1,77 @@
+import type { FormerMember, KeyspaceHost, SystemGroup } from "@holdfast/keyspaces";
+import { isReserved, majority, type PeerIdentity, rebuildMajority } from "@holdfast/replica";
+
+const HELLO_TIMEOUT_MS = 1_000;
+
+/** What the other members of `default` say to a node whose own replica does not run. */
+export interface OtherMembers {
+  /**
+   * Why they cannot rebuild this node; `undefined` if they can. They must be a majority of the
+   * voters without it, and so have all committed entries.
+   */
+  readonly obstacle: string | undefined;
+  /** The member as which they know this node. */
+  readonly former: FormerMember | undefined;
+}
+
+/** Sends `Hello` to the other nodes, which also tells them the problem of this one. */
+export async function askOtherMembers(
+  system: SystemGroup,
+  { self, nodes }: KeyspaceHost,
+): Promise<OtherMembers> {
+  const ask = async (
+    places: readonly { readonly name: string; readonly peerAddress: string }[],
+  ) => {
+    const others = places
+      .filter(({ name }) => name !== self.name)
+      .map(({ peerAddress }) => peerAddress);
+    const answers = await Promise.all(
+      [...new Set(others)].map((address) =>
+        system.network.hello(address, HELLO_TIMEOUT_MS).catch(() => []),
+      ),
+    );
+    return answers
+      .flat()
+      .filter(({ name, clusterId }) => name !== self.name && clusterId !== undefined);
+  };
+  const configured = await ask(nodes);
+  const own = system.identity();
+  const { clusterId } = configured[0] ?? own;
+  if (configured.some((member) => member.clusterId !== clusterId)) {
+    return {
+      obstacle: "the nodes of the configuration belong to different clusters",
+      former: undefined,
+    };
+  }
+  // The cluster file lacks the members that have joined since it was written.
+  const later = [own, ...configured]
+    .flatMap(({ membership }) => membership?.profiles ?? [])
+    .filter((one) => !isReserved(one) && nodes.every(({ name }) => name !== one.name));
+  const members = [
+    ...configured,
+    ...(await ask(later)).filter((one) => one.clusterId === clusterId),
+  ];
+  const { needed, found } = rebuildMajority(members) ?? {
+    needed: majority(nodes.length),
+    found: 0,
+  };
+  return {
+    obstacle:
+      found >= needed ? undefined : `that needs ${needed} other voters, and ${found} responded`,
+    former: formerMember(own, members),
+  };
+}
+
+/** Prefers the member as which the node connects already. The name alone could be that of another machine. */
+function formerMember(
+  own: PeerIdentity,
+  members: readonly PeerIdentity[],
+): FormerMember | undefined {
+  const found = members.flatMap(({ clusterId, membership }) =>
+    (membership?.profiles ?? [])
+      .filter((one) => one.name === own.name && !isReserved(one))
+      .filter((one) => one.storeId === own.storeId || one.peerAddress === own.peerAddress)
+      .map(({ id, storeId }) => ({ clusterId, memberId: id, storeId, membership })),
+  );
+  return found.find(({ storeId }) => storeId === own.storeId) ?? found[0];
+}

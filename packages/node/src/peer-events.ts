@@ -1,0 +1,45 @@
+import type { NodeLinks, SystemGroup } from "@holdfast/keyspaces";
+import type { PeerEvents } from "@holdfast/replica";
+import type { NamedKeyspaces } from "./named-keyspaces.ts";
+
+/** Passes what arrives from other nodes to `default`, to a named keyspace, or to the node itself. */
+export function peerEvents(
+  system: SystemGroup,
+  links: NodeLinks,
+  named: NamedKeyspaces,
+): PeerEvents {
+  const { requests } = links;
+  const isForNode = requests.handles.bind(requests);
+  return {
+    received: (messages) => {
+      // A request must have one receiver, because the other one would refuse it.
+      system.events.received(
+        messages.some(isForNode) ? messages.filter((one) => !isForNode(one)) : messages,
+      );
+      for (const message of messages) {
+        if (message.kind === "keyspace") named.get(message.keyspace)?.network.received(message);
+        else if (message.kind !== "request" || isForNode(message)) requests.received(message);
+      }
+    },
+    connected: (peer, node, address) => {
+      system.events.connected(peer, node, address);
+      links.connected(peer, node);
+    },
+    disconnected: (peer) => {
+      system.events.disconnected(peer);
+      links.disconnected(peer);
+    },
+    gone: (peer) => {
+      system.events.gone(peer);
+      for (const { network } of named.all) network.nodeGone(peer);
+    },
+    identityRequested: (caller) => system.events.identityRequested(caller),
+    snapshotRequested: async ({ keyspace, ...request }) => {
+      if (keyspace === undefined) return system.events.snapshotRequested(request);
+      const open = named.get(keyspace.id);
+      if (open === undefined)
+        return { kind: "gone", reason: "this node runs no replica of the keyspace" };
+      return open.replica.events.snapshotRequested({ ...request, from: keyspace.member });
+    },
+  };
+}

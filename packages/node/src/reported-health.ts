@@ -1,0 +1,22 @@
+import type { KeyspaceState } from "@holdfast/keyspaces";
+import type { HealthService } from "@holdfast/service";
+
+export type HealthChecks = Pick<HealthService, keyof HealthService>;
+
+/** A node without a replica judges by the reports of the nodes to which it would forward. */
+export function reportedHealth(state: KeyspaceState | undefined, hasRoute: boolean): HealthChecks {
+  const unreachable = hasRoute ? undefined : "this node reaches no replica of the keyspace";
+  const leaderless = state?.leader === undefined ? "RAFT NO LEADER" : undefined;
+  return {
+    checkRunning: () => undefined,
+    checkVoter: () => undefined,
+    checkLeader: () => leaderless,
+    checkReads: async ({ linearizable }) => unreachable ?? (linearizable ? leaderless : undefined),
+    checkAlarms: (excluded = []) => {
+      const alarm = state?.alarms
+        .map((kind) => kind.toUpperCase())
+        .find((kind) => !excluded.includes(kind));
+      return alarm && `ALARM ${alarm}`;
+    },
+  };
+}

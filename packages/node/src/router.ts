@@ -1,0 +1,222 @@
+import type { ClusterId } from "@holdfast/base";
+import {
+  DEFAULT_KEYSPACE,
+  KeyspaceError,
+  type KeyspaceHost,
+  type Keyspaces,
+  type NodeLinks,
+  type SystemGroup,
+} from "@holdfast/keyspaces";
+import { NoLeaderError } from "@holdfast/replica";
+import type { CallContext } from "@holdfast/service";
+import type { LocalReplicas } from "./local-replicas.ts";
+import type { NamedKeyspaces } from "./named-keyspaces.ts";
+import type { OpenReplica } from "./open-replica.ts";
+
+/** When no node has taken a call, the pause before the next round doubles from the first value to the second, in ms. */
+const PAUSE_MS = { first: 10, max: 250 };
+/** How often a call that is safe to repeat may lose its replica. */
+const REPEATS_MAX = 8;
+
+/** A keyspace whose name is created again is another destination. */
+export interface Destination {
+  readonly name: string;
+  readonly id: ClusterId;
+}
+
+/**
+ * What a second run of a call would do. A `read` changes nothing. A `claim` of a lock or an
+ * election takes the first one over. A `write` might be applied twice.
+ */
+export type CallKind = "read" | "claim" | "write";
+
+/** Why a call that may have started has no result: its replica `stopped`, or the connection was `lost`. */
+export type Interruption = "stopped" | "lost";
+
+/** `ended`: the client has its response. `unserved`: the node has certainly not started the call. */
+export type Attempt = "ended" | "unserved" | Interruption;
+
+/** A call of a client, over gRPC or in the simulator. */
+export interface ClientCall {
+  readonly kind: CallKind;
+  /** Whether it describes one member. Then even a replica that joins or leaves answers it. */
+  readonly isOfMember: boolean;
+  isCancelled(): boolean;
+  /** Returns the time that the client still waits. */
+  context(): CallContext;
+  /** Gives the call to a replica on this node. Returns false if that is no longer possible. */
+  runHere(open: OpenReplica): boolean;
+  /** Sends the call to another node, which asks its {@link Router.accept}. */
+  runOn(node: string, keyspace: Destination): Promise<Attempt>;
+}
+
+/** Whether another replica may run a call again. After a lost connection, the first run may continue. */
+export function mayRepeat(kind: CallKind, interruption: Interruption): boolean {
+  return kind === "read" || (kind === "claim" && interruption === "stopped");
+}
+
+export function droppedError(name: string): KeyspaceError {
+  return new KeyspaceError("KEYSPACE_NOT_FOUND", `the keyspace "${name}" was dropped`);
+}
+
+interface RouterParts {
+  readonly system: SystemGroup;
+  readonly links: NodeLinks;
+  readonly keyspaces: Keyspaces;
+  readonly replicas: LocalReplicas;
+  readonly named: NamedKeyspaces;
+}
+
+/**
+ * Finds the replica for each call of a client: on this node, or on another one (decision 70). The
+ * receiver never forwards a call again, so there are no loops.
+ */
+export class Router {
+  readonly #parts: RouterParts;
+  readonly #host: KeyspaceHost;
+  /** The replicas that join or leave their group, while other nodes serve their clients. */
+  readonly #moving = new WeakSet<OpenReplica>();
+  readonly #moveListeners: ((open: OpenReplica) => void)[] = [];
+  readonly #routes = new Map<string, readonly string[]>();
+  #isDraining = false;
+
+  constructor(parts: RouterParts, host: KeyspaceHost) {
+    this.#parts = parts;
+    this.#host = host;
+    parts.links.onChange(() => this.#routes.clear());
+    parts.keyspaces.onChange(() => {
+      this.#routes.clear();
+      for (const open of parts.replicas.all) this.#review(open);
+    });
+    parts.replicas.onOpen((open) => open.replica.onChange(() => this.#review(open)));
+  }
+
+  /** Returns the replica that should run a call on this node; `undefined` if the node should {@link forward} it. */
+  local(name: string, isOfMember: boolean): OpenReplica | undefined {
+    const { system, keyspaces, replicas } = this.#parts;
+    const open = name === DEFAULT_KEYSPACE ? replicas.default : this.#serving(name);
+    if (open === undefined || isOfMember) return open;
+    if (this.#moving.has(open)) return undefined;
+    if (!system.isRecovering) return open;
+    // Without any connection, the failed replica gives the client the reason.
+    if (open === replicas.default) return system.memberId === undefined ? open : undefined;
+    // A keyspace without users of its own needs those of `default`.
+    return open.replica.auth?.isEnabled || keyspaces.remembersAuthOff ? open : undefined;
+  }
+
+  /** Returns the replica for a call that another node has forwarded; `undefined` if it stays unserved. */
+  accept({ name, id }: Destination, isOfMember: boolean): OpenReplica | undefined {
+    const open = this.#isDraining ? undefined : this.local(name, isOfMember);
+    return open?.replica.isServing && open.replica.responder().clusterId === id ? open : undefined;
+  }
+
+  /**
+   * Offers a call to the replicas of a keyspace until one has run it.
+   *
+   * @param chosen A name, or the keyspace in which the call has already run.
+   * @returns the interruption that the client must get, if it has no response yet
+   * @throws KeyspaceError, NoLeaderError if no replica has started the call
+   */
+  async forward(chosen: string | Destination, call: ClientCall): Promise<Interruption | undefined> {
+    const keyspace = typeof chosen === "string" ? await this.#find(chosen, call) : chosen;
+    for (let repeats = 0; repeats <= REPEATS_MAX; repeats++) {
+      const attempt = await this.#runOnce(keyspace, call);
+      if (attempt === "ended") return undefined;
+      if (!mayRepeat(call.kind, attempt)) return attempt;
+    }
+    return "stopped";
+  }
+
+  /** Calls `listener` when the streams of a replica should continue on another node. */
+  onMove(listener: (open: OpenReplica) => void): void {
+    this.#moveListeners.push(listener);
+  }
+
+  /** Call this when the node begins to stop. Its named keyspaces take no new calls. */
+  drain(): void {
+    this.#isDraining = true;
+  }
+
+  #serving(name: string): OpenReplica | undefined {
+    const keyspace = this.#parts.keyspaces.find(name);
+    if (keyspace === undefined || keyspace.isRestoring || this.#isDraining) return undefined;
+    const open = this.#parts.named.get(keyspace.id);
+    if (!open?.replica.isServing) return undefined;
+    return this.#moving.has(open) && !keyspace.nodes.includes(this.#host.self.name)
+      ? undefined
+      : open;
+  }
+
+  /** A removed replica never learns the outcome of its last writes. So it sends its clients away when its move begins. */
+  #review(open: OpenReplica): void {
+    const nodes = this.#parts.keyspaces.find(open.name)?.nodes;
+    if (nodes === undefined) return;
+    const { name: self, memberId, role, membership } = open.replica.status();
+    const isLeaving =
+      !nodes.includes(self) || membership.promotions.some(({ replaces }) => replaces === memberId);
+    this.#moving.delete(open);
+    if (!isLeaving && role !== "learner") return;
+    if (!this.#route(open.name).some((node) => nodes.includes(node))) return;
+    this.#moving.add(open);
+    for (const listener of this.#moveListeners) listener(open);
+  }
+
+  /** The other nodes that can serve a keyspace, its leader first if this node knows it. */
+  #route(name: string): readonly string[] {
+    const { links, keyspaces } = this.#parts;
+    let route = this.#routes.get(name);
+    if (route === undefined) {
+      const nodes =
+        name === DEFAULT_KEYSPACE
+          ? links.nodes.filter(({ problem }) => problem === undefined)
+          : keyspaces.route(name);
+      route = nodes.map((node) => node.name).filter((node) => node !== this.#host.self.name);
+      this.#routes.set(name, route);
+    }
+    return route;
+  }
+
+  async #find(name: string, call: ClientCall): Promise<Destination> {
+    const { system, keyspaces, replicas } = this.#parts;
+    if (name !== DEFAULT_KEYSPACE)
+      return keyspaces.require(name, replicas.default.services.calls.call(call.context()));
+    const { clusterId: id } = system.identity();
+    if (id === undefined) throw new NoLeaderError("this node belongs to no cluster");
+    return { name, id };
+  }
+
+  /** Offers a call to the replicas until one starts it. */
+  async #runOnce(keyspace: Destination, call: ClientCall): Promise<"ended" | Interruption> {
+    const { keyspaces, replicas } = this.#parts;
+    const { clock } = this.#host;
+    const { name, id } = keyspace;
+    const { timeoutMs, requireLeader } = call.context();
+    const deadline = replicas.default.services.calls.deadline(
+      requireLeader ? Math.min(timeoutMs, replicas.options.raft.electionTimeoutMs) : timeoutMs,
+    );
+    let pauseMs = PAUSE_MS.first;
+    while (!call.isCancelled()) {
+      if (name !== DEFAULT_KEYSPACE && keyspaces.find(name)?.id !== id) throw droppedError(name);
+      const attempt = await this.#offer(keyspace, call);
+      if (attempt !== "ended") this.#routes.delete(name);
+      if (attempt !== "unserved") return attempt;
+      // The client gets the reason before its own deadline.
+      if (this.#isDraining || clock.now() + pauseMs >= deadline)
+        throw new NoLeaderError(`no node serves the keyspace "${name}"`);
+      await new Promise<void>((resume) => clock.timer(pauseMs, resume));
+      pauseMs = Math.min(2 * pauseMs, PAUSE_MS.max);
+    }
+    return "ended";
+  }
+
+  /** Tries each replica once: the one on this node, the leader, the others. */
+  async #offer(keyspace: Destination, call: ClientCall): Promise<Attempt> {
+    const open = this.accept(keyspace, call.isOfMember);
+    if (open !== undefined && call.runHere(open)) return "ended";
+    for (const node of this.#route(keyspace.name)) {
+      const attempt = await call.runOn(node, keyspace);
+      if (attempt !== "unserved") return attempt;
+    }
+    return "unserved";
+  }
+}

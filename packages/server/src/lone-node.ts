@@ -1,0 +1,161 @@
+import { type Clock, type Logger, messageOf, type Random } from "@holdfast/base";
+import { SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
+import {
+  CLUSTER_LIMITS,
+  type ClusterConfig,
+  COMPACTION_DEFAULT,
+  HEALING_DEFAULT,
+} from "@holdfast/config/defaults";
+import { type KeyspaceServices, Node } from "@holdfast/node";
+import { NO_PEER_ADDRESS } from "@holdfast/replica";
+import { memoryStorage, type NodeStorage } from "@holdfast/storage";
+import { MEMBERSHIP_CODEC } from "@holdfast/transport";
+import { MemoryPeerHub } from "@holdfast/transport/memory";
+import { EventLog } from "./events/event-log.ts";
+import { EventLogger } from "./events/event-logger.ts";
+import { WriteAnswers } from "./grpc/write-answers.ts";
+import { replicaOptions, serviceOptions } from "./node-options.ts";
+import { Resources } from "./resources.ts";
+import type { NodeEnd, RunningNode } from "./run-node.ts";
+
+export interface LoneOptions {
+  /** The node's directory. Default: the node keeps everything in memory. */
+  readonly data?: string | undefined;
+  /** The address of the client port, `host:port`. Default: no port. */
+  readonly listen?: string | undefined;
+}
+
+/** The owner must also call `stop` after `stopped` has resolved. */
+export interface LoneNode extends Pick<RunningNode, "stop" | "stopped" | "onStatus"> {
+  readonly services: KeyspaceServices;
+}
+
+/** The client address of a node without a port. */
+export const NO_ADDRESS = "embedded";
+const NAME = "n1";
+/** The time for the calls in flight on the port during a stop, in ms. */
+const DRAIN_MS = 500;
+
+const CONFIG: ClusterConfig = {
+  cluster: "embedded",
+  raft: { heartbeatMs: 100, electionTimeoutMs: 1000, leaderZone: undefined },
+  limits: CLUSTER_LIMITS,
+  compaction: COMPACTION_DEFAULT,
+  healing: HEALING_DEFAULT,
+  tls: {},
+  nodes: [],
+};
+
+/**
+ * Runs the only member of its cluster, inside an application. It has no peer port. It loads LevelDB, gRPC and HTTP only
+ * if it needs them, because that takes longer than the rest of its start. Rejects after a failure, when everything is closed.
+ */
+export async function runLoneNode(options: LoneOptions, output: Logger): Promise<LoneNode> {
+  const events = new EventLog(NAME, output);
+  const logger = new EventLogger(output.child({ node: NAME }), events, () => NAME);
+  const resources = new Resources();
+  const stop = (): Promise<void> => resources.close().then(() => logger.info({}, "node stopped"));
+  let end: (end: NodeEnd) => void = () => undefined;
+  const stopped = new Promise<NodeEnd>((resolve) => {
+    end = resolve;
+  });
+  try {
+    const node = await startNode(
+      options,
+      { logger, events, stopNode: () => end({ reason: "stopped" }) },
+      resources,
+    );
+    void node.failed.then((failure) => end({ reason: "failed", message: messageOf(failure) }));
+    logger.info({ event: "start", data: options.data, client: options.listen }, "node serves");
+    return {
+      services: node.services,
+      stopped,
+      stop,
+      onStatus: (listener) => node.onStatus(listener),
+    };
+  } catch (failure) {
+    await resources.close();
+    throw failure;
+  }
+}
+
+async function startNode(
+  { data, listen }: LoneOptions,
+  {
+    logger,
+    events,
+    stopNode,
+  }: { readonly logger: Logger; readonly events: EventLog; stopNode(): void },
+  resources: Resources,
+): Promise<Node> {
+  const [clock, eventLoop, random] = [new SystemClock(), new SystemEventLoop(), new SystemRandom()];
+  const storage = resources.add(await openStorage(data, clock, random, logger));
+  const replicaMetrics =
+    listen === undefined
+      ? undefined
+      : new (await import("./telemetry/replica-metrics.ts")).ReplicaMetrics();
+  const writeAnswers = new WriteAnswers();
+  const self = { name: NAME, peerAddress: NO_PEER_ADDRESS, clientAddress: listen ?? NO_ADDRESS };
+  const node = await Node.open({
+    clock,
+    eventLoop,
+    random,
+    logger,
+    storage,
+    self,
+    membershipCodec: MEMBERSHIP_CODEC,
+    nodes: [self],
+    joining: { bootstrap: false },
+    replicaOptions: replicaOptions(CONFIG),
+    serviceOptions: {
+      ...serviceOptions(CONFIG),
+      encodeResults: (results) => writeAnswers.encodeBatch(results),
+    },
+    observerOf: (keyspace) => replicaMetrics?.observerOf(keyspace),
+  });
+  resources.add({ close: () => node.stop() });
+  await node.start(
+    new MemoryPeerHub(clock, eventLoop).join({ ...node.endpoint, address: NO_PEER_ADDRESS }),
+  );
+  if (listen === undefined || replicaMetrics === undefined) return node;
+  const { ClientEdge } = await import("./client-edge.ts");
+  const { clusterFile } = await import("./cluster-file.ts");
+  const { NodeCertificates } = await import("./node-certificates.ts");
+  const edge = new ClientEdge(
+    {
+      node,
+      clock,
+      eventLoop,
+      logger,
+      writeAnswers,
+      replicaMetrics,
+      events,
+      stopNode,
+      certificates: new NodeCertificates(),
+      space: storage.space,
+      clusterFile: () => clusterFile(CONFIG, node.replicas.default.replica),
+    },
+    { listen },
+  );
+  resources.add({ close: () => edge.drain(DRAIN_MS) });
+  await edge.start();
+  return node;
+}
+
+async function openStorage(
+  path: string | undefined,
+  clock: Clock,
+  random: Random,
+  logger: Logger,
+): Promise<NodeStorage> {
+  if (path === undefined) return memoryStorage(clock, random);
+  const { DirectoryStorage } = await import("@holdfast/storage/directory");
+  const place = { path, name: NAME, cluster: CONFIG.cluster };
+  return DirectoryStorage.open({
+    place,
+    reserveBytes: CLUSTER_LIMITS.diskReserveBytes,
+    clock,
+    random,
+    logger,
+  });
+}

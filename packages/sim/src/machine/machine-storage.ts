@@ -1,0 +1,97 @@
+import type { Clock, StoreId } from "@holdfast/base";
+import {
+  type Engine,
+  type Files,
+  LogLostError,
+  type NodeStorage,
+  newStoreId,
+  openUnlimitedStore,
+  type Rebuild,
+} from "@holdfast/storage";
+import type { Dice } from "../dice.ts";
+import type { MachineDisk } from "./machine-disk.ts";
+
+/** What outlasts the processes of a machine. No fault damages the identity of its store. */
+export interface MachineStore {
+  disk: MachineDisk;
+  storeId: StoreId;
+  /** The last of its stores that has become a member. */
+  memberStore?: StoreId;
+  rebuild?: Rebuild | undefined;
+}
+
+/** Returns the storage for a new process of a machine. */
+export function bootStorage(
+  store: MachineStore,
+  clock: Clock,
+  dice: Dice,
+  segmentBytes: number,
+): NodeStorage {
+  const boot = store.disk.boot();
+  return {
+    path: "data",
+    files: boot.files,
+    isLocked: true,
+    identity: () => ({
+      storeId: store.storeId,
+      rebuild: store.rebuild,
+      checkLog: (isInitialized) => {
+        if (!isInitialized && store.memberStore === store.storeId)
+          throw new LogLostError("the log of a member is missing");
+      },
+      recordMember: async () => {
+        store.memberStore = store.storeId;
+      },
+      finishRebuild: async () => {
+        store.rebuild = undefined;
+      },
+    }),
+    openStore: (directory, logger) => {
+      const at = (path: string): string => (directory === "" ? path : `${directory}/${path}`);
+      return openUnlimitedStore(
+        { files: filesAt(boot.files, at), segmentBytes, clock, logger },
+        async (name) => withSlowScans(await boot.openEngine(at(name)), clock, dice),
+      );
+    },
+    replaceDefault: async ({ why, committed, isIntact }) => {
+      for (const name of store.disk.list("")) if (name !== "keyspaces") store.disk.remove(name);
+      store.storeId = newStoreId(dice.random);
+      store.rebuild = { why, committed, isKept: isIntact, isReady: true };
+    },
+    close: async () => undefined,
+  };
+}
+
+function filesAt(files: Files, at: (path: string) => string): Files {
+  return {
+    ...files,
+    list: (path) => files.list(at(path)),
+    makeDirectory: (path) => files.makeDirectory(at(path)),
+    open: (path, options) => files.open(at(path), options),
+    rename: (from, to) => files.rename(at(from), at(to)),
+    unlink: (path) => files.unlink(at(path)),
+    removeDirectory: (path) => files.removeDirectory(at(path)),
+    syncDirectory: (path) => files.syncDirectory(at(path)),
+  };
+}
+
+/** The average duration of a scan. */
+const SCAN_MS = 1;
+
+/** Gives the scans of an engine's snapshots a duration, so that a member applies entries during its reads and loads. */
+function withSlowScans(engine: Engine, clock: Clock, dice: Dice): Engine {
+  return {
+    ...engine,
+    snapshot: () => {
+      const snapshot = engine.snapshot();
+      return {
+        ...snapshot,
+        scan: async (scan) => {
+          const rows = await snapshot.scan(scan);
+          await new Promise<void>((resume) => clock.timer(dice.exponential(SCAN_MS), resume));
+          return rows;
+        },
+      };
+    },
+  };
+}

@@ -1,0 +1,148 @@
+import { join } from "node:path";
+import {
+  type Clock,
+  type DamagedStoreError,
+  damageIn,
+  type Logger,
+  type Random,
+  silentLogger,
+} from "@holdfast/base";
+import { DiskSpaceMonitor } from "../disk-space/disk-space-monitor.ts";
+import { nodeFiles } from "../files/node-files.ts";
+import type { Files } from "../files.ts";
+import type { NodeStorage } from "../node-storage.ts";
+import { DataDirectory } from "./data-directory.ts";
+import { replaceDamagedStore, type StoreDamage } from "./replace-damaged-store.ts";
+import {
+  type InjectedDiskFaults,
+  openSharedDisk,
+  type SharedDisk,
+  StoreDisk,
+  type StoreSizes,
+} from "./store-disk.ts";
+import type { NodePlace } from "./store-identity.ts";
+
+export interface DirectoryStorageParts {
+  readonly place: NodePlace;
+  /** The free space below which the replicas refuse writes. */
+  readonly reserveBytes: number;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  readonly faults?: InjectedDiskFaults | undefined;
+}
+
+const MIB = 1024 * 1024;
+/** A node may have 31 named keyspaces, so their sizes are below the defaults. */
+const KEYSPACE_SIZES: StoreSizes = {
+  segmentBytes: 16 * MIB,
+  cacheSize: 2 * MIB,
+  writeBufferSize: 4 * MIB,
+  reusedBatchBytesMax: 2 * MIB,
+  indexBytesMax: 16 * MIB,
+  jobsLeftFree: 1,
+};
+
+/** The stores in a node's directory. They share its lock, its reserved space and its threads. */
+export class DirectoryStorage implements NodeStorage {
+  readonly path: string;
+  readonly files: Files;
+  readonly space: DiskSpaceMonitor;
+  readonly #parts: DirectoryStorageParts;
+  readonly #shared: SharedDisk;
+  #directory: DataDirectory | DamagedStoreError;
+
+  /**
+   * Locks the directory. It also opens with a damaged identity, which {@link identity} reports.
+   *
+   * @throws DirectoryInUseError, WrongDirectoryError, FilesUnusableError
+   */
+  static async open(parts: DirectoryStorageParts): Promise<DirectoryStorage> {
+    const { place, faults, logger } = parts;
+    const directory = await lock(parts);
+    try {
+      const files = faults?.wrap(nodeFiles(place.path)) ?? nodeFiles(place.path);
+      const storage = new DirectoryStorage(
+        parts,
+        directory,
+        files,
+        await openSharedDisk(files, logger),
+      );
+      await storage.space.start();
+      return storage;
+    } catch (failure) {
+      if (directory instanceof DataDirectory) await directory.close();
+      throw failure;
+    }
+  }
+
+  private constructor(
+    parts: DirectoryStorageParts,
+    directory: DataDirectory | DamagedStoreError,
+    measured: Files,
+    shared: SharedDisk,
+  ) {
+    this.#parts = parts;
+    this.#directory = directory;
+    this.#shared = shared;
+    this.path = parts.place.path;
+    this.files = nodeFiles(this.path);
+    this.space = new DiskSpaceMonitor({
+      files: measured,
+      path: this.path,
+      reservedSpace: shared.reservedSpace,
+      reserveBytes: parts.reserveBytes,
+      clock: parts.clock,
+      // The monitor of each store follows this one, and logs the changes.
+      logger: silentLogger,
+    });
+  }
+
+  get isLocked(): boolean {
+    return this.#directory instanceof DataDirectory;
+  }
+
+  identity(): DataDirectory {
+    if (this.#directory instanceof DataDirectory) return this.#directory;
+    throw this.#directory;
+  }
+
+  async openStore(directory: string, logger: Logger): Promise<StoreDisk> {
+    const { reserveBytes, clock, faults } = this.#parts;
+    const path = join(this.path, directory);
+    const sizes = directory === "" ? undefined : KEYSPACE_SIZES;
+    const disk = await StoreDisk.open(
+      { path, reserveBytes, clock, logger, faults, sizes },
+      this.#shared,
+    );
+    disk.space.follow(this.space);
+    return disk;
+  }
+
+  async replaceDefault(damage: StoreDamage): Promise<void> {
+    const { place, random, logger } = this.#parts;
+    // The files of the open identity may be deleted too, so it must be opened again.
+    await this.#unlock();
+    await replaceDamagedStore(place, damage, random, logger);
+    this.#directory = await lock(this.#parts);
+  }
+
+  async close(): Promise<void> {
+    await this.space.stop();
+    await this.#shared.reservedSpace.idle();
+    await this.#unlock();
+  }
+
+  async #unlock(): Promise<void> {
+    if (this.#directory instanceof DataDirectory) await this.#directory.close();
+  }
+}
+
+function lock({
+  place,
+  random,
+}: DirectoryStorageParts): Promise<DataDirectory | DamagedStoreError> {
+  return DataDirectory.open(place, random).catch(
+    (failure: unknown) => damageIn(failure) ?? Promise.reject(failure),
+  );
+}

@@ -1,0 +1,142 @@
+import { join } from "node:path";
+import type { Clock, GroupId, Logger } from "@holdfast/base";
+import { DiskSpaceMonitor } from "../disk-space/disk-space-monitor.ts";
+import { ReopeningEngine } from "../disk-space/reopening-engine.ts";
+import { ReservedSpace } from "../disk-space/reserved-space.ts";
+import type { Engine } from "../engine.ts";
+import { nodeFiles } from "../files/node-files.ts";
+import type { Files } from "../files.ts";
+import { type LevelEngineOptions, openLevelEngine } from "../level/level-engine.ts";
+import { LevelJobs } from "../level/level-jobs.ts";
+import type { ReplicaDisk } from "../node-storage.ts";
+import { StateDirectories } from "../snapshot/state-directories.ts";
+import type { WalRecovered } from "../wal/wal-records.ts";
+import { WriteAheadLog } from "../wal/write-ahead-log.ts";
+
+/** The places at which a node with `--enable-faults` delays or fails its writes. */
+export interface InjectedDiskFaults {
+  wrap(files: Files): Files;
+  /** Runs before each write of LevelDB, which does not use {@link Files}. */
+  beforeGrowth(): Promise<void>;
+}
+
+export interface StoreDiskParts {
+  /** The directory of the store. */
+  readonly path: string;
+  readonly reserveBytes: number;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly faults?: InjectedDiskFaults | undefined;
+  /** Default: the sizes for a store that has its node to itself. */
+  readonly sizes?: StoreSizes | undefined;
+}
+
+const THREAD_POOL_DEFAULT = 4;
+/** Threads of libuv's pool that the applied state's LevelDB leaves free for the log. */
+const LOG_THREADS = 2;
+/** Small, because a received state is written once and not read. */
+const STAGING_CACHE_BYTES = 1024 * 1024;
+
+/** These sizes cannot change while a store is open. */
+export interface StoreSizes extends LevelEngineOptions {
+  readonly segmentBytes: number;
+}
+
+/** What all stores of a node share. */
+export interface SharedDisk {
+  readonly reservedSpace: ReservedSpace;
+  readonly jobs: LevelJobs;
+  readonly stagingJobs: LevelJobs;
+}
+
+export async function openSharedDisk(files: Files, logger: Logger): Promise<SharedDisk> {
+  return {
+    reservedSpace: await ReservedSpace.open({ files, logger }),
+    jobs: new LevelJobs(threadPoolSize() - LOG_THREADS),
+    stagingJobs: new LevelJobs(1),
+  };
+}
+
+/** The log and the applied states of one replica, in a directory. */
+export class StoreDisk implements ReplicaDisk {
+  readonly log: WriteAheadLog;
+  readonly recovered: ReadonlyMap<GroupId, WalRecovered>;
+  readonly directories: StateDirectories;
+  readonly space: DiskSpaceMonitor;
+  readonly #parts: StoreDiskParts;
+  readonly #files: Files;
+  readonly #shared: SharedDisk;
+
+  private constructor(
+    parts: StoreDiskParts,
+    files: Files,
+    shared: SharedDisk,
+    { log, recovered }: Pick<StoreDisk, "log" | "recovered">,
+  ) {
+    const { reservedSpace } = shared;
+    this.#parts = parts;
+    this.#files = files;
+    this.#shared = shared;
+    this.log = log;
+    this.recovered = recovered;
+    this.directories = new StateDirectories(files);
+    this.space = new DiskSpaceMonitor({ ...parts, files, log, reservedSpace });
+  }
+
+  static async open(parts: StoreDiskParts, ofNode?: SharedDisk): Promise<StoreDisk> {
+    const { path, reserveBytes, clock, logger, faults, sizes } = parts;
+    const files = faults?.wrap(nodeFiles(path)) ?? nodeFiles(path);
+    const shared = ofNode ?? (await openSharedDisk(files, logger));
+    const wal = { ...sizes, files, directory: "wal", reserveBytes, logger, clock };
+    const { log, recovered } = await WriteAheadLog.open(wal);
+    logger.info({ durability: files.durability, directory: path }, "log opened");
+    return new StoreDisk(parts, files, shared, { log, recovered });
+  }
+
+  /** Opens the applied state. The engine recovers from a full disk. */
+  openEngine(directory: string): Promise<Engine> {
+    const { clock, logger, faults, sizes } = this.#parts;
+    const beforeWrite = faults && (() => faults.beforeGrowth());
+    const path = this.#at(directory);
+    const { jobs, reservedSpace } = this.#shared;
+    return ReopeningEngine.open({
+      open: () => openLevelEngine(path, { ...sizes, jobs, beforeWrite }),
+      path,
+      reservedSpace,
+      freeBytes: () => this.#files.freeBytes(),
+      clock,
+      logger,
+    });
+  }
+
+  /** Opens the state that a snapshot is written to. All such states together use one of the log's two threads. */
+  openStagingEngine(directory: string): Promise<Engine> {
+    const { faults } = this.#parts;
+    return openLevelEngine(this.#at(directory), {
+      beforeWrite: faults && (() => faults.beforeGrowth()),
+      ...this.#parts.sizes,
+      jobs: this.#shared.stagingJobs,
+      cacheSize: STAGING_CACHE_BYTES,
+    });
+  }
+
+  /** Requires that the callers have closed their engines. */
+  async close(): Promise<void> {
+    await this.space.stop();
+    await this.#shared.reservedSpace.idle();
+    await this.log.close();
+  }
+
+  #at(directory: string): string {
+    return join(this.#parts.path, directory);
+  }
+}
+
+/**
+ * Returns the size of libuv's thread pool, which `holdfast up` sets (decision 26). Ignores sizes that leave LevelDB no
+ * thread.
+ */
+function threadPoolSize(): number {
+  const size = Number(process.env["UV_THREADPOOL_SIZE"]);
+  return Number.isInteger(size) && size > LOG_THREADS ? size : THREAD_POOL_DEFAULT;
+}

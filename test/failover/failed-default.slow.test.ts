@@ -1,0 +1,138 @@
+import { readdir, readFile, rename, symlink, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { AuthEndpoint, NodeAccess } from "@holdfast/client";
+import { eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
+import { expect, test } from "vitest";
+import { holdfast } from "../support/run-command.ts";
+import { PATIENT, Tenant, untilHealth } from "./tenant.ts";
+
+const TEST_MS = 400_000;
+const NAMES = ["shop", "mail"];
+const REBUILT = "this node votes again, and has removed its damaged store";
+
+async function damageLog({ data }: NodeProcess): Promise<void> {
+  for (const name of await readdir(join(data, "wal"))) {
+    const path = join(data, "wal", name);
+    await writeFile(path, (await readFile(path)).fill(7, 600, 700));
+  }
+}
+
+/** Unlike the SDK, this client repeats nothing and tries no other node. */
+function post(
+  { client }: NodeProcess,
+  path: string,
+  body: object,
+  headers = {},
+): Promise<Response> {
+  return fetch(`http://${client}/v3/${path}`, {
+    method: "POST",
+    headers,
+    body: JSON.stringify(body),
+  });
+}
+
+async function putThrough(node: NodeProcess, keyspace: string, headers = {}): Promise<boolean> {
+  return (
+    await post(
+      node,
+      "kv/put",
+      { key: btoa("through") },
+      { ...headers, "holdfast-keyspace": keyspace },
+    )
+  ).ok;
+}
+
+test(
+  "a node with a damaged store of default votes in the other keyspaces, before and during its rebuild",
+  async () => {
+    await using cluster = await startCluster();
+    await using store = await cluster.connect({ callTimeoutMs: 60_000 });
+    const [damaged, absent] = [cluster.node("n1"), cluster.node("n2")];
+    for (const name of NAMES) await store.keyspaces.create(name);
+    for (const name of NAMES) await untilHealth(store, name, "healthy");
+    using shop = new Tenant(store.keyspace("shop"));
+    using mail = new Tenant(store.keyspace("mail"));
+    await store.put("kept", "value");
+
+    await damaged.kill();
+    await damageLog(damaged);
+    await absent.kill();
+    await damaged.start();
+
+    // Each write needs the vote of the damaged node now.
+    await damaged.untilLogged("that needs 2 other voters, and 1 responded");
+    await Promise.all([shop.untilMore(), mail.untilMore()]);
+    expect(await putThrough(damaged, "shop")).toBe(true);
+    expect((await fetch(`http://${damaged.client}/readyz`)).status).toBe(503);
+    await expect(store.put("refused", "never", { timeoutMs: 2_000 })).rejects.toThrow();
+
+    // The third node returns for `default` only, so the others still need that vote.
+    const stores = join(absent.data, "keyspaces");
+    for (const name of (await readdir(stores)).filter((one) => one.includes("-")))
+      await block(join(stores, name, "wal"));
+    await absent.start();
+    await eventually(() => store.get("kept"), PATIENT);
+    using ofDefault = new Tenant(store);
+    await damaged.untilLogged(REBUILT);
+
+    await Promise.all([shop.check(), mail.check(), ofDefault.check()]);
+    const lines = (await damaged.logs()).split("node starts").at(-1)?.split("\n") ?? [];
+    expect(lines.filter((line) => /keyspace.*log opened/.test(line))).toHaveLength(NAMES.length);
+  },
+  TEST_MS,
+);
+
+test(
+  "a node that cannot open default forwards its calls, keeps strangers out, and opens it later",
+  async () => {
+    await using cluster = await startCluster();
+    await using store = await cluster.connect({ callTimeoutMs: 60_000 });
+    const failed = cluster.node("n1");
+    await store.keyspaces.create("shop");
+    await untilHealth(store, "shop", "healthy");
+    await failed.stop();
+    const unblock = await block(join(failed.data, "wal"));
+
+    await failed.start();
+
+    await failed.untilLogged("the replica of default has failed");
+    for (const name of ["default", "shop"])
+      await eventually(() => putThrough(failed, name), PATIENT);
+    const endpoints = ["--endpoints", cluster.nodes.map(({ client }) => client).join()];
+    const { stdout } = await holdfast(["status", ...endpoints]);
+    expect(stdout).toContain("n1: its replica of default has failed");
+    expect(stdout).not.toContain("can lose any 1 node");
+
+    using auth = new AuthEndpoint(cluster.node("n2").client, new NodeAccess({}));
+    const call = { timeoutMs: PATIENT.within };
+    await auth.addUser("root", "secret", call);
+    await auth.grantRole("root", "root", call);
+    await auth.enable(call);
+    for (const node of cluster.others(failed))
+      await eventually(async () => !(await putThrough(node, "shop")));
+    const loggedIn = await post(failed, "auth/authenticate", { name: "root", password: "secret" });
+    const { token: authorization } = (await loggedIn.json()) as { readonly token: string };
+    const checkAccess = async (): Promise<void> => {
+      for (const name of ["default", "shop"]) {
+        expect(await putThrough(failed, name)).toBe(false);
+        expect(await putThrough(failed, name, { authorization })).toBe(true);
+      }
+    };
+    await checkAccess();
+
+    await unblock();
+    await eventually(async () => (await fetch(`http://${failed.client}/readyz`)).ok, PATIENT);
+    await checkAccess();
+  },
+  TEST_MS,
+);
+
+/** Replaces a directory by a link to itself. That is no damage, so the node does not rebuild the store. */
+async function block(path: string): Promise<() => Promise<void>> {
+  await rename(path, `${path}.hidden`);
+  await symlink(path, path);
+  return async () => {
+    await symlink(`${path}.hidden`, `${path}.link`);
+    await rename(`${path}.link`, path);
+  };
+}
