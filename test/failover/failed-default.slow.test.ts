@@ -50,8 +50,6 @@ test(
     const [damaged, absent] = [cluster.node("n1"), cluster.node("n2")];
     for (const name of NAMES) await store.keyspaces.create(name);
     for (const name of NAMES) await untilHealth(store, name, "healthy");
-    using shop = new Tenant(store.keyspace("shop"));
-    using mail = new Tenant(store.keyspace("mail"));
     await store.put("kept", "value");
 
     await damaged.kill();
@@ -61,8 +59,11 @@ test(
 
     // Each write needs the vote of the damaged node now.
     await damaged.untilLogged("that needs 2 other voters, and 1 responded");
+    for (const name of NAMES) await eventually(() => putThrough(damaged, name), PATIENT);
+    using shop = new Tenant(store.keyspace("shop"));
+    using mail = new Tenant(store.keyspace("mail"));
     await Promise.all([shop.untilMore(), mail.untilMore()]);
-    expect(await putThrough(damaged, "shop")).toBe(true);
+    expect(await damaged.status()).toMatchObject({ kind: "down" });
     expect((await fetch(`http://${damaged.client}/readyz`)).status).toBe(503);
     await expect(store.put("refused", "never", { timeoutMs: 2_000 })).rejects.toThrow();
 

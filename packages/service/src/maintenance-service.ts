@@ -11,8 +11,10 @@ import type {
 import {
   type BackupSnapshot,
   quotaWarning,
+  REMOVED_REASON,
   type ReplicaApi,
   type ReplicaStatus,
+  ReplicaStoppedError,
 } from "@holdfast/replica";
 import { alarmFailure, hashKvSteps, hashStateSteps, type RowLayout } from "@holdfast/state-machine";
 import type { CallContext, ReplicaCalls } from "./call-context.ts";
@@ -107,6 +109,17 @@ export class MaintenanceService {
     if (problem === undefined) return backup;
     await backup.close();
     throw problem;
+  }
+
+  /**
+   * Tools count a member that reports a status as a working voter. A removed member is in no count.
+   *
+   * @throws ReplicaStoppedError if the replica has stopped, but is still a member
+   */
+  checkRunning(): void {
+    const { role, notServingReason = "" } = this.#replica.status();
+    if (role === "stopped" && notServingReason !== REMOVED_REASON)
+      throw new ReplicaStoppedError(notServingReason, "not-applied");
   }
 
   degradationLevel(): DegradationLevel {

@@ -60,7 +60,10 @@ export function maintenanceHandlers(
   return {
     Status: unaryCall({
       calls: maintenanceMethod(ledger, "Status"),
-      serve: () => maintenance.status(),
+      serve: () => {
+        maintenance.checkRunning();
+        return maintenance.status();
+      },
       encode: (found) => ({
         header: encodeHeader(headers.at(found.revision)),
         version: found.version,

@@ -227,12 +227,13 @@ export class UnaryWire {
         const { process } = to;
         if (process === undefined) return reply("unserved");
         const calls = this.#callsOf(process).add(fails);
-        process.time.run(async () => {
+        const serve = async (): Promise<void> => {
           const open = process.node?.router.accept(keyspace, false);
           const { response, failure } = (open && (await call.run(open))) ?? {};
           calls.delete(fails);
           reply(failure instanceof ReplicaStoppedError ? "stopped" : (response ?? "unserved"));
-        });
+        };
+        process.time.run(() => void serve());
       };
       this.#network.carry(from.slot, to.slot, { arrive, fails });
     });
