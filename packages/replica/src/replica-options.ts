@@ -1,6 +1,6 @@
 import type { BootId, Clock, EventLoop, Logger, Millis, Random, StoreId } from "@holdfast/base";
 import { type FeatureLevel, NEWEST_LEVEL } from "@holdfast/base";
-import type { Operation } from "@holdfast/protocol/commands";
+import { laterOperations, type Operation } from "@holdfast/protocol/commands";
 import type { MembershipCodec, RaftOptions } from "@holdfast/raft";
 import { KEY_INDEX_LIMITS, type KeyIndexLimits } from "@holdfast/state-machine";
 import {
@@ -220,5 +220,9 @@ export interface BuildLevels {
   readonly messages: Readonly<Partial<Record<PeerMessage["kind"], FeatureLevel>>>;
 }
 
-/** The levels of this build. It has only the first one. */
-export const BUILD_LEVELS: BuildLevels = { newest: NEWEST_LEVEL, operations: {}, messages: {} };
+/** The levels of this build. */
+export const BUILD_LEVELS: BuildLevels = {
+  newest: NEWEST_LEVEL,
+  operations: laterOperations(),
+  messages: {},
+};

@@ -1,18 +1,11 @@
-import {
-  assertNever,
-  type ByteString,
-  type LogIndex,
-  type Term,
-  toByteString,
-} from "@holdfast/base";
+import { type ByteString, type LogIndex, type Term, toByteString } from "@holdfast/base";
 import {
   type CommandBatch,
   decodeBatch,
   MalformedCommandError,
   type Operation,
-  type TxnBranchOperation,
 } from "@holdfast/protocol/commands";
-import { addCompareKeys } from "./read/compare-steps.ts";
+import { rulesOf } from "./operation-table.ts";
 
 /**
  * A committed entry. `payload` is `undefined` if the entry has no commands, such as a leader's
@@ -94,39 +87,8 @@ export function keysToFetch(
 }
 
 /** The single keys that `operations` look up. Keys of ranges are not included. */
-export function touchedKeys(
-  operations: readonly (Operation | TxnBranchOperation)[],
-  keys: Set<ByteString> = new Set(),
-): Set<ByteString> {
-  for (const operation of operations) {
-    switch (operation.kind) {
-      case "put":
-        keys.add(toByteString(operation.key));
-        break;
-      case "delete-range":
-        if (operation.rangeEnd.length === 0) keys.add(toByteString(operation.key));
-        break;
-      case "txn":
-        addCompareKeys(operation.compares, keys);
-        touchedKeys(operation.success, keys);
-        touchedKeys(operation.failure, keys);
-        break;
-      case "range":
-      case "compact":
-      case "raise-revision":
-      case "session-open":
-      case "session-expire":
-      case "lease-grant":
-      case "lease-revoke":
-      case "lease-renew":
-      case "lease-checkpoint":
-      case "alarm":
-      case "auth":
-        break;
-      default:
-        // An operation without a case would find its key missing, and overwrite it.
-        assertNever(operation, "operation");
-    }
-  }
+function touchedKeys(operations: readonly Operation[]): Set<ByteString> {
+  const keys = new Set<ByteString>();
+  for (const operation of operations) rulesOf(operation).keys(operation, keys);
   return keys;
 }

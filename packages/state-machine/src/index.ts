@@ -1,8 +1,7 @@
-export { alarmFailure } from "./alarms/alarm-table.ts";
 export type { PreparedBatch } from "./applied-entry.ts";
 export type { ImportedPart } from "./apply/apply-import.ts";
 export type { AppliedEvent, PublishedRevisions } from "./apply/publication.ts";
-export { type Access, accessOf, KeySet, NOBODY, needsNoUser, type Read } from "./auth/access.ts";
+export { type Access, KeySet, NOBODY, type Read } from "./auth/access.ts";
 export { type Auth, ROOT, type User } from "./auth/auth-table.ts";
 export type { CollectionPart } from "./collect/collection.ts";
 export { hashKvSteps, hashStateSteps } from "./hash/hash-kv.ts";
@@ -14,6 +13,7 @@ export {
   type Lease,
   type LeaseObserver,
 } from "./leases/lease-table.ts";
+export { accessOf, alarmFailure, needsNoUser } from "./operation-table.ts";
 export { type HistoryPage, historyPageSteps } from "./read/history-page.ts";
 export { pointReadsSteps } from "./read/point-reads.ts";
 export { createsKey, type EventWithBefore, prevKvSteps } from "./read/prev-kv.ts";

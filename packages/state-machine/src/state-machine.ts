@@ -10,14 +10,7 @@ import {
   type Steps,
   type Term,
 } from "@holdfast/base";
-import {
-  type AlarmOperation,
-  type ApplyFailure,
-  type FailedResult,
-  isPlainPut,
-  type Operation,
-  type OperationResult,
-} from "@holdfast/protocol/commands";
+import { isPlainPut, type Operation, type OperationResult } from "@holdfast/protocol/commands";
 import { AlarmTable } from "./alarms/alarm-table.ts";
 import {
   type AppliedEntry,
@@ -26,12 +19,7 @@ import {
   type PreparedBatch,
   prepareBatch,
 } from "./applied-entry.ts";
-import { applyDeleteRange } from "./apply/apply-delete-range.ts";
 import { applyImport, type ImportedPart } from "./apply/apply-import.ts";
-import { applyLease, type EntryPosition } from "./apply/apply-lease.ts";
-import { applyPlainPut, applyPut } from "./apply/apply-put.ts";
-import { applyTxn } from "./apply/apply-txn.ts";
-import { CompactionPoint } from "./apply/compaction-point.ts";
 import { Publication } from "./apply/publication.ts";
 import { RevisionWriter } from "./apply/revision-writer.ts";
 import { type Auth, AuthTable } from "./auth/auth-table.ts";
@@ -40,6 +28,8 @@ import { nextRollingHash, RecentHashes } from "./hash/rolling-hash.ts";
 import { KeyIndex } from "./key-index/key-index.ts";
 import { KEY_INDEX_LIMITS } from "./key-index/key-index-limits.ts";
 import { LeaseTable } from "./leases/lease-table.ts";
+import type { ApplyContext } from "./operation-rules.ts";
+import { rulesOf } from "./operation-table.ts";
 import type { StatePoint } from "./read/state-point.ts";
 import { decodeMeta, encodeMeta, FRESH_STATE, type StateMeta } from "./rows/meta-row.ts";
 import { RowEncoder } from "./rows/row-encoder.ts";
@@ -68,7 +58,7 @@ export class StateMachine {
   readonly #publication: Publication;
   readonly #options: StateMachineOptions;
   #meta: StateMeta = FRESH_STATE;
-  #entry: EntryPosition = { index: 0, term: 0 };
+  #entry: ApplyContext["entry"] = { index: 0, term: 0 };
   #leases: LeaseTable;
   #alarms: AlarmTable;
   #auth: AuthTable;
@@ -76,7 +66,6 @@ export class StateMachine {
   #sessions: SessionTable;
   #collection: GarbageCollection;
   #hashes: RecentHashes = new RecentHashes(0, 0);
-  readonly #compacted = new CompactionPoint();
   #state: "closed" | "ready" | "busy" = "closed";
   #lastRevision: Revision | undefined;
   #isCut = false;
@@ -198,7 +187,6 @@ export class StateMachine {
     this.#collection = new GarbageCollection(this.#rows, this.layout);
     yield* this.#collection.load();
     this.#hashes = new RecentHashes(this.#meta.appliedIndex, this.#meta.rollingHash);
-    this.#compacted.begin(this.#meta.compactRevision);
     this.#publication.begin(this.#meta);
     this.#state = "ready";
   }
@@ -277,7 +265,7 @@ export class StateMachine {
       appliedIndex: entry.index,
       appliedTerm: entry.term,
       revision: this.#revision.revision,
-      compactRevision: this.#compacted.revision,
+      compactRevision: this.#revision.compactRevision,
       sessionsEndedUpTo: this.#sessions.endedUpTo,
       rollingHash: nextRollingHash(this.#meta.rollingHash, entry),
     };
@@ -294,15 +282,15 @@ export class StateMachine {
       assert(this.#auth.apply(change) === undefined, "imported users and roles are valid");
     }
     yield* applyImport(part, this.#revision, this.#entry.index);
-    if (part.compactRevision !== undefined) this.#compacted.begin(part.compactRevision);
+    if (part.compactRevision !== undefined) this.#revision.compactRevision = part.compactRevision;
   }
 
   *#applyCommands(entry: AppliedEntry): Steps<readonly OperationResult[]> {
     const commands = commandsOf(entry);
-    if (commands === undefined) return [this.#failed({ reason: "malformed" })];
+    if (commands === undefined) return [this.#revision.failed({ reason: "malformed" })];
     const { session, user, operations } = commands.batch;
     if (this.#sessions.isForeign(session, user)) {
-      return operations.map(() => this.#failed({ reason: "foreign-session" }));
+      return operations.map(() => this.#revision.failed({ reason: "foreign-session" }));
     }
     return yield* this.#applyBatch(commands, entry.index);
   }
@@ -320,7 +308,7 @@ export class StateMachine {
       if (operation.kind === "session-open" && sessionBatch === undefined) {
         const opened = this.#sessions.open(batch, operation, index);
         if (typeof opened === "string") {
-          answers.add(this.#failed({ reason: opened }));
+          answers.add(this.#revision.failed({ reason: opened }));
           continue;
         }
         sessionBatch = this.#sessionBatchOf(opened);
@@ -386,8 +374,9 @@ export class StateMachine {
     if (key === undefined || operation.kind !== "put" || !isPlainPut(operation)) return undefined;
     if (this.#auth.isEnabled || this.#alarms.refusal(operation) !== undefined) return undefined;
     if (sessionBatch?.statusOf(sequence) !== "new") return undefined;
-    const result = applyPlainPut(key, operation, this.#revision);
-    return result && this.#endOperation(result, sequence, sessionBatch);
+    if (!this.#revision.putPlain(key, operation)) return undefined;
+    const result = { kind: "put", revision: this.#revision.revision, prevKv: undefined } as const;
+    return this.#endOperation(result, sequence, sessionBatch);
   }
 
   /** Applies an operation unless its session shows that it was applied before (decision 29). */
@@ -396,21 +385,26 @@ export class StateMachine {
     sequence: number,
     sessionBatch: SessionBatch | undefined,
   ): Steps<OperationResult> {
-    if (operation.kind === "session-open") {
-      return { kind: "session-open", revision: this.#revision.revision };
-    }
-    if (sessionBatch === undefined) return this.#failed({ reason: "session-expired" });
+    if (sessionBatch === undefined) return this.#revision.failed({ reason: "session-expired" });
+    if (operation.kind === "session-open")
+      return yield* this.#applyOperation(operation, sessionBatch);
     if (!this.#revision.isFetched) yield* this.#revision.fetch();
     switch (sessionBatch.statusOf(sequence)) {
       case "forgotten":
-        return this.#failed({ reason: "sequence-forgotten" });
+        return this.#revision.failed({ reason: "sequence-forgotten" });
       case "beyond-window":
-        return this.#failed({ reason: "sequence-beyond-window" });
+        return this.#revision.failed({ reason: "sequence-beyond-window" });
       case "answered":
         return yield* sessionBatch.recall(sequence);
       case "new": {
-        const result = this.#answerTo(yield* this.#applyOperation(operation, sessionBatch));
-        return this.#endOperation(result, sequence, sessionBatch);
+        const refusal =
+          (this.#auth.isEnabled ? yield* this.#auth.refusal(operation) : undefined) ??
+          this.#alarms.refusal(operation);
+        const result =
+          refusal === undefined
+            ? yield* this.#applyOperation(operation, sessionBatch)
+            : this.#revision.failed(refusal);
+        return this.#endOperation(this.#answerTo(result), sequence, sessionBatch);
       }
     }
   }
@@ -425,54 +419,22 @@ export class StateMachine {
     return result;
   }
 
-  *#applyOperation(
-    operation: Exclude<Operation, { readonly kind: "session-open" }>,
-    sessionBatch: SessionBatch,
-  ): Steps<OperationResult> {
-    const refusal =
-      (this.#auth.isEnabled ? yield* this.#auth.refusal(operation) : undefined) ??
-      this.#alarms.refusal(operation);
-    if (refusal !== undefined) return this.#failed(refusal);
-    switch (operation.kind) {
-      case "put":
-        return yield* applyPut(operation, this.#revision);
-      case "delete-range":
-        return yield* applyDeleteRange(operation, this.#revision);
-      case "txn":
-        return yield* applyTxn(operation, this.#revision, this.#compacted.revision);
-      case "compact":
-        return this.#compacted.apply(operation, this.#revision.revision);
-      case "raise-revision":
-        this.#revision.raiseTo(operation.revision);
-        return { kind: "raise-revision", revision: this.#revision.revision };
-      case "alarm":
-        return this.#alarm(operation);
-      case "auth": {
-        const failure = this.#auth.apply(operation.change);
-        if (failure !== undefined) return this.#failed(failure);
-        return { kind: "auth", revision: this.#revision.revision };
-      }
-      case "session-expire":
-        yield* this.#sessions.expire(operation, sessionBatch.session.id);
-        return { kind: "session-expire", revision: this.#revision.revision };
-      case "lease-grant":
-      case "lease-revoke":
-      case "lease-renew":
-      case "lease-checkpoint":
-        return yield* applyLease(operation, this.#revision, this.#entry);
-    }
+  *#applyOperation(operation: Operation, { session }: SessionBatch): Steps<OperationResult> {
+    const outcome = rulesOf(operation).apply(operation, {
+      writer: this.#revision,
+      entry: this.#entry,
+      session: session.id,
+      sessions: this.#sessions,
+      alarms: this.#alarms,
+      auth: this.#auth,
+    });
+    return "kind" in outcome ? outcome : yield* outcome;
   }
 
   /** Replaces a result that is too large. The operation stays applied. */
   #answerTo(result: OperationResult): OperationResult {
     if (!this.#revision.budget.isExceeded) return result;
     return { kind: "answer-gone", revision: result.revision };
-  }
-
-  #alarm(operation: AlarmOperation): OperationResult {
-    const found = this.#alarms.apply(operation);
-    if (typeof found !== "boolean") return this.#failed(found);
-    return { kind: "alarm", revision: this.#revision.revision, found };
   }
 
   /**
@@ -491,7 +453,7 @@ export class StateMachine {
   #endRevisions(): void {
     this.#revision.writeBlock();
     const { revision } = this.#revision;
-    this.#meta = { ...this.#meta, revision, compactRevision: this.#compacted.revision };
+    this.#meta = { ...this.#meta, revision, compactRevision: this.#revision.compactRevision };
   }
 
   /** Precedes each commit point. */
@@ -505,14 +467,10 @@ export class StateMachine {
     return new SessionBatch(session, this.#rows, this.layout);
   }
 
-  #failed(failure: ApplyFailure): FailedResult {
-    return { kind: "failed", revision: this.#revision.revision, failure };
-  }
-
   #revisionWriter(): RevisionWriter {
-    const { revision } = this.#meta;
+    const { revision, compactRevision } = this.#meta;
     const start = { layout: this.layout, leases: this.#leases, keyIndex: this.keyIndex, revision };
-    return new RevisionWriter(this.#rows, { ...this.#options, ...start });
+    return new RevisionWriter(this.#rows, { ...this.#options, ...start, compactRevision });
   }
 }
 

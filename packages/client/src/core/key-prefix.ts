@@ -1,12 +1,15 @@
-import type {
-  KeyValue,
-  Operation,
-  OperationResult,
-  PointQuery,
-  RangeQuery,
-  RangeResult,
-  TxnBranchOperation,
-  TxnResult,
+import {
+  addPrefix,
+  formatOf,
+  type KeyValue,
+  type Operation,
+  type OperationResult,
+  type PointQuery,
+  type Prefix,
+  type RangeQuery,
+  type RangeResult,
+  type TxnBranchOperation,
+  type TxnResult,
 } from "@holdfast/protocol/commands";
 import { type ByteString, fromByteString, toByteString } from "@holdfast/protocol/runtime";
 import { type KeyRange, prefixRange } from "./key-selector.ts";
@@ -16,7 +19,7 @@ type Request = Operation | TxnBranchOperation;
 type Result = OperationResult | TxnResult["responses"][number];
 
 /** Adds the prefix of a namespace to all keys of requests, and removes it from all keys of results. */
-export class KeyPrefix {
+export class KeyPrefix implements Prefix {
   readonly text: ByteString;
   /** The end of a range that has no upper limit within the namespace. */
   readonly #end: Uint8Array;
@@ -31,62 +34,34 @@ export class KeyPrefix {
   }
 
   query(query: PointQuery | RangeQuery): PointQuery | RangeQuery {
-    return typeof query === "string" ? this.text + query : this.#range(query);
+    return typeof query === "string" ? this.text + query : this.range(query);
   }
 
   operation<Kind extends Request>(operation: Kind): Kind;
   operation(operation: Request): Request {
-    switch (operation.kind) {
-      case "put":
-        return { ...operation, key: this.key(operation.key) };
-      case "delete-range":
-        return this.#range(operation);
-      case "range":
-        return { kind: "range", query: this.#range(operation.query) };
-      case "txn":
-        return {
-          kind: "txn",
-          compares: operation.compares.map((compare) => this.#range(compare)),
-          success: operation.success.map((inner) => this.operation(inner)),
-          failure: operation.failure.map((inner) => this.operation(inner)),
-        };
-      default:
-        // The compiler reports a new operation with a key here.
-        operation satisfies { readonly kind: string; readonly key?: never };
-        throw new TypeError(`a namespace has no operation ${operation.kind}`);
-    }
+    return addPrefix(formatOf(operation.kind), operation, this);
   }
 
   result<Kind extends Result>(result: Kind): Kind;
   result(result: Result): Result {
-    switch (result.kind) {
-      case "put":
-        return { ...result, prevKv: result.prevKv && this.#pair(result.prevKv) };
-      case "delete-range":
-        return { ...result, prevKvs: result.prevKvs.map((kv) => this.#pair(kv)) };
-      case "range":
-        return { kind: "range", range: this.rangeResult(result.range) };
-      case "txn":
-        return { ...result, responses: result.responses.map((inner) => this.result(inner)) };
-      default:
-        return result;
-    }
+    if (result.kind === "failed" || result.kind === "answer-gone") return result;
+    return formatOf(result.kind).namespace?.removePrefix(result, this) ?? result;
   }
 
   rangeResult<Range extends RangeResult>(range: Range): Range {
-    return { ...range, kvs: range.kvs.map((kv) => this.#pair(kv)) };
+    return { ...range, kvs: range.kvs.map((kv) => this.pair(kv)) };
   }
 
   watches(transport: WatchTransport): WatchTransport {
     return {
       open: (address, request, listener) =>
-        transport.open(address, this.#range(request), {
+        transport.open(address, this.range(request), {
           ...listener,
           changed: (changes, revision) => {
             const inside = changes.map(({ kind, kv, previous }) => ({
               kind,
-              kv: this.#pair(kv),
-              previous: previous && this.#pair(previous),
+              kv: this.pair(kv),
+              previous: previous && this.pair(previous),
             }));
             listener.changed(inside, revision);
           },
@@ -95,7 +70,7 @@ export class KeyPrefix {
     };
   }
 
-  #range<Range extends KeyRange>(range: Range): Range {
+  range<Range extends KeyRange>(range: Range): Range {
     const { rangeEnd } = range;
     const key = this.key(range.key);
     if (rangeEnd.length === 0) return { ...range, key };
@@ -103,7 +78,7 @@ export class KeyPrefix {
     return { ...range, key, rangeEnd: isEndless ? this.#end : this.key(rangeEnd) };
   }
 
-  #pair(kv: KeyValue): KeyValue {
+  pair(kv: KeyValue): KeyValue {
     return { ...kv, key: kv.key.subarray(this.text.length) };
   }
 }

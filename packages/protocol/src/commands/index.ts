@@ -2,7 +2,6 @@
 // without Node's types.
 
 export { sumOf } from "./addition.ts";
-export { permissionFields, readPermission } from "./codec/auth-codec.ts";
 export { decodeBatchHeader, SESSION_ID_BYTES } from "./codec/batch-header.ts";
 export { decodeBatch, encodeBatch } from "./codec/command-codec.ts";
 export {
@@ -13,11 +12,7 @@ export {
   wholeNumber,
 } from "./codec/message-codec.ts";
 export { booleanAt, bytesAt, countAt, type Fields, listOf } from "./codec/message-fields.ts";
-export {
-  declaredQueries,
-  decodeQueries,
-  encodeQueries,
-} from "./codec/query-codec.ts";
+export { declaredQueries, decodeQueries, encodeQueries } from "./codec/query-codec.ts";
 export {
   decodeRangeResults,
   decodeResults,
@@ -25,6 +20,7 @@ export {
   encodeResults,
   isReadRefusal,
   type RangeAnswer,
+  resultBytes,
 } from "./codec/result-codec.ts";
 export {
   encodePointResultsSteps,
@@ -32,35 +28,42 @@ export {
   encodeResultsSteps,
 } from "./codec/results-in-steps.ts";
 export {
-  type Alarm,
-  type AlarmKind,
-  type AlarmOperation,
-  type ApplyFailure,
-  type AuthChange,
-  type AuthFailure,
   type CommandBatch,
-  type CompactOperation,
-  type Compare,
-  type CompareResult,
-  type DeleteRangeOperation,
-  isPlainPut,
-  type LeaseCheckpointOperation,
+  formatOf,
   type LeaseOperation,
-  type LeaseRenewOperation,
-  type LeaseRevokeOperation,
+  laterOperations,
   type Operation,
+  type OperationResult,
+  operationBytes,
+} from "./command.ts";
+export type { ApplyFailure, AuthFailure, FailedResult } from "./failure.ts";
+export { addPrefix, type Prefix } from "./operation-format.ts";
+export type { Alarm, AlarmKind, AlarmOperation } from "./operations/alarm.ts";
+export {
+  type AuthChange,
   type Permission,
   type PermissionType,
-  type PutOperation,
-  type RangeOperation,
+  permissionFields,
   type RoleName,
-  type SessionEnd,
-  type SessionExpireOperation,
-  type SessionOpenOperation,
-  type TxnBranchOperation,
-  type TxnOperation,
+  readPermission,
   type UserName,
-} from "./command.ts";
+} from "./operations/auth.ts";
+export type { CompactOperation } from "./operations/compact.ts";
+export type { DeleteRangeOperation, DeleteRangeResult } from "./operations/delete-range.ts";
+export type { LeaseCheckpointOperation } from "./operations/lease-checkpoint.ts";
+export type { LeaseRenewOperation } from "./operations/lease-renew.ts";
+export type { LeaseRevokeOperation } from "./operations/lease-revoke.ts";
+export { isPlainPut, type PutOperation, type PutResult } from "./operations/put.ts";
+export type { RangeOperation, RangeOperationResult } from "./operations/range.ts";
+export type { SessionEnd, SessionExpireOperation } from "./operations/session-expire.ts";
+export type { SessionOpenOperation } from "./operations/session-open.ts";
+export type {
+  Compare,
+  CompareResult,
+  TxnBranchOperation,
+  TxnOperation,
+  TxnResult,
+} from "./operations/txn.ts";
 export {
   type HashKv,
   type KeyEvent,
@@ -81,16 +84,6 @@ export {
   type RequestRefusal,
 } from "./refusal.ts";
 export {
-  type DeleteRangeResult,
-  type FailedResult,
-  type LeaseResult,
-  type OperationResult,
-  type PutResult,
-  type RangeOperationResult,
-  resultBytes,
-  type TxnResult,
-} from "./result.ts";
-export {
   AUTH_NAME_BYTES_MAX,
   AUTH_NAMES_MAX,
   BATCH_ARRAYS_MAX,
@@ -99,7 +92,6 @@ export {
   LEASE_IDS_MAX,
   LEASE_TTL_SECONDS_MAX,
   type OperationLimits,
-  operationBytes,
   PART_COPIED_BYTES,
   PART_DELETIONS,
   PERMISSIONS_MAX,

@@ -1,5 +1,5 @@
 import type { Revision } from "@holdfast/base";
-import type { ApplyFailure } from "./command.ts";
+import type { ApplyFailure } from "./failure.ts";
 import {
   AUTH_NAMES_MAX,
   LEASE_IDS_MAX,

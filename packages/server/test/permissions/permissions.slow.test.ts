@@ -5,19 +5,18 @@ const SEEDS = 150;
 /** Enough to find each mutant. */
 const MUTANT_SEEDS = 300;
 
-const ACCESS = "packages/state-machine/src/auth/access.ts";
+const OPERATIONS = "packages/state-machine/src/operations";
 
 /** Each mutant removes one check. etcd once lacked the first three. */
 const MUTANTS = {
   "a nested transaction": {
-    file: ACCESS,
-    line: "for (const inner of operation.success) addOperation(inner, access);",
-    instead:
-      'for (const inner of operation.success) if (inner.kind !== "txn") addOperation(inner, access);',
+    file: `${OPERATIONS}/txn.ts`,
+    line: "for (const inner of success) needsOf(inner).access(",
+    instead: 'for (const inner of success) if (inner.kind !== "txn") needsOf(inner).access(',
   },
   "the keys of a lease that a put names": {
-    file: ACCESS,
-    line: "if (operation.lease !== 0n) access.writtenLeases.push(operation.lease);",
+    file: `${OPERATIONS}/put.ts`,
+    line: "if (put.lease !== 0n) access.writtenLeases.push(put.lease);",
     instead: "",
   },
   "a key that another user attached to a lease later": {
@@ -26,13 +25,13 @@ const MUTANTS = {
     instead: "",
   },
   "the keys of a lease that ends": {
-    file: ACCESS,
-    line: "access.writtenLeases.push(operation.id);",
-    instead: "",
+    file: `${OPERATIONS}/lease-revoke.ts`,
+    line: "access.writtenLeases.push(id)",
+    instead: "undefined",
   },
   "the previous pair of a put": {
-    file: ACCESS,
-    line: "operation.prevKv || ",
+    file: `${OPERATIONS}/put.ts`,
+    line: "put.prevKv || ",
     instead: "",
   },
   "a watch": {

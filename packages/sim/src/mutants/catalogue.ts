@@ -237,7 +237,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "a-renewed-lease-expires",
     from: "etcd#15247",
-    file: "state-machine/dist/apply/apply-lease.js",
+    file: "state-machine/dist/operations/lease-revoke.js",
     code: "expiry?.renewedIndex !== lease.renewedIndex",
     instead: "false",
     seenBy: ["I21"],

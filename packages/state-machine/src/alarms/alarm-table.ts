@@ -1,12 +1,6 @@
 import { type ByteString, needScan, type RowWriter, type Steps } from "@holdfast/base";
-import type {
-  Alarm,
-  AlarmKind,
-  AlarmOperation,
-  ApplyFailure,
-  Operation,
-  TxnOperation,
-} from "@holdfast/protocol/commands";
+import type { Alarm, AlarmOperation, ApplyFailure, Operation } from "@holdfast/protocol/commands";
+import { alarmFailure } from "../operation-table.ts";
 import { alarmKey, alarmOfKey, encodeAlarm, isAutomaticAlarm } from "../rows/alarm-row.ts";
 import type { RowLayout } from "../rows/row-layout.ts";
 
@@ -101,48 +95,4 @@ export class AlarmTable {
 function replaces(raised: RaisedAlarm, current: RaisedAlarm): boolean {
   if (raised.isAutomatic === current.isAutomatic) return false;
   return raised.isAutomatic === (raised.kind === "corrupt");
-}
-
-/**
- * Why alarms block an operation, as in etcd. `CORRUPT` blocks transactions, compactions, and changes
- * of keys and leases; `NOSPACE` blocks only those of them that need space. Sessions and lease
- * renewals continue, and alarms can always be ended.
- */
-export function alarmFailure(
-  alarms: ReadonlySet<AlarmKind>,
-  operation: Operation,
-): ApplyFailure | undefined {
-  switch (operation.kind) {
-    case "put":
-    case "lease-grant":
-      return refusal(alarms, true);
-    case "txn":
-      return refusal(alarms, mayPut(operation));
-    case "delete-range":
-    case "compact":
-    case "raise-revision":
-    case "lease-revoke":
-      return refusal(alarms, false);
-    case "session-open":
-    case "session-expire":
-    case "lease-renew":
-    case "lease-checkpoint":
-    case "alarm":
-    case "auth":
-      return undefined;
-  }
-}
-
-function refusal(alarms: ReadonlySet<AlarmKind>, grows: boolean): ApplyFailure | undefined {
-  if (alarms.has("corrupt")) return { reason: "corrupt" };
-  return grows && alarms.has("nospace") ? { reason: "no-space" } : undefined;
-}
-
-/** Checks both branches, because the choice is not made yet. */
-function mayPut({ success, failure }: TxnOperation): boolean {
-  return [success, failure].some((branch) =>
-    branch.some(
-      (operation) => operation.kind === "put" || (operation.kind === "txn" && mayPut(operation)),
-    ),
-  );
 }

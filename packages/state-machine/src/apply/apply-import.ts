@@ -35,10 +35,9 @@ export function* applyImport(
       writer.raiseTo(event.modRevision - 1);
     }
     const key = toByteString(event.key);
-    const previous = writer.records.get(key);
-    if (event.kind === "put") writer.put(key, previous, event, event);
+    if (event.kind === "put") writer.putImported(key, event);
     // An unfinished compaction may have removed the put, but not yet the deletion.
-    else if (previous !== undefined) writer.remove(key, previous);
+    else writer.remove(key);
   }
   writer.endOperation();
   writer.raiseTo(compactRevision);

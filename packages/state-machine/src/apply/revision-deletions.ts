@@ -18,9 +18,9 @@ export function* exceedsDeletionLimit(
 ): Steps<boolean> {
   let left = writer.deletionsMax;
   for (const range of mergeRanges(operations.map(keyRange))) {
-    if (writer.records.has(range.from) && range.to === `${range.from}\0`) {
+    if (writer.isLoaded(range.from) && range.to === `${range.from}\0`) {
       // The record of a single key was prefetched.
-      left -= writer.records.get(range.from) === undefined ? 0 : 1;
+      left -= writer.find(range.from) === undefined ? 0 : 1;
     } else {
       left -= yield* countKeys(writer, range, writer.revision);
     }

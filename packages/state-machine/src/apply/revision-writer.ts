@@ -8,13 +8,20 @@ import {
   type Steps,
 } from "@holdfast/base";
 import {
+  type ApplyFailure,
+  type Compare,
+  type FailedResult,
+  type KeyValue,
   PART_COPIED_BYTES,
   PART_DELETIONS,
+  type PutOperation,
   REVISION_DELETIONS_MAX,
 } from "@holdfast/protocol/commands";
 import type { KeyIndex } from "../key-index/key-index.ts";
 import type { LeaseTable } from "../leases/lease-table.ts";
-import { fetchRecords } from "../read/current-rows.ts";
+import { compareSteps } from "../read/compare-steps.ts";
+import { type FetchedRecords, fetchedRecord, fetchRecords } from "../read/current-rows.ts";
+import { loadPair } from "../read/load-events.ts";
 import { ResponseBudget } from "../read/response-budget.ts";
 import type { RowSource } from "../read/state-point.ts";
 import { eventBytesMax, OpenBlock, rowBytesOf, tombstone } from "../rows/block.ts";
@@ -42,7 +49,13 @@ const UNPUBLISHED_BYTES_TARGET = 256 * 1024;
 export interface NewVersion {
   readonly key: Uint8Array;
   readonly value: Uint8Array;
-  readonly lease: bigint;
+  /** Replaces the key's lease; 0n: no lease. */
+  readonly lease: bigint | "keep";
+  /**
+   * The bytes of `value` that come from stored values. No limit of a request counts them, so an
+   * operation that copies must check {@link RevisionWriter.mayCopy} first.
+   */
+  readonly copiedBytes: number;
 }
 
 /**
@@ -75,6 +88,8 @@ export class RevisionWriter implements RowSource {
   #deletions = 0;
   /** The size of the stored values that puts have copied in this part of the entry. */
   copiedBytes = 0;
+  /** The compacted revision as the running operation sees it. */
+  compactRevision: Revision;
   /** The approximate size of all rows written so far, see {@link rowBytesOf}. */
   writtenBytes = 0;
 
@@ -85,6 +100,7 @@ export class RevisionWriter implements RowSource {
       readonly leases: LeaseTable;
       readonly keyIndex: KeyIndex;
       readonly revision: Revision;
+      readonly compactRevision: Revision;
     },
   ) {
     this.#rows = rows;
@@ -97,6 +113,7 @@ export class RevisionWriter implements RowSource {
     this.#inlineBytesMax = start.inlineBytesMax ?? INLINE_VALUE_BYTES;
     this.layout = start.layout;
     this.#lastRevision = start.revision;
+    this.compactRevision = start.compactRevision;
   }
 
   /**
@@ -108,16 +125,40 @@ export class RevisionWriter implements RowSource {
   }
 
   /** The latest versions of the prefetched keys, including all changes so far. */
-  get records(): ReadonlyMap<ByteString, CurrentRecord | undefined> {
+  get #fetched(): FetchedRecords {
     assert(this.#records !== undefined, "the keys of an operation are fetched before it runs");
     return this.#records;
   }
 
-  /** The latest version of a key that the entry puts; `null` if there is none, `undefined` if it must be fetched. */
-  known(key: ByteString): CurrentRecord | null | undefined {
-    if (this.#records !== undefined) return this.#records.get(key) ?? null;
-    const row = this.keyIndex.get(key, this.revision);
-    return row && decodeCurrent(row);
+  /** False if a full part has not ended, because this entry cannot have parts (decision 10). */
+  get mayCopy(): boolean {
+    return this.copiedBytes < PART_COPIED_BYTES;
+  }
+
+  isLoaded(key: ByteString): boolean {
+    return this.#fetched.has(key);
+  }
+
+  /** The latest version of a loaded key. Records may lack the value, so use {@link read}. */
+  find(key: ByteString): Omit<CurrentRecord, "value"> | undefined {
+    return fetchedRecord(this.#fetched, key);
+  }
+
+  /** A loaded key with its value; `undefined` only if the key does not exist. */
+  *read(key: ByteString): Steps<KeyValue | undefined> {
+    const record = fetchedRecord(this.#fetched, key);
+    return record && (yield* loadPair(fromByteString(key), record, this));
+  }
+
+  /** Whether all comparisons hold. Their single keys must be loaded. */
+  compare(compares: readonly Compare[]): Steps<boolean> {
+    return compareSteps(compares, this.#fetched, this);
+  }
+
+  /** The result of an operation that does nothing. */
+  failed(failure: ApplyFailure): FailedResult {
+    assert(this.#sub === 0, "an operation fails only before it changes a key");
+    return { kind: "failed", revision: this.revision, failure };
   }
 
   get isFetched(): boolean {
@@ -132,22 +173,43 @@ export class RevisionWriter implements RowSource {
     yield* pauseIfDue();
   }
 
-  /** Reads the {@link records}. Plain puts need none while the key index knows their keys. */
+  /** Reads the records. Plain puts need none while the key index knows their keys. */
   *fetch(): Steps<void> {
     this.#records = yield* fetchRecords(this.#keys, this);
   }
 
-  /** Writes a new version of a key; `previous` is its latest one. A version from another store keeps its `imported` numbers. */
-  put(
+  /** Writes a new version of a loaded key. */
+  put(key: ByteString, next: NewVersion): void {
+    this.copiedBytes += next.copiedBytes;
+    this.#put(key, fetchedRecord(this.#fetched, key), next);
+  }
+
+  /** Writes a put without options. Returns false instead if its key must be fetched first. */
+  putPlain(key: ByteString, put: PutOperation): boolean {
+    if (this.#records === undefined) {
+      const row = this.keyIndex.get(key, this.revision);
+      if (row === undefined) return false;
+      this.#put(key, row === null ? undefined : decodeCurrent(row), put);
+    } else this.#put(key, fetchedRecord(this.#records, key), put);
+    return true;
+  }
+
+  /** Writes a version from another store, which keeps its numbers. */
+  putImported(key: ByteString, version: KeyValue): void {
+    this.#put(key, fetchedRecord(this.#fetched, key), version, version);
+  }
+
+  #put(
     key: ByteString,
     previous: CurrentRecord | undefined,
-    next: NewVersion,
+    next: Omit<NewVersion, "copiedBytes">,
     imported?: Pick<CurrentRecord, "createRevision" | "version">,
   ): void {
     const modRevision = this.#lastRevision + 1;
     const createRevision = (imported ?? previous)?.createRevision ?? modRevision;
     const version = imported?.version ?? (previous?.version ?? 0) + 1;
-    const { value, lease } = next;
+    const { value } = next;
+    const lease = typeof next.lease === "bigint" ? next.lease : (previous?.lease ?? 0n);
     const sub = this.#sub++;
     const event: AppliedEvent = {
       kind: "put",
@@ -187,8 +249,14 @@ export class RevisionWriter implements RowSource {
     this.leases.moveKey(key, previous?.lease ?? 0n, lease);
   }
 
-  /** Deletes an existing key; `previous` is its latest version. */
-  remove(key: ByteString, previous: CurrentRecord): void {
+  /** Deletes a loaded key, if it exists. */
+  remove(key: ByteString): void {
+    const previous = fetchedRecord(this.#fetched, key);
+    if (previous !== undefined) this.#remove(key, previous, previous.lease);
+  }
+
+  /** Deletes a key that a scan has found; `previous` is its latest version. */
+  removeScanned(key: ByteString, previous: CurrentRecord): void {
     this.#remove(key, previous, previous.lease);
   }
 
@@ -242,11 +310,11 @@ export class RevisionWriter implements RowSource {
     this.#deletions++;
     const revision = this.#lastRevision + 1;
     const at = { key: fromByteString(key), modRevision: revision, sub: this.#sub++ };
-    const event: AppliedEvent = { ...tombstone(at), before: this.records.get(key) };
+    const event: AppliedEvent = { ...tombstone(at), before: this.#fetched.get(key) };
     this.changes.add(event);
     const reference = this.#addToBlock(event);
     // Only prefetched keys can be put.
-    const mayRepeat = this.records.has(key);
+    const mayRepeat = this.#fetched.has(key);
     if (mayRepeat) this.#records?.set(key, undefined);
     this.#rows.delete(currentKey(this.layout, key));
     this.keyIndex.set(key, undefined, revision, true);

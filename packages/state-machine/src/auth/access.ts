@@ -1,11 +1,5 @@
-import { assertNever, type ByteString } from "@holdfast/base";
-import type {
-  Operation,
-  RangeQuery,
-  TxnBranchOperation,
-  TxnOperation,
-  UserName,
-} from "@holdfast/protocol/commands";
+import type { ByteString } from "@holdfast/base";
+import type { RangeQuery, TxnOperation, UserName } from "@holdfast/protocol/commands";
 import { type KeyRange, keyRange } from "../rows/row-layout.ts";
 
 /** What a request reads and writes, and so which permissions its user needs. */
@@ -34,92 +28,9 @@ export type Read =
  */
 export const NOBODY: UserName = "";
 
-/** Whether the operation needs no user, because nodes also propose it themselves. */
-export function needsNoUser(
-  operation: Operation | Extract<Read, { readonly kind: string }>,
-): boolean {
-  switch (operation.kind) {
-    case "session-open":
-    case "session-expire":
-    case "lease-renew":
-    case "lease-checkpoint":
-    case "compact":
-      return true;
-    case "lease-revoke":
-      return operation.expiry !== undefined;
-    case "alarm":
-      return operation.action === "leader-raise" || operation.action === "leader-clear";
-    default:
-      return false;
-  }
-}
-
-/** Returns what a request reads and writes. Both branches of a transaction count, at every depth, as in etcd. */
-export function accessOf(request: Operation | Read): Access {
-  const access: Access = {
-    isRootOnly: false,
-    reads: [],
-    writes: [],
-    readLeases: [],
-    writtenLeases: [],
-  };
-  if (!("kind" in request)) {
-    const queries = "key" in request ? [request] : request;
-    for (const query of queries) access.reads.push(keyRange(query));
-  } else if (request.kind === "keys") {
-    for (const key of request.keys) access.reads.push({ from: key, to: `${key}\0` });
-  } else if (request.kind === "lease-keys") access.readLeases.push(...request.ids);
-  else addOperation(request, access);
-  return access;
-}
-
-function addOperation(operation: Operation | TxnBranchOperation, access: Access): void {
-  switch (operation.kind) {
-    case "put":
-      access.writes.push(rangeOfKey(operation.key));
-      if (operation.prevKv || operation.amount !== undefined)
-        access.reads.push(rangeOfKey(operation.key));
-      // Otherwise the user could attach keys to a lease that it may not revoke.
-      if (operation.lease !== 0n) access.writtenLeases.push(operation.lease);
-      return;
-    case "delete-range":
-      access.writes.push(keyRange(operation));
-      if (operation.prevKv) access.reads.push(keyRange(operation));
-      return;
-    case "range":
-      access.reads.push(keyRange(operation.query));
-      return;
-    case "txn":
-      for (const compare of operation.compares) access.reads.push(keyRange(compare));
-      for (const inner of operation.success) addOperation(inner, access);
-      for (const inner of operation.failure) addOperation(inner, access);
-      return;
-    case "lease-grant":
-    case "session-open":
-      return;
-    case "lease-revoke":
-      access.writtenLeases.push(operation.id);
-      return;
-    case "lease-renew":
-      access.writtenLeases.push(...operation.ids);
-      return;
-    case "auth":
-    case "alarm":
-    case "compact":
-    case "raise-revision":
-    case "session-expire":
-    case "lease-checkpoint":
-      access.isRootOnly = true;
-      return;
-    default:
-      // An operation without a case would need no permission.
-      assertNever(operation, "operation");
-  }
-}
-
 const SINGLE_KEY: Uint8Array = new Uint8Array(0);
 
-function rangeOfKey(key: Uint8Array): KeyRange {
+export function rangeOfKey(key: Uint8Array): KeyRange {
   return keyRange({ key, rangeEnd: SINGLE_KEY });
 }
 

@@ -31,9 +31,10 @@ import {
   wholeNumber,
 } from "@holdfast/protocol/commands";
 import type { LeaseTable } from "../leases/lease-table.ts";
+import { accessOf, needsNoUser } from "../operation-table.ts";
 import { attachmentBounds, keyOfAttachment } from "../rows/lease-row.ts";
 import { type KeyRange, keyRange, type RowLayout } from "../rows/row-layout.ts";
-import { type Access, accessOf, KeySet, needsNoUser, type Read } from "./access.ts";
+import { type Access, KeySet, type Read } from "./access.ts";
 
 export const FIRST_AUTH_REVISION = 1;
 

@@ -2,14 +2,11 @@ import { type ByteString, compareBytes, type Steps, toByteString } from "@holdfa
 import type { Compare, CompareResult } from "@holdfast/protocol/commands";
 import { type CurrentRecord, decodeCurrent } from "../rows/current-row.ts";
 import { keyRange } from "../rows/row-layout.ts";
-import { scanCurrent } from "./current-rows.ts";
+import { type FetchedRecords, fetchedRecord, scanCurrent } from "./current-rows.ts";
+import { loadValue } from "./load-events.ts";
 import { PAGE_ROWS } from "./range-plan.ts";
-import { withValues } from "./range-steps.ts";
 import type { RowSource } from "./state-point.ts";
 import { countKeys } from "./versions-at.ts";
-
-/** The latest versions of prefetched keys. */
-export type FetchedRecords = ReadonlyMap<ByteString, CurrentRecord | undefined>;
 
 /** A comparison that each key must match. */
 type KeyCompare = Exclude<Compare, { readonly target: "count" }>;
@@ -48,10 +45,10 @@ function* holdsForKey(
   source: RowSource,
 ): Steps<boolean> {
   const key = toByteString(compare.key);
-  const record = records.get(key);
+  const record = fetchedRecord(records, key);
   return record === undefined
     ? holdsForMissing(compare)
-    : yield* holdsForRecord(compare, { ...record, key }, source);
+    : yield* holdsForRecord(compare, record, source);
 }
 
 function* holdsForRange(compare: KeyCompare, source: RowSource): Steps<boolean> {
@@ -59,8 +56,8 @@ function* holdsForRange(compare: KeyCompare, source: RowSource): Steps<boolean> 
   let page = yield* scanCurrent(source, keyRange(compare), scan);
   if (page.rows.length === 0) return holdsForMissing(compare);
   while (true) {
-    for (const { key, value } of page.rows) {
-      if (!(yield* holdsForRecord(compare, { ...decodeCurrent(value), key }, source))) return false;
+    for (const { value } of page.rows) {
+      if (!(yield* holdsForRecord(compare, decodeCurrent(value), source))) return false;
     }
     if (page.rest === undefined) return true;
     page = yield* scanCurrent(source, page.rest, scan);
@@ -74,15 +71,14 @@ function holdsForMissing(compare: Compare): boolean {
 
 function* holdsForRecord(
   compare: KeyCompare,
-  record: CurrentRecord & { readonly key: ByteString },
+  record: CurrentRecord,
   source: RowSource,
 ): Steps<boolean> {
   if (compare.target !== "value") {
     return matches(compare.result, order(numberOf(compare.target, record), compare.operand));
   }
-  const [full] = yield* withValues(source, [record]);
-  const value = full?.value;
-  return value !== undefined && matches(compare.result, compareBytes(value, compare.operand));
+  const value = yield* loadValue(record, source);
+  return matches(compare.result, compareBytes(value, compare.operand));
 }
 
 function numberOf(target: "version" | "create" | "mod" | "lease", record: CurrentRecord): bigint {

@@ -1,4 +1,5 @@
 import {
+  assert,
   type ByteString,
   needRows,
   needScan,
@@ -81,4 +82,14 @@ export function* fetchRecords(
     }
   }
   return records;
+}
+
+/** The latest versions of prefetched keys. */
+export type FetchedRecords = ReadonlyMap<ByteString, CurrentRecord | undefined>;
+
+/** A key that was not fetched must not count as missing, or an operation would overwrite it. */
+export function fetchedRecord(records: FetchedRecords, key: ByteString): CurrentRecord | undefined {
+  const record = records.get(key);
+  assert(record !== undefined || records.has(key), "an operation lists each key that it uses");
+  return record;
 }

@@ -1,5 +1,7 @@
 import { emptyBytes, needRows, type Steps } from "@holdfast/base";
+import type { KeyValue } from "@holdfast/protocol/commands";
 import { type BlockEvent, readBlockEvent } from "../rows/block.ts";
+import type { CurrentRecord } from "../rows/current-row.ts";
 import { DamagedRowError } from "../rows/row-decoder.ts";
 import { RowEncoder } from "../rows/row-encoder.ts";
 import { blockKey, type EventReference, isSameBlock } from "../rows/row-layout.ts";
@@ -43,6 +45,21 @@ export function* loadEvents(
     events.push(event);
   }
   return events;
+}
+
+/** The value of a version, from its block if the record lacks it. */
+export function* loadValue(record: CurrentRecord, source: RowSource): Steps<Uint8Array> {
+  return record.value ?? (yield* new EventReader(source, [record], true).next()).value;
+}
+
+export function* loadPair(
+  key: Uint8Array,
+  record: CurrentRecord,
+  source: RowSource,
+): Steps<KeyValue> {
+  const { createRevision, modRevision, version, lease } = record;
+  const value = yield* loadValue(record, source);
+  return { key, value, createRevision, modRevision, version, lease };
 }
 
 /** Reads the events of a list of references, one after the other. Without `withValues` the values are empty. */

@@ -2,12 +2,11 @@ import type { Revision, Steps } from "@holdfast/base";
 import { type KeyValue, pointQuery } from "@holdfast/protocol/commands";
 import type { AppliedEvent } from "../apply/publication.ts";
 import type { BlockEvent } from "../rows/block.ts";
-import type { CurrentRecord } from "../rows/current-row.ts";
 import type { RowLayout } from "../rows/row-layout.ts";
-import { loadEvents } from "./load-events.ts";
+import { loadPair } from "./load-events.ts";
 import { rangeSteps } from "./range-steps.ts";
 import { ResponseBudget } from "./response-budget.ts";
-import { type RowSource, type StatePoint, sourceAt } from "./state-point.ts";
+import { type StatePoint, sourceAt } from "./state-point.ts";
 
 /** A change, maybe with the version before it. */
 export type EventWithBefore = BlockEvent & Partial<Pick<AppliedEvent, "before">>;
@@ -46,16 +45,8 @@ function* previousPair(
   if (createsKey(event) || revision < Math.max(1, point.compactRevision)) return undefined;
   // An earlier change in the same revision does not count, because no read could see it.
   if (event.before !== undefined && event.before.modRevision <= revision)
-    return yield* pairOf(event.key, event.before, sourceAt(point, layout, new ResponseBudget()));
+    return yield* loadPair(event.key, event.before, sourceAt(point, layout, new ResponseBudget()));
   const query = { ...pointQuery(event.key), revision };
   const found = yield* rangeSteps(query, point, layout);
   return "kind" in found ? undefined : found.kvs[0];
-}
-
-function* pairOf(key: Uint8Array, record: CurrentRecord, source: RowSource): Steps<KeyValue> {
-  const { createRevision, modRevision, version, lease } = record;
-  const pair = { key, createRevision, modRevision, version, lease };
-  if (record.value !== undefined) return { ...pair, value: record.value };
-  const [event] = yield* loadEvents(source, [record], { withValues: true });
-  return { ...pair, value: event?.value ?? new Uint8Array(0) };
 }

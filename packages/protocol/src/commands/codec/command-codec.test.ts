@@ -27,7 +27,7 @@ test("decodes what it encoded", () => {
   );
 });
 
-/** The compiler does not notice a missing decoder, but it notices a missing sample. */
+/** The compiler requires a sample of each new operation. */
 const SAMPLES: { readonly [Kind in Operation["kind"]]: Operation & { readonly kind: Kind } } = {
   put: put("k", "v"),
   "delete-range": del("a", "b"),

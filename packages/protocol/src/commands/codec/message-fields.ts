@@ -62,6 +62,13 @@ export function bigintAt(fields: Fields, at: number, what: string): bigint {
   return value;
 }
 
+/** Rejects 0, which means "no lease" in a key. */
+export function leaseIdAt(fields: Fields, at: number): bigint {
+  const id = bigintAt(fields, at, "lease");
+  if (id === 0n) throw new MalformedCommandError("lease: 0 is not a valid id");
+  return id;
+}
+
 export function booleanAt(fields: Fields, at: number, what: string): boolean {
   const value = fields[at];
   if (typeof value !== "boolean") throw unexpected(value, what, "true or false");

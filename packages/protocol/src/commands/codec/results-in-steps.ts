@@ -1,18 +1,20 @@
 // A result may have a million pairs, so these encoders pause regularly (decision 4).
+
 import { fromByteString, pause, type Revision, type Steps } from "@holdfast/base";
+import type { OperationResult } from "../command.ts";
+import { DELETE_RANGE } from "../operations/delete-range.ts";
+import { RANGE, type RangeOperationResult } from "../operations/range.ts";
+import { TXN } from "../operations/txn.ts";
 import type { KeyValue, RangeResult } from "../query.ts";
-import { type OperationResult, type RangeOperationResult, resultBytes } from "../result.ts";
 import { encodeMessage, FORMAT_VERSION, type MessageField, wholeNumber } from "./message-codec.ts";
+import { keyValueFields } from "./pair-codec.ts";
 import { encodePointResults, type PointPair } from "./point-codec.ts";
 import {
   answerFields,
-  DELETE_RANGE,
   isReadRefusal,
-  keyValueFields,
-  RANGE,
   type RangeAnswer,
+  resultBytes,
   resultFields,
-  TXN,
 } from "./result-codec.ts";
 
 /** A step encodes about this many pairs and results, or this many bytes. */
@@ -73,13 +75,18 @@ class LargeMessage {
     for (const result of results) {
       let bytes = 0;
       if (result.kind === "txn") {
-        this.#array(4, TXN, wholeNumber(result.revision), result.succeeded);
+        this.#array(4, TXN.result.tag, wholeNumber(result.revision), result.succeeded);
         yield* this.results(result.responses);
       } else if (result.kind === "range") {
-        this.#array(2, RANGE);
+        this.#array(2, RANGE.result.tag);
         yield* this.#range(result.range);
       } else if (result.kind === "delete-range" && result.prevKvs.length > 0) {
-        this.#array(4, DELETE_RANGE, wholeNumber(result.revision), wholeNumber(result.deleted));
+        this.#array(
+          4,
+          DELETE_RANGE.result.tag,
+          wholeNumber(result.revision),
+          wholeNumber(result.deleted),
+        );
         yield* this.#pairs(result.prevKvs);
       } else {
         this.#values.push(resultFields(result));

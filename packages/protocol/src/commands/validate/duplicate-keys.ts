@@ -1,5 +1,15 @@
 import { type ByteString, toByteString } from "@holdfast/base";
-import type { TxnBranchOperation, TxnOperation } from "../command.ts";
+import type { DeleteRangeOperation } from "../operations/delete-range.ts";
+import type { PutOperation } from "../operations/put.ts";
+import type { RangeOperation } from "../operations/range.ts";
+
+/** A part of `TxnOperation`, whose file imports this one. */
+interface Txn {
+  readonly kind: "txn";
+  readonly success: Branch;
+  readonly failure: Branch;
+}
+type Branch = readonly (PutOperation | DeleteRangeOperation | RangeOperation | Txn)[];
 
 interface DeletedRange {
   readonly from: ByteString;
@@ -24,12 +34,12 @@ interface Touched {
  * transaction also conflicts with deletions in the branch around it and in earlier nested
  * transactions.
  */
-export function hasDuplicateKeys(txn: TxnOperation): boolean {
+export function hasDuplicateKeys(txn: Txn): boolean {
   return touchedBy(txn.success) === undefined || touchedBy(txn.failure) === undefined;
 }
 
 /** The keys that `operations` change; `undefined` if there is a conflict. */
-function touchedBy(operations: readonly TxnBranchOperation[]): Touched | undefined {
+function touchedBy(operations: Branch): Touched | undefined {
   const ranges = deletedRanges(operations);
   const touched: Touched = { puts: new Set(), deletes: ranges.length > 0 ? [ranges] : [] };
   for (const operation of operations) {
@@ -45,7 +55,7 @@ function touchedBy(operations: readonly TxnBranchOperation[]): Touched | undefin
 }
 
 /** Adds the keys of a nested transaction; returns false on a conflict. */
-function addNested(touched: Touched, txn: TxnOperation): boolean {
+function addNested(touched: Touched, txn: Txn): boolean {
   const success = touchedBy(txn.success);
   const failure = touchedBy(txn.failure);
   if (success === undefined || failure === undefined) return false;
@@ -80,7 +90,7 @@ function fewLists(lists: Ranges[]): readonly Ranges[] {
   return few;
 }
 
-function deletedRanges(operations: readonly TxnBranchOperation[]): Ranges {
+function deletedRanges(operations: Branch): Ranges {
   const ranges: DeletedRange[] = [];
   for (const operation of operations) {
     if (operation.kind !== "delete-range") continue;

@@ -1,5 +1,3 @@
-import type { Operation, TxnBranchOperation } from "../command.ts";
-
 /** Limits for one request. They are checked when a node receives it, not when it is applied. */
 export interface OperationLimits {
   /**
@@ -78,53 +76,6 @@ export const BCRYPT_COST_MAX = 14;
  * operation in the log.
  */
 export const AUTH_NAME_BYTES_MAX = 128;
-
-/** The size of an operation for the limits: its keys and values, and {@link OPERATION_OVERHEAD_BYTES} for each of its parts. */
-export function operationBytes(operation: Operation | TxnBranchOperation): number {
-  switch (operation.kind) {
-    case "put":
-      return OPERATION_OVERHEAD_BYTES + operation.key.length + operation.value.length;
-    case "delete-range":
-      return OPERATION_OVERHEAD_BYTES + operation.key.length + operation.rangeEnd.length;
-    case "range":
-      return (
-        OPERATION_OVERHEAD_BYTES + operation.query.key.length + operation.query.rangeEnd.length
-      );
-    case "txn": {
-      let bytes = OPERATION_OVERHEAD_BYTES;
-      for (const { key, rangeEnd, operand } of operation.compares) {
-        bytes += OPERATION_OVERHEAD_BYTES + key.length + rangeEnd.length;
-        if (typeof operand !== "bigint") bytes += operand.length;
-      }
-      for (const inner of operation.success) bytes += operationBytes(inner);
-      for (const inner of operation.failure) bytes += operationBytes(inner);
-      return bytes;
-    }
-    case "compact":
-    case "raise-revision":
-    case "alarm":
-    case "session-open":
-      return OPERATION_OVERHEAD_BYTES;
-    case "auth":
-      return OPERATION_OVERHEAD_BYTES + fieldBytes(operation.change);
-    case "session-expire":
-      return OPERATION_OVERHEAD_BYTES * (1 + 2 * operation.sessions.length);
-    case "lease-grant":
-    case "lease-revoke":
-      return OPERATION_OVERHEAD_BYTES;
-    case "lease-renew":
-      // Each lease costs as much as an operation.
-      return OPERATION_OVERHEAD_BYTES * (1 + operation.ids.length);
-    case "lease-checkpoint":
-      return OPERATION_OVERHEAD_BYTES * (1 + operation.leases.length);
-  }
-}
-
-/** The bytes of all names, hashes and keys in a change of users or roles. */
-function fieldBytes(field: object | string): number {
-  if (typeof field === "string" || field instanceof Uint8Array) return field.length;
-  return Object.values(field).reduce((bytes, inner) => bytes + fieldBytes(inner), 0);
-}
 
 /**
  * Keys that one revision may delete. All its rows stay in memory until the revision ends, about 700

@@ -1,48 +1,35 @@
-import {
-  type ByteString,
-  emptyBytes,
-  fromByteString,
-  type Steps,
-  toByteString,
-} from "@holdfast/base";
+import { emptyBytes, fromByteString, type Steps, toByteString } from "@holdfast/base";
 import {
   type ApplyFailure,
-  type FailedResult,
-  type KeyValue,
-  PART_COPIED_BYTES,
   type PutOperation,
   type PutResult,
   REVISION_COPIED_BYTES_MAX,
   sumOf,
 } from "@holdfast/protocol/commands";
-import { toPair, withValues } from "../read/range-steps.ts";
-import type { RevisionWriter } from "./revision-writer.ts";
+import type { RevisionWriter } from "../apply/revision-writer.ts";
+import { rangeOfKey } from "../auth/access.ts";
+import type { OperationRules } from "../operation-rules.ts";
 
-/** Applies a put outside a transaction. The key's record was prefetched. */
-export function* applyPut(
-  put: PutOperation,
-  writer: RevisionWriter,
-): Steps<PutResult | FailedResult> {
-  const failure =
-    leaseFailure(put, writer) ??
-    keyFailure(put, writer) ??
-    (put.ignoreValue ? yield* copyFailure([put], writer) : undefined) ??
-    (put.amount === undefined ? undefined : yield* additionFailure(put, writer));
-  if (failure !== undefined) return { kind: "failed", revision: writer.revision, failure };
-  return yield* writePut(put, writer);
-}
-
-/** Like {@link applyPut}, for a put without options. It reads no rows, and returns `undefined` if it would have to. */
-export function applyPlainPut(
-  key: ByteString,
-  put: PutOperation,
-  writer: RevisionWriter,
-): PutResult | undefined {
-  const previous = writer.known(key);
-  if (previous === undefined) return undefined;
-  writer.put(key, previous ?? undefined, put);
-  return { kind: "put", revision: writer.revision, prevKv: undefined };
-}
+export const PUT: OperationRules<"put"> = {
+  keys: (put, keys) => keys.add(toByteString(put.key)),
+  access(put, access) {
+    access.writes.push(rangeOfKey(put.key));
+    if (put.prevKv || put.amount !== undefined) access.reads.push(rangeOfKey(put.key));
+    // Otherwise the user could attach keys to a lease that it may not revoke.
+    if (put.lease !== 0n) access.writtenLeases.push(put.lease);
+  },
+  needsNoUser: () => false,
+  refusedBy: () => ["corrupt", "nospace"],
+  *apply(put, { writer }) {
+    const failure =
+      leaseFailure(put, writer) ??
+      keyFailure(put, writer) ??
+      (put.ignoreValue ? yield* copyFailure([put], writer) : undefined) ??
+      (put.amount === undefined ? undefined : yield* additionFailure(put, writer));
+    if (failure !== undefined) return writer.failed(failure);
+    return yield* writePut(put, writer);
+  },
+};
 
 /** Why a put in a transaction fails, checked on the state before the transaction. */
 export function putFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | undefined {
@@ -64,13 +51,12 @@ export function* copyFailure(
   writer: RevisionWriter,
 ): Steps<ApplyFailure | undefined> {
   const tooMany = { reason: "too-many-copies" } as const;
-  // A full part has not ended, so this entry cannot have parts.
-  if (writer.copiedBytes >= PART_COPIED_BYTES) return tooMany;
+  if (!writer.mayCopy) return tooMany;
   // One value is no larger than the request that wrote it.
   if (puts.length === 1) return undefined;
   let bytes = 0;
   for (const put of puts) {
-    bytes += (yield* storedValue(put, writer))?.length ?? 0;
+    bytes += (yield* writer.read(toByteString(put.key)))?.value.length ?? 0;
     if (bytes > REVISION_COPIED_BYTES_MAX) return tooMany;
   }
   return undefined;
@@ -80,46 +66,28 @@ export function* copyFailure(
 export function* writePut(put: PutOperation, writer: RevisionWriter): Steps<PutResult> {
   if (put.amount !== undefined) return yield* writeSum(put, writer);
   const key = toByteString(put.key);
-  const previous = writer.records.get(key);
-  let prevKv: KeyValue | undefined;
-  let value = put.value;
-  if (previous === undefined) {
-    if (put.ignoreValue) value = emptyBytes();
-  } else if (put.ignoreValue || (put.prevKv && !writer.budget.isExceeded)) {
-    const [full] = yield* withValues(writer, [{ ...previous, key }]);
-    const before = full?.value ?? emptyBytes();
-    if (put.ignoreValue) value = before;
-    if (put.prevKv) {
-      prevKv = toPair({ ...previous, key }, before);
-      writer.budget.spendPair(key.length, before.length);
-    }
-  }
-  if (put.ignoreValue) writer.copiedBytes += value.length;
-  const lease = put.ignoreLease ? (previous?.lease ?? 0n) : newLease(put, writer);
-  writer.put(key, previous, { key: put.key, value, lease });
+  const needsValue = put.ignoreValue || (put.prevKv && !writer.budget.isExceeded);
+  const before = needsValue ? yield* writer.read(key) : undefined;
+  const prevKv = put.prevKv ? before : undefined;
+  if (prevKv !== undefined) writer.budget.spendPair(key.length, prevKv.value.length);
+  const value = put.ignoreValue ? (before?.value ?? emptyBytes()) : put.value;
+  const lease = put.ignoreLease ? "keep" : newLease(put, writer);
+  writer.put(key, { key: put.key, value, lease, copiedBytes: put.ignoreValue ? value.length : 0 });
   return { kind: "put", revision: writer.revision, prevKv };
 }
 
 function* writeSum(put: PutOperation, writer: RevisionWriter): Steps<PutResult> {
   const key = toByteString(put.key);
-  const previous = writer.records.get(key);
   const sum = yield* readSum(put, writer);
   // Only a transaction that puts the key twice gets here without a sum, and nodes propose none.
   if (typeof sum !== "number") return { kind: "put", revision: writer.revision, prevKv: undefined };
-  const lease = previous?.lease ?? newLease(put, writer);
-  writer.put(key, previous, { key: put.key, value: fromByteString(String(sum)), lease });
+  const lease = writer.find(key) === undefined ? newLease(put, writer) : "keep";
+  writer.put(key, { key: put.key, value: fromByteString(String(sum)), lease, copiedBytes: 0 });
   return { kind: "put", revision: writer.revision, prevKv: undefined, sum };
 }
 
 function* readSum(put: PutOperation, writer: RevisionWriter): Steps<ReturnType<typeof sumOf>> {
-  return sumOf(yield* storedValue(put, writer), put.amount ?? 0);
-}
-
-function* storedValue(put: PutOperation, writer: RevisionWriter): Steps<Uint8Array | undefined> {
-  const key = toByteString(put.key);
-  const record = writer.records.get(key);
-  const [full] = record === undefined ? [] : yield* withValues(writer, [{ ...record, key }]);
-  return full?.value;
+  return sumOf((yield* writer.read(toByteString(put.key)))?.value, put.amount ?? 0);
 }
 
 function newLease({ lease, ttlSeconds }: PutOperation, writer: RevisionWriter): bigint {
@@ -128,7 +96,7 @@ function newLease({ lease, ttlSeconds }: PutOperation, writer: RevisionWriter): 
 
 function keyFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | undefined {
   const needsKey = put.ignoreValue || put.ignoreLease;
-  if (!needsKey || writer.records.get(toByteString(put.key)) !== undefined) return undefined;
+  if (!needsKey || writer.find(toByteString(put.key)) !== undefined) return undefined;
   return { reason: "key-not-found" };
 }
 
@@ -138,14 +106,13 @@ function keyFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | u
  */
 function leaseFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | undefined {
   if (put.ttlSeconds !== undefined && !writer.leases.canShare(put.ttlSeconds)) {
-    const keepsLease =
-      put.amount !== undefined && writer.records.get(toByteString(put.key)) !== undefined;
+    const keepsLease = put.amount !== undefined && writer.find(toByteString(put.key)) !== undefined;
     if (!keepsLease) return { reason: "too-many-leases" };
   }
   if (put.lease === 0n) return undefined;
   const lease = writer.leases.find(put.lease);
   if (lease === undefined) return { reason: "lease-not-found" };
   if (lease.keys < writer.deletionsMax) return undefined;
-  const attachedTo = writer.records.get(toByteString(put.key))?.lease;
+  const attachedTo = writer.find(toByteString(put.key))?.lease;
   return attachedTo === put.lease ? undefined : { reason: "lease-full" };
 }

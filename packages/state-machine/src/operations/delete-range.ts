@@ -2,32 +2,39 @@ import { type ByteString, emptyBytes, pause, type Steps, toByteString } from "@h
 import type {
   DeleteRangeOperation,
   DeleteRangeResult,
-  FailedResult,
   KeyValue,
 } from "@holdfast/protocol/commands";
+import { exceedsDeletionLimit } from "../apply/revision-deletions.ts";
+import type { RevisionWriter } from "../apply/revision-writer.ts";
+import type { OperationRules } from "../operation-rules.ts";
 import { scanCurrent } from "../read/current-rows.ts";
 import { valuesInto } from "../read/load-events.ts";
 import { toPair, withValues } from "../read/range-steps.ts";
 import { type CurrentRecord, decodeCurrent } from "../rows/current-row.ts";
 import { type KeyRange, keyRange } from "../rows/row-layout.ts";
-import { exceedsDeletionLimit } from "./revision-deletions.ts";
-import type { RevisionWriter } from "./revision-writer.ts";
 
 /** Rows read by one scan. */
 const PAGE_ROWS = 500;
 /** For the {@link WorkMeter}. With a million rows in memory, a deletion costs about four times as much as a put. */
 const UNITS_PER_KEY = 4;
 
-/** Applies a deletion outside a transaction. It fails if it would delete more keys than one revision may. */
-export function* applyDeleteRange(
-  operation: DeleteRangeOperation,
-  writer: RevisionWriter,
-): Steps<DeleteRangeResult | FailedResult> {
-  if (!(yield* exceedsDeletionLimit([operation], writer)))
+export const DELETE_RANGE: OperationRules<"delete-range"> = {
+  keys({ key, rangeEnd }, keys) {
+    if (rangeEnd.length === 0) keys.add(toByteString(key));
+  },
+  access(operation, access) {
+    access.writes.push(keyRange(operation));
+    if (operation.prevKv) access.reads.push(keyRange(operation));
+  },
+  needsNoUser: () => false,
+  refusedBy: () => ["corrupt"],
+  *apply(operation, { writer }) {
+    if (yield* exceedsDeletionLimit([operation], writer)) {
+      return writer.failed({ reason: "too-many-deletions" });
+    }
     return yield* deleteRange(operation, writer);
-  const failure = { reason: "too-many-deletions" } as const;
-  return { kind: "failed", revision: writer.revision, failure };
-}
+  },
+};
 
 /** Deletes a range page by page, in one revision. The caller has checked the number of keys. */
 export function* deleteRange(
@@ -49,10 +56,13 @@ function* deleteKey(
   writer: RevisionWriter,
   into: KeyValue[] | undefined,
 ): Steps<number> {
-  const record = writer.records.get(key);
-  if (record === undefined) return 0;
-  if (into !== undefined) yield* addPrevKvs([{ ...record, key }], writer, into);
-  writer.remove(key, record);
+  if (writer.find(key) === undefined) return 0;
+  const prevKv = into && !writer.budget.isExceeded ? yield* writer.read(key) : undefined;
+  if (prevKv !== undefined) {
+    writer.budget.spendPair(key.length, prevKv.value.length);
+    into?.push(prevKv);
+  }
+  writer.remove(key);
   return 1;
 }
 
@@ -71,7 +81,7 @@ function* deletePages(
       yield* addPrevKvs(found, writer, into);
     }
     for (const { key, value } of rows) {
-      writer.remove(key, decodeCurrent(value));
+      writer.removeScanned(key, decodeCurrent(value));
       if (writer.work.spend(UNITS_PER_KEY)) yield* pause();
     }
     deleted += rows.length;

@@ -1,4 +1,4 @@
-import { assert, pause, type Revision, type Steps } from "@holdfast/base";
+import { assert, pause, type Steps } from "@holdfast/base";
 import type {
   ApplyFailure,
   DeleteRangeOperation,
@@ -6,16 +6,58 @@ import type {
   PutOperation,
   RangeOperation,
   ReadRefusal,
+  TxnBranchOperation,
   TxnOperation,
   TxnResult,
 } from "@holdfast/protocol/commands";
-import { compareSteps } from "../read/compare-steps.ts";
+import { exceedsDeletionLimit } from "../apply/revision-deletions.ts";
+import type { RevisionWriter } from "../apply/revision-writer.ts";
+import { type Needs, none, type OperationRules } from "../operation-rules.ts";
+import { addCompareKeys } from "../read/compare-steps.ts";
 import { readRange } from "../read/range-steps.ts";
 import { type Revisions, txnRevisionRefusal } from "../read/state-point.ts";
-import { deleteRange } from "./apply-delete-range.ts";
-import { additionFailure, copyFailure, putFailure, writePut } from "./apply-put.ts";
-import { exceedsDeletionLimit } from "./revision-deletions.ts";
-import type { RevisionWriter } from "./revision-writer.ts";
+import { keyRange } from "../rows/row-layout.ts";
+import { DELETE_RANGE, deleteRange } from "./delete-range.ts";
+import { additionFailure, copyFailure, PUT, putFailure, writePut } from "./put.ts";
+
+/** Both branches count at every depth, as in etcd, because only `apply` chooses one. */
+export const TXN: OperationRules<"txn"> = {
+  keys({ compares, success, failure }, keys) {
+    addCompareKeys(compares, keys);
+    for (const inner of success) needsOf(inner).keys(inner, keys);
+    for (const inner of failure) needsOf(inner).keys(inner, keys);
+  },
+  access({ compares, success, failure }, access) {
+    for (const compare of compares) access.reads.push(keyRange(compare));
+    for (const inner of success) needsOf(inner).access(inner, access);
+    for (const inner of failure) needsOf(inner).access(inner, access);
+  },
+  needsNoUser: () => false,
+  refusedBy: ({ success, failure }) =>
+    success.some(needsSpace) || failure.some(needsSpace) ? ["corrupt", "nospace"] : ["corrupt"],
+  apply: (txn, { writer }) => applyTxn(txn, writer),
+};
+
+const RANGE: Needs<RangeOperation> = {
+  keys: none,
+  access: ({ query }, access) => access.reads.push(keyRange(query)),
+  refusedBy: () => [],
+};
+
+const BRANCH_NEEDS: { readonly [One in TxnBranchOperation as One["kind"]]: Needs<One> } = {
+  put: PUT,
+  "delete-range": DELETE_RANGE,
+  range: RANGE,
+  txn: TXN,
+};
+
+function needsOf({ kind }: TxnBranchOperation): Needs<TxnBranchOperation> {
+  return BRANCH_NEEDS[kind];
+}
+
+function needsSpace(operation: TxnBranchOperation): boolean {
+  return needsOf(operation).refusedBy(operation).includes("nospace");
+}
 
 /** A transaction after its comparisons were evaluated, with the operations of the chosen branch. */
 interface DecidedTxn {
@@ -37,38 +79,31 @@ type BranchResult = TxnResult["responses"][number];
  * branches on that state: all puts, all ranges, the size of copied values, all additions, and the
  * number of deletions. Only then does it write.
  */
-export function* applyTxn(
-  txn: TxnOperation,
-  writer: RevisionWriter,
-  compactRevision: Revision,
-): Steps<TxnResult | FailedResult> {
+function* applyTxn(txn: TxnOperation, writer: RevisionWriter): Steps<TxnResult | FailedResult> {
   const decided = yield* decideBranches(txn, writer);
   const operations = operationsOf(decided);
-  const point = { revision: writer.revision, compactRevision };
   const copies = operations.filter(
     (one): one is PutOperation => one.kind === "put" && one.ignoreValue,
   );
   const failure =
     failureOf(operations, (operation) => putFailureOf(operation, writer)) ??
-    failureOf(operations, (operation) => rangeFailureOf(operation, point)) ??
+    failureOf(operations, (operation) => rangeFailureOf(operation, writer)) ??
     (copies.length > 0 ? yield* copyFailure(copies, writer) : undefined);
-  if (failure !== undefined) return { kind: "failed", revision: writer.revision, failure };
+  if (failure !== undefined) return writer.failed(failure);
   for (const operation of operations) {
     if (operation.kind !== "put" || operation.amount === undefined) continue;
     const refused = yield* additionFailure(operation, writer);
-    if (refused !== undefined)
-      return { kind: "failed", revision: writer.revision, failure: refused };
+    if (refused !== undefined) return writer.failed(refused);
   }
   const deletions = operations.filter((operation) => operation.kind === "delete-range");
   if (yield* exceedsDeletionLimit(deletions, writer)) {
-    const tooMany = { reason: "too-many-deletions" } as const;
-    return { kind: "failed", revision: writer.revision, failure: tooMany };
+    return writer.failed({ reason: "too-many-deletions" });
   }
-  return yield* execute(decided, writer, compactRevision);
+  return yield* execute(decided, writer);
 }
 
 function* decideBranches(txn: TxnOperation, writer: RevisionWriter): Steps<DecidedTxn> {
-  const succeeded = yield* compareSteps(txn.compares, writer.records, writer);
+  const succeeded = yield* writer.compare(txn.compares);
   const operations: DecidedTxn["operations"][number][] = [];
   for (const operation of succeeded ? txn.success : txn.failure) {
     operations.push(
@@ -124,14 +159,10 @@ function asFailure(refusal: ReadRefusal): ApplyFailure {
     : { reason: "future-revision" };
 }
 
-function* execute(
-  decided: DecidedTxn,
-  writer: RevisionWriter,
-  compactRevision: Revision,
-): Steps<TxnResult> {
+function* execute(decided: DecidedTxn, writer: RevisionWriter): Steps<TxnResult> {
   const responses: BranchResult[] = [];
   for (const operation of decided.operations) {
-    responses.push(yield* executeOperation(operation, writer, compactRevision));
+    responses.push(yield* executeOperation(operation, writer));
     if (writer.work.spend()) yield* pause();
   }
   const { succeeded } = decided;
@@ -141,7 +172,6 @@ function* execute(
 function* executeOperation(
   operation: DecidedTxn["operations"][number],
   writer: RevisionWriter,
-  compactRevision: Revision,
 ): Steps<BranchResult> {
   switch (operation.kind) {
     case "put":
@@ -149,11 +179,11 @@ function* executeOperation(
     case "delete-range":
       return yield* deleteRange(operation, writer);
     case "range": {
-      const range = yield* readRange(operation.query, { compactRevision }, writer);
+      const range = yield* readRange(operation.query, writer, writer);
       assert(!("kind" in range), "ranges in a transaction are checked before they are read");
       return { kind: "range", range };
     }
     case "decided":
-      return yield* execute(operation, writer, compactRevision);
+      return yield* execute(operation, writer);
   }
 }

@@ -1,0 +1,142 @@
+import type { Revision } from "@holdfast/base";
+import { wholeBigint, wholeNumber } from "../codec/message-codec.ts";
+import {
+  bigintAt,
+  bytesAt,
+  countAt,
+  fieldsOf,
+  flagsAt,
+  integerAt,
+  optional,
+} from "../codec/message-fields.ts";
+import { keyValueFields, pairBytes, readKeyValue } from "../codec/pair-codec.ts";
+import type { OperationFormat } from "../operation-format.ts";
+import type { KeyValue } from "../query.ts";
+import type { RequestRefusalReason } from "../refusal.ts";
+import { LEASE_TTL_SECONDS_MAX } from "../validate/operation-limits.ts";
+
+export interface PutOperation {
+  readonly kind: "put";
+  readonly key: Uint8Array;
+  readonly value: Uint8Array;
+  /** 0n: no lease. */
+  readonly lease: bigint;
+  readonly prevKv: boolean;
+  readonly ignoreValue: boolean;
+  readonly ignoreLease: boolean;
+  /** Attaches the key to a shared lease that lives at least this long. Excludes `lease` and `ignoreLease`. */
+  readonly ttlSeconds?: number;
+  /**
+   * Makes the put an addition: it writes the sum of the key's value and this number, in place of `value`. A key that
+   * exists keeps its lease.
+   */
+  readonly amount?: number;
+}
+
+export interface PutResult {
+  readonly kind: "put";
+  readonly revision: Revision;
+  readonly prevKv: KeyValue | undefined;
+  /** The value that an addition has written. */
+  readonly sum?: number;
+}
+
+const PUT_PREV_KV = 1;
+const PUT_IGNORE_VALUE = 2;
+const PUT_IGNORE_LEASE = 4;
+const PUT_FLAGS: number = PUT_PREV_KV | PUT_IGNORE_VALUE | PUT_IGNORE_LEASE;
+/** The tag of the result of an addition. */
+const SUM = 16;
+
+export const PUT: OperationFormat<PutOperation, PutResult> = {
+  level: 1,
+  tag: 0,
+  encode(tag, put) {
+    const flags =
+      (put.prevKv ? PUT_PREV_KV : 0) |
+      (put.ignoreValue ? PUT_IGNORE_VALUE : 0) |
+      (put.ignoreLease ? PUT_IGNORE_LEASE : 0);
+    const { ttlSeconds, amount } = put;
+    if (ttlSeconds !== undefined || amount !== undefined) {
+      const fields = [
+        tag,
+        put.key,
+        put.value,
+        flags,
+        wholeBigint(put.lease),
+        wholeNumber(ttlSeconds ?? 0),
+      ];
+      return amount === undefined ? fields : [...fields, wholeNumber(amount)];
+    }
+    if (put.lease !== 0n) return [tag, put.key, put.value, flags, wholeBigint(put.lease)];
+    return flags === 0 ? [tag, put.key, put.value] : [tag, put.key, put.value, flags];
+  },
+  decode(fields) {
+    fieldsOf(fields, "put", 3, 7);
+    const flags = fields.length > 3 ? flagsAt(fields, 3, "flags", PUT_FLAGS) : 0;
+    const put: PutOperation = {
+      kind: "put",
+      key: bytesAt(fields, 1, "key"),
+      value: bytesAt(fields, 2, "value"),
+      lease: optional(bigintAt, fields, 4, "lease", 0n),
+      prevKv: (flags & PUT_PREV_KV) !== 0,
+      ignoreValue: (flags & PUT_IGNORE_VALUE) !== 0,
+      ignoreLease: (flags & PUT_IGNORE_LEASE) !== 0,
+    };
+    if (fields.length <= 5) return put;
+    const ttlSeconds = countAt(fields, 5, "time to live");
+    const timed = ttlSeconds === 0 ? put : { ...put, ttlSeconds };
+    return fields.length === 6 ? timed : { ...timed, amount: integerAt(fields, 6, "amount") };
+  },
+  validate(put) {
+    if (put.key.length === 0) return "key-not-provided";
+    if (put.ignoreValue && put.value.length > 0) return "value-provided";
+    if (put.ignoreLease && put.lease !== 0n) return "lease-provided";
+    return additionRefusal(put) ?? ttlRefusal(put);
+  },
+  bytes: ({ key, value }) => key.length + value.length,
+  result: {
+    tag: 0,
+    otherTag: SUM,
+    encode(tag, { revision, prevKv, sum }) {
+      if (sum !== undefined) return [SUM, wholeNumber(revision), wholeNumber(sum)];
+      if (prevKv === undefined) return [tag, wholeNumber(revision)];
+      return [tag, wholeNumber(revision), keyValueFields(prevKv)];
+    },
+    decode(fields) {
+      const revision = countAt(fields, 1, "revision");
+      if (fields[0] === SUM) {
+        return { kind: "put", revision, prevKv: undefined, sum: integerAt(fields, 2, "sum") };
+      }
+      const prevKv = fields.length > 2 ? readKeyValue(fields[2]) : undefined;
+      return { kind: "put", revision, prevKv };
+    },
+    bytes: ({ prevKv }) => (prevKv === undefined ? 0 : pairBytes(prevKv)),
+  },
+  namespace: {
+    addPrefix: (put, prefix) => ({ ...put, key: prefix.key(put.key) }),
+    removePrefix: (put, prefix) => ({ ...put, prevKv: put.prevKv && prefix.pair(put.prevKv) }),
+  },
+};
+
+/** Whether a put has no lease and no options, as most puts. */
+export function isPlainPut(put: PutOperation): boolean {
+  const hasFlags = put.prevKv || put.ignoreValue || put.ignoreLease;
+  return put.lease === 0n && !hasFlags && put.ttlSeconds === undefined && put.amount === undefined;
+}
+
+function additionRefusal(put: PutOperation): RequestRefusalReason | undefined {
+  if (put.amount === undefined) return undefined;
+  const hasMore = put.value.length > 0 || put.prevKv || put.ignoreValue || put.ignoreLease;
+  return hasMore ? "addition" : undefined;
+}
+
+function ttlRefusal({
+  ttlSeconds,
+  lease,
+  ignoreLease,
+}: PutOperation): RequestRefusalReason | undefined {
+  if (ttlSeconds === undefined) return undefined;
+  if (lease !== 0n || ignoreLease) return "lease-provided";
+  return ttlSeconds > LEASE_TTL_SECONDS_MAX ? "lease-ttl" : undefined;
+}

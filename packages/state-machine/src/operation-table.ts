@@ -1,0 +1,74 @@
+import type { AlarmKind, ApplyFailure, Operation } from "@holdfast/protocol/commands";
+import type { Access, Read } from "./auth/access.ts";
+import type { OperationRules } from "./operation-rules.ts";
+import { ALARM } from "./operations/alarm.ts";
+import { AUTH } from "./operations/auth.ts";
+import { COMPACT } from "./operations/compact.ts";
+import { DELETE_RANGE } from "./operations/delete-range.ts";
+import { LEASE_CHECKPOINT } from "./operations/lease-checkpoint.ts";
+import { LEASE_GRANT } from "./operations/lease-grant.ts";
+import { LEASE_RENEW } from "./operations/lease-renew.ts";
+import { LEASE_REVOKE } from "./operations/lease-revoke.ts";
+import { PUT } from "./operations/put.ts";
+import { RAISE_REVISION } from "./operations/raise-revision.ts";
+import { SESSION_EXPIRE } from "./operations/session-expire.ts";
+import { SESSION_OPEN } from "./operations/session-open.ts";
+import { TXN } from "./operations/txn.ts";
+import { keyRange } from "./rows/row-layout.ts";
+
+const RULES: { readonly [Kind in Operation["kind"]]: OperationRules<Kind> } = {
+  put: PUT,
+  "delete-range": DELETE_RANGE,
+  txn: TXN,
+  compact: COMPACT,
+  "raise-revision": RAISE_REVISION,
+  "session-open": SESSION_OPEN,
+  "session-expire": SESSION_EXPIRE,
+  "lease-grant": LEASE_GRANT,
+  "lease-revoke": LEASE_REVOKE,
+  "lease-renew": LEASE_RENEW,
+  "lease-checkpoint": LEASE_CHECKPOINT,
+  alarm: ALARM,
+  auth: AUTH,
+};
+
+export function rulesOf({ kind }: Operation): OperationRules<Operation["kind"]> {
+  return RULES[kind] as OperationRules<Operation["kind"]>;
+}
+
+/** Whether the operation needs no user, because nodes also propose it themselves. */
+export function needsNoUser(
+  request: Operation | Extract<Read, { readonly kind: string }>,
+): boolean {
+  if (request.kind === "keys" || request.kind === "lease-keys") return false;
+  return rulesOf(request).needsNoUser(request);
+}
+
+/** Returns what a request reads and writes. */
+export function accessOf(request: Operation | Read): Access {
+  const access: Access = {
+    isRootOnly: false,
+    reads: [],
+    writes: [],
+    readLeases: [],
+    writtenLeases: [],
+  };
+  if (!("kind" in request)) {
+    const queries = "key" in request ? [request] : request;
+    for (const query of queries) access.reads.push(keyRange(query));
+  } else if (request.kind === "keys") {
+    for (const key of request.keys) access.reads.push({ from: key, to: `${key}\0` });
+  } else if (request.kind === "lease-keys") access.readLeases.push(...request.ids);
+  else rulesOf(request).access(request, access);
+  return access;
+}
+
+/** Why these alarms refuse an operation; `undefined` if they do not. */
+export function alarmFailure(
+  alarms: ReadonlySet<AlarmKind>,
+  operation: Operation,
+): ApplyFailure | undefined {
+  const refusing = rulesOf(operation).refusedBy(operation);
+  if (alarms.has("corrupt") && refusing.includes("corrupt")) return { reason: "corrupt" };
+  return alarms.has("nospace") && refusing.includes("nospace") ? { reason: "no-space" } : undefined;
+}
