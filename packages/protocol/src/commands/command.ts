@@ -17,7 +17,7 @@ import {
   type LeaseRevokeOperation,
   type LeaseRevokeResult,
 } from "./operations/lease-revoke.ts";
-import type { PutOperation, PutResult } from "./operations/put.ts";
+import { PUT, type PutOperation, type PutResult } from "./operations/put.ts";
 import { RAISE_REVISION, type RaiseRevisionOperation } from "./operations/raise-revision.ts";
 import type { RangeOperation, RangeOperationResult } from "./operations/range.ts";
 import { SESSION_EXPIRE, type SessionExpireOperation } from "./operations/session-expire.ts";
@@ -73,7 +73,7 @@ type AnyOperation = Operation | RangeOperation;
 export type AnyResult = OperationResult | RangeOperationResult;
 
 /** The table of all operations. */
-const FORMATS: Formats<AnyOperation, AnyResult> = {
+export const FORMATS: Formats<AnyOperation, AnyResult> = {
   ...BRANCH_FORMATS,
   compact: COMPACT,
   "raise-revision": RAISE_REVISION,
@@ -119,7 +119,8 @@ export interface CommandBatch {
 }
 
 export function formatOf(kind: AnyOperation["kind"]): OperationFormat<AnyOperation, AnyResult> {
-  return FORMATS[kind];
+  // V8 cannot inline through the table, which would slow a plain put by 4 per cent.
+  return kind === "put" ? PUT : FORMATS[kind];
 }
 
 /** The size of an operation for the limits: its keys and values, and an overhead for each part. */
