@@ -4,12 +4,20 @@ import {
   encodeBatch,
   MalformedCommandError,
   NESTING_MAX,
-  type Operation,
   type TxnOperation,
 } from "@holdfast/protocol/commands";
-import { del, operations, plain, put, sessionId, txn } from "@holdfast/protocol/samples";
+import {
+  BATCHES,
+  operations,
+  plain,
+  put,
+  RESULTS,
+  sessionId,
+  txn,
+} from "@holdfast/protocol/samples";
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { FORMATS } from "../command.ts";
 
 const batches: fc.Arbitrary<CommandBatch> = fc.record({
   session: fc.uint8Array({ minLength: 16, maxLength: 16 }),
@@ -27,30 +35,13 @@ test("decodes what it encoded", () => {
   );
 });
 
-/** The compiler requires a sample of each new operation. */
-const SAMPLES: { readonly [Kind in Operation["kind"]]: Operation & { readonly kind: Kind } } = {
-  put: put("k", "v"),
-  "delete-range": del("a", "b"),
-  txn: txn([], [put("k", "v")], [del("k")]),
-  compact: { kind: "compact", revision: 3 },
-  "raise-revision": { kind: "raise-revision", revision: 9 },
-  "session-open": { kind: "session-open", appliedIndex: 5 },
-  "session-expire": { kind: "session-expire", sessions: [{ session: sessionId(9), idleSince: 7 }] },
-  "lease-grant": { kind: "lease-grant", id: 7n, ttlSeconds: 60 },
-  "lease-revoke": { kind: "lease-revoke", id: 7n, expiry: { renewedIndex: 5, term: 2 } },
-  "lease-renew": { kind: "lease-renew", ids: [7n] },
-  "lease-checkpoint": {
-    kind: "lease-checkpoint",
-    leases: [{ id: 7n, renewedIndex: 5, remainingSeconds: 30 }],
-  },
-  alarm: { kind: "alarm", action: "activate", alarm: { member: 1n, kind: "nospace" } },
-  auth: { kind: "auth", change: { action: "role-add", role: "r" } },
-};
+test("each operation and its result have a sample with pinned bytes", () => {
+  const kinds = new Set(Object.keys(FORMATS).filter((kind) => kind !== "range"));
+  const pinned = Object.values(BATCHES).flatMap((batch) => batch.operations);
+  const results = Object.values(RESULTS).flat();
 
-test.each(Object.values(SAMPLES))("decodes an operation of the kind $kind", (operation) => {
-  const batch = { ...emptyBatch(), operations: [operation] };
-
-  expect(plain(decodeBatch(encodeBatch(batch)))).toEqual(plain(batch));
+  expect(new Set(pinned.map(({ kind }) => kind))).toEqual(kinds);
+  expect(new Set(results.map(({ kind }) => kind))).toEqual(kinds.add("failed").add("answer-gone"));
 });
 
 test("keeps all 64 bits of leases and operands", () => {
