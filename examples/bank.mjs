@@ -1,4 +1,5 @@
-// Concurrent transfers neither lose money nor overdraw an account. The accounts stay in .data/bank for the next run.
+// Concurrent transfers neither lose money nor overdraw an account. The accounts stay in .data/bank
+// for the next run.
 import { open } from "holdfast";
 
 const store = await open({ data: ".data/bank" });

@@ -1,5 +1,6 @@
-// Builds the web console and writes its files, compressed, into a module that the server imports. So every way to bundle or install
-// the server includes them. Does nothing if no source file of the console has changed.
+// Builds the web console and writes its files, compressed, into a module that the server imports.
+// So every way to bundle or install the server includes them. Does nothing if no source file of the
+// console has changed.
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { isAbsolute, join, relative } from "node:path";

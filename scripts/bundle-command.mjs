@@ -1,4 +1,5 @@
-// Bundles the command from dist/: a node starts faster if it loads a dozen files instead of a thousand (decision 12).
+// Bundles the command from dist/: a node starts faster if it loads a dozen files instead of a
+// thousand (decision 12).
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -13,7 +14,10 @@ const at = (path) => fileURLToPath(new URL(`../packages/holdfast/${path}`, impor
 const DIRECTORY = at("bundle");
 const FILES = join(DIRECTORY, "files");
 
-/** What bundled packages read from their own directories. Copies of it make the bundle independent of the installed packages. */
+/**
+ * What bundled packages read from their own directories. Copies of it make the bundle independent
+ * of the installed packages.
+ */
 const FILES_OF_PACKAGES = {
   "classic-level": ["package.json", "prebuilds"],
 };
@@ -49,7 +53,8 @@ function withDirectory(code, expression) {
 }
 
 /**
- * Escapes all other characters than ASCII. Node reads such a file several times faster, and V8 stores its text in half the memory.
+ * Escapes all other characters than ASCII. Node reads such a file several times faster, and V8
+ * stores its text in half the memory.
  */
 function escapeNonAscii(code, path) {
   const escaped = /\\[^\0-\x7f]/.exec(code);
@@ -62,7 +67,10 @@ function escapeNonAscii(code, path) {
 const FAILOVER_PACKAGES =
   /\/packages\/(keyspaces|node|raft|replica|service|state-machine|storage|transport)\/dist\//;
 
-/** Whether more than a third of a file's modules belong to these packages. The other files consist mostly of libraries. */
+/**
+ * Whether more than a third of a file's modules belong to these packages. The other files consist
+ * mostly of libraries.
+ */
 function runsInFailover(moduleIds) {
   return 3 * moduleIds.filter((id) => FAILOVER_PACKAGES.test(id)).length > moduleIds.length;
 }

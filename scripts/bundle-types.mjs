@@ -3,12 +3,14 @@ import { dts } from "rolldown-plugin-dts";
 import { root } from "./source-files.mjs";
 
 /**
- * TypeScript refuses to mix two declarations of a class that has private or protected members, and both packages declare
- * the classes of the SDK.
+ * TypeScript refuses to mix two declarations of a class that has private or protected members, and
+ * both packages declare the classes of the SDK.
  */
 const HIDDEN_MEMBER = /^\s*(#private|protected .*);\n/gm;
 
-/** Bundles declarations of the build. Returns the `fileName` and the `code` of each resulting file. */
+/**
+ * Bundles declarations of the build. Returns the `fileName` and the `code` of each resulting file.
+ */
 export async function bundleTypes(input) {
   const build = await rolldown({
     cwd: root,

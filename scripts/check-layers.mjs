@@ -1,5 +1,6 @@
-// Checks that packages import only lower packages, and that package.json and tsconfig.json list exactly the imported ones.
-// Also checks that each package has a short README, and a source file for each entry point.
+// Checks that packages import only lower packages, and that package.json and tsconfig.json list
+// exactly the imported ones. Also checks that each package has a short README, and a source file
+// for each entry point.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root, sourceFiles } from "./source-files.mjs";
@@ -101,7 +102,8 @@ const MAY_IMPORT = {
   holdfast: ["client", "embedded", "testkit"],
 };
 
-// Only tests and the simulator may import these: disks that lose data, fuzzing, and sample commands.
+// Only tests and the simulator may import these: disks that lose data, fuzzing, and sample
+// commands.
 const FOR_TESTS = ["@holdfast/storage/faults", "@holdfast/base/fuzz", "@holdfast/protocol/samples"];
 
 // These packages run without Node's modules. Of `protocol`, only the commands do so too.
@@ -162,7 +164,10 @@ if (problems.length > 0) {
 }
 console.log(`check-layers: ${rows.length} packages import only lower ones`);
 
-/** The packages of this repository that a file imports: the whole text of the import, and the name of the package. */
+/**
+ * The packages of this repository that a file imports: the whole text of the import, and the name
+ * of the package.
+ */
 function importsOf(path) {
   // Comments may contain examples of imports.
   const code = readFileSync(join(root, path), "utf8").replace(
@@ -173,7 +178,10 @@ function importsOf(path) {
   return Array.from(imports, ([, target, name]) => [target, name]);
 }
 
-/** An incremental build does not notice a deleted entry point, because its old output stays in dist/. */
+/**
+ * An incremental build does not notice a deleted entry point, because its old output stays in
+ * dist/.
+ */
 function missingEntryPoints(directory, exports = {}) {
   return Object.values(exports)
     .flatMap((conditions) => conditions["@holdfast/source"] ?? [])

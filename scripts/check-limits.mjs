@@ -1,4 +1,5 @@
-// Checks docs/reference/limits.md against the source: the named file must define each limit with the documented default.
+// Checks docs/reference/limits.md against the source: the named file must define each limit with
+// the documented default.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "./source-files.mjs";

@@ -1,4 +1,5 @@
-// Checks that references in comments and documents resolve: to pages, headings, decisions, rules of docs/design/raft.md and invariants.
+// Checks that references in comments and documents resolve: to pages, headings, decisions, rules of
+// docs/design/raft.md and invariants.
 import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -94,7 +95,10 @@ function resolves(target) {
   );
 }
 
-/** Returns a problem if a row of the table of failures does not link to a test, as `[test](FILE "PART OF ITS TITLE")`. */
+/**
+ * Returns a problem if a row of the table of failures does not link to a test, as
+ * `[test](FILE "PART OF ITS TITLE")`.
+ */
 function missingTest(path, line) {
   if (!line.startsWith("| ") || /^\| (failure|---) \|/.test(line)) return [];
   const [, target, title] = /\]\((\S+\.test\.ts) "([^"]+)"\) \|$/.exec(line) ?? [];
@@ -104,7 +108,9 @@ function missingTest(path, line) {
   return [`${target} has no test "${title}"`];
 }
 
-/** Returns the missing pages that a comment or a message names, relative to the repository's root. */
+/**
+ * Returns the missing pages that a comment or a message names, relative to the repository's root.
+ */
 function brokenPaths(line) {
   if (!/(\/\/|\*|#|docs\/)/.test(line)) return [];
   return [...line.matchAll(/(?<![\w/.-])(\w[\w./-]*\.md(?:#[\w-]+)?)\b/g)]

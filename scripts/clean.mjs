@@ -1,4 +1,5 @@
-// Removes what the build made: every dist/, generated code, the bundle and caches. Installed packages and nodes' data stay.
+// Removes what the build made: every dist/, generated code, the bundle and caches. Installed
+// packages and nodes' data stay.
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";

@@ -1,9 +1,10 @@
-// A vitest reporter: names the skipped and the failed tests with their reasons, and ends the run with one plain line: `N passed, N failed`, and `, N skipped` if tests were skipped.
+// A vitest reporter: names the skipped and the failed tests with their reasons, and ends the run
+// with one plain line: `N passed, N failed`, and `, N skipped` if tests were skipped.
 import { writeSync } from "node:fs";
 
 /**
- * The closing line is written as the process exits, so that no output of vitest can follow it. A file that could not be loaded
- * and an error outside every test count as failed.
+ * The closing line is written as the process exits, so that no output of vitest can follow it. A
+ * file that could not be loaded and an error outside every test count as failed.
  */
 export default class ClosingLineReporter {
   #closingLine;

@@ -1,4 +1,5 @@
-// Finds the commit of a build, even without a repository: in a source archive, or in a container's build.
+// Finds the commit of a build, even without a repository: in a source archive, or in a container's
+// build.
 import { execFileSync } from "node:child_process";
 import { readFileSync, realpathSync } from "node:fs";
 
@@ -7,8 +8,8 @@ const DIGITS = 12;
 const ARCHIVED = new URL("archived-commit.txt", import.meta.url);
 
 /**
- * Returns the first of these that is known: the variable HOLDFAST_COMMIT, the commit checked out in `root`, the commit of
- * the source archive. Otherwise "unknown".
+ * Returns the first of these that is known: the variable HOLDFAST_COMMIT, the commit checked out in
+ * `root`, the commit of the source archive. Otherwise "unknown".
  */
 export function findCommit(root, env = process.env) {
   return env.HOLDFAST_COMMIT || checkedOut(root) || archived() || "unknown";

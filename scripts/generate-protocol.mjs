@@ -1,4 +1,5 @@
-// Generates the TypeScript types and the code of the messages in proto/, in packages/protocol/src/generated.
+// Generates the TypeScript types and the code of the messages in proto/, in
+// packages/protocol/src/generated.
 import { execFileSync } from "node:child_process";
 import { readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -33,7 +34,8 @@ execFileSync(
   { cwd: root, stdio: ["ignore", "ignore", "inherit"] },
 );
 
-// At each start, `@grpc/proto-loader` would take some 100 ms of CPU time to parse the files and compile functions.
+// At each start, `@grpc/proto-loader` would take some 100 ms of CPU time to parse the files and
+// compile functions.
 const messages = new protobuf.Root();
 messages.resolvePath = (_, path) => join(root, "proto", path);
 messages.loadSync(protos, { keepCase: true }).resolveAll();
@@ -74,7 +76,10 @@ function hasEnum(type, above = []) {
   return inside.some((one) => hasEnum(one, [...above, type]));
 }
 
-/** The functions that protobufjs would compile when a message is first used. They refer to other types as `types[index]`. */
+/**
+ * The functions that protobufjs would compile when a message is first used. They refer to other
+ * types as `types[index]`.
+ */
 function typeCode(type) {
   if (type instanceof protobuf.Enum) {
     const values = JSON.stringify({ ...type.values, ...type.valuesById });
@@ -97,7 +102,10 @@ function typeCode(type) {
   return `const ${nameOf(type)} = {\n${members.join("")}};`;
 }
 
-/** The definition that `@grpc/proto-loader` makes of the files, without the parts that nothing reads. */
+/**
+ * The definition that `@grpc/proto-loader` makes of the files, without the parts that nothing
+ * reads.
+ */
 function definitionCode(name, files) {
   const entries = Object.entries(
     loadSync(files, { keepCase: true, includeDirs: [join(root, "proto")] }),
@@ -117,10 +125,11 @@ export const ${name}: PackageDefinition = {\n${members.join("")}};`;
 }
 
 /**
- * Returns the encoded descriptors of the files, each after its imports. Reflection and the JSON gateway use them.
+ * Returns the encoded descriptors of the files, each after its imports. Reflection and the JSON
+ * gateway use them.
  *
- * Strict readers such as grpcurl refuse the descriptors of `@grpc/proto-loader`: they list no imports, and their map
- * entries have invalid names.
+ * Strict readers such as grpcurl refuse the descriptors of `@grpc/proto-loader`: they list no
+ * imports, and their map entries have invalid names.
  */
 function compile(files) {
   const flags = ["--as-file-descriptor-set", "--exclude-source-info", "--output=-"];

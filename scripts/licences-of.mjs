@@ -1,9 +1,13 @@
-// Collects the licences of the packages in a bundle, because their texts must accompany copies of the code.
+// Collects the licences of the packages in a bundle, because their texts must accompany copies of
+// the code.
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { root } from "./source-files.mjs";
 
-/** The build of the console lists its packages here, because the command contains the console as compressed files. */
+/**
+ * The build of the console lists its packages here, because the command contains the console as
+ * compressed files.
+ */
 export const CONSOLE_PACKAGES = join(root, "packages/console/src/generated/packages.json");
 
 const PACKAGE = /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/;
@@ -11,14 +15,20 @@ const PACKAGE = /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/;
 const LICENCE_FILE = /^(?!.*node_modules\/).*(?<![^/])(licen[cs]e|copying|notice)[^/]*$/i;
 const COPYRIGHT_HEADER = /^\/\/ Copyright.*(?:\n\/\/.*)*/gm;
 
-/** Returns the directories of the installed packages from which `output` of rolldown or Vite contains modules. */
+/**
+ * Returns the directories of the installed packages from which `output` of rolldown or Vite
+ * contains modules.
+ */
 export function packagesOf(output) {
   const modules = output.flatMap(({ modules = {} }) => Object.keys(modules));
   const directories = new Set(modules.flatMap((id) => PACKAGE.exec(id) ?? []));
   return [...directories].map((directory) => relative(root, directory));
 }
 
-/** Returns the names, versions and licences of the packages in these directories, which are relative to the root. */
+/**
+ * Returns the names, versions and licences of the packages in these directories, which are relative
+ * to the root.
+ */
 export function licencesOf(directories) {
   return [...new Set(directories)]
     .map((directory) => licenceOf(join(root, directory)))
@@ -36,7 +46,8 @@ function licenceOf(directory) {
       .map(read);
   const texts = readAll(LICENCE_FILE);
   if (texts.length === 0) {
-    // Without a file for its licence, a package has only its manifest and the headers of its sources.
+    // Without a file for its licence, a package has only its manifest and the headers of its
+    // sources.
     const headers = readAll(/\.js$/).flatMap((code) => code.match(COPYRIGHT_HEADER) ?? []);
     const holder = author?.name ?? author ?? `the authors of ${name}`;
     texts.push(

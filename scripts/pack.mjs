@@ -1,5 +1,6 @@
 // pack.mjs [DIRECTORY]
-// Writes the packages for npm, `holdfast` and `@holdfast/client`, into a directory. The same commit gives the same bytes.
+// Writes the packages for npm, `holdfast` and `@holdfast/client`, into a directory. The same commit
+// gives the same bytes.
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -13,8 +14,9 @@ const read = (path) => JSON.parse(readFileSync(join(root, path), "utf8"));
 const { engines, license } = read("package.json");
 
 /**
- * Application code may pass objects of these packages to the SDK, register its own traces with them, or install a binary for its
- * platform beside them. The values are our packages that depend on them.
+ * Application code may pass objects of these packages to the SDK, register its own traces with
+ * them, or install a binary for its platform beside them. The values are our packages that depend
+ * on them.
  */
 const CLIENT_DEPENDENCIES = {
   "@grpc/grpc-js": "client",
@@ -34,7 +36,10 @@ const COMMAND_FILES = [
   "proto",
 ];
 
-/** Fills `directory` with the files of the package `holdfast`, at the same paths as in the repository: the command finds them there. */
+/**
+ * Fills `directory` with the files of the package `holdfast`, at the same paths as in the
+ * repository: the command finds them there.
+ */
 async function writeCommand(directory) {
   for (const path of COMMAND_FILES.filter((path) => !path.startsWith("!"))) {
     // Running an example leaves its data behind.
@@ -94,7 +99,10 @@ function entriesOf(source) {
     .map((path) => path.slice("./".length) || "index");
 }
 
-/** Writes the types of a package's entry points beside their code in `folder`. Returns the fields of the manifest that name both. */
+/**
+ * Writes the types of a package's entry points beside their code in `folder`. Returns the fields of
+ * the manifest that name both.
+ */
 async function writeTypes(source, directory, folder) {
   const names = entriesOf(source);
   const files = await bundleTypes(names.map((name) => `packages/${source}/dist/${name}.d.ts`));

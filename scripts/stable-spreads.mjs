@@ -1,10 +1,12 @@
 import { parseSync, Visitor } from "rolldown/utils";
 
 /**
- * Rewrites each `{ ...a, b }` of a script as `{ ...null, ...a, b }`, which has the same value (decision 44).
+ * Rewrites each `{ ...a, b }` of a script as `{ ...null, ...a, b }`, which has the same value
+ * (decision 44).
  *
- * Node 20 clones the first object of such a literal, and gives the clone a new hidden class each time that it adds a property.
- * That takes a microsecond, and every function that reads the object misses its inline caches.
+ * Node 20 clones the first object of such a literal, and gives the clone a new hidden class each
+ * time that it adds a property. That takes a microsecond, and every function that reads the object
+ * misses its inline caches.
  */
 export function withStableSpreads(code) {
   const starts = [];

@@ -1,6 +1,6 @@
 // write-reference.mjs [--check]
-// Writes the API reference from the built declarations and their docstrings. TypeDoc would need the compiler's JavaScript API,
-// which TypeScript 7 lacks.
+// Writes the API reference from the built declarations and their docstrings. TypeDoc would need the
+// compiler's JavaScript API, which TypeScript 7 lacks.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseSync } from "rolldown/utils";
@@ -48,7 +48,9 @@ function nameOf(node) {
   return (node.declarations?.[0] ?? node).id?.name;
 }
 
-/** Returns the paragraphs about a declaration: a table of its fields, and a section for each method. */
+/**
+ * Returns the paragraphs about a declaration: a table of its fields, and a section for each method.
+ */
 function describe(node, source) {
   const name = nameOf(node);
   const textOf = ({ start, end }) =>

@@ -59,7 +59,8 @@ const GROUPS = [
     sequence: { groupOrder: 4 },
   },
   {
-    // These tests count elections or have deadlines of a few seconds, so a third file could fail them.
+    // These tests count elections or have deadlines of a few seconds, so a third file could fail
+    // them.
     name: "faults",
     include: [
       "test/{failover,faults}/*.test.ts",
@@ -73,7 +74,8 @@ const GROUPS = [
     sequence: { groupOrder: 3 },
   },
   {
-    // Real time does not matter to these tests, so CI gives them only the CPU time that others leave.
+    // Real time does not matter to these tests, so CI gives them only the CPU time that others
+    // leave.
     name: "simulator",
     include: ["packages/sim/test/*.slow.test.ts", "packages/raft/test/mutants/*.test.ts"],
     maxWorkers: 3,

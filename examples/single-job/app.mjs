@@ -12,7 +12,8 @@ for (const signal of ["SIGINT", "SIGTERM"]) {
   process.once(signal, () => store.close().then(() => process.exit()));
 }
 
-// The member has stopped, for example for a rolling restart. The supervisor starts this program again.
+// The member has stopped, for example for a rolling restart. The supervisor starts this program
+// again.
 store.member.on("failure", (error) => {
   console.error(error.message);
   process.exit(1);

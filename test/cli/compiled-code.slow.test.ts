@@ -11,7 +11,10 @@ const BUNDLE = fileURLToPath(new URL("../../packages/holdfast/bundle", import.me
 const LOADER = new URL("../../packages/holdfast/bin/load-bundle.mjs", import.meta.url);
 const WITHIN = { within: 60_000 };
 
-/** Prints the bytes of bytecode after a statement, and whether the statement has left V8's flags unchanged. */
+/**
+ * Prints the bytes of bytecode after a statement, and whether the statement has left V8's flags
+ * unchanged.
+ */
 const measuring = (statement: string): string => `
   import("${LOADER}").then(({ loadBundle }) => {
     const flags = v8.cachedDataVersionTag();
@@ -20,7 +23,10 @@ const measuring = (statement: string): string => `
     console.log(JSON.stringify({ bytes, hasSameFlags: v8.cachedDataVersionTag() === flags }));
   })`;
 
-/** After the signal, allocates until V8 has run 16 full collections. Forced collections would not age the bytecode. */
+/**
+ * After the signal, allocates until V8 has run 16 full collections. Forced collections would not
+ * age the bytecode.
+ */
 const COLLECTING = `
   import { constants } from "node:perf_hooks";
   import { getHeapCodeStatistics } from "node:v8";

@@ -3,7 +3,9 @@ import { expect, test } from "vitest";
 import { requireTool } from "../support/require-tool.ts";
 import { holdfast } from "../support/run-command.ts";
 
-/** Commands that print the completions of some words. zsh has `compadd` only while a person types. */
+/**
+ * Commands that print the completions of some words. zsh has `compadd` only while a person types.
+ */
 const ASK = {
   bash: (words: string[]) =>
     `COMP_WORDS=("${words.join('" "')}"); COMP_CWORD=${words.length - 1}; _holdfast; echo "\${COMPREPLY[@]}"`,

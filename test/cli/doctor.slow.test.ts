@@ -4,7 +4,10 @@ import { expect, onTestFinished, test } from "vitest";
 import { holdfast } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
-/** Longer than the 30 s in which the command should find a fault, because other tests run at the same time. */
+/**
+ * Longer than the 30 s in which the command should find a fault, because other tests run at the
+ * same time.
+ */
 const WITHIN_MS = 90_000;
 const TEST_MS = 120_000;
 

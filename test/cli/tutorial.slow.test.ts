@@ -1,4 +1,5 @@
-// Follows the README, the tutorial and the start of a guide as a reader does. Only the ports and the directory differ.
+// Follows the README, the tutorial and the start of a guide as a reader does. Only the ports and
+// the directory differ.
 import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { mkdir, symlink, writeFile } from "node:fs/promises";

@@ -143,7 +143,8 @@ test("an election has one leader at a time, and observers see each of them", asy
   const second = election.campaign("two");
   const elected = new Promise((resolve) => second.once("elected", resolve));
 
-  // If the first candidate resigned before the second one has put its key, there would be no leader for a moment.
+  // If the first candidate resigned before the second one has put its key, there would be no leader
+  // for a moment.
   await expect.poll(() => client.getAll().prefix("election/post/").count()).toBe(2);
   expect(await election.leader()).toBe("one");
   await first.resign();

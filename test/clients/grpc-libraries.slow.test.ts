@@ -16,7 +16,10 @@ const VALUE_OF_ONE_MIB = Buffer.from([0x12, 0x80, 0x80, 0x40]);
 const FUTURE_REVISION = Buffer.from([0x20, 0xff, 0x7f]);
 const leaseId = (id: number): Buffer => Buffer.from([0x08, id]);
 const answeredLeaseId = (id: number): Buffer => Buffer.from([0x10, id]);
-/** A message needs a field, so that it is a word of the program's input. Servers ignore unknown fields. */
+/**
+ * A message needs a field, so that it is a word of the program's input. Servers ignore unknown
+ * fields.
+ */
 const UNKNOWN_FIELD = Buffer.from([0x78, 1]);
 
 /** Compiling the programs in Java and Rust takes a minute, so only `npm run test:soak` does it. */

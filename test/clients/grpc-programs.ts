@@ -9,9 +9,10 @@ import { requireTool, type SkippableTest } from "../support/require-tool.ts";
 type Command = readonly [string, ...string[]];
 
 /**
- * A program that makes gRPC calls with the library of another language, all on one connection. Its arguments are `host:port` and,
- * for TLS, the file of the CA. Each line of its input has the path of a method and the requests in hexadecimal. For each line it
- * prints the number of the status, and the responses in hexadecimal.
+ * A program that makes gRPC calls with the library of another language, all on one connection. Its
+ * arguments are `host:port` and, for TLS, the file of the CA. Each line of its input has the path
+ * of a method and the requests in hexadecimal. For each line it prints the number of the status,
+ * and the responses in hexadecimal.
  */
 export interface GrpcProgram {
   readonly library: string;

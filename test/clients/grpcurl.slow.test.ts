@@ -32,7 +32,9 @@ function grpcurl(flags: readonly string[], ...command: readonly string[]) {
   return promisify(execFile)("grpcurl", args);
 }
 
-/** Returns the output of a call when it ends or contains `expected`. A stream stays open until then. */
+/**
+ * Returns the output of a call when it ends or contains `expected`. A stream stays open until then.
+ */
 function call(method: string, request: object, expected: string): Promise<string> {
   const running = grpcurl(["-d", JSON.stringify(request)], method);
   let output = "";

@@ -22,7 +22,8 @@ afterAll(() => store.close());
 
 const countKeys = async () => (await store.range({ prefix: "" })).count;
 
-// Some of its tests expect to read a key within its time to live of 200 ms, which a busy machine can miss.
+// Some of its tests expect to read a key within its time to live of 200 ms, which a busy machine
+// can miss.
 describe("Keyv's test suite", { retry: 3 }, () => {
   keyvTestSuite(vitest, Keyv, () => new KeyvHoldfast(store));
   keyvIteratorTests(vitest, Keyv, () => new KeyvHoldfast(store));

@@ -12,7 +12,10 @@ import { type Answer, hexOf, type Row, StoreModel, selects } from "./store-model
 
 const cluster = sharedCluster({ nodes: 1 });
 
-/** Few letters, so that keys often are prefixes of each other. `c3a9` is "é", and `ff` has no successor. */
+/**
+ * Few letters, so that keys often are prefixes of each other. `c3a9` is "é", and `ff` has no
+ * successor.
+ */
 const letters = fc.constantFrom("00", "61", "62", "c3a9", "ff");
 
 /** Text, a Buffer, a Uint8Array, or a view into the middle of a larger array. */

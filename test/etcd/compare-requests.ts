@@ -83,7 +83,9 @@ export async function compareRequests(
   return { differences, requests: at, revision: state.revision, codes, excused };
 }
 
-/** etcd has stopped, so there are no answers to compare. The generator avoids most such requests. */
+/**
+ * etcd has stopped, so there are no answers to compare. The generator avoids most such requests.
+ */
 class EtcdEndedError extends Error {
   constructor({ at, asked, etcd }: Pick<Exchange, "asked" | "etcd"> & { readonly at: number }) {
     const request = JSON.stringify({ [asked.method]: plainOf(asked.request) });

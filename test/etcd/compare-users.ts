@@ -17,7 +17,9 @@ const PASSWORD = "password";
 /** Requests that change nothing, so that all users can make them at the same time. */
 const READS =
   /^(Range|LeaseKeepAlive|LeaseTimeToLive|LeaseLeases|AuthStatus|(User|Role)(Get|List))$/;
-/** Methods whose requests are not drawn here. Other comparisons cover them, without authentication. */
+/**
+ * Methods whose requests are not drawn here. Other comparisons cover them, without authentication.
+ */
 const SKIPPED = /^(Auth|Member|Status|HashKV|MoveLeader|Compact|Alarm)/;
 
 interface UserExchange extends Exchange {
@@ -58,7 +60,10 @@ class UserPair {
   }
 }
 
-/** Sends the same requests of random users with random permissions to both stores, and compares the responses. */
+/**
+ * Sends the same requests of random users with random permissions to both stores, and compares the
+ * responses.
+ */
 export async function compareUsers(
   stores: StorePair,
   { seed, requests }: { readonly seed: number; readonly requests: number },
@@ -111,7 +116,9 @@ function isEmptyList(field: unknown): boolean {
   return Array.isArray(field) && field.length === 0;
 }
 
-/** Whether a request names a range that ends before its first key. etcd permits it to some users. */
+/**
+ * Whether a request names a range that ends before its first key. etcd permits it to some users.
+ */
 function hasEmptyRange(part: unknown): boolean {
   if (typeof part !== "object" || part === null || Buffer.isBuffer(part)) return false;
   const { key, range_end: end } = part as { readonly key?: Buffer; readonly range_end?: Buffer };
@@ -138,7 +145,10 @@ function drawDataRequest(random: Random, state: StoreState): WireRequest {
   }
 }
 
-/** Returns a request for users or roles. Few of them have a password, because each password takes as long as many other requests. */
+/**
+ * Returns a request for users or roles. Few of them have a password, because each password takes as
+ * long as many other requests.
+ */
 function drawChange(random: Random): WireRequest {
   const user = pick(random, [...USERS, "nobody", ROOT]);
   if (chance(random, 10)) return drawAccountChange(random, user);

@@ -20,8 +20,8 @@ const SUITES = "go.etcd.io/etcd/tests/v3";
 const run = promisify(execFile);
 
 /**
- * The program to run for a tool of etcd: the one in the directory that `HOLDFAST_ETCD_TOOLS` names, else
- * the one that {@link buildEtcdTools} built, else the one on the PATH.
+ * The program to run for a tool of etcd: the one in the directory that `HOLDFAST_ETCD_TOOLS` names,
+ * else the one that {@link buildEtcdTools} built, else the one on the PATH.
  */
 export function etcdTool(name: EtcdTool): string {
   const { HOLDFAST_ETCD_TOOLS: directory } = process.env;
@@ -31,8 +31,9 @@ export function etcdTool(name: EtcdTool): string {
 }
 
 /**
- * Builds etcd, etcdctl and etcdutl from their Go modules into the user's cache, unless they are there. The first
- * build takes minutes and downloads the modules, so this function prints the name of each tool first.
+ * Builds etcd, etcdctl and etcdutl from their Go modules into the user's cache, unless they are
+ * there. The first build takes minutes and downloads the modules, so this function prints the name
+ * of each tool first.
  *
  * @returns false if Go is not installed.
  * @throws Error with the compiler's messages.
@@ -47,7 +48,10 @@ export async function buildEtcdTools(): Promise<boolean> {
   return true;
 }
 
-/** Like {@link buildEtcdTools}, for one of etcd's test suites. `sources` is the directory of their module. */
+/**
+ * Like {@link buildEtcdTools}, for one of etcd's test suites. `sources` is the directory of their
+ * module.
+ */
 export async function buildSuite(
   suite: string,
 ): Promise<{ readonly program: string; readonly sources: string }> {
@@ -75,7 +79,10 @@ async function build(name: string, command: readonly string[], source: string): 
   return path;
 }
 
-/** Builds the pinned release of etcd for `npm run build:etcd`, and the named test suites. Resolves with the exit status. */
+/**
+ * Builds the pinned release of etcd for `npm run build:etcd`, and the named test suites. Resolves
+ * with the exit status.
+ */
 export async function main(suites: readonly string[] = []): Promise<number> {
   // Without this check, the tests that need this release would be skipped.
   if ((await buildEtcdTools()) && hasPinnedEtcd()) {

@@ -128,7 +128,10 @@ test(
   TEST_MS,
 );
 
-/** Replaces a directory by a link to itself. That is no damage, so the node does not rebuild the store. */
+/**
+ * Replaces a directory by a link to itself. That is no damage, so the node does not rebuild the
+ * store.
+ */
 async function block(path: string): Promise<() => Promise<void>> {
   await rename(path, `${path}.hidden`);
   await symlink(path, path);

@@ -3,8 +3,8 @@ import { type Etcd3, EtcdLeaseInvalidError, type Lease } from "etcd3";
 const RENEW_EVERY_MS = 300;
 
 /**
- * A lease with one key. It is renewed every 300 ms, even after a failed renewal. The cluster decides
- * whether it still exists, not a clock of the client.
+ * A lease with one key. It is renewed every 300 ms, even after a failed renewal. The cluster
+ * decides whether it still exists, not a clock of the client.
  */
 export class KeptLease {
   readonly key: string;

@@ -33,7 +33,10 @@ async function startShop() {
   return { cluster, store, until, storesOfN3, path };
 }
 
-/** Gives a store a path that is too long to delete, even for root. Returns the function that undoes this. */
+/**
+ * Gives a store a path that is too long to delete, even for root. Returns the function that undoes
+ * this.
+ */
 async function blockDeletion(store: string): Promise<() => Promise<void>> {
   const deep = `${"d".repeat(250)}/`.repeat(10);
   for (const top of ["a", "b"]) await mkdir(join(store, top, deep), { recursive: true });

@@ -3,15 +3,17 @@ import { type Model, REFUSED } from "@holdfast/checker";
 /** Values by key. A missing key has the empty value. */
 export type Values = Readonly<Record<string, string>>;
 
-/** A transaction over several keys. It writes `puts` if all keys still have the values in `found`. */
+/**
+ * A transaction over several keys. It writes `puts` if all keys still have the values in `found`.
+ */
 export interface Transaction {
   readonly found: Values;
   readonly puts: Values;
 }
 
 /**
- * Transactions over all keys together; the output is whether the comparison held. A history that is linearizable by this
- * model is strictly serializable. Each value may be written only once.
+ * Transactions over all keys together; the output is whether the comparison held. A history that is
+ * linearizable by this model is strictly serializable. Each value may be written only once.
  */
 export const transactionModel: Model<Values, Transaction, boolean> = {
   initial: () => ({}),

@@ -26,8 +26,8 @@ interface Caller extends CallerOptions {
 }
 
 /**
- * Clients that read a few keys and then write some of them, in one transaction that compares all that was read. The history
- * does not contain transactions that were certainly not applied.
+ * Clients that read a few keys and then write some of them, in one transaction that compares all
+ * that was read. The history does not contain transactions that were certainly not applied.
  */
 export class TransactionWorkload implements AsyncDisposable {
   readonly history: Operation<Transaction, boolean>[] = [];
@@ -37,7 +37,9 @@ export class TransactionWorkload implements AsyncDisposable {
   #isOver = false;
   #values = 0;
 
-  /** The number of transactions whose comparison held, did not hold, or whose outcome is unknown. */
+  /**
+   * The number of transactions whose comparison held, did not hold, or whose outcome is unknown.
+   */
   count(hasSucceeded: boolean | undefined): number {
     return this.history.filter(({ output }) => output === hasSucceeded).length;
   }

@@ -6,7 +6,10 @@ import { transactionModel } from "./transaction-model.ts";
 import { TransactionWorkload } from "./transaction-workload.ts";
 
 const PATIENT = { timeoutMs: 5000 };
-/** Shorter than most elections, so that transactions sent to the killed leader have an unknown outcome. */
+/**
+ * Shorter than most elections, so that transactions sent to the killed leader have an unknown
+ * outcome.
+ */
 const HASTY = { timeoutMs: 40, readsLocally: true };
 const KILLS_MAX = 5;
 const cluster = sharedCluster();

@@ -25,7 +25,8 @@ const SLOW_OPENING = new URL("slow-state-opening.mjs", import.meta.url);
 const PRACTICES = CHAPTERS.flatMap(({ practices }) => practices);
 const tested = PRACTICES.filter(({ id }) => IS_SOAK || !ONLY_IN_SOAK.has(id));
 
-// The budgets depend on the speed of the machine, so `holdfast resilience` checks them, and not this test.
+// The budgets depend on the speed of the machine, so `holdfast resilience` checks them, and not
+// this test.
 test.for(tested)("$name: the cluster keeps its promises", { timeout: 300_000 }, async ({ run }) => {
   const shown = await run(() => undefined);
 

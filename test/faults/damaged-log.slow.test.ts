@@ -13,7 +13,8 @@ const cluster = sharedCluster({ nodes: 1, expectsErrors: true });
 let node: NodeProcess;
 let log: LogFile;
 
-// After some short writes and a long one, the node is killed. Each test damages a copy of its directory.
+// After some short writes and a long one, the node is killed. Each test damages a copy of its
+// directory.
 beforeAll(async () => {
   node = cluster().node("n1");
   await using client = await cluster().connect();
@@ -24,8 +25,8 @@ beforeAll(async () => {
   await node.start();
   await eventually(() => client.put("last", LONG_VALUE), { within: 10_000 });
   await node.kill();
-  // The killed node may have saved the result of the last write, which cannot happen while that write is incomplete in the log.
-  // So restore the state from before it.
+  // The killed node may have saved the result of the last write, which cannot happen while that
+  // write is incomplete in the log. So restore the state from before it.
   await rm(state, { recursive: true });
   await cp(earlierState, state, { recursive: true });
   await cp(node.data, originalDirectory(), { recursive: true });

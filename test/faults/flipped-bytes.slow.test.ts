@@ -89,7 +89,8 @@ async function damageRunning(node: NodeProcess, path: string): Promise<void> {
       // damage.
       if (!node.isRunning || (await damageCount(node)) > found) return true;
       if (tables.includes(table)) return false;
-      // A compaction has replaced the table. Its file may stay until the next one, but LevelDB does not read it.
+      // A compaction has replaced the table. Its file may stay until the next one, but LevelDB does
+      // not read it.
       table = pickRandom(tables);
       await flipBytes(join(node.data, table), random);
       return false;

@@ -25,7 +25,9 @@ interface Answer {
 export class KnownKeys {
   /** Descriptions of wrong answers. */
   readonly wrong: string[] = [];
-  /** Random, because LevelDB caches only compressed blocks. So each read of a table reads the file. */
+  /**
+   * Random, because LevelDB caches only compressed blocks. So each read of a table reads the file.
+   */
   readonly #values = Array.from({ length: KEYS }, () =>
     randomBytes(VALUE_BYTES).toString("base64"),
   );

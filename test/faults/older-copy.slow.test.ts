@@ -82,7 +82,8 @@ test("a member with writes that the others have lost reports that it has the las
   expect(await last.exited()).toMatchObject({ code: 1 });
   expect(await last.logs()).toContain("it has the last copy");
   expect(await readdir(last.data)).toEqual(expect.arrayContaining(["store", "wal"]));
-  // The others name the cause and the next step, because the stopped member's machine may be out of reach.
+  // The others name the cause and the next step, because the stopped member's machine may be out of
+  // reach.
   const endpoints = cluster().nodes.map((node) => node.client);
   const { stdout } = await holdfast(["status", "--endpoints", endpoints.join(",")]);
   expect(stdout).toMatch(/n1: it has the last copy .* Copy its directory now/);

@@ -19,7 +19,10 @@ export const FOLLOWER_PARTITIONS = {
   "is cut from the leader, and the other sees both": (all) => cut(all.follower.id, all.leader.id),
 } as const satisfies Readonly<Record<string, Partition>>;
 
-/** Each node receives from one of the others and can send only to the third. No node can become leader. */
+/**
+ * Each node receives from one of the others and can send only to the third. No node can become
+ * leader.
+ */
 export function ring({ leader, follower, other }: Roles): readonly LinkFault[] {
   return [
     ...cutIncoming(leader.id, other.id),

@@ -32,7 +32,10 @@ export class ShiftedClock {
     await rename(`${this.#path}.next`, this.#path);
   }
 
-  /** The same host with this clock, and with its own shared memory, because killed processes leave some behind. */
+  /**
+   * The same host with this clock, and with its own shared memory, because killed processes leave
+   * some behind.
+   */
   on({ ip, enter }: NodeHost): NodeHost {
     const preload = `LD_PRELOAD=$(echo ${LIBRARY})`;
     const file = `FAKETIME_TIMESTAMP_FILE='${this.#path}'`;

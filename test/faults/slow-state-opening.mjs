@@ -1,5 +1,5 @@
-// A node that imports this module opens its applied state late, as with a large state or a busy disk.
-// Its peers are connected meanwhile.
+// A node that imports this module opens its applied state late, as with a large state or a busy
+// disk. Its peers are connected meanwhile.
 import files from "node:fs/promises";
 import { syncBuiltinESMExports } from "node:module";
 import { setTimeout as pause } from "node:timers/promises";

@@ -42,8 +42,8 @@ export class SmallDisk implements AsyncDisposable {
   }
 
   /**
-   * Keeps the disk full until the node has deleted its reserved space, which then stays free. One `fill`
-   * may not suffice, because the node also deletes other files.
+   * Keeps the disk full until the node has deleted its reserved space, which then stays free. One
+   * `fill` may not suffice, because the node also deletes other files.
    */
   async fillUntilBallastIsDeleted({ within }: { readonly within: number }): Promise<void> {
     const isDeleted = async (): Promise<boolean> => {

@@ -31,7 +31,10 @@ export async function untilArchived(target: string, revision: number): Promise<v
   });
 }
 
-/** A cluster of one node with a continuous backup, and the commands of its operator. It ends with its test. */
+/**
+ * A cluster of one node with a continuous backup, and the commands of its operator. It ends with
+ * its test.
+ */
 export class BackedUpNode {
   readonly cluster: Cluster;
   readonly process: NodeProcess;

@@ -54,7 +54,9 @@ async function run(line: string, code = 0): Promise<string> {
   return result.stdout + result.stderr;
 }
 
-/** Waits until the backup has the settings and a revision of the keyspace that has this name now. */
+/**
+ * Waits until the backup has the settings and a revision of the keyspace that has this name now.
+ */
 async function untilArchived(name: string, revision: number): Promise<void> {
   const id = (await store.keyspaces.describe(name)).id.toString(16);
   const part = keyspaceStore(openBackupStore(target), name);

@@ -17,7 +17,10 @@ export function openBrowser(): Promise<Browser> {
   return chromium.launch({ executablePath: stdout.trim(), args: FLAGS });
 }
 
-/** Opens a page of the console, such as `overview`, on the node at `host:port`. Errors of its scripts are added to `errors`. */
+/**
+ * Opens a page of the console, such as `overview`, on the node at `host:port`. Errors of its
+ * scripts are added to `errors`.
+ */
 export async function openConsole(
   browser: Browser,
   { client, path }: { readonly client: string; readonly path: string },

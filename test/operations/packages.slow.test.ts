@@ -47,7 +47,10 @@ const TSCONFIG = {
   include: ["*.mts"],
 };
 
-/** The programs of these pages must compile with the packed types. `test/cli/tutorial.slow.test.ts` runs the first two. */
+/**
+ * The programs of these pages must compile with the packed types. `test/cli/tutorial.slow.test.ts`
+ * runs the first two.
+ */
 const PAGES = {
   readme: "README.md",
   tutorial: "docs/tutorial.md",

@@ -56,7 +56,8 @@ test("SIGHUP applies the list of allowed origins", async () => {
 
   const http = `http: { allowedOrigins: [${headers.origin}] }`;
   const change = (text: string) => `${http}\n${text.replace("logLevel: warn", "")}`;
-  // The refusal above also names the setting, but not as a field, and the node may write that line late.
+  // The refusal above also names the setting, but not as a field, and the node may write that line
+  // late.
   await reload(change, '"http.allowedOrigins":');
 
   expect((await send()).status).toBe(200);

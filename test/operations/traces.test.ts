@@ -49,7 +49,8 @@ beforeAll(async () => {
     OTEL_EXPORTER_OTLP_ENDPOINT: `http://127.0.0.1:${port}`,
   });
 });
-// With more nodes, the followers can commit a put before the leader has written it. The put then has no phase "disk".
+// With more nodes, the followers can commit a put before the leader has written it. The put then
+// has no phase "disk".
 const cluster = sharedCluster({ nodes: 1 });
 afterAll(() => {
   // Other test files use the same process.

@@ -232,8 +232,8 @@ export function nameOf({ usesSdk, name, load }: Case): string {
 }
 
 /**
- * The ratio of a case is the median of its rounds' ratios, because only the two figures of one round are measured together.
- * The targets apply only if the baseline is etcd.
+ * The ratio of a case is the median of its rounds' ratios, because only the two figures of one
+ * round are measured together. The targets apply only if the baseline is etcd.
  */
 export function compare(measured: Measured, baseline = "etcd"): Comparison {
   const rows = [...measured].map(([{ target, ...one }, rounds]) =>

@@ -20,7 +20,10 @@ interface Series {
   readonly name: string;
   /** Its CSS class. */
   readonly style: string;
-  /** Where labels are, relative to their points: the lines rise to the right, so they leave the other two corners free. */
+  /**
+   * Where labels are, relative to their points: the lines rise to the right, so they leave the
+   * other two corners free.
+   */
   readonly label: { readonly anchor: "start" | "end"; readonly dx: number; readonly dy: number };
   readonly points: readonly Point[];
 }

@@ -1,5 +1,6 @@
 // embedded-load.mjs holdfast DIRECTORY | etcd ADDRESS
-// Prints the figures of one store as JSON. It has its own process, so that it runs the built package as an application does.
+// Prints the figures of one store as JSON. It has its own process, so that it runs the built
+// package as an application does.
 import { strictEqual } from "node:assert";
 
 const CALLERS = 100;

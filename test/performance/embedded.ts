@@ -17,7 +17,10 @@ const FIRST_PUT = `import { open } from "holdfast";
   console.log(Date.now());
   await store.close();`;
 
-/** `of` names Holdfast's figure, and `against` etcd's. A goal above its `must` means that more is better. */
+/**
+ * `of` names Holdfast's figure, and `against` etcd's. A goal above its `must` means that more is
+ * better.
+ */
 const TARGETS = [
   { name: "new process to its first put, ms", of: "start", against: "start", must: 0.7, goal: 0.3 },
   {
@@ -98,7 +101,8 @@ async function measureEtcd(withLoad: boolean): Promise<Figures> {
   await put();
   const since = Date.now();
   await etcd.nodes[0]?.start();
-  // No pauses, because they would count against etcd. Once its port is open, a request waits for the leader.
+  // No pauses, because they would count against etcd. Once its port is open, a request waits for
+  // the leader.
   while (!(await put())) {
     if (Date.now() - since > 30_000) throw new Error(await etcd.lastLogLines());
   }

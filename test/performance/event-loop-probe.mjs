@@ -1,5 +1,6 @@
-// Preloaded into nodes under load. Measures how late their timers are. The time in which a node waits for a processor core
-// does not count, because other processes cause it. SIGUSR2 logs the 99th percentile and begins a new measurement.
+// Preloaded into nodes under load. Measures how late their timers are. The time in which a node
+// waits for a processor core does not count, because other processes cause it. SIGUSR2 logs the
+// 99th percentile and begins a new measurement.
 import { existsSync, readFileSync } from "node:fs";
 
 const INTERVAL_MS = 10;

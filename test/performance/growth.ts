@@ -47,8 +47,9 @@ const keysOf = (counts: readonly number[]): Series => ({
 const MICROSECONDS = 1_000_000;
 
 /**
- * Measures how the cost of Holdfast's work grows with the size of values, the numbers of keys, watchers and nodes. Returns a table:
- * the rate, and the processor time of all nodes together for each put or event, including that for connecting.
+ * Measures how the cost of Holdfast's work grows with the size of values, the numbers of keys,
+ * watchers and nodes. Returns a table: the rate, and the processor time of all nodes together for
+ * each put or event, including that for connecting.
  */
 export async function measureGrowth(
   { seconds, warmUpSeconds }: Omit<MeasureOptions, "rounds">,

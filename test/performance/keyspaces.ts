@@ -61,7 +61,10 @@ function print(name: string, ...cells: readonly string[]): void {
   process.stdout.write(`${name.padEnd(56)}${cells.map((cell) => cell.padStart(12)).join("")}\n`);
 }
 
-/** A quiet keyspace alone and beside a flood, in turns. Both send at random times, whether or not they get answers. */
+/**
+ * A quiet keyspace alone and beside a flood, in turns. Both send at random times, whether or not
+ * they get answers.
+ */
 async function isolation(): Promise<readonly Row[]> {
   await using program = await goProgram();
   await using cluster = await startCluster();
@@ -95,7 +98,10 @@ async function isolation(): Promise<readonly Row[]> {
   ];
 }
 
-/** All nodes share this machine, so the CPU time of the busiest node shows what nodes with equal CPUs could do. */
+/**
+ * All nodes share this machine, so the CPU time of the busiest node shows what nodes with equal
+ * CPUs could do.
+ */
 async function scaling(): Promise<readonly Row[]> {
   await using program = await goProgram();
   await using three = await startCluster({ nodes: 3 });
@@ -124,7 +130,8 @@ async function scaling(): Promise<readonly Row[]> {
   };
   using small = await loaded(three, 1);
   using large = await loaded(six, 6);
-  // V8 compiles code at the start. Then the clusters take turns, because a shared machine changes its speed.
+  // V8 compiles code at the start. Then the clusters take turns, because a shared machine changes
+  // its speed.
   for (const side of [small, large]) await side.putsPerCpuSecond(4);
   const rounds = [];
   for (let round = 0; round < 5; round++) {

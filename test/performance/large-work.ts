@@ -6,7 +6,9 @@ import { finishMeasurement } from "./event-loop-delays.ts";
 export interface WorkReport {
   readonly what: string;
   readonly seconds: number;
-  /** The highest value of all nodes, without the time in which a node waited for a processor core. */
+  /**
+   * The highest value of all nodes, without the time in which a node waited for a processor core.
+   */
   readonly delayP99Ms: number;
   /** The longest delay of all nodes, with that time. */
   readonly delayMaxMs: number;
@@ -41,7 +43,10 @@ export async function fill(
   await Promise.all(Array.from({ length: FILLERS }, loop));
 }
 
-/** Runs `work` while another client writes, and reports the delays of the nodes' event loops. The nodes need `PROBE_FLAGS`. */
+/**
+ * Runs `work` while another client writes, and reports the delays of the nodes' event loops. The
+ * nodes need `PROBE_FLAGS`.
+ */
 export async function whileWriting(
   cluster: Cluster,
   what: string,

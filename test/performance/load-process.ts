@@ -14,7 +14,10 @@ const THIS_CHECKOUT = fileURLToPath(new URL("../..", import.meta.url));
 const KEYS_DEFAULT = 10_000;
 const VALUE_BYTES_DEFAULT = 256;
 
-/** A program that stays connected to a store. It reads one load from each line of its input, and prints a report for each. */
+/**
+ * A program that stays connected to a store. It reads one load from each line of its input, and
+ * prints a report for each.
+ */
 export class LoadProcess implements Disposable {
   readonly #child: ChildProcessByStdio<Writable, Readable, null>;
   readonly #reports: AsyncIterator<string>;

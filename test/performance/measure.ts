@@ -43,12 +43,16 @@ export interface MeasureOptions {
   readonly seconds: number;
   /** How long a new cluster gets load that does not count. */
   readonly warmUpSeconds: number;
-  /** The path of a built checkout of Holdfast that is the baseline. Default: etcd is the baseline. */
+  /**
+   * The path of a built checkout of Holdfast that is the baseline. Default: etcd is the baseline.
+   */
   readonly checkout?: string | undefined;
 }
 
 export interface MeasureCasesOptions extends MeasureOptions {
-  /** How often the leader of each store is killed, at least. The kills are spread over the rounds. */
+  /**
+   * How often the leader of each store is killed, at least. The kills are spread over the rounds.
+   */
   readonly kills: number;
   /** Limits the keys of each fill, for a short run. A multiple of 10. */
   readonly keysMax?: number;
@@ -67,7 +71,10 @@ interface StoreNode {
   exited(): Promise<unknown>;
 }
 
-/** Measures each case, with new clusters in each round. Needs Go, etcd (`etcdTool`) and the built command (`npm run build`). */
+/**
+ * Measures each case, with new clusters in each round. Needs Go, etcd (`etcdTool`) and the built
+ * command (`npm run build`).
+ */
 export async function measure(options: MeasureCasesOptions, cases = CASES): Promise<Measured> {
   await using program = await goProgram();
   const kills = Math.ceil(options.kills / options.rounds);
@@ -92,7 +99,9 @@ export async function measure(options: MeasureCasesOptions, cases = CASES): Prom
   return measured;
 }
 
-/** One round of cases that have the same fill. Each round has another `shape` of objects and lists. */
+/**
+ * One round of cases that have the same fill. Each round has another `shape` of objects and lists.
+ */
 async function* measureLoads(
   program: GoProgram,
   { seconds, warmUpSeconds, checkout, keysMax = Number.POSITIVE_INFINITY }: MeasureCasesOptions,
@@ -155,7 +164,10 @@ async function measureLists(
   return { baseline: await figuresOf(baseline), candidate: await figuresOf(candidate) };
 }
 
-/** Measures two new clusters with their default settings at the same time, when the work of their start is over. */
+/**
+ * Measures two new clusters with their default settings at the same time, when the work of their
+ * start is over.
+ */
 async function measureIdle({ seconds, warmUpSeconds, checkout }: MeasureOptions): Promise<Pair> {
   await using other = await startBaseline(checkout);
   await using holdfast = await startCluster(HOLDFAST);
@@ -193,7 +205,10 @@ async function startBaseline(checkout?: string, electionTimeoutMs?: number): Pro
   }
 }
 
-/** Measures a new cluster of the baseline, and then one of Holdfast, both with their default settings. */
+/**
+ * Measures a new cluster of the baseline, and then one of Holdfast, both with their default
+ * settings.
+ */
 async function oneAfterTheOther(
   program: GoProgram,
   { warmUpSeconds, checkout }: MeasureOptions,
@@ -251,7 +266,10 @@ async function statusOf(client: string): Promise<NodeUp> {
 }
 
 export interface MeasureLargeOptions extends MeasureOptions {
-  /** The number of keys for the case about memory, and of objects in the long list. A multiple of 100. */
+  /**
+   * The number of keys for the case about memory, and of objects in the long list. A multiple
+   * of 100.
+   */
   readonly memoryKeys: number;
   /** The number of keys for the case about puts. */
   readonly manyKeys: number;
@@ -291,7 +309,10 @@ async function measureLongList(
   return { baseline: await figuresOf(memoryKeys / 10), candidate: await figuresOf(memoryKeys) };
 }
 
-/** A cluster with few keys and one with many keys take turns. All rounds use these two, because loading the keys takes minutes. */
+/**
+ * A cluster with few keys and one with many keys take turns. All rounds use these two, because
+ * loading the keys takes minutes.
+ */
 async function measureManyKeys(
   program: GoProgram,
   { rounds, seconds, warmUpSeconds, manyKeys }: MeasureLargeOptions,
@@ -322,7 +343,10 @@ async function fill(
   if (failed > 0) throw new Error(`${failed} transactions failed while loading ${data.keys} keys`);
 }
 
-/** The CPU time of all threads of all nodes. Linux only. `/proc/PID/stat` counts in steps of 10 ms, which is too coarse. */
+/**
+ * The CPU time of all threads of all nodes. Linux only. `/proc/PID/stat` counts in steps of 10 ms,
+ * which is too coarse.
+ */
 export async function cpuMs({
   nodes,
 }: {

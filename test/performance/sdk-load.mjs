@@ -1,7 +1,8 @@
 // node test/performance/sdk-load.mjs ENDPOINTS
 //
-// Loads a cluster through the SDK from this one process. Like the Go program in test/performance/overload/clients with `-runs=-`, it reads
-// a run and its seconds from each line of standard input, and reports each run as one line of JSON.
+// Loads a cluster through the SDK from this one process. Like the Go program in
+// test/performance/overload/clients with `-runs=-`, it reads a run and its seconds from each line
+// of standard input, and reports each run as one line of JSON.
 import { createInterface } from "node:readline";
 import { connect } from "@holdfast/client";
 

@@ -2,9 +2,14 @@ import { type Figures, median, type Pair } from "./cases.ts";
 import type { LoadProcess } from "./load-process.ts";
 import type { LoadReport } from "./overload/find-peak.ts";
 
-/** The longest turn. Each turn begins and ends without requests in flight, so it must be much longer than a request takes. */
+/**
+ * The longest turn. Each turn begins and ends without requests in flight, so it must be much longer
+ * than a request takes.
+ */
 const TURN_SECONDS_MAX = 1;
-/** The election timeout of clusters that take turns. It must exceed the turn of the other cluster. */
+/**
+ * The election timeout of clusters that take turns. It must exceed the turn of the other cluster.
+ */
 export const TURNS_ELECTION_TIMEOUT_MS = 5_000;
 
 /** A cluster, and the program that loads it. */
@@ -14,9 +19,9 @@ export interface Side {
 }
 
 /**
- * Loads each of two clusters for `seconds`, in short turns, so that changes in the speed of a shared machine affect both alike.
- * The waiting cluster and its clients are paused (SIGSTOP), so that its background work, such as a compaction, takes time from
- * its own turns only.
+ * Loads each of two clusters for `seconds`, in short turns, so that changes in the speed of a
+ * shared machine affect both alike. The waiting cluster and its clients are paused (SIGSTOP), so
+ * that its background work, such as a compaction, takes time from its own turns only.
  */
 export async function takeTurns(
   [baseline, candidate]: readonly [Side, Side],

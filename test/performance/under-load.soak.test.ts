@@ -29,7 +29,10 @@ const MEASURED_UNITS = 3;
 const PHASE_MS = 8_000;
 /** A measurement with fewer timers is one of an idle node. */
 const TIMERS_MIN = 200;
-/** What a node may hold under this load, in MiB. docs/reference/limits.md has the limits of the caches. */
+/**
+ * What a node may hold under this load, in MiB. docs/reference/limits.md has the limits of the
+ * caches.
+ */
 const RESIDENT_MIB = {
   overlay: 64,
   recentRows: 32,

@@ -157,7 +157,10 @@ test("a node with the directory of another cluster answers no reads and says why
   await untilAllCaughtUp(cluster());
 });
 
-/** Restores a backup as a new cluster with the same cluster file, except that its data is in `directory`. */
+/**
+ * Restores a backup as a new cluster with the same cluster file, except that its data is in
+ * `directory`.
+ */
 async function otherCluster(directory: string): Promise<string> {
   const backup = join(directory, "backup");
   const config = join(directory, "cluster.yaml");

@@ -5,7 +5,10 @@ import { holdfast } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
 const MIB = 1024 * 1024;
-/** More than the applied entries that nodes keep in the log (32 MiB), so that a new member needs a snapshot. */
+/**
+ * More than the applied entries that nodes keep in the log (32 MiB), so that a new member needs a
+ * snapshot.
+ */
 const WRITES = 40;
 const KEYS = 4;
 const BLOCKED = { blocked: true };
@@ -73,7 +76,8 @@ test("a log-in waits for the next leader, also for a watch that requires one", a
   const answer = grpcCall(away.client, { path, message, headers: { hasleader: "true" } });
   await away.endFaults();
 
-  // Authentication is not enabled yet, which the node says only after it has caught up with the leader.
+  // Authentication is not enabled yet, which the node says only after it has caught up with the
+  // leader.
   expect((await answer).status).toBe(FAILED_PRECONDITION);
 });
 

@@ -13,7 +13,10 @@ const FILE = fileURLToPath(
 const UP_WITHIN_MS = 50_000;
 const CLIENT = /put greeting hello .*--cacert (\S+) --cert (\S+) --key (\S+)/;
 
-/** Returns the first byte that a port sends to a connection without TLS; `undefined` if it sends none. */
+/**
+ * Returns the first byte that a port sends to a connection without TLS; `undefined` if it sends
+ * none.
+ */
 function firstByte(address: string): Promise<number | undefined> {
   return new Promise((resolve) => {
     const [host = "", port] = address.split(":");

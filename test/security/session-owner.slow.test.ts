@@ -38,7 +38,10 @@ beforeAll(async () => {
 });
 afterAll(() => early?.close());
 
-/** Starts a stream of a user. The returned function sends one operation, and returns its result or the error code. */
+/**
+ * Starts a stream of a user. The returned function sends one operation, and returns its result or
+ * the error code.
+ */
 async function streamOf(user: string, session: Uint8Array) {
   const { holdfast } = loadPackageDefinition(CLIENT_DEFINITION) as unknown as {
     holdfast: { v1: { Session: new (...to: ReturnType<NodeAccess["to"]>) => SessionClient } };

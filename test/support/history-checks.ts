@@ -11,8 +11,10 @@ import {
 /**
  * Checks a recorded history of keys that did not exist before.
  *
- * @param options.atLeast the minimum number of completed operations, because an empty history is always linearizable.
- * @throws Error with the counterexample and the path of the written history, or if the search reached its limit.
+ * @param options.atLeast the minimum number of completed operations, because an empty history is
+ * always linearizable.
+ * @throws Error with the counterexample and the path of the written history, or if the search
+ * reached its limit.
  */
 export function expectLinearizable(
   recorder: HistoryRecorder,
@@ -28,12 +30,17 @@ export function expectLinearizable(
   requireLegal(checkKeyValueHistory(history), history);
 }
 
-/** @throws Error with the explanation and the path of the written history if the verdict is not `legal`. */
+/**
+ * @throws Error with the explanation and the path of the written history if the verdict is not
+ * `legal`.
+ */
 export function requireLegal({ kind, text }: KeyValueVerdict, history: readonly object[]): void {
   if (kind !== "legal") throw new Error(`${text}\n${writeHistory(history)}`);
 }
 
-/** Writes one operation per line to a file that outlives the test, and returns a line with its path. */
+/**
+ * Writes one operation per line to a file that outlives the test, and returns a line with its path.
+ */
 function writeHistory(history: readonly object[]): string {
   const path = join(tmpdir(), `holdfast-history-${randomUUID()}.jsonl`);
   writeFileSync(path, history.map((operation) => `${JSON.stringify(operation)}\n`).join(""));

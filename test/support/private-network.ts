@@ -44,10 +44,16 @@ export function lossy(
   return cut(place, ...others).map((fault) => ({ ...fault, loss }));
 }
 
-/** Each network has its own /24 between 10.200.0.0 and 10.254.255.0, which depends on the process id. */
+/**
+ * Each network has its own /24 between 10.200.0.0 and 10.254.255.0, which depends on the process
+ * id.
+ */
 const SECOND_BYTE = { first: 200, count: 55 } as const;
 const BYTE_VALUES = 256;
-/** Limit for the networks of one process, so that its addresses do not overlap with those of the next process id. */
+/**
+ * Limit for the networks of one process, so that its addresses do not overlap with those of the
+ * next process id.
+ */
 const NETWORKS_PER_PROCESS = 8;
 const ROUTER_BYTE = 254;
 const CLIENTS_BYTE = 253;
@@ -56,11 +62,12 @@ const QUEUE_MS = 400;
 let opened = 0;
 
 /**
- * A network for a cluster. Each node has its own network namespace. Another namespace is the router between the nodes and
- * this process. Its rules drop packets silently, so connections are neither refused nor reset.
+ * A network for a cluster. Each node has its own network namespace. Another namespace is the router
+ * between the nodes and this process. Its rules drop packets silently, so connections are neither
+ * refused nor reset.
  *
- * With a router instead of a bridge, one table contains all faults and can be replaced atomically. The host's network has one
- * additional interface and route, which disappear with the router.
+ * With a router instead of a bridge, one table contains all faults and can be replaced atomically.
+ * The host's network has one additional interface and route, which disappear with the router.
  */
 export class PrivateNetwork implements AsyncDisposable {
   /** The hosts for `startCluster`: n1, n2, and so on. */
@@ -115,7 +122,10 @@ export class PrivateNetwork implements AsyncDisposable {
     await this.#router.run(["iptables-restore", "-w", TABLE_LOCK_WAIT_S], table);
   }
 
-  /** Limits the bandwidth towards a place, in kbit/s. Packets that would wait longer than {@link QUEUE_MS} are dropped. */
+  /**
+   * Limits the bandwidth towards a place, in kbit/s. Packets that would wait longer than
+   * {@link QUEUE_MS} are dropped.
+   */
   async limitBandwidth(place: Place, kbit: number): Promise<void> {
     this.#limited.add(place);
     const rate = ["rate", `${kbit}kbit`, "burst", "4kb", "latency", `${QUEUE_MS}ms`];
@@ -191,8 +201,8 @@ const HOLD =
   "echo 1 > /proc/sys/net/ipv4/ip_forward && ip link set lo up && echo ready && exec cat";
 
 /**
- * A network namespace that forwards packets. It has no name in the file system, so it disappears with its last process, and all
- * its processes end with this one.
+ * A network namespace that forwards packets. It has no name in the file system, so it disappears
+ * with its last process, and all its processes end with this one.
  */
 class NetworkNamespace implements AsyncDisposable {
   readonly pid: number;
@@ -212,7 +222,9 @@ class NetworkNamespace implements AsyncDisposable {
     return new NetworkNamespace(holder, holder.pid);
   }
 
-  /** A command prefix that runs the command in this namespace with `exec`, so that signals reach it. */
+  /**
+   * A command prefix that runs the command in this namespace with `exec`, so that signals reach it.
+   */
   get enter(): readonly string[] {
     return [...KILLED_WITH_US, "nsenter", `--net=/proc/${this.pid}/ns/net`];
   }

@@ -1,5 +1,6 @@
-// Preloaded into the test processes if STALLS is set. It blocks them at random, as a busy machine would, mostly right after they have
-// started or signalled another process. A test that then fails depends on being faster than that process.
+// Preloaded into the test processes if STALLS is set. It blocks them at random, as a busy machine
+// would, mostly right after they have started or signalled another process. A test that then fails
+// depends on being faster than that process.
 import { ChildProcess } from "node:child_process";
 
 const STALL_MS_MAX = 150;

@@ -60,7 +60,10 @@ const TOOLS: Readonly<Record<string, Tool>> = {
   },
 };
 
-/** Skips the test if a tool is missing. Throws instead if `HOLDFAST_REQUIRE` contains its name (separated by commas). */
+/**
+ * Skips the test if a tool is missing. Throws instead if `HOLDFAST_REQUIRE` contains its name
+ * (separated by commas).
+ */
 export function requireTool(name: string, test: SkippableTest): void {
   const tool = TOOLS[name] ?? { probe: [name, "--version"], remedy: `install ${name}` };
   if (works(name, tool.probe)) return;

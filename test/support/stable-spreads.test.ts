@@ -3,7 +3,10 @@ import { expect, test } from "vitest";
 
 const SCRIPT = new URL("../../scripts/stable-spreads.mjs", import.meta.url).href;
 
-/** Rewrites a script as the build does, and returns what it evaluates to, as JSON. The script may use V8's own functions. */
+/**
+ * Rewrites a script as the build does, and returns what it evaluates to, as JSON. The script may
+ * use V8's own functions.
+ */
 function evaluated(code: string, then = ""): string {
   const program = `
     const { withStableSpreads } = await import(${JSON.stringify(SCRIPT)});

@@ -9,10 +9,11 @@ const WAITING_MAX = 16 * 1024 * 1024;
 const WRITE_DELAY_MS = 100;
 
 /**
- * The file of the audit log. It writes in the background, and discards lines while too many wait for the disk.
+ * The file of the audit log. It writes in the background, and discards lines while too many wait
+ * for the disk.
  *
- * pino could do the same, but its writer may close a file of the store (findings/sonic-boom-closes-a-file-twice.sh), and copes
- * badly with a full disk.
+ * pino could do the same, but its writer may close a file of the store
+ * (findings/sonic-boom-closes-a-file-twice.sh), and copes badly with a full disk.
  */
 export class AuditFile {
   readonly #path: string;
@@ -115,7 +116,10 @@ export class AuditFile {
     return Buffer.from(lines);
   }
 
-  /** Returns the file at the path. Opens it again if it was moved or deleted, for example by logrotate. */
+  /**
+   * Returns the file at the path. Opens it again if it was moved or deleted, for example by
+   * logrotate.
+   */
   async #current(): Promise<FileHandle> {
     if (this.#file !== undefined) {
       const [own, found] = await Promise.all([

@@ -17,7 +17,10 @@ import { AuditFile } from "./audit-file.ts";
 import { tokenOf } from "./authenticator.ts";
 import { requestedKeys } from "./requested-keys.ts";
 
-/** Methods that neither show nor change keys, users, members or settings. The log has them only if they are refused. */
+/**
+ * Methods that neither show nor change keys, users, members or settings. The log has them only if
+ * they are refused.
+ */
 const QUIET: ReadonlySet<string> = new Set([
   "/etcdserverpb.Lease/LeaseGrant",
   "/etcdserverpb.Cluster/MemberList",
@@ -45,7 +48,10 @@ const REFUSED: ReadonlySet<status> = new Set([
   status.UNAUTHENTICATED,
 ]);
 
-/** The fields of requests that the log shows if the method touches no keys. Values and passwords are not among them. */
+/**
+ * The fields of requests that the log shows if the method touches no keys. Values and passwords are
+ * not among them.
+ */
 const SHOWN_FIELDS: ReadonlySet<string> = new Set(
   (
     "name user role roles perm permission permType type key range_end rangeEnd range action change " +
@@ -56,11 +62,14 @@ const SHOWN_FIELDS: ReadonlySet<string> = new Set(
 );
 
 /**
- * A longer line has only the beginning of its longest keys and names. Otherwise a client could fill the disk with long keys, and
- * displace other lines.
+ * A longer line has only the beginning of its longest keys and names. Otherwise a client could fill
+ * the disk with long keys, and displace other lines.
  */
 const LINE_CHARACTERS_MAX = 64 * 1024;
-/** The limits for each key and name of such a line. The next one applies if the line is still too long. */
+/**
+ * The limits for each key and name of such a line. The next one applies if the line is still too
+ * long.
+ */
 const TEXT_CHARACTERS_MAX: readonly number[] = [4_096, 1_024, 256, 64];
 
 const LOG_IN = "/etcdserverpb.Auth/Authenticate";
@@ -85,7 +94,10 @@ interface Entry {
   readonly failure: CallStatus | undefined;
 }
 
-/** Writes one line of JSON for each request, with the user, the keys and the result (docs/guides/audit.md). */
+/**
+ * Writes one line of JSON for each request, with the user, the keys and the result
+ * (docs/guides/audit.md).
+ */
 export class AuditLog {
   readonly #node: string;
   readonly #file: AuditFile;
@@ -112,7 +124,10 @@ export class AuditLog {
     return this.#file.close();
   }
 
-  /** Returns a handler that also writes the calls to the log. For streams of requests, it writes only refusals. */
+  /**
+   * Returns a handler that also writes the calls to the log. For streams of requests, it writes
+   * only refusals.
+   */
   readonly wrap: HandlerWrapper = ({ path, requestStream, responseStream }, handler) => {
     const serve = handler as unknown as (call: Call, callback?: sendUnaryData<object>) => void;
     const isQuiet = (requestStream && path !== RESTORE) || QUIET.has(path);
@@ -230,7 +245,10 @@ function isRefusal(failure: CallStatus | undefined): boolean {
   return failure !== undefined && REFUSED.has(failure.code);
 }
 
-/** Calls `ended` once: with the failure of a stream, or with `null` when its first response is written. */
+/**
+ * Calls `ended` once: with the failure of a stream, or with `null` when its first response is
+ * written.
+ */
 function onOutcome(call: Call, ended: (failure: Partial<CallStatus> | null) => void): void {
   let hasEnded = false;
   const once = (failure: Partial<CallStatus> | null): void => {

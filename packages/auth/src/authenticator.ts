@@ -39,7 +39,10 @@ export interface AuthenticatorOptions {
   readonly keyspace?: { readonly name: string; readonly id: number } | undefined;
   /** Returns the named keyspace to which a user is bound. */
   readonly keyspaceOf?: (user: string) => string | undefined;
-  /** For a named keyspace: returns what checks the log-ins while only `default` has authentication on. */
+  /**
+   * For a named keyspace: returns what checks the log-ins while only `default` has authentication
+   * on.
+   */
   readonly cluster?: (() => Authenticator) | undefined;
 }
 
@@ -57,8 +60,8 @@ export class Authenticator {
   readonly #options: AuthenticatorOptions;
   readonly #failedLogins: FailedLogins;
   /**
-   * An HMAC of the last correct password of each user. clientv3 logs in for every stream that it opens, and a comparison with the
-   * hash would take 50 ms each time.
+   * An HMAC of the last correct password of each user. clientv3 logs in for every stream that it
+   * opens, and a comparison with the hash would take 50 ms each time.
    */
   readonly #known = new Map<UserName, { readonly user: User; readonly mac: Buffer }>();
   readonly #key: Buffer = randomBytes(32);
@@ -105,15 +108,16 @@ export class Authenticator {
   }
 
   /**
-   * Waits for the latest users. In a named keyspace without a quorum, `root` logs in with this replica's copy instead:
-   * nothing can force its quorum, so a snapshot is the only way to its data.
+   * Waits for the latest users. In a named keyspace without a quorum, `root` logs in with this
+   * replica's copy instead: nothing can force its quorum, so a snapshot is the only way to its
+   * data.
    */
   async #catchUp(name: string, context: CallContext): Promise<void> {
     const mayUseCopy = this.#options.keyspace !== undefined && name === "root";
     const timeoutMs = mayUseCopy ? context.timeoutMs / 2 : context.timeoutMs;
     try {
-      // When the leader dies, clientv3 opens its watches again, and logs in for them with their requirement of a leader. The watches
-      // wait for the next leader, so the log-in waits too.
+      // When the leader dies, clientv3 opens its watches again, and logs in for them with their
+      // requirement of a leader. The watches wait for the next leader, so the log-in waits too.
       await this.#replica.barrier({
         ...this.#calls.call({ ...context, timeoutMs }),
         requireLeader: false,
@@ -147,7 +151,8 @@ export class Authenticator {
   }
 
   /**
-   * Verifies the call's token if it is a new one of the identity provider. {@link identify} needs the result.
+   * Verifies the call's token if it is a new one of the identity provider. {@link identify} needs
+   * the result.
    *
    * @returns `undefined` if there is nothing to do
    */
@@ -157,7 +162,10 @@ export class Authenticator {
     return token?.split(".").length === 3 ? this.#jwt.verify(token) : undefined;
   }
 
-  /** The user of a call, from its token or from the certificate of the client; `undefined` if it has neither, or authentication is off. */
+  /**
+   * The user of a call, from its token or from the certificate of the client; `undefined` if it has
+   * neither, or authentication is off.
+   */
   identify(call: AuthorizedCall): Identity | undefined {
     const token = tokenOf(call.metadata);
     const { auth } = this.#replica;
@@ -184,7 +192,10 @@ export class Authenticator {
     return metadata.get("origin").length > 0 ? undefined : connection.certificateName;
   }
 
-  /** A certificate or a JWT proves only a name, and another keyspace may have a different user with that name. */
+  /**
+   * A certificate or a JWT proves only a name, and another keyspace may have a different user with
+   * that name.
+   */
   #isBoundElsewhere(user: string): boolean {
     const bound = this.#options.keyspaceOf?.(user);
     return bound !== undefined && bound !== this.#options.keyspace?.name;
@@ -212,7 +223,10 @@ export function tokenOf(metadata: Metadata): string | undefined {
   return given === undefined ? undefined : String(given).replace(/^Bearer /, "");
 }
 
-/** Converts a name to a string with one character for each UTF-8 byte, so that names are ordered by their bytes, as in etcd. */
+/**
+ * Converts a name to a string with one character for each UTF-8 byte, so that names are ordered by
+ * their bytes, as in etcd.
+ */
 export function nameOf(text: string): UserName {
   return toByteString(Buffer.from(text));
 }

@@ -36,7 +36,8 @@ export const RULES: Readonly<Record<string, Rule>> = {
   ),
   ...all("anyone", "etcdserverpb.Auth", "Authenticate"),
   ...all("guest", "etcdserverpb.Auth", "AuthStatus"),
-  // The handlers let users without the role `root` read only their own user and the roles that they have.
+  // The handlers let users without the role `root` read only their own user and the roles that they
+  // have.
   ...all("user", "etcdserverpb.Auth", "UserGet RoleGet"),
   ...all(
     "root",
@@ -65,20 +66,29 @@ export const RULES: Readonly<Record<string, Rule>> = {
   "/faults": "root",
 };
 
-/** The replica refuses requests until it knows the users. These paths do not ask the replica, so they need the same check here. */
+/**
+ * The replica refuses requests until it knows the users. These paths do not ask the replica, so
+ * they need the same check here.
+ */
 const OF_THIS_NODE: ReadonlySet<string> = new Set(["/events", "/console/node"]);
 
 function all(rule: Rule, service: string, methods: string): Readonly<Record<string, Rule>> {
   return Object.fromEntries(methods.split(" ").map((method) => [`/${service}/${method}`, rule]));
 }
 
-/** Recognizes the users of all calls, over gRPC and HTTP, and refuses those that may not call the method. */
+/**
+ * Recognizes the users of all calls, over gRPC and HTTP, and refuses those that may not call the
+ * method.
+ */
 export function authorization(
   replica: ReplicaApi,
   calls: ReplicaCalls,
   authenticator: Authenticator,
 ): Authorization {
-  /** Whether this node has caught up since its start. Authentication may have been enabled while it was down. */
+  /**
+   * Whether this node has caught up since its start. Authentication may have been enabled while it
+   * was down.
+   */
   let hasCaughtUp = false;
   const authorize: Authorization = (path, call) => {
     const rule = RULES[path];
@@ -108,8 +118,8 @@ export function authorization(
         },
         (failure: unknown) => {
           const { hasJoined, leader } = replica.status();
-          // Without a leader, this node decides by its own copy of the users, which may be outdated: an operator may need this
-          // node's data to restore the cluster.
+          // Without a leader, this node decides by its own copy of the users, which may be
+          // outdated: an operator may need this node's data to restore the cluster.
           return mustCatchUp && (leader !== undefined || !hasJoined) ? failure : undefined;
         },
       )

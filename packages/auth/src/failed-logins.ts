@@ -2,7 +2,10 @@ import type { Clock, Millis } from "@holdfast/base";
 import { CallAbortedError, OverloadedError } from "@holdfast/replica";
 import type { LogInCaller } from "./passwords.ts";
 
-/** How many log-ins may fail before the next one has to wait: for one user from one address, and for all users from one address. */
+/**
+ * How many log-ins may fail before the next one has to wait: for one user from one address, and for
+ * all users from one address.
+ */
 const FREE_ATTEMPTS = 10;
 const FREE_ATTEMPTS_OF_ADDRESS = 100;
 const FIRST_DELAY_MS = 100;
@@ -28,7 +31,10 @@ interface Waiting {
 export class FailedLogins {
   readonly #clock: Clock;
   readonly #attempts = new Map<string, Attempts>();
-  /** The log-ins that wait, in the order of their arrival. One that exceeds both limits is here twice. */
+  /**
+   * The log-ins that wait, in the order of their arrival. One that exceeds both limits is here
+   * twice.
+   */
   readonly #waiting = new Set<Waiting>();
 
   constructor(clock: Clock) {
@@ -36,8 +42,8 @@ export class FailedLogins {
   }
 
   /**
-   * Call this before each log-in. It waits if too many have failed. An attempt counts as failed until {@link succeeded}, so that
-   * concurrent attempts gain nothing.
+   * Call this before each log-in. It waits if too many have failed. An attempt counts as failed
+   * until {@link succeeded}, so that concurrent attempts gain nothing.
    */
   async begin(user: string, { address, signal }: LogInCaller): Promise<void> {
     await Promise.all([
@@ -47,7 +53,10 @@ export class FailedLogins {
     if (signal?.aborted) throw new CallAbortedError("the call was cancelled", "not-applied");
   }
 
-  /** Forgets the failures of the user, and lets as many of the waiting log-ins continue as could begin now without a delay. */
+  /**
+   * Forgets the failures of the user, and lets as many of the waiting log-ins continue as could
+   * begin now without a delay.
+   */
   succeeded(user: string, address: string): void {
     const key = keyOf(user, address);
     this.#attempts.delete(key);

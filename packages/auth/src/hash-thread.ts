@@ -14,8 +14,9 @@ const jobs = new Semaphore(1);
 let worker: Worker | undefined;
 
 /**
- * Like Node's `scrypt`, but always in the same thread. The allocator of glibc keeps the 16 MiB of a hash for each thread that has
- * computed one, so wrong passwords would cost that much for each thread of Node's pool.
+ * Like Node's `scrypt`, but always in the same thread. The allocator of glibc keeps the 16 MiB of a
+ * hash for each thread that has computed one, so wrong passwords would cost that much for each
+ * thread of Node's pool.
  */
 export function scryptInThread(
   ...args: [password: string, salt: Uint8Array, keyBytes: number, options: ScryptOptions]

@@ -32,7 +32,10 @@ interface Verified {
   readonly verifiedAt: number;
 }
 
-/** Verifies the tokens of an outside identity provider (JWT). Its user is in the claim `username`, as in etcd's tokens. */
+/**
+ * Verifies the tokens of an outside identity provider (JWT). Its user is in the claim `username`,
+ * as in etcd's tokens.
+ */
 export class JwtTokens {
   readonly #file: string;
   readonly #options: JWTVerifyOptions;
@@ -89,7 +92,10 @@ export class JwtTokens {
     }
   }
 
-  /** Resolves when {@link userOf} can tell whose token it is. Returns `undefined` if it was verified a moment ago. */
+  /**
+   * Resolves when {@link userOf} can tell whose token it is. Returns `undefined` if it was verified
+   * a moment ago.
+   */
   verify(token: string): Promise<void> | undefined {
     const { verifiedAt = Number.NEGATIVE_INFINITY } = this.#verified.get(token) ?? {};
     return performance.now() - verifiedAt < this.#checkMs ? undefined : this.#verify(token);
@@ -161,6 +167,7 @@ function keySetOf(text: string): JWTVerifyGetKey {
   const keys = createLocalJWKSet(set);
   if (set.keys.length === 0) throw new Error("the file has no public keys");
   if (set.keys.every(({ kid }) => kid !== undefined)) return keys;
-  // A token usually has the id of its key, but keys in PEM have no ids. So each key may have signed the token.
+  // A token usually has the id of its key, but keys in PEM have no ids. So each key may have signed
+  // the token.
   return ({ alg }, token) => keys({ alg }, token);
 }

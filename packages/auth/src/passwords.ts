@@ -4,7 +4,10 @@ import { BCRYPT_COST_MAX } from "@holdfast/protocol/commands";
 import { CallAbortedError, OverloadedError } from "@holdfast/replica";
 import { bcryptInThread, scryptInThread } from "./hash-thread.ts";
 
-/** The cost of a hash: about 50 ms and 16 MiB. Each hash contains its cost, so that later builds can change it. */
+/**
+ * The cost of a hash: about 50 ms and 16 MiB. Each hash contains its cost, so that later builds can
+ * change it.
+ */
 const COST = { log2N: 14, r: 8, p: 1 };
 const VERSION = 1;
 const HEAD_BYTES = 4;
@@ -17,7 +20,10 @@ const BCRYPT_COST = /^\$2[aby]\$(\d\d)\$/;
 /** Hashes that may wait in a queue. The queues take turns. */
 const WAITING_MAX = 64;
 const logIns = new Semaphore(1);
-/** Of each address, only one log-in is in the queue `logIns`, so that many log-ins from one address do not delay the others. */
+/**
+ * Of each address, only one log-in is in the queue `logIns`, so that many log-ins from one address
+ * do not delay the others.
+ */
 const logInsByAddress = new Map<string, Semaphore>();
 
 /** Who logs in. */
@@ -27,7 +33,10 @@ export interface LogInCaller {
   readonly signal: AbortSignalLike | undefined;
 }
 
-/** Hashes a password, in another thread. Each keyspace has its own `queue`, so that none can fill that of another. */
+/**
+ * Hashes a password, in another thread. Each keyspace has its own `queue`, so that none can fill
+ * that of another.
+ */
 export async function hashPassword(password: string, queue: Semaphore): Promise<Uint8Array> {
   const head = Uint8Array.of(VERSION, COST.log2N, COST.r, COST.p);
   const salt = randomBytes(SALT_BYTES);
@@ -35,7 +44,10 @@ export async function hashPassword(password: string, queue: Semaphore): Promise<
   return Buffer.concat([head, salt, key]);
 }
 
-/** Compares the password of a log-in with a hash: one of {@link hashPassword}, or one of bcrypt from a snapshot of etcd. */
+/**
+ * Compares the password of a log-in with a hash: one of {@link hashPassword}, or one of bcrypt from
+ * a snapshot of etcd.
+ */
 export async function matchesHash(
   password: string,
   hash: Uint8Array,
@@ -43,7 +55,8 @@ export async function matchesHash(
 ): Promise<boolean> {
   if (!hasAllowedCost(hash)) return matchNothing(password, caller);
   if (hash[0] !== VERSION) {
-    // Users of certificates often have an empty password in etcd. bcrypt treats zero bytes like an empty text.
+    // Users of certificates often have an empty password in etcd. bcrypt treats zero bytes like an
+    // empty text.
     if (password === "" || password.startsWith("\0")) return matchNothing(password, caller);
     const text = Buffer.from(hash).toString();
     return timingSafeEqual(await inTurn(caller, () => bcryptInThread(password, text)), hash);
@@ -64,7 +77,10 @@ function hasAllowedCost(hash: Uint8Array): boolean {
   return Math.min(log2N, r, p) > 0 && 2 ** log2N * r * p <= SCRYPT_COST_MAX;
 }
 
-/** Takes as long as the comparison with a real hash, so that the time does not tell whether a user exists. */
+/**
+ * Takes as long as the comparison with a real hash, so that the time does not tell whether a user
+ * exists.
+ */
 export async function matchNothing(password: string, caller: LogInCaller): Promise<false> {
   await inTurn(caller, () => derive(password, new Uint8Array(SALT_BYTES), COST));
   return false;

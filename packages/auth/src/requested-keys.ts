@@ -38,7 +38,10 @@ const REQUESTS = {
   "/v3electionpb.Election/Observe": ({ name }: OfClaims) => claimsOf(name),
 };
 
-/** Returns what a request reads and writes; `undefined` if the method touches no keys, or the request is malformed. */
+/**
+ * Returns what a request reads and writes; `undefined` if the method touches no keys, or the
+ * request is malformed.
+ */
 export function requestedKeys(path: string, request: object | undefined): Access | undefined {
   const decoded = requestedOperation(path, request);
   return decoded && accessOf(decoded);

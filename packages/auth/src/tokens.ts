@@ -13,9 +13,10 @@ interface Claims extends Identity {
 }
 
 /**
- * Tokens that every node can verify, because the key is part of the replicated state (decision 41): the claims as JSON, a dot, and
- * an HMAC-SHA256 of the claims, both in base64url. In a named keyspace, the signed text begins with `NAME~ID~`: the name leads
- * the client's calls there, and the id keeps the token out of a restored copy.
+ * Tokens that every node can verify, because the key is part of the replicated state (decision 41):
+ * the claims as JSON, a dot, and an HMAC-SHA256 of the claims, both in base64url. In a named
+ * keyspace, the signed text begins with `NAME~ID~`: the name leads the client's calls there, and
+ * the id keeps the token out of a restored copy.
  */
 export class Tokens {
   readonly #now: () => number;
@@ -39,7 +40,10 @@ export class Tokens {
     return signed(this.#prefix + text, secret);
   }
 
-  /** Returns the user of a token; `undefined` if the token is malformed, has expired, or has another signature. */
+  /**
+   * Returns the user of a token; `undefined` if the token is malformed, has expired, or has another
+   * signature.
+   */
   verify(token: string, secret: Uint8Array): Identity | undefined {
     if (this.#secret !== secret) {
       this.#secret = secret;
@@ -51,7 +55,8 @@ export class Tokens {
 
   #check(token: string, secret: Uint8Array): Claims | undefined {
     const [text = ""] = token.slice(token.lastIndexOf("~") + 1).split(".", 1);
-    // Compares the whole token. Otherwise a user could add text to it, and the node would remember each variant.
+    // Compares the whole token. Otherwise a user could add text to it, and the node would remember
+    // each variant.
     const given = Buffer.from(token);
     const expected = Buffer.from(signed(this.#prefix + text, secret));
     if (given.length !== expected.length || !timingSafeEqual(given, expected)) return undefined;

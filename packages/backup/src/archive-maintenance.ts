@@ -11,9 +11,14 @@ import { backupBytes } from "./snapshot-file/backup-bytes.ts";
 import { BackupDamagedError } from "./snapshot-file/backup-format.ts";
 import { BackupTargetError, unlessRemoved } from "./store/backup-store.ts";
 
-/** The longest interval at which the leader merges recent objects and removes expired ones, in ms. */
+/**
+ * The longest interval at which the leader merges recent objects and removes expired ones, in ms.
+ */
 export const MERGE_EVERY_MS = 300_000;
-/** The leader records the hash of its state this many times between two drills. Each hash reads all data. */
+/**
+ * The leader records the hash of its state this many times between two drills. Each hash reads all
+ * data.
+ */
 const HASHES_PER_DRILL = 4;
 /** The pause after a failure doubles from the first of these times to the second, in ms. */
 const RETRY_MS_MIN = 1_000;
@@ -96,7 +101,10 @@ export class ArchiveMaintenance {
     });
   }
 
-  /** A failed job does not hold up the others: the removal of expired objects may free the space for a snapshot. */
+  /**
+   * A failed job does not hold up the others: the removal of expired objects may free the space for
+   * a snapshot.
+   */
   async #run(jobs: readonly Job[]): Promise<void> {
     const { clock, logger } = this.#host;
     const problems: string[] = [];
@@ -145,12 +153,16 @@ export class ArchiveMaintenance {
     await this.#remove(history.all("hashes"));
   }
 
-  /** Replaces many small objects by one. If the leader ends before it has removed them, the entries are there twice. */
+  /**
+   * Replaces many small objects by one. If the leader ends before it has removed them, the entries
+   * are there twice.
+   */
   async #merge(history: History): Promise<void> {
     for (const run of history.intact.recentRuns()) {
       const { first, hashBefore } = run[0] as ArchiveObject;
       const merged = nameOf({ ...(run.at(-1) as ArchiveObject), kind: "log", first, hashBefore });
-      // A former leader may still merge the same objects. The check of the history finds real losses.
+      // A former leader may still merge the same objects. The check of the history finds real
+      // losses.
       await unlessRemoved(
         this.#writeAndConfirm(merged, this.#concatenated(run)).then(() => this.#remove(run)),
       );
@@ -190,7 +202,10 @@ export class ArchiveMaintenance {
   }
 }
 
-/** Hashes the whole state; `undefined` if the read sees a part of a large entry, a state that a drill does not stop at. */
+/**
+ * Hashes the whole state; `undefined` if the read sees a part of a large entry, a state that a
+ * drill does not stop at.
+ */
 function* hashBetweenEntries(
   point: StatePoint,
   settled: ArchivePoint | undefined,

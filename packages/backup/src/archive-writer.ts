@@ -16,11 +16,17 @@ import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { compareHistory, findOwnHistory, hasOtherEntries } from "./compare-history.ts";
 import { RepeatedTask } from "./repeated-task.ts";
 
-/** The pause between two objects with recent entries, in ms. With the write itself, less than a second of writes is missing. */
+/**
+ * The pause between two objects with recent entries, in ms. With the write itself, less than a
+ * second of writes is missing.
+ */
 export const ARCHIVE_EVERY_MS = 400;
 /** The pause after a failed write, in ms. */
 const RETRY_MS = 1_000;
-/** The pause between two checks of the backup grows with its objects, because a check lists them all. In ms. */
+/**
+ * The pause between two checks of the backup grows with its objects, because a check lists them
+ * all. In ms.
+ */
 export const CHECK_MS_MIN = 3_000;
 const CHECK_MS_MAX = 300_000;
 const CHECK_MS_PER_OBJECT = 10;
@@ -34,7 +40,10 @@ interface Progress {
   history: History;
   /** The last entry that the leader has archived or skipped, and the rolling hash after it. */
   archived: { readonly last: LogIndex; readonly hash: number };
-  /** The backup is whole if the last check could restore at least this entry, because all later ones were written since. */
+  /**
+   * The backup is whole if the last check could restore at least this entry, because all later ones
+   * were written since.
+   */
   needed: LogIndex;
   /** The last entry that the last check could restore; 0 without a snapshot. */
   restorable: LogIndex;
@@ -43,10 +52,11 @@ interface Progress {
 }
 
 /**
- * Writes the backup of a cluster while this node leads, and checks that it can be restored (decision 43).
+ * Writes the backup of a cluster while this node leads, and checks that it can be restored
+ * (decision 43).
  *
- * A new leader continues after the last archived entry. It may write entries that the former leader is still writing, because
- * committed entries never differ.
+ * A new leader continues after the last archived entry. It may write entries that the former leader
+ * is still writing, because committed entries never differ.
  */
 export class ArchiveWriter {
   readonly #replica: Replica;
@@ -78,7 +88,8 @@ export class ArchiveWriter {
   }
 
   start(): void {
-    // A new leader begins with its first write, so that a new cluster can restore its first revisions too.
+    // A new leader begins with its first write, so that a new cluster can restore its first
+    // revisions too.
     this.#replica.onRevisions(() => {
       if (this.#progress === undefined && !this.isFailing && this.#leaderPoint())
         this.#appends.runSoon();
@@ -86,7 +97,9 @@ export class ArchiveWriter {
     this.#appends.runSoon();
   }
 
-  /** Archives the last entries if this node still leads, and waits for a snapshot that they need. */
+  /**
+   * Archives the last entries if this node still leads, and waits for a snapshot that they need.
+   */
   async stop(): Promise<void> {
     void this.#checks.stop();
     await this.#appends.stop();
@@ -97,12 +110,17 @@ export class ArchiveWriter {
     this.#reset();
   }
 
-  /** The age of the newest state that the backup can restore and that was current; 0 if this node does not lead. */
+  /**
+   * The age of the newest state that the backup can restore and that was current; 0 if this node
+   * does not lead.
+   */
   get lagSeconds(): number {
     return this.#leaderPoint() ? (this.#host.clock.now() - this.#restorableAt) / 1000 : 0;
   }
 
-  /** The age of the newest snapshot, or of the history if it has none; 0 if this node does not lead. */
+  /**
+   * The age of the newest snapshot, or of the history if it has none; 0 if this node does not lead.
+   */
   get snapshotAgeSeconds(): number {
     if (this.#progress === undefined || !this.#leaderPoint()) return this.lagSeconds;
     const { history, origin } = this.#progress;
@@ -268,7 +286,10 @@ export class ArchiveWriter {
     return new History(id, [], origin);
   }
 
-  /** Lists the history to find lost objects and those of another writer, and starts the maintenance that is due. */
+  /**
+   * Lists the history to find lost objects and those of another writer, and starts the maintenance
+   * that is due.
+   */
   async #check(): Promise<void> {
     const progress = this.#progress;
     if (progress === undefined) return;

@@ -2,7 +2,10 @@ import type { Clock, EventLoop, Logger, Random } from "@holdfast/base";
 import type { Engine } from "@holdfast/storage";
 import type { BackupStore } from "./store/backup-store.ts";
 
-/** All that the backup needs from its surroundings: those of a real machine, or of the simulator (decision 43). */
+/**
+ * All that the backup needs from its surroundings: those of a real machine, or of the simulator
+ * (decision 43).
+ */
 export interface BackupHost {
   readonly store: BackupStore;
   readonly clock: Clock;
@@ -15,7 +18,9 @@ export interface BackupHost {
   withEngine<Result>(use: (engine: Engine) => Promise<Result>): Promise<Result>;
 }
 
-/** The current settings of a cluster's backup. `docs/reference/configuration.md` explains the times. */
+/**
+ * The current settings of a cluster's backup. `docs/reference/configuration.md` explains the times.
+ */
 export interface BackupSettings {
   /** The cluster's name in its file. */
   readonly clusterName: string;

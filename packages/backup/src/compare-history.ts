@@ -50,7 +50,9 @@ export function hasOtherEntries({ objects }: History, replica: Replica): boolean
   return objects.some(({ last, hash }) => (replica.rollingHashAt(last) ?? hash) !== hash);
 }
 
-/** Returns the rolling hash of the archived entries, followed by the member's entries up to `to`. */
+/**
+ * Returns the rolling hash of the archived entries, followed by the member's entries up to `to`.
+ */
 async function continuedHash(
   object: ArchiveObject,
   to: LogIndex,
@@ -83,7 +85,8 @@ export async function findOwnHistory(
   replica: Replica,
   host: BackupHost,
 ): Promise<History | undefined> {
-  // An empty history fits every log, so the cluster takes it only if it has begun no other one since.
+  // An empty history fits every log, so the cluster takes it only if it has begun no other one
+  // since.
   const candidates = histories.filter(
     (each) => each.newest !== undefined || each === histories.at(-1),
   );

@@ -3,7 +3,9 @@ import { ArchiveWriter } from "./archive-writer.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { DrillSchedule } from "./drill-schedule.ts";
 
-/** How long a node that stops waits for its backup, in ms. The next leader archives what is missing. */
+/**
+ * How long a node that stops waits for its backup, in ms. The next leader archives what is missing.
+ */
 const STOP_MS = 2_000;
 
 /** The state of a backup as one node sees it. docs/reference/metrics.md explains the numbers. */

@@ -19,14 +19,20 @@ const DRILL_RETRY_MS = 3_600_000;
 /** How long hashing all data of this node may take, in ms. */
 const HASH_MS_MAX: Millis = 3_600_000;
 
-/** Tests the backup regularly. One of the followers does it, because the leader has more work than they. */
+/**
+ * Tests the backup regularly. One of the followers does it, because the leader has more work than
+ * they.
+ */
 export class DrillSchedule {
   readonly #replica: Replica;
   readonly #host: BackupHost;
   readonly #settings: () => BackupSettings;
   readonly #task: RepeatedTask;
   readonly #stop = new AbortController();
-  /** The time of the last drill that passed, or else of the beginning of the backup. All times are in ms since 1970. */
+  /**
+   * The time of the last drill that passed, or else of the beginning of the backup. All times are
+   * in ms since 1970.
+   */
   #provenAt: number;
   #damageFoundAt = 0;
   #retryAt = 0;
@@ -115,7 +121,10 @@ export class DrillSchedule {
   }
 }
 
-/** The position of this node in the order in which nodes test the backup: the leader is the last one. */
+/**
+ * The position of this node in the order in which nodes test the backup: the leader is the last
+ * one.
+ */
 function rankOf({ memberId, leader, membership }: ReplicaStatus): number {
   if (memberId === undefined) return 0;
   const ids = membership.profiles.map(({ id }) => id).filter((id) => id !== leader);

@@ -17,7 +17,10 @@ export interface DrillRequest {
   readonly signal?: AbortSignal | undefined;
   /** The cluster's current revision. The backup must reach it. */
   readonly revision: Revision;
-  /** Returns the hash of the cluster's keys at a revision; `undefined` if it does not have the revision any more, or not yet. */
+  /**
+   * Returns the hash of the cluster's keys at a revision; `undefined` if it does not have the
+   * revision any more, or not yet.
+   */
   hashAt(revision: Revision): Promise<ClusterHash | undefined>;
 }
 
@@ -25,7 +28,10 @@ export interface DrillRequest {
 export interface PassedDrill {
   /** The newest revision of the backup. */
   readonly revision: Revision;
-  /** A revision inside the log that was compared too; `undefined` if the cluster and the backup share no other one. */
+  /**
+   * A revision inside the log that was compared too; `undefined` if the cluster and the backup
+   * share no other one.
+   */
   readonly earlierRevision: Revision | undefined;
   readonly objects: number;
   /** The size of all objects. */
@@ -44,12 +50,16 @@ const COMPARISONS_MAX = 30;
 const COMPARE_AGAIN_MS = 1_000;
 
 /**
- * Tests a backup, and records there that it passed. The drill reads every byte, and compares three restored states:
+ * Tests a backup, and records there that it passed. The drill reads every byte, and compares three
+ * restored states:
  *
- * - the newest one and a random earlier one, with the cluster's hashes of all keys and their history;
- * - the one whose hash the leader has recorded, which also covers leases, sessions, users and roles.
+ * - the newest one and a random earlier one, with the cluster's hashes of all keys and their
+ *   history;
+ * - the one whose hash the leader has recorded, which also covers leases, sessions, users and
+ *   roles.
  *
- * @throws BackupDamagedError with the name of the object, DrillFailedError, NotRestorableError, BackupTargetError
+ * @throws BackupDamagedError with the name of the object, DrillFailedError, NotRestorableError,
+ * BackupTargetError
  */
 export async function runDrill(host: BackupHost, request: DrillRequest): Promise<PassedDrill> {
   const { store, clock } = host;
@@ -107,7 +117,10 @@ export async function drillWithoutCluster(host: BackupHost, history: History): P
   );
 }
 
-/** Waits until the backup has the cluster's current revision, and asks the cluster for the hash of the backup's newest one. */
+/**
+ * Waits until the backup has the cluster's current revision, and asks the cluster for the hash of
+ * the backup's newest one.
+ */
 async function hashNewest(
   { store, clock }: BackupHost,
   request: DrillRequest,
@@ -181,7 +194,8 @@ async function recordedHash(
   const { stateHash } = (await unlessRemoved(decodeRecord(name, store.read(name)))) ?? {};
   if (typeof stateHash !== "number") return undefined;
   const reached = async (state: ReplayedState): Promise<void> => {
-    // A snapshot may have a part of the next entry (decision 10), and a copy of the cluster may have written the hash.
+    // A snapshot may have a part of the next entry (decision 10), and a copy of the cluster may
+    // have written the hash.
     if (state.point.revision > object.revision || state.rollingHash !== object.hash) return;
     const hash = await state.hashState();
     if (hash === stateHash) return;

@@ -7,7 +7,10 @@ import { type BackupHealth, ContinuousBackup } from "./continuous-backup.ts";
 import { RepeatedTask } from "./repeated-task.ts";
 import type { BackupStore } from "./store/backup-store.ts";
 
-/** The interval at which a leader checks whether the backup has the current settings of its keyspace, in ms. */
+/**
+ * The interval at which a leader checks whether the backup has the current settings of its
+ * keyspace, in ms.
+ */
 const SETTINGS_EVERY_MS = 1_000;
 
 /** The continuous backup of one replica. */
@@ -70,7 +73,10 @@ export class KeyspaceBackups {
     };
   }
 
-  /** The drills of all keyspaces may be due together. They take turns, because each needs space for all its data. */
+  /**
+   * The drills of all keyspaces may be due together. They take turns, because each needs space for
+   * all its data.
+   */
   readonly #withEngine: BackupHost["withEngine"] = (use) => {
     const drill = this.#lastDrill.then(() => this.#host.withEngine(use));
     this.#lastDrill = drill.catch(() => undefined);

@@ -32,19 +32,30 @@ export interface RestoredState {
 /** An import has raised the revision past the wanted one. */
 export class SkippedRevisionError extends NotRestorableError {}
 
-/** The entries do not continue the snapshot. A copy of the cluster may have written that snapshot. */
+/**
+ * The entries do not continue the snapshot. A copy of the cluster may have written that snapshot.
+ */
 class OtherHistoryError extends NotRestorableError {}
 
-/** How often a restore lists the history again because the leader has merged or removed objects meanwhile. */
+/**
+ * How often a restore lists the history again because the leader has merged or removed objects
+ * meanwhile.
+ */
 const LISTS_MAX = 10;
-/** A restore to a time may lack the writes of this time before it, in ms. Otherwise it is refused. */
+/**
+ * A restore to a time may lack the writes of this time before it, in ms. Otherwise it is refused.
+ */
 export const TIME_ERROR_MS_MAX = 5_000;
-/** The longest time without a record that a restore accepts, in ms. It is shorter, because a follower may apply an entry before the leader. */
+/**
+ * The longest time without a record that a restore accepts, in ms. It is shorter, because a
+ * follower may apply an entry before the leader.
+ */
 const UNKNOWN_MS_MAX = 3_000;
 
 /**
- * Loads a snapshot into a temporary state, applies the entries that follow up to a point, and calls `use` with the result. The
- * state of a revision is that directly after the operation that created the revision.
+ * Loads a snapshot into a temporary state, applies the entries that follow up to a point, and calls
+ * `use` with the result. The state of a revision is that directly after the operation that created
+ * the revision.
  *
  * @throws BackupDamagedError with the name of the object, NotRestorableError, BackupTargetError
  */
@@ -110,13 +121,19 @@ async function loadSnapshot(
   return ReplayedState.open(engine, clock, eventLoop, logger);
 }
 
-/** Applies archived entries to a state. Each entry keeps its index, because leases and sessions refer to indexes. */
+/**
+ * Applies archived entries to a state. Each entry keeps its index, because leases and sessions
+ * refer to indexes.
+ */
 class Replay {
   readonly #host: BackupHost;
   readonly #request: StateRequest;
   readonly #state: ReplayedState;
   readonly #revision: Revision;
-  /** The last entry that was read, and the rolling hash after it. The state may have stopped earlier. */
+  /**
+   * The last entry that was read, and the rolling hash after it. The state may have stopped
+   * earlier.
+   */
   #read: { readonly index: LogIndex; readonly hash: number };
   /** No later entry is applied, even if a later list of the history has more. */
   #end: LogIndex = 0;
@@ -189,7 +206,8 @@ class Replay {
         index: this.#read.index + entries.length,
         hash: hashEntries(this.#read.hash, entries),
       };
-      // The rest of the object is read all the same: only the hash at its end shows that it continues this state.
+      // The rest of the object is read all the same: only the hash at its end shows that it
+      // continues this state.
       if (!this.#isDone)
         await this.#applyBlock({
           ...block,
@@ -223,7 +241,10 @@ class Replay {
     }
   }
 
-  /** After an outage, one block has the entries of a long time, and nothing tells which of them came before `time`. */
+  /**
+   * After an outage, one block has the entries of a long time, and nothing tells which of them came
+   * before `time`.
+   */
   #endBefore(block: ArchiveBlock, time: number): void {
     this.#end = this.#state.applied;
     const since = Math.max(this.#currentAt, block.since);

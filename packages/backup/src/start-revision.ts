@@ -1,17 +1,25 @@
 import type { Revision } from "@holdfast/base";
 
-/** A restored cluster must not write more revisions than this in a millisecond, on average since its restore. */
+/**
+ * A restored cluster must not write more revisions than this in a millisecond, on average since its
+ * restore.
+ */
 const REVISIONS_PER_MS = 200;
-/** From this date, revisions have at most 14 digits until 2040. Lua's JSON library prints no more. */
+/**
+ * From this date, revisions have at most 14 digits until 2040. Lua's JSON library prints no more.
+ */
 const EPOCH: number = Date.UTC(2025, 0);
-/** More revisions than a cluster writes after its last snapshot, as etcd's documentation recommends. */
+/**
+ * More revisions than a cluster writes after its last snapshot, as etcd's documentation recommends.
+ */
 const MARGIN = 1_000_000_000;
 /** Some days of the clock, in revisions. */
 const SPREAD = 100_000_000_000;
 
 /**
- * Returns the revision at which a restored cluster starts. It grows with the wall clock faster than a cluster writes, so it is above all
- * revisions of clusters that were restored earlier, even if no backup knows of them (decision 43).
+ * Returns the revision at which a restored cluster starts. It grows with the wall clock faster than
+ * a cluster writes, so it is above all revisions of clusters that were restored earlier, even if no
+ * backup knows of them (decision 43).
  *
  * @param highest the highest revision that is known to be used
  * @param now in ms since 1970
@@ -19,6 +27,7 @@ const SPREAD = 100_000_000_000;
 export function startRevision(highest: Revision, now: number): Revision {
   const byClock = (now - EPOCH) * REVISIONS_PER_MS;
   if (byClock > highest) return byClock;
-  // This clock or that of an earlier restore is wrong. It still keeps two restores of this backup apart.
+  // This clock or that of an earlier restore is wrong. It still keeps two restores of this backup
+  // apart.
   return highest + MARGIN + ((now * REVISIONS_PER_MS) % SPREAD);
 }

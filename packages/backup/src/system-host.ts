@@ -7,7 +7,10 @@ import { explainIfUnusable, openLevelEngine } from "@holdfast/storage";
 import type { BackupHost } from "./backup-host.ts";
 import type { BackupStore } from "./store/backup-store.ts";
 
-/** Returns the host of this machine. It keeps restored states below `parent`, by default in the system's temporary directory. */
+/**
+ * Returns the host of this machine. It keeps restored states below `parent`, by default in the
+ * system's temporary directory.
+ */
 export function systemHost(
   store: BackupStore,
   logger: Logger,

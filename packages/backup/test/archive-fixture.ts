@@ -43,7 +43,10 @@ function entryAt(index: number): Entry {
   return { index, term: 1, kind: "commands", payload };
 }
 
-/** The entries from `first` to `last` of a log that opens a session, then puts {@link PUTS} values per entry. */
+/**
+ * The entries from `first` to `last` of a log that opens a session, then puts {@link PUTS} values
+ * per entry.
+ */
 export function entriesOf(first: number, last: number): readonly Entry[] {
   return Array.from({ length: last - first + 1 }, (_, at) => entryAt(first + at));
 }
@@ -100,7 +103,10 @@ export class TestArchive {
     this.host = systemHost(this.store, silentLogger);
   }
 
-  /** Archives entries, one block for each. The time of a block is the index of its entry, unless `changes` has a time. */
+  /**
+   * Archives entries, one block for each. The time of a block is the index of its entry, unless
+   * `changes` has a time.
+   */
   async log(first: number, last: number, changes: Partial<ArchiveObject> = {}): Promise<string> {
     const name = nameOf({ ...objectFor("recent", first, last), ...changes });
     const blocks = entriesOf(first, last).map((entry) =>

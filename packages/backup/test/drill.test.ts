@@ -15,7 +15,10 @@ const FLIPS = 100;
 /** Long enough for busy machines: each flip reads and writes files. */
 const FLIPS_MS_MAX = 120_000;
 
-/** Runs a drill against a cluster that has applied `last` entries, and has other data at the revisions that `differs` selects. */
+/**
+ * Runs a drill against a cluster that has applied `last` entries, and has other data at the
+ * revisions that `differs` selects.
+ */
 async function drill(archive: TestArchive, last: number, differs = (_revision: number) => false) {
   const cluster = await stateAfter(last);
   const hashAt = async (revision: number) => {

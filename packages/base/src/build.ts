@@ -2,7 +2,10 @@
 export interface Build {
   /** The release, such as `0.1.0`. */
   readonly version: string;
-  /** The commit: 12 hexadecimal digits, then `-dirty` if there were uncommitted changes; or `unknown`. */
+  /**
+   * The commit: 12 hexadecimal digits, then `-dirty` if there were uncommitted changes; or
+   * `unknown`.
+   */
   readonly commit: string;
 }
 

@@ -17,7 +17,10 @@ export interface Clock {
 
 /** An injected event loop: that of Node, or a simulated one. */
 export interface EventLoop {
-  /** Runs `task` at the end of this iteration. Use it to combine the work of many calls, for example into one flush. */
+  /**
+   * Runs `task` at the end of this iteration. Use it to combine the work of many calls, for example
+   * into one flush.
+   */
   defer(task: () => void): void;
   /** Resolves after the event loop has polled its sockets. Use it between slices of long work. */
   next(): Promise<void>;

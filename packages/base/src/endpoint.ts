@@ -5,7 +5,10 @@ export interface HostAndPort {
   readonly port: number;
 }
 
-/** A TCP port or a Unix socket. `tls` is what the scheme of its URL says, and absent for a plain `host:port`. */
+/**
+ * A TCP port or a Unix socket. `tls` is what the scheme of its URL says, and absent for a plain
+ * `host:port`.
+ */
 export type Endpoint = (HostAndPort | { readonly path: string }) & { readonly tls?: boolean };
 
 /** The longest list of endpoints that a node advertises for one port, in characters. */
@@ -18,7 +21,10 @@ const UNIX = /^unix(s?):(?:\/\/|(?!\/\/))([!-+\--~]{1,107})$/i;
 const HOST_NAME = /^(?!-)[a-zA-Z0-9_.-]{1,253}$/;
 const IPV6 = /^(?=.*:)[0-9a-fA-F:.]{2,45}(%[a-zA-Z0-9_.-]{1,32})?$/;
 
-/** Parses `host:port`, `[ipv6]:port`, or a URL with the scheme `http`, `https`, `unix` or `unixs`; otherwise `undefined`. */
+/**
+ * Parses `host:port`, `[ipv6]:port`, or a URL with the scheme `http`, `https`, `unix` or `unixs`;
+ * otherwise `undefined`.
+ */
 export function parseEndpoint(text: string): Endpoint | undefined {
   const [, secure, ipv6, name = "", digits] = TCP.exec(text) ?? [];
   const port = Number(digits);
@@ -53,7 +59,10 @@ export function urlOf(endpoint: Endpoint, tls: boolean): string {
     : `http${secure}://${addressOf(endpoint)}`;
 }
 
-/** Returns the first `host:port` in a list, for clients that take one address of each node; the list itself if it has none. */
+/**
+ * Returns the first `host:port` in a list, for clients that take one address of each node; the list
+ * itself if it has none.
+ */
 export function mainAddress(list: string): string {
   const first = endpointsOf(list).find((endpoint) => "host" in endpoint);
   return first === undefined ? list : addressOf(first);

@@ -1,9 +1,9 @@
 import { HoldfastError } from "./error.ts";
 
 /**
- * Identifies the set of formats in which the nodes of a cluster write data. A build that reads level
- * N also reads all lower ones (decision 20). A format that older builds cannot read
- * needs a new level.
+ * Identifies the set of formats in which the nodes of a cluster write data. A build that reads
+ * level N also reads all lower ones (decision 20). A format that older builds cannot read needs a
+ * new level.
  */
 export type FeatureLevel = number;
 
@@ -17,12 +17,18 @@ export function newerBuildMessage(reads: FeatureLevel, written: FeatureLevel): s
   return `this build supports cluster versions up to ${reads}, but the cluster uses ${written}: start a newer build`;
 }
 
-/** Data or a peer has the formats from before the first level. Nothing is damaged, so nothing may be repaired or removed. */
+/**
+ * Data or a peer has the formats from before the first level. Nothing is damaged, so nothing may be
+ * repaired or removed.
+ */
 export class EarlierBuildError extends HoldfastError {
   readonly code = "EARLIER_BUILD";
   readonly outcome = "not-applied";
 
-  /** @param firstStep how an operator gets a running cluster of that build, such as "restore it with that build" */
+  /**
+   * @param firstStep how an operator gets a running cluster of that build, such as "restore it with
+   * that build"
+   */
   constructor(what: string, firstStep: string) {
     super(
       `${what} is from an earlier build of Holdfast, whose formats this build cannot read. ` +

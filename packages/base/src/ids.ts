@@ -1,9 +1,15 @@
 declare const brand: unique symbol;
 
-/** A type that the compiler distinguishes from `T`. Its values are checked once, where they enter the system. */
+/**
+ * A type that the compiler distinguishes from `T`. Its values are checked once, where they enter
+ * the system.
+ */
 export type Brand<T, Name extends string> = T & { readonly [brand]: Name };
 
-/** The id of a Raft member, above 0 and below 2^53: a hash of cluster, name and store for the first members of a cluster, random for later ones (decision 28). */
+/**
+ * The id of a Raft member, above 0 and below 2^53: a hash of cluster, name and store for the first
+ * members of a cluster, random for later ones (decision 28).
+ */
 export type MemberId = Brand<number, "MemberId">;
 /**
  * The id of a node's store: 32 random hexadecimal digits, created with the data directory. A node

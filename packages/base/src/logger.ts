@@ -1,9 +1,10 @@
 /**
- * The fields of a log line. They never contain values of users' keys, nor key names at `info` and above, except those of slow
- * requests.
+ * The fields of a log line. They never contain values of users' keys, nor key names at `info` and
+ * above, except those of slow requests.
  *
- * The field `event` names a kind of event, such as `election`. Nodes keep the lines that have it, for `holdfast events`. They should be
- * few, and their messages must make sense without the lines before.
+ * The field `event` names a kind of event, such as `election`. Nodes keep the lines that have it,
+ * for `holdfast events`. They should be few, and their messages must make sense without the lines
+ * before.
  */
 export type LogFields = Readonly<Record<string, unknown>>;
 

@@ -6,12 +6,16 @@ export interface MessagePackLimits {
   readonly arraysMax?: number | undefined;
   /** The maximum number of elements of all arrays together. @default Infinity */
   readonly elementsMax?: number | undefined;
-  /** Also allows maps, which count as arrays, and strings, floats, nil and `undefined`. @default false */
+  /**
+   * Also allows maps, which count as arrays, and strings, floats, nil and `undefined`. @default
+   * false
+   */
   readonly allowsObjects?: boolean;
 }
 
 /**
- * Checks that the bytes from `start` on are one MessagePack value of arrays, byte strings, booleans and whole numbers.
+ * Checks that the bytes from `start` on are one MessagePack value of arrays, byte strings, booleans
+ * and whole numbers.
  *
  * The general decoder can then decode them safely: it allocates no memory for missing elements,
  * because no length exceeds the remaining bytes, and nested arrays cannot exhaust its stack.

@@ -1,4 +1,7 @@
-/** How important a request is. An overloaded node serves `critical` requests first, and refuses `background` ones first. */
+/**
+ * How important a request is. An overloaded node serves `critical` requests first, and refuses
+ * `background` ones first.
+ */
 export type Priority = "critical" | "normal" | "background";
 
 /** Returns the priority with this name, and `normal` for all other texts. */

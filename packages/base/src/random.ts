@@ -1,4 +1,6 @@
-/** An injected source of random numbers: the system's in production, a seeded one in the simulator. */
+/**
+ * An injected source of random numbers: the system's in production, a seeded one in the simulator.
+ */
 export interface Random {
   /** A whole number in `[0, 2^32)`. */
   uint32(): number;

@@ -1,13 +1,18 @@
 import type { Clock } from "./clock.ts";
 import type { Millis } from "./ids.ts";
 
-/** Limits a rate, such as bytes or operations per second, evenly. Unused capacity does not accumulate. */
+/**
+ * Limits a rate, such as bytes or operations per second, evenly. Unused capacity does not
+ * accumulate.
+ */
 export class RateLimiter {
   readonly #clock: Clock;
   readonly #perSecond: () => number;
   #freeAt: Millis = 0;
 
-  /** @param perSecond The limit, or a function that returns the current one; `Infinity` for none. */
+  /**
+   * @param perSecond The limit, or a function that returns the current one; `Infinity` for none.
+   */
   constructor(clock: Clock, perSecond: number | (() => number)) {
     this.#clock = clock;
     this.#perSecond = typeof perSecond === "number" ? () => perSecond : perSecond;

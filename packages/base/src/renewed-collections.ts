@@ -1,14 +1,18 @@
 /**
  * A Map and a Set for entries that come and go quickly, such as calls in flight (decision 44).
  *
- * When V8 rehashes a Map or a Set, the old table keeps its entries and refers to the new one. So once a table is in the old
- * generation, it keeps all later tables and their entries alive until the next full garbage collection. To prevent that,
- * these collections copy their entries into a new Map or Set from time to time.
+ * When V8 rehashes a Map or a Set, the old table keeps its entries and refers to the new one. So
+ * once a table is in the old generation, it keeps all later tables and their entries alive until
+ * the next full garbage collection. To prevent that, these collections copy their entries into a
+ * new Map or Set from time to time.
  *
  * An iteration skips deleted entries as usual, but may miss entries that are added meanwhile.
  */
 
-/** The additions between two copies. Their number grows with the size, so that a copy costs little for each. */
+/**
+ * The additions between two copies. Their number grows with the size, so that a copy costs little
+ * for each.
+ */
 function additionsAfterCopy(size: number): number {
   return 32 + 8 * size;
 }

@@ -30,8 +30,8 @@ export type RowNeed =
   /** Requests a range of rows. */
   | { readonly kind: "scan"; readonly scan: RowScan }
   /**
-   * Ends a slice of work; with `ifDue`, only if its time is used up. The driver resumes the computation after the event loop has
-   * polled its sockets.
+   * Ends a slice of work; with `ifDue`, only if its time is used up. The driver resumes the
+   * computation after the event loop has polled its sockets.
    */
   | { readonly kind: "pause"; readonly ifDue?: true }
   /**
@@ -75,7 +75,9 @@ export function* commitPart(appliedIndex: LogIndex): Steps<void> {
   yield { kind: "commit", appliedIndex };
 }
 
-/** The writes of a state machine. Its own steps see them at once, and readers after {@link publish}. */
+/**
+ * The writes of a state machine. Its own steps see them at once, and readers after {@link publish}.
+ */
 export interface RowWriter {
   put(key: ByteString, value: Uint8Array): void;
   delete(key: ByteString): void;

@@ -1,4 +1,7 @@
-/** Limits the number of concurrent jobs. Further jobs wait in order; the caller must limit how many wait. */
+/**
+ * Limits the number of concurrent jobs. Further jobs wait in order; the caller must limit how many
+ * wait.
+ */
 export class Semaphore {
   readonly #jobsMax: number;
   readonly #waiting: (() => void)[] = [];

@@ -42,9 +42,11 @@ const CHECK_MS = 5_000;
 const DAY_MS = 24 * 3_600_000;
 
 /**
- * The certificate, key, CAs and revocation list of a port. It uses changed files without a restart, unless they are invalid.
+ * The certificate, key, CAs and revocation list of a port. It uses changed files without a restart,
+ * unless they are invalid.
  *
- * It reads the files at intervals, because events of the file system miss changes in mounted volumes, such as those of Kubernetes.
+ * It reads the files at intervals, because events of the file system miss changes in mounted
+ * volumes, such as those of Kubernetes.
  */
 export class CertificateFiles {
   readonly #paths: CertificatePaths;
@@ -100,7 +102,10 @@ export class CertificateFiles {
     return this.#used.dialOptions;
   }
 
-  /** Returns why the port refuses a certificate that OpenSSL has verified; `undefined` if it accepts it. */
+  /**
+   * Returns why the port refuses a certificate that OpenSSL has verified; `undefined` if it accepts
+   * it.
+   */
   whyRefused(certificate: PeerCertificate): string | undefined {
     if (!hasAllowedName(certificate, this.#use.allowedNames)) {
       return "a certificate without an allowed name";
@@ -114,12 +119,18 @@ export class CertificateFiles {
     return undefined;
   }
 
-  /** The time until the certificate or a CA that it needs expires, in days; negative if one has expired. */
+  /**
+   * The time until the certificate or a CA that it needs expires, in days; negative if one has
+   * expired.
+   */
   get daysLeft(): number {
     return (endOf(this.#used.firstToExpire) - Date.now()) / DAY_MS;
   }
 
-  /** What expires after {@link daysLeft}: `the certificate`, or a text such as `the CA "CN=company"`. */
+  /**
+   * What expires after {@link daysLeft}: `the certificate`, or a text such as
+   * `the CA "CN=company"`.
+   */
   get firstToExpire(): string {
     const { own, firstToExpire } = this.#used;
     const { subject = "" } = firstToExpire;
@@ -148,7 +159,8 @@ export class CertificateFiles {
   /**
    * Reads the files now, and uses them if they have changed and are valid. Never rejects.
    *
-   * `retry` also checks unchanged files that had a problem, because a certificate may have become valid.
+   * `retry` also checks unchanged files that had a problem, because a certificate may have become
+   * valid.
    */
   refresh({ retry = false }: { readonly retry?: boolean } = {}): Promise<void> {
     this.#checking ??= this.#check(retry).finally(() => {
@@ -180,7 +192,8 @@ export class CertificateFiles {
     if (typeof found === "string") throw new Error(found);
     const changed = parseCertificates(found, this.#paths);
     const problems = await findProblems(changed, this.#use);
-    // A problem of the old files must not stop their renewal: the clients may use another host name, for example.
+    // A problem of the old files must not stop their renewal: the clients may use another host
+    // name, for example.
     const added = problems.filter((problem) => !this.#problems.includes(problem));
     if (added.length > 0) throw new Error(added.join("; "));
     this.#used = changed;

@@ -15,13 +15,19 @@ import { hasAllowedName, REASONS, setCertificates } from "./tls-rules.ts";
 export interface CertificateUse {
   /** The host name or IP address that the node advertises for the port. Default: not checked. */
   readonly host?: string | undefined;
-  /** Whether the other side has the same settings, and sees the certificate as that of a client too. Default: false. */
+  /**
+   * Whether the other side has the same settings, and sees the certificate as that of a client too.
+   * Default: false.
+   */
   readonly isPeer?: boolean;
   /** The names that the port accepts in certificates. Default: any. */
   readonly allowedNames?: readonly string[] | undefined;
 }
 
-/** Returns why connections would fail with these certificates. The same cause always has the same text. */
+/**
+ * Returns why connections would fail with these certificates. The same cause always has the same
+ * text.
+ */
 export async function findProblems(
   certificates: PortCertificates,
   { host, isPeer = false, allowedNames }: CertificateUse,
@@ -59,8 +65,9 @@ function describe(code: string, usage: keyof HandshakeErrors): string {
 type HandshakeErrors = Readonly<Record<"serverAuth" | "clientAuth", string | undefined>>;
 
 /**
- * A node knows neither the CAs that its clients trust nor their certificates. So this client trusts the node's chain,
- * and shows the node's certificate only to make OpenSSL read the revocation lists.
+ * A node knows neither the CAs that its clients trust nor their certificates. So this client trusts
+ * the node's chain, and shows the node's certificate only to make OpenSSL read the revocation
+ * lists.
  */
 async function shakeHandsWithClient({ options, top }: PortCertificates): Promise<HandshakeErrors> {
   const client = { ...options, ca: top.toString(), allowPartialTrustChain: true, crl: undefined };
@@ -68,7 +75,9 @@ async function shakeHandsWithClient({ options, top }: PortCertificates): Promise
   return { serverAuth, clientAuth: clientAuth?.startsWith("CRL_") ? clientAuth : undefined };
 }
 
-/** Runs a handshake in memory, so that OpenSSL verifies all that it verifies for a real connection. */
+/**
+ * Runs a handshake in memory, so that OpenSSL verifies all that it verifies for a real connection.
+ */
 async function shakeHands(
   ofServer: SecureContextOptions,
   ofClient: SecureContextOptions,

@@ -37,7 +37,10 @@ export interface PortCertificates {
 const CERTIFICATE = /-----BEGIN [A-Z0-9 ]*CERTIFICATE-----.+?-----END [A-Z0-9 ]*CERTIFICATE-----/gs;
 const REVOCATION_LIST = /-----BEGIN X509 CRL-----.+?-----END X509 CRL-----/gs;
 
-/** @throws Error if OpenSSL does not accept the files, or if the key does not belong to the certificate */
+/**
+ * @throws Error if OpenSSL does not accept the files, or if the key does not belong to the
+ * certificate
+ */
 export function parseCertificates(
   { cert, key, ca, crl, dialCert = cert, dialKey = key }: CertificateTexts,
   { crlMode = "strict", minVersion = "TLSv1.2", maxVersion, ciphers }: TlsSettings,
@@ -52,7 +55,8 @@ export function parseCertificates(
   const options: SecureContextOptions = {
     cert,
     key,
-    // Like etcd, a node trusts each CA in the file, also without its root. But OpenSSL checks lists up to a root.
+    // Like etcd, a node trusts each CA in the file, also without its root. But OpenSSL checks lists
+    // up to a root.
     ...(ca !== undefined && { ca, allowPartialTrustChain: !isStrict }),
     ...(isStrict && { crl: lists }),
     minVersion,
@@ -67,7 +71,8 @@ export function parseCertificates(
   const trusted = certificatesIn(ca ?? "");
   if (ca !== undefined && trusted.length === 0) throw new Error("trustedCaFile has no certificate");
   const chain = chainOf(own, [...sent, ...trusted]);
-  // The other side may have any of the trusted CAs. It is certainly refused when the last one has expired.
+  // The other side may have any of the trusted CAs. It is certainly refused when the last one has
+  // expired.
   const needed = [...sent, ...certificatesIn(dialCert), ...chain, ...trusted.slice(0, 1)];
   const firstToExpire = needed.reduce(
     (first, one) => (endOf(one) < endOf(first) ? one : first),
@@ -81,7 +86,10 @@ export function endOf({ validTo }: X509Certificate): number {
   return Date.parse(validTo);
 }
 
-/** Returns the certificates in a file, the last one to expire first: a renewed CA counts instead of its old certificate. */
+/**
+ * Returns the certificates in a file, the last one to expire first: a renewed CA counts instead of
+ * its old certificate.
+ */
 function certificatesIn(text: string): readonly X509Certificate[] {
   const certificates = (text.match(CERTIFICATE) ?? []).map((pem) => new X509Certificate(pem));
   return certificates.sort((a, b) => endOf(b) - endOf(a));

@@ -1,6 +1,9 @@
 const SEQUENCE = 0x30;
 const INTEGER = 0x02;
-/** The tags in a list's content (RFC 5280, section 5.1): version, algorithm, issuer, dates, entries, extensions. */
+/**
+ * The tags in a list's content (RFC 5280, section 5.1): version, algorithm, issuer, dates, entries,
+ * extensions.
+ */
 const CONTENT_TAGS = /^(02)?3030(1[78]){1,2}(30)?(a0)?$/;
 
 export const NOT_A_LIST = "crlFile does not contain valid revocation lists";
@@ -11,9 +14,11 @@ interface DerValue {
 }
 
 /**
- * Returns the serial numbers in a revocation list, which is given as DER. Checks neither its dates nor its signature.
+ * Returns the serial numbers in a revocation list, which is given as DER. Checks neither its dates
+ * nor its signature.
  *
- * @throws Error for every byte that does not fit, because a skipped entry would admit a revoked certificate
+ * @throws Error for every byte that does not fit, because a skipped entry would admit a revoked
+ * certificate
  */
 export function revokedSerials(der: Buffer): readonly bigint[] {
   const [list, ...others] = valuesIn({ tag: SEQUENCE, bytes: der });

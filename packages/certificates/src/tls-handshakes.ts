@@ -11,7 +11,10 @@ export interface HandshakeOptions {
   readonly timeoutMs: number;
 }
 
-/** The server's side of the TLS handshakes on a port. It closes refused connections before the application gets them. */
+/**
+ * The server's side of the TLS handshakes on a port. It closes refused connections before the
+ * application gets them.
+ */
 export class TlsHandshakes {
   readonly #server: Server;
   readonly #refusals: RefusalLog;

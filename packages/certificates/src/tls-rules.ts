@@ -10,8 +10,9 @@ import {
 /**
  * Sets the certificates for the new connections of a server.
  *
- * `setSecureContext` ignores `allowPartialTrustChain`, and a server has no public way to take a finished context. So this
- * function replaces the private one. If Node.js renames it, the server only stops trusting intermediate CAs.
+ * `setSecureContext` ignores `allowPartialTrustChain`, and a server has no public way to take a
+ * finished context. So this function replaces the private one. If Node.js renames it, the server
+ * only stops trusting intermediate CAs.
  */
 export function setCertificates(server: Server, options: SecureContextOptions): void {
   server.setSecureContext(options);
@@ -42,7 +43,10 @@ export const REASONS: Readonly<Record<string, string>> = {
   UNABLE_TO_GET_CRL: "the revocation list of the certificate's CA is missing",
 };
 
-/** Whether a certificate has one of the names, as CommonName (`cn:NAME`), host name (`host:NAME`) or either (`NAME`). */
+/**
+ * Whether a certificate has one of the names, as CommonName (`cn:NAME`), host name (`host:NAME`) or
+ * either (`NAME`).
+ */
 export function hasAllowedName(
   certificate: PeerCertificate,
   allowedNames: readonly string[] | undefined,

@@ -16,7 +16,9 @@ import { RoleRecorder } from "./role-recorder.ts";
 import type { Target, TargetNode } from "./target.ts";
 
 export interface ExperimentOptions extends ClusterOptions {
-  /** Writes of new keys per second. The clients make half as many calls on shared keys. @default 200 */
+  /**
+   * Writes of new keys per second. The clients make half as many calls on shared keys. @default 200
+   */
   readonly writesPerSecond?: number | undefined;
 }
 
@@ -31,8 +33,9 @@ const HASH_MS = 10_000;
 /**
  * A local cluster under load whose clients' calls are all recorded.
  *
- * Some clients write new keys, so that a lost write is found. Others read, write and swap a few shared keys, so
- * that the checker finds an outdated read. All of them use the SDK, which repeats calls during an election.
+ * Some clients write new keys, so that a lost write is found. Others read, write and swap a few
+ * shared keys, so that the checker finds an outdated read. All of them use the SDK, which repeats
+ * calls during an election.
  */
 export class Experiment<Cluster extends Target = LocalCluster> implements AsyncDisposable {
   readonly cluster: Cluster;
@@ -92,7 +95,9 @@ export class Experiment<Cluster extends Target = LocalCluster> implements AsyncD
     return performance.now() - this.startedAt;
   }
 
-  /** Marks a moment, or the beginning of a fault, which lasts until the returned function is called. */
+  /**
+   * Marks a moment, or the beginning of a fault, which lasts until the returned function is called.
+   */
   mark(text: string): () => void {
     const mark: Mark = { text, from: this.now, to: undefined };
     this.#marks.push(mark);
@@ -117,8 +122,8 @@ export class Experiment<Cluster extends Target = LocalCluster> implements AsyncD
   }
 
   /**
-   * Stops the load and checks everything, after all faults have ended: no acknowledged write is lost, the calls
-   * are linearizable, and all members have the same data.
+   * Stops the load and checks everything, after all faults have ended: no acknowledged write is
+   * lost, the calls are linearizable, and all members have the same data.
    */
   async finish(): Promise<Outcome> {
     const durationMs = this.now;
@@ -195,7 +200,9 @@ async function appliedBy(node: TargetNode): Promise<number | undefined> {
   return status.kind === "up" ? status.raftAppliedIndex : undefined;
 }
 
-/** Compares the data of all members at one revision. Returns a description of the first difference. */
+/**
+ * Compares the data of all members at one revision. Returns a description of the first difference.
+ */
 export async function differingMember({ nodes }: Target): Promise<string | undefined> {
   let first: { readonly id: string; readonly hash: number; readonly revision: number } | undefined;
   for (const node of nodes) {

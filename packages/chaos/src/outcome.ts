@@ -26,7 +26,10 @@ export interface Outcome {
   /** The longest time without an acknowledged write. */
   readonly longestGapMs: number;
   readonly p99Ms: number;
-  /** Why the recorded calls are not linearizable, or the members differ; `undefined` if all is correct. */
+  /**
+   * Why the recorded calls are not linearizable, or the members differ; `undefined` if all is
+   * correct.
+   */
   readonly violation: string | undefined;
   /** The number of calls that the checker has judged. */
   readonly checked: number;

@@ -1,4 +1,7 @@
-/** The nearest-rank percentile: the smallest value with at least `percent` percent of the values at or below it. */
+/**
+ * The nearest-rank percentile: the smallest value with at least `percent` percent of the values at
+ * or below it.
+ */
 export function percentile(values: readonly number[], percent: number): number {
   if (!(percent > 0 && percent <= 100)) throw new RangeError(`no percentile ${percent}`);
   const ascending = values.toSorted((a, b) => a - b);

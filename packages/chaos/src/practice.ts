@@ -14,7 +14,10 @@ export interface Shown {
   readonly did: string;
   /** What the checks have found. */
   readonly found: string;
-  /** Whether no write was lost, no response was wrong, and no request failed that should have succeeded. */
+  /**
+   * Whether no write was lost, no response was wrong, and no request failed that should have
+   * succeeded.
+   */
   readonly isCorrect: boolean;
   /** Limits that depend on the speed of the machine. */
   readonly budgets: readonly Budget[];

@@ -18,7 +18,9 @@ export interface ResilienceOptions {
   readonly json: boolean;
   /** The file for the HTML page. */
   readonly page: string;
-  /** Whether to show the current step, in a line that the next step overwrites. Only for terminals. */
+  /**
+   * Whether to show the current step, in a line that the next step overwrites. Only for terminals.
+   */
   readonly isInteractive: boolean;
 }
 
@@ -26,7 +28,8 @@ const NAME_WIDTH = 32;
 const VERDICT_WIDTH = 6;
 
 /**
- * `holdfast resilience`: tests each resilience practice, such as failover or backups, on a real cluster, one after the other.
+ * `holdfast resilience`: tests each resilience practice, such as failover or backups, on a real
+ * cluster, one after the other.
  *
  * Returns the exit status: 1 if a practice fails.
  */

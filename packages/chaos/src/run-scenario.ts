@@ -16,7 +16,10 @@ import type { Target, TargetNode } from "./target.ts";
 type Print = (line: string) => void;
 
 const FAULTS_MS = 10_000;
-/** How often a run on an existing cluster compares the results of its clients with the budgets, in ms. */
+/**
+ * How often a run on an existing cluster compares the results of its clients with the budgets, in
+ * ms.
+ */
 const WATCH_MS = 50;
 
 /** Runs a scenario on a new cluster on this machine. `print` receives each step. */
@@ -37,15 +40,19 @@ export async function runScenario(scenario: Scenario, print: Print): Promise<Sho
 
 export interface StagingOptions {
   readonly endpoints: readonly string[];
-  /** How many nodes may have a fault at the same time. Default: as many voters as the cluster can lose. */
+  /**
+   * How many nodes may have a fault at the same time. Default: as many voters as the cluster can
+   * lose.
+   */
   readonly nodesMax?: number | undefined;
 }
 
 /**
- * Runs a scenario on a cluster that runs already, and whose nodes have the fault service. Ends all faults and stops as soon
- * as a budget is exceeded. Deletes its keys at the end.
+ * Runs a scenario on a cluster that runs already, and whose nodes have the fault service. Ends all
+ * faults and stops as soon as a budget is exceeded. Deletes its keys at the end.
  *
- * @throws ConfigError before the first fault if a step would affect too many nodes, or stop a process
+ * @throws ConfigError before the first fault if a step would affect too many nodes, or stop a
+ * process
  */
 export async function runOnRunningCluster(
   scenario: Scenario,

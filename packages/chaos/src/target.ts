@@ -42,7 +42,10 @@ export async function untilCaughtUp(
   );
 }
 
-/** Returns what may fail now, as the leader sees it. A node counts when it is connected, even if it is still starting. */
+/**
+ * Returns what may fail now, as the leader sees it. A node counts when it is connected, even if it
+ * is still starting.
+ */
 export async function toleranceOf({ endpoints }: Target): Promise<Tolerance> {
   using admin = connectAdmin(endpoints);
   const members = await admin.members({ timeoutMs: MEMBERS_MS });

@@ -14,9 +14,15 @@ const EMPTY = -1;
  */
 export class ConfigurationSet {
   readonly #usedWords: number;
-  /** The start of each sequence in the arena. An open-addressing hash table; its size is a power of two. */
+  /**
+   * The start of each sequence in the arena. An open-addressing hash table; its size is a power of
+   * two.
+   */
   #slots: Int32Array = new Int32Array(SLOTS_AT_FIRST).fill(EMPTY);
-  /** The hash of the sequence in each slot, so that the table can grow without reading the sequences. */
+  /**
+   * The hash of the sequence in each slot, so that the table can grow without reading the
+   * sequences.
+   */
   #hashes: Int32Array = new Int32Array(SLOTS_AT_FIRST);
   #arena: Int32Array = new Int32Array(WORDS_AT_FIRST);
   #arenaWords = 0;

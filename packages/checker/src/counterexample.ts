@@ -12,14 +12,16 @@ export interface OperationText {
 }
 
 /**
- * Why a partition is illegal. The operations that returned before `impossible` returned have a legal
- * order. With `impossible` added, they have none.
+ * Why a partition is illegal. The operations that returned before `impossible` returned have a
+ * legal order. With `impossible` added, they have none.
  */
 export interface Counterexample {
   /** Empty if the model has no partitions. */
   readonly partition: string;
   readonly operations: number;
-  /** A legal order with all operations that returned before `impossible`, and the state after each. */
+  /**
+   * A legal order with all operations that returned before `impossible`, and the state after each.
+   */
   readonly order: readonly (OperationText & { readonly state: string })[];
   readonly initialState: string;
   /** The operation that cannot legally take effect before it returned. */

@@ -6,14 +6,20 @@ import type { KeyValueInput, KeyValueOutput } from "./models/key-value-operation
 export const HISTORY_OPERATIONS_MAX = 500_000;
 
 export interface HistoryRecorderOptions {
-  /** The clock that all clients share. It must never go back, because the history depends on the order of the times. */
+  /**
+   * The clock that all clients share. It must never go back, because the history depends on the
+   * order of the times.
+   */
   now(): Millis;
   /** @default 500000 */
   readonly operationsMax?: number | undefined;
 }
 
 export interface OperationCall {
-  /** A client has one operation at a time. After an unknown outcome it must continue with a new name. */
+  /**
+   * A client has one operation at a time. After an unknown outcome it must continue with a new
+   * name.
+   */
   readonly client: string;
   readonly input: KeyValueInput;
 }

@@ -34,7 +34,10 @@ interface IllegalVerdict {
   readonly counterexample: Counterexample;
 }
 
-/** The check reached a limit. A test should treat this as a failure, because the history is too hard to check. */
+/**
+ * The check reached a limit. A test should treat this as a failure, because the history is too hard
+ * to check.
+ */
 interface UndecidedVerdict {
   readonly kind: "unknown";
   readonly exhausted: keyof SearchBudget;
@@ -87,7 +90,9 @@ export function checkLinearizable<State, Input, Output>(
 
 type AnySearch = Pick<PartitionSearch<unknown, unknown, unknown>, "bytes" | "partition">;
 
-/** Drops searches until the rest fit into the limit. Returns the names of the dropped partitions. */
+/**
+ * Drops searches until the rest fit into the limit. Returns the names of the dropped partitions.
+ */
 function giveUpLargest<Search extends AnySearch>(
   underWay: Set<Search>,
   bytesMax: number,

@@ -12,7 +12,10 @@ export interface Model<State, Input, Output> {
    * impossible. An `output` of `undefined` is unknown, so any result is possible.
    */
   step(state: State, input: Input, output: Output | undefined): readonly State[];
-  /** Whether the operation with this result changes no state. The search is much faster if it knows this. */
+  /**
+   * Whether the operation with this result changes no state. The search is much faster if it knows
+   * this.
+   */
   isRead(input: Input, output: Output | undefined): boolean;
   /** Returns a value that differs for different states. */
   key(state: State): string | number;
@@ -39,7 +42,10 @@ export interface Operation<Input, Output> {
   readonly output?: Output | undefined;
   /** Time of the call. All clients must use the same clock. */
   readonly called: number;
-  /** Time of the response. An operation precedes another only if it returned strictly before the other was called. */
+  /**
+   * Time of the response. An operation precedes another only if it returned strictly before the
+   * other was called.
+   */
   readonly returned?: number | undefined;
 }
 

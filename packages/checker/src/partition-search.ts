@@ -22,7 +22,10 @@ interface Frame<State> {
   nextOutcome: number;
 }
 
-/** The furthest point of the search. It found no legal order that gets past the operation `frontier`. */
+/**
+ * The furthest point of the search. It found no legal order that gets past the operation
+ * `frontier`.
+ */
 export interface DeepestPoint {
   readonly frontier: number;
   /** The numbers of the operations, in the order in which they took effect. */
@@ -39,13 +42,13 @@ export interface DeepestPoint {
  *
  * A *configuration* is the set of operations that took effect, and the state after them. It
  * includes all operations before the frontier. Its other operations were called before the frontier
- * operation returned: they are *callable*. These are few, so a short bit set can store them. An *open*
- * operation has no known return.
+ * operation returned: they are *callable*. These are few, so a short bit set can store them. An
+ * *open* operation has no known return.
  *
- * 1. Each configuration is searched once. It is also skipped if a known one is the same but has used
- *    fewer open operations: whatever can follow this one can also follow the known one.
- * 2. A legal read that changes nothing takes effect at once. The search never tries it later: a legal
- *    order with the read at a later place stays legal if the read moves here.
+ * 1. Each configuration is searched once. It is also skipped if a known one is the same but has
+ *    used fewer open operations: whatever can follow this one can also follow the known one.
+ * 2. A legal read that changes nothing takes effect at once. The search never tries it later: a
+ *    legal order with the read at a later place stays legal if the read moves here.
  * 3. Open operations are tried last, and only if they change the state. They need not take effect.
  * 4. At most {@link #openRunMax} open operations take effect in a row, because the search could
  *    otherwise spend all its time on their orders. If this limit excluded something, the search
@@ -58,8 +61,8 @@ export class PartitionSearch<State, Input, Output> {
   #seen: ConfigurationSet;
   readonly #placedBits: Int32Array;
   /**
-   * The index of the first word of {@link #placedBits} for open operations. The words before it are for
-   * operations that returned.
+   * The index of the first word of {@link #placedBits} for open operations. The words before it are
+   * for operations that returned.
    */
   readonly #openWord: number;
   readonly #key: Int32Array;
@@ -144,7 +147,10 @@ export class PartitionSearch<State, Input, Output> {
     }
   }
 
-  /** Applies rule 4. If it returns true, the frame has nothing left to try, because only open operations follow. */
+  /**
+   * Applies rule 4. If it returns true, the frame has nothing left to try, because only open
+   * operations follow.
+   */
   #cutOffAt({ openRun }: Frame<State>, number: number): boolean {
     if (number < this.partition.closedCount || openRun < this.#openRunMax) return false;
     if (this.#isPlaced(number)) return false;
@@ -168,7 +174,10 @@ export class PartitionSearch<State, Input, Output> {
     this.#enter();
   }
 
-  /** Handles a new configuration: the search is finished, the configuration is known, or it is pushed on the stack. */
+  /**
+   * Handles a new configuration: the search is finished, the configuration is known, or it is
+   * pushed on the stack.
+   */
   #enter(): void {
     this.#placeReads();
     if (this.#frontier === this.partition.closedCount) this.#verdict = "legal";
@@ -254,7 +263,10 @@ export class PartitionSearch<State, Input, Output> {
     };
   }
 
-  /** Writes the configuration into {@link #key}. The first word, the frontier, determines the length. */
+  /**
+   * Writes the configuration into {@link #key}. The first word, the frontier, determines the
+   * length.
+   */
   #writeKey(): number {
     const key = this.#key;
     key[0] = this.#frontier;
@@ -300,7 +312,10 @@ function wordsFor(bits: number): number {
 /** The approximate memory of a state without the characters of its key. */
 const STATE_BYTES = 160;
 
-/** Numbers the states. Equal states have the same number, so a configuration needs only one word for its state. */
+/**
+ * Numbers the states. Equal states have the same number, so a configuration needs only one word for
+ * its state.
+ */
 export class InternedStates<State> {
   readonly #model: Pick<Model<State, never, never>, "key">;
   readonly #idByKey = new Map<string | number, number>();

@@ -30,7 +30,9 @@ export interface Circumstances {
 /** The time between two effects. */
 const APART = 10;
 
-/** Each operation is in flight during the effects of up to `reach` others before and after its own. */
+/**
+ * Each operation is in flight during the effects of up to `reach` others before and after its own.
+ */
 export function circumstances(reach: number): fc.Arbitrary<Circumstances> {
   return fc.record({
     before: fc.integer({ min: 0, max: reach * APART }),

@@ -13,7 +13,8 @@ export interface VectorFile {
  *
  * Returns `undefined` if the directory is missing.
  *
- * @throws Error if it is missing but `HOLDFAST_VECTORS` is set or `HOLDFAST_REQUIRE` names `vectors`
+ * @throws Error if it is missing but `HOLDFAST_VECTORS` is set or `HOLDFAST_REQUIRE` names
+ * `vectors`
  */
 export function vectorFiles(folder: string): readonly VectorFile[] | undefined {
   const { HOLDFAST_VECTORS: given, HOLDFAST_REQUIRE: required = "" } = process.env;

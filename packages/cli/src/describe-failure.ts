@@ -88,7 +88,10 @@ const OUTCOMES: Readonly<Record<string, string>> = {
   applied: "it has taken effect",
 };
 
-/** Formats a failure for standard error: code and message, the effect if there may be one, and the next step. */
+/**
+ * Formats a failure for standard error: code and message, the effect if there may be one, and the
+ * next step.
+ */
 export function describeFailure(failure: unknown): string {
   if (!(failure instanceof HoldfastError)) {
     return `error INTERNAL: ${detailOf(failure)}\n  next: ${REPORT_BUG}\n`;

@@ -69,7 +69,10 @@ const CONFLICT_CODES = new Set([
 /** Commands that run nodes on this machine. All their failures are local. */
 const LOCAL_COMMANDS = new Set(["up", "serve"]);
 
-/** Returns the exit status for a failure of `command`. A code that is in neither list means that the cluster is unavailable. */
+/**
+ * Returns the exit status for a failure of `command`. A code that is in neither list means that the
+ * cluster is unavailable.
+ */
 export function exitCodeOf(failure: unknown, command: string | undefined): number {
   if (command !== undefined && LOCAL_COMMANDS.has(command)) return EXIT.usage;
   if (!(failure instanceof HoldfastError) || USAGE_CODES.has(failure.code)) return EXIT.usage;

@@ -28,7 +28,10 @@ export interface GivenGlobals {
   readonly password?: string | undefined;
 }
 
-/** Sets the environment variables from which the clients in this process read certificates, user and password. */
+/**
+ * Sets the environment variables from which the clients in this process read certificates, user and
+ * password.
+ */
 export async function useAccessOptions(
   { cacert, cert, key, user, password }: GivenGlobals,
   terminal: Terminal,

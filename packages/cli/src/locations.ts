@@ -6,7 +6,10 @@ export const COMMAND_PATH: string = fileURLToPath(new URL("../bin/holdfast.mjs",
 /** The root directory of the repository. The path is valid from src/, dist/ and the bundle. */
 export const REPOSITORY: URL = new URL("../../../", import.meta.url);
 
-/** Makes the names of pages, such as `docs/guides/security.md`, absolute paths unless they are valid from the working directory. */
+/**
+ * Makes the names of pages, such as `docs/guides/security.md`, absolute paths unless they are valid
+ * from the working directory.
+ */
 export function withPathsOfPages(text: string, workingDirectory: string = process.cwd()): string {
   const root = resolve(fileURLToPath(REPOSITORY));
   if (workingDirectory === root) return text;

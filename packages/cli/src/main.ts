@@ -4,10 +4,12 @@ import { processTerminal } from "./terminal.ts";
 /** How long a library may keep the process alive after the command has finished, in ms. */
 const EXIT_MS = 500;
 
-// Makes all new files readable by this user only, because they may contain keys and values. LevelDB has no option for that.
+// Makes all new files readable by this user only, because they may contain keys and values. LevelDB
+// has no option for that.
 process.umask(0o077);
 
-// Ignores write errors: if the reader of a pipe exits, such as `head` or the supervisor, a node must still close its files.
+// Ignores write errors: if the reader of a pipe exits, such as `head` or the supervisor, a node
+// must still close its files.
 for (const stream of [process.stdout, process.stderr]) stream.on("error", () => {});
 
 // The bundle is CommonJS, which has no top-level `await`.

@@ -26,7 +26,10 @@ Exit status:
 /** Commands that run nodes. Their logs include messages of the gRPC library. */
 const NODE_COMMANDS: ReadonlySet<string> = new Set(["join", "serve", "up"]);
 
-/** Creates the `holdfast` command with its subcommands. `finish` receives the exit status of the command. */
+/**
+ * Creates the `holdfast` command with its subcommands. `finish` receives the exit status of the
+ * command.
+ */
 export function makeProgram(terminal: Terminal, finish: (exitCode: number) => void): Command {
   const program = new Command("holdfast")
     .description("A distributed, replicated key-value store that speaks the etcd v3 API.")
@@ -57,7 +60,8 @@ export function makeProgram(terminal: Terminal, finish: (exitCode: number) => vo
       if (command.name() === "completion") return;
       useKeyspace(program, command, terminal);
       await useAccessOptions(command.optsWithGlobals(), terminal);
-      // Client commands report connection errors themselves. grpc-js would print a line for each attempt.
+      // Client commands report connection errors themselves. grpc-js would print a line for each
+      // attempt.
       if (!NODE_COMMANDS.has(command.name())) process.env["GRPC_VERBOSITY"] ??= "NONE";
     });
   const context: Context = {

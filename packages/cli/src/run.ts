@@ -5,7 +5,8 @@ import { makeProgram } from "./program.ts";
 import { type Terminal, write } from "./terminal.ts";
 
 /**
- * Runs a command line, given without the name of the program. Prints failures instead of throwing them.
+ * Runs a command line, given without the name of the program. Prints failures instead of throwing
+ * them.
  *
  * @returns the exit status
  */

@@ -1,6 +1,9 @@
 import { isatty } from "node:tty";
 
-/** npm forwards a signal that this process has already received. The copy arrives within this time, in ms. */
+/**
+ * npm forwards a signal that this process has already received. The copy arrives within this time,
+ * in ms.
+ */
 const DUPLICATE_MS = 1000;
 
 const STOP_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
@@ -9,9 +12,14 @@ const STOP_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 export interface StopActions {
   /** Called for the first signal. */
   readonly stop: (signal: string) => void;
-  /** Called for another signal at least a second later, to end the process at once (decision 34). */
+  /**
+   * Called for another signal at least a second later, to end the process at once (decision 34).
+   */
   readonly force: () => void;
-  /** Called for SIGHUP, unless the terminal of this process has closed. Default: SIGHUP is a stop signal. */
+  /**
+   * Called for SIGHUP, unless the terminal of this process has closed. Default: SIGHUP is a stop
+   * signal.
+   */
   readonly reload?: (() => void) | undefined;
 }
 
@@ -30,7 +38,9 @@ export function watchStopSignals(actions: StopActions): () => void {
   };
 }
 
-/** Distinguishes a second signal from a duplicate of the first. `now` is a monotonic clock, in ms. */
+/**
+ * Distinguishes a second signal from a duplicate of the first. `now` is a monotonic clock, in ms.
+ */
 export function signalHandler(actions: StopActions, now: () => number): (signal: string) => void {
   let firstAt: number | undefined;
   return (signal) => {
@@ -43,7 +53,10 @@ export function signalHandler(actions: StopActions, now: () => number): (signal:
   };
 }
 
-/** The first stop signal aborts the AbortSignal `signal`. Another one at least a second later ends the process at once. */
+/**
+ * The first stop signal aborts the AbortSignal `signal`. Another one at least a second later ends
+ * the process at once.
+ */
 export interface StopWait {
   readonly signal: AbortSignal;
   /** Waits for a signal; resolves with false after `ms`. */

@@ -16,7 +16,10 @@ export interface Terminal {
   readonly colours: Colours;
 }
 
-/** Returns the input and output of this process. With `NO_COLOR` or without a terminal there are no colours. */
+/**
+ * Returns the input and output of this process. With `NO_COLOR` or without a terminal there are no
+ * colours.
+ */
 export function processTerminal(): Terminal {
   const isInteractive = process.stdout.isTTY === true;
   const noColour = process.env["NO_COLOR"] !== undefined && process.env["NO_COLOR"] !== "";
@@ -30,7 +33,10 @@ export function processTerminal(): Terminal {
   };
 }
 
-/** Writes to a stream. Resolves after the write, so that the process does not end before a pipe has all data. */
+/**
+ * Writes to a stream. Resolves after the write, so that the process does not end before a pipe has
+ * all data.
+ */
 export function write(stream: NodeJS.WritableStream, content: string | Uint8Array): Promise<void> {
   return new Promise((resolve) => {
     // A closed pipe, such as after `head`, is not an error.
@@ -51,7 +57,10 @@ export async function readAll(input: NodeJS.ReadableStream, bytesMax: number): P
   return Buffer.concat(pieces);
 }
 
-/** Asks for a new password. On a terminal it asks twice, because a typing error could lock the user out. */
+/**
+ * Asks for a new password. On a terminal it asks twice, because a typing error could lock the user
+ * out.
+ */
 export async function askNewPassword(terminal: Terminal, question: string): Promise<string> {
   const password = await askPassword(terminal, question);
   const isTerminal = terminal.input.isTTY === true;
@@ -61,7 +70,10 @@ export async function askNewPassword(terminal: Terminal, question: string): Prom
   return password;
 }
 
-/** Asks for a password, which the terminal does not show. Without a terminal it is the first line of the standard input. */
+/**
+ * Asks for a password, which the terminal does not show. Without a terminal it is the first line of
+ * the standard input.
+ */
 export async function askPassword({ input, err }: Terminal, question: string): Promise<string> {
   const isTerminal = input.isTTY === true;
   if (isTerminal) err.write(`${question}: `);

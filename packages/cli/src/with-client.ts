@@ -17,7 +17,10 @@ export async function withAdmin<T>(
   return await work(admin, { timeoutMs });
 }
 
-/** Returns the leader known to the node that replied last; `undefined` if that node knows none or does not respond. */
+/**
+ * Returns the leader known to the node that replied last; `undefined` if that node knows none or
+ * does not respond.
+ */
 export async function leaderAt(
   { endpoint }: ClusterAdmin,
   call: { readonly timeoutMs: number },
@@ -29,7 +32,10 @@ export async function leaderAt(
   return status.kind === "up" && status.leaderId !== 0 ? status.leaderId : undefined;
 }
 
-/** The timeout for the list of the members, in ms. Without the list, commands use the given addresses. */
+/**
+ * The timeout for the list of the members, in ms. Without the list, commands use the given
+ * addresses.
+ */
 const LIST_MS = 1000;
 
 /** Returns the client addresses of all members; `undefined` if no node accepts a session. */
@@ -47,7 +53,10 @@ export async function memberAddresses(
   }
 }
 
-/** Returns the advertised addresses that lead to another cluster than the given ones, with the reasons. */
+/**
+ * Returns the advertised addresses that lead to another cluster than the given ones, with the
+ * reasons.
+ */
 export async function foreignAddresses(
   given: readonly string[],
   advertised: readonly string[],
@@ -81,7 +90,10 @@ export async function keyspacesAt(
   return connectKeyspaces(endpoints, timeoutMs);
 }
 
-/** Call this before you report a node as down. @throws the failure if it says that the node does not serve the chosen keyspace */
+/**
+ * Call this before you report a node as down. @throws the failure if it says that the node does not
+ * serve the chosen keyspace
+ */
 export function throwIfKeyspaceRefused(failure: unknown): undefined {
   if (!(failure instanceof HoldfastError)) return;
   if (failure.code === "KEYSPACE_NOT_FOUND" || failure.code === "INVALID_KEYSPACE") throw failure;

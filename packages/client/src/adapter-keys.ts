@@ -1,7 +1,9 @@
 import type { Namespace } from "./core/namespace.ts";
 import type { Lifetime } from "./core/operations.ts";
 
-/** The keys of one name. Slashes are escaped, so that the name `a` contains neither `ab` nor `a/b`. */
+/**
+ * The keys of one name. Slashes are escaped, so that the name `a` contains neither `ab` nor `a/b`.
+ */
 export function folderOf(store: Namespace, name: string): Namespace {
   return store.namespace(`${encodeURIComponent(name)}/`);
 }

@@ -25,7 +25,8 @@ export function connectAdmin(
 }
 
 /**
- * Returns a client for the keyspaces of a cluster. The certificates and the user come from the environment variables.
+ * Returns a client for the keyspaces of a cluster. The certificates and the user come from the
+ * environment variables.
  *
  * @throws RequestError `INVALID_ARGUMENT`
  */

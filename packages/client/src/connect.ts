@@ -25,11 +25,12 @@ export type ConnectOptions = AccessOptions & ClientOptions;
 
 /**
  * Connects to a cluster by the address of any of its nodes. The client learns the other addresses
- * from that node. It refuses nodes of other clusters, and emits a process warning `HoldfastWarning` for each.
+ * from that node. It refuses nodes of other clusters, and emits a process warning `HoldfastWarning`
+ * for each.
  *
- * @throws RequestError `INVALID_ARGUMENT` for an invalid address, option or certificate; `TIMEOUT` with the error
- * of each address if no node was reached in time; `ABORTED`; a node's code if each refuses the client;
- * `INVALID_KEYSPACE` and `KEYSPACE_NOT_FOUND` for the option `keyspace`.
+ * @throws RequestError `INVALID_ARGUMENT` for an invalid address, option or certificate; `TIMEOUT`
+ * with the error of each address if no node was reached in time; `ABORTED`; a node's code if each
+ * refuses the client; `INVALID_KEYSPACE` and `KEYSPACE_NOT_FOUND` for the option `keyspace`.
  */
 export async function connect(
   addresses: string | readonly string[],
@@ -82,7 +83,8 @@ function inherit(parent: ConnectOptions, own: KeyspaceOptions): ConnectOptions {
   const given = Object.entries(own).filter(([, value]) => value !== undefined);
   const hasLogIn = ["user", "password", "token"].some((field) => field in own);
   const { user, password, token } = hasLogIn ? own : parent;
-  // A tenant whose credentials are missing by mistake must not get those of the parent or the environment.
+  // A tenant whose credentials are missing by mistake must not get those of the parent or the
+  // environment.
   if (hasLogIn && (user ?? token) === undefined)
     throw invalidArgument(
       "the user or token of the keyspace is undefined: give one, or omit these fields",
@@ -91,8 +93,8 @@ function inherit(parent: ConnectOptions, own: KeyspaceOptions): ConnectOptions {
 }
 
 /**
- * Watches keys of a cluster that speaks etcd's API, such as etcd itself, through any of the given nodes. The caller
- * must close the watch.
+ * Watches keys of a cluster that speaks etcd's API, such as etcd itself, through any of the given
+ * nodes. The caller must close the watch.
  *
  * @throws RequestError `INVALID_ARGUMENT` for an invalid address, option or certificate.
  */

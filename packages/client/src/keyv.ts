@@ -2,7 +2,8 @@ import { folderOf, lifetimeOf } from "./adapter-keys.ts";
 import type { Namespace } from "./core/namespace.ts";
 
 /**
- * A store for Keyv 5 and 6, below the prefix `keyv/`. Give each Keyv its own instance. It does not close the client.
+ * A store for Keyv 5 and 6, below the prefix `keyv/`. Give each Keyv its own instance. It does not
+ * close the client.
  *
  * ```ts
  * const cache = new Keyv({ store: new KeyvHoldfast(client), namespace: "sessions" });

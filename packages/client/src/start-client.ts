@@ -37,7 +37,10 @@ export interface ClientOptions {
    * @default "normal"
    */
   readonly priority?: Priority;
-  /** The zone of this client. Serializable reads use the nodes in this zone of the cluster file, if there are any. */
+  /**
+   * The zone of this client. Serializable reads use the nodes in this zone of the cluster file, if
+   * there are any.
+   */
   readonly zone?: string;
   /** Overrides some of {@link CLIENT_LIMITS}. */
   readonly limits?: Partial<ClientLimits>;

@@ -40,8 +40,9 @@ export interface HoldfastDriver {
 }
 
 /**
- * Returns a driver for unstorage, below the prefix `unstorage/<base>/`. It does not close the client. `watch` reports
- * the changes of all clients; it keeps a mirror of the items in memory, so that it survives compactions.
+ * Returns a driver for unstorage, below the prefix `unstorage/<base>/`. It does not close the
+ * client. `watch` reports the changes of all clients; it keeps a mirror of the items in memory, so
+ * that it survives compactions.
  *
  * ```ts
  * const storage = createStorage({ driver: holdfastDriver(client, { base: "app" }) });

@@ -38,7 +38,10 @@ class Crowd {
     await this.time.pass(15_000);
   }
 
-  /** Returns the number of messages that the nodes received in each second, one second for each 100 ms. */
+  /**
+   * Returns the number of messages that the nodes received in each second, one second for each 100
+   * ms.
+   */
   async messagesFor(ms: number): Promise<readonly number[]> {
     const counts: number[] = [];
     for (let passed = 0; passed < ms; passed += STEP_MS) {

@@ -38,7 +38,10 @@ export async function connected(limits: Partial<ClientLimits> = {}): Promise<Cli
   return { time, cluster, session, client: new Holdfast(session, nodes, { timeoutMs: 5000 }) };
 }
 
-/** Like {@link connected}, after a first write that opened the session. `cluster.seen` is empty again. */
+/**
+ * Like {@link connected}, after a first write that opened the session. `cluster.seen` is empty
+ * again.
+ */
 export async function connectedWithSession(
   limits: Partial<ClientLimits> = {},
 ): Promise<ClientFixture> {

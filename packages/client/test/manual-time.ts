@@ -24,7 +24,10 @@ export class ManualClock implements Clock {
     };
   }
 
-  /** Fires the next timer that is due by `until`, or advances to `until`; returns whether a timer fired. */
+  /**
+   * Fires the next timer that is due by `until`, or advances to `until`; returns whether a timer
+   * fired.
+   */
   step(until: Millis): boolean {
     const next = this.#timers.at(-1);
     const due = next !== undefined && next.at <= until ? this.#timers.pop() : undefined;

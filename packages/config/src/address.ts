@@ -1,17 +1,25 @@
 import { addressOf, type Endpoint, type HostAndPort, parseEndpoint } from "@holdfast/base";
 
-/** Parses `host:port` or `[ipv6]:port` with a port that others can dial; `undefined` if it is neither. */
+/**
+ * Parses `host:port` or `[ipv6]:port` with a port that others can dial; `undefined` if it is
+ * neither.
+ */
 export function parseAddress(text: string): HostAndPort | undefined {
   const found = parseEndpoint(text);
   return found && "port" in found && found.port > 0 && found.tls === undefined ? found : undefined;
 }
 
-/** Whether the host means all interfaces. A node can listen on it, but clients cannot connect to it. */
+/**
+ * Whether the host means all interfaces. A node can listen on it, but clients cannot connect to it.
+ */
 export function isWildcardHost(host: string): boolean {
   return host === "0.0.0.0" || /^[0:]+$/.test(host);
 }
 
-/** Whether only programs on the same machine can connect to the endpoints in a list. Sends no DNS query. */
+/**
+ * Whether only programs on the same machine can connect to the endpoints in a list. Sends no DNS
+ * query.
+ */
 export function isLoopbackAddress(list: string): boolean {
   return list
     .split(",")
@@ -19,7 +27,10 @@ export function isLoopbackAddress(list: string): boolean {
     .every((one) => one && ("path" in one || /^(localhost|::1|127(\.\d+){3})$/i.test(one.host)));
 }
 
-/** Returns a text to compare addresses: `localhost`, `127.0.0.1` and `::1` are one host. Sends no DNS query. */
+/**
+ * Returns a text to compare addresses: `localhost`, `127.0.0.1` and `::1` are one host. Sends no
+ * DNS query.
+ */
 export function addressIdentity(endpoint: Endpoint): string {
   if ("path" in endpoint) return addressOf(endpoint);
   const { host, port } = endpoint;

@@ -5,11 +5,16 @@ import { durationMs } from "./duration.ts";
 export interface BackupConfig {
   /** `file:///PATH` for a directory that all nodes share, or `s3://BUCKET/PREFIX`. */
   readonly target: string;
-  /** The leader saves a snapshot at this interval. A restore applies the entries since the last one. */
+  /**
+   * The leader saves a snapshot at this interval. A restore applies the entries since the last one.
+   */
   readonly snapshotEveryMs: number;
   /** Every state since this time ago can be restored. */
   readonly retentionMs: number;
-  /** A node restores the backup into a temporary state at this interval, and compares it with the cluster. */
+  /**
+   * A node restores the backup into a temporary state at this interval, and compares it with the
+   * cluster.
+   */
   readonly drillEveryMs: number;
 }
 

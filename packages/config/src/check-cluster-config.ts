@@ -10,12 +10,21 @@ export interface BrokenRule {
   readonly found: string;
 }
 
-/** An election timeout must be at least this many heartbeats, so that one lost heartbeat does not start an election. */
+/**
+ * An election timeout must be at least this many heartbeats, so that one lost heartbeat does not
+ * start an election.
+ */
 const HEARTBEATS_PER_ELECTION = 3;
-/** One less than the replica's limit, which leaves room for a new voter. The leader sends the whole log to each learner. */
+/**
+ * One less than the replica's limit, which leaves room for a new voter. The leader sends the whole
+ * log to each learner.
+ */
 const LEARNERS_MAX = 3;
 
-/** Checks the rules that involve several fields: unique names, addresses and directories, and consistent timings. */
+/**
+ * Checks the rules that involve several fields: unique names, addresses and directories, and
+ * consistent timings.
+ */
 export function checkClusterConfig(config: ClusterConfig): readonly BrokenRule[] {
   return [
     ...checkTimings(config.raft),
@@ -115,7 +124,10 @@ function checkKeyspacePorts(
   });
 }
 
-/** The file must set both or neither: with only one, it is not clear whether clients need a certificate. */
+/**
+ * The file must set both or neither: with only one, it is not clear whether clients need a
+ * certificate.
+ */
 function checkClientCertificates({ client }: TlsPorts): readonly BrokenRule[] {
   if (client === undefined) return [];
   const { clientCertAuth = false, trustedCaFile } = client;

@@ -1,7 +1,10 @@
 const TLS_1_3 = /^TLS_(AES_128_GCM_SHA256|AES_256_GCM_SHA384|CHACHA20_POLY1305_SHA256)$/;
 const TLS_1_2 = /^TLS_(?:RSA|(ECDHE_(?:RSA|ECDSA)))_WITH_([A-Z0-9_]+)$/;
 
-/** The second half of a suite's name: IANA's, and OpenSSL's. OpenSSL skips 3DES and RC4, which old lists still contain. */
+/**
+ * The second half of a suite's name: IANA's, and OpenSSL's. OpenSSL skips 3DES and RC4, which old
+ * lists still contain.
+ */
 const CIPHERS: ReadonlyMap<string, string> = new Map([
   ["AES_128_GCM_SHA256", "AES128-GCM-SHA256"],
   ["AES_256_GCM_SHA384", "AES256-GCM-SHA384"],
@@ -14,7 +17,9 @@ const CIPHERS: ReadonlyMap<string, string> = new Map([
   ["RC4_128_SHA", "RC4-SHA"],
 ]);
 
-/** Returns OpenSSL's name of a cipher suite for IANA's name; `undefined` if the suite is unknown. */
+/**
+ * Returns OpenSSL's name of a cipher suite for IANA's name; `undefined` if the suite is unknown.
+ */
 export function openSslCipher(suite: string): string | undefined {
   if (TLS_1_3.test(suite)) return suite;
   const [, exchange, rest = ""] = TLS_1_2.exec(suite) ?? [];

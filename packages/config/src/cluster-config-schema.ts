@@ -165,7 +165,10 @@ const tlsFields = {
 const CLAIM_EXPECTED = "the text that tokens must have in this claim";
 const claim = z.string({ error: CLAIM_EXPECTED }).min(1, { error: CLAIM_EXPECTED });
 
-/** Checks each field of a cluster file. `checkClusterConfig` checks the rules that involve several fields. */
+/**
+ * Checks each field of a cluster file. `checkClusterConfig` checks the rules that involve several
+ * fields.
+ */
 export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
   {
     cluster: name,

@@ -4,7 +4,10 @@ import type { LogLevel } from "./log-levels.ts";
 
 /** The settings of Raft. They must be the same on every node. */
 export interface RaftConfig extends RaftTimings {
-  /** The zone in which the leader should be. The leader transfers its leadership there. Default: any. */
+  /**
+   * The zone in which the leader should be. The leader transfers its leadership there. Default:
+   * any.
+   */
   readonly leaderZone: string | undefined;
 }
 
@@ -51,8 +54,8 @@ export interface ClusterLimits {
    */
   readonly quotaBytes: number;
   /**
-   * Limit for the response to one Range of an etcd client, in bytes. A node streams a large response,
-   * so its memory does not depend on this limit.
+   * Limit for the response to one Range of an etcd client, in bytes. A node streams a large
+   * response, so its memory does not depend on this limit.
    *
    * @default 2147483648 (2 GiB, as in etcd)
    */
@@ -79,8 +82,9 @@ export interface ClusterLimits {
    */
   readonly slowRequestMs: number;
   /**
-   * Maximum memory of a node's key index, in bytes. Puts and ranges of loaded keys read nothing from
-   * the disk (decision 52). The node uses at most a quarter of its memory for it. 0: only counts.
+   * Maximum memory of a node's key index, in bytes. Puts and ranges of loaded keys read nothing
+   * from the disk (decision 52). The node uses at most a quarter of its memory for it. 0: only
+   * counts.
    *
    * @default 536870912 (512 MiB, for 5 to 10 M short keys)
    */
@@ -102,8 +106,8 @@ export const CLUSTER_LIMITS: ClusterLimits = Object.freeze({
 });
 
 /**
- * How a node serves its clients. The node that receives a request checks the limits, and no member checks them again. So
- * members with different values still apply the same writes.
+ * How a node serves its clients. The node that receives a request checks the limits, and no member
+ * checks them again. So members with different values still apply the same writes.
  */
 export interface ClientsConfig {
   /** Comparisons of a transaction, and operations of each branch. Default: 128. */
@@ -116,7 +120,9 @@ export interface ClientsConfig {
   readonly watchProgressMs?: number;
   /** The node sends a ping to a client that was silent for this time, in ms. Default: 30000. */
   readonly pingMs?: number;
-  /** The node closes a connection whose ping is not answered in this time, in ms. Default: 10000. */
+  /**
+   * The node closes a connection whose ping is not answered in this time, in ms. Default: 10000.
+   */
   readonly pingTimeoutMs?: number;
   /** How long the token of a log-in is valid, in ms. Default: 3600000. */
   readonly tokenMs?: number;
@@ -142,8 +148,8 @@ export const COMPACTION_DEFAULT: CompactionConfig = Object.freeze({
 /** How the leader replaces voters that have failed (decision 37). */
 export interface HealingConfig {
   /**
-   * The leader replaces a voter by a standby after it has been disconnected for this time, in ms, but
-   * not sooner than after three election timeouts.
+   * The leader replaces a voter by a standby after it has been disconnected for this time, in ms,
+   * but not sooner than after three election timeouts.
    *
    * @default 60000
    */
@@ -152,25 +158,31 @@ export interface HealingConfig {
 
 export const HEALING_DEFAULT: HealingConfig = Object.freeze({ deadAfterMs: 60_000 });
 
-/** The TLS of a port: the paths of PEM files, relative to the working directory. The node reads changed files again. */
+/**
+ * The TLS of a port: the paths of PEM files, relative to the working directory. The node reads
+ * changed files again.
+ */
 export interface TlsConfig {
   /** The node's certificate, followed by those of intermediate CAs. */
   readonly certFile: string;
   readonly keyFile: string;
   /** The CAs whose certificates the port accepts. */
   readonly trustedCaFile?: string | undefined;
-  /** The certificates that these CAs have revoked, for each CA that issues certificates. DER is possible too. */
+  /**
+   * The certificates that these CAs have revoked, for each CA that issues certificates. DER is
+   * possible too.
+   */
   readonly crlFile?: string | undefined;
   /**
-   * `strict` refuses all certificates of a CA whose list is missing or has expired. `serials` refuses only the listed ones, as
-   * etcd does.
+   * `strict` refuses all certificates of a CA whose list is missing or has expired. `serials`
+   * refuses only the listed ones, as etcd does.
    *
    * @default "strict"
    */
   readonly crlMode?: "strict" | "serials" | undefined;
   /**
-   * The names that the other side may have in its certificate: `cn:NAME` as CommonName, `host:NAME` as host name, or `NAME`
-   * as either. Default: any.
+   * The names that the other side may have in its certificate: `cn:NAME` as CommonName, `host:NAME`
+   * as host name, or `NAME` as either. Default: any.
    */
   readonly allowedNames?: readonly string[] | undefined;
   /** @default "TLSv1.2" */
@@ -183,7 +195,8 @@ export interface TlsConfig {
 
 export interface ClientTlsConfig extends TlsConfig {
   /**
-   * Whether clients need a certificate of a CA in `trustedCaFile`. Its CommonName is the name of the user.
+   * Whether clients need a certificate of a CA in `trustedCaFile`. Its CommonName is the name of
+   * the user.
    *
    * @default false
    */
@@ -199,13 +212,16 @@ export interface ClientTlsConfig extends TlsConfig {
 /** The TLS of the port for peers. */
 export interface PeerTlsConfig extends TlsConfig {
   /**
-   * Whose certificates are verified. `both` needs `trustedCaFile`. With `server`, the dialling node uses the public CAs, and
-   * every program may connect. `none` only encrypts.
+   * Whose certificates are verified. `both` needs `trustedCaFile`. With `server`, the dialling node
+   * uses the public CAs, and every program may connect. `none` only encrypts.
    *
    * @default "both"
    */
   readonly verify?: "both" | "server" | "none" | undefined;
-  /** The certificate that the node shows when it dials a peer, and its key. Default: `certFile` and `keyFile`. */
+  /**
+   * The certificate that the node shows when it dials a peer, and its key. Default: `certFile` and
+   * `keyFile`.
+   */
   readonly dialCertFile?: string | undefined;
   readonly dialKeyFile?: string | undefined;
 }
@@ -219,7 +235,10 @@ export interface TlsPorts {
 export interface AuditConfig {
   /** The path of the file, relative to the working directory. */
   readonly file: string;
-  /** Keys, or prefixes that end with `*`. Requests that touch no such key are not written. Default: all keys. */
+  /**
+   * Keys, or prefixes that end with `*`. Requests that touch no such key are not written. Default:
+   * all keys.
+   */
   readonly include?: readonly string[] | undefined;
   /** Requests that touch only such keys are not written. Default: none. */
   readonly exclude?: readonly string[] | undefined;
@@ -236,20 +255,29 @@ export interface JwtConfig {
 }
 
 /**
- * A standby receives all data and does not vote, until it replaces a voter. A read replica receives all data and never
- * votes.
+ * A standby receives all data and does not vote, until it replaces a voter. A read replica receives
+ * all data and never votes.
  */
 export type NodeRole = "voter" | "standby" | "read-replica";
 
 export interface NodeConfig {
   /** Unique in the cluster. At most 253 letters, digits, `-`, `_` or `.`. */
   readonly id: string;
-  /** The endpoints that the node advertises to clients, for gRPC and HTTP: `host:port` or URLs, separated by commas. */
+  /**
+   * The endpoints that the node advertises to clients, for gRPC and HTTP: `host:port` or URLs,
+   * separated by commas.
+   */
   readonly client: string;
-  /** The addresses that the node advertises to peers: `host:port` or `unix://path`, separated by commas. */
+  /**
+   * The addresses that the node advertises to peers: `host:port` or `unix://path`, separated by
+   * commas.
+   */
   readonly peer: string;
   readonly listen: ListenConfig;
-  /** Further client ports that each serve only one keyspace, by its name. They use the hosts of the client port. */
+  /**
+   * Further client ports that each serve only one keyspace, by its name. They use the hosts of the
+   * client port.
+   */
   readonly keyspacePorts?: Readonly<Record<string, number>> | undefined;
   /** The data directory, relative to the working directory. */
   readonly data: string;
@@ -263,13 +291,18 @@ export interface NodeConfig {
   readonly role: NodeRole;
 }
 
-/** The addresses on which a node listens, in the form of the advertised ones. `0.0.0.0` and `::` mean all interfaces. */
+/**
+ * The addresses on which a node listens, in the form of the advertised ones. `0.0.0.0` and `::`
+ * mean all interfaces.
+ */
 export interface ListenConfig {
   /** @default the node's `client` */
   readonly client: string;
   /** @default the node's `peer` */
   readonly peer: string;
-  /** An additional port for `/metrics` and health checks. Only a URL can ask for TLS. Default: none. */
+  /**
+   * An additional port for `/metrics` and health checks. Only a URL can ask for TLS. Default: none.
+   */
   readonly metrics?: string | undefined;
 }
 

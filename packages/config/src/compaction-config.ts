@@ -6,7 +6,9 @@ const HOUR_MS = 3_600_000;
 
 /** The longest retention: a year. */
 export const RETENTION_MS_MAX: number = 366 * 24 * HOUR_MS;
-/** The shortest retention. With less, clients that read a large range page by page would often fail. */
+/**
+ * The shortest retention. With less, clients that read a large range page by page would often fail.
+ */
 export const RETENTION_MS_MIN = 1000;
 
 const MODE_EXPECTED = "one of periodic, revision";
@@ -18,7 +20,9 @@ export const compactionModeSchema: z.ZodType<"periodic" | "revision"> = z.enum(
   { error: MODE_EXPECTED },
 );
 
-/** A text or a number, as in etcd's `--auto-compaction-retention`. Its meaning depends on the mode. */
+/**
+ * A text or a number, as in etcd's `--auto-compaction-retention`. Its meaning depends on the mode.
+ */
 export const retentionSchema: z.ZodType<string | number> = z.union([z.string(), z.number()], {
   error: RETENTION_EXPECTED,
 });
@@ -34,7 +38,10 @@ export interface BrokenRetention {
   readonly found: string;
 }
 
-/** Interprets the settings as etcd does: a bare number means hours, or revisions, and 0 disables compaction. */
+/**
+ * Interprets the settings as etcd does: a bare number means hours, or revisions, and 0 disables
+ * compaction.
+ */
 export function readCompaction(
   written: WrittenCompaction | undefined,
 ): CompactionConfig | BrokenRetention {

@@ -10,7 +10,10 @@ export interface ConfigProblem {
   readonly found: string;
 }
 
-/** The configuration is invalid. It lists all problems, each with its place, what was expected and what was found. */
+/**
+ * The configuration is invalid. It lists all problems, each with its place, what was expected and
+ * what was found.
+ */
 export class ConfigError extends HoldfastError {
   readonly code = "CONFIG_INVALID";
   readonly outcome: Outcome = "not-applied";

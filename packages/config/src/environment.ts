@@ -74,7 +74,10 @@ export function checkEnvironment(env: Environment): void {
   throw new ConfigError("environment", problems);
 }
 
-/** Whether Kubernetes has set this variable. It gives a pod several for each service, such as `holdfast-client`. */
+/**
+ * Whether Kubernetes has set this variable. It gives a pod several for each service, such as
+ * `holdfast-client`.
+ */
 function isOfKubernetes(name: string, env: Environment): boolean {
   return Object.keys(env).some((host) => {
     const service = /^(.+_)SERVICE_HOST$/.exec(host)?.[1];

@@ -42,9 +42,14 @@ export interface Faults {
   readonly forMs?: number | undefined;
 }
 
-/** A fault of the whole process of a node. Its supervisor injects it, because the process cannot. */
+/**
+ * A fault of the whole process of a node. Its supervisor injects it, because the process cannot.
+ */
 export interface ProcessFault {
-  /** `killed` as with `kill -9`, and not started again; or `paused`, so that connections stay open without an answer. */
+  /**
+   * `killed` as with `kill -9`, and not started again; or `paused`, so that connections stay open
+   * without an answer.
+   */
   readonly state: "killed" | "paused";
   /** The process continues after this time. */
   readonly forMs: number;

@@ -1,4 +1,5 @@
-// This file is an entry point of the package: the command imports it for its help without loading zod and yaml.
+// This file is an entry point of the package: the command imports it for its help without loading
+// zod and yaml.
 
 /** From the most to the fewest messages. */
 export const LOG_LEVELS = ["debug", "info", "warn", "error", "silent"] as const;

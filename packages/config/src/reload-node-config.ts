@@ -12,7 +12,10 @@ export interface ReloadedNodeConfig {
   readonly needRestart: readonly string[];
 }
 
-/** Compares the running configuration with one that was read again, and takes over what can change at run time. */
+/**
+ * Compares the running configuration with one that was read again, and takes over what can change
+ * at run time.
+ */
 export function reloadNodeConfig(
   running: ResolvedNodeConfig,
   read: ResolvedNodeConfig,

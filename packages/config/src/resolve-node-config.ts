@@ -97,7 +97,9 @@ export function resolveNodeConfig(given: {
   return Object.freeze({ config: resolved, node, logLevel: resolveLogLevel(config, flags, env) });
 }
 
-/** A node listens on the advertised address unless the file, a variable or a flag names another one. */
+/**
+ * A node listens on the advertised address unless the file, a variable or a flag names another one.
+ */
 function resolveListen(
   inFile: NodeConfig,
   advertised: Pick<NodeConfig, "client" | "peer">,

@@ -6,12 +6,18 @@ import { gateway, get, RequestFailure } from "./requests.ts";
 
 /** The interval between two requests to the same node, in ms. */
 const POLL_MS = 1_000;
-/** After the failure of a node, the page asks the others this often, in ms, and for this long: so it soon sees the next leader. */
+/**
+ * After the failure of a node, the page asks the others this often, in ms, and for this long: so it
+ * soon sees the next leader.
+ */
 const FAILURE_POLL_MS = 200;
 const FAILURE_MS = 3_000;
 /** A node that takes longer counts as down, in ms. Long enough for a busy machine. */
 const TIMEOUT_MS = 5_000;
-/** If the other nodes have lost the connection to a node, it counts as down after this time without a response, in ms. */
+/**
+ * If the other nodes have lost the connection to a node, it counts as down after this time without
+ * a response, in ms.
+ */
 const SILENCE_MS = 1_500;
 /** The seconds of load that the page keeps for each node, as many as a node has. */
 const LOAD_SECONDS_MAX = 3_600;
@@ -47,7 +53,10 @@ export const events: Observable<readonly ClusterEvent[]> = new Observable<readon
   [],
 );
 
-/** Asks all nodes for their state, each once in a second, directly: so the page also works when the node that served it has died. */
+/**
+ * Asks all nodes for their state, each once in a second, directly: so the page also works when the
+ * node that served it has died.
+ */
 export class ClusterPoller {
   /** By URL. The node that served this page has the empty one. */
   readonly #nodes = new Map<string, SeenNode>();

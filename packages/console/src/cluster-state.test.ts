@@ -10,7 +10,10 @@ import {
 } from "./cluster-state.ts";
 import type { NodeReport, ReportedMember } from "./node-report.ts";
 
-/** Three nodes, of which n1 leads. Those in `down` do not respond, and the others have lost the connection to them. */
+/**
+ * Three nodes, of which n1 leads. Those in `down` do not respond, and the others have lost the
+ * connection to them.
+ */
 function clusterOf({
   down = [],
   reports = {},

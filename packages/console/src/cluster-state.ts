@@ -28,7 +28,10 @@ export interface SeenNode {
   readonly progress?: Progress | undefined;
 }
 
-/** The index that a node must apply to count as caught up, and when the console began to wait for it. */
+/**
+ * The index that a node must apply to count as caught up, and when the console began to wait for
+ * it.
+ */
 interface Progress {
   readonly index: number;
   readonly since: number;
@@ -37,7 +40,10 @@ interface Progress {
 /** The time in which a node must apply the entries that another node has applied, in ms. */
 const CATCHES_UP_WITHIN_MS = 3_000;
 
-/** Call this with each new report of a node. `latest` is the applied index of the node that knows most. */
+/**
+ * Call this with each new report of a node. `latest` is the applied index of the node that knows
+ * most.
+ */
 export function progressOf({ progress, report, respondedAt }: SeenNode, latest: number): Progress {
   const isDue = progress !== undefined && (report?.applied ?? 0) < progress.index;
   return isDue ? progress : { index: latest, since: respondedAt };
@@ -67,7 +73,10 @@ export interface Problem {
   readonly next: string;
 }
 
-/** Returns the report of the responding node that knows most: the one with the latest term and the most committed entries. */
+/**
+ * Returns the report of the responding node that knows most: the one with the latest term and the
+ * most committed entries.
+ */
 export function bestReport({ nodes }: ClusterState): NodeReport | undefined {
   return nodes
     .filter(({ isUp }) => isUp)
@@ -77,7 +86,8 @@ export function bestReport({ nodes }: ClusterState): NodeReport | undefined {
 
 /** Returns the named keyspaces, by name. */
 export function keyspacesOf(cluster: ClusterState): readonly ReportedKeyspace[] {
-  // A node that is cut off takes all keyspaces for unavailable, and may have as many entries as the leader.
+  // A node that is cut off takes all keyspaces for unavailable, and may have as many entries as the
+  // leader.
   const leader = leaderOf(cluster);
   const report = leader?.isUp ? leader.report : bestReport(cluster);
   return (report?.keyspaces ?? []).toSorted((a, b) => a.name.localeCompare(b.name));

@@ -15,7 +15,10 @@ const COLOURS = 6;
 /** The charts wait this long for the load of a node. */
 const LATE_SECONDS = 3;
 
-/** Adds up the load of all nodes in each of the last seconds. A second is empty if no node has reported it. */
+/**
+ * Adds up the load of all nodes in each of the last seconds. A second is empty if no node has
+ * reported it.
+ */
 export function loadSeries(nodes: readonly SeenNode[], range: number): LoadSeries {
   const ends = nodes.filter(({ isUp }) => isUp).map(({ load }) => load.at(-1)?.[0] ?? 0);
   const latest = Math.max(0, ...ends);

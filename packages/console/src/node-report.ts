@@ -6,7 +6,9 @@ export interface NodeReport {
   readonly version: string;
   /** 0 until the node has joined a cluster. */
   readonly memberId: number;
-  /** `leader`, `follower`, `candidate`, `pre-candidate`, `learner`, `uninitialized` or `stopped`. */
+  /**
+   * `leader`, `follower`, `candidate`, `pre-candidate`, `learner`, `uninitialized` or `stopped`.
+   */
   readonly role: string;
   /** The member id of the leader; 0 if the node knows none. */
   readonly leaderId: number;

@@ -11,7 +11,10 @@ export type Visitor =
 
 export const visitor: Observable<Visitor> = new Observable<Visitor>({ kind: "unknown" });
 
-/** The node that answers the requests of the pages: the one that serves the console, as long as it responds. Empty: that one. */
+/**
+ * The node that answers the requests of the pages: the one that serves the console, as long as it
+ * responds. Empty: that one.
+ */
 export const gateway: Observable<string> = new Observable("");
 
 /** A named keyspace that has refused the visitor. Each keyspace has its own users. */
@@ -71,7 +74,10 @@ export async function get<Answer>(path: string, options?: RequestOptions): Promi
   return answerOf<Answer>(response);
 }
 
-/** Calls a streaming method in the keyspace that the page shows, and yields each response until `signal` is aborted. */
+/**
+ * Calls a streaming method in the keyspace that the page shows, and yields each response until
+ * `signal` is aborted.
+ */
 export async function* stream<Answer>(
   path: string,
   request: object,
@@ -99,7 +105,10 @@ export async function* stream<Answer>(
   }
 }
 
-/** Finds out whether authentication is on, and continues an earlier log-in of this tab. Works without a quorum. */
+/**
+ * Finds out whether authentication is on, and continues an earlier log-in of this tab. Works
+ * without a quorum.
+ */
 export async function recognizeVisitor(): Promise<void> {
   const { isSecured } = await get<NodeReport>(`/console/node?since=${Number.MAX_SAFE_INTEGER}`);
   const name = sessionStorage.getItem(USER_KEY);

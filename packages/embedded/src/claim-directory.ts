@@ -5,11 +5,13 @@ import { DirectoryInUseError, explainIfUnusable, makeDirectory } from "@holdfast
 const OPEN_FILES = "/dev/fd";
 
 /**
- * Refuses a directory that a thread of this process uses, under whatever path. Returns the function that ends the claim.
+ * Refuses a directory that a thread of this process uses, under whatever path. Returns the function
+ * that ends the claim.
  *
- * LevelDB's lock keeps other processes out. But it is a POSIX lock, which a process loses when it closes any descriptor
- * of the file, and LevelDB does that when it refuses a second attempt. So a claim is an open descriptor of another
- * file: all threads see it, and it cannot outlive its process. Windows has neither the list nor the problem.
+ * LevelDB's lock keeps other processes out. But it is a POSIX lock, which a process loses when it
+ * closes any descriptor of the file, and LevelDB does that when it refuses a second attempt. So a
+ * claim is an open descriptor of another file: all threads see it, and it cannot outlive its
+ * process. Windows has neither the list nor the problem.
  */
 export async function claimDirectory(path: string): Promise<() => void> {
   await makeDirectory(path);

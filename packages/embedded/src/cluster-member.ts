@@ -1,7 +1,9 @@
 import { resolve } from "node:path";
 import { loadClusterConfig, type ResolvedNodeConfig, resolveNodeConfig } from "@holdfast/config";
 
-/** Reads the settings of one member from a cluster file. `data` replaces the directory in the file. */
+/**
+ * Reads the settings of one member from a cluster file. `data` replaces the directory in the file.
+ */
 export async function readMember(
   path: string,
   nodeId: string,

@@ -6,7 +6,10 @@ import type { NodeStatus } from "@holdfast/node/status";
 export interface MemberEvents {
   /** The role, the leader or the reason for not serving has changed. */
   status: [status: NodeStatus];
-  /** The member has stopped for good, for example after a disk error. Without a listener, the process gets a warning. */
+  /**
+   * The member has stopped for good, for example after a disk error. Without a listener, the
+   * process gets a warning.
+   */
   failure: [failure: RequestError];
 }
 

@@ -1,4 +1,5 @@
-// What an application and its member send each other. Both sides come from one build, so neither checks the messages.
+// What an application and its member send each other. Both sides come from one build, so neither
+// checks the messages.
 import type { NodeUp } from "@holdfast/client";
 import type {
   ReportedChange,
@@ -13,7 +14,9 @@ import type { LoneOptions } from "@holdfast/server/lone";
 /** Which member to run. */
 export interface MemberPlan {
   readonly node: LoneOptions | (ResolvedNodeConfig & { readonly enableFaults: boolean });
-  /** `unread[0]` counts the lines on their way to the application. Both threads share its memory. */
+  /**
+   * `unread[0]` counts the lines on their way to the application. Both threads share its memory.
+   */
   readonly log: { readonly level: "debug" | "info"; readonly unread: Int32Array } | undefined;
 }
 

@@ -20,9 +20,15 @@ export interface MemberLogger {
 
 /** Which member `open` runs. */
 export interface MemberOptions {
-  /** The member's directory, which `open` creates. Default: that of the cluster file; without `config`, memory. */
+  /**
+   * The member's directory, which `open` creates. Default: that of the cluster file; without
+   * `config`, memory.
+   */
   readonly data?: string;
-  /** Opens a client port without TLS at `host:port`, for etcd's clients and the console. Not with `config`. */
+  /**
+   * Opens a client port without TLS at `host:port`, for etcd's clients and the console. Not with
+   * `config`.
+   */
   readonly listen?: string;
   /** The path of a cluster file. The member opens the ports that the file names. */
   readonly config?: string;
@@ -31,14 +37,18 @@ export interface MemberOptions {
   /** Receives the member's log. Default: no log. */
   readonly logger?: MemberLogger;
   /**
-   * How long `open` waits for the member to start and to know a leader, in ms. It does not interrupt the recovery of the files.
+   * How long `open` waits for the member to start and to know a leader, in ms. It does not
+   * interrupt the recovery of the files.
    *
    * @default 60000
    */
   readonly timeoutMs?: number;
 }
 
-/** The fields of {@link AccessOptions} need `config`: the only member of a cluster trusts its application. */
+/**
+ * The fields of {@link AccessOptions} need `config`: the only member of a cluster trusts its
+ * application.
+ */
 export type OpenOptions = MemberOptions & Omit<ClientOptions, "timeoutMs"> & AccessOptions;
 
 const NAME = rule("text that is not empty", (value) => typeof value === "string" && value !== "");

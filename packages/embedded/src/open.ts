@@ -11,14 +11,17 @@ export type { NodeStatus } from "@holdfast/node/status";
 export type { EmbeddedMember, MemberEvents } from "./embedded-member.ts";
 export type { MemberLogger, MemberOptions, OpenOptions } from "./open-options.ts";
 
-/** A client with its own member. `close` also stops the member, and releases its directory and its ports. */
+/**
+ * A client with its own member. `close` also stops the member, and releases its directory and its
+ * ports.
+ */
 export type EmbeddedStore = Holdfast & { readonly member: EmbeddedMember };
 
 const OPEN_MS = 60_000;
 
 /**
- * Runs a member inside this process, and returns a client when the member knows a leader. A member with a directory
- * runs in a worker thread. The store keeps the process alive until it is closed.
+ * Runs a member inside this process, and returns a client when the member knows a leader. A member
+ * with a directory runs in a worker thread. The store keeps the process alive until it is closed.
  *
  * ```ts
  * await using memory = await open();
@@ -26,8 +29,9 @@ const OPEN_MS = 60_000;
  * await using replicated = await open({ config: "cluster.yaml", node: "n1" });
  * ```
  *
- * @throws RequestError `INVALID_ARGUMENT`; `DIRECTORY_IN_USE`; `TIMEOUT`, for example if the other members of a new
- * cluster do not start; `ABORTED`; or the code with which `holdfast serve` would end. Nothing stays open.
+ * @throws RequestError `INVALID_ARGUMENT`; `DIRECTORY_IN_USE`; `TIMEOUT`, for example if the other
+ * members of a new cluster do not start; `ABORTED`; or the code with which `holdfast serve` would
+ * end. Nothing stays open.
  */
 export async function open(options: OpenOptions = {}): Promise<EmbeddedStore> {
   checkOpenOptions(options);

@@ -10,7 +10,10 @@ const UNREAD_LINES_MAX = 10_000;
 
 type Post = (message: FromMember) => void;
 
-/** Runs a member until it fails, or until the application at the other end of the port stops it. Never rejects. */
+/**
+ * Runs a member until it fails, or until the application at the other end of the port stops it.
+ * Never rejects.
+ */
 export async function runMember(plan: MemberPlan, port: MessagePort): Promise<void> {
   const post: Post = (message) => port.postMessage(message);
   try {

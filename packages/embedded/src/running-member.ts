@@ -29,7 +29,10 @@ export class RunningMember extends EventEmitter<MemberEvents> implements Embedde
   readonly #ended: Promise<void>;
   #isStopping = false;
 
-  /** @param release Ends the claim on the member's directory. Only a member with a directory gets a thread. */
+  /**
+   * @param release Ends the claim on the member's directory. Only a member with a directory gets a
+   * thread.
+   */
   constructor(
     node: MemberPlan["node"],
     logger: MemberLogger | undefined,

@@ -26,7 +26,10 @@ interface ServedStream {
   close(): void;
 }
 
-/** Connects the streams of the application's client to the services of its member, as the gRPC handlers do for others. */
+/**
+ * Connects the streams of the application's client to the services of its member, as the gRPC
+ * handlers do for others.
+ */
 export class ServedStreams {
   readonly #services: KeyspaceServices;
   readonly #post: (message: FromStream) => void;

@@ -1,6 +1,7 @@
 /**
- * Limits the bytes of large messages that all connections together transfer in one event-loop iteration. Otherwise each
- * connection would transfer megabytes for as long as the operating system takes or supplies them.
+ * Limits the bytes of large messages that all connections together transfer in one event-loop
+ * iteration. Otherwise each connection would transfer megabytes for as long as the operating system
+ * takes or supplies them.
  */
 export class ByteTurns {
   readonly #bytesMax: number;

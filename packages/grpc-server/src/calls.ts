@@ -18,7 +18,10 @@ export interface CallStatus {
 export interface CallConnection {
   /** The client's address and port. */
   readonly peer: string;
-  /** The CommonName of the client's certificate; `undefined` if the client has not sent a trusted one. */
+  /**
+   * The CommonName of the client's certificate; `undefined` if the client has not sent a trusted
+   * one.
+   */
   readonly certificateName: string | undefined;
   readonly budget: ConnectionBudget;
   /** The TCP port to which the client has connected. */
@@ -29,7 +32,10 @@ export interface CallConnection {
 export interface CallParts {
   readonly metadata: Metadata;
   readonly connection: CallConnection;
-  /** In ms since the epoch. Requests to the JSON gateway have none: their clients cancel by closing the connection. */
+  /**
+   * In ms since the epoch. Requests to the JSON gateway have none: their clients cancel by closing
+   * the connection.
+   */
   readonly deadline?: number;
 }
 
@@ -42,8 +48,9 @@ export interface Delivery {
 }
 
 /**
- * The response of a unary call that is too large for memory. The server takes the next part only when it has sent the one before.
- * `parts` may throw a {@link import("./message-reader.ts").MessageError} to end the call with that status.
+ * The response of a unary call that is too large for memory. The server takes the next part only
+ * when it has sent the one before. `parts` may throw a
+ * {@link import("./message-reader.ts").MessageError} to end the call with that status.
  */
 export class StreamedResponse {
   /** The size of the encoded message, which gRPC sends first. Less than 4 GiB. */
@@ -110,7 +117,9 @@ export interface ResponseWriter {
   requestRead?(): void;
 }
 
-/** A streaming call. It has those members of grpc-js's `ServerDuplexStream` that the handlers use. */
+/**
+ * A streaming call. It has those members of grpc-js's `ServerDuplexStream` that the handlers use.
+ */
 export class StreamCall extends Duplex {
   /** The request, if the method takes only one. */
   readonly request: object | undefined;
@@ -256,7 +265,10 @@ export class StreamCall extends Duplex {
   }
 }
 
-/** Adds the missing fields to the status of a handler, which gRPC's types allow to be incomplete. Shortens and escapes its text. */
+/**
+ * Adds the missing fields to the status of a handler, which gRPC's types allow to be incomplete.
+ * Shortens and escapes its text.
+ */
 export function fullStatus(given: Partial<CallStatus>): CallStatus {
   return {
     code: given.code ?? status.UNKNOWN,
@@ -264,7 +276,9 @@ export function fullStatus(given: Partial<CallStatus>): CallStatus {
   };
 }
 
-/** The status of an unexpected error. As in other gRPC servers, clients get its message as UNKNOWN. */
+/**
+ * The status of an unexpected error. As in other gRPC servers, clients get its message as UNKNOWN.
+ */
 export function unexpectedStatus(failure: unknown): CallStatus {
   const details = failure instanceof Error ? failure.message : String(failure);
   return { code: status.UNKNOWN, details };

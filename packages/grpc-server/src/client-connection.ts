@@ -57,18 +57,24 @@ import { encodeSettings, readStreamWindow, SETTINGS_ACK } from "./settings.ts";
 import { StoppedStreams } from "./stopped-streams.ts";
 import { UnservedRequests } from "./unserved-requests.ts";
 
-/** The server sends a WINDOW_UPDATE for a stream when the client has used this share of its window. */
+/**
+ * The server sends a WINDOW_UPDATE for a stream when the client has used this share of its window.
+ */
 const CREDIT_SHARE = 1 / 4;
 /**
- * The flow-control window of a connection, in bytes. To slow a client down, the server stops reading the socket instead. With
- * HTTP/2's initial window, calls would queue in the client during such a pause, and expire there.
+ * The flow-control window of a connection, in bytes. To slow a client down, the server stops
+ * reading the socket instead. With HTTP/2's initial window, calls would queue in the client during
+ * such a pause, and expire there.
  */
 const CONNECTION_WINDOW_BYTES = 16 * 1024 * 1024;
 /** The window before the first WINDOW_UPDATE (RFC 9113, section 6.9.2). */
 const INITIAL_CONNECTION_WINDOW_BYTES = 65_535;
 /** The server sends a WINDOW_UPDATE for the connection after this many bytes of DATA. */
 const CONNECTION_CREDIT_BYTES = 1024 * 1024;
-/** A SETTINGS frame counts as this many control frames, because it may change the windows of all streams. */
+/**
+ * A SETTINGS frame counts as this many control frames, because it may change the windows of all
+ * streams.
+ */
 const SETTINGS_COST = 100;
 const GRPC_TYPE = "application/grpc";
 const NOTHING: Buffer = Buffer.alloc(0);
@@ -105,11 +111,17 @@ export class ClientConnection implements StreamConnection {
   readonly #unserved: UnservedRequests;
   readonly #preface = new Preface();
   #lastStreamId = 0;
-  /** Whether the client has enlarged a window or reset a stream, so that waiting data or waiting calls may continue. */
+  /**
+   * Whether the client has enlarged a window or reset a stream, so that waiting data or waiting
+   * calls may continue.
+   */
   #mayContinue = false;
   /** Bytes of DATA received since the last WINDOW_UPDATE for the connection. */
   #uncredited = 0;
-  /** The headers that refuse a call because of overload. Encoded once, because an overloaded server sends them very often. */
+  /**
+   * The headers that refuse a call because of overload. Encoded once, because an overloaded server
+   * sends them very often.
+   */
   #refusal: Buffer | undefined;
   #isDraining = false;
   #isEnded = false;
@@ -202,7 +214,9 @@ export class ClientConnection implements StreamConnection {
     this.#sendWaiting();
   }
 
-  /** Sends waiting data and starts waiting calls. Runs once for all frames that arrived together. */
+  /**
+   * Sends waiting data and starts waiting calls. Runs once for all frames that arrived together.
+   */
   #sendWaiting(): void {
     this.#mayContinue = false;
     this.#responses.sendWaiting();
@@ -272,7 +286,8 @@ export class ClientConnection implements StreamConnection {
   #data(frame: Frame): void {
     const { flags, streamId, payload } = frame;
     this.#checkStream(frame);
-    // The server enlarges the connection's window at once, so that a slow handler does not block other streams.
+    // The server enlarges the connection's window at once, so that a slow handler does not block
+    // other streams.
     this.#uncredited += payload.length;
     if (this.#uncredited >= CONNECTION_CREDIT_BYTES) {
       this.write(encodeNumberFrame(WINDOW_UPDATE, 0, this.#uncredited));
@@ -300,13 +315,18 @@ export class ClientConnection implements StreamConnection {
     this.#unserved.count(stream);
   }
 
-  /** The server has decompressed enough in this iteration. All later frames wait too, so that they keep their order. */
+  /**
+   * The server has decompressed enough in this iteration. All later frames wait too, so that they
+   * keep their order.
+   */
   #receiveLater(stream: ClientStream, data: Buffer, ends: boolean): void {
     const turns = this.budget.mustWait ? this.budget : this.#parts.shared?.reads;
     turns?.wait(this.#pauseFrames(() => this.#receive(stream, data, data.length, ends)));
   }
 
-  /** Takes no further frames. Returns the function that runs `first`, and then continues with them. */
+  /**
+   * Takes no further frames. Returns the function that runs `first`, and then continues with them.
+   */
   #pauseFrames(first?: () => void): () => void {
     this.#frames.isPaused = true;
     return () => {
@@ -321,8 +341,9 @@ export class ClientConnection implements StreamConnection {
   }
 
   /**
-   * Counts frames that contain no request, and pauses reading after too many of them. It does not disconnect the client,
-   * because a client whose calls reach their deadlines also resets many streams.
+   * Counts frames that contain no request, and pauses reading after too many of them. It does not
+   * disconnect the client, because a client whose calls reach their deadlines also resets many
+   * streams.
    */
   #countControl(frames: number): void {
     if (!this.#controlFrames.add(frames, this.#options.controlFramesMax)) return;
@@ -367,7 +388,9 @@ export class ClientConnection implements StreamConnection {
     stream.uncredited -= credit;
   }
 
-  /** Opens a stream, or ends its request. `headers` is undefined if they continue in the next frame. */
+  /**
+   * Opens a stream, or ends its request. `headers` is undefined if they continue in the next frame.
+   */
   #takeHeaders(streamId: number, headers: StreamHeaders | undefined): void {
     if (headers === undefined) return;
     const { fields, ends } = headers;
@@ -429,7 +452,10 @@ export class ClientConnection implements StreamConnection {
     this.#add(stream, ends);
   }
 
-  /** Later frames wait for the check of the credentials, because a user's first calls may exceed the anonymous budget. */
+  /**
+   * Later frames wait for the check of the credentials, because a user's first calls may exceed the
+   * anonymous budget.
+   */
   #recognize(metadata: Metadata): void {
     const call = { metadata, connection: this, identity: undefined };
     const checked = this.#parts.methods.logIns.recognize(call);
@@ -443,7 +469,8 @@ export class ClientConnection implements StreamConnection {
     this.#streams.set(stream.id, stream);
     this.budget.hold(stream.heldBytes);
     if (--this.#streamsUntilCopy < 0) {
-      // The old tables of a long-lived Map would keep all ended streams alive until a full garbage collection (decision 44).
+      // The old tables of a long-lived Map would keep all ended streams alive until a full garbage
+      // collection (decision 44).
       this.#streams = new Map(this.#streams);
       this.#streamsUntilCopy = 32 + 8 * this.#streams.size;
     }
@@ -457,7 +484,10 @@ export class ClientConnection implements StreamConnection {
     if (!hasWholeRequest) this.#stopRequest(streamId);
   }
 
-  /** Without a RST_STREAM, the client may wait for window space to send the rest of its request (section 8.1). */
+  /**
+   * Without a RST_STREAM, the client may wait for window space to send the rest of its request
+   * (section 8.1).
+   */
   #stopRequest(streamId: number, window = 0): void {
     this.#stopped.add(streamId, Math.max(window, this.#options.streamWindowBytes));
     this.write(encodeNumberFrame(RST_STREAM, streamId, NO_ERROR));

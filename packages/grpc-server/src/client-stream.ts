@@ -18,7 +18,10 @@ export abstract class ClientStream {
   credit = 0;
   /** The number of bytes of DATA that the client may still send. */
   window: number = INITIAL_WINDOW_BYTES;
-  /** Bytes of DATA that the handler has read since the last WINDOW_UPDATE for this stream. Negative after an advance. */
+  /**
+   * Bytes of DATA that the handler has read since the last WINDOW_UPDATE for this stream. Negative
+   * after an advance.
+   */
   uncredited = 0;
   /** The value of {@link unservedBytes} in the connection's total. */
   countedBytes = 0;
@@ -26,7 +29,10 @@ export abstract class ClientStream {
   heldBytes: number = STREAM_OVERHEAD_BYTES;
   /** Whether the client has closed its half of the stream. */
   hasWholeRequest = false;
-  /** The request's `content-length` minus the DATA received; `NaN` if the request has no such header. */
+  /**
+   * The request's `content-length` minus the DATA received; `NaN` if the request has no such
+   * header.
+   */
   missingBytes: number;
 
   constructor(id: number, contentLength: number) {
@@ -34,13 +40,15 @@ export abstract class ClientStream {
     this.missingBytes = contentLength;
   }
 
-  /** The size of the incomplete request, and of requests that the handler has not read, in bytes. */
+  /**
+   * The size of the incomplete request, and of requests that the handler has not read, in bytes.
+   */
   abstract get unservedBytes(): number;
   /** Runs the handler, unless it needs the request first. */
   abstract start(): void;
   /**
-   * Receives DATA from the client. `bytes` is its size with the padding. Returns the number of bytes at its end that must wait
-   * for a later event-loop iteration.
+   * Receives DATA from the client. `bytes` is its size with the padding. Returns the number of
+   * bytes at its end that must wait for a later event-loop iteration.
    */
   abstract receive(data: Buffer, bytes: number): number;
   /** The client has sent all requests. */
@@ -55,13 +63,16 @@ export abstract class ClientStream {
 export interface StreamOutput {
   /** Sends frames that flow control does not limit. */
   write(frames: Buffer): void;
-  /** Sends part of a response within the client's windows. Returns a promise if the next part has to wait. */
+  /**
+   * Sends part of a response within the client's windows. Returns a promise if the next part has to
+   * wait.
+   */
   send(stream: ClientStream, data: Buffer): Promise<void> | undefined;
   /** Sends the last frames of a stream after its waiting data. */
   end(stream: ClientStream, frames: Buffer): void;
   /**
-   * The handler has read this many bytes of DATA. If it needs `awaitedBytes` more before it can run, a user may send them all at
-   * once, instead of one window for each round trip.
+   * The handler has read this many bytes of DATA. If it needs `awaitedBytes` more before it can
+   * run, a user may send them all at once, instead of one window for each round trip.
    */
   consumed(stream: ClientStream, bytes: number, awaitedBytes?: number): void;
 }

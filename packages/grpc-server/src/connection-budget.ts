@@ -2,27 +2,45 @@ import type { Duplex } from "node:stream";
 import type { ByteTurns } from "./byte-turns.ts";
 import type { MemoryAccount, MemoryLimit } from "./memory-limit.ts";
 
-/** The server refuses the calls of a connection that holds more, in bytes. At twice as much it closes the connection. */
+/**
+ * The server refuses the calls of a connection that holds more, in bytes. At twice as much it
+ * closes the connection.
+ */
 const HELD_BYTES_MAX = 1024 * 1024 * 1024;
-/** The same for an anonymous connection. The largest request fits, so that its client learns that it must log in. */
+/**
+ * The same for an anonymous connection. The largest request fits, so that its client learns that it
+ * must log in.
+ */
 const ANONYMOUS_HELD_BYTES_MAX = 4 * 1024 * 1024;
-/** A connection that is not anonymous checks its limits only after a change of this size, in bytes. That saves time. */
+/**
+ * A connection that is not anonymous checks its limits only after a change of this size, in bytes.
+ * That saves time.
+ */
 const REPORT_BYTES = 64 * 1024;
 
 /** The rationed work that a connection may cause in one second, and at once after a rest. */
 const WORK_BYTES_PER_SECOND = 256 * 1024;
 const WORK_BURST_BYTES = 2 * 1024 * 1024;
-/** Input that no correct client sends counts this many times, because it leaves garbage faster than V8 collects it. */
+/**
+ * Input that no correct client sends counts this many times, because it leaves garbage faster than
+ * V8 collects it.
+ */
 const WASTE_FACTOR = 4;
 /** After this much work, a connection lets the others run. */
 const TURN_BYTES = 16 * 1024;
-/** The work for a user counts this many times less for {@link TURN_BYTES}, so that its requests form large batches. */
+/**
+ * The work for a user counts this many times less for {@link TURN_BYTES}, so that its requests form
+ * large batches.
+ */
 const USER_TURN_FACTOR = 256;
 
 /** A turn also ends after this many steps that gain nothing from large batches. */
 const TURN_STEPS_MAX = 1_024;
 
-/** The unit of work is one byte that the server reads or writes. These steps count in addition to their bytes. */
+/**
+ * The unit of work is one byte that the server reads or writes. These steps count in addition to
+ * their bytes.
+ */
 export const WORK_BYTES = { call: 1_024, message: 256, frame: 128 } as const;
 
 /** The limits that the budgets of a server share. */
@@ -36,10 +54,11 @@ export interface SharedBudget {
 }
 
 /**
- * Counts the memory that a server holds for one connection, and the work that it does for it, in any protocol.
+ * Counts the memory that a server holds for one connection, and the work that it does for it, in
+ * any protocol.
  *
- * A connection is anonymous while the server requires a log-in and none of its calls has shown valid credentials. It then may
- * hold little, and all its work is rationed.
+ * A connection is anonymous while the server requires a log-in and none of its calls has shown
+ * valid credentials. It then may hold little, and all its work is rationed.
  */
 export class ConnectionBudget {
   static readonly #ofSockets = new WeakMap<Duplex, ConnectionBudget>();
@@ -53,13 +72,18 @@ export class ConnectionBudget {
   #hasLoggedIn = false;
   #heldBytes = 0;
   #reportedBytes = 0;
-  /** The rationed work that was left at `#rationAt`. Negative if the connection has caused too much. */
+  /**
+   * The rationed work that was left at `#rationAt`. Negative if the connection has caused too much.
+   */
   #ration = WORK_BURST_BYTES;
   #rationAt = performance.now();
   #turnBytes = 0;
   #timer: NodeJS.Timeout | undefined;
 
-  /** Returns the budget of a socket. The first call creates it, by default without log-ins and without shared limits. */
+  /**
+   * Returns the budget of a socket. The first call creates it, by default without log-ins and
+   * without shared limits.
+   */
   static of(
     socket: Duplex,
     isLogInRequired: () => boolean = () => false,
@@ -110,14 +134,20 @@ export class ConnectionBudget {
     this.#report();
   }
 
-  /** Counts memory, or releases it if `bytes` is negative. This may close the connection, or another one that holds more. */
+  /**
+   * Counts memory, or releases it if `bytes` is negative. This may close the connection, or another
+   * one that holds more.
+   */
   hold(bytes: number): void {
     this.#heldBytes += bytes;
     const change = Math.abs(this.#heldBytes - this.#reportedBytes);
     if (change >= REPORT_BYTES || this.isAnonymous) this.#report();
   }
 
-  /** Returns an account for memory whose owner knows only its current size. It also counts in `shared`, until the connection closes. */
+  /**
+   * Returns an account for memory whose owner knows only its current size. It also counts in
+   * `shared`, until the connection closes.
+   */
   open(shared?: MemoryAccount): MemoryAccount {
     let held = 0;
     let isClosed = false;
@@ -145,12 +175,18 @@ export class ConnectionBudget {
     else this.#turnBytes += bytes / USER_TURN_FACTOR;
   }
 
-  /** Counts steps that gain nothing from large batches, such as the messages of a stream. They only shorten the turn. */
+  /**
+   * Counts steps that gain nothing from large batches, such as the messages of a stream. They only
+   * shorten the turn.
+   */
   step(count = 1): void {
     this.#turnBytes += (count * TURN_BYTES) / TURN_STEPS_MAX;
   }
 
-  /** Counts work of which no client needs much, such as reflection. It is rationed for every connection. */
+  /**
+   * Counts work of which no client needs much, such as reflection. It is rationed for every
+   * connection.
+   */
   ration(bytes: number): void {
     const now = performance.now();
     const earned = ((now - this.#rationAt) * WORK_BYTES_PER_SECOND) / 1000;
@@ -164,7 +200,10 @@ export class ConnectionBudget {
     this.ration(WASTE_FACTOR * bytes);
   }
 
-  /** Calls `resume` in a later event-loop iteration, when the connection may cause work again; never if it closes first. */
+  /**
+   * Calls `resume` in a later event-loop iteration, when the connection may cause work again; never
+   * if it closes first.
+   */
   wait(resume: () => void): void {
     if (this.#socket.destroyed) return;
     if (this.#waiting.push(resume) === 1) this.#schedule();
@@ -197,7 +236,8 @@ export class ConnectionBudget {
 
   readonly #beginTurn = (): void => {
     this.#turnBytes = 0;
-    // Each one leaves the queue only afterwards, so that a `wait` meanwhile does not schedule a second turn.
+    // Each one leaves the queue only afterwards, so that a `wait` meanwhile does not schedule a
+    // second turn.
     for (const resume of [...this.#waiting]) {
       if (this.mustWait || this.#socket.destroyed) break;
       resume();

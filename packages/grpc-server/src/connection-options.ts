@@ -10,7 +10,10 @@ import type { ServedMethods } from "./served-methods.ts";
 export interface Overload {
   /** The status of refused calls. */
   readonly status: Partial<StatusObject>;
-  /** The longest pause in reading a connection after a refusal, in ms. By default, the pauses grow to about a second. */
+  /**
+   * The longest pause in reading a connection after a refusal, in ms. By default, the pauses grow
+   * to about a second.
+   */
   readonly pauseMsMax?: number | undefined;
   refuses(path: string, peer: string, metadata: Metadata, connection: CallConnection): boolean;
 }
@@ -53,25 +56,32 @@ export interface ConnectionOptions {
   /** Maximum number of concurrent calls on one connection. */
   readonly streamsMax: number;
   /**
-   * Frames without a request that the server reads in one second: resets, pings, settings, priorities, empty DATA,
-   * trailers of closed streams, and those that break a stream. After more of them it pauses.
+   * Frames without a request that the server reads in one second: resets, pings, settings,
+   * priorities, empty DATA, trailers of closed streams, and those that break a stream. After more
+   * of them it pauses.
    */
   readonly controlFramesMax: number;
   /** The size limit of a request message, in bytes. */
   readonly messageBytesMax: number;
   /** Maximum size of the responses of a connection that wait for the client, in bytes. */
   readonly unreadResponseBytesMax: number;
-  /** If responses of this size wait for the client, in bytes, the server starts no further calls of the connection. */
+  /**
+   * If responses of this size wait for the client, in bytes, the server starts no further calls of
+   * the connection.
+   */
   readonly waitingBytesMax: number;
   /** Maximum size of the headers of the open calls, in bytes. Default: 16 MiB. */
   readonly openHeaderBytesMax?: number;
-  /** How many bytes a client may send on one stream before the handler has read them (RFC 9113, section 5.2). */
+  /**
+   * How many bytes a client may send on one stream before the handler has read them (RFC 9113,
+   * section 5.2).
+   */
   readonly streamWindowBytes: number;
 }
 
 /**
- * A client does not close its connection when its host loses power or its network. Without pings the server would keep the
- * connection and its streams until it stops.
+ * A client does not close its connection when its host loses power or its network. Without pings
+ * the server would keep the connection and its streams until it stops.
  */
 export const CONNECTION_DEFAULTS: ConnectionOptions = Object.freeze({
   pingMs: 30_000,
@@ -88,8 +98,9 @@ export const CONNECTION_DEFAULTS: ConnectionOptions = Object.freeze({
 export const SOCKET_OPTIONS = {
   noDelay: true,
   /**
-   * A paused socket reads once more, and then leaves all further data in the kernel. By default it would read many small packets
-   * of a refused client, and that is most of the cost of a refusal. Node.js uses the same value for writes.
+   * A paused socket reads once more, and then leaves all further data in the kernel. By default it
+   * would read many small packets of a refused client, and that is most of the cost of a refusal.
+   * Node.js uses the same value for writes.
    */
   highWaterMark: 1,
 } as const;

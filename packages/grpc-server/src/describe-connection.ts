@@ -20,7 +20,8 @@ export function describeConnection(socket: ClientSocket): CallConnection {
 
 function certificateNameOf(socket: ClientSocket): string | undefined {
   if (!(socket instanceof TLSSocket) || !socket.authorized) return undefined;
-  // Without a certificate there is no subject. Node.js returns a list if the subject has several CommonNames, and etcd uses the last.
+  // Without a certificate there is no subject. Node.js returns a list if the subject has several
+  // CommonNames, and etcd uses the last.
   const { subject } = socket.getPeerCertificate() as Partial<
     ReturnType<TLSSocket["getPeerCertificate"]>
   >;

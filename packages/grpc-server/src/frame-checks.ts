@@ -19,7 +19,10 @@ export function headerPayload(frame: Frame): Buffer {
   return payload.subarray(5);
 }
 
-/** The server ignores priorities, but refuses a stream that depends on itself (RFC 7540, section 5.3.1). */
+/**
+ * The server ignores priorities, but refuses a stream that depends on itself (RFC 7540, section
+ * 5.3.1).
+ */
 export function checkPriority({ streamId }: Frame, payload: Buffer): void {
   if ((payload.readUInt32BE(0) & WINDOW_BYTES_MAX) !== streamId) return;
   throw new ConnectionError(PROTOCOL_ERROR, `stream ${streamId} depends on itself`);

@@ -5,7 +5,10 @@ import type { MemoryAccount } from "./memory-limit.ts";
 
 /** If the client has not read this many bytes, the server sends no further data. */
 const UNREAD_BYTES_MAX = 1024 * 1024;
-/** A write to a socket costs as much as copying tens of kilobytes. So the server writes large responses in parts of this size. */
+/**
+ * A write to a socket costs as much as copying tens of kilobytes. So the server writes large
+ * responses in parts of this size.
+ */
 const LARGE_WRITE_BYTES = 96 * 1024;
 
 /** Collects the frames of a connection and writes them to its socket together. */
@@ -35,19 +38,25 @@ export class FrameOutput {
     return this.#socket.writableLength + this.#bytes >= UNREAD_BYTES_MAX;
   }
 
-  /** Adds frames, which are written after the current callback, or with the waiting frames of {@link writeLater}. */
+  /**
+   * Adds frames, which are written after the current callback, or with the waiting frames of
+   * {@link writeLater}.
+   */
   write(frames: Buffer): void {
     if (this.#add(frames) === 1) process.nextTick(() => this.flush());
   }
 
-  /** Like {@link write}, but waits for the responses to calls that arrive in this iteration of the event loop. */
+  /**
+   * Like {@link write}, but waits for the responses to calls that arrive in this iteration of the
+   * event loop.
+   */
   writeLater(frames: Buffer): void {
     if (this.#add(frames) === 1) setImmediate(() => this.flush());
   }
 
   /**
-   * Adds data of a stream, at most as much as fits into a frame. Messages of a stream that follow each other share a frame,
-   * which costs the server and the client less.
+   * Adds data of a stream, at most as much as fits into a frame. Messages of a stream that follow
+   * each other share a frame, which costs the server and the client less.
    */
   writeData(streamId: number, data: Buffer): void {
     let frame = this.#data;
@@ -76,7 +85,8 @@ export class FrameOutput {
     this.#data = undefined;
     if (!this.#socket.writable || frames.length === 0) return;
     const bytes = frames.length === 1 ? (frames[0] as Buffer) : Buffer.concat(frames);
-    // Node.js emits no "drain" if the operating system takes all bytes at once, however many they are.
+    // Node.js emits no "drain" if the operating system takes all bytes at once, however many they
+    // are.
     if (this.#socket.write(bytes) && wasCongested) setImmediate(this.#drained);
     this.#unsent.set(this.#socket.writableLength);
   }

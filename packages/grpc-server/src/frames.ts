@@ -38,7 +38,10 @@ export const MAX_HEADER_LIST_SIZE = 0x6;
 
 export const PREFACE: Buffer = Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", "latin1");
 export const FRAME_HEADER_BYTES = 9;
-/** The largest frame payload that the server sends or accepts, in bytes. HTTP/2 allows no lower limit. */
+/**
+ * The largest frame payload that the server sends or accepts, in bytes. HTTP/2 allows no lower
+ * limit.
+ */
 export const FRAME_BYTES_MAX = 16_384;
 /** HTTP/2's default size of a flow-control window, in bytes. */
 export const INITIAL_WINDOW_BYTES = 65_535;
@@ -51,7 +54,10 @@ export interface Frame {
   readonly payload: Buffer;
 }
 
-/** The other side violated the protocol, so the connection ends. A server sends this error code first. */
+/**
+ * The other side violated the protocol, so the connection ends. A server sends this error code
+ * first.
+ */
 export class ConnectionError extends Error {
   readonly code: number;
 
@@ -65,7 +71,10 @@ const NOTHING: Buffer = Buffer.alloc(0);
 
 /** Splits the bytes of a connection into frames. */
 export class FrameReader {
-  /** While this is set, the reader only stores bytes. The first `push` afterwards continues with them. */
+  /**
+   * While this is set, the reader only stores bytes. The first `push` afterwards continues with
+   * them.
+   */
   isPaused = false;
   #rest: Buffer = NOTHING;
   readonly #take: (frame: Frame) => void;

@@ -26,7 +26,10 @@ export interface GrpcServerOptions extends Partial<ConnectionOptions> {
   readonly tls?: TlsOptions;
 }
 
-/** A gRPC server with a port of its own. To share a port, pass its sockets to {@link ClientConnection} instead. */
+/**
+ * A gRPC server with a port of its own. To share a port, pass its sockets to
+ * {@link ClientConnection} instead.
+ */
 export class GrpcServer {
   readonly #methods: ServedMethods;
   readonly #server: Server;

@@ -31,7 +31,10 @@ import type { ServedMethod } from "./served-methods.ts";
 const COPIED_BYTES_MAX = 16_384;
 /** The size limit of a request that everybody may send, in bytes. */
 const PUBLIC_MESSAGE_BYTES_MAX = 16_384;
-/** What a streaming call and its handler need in memory, and what a decoded request needs besides its bytes. */
+/**
+ * What a streaming call and its handler need in memory, and what a decoded request needs besides
+ * its bytes.
+ */
 const STREAM_CALL_BYTES = 8_192;
 const REQUEST_OVERHEAD_BYTES = 256;
 /** The start of a streaming call takes as long as this many of its messages. */
@@ -52,7 +55,10 @@ export interface StreamConnection extends StreamOutput, CallConnection {
   respond(stream: ClientStream, message: Buffer): boolean;
   /** Whether the connection can store a response until the client has read earlier ones. */
   mayWait(message: Buffer): boolean;
-  /** Returns the encoded headers if this status refuses the call because of overload. The server then reads the connection less often. */
+  /**
+   * Returns the encoded headers if this status refuses the call because of overload. The server
+   * then reads the connection less often.
+   */
   refusal(failure: Partial<StatusObject>): Buffer | undefined;
   /** Resets a stream and discards its waiting data. */
   abort(stream: ClientStream): void;
@@ -64,7 +70,10 @@ export interface StreamConnection extends StreamOutput, CallConnection {
 
 type Handler = (call: UnaryCall | StreamCall, callback?: sendUnaryData<object>) => void;
 
-/** One gRPC call on a client's connection. It reads the requests, runs the handler, and writes the responses. */
+/**
+ * One gRPC call on a client's connection. It reads the requests, runs the handler, and writes the
+ * responses.
+ */
 export class GrpcStream extends ClientStream implements ResponseWriter {
   readonly #connection: StreamConnection;
   readonly #method: ServedMethod;
@@ -164,7 +173,10 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     this.#connection.abort(this);
   }
 
-  /** Writes one of several responses. The serializer may return a large one in parts, so that it need not copy them. */
+  /**
+   * Writes one of several responses. The serializer may return a large one in parts, so that it
+   * need not copy them.
+   */
   write(response: object): Promise<void> | undefined {
     if (this.#isOver) return undefined;
     const message = this.#method.definition.responseSerialize(response) as Buffer | Buffer[];
@@ -182,7 +194,10 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     }
   }
 
-  /** If the method takes several requests, returns a promise that resolves when the next one may follow. */
+  /**
+   * If the method takes several requests, returns a promise that resolves when the next one may
+   * follow.
+   */
   #take(message: Buffer, wasCompressed: boolean): Promise<void> | undefined {
     if (this.#isOver) return undefined;
     const { definition, isPublic } = this.#method;
@@ -319,7 +334,10 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
   }
 }
 
-/** Encodes the headers that end a call with a status. `hasOpened` means that the server has sent the response headers. */
+/**
+ * Encodes the headers that end a call with a status. `hasOpened` means that the server has sent the
+ * response headers.
+ */
 export function encodeStatus(failure: Partial<StatusObject>, hasOpened = false): Buffer {
   const { code, details } = fullStatus(failure);
   const list = hasOpened ? [] : [...RESPONSE_HEADERS];
@@ -345,7 +363,10 @@ export function encodeUnimplemented(path: string): Buffer {
 const HEAD_BYTES: number = 2 * FRAME_HEADER_BYTES + OPENING.length + PREFIX_BYTES;
 const TAIL_BYTES: number = FRAME_HEADER_BYTES + OK_TRAILERS.length;
 
-/** Encodes a whole response whose message fits into one frame. Most responses do, and one buffer is the fastest way. */
+/**
+ * Encodes a whole response whose message fits into one frame. Most responses do, and one buffer is
+ * the fastest way.
+ */
 export function encodeResponse(streamId: number, message: Buffer): Buffer {
   const bytes = Buffer.allocUnsafe(HEAD_BYTES + message.length + TAIL_BYTES);
   const opening = { type: HEADERS, flags: END_HEADERS, streamId, length: OPENING.length };

@@ -1,7 +1,10 @@
 /** Headers in their order: name, value, name, value. Each character is one byte (Latin-1). */
 export type HeaderList = readonly string[];
 
-/** A header of a request. Requests share the fields of the tables, so a reader can store what it knows about a field. */
+/**
+ * A header of a request. Requests share the fields of the tables, so a reader can store what it
+ * knows about a field.
+ */
 export class HeaderField {
   readonly name: string;
   readonly value: string;
@@ -86,8 +89,9 @@ const STATIC_TABLE: readonly HeaderField[] = [
 ].map(([name = "", value = ""]) => new HeaderField(name, value));
 
 /**
- * The lengths of the Huffman codes (RFC 7541, appendix B) for the bytes 0 to 255 and the end-of-string symbol, in bits, as digits of base 36.
- * The code is canonical, so the codes follow from their lengths.
+ * The lengths of the Huffman codes (RFC 7541, appendix B) for the bytes 0 to 255 and the
+ * end-of-string symbol, in bits, as digits of base 36. The code is canonical, so the codes follow
+ * from their lengths.
  */
 const HUFFMAN_LENGTHS =
   "dnsssssssoussussssssssusssssssss6aacd68baa8b8666555666666678f6cad67777777777777777777777878djde6" +
@@ -97,13 +101,21 @@ const END_OF_STRING = 256;
 
 /** Maximum size of the dynamic table, in bytes: the default of SETTINGS_HEADER_TABLE_SIZE. */
 const TABLE_BYTES_MAX = 4_096;
-/** Maximum size of a request's headers, in bytes, including ENTRY_OVERHEAD_BYTES for each header. */
+/**
+ * Maximum size of a request's headers, in bytes, including ENTRY_OVERHEAD_BYTES for each header.
+ */
 export const HEADER_LIST_BYTES_MAX = 65_536;
 
-/** A header block cannot be decoded. The server must close the connection, because later blocks refer to this one. */
+/**
+ * A header block cannot be decoded. The server must close the connection, because later blocks
+ * refer to this one.
+ */
 export class HeaderBlockError extends Error {}
 
-/** Decodes the header blocks of one connection (RFC 7541). Call it for each block, in the order of arrival. */
+/**
+ * Decodes the header blocks of one connection (RFC 7541). Call it for each block, in the order of
+ * arrival.
+ */
 export class HeaderDecoder {
   /** The newest entry is the last. */
   readonly #entries: HeaderField[] = [];
@@ -204,7 +216,9 @@ export class HeaderDecoder {
   }
 }
 
-/** Encodes headers as literals without indexing, which leave the receiver's dynamic table unchanged. */
+/**
+ * Encodes headers as literals without indexing, which leave the receiver's dynamic table unchanged.
+ */
 export function encodeHeaders(list: HeaderList): Buffer {
   const parts: Buffer[] = [];
   for (let at = 0; at < list.length; at += 2) {
@@ -228,8 +242,9 @@ function encodeText(text: string): Buffer {
 }
 
 /**
- * Decoding tables, indexed by the next 8 bits. A positive entry is `length << 9 | symbol`: the code ends within these bits.
- * A negative entry `-n` means that the code is longer, and that table `n` decodes the rest of it.
+ * Decoding tables, indexed by the next 8 bits. A positive entry is `length << 9 | symbol`: the code
+ * ends within these bits. A negative entry `-n` means that the code is longer, and that table `n`
+ * decodes the rest of it.
  */
 const HUFFMAN_TABLES: readonly Int32Array[] = huffmanTables();
 
@@ -261,8 +276,8 @@ function huffmanTables(): Int32Array[] {
 }
 
 /**
- * Space for the longest string of a block; the shortest code has 5 bits. A string that grew character by character would take 32
- * bytes for each.
+ * Space for the longest string of a block; the shortest code has 5 bits. A string that grew
+ * character by character would take 32 bytes for each.
  */
 const DECODED: Buffer = Buffer.allocUnsafeSlow(Math.ceil((HEADER_LIST_BYTES_MAX * 8) / 5));
 

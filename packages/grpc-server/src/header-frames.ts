@@ -27,12 +27,17 @@ export interface StreamHeaders {
   readonly ends: boolean;
 }
 
-/** Joins the HEADERS and CONTINUATION frames of a connection, and decodes them (RFC 9113, section 4.3). */
+/**
+ * Joins the HEADERS and CONTINUATION frames of a connection, and decodes them (RFC 9113, section
+ * 4.3).
+ */
 export class HeaderFrames {
   readonly #decoder = new HeaderDecoder();
   #block: HeaderBlock | undefined;
 
-  /** Call this for each frame. @throws ConnectionError if the frame may not follow the previous one */
+  /**
+   * Call this for each frame. @throws ConnectionError if the frame may not follow the previous one
+   */
   checkOrder({ type, streamId }: Frame): void {
     const continued = this.#block?.streamId;
     if (type === CONTINUATION ? continued !== streamId : continued !== undefined) {

@@ -12,8 +12,9 @@ interface Holder {
 }
 
 /**
- * Limits the memory that all clients of a server hold together. Above the limit it evicts the account that holds the most. If it
- * refused the latest one instead, a few stalled clients could block all others.
+ * Limits the memory that all clients of a server hold together. Above the limit it evicts the
+ * account that holds the most. If it refused the latest one instead, a few stalled clients could
+ * block all others.
  */
 export class MemoryLimit {
   readonly #bytesMax: number;

@@ -7,7 +7,9 @@ import { excerpt } from "./client-text.ts";
 /** Before each message, gRPC sends a compression flag (1 byte) and the length (4 bytes). */
 export const PREFIX_BYTES = 5;
 const NOTHING: Buffer = Buffer.alloc(0);
-/** Added to the size of each decompressed message, in bytes, because even an empty one takes time. */
+/**
+ * Added to the size of each decompressed message, in bytes, because even an empty one takes time.
+ */
 const DECOMPRESSION_OVERHEAD_BYTES = 8 * 1024;
 
 /** The server cannot read a request or complete a response, and ends the call with this status. */
@@ -32,10 +34,15 @@ export class MessageReader {
   readonly #encoding: string;
   readonly bytesMax: number;
   readonly #turns: ByteTurns | undefined;
-  /** The first part of an incomplete message, with its prefix. A copy, so that the received chunk can be freed. */
+  /**
+   * The first part of an incomplete message, with its prefix. A copy, so that the received chunk
+   * can be freed.
+   */
   #part: Buffer = NOTHING;
   #partBytes = 0;
-  /** The size of the incomplete message with its prefix; `undefined` while the prefix is incomplete. */
+  /**
+   * The size of the incomplete message with its prefix; `undefined` while the prefix is incomplete.
+   */
   #messageBytes: number | undefined;
   /** The size of the last message that arrived in parts. */
   #lastBytes = 0;
@@ -50,7 +57,10 @@ export class MessageReader {
     this.bytesMax = bytesMax;
   }
 
-  /** The size of the received part of an incomplete message, or half of its buffer if that is more, in bytes. */
+  /**
+   * The size of the received part of an incomplete message, or half of its buffer if that is more,
+   * in bytes.
+   */
   get partBytes(): number {
     return Math.max(this.#partBytes, this.#part.length >>> 1);
   }
@@ -61,8 +71,9 @@ export class MessageReader {
   }
 
   /**
-   * Adds data, and calls `take` with each complete message. Stops at a compressed message that must wait for its turn.
-   * Returns the number of bytes at the end of `data` that the caller must push again then.
+   * Adds data, and calls `take` with each complete message. Stops at a compressed message that must
+   * wait for its turn. Returns the number of bytes at the end of `data` that the caller must push
+   * again then.
    *
    * @throws MessageError
    */
@@ -75,7 +86,8 @@ export class MessageReader {
       const end = at + this.#sizeOf(rest, at);
       if (end > rest.length) break;
       if (this.#mustWait(rest, at)) return rest.length - at;
-      // A copy, because a handler may store parts of the message, which would keep the received chunk in memory.
+      // A copy, because a handler may store parts of the message, which would keep the received
+      // chunk in memory.
       if (rest[at] === 0) take(copyOf(rest, from, end), false);
       else take(this.#decompressed(rest.subarray(from, end)), true);
       at = end;
@@ -116,7 +128,8 @@ export class MessageReader {
     if (bytes <= 0) return data;
     const end = this.#partBytes + bytes;
     if (end > this.#part.length) {
-      // The prefix alone must not reserve much memory. But the messages of a stream are often alike, and each step copies the part.
+      // The prefix alone must not reserve much memory. But the messages of a stream are often
+      // alike, and each step copies the part.
       const proven = Math.max(this.#part.length, this.#lastBytes);
       const larger = Buffer.allocUnsafe(Math.min(partBytes, Math.max(end, 2 * proven)));
       this.#part.copy(larger, 0, 0, this.#partBytes);

@@ -2,14 +2,20 @@ import { type ConnectionBudget, WORK_BYTES } from "./connection-budget.ts";
 import type { HeaderField } from "./header-blocks.ts";
 import type { RequestHeaders } from "./request-reader.ts";
 
-/** Maximum size of the headers of a connection's open calls, in bytes. Calls that share their metadata count it once. */
+/**
+ * Maximum size of the headers of a connection's open calls, in bytes. Calls that share their
+ * metadata count it once.
+ */
 const OPEN_HEADER_BYTES_MAX = 16 * 1024 * 1024;
 /** The same for an anonymous connection. */
 const ANONYMOUS_HEADER_BYTES_MAX = 1024 * 1024;
 /** Larger headers of a call count as waste, in bytes. Even long tokens are shorter. */
 const USUAL_HEADER_BYTES_MAX = 32 * 1024;
 
-/** Counts the headers of a connection in its budget: the work of decoding them, and the memory of those of open calls. */
+/**
+ * Counts the headers of a connection in its budget: the work of decoding them, and the memory of
+ * those of open calls.
+ */
 export class OpenHeaders {
   readonly #budget: ConnectionBudget;
   readonly #bytesMax: number;

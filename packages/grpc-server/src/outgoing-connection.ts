@@ -51,8 +51,9 @@ export interface OutgoingOptions {
 /** The caller's side of an open call. Its methods do nothing once the call has ended. */
 export interface OpenCall<Request> {
   /**
-   * Sends a request as soon as the server's windows allow it, and calls `taken` when the socket has accepted it, which may be
-   * before this method returns. The caller must limit the requests that are not taken yet.
+   * Sends a request as soon as the server's windows allow it, and calls `taken` when the socket has
+   * accepted it, which may be before this method returns. The caller must limit the requests that
+   * are not taken yet.
    */
   write(request: Request, taken?: () => void): void;
   /** Sends no more requests. */
@@ -68,7 +69,10 @@ export interface RelayedCall extends OpenCall<Uint8Array> {
 }
 
 const STREAM_ID_MAX = 2 ** 31 - 1;
-/** Maximum number of answers to control frames that the socket has not accepted. Above it, the connection is closed. */
+/**
+ * Maximum number of answers to control frames that the socket has not accepted. Above it, the
+ * connection is closed.
+ */
 export const UNSENT_ANSWERS_MAX = 1_024;
 /** The client sends a WINDOW_UPDATE when the server has used this share of a window. */
 const CREDIT_SHARE = 1 / 4;
@@ -77,8 +81,8 @@ const NOTHING: Buffer = Buffer.alloc(0);
 /**
  * The client's side of an HTTP/2 connection to a gRPC server (RFC 9113, decision 47).
  *
- * It writes each request to the socket at once. It has no timers and does not reconnect: when the socket closes, all calls end
- * with UNAVAILABLE.
+ * It writes each request to the socket at once. It has no timers and does not reconnect: when the
+ * socket closes, all calls end with UNAVAILABLE.
  */
 export class OutgoingConnection {
   readonly #socket: Duplex;
@@ -108,7 +112,8 @@ export class OutgoingConnection {
     socket.on("error", ({ message }) => this.close(message));
     socket.once("end", () => this.close());
     socket.once("close", () => this.#closed());
-    // The windows of the streams are the only limit, so that a slow stream does not block the others.
+    // The windows of the streams are the only limit, so that a slow stream does not block the
+    // others.
     const credit = encodeNumberFrame(WINDOW_UPDATE, 0, WINDOW_BYTES_MAX - INITIAL_WINDOW_BYTES);
     socket.write(Buffer.concat([PREFACE, encodeClientSettings(options.streamWindowBytes), credit]));
   }
@@ -119,8 +124,9 @@ export class OutgoingConnection {
   }
 
   /**
-   * Opens a call of the method `/package.Service/Method`. Its callbacks run only after this method has returned. A request may
-   * consist of parts, which the connection joins. Its bytes must not change until it is taken.
+   * Opens a call of the method `/package.Service/Method`. Its callbacks run only after this method
+   * has returned. A request may consist of parts, which the connection joins. Its bytes must not
+   * change until it is taken.
    */
   call(path: string, events: CallEvents<Buffer>): OpenCall<Uint8Array | readonly Uint8Array[]> {
     return this.#start(
@@ -130,8 +136,8 @@ export class OutgoingConnection {
   }
 
   /**
-   * Like {@link call}, but `received` gets the bytes of the responses as they arrive, with their prefixes. The server sends at most
-   * one window more than the caller has consumed.
+   * Like {@link call}, but `received` gets the bytes of the responses as they arrive, with their
+   * prefixes. The server sends at most one window more than the caller has consumed.
    */
   relay(path: string, events: CallEvents<Buffer> & Relay): RelayedCall {
     const call = new OutgoingCall(this.#nextStreamId, events, 0, events);
@@ -174,7 +180,10 @@ export class OutgoingConnection {
     this.#write(encodeFrame(PING, {}, Buffer.alloc(8)));
   }
 
-  /** Closes the socket. All calls end with UNAVAILABLE and this reason, after this method has returned. */
+  /**
+   * Closes the socket. All calls end with UNAVAILABLE and this reason, after this method has
+   * returned.
+   */
   close(reason = "the connection was closed"): void {
     this.#reason ??= reason;
     this.#frames.isPaused = true;
@@ -224,7 +233,8 @@ export class OutgoingConnection {
   #write(frames: Buffer, taken?: () => void): void {
     if (this.#reason !== undefined) return;
     const socket = this.#socket;
-    // Node.js runs a callback in a task of its own. Without TLS, a write usually ends at once and needs no callback.
+    // Node.js runs a callback in a task of its own. Without TLS, a write usually ends at once and
+    // needs no callback.
     const mayEndAtOnce = !(socket instanceof TLSSocket) && socket.writableLength === 0;
     if (mayEndAtOnce) {
       socket.write(frames);
@@ -236,7 +246,10 @@ export class OutgoingConnection {
     });
   }
 
-  /** Writes a frame that the server has caused. A server that does not read must not fill the memory with them. */
+  /**
+   * Writes a frame that the server has caused. A server that does not read must not fill the memory
+   * with them.
+   */
   #answer(frame: Buffer): void {
     if (++this.#unsentAnswers > UNSENT_ANSWERS_MAX) {
       throw new ConnectionError(ENHANCE_YOUR_CALM, "it sends too many control frames");
@@ -252,8 +265,8 @@ export class OutgoingConnection {
         throw failure;
       this.close(`the server violated HTTP/2: ${failure.message}`);
     }
-    // The frames may have enlarged the windows. Short requests go first, so that long ones cannot use the whole window of the
-    // connection.
+    // The frames may have enlarged the windows. Short requests go first, so that long ones cannot
+    // use the whole window of the connection.
     if (this.#blocked.size === 0) return;
     const calls = [...this.#blocked].sort((a, b) => a.nextBytes - b.nextBytes);
     this.#blocked.clear();
@@ -269,7 +282,8 @@ export class OutgoingConnection {
         return this.#takeData(frame, call);
       case HEADERS:
       case CONTINUATION:
-        // The client also decodes the headers of a cancelled call, because later headers may refer to them.
+        // The client also decodes the headers of a cancelled call, because later headers may refer
+        // to them.
         return this.#takeHeaders(this.#headers.add(frame), call);
       case RST_STREAM:
         checkLength(frame, 4);
@@ -317,7 +331,10 @@ export class OutgoingConnection {
     call.uncredited = this.#creditServer(call.id, call.uncredited + length, streamWindowBytes);
   }
 
-  /** Enlarges a window if the server has used enough of it. Returns the bytes that remain uncredited. */
+  /**
+   * Enlarges a window if the server has used enough of it. Returns the bytes that remain
+   * uncredited.
+   */
   #creditServer(streamId: number, uncredited: number, windowBytes: number): number {
     if (uncredited < windowBytes * CREDIT_SHARE) return uncredited;
     this.#answer(encodeNumberFrame(WINDOW_UPDATE, streamId, uncredited));
@@ -351,7 +368,10 @@ export class OutgoingConnection {
     answered?.();
   }
 
-  /** The server completes the calls up to the stream that it names, and ignores later ones (section 6.8). */
+  /**
+   * The server completes the calls up to the stream that it names, and ignores later ones (section
+   * 6.8).
+   */
   #takeGoaway(payload: Buffer): void {
     if (payload.length < 8) throw new ConnectionError(FRAME_SIZE_ERROR, "GOAWAY is cut off");
     const code = payload.readUInt32BE(4);

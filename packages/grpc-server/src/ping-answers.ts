@@ -2,11 +2,12 @@ import type { FrameOutput } from "./frame-output.ts";
 import { ACK, encodeFrame, PING } from "./frames.ts";
 
 /**
- * The server answers pings after this time, in ms. `grpc-go` sends one after each response, unless an earlier one has no answer
- * yet, to estimate the bandwidth. If the server answered them immediately, they would cost as much as the calls.
+ * The server answers pings after this time, in ms. `grpc-go` sends one after each response, unless
+ * an earlier one has no answer yet, to estimate the bandwidth. If the server answered them
+ * immediately, they would cost as much as the calls.
  *
- * If data waits for the client's window, the server does answer at once: `grpc-go` enlarges its windows only if the answers
- * show that the connection could transfer more.
+ * If data waits for the client's window, the server does answer at once: `grpc-go` enlarges its
+ * windows only if the answers show that the connection could transfer more.
  */
 export const PING_ANSWER_MS = 100;
 /** Maximum number of pings that wait for their answer. */

@@ -2,17 +2,19 @@ import type { ClientStream } from "./client-stream.ts";
 import type { ClientSocket } from "./describe-connection.ts";
 
 /**
- * After the server has refused a call because of overload, it stops reading the connection for this time on average, in ms.
- * Each further pause is twice as long, up to `REFUSED_PAUSE_MS_MAX`, and shorter again when the server accepts calls. The pauses
- * stay short while the client has a stream of requests open.
- * The actual pause is random, from 0.5 to 1.5 times this value, so that clients do not all come back at once.
+ * After the server has refused a call because of overload, it stops reading the connection for this
+ * time on average, in ms. Each further pause is twice as long, up to `REFUSED_PAUSE_MS_MAX`, and
+ * shorter again when the server accepts calls. The pauses stay short while the client has a stream
+ * of requests open.
+ * The actual pause is random, from 0.5 to 1.5 times this value, so that clients do not all come
+ * back at once.
  */
 export const REFUSED_PAUSE_MS = 250;
 export const REFUSED_PAUSE_MS_MAX = 1_000;
 
 /**
- * Stops reading a client that sends more than its share. Reading the socket is most of the cost of a refusal, and after the
- * pause a few reads return everything that the client has sent.
+ * Stops reading a client that sends more than its share. Reading the socket is most of the cost of
+ * a refusal, and after the pause a few reads return everything that the client has sent.
  */
 export class ReadPause {
   readonly #socket: ClientSocket;

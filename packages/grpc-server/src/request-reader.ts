@@ -17,7 +17,10 @@ export interface RequestHeaders {
   readonly custom: CustomHeaders;
 }
 
-/** The headers for the method's handler. Calls that follow each other share this object if they have the same. */
+/**
+ * The headers for the method's handler. Calls that follow each other share this object if they have
+ * the same.
+ */
 interface CustomHeaders {
   readonly fields: readonly HeaderField[];
   readonly metadata: Metadata;
@@ -72,7 +75,10 @@ const ROLES: ReadonlyMap<string, number> = new Map([
   ["grpc-accept-encoding", IGNORED],
   ["accept-encoding", IGNORED],
 ]);
-/** Names that HTTP/2 forbids: connection-specific headers (section 8.2.2), unknown pseudo headers, and upper-case letters. */
+/**
+ * Names that HTTP/2 forbids: connection-specific headers (section 8.2.2), unknown pseudo headers,
+ * and upper-case letters.
+ */
 const FORBIDDEN_NAME =
   /^(:|connection$|keep-alive$|proxy-connection$|transfer-encoding$|upgrade$)|[A-Z]/;
 

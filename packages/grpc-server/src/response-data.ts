@@ -26,13 +26,19 @@ interface Shares {
   readonly resume: () => void;
 }
 
-/** Sends the DATA frames of a connection within the client's flow-control windows (RFC 9113, section 5.2). */
+/**
+ * Sends the DATA frames of a connection within the client's flow-control windows (RFC 9113, section
+ * 5.2).
+ */
 export class ResponseData {
   readonly #output: FrameOutput;
   /** Sends the last frames of a stream, after all its data. */
   readonly #end: (stream: ClientStream, frames: Buffer) => void;
   readonly #sending = new Map<number, Sending>();
-  /** The streams whose own window may have space. Searching all streams would be slow if many of them are stalled. */
+  /**
+   * The streams whose own window may have space. Searching all streams would be slow if many of
+   * them are stalled.
+   */
   readonly #ready = new Set<Sending>();
   /** The client's windows for the connection and for a new stream, in bytes. */
   #window = INITIAL_WINDOW_BYTES;
@@ -55,13 +61,19 @@ export class ResponseData {
     return this.#waitingBytes;
   }
 
-  /** Changes the initial window, which also changes the windows of open streams. They may become negative. */
+  /**
+   * Changes the initial window, which also changes the windows of open streams. They may become
+   * negative.
+   */
   setStreamWindow(bytes: number): void {
     this.#streamWindow = bytes;
     for (const sending of this.#sending.values()) this.#ready.add(sending);
   }
 
-  /** Enlarges the window of a stream, or of the connection. Returns false if the window exceeds the protocol's limit. */
+  /**
+   * Enlarges the window of a stream, or of the connection. Returns false if the window exceeds the
+   * protocol's limit.
+   */
   credit(stream: ClientStream | undefined, bytes: number): boolean {
     if (stream === undefined) {
       this.#window += bytes;
@@ -119,7 +131,8 @@ export class ResponseData {
 
   /** Sends waiting data, one frame of each stream in turn. */
   sendWaiting(): void {
-    // The loop moves a stream with more data to the end of the set, so that it visits the stream again.
+    // The loop moves a stream with more data to the end of the set, so that it visits the stream
+    // again.
     for (const sending of this.#ready) {
       if (this.#window <= 0 || !this.#mayWrite()) return;
       this.#ready.delete(sending);

@@ -8,7 +8,10 @@ import type {
 } from "@grpc/grpc-js";
 import { type CallConnection, type CallStatus, unexpectedStatus } from "./calls.ts";
 
-/** The part of a call that an {@link Authorization} sees. The authorization may set `identity` for the handler. */
+/**
+ * The part of a call that an {@link Authorization} sees. The authorization may set `identity` for
+ * the handler.
+ */
 export interface AuthorizedCall {
   readonly metadata: Metadata;
   readonly connection: CallConnection;
@@ -16,8 +19,8 @@ export interface AuthorizedCall {
 }
 
 /**
- * Decides whether a call may run. `path` is the full path of its method. Returns `undefined` to allow the call, or the status
- * that refuses it; a promise only if the decision has to wait.
+ * Decides whether a call may run. `path` is the full path of its method. Returns `undefined` to
+ * allow the call, or the status that refuses it; a promise only if the decision has to wait.
  */
 export type Authorization = (
   path: string,
@@ -33,8 +36,8 @@ export interface LogIns {
   /** Whether everybody may call a method. The server accepts only small requests for it. */
   isPublic(path: string): boolean;
   /**
-   * Logs the call's connection in if the call has valid credentials. The server calls this before it reads the request. Returns a
-   * promise, which never rejects, if the check takes time.
+   * Logs the call's connection in if the call has valid credentials. The server calls this before
+   * it reads the request. Returns a promise, which never rejects, if the check takes time.
    */
   recognize(call: AuthorizedCall): Promise<void> | undefined;
 }
@@ -53,7 +56,10 @@ export interface ServedMethod {
   readonly isPublic: boolean;
 }
 
-/** Returns the handler that serves a method instead of the given one, which also checks the authorization. */
+/**
+ * Returns the handler that serves a method instead of the given one, which also checks the
+ * authorization.
+ */
 export type HandlerWrapper = (
   definition: MethodDefinition<object, object>,
   handler: UntypedHandleCall,
@@ -76,7 +82,10 @@ export class ServedMethods {
     this.#wrap = wrap;
   }
 
-  /** Adds a service, like grpc-js's `Server.addService`. Clients get UNIMPLEMENTED for methods without a handler. */
+  /**
+   * Adds a service, like grpc-js's `Server.addService`. Clients get UNIMPLEMENTED for methods
+   * without a handler.
+   */
   addService(service: ServiceDefinition, handlers: UntypedServiceImplementation): void {
     for (const [name, definition] of Object.entries(service)) {
       const handler = handlers[name] ?? handlers[definition.originalName ?? name];
@@ -96,7 +105,10 @@ export class ServedMethods {
     return this.#methods.get(path);
   }
 
-  /** Returns a copy with other methods. Their handlers must authorize the calls, or pass them on to the original handlers. */
+  /**
+   * Returns a copy with other methods. Their handlers must authorize the calls, or pass them on to
+   * the original handlers.
+   */
   map(
     replace: (method: ServedMethod) => ServedMethod,
     logIns?: LogIns,

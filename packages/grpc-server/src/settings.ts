@@ -40,7 +40,10 @@ export function encodeClientSettings(streamWindowBytes: number): Buffer {
   return encodeFrame(SETTINGS, {}, settings);
 }
 
-/** Checks the settings of the other side, and returns its initial window for streams if it has set one. @throws ConnectionError */
+/**
+ * Checks the settings of the other side, and returns its initial window for streams if it has set
+ * one. @throws ConnectionError
+ */
 export function readStreamWindow(settings: Buffer): number | undefined {
   if (settings.length % 6 !== 0) throw new ConnectionError(FRAME_SIZE_ERROR, "SETTINGS is cut off");
   let window: number | undefined;

@@ -1,7 +1,10 @@
 import { DATA, FRAME_BYTES_MAX, FRAME_HEADER_BYTES, writeFrameHeader } from "./frames.ts";
 import { PREFIX_BYTES } from "./message-reader.ts";
 
-/** A request with its prefix, or the part of it that is not sent yet. Its bytes are copied only once, into the frames. */
+/**
+ * A request with its prefix, or the part of it that is not sent yet. Its bytes are copied only
+ * once, into the frames.
+ */
 export class UnsentRequest {
   readonly taken: (() => void) | undefined;
   /** The number of bytes that are not sent yet. */

@@ -3,12 +3,20 @@ import type { ConnectionBudget } from "./connection-budget.ts";
 import type { ConnectionParts } from "./connection-options.ts";
 import type { MemoryAccount } from "./memory-limit.ts";
 
-/** Maximum size of the incomplete requests of a connection, in bytes. The server refuses calls that exceed it. */
+/**
+ * Maximum size of the incomplete requests of a connection, in bytes. The server refuses calls that
+ * exceed it.
+ */
 const UNSERVED_BYTES_MAX = 128 * 1024 * 1024;
-/** A connection whose incomplete requests are smaller never waits for its turn to be read, in bytes. */
+/**
+ * A connection whose incomplete requests are smaller never waits for its turn to be read, in bytes.
+ */
 const SMALL_BYTES = 32 * 1024;
 
-/** Counts and limits the requests of a connection that are incomplete, or that wait before their handler runs. */
+/**
+ * Counts and limits the requests of a connection that are incomplete, or that wait before their
+ * handler runs.
+ */
 export class UnservedRequests {
   readonly #streams: () => Iterable<ClientStream>;
   readonly #parts: ConnectionParts;
@@ -37,7 +45,10 @@ export class UnservedRequests {
     else this.#memory.set(this.#bytes);
   }
 
-  /** Counts a chunk. Returns whether the server must stop reading the connection until it calls `resume`. */
+  /**
+   * Counts a chunk. Returns whether the server must stop reading the connection until it calls
+   * `resume`.
+   */
   mustWait(chunk: Buffer, resume: () => void): boolean {
     const reads = this.#parts.shared?.reads;
     if (this.#bytes < SMALL_BYTES || reads === undefined) return false;

@@ -14,7 +14,10 @@ const authority = await createAuthority({ name: "the cluster's CA", notAfter });
 const stranger = await createAuthority({ name: "another CA", notAfter });
 const server = await issueCertificate(authority, { name: "n1", hosts: ["127.0.0.1"], notAfter });
 
-/** Calls a unary and a streaming method. Returns the names that their handlers found on the connection. */
+/**
+ * Calls a unary and a streaming method. Returns the names that their handlers found on the
+ * connection.
+ */
 async function namesSeen(client: IssuedCertificate | undefined) {
   const grpc = new GrpcServer({
     tls: {

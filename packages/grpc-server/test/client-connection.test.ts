@@ -21,7 +21,10 @@ import { REFUSED_PAUSE_MS } from "../src/read-pause.ts";
 import { HOST, KV, MESSAGE_BYTES_MAX, openServer, request, withPrefix } from "./http2-server.ts";
 import { data, headers, RawClient } from "./raw-client.ts";
 
-/** All data of a response, and its status: from the trailers, or from the headers if there is no data. */
+/**
+ * All data of a response, and its status: from the trailers, or from the headers if there is no
+ * data.
+ */
 async function responseTo(stream: ClientHttp2Stream) {
   const data: Buffer[] = [];
   let headers: Record<string, unknown> = {};

@@ -206,7 +206,8 @@ test.each([1, 2, 3, 4])(
     const streams = new Map(ids.map((id) => [id, 65_535]));
     let connection = 65_535;
     let initial = 65_535;
-    // The server applies settings before it acknowledges them, so the larger value counts until then.
+    // The server applies settings before it acknowledges them, so the larger value counts until
+    // then.
     const unacknowledged: number[] = [];
     const excesses: Frame[] = [];
     const client = new RawClient(port, (frame) => {

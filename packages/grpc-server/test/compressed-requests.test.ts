@@ -14,7 +14,9 @@ const WATCH = "etcdserverpb.Watch/Watch";
 const GZIP = ["grpc-encoding", "gzip"];
 const NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7];
 
-/** A server whose handlers record each request, with the event-loop iteration in which it arrived. */
+/**
+ * A server whose handlers record each request, with the event-loop iteration in which it arrived.
+ */
 async function openRecorder({ memoryBytes = 1e9, isPaused = false } = {}) {
   const shared = {
     requests: new MemoryLimit(memoryBytes),

@@ -38,8 +38,9 @@ const SERVICE: ServiceDefinition = {
 };
 
 /**
- * Connects a client whose windows never fill, so that it sends nothing while it reads. Like TCP with a large buffer, its socket takes
- * each write at once. Node.js emits no "drain" after such a write.
+ * Connects a client whose windows never fill, so that it sends nothing while it reads. Like TCP
+ * with a large buffer, its socket takes each write at once. Node.js emits no "drain" after such a
+ * write.
  */
 async function fastClient() {
   const received = new Map<number, number>();

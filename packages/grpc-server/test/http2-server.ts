@@ -15,8 +15,9 @@ export const MESSAGE_BYTES_MAX: number = 2 * 1024 * 1024;
 type Answer = (failure: object | null, response?: object) => void;
 
 /**
- * A server whose Range returns `limit` bytes of the repeated key, and whose Watch answers each request. Its Put never
- * returns, its DeleteRange returns 100 kB asynchronously, and its LeaseKeepAlive reads no requests.
+ * A server whose Range returns `limit` bytes of the repeated key, and whose Watch answers each
+ * request. Its Put never returns, its DeleteRange returns 100 kB asynchronously, and its
+ * LeaseKeepAlive reads no requests.
  */
 export async function openServer(
   options: GrpcServerOptions = {},

@@ -6,12 +6,16 @@ import { compileFunction, constants } from "node:vm";
 
 const PARAMETERS = ["exports", "require", "module", "__filename", "__dirname"];
 
-/** V8 compiles all functions of a file that starts with this line at once, instead of at their first calls (decision 44). */
+/**
+ * V8 compiles all functions of a file that starts with this line at once, instead of at their first
+ * calls (decision 44).
+ */
 export const COMPILE_AT_LOAD = "// The loader compiles all functions of this file at once.\n";
 
 /**
- * Runs a file of the bundle, and the files beside it when it requires them. Unlike `require`, it opens all files first: a
- * node loads some of them only when a request needs them, and an upgrade may have deleted them by then.
+ * Runs a file of the bundle, and the files beside it when it requires them. Unlike `require`, it
+ * opens all files first: a node loads some of them only when a request needs them, and an upgrade
+ * may have deleted them by then.
  */
 export function loadBundle(main) {
   const opened = openFiles(dirname(main));

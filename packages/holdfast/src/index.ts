@@ -5,9 +5,11 @@ export * from "@holdfast/client/api";
 export * from "@holdfast/embedded";
 
 /**
- * Connects to a cluster by the address of any of its nodes, `host:port`. The client learns the other addresses.
+ * Connects to a cluster by the address of any of its nodes, `host:port`. The client learns the
+ * other addresses.
  *
- * @throws RequestError `INVALID_ARGUMENT`; `TIMEOUT` if no node was reached; `ABORTED`; `NOT_AUTHENTICATED`.
+ * @throws RequestError `INVALID_ARGUMENT`; `TIMEOUT` if no node was reached; `ABORTED`;
+ * `NOT_AUTHENTICATED`.
  */
 export async function connect(
   addresses: string | readonly string[],

@@ -10,8 +10,9 @@ export interface Shift {
 }
 
 /**
- * Finds the move that improves the zones of a keyspace most, or else the counts of replicas. Each move lowers the cost
- * of the zones, or keeps it and lowers the variance of the counts. So the moves end.
+ * Finds the move that improves the zones of a keyspace most, or else the counts of replicas. Each
+ * move lowers the cost of the zones, or keeps it and lowers the variance of the counts. So the
+ * moves end.
  */
 export function balanceReplicas(
   catalogue: Catalogue,
@@ -79,8 +80,8 @@ export function balanceLeaders(
 }
 
 /**
- * Finds the shortest chain of transfers that brings a leadership to `target` from a node with at least two more. Two
- * such nodes need not share a keyspace. The transfer to `target` comes first.
+ * Finds the shortest chain of transfers that brings a leadership to `target` from a node with at
+ * least two more. Two such nodes need not share a keyspace. The transfer to `target` comes first.
  */
 function chainTo(
   target: string,

@@ -8,7 +8,9 @@ export const DEFAULT_KEYSPACE = "default";
 /** The maximum number of replicas on a node, including that of `default`. */
 export const NODE_REPLICAS_MAX = 32;
 
-/** The settings that an operator can change later. In an update, 0, `""` and `[]` clear a setting. */
+/**
+ * The settings that an operator can change later. In an update, 0, `""` and `[]` clear a setting.
+ */
 export interface KeyspaceUpdate {
   /** The maximum size on each node's disk. Default: `limits.quotaBytes` of the cluster file. */
   readonly quotaBytes?: number | undefined;
@@ -34,15 +36,22 @@ export interface Founder {
 
 /** An entry of the catalogue. */
 export interface Keyspace extends KeyspaceSettings {
-  /** The cluster id of its group. It is random, so a name that is created again gets another one. */
+  /**
+   * The cluster id of its group. It is random, so a name that is created again gets another one.
+   */
   readonly id: ClusterId;
   /** The nodes that should have a replica. The group's own membership says which have one. */
   readonly nodes: readonly string[];
-  /** Absent until each of `nodes` has reported an empty store. It never changes, so the group begins only once. */
+  /**
+   * Absent until each of `nodes` has reported an empty store. It never changes, so the group begins
+   * only once.
+   */
   readonly founders?: readonly Founder[] | undefined;
   /** The feature level of the first membership. */
   readonly level: number;
-  /** Set until restored data has reached all replicas. Clients cannot use the keyspace in that time. */
+  /**
+   * Set until restored data has reached all replicas. Clients cannot use the keyspace in that time.
+   */
   readonly isRestoring?: boolean | undefined;
 }
 
@@ -51,7 +60,10 @@ export interface Catalogue {
   /** Grows by one with each change. */
   readonly version: number;
   readonly keyspaces: readonly Keyspace[];
-  /** The ids of the last dropped keyspaces. A node deletes no keyspace merely because `keyspaces` lacks it. */
+  /**
+   * The ids of the last dropped keyspaces. A node deletes no keyspace merely because `keyspaces`
+   * lacks it.
+   */
   readonly dropped: readonly ClusterId[];
   /** The nodes that should have no replicas. */
   readonly drained: readonly string[];
@@ -114,7 +126,10 @@ export function withKeyspace(catalogue: Catalogue, changed: Keyspace): Catalogue
   return { ...catalogue, keyspaces };
 }
 
-/** The first membership of a keyspace. All founders compute the same one, and announce their client addresses later. */
+/**
+ * The first membership of a keyspace. All founders compute the same one, and announce their client
+ * addresses later.
+ */
 export function firstMembership({
   id,
   founders = [],

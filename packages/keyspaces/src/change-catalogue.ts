@@ -23,7 +23,10 @@ const BOUND_USERS_LENGTH_MAX = 32 * 1024;
 /** The number of dropped keyspaces that the catalogue remembers. */
 const DROPPED_MAX = 1024;
 
-/** What an operator asks for. Each request names its keyspace by id, so it never hits a later one of the same name. */
+/**
+ * What an operator asks for. Each request names its keyspace by id, so it never hits a later one of
+ * the same name.
+ */
 export type CatalogueRequest =
   | {
       readonly kind: "create";
@@ -35,7 +38,10 @@ export type CatalogueRequest =
     }
   | { readonly kind: "update"; readonly id: ClusterId; readonly settings: KeyspaceUpdate }
   | { readonly kind: "drop"; readonly id: ClusterId }
-  /** Ends a restore whose `create` may or may not arrive: the id counts as dropped, unless the keyspace exists. */
+  /**
+   * Ends a restore whose `create` may or may not arrive: the id counts as dropped, unless the
+   * keyspace exists.
+   */
   | { readonly kind: "abandon"; readonly id: ClusterId }
   | { readonly kind: "drain"; readonly node: string; readonly isDrained: boolean };
 

@@ -12,7 +12,10 @@ export interface NodeView {
   readonly isStable: boolean;
   /** Such a node never votes, so it gets no replicas. */
   readonly isReadReplica: boolean;
-  /** The names of the keyspaces whose replica has recently failed there. They do not move to this node. */
+  /**
+   * The names of the keyspaces whose replica has recently failed there. They do not move to this
+   * node.
+   */
   readonly failed?: ReadonlySet<string>;
   /** `undefined` without a recent one. */
   readonly report: NodeReport | undefined;
@@ -30,7 +33,10 @@ export function isAvailable({ drained }: Catalogue, node: NodeView): boolean {
   return node.report?.takesWork !== false;
 }
 
-/** Whether a node can run one more replica, besides that of `default` and those that are still leaving. */
+/**
+ * Whether a node can run one more replica, besides that of `default` and those that are still
+ * leaving.
+ */
 export function hasRoom({ keyspaces }: Catalogue, { name, report }: NodeView): boolean {
   const running = keyspaces.filter(
     ({ id, nodes }) =>
@@ -40,8 +46,8 @@ export function hasRoom({ keyspaces }: Catalogue, { name, report }: NodeView): b
 }
 
 /**
- * Rates the zones of a placement; lower is better. It counts the pairs of replicas that share a zone. A leader zone
- * without a replica weighs less than one pair.
+ * Rates the zones of a placement; lower is better. It counts the pairs of replicas that share a
+ * zone. A leader zone without a replica weighs less than one pair.
  */
 export function zoneCost(
   { leaderZone }: KeyspaceSettings,
@@ -55,7 +61,10 @@ export function zoneCost(
   return pairs.length + (leaderZone === undefined || zones.includes(leaderZone) ? 0 : 0.5);
 }
 
-/** Lists the nodes that could get a further replica beside `placement`: by their zones, then the emptiest first. */
+/**
+ * Lists the nodes that could get a further replica beside `placement`: by their zones, then the
+ * emptiest first.
+ */
 export function candidates(
   catalogue: Catalogue,
   keyspace: KeyspaceSettings,

@@ -27,8 +27,8 @@ const TRANSFER_PAUSE_MS_MAX = 300_000;
 const AVOIDED_DEAD_TIMES = 5;
 
 /**
- * Changes the catalogue and carries out the moves of {@link reviewPlacement}, while this node leads the system group.
- * It uses the observations of that group's healing (decision 37).
+ * Changes the catalogue and carries out the moves of {@link reviewPlacement}, while this node leads
+ * the system group. It uses the observations of that group's healing (decision 37).
  */
 export class Controller {
   readonly #group: SystemGroup;
@@ -94,7 +94,10 @@ export class Controller {
     return encodeCatalogue(this.#catalogue.current);
   }
 
-  /** Call this in the event-loop iteration that has read the catalogue: the change is based on the current membership. */
+  /**
+   * Call this in the event-loop iteration that has read the catalogue: the change is based on the
+   * current membership.
+   */
   async #commit(changed: Catalogue): Promise<void> {
     const text = encodeCatalogue({ ...changed, version: changed.version + 1 });
     if (!(await this.#system.replaceCatalogue(this.#system.status().membershipIndex, text)))
@@ -152,7 +155,10 @@ export class Controller {
     this.#host.logger.info({}, move.text);
   }
 
-  /** A member with a slow disk gives its leadership away again. So the pause doubles with each transfer to the same member. */
+  /**
+   * A member with a slow disk gives its leadership away again. So the pause doubles with each
+   * transfer to the same member.
+   */
   #noteTransfer(keyspace: ClusterId, to: number): void {
     const at = this.#host.clock.now();
     for (const [id, transfer] of this.#transfers) {
@@ -164,7 +170,9 @@ export class Controller {
     this.#transfers.set(keyspace, { at, to, pauseMs: Math.min(pauseMs, TRANSFER_PAUSE_MS_MAX) });
   }
 
-  /** See {@link NodeView.failed}. The node itself forgets the failure when it deletes the replica. */
+  /**
+   * See {@link NodeView.failed}. The node itself forgets the failure when it deletes the replica.
+   */
   #failedOn(node: string, deadAfterMs: Millis): ReadonlySet<string> {
     const now = this.#host.clock.now();
     for (const { keyspace, problem } of this.#links.recentReport(node)?.replicas ?? []) {

@@ -48,8 +48,9 @@ export const HELLO: PeerRequest<
 };
 
 /**
- * The network of one replica of a keyspace. It opens no connections: a peer counts as connected while its node is
- * connected and reports that the peer runs. The address of a peer is the name of its node.
+ * The network of one replica of a keyspace. It opens no connections: a peer counts as connected
+ * while its node is connected and reports that the peer runs. The address of a peer is the name of
+ * its node.
  */
 export class GroupNetwork implements PeerNetwork {
   readonly #keyspace: ClusterId;

@@ -4,9 +4,15 @@ import { z } from "zod";
 import { KEYSPACE_ID, STORE_ID } from "./catalogue.ts";
 import { isChanging } from "./reports.ts";
 
-/** What the controller asks of the leader of a keyspace. It cannot remove a voter without a replacement. */
+/**
+ * What the controller asks of the leader of a keyspace. It cannot remove a voter without a
+ * replacement.
+ */
 export type GroupChange =
-  /** Adds a learner, which becomes a voter when it has caught up. The voter `replaces` leaves in that change. */
+  /**
+   * Adds a learner, which becomes a voter when it has caught up. The voter `replaces` leaves in
+   * that change.
+   */
   | { readonly kind: "add"; readonly node: string; readonly replaces?: MemberId | undefined }
   | { readonly kind: "remove-learner" | "transfer"; readonly member: MemberId };
 
@@ -30,7 +36,10 @@ export const CHANGE_GROUP: PeerRequest<GroupRequest, MemberId> = {
   response: MEMBER_ID,
 };
 
-/** Carries out a change on the leader of a keyspace, unless the membership has changed since the controller saw it. */
+/**
+ * Carries out a change on the leader of a keyspace, unless the membership has changed since the
+ * controller saw it.
+ */
 export function changeGroup(
   replica: Replica,
   { basedOn, change }: GroupRequest,
@@ -39,7 +48,8 @@ export function changeGroup(
   if (role !== "leader" || membershipIndex !== basedOn) {
     throw new NoLeaderError("the leader or the membership of the keyspace has changed");
   }
-  // With a deadline in the past, the leader tries once. A second attempt would use another membership.
+  // With a deadline in the past, the leader tries once. A second attempt would use another
+  // membership.
   const once = { deadline: Number.NEGATIVE_INFINITY };
   if (change.kind === "add") {
     const { node: name, replaces } = change;

@@ -20,9 +20,10 @@ export interface Store {
   readonly keyspace: ClusterId;
   readonly storeId: StoreId;
   /**
-   * Absent for a store that may run. `temporary`: it is being created or deleted. `damaged`: it stays until its group
-   * has removed it. `kept`: it contradicts the other replicas and may be right, so it stays until the keyspace is dropped.
-   * `prepared`: it has restored data, and waits for its entry in the catalogue.
+   * Absent for a store that may run. `temporary`: it is being created or deleted. `damaged`: it
+   * stays until its group has removed it. `kept`: it contradicts the other replicas and may be
+   * right, so it stays until the keyspace is dropped. `prepared`: it has restored data, and waits
+   * for its entry in the catalogue.
    */
   readonly state?: "temporary" | "prepared" | "damaged" | "kept" | undefined;
 }
@@ -32,7 +33,8 @@ export function pathOf({ keyspace, storeId, state }: Store): string {
 }
 
 /**
- * The directory `keyspaces/` of a node. Each change is durable when it resolves, and a crash leaves none half done.
+ * The directory `keyspaces/` of a node. Each change is durable when it resolves, and a crash leaves
+ * none half done.
  *
  * ```
  * catalogue            the last committed catalogue: its CRC-32C in decimal digits,
@@ -88,7 +90,10 @@ export class KeyspaceFiles {
     await this.syncNames();
   }
 
-  /** Call this before relying on the state of a store: a killed process may have renamed it without a sync. */
+  /**
+   * Call this before relying on the state of a store: a killed process may have renamed it without
+   * a sync.
+   */
   syncNames(): Promise<void> {
     return this.#files.syncDirectory(ROOT);
   }
@@ -98,7 +103,10 @@ export class KeyspaceFiles {
     await this.#files.removeDirectory(pathOf({ ...store, state: "temporary" }));
   }
 
-  /** Returns `undefined` if the file is missing or damaged. The system group then supplies the catalogue. */
+  /**
+   * Returns `undefined` if the file is missing or damaged. The system group then supplies the
+   * catalogue.
+   */
   async readCatalogue(): Promise<Catalogue | undefined> {
     if (!(await this.#files.list(ROOT)).includes("catalogue")) return undefined;
     const file = await this.#files.open(CATALOGUE, { create: false, durableWrites: false });

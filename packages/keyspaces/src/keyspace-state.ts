@@ -48,8 +48,8 @@ export function needsNode({ voting, members }: GroupView, node: string): boolean
 }
 
 /**
- * Returns why a node must stay in the cluster; `undefined` if it may leave. A keyspace that has no quorum now also keeps
- * its nodes, because a removed node never returns.
+ * Returns why a node must stay in the cluster; `undefined` if it may leave. A keyspace that has no
+ * quorum now also keeps its nodes, because a removed node never returns.
  */
 export function refusalToRemove(
   node: string,

@@ -47,11 +47,11 @@ export interface ClusterNode {
 }
 
 /**
- * The named keyspaces of a cluster, on one of its nodes (decision 70). Until the first one is created, it sets no timer,
- * sends no message and writes no file.
+ * The named keyspaces of a cluster, on one of its nodes (decision 70). Until the first one is
+ * created, it sets no timer, sends no message and writes no file.
  *
- * The synchronous methods use what this node knows, and work without a quorum of the system group. The others reject
- * with the codes of {@link KeyspaceError}, or with the errors of a replica.
+ * The synchronous methods use what this node knows, and work without a quorum of the system group.
+ * The others reject with the codes of {@link KeyspaceError}, or with the errors of a replica.
  */
 export class Keyspaces {
   readonly #system: SystemGroup;
@@ -90,12 +90,18 @@ export class Keyspaces {
     return this.#catalogue.stop();
   }
 
-  /** Whether authentication is off in this node's copy of `default`, but on in the later copy of another node. */
+  /**
+   * Whether authentication is off in this node's copy of `default`, but on in the later copy of
+   * another node.
+   */
   get hasMissedAuth(): boolean {
     return this.#links.hasMissedAuth;
   }
 
-  /** Whether the replica of `default` recovers, and all that this node knows says that authentication is off there. */
+  /**
+   * Whether the replica of `default` recovers, and all that this node knows says that
+   * authentication is off there.
+   */
   get remembersAuthOff(): boolean {
     const { isRecovering, hadAuthOff, replica } = this.#system;
     return isRecovering && hadAuthOff && !replica.auth?.isEnabled && !this.hasMissedAuth;
@@ -134,7 +140,10 @@ export class Keyspaces {
     return [...nodes.values()].sort(byName);
   }
 
-  /** Lists the connected nodes whose replicas can serve clients, the leader first. This node may be among them. */
+  /**
+   * Lists the connected nodes whose replicas can serve clients, the leader first. This node may be
+   * among them.
+   */
   route(name: string): ClusterNode[] {
     const keyspace = this.find(name);
     if (keyspace === undefined || keyspace.isRestoring) return [];
@@ -158,7 +167,10 @@ export class Keyspaces {
       .map(({ name }) => name);
   }
 
-  /** Returns one sentence for each decision of the controller; none unless this node leads the system group. */
+  /**
+   * Returns one sentence for each decision of the controller; none unless this node leads the
+   * system group.
+   */
   explain(): readonly string[] {
     return this.#controller.explain();
   }
@@ -178,7 +190,9 @@ export class Keyspaces {
     this.#listeners.push(listener);
   }
 
-  /** Resolves when this node knows all changes of the catalogue that were committed before the call. */
+  /**
+   * Resolves when this node knows all changes of the catalogue that were committed before the call.
+   */
   async refresh(call: ReplicaCall): Promise<void> {
     if (this.#hasNoCluster) return;
     await this.#system.replica.barrier(call);
@@ -203,7 +217,8 @@ export class Keyspaces {
   /**
    * Creates a keyspace with data. Resolves when all its replicas have the data.
    *
-   * @param prepare Writes the log and the state of a member of `cluster` into a directory, which is relative to the node's.
+   * @param prepare Writes the log and the state of a member of `cluster` into a directory, which is
+   * relative to the node's.
    * @param timeoutMs The time for the steps after `prepare`.
    * @param signal Cancels the restore. A keyspace that is already in the catalogue stays.
    */
@@ -237,7 +252,8 @@ export class Keyspaces {
         await files.remove(store);
       throw failure;
     } finally {
-      // After a failure, the node deletes what is left as soon as it is certain that the keyspace does not exist.
+      // After a failure, the node deletes what is left as soon as it is certain that the keyspace
+      // does not exist.
       for (const listener of this.#restoreListeners) listener(request.id);
     }
     return this.#untilServing(request, call);
@@ -250,8 +266,9 @@ export class Keyspaces {
   }
 
   /**
-   * Resolves when the drop is committed. Each node deletes its replica when it learns of that. The call waits up to an
-   * election timeout for the connected ones, so that they no longer serve the caller's next request.
+   * Resolves when the drop is committed. Each node deletes its replica when it learns of that. The
+   * call waits up to an election timeout for the connected ones, so that they no longer serve the
+   * caller's next request.
    */
   async drop(name: string, call: ReplicaCall): Promise<void> {
     const { id } = await this.#latest(name, call);
@@ -264,7 +281,9 @@ export class Keyspaces {
     }
   }
 
-  /** Lets the controller move all replicas away from a node, or lets the node take replicas again. */
+  /**
+   * Lets the controller move all replicas away from a node, or lets the node take replicas again.
+   */
   async drain(node: string, isDrained: boolean, call: ReplicaCall): Promise<void> {
     this.#checkHasCluster();
     await this.#change({ kind: "drain", node, isDrained }, call);

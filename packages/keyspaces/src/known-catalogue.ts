@@ -14,8 +14,8 @@ export const COMMIT_CHECK_MS: Millis = 20;
 const RETRY_MS: Millis = 5_000;
 
 /**
- * The latest catalogue that this node knows to be committed. The node keeps a copy on its disk, because after a restart
- * only a quorum of the system group could say which entries are committed.
+ * The latest catalogue that this node knows to be committed. The node keeps a copy on its disk,
+ * because after a restart only a quorum of the system group could say which entries are committed.
  */
 export class KnownCatalogue {
   current: Catalogue = NO_CATALOGUE;
@@ -51,7 +51,9 @@ export class KnownCatalogue {
     });
   }
 
-  /** Takes the catalogue from this node's log. Returns false if it is not known to be committed yet. */
+  /**
+   * Takes the catalogue from this node's log. Returns false if it is not known to be committed yet.
+   */
   follow(): boolean {
     const { membership, membershipIndex, committed } = this.#system.replica.status();
     if (membership.catalogue === this.#text) return true;
@@ -70,7 +72,10 @@ export class KnownCatalogue {
     for (const listener of this.#listeners) listener();
   }
 
-  /** Sends a request to the leader of the system group once, and takes the catalogue in its response. */
+  /**
+   * Sends a request to the leader of the system group once, and takes the catalogue in its
+   * response.
+   */
   async change(request: CatalogueRequest, { deadline }: ReplicaCall): Promise<void> {
     const { leader, notServingReason } = this.#system.replica.status();
     if (leader === undefined) throw new NoLeaderError(notServingReason ?? "no leader is known");

@@ -31,11 +31,19 @@ export interface LinkedNode extends PeerProcess {
   readonly report: NodeReport | undefined;
 }
 
-/** The connections of the system group, which all keyspaces share, and the reports that arrive on them. */
+/**
+ * The connections of the system group, which all keyspaces share, and the reports that arrive on
+ * them.
+ */
 export class NodeLinks {
-  /** All nodes, as the replicas of keyspaces address them: by name. The array changes with the cluster. */
+  /**
+   * All nodes, as the replicas of keyspaces address them: by name. The array changes with the
+   * cluster.
+   */
   readonly addresses: ConfiguredNode[] = [];
-  /** Requests between nodes. Unlike those of a replica, they also work while `default` has failed. */
+  /**
+   * Requests between nodes. Unlike those of a replica, they also work while `default` has failed.
+   */
   readonly requests: PeerRequests;
   readonly #system: SystemGroup;
   readonly #host: KeyspaceHost;
@@ -88,7 +96,10 @@ export class NodeLinks {
     return this.#reports.size > 0;
   }
 
-  /** A cluster version that the system group has committed. Its connections refuse older builds (decision 20). */
+  /**
+   * A cluster version that the system group has committed. Its connections refuse older builds
+   * (decision 20).
+   */
   get committedVersion(): FeatureLevel {
     const { membership, membershipIndex, committed } = this.#system.replica.status();
     return membershipIndex <= committed ? membership.clusterVersion : FIRST_LEVEL;
@@ -161,7 +172,10 @@ export class NodeLinks {
     return this.requests.request(node.id, type, body, timeoutMs);
   }
 
-  /** Opens a connection for a snapshot of a keyspace. `node` may return `undefined` until the sender's report arrives. */
+  /**
+   * Opens a connection for a snapshot of a keyspace. `node` may return `undefined` until the
+   * sender's report arrives.
+   */
   snapshotSource(id: ClusterId, node: () => MemberId | undefined): SnapshotSource {
     let source: SnapshotSource | undefined;
     let to: MemberId | undefined;

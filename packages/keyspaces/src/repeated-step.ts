@@ -1,6 +1,9 @@
 import type { Cancel, Clock, Millis } from "@holdfast/base";
 
-/** Runs a step when it is woken, and again after the pause that the step returns. Two steps never overlap. */
+/**
+ * Runs a step when it is woken, and again after the pause that the step returns. Two steps never
+ * overlap.
+ */
 export class RepeatedStep {
   readonly #clock: Clock;
   readonly #step: () => Promise<Millis | undefined> | Millis | undefined;

@@ -80,7 +80,10 @@ export const REPORT: PeerNotification<NodeReport> = {
   }),
 };
 
-/** Precedes each report while the sender's copy of `default` has authentication on. The body is its applied index. */
+/**
+ * Precedes each report while the sender's copy of `default` has authentication on. The body is its
+ * applied index.
+ */
 export const AUTH_ENABLED: PeerNotification<LogIndex> = { name: "auth-enabled", request: COUNT };
 
 export function isChanging({ membership, membershipIndex, committed }: ReplicaStatus): boolean {
@@ -144,7 +147,9 @@ export class GroupView {
       .map(({ node }) => node);
   }
 
-  /** Whether the group has a leader, a running voter on each of these nodes, and no other members. */
+  /**
+   * Whether the group has a leader, a running voter on each of these nodes, and no other members.
+   */
   isSettledOn(nodes: readonly string[]): boolean {
     if (this.leader?.isChanging !== false || this.members.length !== nodes.length) return false;
     return nodes.every((node) => this.voting.includes(node));

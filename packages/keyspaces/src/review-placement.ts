@@ -22,7 +22,10 @@ export interface PlacementView {
   readonly justTransferred: ReadonlySet<ClusterId>;
 }
 
-/** A change of the catalogue, or a request to the leader of a keyspace. `text` describes it for operators. */
+/**
+ * A change of the catalogue, or a request to the leader of a keyspace. `text` describes it for
+ * operators.
+ */
 export type Move = { readonly text: string } & (
   | { readonly placed: Keyspace }
   | { readonly leader: string; readonly request: GroupRequest }
@@ -89,7 +92,10 @@ class Review {
     return { decisions: this.#decisions, moves: this.#moves };
   }
 
-  /** Continues what an operator has begun. That moves nothing, so it also happens while healing has stopped. */
+  /**
+   * Continues what an operator has begun. That moves nothing, so it also happens while healing has
+   * stopped.
+   */
   #create(keyspace: Keyspace, group: GroupView): boolean {
     const { nodes, isRestoring } = keyspace;
     if (keyspace.founders === undefined) {
@@ -170,7 +176,8 @@ class Review {
     const { nodes } = this.#view;
     const staying = keyspace.nodes.filter((name) => name !== node);
     const isUnderWay = arriving(keyspace, group).length > 0;
-    // If the target of a move fails, the replica that was to leave stays, and the next review decides again.
+    // If the target of a move fails, the replica that was to leave stays, and the next review
+    // decides again.
     const target =
       group.members.find((member) => member.votes && !keyspace.nodes.includes(member.node))?.node ??
       candidates(this.#catalogue, keyspace, staying, nodes).find(
@@ -279,7 +286,9 @@ function sentence({ name }: Keyspace, what: string): string {
   return `keyspace ${name}: ${what}`;
 }
 
-/** The wanted nodes that have no voter yet, or whose new store has not replaced the former one yet. */
+/**
+ * The wanted nodes that have no voter yet, or whose new store has not replaced the former one yet.
+ */
 function arriving({ nodes }: Keyspace, { members }: GroupView): readonly string[] {
   return nodes.filter((name) => {
     const there = members.filter(({ node }) => node === name);

@@ -23,7 +23,9 @@ import type { KeyspaceHost } from "./keyspace-host.ts";
 export type FormerMember = Pick<PeerIdentity, "clusterId" | "memberId" | "storeId" | "membership">;
 
 const NO_MEMBER = { clusterId: undefined, memberId: undefined, membership: undefined };
-/** With this cluster id and no member id, the other members neither admit a node nor let it vote. */
+/**
+ * With this cluster id and no member id, the other members neither admit a node nor let it vote.
+ */
 const NO_CLUSTER = 1 as ClusterId;
 
 /**
@@ -96,7 +98,9 @@ export class SystemGroup {
     return { ...own, ...(this.#former ?? NO_MEMBER), membershipCommitted: false, problem };
   }
 
-  /** A new store asks for its admission with its own identity. A failed one only names its problem. */
+  /**
+   * A new store asks for its admission with its own identity. A failed one only names its problem.
+   */
   helloIdentity(): PeerIdentity {
     if (this.#hasFailed) return { ...this.identity(), ...NO_MEMBER, clusterId: NO_CLUSTER };
     return { ...this.replica.identity(), bootId: this.bootId };

@@ -2,14 +2,17 @@ import type { Cancel, Clock, Millis } from "@holdfast/base";
 
 /** Shorter timers stay exact, in ms: requests and leases wait for them. */
 const ALIGNED_MS_MIN = 150;
-/** The longest delay of a timer, in ms. It stays below the delay that a member takes for a pause of its process. */
+/**
+ * The longest delay of a timer, in ms. It stays below the delay that a member takes for a pause of
+ * its process.
+ */
 const STEP_MS_MAX = 125;
 /** Elections need enough different timeouts. */
 const STEPS_PER_ELECTION = 8;
 
 /**
- * Lets long timers fire together, at the next multiple of a step. Idle replicas then wake their process once for all of
- * them, and their heartbeats share a frame.
+ * Lets long timers fire together, at the next multiple of a step. Idle replicas then wake their
+ * process once for all of them, and their heartbeats share a frame.
  */
 export class AlignedClock implements Clock {
   readonly #clock: Clock;

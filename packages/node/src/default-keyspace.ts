@@ -37,7 +37,9 @@ interface DefaultKeyspaceParts {
   readonly named: NamedKeyspaces;
 }
 
-/** The store of `default` on this node, which also makes the node a member (decisions 21 and 71). */
+/**
+ * The store of `default` on this node, which also makes the node a member (decisions 21 and 71).
+ */
 export class DefaultKeyspace extends HostedKeyspace {
   /** Why a damaged store is not replaced yet. */
   waitReason: string | undefined;
@@ -73,7 +75,9 @@ export class DefaultKeyspace extends HostedKeyspace {
     this.#listeners.push(listener);
   }
 
-  /** Opens the log, so that the node has an identity for its network. Rejects with a fatal failure. */
+  /**
+   * Opens the log, so that the node has an identity for its network. Rejects with a fatal failure.
+   */
   async prepare(): Promise<void> {
     const { storage, joining, clock, random } = this.#parts;
     try {
@@ -208,7 +212,10 @@ export class DefaultKeyspace extends HostedKeyspace {
     }
   }
 
-  /** A node ends if nothing else runs on it and no other node can help, or if it needs a newer build. */
+  /**
+   * A node ends if nothing else runs on it and no other node can help, or if it needs a newer
+   * build.
+   */
   #isFatal(cause: unknown): boolean {
     if (cause instanceof BuildTooOldError || cause instanceof LogVersionError) return true;
     if (cause instanceof LastCopyError || !this.#named.isEmpty) return false;
@@ -269,7 +276,10 @@ export class DefaultKeyspace extends HostedKeyspace {
     this.changed();
   }
 
-  /** Keeps an absent node connected. Returns why the other members cannot rebuild it, if they cannot. */
+  /**
+   * Keeps an absent node connected. Returns why the other members cannot rebuild it, if they
+   * cannot.
+   */
   async #askOthers(): Promise<string | undefined> {
     const { obstacle, former } = await askOtherMembers(this.#system, this.#parts);
     const now = this.#parts.clock.now();

@@ -10,8 +10,9 @@ const VOTING: ReadonlySet<ReplicaRole> = new Set([
 ]);
 
 /**
- * Removes the damaged store after a rebuild. The new store must be a voter in a committed configuration, and so have all
- * committed entries, or a standby that has caught up. The node keeps a store that knew of more committed entries or was intact, because it may be the correct one.
+ * Removes the damaged store after a rebuild. The new store must be a voter in a committed
+ * configuration, and so have all committed entries, or a standby that has caught up. The node keeps
+ * a store that knew of more committed entries or was intact, because it may be the correct one.
  *
  * @param path The node's directory, for messages.
  * @returns whether the rebuild is over
@@ -26,7 +27,8 @@ export async function finishRebuild(
   if (rebuild === undefined) return true;
   const { role, committed, membership, memberId } = replica.status();
   if (role === "stopped") return false;
-  // A standby never votes. It is complete when it has as many committed entries as the damaged store.
+  // A standby never votes. It is complete when it has as many committed entries as the damaged
+  // store.
   const isCompleteStandby =
     memberId !== undefined && isStandby(membership, memberId) && committed >= rebuild.committed;
   const isComplete = VOTING.has(role) || isCompleteStandby;

@@ -111,7 +111,8 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
     const isNew = this.failure === undefined || messageOf(this.failure.cause) !== messageOf(cause);
     // A later error must not hide that the store is damaged.
     if (!this.isDamaged) this.failure = { cause };
-    // A replica that could not start has not stopped itself. `close` reports a failure of this stop.
+    // A replica that could not start has not stopped itself. `close` reports a failure of this
+    // stop.
     this.open?.replica.stop(`stopped by a failure: ${messageOf(cause)}`).catch(() => undefined);
     const now = this.#clock.now();
     // A replica that fails again soon after each start has not recovered.

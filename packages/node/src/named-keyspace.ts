@@ -29,7 +29,10 @@ import { HostedKeyspace } from "./hosted-keyspace.ts";
 import type { LocalReplicas } from "./local-replicas.ts";
 import type { OpenReplica } from "./open-replica.ts";
 
-/** Heartbeats are most of the work of an idle replica. The shared connections report a dead node without them. */
+/**
+ * Heartbeats are most of the work of an idle replica. The shared connections report a dead node
+ * without them.
+ */
 const HEARTBEATS_PER_ELECTION = 5;
 
 /** What the named keyspaces of a node share. */
@@ -46,8 +49,9 @@ export interface Hosting {
 }
 
 /**
- * The stores of a named keyspace on this node (decision 70). A store that has been a member is deleted in two cases
- * only: the catalogue lists the keyspace as dropped, or a quorum of the keyspace confirms a membership without the store.
+ * The stores of a named keyspace on this node (decision 70). A store that has been a member is
+ * deleted in two cases only: the catalogue lists the keyspace as dropped, or a quorum of the
+ * keyspace confirms a membership without the store.
  */
 export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
   readonly #id: ClusterId;
@@ -130,7 +134,9 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
     return this.#keyspace !== undefined && (!this.#isInService || states.includes("damaged"));
   }
 
-  /** Creates the store if there is none, and opens it as soon as the catalogue names the founders. */
+  /**
+   * Creates the store if there is none, and opens it as soon as the catalogue names the founders.
+   */
   protected async openStore(): Promise<OpenReplica<GroupNetwork> | undefined> {
     const stores = await this.#stores();
     const found = stores.find(({ state }) => state === undefined);
@@ -178,7 +184,9 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
     this.#hosting.changed();
   }
 
-  /** A new store of a founder becomes a member now. Any other new store asks the group to admit it. */
+  /**
+   * A new store of a founder becomes a member now. Any other new store asks the group to admit it.
+   */
   async #recover(
     keyspace: Keyspace,
     store: Store,
@@ -247,7 +255,10 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
     }
   }
 
-  /** The call that prepared a store has failed, or its process has ended. The response says whether the keyspace exists. */
+  /**
+   * The call that prepared a store has failed, or its process has ended. The response says whether
+   * the keyspace exists.
+   */
   async #abandonRestore(): Promise<void> {
     const deadline = this.#host.clock.now() + this.#hosting.replicas.options.raft.electionTimeoutMs;
     await this.#hosting.catalogue
@@ -269,7 +280,8 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
         return this.#files.isNew(store);
       }
     }
-    // The store was in a committed membership before this request, so a membership without it is a later one.
+    // The store was in a committed membership before this request, so a membership without it is a
+    // later one.
     return (await this.#confirmedStores())?.includes(store.storeId) === false;
   }
 

@@ -18,7 +18,9 @@ import { peerEvents } from "./peer-events.ts";
 import { type HealthChecks, reportedHealth } from "./reported-health.ts";
 import { Router } from "./router.ts";
 
-/** A starting node waits this long for a linearizable read, and pauses before the next one, in ms. */
+/**
+ * A starting node waits this long for a linearizable read, and pauses before the next one, in ms.
+ */
 const CATCH_UP = { timeoutMs: 5_000, pauseMs: 20 };
 /** How long a health check waits to learn whether an unknown keyspace exists, in ms. */
 const LOOK_UP_MS = 1_000;
@@ -116,7 +118,10 @@ export class Node {
     report();
   }
 
-  /** Waits until `default` has all writes that its cluster has acknowledged so far. Returns false if the node stops first. */
+  /**
+   * Waits until `default` has all writes that its cluster has acknowledged so far. Returns false if
+   * the node stops first.
+   */
   async untilReady(): Promise<boolean> {
     const { clock } = this.#parts;
     while (this.#stopping === undefined && !this.#default.isRemoved) {

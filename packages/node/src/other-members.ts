@@ -62,7 +62,10 @@ export async function askOtherMembers(
   };
 }
 
-/** Prefers the member as which the node connects already. The name alone could be that of another machine. */
+/**
+ * Prefers the member as which the node connects already. The name alone could be that of another
+ * machine.
+ */
 function formerMember(
   own: PeerIdentity,
   members: readonly PeerIdentity[],

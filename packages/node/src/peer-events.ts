@@ -2,7 +2,9 @@ import type { NodeLinks, SystemGroup } from "@holdfast/keyspaces";
 import type { PeerEvents } from "@holdfast/replica";
 import type { NamedKeyspaces } from "./named-keyspaces.ts";
 
-/** Passes what arrives from other nodes to `default`, to a named keyspace, or to the node itself. */
+/**
+ * Passes what arrives from other nodes to `default`, to a named keyspace, or to the node itself.
+ */
 export function peerEvents(
   system: SystemGroup,
   links: NodeLinks,

@@ -13,7 +13,10 @@ import type { LocalReplicas } from "./local-replicas.ts";
 import type { NamedKeyspaces } from "./named-keyspaces.ts";
 import type { OpenReplica } from "./open-replica.ts";
 
-/** When no node has taken a call, the pause before the next round doubles from the first value to the second, in ms. */
+/**
+ * When no node has taken a call, the pause before the next round doubles from the first value to
+ * the second, in ms.
+ */
 const PAUSE_MS = { first: 10, max: 250 };
 /** How often a call that is safe to repeat may lose its replica. */
 const REPEATS_MAX = 8;
@@ -30,10 +33,15 @@ export interface Destination {
  */
 export type CallKind = "read" | "claim" | "write";
 
-/** Why a call that may have started has no result: its replica `stopped`, or the connection was `lost`. */
+/**
+ * Why a call that may have started has no result: its replica `stopped`, or the connection was
+ * `lost`.
+ */
 export type Interruption = "stopped" | "lost";
 
-/** `ended`: the client has its response. `unserved`: the node has certainly not started the call. */
+/**
+ * `ended`: the client has its response. `unserved`: the node has certainly not started the call.
+ */
 export type Attempt = "ended" | "unserved" | Interruption;
 
 /** A call of a client, over gRPC or in the simulator. */
@@ -50,7 +58,10 @@ export interface ClientCall {
   runOn(node: string, keyspace: Destination): Promise<Attempt>;
 }
 
-/** Whether another replica may run a call again. After a lost connection, the first run may continue. */
+/**
+ * Whether another replica may run a call again. After a lost connection, the first run may
+ * continue.
+ */
 export function mayRepeat(kind: CallKind, interruption: Interruption): boolean {
   return kind === "read" || (kind === "claim" && interruption === "stopped");
 }
@@ -91,7 +102,10 @@ export class Router {
     parts.replicas.onOpen((open) => open.replica.onChange(() => this.#review(open)));
   }
 
-  /** Returns the replica that should run a call on this node; `undefined` if the node should {@link forward} it. */
+  /**
+   * Returns the replica that should run a call on this node; `undefined` if the node should
+   * {@link forward} it.
+   */
   local(name: string, isOfMember: boolean): OpenReplica | undefined {
     const { system, keyspaces, replicas } = this.#parts;
     const open = name === DEFAULT_KEYSPACE ? replicas.default : this.#serving(name);
@@ -104,7 +118,10 @@ export class Router {
     return open.replica.auth?.isEnabled || keyspaces.remembersAuthOff ? open : undefined;
   }
 
-  /** Returns the replica for a call that another node has forwarded; `undefined` if it stays unserved. */
+  /**
+   * Returns the replica for a call that another node has forwarded; `undefined` if it stays
+   * unserved.
+   */
   accept({ name, id }: Destination, isOfMember: boolean): OpenReplica | undefined {
     const open = this.#isDraining ? undefined : this.local(name, isOfMember);
     return open?.replica.isServing && open.replica.responder().clusterId === id ? open : undefined;
@@ -147,7 +164,10 @@ export class Router {
       : open;
   }
 
-  /** A removed replica never learns the outcome of its last writes. So it sends its clients away when its move begins. */
+  /**
+   * A removed replica never learns the outcome of its last writes. So it sends its clients away
+   * when its move begins.
+   */
   #review(open: OpenReplica): void {
     const nodes = this.#parts.keyspaces.find(open.name)?.nodes;
     if (nodes === undefined) return;

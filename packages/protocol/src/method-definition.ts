@@ -2,8 +2,9 @@ import type { MethodDefinition } from "@grpc/grpc-js";
 import protobuf from "protobufjs/minimal.js";
 
 /**
- * Limit for nested messages. A transaction may have 128 operations, and each level of nested transactions
- * uses one of them: at most 128 levels, with two messages each. The library's default is 100.
+ * Limit for nested messages. A transaction may have 128 operations, and each level of nested
+ * transactions uses one of them: at most 128 levels, with two messages each. The library's default
+ * is 100.
  */
 export const NESTED_MESSAGES_MAX = 300;
 protobuf.util.recursionLimit = NESTED_MESSAGES_MAX;

@@ -4,7 +4,10 @@ import { status } from "@grpc/grpc-js";
 import type { PackageDefinition } from "@grpc/proto-loader";
 import { descriptorsOf, registryOf } from "./json/json-messages.ts";
 
-/** The numbers of the fields of `ServerReflectionRequest` and `ServerReflectionResponse`, in v1 and v1alpha. */
+/**
+ * The numbers of the fields of `ServerReflectionRequest` and `ServerReflectionResponse`, in v1 and
+ * v1alpha.
+ */
 const REQUEST = { host: 1, file: 3, symbol: 4, extension: 5, extensionNumbers: 6, services: 7 };
 const RESPONSE = { host: 1, request: 2, files: 4, extensionNumbers: 5, services: 6, error: 7 };
 /** The field with the name of a file, a service or a type, and the only field of each list. */
@@ -12,8 +15,9 @@ const FIRST = 1;
 const ERROR_TEXT = 2;
 
 /**
- * Answers the requests of gRPC's server reflection with the compiled descriptors. `@grpc/reflection` does the same, but it holds the
- * event loop for more than 100 ms while it loads, and encodes the descriptors again for each response.
+ * Answers the requests of gRPC's server reflection with the compiled descriptors.
+ * `@grpc/reflection` does the same, but it holds the event loop for more than 100 ms while it
+ * loads, and encodes the descriptors again for each response.
  */
 export class Reflection {
   readonly #registry: FileRegistry;
@@ -27,7 +31,9 @@ export class Reflection {
     }
   }
 
-  /** Returns the encoded response to an encoded request. @throws Error if the request is malformed */
+  /**
+   * Returns the encoded response to an encoded request. @throws Error if the request is malformed
+   */
   answer(request: Uint8Array): Buffer {
     const texts = textsOf(request);
     const host = Buffer.from(texts.get(REQUEST.host) ?? "");

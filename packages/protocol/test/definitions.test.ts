@@ -65,7 +65,9 @@ const VALUES: Readonly<Record<string, unknown>> = {
   TYPE_UINT64: 9_007_199_254_740_991,
 };
 
-/** Makes a message with a value in each field. Messages inside it are at most `depth` levels deep. */
+/**
+ * Makes a message with a value in each field. Messages inside it are at most `depth` levels deep.
+ */
 function sampleOf(type: string, definition: PackageDefinition, depth: number): object {
   const scope = type.slice(0, type.lastIndexOf("."));
   const { field } = (definition[type] as unknown as MessageType).type;

@@ -13,7 +13,10 @@ import {
 
 const IDS = [1, 2, 3] as const;
 const STATE_DURABLE_EVERY = 4_096;
-/** Simulated time between two batches, in ms: short, so that there are many batches between two heartbeats, as under load. */
+/**
+ * Simulated time between two batches, in ms: short, so that there are many batches between two
+ * heartbeats, as under load.
+ */
 const ROUND_MS = 0.2;
 const ELECTED_WITHIN_MS = 10_000;
 
@@ -28,7 +31,10 @@ interface Core {
   stateDurable: number;
 }
 
-/** Three Raft cores that pass messages in arrays. Writes are durable at once, so only the cost of Raft remains. */
+/**
+ * Three Raft cores that pass messages in arrays. Writes are durable at once, so only the cost of
+ * Raft remains.
+ */
 export class JoinedCores {
   readonly #cores: readonly Core[];
   #now = 0;

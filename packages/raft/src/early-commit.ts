@@ -7,17 +7,18 @@ import { knownLeader, type RaftState } from "./raft-state.ts";
 import type { LeaderDurable } from "./types/message.ts";
 
 /**
- * Reads wait until announced entries are committed. If the commit follows the leader's write later than this, in ms, the
- * followers are slow, and the leader stops announcing entries.
+ * Reads wait until announced entries are committed. If the commit follows the leader's write later
+ * than this, in ms, the followers are slow, and the leader stops announcing entries.
  */
 const SLOW_COMMIT_MS = 50;
 /** The leader announces entries again after this many faster commits in a row. */
 export const FAST_COMMITS_MIN = 64;
 
 /**
- * Tells a follower what this leader has on disk if the two form a quorum: the follower commits as soon as its own disk has
- * the entries, instead of waiting for two more messages (decision 42). A leader that is still writing
- * sends nothing here, because its next append contains the commit index.
+ * Tells a follower what this leader has on disk if the two form a quorum: the follower commits as
+ * soon as its own disk has the entries, instead of waiting for two more messages (decision 42). A
+ * leader that is still writing sends nothing here, because its next append contains the commit
+ * index.
  */
 export function announceDurable(state: RaftState, role: LeaderRole, peer: PeerProgress): void {
   const { log, persist, memberships, outbox, id: from, term } = state;
@@ -53,8 +54,9 @@ export function onLeaderDurable(state: RaftState, { from, term, index }: LeaderD
 }
 
 /**
- * Commits the entries that this follower and its leader have on disk, if these two alone are a quorum. An entry of the current term came from
- * this leader, so both have the same log up to there (Raft, section 5.3).
+ * Commits the entries that this follower and its leader have on disk, if these two alone are a
+ * quorum. An entry of the current term came from this leader, so both have the same log up to there
+ * (Raft, section 5.3).
  */
 export function commitWithLeader(state: RaftState): void {
   const { log, memberships, leaderDurable, term, id: self } = state;

@@ -71,13 +71,17 @@ function onPeerConnection(state: RaftState, peer: MemberId): void {
   else if (knownLeader(state) === peer) failForwardedReads(state);
 }
 
-/** Releases the messages that waited for these writes; this member's own acknowledgement counts from now on. */
+/**
+ * Releases the messages that waited for these writes; this member's own acknowledgement counts from
+ * now on.
+ */
 export function onPersisted(state: RaftState, seq: WriteSeq): void {
   const released = state.persist.persisted(seq);
   if (released === undefined) return;
   state.log.advanceDurable(released.durable);
   for (const message of released.messages) {
-    // An acknowledgement to an earlier leader is dropped: that part of the log may have been replaced since.
+    // An acknowledgement to an earlier leader is dropped: that part of the log may have been
+    // replaced since.
     const stale = message.kind === "append-accepted" && message.term < state.term;
     if (!stale) state.outbox.messages.push(message);
   }

@@ -6,7 +6,10 @@ import type { PeerProgress } from "./progress/peer-progress.ts";
 import type { RaftState } from "./raft-state.ts";
 import { membersOf } from "./types/membership.ts";
 
-/** Cheap invariants, checked after every input (docs/design/raft.md). A broken one is a bug and stops the member. */
+/**
+ * Cheap invariants, checked after every input (docs/design/raft.md). A broken one is a bug and
+ * stops the member.
+ */
 export function checkInvariants(state: RaftState): void {
   const { log, role, memberships, outbox } = state;
   assert(log.compacted.index <= log.commit, "compacted ≤ commit");

@@ -6,15 +6,15 @@ import { type Membership, membersOf } from "./types/membership.ts";
 import type { AppendRequest, Message } from "./types/message.ts";
 
 /**
- * Terms grow by one for each election, at most about one a second. A jump of more than a century's elections is a
- * mistake, and a member that followed it would soon run out of terms.
+ * Terms grow by one for each election, at most about one a second. A jump of more than a century's
+ * elections is a mistake, and a member that followed it would soon run out of terms.
  */
 const TERM_LEAP_MAX = 2 ** 32;
 
 /**
- * Finds messages that no correct member sends and that would do lasting damage. They are dropped like lost messages and
- * reported (docs/design/raft.md). Messages that only a broken Raft could cause are accepted here: they violate an invariant
- * and stop the member.
+ * Finds messages that no correct member sends and that would do lasting damage. They are dropped
+ * like lost messages and reported (docs/design/raft.md). Messages that only a broken Raft could
+ * cause are accepted here: they violate an invariant and stop the member.
  *
  * @returns what is wrong with the message, or `undefined`.
  */

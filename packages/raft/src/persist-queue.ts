@@ -5,8 +5,8 @@ import type { Message } from "./types/message.ts";
 /** A write that the caller carries out, and what waits for it. */
 export interface Write {
   /**
-   * Last index of the log when the write was handed out. Lowered if those entries are truncated before the write is
-   * durable.
+   * Last index of the log when the write was handed out. Lowered if those entries are truncated
+   * before the write is durable.
    */
   lastIndex: LogIndex;
   readonly messages: Message[];
@@ -33,8 +33,8 @@ export interface Released {
 /**
  * Holds each message until the write that it depends on is durable (docs/design/raft.md).
  *
- * Writes are identified by a sequence number, not by an index: a write whose entries were truncated says nothing about
- * the entries that replaced them (docs/design/raft.md F17, "ABA").
+ * Writes are identified by a sequence number, not by an index: a write whose entries were truncated
+ * says nothing about the entries that replaced them (docs/design/raft.md F17, "ABA").
  */
 export class PersistQueue {
   #pending: Pending[] = [];
@@ -101,8 +101,8 @@ export class PersistQueue {
 }
 
 /**
- * Adds a message to those that wait for the same write, and removes an earlier one that it replaces. This bounds the
- * messages that wait for a stalled disk.
+ * Adds a message to those that wait for the same write, and removes an earlier one that it
+ * replaces. This bounds the messages that wait for a stalled disk.
  */
 export function holdMessage(held: Message[], message: Message): void {
   const at = held.findLastIndex((earlier) => supersedes(message, earlier));
@@ -139,7 +139,10 @@ interface OfSession {
   readonly round: number;
 }
 
-/** Whether both belong to the same session with a leader, and `later` confirms at least the same round. */
+/**
+ * Whether both belong to the same session with a leader, and `later` confirms at least the same
+ * round.
+ */
 function isFollowUp(later: OfSession, earlier: OfSession): boolean {
   return earlier.epoch === later.epoch && earlier.round <= later.round;
 }

@@ -4,7 +4,8 @@ import type { Membership } from "./types/membership.ts";
 /**
  * The greatest value that a majority of `voters` has reached.
  *
- * `Infinity` without voters, so that the empty half of a configuration that is not joint never lowers the minimum.
+ * `Infinity` without voters, so that the empty half of a configuration that is not joint never
+ * lowers the minimum.
  */
 export function majorityValue(
   voters: readonly MemberId[],
@@ -17,8 +18,8 @@ export function majorityValue(
 }
 
 /**
- * Inserts `value` in order. This runs for every response of a peer. With few voters, insertion is three times as fast as
- * `sort` with a comparator.
+ * Inserts `value` in order. This runs for every response of a peer. With few voters, insertion is
+ * three times as fast as `sort` with a comparator.
  */
 function insert(descending: number[], value: number): void {
   let at = descending.length;
@@ -31,7 +32,10 @@ function insert(descending: number[], value: number): void {
 
 export type VoteResult = "won" | "lost" | "pending";
 
-/** Whether a majority of `voters` has granted its votes, or no longer can. `won` if there are no voters. */
+/**
+ * Whether a majority of `voters` has granted its votes, or no longer can. `won` if there are no
+ * voters.
+ */
 export function majorityVote(
   voters: readonly MemberId[],
   answers: ReadonlyMap<MemberId, boolean>,
@@ -51,8 +55,8 @@ export function majorityVote(
 type Voters = Pick<Membership, "voters" | "outgoing">;
 
 /**
- * The greatest value that a quorum has reached: a majority of each half of a joint configuration (Raft dissertation,
- * section 4.3). Commits, read rounds and check-quorum all use this function.
+ * The greatest value that a quorum has reached: a majority of each half of a joint configuration
+ * (Raft dissertation, section 4.3). Commits, read rounds and check-quorum all use this function.
  */
 export function quorumValue(membership: Voters, reachedBy: (voter: MemberId) => number): number {
   return Math.min(

@@ -9,15 +9,16 @@ export interface RaftOptions {
    */
   readonly heartbeatMs: Millis;
   /**
-   * A member starts an election when it has not heard from a leader for a random time between one and two times this
-   * value. It votes for no other candidate until this long after its leader's last message.
+   * A member starts an election when it has not heard from a leader for a random time between one
+   * and two times this value. It votes for no other candidate until this long after its leader's
+   * last message.
    *
    * @default 1000
    */
   readonly electionTimeoutMs: Millis;
   /**
-   * If the election timer fires later than this after its deadline, the process was paused. The election timeout is then
-   * extended, so that the member reads its messages first.
+   * If the election timer fires later than this after its deadline, the process was paused. The
+   * election timeout is then extended, so that the member reads its messages first.
    *
    * @default 250
    */
@@ -41,14 +42,16 @@ export interface RaftOptions {
    */
   readonly inflightBytesMax: number;
   /**
-   * Maximum bytes of a leader's proposals that are not committed, or not durable on the leader. Above it, the leader
-   * refuses proposals as busy. One larger entry is accepted if there are no others.
+   * Maximum bytes of a leader's proposals that are not committed, or not durable on the leader.
+   * Above it, the leader refuses proposals as busy. One larger entry is accepted if there are no
+   * others.
    *
    * @default 64 MiB
    */
   readonly uncommittedBytesMax: number;
   /**
-   * Maximum bytes of entries in memory. Above it, only entries that are not durable stay; others are read from disk.
+   * Maximum bytes of entries in memory. Above it, only entries that are not durable stay; others
+   * are read from disk.
    *
    * @default 16 MiB
    */
@@ -60,14 +63,15 @@ export interface RaftOptions {
    */
   readonly trailingEntries: number;
   /**
-   * Maximum bytes of these trailing entries, because a restart reads them all. Accurate to 1/32 of the value.
+   * Maximum bytes of these trailing entries, because a restart reads them all. Accurate to 1/32 of
+   * the value.
    *
    * @default 32 MiB
    */
   readonly trailingBytes: number;
   /**
-   * Maximum bytes of log kept for members that lag or receive a snapshot, accurate to 1/32 of `trailingBytes`. Members
-   * that need older entries receive a snapshot.
+   * Maximum bytes of log kept for members that lag or receive a snapshot, accurate to 1/32 of
+   * `trailingBytes`. Members that need older entries receive a snapshot.
    *
    * @default 256 MiB
    */
@@ -79,7 +83,8 @@ export interface RaftOptions {
    */
   readonly snapshotTimeoutMs: Millis;
   /**
-   * If a write takes longer, the disk is stalled: a leader transfers its leadership, and other members start no election.
+   * If a write takes longer, the disk is stalled: a leader transfers its leadership, and other
+   * members start no election.
    *
    * @default 2000
    */
@@ -91,13 +96,15 @@ export interface RaftOptions {
    */
   readonly pendingReadsMax: number;
   /**
-   * When the leader's process has ended, a member starts an election after a random delay of at most this time.
+   * When the leader's process has ended, a member starts an election after a random delay of at
+   * most this time.
    *
    * @default 30
    */
   readonly leaderGoneCampaignMs: Millis;
   /**
-   * Minimum time until a failed pre-vote is repeated after the leader's process has ended. Doubles with each election.
+   * Minimum time until a failed pre-vote is repeated after the leader's process has ended. Doubles
+   * with each election.
    *
    * @default 50
    */

@@ -54,7 +54,10 @@ export interface LeadershipTransfer {
   timeoutNowSent: boolean;
 }
 
-/** Everything that one member knows. Plain data for the functions of the roles; only `Raft` owns one. */
+/**
+ * Everything that one member knows. Plain data for the functions of the roles; only `Raft` owns
+ * one.
+ */
 export interface RaftState {
   readonly id: MemberId;
   readonly options: RaftOptions;
@@ -70,7 +73,10 @@ export interface RaftState {
   /** Not for leaders. See `currentAt` in {@link import("./status.ts").RaftStatus}. */
   currentAt: Millis;
   gone: GoneLeader | undefined;
-  /** Until then this member retries elections quickly: the leader's process ended, or this member has just started. */
+  /**
+   * Until then this member retries elections quickly: the leader's process ended, or this member
+   * has just started.
+   */
   fastElectionsUntil: Millis;
   /** Elections that this member has started since that time began. */
   fastElections: number;
@@ -78,7 +84,10 @@ export interface RaftState {
   floor: LogIndex;
   /** Fetches are numbered for the life of the core, so that a late reply matches no new fetch. */
   lastFetchId: number;
-  /** The last number of a session with a peer. A peer that is removed and added again gets a new one. */
+  /**
+   * The last number of a session with a peer. A peer that is removed and added again gets a new
+   * one.
+   */
   lastEpoch: Epoch;
   /** `applyTo` of the last effects. */
   lastApplyTo: LogIndex;
@@ -86,7 +95,10 @@ export interface RaftState {
   transfer: LeadershipTransfer | undefined;
   /** Followers only: the snapshot that the caller was last asked to fetch. */
   offer: AcceptedOffer | undefined;
-  /** According to the leader of `term`, this member has acknowledged the committed entries up to `index`. Not persisted. */
+  /**
+   * According to the leader of `term`, this member has acknowledged the committed entries up to
+   * `index`. Not persisted.
+   */
   acknowledged: EntryId;
   /** Followers only: the leader of `term` has the log up to `index` on its disk. */
   leaderDurable: EntryId;
@@ -107,7 +119,10 @@ export function knownLeader(state: RaftState): MemberId | undefined {
   return state.role.kind === "follower" ? state.role.leader : undefined;
 }
 
-/** Whether this member has heard from its leader recently, and so ignores other candidates (docs/design/raft.md F03). */
+/**
+ * Whether this member has heard from its leader recently, and so ignores other candidates
+ * (docs/design/raft.md F03).
+ */
 export function leaderAlive(state: RaftState): boolean {
   if (state.role.kind === "leader") return true;
   return (
@@ -123,9 +138,9 @@ export function isStalled(state: RaftState): boolean {
 }
 
 /**
- * Returns false if `membership` has another store id for this member, because it is older than the entry that recorded
- * this store. A log or snapshot that begins with such a membership would not identify this member after a restart
- * (decision 8).
+ * Returns false if `membership` has another store id for this member, because it is older than the
+ * entry that recorded this store. A log or snapshot that begins with such a membership would not
+ * identify this member after a restart (decision 8).
  */
 export function knowsOwnStore(
   { memberships, log, id }: RaftState,

@@ -13,11 +13,11 @@ import type { Entry } from "./types/entry.ts";
 import type { Input } from "./types/input.ts";
 
 /**
- * The consensus core: a deterministic state machine without I/O, clock or promises. The caller passes inputs one by one
- * and takes their effects in batches (docs/design/raft.md).
+ * The consensus core: a deterministic state machine without I/O, clock or promises. The caller
+ * passes inputs one by one and takes their effects in batches (docs/design/raft.md).
  *
- * A malformed message never throws. A broken invariant or lost entries do; later inputs then throw too, and the caller
- * must stop the replica.
+ * A malformed message never throws. A broken invariant or lost entries do; later inputs then throw
+ * too, and the caller must stop the replica.
  */
 export class Raft {
   readonly #state: RaftState;
@@ -72,7 +72,10 @@ export class Raft {
     return this.#state.log;
   }
 
-  /** Lets the core free the memory of entries up to `index`, which the caller has applied. It has no effects. */
+  /**
+   * Lets the core free the memory of entries up to `index`, which the caller has applied. It has no
+   * effects.
+   */
   applied(index: LogIndex): void {
     releaseApplied(this.#state, index);
   }
@@ -83,7 +86,8 @@ export class Raft {
   }
 
   /**
-   * Recomputes counters and compares them. For the simulator: it takes time proportional to the log.
+   * Recomputes counters and compares them. For the simulator: it takes time proportional to the
+   * log.
    *
    * @throws InvariantViolation if they differ.
    */
@@ -107,8 +111,8 @@ export class Raft {
   }
 
   /**
-   * The caller wakes the core at its deadline. If a call comes much later, the process was paused: postpone the election,
-   * so that the messages that arrived meanwhile are read first.
+   * The caller wakes the core at its deadline. If a call comes much later, the process was paused:
+   * postpone the election, so that the messages that arrived meanwhile are read first.
    */
   #advanceClock(now: Millis): void {
     const state = this.#state;

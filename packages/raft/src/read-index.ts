@@ -49,8 +49,8 @@ export function failForwardedReads(state: RaftState): void {
 }
 
 /**
- * A read must see everything that was committed when it arrived. A new leader does not know the commit index yet, but
- * its first entry follows all committed ones (Raft, section 8).
+ * A read must see everything that was committed when it arrived. A new leader does not know the
+ * commit index yet, but its first entry follows all committed ones (Raft, section 8).
  */
 export function addRead(state: RaftState, role: LeaderRole, origin: ReadOrigin): void {
   const readable = readableIndex(state, role);

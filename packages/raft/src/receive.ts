@@ -39,15 +39,19 @@ export function onMessage(state: RaftState, message: Message): void {
 }
 
 /**
- * While its leader is alive, a member ignores other candidates and their terms, except in a leadership transfer
- * (docs/design/raft.md F03). Otherwise it answers even candidates that it does not know: entries that it lacks may have made
- * them voters, and they may need its vote (Raft dissertation, section 4.2.3).
+ * While its leader is alive, a member ignores other candidates and their terms, except in a
+ * leadership transfer (docs/design/raft.md F03). Otherwise it answers even candidates that it does
+ * not know: entries that it lacks may have made them voters, and they may need its vote (Raft
+ * dissertation, section 4.2.3).
  */
 function ignoresCandidate(state: RaftState, message: Message): boolean {
   return message.kind === "vote-request" && !message.transfer && leaderAlive(state);
 }
 
-/** Replies to stale requests so that their sender steps down; drops other stale messages (docs/design/raft.md G8). */
+/**
+ * Replies to stale requests so that their sender steps down; drops other stale messages
+ * (docs/design/raft.md G8).
+ */
 function answerStaleMessage(state: RaftState, message: Message): void {
   const answer = { from: state.id, to: message.from, term: state.term };
   switch (message.kind) {

@@ -32,8 +32,9 @@ export interface RaftStatus {
   /** Empty unless this member leads. */
   readonly peers: readonly PeerStatus[];
   /**
-   * At this time every entry that was committed was also known as committed here, except entries whose messages were
-   * still on their way. Minus infinity if this member has not heard from a leader since it started.
+   * At this time every entry that was committed was also known as committed here, except entries
+   * whose messages were still on their way. Minus infinity if this member has not heard from a
+   * leader since it started.
    */
   readonly currentAt: Millis;
 }

@@ -57,7 +57,10 @@ export function foundingMembership(clusterId: ClusterId, founders: readonly Foun
   };
 }
 
-/** The member id of a founder: below 2^53, evenly distributed, and different for each store (decision 28). */
+/**
+ * The member id of a founder: below 2^53, evenly distributed, and different for each store
+ * (decision 28).
+ */
 function founderId(cluster: ClusterId, name: string, store: StoreId): MemberId {
   const text = `${cluster}/${name}/${store}`;
   const bytes = Uint8Array.from(text, (character) => character.charCodeAt(0) & 255);
@@ -68,7 +71,9 @@ function founderId(cluster: ClusterId, name: string, store: StoreId): MemberId {
   return id as MemberId;
 }
 
-/** Whether a member belongs to its cluster from the beginning. The ids of later members are random. */
+/**
+ * Whether a member belongs to its cluster from the beginning. The ids of later members are random.
+ */
 export function isFounder(cluster: ClusterId, { id, name, storeId }: MemberProfile): boolean {
   return id === founderId(cluster, name, storeId);
 }
@@ -85,7 +90,9 @@ export interface BootstrapParts {
   readonly bootstrap: boolean;
   /** Whether the cluster exists already, so that this node must never create one. */
   readonly mustJoin?: boolean | undefined;
-  /** The former store of this node was damaged. Its cluster must not be replaced by an empty one. */
+  /**
+   * The former store of this node was damaged. Its cluster must not be replaced by an empty one.
+   */
   readonly isRebuilt: boolean;
   /** Called whenever the reason for waiting changes. */
   waiting(reason: string): void;
@@ -186,8 +193,8 @@ export class Bootstrap {
   }
 
   /**
-   * The nodes of the file always count. A member from another node's membership counts only if it is
-   * still at that address.
+   * The nodes of the file always count. A member from another node's membership counts only if it
+   * is still at that address.
    */
   #isRelevant({ node, identity }: Answer): boolean {
     if (identity === undefined || this.#parts.nodes.includes(node)) return true;

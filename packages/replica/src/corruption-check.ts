@@ -23,7 +23,9 @@ import { COUNT, type PeerNotification, type PeerRequest } from "./peers/request-
 import type { NodeSession } from "./propose/node-session.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
 
-/** The state of this member differs from that of a majority: it must neither vote nor serve reads. */
+/**
+ * The state of this member differs from that of a majority: it must neither vote nor serve reads.
+ */
 export class StateDivergedError extends DamagedStoreError {
   readonly code = "STATE_DIVERGED";
   readonly outcome = "unknown";
@@ -88,14 +90,18 @@ export const VERDICT: PeerNotification<number> = { name: "hash-verdict", request
 const NO_HASHES: StateHashes = Object.freeze({ rolling: undefined, kv: undefined });
 
 /**
- * Compares the states of the members (decision 17). The leader requests their hashes at one log index:
- * often the rolling hash, which costs nothing, and sometimes also a hash of what is on their disks. If
- * a member differs from a majority twice in a row, it leaves service and is rebuilt. If members differ
- * and no majority agrees, the leader raises the alarm CORRUPT, which stops all writes.
+ * Compares the states of the members (decision 17). The leader requests their hashes at one log
+ * index: often the rolling hash, which costs nothing, and sometimes also a hash of what is on their
+ * disks. If a member differs from a majority twice in a row, it leaves service and is rebuilt. If
+ * members differ and no majority agrees, the leader raises the alarm CORRUPT, which stops all
+ * writes.
  */
 export class CorruptionCheck {
   readonly #parts: CorruptionCheckParts;
-  /** How far this member's state was at the previous check. By now the other members should have applied that too. */
+  /**
+   * How far this member's state was at the previous check. By now the other members should have
+   * applied that too.
+   */
   #previous: { readonly index: LogIndex; readonly revision: Revision } = { index: 0, revision: 0 };
   #round: Round | undefined;
   /** The id of the round that this member has answered last. */
@@ -161,7 +167,10 @@ export class CorruptionCheck {
     void this.#runRound(isKvDue);
   }
 
-  /** Compares the hashes when each connected member has answered, has been disconnected, or has timed out. */
+  /**
+   * Compares the hashes when each connected member has answered, has been disconnected, or has
+   * timed out.
+   */
   async #runRound(withKv: boolean): Promise<void> {
     const { self, random, core, presence, requests } = this.#parts;
     const { index, revision } = this.#previous;
@@ -231,7 +240,8 @@ export class CorruptionCheck {
 
   async #answer({ id, index, revision }: Round, from: MemberId): Promise<StateHashes> {
     const { core } = this.#parts;
-    // A member that has just started may not know the leader yet. It still answers, so that the leader does not wait for it.
+    // A member that has just started may not know the leader yet. It still answers, so that the
+    // leader does not wait for it.
     const hashes = from === core.leader ? await this.#hashes(index, revision) : NO_HASHES;
     this.#answered = id;
     return hashes;
@@ -265,7 +275,10 @@ export class CorruptionCheck {
   }
 }
 
-/** Stands for the members if they differ and no majority agrees. The alarm CORRUPT then names member 0. */
+/**
+ * Stands for the members if they differ and no majority agrees. The alarm CORRUPT then names
+ * member 0.
+ */
 const UNKNOWN_MEMBER = 0;
 
 /**
@@ -285,7 +298,10 @@ export function findDiffering(
   return [...differing].sort((one, other) => one - other);
 }
 
-/** Hashes for different compact revisions are not comparable. Returns the largest group with one compact revision. */
+/**
+ * Hashes for different compact revisions are not comparable. Returns the largest group with one
+ * compact revision.
+ */
 function comparableKvHashes(
   answers: ReadonlyMap<MemberId, StateHashes>,
 ): readonly [MemberId, number][] {

@@ -1,7 +1,10 @@
 import type { Clock, EventLoop, Logger, MemberId, Millis, Random } from "@holdfast/base";
 import type { ReplicaOptions } from "./replica-options.ts";
 
-/** What all classes of one member share. It contains none of these classes: they receive each other as arguments. */
+/**
+ * What all classes of one member share. It contains none of these classes: they receive each other
+ * as arguments.
+ */
 export interface MemberContext {
   readonly self: MemberId;
   readonly clock: Clock;

@@ -31,7 +31,10 @@ import { PhaseTimes } from "./propose/request-phases.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
 import { Snapshots } from "./snapshot/snapshots.ts";
 
-/** The last entry after which none was being applied, with the store's revision and the rolling hash there. */
+/**
+ * The last entry after which none was being applied, with the store's revision and the rolling hash
+ * there.
+ */
 interface SettledEntry {
   readonly index: LogIndex;
   readonly term: number;
@@ -67,8 +70,8 @@ export interface MemberParts extends RecoveryParts {
 /**
  * A member of a cluster. It creates the parts and carries out the effects of the consensus core.
  *
- * The path of a write: NodeSession or Proposer.submit → Proposer → CoreLoop → raft → (effects)
- * → LogWriter and PeerNetwork → CoreLoop → raft → (effects) → ActiveState → Applier → state machine,
+ * The path of a write: NodeSession or Proposer.submit → Proposer → CoreLoop → raft → (effects) →
+ * LogWriter and PeerNetwork → CoreLoop → raft → (effects) → ActiveState → Applier → state machine,
  * and its result: Applier → Proposer → the caller's promise.
  */
 export class Member {
@@ -251,7 +254,9 @@ export class Member {
     this.admin.failAll();
   }
 
-  /** Resolves when everything is closed. With `flush`, it first makes the applied entries durable. */
+  /**
+   * Resolves when everything is closed. With `flush`, it first makes the applied entries durable.
+   */
   async stop(options: { readonly flush: boolean }): Promise<void> {
     this.#parts.budgets.delete(this);
     this.core.stop();
@@ -266,7 +271,8 @@ export class Member {
 
   #carryOut(effects: Effects): void {
     const { messages } = effects;
-    // A client waits for this member's write and for that of one peer, so those begin before the messages to other peers are sent.
+    // A client waits for this member's write and for that of one peer, so those begin before the
+    // messages to other peers are sent.
     const first = this.#firstReceiver(messages);
     const later = first === undefined ? messages : this.#sendTo(first, messages);
     if (effects.persist?.install !== undefined) this.state.hold();
@@ -377,7 +383,10 @@ export class Member {
     this.#snapshots.installed(meta);
   }
 
-  /** The snapshot may already contain batches that this member proposed. This member sends them again to get their results. */
+  /**
+   * The snapshot may already contain batches that this member proposed. This member sends them
+   * again to get their results.
+   */
   #stateReplaced(): void {
     this.#parts.published({ ...this.state.machine.point, events: undefined, isAuthChanged: true });
     this.#advanced(this.state.applied);

@@ -19,8 +19,9 @@ const MEMORY_BUDGETS = {
 export type ReplicaMemory = Readonly<Record<keyof typeof MEMORY_BUDGETS, MemoryUser>>;
 
 /**
- * The memory, time and bandwidth that the replicas of a node share. Together they get what the options allow to a single
- * replica. Each can always get an equal part, and may also use what the others leave.
+ * The memory, time and bandwidth that the replicas of a node share. Together they get what the
+ * options allow to a single replica. Each can always get an equal part, and may also use what the
+ * others leave.
  */
 export class NodeBudgets {
   readonly chunks: ChunkPool = new ChunkPool();
@@ -72,7 +73,10 @@ export class NodeBudgets {
   }
 }
 
-/** Returns the largest limit for each user at which all fit into the budget, if the largest one grows (max-min fairness). */
+/**
+ * Returns the largest limit for each user at which all fit into the budget, if the largest one
+ * grows (max-min fairness).
+ */
 function fairLimit(budget: number, used: number[]): number {
   let left = budget;
   let users = used.length;

@@ -19,7 +19,10 @@ import type { BackupSnapshot } from "./snapshot/backup-snapshots.ts";
 
 /** Where the replica notes how long a request took. */
 export interface RequestProgress {
-  /** `undefined` until a write is applied, or until the state is fresh enough for a linearizable read. */
+  /**
+   * `undefined` until a write is applied, or until the state is fresh enough for a linearizable
+   * read.
+   */
   phases?: RequestPhases | undefined;
 }
 
@@ -29,7 +32,10 @@ export interface ReplicaCall {
   /** Fail instead of waiting if no leader is known (etcd's `hasleader`). */
   readonly requireLeader?: boolean;
   readonly signal?: AbortSignalLike | undefined;
-  /** The client's user while authentication is on. Without it, only the node's own operations are permitted. */
+  /**
+   * The client's user while authentication is on. Without it, only the node's own operations are
+   * permitted.
+   */
   readonly user?: UserName | undefined;
   readonly progress?: RequestProgress | undefined;
 }
@@ -37,15 +43,17 @@ export interface ReplicaCall {
 export interface ReadCall extends ReplicaCall {
   readonly linearizable: boolean;
   /**
-   * What a client wants to read or do. The replica checks the permission on the state that the read sees.
-   * `undefined` for reads of the node itself, and for those that were permitted before.
+   * What a client wants to read or do. The replica checks the permission on the state that the read
+   * sees. `undefined` for reads of the node itself, and for those that were permitted before.
    */
   readonly request: Operation | Read | undefined;
 }
 
 /** Operations that a client has encoded for its own session. The caller has validated them. */
 export interface SessionBatch {
-  /** The encoded {@link import("@holdfast/state-machine").CommandBatch}. It is not encoded again. */
+  /**
+   * The encoded {@link import("@holdfast/state-machine").CommandBatch}. It is not encoded again.
+   */
   readonly bytes: Uint8Array;
   /** The session's id. */
   readonly session: Uint8Array;
@@ -75,20 +83,31 @@ export const NO_LEASES: LeaseCounts = Object.freeze({
   expired: 0,
 });
 
-/** Access to leases, on any node. Granting and revoking are operations for {@link ReplicaApi.propose}. */
+/**
+ * Access to leases, on any node. Granting and revoking are operations for
+ * {@link ReplicaApi.propose}.
+ */
 export interface ReplicaLeases {
   /** Finds a lease in the applied state of this node. */
   find(id: bigint): { readonly ttlSeconds: number } | undefined;
-  /** Returns all leases of the applied state. The leader sorts them by remaining time, unless there are too many to sort. */
+  /**
+   * Returns all leases of the applied state. The leader sorts them by remaining time, unless there
+   * are too many to sort.
+   */
   all(): readonly bigint[];
   /**
-   * Resolves with the new time to live in seconds; 0 if the lease does not exist. Renewals that share a log entry also
-   * share the latest of their deadlines.
+   * Resolves with the new time to live in seconds; 0 if the lease does not exist. Renewals that
+   * share a log entry also share the latest of their deadlines.
    */
   renew(id: bigint, call: ReplicaCall): Promise<number>;
-  /** Resolves with the remaining time in ms, from the leader; `undefined` if the lease does not exist. */
+  /**
+   * Resolves with the remaining time in ms, from the leader; `undefined` if the lease does not
+   * exist.
+   */
   remainingMs(id: bigint, call: ReplicaCall): Promise<Millis | undefined>;
-  /** Grants, revocations and renewals count since this node started or last installed a snapshot. */
+  /**
+   * Grants, revocations and renewals count since this node started or last installed a snapshot.
+   */
   counts(): LeaseCounts;
 }
 
@@ -96,18 +115,23 @@ export interface ReplicaLeases {
  * What a replica offers to the services, on any node: it forwards requests to the leader if
  * necessary. Implemented by `Replica`.
  *
- * Calls reject with the errors of `replica-errors.ts`. If a committed operation changes nothing, that
- * is a result and not an error.
+ * Calls reject with the errors of `replica-errors.ts`. If a committed operation changes nothing,
+ * that is a result and not an error.
  */
 export interface ReplicaApi {
-  /** Proposes an operation in the node's own session. Operations of one event-loop iteration share one entry. */
+  /**
+   * Proposes an operation in the node's own session. Operations of one event-loop iteration share
+   * one entry.
+   */
   propose(operation: Operation, call: ReplicaCall): Promise<OperationResult>;
-  /** Proposes a client's batch as one entry. Resolves with the result of each operation, in order. */
+  /**
+   * Proposes a client's batch as one entry. Resolves with the result of each operation, in order.
+   */
   submit(batch: SessionBatch, call: ReplicaCall): Promise<readonly OperationResult[]>;
   /**
-   * Runs `compute` on one consistent state. With `linearizable`, that state contains everything that was
-   * committed before the call. Otherwise it may be old, but clients never see a state from before this node
-   * became a member.
+   * Runs `compute` on one consistent state. With `linearizable`, that state contains everything
+   * that was committed before the call. Otherwise it may be old, but clients never see a state from
+   * before this node became a member.
    *
    * @throws {import("./replica-errors.ts").NotPermittedError}
    */
@@ -121,8 +145,8 @@ export interface ReplicaApi {
   /** Resolves when this node has applied everything that was committed before the call. */
   barrier(call: ReplicaCall): Promise<void>;
   /**
-   * Changes the membership (decision 8). Resolves with the member that was added, changed or removed,
-   * when that is committed.
+   * Changes the membership (decision 8). Resolves with the member that was added, changed or
+   * removed, when that is committed.
    *
    * @throws {import("@holdfast/base").HoldfastError} with the code of the leader's refusal.
    */
@@ -133,7 +157,10 @@ export interface ReplicaApi {
    * @throws {NoLeaderError} if this member is not the leader.
    */
   explainHealing(): readonly string[];
-  /** Transfers the leadership to `to`, or by default to the voter with the longest log. Resolves with the new leader. */
+  /**
+   * Transfers the leadership to `to`, or by default to the voter with the longest log. Resolves
+   * with the new leader.
+   */
   transferLeadership(to: MemberId | undefined, call: ReplicaCall): Promise<MemberId>;
   /**
    * Resolves when this node has deleted from its disk the history that the compaction at `revision`
@@ -146,22 +173,31 @@ export interface ReplicaApi {
    * @throws {OverloadedError} if too many are open.
    */
   openBackup(call: ReplicaCall): Promise<BackupSnapshot>;
-  /** Returns the hash of all entries up to `index`; `undefined` if this node does not know it (decision 17). */
+  /**
+   * Returns the hash of all entries up to `index`; `undefined` if this node does not know it
+   * (decision 17).
+   */
   rollingHashAt(index: LogIndex): number | undefined;
   /**
-   * Calls `listener` for new revisions and compactions, in order, in the event-loop iteration in which
-   * reads see them. One call may report several revisions.
+   * Calls `listener` for new revisions and compactions, in order, in the event-loop iteration in
+   * which reads see them. One call may report several revisions.
    */
   onRevisions(listener: (revisions: PublishedRevisions) => void): void;
   readonly leases: ReplicaLeases;
-  /** The users and roles in the applied state of this node; `undefined` until it has opened its state. */
+  /**
+   * The users and roles in the applied state of this node; `undefined` until it has opened its
+   * state.
+   */
   readonly auth: Auth | undefined;
   /** Whether this node is connected to a member. True for itself. */
   isConnected(member: MemberId): boolean;
   /** Whether the member must never vote. False if this node was never connected to it. */
   isReadReplica(member: MemberId): boolean;
   status(): ReplicaStatus;
-  /** The part of the status that each response contains. It takes much less time than the whole status. */
+  /**
+   * The part of the status that each response contains. It takes much less time than the whole
+   * status.
+   */
   responder(): Responder;
 }
 
@@ -193,16 +229,18 @@ export interface ReplicaStatus {
   readonly applied: LogIndex;
   readonly revision: Revision;
   readonly compactRevision: Revision;
-  /** The number of open sessions of clients and nodes. At most 100,000 of them belong to clients. */
+  /**
+   * The number of open sessions of clients and nodes. At most 100,000 of them belong to clients.
+   */
   readonly sessions: number;
   /**
-   * The time since the applied state had all entries that the leader knew as committed. Infinity if this node has not
-   * heard from a leader since it started.
+   * The time since the applied state had all entries that the leader knew as committed. Infinity if
+   * this node has not heard from a leader since it started.
    */
   readonly stateAgeMs: Millis;
   /**
-   * Whether the applied state contains everything from before this node became a member. Until then, this node does not
-   * know whether authentication is on.
+   * Whether the applied state contains everything from before this node became a member. Until
+   * then, this node does not know whether authentication is on.
    */
   readonly hasJoined: boolean;
   /** The approximate size of the applied state on disk. */
@@ -213,14 +251,20 @@ export interface ReplicaStatus {
   readonly quotaBytes: number;
   /** Why the replica does not serve, for operators; `undefined` if it does. */
   readonly notServingReason: string | undefined;
-  /** The problems that keep other members out of the cluster, as they reported them, with their names. */
+  /**
+   * The problems that keep other members out of the cluster, as they reported them, with their
+   * names.
+   */
   readonly peerProblems: readonly string[];
   /**
-   * No leader is known, and for at least an election timeout this node was connected to too few voters
-   * for a quorum.
+   * No leader is known, and for at least an election timeout this node was connected to too few
+   * voters for a quorum.
    */
   readonly lacksQuorum: boolean;
-  /** Why this node had to discard its former store; `undefined` once it has rebuilt it from the other members. */
+  /**
+   * Why this node had to discard its former store; `undefined` once it has rebuilt it from the
+   * other members.
+   */
   readonly rebuildReason: string | undefined;
   /** See {@link import("./ports/disk-space.ts").DiskSpace.diskFullReason}. */
   readonly diskFullReason: string | undefined;

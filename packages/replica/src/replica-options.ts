@@ -26,7 +26,10 @@ export interface ReplicaParts {
   readonly bootstrap: boolean;
   /** See {@link import("./bootstrap.ts").BootstrapParts.mustJoin}. */
   readonly mustJoin?: boolean | undefined;
-  /** Whether the peer address of `self` counts only until the node is a member. Then only an operator changes it. */
+  /**
+   * Whether the peer address of `self` counts only until the node is a member. Then only an
+   * operator changes it.
+   */
   readonly keepsPeerAddress?: boolean | undefined;
   /** Why this node had to discard its former store. If it had to, it never creates a cluster. */
   readonly rebuildReason?: string | undefined;
@@ -101,8 +104,9 @@ export interface ReplicaOptions {
    */
   readonly pendingReadsMax: number;
   /**
-   * The maximum number of reads that take more than one event-loop iteration: ranges, and single keys
-   * while the disk is slow. Each holds a view, so this must be less than the store's `viewsMax`.
+   * The maximum number of reads that take more than one event-loop iteration: ranges, and single
+   * keys while the disk is slow. Each holds a view, so this must be less than the store's
+   * `viewsMax`.
    *
    * @default 1000
    */
@@ -121,8 +125,8 @@ export interface ReplicaOptions {
    */
   readonly sliceMs: Millis;
   /**
-   * The maximum total rate at which a leader sends snapshots to members, in bytes per second. Backups
-   * have another limit of the same size.
+   * The maximum total rate at which a leader sends snapshots to members, in bytes per second.
+   * Backups have another limit of the same size.
    *
    * @default 12 MiB (decision 11)
    */
@@ -167,12 +171,16 @@ export interface ReplicaOptions {
   /** @default KEY_INDEX_LIMITS */
   readonly keyIndex: KeyIndexLimits;
   /**
-   * The feature levels that this node reads. The simulator sets them to run builds of different levels.
+   * The feature levels that this node reads. The simulator sets them to run builds of different
+   * levels.
    *
    * @default BUILD_LEVELS
    */
   readonly levels: BuildLevels;
-  /** Returns the highest cluster version that a leader may propose now. Default: only the members limit it. */
+  /**
+   * Returns the highest cluster version that a leader may propose now. Default: only the members
+   * limit it.
+   */
   readonly clusterVersionMax?: () => FeatureLevel;
 }
 

@@ -19,8 +19,9 @@ interface KnownStatus
 }
 
 /**
- * Builds the status of a replica; `member` is `undefined` before it has opened its state. Many calls
- * read the status, so this function neither spreads nor freezes objects: that would take most of its time.
+ * Builds the status of a replica; `member` is `undefined` before it has opened its state. Many
+ * calls read the status, so this function neither spreads nor freezes objects: that would take most
+ * of its time.
  */
 export function replicaStatus(
   { self, bootId, options, log, diskSpace, rebuildReason }: ReplicaParts,
@@ -87,8 +88,8 @@ function appliedStatus(
 
 /**
  * Builds the identity that a replica sends to other nodes. It comes from the log while the state is
- * still being opened: if such a node called itself uninitialized, wiped nodes could create a cluster
- * without it.
+ * still being opened: if such a node called itself uninitialized, wiped nodes could create a
+ * cluster without it.
  */
 export function replicaIdentity(
   { self, bootId, options, log, recovered, membershipCodec, rebuildReason }: ReplicaParts,

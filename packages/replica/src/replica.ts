@@ -75,14 +75,14 @@ interface Task {
 /**
  * One replica of one group.
  *
- * An uninitialized replica waits until {@link Bootstrap} has found or created its cluster. Then it is
- * a {@link Member}, until it stops. A failure of its log or its state, or a violated invariant, stops
- * it permanently (decision 27).
+ * An uninitialized replica waits until {@link Bootstrap} has found or created its cluster. Then it
+ * is a {@link Member}, until it stops. A failure of its log or its state, or a violated invariant,
+ * stops it permanently (decision 27).
  */
 export class Replica implements ReplicaApi {
   /**
-   * Returns why a node must stay in the cluster, if it must. The leader asks in the step in which it proposes the
-   * removal, so concurrent removals cannot count on each other's nodes.
+   * Returns why a node must stay in the cluster, if it must. The leader asks in the step in which
+   * it proposes the removal, so concurrent removals cannot count on each other's nodes.
    */
   refusalToRemove: ((node: string) => string | undefined) | undefined;
   /** Requests and notifications between this node and other members. */
@@ -171,7 +171,10 @@ export class Replica implements ReplicaApi {
       Promise.resolve({ kind: "gone", reason: "this member is not running" }),
   };
 
-  /** Changes options while the replica runs. All its parts share one object with the options, and read them when they need them. */
+  /**
+   * Changes options while the replica runs. All its parts share one object with the options, and
+   * read them when they need them.
+   */
   adjust(changes: AdjustableOptions): void {
     Object.assign(this.#parts.options, changes);
     if (this.#stopReason === undefined) this.#maintenance?.compactionChanged(changes.compaction);
@@ -196,8 +199,8 @@ export class Replica implements ReplicaApi {
   }
 
   /**
-   * Resolves when the state is open and a member of the same cluster has answered, if one does; at once if the replica is
-   * uninitialized. The network must be listening.
+   * Resolves when the state is open and a member of the same cluster has answered, if one does; at
+   * once if the replica is uninitialized. The network must be listening.
    */
   async start(network: PeerNetwork): Promise<void> {
     this.#network = network;
@@ -290,7 +293,9 @@ export class Replica implements ReplicaApi {
     return this.#serving()?.admin.healing.view();
   }
 
-  /** See {@link import("./membership/membership-changes.ts").MembershipChanges.replaceCatalogue}. */
+  /**
+   * See {@link import("./membership/membership-changes.ts").MembershipChanges.replaceCatalogue}.
+   */
   replaceCatalogue(basedOn: LogIndex, catalogue: string): Promise<boolean> {
     return (
       this.#serving()?.admin.changes.replaceCatalogue(basedOn, catalogue) ?? this.#notServing()
@@ -326,7 +331,10 @@ export class Replica implements ReplicaApi {
     return member.state.openBackup(call.deadline);
   }
 
-  /** For an archive of the log; `undefined` until this member has applied an entry of the current term. */
+  /**
+   * For an archive of the log; `undefined` until this member has applied an entry of the current
+   * term.
+   */
   archivePoint(): ArchivePoint | undefined {
     const member = this.#serving();
     const { clusterId } = this.#parts.log.head(FIRST_GROUP);
@@ -403,7 +411,10 @@ export class Replica implements ReplicaApi {
     }
   }
 
-  /** Logs why another member takes no part in the cluster, because operators may not see that node's logs. */
+  /**
+   * Logs why another member takes no part in the cluster, because operators may not see that node's
+   * logs.
+   */
   #noteProblem(name: string, problem: string): void {
     const { profiles = [] } = this.#member?.core.status().membership ?? {};
     const member = profiles.find((profile) => profile.name === name);
@@ -581,7 +592,8 @@ export class Replica implements ReplicaApi {
     this.requests.stop();
     this.#member?.failAll(new ReplicaStoppedError(reason, "unknown"));
     this.#closing = this.#close(options);
-    // The caller of `stop` gets the failure. If nobody calls `stop`, it was logged where it occurred.
+    // The caller of `stop` gets the failure. If nobody calls `stop`, it was logged where it
+    // occurred.
     this.#closing.catch(() => undefined);
   }
 

@@ -4,7 +4,10 @@ import { describeChange } from "./membership/describe-change.ts";
 
 type Of<Kind extends Transition["kind"]> = Extract<Transition, { readonly kind: Kind }>;
 
-/** The minimum time between two warnings about malformed messages, in ms. Their sender usually repeats them. */
+/**
+ * The minimum time between two warnings about malformed messages, in ms. Their sender usually
+ * repeats them.
+ */
 const MALFORMED_EVERY_MS = 10_000;
 
 /** Causes of elections for which the core's reason says too little. */
@@ -52,7 +55,10 @@ export class TransitionLog {
     }
   }
 
-  /** Repeated elections that nobody answers have the same role, term and leader: logs only the first. */
+  /**
+   * Repeated elections that nobody answers have the same role, term and leader: logs only the
+   * first.
+   */
   #logRole({ role, term, leader, reason }: Of<"role">): void {
     this.#isLeader = role === "leader";
     if (leader === undefined) this.#lostBecause ??= CAUSES[reason] ?? reason;

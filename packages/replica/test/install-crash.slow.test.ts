@@ -43,7 +43,9 @@ async function newLeader(time: ManualTime): Promise<Leader> {
 
 interface Installation {
   readonly disk: CrashDisk;
-  /** The number of changes of the disk, from the first chunk to the removal of the replaced state. */
+  /**
+   * The number of changes of the disk, from the first chunk to the removal of the replaced state.
+   */
   readonly changes: number;
   /** Whether the log had reported the write with the new state as durable. */
   readonly acknowledged: boolean;
@@ -83,7 +85,10 @@ async function install(
   return { disk, changes, acknowledged };
 }
 
-/** Restarts until a start succeeds. Each attempt crashes one change of the disk later than the previous one. */
+/**
+ * Restarts until a start succeeds. Each attempt crashes one change of the disk later than the
+ * previous one.
+ */
 async function start(disk: CrashDisk, time: ManualTime, crash: Crash): Promise<StoreLife> {
   for (let at = 0; ; at++) {
     disk.crashAt(at, crash);
@@ -97,7 +102,10 @@ async function start(disk: CrashDisk, time: ManualTime, crash: Crash): Promise<S
   }
 }
 
-/** Crashes an installation at each change of the disk, and checks the next start. Returns the first failure. */
+/**
+ * Crashes an installation at each change of the disk, and checks the next start. Returns the first
+ * failure.
+ */
 async function firstBroken(given: {
   readonly crash: Crash;
   readonly seeds: readonly number[];

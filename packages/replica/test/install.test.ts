@@ -230,7 +230,10 @@ test("a proposal that was applied in the snapshot gets its result when it is sen
   expect(life.current.machine.revision).toBe(leader.machine.revision);
 });
 
-/** Disks with an incomplete last write: one disk per missing sector, and one with only the first sector. */
+/**
+ * Disks with an incomplete last write: one disk per missing sector, and one with only the first
+ * sector.
+ */
 function tornFrames(before: MemoryDisk, after: MemoryDisk): readonly MemoryDisk[] {
   const torn: MemoryDisk[] = [];
   for (const path of before.files.paths().filter((name) => /\/[0-9a-f]{16}\.wal$/.test(name))) {

@@ -14,7 +14,10 @@ const NO_ROWS: RowWriter = {
   publish: () => undefined,
 };
 
-/** A lease keeper and a state machine without keys. Proposals are applied at once, unless the fixture is `held`. */
+/**
+ * A lease keeper and a state machine without keys. Proposals are applied at once, unless the
+ * fixture is `held`.
+ */
 export class LeaseFixture {
   readonly time: ManualTime = new ManualTime();
   machine: StateMachine = machineWithoutRows();

@@ -13,7 +13,10 @@ export class LinkedRequests {
   readonly #members = new Map<MemberId, PeerRequests>();
   #boots = 0;
 
-  /** Starts a process of a member. It gets the messages that are still on their way to an earlier process. */
+  /**
+   * Starts a process of a member. It gets the messages that are still on their way to an earlier
+   * process.
+   */
   start(id: MemberId, logger: Logger = silentLogger): PeerRequests {
     const send = (to: MemberId, message: PeerMessage): void => {
       if (message.kind === "request") this.sent.push(message);

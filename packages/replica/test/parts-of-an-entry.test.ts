@@ -12,7 +12,10 @@ const RANGES = 12;
 const KEYS_EACH = 200;
 /** The limit for written rows that the store keeps in memory, in the overlay. */
 const OVERLAY_BYTES_MAX = 64 * 1024;
-/** The duration of a write to the disk in event-loop iterations. All ranges are deleted in about that time. */
+/**
+ * The duration of a write to the disk in event-loop iterations. All ranges are deleted in about
+ * that time.
+ */
 const WRITE_ITERATIONS = 200;
 const ALL = { from: "", to: "\xff\xff", limit: Number.POSITIVE_INFINITY };
 

@@ -38,12 +38,17 @@ beforeAll(async () => {
   }
 }, 60_000);
 
-/** A store that crashes and restarts. It appends, applies, compacts, votes and installs snapshots. */
+/**
+ * A store that crashes and restarts. It appends, applies, compacts, votes and installs snapshots.
+ */
 class StoreLives {
   readonly #random: Random;
   readonly #disk: CrashDisk;
   readonly #time = new ManualTime();
-  /** The last index that was acknowledged, and the last one that an unfinished write may have reached. */
+  /**
+   * The last index that was acknowledged, and the last one that an unfinished write may have
+   * reached.
+   */
   #last = { acknowledged: 0, attempted: 0 };
   #hardStates: HardState[] = [{ term: 0, vote: undefined, commit: 0 }];
   #durable = 0;

@@ -14,7 +14,9 @@ import { SlowStoreFixture } from "./slow-store-fixture.ts";
 const SESSION = new Uint8Array(16).fill(7);
 const ALL = { from: "", to: "\uffff", limit: Number.POSITIVE_INFINITY };
 
-/** Puts to few keys, so that a group of entries writes rows that were prefetched for the next one. */
+/**
+ * Puts to few keys, so that a group of entries writes rows that were prefetched for the next one.
+ */
 const puts = fc.array(fc.array(fc.nat(400), { minLength: 60, maxLength: 120, size: "max" }), {
   minLength: 12,
   maxLength: 30,

@@ -42,7 +42,10 @@ interface Proposal {
   readonly settle: (outcome: Outcome) => void;
 }
 
-/** The proposer and the session of a node, without its Raft core: the test receives all proposals and decides which are applied. */
+/**
+ * The proposer and the session of a node, without its Raft core: the test receives all proposals
+ * and decides which are applied.
+ */
 export function createFixture() {
   const time = new ManualTime();
   const state = {
@@ -111,7 +114,10 @@ export function createFixture() {
     { applied: APPLIED },
     levels,
   );
-  /** Applies the proposals in order. With `reason` they fail, but session openings only if `openings` is false. */
+  /**
+   * Applies the proposals in order. With `reason` they fail, but session openings only if
+   * `openings` is false.
+   */
   const apply = async (
     reason?: "session-expired",
     { openings = true }: { readonly openings?: boolean } = {},

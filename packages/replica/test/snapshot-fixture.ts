@@ -15,7 +15,10 @@ export const LEADER = 1_000 as MemberId;
 export const FOLLOWER = 2_000 as MemberId;
 export const TERM = 3;
 
-/** A leader with a state, and a follower that fetches it. The test may disturb the requests between them. */
+/**
+ * A leader with a state, and a follower that fetches it. The test may disturb the requests between
+ * them.
+ */
 export class SnapshotFixture {
   readonly time: ManualTime;
   readonly leader: OpenState;

@@ -352,7 +352,10 @@ test("if more peers than the limit need a snapshot, all of them get one eventual
   expect([...places.keys()]).toEqual([]);
 });
 
-/** Requests the next chunk for a peer, or a snapshot if `sequence` is -1. Returns the next sequence; `undefined` at the end. */
+/**
+ * Requests the next chunk for a peer, or a snapshot if `sequence` is -1. Returns the next sequence;
+ * `undefined` at the end.
+ */
 async function fetched(
   fixture: SnapshotFixture,
   peer: MemberId,

@@ -7,8 +7,8 @@ import { NodeCertificates } from "./node-certificates.ts";
 import { pinoLogger } from "./telemetry/pino-logger.ts";
 
 /**
- * Reads the certificates and public keys that the configuration names. Returns warnings of certificates that expire soon, and of a
- * missing backup directory.
+ * Reads the certificates and public keys that the configuration names. Returns warnings of
+ * certificates that expire soon, and of a missing backup directory.
  *
  * @throws CertificateError also if clients or peers would refuse the certificates of `node`
  * @throws JwtKeysError

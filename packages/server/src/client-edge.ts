@@ -26,7 +26,10 @@ export interface ClientEdgeOptions
   readonly listen: string;
   /** This node in the cluster file. Default: no keyspace has a port of its own. */
   readonly self?: Pick<NodeConfig, "client" | "keyspacePorts">;
-  /** The endpoints at which the metrics and the health checks are also available, separated by commas. */
+  /**
+   * The endpoints at which the metrics and the health checks are also available, separated by
+   * commas.
+   */
   readonly metrics?: string | undefined;
   /** @default the limits of {@link createSharedLimits} */
   readonly shared?: SharedLimits;
@@ -151,7 +154,9 @@ export class ClientEdge {
     this.#served.health.isServing = true;
   }
 
-  /** Serves a connection of the peer port over which another node forwards the calls of its clients. */
+  /**
+   * Serves a connection of the peer port over which another node forwards the calls of its clients.
+   */
   serveForwarded(socket: ClientSocket): void {
     if (this.#starting === undefined) socket.destroy();
     else this.#forwarded.accept(socket, this.#limits.shared, this.#limits.messageBytesMax);
@@ -167,9 +172,12 @@ export class ClientEdge {
     return this.#port?.listening;
   }
 
-  /** Accepts no new connections or gRPC calls, and waits up to `graceMs` for the calls in flight. */
+  /**
+   * Accepts no new connections or gRPC calls, and waits up to `graceMs` for the calls in flight.
+   */
   async drain(graceMs: number): Promise<void> {
-    // A node whose replica fails while it starts would otherwise keep its port, and could not start again.
+    // A node whose replica fails while it starts would otherwise keep its port, and could not start
+    // again.
     await this.#starting?.catch(() => undefined);
     this.#served.health.isServing = false;
     this.endStreams();

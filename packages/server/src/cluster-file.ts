@@ -1,7 +1,10 @@
 import { type ClusterConfig, formatClusterConfig, type NodeConfig } from "@holdfast/config";
 import type { Replica } from "@holdfast/replica";
 
-/** Returns a cluster file for a node that joins: the settings of this node's file, with the current members. */
+/**
+ * Returns a cluster file for a node that joins: the settings of this node's file, with the current
+ * members.
+ */
 export function clusterFile(
   config: ClusterConfig,
   replica: Pick<Replica, "status" | "zones">,

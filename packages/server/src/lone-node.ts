@@ -47,8 +47,9 @@ const CONFIG: ClusterConfig = {
 };
 
 /**
- * Runs the only member of its cluster, inside an application. It has no peer port. It loads LevelDB, gRPC and HTTP only
- * if it needs them, because that takes longer than the rest of its start. Rejects after a failure, when everything is closed.
+ * Runs the only member of its cluster, inside an application. It has no peer port. It loads
+ * LevelDB, gRPC and HTTP only if it needs them, because that takes longer than the rest of its
+ * start. Rejects after a failure, when everything is closed.
  */
 export async function runLoneNode(options: LoneOptions, output: Logger): Promise<LoneNode> {
   const events = new EventLog(NAME, output);

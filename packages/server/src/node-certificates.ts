@@ -36,7 +36,10 @@ export class NodeCertificates {
     }
   }
 
-  /** Returns the URLs of a list of endpoints. Those of peers, and those without a scheme, use TLS if the port has a certificate. */
+  /**
+   * Returns the URLs of a list of endpoints. Those of peers, and those without a scheme, use TLS if
+   * the port has a certificate.
+   */
   urlsOf(port: Port, list: string): string[] {
     const hasTls = this[port] !== undefined;
     return endpointsOf(list).map((one) =>
@@ -69,7 +72,10 @@ export class NodeCertificates {
     );
   }
 
-  /** Returns a warning for each certificate that expires soon, and the {@link problems} and {@link refusals}. */
+  /**
+   * Returns a warning for each certificate that expires soon, and the {@link problems} and
+   * {@link refusals}.
+   */
   warnings(): readonly string[] {
     const expiring = this.#ports()
       .filter(({ files }) => files.daysLeft < WARNING_DAYS)

@@ -47,7 +47,10 @@ export function serviceOptions({ limits, clients }: ClusterConfig): ServiceOptio
   };
 }
 
-/** The key index gets at most this share of the node's memory, so that a small container does not run out of it. */
+/**
+ * The key index gets at most this share of the node's memory, so that a small container does not
+ * run out of it.
+ */
 const KEY_INDEX_SHARE_MAX = 0.25;
 
 /** The limit of the key index for the value of `limits.keyIndexBytes`. */
@@ -55,7 +58,10 @@ export function keyIndexBytesMax(configured: number, memoryBytes: number = nodeM
   return Math.min(configured, Math.floor(KEY_INDEX_SHARE_MAX * memoryBytes));
 }
 
-/** Without a limit, `constrainedMemory` returns 0, `undefined` or a huge number, depending on the system. */
+/**
+ * Without a limit, `constrainedMemory` returns 0, `undefined` or a huge number, depending on the
+ * system.
+ */
 function nodeMemory(): number {
   return Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
 }

@@ -46,7 +46,10 @@ export interface NodeServerParts {
   readonly requestStop: () => void;
 }
 
-/** The longest time for which the client port stays closed while the node opens its applied state, in ms. */
+/**
+ * The longest time for which the client port stays closed while the node opens its applied state,
+ * in ms.
+ */
 const OPENING_MS_MAX = 3_000;
 /** The time for a stop, in ms: leadership transfer, then the calls in flight. */
 const STOP_GRACE_MS = 1_000;
@@ -129,10 +132,12 @@ export class NodeServer {
   }
 
   /**
-   * Opens the peer port, the applied state and the client port. A new node joins its cluster in the background.
+   * Opens the peer port, the applied state and the client port. A new node joins its cluster in the
+   * background.
    *
-   * etcd's clients send requests to a node as soon as they are connected, and do not repeat all that it refuses (decision 40). If the state takes
-   * long to open, the client port opens earlier, so that operators can ask for the reason.
+   * etcd's clients send requests to a node as soon as they are connected, and do not repeat all
+   * that it refuses (decision 40). If the state takes long to open, the client port opens earlier,
+   * so that operators can ask for the reason.
    */
   async start(peerAddress: string): Promise<void> {
     const edge = this.#edge;
@@ -157,7 +162,10 @@ export class NodeServer {
     return this.#edge.listening?.endpoints.map(addressOf) ?? [];
   }
 
-  /** Transfers leadership, waits for the calls in flight, then closes everything. Further calls return the same promise. */
+  /**
+   * Transfers leadership, waits for the calls in flight, then closes everything. Further calls
+   * return the same promise.
+   */
   stop(): Promise<void> {
     this.#stopping ??= this.#stop();
     return this.#stopping;
@@ -266,7 +274,10 @@ function edgeOptions(
   };
 }
 
-/** Logs what strangers can do on the node's ports. That is a warning if other machines can reach the port. */
+/**
+ * Logs what strangers can do on the node's ports. That is a warning if other machines can reach the
+ * port.
+ */
 export function logOpenAccess(
   config: ClusterConfig,
   { listen }: NodeConfig,
@@ -315,8 +326,8 @@ function configured({ id, peer, client, zone, role }: NodeConfig): ConfiguredNod
 }
 
 /**
- * Opens the export of traces if the standard variables of OpenTelemetry name an endpoint. Only then the node loads OpenTelemetry, because
- * that takes time.
+ * Opens the export of traces if the standard variables of OpenTelemetry name an endpoint. Only then
+ * the node loads OpenTelemetry, because that takes time.
  */
 async function openTraces(node: string, logger: Logger): Promise<RequestTraces | undefined> {
   const { env } = process;

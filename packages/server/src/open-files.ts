@@ -10,8 +10,9 @@ export interface ConnectionLimits {
 const PEERS_MAX = 256;
 
 /**
- * Returns the connection limits: at most half of the open-files limit for clients, and an eighth for peers. Each connection
- * counts as an open file, and the log and the applied state need files too.
+ * Returns the connection limits: at most half of the open-files limit for clients, and an eighth
+ * for peers. Each connection counts as an open file, and the log and the applied state need files
+ * too.
  */
 export function connectionLimits(openFilesMax: number = openFilesLimit()): ConnectionLimits {
   return {
@@ -20,7 +21,10 @@ export function connectionLimits(openFilesMax: number = openFilesLimit()): Conne
   };
 }
 
-/** Returns `ulimit -n` of this process, which Node.js raises to the hard limit; infinity if there is no limit or it is unknown. */
+/**
+ * Returns `ulimit -n` of this process, which Node.js raises to the hard limit; infinity if there is
+ * no limit or it is unknown.
+ */
 export function openFilesLimit(limits: string = ownLimits()): number {
   const soft = /^Max open files\s+(\d+)/m.exec(limits)?.[1];
   return soft === undefined ? Number.POSITIVE_INFINITY : Number(soft);

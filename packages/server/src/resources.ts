@@ -11,7 +11,10 @@ export class Resources {
     return resource;
   }
 
-  /** Closes all in reverse order, and then rejects with the first failure. So a failed write keeps no port or lock. */
+  /**
+   * Closes all in reverse order, and then rejects with the first failure. So a failed write keeps
+   * no port or lock.
+   */
   async close(): Promise<void> {
     const failures: unknown[] = [];
     for (const resource of this.#open.splice(0).reverse()) {

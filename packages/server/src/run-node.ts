@@ -20,7 +20,10 @@ export interface NodeEnd {
 export interface RunningNode {
   /** Further calls return the same promise. */
   stop(): Promise<void>;
-  /** Reads the configuration again, applies the settings that can change at run time, and logs the result. */
+  /**
+   * Reads the configuration again, applies the settings that can change at run time, and logs the
+   * result.
+   */
   reload(): Promise<void>;
   readonly stopped: Promise<NodeEnd>;
   /** Resolves when the node has first caught up with a quorum. */
@@ -46,8 +49,9 @@ export interface RunOptions extends ResolvedNodeConfig, StartOptions {
 }
 
 /**
- * Runs one node in this process. Resolves when the node has opened its ports and its state. Rejects after a failure, when
- * everything is closed. If the store is damaged and there are other nodes, it resolves and rebuilds the node from them.
+ * Runs one node in this process. Resolves when the node has opened its ports and its state. Rejects
+ * after a failure, when everything is closed. If the store is damaged and there are other nodes, it
+ * resolves and rebuilds the node from them.
  */
 export async function runNode(options: RunOptions): Promise<RunningNode> {
   const config = new RunningConfig(options, options.readConfig);

@@ -28,7 +28,8 @@ export class RunningConfig {
   }
 
   /**
-   * Reads the configuration again, and logs what has changed. Requests during a reload cause one more.
+   * Reads the configuration again, and logs what has changed. Requests during a reload cause one
+   * more.
    *
    * @param apply Called with settings that have changed.
    */

@@ -6,7 +6,10 @@ import { bytes, openEdge } from "./open-edge.ts";
 const DAY_MS = 86_400_000;
 const LIMITS = { ...ADMISSION_LIMITS, underWayMax: 1, waitingMax: 1 };
 
-/** A node that serves one request at a time and lets one wait. A client takes both places until there is a leader. */
+/**
+ * A node that serves one request at a time and lets one wait. A client takes both places until
+ * there is a leader.
+ */
 async function fullNode() {
   const node = await openEdge({ admissionLimits: LIMITS });
   const put = (key: string) => node.kv("Put", { key: bytes(key), value: bytes("value") });
@@ -97,7 +100,8 @@ test("a put whose client left while it waited is never applied", async () => {
   expect(count).toBe("0");
 });
 
-// Timers of Node.js have 32 bits: a server that used one for the deadline would end calls of 30 and 80 days at once.
+// Timers of Node.js have 32 bits: a server that used one for the deadline would end calls of 30 and
+// 80 days at once.
 test.each([24, 30, 50, 80, 3_650])(
   "a put with a deadline in %i days waits for a leader and is applied once",
   async (days) => {

@@ -9,9 +9,15 @@ import { Metadata } from "@grpc/grpc-js";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { type Answer, bytes, clientOf, openEdge } from "./open-edge.ts";
 
-/** The types of permissions. For each there is a user with that name, who has only permissions of this type. */
+/**
+ * The types of permissions. For each there is a user with that name, who has only permissions of
+ * this type.
+ */
 export const TYPES = ["READ", "WRITE", "READWRITE"] as const;
-/** The callers in the tables of auth-matrix.slow.test.ts, in the order of their columns; `-` has no token, and `nothing` no role. */
+/**
+ * The callers in the tables of auth-matrix.slow.test.ts, in the order of their columns; `-` has no
+ * token, and `nothing` no role.
+ */
 export const CALLERS = ["-", "nothing", ...TYPES, "root"] as const;
 export type CallerName = (typeof CALLERS)[number];
 
@@ -55,7 +61,10 @@ export class SecuredNode {
     return node;
   }
 
-  /** Calls a method, such as `etcdserverpb.KV/Range`. Resolves with the first response, and rejects with the status of a failed call. */
+  /**
+   * Calls a method, such as `etcdserverpb.KV/Range`. Resolves with the first response, and rejects
+   * with the status of a failed call.
+   */
   async call(path: string, request: object, caller: CallerName): Promise<Answer> {
     const metadata = new Metadata();
     const token = this.tokens.get(caller);

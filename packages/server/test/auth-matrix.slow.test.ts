@@ -6,7 +6,10 @@ import { CALLERS, type CallerName, SecuredNode } from "./auth-fixture.ts";
 import { bytes } from "./open-edge.ts";
 
 type Request = object | ((node: SecuredNode) => Promise<object> | object);
-/** `expected` has one letter for each of the `CALLERS`: `-` refused without a user, `d` denied, `o` permitted. */
+/**
+ * `expected` has one letter for each of the `CALLERS`: `-` refused without a user, `d` denied, `o`
+ * permitted.
+ */
 type Row = readonly [path: string, expected: string, request: Request, what?: string];
 
 let made = 0;
@@ -24,7 +27,10 @@ const leaseKeys = (key?: string) => async (node: SecuredNode) => ({
 });
 const leader = { name: bytes("a"), key: bytes("a/1"), rev: 1, lease: 1 };
 
-/** The tables of etcd 3.7.4. There is one difference: etcd refuses locks and elections with other status codes. */
+/**
+ * The tables of etcd 3.7.4. There is one difference: etcd refuses locks and elections with other
+ * status codes.
+ */
 const METHODS: readonly Row[] = [
   ["etcdserverpb.KV/Range", "-dodoo", A],
   ["etcdserverpb.KV/RangeStream", "-dodoo", A],

@@ -3,7 +3,10 @@ import { OverloadedError, type ReadCall, type ReadPoint } from "@holdfast/replic
 import { SingleReplica } from "./single-replica.ts";
 import { eventLoop } from "./watch-fixture.ts";
 
-/** Refuses reads above a number of concurrent ones and above a total number. Each read takes one event-loop iteration. */
+/**
+ * Refuses reads above a number of concurrent ones and above a total number. Each read takes one
+ * event-loop iteration.
+ */
 export class BusyReplica extends SingleReplica {
   readsMax = 0;
   readsLeft: number = Number.POSITIVE_INFINITY;

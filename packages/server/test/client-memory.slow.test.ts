@@ -56,7 +56,10 @@ async function untilClosed(stream: Duplex): Promise<void> {
   if (!stream.destroyed) await new Promise((closed) => stream.once("close", closed).resume());
 }
 
-/** Each function resolves when the node has begun to send an answer of which the client reads no more. */
+/**
+ * Each function resolves when the node has begun to send an answer of which the client reads no
+ * more.
+ */
 const STALLED_READERS = {
   gRPC: async (target: string) => {
     const call = openCall(target, "/etcdserverpb.KV/Range");

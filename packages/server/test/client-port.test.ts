@@ -24,7 +24,10 @@ const PINGS = { pingMs: 100, pingTimeoutMs: 100 };
 /** The beginning of an HTTP/2 connection: the preface and an empty SETTINGS frame. */
 const HTTP2_OPENING = Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0", "latin1");
 
-/** Opens a port. Its gRPC puts wait until the test answers them. Its HTTP responses contain the path. */
+/**
+ * Opens a port. Its gRPC puts wait until the test answers them. Its HTTP responses contain the
+ * path.
+ */
 async function openPort(options: Partial<ClientPortOptions> = {}) {
   const ledger = new CallLedger(silentLogger);
   const calls = ledger.method({ service: KV, method: "Put", type: "unary" });
@@ -284,7 +287,10 @@ describe("a client of grpc-go", () => {
   const HEADERS_FRAME = 1;
   const RESET_FRAME = 3;
 
-  /** Sends the frames after the server's settings. Returns the type of the answer: HEADERS or RST_STREAM. */
+  /**
+   * Sends the frames after the server's settings. Returns the type of the answer: HEADERS or
+   * RST_STREAM.
+   */
   async function answerTo(socket: Socket, frames: readonly Buffer[]): Promise<number> {
     socket.write(HTTP2_OPENING);
     let seen = Buffer.alloc(0);

@@ -6,7 +6,10 @@ import { longestIterationMs, RawWebSocket } from "./raw-web-socket.ts";
 const KEY = Buffer.from("key").toString("base64");
 const CREATE = JSON.stringify({ create_request: { key: KEY } });
 const CREATED = '"created":true';
-/** Without pauses between requests, these floods blocked the event loop for seconds. An iteration normally takes some tens of ms. */
+/**
+ * Without pauses between requests, these floods blocked the event loop for seconds. An iteration
+ * normally takes some tens of ms.
+ */
 const ITERATION_MS_MAX = 150;
 
 async function opened() {

@@ -11,7 +11,10 @@ import { RawWebSocket, upgradeOf } from "./raw-web-socket.ts";
 
 const KEY = Buffer.from("key").toString("base64");
 
-/** Opens a WebSocket of the gateway. `next` resolves with the next message, or with `undefined` after the end. */
+/**
+ * Opens a WebSocket of the gateway. `next` resolves with the next message, or with `undefined`
+ * after the end.
+ */
 async function opened(path: string) {
   const edge = await openEdge();
   const socket = new WebSocket(`ws://${edge.target}${path}`);
@@ -188,7 +191,8 @@ test("requests after an error are ignored", async () => {
   await once(client, "open");
 
   client.send('{"at":1}');
-  // The client closes the socket after it has received the close frame. What it sends before that arrives after the error.
+  // The client closes the socket after it has received the close frame. What it sends before that
+  // arrives after the error.
   client.once("message", () => {
     client.send('{"at":2}{"at":3}');
     client.send('{"at":4}');

@@ -5,7 +5,9 @@ import { type Answer, bytes, openEdge } from "./open-edge.ts";
 
 type Post = (path: string, body?: unknown, headers?: Record<string, string>) => Promise<Answer>;
 
-/** Opens a node and a client of its gateway. The client sends a body that is not a string as JSON. */
+/**
+ * Opens a node and a client of its gateway. The client sends a body that is not a string as JSON.
+ */
 async function opened() {
   const edge = await openEdge();
   const post: Post = async (path, body, headers = {}) => {

@@ -41,7 +41,10 @@ function sign(
     .sign(privateKey);
 }
 
-/** A node with authentication on, where alice may read and write `a`, and the file with the keys of the identity provider. */
+/**
+ * A node with authentication on, where alice may read and write `a`, and the file with the keys of
+ * the identity provider.
+ */
 async function openNode(keys: string) {
   const directory = await temporaryDirectory();
   onTestFinished(() => directory.remove());

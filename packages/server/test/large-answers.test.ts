@@ -6,7 +6,10 @@ import { longestIterationMs } from "./raw-web-socket.ts";
 const VALUE = Buffer.alloc(1_400_000, "x");
 const VALUES = 12;
 
-/** Large enough for a busy machine. Encoding base64 character by character took 300 ms for a value of 1.4 MB. */
+/**
+ * Large enough for a busy machine. Encoding base64 character by character took 300 ms for a value
+ * of 1.4 MB.
+ */
 const ITERATION_MS_MAX = 100;
 
 test("a JSON response with large values is complete", async () => {
@@ -19,7 +22,8 @@ test("a JSON response with large values is complete", async () => {
   const longest = await longestIterationMs(async () => {
     const body = '{"key":"Rw==","range_end":"SA=="}';
     const answer = await fetch(`${url}/v3/kv/range`, { method: "POST", body });
-    // The client runs in this process too. It joins the text later, because that takes long in one iteration.
+    // The client runs in this process too. It joins the text later, because that takes long in one
+    // iteration.
     for await (const chunk of answer.body ?? []) chunks.push(chunk);
   });
 
@@ -31,7 +35,8 @@ test("a JSON response with large values is complete", async () => {
   for (const { value } of kvs) expect(Buffer.from(value, "base64").equals(VALUE)).toBe(true);
 });
 
-// Runs in this file, because files that share modules may have loaded the library without the Buffer.
+// Runs in this file, because files that share modules may have loaded the library without the
+// Buffer.
 test("a Buffer decodes the largest JSON value, unless Node.js has its own function for that", async () => {
   const hasNativeDecoder = "setFromBase64" in Uint8Array.prototype;
   const { kv, url } = await openEdge();

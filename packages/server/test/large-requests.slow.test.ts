@@ -13,21 +13,27 @@ import { NodeServer } from "../src/node-server.ts";
 import { bytes, openEdge } from "./open-edge.ts";
 
 /**
- * The client runs in this process too. On a fast machine these requests take 4 to 12 ms at a time, and would take 30 ms
- * or more in one step.
+ * The client runs in this process too. On a fast machine these requests take 4 to 12 ms at a time,
+ * and would take 30 ms or more in one step.
  */
 const ITERATION_MS_MAX = 20;
 const SCHEDSTAT = "/proc/thread-self/schedstat";
 const timed = test.skipIf(!existsSync(SCHEDSTAT));
 
-/** The CPU time of this thread. That of the process includes the threads of the compiler and the garbage collector. */
+/**
+ * The CPU time of this thread. That of the process includes the threads of the compiler and the
+ * garbage collector.
+ */
 function threadMs(): number {
   // Makes Linux update the time.
   process.cpuUsage();
   return Number.parseInt(readFileSync(SCHEDSTAT, "latin1"), 10) / 1e6;
 }
 
-/** Returns the longest iteration of the best of three runs, because cold code or a garbage collection may lengthen one. */
+/**
+ * Returns the longest iteration of the best of three runs, because cold code or a garbage
+ * collection may lengthen one.
+ */
 async function longestMs(work: () => Promise<void>): Promise<number> {
   const runs: number[] = [];
   while (runs.length < 3) {
@@ -58,7 +64,10 @@ const TXN_HEADERS = {
 };
 const TOO_MANY = "etcdserver: too many operations in txn request";
 const TOO_MANY_VALUES = "more than 16384 values: split it, or use gRPC";
-/** The node decodes all of it, and then refuses the empty operation. The replica of this test would apply it in one step. */
+/**
+ * The node decodes all of it, and then refuses the empty operation. The replica of this test would
+ * apply it in one step.
+ */
 const NESTED_TXN = {
   failure: times(31, () => ({
     request_txn: {
@@ -113,7 +122,10 @@ timed("a gRPC transaction with 16,000 comparisons is refused", async () => {
   });
 });
 
-/** Starts a whole node, because the replica of `openEdge` applies an entry in one step. Returns its URL. */
+/**
+ * Starts a whole node, because the replica of `openEdge` applies an entry in one step. Returns its
+ * URL.
+ */
 async function startNode(): Promise<string> {
   const directory = await temporaryDirectory();
   onTestFinished(() => directory.remove());

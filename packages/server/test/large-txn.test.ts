@@ -1,7 +1,10 @@
 import { expect, test } from "vitest";
 import { bytes, openEdge } from "./open-edge.ts";
 
-/** All values together are encoded in more than one iteration. The client accepts responses of 4 MiB. */
+/**
+ * All values together are encoded in more than one iteration. The client accepts responses of 4
+ * MiB.
+ */
 const VALUE = Buffer.alloc(355_000, "x");
 const VALUES = 3;
 const ALL = { key: bytes("G"), range_end: bytes("H") };

@@ -19,7 +19,10 @@ const CALL = { timeoutMs: Number.POSITIVE_INFINITY, requireLeader: false };
 const clock = new SystemClock();
 const eventLoop = new SystemEventLoop();
 
-/** The locks and elections of one node. Several of them may share one replica, like nodes share one log. */
+/**
+ * The locks and elections of one node. Several of them may share one replica, like nodes share one
+ * log.
+ */
 export class NodeLocks {
   readonly watches: WatchService;
   readonly elections: ElectionService;
@@ -61,7 +64,10 @@ export class NodeLocks {
     return this.#locks.unlock(key, CALL);
   }
 
-  /** Returns the key with which a lease waits for the lock "m". Its version is the number of its writes. */
+  /**
+   * Returns the key with which a lease waits for the lock "m". Its version is the number of its
+   * writes.
+   */
   async claimOf(lease: bigint): Promise<{ readonly version: number } | undefined> {
     const query = pointQuery(bytes(`m/${lease.toString(16)}`));
     const found = await this.#kv.range(query, { ...CALL, serializable: true });

@@ -73,7 +73,10 @@ export async function openObservedNode(server: "holdfast" | "grpc-js") {
   };
 }
 
-/** Adds only the two extensions that the handlers need: a call has a connection, and a response may have parts. */
+/**
+ * Adds only the two extensions that the handlers need: a call has a connection, and a response may
+ * have parts.
+ */
 async function serveWithGrpcJs(methods: ServedMethods): Promise<string> {
   const server = new Server({ "grpc.max_receive_message_length": RECEIVE_BYTES_MAX });
   onTestFinished(() => server.forceShutdown());

@@ -53,7 +53,9 @@ type EdgeParts = Partial<
 
 export type EdgeOptions = Partial<ClientEdgeOptions & ServiceOptions>;
 
-/** Creates the client port of a node in memory. The node never starts: its services call `replica`. */
+/**
+ * Creates the client port of a node in memory. The node never starts: its services call `replica`.
+ */
 export async function createEdge(
   options: EdgeOptions = {},
   {
@@ -93,7 +95,9 @@ export async function createEdge(
   );
 }
 
-/** Opens the client port of a replica in memory, with gRPC clients. The end of the test closes them. */
+/**
+ * Opens the client port of a replica in memory, with gRPC clients. The end of the test closes them.
+ */
 export async function openEdge(
   options: EdgeOptions = {},
   { replica = new SingleReplica(), ...others }: Omit<EdgeParts, "stopNode"> = {},

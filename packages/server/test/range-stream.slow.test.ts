@@ -25,7 +25,10 @@ async function chunksOf(target: string, request: object): Promise<readonly Answe
 
 const pairsOf = (chunks: readonly Answer[]): Answer[] => chunks.flatMap(({ kvs }) => kvs);
 
-/** Writes the keys `k000000` and so on: the first {@link PUTS_OF_FIRST} at revision 2, the others at later ones. */
+/**
+ * Writes the keys `k000000` and so on: the first {@link PUTS_OF_FIRST} at revision 2, the others at
+ * later ones.
+ */
 async function filled(keys: number, value: string) {
   const edge = await openEdge();
   const puts = Array.from({ length: keys }, (_, at) => ({

@@ -5,7 +5,9 @@ const TEXT = 0x81;
 const MASKED = 0x80;
 const ELECTION_TIMEOUT_MS = 1000;
 
-/** A connection that requests an upgrade to a WebSocket. `received` has all data from the server. */
+/**
+ * A connection that requests an upgrade to a WebSocket. `received` has all data from the server.
+ */
 export class RawWebSocket {
   readonly socket: Socket;
   received = "";

@@ -1,4 +1,5 @@
-// Serves a node's handlers through Holdfast's HTTP/2 server and through grpc-js, and compares what a client sees.
+// Serves a node's handlers through Holdfast's HTTP/2 server and through grpc-js, and compares what
+// a client sees.
 import { compressionAlgorithms } from "@grpc/grpc-js";
 import { describe, expect, test } from "vitest";
 import { RECEIVE_BYTES_MAX } from "../src/client-port/shared-limits.ts";
@@ -22,7 +23,10 @@ function observeBoth(scenario: Scenario) {
   return Promise.all([observe("holdfast"), observe("grpc-js")]);
 }
 
-/** `codes` are the statuses of the calls. They show that the scenario does not fail in the same way on both servers. */
+/**
+ * `codes` are the statuses of the calls. They show that the scenario does not fail in the same way
+ * on both servers.
+ */
 async function expectSame(codes: string, scenario: Scenario): Promise<readonly Observation[]> {
   const [own, reference] = await observeBoth(scenario);
   expect(own).toEqual(reference);

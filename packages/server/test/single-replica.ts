@@ -37,11 +37,11 @@ const STORE = "2".repeat(32) as StoreId;
 const CLIENT_ADDRESS = "127.0.0.1:2379";
 
 /**
- * A single-node cluster in memory, with a real state machine that applies operations at once, in the order in which
- * they arrive.
+ * A single-node cluster in memory, with a real state machine that applies operations at once, in
+ * the order in which they arrive.
  *
- * Without its leader it behaves like a follower that has lost it: writes and linearizable reads wait until there is
- * a leader again or their deadline passes.
+ * Without its leader it behaves like a follower that has lost it: writes and linearizable reads
+ * wait until there is a leader again or their deadline passes.
  */
 export class SingleReplica implements ReplicaApi {
   /** The reported state of its disk. */

@@ -96,7 +96,10 @@ test.each([false, true])(
   },
 );
 
-/** Puts once in each event-loop iteration, so that watches get new events before all have sent the last ones. */
+/**
+ * Puts once in each event-loop iteration, so that watches get new events before all have sent the
+ * last ones.
+ */
 async function putSteadily(fixture: WatchFixture, iterations: number): Promise<void> {
   for (let iteration = 0; iteration < iterations; iteration++) {
     void fixture.put("a");
@@ -191,7 +194,10 @@ async function putAndRead(
   }
 }
 
-/** The progress notifications of a stream, each with the last revisions that the watches had received before it. */
+/**
+ * The progress notifications of a stream, each with the last revisions that the watches had
+ * received before it.
+ */
 function progressOf({ client }: OpenClient): readonly { revision: number; received: number[] }[] {
   const last = new Map<bigint, number>();
   return client.answers.flatMap((answer) => {

@@ -27,7 +27,9 @@ async function deleteAll({ replica }: WatchFixture): Promise<void> {
   await replica.propose({ kind: "delete-range", key: a, rangeEnd: b, prevKv: false }, CALL);
 }
 
-/** Returns the watch of each response, its number of events, and the size of their previous values. */
+/**
+ * Returns the watch of each response, its number of events, and the size of their previous values.
+ */
 function answersOf({ client }: OpenClient) {
   return client.answers
     .filter((answer) => answer.kind === "events")

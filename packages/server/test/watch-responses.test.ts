@@ -33,7 +33,10 @@ const deletions: readonly WatchedEvent[] = Array.from({ length: COUNT }, () => {
   };
 });
 
-/** Writes responses, and measures the maximum number of bytes that are encoded in one event-loop iteration. */
+/**
+ * Writes responses, and measures the maximum number of bytes that are encoded in one event-loop
+ * iteration.
+ */
 function opened() {
   let inIteration = 0;
   let maxBytes = 0;

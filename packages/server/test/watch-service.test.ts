@@ -126,7 +126,10 @@ function sharedRevisions(received: readonly (readonly string[])[]): readonly str
   return revisions.flatMap((own, at) => [...own].filter((one) => revisions[at - 1]?.has(one)));
 }
 
-/** Checks that each progress notification follows exactly the events up to its revision, of the watches that exist then. */
+/**
+ * Checks that each progress notification follows exactly the events up to its revision, of the
+ * watches that exist then.
+ */
 function expectExactProgress({ client: { answers } }: OpenClient): void {
   for (const [at, progress] of answers.entries()) {
     if (progress.kind !== "progress") continue;

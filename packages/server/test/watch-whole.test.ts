@@ -18,7 +18,8 @@ test("a revision that is read from disk is sent in one response, however many ch
 
   open.stream.create(watch("a", { rangeEnd: Buffer.from("b"), startRevision: fixture.revision }));
   other.stream.create(watch("a3", { startRevision: fixture.revision }));
-  // The slice with `a3` is not the last one of the page, so the other client receives its event only after the whole page.
+  // The slice with `a3` is not the last one of the page, so the other client receives its event
+  // only after the whole page.
   await settle([open]);
 
   expect(open.client.received(0n).map(({ length }) => length)).toEqual([KEYS]);

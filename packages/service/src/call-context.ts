@@ -19,7 +19,9 @@ export interface CallContext {
 }
 
 export interface ReadContext extends CallContext {
-  /** Read the applied state of this member, which may be old, without a read index from the leader. */
+  /**
+   * Read the applied state of this member, which may be old, without a read index from the leader.
+   */
   readonly serializable: boolean;
 }
 
@@ -31,7 +33,10 @@ export function requestLimitMs(electionTimeoutMs: number): number {
   return REQUEST_MS + 2 * electionTimeoutMs;
 }
 
-/** Sets the deadlines of the services' calls to the replica, and decides when the node admits a request. */
+/**
+ * Sets the deadlines of the services' calls to the replica, and decides when the node admits a
+ * request.
+ */
 export class ReplicaCalls {
   readonly admission: Admission;
   readonly answers: LargeAnswers;

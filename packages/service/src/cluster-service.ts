@@ -75,7 +75,10 @@ export class ClusterService {
     this.#zones = zones;
   }
 
-  /** Returns the members as this node knows them. With `linearizable` it catches up with the leader first. */
+  /**
+   * Returns the members as this node knows them. With `linearizable` it catches up with the leader
+   * first.
+   */
   async members(
     context: CallContext & { readonly linearizable: boolean },
   ): Promise<readonly ClusterMember[]> {
@@ -85,7 +88,10 @@ export class ClusterService {
     return this.knownMembers();
   }
 
-  /** @throws {NoLeaderError} that names the missing nodes, if this node is connected to too few voters for a quorum. */
+  /**
+   * @throws {NoLeaderError} that names the missing nodes, if this node is connected to too few
+   * voters for a quorum.
+   */
   checkQuorum(): void {
     const { lacksQuorum, notServingReason = "no leader" } = this.#replica.status();
     if (lacksQuorum) throw new NoLeaderError(notServingReason);
@@ -105,7 +111,8 @@ export class ClusterService {
     const call = this.#calls.call(context);
     await confirmRoot(this.#replica, call, context.identity);
     const member = await this.#replica.changeMembership(request, call);
-    // Catches up with the leader, so that the response contains the change. That fails if this node was removed.
+    // Catches up with the leader, so that the response contains the change. That fails if this node
+    // was removed.
     await this.#replica.barrier(call).catch(() => undefined);
     return { member, members: this.knownMembers() };
   }
@@ -127,7 +134,8 @@ export class ClusterService {
   }
 
   /**
-   * Resolves if the other connected voters have a quorum, also in each named keyspace, so that this node may stop.
+   * Resolves if the other connected voters have a quorum, also in each named keyspace, so that this
+   * node may stop.
    *
    * @throws NodeCriticalError
    */

@@ -9,7 +9,9 @@ export type HealthFinding = string | undefined;
 /** The timeout of a read, in ms. */
 const CHECK_MS = 5_000;
 
-/** Health checks for load balancers, operators and clients. Each returns the problem that it found. */
+/**
+ * Health checks for load balancers, operators and clients. Each returns the problem that it found.
+ */
 export class HealthService {
   readonly #replica: ReplicaApi;
   readonly #calls: ReplicaCalls;

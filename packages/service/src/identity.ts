@@ -6,7 +6,10 @@ import { type Auth, NOBODY, needsNoUser } from "@holdfast/state-machine";
 /** The user of a client, from a token or from the client's certificate. */
 export interface Identity {
   readonly name: UserName;
-  /** The auth revision in the token: see {@link import("@holdfast/state-machine").User.since}. Missing for certificates. */
+  /**
+   * The auth revision in the token: see {@link import("@holdfast/state-machine").User.since}.
+   * Missing for certificates.
+   */
   readonly since?: number;
 }
 
@@ -35,7 +38,10 @@ export function identityProblem(
   return user?.since === since ? undefined : new InvalidTokenError();
 }
 
-/** Why a client is not a valid user with the role `root` although it needs to be; otherwise `undefined`. */
+/**
+ * Why a client is not a valid user with the role `root` although it needs to be; otherwise
+ * `undefined`.
+ */
 export function rootProblem(
   auth: Auth | undefined,
   identity: Identity | undefined,
@@ -47,8 +53,8 @@ export function rootProblem(
 }
 
 /**
- * Rejects if the client needs the role `root` and lacks it. This node catches up first: the leader does not check the users of
- * requests that nodes forward to it.
+ * Rejects if the client needs the role `root` and lacks it. This node catches up first: the leader
+ * does not check the users of requests that nodes forward to it.
  */
 export async function confirmRoot(
   replica: Pick<ReplicaApi, "auth" | "barrier">,
@@ -62,8 +68,9 @@ export async function confirmRoot(
 }
 
 /**
- * The user that a client's operation has in the log. This node may not know yet that authentication is on. So an operation that
- * nodes also propose without a user must show that it comes from a client.
+ * The user that a client's operation has in the log. This node may not know yet that authentication
+ * is on. So an operation that nodes also propose without a user must show that it comes from a
+ * client.
  */
 export function userInLog(
   operation: Operation,

@@ -15,7 +15,10 @@ export interface FrequentKey {
   readonly writesPerSecond: number;
 }
 
-/** The average number of samples per second under load. A 20 % share of the requests is then measured to about one percent. */
+/**
+ * The average number of samples per second under load. A 20 % share of the requests is then
+ * measured to about one percent.
+ */
 const SAMPLES_PER_SECOND = 50;
 /** Maximum number of samples. The next one replaces the oldest. */
 const SAMPLES_MAX = 6_000;
@@ -37,7 +40,10 @@ interface Sample {
   readonly weight: number;
 }
 
-/** Finds the keys that clients request most. It looks at a few operations per second, so it costs nearly nothing. */
+/**
+ * Finds the keys that clients request most. It looks at a few operations per second, so it costs
+ * nearly nothing.
+ */
 export class KeySamples {
   readonly #clock: Clock;
   readonly #random: Random;
@@ -65,7 +71,10 @@ export class KeySamples {
     if (this.#left <= 0) this.#take(kind, count, describe());
   }
 
-  /** Returns the keys that clients requested most in the last minute, and the most frequent prefixes that end with `/`. */
+  /**
+   * Returns the keys that clients requested most in the last minute, and the most frequent prefixes
+   * that end with `/`.
+   */
   frequent(): { readonly keys: readonly FrequentKey[]; readonly prefixes: readonly FrequentKey[] } {
     const now = this.#clock.now();
     const seconds = Math.min(WINDOW_MS, Math.max(1000, now - this.#startedAt)) / 1000;

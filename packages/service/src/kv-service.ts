@@ -48,8 +48,8 @@ export interface CompactContext extends CallContext {
 }
 
 /**
- * Reads and writes keys, on any node. Invalid requests return a refusal. Promises reject with the errors of
- * the replica.
+ * Reads and writes keys, on any node. Invalid requests return a refusal. Promises reject with the
+ * errors of the replica.
  */
 export class KvService {
   readonly #replica: ReplicaApi;

@@ -47,7 +47,10 @@ const NO_LEASE: LeaseTimeToLive = Object.freeze({
   keys: [],
 });
 
-/** etcd's leases, on any node. Invalid requests return a refusal. Promises reject with the errors of the replica. */
+/**
+ * etcd's leases, on any node. Invalid requests return a refusal. Promises reject with the errors of
+ * the replica.
+ */
 export class LeaseService {
   readonly #replica: ReplicaApi;
   readonly #calls: ReplicaCalls;

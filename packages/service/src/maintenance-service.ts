@@ -22,7 +22,10 @@ import { type DegradationLevel, degradationLevel } from "./degradation-level.ts"
 import { confirmRoot, rootProblem } from "./identity.ts";
 import type { Headers } from "./response-header.ts";
 
-/** The version of the cluster and of its storage that etcd's API reports. Its patch number is always 0. */
+/**
+ * The version of the cluster and of its storage that etcd's API reports. Its patch number is
+ * always 0.
+ */
 export const ETCD_CLUSTER_VERSION = "3.7.0";
 
 const FULL = "the data have reached limits.quotaBytes; delete keys, or raise the quota";
@@ -73,7 +76,10 @@ export class MaintenanceService {
     this.#layout = layout;
   }
 
-  /** Hashes the history on this member up to `revision`, or all of it for 0. All members get the same hash (decision 17). */
+  /**
+   * Hashes the history on this member up to `revision`, or all of it for 0. All members get the
+   * same hash (decision 17).
+   */
   hashKv(revision: Revision, context: CallContext): Promise<HashKv | ReadRefusal> {
     return this.#replica.read(
       (point) => hashKvSteps(revision, point, this.#layout),
@@ -90,8 +96,8 @@ export class MaintenanceService {
   }
 
   /**
-   * Transfers the leadership. Resolves with the new leader, or with `undefined` if this member does not
-   * lead: as in etcd, only the leader accepts this request.
+   * Transfers the leadership. Resolves with the new leader, or with `undefined` if this member does
+   * not lead: as in etcd, only the leader accepts this request.
    */
   async moveLeader(to: MemberId, context: CallContext): Promise<MemberId | undefined> {
     const { leader, memberId } = this.#replica.status();
@@ -173,7 +179,10 @@ export class MaintenanceService {
   }
 }
 
-/** Returns all alarms that a member knows: the replicated ones, and that its own disk is nearly full (decision 9). */
+/**
+ * Returns all alarms that a member knows: the replicated ones, and that its own disk is nearly full
+ * (decision 9).
+ */
 export function alarmsKnownTo({
   alarms,
   memberId,
@@ -202,7 +211,10 @@ export class AlarmService {
     return kind === undefined ? alarms : alarms.filter((alarm) => alarm.kind === kind);
   }
 
-  /** Raises or ends a replicated alarm. The alarm for a member's own disk ends only when the disk has space. */
+  /**
+   * Raises or ends a replicated alarm. The alarm for a member's own disk ends only when the disk
+   * has space.
+   */
   change(operation: AlarmOperation, context: CallContext): Promise<OperationResult> {
     return this.#replica.propose(operation, this.#calls.call(context));
   }

@@ -8,7 +8,10 @@ export interface RequestTimes extends RequestProgress {
   readonly since: Millis;
   /** `undefined` if the request was never admitted, or needs no admission. */
   readonly admittedAt?: Millis | undefined;
-  /** The spans of the client to which the request belongs, in the format of the header `traceparent`. */
+  /**
+   * The spans of the client to which the request belongs, in the format of the header
+   * `traceparent`.
+   */
   readonly traceParents?: readonly string[] | undefined;
 }
 
@@ -19,7 +22,10 @@ export interface Phase {
   readonly to: Millis;
 }
 
-/** Returns the phases that a request has ended at the time `now`. The disk phase is a part of the consensus phase. */
+/**
+ * Returns the phases that a request has ended at the time `now`. The disk phase is a part of the
+ * consensus phase.
+ */
 export function phasesOf(
   { since, admittedAt, phases }: RequestTimes,
   now: Millis,

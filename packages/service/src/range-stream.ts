@@ -57,9 +57,9 @@ function hasFilters(query: RangeQuery): boolean {
 type Rest = Pick<RangeQuery, "key" | "rangeEnd">;
 
 /**
- * Reads a range in chunks, all at one revision: the requested one, or that of the store at the first
- * chunk. Each chunk is a separate read, so a slow client holds no resources. But a compaction of that
- * revision ends the stream.
+ * Reads a range in chunks, all at one revision: the requested one, or that of the store at the
+ * first chunk. Each chunk is a separate read, so a slow client holds no resources. But a compaction
+ * of that revision ends the stream.
  */
 export async function* rangeChunks(
   query: RangeQuery,
@@ -94,7 +94,10 @@ async function chunkOf(rest: Rest, pages: Pages, sent: number): Promise<RangeChu
   return { kvs, end: { revision: pages.storeRevision, more, count: all.count } };
 }
 
-/** The reads of one stream. Only the first one may need the leader; the others use the same revision on this node. */
+/**
+ * The reads of one stream. Only the first one may need the leader; the others use the same revision
+ * on this node.
+ */
 class Pages {
   readonly #query: RangeQuery;
   readonly #context: ReadContext;

@@ -3,7 +3,10 @@ import { KeySamples } from "./key-samples.ts";
 import type { RequestDescription, RequestTimes } from "./measured-request.ts";
 import { SlowRequests } from "./slow-requests.ts";
 
-/** Upper bounds of the duration buckets, in seconds: 0.125 ms to 8.192 s. Each is twice the one before. */
+/**
+ * Upper bounds of the duration buckets, in seconds: 0.125 ms to 8.192 s. Each is twice the one
+ * before.
+ */
 export const DURATION_BUCKETS: readonly number[] = Array.from(
   { length: 17 },
   (_, power) => 0.000_125 * 2 ** power,
@@ -21,7 +24,10 @@ interface RecentLoad {
 
 /** Counts the operations of one kind, with their durations. */
 export class OperationCounts {
-  /** The number of operations for each of the {@link DURATION_BUCKETS}; the last one has those above all bounds. */
+  /**
+   * The number of operations for each of the {@link DURATION_BUCKETS}; the last one has those above
+   * all bounds.
+   */
   readonly buckets: Float64Array = new Float64Array(DURATION_BUCKETS.length + 1);
   #count = 0;
   #seconds = 0;

@@ -1,7 +1,10 @@
 import type { Clock, Logger, Millis } from "@holdfast/base";
 import { phasesOf, type RequestDescription, type RequestTimes } from "./measured-request.ts";
 
-/** The limit for log lines about slow requests. The next line has the number of those that were left out. */
+/**
+ * The limit for log lines about slow requests. The next line has the number of those that were left
+ * out.
+ */
 const LINES_PER_SECOND = 5;
 /** The log has only the beginning of a longer key, in bytes. */
 const KEY_BYTES_MAX = 256;

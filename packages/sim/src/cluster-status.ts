@@ -16,7 +16,10 @@ export function statusOf({ process }: Machine): ReplicaStatus | undefined {
   return process?.replica?.status();
 }
 
-/** Whether the machine runs with an empty store. The status of a member that still opens its store is uninitialized too. */
+/**
+ * Whether the machine runs with an empty store. The status of a member that still opens its store
+ * is uninitialized too.
+ */
 export function hasEmptyStore({ process }: Machine): boolean {
   return (
     process?.node !== undefined && process.node.endpoint.helloIdentity().clusterId === undefined
@@ -32,8 +35,8 @@ export function knowsItsRemoval(machine: Machine): boolean {
 }
 
 /**
- * Whether the machine's replica was removed, but the cluster has another member at its address: the one before the disk was wiped.
- * With an empty disk, the machine replaces that member.
+ * Whether the machine's replica was removed, but the cluster has another member at its address: the
+ * one before the disk was wiped. With an empty disk, the machine replaces that member.
  */
 export function isToBeReplaced(machine: Machine, machines: readonly Machine[]): boolean {
   if (!knowsItsRemoval(machine)) return false;
@@ -61,7 +64,10 @@ export function votersOf(machines: readonly Machine[]): readonly Machine[] {
   return machines.filter(({ storeId }) => stores.has(storeId));
 }
 
-/** Whether all members run, follow one leader, and have applied all entries, and none is about to become a voter. */
+/**
+ * Whether all members run, follow one leader, and have applied all entries, and none is about to
+ * become a voter.
+ */
 export function isSettled(machines: readonly Machine[]): boolean {
   const leader = leaderOf(machines);
   const status = leader === undefined ? undefined : statusOf(leader);

@@ -55,7 +55,10 @@ export class Dice {
   }
 }
 
-/** Named streams of random numbers from one seed. An additional draw in one stream does not change the others. */
+/**
+ * Named streams of random numbers from one seed. An additional draw in one stream does not change
+ * the others.
+ */
 export class RandomStreams {
   readonly #seed: number;
   readonly #streams = new Map<string, Dice>();

@@ -7,7 +7,9 @@ export interface PlannedEvent {
   cancelled: boolean;
 }
 
-/** Events ordered by time. Events with the same time run in the order in which they were planned. */
+/**
+ * Events ordered by time. Events with the same time run in the order in which they were planned.
+ */
 export class EventQueue {
   readonly #heap: PlannedEvent[] = [];
   #sequence = 0;

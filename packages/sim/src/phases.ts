@@ -10,33 +10,57 @@ import { LEADER_ZONE, type Machine, zoneOf } from "./machine/machine.ts";
 import type { SimulatedCluster } from "./simulated-cluster.ts";
 import { ensure, Violation } from "./violation.ts";
 
-/** After the faults, all members must follow one leader within this many election timeouts plus the times in `patience`. */
+/**
+ * After the faults, all members must follow one leader within this many election timeouts plus the
+ * times in `patience`.
+ */
 const TIMEOUTS_MAX = 30;
 const SLACK_MS = 20_000;
-/** All calls must end within this time, in ms. A client may make two calls in a row, with timeouts of up to 20 s each. */
+/**
+ * All calls must end within this time, in ms. A client may make two calls in a row, with timeouts
+ * of up to 20 s each.
+ */
 const CALLS_END_MS = 45_000;
-/** How long a client may need to detect two machines without power and then try the next node, in ms. */
+/**
+ * How long a client may need to detect two machines without power and then try the next node, in
+ * ms.
+ */
 const FAILOVER_MS = 45_000;
 /** The longest time until a node tries again to record its address, in ms. */
 const ADDRESS_RETRY_MS = 60_000;
 /** With slow links, forming a cluster may take this many times as long as settling later. */
 const FORMATION_FACTOR = 4;
-/** A leader must keep its leadership for this many election timeouts, in one of `STABLE_ATTEMPTS` attempts. */
+/**
+ * A leader must keep its leadership for this many election timeouts, in one of `STABLE_ATTEMPTS`
+ * attempts.
+ */
 const STABLE_TIMEOUTS = 10;
 const STABLE_ATTEMPTS = 20;
 const HASH_ATTEMPTS = 20;
-/** All leases must end within this time plus `LEASES_END_TIMEOUTS` election timeouts. They live for 6 s at most. */
+/**
+ * All leases must end within this time plus `LEASES_END_TIMEOUTS` election timeouts. They live for
+ * 6 s at most.
+ */
 const LEASES_END_MS = 20_000;
 const LEASES_END_TIMEOUTS = 10;
 const LEASE_CHECK_MS = 100;
-/** If the leader changes while a voter is absent, the new leader measures the absence from zero. Clocks differ, too. */
+/**
+ * If the leader changes while a voter is absent, the new leader measures the absence from zero.
+ * Clocks differ, too.
+ */
 const HEALING_FACTOR = 2.2;
-/** The leadership stays outside its zone for this time after the zone has lost it, in ms (decision 37). */
+/**
+ * The leadership stays outside its zone for this time after the zone has lost it, in ms
+ * (decision 37).
+ */
 const LEADER_AWAY_MS = 300_000;
 /** Limit for the linearizability check. */
 const STEPS_MAX = 2_000_000;
 
-/** Runs all phases: first with random faults, then without. Invariants hold always; without random faults, requests must succeed. */
+/**
+ * Runs all phases: first with random faults, then without. Invariants hold always; without random
+ * faults, requests must succeed.
+ */
 export async function runPhases(cluster: SimulatedCluster): Promise<void> {
   cluster.startChecks();
   cluster.startAll();
@@ -185,7 +209,10 @@ async function requireAdministration(cluster: SimulatedCluster, nemesis: Nemesis
   await requireSettled(cluster, patience(cluster), "after administration");
 }
 
-/** If there is a standby, it must replace a voter that is off. If there are enough members, another standby is off, too. */
+/**
+ * If there is a standby, it must replace a voter that is off. If there are enough members, another
+ * standby is off, too.
+ */
 async function requireHealing(cluster: SimulatedCluster): Promise<void> {
   const { machines, plan } = cluster;
   const voters = votersOf(machines);
@@ -311,7 +338,10 @@ function patience({ plan }: SimulatedCluster): Millis {
   return TIMEOUTS_MAX * electionTimeoutMs + SLACK_MS + offered + slow;
 }
 
-/** In a settled cluster all members have applied the same entries, so their states must be equal, including sessions (I17, I20). */
+/**
+ * In a settled cluster all members have applied the same entries, so their states must be equal,
+ * including sessions (I17, I20).
+ */
 async function requireEqualStates(cluster: SimulatedCluster): Promise<void> {
   for (let attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
     await requireSettled(cluster, patience(cluster), "before the states were compared");

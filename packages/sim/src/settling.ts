@@ -22,7 +22,8 @@ export function settling({ tick, turn }: EventLoop): Settle {
     events++;
     if (events % IO_EVERY === 0) return turn(goOn);
     then = goOn;
-    // A tick requested in a tick runs before promise callbacks. One requested in a promise callback runs after them.
+    // A tick requested in a tick runs before promise callbacks. One requested in a promise callback
+    // runs after them.
     void READY.then(next);
   };
 }

@@ -70,7 +70,10 @@ const KEY_INDEXES: readonly Partial<KeyIndexLimits>[] = [
 /** The interval of the invariant checks, in ms. */
 const CHECK_MS = 250;
 
-/** A simulated cluster: machines with production code, the network, clients, and the checkers of the invariants. */
+/**
+ * A simulated cluster: machines with production code, the network, clients, and the checkers of the
+ * invariants.
+ */
 export class SimulatedCluster {
   readonly plan: Plan;
   readonly timeline: Timeline = new Timeline();
@@ -381,7 +384,10 @@ export class SimulatedCluster {
     });
   }
 
-  /** Runs the simulation until all members have applied the same entries. Returns false after the time limit. */
+  /**
+   * Runs the simulation until all members have applied the same entries. Returns false after the
+   * time limit.
+   */
   async runUntilSettled(withinMs: Millis): Promise<boolean> {
     this.#awaitsSettling = true;
     this.#isSettled = false;
@@ -390,7 +396,9 @@ export class SimulatedCluster {
     return this.#isSettled;
   }
 
-  /** Does what the error of a removed node asks for, if the cluster still has the member before it. */
+  /**
+   * Does what the error of a removed node asks for, if the cluster still has the member before it.
+   */
   #wipeRemoved(): void {
     for (const machine of this.machines) {
       if (isToBeReplaced(machine, this.machines)) this.wipe(machine);

@@ -11,7 +11,10 @@ interface Line {
 
 const KEPT = 200;
 
-/** Hashes all events of a run, so that two equal runs have the same hash, and keeps the last ones as text. */
+/**
+ * Hashes all events of a run, so that two equal runs have the same hash, and keeps the last ones as
+ * text.
+ */
 export class Trace {
   readonly #codes = new Map<string, number>();
   readonly #kept: Line[] = [];
@@ -75,7 +78,10 @@ function textOf({ at, kind, place, a, b, subject }: Line): string {
 
 const DESCRIBED_MAX = 300;
 
-/** A short text for an object. Payloads are shown as their length, entries as their first and last ids. */
+/**
+ * A short text for an object. Payloads are shown as their length, entries as their first and last
+ * ids.
+ */
 export function describe(subject: unknown): string {
   if (typeof subject === "string") return subject;
   const text = JSON.stringify(subject, (name: string, value: unknown): unknown => {

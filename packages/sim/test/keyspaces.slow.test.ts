@@ -21,7 +21,8 @@ test("keyspaces move and are dropped under faults without a violation", async ()
 });
 
 test("a node can go back to its old build while default has the old cluster version", async () => {
-  // In this run all replicas of one keyspace get the new build, and then one of them the old build (I26).
+  // In this run all replicas of one keyspace get the new build, and then one of them the old build
+  // (I26).
   const run = await runSeed({ hasKeyspaces: true, seed: 1798483369105, settle });
 
   expect(run.violation, violationReport(run)).toBeUndefined();

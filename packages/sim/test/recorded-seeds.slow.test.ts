@@ -11,18 +11,22 @@ test("a restore passes over a snapshot of a copy of its cluster", async () => {
 
 /** Seeds that found a bug of the product or of the simulator. */
 test.each([
-  // A member did not learn that it had been removed, because it was down and the others had been replaced.
+  // A member did not learn that it had been removed, because it was down and the others had been
+  // replaced.
   { seed: 1795950559994, faultsMs: 40_000 },
   { seed: 1795952216274, faultsMs: 40_000 },
   // A heartbeat took half a minute while the cluster was formed, and delayed all messages after it.
   { seed: 1795931228769, faultsMs: 1_000 },
   // All members in the cluster files were removed and wiped, and formed a second cluster.
   { seed: 1795952721018, faultsMs: 40_000 },
-  // A member got an older build while it was disconnected and the cluster version rose. It received entries that it cannot read.
+  // A member got an older build while it was disconnected and the cluster version rose. It received
+  // entries that it cannot read.
   { seed: 1798044208154, faultsMs: 60_000 },
-  // A response that was seconds old made the leader count a member as connected, so it replaced a voter (I28).
+  // A response that was seconds old made the leader count a member as connected, so it replaced a
+  // voter (I28).
   { seed: 1798355429300, faultsMs: 40_000 },
-  // A grant of a permission timed out, reached a node 16 s after it was sent, and replaced a later grant (I30).
+  // A grant of a permission timed out, reached a node 16 s after it was sent, and replaced a later
+  // grant (I30).
   { seed: 1798355427547, faultsMs: 40_000 },
 ])("seed $seed violates no invariant", async ({ seed, faultsMs }) => {
   // A backup or a bank would change the order of the events that led to the bug.

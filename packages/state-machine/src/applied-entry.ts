@@ -74,8 +74,8 @@ function decodeAndPrepare(payload: Uint8Array): PreparedBatch {
 export const PUTS_PER_FETCH = 64;
 
 /**
- * Returns the keys to read before the operation at this position; `undefined` if those of the last fetch suffice. A put needs
- * only its own key, so a batch of puts reads its keys in parts.
+ * Returns the keys to read before the operation at this position; `undefined` if those of the last
+ * fetch suffice. A put needs only its own key, so a batch of puts reads its keys in parts.
  */
 export function keysToFetch(
   { keys, hasOnlyPuts }: PreparedBatch,

@@ -28,14 +28,15 @@ export interface StateMachineOptions {
    */
   readonly inlineBytesMax?: number;
   /**
-   * A key's `current` row lists earlier versions in up to this many bytes. It changes no result and no hash. Only tests set it.
+   * A key's `current` row lists earlier versions in up to this many bytes. It changes no result and
+   * no hash. Only tests set it.
    *
    * @default EARLIER_BYTES_MAX
    */
   readonly earlierBytesMax?: number;
   /**
-   * Maximum number of keys that one revision may delete. An operation that would delete more fails. Every member
-   * must use the same number, so only tests set it.
+   * Maximum number of keys that one revision may delete. An operation that would delete more fails.
+   * Every member must use the same number, so only tests set it.
    *
    * @default REVISION_DELETIONS_MAX
    */
@@ -44,6 +45,8 @@ export interface StateMachineOptions {
   readonly partDeletions?: number;
   /** @default KEY_INDEX_LIMITS */
   readonly keyIndexLimits?: Partial<KeyIndexLimits>;
-  /** Called in order, in the event-loop iteration that publishes the revisions. It must not throw. */
+  /**
+   * Called in order, in the event-loop iteration that publishes the revisions. It must not throw.
+   */
   readonly published?: (revisions: PublishedRevisions) => void;
 }

@@ -111,7 +111,10 @@ export class StateMachine {
     return { index: this.#meta.appliedIndex, term: this.#meta.appliedTerm };
   }
 
-  /** CRC-32C over all applied entries. Members with equal {@link applied} have equal hashes (decision 17). */
+  /**
+   * CRC-32C over all applied entries. Members with equal {@link applied} have equal hashes
+   * (decision 17).
+   */
   get rollingHash(): number {
     return this.#meta.rollingHash;
   }
@@ -129,7 +132,10 @@ export class StateMachine {
     return this.#collection.collected;
   }
 
-  /** By how many bytes the live rows have grown since {@link open}, approximately. Negative if they have shrunk. */
+  /**
+   * By how many bytes the live rows have grown since {@link open}, approximately. Negative if they
+   * have shrunk.
+   */
   get grownBytes(): number {
     return this.#revision.writtenBytes - this.#collection.removedBytes;
   }
@@ -160,13 +166,16 @@ export class StateMachine {
     return this.#sessions.has(id);
   }
 
-  /** Sessions without a batch after `index`, longest idle first. The leader proposes to expire them. */
+  /**
+   * Sessions without a batch after `index`, longest idle first. The leader proposes to expire them.
+   */
   sessionsIdleSince(index: LogIndex, limit: number = IDLE_SESSIONS_MAX): readonly IdleSession[] {
     return this.#sessions.idleSince(index, limit);
   }
 
   /**
-   * Loads everything that the machine keeps in memory, such as sessions, leases, alarms, users and roles, but no keys.
+   * Loads everything that the machine keeps in memory, such as sessions, leases, alarms, users and
+   * roles, but no keys.
    *
    * @throws DamagedRowError, or NewerStateError if a newer build wrote the state
    */
@@ -200,7 +209,10 @@ export class StateMachine {
     return this.#collection.plan(this.#meta.compactRevision);
   }
 
-  /** Writes and publishes a planned part, between two entries. It changes neither what can be read nor any hash. */
+  /**
+   * Writes and publishes a planned part, between two entries. It changes neither what can be read
+   * nor any hash.
+   */
   writeCollection(part: CollectionPart): void {
     assert(this.isReady, `the state machine is ${this.#state}, so it cannot write a collection`);
     this.#collection.write(part);
@@ -212,7 +224,9 @@ export class StateMachine {
     return this.#isCut;
   }
 
-  /** For a restore: the machine leaves out all operations after the one that reaches this revision. */
+  /**
+   * For a restore: the machine leaves out all operations after the one that reaches this revision.
+   */
   endAt(revision: Revision): void {
     this.#lastRevision = revision;
   }
@@ -362,8 +376,8 @@ export class StateMachine {
   }
 
   /**
-   * Like {@link #answer} for a new put without options, which most operations are; `undefined` for all others. The generators
-   * of the general case cost as much as such a put.
+   * Like {@link #answer} for a new put without options, which most operations are; `undefined` for
+   * all others. The generators of the general case cost as much as such a put.
    */
   #answerPlainPut(
     operation: Operation,
@@ -474,7 +488,10 @@ export class StateMachine {
   }
 }
 
-/** Only such an entry can be made durable in parts: the session tells a replay which operations are finished. */
+/**
+ * Only such an entry can be made durable in parts: the session tells a replay which operations are
+ * finished.
+ */
 function hasSessionFromStart({ batch }: PreparedBatch, entered: SessionBatch | undefined): boolean {
   return entered !== undefined || batch.operations[0]?.kind === "session-open";
 }

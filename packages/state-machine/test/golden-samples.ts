@@ -2,8 +2,8 @@ import type { CommandBatch } from "@holdfast/protocol/commands";
 import { batch, del, put, txn, USERS_AND_ROLES } from "@holdfast/protocol/samples";
 
 /**
- * A log whose stored rows are compared with recorded ones: small and large values, a second version,
- * deletions, a transaction, acknowledgements.
+ * A log whose stored rows are compared with recorded ones: small and large values, a second
+ * version, deletions, a transaction, acknowledgements.
  */
 export const LOG: readonly CommandBatch[] = [
   batch(0, 0, [{ kind: "session-open" }]),
@@ -33,7 +33,10 @@ export const LEASE_LOG: readonly CommandBatch[] = [
   ]),
 ];
 
-/** A log whose lists of versions stay with their key, or move to `history` rows because of their size, a deletion or a lease. */
+/**
+ * A log whose lists of versions stay with their key, or move to `history` rows because of their
+ * size, a deletion or a lease.
+ */
 export const LISTS_LOG: readonly CommandBatch[] = [
   batch(0, 0, [{ kind: "session-open" }]),
   batch(1, 0, [
@@ -45,7 +48,10 @@ export const LISTS_LOG: readonly CommandBatch[] = [
   ]),
 ];
 
-/** A log with alarms and operations that they block. Member 5's alarm remains: only a client can end it. */
+/**
+ * A log with alarms and operations that they block. Member 5's alarm remains: only a client can end
+ * it.
+ */
 export const ALARM_LOG: readonly CommandBatch[] = [
   batch(0, 0, [{ kind: "session-open" }]),
   batch(1, 0, [
@@ -68,7 +74,10 @@ export const USER_LOG: readonly CommandBatch[] = [
 /** Follows {@link LOG}. The rows are compared during the garbage collection and after it. */
 export const COMPACTION: CommandBatch = batch(9, 9, [{ kind: "compact", revision: 6 }]);
 
-/** A log whose session has an owner, with a counter and with keys that share a lease for their time to live. */
+/**
+ * A log whose session has an owner, with a counter and with keys that share a lease for their time
+ * to live.
+ */
 export const TTL_LOG: readonly CommandBatch[] = [
   batch(0, 0, [{ kind: "session-open" }]),
   batch(1, 0, [put("a", "1", { ttlSeconds: 60 }), put("n", "", { amount: -7, ttlSeconds: 60 })]),

@@ -6,7 +6,10 @@ import type {
   OperationResult,
 } from "@holdfast/protocol/commands";
 
-/** A lease in the simple model that tests compare with the state machine. It has no list of its keys. */
+/**
+ * A lease in the simple model that tests compare with the state machine. It has no list of its
+ * keys.
+ */
 export interface NaiveLease {
   isOpen?: true;
   ttlSeconds: number;

@@ -410,8 +410,8 @@ function test<Value extends bigint | string>(
 }
 
 /**
- * docs/reference/formats/state.md: 16 bytes for each result, 8 for each lease, and 32 for each pair with its
- * key and value.
+ * docs/reference/formats/state.md: 16 bytes for each result, 8 for each lease, and 32 for each pair
+ * with its key and value.
  */
 function weight(result: OperationResult | TxnResult["responses"][number]): number {
   const pairs = (kvs: readonly KeyValue[]) =>

@@ -27,7 +27,10 @@ export type TestStoreOptions = Pick<
   | "published"
 >;
 
-/** A state machine with rows in memory, and one client session, which only {@link withSession} opens. */
+/**
+ * A state machine with rows in memory, and one client session, which only {@link withSession}
+ * opens.
+ */
 export class TestStore {
   readonly rows: MemoryRows;
   readonly machine: StateMachine;

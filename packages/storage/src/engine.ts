@@ -19,8 +19,8 @@ export interface RowChange {
 export interface Engine extends EngineReads {
   /**
    * Writes one batch; resolves when it is durable. Do not modify `changes` until then: the engine
-   * may iterate over them several times, across event-loop iterations, but must copy the bytes that it keeps. Calls do not overlap, and
-   * none follows a failed one.
+   * may iterate over them several times, across event-loop iterations, but must copy the bytes that
+   * it keeps. Calls do not overlap, and none follows a failed one.
    */
   writeDurably(changes: Iterable<RowChange>): Promise<void>;
   /** Takes a snapshot of all rows synchronously. It keeps deleted rows on disk: close it soon. */
@@ -28,7 +28,8 @@ export interface Engine extends EngineReads {
   /** The approximate size on disk. */
   approximateBytes(): Promise<number>;
   /**
-   * Frees the disk space of deleted rows in the background. Absent if the engine frees it by itself.
+   * Frees the disk space of deleted rows in the background. Absent if the engine frees it by
+   * itself.
    *
    * @param onStart Called when the compaction no longer waits for those of other engines.
    */
@@ -46,7 +47,8 @@ export interface Engine extends EngineReads {
    */
   readonly isReopening?: boolean;
   /**
-   * The total time that synchronous reads have spent in calls that can wait for the disk, in ms. Absent if all their time counts.
+   * The total time that synchronous reads have spent in calls that can wait for the disk, in ms.
+   * Absent if all their time counts.
    */
   readonly waitedMs?: number | undefined;
   /** Batches no longer wait for disk space but fail without it. Absent if batches never wait. */
@@ -77,11 +79,15 @@ export interface EngineSnapshot extends EngineReads {
    */
   readonly isInvalid?: boolean;
   /**
-   * Whether {@link getSync} must not be called any more. That can begin with the second batch or the first compaction after the
-   * snapshot was taken (decision 50). Absent if synchronous reads always work.
+   * Whether {@link getSync} must not be called any more. That can begin with the second batch or
+   * the first compaction after the snapshot was taken (decision 50). Absent if synchronous reads
+   * always work.
    */
   readonly readsNeedThreadPool?: boolean;
-  /** Iterates over all rows in key order, with about `stepBytes` per step, without evicting cached blocks. */
+  /**
+   * Iterates over all rows in key order, with about `stepBytes` per step, without evicting cached
+   * blocks.
+   */
   cursor(stepBytes: number): EngineCursor;
   close(): Promise<void>;
 }

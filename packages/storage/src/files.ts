@@ -8,7 +8,10 @@ export interface Files {
   /** The names in a directory, unordered; empty if the directory does not exist. */
   list(directory: string): Promise<readonly string[]>;
   makeDirectory(directory: string): Promise<void>;
-  /** Opens a file for reading and writing at any offset. Without `create` a missing file is an error. */
+  /**
+   * Opens a file for reading and writing at any offset. Without `create` a missing file is an
+   * error.
+   */
   open(path: string, options: OpenOptions): Promise<StoreFile>;
   rename(from: string, to: string): Promise<void>;
   /** Removes a file. Succeeds if it does not exist. */

@@ -2,7 +2,10 @@
 export interface RowVersion {
   readonly value: Uint8Array | undefined;
   readonly sequence: number;
-  /** The version before this one. The next write removes it unless a reader needs it; then it stays as long as the row. */
+  /**
+   * The version before this one. The next write removes it unless a reader needs it; then it stays
+   * as long as the row.
+   */
   previous: RowVersion | undefined;
 }
 
@@ -11,13 +14,19 @@ export interface Readers {
   readsBetween(from: number, below: number): boolean;
 }
 
-/** The sequence of a write, which is never lower than that of the write before, and the readers of earlier ones. */
+/**
+ * The sequence of a write, which is never lower than that of the write before, and the readers of
+ * earlier ones.
+ */
 export interface RowWrite {
   readonly sequence: number;
   readonly readers: Readers;
 }
 
-/** The memory of a version in addition to the bytes of its key and value, including an entry in the sorted keys. */
+/**
+ * The memory of a version in addition to the bytes of its key and value, including an entry in the
+ * sorted keys.
+ */
 export const VERSION_BYTES = 120;
 
 /** The version that a reader at `sequence` sees: the last one at or below that sequence. */
@@ -31,8 +40,9 @@ export function versionAt(
 }
 
 /**
- * Puts `version` before the earlier versions of its row. Keeps `newest` if its sequence differs, because readers see it
- * until the new version is published. Returns by how many bytes the row has grown.
+ * Puts `version` before the earlier versions of its row. Keeps `newest` if its sequence differs,
+ * because readers see it until the new version is published. Returns by how many bytes the row has
+ * grown.
  */
 export function addVersion(
   version: RowVersion,

@@ -54,7 +54,10 @@ export class SortedKeys {
     return new KeyCursor(this.#buckets, start, this.#place(start.reverse ? start.to : start.from));
   }
 
-  /** The bucket and the index of the first key that is not below `key`. The index may be the bucket's length. */
+  /**
+   * The bucket and the index of the first key that is not below `key`. The index may be the
+   * bucket's length.
+   */
   #place(key: ByteString): { readonly bucket: number; readonly place: number } {
     const bucket = this.#bucketOf(key);
     return { bucket, place: firstFrom(this.#buckets[bucket] ?? [], key) };

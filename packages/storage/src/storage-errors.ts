@@ -29,7 +29,9 @@ function innermostMessage(failure: unknown): string {
   return cause instanceof Error ? innermostMessage(cause) : messageOf(failure);
 }
 
-/** The disk or the quota is full, or a file has reached its size limit. The write is not durable. */
+/**
+ * The disk or the quota is full, or a file has reached its size limit. The write is not durable.
+ */
 export class DiskFullError extends HoldfastError {
   readonly code = "DISK_FULL";
   readonly outcome = "unknown";

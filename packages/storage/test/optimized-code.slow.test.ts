@@ -1,7 +1,10 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 
-/** Needs a new process, because V8 discards the code only at the first detached buffer (decision 51). */
+/**
+ * Needs a new process, because V8 discards the code only at the first detached buffer
+ * (decision 51).
+ */
 const PROGRAM = `
 import { loadSnappy, unsnappy } from "${new URL("../dist/level/snappy.js", import.meta.url)}";
 loadSnappy();

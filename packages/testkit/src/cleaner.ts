@@ -1,15 +1,19 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import type { Socket } from "node:net";
 
-/** Each line of the input replaces the list of processes. A dying process may still create a file, so `rm` gets two attempts. */
+/**
+ * Each line of the input replaces the list of processes. A dying process may still create a file,
+ * so `rm` gets two attempts.
+ */
 const SCRIPT = `
 while read -r line; do pids=$line; done
 [ -z "$pids" ] || kill -9 $pids
 [ -z "$1" ] || rm -rf -- "$1" || { sleep 1; rm -rf -- "$1"; }`;
 
 /**
- * A shell that kills a cluster's processes and deletes its directory when this process ends, however it ends: the system
- * then closes the shell's input. The nodes cannot do this themselves, because they may be paused.
+ * A shell that kills a cluster's processes and deletes its directory when this process ends,
+ * however it ends: the system then closes the shell's input. The nodes cannot do this themselves,
+ * because they may be paused.
  */
 export class Cleaner {
   readonly #shell: ChildProcess;

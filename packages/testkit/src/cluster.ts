@@ -32,8 +32,9 @@ export interface ClusterOptions {
   /** @default 3 */
   readonly nodes?: number;
   /**
-   * An application that embeds the members. Each node then is a process `node APP CONFIG ID`, which must call
-   * `open({ config, node })` with these two arguments. Default: each node is a process of `holdfast serve`.
+   * An application that embeds the members. Each node then is a process `node APP CONFIG ID`, which
+   * must call `open({ config, node })` with these two arguments. Default: each node is a process of
+   * `holdfast serve`.
    */
   readonly app?: string | URL;
   /** @default 100 */
@@ -45,7 +46,9 @@ export interface ClusterOptions {
   readonly compaction?: CompactionConfig;
   /** The directory for all files, which is kept. Default: a temporary one. */
   readonly directory?: string;
-  /** The ids of the nodes to start. Default: all nodes; the cluster then also waits for a leader. */
+  /**
+   * The ids of the nodes to start. Default: all nodes; the cluster then also waits for a leader.
+   */
   readonly start?: readonly string[];
   /**
    * Time limit for the first election, in ms.
@@ -65,7 +68,10 @@ export interface ClusterOptions {
   readonly hosts?: readonly NodeHost[];
   /** The zones of n1, n2, and so on. */
   readonly zones?: readonly string[];
-  /** Starts the nodes with `--enable-faults`, which `partition` needs. On by default in `holdfast/testing`. */
+  /**
+   * Starts the nodes with `--enable-faults`, which `partition` needs. On by default in
+   * `holdfast/testing`.
+   */
   readonly enableFaults?: boolean;
   /** The roles of nodes by their ids. Default: all vote. */
   readonly roles?: Readonly<Record<string, NodeRole>>;
@@ -73,7 +79,10 @@ export interface ClusterOptions {
   readonly leaderZone?: string;
   /** @default HEALING_DEFAULT */
   readonly healing?: HealingConfig;
-  /** For a TLS of the client port, this process needs the variables HOLDFAST_CACERT, HOLDFAST_CERT and HOLDFAST_KEY. */
+  /**
+   * For a TLS of the client port, this process needs the variables HOLDFAST_CACERT, HOLDFAST_CERT
+   * and HOLDFAST_KEY.
+   */
   readonly tls?: TlsPorts;
   readonly jwt?: JwtConfig;
   /** Default: no audit log. */
@@ -176,7 +185,10 @@ export class Cluster implements AsyncDisposable {
     await this.node(node).kill();
   }
 
-  /** Freezes a node until `resume` or `heal`. Its connections stay open, as those of a machine that hangs. */
+  /**
+   * Freezes a node until `resume` or `heal`. Its connections stay open, as those of a machine that
+   * hangs.
+   */
   pause(node: NodeOrId): void {
     this.node(node).pause();
   }
@@ -188,7 +200,10 @@ export class Cluster implements AsyncDisposable {
     if (this.#withOldLinks.has(resumed)) await this.#setLinks();
   }
 
-  /** Kills a node if it runs, starts it with its files, and waits until it responds. Then a partition applies to it again. */
+  /**
+   * Kills a node if it runs, starts it with its files, and waits until it responds. Then a
+   * partition applies to it again.
+   */
   async restart(node: NodeOrId): Promise<void> {
     const restarted = this.node(node);
     await restarted.kill();
@@ -202,8 +217,9 @@ export class Cluster implements AsyncDisposable {
   }
 
   /**
-   * Drops all traffic between groups of nodes, until `heal`, the next partition, or for ten minutes. Each argument is a
-   * group, and the remaining nodes are another. Clients still reach all nodes.
+   * Drops all traffic between groups of nodes, until `heal`, the next partition, or for ten
+   * minutes. Each argument is a group, and the remaining nodes are another. Clients still reach all
+   * nodes.
    *
    * ```ts
    * await cluster.partition(await cluster.leader());
@@ -231,7 +247,10 @@ export class Cluster implements AsyncDisposable {
     await this.#setLinks();
   }
 
-  /** Both ends block each link, so that a partition also holds for a node that is paused or restarts. */
+  /**
+   * Both ends block each link, so that a partition also holds for a node that is paused or
+   * restarts.
+   */
   async #setLinks(): Promise<void> {
     this.#withOldLinks = new Set(this.nodes.filter((node) => node.isPaused));
     const blocked = { send: { blocked: true }, receive: { blocked: true } };
@@ -288,7 +307,10 @@ export class Cluster implements AsyncDisposable {
     return found;
   }
 
-  /** Waits until all nodes that respond have the same leader. In a partition, only the largest group counts. */
+  /**
+   * Waits until all nodes that respond have the same leader. In a partition, only the largest group
+   * counts.
+   */
   async leader({
     within = LEADER_WITHIN_MS,
   }: {

@@ -10,7 +10,8 @@ export interface EventuallyOptions {
 const PAUSE_MS = { min: 5, max: 200 } as const;
 
 /**
- * Repeats `condition` until it returns a value other than `false` and `undefined`, without an error.
+ * Repeats `condition` until it returns a value other than `false` and `undefined`, without an
+ * error.
  *
  * @throws Error after the time limit, with the last error as its cause.
  */

@@ -1,6 +1,9 @@
 import { createServer } from "node:net";
 
-/** Below the ports of outgoing connections (Linux: from 32768), which could take a port before its node starts. */
+/**
+ * Below the ports of outgoing connections (Linux: from 32768), which could take a port before its
+ * node starts.
+ */
 const FIRST_PORT = 10_000;
 /** Each process has its own ports, so that concurrent tests do not choose the same ones. */
 const PORTS_OF_PROCESS = 100;

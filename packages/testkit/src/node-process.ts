@@ -172,15 +172,17 @@ export class NodeProcess {
   }
 
   /**
-   * The node's output since its first start. A node writes its log in the background, so the line about an event can appear
-   * after the event's effects. Use {@link untilLogged} to expect a line from a running node.
+   * The node's output since its first start. A node writes its log in the background, so the line
+   * about an event can appear after the event's effects. Use {@link untilLogged} to expect a line
+   * from a running node.
    */
   async logs(): Promise<string> {
     return readFile(this.#options.logPath, "utf8").catch(() => "");
   }
 
   /**
-   * Waits for a complete line of the log that contains the text or matches the pattern, and returns the first such line.
+   * Waits for a complete line of the log that contains the text or matches the pattern, and returns
+   * the first such line.
    *
    * @throws Error if the log has no such line after 15 seconds.
    */

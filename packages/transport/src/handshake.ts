@@ -15,9 +15,10 @@ export interface ExpectedPeer {
 /**
  * Why a node rejects messages from a caller; `undefined` if it accepts them.
  *
- * The caller need not be in this node's membership if this node is in the caller's. It may be a leader that was added
- * while this node was away, and only its messages contain the new membership (Raft, section 6). A removed member that
- * does not know of its removal is accepted too, but its vote requests are refused.
+ * The caller need not be in this node's membership if this node is in the caller's. It may be a
+ * leader that was added while this node was away, and only its messages contain the new membership
+ * (Raft, section 6). A removed member that does not know of its removal is accepted too, but its
+ * vote requests are refused.
  */
 export function refusalOfCaller(own: PeerIdentity, caller: PeerIdentity): string | undefined {
   if (caller.storeId === own.storeId) {
@@ -46,13 +47,19 @@ export function refusalOfCaller(own: PeerIdentity, caller: PeerIdentity): string
   return undefined;
 }
 
-/** Whether the caller's cluster has admitted this node's store, and this node has not learned of that yet. */
+/**
+ * Whether the caller's cluster has admitted this node's store, and this node has not learned of
+ * that yet.
+ */
 export function isAboutToJoin(own: PeerIdentity, { membership }: PeerIdentity): boolean {
   const isAdmitted = membership?.profiles.some(({ storeId }) => storeId === own.storeId) ?? false;
   return isAdmitted && own.clusterId === undefined;
 }
 
-/** A node that was removed and added again can reach itself: old memberships have its former self at its address. */
+/**
+ * A node that was removed and added again can reach itself: old memberships have its former self at
+ * its address.
+ */
 function ownStoreReason({ name, storeId, bootId }: PeerIdentity, caller: PeerIdentity): string {
   return caller.bootId === bootId
     ? `node ${name} has reached itself: another member has its address`
@@ -81,12 +88,15 @@ export function profileOfCaller(caller: PeerIdentity): MemberProfile | undefined
   return id === undefined ? undefined : { id, name, storeId, peerAddress, clientAddress };
 }
 
-/** Maximum number of callers outside its membership that a node connects to. Others get no responses. */
+/**
+ * Maximum number of callers outside its membership that a node connects to. Others get no
+ * responses.
+ */
 export const UNKNOWN_PEERS_MAX = 16;
 
 /**
- * Whether the sender expects a response. Then this node must connect to the sender, even if its membership is too old
- * to contain it.
+ * Whether the sender expects a response. Then this node must connect to the sender, even if its
+ * membership is too old to contain it.
  */
 export function wantsAnswer(peerMessage: PeerMessage): boolean {
   if (peerMessage.kind !== "raft") return false;
@@ -140,7 +150,9 @@ export function refusalOfAnswer(
   return versionProblem(own, answer) ?? versionProblem(answer, own);
 }
 
-/** Different timings are allowed. They only make some members start elections earlier than others. */
+/**
+ * Different timings are allowed. They only make some members start elections earlier than others.
+ */
 export function sameTimings(a: PeerIdentity, b: PeerIdentity): boolean {
   return a.heartbeatMs === b.heartbeatMs && a.electionTimeoutMs === b.electionTimeoutMs;
 }

@@ -2,7 +2,10 @@ import { type Endpoint, parseEndpoint } from "@holdfast/base";
 import type { PeerTarget } from "@holdfast/replica";
 import { PeerAddressError } from "./peer-errors.ts";
 
-/** Whether the text is a list of addresses that {@link parsePeerAddress} accepts, separated by commas. */
+/**
+ * Whether the text is a list of addresses that {@link parsePeerAddress} accepts, separated by
+ * commas.
+ */
 export function isPeerAddress(list: string): boolean {
   return list.split(",").every(peerEndpoint);
 }
@@ -24,8 +27,8 @@ function peerEndpoint(address: string): Endpoint | undefined {
 }
 
 /**
- * All known addresses of one member: the one in the membership, others from the replica, and the one that the member
- * announces when it connects to this node. One of them is current.
+ * All known addresses of one member: the one in the membership, others from the replica, and the
+ * one that the member announces when it connects to this node. One of them is current.
  */
 export class PeerAddresses {
   #known: readonly string[];

@@ -39,7 +39,10 @@ export interface PeerFrame {
   readonly messages: readonly PeerMessage[];
 }
 
-/** Encodes a frame: a version byte, then MessagePack of `[groupId, [message, …]]` (docs/reference/formats/peer-messages.md). */
+/**
+ * Encodes a frame: a version byte, then MessagePack of `[groupId, [message, …]]`
+ * (docs/reference/formats/peer-messages.md).
+ */
 export function encodePeerFrame(frame: PeerFrame): Uint8Array {
   const fields = [frame.groupId, frame.messages.map(fieldsOfMessage)];
   return packVersionedPeerData(PEER_FORMAT_VERSION, fields);
@@ -75,7 +78,8 @@ export function peerMessageBytes(peerMessage: PeerMessage): number {
     case "request":
     case "response":
     case "notification":
-      // A body may have any shape. These messages are rare, so the additional encoding costs little.
+      // A body may have any shape. These messages are rare, so the additional encoding costs
+      // little.
       return packPeerData(fieldsOfMessage(peerMessage)).length + SMALL_MESSAGE_BYTES;
     case "disk-space":
       return SMALL_MESSAGE_BYTES;

@@ -27,8 +27,8 @@ export interface PeerLimits {
    */
   readonly queueMessagesMax: number;
   /**
-   * How many bytes a node sends on one stream before the receiver has read them. A heartbeat waits for at most as many bytes of
-   * entries (decision 32).
+   * How many bytes a node sends on one stream before the receiver has read them. A heartbeat waits
+   * for at most as many bytes of entries (decision 32).
    *
    * @default 512 KiB
    */
@@ -64,35 +64,37 @@ export interface PeerLimits {
    */
   readonly redialMsMax: number;
   /**
-   * A connection that lasted at least this long is dialled again at once when it breaks; after a shorter one there is a
-   * pause, in ms.
+   * A connection that lasted at least this long is dialled again at once when it breaks; after a
+   * shorter one there is a pause, in ms.
    *
    * @default 1000
    */
   readonly steadyMs: number;
   /**
-   * A node warns of a peer that it has never reached only after this time, in ms, because the nodes of a cluster start
-   * and join one after the other.
+   * A node warns of a peer that it has never reached only after this time, in ms, because the nodes
+   * of a cluster start and join one after the other.
    *
    * @default 10000
    */
   readonly firstContactMs: number;
   /**
-   * Time between two pings of an idle connection, in ms. Pings detect a broken link, so that the peer is dialled again
-   * soon after the link recovers.
+   * Time between two pings of an idle connection, in ms. Pings detect a broken link, so that the
+   * peer is dialled again soon after the link recovers.
    *
    * @default 500
    */
   readonly pingMs: number;
   /**
-   * A connection is closed if a ping is not answered for this long, in ms. The peer's process does not count as ended.
+   * A connection is closed if a ping is not answered for this long, in ms. The peer's process does
+   * not count as ended.
    *
    * @default 1500
    */
   readonly pingTimeoutMs: number;
   /**
-   * An incoming connection is closed after this time if no peer has identified itself on it and no complete request
-   * arrives, in ms. A connection with an identified peer receives pings at this interval.
+   * An incoming connection is closed after this time if no peer has identified itself on it and no
+   * complete request arrives, in ms. A connection with an identified peer receives pings at this
+   * interval.
    *
    * @default 30000
    */

@@ -299,7 +299,9 @@ test("stop can be called twice and releases the port", async () => {
   await next.listen(a.address);
 });
 
-/** HTTP/2 frames that begin a call of the Peer service without ending the request, in hexadecimal. */
+/**
+ * HTTP/2 frames that begin a call of the Peer service without ending the request, in hexadecimal.
+ */
 function beginningOf(method: string): string {
   const headers = [
     [":method", "POST"],

@@ -17,7 +17,10 @@ export const ETCD_COMMAND_PATH: string = COMMAND_PATH.replace(/\.mjs$/, "-etcd.m
 const WITHIN_MS = 60_000;
 const notAfter = new Date(Date.now() + 365 * 24 * 3_600_000);
 
-/** Runs `holdfast-etcd` and etcdctl in a temporary directory, until the test ends. White space separates arguments. */
+/**
+ * Runs `holdfast-etcd` and etcdctl in a temporary directory, until the test ends. White space
+ * separates arguments.
+ */
 export class EtcdMembers {
   readonly path: string;
   #authority: IssuedCertificate | undefined;

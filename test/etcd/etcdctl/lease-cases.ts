@@ -36,7 +36,8 @@ export const LEASE_CASES: readonly EtcdctlCase[] = [
   ...inAllFormats("lease revoke {lease}", "Lease.LeaseRevoke"),
   line("get leased/ --prefix -w json"),
   line("lease list"),
-  // These leases expire after 2 s, at different times in the two stores. So no later case lists leases.
+  // These leases expire after 2 s, at different times in the two stores. So no later case lists
+  // leases.
   line("lease grant 0"),
   line("lease grant -- -5"),
   line("lock held -- echo inside"),

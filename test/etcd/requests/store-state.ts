@@ -24,7 +24,9 @@ export class StoreState {
     this.revision = Math.max(this.revision, revision);
   }
 
-  /** Whether the comparison may compact at `revision`. etcd 3.7.4 can crash after some compactions. */
+  /**
+   * Whether the comparison may compact at `revision`. etcd 3.7.4 can crash after some compactions.
+   */
   mayCompact(revision: number): boolean {
     return !this.#transactions.has(revision);
   }

@@ -15,7 +15,10 @@ export class StorePair implements AsyncDisposable {
   readonly clusters: { readonly etcd: EtcdCluster; readonly holdfast: Cluster };
   /** Where clients reach Holdfast. */
   readonly endpoints: readonly string[];
-  /** Whether Holdfast's store is a named keyspace. It has three members, and only the controller changes them. */
+  /**
+   * Whether Holdfast's store is a named keyspace. It has three members, and only the controller
+   * changes them.
+   */
   readonly isKeyspace: boolean;
 
   constructor(clusters: StorePair["clusters"]) {

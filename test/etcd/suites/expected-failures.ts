@@ -1,6 +1,8 @@
 import type { Exception } from "./outcomes.ts";
 
-/** Tests in which Holdfast behaves differently from etcd. They run, count as failed, and must fail. */
+/**
+ * Tests in which Holdfast behaves differently from etcd. They run, count as failed, and must fail.
+ */
 export const EXPECTED_FAILURES: readonly Exception[] = [
   {
     why: "etcd refuses changes of members for 5 s after they have connected. Holdfast accepts them as soon as they are safe.",

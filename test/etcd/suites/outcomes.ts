@@ -1,7 +1,9 @@
 /** Tests of etcd with a common reason. */
 export interface Exception {
   readonly why: string;
-  /** Names such as `e2e/TestName/subtest`. A name includes its subtests, and `*` matches any text. */
+  /**
+   * Names such as `e2e/TestName/subtest`. A name includes its subtests, and `*` matches any text.
+   */
   readonly tests: readonly string[];
 }
 
@@ -14,8 +16,9 @@ export function includes(pattern: string, test: string): boolean {
 }
 
 /**
- * Returns the cases in the output of `go test -v`: tests and subtests that have no subtests, or that failed although none of
- * their subtests did. A case that did not end has failed. Of several runs of a case, the last one counts.
+ * Returns the cases in the output of `go test -v`: tests and subtests that have no subtests, or
+ * that failed although none of their subtests did. A case that did not end has failed. Of several
+ * runs of a case, the last one counts.
  */
 export function outcomesIn(log: string, test: string): ReadonlyMap<string, Outcome> {
   const all = new Map<string, Outcome>([[test, "FAIL"]]);

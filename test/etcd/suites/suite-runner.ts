@@ -24,12 +24,18 @@ const IN_NAMESPACE = [
   "sh",
 ];
 
-/** The tests use fixed ports. Only with a network namespace for each can they run beside anything else. */
+/**
+ * The tests use fixed ports. Only with a network namespace for each can they run beside anything
+ * else.
+ */
 export function hasNamespaces(): boolean {
   return spawnSync("unshare", [...IN_NAMESPACE, "true"]).status === 0;
 }
 
-/** Runs the tests of one suite of etcd, each in a process of its own, so that a test that hangs ends no other. */
+/**
+ * Runs the tests of one suite of etcd, each in a process of its own, so that a test that hangs ends
+ * no other.
+ */
 export class SuiteRunner {
   readonly #program: string;
   readonly #sources: string;
@@ -50,7 +56,10 @@ export class SuiteRunner {
     return stdout.match(/^Test\w+$/gm) ?? [];
   }
 
-  /** Runs a test against the program `server`. Resolves with its output. `done` names subtests to leave out. */
+  /**
+   * Runs a test against the program `server`. Resolves with its output. `done` names subtests to
+   * leave out.
+   */
   async run(test: string, server: string, done: readonly string[]): Promise<string> {
     await using directory = await temporaryDirectory();
     // The tests expect the layout of etcd's repository, and some write to their working directory.

@@ -26,7 +26,10 @@ others.
   --quiet N     the share of answers for a client that sends half of its fair share (default 0.99)`;
 
 const USAGE_ERROR = 64;
-/** If the clients use more of their processor time, they delay the answers, and the result is too low. */
+/**
+ * If the clients use more of their processor time, they delay the answers, and the result is too
+ * low.
+ */
 const CPU_SHARE_MAX = 0.95;
 const TOOL = fileURLToPath(new URL("./clients/", import.meta.url));
 /** Long enough for busy machines. */
@@ -37,11 +40,19 @@ const START_WITHIN_MS = 60_000;
  */
 const CONNECT_MS_MAX = 60_000;
 const WARM_UP_RUNS_MAX = 8;
-/** The cluster still warms up if a run answers this many times as many requests as the best one before. */
+/**
+ * The cluster still warms up if a run answers this many times as many requests as the best one
+ * before.
+ */
 const WARMER = 1.05;
-/** Runs with overload are this many times as long as the others, because nodes need some time to measure the shares of clients. */
+/**
+ * Runs with overload are this many times as long as the others, because nodes need some time to
+ * measure the shares of clients.
+ */
 const LONGER = 3;
-/** The peak and the overload are measured in turn, because the speed of a shared machine changes. */
+/**
+ * The peak and the overload are measured in turn, because the speed of a shared machine changes.
+ */
 const ROUNDS = 3;
 
 const ON_THE_FIRST_CORE = `#!/bin/sh
@@ -101,7 +112,8 @@ export async function main(args: readonly string[]): Promise<number> {
     return report;
   };
   const overload = async (peak: number): Promise<Round> => {
-    // The client that sends less is a process of its own, so it does not wait for the work of the others.
+    // The client that sends less is a process of its own, so it does not wait for the work of the
+    // others.
     const lasts = LONGER * +seconds;
     const [{ answered, cpuShare }, quietClient] = await Promise.all([
       offer(Math.round(+times * peak), { lasts }),
@@ -126,7 +138,10 @@ export async function main(args: readonly string[]): Promise<number> {
   return kept >= +keep && quietShare >= +quiet ? 0 : 1;
 }
 
-/** What the cluster answered per second when clients sent as much as it can answer, and when they sent too much. */
+/**
+ * What the cluster answered per second when clients sent as much as it can answer, and when they
+ * sent too much.
+ */
 interface Round {
   readonly peak: number;
   readonly answered: number;
@@ -135,8 +150,8 @@ interface Round {
 }
 
 /**
- * Repeats a run until the cluster no longer answers more than before. V8 compiles functions only after many calls, and all
- * nodes share one core, so this takes minutes.
+ * Repeats a run until the cluster no longer answers more than before. V8 compiles functions only
+ * after many calls, and all nodes share one core, so this takes minutes.
  */
 async function warmUp(run: () => Promise<LoadReport>): Promise<void> {
   let best = 0;

@@ -1,5 +1,6 @@
-// Preloaded into a node. Measures the CPU time of the main thread between two runs of a timer, which is at least that of the
-// longest event-loop iteration. SIGUSR2 logs the maximum and begins a new measurement.
+// Preloaded into a node. Measures the CPU time of the main thread between two runs of a timer,
+// which is at least that of the longest event-loop iteration. SIGUSR2 logs the maximum and begins a
+// new measurement.
 import { readFileSync } from "node:fs";
 import { isMainThread } from "node:worker_threads";
 

@@ -4,9 +4,15 @@ import { eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { requestOf } from "../../security/hostile/wire.ts";
 import { grpcCall } from "../../support/grpc-call.ts";
 
-/** No single request within the limits may hold the event loop longer, in ms of CPU time (docs/reference/limits.md). */
+/**
+ * No single request within the limits may hold the event loop longer, in ms of CPU time
+ * (docs/reference/limits.md).
+ */
 export const PAUSE_MS_MAX = 50;
-/** The bound applies to the median, because a garbage collection or cold code may lengthen any one run. */
+/**
+ * The bound applies to the median, because a garbage collection or cold code may lengthen any one
+ * run.
+ */
 const RUNS = 5;
 const PROBE = fileURLToPath(new URL("cpu-probe.mjs", import.meta.url));
 
@@ -47,7 +53,9 @@ function largeTxn(prefix: string, width = 60): object {
   return { success: numbers.map(nested) };
 }
 
-/** Nearly as many values as the gateway allows. Names that V8 has not seen take longest to parse. */
+/**
+ * Nearly as many values as the gateway allows. Names that V8 has not seen take longest to parse.
+ */
 function withUnknownFields(): string {
   const fields = () => Array.from({ length: 100 }, () => [randomUUID(), 1]);
   const unknown = Array.from({ length: 160 }, () => Object.fromEntries(fields()));
@@ -106,7 +114,10 @@ function cases(): readonly Case[] {
   ];
 }
 
-/** Sends large requests to a new node, one at a time, and prints their pauses. Returns whether all are within the bound. */
+/**
+ * Sends large requests to a new node, one at a time, and prints their pauses. Returns whether all
+ * are within the bound.
+ */
 export async function measureRequests(
   program: string,
   print: (line: string) => void,

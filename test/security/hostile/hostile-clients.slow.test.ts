@@ -11,7 +11,8 @@ onLinux("connections without a log-in neither exhaust a node nor delay a bystand
 
   const harm = await node.endure(Object.values(MAIN_KINDS), 20_000);
 
-  // A busy machine may exceed the latency that `npm run hostile` allows. Without budgets, requests time out.
+  // A busy machine may exceed the latency that `npm run hostile` allows. Without budgets, requests
+  // time out.
   expect(problemsOf(harm, GROWTH_MIB_MAX, 2_000)).toEqual([]);
 });
 

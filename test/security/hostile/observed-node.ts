@@ -22,9 +22,13 @@ import { httpPost } from "./wire.ts";
 
 export const GROWTH_MIB_MAX = 64;
 export const P99_MS_MAX = 250;
-/** The bystander starts a request at this interval, whether or not the last one has ended, in ms. */
+/**
+ * The bystander starts a request at this interval, whether or not the last one has ended, in ms.
+ */
 const REQUEST_EVERY_MS = 20;
-/** A misbehaving client connects again this long after the node has closed its connection, in ms. */
+/**
+ * A misbehaving client connects again this long after the node has closed its connection, in ms.
+ */
 const RECONNECT_MS = 250;
 const ROOT = { user: "root", password: "the password of root" };
 
@@ -41,7 +45,10 @@ export interface Harm {
   /** Of the bystander's puts and gets. A failed request counts as infinitely slow. */
   readonly p99Ms: number;
   readonly requests: number;
-  /** The first line of the log that is not JSON, is long, has the level `error`, or contains a credential. */
+  /**
+   * The first line of the log that is not JSON, is long, has the level `error`, or contains a
+   * credential.
+   */
   readonly badLine: string | undefined;
 }
 

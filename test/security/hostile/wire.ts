@@ -27,7 +27,9 @@ export interface RawCall {
   readonly ends?: boolean;
 }
 
-/** Encodes the frames of a connection's call with a number from 0. They ignore the server's windows. */
+/**
+ * Encodes the frames of a connection's call with a number from 0. They ignore the server's windows.
+ */
 export function callFrames(number: number, { path, headers, data, ends }: RawCall): Buffer {
   const stream = 2 * number + 1;
   const all = {

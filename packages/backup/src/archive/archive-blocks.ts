@@ -6,7 +6,10 @@ import { BackupDamagedError } from "../snapshot-file/backup-format.ts";
 
 /** Entries that were archived together. An object of the log is a sequence of blocks. */
 export interface ArchiveBlock {
-  /** The leader had applied none of the entries at this time, in ms since 1970; 0 if it did not know. */
+  /**
+   * The leader had applied none of the entries at this time, in ms since 1970; 0 if it did not
+   * know.
+   */
   readonly since: number;
   /** All entries were committed before this time, in ms since 1970. */
   readonly time: number;
@@ -26,7 +29,10 @@ const REVISION_AT: number = SINCE_AT + 8;
 const HEAD_BYTES: number = REVISION_AT + 8;
 /** Term, kind and length. */
 const ENTRY_HEAD_BYTES = 13;
-/** The maximum size of a block, in bytes. A node reads 1 MiB of its log at a time, and at least one entry. */
+/**
+ * The maximum size of a block, in bytes. A node reads 1 MiB of its log at a time, and at least one
+ * entry.
+ */
 export const ARCHIVE_BLOCK_BYTES_MAX: number = 16 * 1024 * 1024;
 /** The positions are the numbers in the format. */
 const KINDS: readonly EntryKind[] = ["noop", "commands", "membership"];

@@ -9,7 +9,10 @@ import type { LogIndex, Revision } from "@holdfast/base";
  */
 export type ArchiveKind = "snapshots" | "log" | "recent" | "hashes" | "drills";
 
-/** An object of a backup. Its name has all these fields, so a list of names shows what can be restored (docs/reference/formats/backup.md). */
+/**
+ * An object of a backup. Its name has all these fields, so a list of names shows what can be
+ * restored (docs/reference/formats/backup.md).
+ */
 export interface ArchiveObject {
   /** The id of its history. */
   readonly history: string;
@@ -41,7 +44,10 @@ const NAME =
 /** Earlier builds ended a name with the time. */
 const EARLIER_NAME = /^[^/]+\/[a-z]+\/\d{16}-[^/]+Z$/;
 
-/** Returns the prefix of all names of a history. Most clusters have only one, whose directory is the cluster's id. */
+/**
+ * Returns the prefix of all names of a history. Most clusters have only one, whose directory is the
+ * cluster's id.
+ */
 export function directoryOf(history: string): string {
   return `${history.endsWith(FIRST_HISTORY) ? history.slice(0, -FIRST_HISTORY.length) : history}/`;
 }
@@ -52,7 +58,10 @@ export function historyOf(name: string): string | undefined {
   return cluster && `${cluster}${suffix}`;
 }
 
-/** Returns the ids of the histories that earlier builds wrote. This build neither reads nor changes them. */
+/**
+ * Returns the ids of the histories that earlier builds wrote. This build neither reads nor changes
+ * them.
+ */
 export function earlierHistoriesOf(names: readonly string[]): readonly string[] {
   const earlier = names.filter((name) => EARLIER_NAME.test(name));
   return [...new Set(earlier.flatMap((name) => historyOf(name) ?? []))];

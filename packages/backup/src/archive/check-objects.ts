@@ -7,7 +7,8 @@ import { decodeRecord, writeRecord } from "./archive-records.ts";
 import type { History } from "./history.ts";
 
 /**
- * Checks every byte of a history, and returns its size. Marks the damaged objects, and removes the marks of repaired ones.
+ * Checks every byte of a history, and returns its size. Marks the damaged objects, and removes the
+ * marks of repaired ones.
  *
  * @throws BackupDamagedError with the name of the first damaged object
  */
@@ -39,7 +40,10 @@ export async function checkObjects(
   return bytes;
 }
 
-/** Tells the leader that it cannot count on an object. The caller reports the damage, also if the store refuses the mark. */
+/**
+ * Tells the leader that it cannot count on an object. The caller reports the damage, also if the
+ * store refuses the mark.
+ */
 export function markDamaged(
   store: BackupStore,
   object: ArchiveObject,

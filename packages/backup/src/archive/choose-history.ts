@@ -8,7 +8,8 @@ export class ClusterNotChosenError extends HoldfastError {
 }
 
 /**
- * Returns the history that a restore means. If it could mean several, one of them must have replaced all others, such as by a restore.
+ * Returns the history that a restore means. If it could mean several, one of them must have
+ * replaced all others, such as by a restore.
  *
  * @param wanted the id of a history, or the id or name of a cluster. Default: any.
  * @throws ClusterNotChosenError, NotRestorableError if there are no histories
@@ -50,7 +51,10 @@ export function listHistories(histories: readonly History[]): string {
     .join("\n");
 }
 
-/** A cluster that was restored beside its running parent or under another name, such as for a test, has not replaced the parent. */
+/**
+ * A cluster that was restored beside its running parent or under another name, such as for a test,
+ * has not replaced the parent.
+ */
 function descends(history: History, ancestor: History, histories: readonly History[]): boolean {
   if (history === ancestor) return true;
   const from = history.origin?.follows ?? history.origin?.restoredFrom;

@@ -8,7 +8,10 @@ export interface Origin {
   readonly time: number;
   /** The id of the history or cluster from which the cluster was restored. */
   readonly restoredFrom?: string | undefined;
-  /** The id of the cluster's history before an outage, if that was so long that the leader could not compare the two. */
+  /**
+   * The id of the cluster's history before an outage, if that was so long that the leader could not
+   * compare the two.
+   */
   readonly follows?: string | undefined;
 }
 
@@ -32,8 +35,9 @@ export class NotRestorableError extends HoldfastError {
 }
 
 /**
- * The backup of one log of one cluster, as it was listed at some moment. A cluster begins another history when its data went back in
- * time, because its entries then differ from the archived ones (decision 43).
+ * The backup of one log of one cluster, as it was listed at some moment. A cluster begins another
+ * history when its data went back in time, because its entries then differ from the archived ones
+ * (decision 43).
  */
 export class History {
   /** The id of the cluster, a dot, and hexadecimal digits. */
@@ -93,12 +97,18 @@ export class History {
     return this.objects.filter(({ kind }) => kinds.includes(kind));
   }
 
-  /** Returns the objects that have the entries after `index`, up to the first missing one. They may overlap. */
+  /**
+   * Returns the objects that have the entries after `index`, up to the first missing one. They may
+   * overlap.
+   */
   after(index: LogIndex): readonly ArchiveObject[] {
     return this.#chainAfter(index).filter(({ last }) => last > index);
   }
 
-  /** Returns the object with the last entry that follows `snapshot` without a gap, or `snapshot` itself. */
+  /**
+   * Returns the object with the last entry that follows `snapshot` without a gap, or `snapshot`
+   * itself.
+   */
   endOf(snapshot: ArchiveObject): ArchiveObject {
     return this.#chainAfter(snapshot.last).at(-1) ?? snapshot;
   }
@@ -133,7 +143,8 @@ export class History {
   snapshotsFor(point: RestorePoint): readonly ArchiveObject[] {
     const { newest } = this;
     const usable = this.all("snapshots").filter((each) => this.#reaches(each, point, newest));
-    // A snapshot of the wanted revision may have later changes of leases and users, which create no revision.
+    // A snapshot of the wanted revision may have later changes of leases and users, which create no
+    // revision.
     const isLate = ({ revision }: ArchiveObject): boolean => revision === point.revision;
     if (usable.length > 0)
       return [...usable.filter((each) => !isLate(each)).reverse(), ...usable.filter(isLate)];
@@ -151,7 +162,10 @@ export class History {
     return runs.filter(({ length }) => length > 1);
   }
 
-  /** Returns the objects that no state since `time` needs. Snapshots come first, so that their removal leaves no gap. */
+  /**
+   * Returns the objects that no state since `time` needs. Snapshots come first, so that their
+   * removal leaves no gap.
+   */
   expired(time: number): readonly ArchiveObject[] {
     const snapshots = this.all("snapshots");
     const oldest = snapshots.findLast((snapshot) => snapshot.time <= time && !snapshot.isDamaged);
@@ -188,11 +202,13 @@ export class History {
 }
 
 /**
- * Links objects of the log, which are sorted by their last entry, from the newest one backwards. Objects of two leaders may
- * overlap. The names cannot show that such objects agree, so a restore checks that.
+ * Links objects of the log, which are sorted by their last entry, from the newest one backwards.
+ * Objects of two leaders may overlap. The names cannot show that such objects agree, so a restore
+ * checks that.
  */
 function chainsOf(log: readonly ArchiveObject[]): readonly (readonly ArchiveObject[])[] {
-  // Of the objects with the same end, the map keeps the longest one: a merged object, not its last part.
+  // Of the objects with the same end, the map keeps the longest one: a merged object, not its last
+  // part.
   const byEnd = new Map(
     log.toSorted((a, b) => b.first - a.first).map((each) => [endKey(each), each]),
   );

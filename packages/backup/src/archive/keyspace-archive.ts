@@ -5,7 +5,9 @@ import { decodeRecord, writeRecord } from "./archive-records.ts";
 
 const ROOT = "keyspaces/";
 const OBJECT_NAME = /^keyspaces\/(?!default\/)([a-z\d][a-z\d_-]{0,62})\/[\da-f.]+\//;
-/** The maximum size of the record with the settings, in bytes. It has the names of the bound users. */
+/**
+ * The maximum size of the record with the settings, in bytes. It has the names of the bound users.
+ */
 const SETTINGS_BYTES_MAX = 512 * 1024;
 
 /** What a backup knows about a keyspace besides its data. */
@@ -13,7 +15,10 @@ export interface ArchivedSettings extends KeyspaceSettings {
   readonly isDropped: boolean;
 }
 
-/** Returns the part of a target for the keyspaces that had this name. Each of them has its own id, and so its own histories. */
+/**
+ * Returns the part of a target for the keyspaces that had this name. Each of them has its own id,
+ * and so its own histories.
+ */
 export function keyspaceStore(target: BackupStore, keyspace: string): BackupStore {
   checkName(keyspace);
   const root = `${ROOT}${keyspace}/`;

@@ -9,7 +9,8 @@ export function originName(history: string): string {
 }
 
 /**
- * Lists the histories in a store whose directories begin with `prefix`, the oldest first. Leaves out those of earlier builds.
+ * Lists the histories in a store whose directories begin with `prefix`, the oldest first. Leaves
+ * out those of earlier builds.
  *
  * @throws BackupTargetError
  */
@@ -42,8 +43,9 @@ export async function readHistory(store: BackupStore, id: string): Promise<Histo
 }
 
 /**
- * A list takes time. If a leader merges objects meanwhile, the list may have neither the merged object nor its parts. It may also have
- * a new object without the one before. A second list has what the first one missed.
+ * A list takes time. If a leader merges objects meanwhile, the list may have neither the merged
+ * object nor its parts. It may also have a new object without the one before. A second list has
+ * what the first one missed.
  */
 async function listWhole(store: BackupStore, prefix: string): Promise<readonly string[]> {
   const first = await store.list(prefix);

@@ -31,8 +31,8 @@ interface Element {
 }
 
 /**
- * Writes a new database file of bbolt, the storage library of etcd (go.etcd.io/bbolt, format version 2), from sorted entries.
- * Write the buckets one after the other, in any order.
+ * Writes a new database file of bbolt, the storage library of etcd (go.etcd.io/bbolt, format
+ * version 2), from sorted entries. Write the buckets one after the other, in any order.
  */
 export class BoltFile {
   readonly #file: FileHandle;
@@ -139,7 +139,10 @@ class PageFiller {
   readonly #type: number;
   /** The pages that were written, as elements of the level above. */
   readonly #written: Element[] = [];
-  /** The last full page. It also takes the last element if that would be alone: bbolt wants at least two in a page. */
+  /**
+   * The last full page. It also takes the last element if that would be alone: bbolt wants at least
+   * two in a page.
+   */
   #full: Element[] = [];
   #current: Element[] = [];
   #bytes = HEADER_BYTES;

@@ -31,7 +31,10 @@ export function looksLikeBolt(source: BoltSource): boolean {
   return source.size >= HEADER_BYTES + 4 && source.read(HEADER_BYTES, 4).readUInt32LE() === MAGIC;
 }
 
-/** Reads the buckets of a database of bbolt. All methods throw {@link BackupDamagedError} for a malformed file. */
+/**
+ * Reads the buckets of a database of bbolt. All methods throw {@link BackupDamagedError} for a
+ * malformed file.
+ */
 export class BoltReader {
   readonly #source: BoltSource;
   readonly #pageBytes: number;
@@ -54,7 +57,10 @@ export class BoltReader {
     return this.#buckets.has(bucket);
   }
 
-  /** Yields the entries of a bucket, ordered by key; none if it does not exist. Read each bucket only once. */
+  /**
+   * Yields the entries of a bucket, ordered by key; none if it does not exist. Read each bucket
+   * only once.
+   */
   *entries(bucket: string): Generator<BoltEntry> {
     const value = this.#buckets.get(bucket);
     if (value === undefined) return;

@@ -42,7 +42,8 @@ export class SnapshotUnsupportedError extends HoldfastError {
 }
 
 /**
- * Yields the users, roles, leases and history in etcd's database. Members and alarms end with the old cluster.
+ * Yields the users, roles, leases and history in etcd's database. Members and alarms end with the
+ * old cluster.
  *
  * @throws BackupDamagedError, SnapshotUnsupportedError
  */
@@ -68,8 +69,9 @@ export function* importedParts(database: BoltReader): Generator<ImportedPart> {
 }
 
 /**
- * A watch from the compact revision receives its deletions, but etcd has removed the deleted versions. The state machine deletes
- * only keys that exist, so these puts create them one revision earlier, which no client can read.
+ * A watch from the compact revision receives its deletions, but etcd has removed the deleted
+ * versions. The state machine deletes only keys that exist, so these puts create them one revision
+ * earlier, which no client can read.
  */
 function compactedPuts(changes: readonly KeyEvent[]): readonly KeyEvent[] {
   return changes
@@ -117,7 +119,8 @@ function* revisionsOf(
   const withEndedLease = new Set<ByteString>();
   let changes: KeyEvent[] = [];
   for (const [place, value] of database.entries("key")) {
-    // `etcdutl snapshot restore --bump-revision` leaves an empty record, whose revision it marks as compacted.
+    // `etcdutl snapshot restore --bump-revision` leaves an empty record, whose revision it marks as
+    // compacted.
     if (value.length === 0) continue;
     const event = eventOf(place, value);
     if (changes.length > 0 && changes[0]?.modRevision !== event.modRevision) {
@@ -191,7 +194,10 @@ function* authChanges(database: BoltReader): Generator<AuthChange> {
   yield { action: "enable", secret: randomBytes(SECRET_BYTES) };
 }
 
-/** A role of etcd may have several permissions for one range. It then permits what any of them permits. */
+/**
+ * A role of etcd may have several permissions for one range. It then permits what any of them
+ * permits.
+ */
 function oneForEachRange(permissions: readonly Permission[]): Iterable<Permission> {
   const byRange = new Map<string, Permission>();
   for (const permission of permissions) {

@@ -15,8 +15,9 @@ const UNFINISHED = ".part";
 const TOMBSTONE = "t";
 
 /**
- * Converts a snapshot file into a snapshot of etcd, with all keys, leases and revisions that are not compacted. Users and roles are
- * left out, because etcd cannot check the hashes of their passwords. Returns a summary with the size of the new file.
+ * Converts a snapshot file into a snapshot of etcd, with all keys, leases and revisions that are
+ * not compacted. Users and roles are left out, because etcd cannot check the hashes of their
+ * passwords. Returns a summary with the size of the new file.
  *
  * @throws BackupDamagedError
  */
@@ -72,8 +73,8 @@ async function writeDatabase(
   const meta = database.bucket("meta");
   const { compactRevision } = summary;
   if (compactRevision > 0) {
-    // With a finished compaction, etcd continues at least at this revision, also if there is no later change. Its next compaction
-    // removes the versions that the snapshot still has.
+    // With a finished compaction, etcd continues at least at this revision, also if there is no
+    // later change. Its next compaction removes the versions that the snapshot still has.
     const at = revisionKey(compactRevision, 0);
     await meta.add(Buffer.from("finishedCompactRev"), at);
     await meta.add(Buffer.from("scheduledCompactRev"), at);

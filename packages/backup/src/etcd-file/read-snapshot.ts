@@ -28,7 +28,8 @@ export function isEtcdSnapshot(path: string): Promise<boolean> {
 }
 
 /**
- * Like {@link readBackup}, but also converts a snapshot of etcd. Its summary has no ids, and the start of the file's hash as `crc`.
+ * Like {@link readBackup}, but also converts a snapshot of etcd. Its summary has no ids, and the
+ * start of the file's hash as `crc`.
  *
  * @param parent where a temporary directory holds the converted state
  * @throws SnapshotUnsupportedError, and the errors of {@link readBackup}
@@ -52,7 +53,8 @@ export async function readSnapshot(
 }
 
 /**
- * Calls `use` with the bytes of a snapshot file. Converts a snapshot of etcd first, in a temporary directory.
+ * Calls `use` with the bytes of a snapshot file. Converts a snapshot of etcd first, in a temporary
+ * directory.
  *
  * @throws like {@link readSnapshot}, but `use` must check the bytes
  */
@@ -70,7 +72,10 @@ export async function withSnapshotContent<Result>(
   });
 }
 
-/** Writes etcd's database to an empty engine, passes the resulting rows to `listener`, and closes the engine. */
+/**
+ * Writes etcd's database to an empty engine, passes the resulting rows to `listener`, and closes
+ * the engine.
+ */
 export function convertDatabase(
   database: BoltSource,
   engine: Engine,
@@ -100,7 +105,9 @@ async function withConverted<Result>(
   }
 }
 
-/** The pages of bbolt have no checksums. Only the hash that etcd appends to a snapshot shows damage. */
+/**
+ * The pages of bbolt have no checksums. Only the hash that etcd appends to a snapshot shows damage.
+ */
 function checkedHash(file: BoltSource): Buffer {
   checkIntact(
     file.size % BLOCK_BYTES === HASH_BYTES,
@@ -115,7 +122,10 @@ function checkedHash(file: BoltSource): Buffer {
   return digest;
 }
 
-/** Reads synchronously: only commands read such files, and a round trip to a thread for each page would be slower. */
+/**
+ * Reads synchronously: only commands read such files, and a round trip to a thread for each page
+ * would be slower.
+ */
 async function withFile<Result>(
   path: string,
   progress: BackupListener["progress"],

@@ -15,7 +15,10 @@ import {
 
 /** The maximum number of snapshots that a node receives at the same time. */
 const RESTORES_MAX = 2;
-/** How long a restore waits until all replicas have the data, in ms. The cluster continues after that. */
+/**
+ * How long a restore waits until all replicas have the data, in ms. The cluster continues after
+ * that.
+ */
 const REPLICATION_MS_MAX = 3_600_000;
 const SECRET_BYTES = 32;
 
@@ -53,7 +56,8 @@ export class KeyspaceRestorer {
   }
 
   /**
-   * Resolves when all replicas have the data. The keyspace enters the catalogue only after the last byte was checked.
+   * Resolves when all replicas have the data. The keyspace enters the catalogue only after the last
+   * byte was checked.
    *
    * @throws BackupDamagedError, KeyspaceError, OverloadedError, and the errors of `content`
    */

@@ -52,7 +52,10 @@ export class ReplicaRestorer {
     return this.#batches.write(rows);
   }
 
-  /** Makes the replica a member of the new group after all rows are written. Its log starts after the snapshot. */
+  /**
+   * Makes the replica a member of the new group after all rows are written. Its log starts after
+   * the snapshot.
+   */
   async initialize({ clusterId, membership }: RestoredGroup, snapshot: BackupHead): Promise<void> {
     await this.#batches.flush();
     const { appliedIndex: index, appliedTerm: term } = snapshot;

@@ -18,11 +18,14 @@ import { StagedDirectory } from "./staged-directory.ts";
 export interface RestoreRequest {
   /** The new cluster. Each of its nodes gets a directory. */
   readonly config: ClusterConfig;
-  /** Passes the rows of the snapshot to `listener`. May keep temporary files in `directory` meanwhile. */
+  /**
+   * Passes the rows of the snapshot to `listener`. May keep temporary files in `directory`
+   * meanwhile.
+   */
   read(listener: RowListener, directory: string): Promise<BackupSummary>;
   /**
-   * Returns the first revision of the new cluster. If it is above the restored one, the history is compacted up to there. Otherwise
-   * clients may see a revision again with different changes.
+   * Returns the first revision of the new cluster. If it is above the restored one, the history is
+   * compacted up to there. Otherwise clients may see a revision again with different changes.
    */
   startAfter(restored: Revision): Revision;
   /** The id of the backup's history; `undefined` for a snapshot file. */
@@ -36,8 +39,9 @@ export interface RestoredCluster extends RestoredRows {
 }
 
 /**
- * Creates the directories of a new cluster whose nodes all start with the state of a snapshot. A failure leaves no directory
- * from which a node could start, and does not touch files that somebody else has created in the meantime.
+ * Creates the directories of a new cluster whose nodes all start with the state of a snapshot. A
+ * failure leaves no directory from which a node could start, and does not touch files that somebody
+ * else has created in the meantime.
  *
  * @throws DirectoryNotEmptyError, FilesUnusableError, and the errors of `read`
  */

@@ -15,12 +15,15 @@ export class DirectoryNotEmptyError extends HoldfastError {
   readonly outcome = "not-applied";
 }
 
-/** What a directory may have before a restore: the directory of a new file system, and the files of an interrupted restore. */
+/**
+ * What a directory may have before a restore: the directory of a new file system, and the files of
+ * an interrupted restore.
+ */
 const NO_DATA: readonly string[] = ["lost+found", RESTORING];
 
 /**
- * A node's directory during a restore. The new files are prepared inside it, because it may be a mount point, which cannot be
- * replaced. No node starts from the directory until {@link finish}.
+ * A node's directory during a restore. The new files are prepared inside it, because it may be a
+ * mount point, which cannot be replaced. No node starts from the directory until {@link finish}.
  */
 export class StagedDirectory {
   /** Where the new files are prepared. */

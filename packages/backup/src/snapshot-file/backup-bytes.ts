@@ -5,7 +5,10 @@ import { encodeEnd, encodeHead, paddingBytes } from "./backup-format.ts";
 /** A part of a snapshot file, with the fields of etcd's `SnapshotResponse`. */
 export interface BackupPart {
   readonly blob: Uint8Array;
-  /** Estimated size of the following parts, without the hash. It never grows, and is 0 only for the last block and the hash. */
+  /**
+   * Estimated size of the following parts, without the hash. It never grows, and is 0 only for the
+   * last block and the hash.
+   */
   readonly remainingBytes: number;
 }
 
@@ -13,8 +16,8 @@ export interface BackupPart {
 const PART_BYTES_MAX = 32 * 1024;
 
 /**
- * Yields the snapshot file of a frozen state (docs/reference/formats/snapshot-files.md). The hash is a separate part, because etcd's clients
- * expect it after `remainingBytes` is 0.
+ * Yields the snapshot file of a frozen state (docs/reference/formats/snapshot-files.md). The hash
+ * is a separate part, because etcd's clients expect it after `remainingBytes` is 0.
  */
 export async function* backupParts(
   snapshot: BackupSnapshot,

@@ -1,8 +1,8 @@
 import { crc32c, HoldfastError, type LogIndex, type Revision } from "@holdfast/base";
 
 /**
- * All sections of a snapshot file begin at a multiple of this size. etcd's clients check that the file size without the
- * hash is a multiple too.
+ * All sections of a snapshot file begin at a multiple of this size. etcd's clients check that the
+ * file size without the hash is a multiple too.
  */
 export const BLOCK_BYTES = 512;
 /** The size of the SHA-256 hash at the end of the file. */
@@ -21,7 +21,9 @@ export class NotASnapshotError extends HoldfastError {
   readonly outcome = "not-applied";
 }
 
-/** The first block: which member sent the state, and up to which entry and revision the state goes. */
+/**
+ * The first block: which member sent the state, and up to which entry and revision the state goes.
+ */
 export interface BackupHead {
   readonly clusterId: number;
   /** The member that sent the snapshot. */
@@ -56,7 +58,9 @@ export function encodeHead(head: BackupHead): Buffer {
   return block(HEAD_MAGIC, [...numbers, head.otherKeyspaces]);
 }
 
-/** Returns `undefined` for malformed bytes, and the version number if this build does not know it. */
+/**
+ * Returns `undefined` for malformed bytes, and the version number if this build does not know it.
+ */
 export function decodeHead(bytes: Buffer): BackupHead | number | undefined {
   const version = versionOf(bytes, HEAD_MAGIC);
   if (version !== BACKUP_VERSION) return version;
@@ -76,7 +80,9 @@ export function isEarlierHead(bytes: Buffer): boolean {
   return versionOf(bytes, EARLIER_HEAD_MAGIC) !== undefined;
 }
 
-/** Whether a file with this beginning and end was a snapshot, even if it is damaged or incomplete. */
+/**
+ * Whether a file with this beginning and end was a snapshot, even if it is damaged or incomplete.
+ */
 export function looksLikeSnapshot(start: Buffer, end: Buffer): boolean {
   const magic = start.subarray(0, HEAD_MAGIC.length);
   return magic.equals(HEAD_MAGIC.subarray(0, magic.length)) || end.includes(END_MAGIC);

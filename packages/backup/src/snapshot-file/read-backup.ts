@@ -53,7 +53,8 @@ const READ_BYTES = 64 * 1024;
 const END_BYTES: number = BLOCK_BYTES + HASH_BYTES;
 
 /**
- * Reads and checks a snapshot file. `listener` receives rows before the check is complete, so they may still turn out to be damaged.
+ * Reads and checks a snapshot file. `listener` receives rows before the check is complete, so they
+ * may still turn out to be damaged.
  *
  * @throws BackupDamagedError, NotASnapshotError, EarlierBuildError
  */

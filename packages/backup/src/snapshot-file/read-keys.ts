@@ -10,13 +10,16 @@ import { readSnapshot } from "../etcd-file/read-snapshot.ts";
 import type { BackupListener } from "./read-backup.ts";
 
 export interface KeysListener extends Pick<BackupListener, "progress"> {
-  /** Receives entries in the order of their last changes. The next ones are read after the promise resolves. */
+  /**
+   * Receives entries in the order of their last changes. The next ones are read after the promise
+   * resolves.
+   */
   found(entries: readonly BlockEvent[]): Promise<void>;
 }
 
 /**
- * Reads the latest entries of all keys with a prefix from a snapshot file. Checks the whole file first, so `found` receives
- * no damaged entries.
+ * Reads the latest entries of all keys with a prefix from a snapshot file. Checks the whole file
+ * first, so `found` receives no damaged entries.
  *
  * @throws BackupDamagedError
  */

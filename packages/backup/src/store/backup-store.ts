@@ -3,8 +3,9 @@ import { HoldfastError } from "@holdfast/base";
 export type ObjectContent = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 
 /**
- * The place where a cluster keeps its backups: objects with names such as `cluster/log/1-2`. Each part of a name has letters, digits, `-`, `_` and `.`,
- * and begins with a letter or a digit. Several nodes may use the same store at the same time.
+ * The place where a cluster keeps its backups: objects with names such as `cluster/log/1-2`. Each
+ * part of a name has letters, digits, `-`, `_` and `.`, and begins with a letter or a digit.
+ * Several nodes may use the same store at the same time.
  */
 export interface BackupStore {
   /** Creates or replaces an object. The object appears only when it is complete and durable. */
@@ -15,7 +16,10 @@ export interface BackupStore {
    * @throws BackupObjectMissingError
    */
   read(name: string): AsyncIterable<Uint8Array>;
-  /** Returns the names of all objects that begin with `prefix`, sorted. Objects that come or go meanwhile may be missing. */
+  /**
+   * Returns the names of all objects that begin with `prefix`, sorted. Objects that come or go
+   * meanwhile may be missing.
+   */
   list(prefix: string): Promise<readonly string[]>;
   /** Removes an object. Succeeds if it does not exist. */
   remove(name: string): Promise<void>;
@@ -37,7 +41,9 @@ export class BackupTargetError extends HoldfastError {
   readonly outcome = "not-applied";
 }
 
-/** Resolves with `undefined` if an object is missing. Leaders merge and remove objects at any time. */
+/**
+ * Resolves with `undefined` if an object is missing. Leaders merge and remove objects at any time.
+ */
 export function unlessRemoved<Result>(reading: Promise<Result>): Promise<Result | undefined> {
   return reading.catch((failure: unknown) => {
     if (failure instanceof BackupObjectMissingError) return undefined;

@@ -29,14 +29,18 @@ export interface DirectoryUse {
 }
 
 /**
- * Keeps backups as files in a directory, such as a network file system that all nodes mount. A directory that has vanished is an error:
- * if a share is not mounted, a new directory would be on the node's own disk.
+ * Keeps backups as files in a directory, such as a network file system that all nodes mount. A
+ * directory that has vanished is an error: if a share is not mounted, a new directory would be on
+ * the node's own disk.
  */
 export class DirectoryBackupStore implements BackupStore {
   readonly #root: string;
   readonly #use: DirectoryUse | undefined;
 
-  /** @param use lets the store create the directory until its first use. Default: the directory must exist. */
+  /**
+   * @param use lets the store create the directory until its first use. Default: the directory must
+   * exist.
+   */
   constructor(root: string, use?: DirectoryUse) {
     this.#root = resolve(root);
     this.#use = use;
@@ -110,7 +114,10 @@ export class DirectoryBackupStore implements BackupStore {
     if (before?.isMountPoint !== isMountPoint) await this.#use?.record(isMountPoint);
   }
 
-  /** Adds the names with `prefix` below `directory`, which is empty or ends with a slash. Deletes abandoned files. */
+  /**
+   * Adds the names with `prefix` below `directory`, which is empty or ends with a slash. Deletes
+   * abandoned files.
+   */
   async #collect(directory: string, prefix: string, names: string[]): Promise<void> {
     const entries = await readdir(join(this.#root, directory), { withFileTypes: true }).catch(
       (failure: unknown) => {
@@ -147,7 +154,10 @@ async function makeDirectory(path: string, root?: string): Promise<void> {
   await nodeFiles(parent).syncDirectory("");
 }
 
-/** What root has created gets the owner of `directory`: nodes that run as another user must be able to use it. */
+/**
+ * What root has created gets the owner of `directory`: nodes that run as another user must be able
+ * to use it.
+ */
 async function giveAway(path: string, directory: string): Promise<void> {
   if (process.getuid?.() !== 0) return;
   const { uid, gid } = await stat(directory);

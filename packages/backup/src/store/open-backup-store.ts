@@ -4,7 +4,8 @@ import { DirectoryBackupStore, type DirectoryUse } from "./directory-backup-stor
 import { S3BackupStore } from "./s3-backup-store.ts";
 
 /**
- * Opens the store that a target names, such as `file:///var/backups/holdfast` or `s3://bucket/holdfast`.
+ * Opens the store that a target names, such as `file:///var/backups/holdfast` or
+ * `s3://bucket/holdfast`.
  *
  * @param use see {@link DirectoryBackupStore}
  * @throws BackupTargetError

@@ -7,7 +7,10 @@ import {
   type ObjectContent,
 } from "./backup-store.ts";
 
-/** Size of the parts in which a large object is sent. S3 accepts 10,000 parts, so an object may have 156 GiB. */
+/**
+ * Size of the parts in which a large object is sent. S3 accepts 10,000 parts, so an object may have
+ * 156 GiB.
+ */
 const PART_BYTES: number = 16 * 1024 * 1024;
 /** Number of parts that are sent at the same time. The node keeps them in memory. */
 const PARTS_AT_ONCE: number = 2;
@@ -25,8 +28,9 @@ const MISSING_SETTINGS: readonly (readonly [pattern: RegExp, next: string])[] = 
 type Sdk = typeof import("@aws-sdk/client-s3");
 
 /**
- * Keeps backups as objects in a bucket of S3, or of a server with the same API. The credentials are where the AWS SDK
- * looks for them, such as the environment variables AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+ * Keeps backups as objects in a bucket of S3, or of a server with the same API. The credentials are
+ * where the AWS SDK looks for them, such as the environment variables AWS_ACCESS_KEY_ID and
+ * AWS_SECRET_ACCESS_KEY.
  */
 export class S3BackupStore implements BackupStore {
   readonly #target: string;

@@ -5,7 +5,10 @@ import { type FuzzTarget, pick, scenarioTarget } from "@holdfast/base/fuzz";
 import { MemoryEngine } from "@holdfast/storage";
 import { convertDatabase } from "../../src/etcd-file/read-snapshot.ts";
 
-/** etcd 3.7.4 saved it, with 61 keys at revision 64, a deletion at the compact revision, a lease, users and a role. */
+/**
+ * etcd 3.7.4 saved it, with 61 keys at revision 64, a deletion at the compact revision, a lease,
+ * users and a role.
+ */
 export const ETCD_SNAPSHOT: Buffer = gunzipSync(
   readFileSync(new URL("../golden/etcd-3.7.4.db.gz", import.meta.url)),
 );

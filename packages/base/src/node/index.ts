@@ -9,12 +9,19 @@ import type { Random } from "../random.ts";
 
 export { Listeners } from "./listeners.ts";
 
-// Tests of applications replace the global timers, and the functions of this module too. The SDK needs the real ones.
+// Tests of applications replace the global timers, and the functions of this module too. The SDK
+// needs the real ones.
 const { clearImmediate, clearTimeout, setImmediate, setTimeout } = timers;
 
-/** The longest delay of `setTimeout`: Node replaces longer ones by 1 ms. Longer timers are set in parts. */
+/**
+ * The longest delay of `setTimeout`: Node replaces longer ones by 1 ms. Longer timers are set in
+ * parts.
+ */
 const TIMEOUT_MS_MAX = 2 ** 31 - 1;
-/** A timer of this length gets a millisecond more, in ms. If it fired early, it would wake the process twice. */
+/**
+ * A timer of this length gets a millisecond more, in ms. If it fired early, it would wake the
+ * process twice.
+ */
 const LONG_TIMER_MS = 50;
 
 /** The system's monotonic clock. */
@@ -34,7 +41,8 @@ export class SystemClock implements Clock {
       // Node rounds to whole milliseconds, so the timer may fire up to 1 ms early.
       const earlyMs = due - this.now();
       if (earlyMs > 0) timeout = this.setTimeout(check, Math.min(earlyMs, TIMEOUT_MS_MAX));
-      // Runs after one poll phase, so that messages that have already arrived are handled first (decision 25).
+      // Runs after one poll phase, so that messages that have already arrived are handled first
+      // (decision 25).
       else immediate = setImmediate(fire);
     };
     const firstMs = delayMs < LONG_TIMER_MS ? delayMs : Math.ceil(delayMs) + 1;
@@ -61,7 +69,10 @@ export class SystemEventLoop implements EventLoop {
 
 const POOL_NUMBERS = 256;
 
-/** The system's random numbers, which nobody can predict. Drawn in bulk, because calls into OpenSSL are slow. */
+/**
+ * The system's random numbers, which nobody can predict. Drawn in bulk, because calls into OpenSSL
+ * are slow.
+ */
 export class SystemRandom implements Random {
   readonly #pool = new Uint32Array(POOL_NUMBERS);
   #next = POOL_NUMBERS;

@@ -6,7 +6,9 @@ import { codeOf, messageOf } from "../error.ts";
 import type { Logger } from "../logger.ts";
 
 export interface ListenersOptions extends ServerOpts {
-  /** Maximum number of open connections on all endpoints together. Further ones are closed at once. */
+  /**
+   * Maximum number of open connections on all endpoints together. Further ones are closed at once.
+   */
   readonly connectionsMax: number;
   /** Returns the number of open connections that have a limit of their own. Default: none. */
   readonly uncounted?: () => number;

@@ -7,7 +7,9 @@ export interface FuzzTarget {
   readonly name: string;
   /** The number of inputs in the test suite. */
   readonly inputCount: number;
-  /** Starts what the checks need, such as a process. The caller disposes of it after the last input. */
+  /**
+   * Starts what the checks need, such as a process. The caller disposes of it after the last input.
+   */
   open?(): Promise<AsyncDisposable>;
   /** Generates an input. */
   make(random: Random): Uint8Array;
@@ -28,7 +30,9 @@ export interface BytesTarget<Value> {
   /** Generates special inputs. Default: examples with some changed bytes. */
   readonly make?: (random: Random) => Uint8Array;
   read(bytes: Uint8Array): Value;
-  /** Encodes a decoded value. Decoding the result and encoding it again must give the same bytes. */
+  /**
+   * Encodes a decoded value. Decoding the result and encoding it again must give the same bytes.
+   */
   write?(value: Value): Uint8Array;
   readonly refusals: readonly Refusal[];
 }

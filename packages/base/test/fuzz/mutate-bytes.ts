@@ -5,7 +5,9 @@ type Mutation = (random: Random, bytes: Uint8Array, others: readonly Uint8Array[
 
 const MUTATIONS_MAX = 4;
 const RUN_BYTES_MAX = 32;
-/** MessagePack tags, and extreme lengths and numbers of one to eight bytes, with and without a tag. */
+/**
+ * MessagePack tags, and extreme lengths and numbers of one to eight bytes, with and without a tag.
+ */
 const EXTREMES: readonly (readonly number[])[] = [
   ...[0x00, 0x01, 0x7f, 0x80, 0x90, 0x9f, 0xc0, 0xc1, 0xff].map((byte) => [byte]),
   ...[0xc4, 0xc6, 0xca, 0xcb, 0xcf, 0xd3, 0xd4, 0xdb, 0xdc, 0xdd, 0xdf].map((byte) => [byte]),

@@ -25,7 +25,10 @@ export interface IssuedCertificate {
 export interface CertificateRequest {
   /** The CommonName. With client certificates it is the name of the user. */
   readonly name: string;
-  /** The host names and IP addresses of a server. Without them the certificate is only valid for a client. */
+  /**
+   * The host names and IP addresses of a server. Without them the certificate is only valid for a
+   * client.
+   */
   readonly hosts?: readonly string[];
   /** Default: `clientAuth`, and with `hosts` also `serverAuth`. */
   readonly usages?: readonly ("serverAuth" | "clientAuth")[];

@@ -7,7 +7,10 @@ const PAUSE_MS = 1000;
 const DOWN_MS = 1000;
 const SETTLED_WITHIN_MS = 60_000;
 
-/** Kills the current leader, up to {@link KILLED_MAX} times, until `work` has ended. Returns its result and the number of killed leaders. */
+/**
+ * Kills the current leader, up to {@link KILLED_MAX} times, until `work` has ended. Returns its
+ * result and the number of killed leaders.
+ */
 export async function killLeadersDuring<Result>(
   cluster: Cluster,
   work: Promise<Result>,

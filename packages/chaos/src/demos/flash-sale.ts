@@ -11,8 +11,8 @@ const CONNECTIONS = 5;
 const LIMIT_MS = 60_000;
 
 /**
- * A hundred buyers empty a shop while leaders die. A purchase takes one item off a shelf and writes the order in the
- * same transaction, so no item can be sold twice.
+ * A hundred buyers empty a shop while leaders die. A purchase takes one item off a shelf and writes
+ * the order in the same transaction, so no item can be sold twice.
  */
 export async function flashSale(print: (line: string) => void): Promise<Shown> {
   await using cluster = await startCluster();

@@ -11,8 +11,8 @@ const LIMIT_MS = 60_000;
 const AMOUNT_MAX = 50;
 
 /**
- * Tellers transfer money between accounts while leaders die, and an auditor adds up all balances at single revisions.
- * In the end, each balance must be the sum of the confirmed transfers.
+ * Tellers transfer money between accounts while leaders die, and an auditor adds up all balances at
+ * single revisions. In the end, each balance must be the sum of the confirmed transfers.
  */
 export async function ledger(print: (line: string) => void): Promise<Shown> {
   await using cluster = await startCluster();
@@ -59,7 +59,10 @@ export async function ledger(print: (line: string) => void): Promise<Shown> {
   };
 }
 
-/** Returns whether the money was moved: not if another teller has changed an account meanwhile, or the balance is too low. */
+/**
+ * Returns whether the money was moved: not if another teller has changed an account meanwhile, or
+ * the balance is too low.
+ */
 async function transfer(
   client: Holdfast,
   { from, to, amount }: { readonly from: number; readonly to: number; readonly amount: number },

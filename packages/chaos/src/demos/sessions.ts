@@ -11,7 +11,10 @@ const BATCH = 500;
 const RUNS_MS = 12_000;
 const LIMIT_MS = 60_000;
 
-/** Thousands of registered phones keep their sessions alive while leaders die. No session may end early. */
+/**
+ * Thousands of registered phones keep their sessions alive while leaders die. No session may end
+ * early.
+ */
 export async function sessions(print: (line: string) => void): Promise<Shown> {
   await using cluster = await startCluster();
   const clients = await Promise.all(

@@ -16,7 +16,10 @@ const SLOWDOWN_MAX = 3;
 /** The p99 of a few hundred writes varies by this much without a flood, in ms. */
 const NOISE_MS = 10;
 
-/** Tenants write at a modest rate, each to its own keyspace. Then another tenant sends far more than its rate limit allows. */
+/**
+ * Tenants write at a modest rate, each to its own keyspace. Then another tenant sends far more than
+ * its rate limit allows.
+ */
 export async function tenants(print: (line: string) => void): Promise<Shown> {
   await using cluster = await startCluster();
   await using quiet = new Tenants(cluster, "keyspaces");
@@ -52,7 +55,10 @@ export async function tenants(print: (line: string) => void): Promise<Shown> {
   };
 }
 
-/** Runs `holdfast bench put` in a process of its own, which does not slow this one down. Returns its writes per second. */
+/**
+ * Runs `holdfast bench put` in a process of its own, which does not slow this one down. Returns its
+ * writes per second.
+ */
 async function flood({ endpoints, nodes }: Cluster, keyspace: string): Promise<number> {
   const load = [`--seconds=${MEASURED_SECONDS}`, `--in-flight=${FLOOD_IN_FLIGHT}`];
   const target = [`--endpoints=${endpoints.join(",")}`, `--keyspace=${keyspace}`];

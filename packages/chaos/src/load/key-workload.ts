@@ -12,7 +12,10 @@ const SDK_TIMEOUT_MS = 5000;
 const ETCD_TIMEOUT_MS = 10_000;
 /** A test that stops a node for a longer time must stop the workload first. */
 const DOWN_MS_MAX = 60_000;
-/** Of 10 calls, an SDK client makes on average this many puts, swaps and deletes. The rest are reads. */
+/**
+ * Of 10 calls, an SDK client makes on average this many puts, swaps and deletes. The rest are
+ * reads.
+ */
 const DRAWS = 10;
 const PUTS = 3;
 const SWAPS = 3;
@@ -27,7 +30,10 @@ interface Worker {
   readonly timeoutMs: number;
 }
 
-/** Clients that put, read, swap and delete a few shared keys, and record all calls for the linearizability check. */
+/**
+ * Clients that put, read, swap and delete a few shared keys, and record all calls for the
+ * linearizability check.
+ */
 export class KeyWorkload implements AsyncDisposable {
   readonly #prefix: string;
   readonly #history: HistoryRecorder;

@@ -1,7 +1,9 @@
 import { HistoryRecorder, type KeyValueOutput, type ObservedKey } from "@holdfast/checker";
 import { type Entry, EtcdEndpoint, type Holdfast } from "@holdfast/client";
 
-/** Creates a record for the calls of all clients in this process. They share one monotonic clock. */
+/**
+ * Creates a record for the calls of all clients in this process. They share one monotonic clock.
+ */
 export function recordHistory(): HistoryRecorder {
   return new HistoryRecorder({ now: () => performance.now() });
 }
@@ -98,7 +100,9 @@ export class RecordedClient implements RecordedKeys {
     );
   }
 
-  /** Writes the key if it still has this `modRevision` (0: it does not exist). Otherwise reads it. */
+  /**
+   * Writes the key if it still has this `modRevision` (0: it does not exist). Otherwise reads it.
+   */
   async swap(
     key: string,
     { modRevision, value }: { readonly modRevision: number; readonly value: string },

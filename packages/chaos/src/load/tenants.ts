@@ -55,7 +55,9 @@ export class Tenants implements AsyncDisposable {
     return this.#cluster.connect({ keyspace, callTimeoutMs: WITHIN_MS });
   }
 
-  /** The durations of the acknowledged writes that began after a time of `performance.now()`, in ms. */
+  /**
+   * The durations of the acknowledged writes that began after a time of `performance.now()`, in ms.
+   */
   durations(from = 0): number[] {
     return this.#loads
       .flatMap(({ writes }) => writes.acknowledged)
@@ -63,7 +65,9 @@ export class Tenants implements AsyncDisposable {
       .map(({ startedAt, acknowledgedAt }) => acknowledgedAt - startedAt);
   }
 
-  /** Counts for each node how many writing tenants it stores and leads, as their Raft groups say. */
+  /**
+   * Counts for each node how many writing tenants it stores and leads, as their Raft groups say.
+   */
   async perNode(): Promise<{ readonly replicas: number[]; readonly leaders: number[] }> {
     const groups = this.#loads.map(async ({ keyspace }) => {
       using admin = connectAdmin(this.#cluster.endpoints, { keyspace });
@@ -112,7 +116,9 @@ export function isEven(counts: readonly number[]): boolean {
   return Math.max(...counts) - Math.min(...counts) <= 1;
 }
 
-/** Waits until all named keyspaces are healthy, and their replicas and leaders are spread evenly. */
+/**
+ * Waits until all named keyspaces are healthy, and their replicas and leaders are spread evenly.
+ */
 export async function untilBalanced(cluster: Cluster): Promise<void> {
   await using store = await cluster.connect();
   const isSpread = (names: readonly (string | undefined)[]): boolean =>

@@ -14,7 +14,10 @@ const LOSS_MS_MAX = 1_000;
 const BACK_MS_MAX = 15_000;
 const LIMIT_MS = 60_000;
 
-/** Deletes all nodes with their data while clients write, and creates the cluster again from its continuous backup. */
+/**
+ * Deletes all nodes with their data while clients write, and creates the cluster again from its
+ * continuous backup.
+ */
 export async function showBackup(print: (line: string) => void): Promise<Shown> {
   await using place = await temporaryDirectory();
   const target = pathToFileURL(join(place.path, "backup")).href;

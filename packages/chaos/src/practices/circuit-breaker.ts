@@ -7,7 +7,10 @@ const REFUSED_MS_MAX = 50;
 const RECOVERY_MS_MAX = 8000;
 const WAIT_MS_MAX = 60_000;
 
-/** Kills two of three nodes. The client's calls soon fail immediately instead of waiting, until there is a quorum again. */
+/**
+ * Kills two of three nodes. The client's calls soon fail immediately instead of waiting, until
+ * there is a quorum again.
+ */
 export async function showCircuitBreaker(print: (line: string) => void): Promise<Shown> {
   await using cluster = await startCluster();
   await using client = await cluster.connect();

@@ -11,7 +11,10 @@ const BACK_MS_MAX = 5000;
 const WITHIN_MS = 30_000;
 const OUTAGE_MS = 3000;
 
-/** Kills two of three nodes. The last one still answers serializable reads, and writes return without an operator. */
+/**
+ * Kills two of three nodes. The last one still answers serializable reads, and writes return
+ * without an operator.
+ */
 export async function showDegradation(print: (line: string) => void): Promise<Shown> {
   await using experiment = await Experiment.start();
   const { cluster, writes } = experiment;

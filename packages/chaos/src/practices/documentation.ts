@@ -10,7 +10,10 @@ import type { Shown } from "../practice.ts";
 const FILE = "/etc/holdfast/cluster.yaml";
 const COMMAND_MS_MAX = 30_000;
 
-/** Starts the cluster file in the section "Start" of the page, and runs the section's `holdfast` commands as they are written. */
+/**
+ * Starts the cluster file in the section "Start" of the page, and runs the section's `holdfast`
+ * commands as they are written.
+ */
 export async function showDocumentation(page: URL, print: (line: string) => void): Promise<Shown> {
   const [, section = ""] = /^## Start\n(.*?)^#/ms.exec(await readFile(page, "utf8")) ?? [];
   const [, file = ""] = /```yaml\n(.*?)```/s.exec(section) ?? [];

@@ -5,7 +5,10 @@ import { percentile } from "../percentiles.ts";
 import { count, type Shown } from "../practice.ts";
 
 const FLOOD_MS = 12_000;
-/** The delay of the followers' disks. It is long enough that the leader must refuse writes on any machine. */
+/**
+ * The delay of the followers' disks. It is long enough that the leader must refuse writes on any
+ * machine.
+ */
 const DISK_MS = 500;
 const FLOOD_IN_FLIGHT = 100;
 /** The pause before a refused client tries again, as the node demands. */
@@ -17,8 +20,8 @@ const P99_MS_MAX = 500;
 const LIMIT_MS = 10_000;
 
 /**
- * Floods the leader with background writes while the disks of the others are slow. Critical reads and the renewals of a lease
- * must not suffer.
+ * Floods the leader with background writes while the disks of the others are slow. Critical reads
+ * and the renewals of a lease must not suffer.
  */
 export async function showOverload(print: (line: string) => void): Promise<Shown> {
   await using cluster = await startCluster({ enableFaults: true });
@@ -60,7 +63,10 @@ export async function showOverload(print: (line: string) => void): Promise<Shown
   };
 }
 
-/** Sends writes from many clients until `endsAt`. The endpoint does not retry, so each refusal is counted. */
+/**
+ * Sends writes from many clients until `endsAt`. The endpoint does not retry, so each refusal is
+ * counted.
+ */
 async function flood(address: string, endsAt: number) {
   using endpoint = new EtcdEndpoint(address);
   const result = { answered: 0, refused: 0 };

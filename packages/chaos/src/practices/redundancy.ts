@@ -9,7 +9,10 @@ const SEEN_MS_MAX = 2000;
 const DOWN_MS = 3000;
 const LIMIT_MS = 30_000;
 
-/** Kills a node that the cluster says may fail. Then the cluster must say that no other node may fail. */
+/**
+ * Kills a node that the cluster says may fail. Then the cluster must say that no other node may
+ * fail.
+ */
 export async function showRedundancy(print: (line: string) => void): Promise<Shown> {
   await using experiment = await Experiment.start();
   const { cluster } = experiment;

@@ -20,7 +20,10 @@ const SAMPLE_MS = 100;
 const LOAD_FACTOR_MAX = 1.5;
 const READ_MS = 30_000;
 
-/** Kills all nodes, and counts the messages that they receive when many clients return at the same time. */
+/**
+ * Kills all nodes, and counts the messages that they receive when many clients return at the same
+ * time.
+ */
 export async function showReturningClients(
   print: (line: string) => void,
   { clients, pauseMs, outageMs }: Crowd = CROWD,
@@ -108,7 +111,10 @@ class Writers implements AsyncDisposable {
   }
 }
 
-/** Returns how many messages the nodes received from clients per second, for each second that began in this time. */
+/**
+ * Returns how many messages the nodes received from clients per second, for each second that began
+ * in this time.
+ */
 async function perSecond(cluster: Cluster, forMs: number): Promise<readonly number[]> {
   const endsAt = performance.now() + forMs;
   const samples: { readonly at: number; readonly received: number }[] = [];

@@ -12,7 +12,10 @@ const FOUND_MS_MAX = 20_000;
 const LIMIT_MS = 90_000;
 const TABLE_OF_STATE = /^state\.\d+\/\d+\.ldb$/;
 
-/** Damages a table that no client reads. The node must find the damage by itself, and get a new copy of the data. */
+/**
+ * Damages a table that no client reads. The node must find the damage by itself, and get a new copy
+ * of the data.
+ */
 export async function showScrubbing(print: (line: string) => void): Promise<Shown> {
   await using cluster = await startCluster();
   await using client = await cluster.connect({ callTimeoutMs: LIMIT_MS });
@@ -30,7 +33,8 @@ export async function showScrubbing(print: (line: string) => void): Promise<Show
   let damagedAt = 0;
   await eventually(
     async () => {
-      // A compaction may replace a damaged table before the node verifies it, and the old file may stay.
+      // A compaction may replace a damaged table before the node verifies it, and the old file may
+      // stay.
       const tables = (await filesOf(victim)).filter((path) => TABLE_OF_STATE.test(path));
       if (await hasFoundDamage(victim)) return true;
       for (const table of tables.filter((path) => !damaged.has(path))) {

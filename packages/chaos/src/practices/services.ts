@@ -5,14 +5,16 @@ import type { Shown } from "../practice.ts";
 const TTL_SECONDS = 2;
 const INSTANCES = ["billing-1", "billing-2", "billing-3"];
 const PREFIX = "services/billing/";
-/** A lease may have been renewed just before the failure, and the leader needs some time to end it. */
+/**
+ * A lease may have been renewed just before the failure, and the leader needs some time to end it.
+ */
 const WITHIN_MS = TTL_SECONDS * 1000 + 1500;
 const LIMIT_MS = 30_000;
 const LEADS_MS = 500;
 
 /**
- * Instances of a service register themselves and elect a leader among them. The leading instance fails and does not revoke its leases:
- * its registration ends, and another instance leads.
+ * Instances of a service register themselves and elect a leader among them. The leading instance
+ * fails and does not revoke its leases: its registration ends, and another instance leads.
  */
 export async function showServices(print: (line: string) => void): Promise<Shown> {
   await using cluster = await startCluster();

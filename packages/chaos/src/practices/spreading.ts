@@ -10,7 +10,10 @@ const GAIN_MIN = 1.5;
 const WRITE_MS_MAX = 3000;
 const WITHIN_MS = 60_000;
 
-/** Doubles the nodes while tenants write. Afterwards each node must store a smaller part of the writes. */
+/**
+ * Doubles the nodes while tenants write. Afterwards each node must store a smaller part of the
+ * writes.
+ */
 export async function showSpreadReplicas(
   print: (line: string) => void,
   separation: Separation = "keyspaces",
@@ -53,7 +56,9 @@ export async function showSpreadReplicas(
   };
 }
 
-/** Restarts a node while tenants write. It loses its leaderships, and must get an equal part again. */
+/**
+ * Restarts a node while tenants write. It loses its leaderships, and must get an equal part again.
+ */
 export async function showSpreadLeaders(
   print: (line: string) => void,
   separation: Separation = "keyspaces",

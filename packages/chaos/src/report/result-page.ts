@@ -1,7 +1,10 @@
 import { describeBudget, type PracticeLine } from "../practice.ts";
 import { escaped, faultChart } from "./fault-chart.ts";
 
-/** Returns an HTML page without external files: verdict, measured values and charts of each practice, or of one chaos scenario. */
+/**
+ * Returns an HTML page without external files: verdict, measured values and charts of each
+ * practice, or of one chaos scenario.
+ */
 export function resultPage(result: {
   readonly title: string;
   /** The command that repeats the run. */

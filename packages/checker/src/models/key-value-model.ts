@@ -121,7 +121,9 @@ function afterFailure(
   return mayFail ? changed(state, otherwise, output) : REFUSED;
 }
 
-/** The state if the comparison holds, which may reveal a revision; `undefined` if it cannot hold. */
+/**
+ * The state if the comparison holds, which may reveal a revision; `undefined` if it cannot hold.
+ */
 function assume(state: KeyState, comparison: KeyComparison): KeyState | undefined {
   const known = operandOf(state, comparison);
   if (known !== undefined) return known === comparison.is ? state : undefined;
@@ -132,7 +134,10 @@ function assume(state: KeyState, comparison: KeyComparison): KeyState | undefine
     : bind(state, state.present, { createRevision: is });
 }
 
-/** The value or number that a comparison reads; `undefined` if it is unknown or the key has no value. */
+/**
+ * The value or number that a comparison reads; `undefined` if it is unknown or the key has no
+ * value.
+ */
 function operandOf({ present }: KeyState, { target }: KeyComparison): string | number | undefined {
   if (target === "value") return present?.value;
   return present === undefined ? 0 : present[target];

@@ -40,7 +40,10 @@ export interface KeyValueOutput {
   readonly hasSucceeded?: boolean | undefined;
 }
 
-/** Whether an operation changed the key, according to its response; `undefined` if the response does not show it. */
+/**
+ * Whether an operation changed the key, according to its response; `undefined` if the response does
+ * not show it.
+ */
 export function changeMade(
   input: KeyValueInput,
   output: KeyValueOutput | undefined,

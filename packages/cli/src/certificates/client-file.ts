@@ -8,7 +8,10 @@ export interface CertificateFile {
 
 type ClientTls = NonNullable<TlsPorts["client"]>;
 
-/** The CA that clients trust: from the cluster file, or `ca.crt` next to the node's certificate if clients need none. */
+/**
+ * The CA that clients trust: from the cluster file, or `ca.crt` next to the node's certificate if
+ * clients need none.
+ */
 export function clientCaFile({ certFile, trustedCaFile }: ClientTls): string {
   return trustedCaFile ?? join(dirname(certFile), "ca.crt");
 }

@@ -16,15 +16,19 @@ import { type CertificateFile, clientCaFile, clientFile } from "./client-file.ts
 
 const LOCAL_HOSTS = ["localhost", "127.0.0.1", "::1"];
 const DAY_MS = 24 * 3_600_000;
-/** A new CA outlasts its first certificates by this time, because a renewed certificate is valid only as long as its CA. */
+/**
+ * A new CA outlasts its first certificates by this time, because a renewed certificate is valid
+ * only as long as its CA.
+ */
 const CA_EXTRA_DAYS = 3650;
 
 /**
- * Creates the certificates that a cluster file names and that do not exist, and those of clients. The key of a new CA is next to its
- * certificate.
+ * Creates the certificates that a cluster file names and that do not exist, and those of clients.
+ * The key of a new CA is next to its certificate.
  *
  * @returns the paths of the new certificates
- * @throws UsageError if only the certificate or only its key exists: this function never replaces a file
+ * @throws UsageError if only the certificate or only its key exists: this function never replaces a
+ * file
  */
 export async function createMissing(
   config: ClusterConfig,
@@ -64,7 +68,10 @@ export async function createMissing(
   return created;
 }
 
-/** Says which existing certificates of the ports do not fit the cluster file, because {@link createMissing} keeps them. */
+/**
+ * Says which existing certificates of the ports do not fit the cluster file, because
+ * {@link createMissing} keeps them.
+ */
 export function unfitCertificates({ nodes, tls }: ClusterConfig): readonly string[] {
   return (["client", "peer"] as const).flatMap((port) => {
     const { certFile, trustedCaFile } = tls[port] ?? {};
@@ -89,7 +96,10 @@ function readCertificate(path: string): X509Certificate {
   }
 }
 
-/** Creates a certificate that nobody trusts, unless a valid one exists. It encrypts connections and proves nothing. */
+/**
+ * Creates a certificate that nobody trusts, unless a valid one exists. It encrypts connections and
+ * proves nothing.
+ */
 export async function createUntrusted(
   file: CertificateFile,
   endpoints: string,

@@ -11,7 +11,10 @@ const ROOT = "root";
 
 type Call = { readonly timeoutMs: number };
 
-/** Runs `work` with one node, and with the next one if the first one cannot serve it now. Prints the returned text, and returns the exit status. */
+/**
+ * Runs `work` with one node, and with the next one if the first one cannot serve it now. Prints the
+ * returned text, and returns the exit status.
+ */
 async function withAuth(
   terminal: Terminal,
   globals: GivenGlobals,

@@ -15,7 +15,8 @@ interface BackupOptions extends GivenGlobals {
 /**
  * Shows which states the continuous backups of a target can restore.
  *
- * @returns the exit status for the backup that was written last: 2 if it can restore nothing, 3 if not its newest state
+ * @returns the exit status for the backup that was written last: 2 if it can restore nothing, 3 if
+ * not its newest state
  */
 export async function backupStatus(
   terminal: Terminal,
@@ -103,7 +104,10 @@ class NotComparedError extends HoldfastError {
 /** How long a node may take to hash its data, in ms. */
 const HASH_MS_MAX = 600_000;
 
-/** Restores a continuous backup into a temporary directory, and compares the data with those of the running cluster. */
+/**
+ * Restores a continuous backup into a temporary directory, and compares the data with those of the
+ * running cluster.
+ */
 export async function backupDrill(
   terminal: Terminal,
   target: string,
@@ -177,7 +181,10 @@ async function throwIfRefused(
   await Promise.all(nodes.map(({ endpoint }) => tryNode(endpoint)));
 }
 
-/** Returns the hash that the first responding node has at a revision; `undefined` if it does not have the revision any more, or not yet. */
+/**
+ * Returns the hash that the first responding node has at a revision; `undefined` if it does not
+ * have the revision any more, or not yet.
+ */
 async function hashOfCluster(
   nodes: readonly NodeUp[],
   revision: number,

@@ -16,7 +16,10 @@ export interface ChaosRunOptions extends GivenGlobals {
 const NODES_MAX = 31;
 const INTERRUPTED = 130;
 
-/** Runs `work`, which starts nodes. A stop signal ends this process and kills them, also those that are paused. */
+/**
+ * Runs `work`, which starts nodes. A stop signal ends this process and kills them, also those that
+ * are paused.
+ */
 async function withNodes(work: () => Promise<number>): Promise<number> {
   const exit = (): never => process.exit(INTERRUPTED);
   const stopListening = watchStopSignals({ stop: exit, force: exit });

@@ -9,7 +9,10 @@ export interface CompactOptions extends GivenGlobals {
   readonly physical?: boolean | undefined;
 }
 
-/** Removes the history before a revision. With `physical` it waits until one node has freed the disk space. */
+/**
+ * Removes the history before a revision. With `physical` it waits until one node has freed the disk
+ * space.
+ */
 export async function compact(
   terminal: Terminal,
   given: string,

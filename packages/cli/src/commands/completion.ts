@@ -9,7 +9,10 @@ interface Place {
   readonly options: readonly Option[];
 }
 
-/** A pattern for `COMMAND/PREVIOUS WORD/CURRENT WORD`, and the words to offer. Without words, a shell offers files. */
+/**
+ * A pattern for `COMMAND/PREVIOUS WORD/CURRENT WORD`, and the words to offer. Without words, a
+ * shell offers files.
+ */
 type Rule = readonly [prefix: string, suffix: string, words: readonly string[]];
 
 const SCRIPTS = { bash, zsh, fish };

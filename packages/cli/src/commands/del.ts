@@ -12,7 +12,10 @@ export interface DelOptions extends KeyOptions, GivenGlobals {
   readonly yes?: boolean | undefined;
 }
 
-/** Deletes a key or a range, and prints the number of deleted keys. Succeeds even if there were none. */
+/**
+ * Deletes a key or a range, and prints the number of deleted keys. Succeeds even if there were
+ * none.
+ */
 export async function del(terminal: Terminal, key: string, options: DelOptions): Promise<number> {
   const keys = selectKeys(key, options);
   if (key === "" && options.yes !== true) {

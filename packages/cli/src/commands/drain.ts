@@ -15,8 +15,8 @@ export interface DrainOptions extends GivenGlobals {
 }
 
 /**
- * Prepares a node for shutdown: moves its replicas of named keyspaces away, waits for lagging nodes until the cluster keeps
- * its quorum without it, and transfers its leadership.
+ * Prepares a node for shutdown: moves its replicas of named keyspaces away, waits for lagging nodes
+ * until the cluster keeps its quorum without it, and transfers its leadership.
  *
  * @throws CriticalNodeError immediately if waiting cannot help, unless `force` is set
  */

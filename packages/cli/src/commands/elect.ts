@@ -16,7 +16,10 @@ export interface ElectOptions extends GivenGlobals {
 /** One day. */
 const TTL_SECONDS_MAX = 86_400;
 
-/** Campaigns for leadership and holds it until a stop signal or its loss. With `--listen` it only prints each leader. */
+/**
+ * Campaigns for leadership and holds it until a stop signal or its loss. With `--listen` it only
+ * prints each leader.
+ */
 export function elect(
   terminal: Terminal,
   name: string,

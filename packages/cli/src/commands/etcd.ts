@@ -19,7 +19,10 @@ import { type Terminal, write } from "../terminal.ts";
 
 const VALIDITY_YEARS_MAX = 1_000;
 
-/** Runs one node with etcd's command line (docs/reference/etcd-flags.md). Reports a failure as one line on standard error. */
+/**
+ * Runs one node with etcd's command line (docs/reference/etcd-flags.md). Reports a failure as one
+ * line on standard error.
+ */
 export async function etcd(terminal: Terminal, args: readonly string[]): Promise<number> {
   const report = (failure: unknown) => write(terminal.err, failureText(failure));
   try {

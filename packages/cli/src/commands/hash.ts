@@ -10,7 +10,8 @@ import { foreignAddresses, memberAddresses, throwIfKeyspaceRefused } from "../wi
 const HEAD: readonly string[] = ["ENDPOINT", "HASH", "REVISION", "COMPACT REVISION", "PROBLEMS"];
 
 /**
- * Compares the data of all nodes. Each node hashes it up to the newest revision that all of them have.
+ * Compares the data of all nodes. Each node hashes it up to the newest revision that all of them
+ * have.
  *
  * @returns the exit status: 3 if two nodes differ, 4 if not all nodes could be compared
  */

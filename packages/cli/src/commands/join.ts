@@ -20,8 +20,8 @@ export interface JoinOptions extends GivenGlobals, NodeFlags {
 /**
  * Adds this machine to the cluster of the node at `address`, and runs its node.
  *
- * The cluster file that it writes next to the data directory marks a node that has joined. Such a node starts without `address`,
- * because after a power cut that node may start later.
+ * The cluster file that it writes next to the data directory marks a node that has joined. Such a
+ * node starts without `address`, because after a power cut that node may start later.
  */
 export async function join(
   terminal: Terminal,

@@ -87,7 +87,10 @@ const KILL_AFTER_MS = 5_000;
 /** Shells report this plus the number of the signal that ended a command. */
 const ENDED_BY_SIGNAL = 128;
 
-/** Runs a command with additional environment variables, and ends it when the signal is aborted. Resolves with its exit status. */
+/**
+ * Runs a command with additional environment variables, and ends it when the signal is aborted.
+ * Resolves with its exit status.
+ */
 function runWhile(
   { env }: Pick<Terminal, "env">,
   [program = "", ...args]: readonly string[],

@@ -11,7 +11,10 @@ interface Transfer {
   readonly members: readonly ClusterMember[];
 }
 
-/** Transfers leadership to a member, or to the voter with the longest log. Resolves when that member leads. */
+/**
+ * Transfers leadership to a member, or to the voter with the longest log. Resolves when that member
+ * leads.
+ */
 export async function moveLeader(
   terminal: Terminal,
   given: string | undefined,

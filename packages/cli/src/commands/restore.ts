@@ -26,7 +26,10 @@ export interface RestoreOptions extends SettingsOptions, SourceOptions {
   readonly dryRun?: boolean | undefined;
 }
 
-/** Creates a new cluster or keyspace from a snapshot or a backup, or writes some of its keys to the running cluster. */
+/**
+ * Creates a new cluster or keyspace from a snapshot or a backup, or writes some of its keys to the
+ * running cluster.
+ */
 export async function restore(
   terminal: Terminal,
   from: string,

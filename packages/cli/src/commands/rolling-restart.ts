@@ -24,10 +24,11 @@ interface Plan {
 }
 
 /**
- * Restarts all nodes, one at a time and the leader last, each only when the cluster does not need it.
- * Skips nodes that are down and do not vote.
+ * Restarts all nodes, one at a time and the leader last, each only when the cluster does not need
+ * it. Skips nodes that are down and do not vote.
  *
- * A node ends its process when it gets the request. Its supervisor, such as `holdfast up` or systemd, starts it again.
+ * A node ends its process when it gets the request. Its supervisor, such as `holdfast up` or
+ * systemd, starts it again.
  */
 export async function rollingRestart(
   terminal: Terminal,

@@ -19,7 +19,10 @@ export interface ServeOptions extends NodeFlags {
   readonly check?: boolean | undefined;
 }
 
-/** Runs one node of a cluster file in this process, until a stop signal or a failure, which it reports as its last line. */
+/**
+ * Runs one node of a cluster file in this process, until a stop signal or a failure, which it
+ * reports as its last line.
+ */
 export async function serve(terminal: Terminal, options: ServeOptions): Promise<number> {
   // A check keeps no log, so it reports problems on standard error.
   const { check = false } = options;

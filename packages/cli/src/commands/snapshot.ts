@@ -31,7 +31,10 @@ export async function snapshotSave(
   }
 }
 
-/** Tries the nodes in order, and prefers the error of one that responded if all fail. If the local file fails, tries no other node. */
+/**
+ * Tries the nodes in order, and prefers the error of one that responded if all fail. If the local
+ * file fails, tries no other node.
+ */
 async function fetchTo(
   path: string,
   terminal: Terminal,
@@ -53,7 +56,8 @@ async function fetchTo(
 async function fetchFrom(endpoint: string, path: string, terminal: Terminal): Promise<void> {
   const { EtcdEndpoint } = await import("@holdfast/client");
   using node = new EtcdEndpoint(endpoint);
-  // Another user may have created this file in a shared directory, and could read it. A new file is private.
+  // Another user may have created this file in a shared directory, and could read it. A new file is
+  // private.
   await onDisk(path, () => rm(path, { force: true }));
   const file = await onDisk(path, () => open(path, "wx"));
   const bar = progressBar(terminal, `saving from ${endpoint}`);

@@ -26,7 +26,10 @@ export interface UpOptions {
 
 const VALID_DAYS = 365;
 const DEFAULT_FILE = "cluster-configs/three-nodes.yaml";
-/** The log and LevelDB both use libuv's thread pool, whose default of four threads is too small (decision 26). */
+/**
+ * The log and LevelDB both use libuv's thread pool, whose default of four threads is too small
+ * (decision 26).
+ */
 const THREAD_POOL_SIZE = "8";
 
 /**
@@ -76,7 +79,10 @@ export async function up(
   return taken.length === 0 ? EXIT.ok : EXIT.usage;
 }
 
-/** Loads the configuration as the nodes will, so that an error is reported once and not by each node. */
+/**
+ * Loads the configuration as the nodes will, so that an error is reported once and not by each
+ * node.
+ */
 async function checkedConfig(
   path: string,
   env: Environment,

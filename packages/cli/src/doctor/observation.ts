@@ -9,7 +9,10 @@ export type Metrics = ReadonlyMap<string, number>;
 export interface NodeObservation {
   readonly name: string;
   readonly status: NodeUp;
-  /** The metrics at the beginning and at the end of the observation. They are empty if the node sent none. */
+  /**
+   * The metrics at the beginning and at the end of the observation. They are empty if the node sent
+   * none.
+   */
   readonly before: Metrics;
   readonly after: Metrics;
   /** The clock of the node minus that of this machine, in ms. */

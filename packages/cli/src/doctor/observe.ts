@@ -6,7 +6,10 @@ import type { Metrics, NodeObservation, Observation } from "./observation.ts";
 
 /** How long the nodes are observed, in ms. */
 const OBSERVED_MS = 3_000;
-/** During this time, the cluster grants this many leases, so that the disks of all nodes have something to write. */
+/**
+ * During this time, the cluster grants this many leases, so that the disks of all nodes have
+ * something to write.
+ */
 const LEASES = 6;
 const EVENTS_MS = 3_600_000;
 const NO_METRICS: Metrics = new Map();

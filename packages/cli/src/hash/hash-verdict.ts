@@ -12,8 +12,8 @@ export interface HashVerdict {
 }
 
 /**
- * Decides whether the nodes have the same data. Only hashes with the same revision and compact revision can be compared, because
- * a compaction removes data.
+ * Decides whether the nodes have the same data. Only hashes with the same revision and compact
+ * revision can be compared, because a compaction removes data.
  */
 export function hashVerdict(answers: readonly HashAnswer[]): HashVerdict {
   const up = answers.filter((answer) => answer.kind === "up");

@@ -14,16 +14,25 @@ import {
 const PAGE_BYTES: number = 4 * 1024 * 1024;
 /** Maximum number of keys in a page. */
 const PAGE_KEYS_MAX: number = 1000;
-/** The number of keys in the first page, whose size is unknown. Even with the largest values it fits in a message of 64 MiB. */
+/**
+ * The number of keys in the first page, whose size is unknown. Even with the largest values it fits
+ * in a message of 64 MiB.
+ */
 const FIRST_PAGE_KEYS: number = 32;
 const REQUEST_MS = 30_000;
-/** Attempts of a request after a node has answered once. Before that, each node is asked once, because the addresses may be wrong. */
+/**
+ * Attempts of a request after a node has answered once. Before that, each node is asked once,
+ * because the addresses may be wrong.
+ */
 const ATTEMPTS_MAX: number = 30;
 const RETRY_MS = 500;
 /** Log-ins for one request. A token can end at any time, but a wrong password stays wrong. */
 const LOG_INS_MAX: number = 3;
 
-/** Reads keys and leases from a cluster with etcd's API. If a node fails, it continues with the next one. */
+/**
+ * Reads keys and leases from a cluster with etcd's API. If a node fails, it continues with the next
+ * one.
+ */
 export class EtcdReader implements Disposable {
   readonly #nodes: readonly EtcdEndpoint[];
   readonly #toError: (failure: RequestError) => HoldfastError;
@@ -58,7 +67,10 @@ export class EtcdReader implements Disposable {
     }
   }
 
-  /** Returns the present revision. It reads one key of the prefix, because the user may have no other permission. */
+  /**
+   * Returns the present revision. It reads one key of the prefix, because the user may have no
+   * other permission.
+   */
   async revision(prefix: string): Promise<number> {
     return (await this.#ask((node, call) => node.read(prefix || "\0", call))).revision;
   }
@@ -78,7 +90,9 @@ export class EtcdReader implements Disposable {
     return this.#ask((node, call) => node.leases(call));
   }
 
-  /** Returns the present lease of a key; 0n if it has none, `undefined` if the key does not exist. */
+  /**
+   * Returns the present lease of a key; 0n if it has none, `undefined` if the key does not exist.
+   */
   async leaseOf(key: Uint8Array): Promise<bigint | undefined> {
     return (await this.#ask((node, call) => node.read(key, call))).entry?.lease;
   }

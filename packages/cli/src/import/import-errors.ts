@@ -79,7 +79,10 @@ export class RootNeededError extends HoldfastError {
   }
 }
 
-/** The target has applied writes in another order than the source, so a lock may have another holder. */
+/**
+ * The target has applied writes in another order than the source, so a lock may have another
+ * holder.
+ */
 export class OrderLostError extends HoldfastError {
   readonly code = "KEYS_DIFFER";
   readonly outcome = "applied";

@@ -23,7 +23,10 @@ const WRITE_MS = 60_000;
 /** How long the last changes may take after a stop signal, in ms. */
 const CATCH_UP_MS: number = 30_000;
 const COMPARE_AGAIN_MS = 500;
-/** The target continues this far above the source, because a client may see some more revisions there before it moves. */
+/**
+ * The target continues this far above the source, because a client may see some more revisions
+ * there before it moves.
+ */
 const REVISION_MARGIN = 1_000_000;
 
 export interface Import {
@@ -32,7 +35,9 @@ export interface Import {
   readonly prefix: string;
   /** Continues with the changes of the source until a stop signal. */
   readonly follow: boolean;
-  /** Called when both clusters have the same keys: after the copy, and again after the last change. */
+  /**
+   * Called when both clusters have the same keys: after the copy, and again after the last change.
+   */
   copied(keys: KeysAt): Promise<void>;
 }
 
@@ -49,7 +54,8 @@ export async function importKeys(
     source.access,
     (failure) => new SourceError(failure),
   );
-  // This makes the client drop advertised addresses that lead to another cluster, such as the source.
+  // This makes the client drop advertised addresses that lead to another cluster, such as the
+  // source.
   await store.status({ timeoutMs: target.timeoutMs });
   using to = new EtcdReader(store.endpoints);
   // The writer needs its client for itself.
@@ -105,7 +111,10 @@ async function copySnapshot(
   return keys;
 }
 
-/** Raises the revision and compacts the history, which lacks the source's older values and its deletions. */
+/**
+ * Raises the revision and compacts the history, which lacks the source's older values and its
+ * deletions.
+ */
 async function startHistoryAt(store: Holdfast, revision: number): Promise<void> {
   await store.compact(await store.raiseRevision(revision)).catch((failure: unknown) => {
     if (!hasCode(failure, "COMPACTED")) throw failure;
@@ -152,7 +161,10 @@ function whileCopying<Result>(copying: Promise<void>, work: Promise<Result>): Pr
   return Promise.race([work, ended]);
 }
 
-/** Compares the clusters until they have the same keys, because the last changes may still be on their way. */
+/**
+ * Compares the clusters until they have the same keys, because the last changes may still be on
+ * their way.
+ */
 async function untilEqual(
   from: EtcdReader,
   to: EtcdReader,
@@ -162,7 +174,8 @@ async function untilEqual(
   const giveUpAt = performance.now() + CATCH_UP_MS;
   for (;;) {
     const [keys, found] = await Promise.all([digestOf(from, prefix), digestOf(to, prefix)]);
-    // A put may change only the lease of a key or its place in a queue, which the digests do not show.
+    // A put may change only the lease of a key or its place in a queue, which the digests do not
+    // show.
     if (keys.digest.equals(found.digest) && copier.revision >= keys.lastPut) return keys;
     if (performance.now() > giveUpAt) throw new KeysDifferError(keys.digest, found.digest);
     await pause(COMPARE_AGAIN_MS);

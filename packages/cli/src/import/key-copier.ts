@@ -22,7 +22,10 @@ export class KeyCopier {
     return this.#revision;
   }
 
-  /** Adds the keys of all pages to the sorter, and grants their leases. Returns the digest of these keys. */
+  /**
+   * Adds the keys of all pages to the sorter, and grants their leases. Returns the digest of these
+   * keys.
+   */
   async read(
     pages: AsyncIterable<RangeAnswer>,
     sorter: KeySorter,

@@ -2,7 +2,10 @@ import { createHash } from "node:crypto";
 import type { RangeAnswer } from "@holdfast/client";
 import type { EtcdReader } from "./etcd-reader.ts";
 
-/** Counts and hashes keys and values. Equal digests mean that two clusters have the same keys and values. */
+/**
+ * Counts and hashes keys and values. Equal digests mean that two clusters have the same keys and
+ * values.
+ */
 export class KeyDigest {
   readonly #sha256 = createHash("sha256");
   #keys = 0;

@@ -8,7 +8,10 @@ import type { CopiedChange } from "./write-changes.ts";
 
 /** Maximum number of keys of one import. Each needs about 100 bytes of memory. */
 const KEYS_MAX: number = 10_000_000;
-/** A record in the file has the lease (8 bytes) and the length of the key (4), then the key and the value. */
+/**
+ * A record in the file has the lease (8 bytes) and the length of the key (4), then the key and the
+ * value.
+ */
 const HEADER_BYTES = 12;
 const KEY_LENGTH_AT = 8;
 const PROGRESS_EVERY_KEYS = 1000;
@@ -22,8 +25,8 @@ interface SourceKey {
 }
 
 /**
- * Sorts keys by their revisions. etcd cannot do that page by page without reading all keys for each page. The keys and
- * values wait in a temporary file.
+ * Sorts keys by their revisions. etcd cannot do that page by page without reading all keys for each
+ * page. The keys and values wait in a temporary file.
  */
 export class KeySorter implements Disposable {
   readonly #file: number;
@@ -60,8 +63,8 @@ export class KeySorter implements Disposable {
   }
 
   /**
-   * Yields the shortest history that gives each key its revisions, oldest put first: one put at the create revision,
-   * and one at the mod revision if that is later. Both have the latest value.
+   * Yields the shortest history that gives each key its revisions, oldest put first: one put at the
+   * create revision, and one at the mod revision if that is later. Both have the latest value.
    */
   *puts(progress: (keys: number, ofKeys: number) => void): Generator<CopiedChange> {
     const revisionAt = (at: number): number => this.#revisions[at] ?? 0;

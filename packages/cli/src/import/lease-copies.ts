@@ -16,8 +16,8 @@ interface LeaseCopy {
 }
 
 /**
- * Grants the leases of copied keys in the target cluster, with the same ids and times to live, so that their owners can
- * continue to renew them there. Until then it renews them.
+ * Grants the leases of copied keys in the target cluster, with the same ids and times to live, so
+ * that their owners can continue to renew them there. Until then it renews them.
  */
 export class LeaseCopies implements AsyncDisposable {
   readonly #source: EtcdReader;
@@ -25,7 +25,9 @@ export class LeaseCopies implements AsyncDisposable {
   readonly #copies = new Map<bigint, LeaseCopy>();
   /** The copies that are under way. False: the source does not have the lease. */
   readonly #copying = new Map<bigint, Promise<boolean>>();
-  /** New copies of leases that have ended in the source, until they have expired in the target too. */
+  /**
+   * New copies of leases that have ended in the source, until they have expired in the target too.
+   */
   readonly #ended = new Map<bigint, LeaseCopy>();
   #followsEnds = false;
   readonly #timer: NodeJS.Timeout;
@@ -43,8 +45,8 @@ export class LeaseCopies implements AsyncDisposable {
   }
 
   /**
-   * Returns the lease for the copy of a key; 0n for none. If the lease has ended since the key was read, returns the
-   * present lease of the key, or `undefined` if the source has deleted the key.
+   * Returns the lease for the copy of a key; 0n for none. If the lease has ended since the key was
+   * read, returns the present lease of the key, or `undefined` if the source has deleted the key.
    */
   async leaseFor({
     key,
@@ -63,7 +65,10 @@ export class LeaseCopies implements AsyncDisposable {
     await inGroups(await this.#source.leases(), (id) => this.#has(id));
   }
 
-  /** From now on, lets a copy expire when its lease has ended in the source. Until now, the copied keys had to stay. */
+  /**
+   * From now on, lets a copy expire when its lease has ended in the source. Until now, the copied
+   * keys had to stay.
+   */
   followEnds(): void {
     this.#followsEnds = true;
   }
@@ -73,7 +78,8 @@ export class LeaseCopies implements AsyncDisposable {
     for (const [id, { renewedAt, ttlMs }] of this.#ended) {
       if (performance.now() > renewedAt + 2 * ttlMs) this.#ended.delete(id);
     }
-    // The list only saves requests: a node that is behind omits leases, and a user may not be allowed to list them.
+    // The list only saves requests: a node that is behind omits leases, and a user may not be
+    // allowed to list them.
     const listed = new Set(await this.#source.leases().catch(() => []));
     const missing = [...this.#copies.keys()].filter((id) => !listed.has(id));
     await inGroups(missing, async (id) => {
@@ -84,7 +90,10 @@ export class LeaseCopies implements AsyncDisposable {
     });
   }
 
-  /** Revokes the copies that {@link findEnded} has found, so that their owners cannot renew them in the target. */
+  /**
+   * Revokes the copies that {@link findEnded} has found, so that their owners cannot renew them in
+   * the target.
+   */
   async revokeEnded(): Promise<void> {
     await inGroups([...this.#ended.keys()], (id) =>
       this.#target.revokeLease(id).catch((failure: unknown) => {
@@ -132,7 +141,8 @@ export class LeaseCopies implements AsyncDisposable {
       if (performance.now() - copy.renewedAt >= copy.ttlMs / RENEWALS_PER_TTL) due.push(id);
     }
     if (due.length === 0) return;
-    // The renewals do not wait for the source, which may have been stopped before the end of the import.
+    // The renewals do not wait for the source, which may have been stopped before the end of the
+    // import.
     if (this.#followsEnds) {
       this.#listing ??= Promise.allSettled([this.findEnded()]).then(() => {
         this.#listing = undefined;
@@ -149,7 +159,8 @@ export class LeaseCopies implements AsyncDisposable {
       await this.#target.renewLease(id);
       copy.renewedAt = renewedAt;
     };
-    // A failed renewal is repeated. If a lease ends nevertheless, the comparison of the clusters finds the missing keys.
+    // A failed renewal is repeated. If a lease ends nevertheless, the comparison of the clusters
+    // finds the missing keys.
     await inGroups(ids, (id) => renew(id).catch(() => undefined));
   }
 }

@@ -15,11 +15,13 @@ interface Write {
 }
 
 /**
- * Writes changes at the revisions that they have in the source. If the target is past such a revision, the changes get
- * higher ones in the same order. Locks, elections and queues depend on that order.
+ * Writes changes at the revisions that they have in the source. If the target is past such a
+ * revision, the changes get higher ones in the same order. Locks, elections and queues depend on
+ * that order.
  *
- * A cluster applies the operations of a batch in order, but batches in any order. So the writer sends only as much at
- * a time as the SDK puts into one batch, and nobody else may write with its client.
+ * A cluster applies the operations of a batch in order, but batches in any order. So the writer
+ * sends only as much at a time as the SDK puts into one batch, and nobody else may write with its
+ * client.
  */
 export class OrderedWriter {
   readonly #target: Holdfast;

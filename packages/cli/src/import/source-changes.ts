@@ -11,7 +11,10 @@ import { hasCode, SourceError } from "./import-errors.ts";
 /** A group ends with the revision in which it reaches this many changes. */
 const GROUP_CHANGES: number = 512;
 
-/** The changes of a prefix after a revision, in groups of whole revisions. The iteration throws {@link SourceError}. */
+/**
+ * The changes of a prefix after a revision, in groups of whole revisions. The iteration throws
+ * {@link SourceError}.
+ */
 export class SourceChanges implements AsyncIterable<readonly Change[]>, Disposable {
   readonly #open: () => Watch;
   #watch: Watch;
@@ -36,7 +39,8 @@ export class SourceChanges implements AsyncIterable<readonly Change[]>, Disposab
     let next = this.#next();
     for (let change = await next; change !== undefined; change = await next) {
       const group: Change[] = [];
-      // The changes of a revision arrive together, so all of them are there before the next event-loop iteration.
+      // The changes of a revision arrive together, so all of them are there before the next
+      // event-loop iteration.
       const idle = nextIteration(undefined);
       while (change !== undefined && belongsTo(group, change)) {
         group.push(change);
@@ -67,7 +71,8 @@ export class SourceChanges implements AsyncIterable<readonly Change[]>, Disposab
         return value;
       } catch (failure) {
         const [start] = await Promise.allSettled([this.#watch.startRevision]);
-        // etcd 3.4 answers so if a watch reconnects with a token that has ended. A new watch logs in again.
+        // etcd 3.4 answers so if a watch reconnects with a token that has ended. A new watch logs
+        // in again.
         const mayNeedLogIn = hasCode(failure, "PERMISSION_DENIED") && start.status === "fulfilled";
         if (!mayNeedLogIn)
           throw failure instanceof RequestError ? new SourceError(failure) : failure;

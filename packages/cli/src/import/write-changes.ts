@@ -65,8 +65,8 @@ export function bytesOf({ key, value }: CopiedChange): number {
 }
 
 /**
- * Returns how many of the first changes fit in one transaction, which must not change a key twice. Changes with the same
- * revision stay together, unless a transaction cannot hold them.
+ * Returns how many of the first changes fit in one transaction, which must not change a key twice.
+ * Changes with the same revision stay together, unless a transaction cannot hold them.
  */
 export function transactionLength(changes: readonly CopiedChange[]): number {
   const keys = new Set<string>();

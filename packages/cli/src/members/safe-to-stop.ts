@@ -28,7 +28,8 @@ export class NodesNotReadyError extends HoldfastError {
 }
 
 /**
- * Waits until all keyspaces would keep their quorums without the node `name`. Other nodes may have to catch up first.
+ * Waits until all keyspaces would keep their quorums without the node `name`. Other nodes may have
+ * to catch up first.
  *
  * @throws CriticalNodeError immediately if the node is critical because others are down
  * @throws RestartUnsafeError immediately if the node reports that it could not return

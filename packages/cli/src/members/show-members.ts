@@ -25,8 +25,8 @@ export function memberTable(
 }
 
 /**
- * Describes the role of a member, and what it still needs to become a voter. A member is disconnected if the node that
- * listed the members has no connection to it.
+ * Describes the role of a member, and what it still needs to become a voter. A member is
+ * disconnected if the node that listed the members has no connection to it.
  */
 export function roleOf(member: ClusterMember, members: readonly ClusterMember[]): string {
   const { isStarted, isConnected, isLearner, isReadReplica, becomesVoter, replaces } = member;
@@ -52,7 +52,10 @@ function compare(a: string, b: string): number {
   return a < b ? -1 : 1;
 }
 
-/** Formats the members with etcd's field names and additional fields of Holdfast. Ids are strings, like all 64-bit numbers. */
+/**
+ * Formats the members with etcd's field names and additional fields of Holdfast. Ids are strings,
+ * like all 64-bit numbers.
+ */
 export function membersJson(members: readonly ClusterMember[], leader: number | undefined): Json {
   return {
     ...(leader === undefined ? {} : { leader: String(leader) }),

@@ -30,7 +30,10 @@ export function entryLines(
     .join("");
 }
 
-/** Formats a change as one line with tabs: revision, PUT or DELETE, key, value, and the previous value if present. */
+/**
+ * Formats a change as one line with tabs: revision, PUT or DELETE, key, value, and the previous
+ * value if present.
+ */
 export function changeLine(
   { colours }: Pick<Terminal, "colours">,
   { kind, revision, keyBytes, entry, previous }: Change,

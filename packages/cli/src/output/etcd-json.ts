@@ -11,8 +11,9 @@ import type {
 import type { HashAnswer } from "../hash/hash-verdict.ts";
 import { asText } from "./printable.ts";
 
-// The field names are etcd's, except `holdfast` in the status, and 64-bit numbers are strings as in its JSON. In contrast to etcd,
-// keys and values are text if they are UTF-8; otherwise they are base64 in a field with the suffix `_base64`.
+// The field names are etcd's, except `holdfast` in the status, and 64-bit numbers are strings as in
+// its JSON. In contrast to etcd, keys and values are text if they are UTF-8; otherwise they are
+// base64 in a field with the suffix `_base64`.
 
 /** An object for `JSON.stringify`. */
 export type Json = { readonly [name: string]: unknown };

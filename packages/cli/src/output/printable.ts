@@ -9,7 +9,10 @@ export function asText(bytes: Uint8Array): string | undefined {
   }
 }
 
-/** Formats bytes safely for a terminal, on one line: UTF-8 as text with escaped control characters, anything else entirely in hexadecimal. */
+/**
+ * Formats bytes safely for a terminal, on one line: UTF-8 as text with escaped control characters,
+ * anything else entirely in hexadecimal.
+ */
 export function printable(bytes: Uint8Array): string {
   const text = asText(bytes);
   if (text === undefined) return `0x${Buffer.from(bytes).toString("hex")}`;

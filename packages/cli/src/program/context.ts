@@ -6,7 +6,10 @@ import type { Terminal } from "../terminal.ts";
 export interface Context {
   readonly program: Command;
   readonly terminal: Terminal;
-  /** Makes a commander action of `run`, which gets the arguments and all options, and resolves with the exit status. */
+  /**
+   * Makes a commander action of `run`, which gets the arguments and all options, and resolves with
+   * the exit status.
+   */
   action<Given extends readonly unknown[]>(
     run: (terminal: Terminal, ...given: Given) => Promise<number>,
   ): (...given: unknown[]) => Promise<void>;

@@ -10,7 +10,9 @@ import type { Terminal } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
-/** The commands that act on one keyspace, with their subcommands. All others refuse `--keyspace`. */
+/**
+ * The commands that act on one keyspace, with their subcommands. All others refuse `--keyspace`.
+ */
 const ON_A_KEYSPACE: ReadonlySet<string> = new Set([
   ...["get", "put", "del", "txn", "watch", "lease", "lock", "elect", "import", "bench put"],
   ...["status", "tolerance", "doctor", "top", "hash", "compact", "alarm"],

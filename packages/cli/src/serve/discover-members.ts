@@ -8,8 +8,8 @@ import { EtcdReader } from "../import/etcd-reader.ts";
 const POLL_MS = 250;
 
 /**
- * etcd's discovery v3: registers this member in another cluster, and waits until as many members have registered as the token's
- * size says. The first ones form the cluster.
+ * etcd's discovery v3: registers this member in another cluster, and waits until as many members
+ * have registered as the token's size says. The first ones form the cluster.
  *
  * @param own this member, in the form of `--initial-cluster`
  * @param waiting called once if members are missing

@@ -9,8 +9,8 @@ export interface EndingNode {
 }
 
 /**
- * Reports why `holdfast serve` ends: as a line of the log on standard output, or as text on standard error if standard output is a
- * terminal or the node keeps no log.
+ * Reports why `holdfast serve` ends: as a line of the log on standard output, or as text on
+ * standard error if standard output is a terminal or the node keeps no log.
  */
 export function reportFatal(
   terminal: Terminal,

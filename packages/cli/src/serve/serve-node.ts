@@ -12,7 +12,10 @@ import { keepBytecode, letHeapGrow, optimizeEarlier } from "./v8-flags.ts";
 /** How long the node may take to stop before the process exits anyway, in ms. */
 const STOP_MS_MAX = 10_000;
 
-/** The pause before the watch for stalls begins, in ms: its thread takes CPU time that a starting node needs itself. */
+/**
+ * The pause before the watch for stalls begins, in ms: its thread takes CPU time that a starting
+ * node needs itself.
+ */
 const WATCH_AFTER_MS = 5_000;
 
 /** How long `systemd-notify` may take, in ms. */
@@ -30,7 +33,10 @@ export class StopUnfinishedError extends HoldfastError {
 }
 
 export interface ServeNodeOptions extends StartOptions {
-  /** Whether the process ends when the node is removed from its cluster. Default: it stays, and tells clients why it refuses them. */
+  /**
+   * Whether the process ends when the node is removed from its cluster. Default: it stays, and
+   * tells clients why it refuses them.
+   */
   readonly endsWhenRemoved?: boolean;
   /** Reads the configuration again. */
   readonly readConfig: () => Promise<ResolvedNodeConfig>;
@@ -39,7 +45,8 @@ export interface ServeNodeOptions extends StartOptions {
 }
 
 /**
- * Runs one node until a stop signal, the request of an operator, the end of the IPC channel, or a failure.
+ * Runs one node until a stop signal, the request of an operator, the end of the IPC channel, or a
+ * failure.
  *
  * @returns the exit status
  * @throws the failure of the node

@@ -20,11 +20,12 @@ interface WorkerData extends StallWatchOptions {
 const TICK_MS_MAX = 1_000;
 
 /**
- * Ends this process with SIGKILL when an event-loop iteration exceeds `stallLimitMs`, so that a supervisor can restart it. A
- * blocked node serves no requests and ignores SIGTERM.
+ * Ends this process with SIGKILL when an event-loop iteration exceeds `stallLimitMs`, so that a
+ * supervisor can restart it. A blocked node serves no requests and ignores SIGTERM.
  *
- * A worker thread watches the event loop and logs its stack before it ends the process. It does not count time in which the process
- * or the machine was paused, the event loop waited for a CPU (Linux only), or Node's inspector was open. It needs some 10 MiB of memory.
+ * A worker thread watches the event loop and logs its stack before it ends the process. It does not
+ * count time in which the process or the machine was paused, the event loop waited for a CPU (Linux
+ * only), or Node's inspector was open. It needs some 10 MiB of memory.
  */
 export function watchForStalls(options: StallWatchOptions): void {
   const tickMs = Math.min(TICK_MS_MAX, Math.ceil(options.stallLimitMs / 10));
@@ -44,13 +45,18 @@ export function watchForStalls(options: StallWatchOptions): void {
   worker.unref();
 }
 
-/** The code of the thread. It is passed as text, so it cannot use anything outside this function. */
+/**
+ * The code of the thread. It is passed as text, so it cannot use anything outside this function.
+ */
 function watch(): void {
   const { readFileSync, writeSync } = process.getBuiltinModule("node:fs");
   const { Session } = process.getBuiltinModule("node:inspector");
   const { workerData } = process.getBuiltinModule("node:worker_threads");
   const { stallLimitMs, tickMs, beats, node, logFd } = workerData as WorkerData;
-  /** The time to wait for the stack of the main thread, in ms. The stack never arrives while that thread runs native code. */
+  /**
+   * The time to wait for the stack of the main thread, in ms. The stack never arrives while that
+   * thread runs native code.
+   */
   const stackMs = 1_000;
   const stackLines = 20;
   const writeAttempts = 100;
@@ -82,7 +88,10 @@ function watch(): void {
     findStack(endProcess);
   }, tickMs);
 
-  /** Returns how long the main thread has waited for a CPU, in ms; 0 if the system does not report it. */
+  /**
+   * Returns how long the main thread has waited for a CPU, in ms; 0 if the system does not report
+   * it.
+   */
   function waitedForCpuMs(): number {
     try {
       const [, waitedNs] = readFileSync("/proc/self/schedstat", "utf8").split(" ");

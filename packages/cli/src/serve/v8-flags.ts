@@ -1,23 +1,28 @@
 import { setFlagsFromString } from "node:v8";
 import type { RunningNode } from "@holdfast/server";
 
-/** Growth of the heap until the next full garbage collection, in per cent of its size after the last one. */
+/**
+ * Growth of the heap until the next full garbage collection, in per cent of its size after the last
+ * one.
+ */
 const GROWTH_PERCENT = 200;
 
 /**
  * Lets the heap grow to three times its live size before a full garbage collection (decision 11).
  *
- * The heap of a node is small, some 25 MiB, but V8 also counts the large buffers of a snapshot. With its default of 1.5 times, V8
- * would run six full collections a second while the node sends a snapshot. This setting costs some 50 MiB of memory. V8 reads the
- * setting again after each collection.
+ * The heap of a node is small, some 25 MiB, but V8 also counts the large buffers of a snapshot.
+ * With its default of 1.5 times, V8 would run six full collections a second while the node sends a
+ * snapshot. This setting costs some 50 MiB of memory. V8 reads the setting again after each
+ * collection.
  */
 export function letHeapGrow(): void {
   setFlagsFromString(`--heap-growing-percent=${GROWTH_PERCENT}`);
 }
 
 /**
- * Keeps the bytecode of functions that run rarely, such as those of an election (decision 44). By default, V8 discards it after
- * some full garbage collections. Call this before the node starts, while no bytecode is old enough for that.
+ * Keeps the bytecode of functions that run rarely, such as those of an election (decision 44). By
+ * default, V8 discards it after some full garbage collections. Call this before the node starts,
+ * while no bytecode is old enough for that.
  */
 export function keepBytecode(): void {
   setFlagsFromString("--no-flush-bytecode");
@@ -25,15 +30,19 @@ export function keepBytecode(): void {
 
 /** The bytes of bytecode that a function runs between two checks whether to optimize it. */
 const INTERRUPT_BUDGET = { early: 16_000, default: 67_584 };
-/** After the node has applied entries this many times, V8 has optimized the code that runs once for each entry. */
+/**
+ * After the node has applied entries this many times, V8 has optimized the code that runs once for
+ * each entry.
+ */
 const EARLY_APPLIES = 5_000;
 
 /**
- * Lets Node 20 optimize functions after a quarter of the calls. It lacks the quick optimizer of later versions (Maglev), so the
- * code that runs once for each log entry would stay slow for tens of thousands of entries (decision 44).
+ * Lets Node 20 optimize functions after a quarter of the calls. It lacks the quick optimizer of
+ * later versions (Maglev), so the code that runs once for each log entry would stay slow for tens
+ * of thousands of entries (decision 44).
  *
- * Then it restores the default. V8 discards optimized code when a branch runs for the first time, so with the small budget it
- * compiles the code for each new kind of load several times.
+ * Then it restores the default. V8 discards optimized code when a branch runs for the first time,
+ * so with the small budget it compiles the code for each new kind of load several times.
  */
 export function optimizeEarlier(node: Pick<RunningNode, "onApplied">): void {
   if (!process.versions.v8.startsWith("11.")) return;

@@ -14,7 +14,8 @@ import { EarlierBuildError, messageOf } from "@holdfast/base";
 import { UsageError } from "../usage-error.ts";
 
 /**
- * Lists the continuous backups at a target of the command line. Returns no histories if the target has none.
+ * Lists the continuous backups at a target of the command line. Returns no histories if the target
+ * has none.
  *
  * @throws UsageError if the argument is malformed or close to a real target, BackupTargetError
  * @throws EarlierBuildError if an earlier build wrote all backups, or that of `cluster`

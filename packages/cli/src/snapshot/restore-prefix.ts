@@ -25,11 +25,16 @@ export interface RestoredKeys {
   readonly replaced: number;
   /** Keys that already have the value of the snapshot. */
   readonly equal: number;
-  /** Keys that had a lease in the snapshot. They are left out, because their owners have lost them. */
+  /**
+   * Keys that had a lease in the snapshot. They are left out, because their owners have lost them.
+   */
   readonly leased: number;
 }
 
-/** Writes the keys with a prefix in a snapshot to a running cluster, unless they have the same values. Deletes no keys. */
+/**
+ * Writes the keys with a prefix in a snapshot to a running cluster, unless they have the same
+ * values. Deletes no keys.
+ */
 export async function restorePrefix(request: PrefixRestore): Promise<RestoredKeys> {
   const { store, file, prefix, into, isDryRun, progress, restored } = request;
   const oldPrefix = Buffer.from(prefix);

@@ -25,7 +25,10 @@ export interface SourceOptions extends PointOptions {
   readonly keyspace?: string | undefined;
   /** Where the user chose the keyspace, also if it is `default`. */
   readonly keyspaceFrom?: "option" | "environment" | undefined;
-  /** The file of a new cluster, which begins with `default` unless the user chooses another keyspace. */
+  /**
+   * The file of a new cluster, which begins with `default` unless the user chooses another
+   * keyspace.
+   */
   readonly config?: string | undefined;
 }
 
@@ -41,7 +44,8 @@ export interface ArchivedState {
   /** The highest revision of any cluster in the target. */
   readonly highestRevision: Revision;
   /**
-   * Restores the state below `directory`, and calls `use` with the content of its snapshot file and with its time, in ms since 1970.
+   * Restores the state below `directory`, and calls `use` with the content of its snapshot file and
+   * with its time, in ms since 1970.
    */
   read<Result>(
     directory: string,

@@ -16,7 +16,9 @@ const HEAD: readonly string[] = [
   "MEMBER ID",
 ];
 
-/** Formats the summary of a snapshot file. The JSON has the field names of etcd's `snapshot status`. */
+/**
+ * Formats the summary of a snapshot file. The JSON has the field names of etcd's `snapshot status`.
+ */
 export function summaryText(
   terminal: Terminal,
   summary: BackupSummary & { readonly file: string },

@@ -79,7 +79,10 @@ async function askAll(
   return { nodes: nodes.some(({ kind }) => kind === "up") ? nodes : given, known };
 }
 
-/** Whether the statuses describe a named keyspace, which the options, the user or the port have chosen. */
+/**
+ * Whether the statuses describe a named keyspace, which the options, the user or the port have
+ * chosen.
+ */
 export function isOfNamedKeyspace(nodes: readonly EndpointStatus[]): boolean {
   return nodes.some((node) => node.kind === "up" && node.description?.keyspace !== undefined);
 }

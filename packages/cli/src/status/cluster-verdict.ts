@@ -9,7 +9,10 @@ import {
 
 /** Whether a cluster is healthy. */
 export interface Verdict {
-  /** `good`: all voters work, also those of named keyspaces; `degraded`: some do not; `bad`: the cluster accepts no writes, or no node responds. */
+  /**
+   * `good`: all voters work, also those of named keyspaces; `degraded`: some do not; `bad`: the
+   * cluster accepts no writes, or no node responds.
+   */
   readonly state: "good" | "degraded" | "bad";
   readonly sentence: string;
   readonly acceptsWrites: boolean;
@@ -46,10 +49,11 @@ interface SeenMember {
 /**
  * Returns whether a cluster is healthy, and what else can fail before writes stop.
  *
- * A member that does not respond to this process still counts as working if the node that listed the members is connected to it.
- * Without a list of the members, a node that does not respond or has not joined counts as a voter that is down. A voter with a full
- * disk does not count as working, nor does one that does not catch up, unless fewer than a majority would remain. Learners and
- * removed nodes do not vote.
+ * A member that does not respond to this process still counts as working if the node that listed
+ * the members is connected to it. Without a list of the members, a node that does not respond or
+ * has not joined counts as a voter that is down. A voter with a full disk does not count as
+ * working, nor does one that does not catch up, unless fewer than a majority would remain. Learners
+ * and removed nodes do not vote.
  */
 export function clusterVerdict({ nodes, known, behind = NONE, placement }: ClusterView): Verdict {
   const up = nodes.filter((node) => node.kind === "up");
@@ -123,7 +127,8 @@ function refusalReason(
   leader: NodeUp | undefined,
   { missing }: Tolerance,
 ): string | undefined {
-  // A leader with a full disk stays the leader only if no other voter with free space can take over.
+  // A leader with a full disk stays the leader only if no other voter with free space can take
+  // over.
   if (missing > 0 || (leader !== undefined && isFull(leader))) {
     const full = fullVoters(answering).map(({ endpoint }) => endpoint);
     return `NO SPACE: writes are refused until disk space is freed on ${full.join(" or ")}; reads still work`;
@@ -193,7 +198,8 @@ function membersKnown(known: KnownMembers, answering: readonly NodeUp[]): readon
     ({ id, isConnected }) => isConnected || answering.some(({ memberId }) => memberId === id),
   ).map((member, at) => ({ id: known.members[at]?.id ?? 0, member }));
   if (!known.isConfirmed) return members;
-  // A quorum has confirmed the list, so it works, even if the responding node has no connection to it.
+  // A quorum has confirmed the list, so it works, even if the responding node has no connection to
+  // it.
   const leader = latestFirst(answering)[0]?.leaderId;
   const others = members.filter(({ member }) => !member.isWorking && votesNow(member.role));
   return workingUntilQuorum(

@@ -73,7 +73,9 @@ export function toleranceTable(
   return table(terminal, ["KEYSPACE", "CAN LOSE NOW", "CRITICAL NODES"], rows);
 }
 
-/** Formats the named keyspaces of a cluster after an empty line. Returns no text if there are none. */
+/**
+ * Formats the named keyspaces of a cluster after an empty line. Returns no text if there are none.
+ */
 export function keyspaceSection(
   terminal: Terminal,
   { placement, placementFailure }: ClusterView,

@@ -5,8 +5,8 @@ const CATCHES_UP_WITHIN_MS = 1_000;
 const POLL_MS = 100;
 
 /**
- * Returns the ids of the members that do not catch up: within a second they have not applied the entries that another node had
- * applied before. Returns at once if no node lags behind.
+ * Returns the ids of the members that do not catch up: within a second they have not applied the
+ * entries that another node had applied before. Returns at once if no node lags behind.
  */
 export async function membersBehind(
   nodes: readonly EndpointStatus[],

@@ -16,7 +16,9 @@ export const STATUS_HEAD: readonly string[] = [
   "PROBLEMS",
 ];
 
-/** Formats one node. Its lag is the distance from its applied index to the longest log of all nodes. */
+/**
+ * Formats one node. Its lag is the distance from its applied index to the longest log of all nodes.
+ */
 export function statusRow(
   node: EndpointStatus,
   all: readonly EndpointStatus[],

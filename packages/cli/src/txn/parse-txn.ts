@@ -7,7 +7,8 @@ const COMPARISON =
 const OPERATORS = { "=": "equal", "!=": "not-equal", "<": "less", ">": "greater" } as const;
 
 /**
- * Parses a transaction in etcdctl's format: comparisons, an empty line, requests if all are true, an empty line, requests if not.
+ * Parses a transaction in etcdctl's format: comparisons, an empty line, requests if all are true,
+ * an empty line, requests if not.
  *
  * @throws UsageError with the number of the invalid line
  */

@@ -2,7 +2,10 @@ import { closeSync, mkdirSync, openSync, renameSync, statSync, writeSync } from 
 import { dirname } from "node:path";
 import { messageOf } from "@holdfast/base";
 
-/** The size limit of a log file, in bytes. A file that reaches it is renamed to `….1`, and replaces the previous one. */
+/**
+ * The size limit of a log file, in bytes. A file that reaches it is renamed to `….1`, and replaces
+ * the previous one.
+ */
 const LOG_BYTES_MAX: number = 16 * 1024 * 1024;
 /** A line that is longer than this, in characters, is passed on in pieces. */
 const PARTIAL_LENGTH_MAX: number = 64 * 1024;
@@ -10,8 +13,8 @@ const PARTIAL_LENGTH_MAX: number = 64 * 1024;
 /**
  * Writes the output of one node to its log file, and passes each line to `onLine`.
  *
- * Writes are synchronous, so that no data can accumulate in memory. If the file cannot be written, `onLine` gets one message and
- * the node continues.
+ * Writes are synchronous, so that no data can accumulate in memory. If the file cannot be written,
+ * `onLine` gets one message and the node continues.
  */
 export class NodeLog {
   readonly path: string;
@@ -80,7 +83,10 @@ const LINE_LENGTH_MAX = 400;
 /** Fields that the terminal shows in another form, or not at all. */
 const HIDDEN_FIELDS = new Set(["level", "time", "msg", "pid", "hostname", "name", "node"]);
 
-/** Formats a line for the terminal, which shows errors and text that is not JSON, such as a stack trace. `undefined`: not shown. */
+/**
+ * Formats a line for the terminal, which shows errors and text that is not JSON, such as a stack
+ * trace. `undefined`: not shown.
+ */
 export function terminalLogLine(line: string): string | undefined {
   const record = parseRecord(line);
   if (record === undefined) return line.trim() === "" ? undefined : cut(line);

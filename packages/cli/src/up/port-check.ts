@@ -14,7 +14,9 @@ export interface ListenAddress {
 const COMMAND_LENGTH_MAX = 120;
 const POLL_MS = 20;
 
-/** Thrown if nodes cannot listen on some of their addresses. The message has the reason for each. */
+/**
+ * Thrown if nodes cannot listen on some of their addresses. The message has the reason for each.
+ */
 export class PortsTakenError extends HoldfastError {
   readonly code = "PORT_TAKEN";
   readonly outcome: Outcome = "not-applied";
@@ -36,7 +38,8 @@ export function listenAddresses(nodes: readonly NodeConfig[]): readonly ListenAd
 /**
  * Checks that the addresses are free.
  *
- * @throws PortsTakenError with each refused address and the reason, such as the process that uses it
+ * @throws PortsTakenError with each refused address and the reason, such as the process that uses
+ * it
  */
 export async function checkPorts(wanted: readonly ListenAddress[]): Promise<void> {
   const reasons = await Promise.all(wanted.map(refusalReason));

@@ -17,7 +17,10 @@ export type NodeMessage =
       /** Why the node does not serve clients; `undefined` if it does. */
       readonly notServingReason: string | undefined;
     }
-  /** A client has asked this node for a fault of another node's process, or of its own; `undefined` ends the fault. */
+  /**
+   * A client has asked this node for a fault of another node's process, or of its own; `undefined`
+   * ends the fault.
+   */
   | {
       readonly kind: "process-fault";
       readonly node: string;
@@ -41,10 +44,12 @@ export type NodeEvent =
   | { readonly kind: "ended"; readonly how: string; readonly delayMs: number };
 
 /**
- * Runs the process of one node and restarts it whenever it ends, until {@link stop} or {@link kill}.
+ * Runs the process of one node and restarts it whenever it ends, until {@link stop} or
+ * {@link kill}.
  *
- * The process has its own process group, so that a Ctrl-C in the terminal does not reach it. It stops itself when the IPC channel
- * closes, which means that the supervisor has ended (decision 34).
+ * The process has its own process group, so that a Ctrl-C in the terminal does not reach it. It
+ * stops itself when the IPC channel closes, which means that the supervisor has ended
+ * (decision 34).
  */
 export class SupervisedNode {
   readonly config: NodeConfig;
@@ -93,7 +98,8 @@ export class SupervisedNode {
       const message = toNodeMessage(received);
       if (message !== undefined) this.#onEvent(message);
     });
-    // If the process cannot be started, "close" follows with a negative code. Below, `once` of node:events would reject instead.
+    // If the process cannot be started, "close" follows with a negative code. Below, `once` of
+    // node:events would reject instead.
     child.on("error", () => {});
     this.#ended = new Promise((resolve) => {
       child.once("close", (code, signal) => {
@@ -106,7 +112,10 @@ export class SupervisedNode {
     if (child.pid !== undefined) this.#onEvent({ kind: "started", pid: child.pid });
   }
 
-  /** Replaces the injected fault of the process. The process always continues by itself, so no fault can be forgotten. */
+  /**
+   * Replaces the injected fault of the process. The process always continues by itself, so no fault
+   * can be forgotten.
+   */
   setFault(fault: ProcessFault | undefined): void {
     if (this.#stopping) return;
     this.#continue();
@@ -187,8 +196,8 @@ const MAX_DELAY_MS = 10_000;
 const RESET_AFTER_MS = 5_000;
 
 /**
- * The delay before a restart: none at first, then 0.2 s, doubling up to 10 s. There is no delay after a process has run for
- * 5 s (decision 34).
+ * The delay before a restart: none at first, then 0.2 s, doubling up to 10 s. There is no delay
+ * after a process has run for 5 s (decision 34).
  */
 export class RestartBackoff {
   #failures = 0;

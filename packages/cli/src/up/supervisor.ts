@@ -5,7 +5,10 @@ import { NodeLog, terminalLogLine } from "./node-log.ts";
 import { listenAddresses, waitUntilFree } from "./port-check.ts";
 import { type Launch, type NodeEvent, SupervisedNode } from "./supervised-node.ts";
 
-/** The time to wait for free ports after the nodes have ended, in ms. Only a loaded machine needs it. */
+/**
+ * The time to wait for free ports after the nodes have ended, in ms. Only a loaded machine needs
+ * it.
+ */
 const PORTS_FREE_WITHIN_MS = 400;
 /** The time to wait for the other nodes after the election of a leader, in ms. */
 const OTHERS_READY_MS = 5_000;
@@ -19,7 +22,10 @@ export interface NodeRow {
   readonly peer: string;
   readonly data: string;
   readonly pid: number | undefined;
-  /** The role that the node reports, such as `leader`; `starting` before its first report, `down` while it has no process. */
+  /**
+   * The role that the node reports, such as `leader`; `starting` before its first report, `down`
+   * while it has no process.
+   */
   readonly role: string;
 }
 
@@ -42,7 +48,10 @@ interface Leader {
   lostAt: number | undefined;
 }
 
-/** Starts all nodes of a cluster file, restarts them when they end, and stops them together. Passes a line for each event to `show`. */
+/**
+ * Starts all nodes of a cluster file, restarts them when they end, and stops them together. Passes
+ * a line for each event to `show`.
+ */
 export class Supervisor {
   readonly #config: ClusterConfig;
   readonly #show: (line: string) => void;
@@ -90,7 +99,10 @@ export class Supervisor {
     return this.#stopping !== undefined;
   }
 
-  /** Starts every node. Resolves when all are ready and know a leader, or {@link OTHERS_READY_MS} after its election, or after {@link stop}. */
+  /**
+   * Starts every node. Resolves when all are ready and know a leader, or {@link OTHERS_READY_MS}
+   * after its election, or after {@link stop}.
+   */
   async start(): Promise<void> {
     for (const { node } of this.#members.values()) node.start();
     const startedAt = performance.now();

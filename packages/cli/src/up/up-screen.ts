@@ -47,7 +47,8 @@ export function upScreen(
     role === "leader" ? colours.green(role) : role,
     data,
   ]);
-  // In a clone of the repository, only npm finds the command. npx takes the options before the command's first argument for its own.
+  // In a clone of the repository, only npm finds the command. npx takes the options before the
+  // command's first argument for its own.
   const command = terminal.env["npm_lifecycle_event"] ? "npx --no holdfast" : "holdfast";
   const scheme = config.tls.client === undefined ? "http" : "https";
   const hints = [

@@ -1,6 +1,9 @@
 import { invalidArgument } from "./request-error.ts";
 
-/** The known addresses and the current one. Keeps the user's addresses and adds those that nodes report. */
+/**
+ * The known addresses and the current one. Keeps the user's addresses and adds those that nodes
+ * report.
+ */
 export class AddressBook {
   readonly #given: readonly string[];
   readonly #max: number;
@@ -80,7 +83,8 @@ export class AddressBook {
 /**
  * Parses one address, a comma-separated list, or an array.
  *
- * @throws RequestError `INVALID_ARGUMENT` if an address is invalid, or if there are none or more than `max`.
+ * @throws RequestError `INVALID_ARGUMENT` if an address is invalid, or if there are none or more
+ * than `max`.
  */
 export function parseAddresses(given: string | readonly string[], max: number): readonly string[] {
   const texts = [given].flat();

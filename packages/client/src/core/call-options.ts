@@ -23,8 +23,9 @@ export interface CallOptions {
    */
   readonly timeoutMs?: number;
   /**
-   * How important the call is. An overloaded node serves `critical` calls first, and refuses `background` ones first. The calls
-   * of one event-loop iteration may share a message, which has the highest of their priorities.
+   * How important the call is. An overloaded node serves `critical` calls first, and refuses
+   * `background` ones first. The calls of one event-loop iteration may share a message, which has
+   * the highest of their priorities.
    *
    * @default `priority` of the client
    */

@@ -27,7 +27,10 @@ export interface CallTerms {
   readonly needsQuorum?: boolean;
   /** @default "normal" */
   readonly priority?: Priority;
-  /** The span of a call that belongs to a sampled trace, in the format of the W3C header `traceparent`. */
+  /**
+   * The span of a call that belongs to a sampled trace, in the format of the W3C header
+   * `traceparent`.
+   */
   readonly traceParent?: string;
   /**
    * Only for reads: answered from the applied state of any node.
@@ -54,7 +57,8 @@ export class Call<Kind extends string, Request, Answer> {
   #settled = false;
 
   /**
-   * `toResult` converts the answer for the caller. An `await` for that would cost as much as the rest of a call.
+   * `toResult` converts the answer for the caller. An `await` for that would cost as much as the
+   * rest of a call.
    *
    * @throws RequestError `INVALID_ARGUMENT` for a timeout out of range.
    */
@@ -139,7 +143,9 @@ export class DeadlineTimer {
   #firesAt = Number.POSITIVE_INFINITY;
   #cancel: Cancel | undefined;
 
-  /** `expire` ends the calls that are due and returns the earliest remaining deadline, or infinity. */
+  /**
+   * `expire` ends the calls that are due and returns the earliest remaining deadline, or infinity.
+   */
   constructor(clock: Clock, expire: (now: Millis) => Millis) {
     this.#clock = clock;
     this.#expire = expire;

@@ -9,7 +9,10 @@ export interface ClientLimits {
   readonly inFlightBytesMax: number;
   /** Maximum number of queued writes, and of queued reads; further ones fail with `OVERLOADED`. */
   readonly queueOperationsMax: number;
-  /** Maximum size of the queued writes, and of the queued reads; further ones fail with `OVERLOADED`. */
+  /**
+   * Maximum size of the queued writes, and of the queued reads; further ones fail with
+   * `OVERLOADED`.
+   */
   readonly queueBytesMax: number;
   /** Maximum number of operations in one frame. */
   readonly batchOperationsMax: number;
@@ -21,13 +24,24 @@ export interface ClientLimits {
   readonly addressesMax: number;
   /** Timeout for opening a stream, in ms. */
   readonly openMs: number;
-  /** The client moves to another node if requests are open and the current one has sent nothing for this long, in ms. */
+  /**
+   * The client moves to another node if requests are open and the current one has sent nothing for
+   * this long, in ms.
+   */
   readonly stallMs: number;
-  /** Pauses between attempts, in ms: they double from `min` up to `max`, and half of each is random. */
+  /**
+   * Pauses between attempts, in ms: they double from `min` up to `max`, and half of each is random.
+   */
   readonly backoffMs: { readonly min: number; readonly max: number };
-  /** A session that was idle for this long, in ms, may have expired: the client replaces it before the next write. */
+  /**
+   * A session that was idle for this long, in ms, may have expired: the client replaces it before
+   * the next write.
+   */
   readonly sessionIdleMs: number;
-  /** After an outage of this length, in ms, calls that need a quorum fail at once until the quorum is back. */
+  /**
+   * After an outage of this length, in ms, calls that need a quorum fail at once until the quorum
+   * is back.
+   */
   readonly outageMs: number;
 }
 

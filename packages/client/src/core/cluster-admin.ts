@@ -18,7 +18,10 @@ export interface ClusterMember {
   readonly name: string;
   /** `host:port` for the other nodes. */
   readonly peerAddress: string;
-  /** `host:port` for clients; empty until the node joins, unless it was given when the member was added. */
+  /**
+   * `host:port` for clients; empty until the node joins, unless it was given when the member was
+   * added.
+   */
   readonly clientAddress: string;
   /** Whether its node has joined. */
   readonly isStarted: boolean;
@@ -26,7 +29,10 @@ export interface ClusterMember {
   readonly isLearner: boolean;
   /** Becomes a voter automatically when it has caught up. */
   readonly becomesVoter: boolean;
-  /** Set if a node joined again with a new data directory: the id of its old member, which this one will replace. */
+  /**
+   * Set if a node joined again with a new data directory: the id of its old member, which this one
+   * will replace.
+   */
   readonly replaces: number | undefined;
   /** Whether the replying node is connected to the member's node. */
   readonly isConnected: boolean;
@@ -34,7 +40,9 @@ export interface ClusterMember {
   readonly zone: string;
   /** Whether it must never vote. False if the replying node was never connected to it. */
   readonly isReadReplica?: boolean | undefined;
-  /** Set during a joint change if the member votes in only one half: with the new or the old voters. */
+  /**
+   * Set during a joint change if the member votes in only one half: with the new or the old voters.
+   */
   readonly jointHalf?: "new" | "old" | undefined;
   /** The addresses as URLs; `undefined` without an address. */
   readonly peerUrl?: string | undefined;
@@ -196,7 +204,9 @@ export class ClusterAdmin implements Disposable {
     return node;
   }
 
-  /** Asks all nodes at once and uses the first reply, because a connection to a dead node may hang. */
+  /**
+   * Asks all nodes at once and uses the first reply, because a connection to a dead node may hang.
+   */
   async #list(call: Parameters<AdminNode["members"]>[0]): Promise<readonly ClusterMember[]> {
     const asked = this.#nodes.map(async (node) => ({ node, members: await membersOf(node, call) }));
     try {
@@ -219,7 +229,10 @@ export class ClusterAdmin implements Disposable {
   }
 }
 
-/** Repeats `attempt` until the timeout while it fails with a temporary error and was certainly not applied. */
+/**
+ * Repeats `attempt` until the timeout while it fails with a temporary error and was certainly not
+ * applied.
+ */
 export async function retryTransient<Answer>(
   clock: Clock,
   timeoutMs: Millis,
@@ -273,10 +286,14 @@ function withAddress(address: string, failure: RequestError): RequestError {
   return new RequestError({ ...detailsOf(failure), message: `${address}: ${message}` });
 }
 
-/** Combines the errors of all nodes. A list request changes nothing, so the outcome is `not-applied`. */
+/**
+ * Combines the errors of all nodes. A list request changes nothing, so the outcome is
+ * `not-applied`.
+ */
 export function combinedError(failures: readonly unknown[]): unknown {
   const known = failures.filter((failure) => failure instanceof RequestError);
-  // The error of a node that replied says more than that of an unreachable one. A timeout means that the call's time is over.
+  // The error of a node that replied says more than that of an unreachable one. A timeout means
+  // that the call's time is over.
   const first =
     known.find(({ code }) => code !== "UNAVAILABLE" && code !== "TIMEOUT") ??
     known.find(({ code }) => code === "TIMEOUT") ??

@@ -1,12 +1,16 @@
 import { type Clock, hexId, type Millis } from "@holdfast/protocol/runtime";
 import { RequestError } from "./request-error.ts";
 
-/** How long the client drops an advertised address of another cluster, in ms. An operator may repair the node. */
+/**
+ * How long the client drops an advertised address of another cluster, in ms. An operator may repair
+ * the node.
+ */
 const DROPPED_MS = 60_000;
 
 /**
- * The cluster of one client: the first one that answered. All connections of the client check their nodes here, because
- * an advertised address may lead somewhere else from the client's machine, as with a tunnel.
+ * The cluster of one client: the first one that answered. All connections of the client check their
+ * nodes here, because an advertised address may lead somewhere else from the client's machine, as
+ * with a tunnel.
  */
 export class ClusterIdentity {
   readonly #clock: Clock;
@@ -34,7 +38,10 @@ export class ClusterIdentity {
     this.#foreign.clear();
   }
 
-  /** Returns why the client must not use a node that has reported this cluster id; `undefined` if it may. */
+  /**
+   * Returns why the client must not use a node that has reported this cluster id; `undefined` if it
+   * may.
+   */
   check(address: string, clusterId: number): string | undefined {
     this.#id ||= clusterId;
     if (clusterId === this.#id) {
@@ -55,7 +62,10 @@ export class ClusterIdentity {
     return at !== undefined && this.#clock.now() < at + DROPPED_MS;
   }
 
-  /** Continues with another cluster. Returns the error for everything that belonged to the former one. */
+  /**
+   * Continues with another cluster. Returns the error for everything that belonged to the former
+   * one.
+   */
   replace(address: string, clusterId: number): RequestError {
     this.#warn?.(
       `the client has left cluster ${hexId(this.#id)}, and uses cluster ${hexId(clusterId)} at ${address}`,

@@ -14,7 +14,9 @@ interface CollectionStore {
   delete(key: string, options?: CallOptions): unknown;
 }
 
-/** A value is not JSON, or does not match the schema of its collection. The code is `INVALID_VALUE`. */
+/**
+ * A value is not JSON, or does not match the schema of its collection. The code is `INVALID_VALUE`.
+ */
 export class InvalidValueError extends RequestError {
   static {
     recognizeCopies(InvalidValueError, "InvalidValueError");
@@ -38,8 +40,8 @@ export class InvalidValueError extends RequestError {
 }
 
 /**
- * JSON values of one type below a prefix. Keys are given and returned without the prefix. In a transaction, the calls
- * have the timeout, signal and priority of the transaction.
+ * JSON values of one type below a prefix. Keys are given and returned without the prefix. In a
+ * transaction, the calls have the timeout, signal and priority of the transaction.
  */
 export class Collection<Input, Output = Input> {
   readonly #store: CollectionStore;
@@ -81,10 +83,11 @@ export class Collection<Input, Output = Input> {
   }
 
   /**
-   * Writes one value, with the defaults of the schema. If the schema transforms it, this writes it as it was given, and
-   * each read transforms it.
+   * Writes one value, with the defaults of the schema. If the schema transforms it, this writes it
+   * as it was given, and each read transforms it.
    *
-   * @throws InvalidValueError also if {@link get} could not read the value, as with a `Date` that JSON turns into text.
+   * @throws InvalidValueError also if {@link get} could not read the value, as with a `Date` that
+   * JSON turns into text.
    */
   async put(key: string, value: Input, options?: Lifetime & CallOptions): Promise<void> {
     const whole = this.#keyOf(key);
@@ -137,7 +140,10 @@ function valid<Output>(key: string, what: string, result: StandardSchemaV1.Resul
   throw new InvalidValueError(key, what, result.issues);
 }
 
-/** `undefined` if JSON cannot hold the value, as with a bigint or a cycle. It would write a map or a set as `{}`. */
+/**
+ * `undefined` if JSON cannot hold the value, as with a bigint or a cycle. It would write a map or a
+ * set as `{}`.
+ */
 function jsonOf(value: unknown): string | undefined {
   let isLossy = false;
   try {

@@ -61,13 +61,18 @@ export interface HoldfastOptions {
 
 export const NO_OPTIONS: Readonly<Record<never, never>> = Object.freeze({});
 
-/** What a client and all its namespaces share: the session, and everything that must end with it. */
+/**
+ * What a client and all its namespaces share: the session, and everything that must end with it.
+ */
 export class Connection {
   readonly ports: Pick<SessionPorts, "clock" | "random">;
   readonly reads: ReadBalancer;
   readonly turns: RetryTurns;
   readonly mirrors: Set<{ close(): void }> = new Set();
-  /** The error of the latest move to another cluster. Revisions from before it mean nothing after it. */
+  /**
+   * The error of the latest move to another cluster. Revisions from before it mean nothing after
+   * it.
+   */
   lastClusterChange: RequestError | undefined;
   readonly #session: SessionClient;
   readonly timeoutMs: number;

@@ -22,7 +22,10 @@ import { closedError, RequestError, refused } from "./request-error.ts";
 import type { Resilience } from "./resilience.ts";
 import type { SessionClient } from "./session-client.ts";
 
-/** What the client of a keyspace does not inherit. Any of `user`, `password` and `token` replaces all three. */
+/**
+ * What the client of a keyspace does not inherit. Any of `user`, `password` and `token` replaces
+ * all three.
+ */
 export type KeyspaceOptions = LogInOptions &
   Pick<AccessOptions, "tls"> & {
     /** The default timeout of calls, in ms. */
@@ -48,7 +51,8 @@ const KEYSPACE_CLIENTS_MAX = 1024;
  *   is `applied`, `not-applied` or `unknown`.
  * - The calls of one event-loop iteration are sent in one message. Calls that are not separated by
  *   an `await` may take effect in any order.
- * - Unknown or contradicting fields in an argument fail with `INVALID_ARGUMENT`, before anything is sent.
+ * - Unknown or contradicting fields in an argument fail with `INVALID_ARGUMENT`, before anything is
+ *   sent.
  * - A missing key is `undefined`, not an exception. All exceptions are `HoldfastError`s.
  */
 export class Holdfast extends Namespace implements AsyncDisposable {
@@ -86,14 +90,14 @@ export class Holdfast extends Namespace implements AsyncDisposable {
   }
 
   /**
-   * Returns a client of a keyspace, which connects to that keyspace's nodes and closes with this client. Its calls fail
-   * with `KEYSPACE_NOT_FOUND` while the keyspace does not exist.
+   * Returns a client of a keyspace, which connects to that keyspace's nodes and closes with this
+   * client. Its calls fail with `KEYSPACE_NOT_FOUND` while the keyspace does not exist.
    *
-   * Without `options`, all callers share one client for each name until it is closed. With `options`, each call
-   * returns a new client.
+   * Without `options`, all callers share one client for each name until it is closed. With
+   * `options`, each call returns a new client.
    *
-   * @throws RequestError `INVALID_KEYSPACE` for an invalid name; `INVALID_ARGUMENT`; `CLOSED`; `OVERLOADED` above
-   * 1,024 open clients; `KEYSPACE_NOT_FOUND` in a store without a cluster.
+   * @throws RequestError `INVALID_KEYSPACE` for an invalid name; `INVALID_ARGUMENT`; `CLOSED`;
+   * `OVERLOADED` above 1,024 open clients; `KEYSPACE_NOT_FOUND` in a store without a cluster.
    */
   keyspace(name: string, options?: KeyspaceOptions): Holdfast {
     checkKeyspaceName(name);
@@ -115,7 +119,9 @@ export class Holdfast extends Namespace implements AsyncDisposable {
     return child;
   }
 
-  /** The known addresses of the cluster's nodes, `host:port`; with a keyspace, those of its nodes. */
+  /**
+   * The known addresses of the cluster's nodes, `host:port`; with a keyspace, those of its nodes.
+   */
   get endpoints(): readonly string[] {
     const { replicaAddresses, addresses } = this.#session;
     return replicaAddresses.length > 0 ? replicaAddresses : addresses;
@@ -146,10 +152,12 @@ export class Holdfast extends Namespace implements AsyncDisposable {
   }
 
   /**
-   * Raises the store's revision to `revision`, unless it is higher already, and returns the store's revision. The
-   * skipped revisions have no changes. This is for tools that move data in from another store; it cannot be undone.
+   * Raises the store's revision to `revision`, unless it is higher already, and returns the store's
+   * revision. The skipped revisions have no changes. This is for tools that move data in from
+   * another store; it cannot be undone.
    *
-   * @throws RequestError `PERMISSION_DENIED` without the role `root`; `INVALID_ARGUMENT` above 8 × 10^15.
+   * @throws RequestError `PERMISSION_DENIED` without the role `root`; `INVALID_ARGUMENT` above 8 ×
+   * 10^15.
    */
   async raiseRevision(revision: number, options: CallOptions = {}): Promise<number> {
     checkFields("the options of raiseRevision", options, CALL_FIELDS);
@@ -188,7 +196,10 @@ export class Holdfast extends Namespace implements AsyncDisposable {
     return ttlSeconds;
   }
 
-  /** Returns the status of each known node. A node that does not reply, or belongs to another cluster, is `down`. */
+  /**
+   * Returns the status of each known node. A node that does not reply, or belongs to another
+   * cluster, is `down`.
+   */
   async status(options: { readonly timeoutMs?: number } = {}): Promise<readonly EndpointStatus[]> {
     checkFields("the options of status", options, { timeoutMs: TIMEOUT });
     const timeoutMs = options.timeoutMs ?? this.#connection.timeoutMs;
@@ -203,10 +214,10 @@ export class Holdfast extends Namespace implements AsyncDisposable {
   }
 
   /**
-   * Closes the connection, ends all watches and mirrors, and gives up all locks and leaderships after their `lost`
-   * signals. Other leases expire. Open and later calls fail with `CLOSED`. Resolves when the node has ended the
-   * session, after a second at most. A lock that no node has released by then ends with its lease. Also closes the
-   * clients from {@link keyspace}.
+   * Closes the connection, ends all watches and mirrors, and gives up all locks and leaderships
+   * after their `lost` signals. Other leases expire. Open and later calls fail with `CLOSED`.
+   * Resolves when the node has ended the session, after a second at most. A lock that no node has
+   * released by then ends with its lease. Also closes the clients from {@link keyspace}.
    */
   async close(): Promise<void> {
     if (!this.#session.isClosed) this.#leaveParent?.();

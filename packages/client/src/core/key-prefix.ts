@@ -18,7 +18,9 @@ import type { WatchTransport } from "./watch/watch-transport.ts";
 type Request = Operation | TxnBranchOperation;
 type Result = OperationResult | TxnResult["responses"][number];
 
-/** Adds the prefix of a namespace to all keys of requests, and removes it from all keys of results. */
+/**
+ * Adds the prefix of a namespace to all keys of requests, and removes it from all keys of results.
+ */
 export class KeyPrefix implements Prefix {
   readonly text: ByteString;
   /** The end of a range that has no upper limit within the namespace. */

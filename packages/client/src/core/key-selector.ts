@@ -8,7 +8,10 @@ import {
 import { BYTES, checkFields, type Fields, isBytes, isRecord, type Rule, rule } from "./fields.ts";
 import { invalidArgument } from "./request-error.ts";
 
-/** Text is encoded as UTF-8. The client copies bytes, so the caller may reuse them as soon as a method returns. */
+/**
+ * Text is encoded as UTF-8. The client copies bytes, so the caller may reuse them as soon as a
+ * method returns.
+ */
 export type BytesLike = string | Uint8Array;
 
 /**
@@ -36,7 +39,10 @@ export interface KeyRange {
 }
 
 const encoder = new TextEncoder();
-/** Short keys and values share a buffer, because an allocation for each would cost more than filling it. */
+/**
+ * Short keys and values share a buffer, because an allocation for each would cost more than filling
+ * it.
+ */
 const SLAB_BYTES = 32 * 1024;
 const SLAB_ITEM_MAX = 1024;
 const UTF8_BYTES_MAX = 3;
@@ -87,7 +93,10 @@ export function toKey(given: BytesLike): Uint8Array {
   return key;
 }
 
-/** @throws RequestError `INVALID_ARGUMENT` for an empty key, an empty range, and unknown or contradicting fields. */
+/**
+ * @throws RequestError `INVALID_ARGUMENT` for an empty key, an empty range, and unknown or
+ * contradicting fields.
+ */
 export function toKeyRange(selector: KeySelector): KeyRange {
   if (!isRange(selector)) return { key: toKey(selector), rangeEnd: emptyBytes() };
   checkFields("a range of keys", selector, SELECTOR_FIELDS);

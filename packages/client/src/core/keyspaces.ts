@@ -45,22 +45,26 @@ export interface KeyspaceCall {
 }
 
 /**
- * Manages the named keyspaces of a cluster. With authentication, this needs the role `root` of the keyspace `default`.
- * Changes need a quorum of `default`. The client never repeats a change that may have been applied: the error's
- * `outcome` is then `unknown`.
+ * Manages the named keyspaces of a cluster. With authentication, this needs the role `root` of the
+ * keyspace `default`. Changes need a quorum of `default`. The client never repeats a change that
+ * may have been applied: the error's `outcome` is then `unknown`.
  */
 export interface Keyspaces {
   /**
-   * Resolves when the new keyspace has a leader. `name` has 1 to 63 lowercase letters, digits, `-` and `_`. `replicas`
-   * is 3, the default, or 5.
+   * Resolves when the new keyspace has a leader. `name` has 1 to 63 lowercase letters, digits, `-`
+   * and `_`. `replicas` is 3, the default, or 5.
    *
-   * @throws RequestError `INVALID_KEYSPACE`, `KEYSPACE_EXISTS`, `TOO_FEW_NODES`, `TOO_MANY_REPLICAS`
+   * @throws RequestError `INVALID_KEYSPACE`, `KEYSPACE_EXISTS`, `TOO_FEW_NODES`,
+   * `TOO_MANY_REPLICAS`
    */
   create(
     name: string,
     options?: KeyspaceSettings & KeyspaceCall & { readonly replicas?: number | undefined },
   ): Promise<KeyspaceDescription>;
-  /** Lists the keyspaces by name, without `default`. While `default` has no quorum, the list may be old. */
+  /**
+   * Lists the keyspaces by name, without `default`. While `default` has no quorum, the list may be
+   * old.
+   */
   list(options?: KeyspaceCall): Promise<readonly KeyspaceDescription[]>;
   /** @throws RequestError `KEYSPACE_NOT_FOUND` */
   describe(name: string, options?: KeyspaceCall): Promise<KeyspaceDescription>;
@@ -77,10 +81,11 @@ export interface Keyspaces {
    */
   drop(name: string, options?: KeyspaceCall): Promise<void>;
   /**
-   * Lets the cluster move all replicas of named keyspaces away from a node, and resolves before they have moved. With
-   * `undo`, the node takes replicas again.
+   * Lets the cluster move all replicas of named keyspaces away from a node, and resolves before
+   * they have moved. With `undo`, the node takes replicas again.
    *
-   * @throws RequestError `MEMBER_NOT_FOUND`; `TOO_FEW_NODES` or `TOO_MANY_REPLICAS` if the others lack room
+   * @throws RequestError `MEMBER_NOT_FOUND`; `TOO_FEW_NODES` or `TOO_MANY_REPLICAS` if the others
+   * lack room
    */
   drain(node: string, options?: KeyspaceCall & { readonly undo?: boolean }): Promise<void>;
 }

@@ -87,9 +87,9 @@ export class Lease implements AsyncDisposable {
   }
 
   /**
-   * Ends the lease and deletes the keys attached to it. Also succeeds if the cluster no longer has the
-   * lease. Sends nothing after `abandon`, or if {@link lost} fired before the first call. After a failure
-   * `revoke` may be called again.
+   * Ends the lease and deletes the keys attached to it. Also succeeds if the cluster no longer has
+   * the lease. Sends nothing after `abandon`, or if {@link lost} fired before the first call. After
+   * a failure `revoke` may be called again.
    */
   async revoke(options: { readonly timeoutMs?: number } = {}): Promise<void> {
     checkFields("the options of revoke", options, { timeoutMs: TIMEOUT });
@@ -106,7 +106,10 @@ export class Lease implements AsyncDisposable {
     await this.#revoking;
   }
 
-  /** Stops the renewals, so that the lease expires. `why` becomes the message of the reason of {@link lost}. */
+  /**
+   * Stops the renewals, so that the lease expires. `why` becomes the message of the reason of
+   * {@link lost}.
+   */
   abandon(why = "the client no longer renews the lease"): void {
     this.#end(why);
   }

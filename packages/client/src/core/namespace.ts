@@ -69,8 +69,8 @@ import { MIRROR_FIELDS, Mirror, type MirrorOptions } from "./watch/mirror.ts";
 import { WATCH_FIELDS, type Watch, type WatchOptions } from "./watch/watch.ts";
 
 /**
- * The calls on keys. A client is the namespace of all keys, and {@link namespace} returns one for the keys below a
- * prefix.
+ * The calls on keys. A client is the namespace of all keys, and {@link namespace} returns one for
+ * the keys below a prefix.
  */
 export class Namespace {
   readonly #keys: PrefixedKeys;
@@ -89,15 +89,18 @@ export class Namespace {
     });
   }
 
-  /** Reads several keys at one revision. The whole result arrives in one message: use {@link list} for large ranges. */
+  /**
+   * Reads several keys at one revision. The whole result arrives in one message: use {@link list}
+   * for large ranges.
+   */
   async range(keys: KeySelector, options: RangeOptions = {}): Promise<RangeAnswer> {
     checkFields("the options of range", options, RANGE_FIELDS);
     return this.#keys.read(toQuery(keys, options), options, rangeAnswer);
   }
 
   /**
-   * Reads any number of keys at one revision, page by page, in the order of their bytes. The iteration fails with
-   * `COMPACTED` if the cluster compacts that revision before the last page.
+   * Reads any number of keys at one revision, page by page, in the order of their bytes. The
+   * iteration fails with `COMPACTED` if the cluster compacts that revision before the last page.
    *
    * ```ts
    * for await (const entry of client.list({ prefix: "users/" })) console.log(entry.key);
@@ -121,10 +124,11 @@ export class Namespace {
   }
 
   /**
-   * Adds a whole number, which may be negative, to a key's value, exactly once. The value is a decimal integer as
-   * text, and a missing key counts as 0.
+   * Adds a whole number, which may be negative, to a key's value, exactly once. The value is a
+   * decimal integer as text, and a missing key counts as 0.
    *
-   * @throws RequestError `NOT_AN_INTEGER` for any other value; `OVERFLOW` beyond ±(2^53 - 1). The key is unchanged.
+   * @throws RequestError `NOT_AN_INTEGER` for any other value; `OVERFLOW` beyond ±(2^53 - 1). The
+   * key is unchanged.
    */
   async add(key: BytesLike, amount: number, options: AddOptions = NO_OPTIONS): Promise<AddAnswer> {
     checkFields("the options of add", options, ADD_FIELDS);
@@ -146,8 +150,9 @@ export class Namespace {
   }
 
   /**
-   * Runs a function as a serializable transaction, and returns its result. If another write changes what the function
-   * has read, the function runs again, so it should have no other effects. If it throws, nothing is written.
+   * Runs a function as a serializable transaction, and returns its result. If another write changes
+   * what the function has read, the function runs again, so it should have no other effects. If it
+   * throws, nothing is written.
    *
    * ```ts
    * await client.transaction(async (tx) => {
@@ -155,8 +160,8 @@ export class Namespace {
    * });
    * ```
    *
-   * @throws RequestError `CONFLICT` after `attemptsMax` runs. After the outcome `unknown`, the writes of the last run
-   * take effect either once or never.
+   * @throws RequestError `CONFLICT` after `attemptsMax` runs. After the outcome `unknown`, the
+   * writes of the last run take effect either once or never.
    */
   async transaction<Result>(
     run: (tx: Transaction) => Result | Promise<Result>,
@@ -169,8 +174,9 @@ export class Namespace {
   }
 
   /**
-   * Watches one key or several. The watch continues on another node if its node fails. Without `from`, it reports every
-   * write that this client starts after this call, and no write that ended before it.
+   * Watches one key or several. The watch continues on another node if its node fails. Without
+   * `from`, it reports every write that this client starts after this call, and no write that ended
+   * before it.
    *
    * ```ts
    * for await (const change of client.watch({ prefix: "carts/" }, { from: revision + 1 })) {
@@ -199,9 +205,9 @@ export class Namespace {
   }
 
   /**
-   * Returns the keys below a prefix, which its calls add to all keys and remove from all results. End the prefix with
-   * a separator: the namespace `a` contains the namespace `ab`. A namespace shares the connection of its client, and
-   * has no call that could reach another key.
+   * Returns the keys below a prefix, which its calls add to all keys and remove from all results.
+   * End the prefix with a separator: the namespace `a` contains the namespace `ab`. A namespace
+   * shares the connection of its client, and has no call that could reach another key.
    */
   namespace(prefix: BytesLike): Namespace {
     const bytes = toBytes(prefix);
@@ -209,7 +215,10 @@ export class Namespace {
     return new Namespace(this.#keys.below(bytes));
   }
 
-  /** Returns the keys below a prefix as JSON values, which a Standard Schema checks at each read and write. */
+  /**
+   * Returns the keys below a prefix as JSON values, which a Standard Schema checks at each read and
+   * write.
+   */
   collection<Input, Output>(
     prefix: string,
     schema: StandardSchemaV1<Input, Output>,
@@ -244,7 +253,10 @@ export class Namespace {
     return new Lock(await this.#claim(name, "", options));
   }
 
-  /** Waits until this client leads an election, in the order of the callers. The leader's entry then has `value`. */
+  /**
+   * Waits until this client leads an election, in the order of the callers. The leader's entry then
+   * has `value`.
+   */
   async campaign(
     name: BytesLike,
     value: BytesLike,
@@ -265,7 +277,10 @@ export class Namespace {
     return (await leaderOf(this, new ClaimQueue(name), options)).entry;
   }
 
-  /** Yields the entry of an election's leader, and again after each change; `undefined` if nobody leads. */
+  /**
+   * Yields the entry of an election's leader, and again after each change; `undefined` if nobody
+   * leads.
+   */
   observe(
     name: BytesLike,
     options: { readonly signal?: AbortSignal } = {},
@@ -279,7 +294,10 @@ async function* entriesOf(pages: AsyncIterable<readonly KeyValue[]>): AsyncGener
   for await (const page of pages) for (const kv of page) yield new Entry(kv);
 }
 
-/** Starts a call without an `async` function, whose promise would cost as much as the rest of the call. */
+/**
+ * Starts a call without an `async` function, whose promise would cost as much as the rest of the
+ * call.
+ */
 function startCall<Result>(start: () => Promise<Result>): Promise<Result> {
   try {
     return start();

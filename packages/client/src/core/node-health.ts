@@ -14,8 +14,9 @@ interface NodeRecord {
 const AVOIDED = { backoffMs: { min: 500, max: 4000 } } as const;
 
 /**
- * One circuit breaker for each node. After a failure the client avoids the node for some time (open), and then tries
- * it again (half-open). A connection that the node accepts closes the breaker.
+ * One circuit breaker for each node. After a failure the client avoids the node for some time
+ * (open), and then tries it again (half-open). A connection that the node accepts closes the
+ * breaker.
  */
 export class NodeHealth {
   readonly #clock: Clock;

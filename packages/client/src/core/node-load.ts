@@ -24,7 +24,10 @@ export interface NodeLoad {
 
 export interface OperationCounts {
   readonly failed: number;
-  /** The number of operations that took up to 0.125 ms, up to 0.25 ms, and so on; the last one counts all longer ones. */
+  /**
+   * The number of operations that took up to 0.125 ms, up to 0.25 ms, and so on; the last one
+   * counts all longer ones.
+   */
   readonly durations: readonly number[];
 }
 

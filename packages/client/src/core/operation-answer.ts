@@ -57,8 +57,9 @@ export interface RangeAnswer {
   /** The number of keys in the range, regardless of the limit. */
   readonly count: number;
   /**
-   * Only for serializable reads: how old the data may be, in ms. Writes of this time may be missing. `undefined` if the
-   * node cannot say, because it has not heard from a leader since it started.
+   * Only for serializable reads: how old the data may be, in ms. Writes of this time may be
+   * missing. `undefined` if the node cannot say, because it has not heard from a leader since it
+   * started.
    */
   readonly stateAgeMs: Millis | undefined;
 }
@@ -238,7 +239,8 @@ function failureDetails(failure: ApplyFailure): RequestErrorDetails {
     case "role-not-granted":
     case "permission-not-granted":
     case "too-many-names":
-      // The SDK gets only the first three, because its sessions contain no changes of users and roles.
+      // The SDK gets only the first three, because its sessions contain no changes of users and
+      // roles.
       return refused("PERMISSION_DENIED", describeFailure(failure).message);
   }
 }

@@ -66,8 +66,8 @@ export type Lifetime = {
   /** Keeps the key's lease or time to live. The key must exist. Excludes `lease`. */
   readonly keepLease?: boolean;
   /**
-   * Deletes the key this many whole seconds after this write: never earlier, and normally at most 5 % plus a second
-   * later. The next put replaces the time. Excludes `lease` and `keepLease`.
+   * Deletes the key this many whole seconds after this write: never earlier, and normally at most 5
+   * % plus a second later. The next put replaces the time. Excludes `lease` and `keepLease`.
    */
   readonly ttlSeconds?: number;
 } & (
@@ -82,7 +82,10 @@ export type PutSettings = Lifetime & {
 };
 
 export interface AddSettings {
-  /** The time to live, in whole seconds, if the addition creates the key. A key that exists keeps its time. */
+  /**
+   * The time to live, in whole seconds, if the addition creates the key. A key that exists keeps
+   * its time.
+   */
   readonly ttlSeconds?: number;
 }
 
@@ -97,8 +100,9 @@ interface Operands {
 }
 
 /**
- * A condition of a transaction on a key's value, version, revisions or lease. It needs at least one of them. With
- * several, each must match, and each counts as one comparison towards the limit of a transaction.
+ * A condition of a transaction on a key's value, version, revisions or lease. It needs at least one
+ * of them. With several, each must match, and each counts as one comparison towards the limit of a
+ * transaction.
  */
 export type Comparison = {
   /** If this selects a range, every key in it must match. */

@@ -12,7 +12,10 @@ import type { KeySelector } from "./key-selector.ts";
 import type { ReadAnswer } from "./read-queue.ts";
 import type { ChangeSink, Watch, WatchOptions } from "./watch/watch.ts";
 
-/** The keys below a prefix, or all keys. Every request of a namespace that names a key passes through here. */
+/**
+ * The keys below a prefix, or all keys. Every request of a namespace that names a key passes
+ * through here.
+ */
 export class PrefixedKeys {
   readonly connection: Connection;
   readonly prefix: KeyPrefix | undefined;

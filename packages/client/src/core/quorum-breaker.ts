@@ -2,10 +2,12 @@ import type { Clock, Millis } from "@holdfast/protocol/runtime";
 import { RequestError } from "./request-error.ts";
 
 /**
- * The circuit breaker of the whole cluster (decision 39). It opens when calls that need a quorum have failed for
- * `outageMs`, and none has succeeded in that time. An election ends earlier, so calls survive it.
+ * The circuit breaker of the whole cluster (decision 39). It opens when calls that need a quorum
+ * have failed for `outageMs`, and none has succeeded in that time. An election ends earlier, so
+ * calls survive it.
  *
- * While the breaker is open, the client fails such calls at once, and one read of its own waits for the quorum.
+ * While the breaker is open, the client fails such calls at once, and one read of its own waits for
+ * the quorum.
  */
 export class QuorumBreaker {
   readonly #clock: Clock;
@@ -25,7 +27,9 @@ export class QuorumBreaker {
     return this.#reason !== undefined;
   }
 
-  /** The error for a call that the client does not send; `undefined` while the breaker is closed. */
+  /**
+   * The error for a call that the client does not send; `undefined` while the breaker is closed.
+   */
   get error(): RequestError | undefined {
     if (this.#reason === undefined) return undefined;
     const { code, message } = this.#reason;
@@ -46,7 +50,10 @@ export class QuorumBreaker {
     this.#reason = undefined;
   }
 
-  /** Call this when a call that needs a quorum got no answer. Returns whether the breaker has opened now. */
+  /**
+   * Call this when a call that needs a quorum got no answer. Returns whether the breaker has opened
+   * now.
+   */
   failed(startedAt: Millis, reason: RequestError): boolean {
     if (this.isOpen) return false;
     const now = this.#clock.now();

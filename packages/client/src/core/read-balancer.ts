@@ -16,11 +16,17 @@ interface Reader {
   latencyMs: Millis | undefined;
 }
 
-/** A client's first serializable reads, up to this number, use its session. Only a client with more connects to further nodes. */
+/**
+ * A client's first serializable reads, up to this number, use its session. Only a client with more
+ * connects to further nodes.
+ */
 const READS_WITHOUT_BALANCE = 8;
 /** The weight of the last read in the average. */
 const LATENCY_WEIGHT = 0.2;
-/** The smallest share of a node, relative to the fastest one. It is above 0, because only reads measure the latency. */
+/**
+ * The smallest share of a node, relative to the fastest one. It is above 0, because only reads
+ * measure the latency.
+ */
 const SHARE_MIN = 0.05;
 /** If a node does not reply for this long, in ms, its reads move to the client's session. */
 const STALL_MS = 1000;
@@ -28,9 +34,10 @@ const STALL_MS = 1000;
 const BACKOFF_MS = { min: 50, max: 4000 } as const;
 
 /**
- * Spreads serializable reads over the nodes in the client's zone, or over all nodes if none is there. The reads of one
- * event-loop iteration go to the same node. A slower node gets fewer of them. If a node fails, the client's session
- * repeats its reads on the node to which it is connected.
+ * Spreads serializable reads over the nodes in the client's zone, or over all nodes if none is
+ * there. The reads of one event-loop iteration go to the same node. A slower node gets fewer of
+ * them. If a node fails, the client's session repeats its reads on the node to which it is
+ * connected.
  */
 export class ReadBalancer {
   readonly #main: SessionClient;
@@ -55,7 +62,10 @@ export class ReadBalancer {
     return { reads: reader?.reads ?? 0, readMs: reader?.latencyMs };
   }
 
-  /** Answers a query. If a node has not applied the latest revision that this client has seen, another node is asked. */
+  /**
+   * Answers a query. If a node has not applied the latest revision that this client has seen,
+   * another node is asked.
+   */
   async read<Result>(
     query: PointQuery | RangeQuery,
     terms: CallTerms,
@@ -111,7 +121,9 @@ export class ReadBalancer {
     return this.#choice.reader;
   }
 
-  /** Draws one of the connected nodes. A node that takes twice as long gets a quarter of the reads. */
+  /**
+   * Draws one of the connected nodes. A node that takes twice as long gets a quarter of the reads.
+   */
   #draw(): Reader | undefined {
     const ready = this.#readers.filter(({ session }) => session.address !== undefined);
     const fastestMs = Math.min(

@@ -19,7 +19,10 @@ export class ReadCall extends Call<"read", PointQuery | RangeQuery, ReadAnswer> 
   group: ReadGroup | undefined;
 }
 
-/** Queries that were encoded together. They can be sent again after a lost connection, because reads change nothing. */
+/**
+ * Queries that were encoded together. They can be sent again after a lost connection, because reads
+ * change nothing.
+ */
 export class ReadGroup {
   readonly readId: number;
   readonly bytes: Uint8Array;

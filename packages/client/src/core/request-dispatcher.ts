@@ -41,7 +41,10 @@ interface DispatcherParts {
   quorumAnswered(): void;
 }
 
-/** The minimum timeout of the request that opens a session, in ms. Later writes may need the session too. */
+/**
+ * The minimum timeout of the request that opens a session, in ms. Later writes may need the session
+ * too.
+ */
 const OPENING_MS_MIN = 1000;
 
 /** The codes of refusals that only concern the node that sent them. */
@@ -50,7 +53,10 @@ const ONLY_THIS_NODE: ReadonlySet<string> = new Set(["NO_LEADER", "STOPPED", "WR
 /** The client sends this many reads immediately, not at the end of the event-loop iteration. */
 const READS_AT_ONCE = 512;
 
-/** The spans that one batch or group of queries names for the node. Further calls have only the span of the client. */
+/**
+ * The spans that one batch or group of queries names for the node. Further calls have only the span
+ * of the client.
+ */
 const TRACES_MAX = 64;
 const NO_TRACES: readonly string[] = [];
 const NO_CALLS: readonly (WriteCall | ReadCall)[] = [];
@@ -58,7 +64,8 @@ const NO_CALLS: readonly (WriteCall | ReadCall)[] = [];
 /**
  * Sends the queued calls, repeats what was lost or refused, and settles the calls with the replies.
  *
- * 1. A batch that may have been applied is repeated only as the same bytes, so that the cluster recognises the copy.
+ * 1. A batch that may have been applied is repeated only as the same bytes, so that the cluster
+ *    recognises the copy.
  * 2. After `SESSION_EXPIRED` nothing of that session is repeated (decision 29).
  */
 export class RequestDispatcher {
@@ -95,7 +102,10 @@ export class RequestDispatcher {
     });
   }
 
-  /** Why a node last refused a request that the client repeats; `undefined` once a node has sent results. */
+  /**
+   * Why a node last refused a request that the client repeats; `undefined` once a node has sent
+   * results.
+   */
   get lastRefusal(): RequestError | undefined {
     return this.#lastRefusal;
   }
@@ -113,8 +123,8 @@ export class RequestDispatcher {
   }
 
   /**
-   * Sends at the end of this event-loop iteration, so that its calls share one message. Many reads are sent earlier, so that
-   * the node answers them while the application makes further calls.
+   * Sends at the end of this event-loop iteration, so that its calls share one message. Many reads
+   * are sent earlier, so that the node answers them while the application makes further calls.
    */
   scheduleSend(): void {
     if (!this.#link.isReady) return;
@@ -247,7 +257,9 @@ export class RequestDispatcher {
     this.#stall.sent();
   }
 
-  /** The timeout for opening a session: until the last queued write gives up. 0 for other batches. */
+  /**
+   * The timeout for opening a session: until the last queued write gives up. 0 for other batches.
+   */
   #openingMs(batch: WriteBatch | undefined): number {
     if (batch?.isOpening !== true) return 0;
     const waitMs = this.#writes.latestDeadline - this.#ports.clock.now();
@@ -296,7 +308,8 @@ export class RequestDispatcher {
   #settleOpening(opening: WriteBatch, result: OperationResult | undefined): void {
     if (result?.kind === "session-open") this.#writes.opened(opening);
     else if (result?.kind === "failed" && result.failure.reason === "session-expired") {
-      // The opening reached a node that was far behind. The session has no writes yet, so a new one can replace it.
+      // The opening reached a node that was far behind. The session has no writes yet, so a new one
+      // can replace it.
       this.#writes.remove(opening);
       return this.#renewSession();
     } else if (result?.kind === "failed") this.#failBatch(opening, failureError(result.failure));
@@ -416,7 +429,10 @@ export class RequestDispatcher {
     for (const single of this.#reads.split(group)) this.#sendFrame(undefined, single);
   }
 
-  /** Fails the calls of a batch. If it is the session's opening, fails the queued writes, which were never sent. */
+  /**
+   * Fails the calls of a batch. If it is the session's opening, fails the queued writes, which were
+   * never sent.
+   */
   #failBatch(batch: WriteBatch, error: RequestError): void {
     if (batch.isOpening) {
       const notApplied = new RequestError({ ...detailsOf(error), outcome: "not-applied" });
@@ -440,8 +456,8 @@ export class RequestDispatcher {
   }
 
   /**
-   * True if the cluster refused to open the session, or may have expired it because it was idle for too long. The
-   * next write would fail in this session, but not in a new one.
+   * True if the cluster refused to open the session, or may have expired it because it was idle for
+   * too long. The next write would fail in this session, but not in a new one.
    */
   #needsNewSession(): boolean {
     const { hasWaiting, isRefused, isOpen, batchCount } = this.#writes;
@@ -458,7 +474,10 @@ export class RequestDispatcher {
   }
 }
 
-/** Decodes results; returns an error if the bytes are malformed or the number of results is not `expected`. */
+/**
+ * Decodes results; returns an error if the bytes are malformed or the number of results is not
+ * `expected`.
+ */
 function decodeExactly<Result>(
   decode: () => readonly Result[],
   expected: number,

@@ -14,11 +14,12 @@ export interface RequestErrorDetails {
  * A request failed. `outcome` says whether a write took effect; for the read methods of the class
  * `Holdfast` it is always `not-applied`.
  *
- * The client itself uses the codes `ABORTED`, `ANSWER_GONE`, `CLOSED`, `CLUSTER_CHANGED`, `COMPACTED`, `CONFLICT`,
- * `CORRUPT`, `FUTURE_REVISION`, `INVALID_ARGUMENT`, `INVALID_VALUE`, `KEY_NOT_FOUND`, `LEASE_EXISTS`, `LEASE_LOST`,
- * `LEASE_NOT_FOUND`, `MALFORMED_ANSWER`, `MALFORMED_REQUEST`, `MIRROR_TOO_LARGE`, `NOT_AN_INTEGER`, `NOT_LEADER`,
- * `NO_LEADER`, `NO_SPACE`, `OVERFLOW`, `OVERLOADED`, `REQUEST_TOO_LARGE`, `SESSION_EXPIRED`, `TIMEOUT`,
- * `TOO_MANY_KEYS`, `UNAVAILABLE` and `WATCH_REFUSED`. Other codes come from the node.
+ * The client itself uses the codes `ABORTED`, `ANSWER_GONE`, `CLOSED`, `CLUSTER_CHANGED`,
+ * `COMPACTED`, `CONFLICT`, `CORRUPT`, `FUTURE_REVISION`, `INVALID_ARGUMENT`, `INVALID_VALUE`,
+ * `KEY_NOT_FOUND`, `LEASE_EXISTS`, `LEASE_LOST`, `LEASE_NOT_FOUND`, `MALFORMED_ANSWER`,
+ * `MALFORMED_REQUEST`, `MIRROR_TOO_LARGE`, `NOT_AN_INTEGER`, `NOT_LEADER`, `NO_LEADER`, `NO_SPACE`,
+ * `OVERFLOW`, `OVERLOADED`, `REQUEST_TOO_LARGE`, `SESSION_EXPIRED`, `TIMEOUT`, `TOO_MANY_KEYS`,
+ * `UNAVAILABLE` and `WATCH_REFUSED`. Other codes come from the node.
  */
 export class RequestError extends HoldfastError {
   static {

@@ -1,15 +1,19 @@
 import { below, type Clock, type Millis, type Random } from "@holdfast/protocol/runtime";
 import type { ClientLimits } from "./client-limits.ts";
 
-/** In a long outage a client makes one retry in the time in which it normally gets this many replies. */
+/**
+ * In a long outage a client makes one retry in the time in which it normally gets this many
+ * replies.
+ */
 const REPLIES_PER_RETRY = 5;
 
 /** The longest pause between two retries, in ms. */
 const PAUSE_MS_MAX = 5000;
 
 /**
- * Limits the retries of a client to a share of its normal load. Otherwise many clients that each send little would
- * overload the nodes after a long outage: all would retry within one pause, which is shorter than their usual time between requests.
+ * Limits the retries of a client to a share of its normal load. Otherwise many clients that each
+ * send little would overload the nodes after a long outage: all would retry within one pause, which
+ * is shorter than their usual time between requests.
  *
  * The limit applies after `outageMs`, so that it delays no client during an election.
  */
@@ -46,7 +50,10 @@ export class RetryBudget {
   }
 }
 
-/** The pause before retry `round`, counted from 1, in ms. It doubles up to a maximum; half of it is random. */
+/**
+ * The pause before retry `round`, counted from 1, in ms. It doubles up to a maximum; half of it is
+ * random.
+ */
 export function backoffMs(
   { backoffMs: { min, max } }: Pick<ClientLimits, "backoffMs">,
   random: Random,

@@ -68,17 +68,21 @@ const NO_REPLY: RequestError = new RequestError({
 const QUERY_OVERHEAD_BYTES = 64;
 
 /**
- * Takes operations and returns their results; applies each write exactly once (decision 29). Applications use
- * `Holdfast`, which is built on this class.
+ * Takes operations and returns their results; applies each write exactly once (decision 29).
+ * Applications use `Holdfast`, which is built on this class.
  *
- * All calls of one event-loop iteration share one message and may take effect in any order. Every call ends: with
- * its result, an error, its deadline or its signal. The error's `outcome` says whether a write took effect.
+ * All calls of one event-loop iteration share one message and may take effect in any order. Every
+ * call ends: with its result, an error, its deadline or its signal. The error's `outcome` says
+ * whether a write took effect.
  */
 export class SessionClient {
   readonly ports: SessionPorts;
   readonly limits: ClientLimits;
   readonly cluster: ClusterIdentity;
-  /** Called when the client has moved to another cluster or its keyspace is gone, with the error of its open writes. */
+  /**
+   * Called when the client has moved to another cluster or its keyspace is gone, with the error of
+   * its open writes.
+   */
   onClusterChanged: ((error: RequestError) => void) | undefined;
   readonly #link: SessionLink;
   readonly #writes: WriteWindow;
@@ -143,7 +147,10 @@ export class SessionClient {
     });
   }
 
-  /** The known addresses: those given by the user, then those learnt from nodes. A new array after each report. */
+  /**
+   * The known addresses: those given by the user, then those learnt from nodes. A new array after
+   * each report.
+   */
   get addresses(): readonly string[] {
     return this.#link.addresses;
   }
@@ -163,7 +170,10 @@ export class SessionClient {
     return this.#link.members;
   }
 
-  /** The nodes with a replica of the chosen keyspace; empty if the client has chosen none, or knows none yet. */
+  /**
+   * The nodes with a replica of the chosen keyspace; empty if the client has chosen none, or knows
+   * none yet.
+   */
   get replicaAddresses(): readonly string[] {
     if (!this.#hasKeyspace) return [];
     return this.addresses.filter((known) => this.members.some(({ address }) => address === known));
@@ -194,7 +204,9 @@ export class SessionClient {
     };
   }
 
-  /** Connects; resolves when a node has accepted the stream. If this fails, the client is closed. */
+  /**
+   * Connects; resolves when a node has accepted the stream. If this fails, the client is closed.
+   */
   async open(terms: CallTerms): Promise<void> {
     const call: ConnectCall = new Call("connect", undefined, this.#start(0, terms), same);
     this.#connecting.add(call);
@@ -220,7 +232,8 @@ export class SessionClient {
   /**
    * Applies one operation exactly once. `toResult` converts the result for the caller.
    *
-   * @throws RequestError `INVALID_ARGUMENT` for a timeout out of range. All other errors reject the promise.
+   * @throws RequestError `INVALID_ARGUMENT` for a timeout out of range. All other errors reject the
+   * promise.
    */
   write<Result>(
     operation: Operation,
@@ -252,8 +265,9 @@ export class SessionClient {
   }
 
   /**
-   * Returns a revision that includes all writes that have ended, and none that this client starts from now on: those
-   * wait for the answer. The user needs the permission to read `key`. Waits for a quorum until `signal` fires.
+   * Returns a revision that includes all writes that have ended, and none that this client starts
+   * from now on: those wait for the answer. The user needs the permission to read `key`. Waits for
+   * a quorum until `signal` fires.
    */
   async revisionNow(key: Uint8Array, signal: AbortSignal): Promise<Revision> {
     const endBarrier = this.#writes.beginBarrier();
@@ -268,8 +282,8 @@ export class SessionClient {
   }
 
   /**
-   * Fails all open calls with `CLOSED` at once, and tries to apply `lastWrites`. Resolves when the node has ended the
-   * session and the stream, after a second at most.
+   * Fails all open calls with `CLOSED` at once, and tries to apply `lastWrites`. Resolves when the
+   * node has ended the session and the stream, after a second at most.
    */
   close(lastWrites: readonly Operation[] = []): Promise<void> {
     this.#closing ??= this.#close(lastWrites);
@@ -292,7 +306,10 @@ export class SessionClient {
     else this.#link.close();
   }
 
-  /** Queued writes fail too, because they may depend on what the caller read from the former cluster. */
+  /**
+   * Queued writes fail too, because they may depend on what the caller read from the former
+   * cluster.
+   */
   #changeCluster(address: string, clusterId: number): void {
     const error = this.cluster.replace(address, clusterId);
     this.#failCalls(error, ({ kind }) => kind === "write");

@@ -48,16 +48,19 @@ export interface LinkEvents {
   /** Called when each known node has refused the client with an error that is not retryable. */
   refusedByAll(error: RequestError): void;
   /**
-   * Called when, within the last seconds, a node said that there is no quorum, and all others said so
-   * too or were unreachable.
+   * Called when, within the last seconds, a node said that there is no quorum, and all others said
+   * so too or were unreachable.
    */
   noQuorum(error: RequestError): void;
   /**
-   * Called when a given address has answered for another cluster, and no other address is usable. The owner must
-   * restart or close the link. Without this function the link refuses the node.
+   * Called when a given address has answered for another cluster, and no other address is usable.
+   * The owner must restart or close the link. Without this function the link refuses the node.
    */
   readonly clusterChanged: ((address: string, clusterId: number) => void) | undefined;
-  /** Called when the keyspace does not exist. The link connects again only after {@link SessionLink.wake}. */
+  /**
+   * Called when the keyspace does not exist. The link connects again only after
+   * {@link SessionLink.wake}.
+   */
   keyspaceMissing(error: RequestError): void;
   /** Whether all requests have a reply. */
   isIdle(): boolean;
@@ -65,7 +68,9 @@ export interface LinkEvents {
 
 /** For a client that has chosen a keyspace. Nodes without a replica forward its requests. */
 export interface KeyspaceRoute {
-  /** A working node of the right cluster. It leads to the keyspace when all known nodes are gone. */
+  /**
+   * A working node of the right cluster. It leads to the keyspace when all known nodes are gone.
+   */
   entry(): string | undefined;
 }
 
@@ -113,11 +118,14 @@ export class SessionLink {
     string,
     { readonly at: Millis; readonly refusal?: RequestError }
   >();
-  /** The leader. If unknown, the first node of this client, or its successor after it left the cluster. */
+  /**
+   * The leader. If unknown, the first node of this client, or its successor after it left the
+   * cluster.
+   */
   #home: string;
   /**
-   * A stream to the home node, or to a node that may have a quorum, while the current one stays in use. `reply` is set once
-   * the node has accepted it.
+   * A stream to the home node, or to a node that may have a quorum, while the current one stays in
+   * use. `reply` is set once the node has accepted it.
    */
   #secondStream: { readonly attempt: Attempt; reply: StartedReply | undefined } | undefined;
   #cancelHomeTimer: Cancel = noop;
@@ -179,7 +187,9 @@ export class SessionLink {
     return this.#attempt?.degradationLevel;
   }
 
-  /** Why no node could be reached: the last failure of each address since the last accepted stream. */
+  /**
+   * Why no node could be reached: the last failure of each address since the last accepted stream.
+   */
   get lastFailure(): RequestError | undefined {
     const last = [...this.#failureByAddress.values()].at(-1);
     if (last === undefined || this.#failureByAddress.size === 1) return last;
@@ -262,8 +272,9 @@ export class SessionLink {
   }
 
   /**
-   * Call this when the node has no quorum. Connects to another node, which may have one, unless every node was tried
-   * recently. Until that node accepts the stream, the current one stays in use: it may get its quorum back first.
+   * Call this when the node has no quorum. Connects to another node, which may have one, unless
+   * every node was tried recently. Until that node accepts the stream, the current one stays in
+   * use: it may get its quorum back first.
    */
   withoutQuorum(refusal: RequestError): void {
     const attempt = this.#attempt;
@@ -292,7 +303,10 @@ export class SessionLink {
     return at !== undefined && at > this.#ports.clock.now() - UNAVAILABLE_MS;
   }
 
-  /** Opens a new stream to the same node, for another session. With `endSession` the node ends the old session. */
+  /**
+   * Opens a new stream to the same node, for another session. With `endSession` the node ends the
+   * old session.
+   */
   restart({ endSession }: { readonly endSession: boolean }): void {
     const attempt = this.#attempt;
     if (attempt === undefined || this.#isClosed) return;
@@ -361,7 +375,8 @@ export class SessionLink {
   }
 
   #started(attempt: Attempt, reply: StartedReply): void {
-    // A keyspace's client leaves its first node at once, and also one that only forwards to the replicas.
+    // A keyspace's client leaves its first node at once, and also one that only forwards to the
+    // replicas.
     const isDetour =
       this.#route !== undefined &&
       (this.#members.length === 0 || !reply.endpoints.includes(attempt.address));
@@ -369,7 +384,8 @@ export class SessionLink {
     const hasNewLeader = this.#learn(reply) || isDetour;
     this.#health.keepOnly(this.#book.all);
     attempt.degradationLevel = reply.degradationLevel;
-    // Nodes send `started` again when the members, the leader, the degradation level or the rate limit have changed.
+    // Nodes send `started` again when the members, the leader, the degradation level or the rate
+    // limit have changed.
     if (attempt.startedAt !== undefined) {
       this.#events.received(reply);
       if (hasNewLeader) this.#scheduleReturn(toLeaderMs);
@@ -385,7 +401,10 @@ export class SessionLink {
     this.#events.started(reply);
   }
 
-  /** All other addresses come first, so that one wrong address does not take the client from a cluster that works. */
+  /**
+   * All other addresses come first, so that one wrong address does not take the client from a
+   * cluster that works.
+   */
   #metOtherCluster(attempt: Attempt, clusterId: number, refusal: string): void {
     const { address } = attempt;
     const { clusterChanged } = this.#events;
@@ -404,7 +423,9 @@ export class SessionLink {
     return this.#book.all.every((other) => other === address || this.#notStarted.has(other));
   }
 
-  /** Makes the addresses of the members known, except those at which another cluster has answered. */
+  /**
+   * Makes the addresses of the members known, except those at which another cluster has answered.
+   */
   updateAddresses(): void {
     const advertised = this.#members.map(({ address }) => address);
     const entry = this.#route?.entry();
@@ -443,7 +464,10 @@ export class SessionLink {
     }
   }
 
-  /** A node of another cluster lacks the keyspace too, and must not end a session that works elsewhere. */
+  /**
+   * A node of another cluster lacks the keyspace too, and must not end a session that works
+   * elsewhere.
+   */
   #knowsKeyspaces(address: string): boolean {
     return (
       this.isReady || (this.isTrusted(address) && (this.#cluster.id === 0 || this.#isLast(address)))
@@ -580,7 +604,10 @@ const UNAVAILABLE_MS = 5000;
 /** The delay before a client returns to its home node, in ms. */
 const RETURN_HOME_MS = { min: 30_000, max: 60_000 } as const;
 
-/** The delay before a client moves to a new leader, in ms. It is random, so that not all clients arrive at once. */
+/**
+ * The delay before a client moves to a new leader, in ms. It is random, so that not all clients
+ * arrive at once.
+ */
 const TO_LEADER_MS = { min: 1000, max: 10_000 } as const;
 const AT_ONCE_MS = { min: 0, max: 1 } as const;
 

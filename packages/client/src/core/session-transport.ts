@@ -46,7 +46,10 @@ export interface StartedReply {
   readonly window: number;
   /** Maximum size of one request; 0 if the node sets no limit. */
   readonly requestBytesMax: number;
-  /** The number of writes, and of reads, in flight that suits the rate limit of the keyspace; 0 or absent without one. */
+  /**
+   * The number of writes, and of reads, in flight that suits the rate limit of the keyspace; 0 or
+   * absent without one.
+   */
   readonly inFlightMax?: number;
   /** Client addresses of the members, `host:port`. */
   readonly endpoints: readonly string[];
@@ -100,8 +103,13 @@ export interface SessionStream {
   close(): void;
 }
 
-/** Opens Session streams to nodes: over gRPC in production, in memory in tests and in the simulator (decision 23). */
+/**
+ * Opens Session streams to nodes: over gRPC in production, in memory in tests and in the simulator
+ * (decision 23).
+ */
 export interface SessionTransport {
-  /** Starts to open a stream to `address`. Reports a failure with `ended`, never as an exception. */
+  /**
+   * Starts to open a stream to `address`. Reports a failure with `ended`, never as an exception.
+   */
   open(address: string, handlers: SessionStreamHandlers): SessionStream;
 }

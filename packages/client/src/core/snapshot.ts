@@ -11,7 +11,10 @@ import { divide, type KeySpan, rangeOf } from "./key-selector.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
 import { hasCode, RequestError, refused } from "./request-error.ts";
 
-/** Keys of the first page. With the default limits, this many of the largest values fit into one response. */
+/**
+ * Keys of the first page. With the default limits, this many of the largest values fit into one
+ * response.
+ */
 const FIRST_PAGE_KEYS = 32;
 const PAGE_KEYS_MAX = 2000;
 /** The size that a page should have, judged by the page before it. */

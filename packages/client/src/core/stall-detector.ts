@@ -10,8 +10,9 @@ export interface StallEvents {
 }
 
 /**
- * Notices a node that keeps its connection open but does not reply, because it is paused or cut off from the others.
- * After a full round over all nodes the timeout doubles, so that copies of requests do not flood a slow cluster.
+ * Notices a node that keeps its connection open but does not reply, because it is paused or cut off
+ * from the others. After a full round over all nodes the timeout doubles, so that copies of
+ * requests do not flood a slow cluster.
  */
 export class StallDetector {
   readonly #clock: Clock;

@@ -57,7 +57,10 @@ function subsets(names: readonly string[]): readonly (readonly string[])[] {
   );
 }
 
-/** How many nodes may fail one after the other, whichever they are. Before each failure, standbys replace failed voters while there are any. */
+/**
+ * How many nodes may fail one after the other, whichever they are. Before each failure, standbys
+ * replace failed voters while there are any.
+ */
 function survivesInTurn(voters: readonly boolean[], standbys: number): number {
   const dead = voters.filter((works) => !works).length;
   const healed = Math.min(dead, standbys);

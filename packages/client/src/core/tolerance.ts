@@ -111,7 +111,10 @@ function votesLater(role: QuorumRole): boolean {
   return role === "voter" || role === "joining" || role === "promoted";
 }
 
-/** The number of working voters beyond a majority, in the half that has fewer; negative without a quorum. */
+/**
+ * The number of working voters beyond a majority, in the half that has fewer; negative without a
+ * quorum.
+ */
 function spareVoters(
   halves: readonly Voters[],
   remains: (member: ToleranceMember) => boolean,
@@ -128,7 +131,10 @@ function majority(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }
 
-/** Standbys keep the number of working voters up until fewer than a majority of the voters and standbys remain. */
+/**
+ * Standbys keep the number of working voters up until fewer than a majority of the voters and
+ * standbys remain.
+ */
 function afterHealing(voters: Voters, standbys: number): number {
   // One or two voters lose their quorum with the first failure, before a standby can take over.
   if (voters.length < 3) return 0;

@@ -68,8 +68,8 @@ export class WriteBatch {
  * 1. An operation gets its sequence when it is encoded, and keeps it if it may have been applied.
  * 2. Sequence 1 opens the session. The window creates that batch when the first write is queued,
  *    and no other batch before its reply. If all queued writes give up and no node has a copy, the
- *    window drops the batch. It creates the same bytes again for the next write, so that a late copy
- *    opens no second session.
+ *    window drops the batch. It creates the same bytes again for the next write, so that a late
+ *    copy opens no second session.
  * 3. A batch is in flight until its reply arrives or all its callers have given up.
  * 4. `ackedBelow` is the lowest sequence in flight. The cluster refuses late copies of abandoned
  *    batches below it.
@@ -164,7 +164,10 @@ export class WriteWindow {
         : batchBytesMax;
   }
 
-  /** Keeps all later calls in the queue until the returned function is called. Earlier calls continue. */
+  /**
+   * Keeps all later calls in the queue until the returned function is called. Earlier calls
+   * continue.
+   */
   beginBarrier(): () => void {
     const barrier = ++this.#lastBarrier;
     this.#barriers.add(barrier);
@@ -248,7 +251,10 @@ export class WriteWindow {
     for (const call of batch.calls) if (this.#waiting.has(call)) this.#alone.add(call);
   }
 
-  /** Encodes a batch. If that fails, queues each call again, to be sent alone; fails a call that is alone already. */
+  /**
+   * Encodes a batch. If that fails, queues each call again, to be sent alone; fails a call that is
+   * alone already.
+   */
   #encode(calls: readonly WriteCall[]): WriteBatch | undefined {
     const operations = calls.map((call) => call.request);
     try {
@@ -269,7 +275,9 @@ export class WriteWindow {
     this.#alone.add(call);
   }
 
-  /** Removes a call whose caller gives up, and returns its outcome. The rest of its batch continues. */
+  /**
+   * Removes a call whose caller gives up, and returns its outcome. The rest of its batch continues.
+   */
   abandon(call: WriteCall): Outcome {
     const { batch } = call;
     if (batch === undefined) {

@@ -156,7 +156,8 @@ export class AdminEndpoint implements AdminNode {
    * Stops the process of this node, so that its supervisor starts it again. Resolves before the
    * process has ended.
    *
-   * @throws RequestError `NODE_CRITICAL` if the cluster would lose its quorum, unless `force` is set.
+   * @throws RequestError `NODE_CRITICAL` if the cluster would lose its quorum, unless `force` is
+   * set.
    */
   async stopNode({
     force = false,

@@ -53,7 +53,10 @@ interface Client {
   close(): void;
 }
 
-/** Manages users and roles through one node. Calls reject with a RequestError that has the node's refusal. */
+/**
+ * Manages users and roles through one node. Calls reject with a RequestError that has the node's
+ * refusal.
+ */
 export class AuthEndpoint {
   readonly address: string;
   readonly #client: Client;

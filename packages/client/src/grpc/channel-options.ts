@@ -1,7 +1,9 @@
 import type { ChannelOptions } from "@grpc/grpc-js";
 import { httpProxyFor } from "./http-proxy.ts";
 
-/** The channel options that the client uses. A closed type, because grpc-js ignores misspelt names. */
+/**
+ * The channel options that the client uses. A closed type, because grpc-js ignores misspelt names.
+ */
 interface KnownChannelOptions {
   readonly "grpc.use_local_subchannel_pool": 1;
   readonly "grpc.initial_reconnect_backoff_ms": number;
@@ -20,12 +22,15 @@ interface KnownChannelOptions {
 const MESSAGE_BYTES_MAX: number = 64 * 1024 * 1024;
 
 /**
- * How much a node may send before the client has read it. With HTTP/2's initial window of 64 KiB, the results of a thousand
- * reads would wait several times for the client.
+ * How much a node may send before the client has read it. With HTTP/2's initial window of 64 KiB,
+ * the results of a thousand reads would wait several times for the client.
  */
 const WINDOW_BYTES: number = 4 * 1024 * 1024;
 
-/** Each channel has its own connection and reconnects quickly. The client retries by itself, not through gRPC. */
+/**
+ * Each channel has its own connection and reconnects quickly. The client retries by itself, not
+ * through gRPC.
+ */
 const KNOWN_OPTIONS: Omit<KnownChannelOptions, "grpc.enable_http_proxy"> = {
   "grpc.use_local_subchannel_pool": 1,
   "grpc.initial_reconnect_backoff_ms": 50,

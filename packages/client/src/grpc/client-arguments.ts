@@ -10,8 +10,9 @@ import { SystemClock } from "@holdfast/protocol/runtime";
 import { channelOptions } from "./channel-options.ts";
 
 /**
- * The arguments for a gRPC client of the node at `host:port`. grpc-js uses the global timers, which a test of the
- * application may fake. With these arguments the client still connects, and its calls still end at their deadlines.
+ * The arguments for a gRPC client of the node at `host:port`. grpc-js uses the global timers, which
+ * a test of the application may fake. With these arguments the client still connects, and its calls
+ * still end at their deadlines.
  */
 export function clientArguments(
   address: string,
@@ -20,14 +21,18 @@ export function clientArguments(
 ): readonly [string, ChannelCredentials, ClientOptions] {
   const options = channelOptions(address);
   const version = isIP(address.replace(/^\[|\]?:\d+$/g, ""));
-  // The default resolver needs a timer to return an IP address. Through a proxy, grpc-js uses it in any case.
+  // The default resolver needs a timer to return an IP address. Through a proxy, grpc-js uses it in
+  // any case.
   const isDirect = version !== 0 && options["grpc.enable_http_proxy"] === 0;
   const target = isDirect ? `ipv${version}:${address}` : address;
   return [target, credentials, { interceptors: [...interceptors, enforceDeadline], ...options }];
 }
 
 const clock = new SystemClock();
-/** grpc-js gets this much time, in ms, to report a deadline first, because it also says whether the call was sent. */
+/**
+ * grpc-js gets this much time, in ms, to report a deadline first, because it also says whether the
+ * call was sent.
+ */
 const GRACE_MS = 100;
 
 const enforceDeadline: Interceptor = (options, nextCall) => {

@@ -27,7 +27,10 @@ import { type RestoredKeyspace, sendSnapshot } from "./send-snapshot.ts";
 /** The nodes that {@link GrpcKeyspaces} may ask. */
 export interface KeyspaceNodes {
   addresses(): readonly string[];
-  /** Whether a node belongs to the right cluster. `ids` are those of all its keyspaces. Default: each node does. */
+  /**
+   * Whether a node belongs to the right cluster. `ids` are those of all its keyspaces. Default:
+   * each node does.
+   */
   accepts?(address: string, ids: readonly number[]): boolean;
 }
 
@@ -37,7 +40,9 @@ export interface Placement {
   readonly drainedNodes: readonly string[];
 }
 
-/** The settings of a restored keyspace. `RestoreStart` in keyspaces.proto explains the other fields. */
+/**
+ * The settings of a restored keyspace. `RestoreStart` in keyspaces.proto explains the other fields.
+ */
 export interface RestoreOptions extends KeyspaceSettings {
   readonly replicas: number;
   readonly bumpRevision: number | undefined;
@@ -101,7 +106,8 @@ export class GrpcKeyspaces implements Keyspaces {
   }
 
   /**
-   * Creates a keyspace from the bytes of a snapshot file, in parts of up to 256 KiB. Resolves when all replicas have the data.
+   * Creates a keyspace from the bytes of a snapshot file, in parts of up to 256 KiB. Resolves when
+   * all replicas have the data.
    *
    * @throws RequestError like {@link create}, or `SNAPSHOT_DAMAGED`
    */
@@ -131,7 +137,8 @@ export class GrpcKeyspaces implements Keyspaces {
         return await sendSnapshot(client, address, start, read);
       } catch (failure) {
         refusal ??= failure;
-        // The node keeps the first replica. So one that is drained or full refuses, and another may accept.
+        // The node keeps the first replica. So one that is drained or full refuses, and another may
+        // accept.
         if (hasSent || !hasCode(refusal, "INVALID_KEYSPACE")) throw failure;
       } finally {
         endLater(() => client.close());
@@ -184,7 +191,10 @@ export class GrpcKeyspaces implements Keyspaces {
     await this.#send(options, (node, ...call) => node.DrainNode({ name, undo }, ...call));
   }
 
-  /** Sends a request to a node that has just responded. At a dead node, its outcome would be unknown. */
+  /**
+   * Sends a request to a node that has just responded. At a dead node, its outcome would be
+   * unknown.
+   */
   #send<Reply>(
     { timeoutMs = this.#timeoutMs }: KeyspaceCall,
     request: Request<Reply>,
@@ -196,7 +206,10 @@ export class GrpcKeyspaces implements Keyspaces {
     });
   }
 
-  /** Asks all nodes at once. Returns the first confirmed list, or else that of the node which sees the most leaders. */
+  /**
+   * Asks all nodes at once. Returns the first confirmed list, or else that of the node which sees
+   * the most leaders.
+   */
   async #bestList(timeoutMs: number): Promise<NodeList> {
     const cancels: (() => void)[] = [];
     const cancelAll = (): void => {

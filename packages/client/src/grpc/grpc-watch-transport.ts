@@ -38,7 +38,10 @@ interface WireWatchResponse {
   }[];
 }
 
-/** Watches over etcd's Watch streams. Each watch has its own stream; all streams to one node share a connection. */
+/**
+ * Watches over etcd's Watch streams. Each watch has its own stream; all streams to one node share a
+ * connection.
+ */
 export class GrpcWatchTransport implements WatchTransport {
   readonly #access: NodeAccess;
   readonly #clients = new Map<string, WatchClient>();
@@ -62,7 +65,10 @@ export class GrpcWatchTransport implements WatchTransport {
     });
   }
 
-  /** Gives the next watch a new connection, with current certificates. Other watches that still use the old one continue. */
+  /**
+   * Gives the next watch a new connection, with current certificates. Other watches that still use
+   * the old one continue.
+   */
   #discard(address: string, client: WatchClient): void {
     if (this.#clients.get(address) !== client) return;
     this.#clients.delete(address);
@@ -83,7 +89,9 @@ export class GrpcWatchTransport implements WatchTransport {
 const clock = new SystemClock();
 /** The pause between two checks of a connection that is not ready, in ms. */
 const CHECK_MS = 250;
-/** Counted in checks and not in time, so that a blocked event loop does not count against the node. */
+/**
+ * Counted in checks and not in time, so that a blocked event loop does not count against the node.
+ */
 const CONNECTION_CHECKS_MAX = 12;
 
 interface GrpcWatchParts {
@@ -161,7 +169,10 @@ class GrpcWatch implements OpenWatch {
     endLater(() => this.#call.cancel());
   }
 
-  /** grpc-js waits without a limit for a silent node, and reports no failed connection under fake timers. */
+  /**
+   * grpc-js waits without a limit for a silent node, and reports no failed connection under fake
+   * timers.
+   */
   #expectConnection(channel: ChannelInterface, checksLeft: number): void {
     this.#cancelCheck = clock.timer(CHECK_MS, () => {
       const state = channel.getConnectivityState(false);

@@ -17,7 +17,10 @@ export function choosing(keyspace: string | undefined): Interceptor[] {
   ];
 }
 
-/** Returns the error for a call whose keyspace does not exist or is not that of its port; otherwise `undefined`. */
+/**
+ * Returns the error for a call whose keyspace does not exist or is not that of its port; otherwise
+ * `undefined`.
+ */
 export function keyspaceError(error: ServiceError | undefined): RequestError | undefined {
   if (error === undefined) return undefined;
   const code = error.metadata?.get("holdfast-code")[0];

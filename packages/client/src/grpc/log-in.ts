@@ -26,14 +26,20 @@ export type LogInOptions = {
   readonly user?: string | undefined;
   /** @default the environment variable HOLDFAST_PASSWORD */
   readonly password?: string | undefined;
-  /** A token, or a function that returns one for each call and each stream, instead of a user and a password. */
+  /**
+   * A token, or a function that returns one for each call and each stream, instead of a user and a
+   * password.
+   */
   readonly token?: string | (() => string | Promise<string>) | undefined;
 } & ({ readonly token?: undefined } | { readonly user?: undefined; readonly password?: undefined });
 
 /** A token is renewed when less than this part of its life is left. */
 const RENEWED_PART = 0.2;
 const LOG_IN_MS = 10_000;
-/** A call without a token ends this long before its deadline, because grpc-js 1.14.7 does not report every deadline that passes before the start of a call. */
+/**
+ * A call without a token ends this long before its deadline, because grpc-js 1.14.7 does not report
+ * every deadline that passes before the start of a call.
+ */
 const START_MS = 10;
 
 const NO_USER = "etcdserver: user name is empty";
@@ -60,11 +66,17 @@ export class LogIn {
   readonly #provider: LogInOptions["token"];
   readonly #user: string | undefined;
   readonly #password: string | undefined;
-  /** The chosen keyspace, or that of the first token. After a drop, a bound user must not continue in `default`. */
+  /**
+   * The chosen keyspace, or that of the first token. After a drop, a bound user must not continue
+   * in `default`.
+   */
   #keyspace: string | undefined;
   /** The newest token. All nodes accept it. */
   #token: Token | undefined;
-  /** The log-ins without a response, by address: a node that does not respond must not delay calls to the others. */
+  /**
+   * The log-ins without a response, by address: a node that does not respond must not delay calls
+   * to the others.
+   */
   readonly #pending = new Map<string, Promise<string>>();
 
   /** @throws RequestError INVALID_ARGUMENT */
@@ -113,19 +125,28 @@ export class LogIn {
     ];
   }
 
-  /** Forgets the token if a node refused a call because its token was invalid or missing. Returns whether a new call can get another one. */
+  /**
+   * Forgets the token if a node refused a call because its token was invalid or missing. Returns
+   * whether a new call can get another one.
+   */
   refused(details: string): boolean {
     if (!needsLogIn(details)) return false;
     this.#token = undefined;
     return this.#user !== undefined || typeof this.#provider === "function";
   }
 
-  /** Returns the error for a refused user; `undefined` if a new call may get another token, and for other failures. */
+  /**
+   * Returns the error for a refused user; `undefined` if a new call may get another token, and for
+   * other failures.
+   */
   refusalOf(details: string): RequestError | undefined {
     return this.refused(details) ? undefined : accessError(details);
   }
 
-  /** Returns a token for the node at `address`; an empty text if the client has no user, or authentication is off. */
+  /**
+   * Returns a token for the node at `address`; an empty text if the client has no user, or
+   * authentication is off.
+   */
   async tokenFor(address: string, credentials: ChannelCredentials): Promise<string> {
     const provider = this.#provider;
     if (provider !== undefined) {
@@ -187,7 +208,9 @@ async function beforeDeadline(
   return Promise.race([token, end]);
 }
 
-/** Whether a node has refused a call, with this text, because its token was missing or has ended. */
+/**
+ * Whether a node has refused a call, with this text, because its token was missing or has ended.
+ */
 function needsLogIn(details: string): boolean {
   return [NO_USER, INVALID_TOKEN, OLD_TOKEN].some((text) => details.endsWith(text));
 }
@@ -206,7 +229,10 @@ export function accessError(details: string, cause?: unknown): RequestError | un
   return isRefused ? refused("NOT_AUTHENTICATED", details.replace(/^.*?: /, "")) : undefined;
 }
 
-/** When a token expires, in ms on the wall clock. Only tokens of Holdfast say that; others are renewed when a node refuses them. */
+/**
+ * When a token expires, in ms on the wall clock. Only tokens of Holdfast say that; others are
+ * renewed when a node refuses them.
+ */
 function expiryOf(token: string): number {
   const [claims = ""] = token.replace(KEYSPACE_PREFIX, "").split(".");
   try {

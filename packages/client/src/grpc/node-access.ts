@@ -26,16 +26,18 @@ export interface ClientTls {
 /** How a client gets access to the nodes. */
 export type AccessOptions = LogInOptions & {
   /**
-   * Connects with TLS. If this is a function, the client calls it for each new connection, so it can return renewed certificates.
-   * `false`: without TLS, whatever the environment says.
+   * Connects with TLS. If this is a function, the client calls it for each new connection, so it
+   * can return renewed certificates. `false`: without TLS, whatever the environment says.
    *
-   * @default the files that the environment variables HOLDFAST_CACERT, HOLDFAST_CERT and HOLDFAST_KEY name; without them no TLS
+   * @default the files that the environment variables HOLDFAST_CACERT, HOLDFAST_CERT and
+   * HOLDFAST_KEY name; without them no TLS
    */
   readonly tls?: ClientTls | (() => ClientTls) | false | undefined;
   /**
    * The keyspace that the client uses. `false`: no choice, whatever the environment says.
    *
-   * @default the environment variable HOLDFAST_KEYSPACE; without it the keyspace to which the user is bound, or `default`
+   * @default the environment variable HOLDFAST_KEYSPACE; without it the keyspace to which the user
+   * is bound, or `default`
    */
   readonly keyspace?: string | false | undefined;
 };
@@ -68,7 +70,10 @@ export class NodeAccess {
   readonly #tls: AccessOptions["tls"];
   #credentials: ChannelCredentials;
 
-  /** @throws RequestError INVALID_ARGUMENT for invalid certificates, or a user without a password; INVALID_KEYSPACE */
+  /**
+   * @throws RequestError INVALID_ARGUMENT for invalid certificates, or a user without a password;
+   * INVALID_KEYSPACE
+   */
   constructor({
     tls = filesIn(process.env),
     keyspace = process.env["HOLDFAST_KEYSPACE"] || false,
@@ -109,7 +114,8 @@ export class NodeAccess {
       try {
         this.#credentials = create(this.#tls);
       } catch {
-        // While the files are replaced they may not belong together, and the old certificates may still be valid.
+        // While the files are replaced they may not belong together, and the old certificates may
+        // still be valid.
       }
     }
     return this.#credentials;

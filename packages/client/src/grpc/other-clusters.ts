@@ -4,8 +4,9 @@ import { GrpcStatusSource } from "./etcd-endpoint.ts";
 import { NodeAccess } from "./node-access.ts";
 
 /**
- * Returns, with the reasons, the `advertised` addresses that lead to another cluster than the `given` ones. Call this
- * before you use addresses from a list of members. The certificates and the user come from the environment variables.
+ * Returns, with the reasons, the `advertised` addresses that lead to another cluster than the
+ * `given` ones. Call this before you use addresses from a list of members. The certificates and the
+ * user come from the environment variables.
  */
 export async function findOtherClusters(
   given: readonly string[],

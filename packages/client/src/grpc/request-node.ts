@@ -15,7 +15,10 @@ export interface NodeAnswer {
   readonly text: string;
 }
 
-/** Sends an HTTP request to a node, with the certificates and the user of the environment variables that the SDK reads. */
+/**
+ * Sends an HTTP request to a node, with the certificates and the user of the environment variables
+ * that the SDK reads.
+ */
 export async function requestNode(
   address: string,
   path: string,

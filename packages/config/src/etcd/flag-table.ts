@@ -24,7 +24,10 @@ export interface EtcdFlag {
   readonly note: string;
   /** etcd's default, as on the command line. A refused flag may have this value. */
   readonly default?: string;
-  /** The fields of a cluster file that get the value, unless it is empty or 0. Without them, `translateFlags` reads the flag. */
+  /**
+   * The fields of a cluster file that get the value, unless it is empty or 0. Without them,
+   * `translateFlags` reads the flag.
+   */
   readonly fields?: readonly string[];
   /** Converts the value for these fields. */
   readonly convert?: (value: never) => unknown;

@@ -56,7 +56,8 @@ export class GivenFlags {
   }
 
   /**
-   * Parses arguments as Go does: `-x` or `--x`, with `=value` or, except for booleans, a next argument. The last repeat wins.
+   * Parses arguments as Go does: `-x` or `--x`, with `=value` or, except for booleans, a next
+   * argument. The last repeat wins.
    *
    * @throws FlagError
    */
@@ -95,7 +96,8 @@ export class GivenFlags {
   }
 
   /**
-   * Returns the flags that count, by etcd's rules: only those of the file if there is one, otherwise these and the variables.
+   * Returns the flags that count, by etcd's rules: only those of the file if there is one,
+   * otherwise these and the variables.
    *
    * @throws FlagError, ConfigError
    */

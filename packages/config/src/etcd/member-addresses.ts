@@ -7,7 +7,10 @@ import { FlagError, type GivenFlags } from "./given-flags.ts";
 
 /** What the translation needs to know besides the flags. */
 export interface Machine {
-  /** Whether the data directory belongs to a member already. Then the `initial` flags need not be right. */
+  /**
+   * Whether the data directory belongs to a member already. Then the `initial` flags need not be
+   * right.
+   */
   readonly isMember: boolean;
   /** An address at which other machines reach this one. */
   readonly host: string | undefined;
@@ -32,7 +35,8 @@ const LISTEN_FLAGS = [
 ];
 
 /**
- * Translates the flags with URLs. Unlike in a cluster file, a member may advertise `0.0.0.0` or port 0.
+ * Translates the flags with URLs. Unlike in a cluster file, a member may advertise `0.0.0.0` or
+ * port 0.
  *
  * @throws FlagError
  */
@@ -55,7 +59,8 @@ export function memberAddresses(flags: GivenFlags, machine: Machine): MemberAddr
     );
   }
   members.delete(name);
-  // Without the gateway, etcd serves no keys on the URLs for HTTP, so they may lack the protection of the others.
+  // Without the gateway, etcd serves no keys on the URLs for HTTP, so they may lack the protection
+  // of the others.
   const hasGateway = flags.isOn("enable-grpc-gateway");
   return {
     client: flags.text("advertise-client-urls"),
@@ -172,7 +177,10 @@ function checkIsListed(
   );
 }
 
-/** etcd compares the addresses behind host names. A name may not resolve yet, so here it matches every host. */
+/**
+ * etcd compares the addresses behind host names. A name may not resolve yet, so here it matches
+ * every host.
+ */
 function mayBeSame(one: Endpoint, other: Endpoint): boolean {
   if (addressIdentity(one) === addressIdentity(other)) return true;
   if ("path" in one || "path" in other || one.port !== other.port) return false;

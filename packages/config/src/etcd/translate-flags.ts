@@ -28,7 +28,8 @@ export function dataDirectoryOf(flags: GivenFlags): string {
 }
 
 /**
- * Translates etcd's flags. The rules of a cluster file check the result, and their errors name the flag.
+ * Translates etcd's flags. The rules of a cluster file check the result, and their errors name the
+ * flag.
  *
  * @param cluster The name of the cluster. etcd has no flag for it.
  * @throws FlagError

@@ -61,7 +61,9 @@ function settings(random: Random, line: (name: string, value: string) => string)
   return below(random, 2) === 0 ? valid : mutateBytes(random, [valid]);
 }
 
-/** Settings are refused, or give a node that listens for peers with TLS exactly if its URLs say so. */
+/**
+ * Settings are refused, or give a node that listens for peers with TLS exactly if its URLs say so.
+ */
 function translate(read: () => GivenFlags): void {
   try {
     const flags = read();

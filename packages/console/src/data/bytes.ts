@@ -35,7 +35,10 @@ export function keyName(key: Uint8Array): string {
   return textOf(key) ?? Array.from(key, character).join("");
 }
 
-/** The range of all keys with a prefix, as etcd's API writes it: `"\0"` as the end means all keys from the first one on. */
+/**
+ * The range of all keys with a prefix, as etcd's API writes it: `"\0"` as the end means all keys
+ * from the first one on.
+ */
 export function prefixRange(prefix: Uint8Array): {
   readonly key: string;
   readonly range_end: string;

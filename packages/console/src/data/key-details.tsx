@@ -13,7 +13,10 @@ import { readableValues } from "./value-format.ts";
 
 const CHANGES_SHOWN = 20;
 
-/** Shows a key, its history, and what happens to it. `id` is the key as base64, and `close` the link to the list of keys. */
+/**
+ * Shows a key, its history, and what happens to it. `id` is the key as base64, and `close` the link
+ * to the list of keys.
+ */
 export function KeyDetails({ id, close }: { readonly id: string; readonly close: string }) {
   const { changes, since, isRead, failure } = useKeyHistory(id);
   const state = useValue(cluster);
@@ -110,7 +113,10 @@ function lineOf(value: Uint8Array): string {
   return textOf(value) ?? readableValues(value)[0]?.text ?? "";
 }
 
-/** Returns the text of a value that the editor would save unchanged. A text area removes carriage returns. */
+/**
+ * Returns the text of a value that the editor would save unchanged. A text area removes carriage
+ * returns.
+ */
 export function editableText(value: Uint8Array): string | undefined {
   const text = textOf(value);
   return text?.includes("\r") ? undefined : text;
@@ -172,7 +178,10 @@ function Editor({
   );
 }
 
-/** How a text changed: the part that was removed or added, with a little of the unchanged text around it. */
+/**
+ * How a text changed: the part that was removed or added, with a little of the unchanged text
+ * around it.
+ */
 export interface Difference {
   readonly before: string;
   readonly removed: string;

@@ -41,14 +41,20 @@ interface WatchResponse {
   readonly events?: readonly { readonly type?: "DELETE"; readonly kv: GatewayPair }[];
 }
 
-/** The history covers this many revisions of the store, and always the last change of a key that exists. */
+/**
+ * The history covers this many revisions of the store, and always the last change of a key that
+ * exists.
+ */
 const REVISIONS = 100_000;
 const CHANGES_MAX = 100;
 /** A broken watch begins again after this time, in ms. */
 const RETRY_MS = 1_000;
 const NOTHING: KeyHistory = { changes: [], since: 0, isRead: false, failure: "" };
 
-/** Follows the past and future changes of a key with one watch that begins at an old revision. `key` is base64. */
+/**
+ * Follows the past and future changes of a key with one watch that begins at an old revision. `key`
+ * is base64.
+ */
 export function useKeyHistory(key: string): KeyHistory {
   const [history, setHistory] = useState(NOTHING);
   useEffect(() => {

@@ -28,15 +28,18 @@ const WAITING_MAX = 10;
 const NO_LEASE = "0";
 
 /**
- * Finds the locks and elections of etcd's clients and of the SDK. Each client has a key `NAME/LEASE`, with the id of its lease in hex, and
- * the oldest key holds the lock.
+ * Finds the locks and elections of etcd's clients and of the SDK. Each client has a key
+ * `NAME/LEASE`, with the id of its lease in hex, and the oldest key holds the lock.
  */
 export class LockReader {
   readonly #names = new Set<string>();
   #nextLease = 0;
   #isComplete = false;
 
-  /** Reads the known locks, and searches some leases for more of them. All are known once `isComplete` is true. */
+  /**
+   * Reads the known locks, and searches some leases for more of them. All are known once
+   * `isComplete` is true.
+   */
   async read(): Promise<{ readonly locks: readonly LockQueue[]; readonly isComplete: boolean }> {
     const { leases, total } = await readLeases(this.#nextLease);
     for (const name of leases.flatMap(lockNames)) this.#names.add(name);

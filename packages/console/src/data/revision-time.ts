@@ -14,7 +14,10 @@ export function whenCreatedExactly(revision: number, cluster: ClusterState): str
   );
 }
 
-/** The store does not record times, but each node remembers its revision at the end of each second of the last hour. */
+/**
+ * The store does not record times, but each node remembers its revision at the end of each second
+ * of the last hour.
+ */
 function describeTime(
   revision: number,
   { nodes }: ClusterState,

@@ -42,7 +42,9 @@ function jsonOf(text: string): string | undefined {
   }
 }
 
-/** Changes only the white space of valid JSON. Parsing it would round numbers and reorder members. */
+/**
+ * Changes only the white space of valid JSON. Parsing it would round numbers and reorder members.
+ */
 function indented(json: string): string {
   let depth = 0;
   const line = (change: number): string => {

@@ -2,7 +2,9 @@ import { cluster } from "../cluster-poller.ts";
 import type { SeenNode } from "../cluster-state.ts";
 import { get, RequestFailure, send } from "../requests.ts";
 
-/** Every fault ends by itself after this time, in ms, so that nobody has to repair a forgotten one. */
+/**
+ * Every fault ends by itself after this time, in ms, so that nobody has to repair a forgotten one.
+ */
 export const FAULT_MS = 60_000;
 const RESPONSE_MS = 1_000;
 
@@ -48,8 +50,8 @@ export async function supervisedNodes(): Promise<readonly string[]> {
 }
 
 /**
- * Kills or pauses the process of a node, or brings it back with `undefined`. Another node passes this on to the supervisor, if there is
- * one that responds.
+ * Kills or pauses the process of a node, or brings it back with `undefined`. Another node passes
+ * this on to the supervisor, if there is one that responds.
  *
  * @throws {RequestFailure} if no node responds
  */

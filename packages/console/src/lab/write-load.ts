@@ -4,7 +4,10 @@ import { call, RequestFailure } from "../requests.ts";
 
 /** The load ends by itself after this time, in ms. */
 export const LOAD_MS_MAX = 300_000;
-/** The keys are deleted after this time even if the browser is closed, in s. Longer than a load and its last check. */
+/**
+ * The keys are deleted after this time even if the browser is closed, in s. Longer than a load and
+ * its last check.
+ */
 const LEASE_SECONDS = 900;
 const WORKERS = 4;
 /** The pause of a worker between two writes, in ms. */
@@ -121,7 +124,10 @@ export class WriteLoad {
     }
   }
 
-  /** Reads all keys of this load, as the quorum knows them, and compares them with what was acknowledged before. */
+  /**
+   * Reads all keys of this load, as the quorum knows them, and compares them with what was
+   * acknowledged before.
+   */
   async #check(): Promise<void> {
     const expected = [...this.#keys];
     const range = {

@@ -20,7 +20,9 @@ import { useKeptFocus } from "../use-kept-focus.ts";
 const FRAME_MS = 100;
 const NO_FAULTS: OwnFaults = { isCutOff: false, isSlow: false };
 
-/** Lets the user break nodes while the page writes, and shows that no acknowledged write is lost. */
+/**
+ * Lets the user break nodes while the page writes, and shows that no acknowledged write is lost.
+ */
 export function ChaosLab() {
   const state = useValue(cluster);
   const [load, setLoad] = useState<WriteLoad>();

@@ -21,7 +21,10 @@ const SEEDS = 1_000;
 /** How far the slider reaches beyond the latest shown moment. */
 const SKIP_MS = 1_000;
 
-/** Five production Raft cores in the page, which the user can break. The address contains the run, with what the user did. */
+/**
+ * Five production Raft cores in the page, which the user can break. The address contains the run,
+ * with what the user did.
+ */
 export function Simulator() {
   const [player, setPlayer] = useState(() => playerFor(location.hash));
   const redraw = usePlaying(player);

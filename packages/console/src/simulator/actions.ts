@@ -33,7 +33,9 @@ export function formatRun({ seed, actions }: Run): string {
   return words.length === 0 ? `seed=${seed}` : `seed=${seed}&do=${words.join(",")}`;
 }
 
-/** Parses the query of a link. Returns `undefined` if it is not a run, so that the page can say so. */
+/**
+ * Parses the query of a link. Returns `undefined` if it is not a run, so that the page can say so.
+ */
 export function parseRun(query: string): Run | undefined {
   const parameters = new URLSearchParams(query);
   const seed = Number(parameters.get("seed") ?? 1);

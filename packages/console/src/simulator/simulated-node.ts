@@ -146,7 +146,10 @@ export class SimulatedNode {
     return this.step(now, ...inputs);
   }
 
-  /** Passes inputs to the core and carries out the effects. Returns `undefined` while the machine is off. */
+  /**
+   * Passes inputs to the core and carries out the effects. Returns `undefined` while the machine is
+   * off.
+   */
   step(now: Millis, ...inputs: readonly Input[]): NodeReport | undefined {
     const core = this.#core;
     if (core === undefined) return undefined;

@@ -6,7 +6,10 @@ import { CLIENT, type ClientMessage, type Flight } from "./flight.ts";
 import { type NodeReport, SimulatedNode } from "./simulated-node.ts";
 import { WritingClient } from "./writing-client.ts";
 
-/** Shorter than the production defaults, so that an election takes seconds and not a minute in slow motion. */
+/**
+ * Shorter than the production defaults, so that an election takes seconds and not a minute in slow
+ * motion.
+ */
 export const OPTIONS: RaftOptions = resolveRaftOptions({
   heartbeatMs: 100,
   electionTimeoutMs: 300,
@@ -18,7 +21,10 @@ export const OPTIONS: RaftOptions = resolveRaftOptions({
 const LATENCY_MS = 20;
 /** A lost message stays visible for this time. */
 const FADE_MS = 40;
-/** Five production cores with simulated time, links and disks. Seed and actions determine everything. */
+/**
+ * Five production cores with simulated time, links and disks. Seed and actions determine
+ * everything.
+ */
 export class Simulation {
   readonly seed: number;
   /** Those to come, too, if the run repeats a link. */
@@ -52,7 +58,10 @@ export class Simulation {
     return node;
   }
 
-  /** The leader of the highest term. A leader that has lost its quorum may still believe in an older term. */
+  /**
+   * The leader of the highest term. A leader that has lost its quorum may still believe in an older
+   * term.
+   */
   get leader(): SimulatedNode | undefined {
     return this.nodes
       .filter(({ status }) => status?.role === "leader")

@@ -67,7 +67,8 @@ export class WritingClient {
 }
 
 /**
- * Counts the acknowledged writes that fewer than a majority of the disks hold. The next leader might not know them.
+ * Counts the acknowledged writes that fewer than a majority of the disks hold. The next leader
+ * might not know them.
  */
 export function countLost(
   acknowledged: readonly Acknowledged[],

@@ -25,8 +25,8 @@ const OWN_SIGNS = /^(start|leader|election|stop|failure|crash)$/;
 const ENDS = /^(stop|failure|crash)$/;
 
 /**
- * Concludes from the events, the newest first, and from the load of the nodes how the cluster was at the end of a second. The nodes forget
- * their load when they restart, and keep the events.
+ * Concludes from the events, the newest first, and from the load of the nodes how the cluster was
+ * at the end of a second. The nodes forget their load when they restart, and keep the events.
  */
 export function clusterAt(
   second: number,
@@ -77,7 +77,10 @@ function membersAt(nodes: readonly SeenNode[], since: readonly ClusterEvent[]): 
   return [...names].sort();
 }
 
-/** Whether the latest event about a node says that it runs: one of its own, or that another node has lost the connection. */
+/**
+ * Whether the latest event about a node says that it runs: one of its own, or that another node has
+ * lost the connection.
+ */
 function wasUp(name: string, past: readonly ClusterEvent[]): boolean {
   const sign = past.find(({ node, kind, text }) =>
     node === name ? OWN_SIGNS.test(kind) : text.includes(`(peer ${name})`),

@@ -13,7 +13,10 @@ const EXAMPLES: readonly Uint8Array[] = [
   encodeHeaders([":path", "/etcdserverpb.KV/Put", "grpc-timeout", "4999m"]),
 ].map((block) => Uint8Array.from(block));
 
-/** A client's header block is refused, or decodes to headers that do not change when they are encoded and decoded again. */
+/**
+ * A client's header block is refused, or decodes to headers that do not change when they are
+ * encoded and decoded again.
+ */
 const headerBlocks: FuzzTarget = {
   name: "header-blocks",
   inputCount: 20_000,

@@ -4,8 +4,8 @@ import { toByteString } from "@holdfast/base";
 const INTEGER_BYTES_MAX = 20;
 
 /**
- * Adds to a value that is a decimal integer in its shortest form. A missing value counts as 0. Returns the sum, or
- * why there is none.
+ * Adds to a value that is a decimal integer in its shortest form. A missing value counts as 0.
+ * Returns the sum, or why there is none.
  */
 export function sumOf(
   value: Uint8Array | undefined,

@@ -112,8 +112,8 @@ export interface CommandBatch {
   readonly ackedBelow: number;
   readonly operations: readonly Operation[];
   /**
-   * The user of the client that has sent the batch. Missing if the client has no user, and in a node's own session,
-   * whose operations come from many users.
+   * The user of the client that has sent the batch. Missing if the client has no user, and in a
+   * node's own session, whose operations come from many users.
    */
   readonly user?: UserName | undefined;
 }

@@ -29,7 +29,10 @@ export const FAILURE_REASONS = [
   "session-expired",
   /** The limit of sessions is reached. */
   "too-many-sessions",
-  /** The sequence number is below `ackedBelow`, so the session no longer knows whether it was applied. */
+  /**
+   * The sequence number is below `ackedBelow`, so the session no longer knows whether it was
+   * applied.
+   */
   "sequence-forgotten",
   /** The sequence number is above the session's window. */
   "sequence-beyond-window",

@@ -1,5 +1,5 @@
-// The commands and results that clients and nodes share. The pure packages import them, so this folder compiles
-// without Node's types.
+// The commands and results that clients and nodes share. The pure packages import them, so this
+// folder compiles without Node's types.
 
 export { sumOf } from "./addition.ts";
 export { decodeBatchHeader, SESSION_ID_BYTES } from "./codec/batch-header.ts";

@@ -6,7 +6,10 @@ export type SortOrder = "none" | "ascend" | "descend";
 /** A read of one key or a range. */
 export interface RangeQuery {
   readonly key: Uint8Array;
-  /** Empty: only `key`. One zero byte: all keys from `key` on. Otherwise the first key after the range. */
+  /**
+   * Empty: only `key`. One zero byte: all keys from `key` on. Otherwise the first key after the
+   * range.
+   */
   readonly rangeEnd: Uint8Array;
   /** 0: no limit. */
   readonly limit: number;
@@ -69,7 +72,10 @@ export interface KeyValue {
   readonly lease: bigint;
 }
 
-/** One change of one key. A deletion has only `key` and `modRevision`; the other fields are 0 or empty. */
+/**
+ * One change of one key. A deletion has only `key` and `modRevision`; the other fields are 0 or
+ * empty.
+ */
 export interface KeyEvent extends KeyValue {
   readonly kind: "put" | "delete";
 }

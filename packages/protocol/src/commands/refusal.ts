@@ -19,7 +19,9 @@ export type RefusalCode =
   | "PERMISSION_DENIED"
   | "DATA_LOSS";
 
-/** The request is invalid; nothing was proposed or read. Clients of etcd match on the exact message. */
+/**
+ * The request is invalid; nothing was proposed or read. Clients of etcd match on the exact message.
+ */
 export interface RequestRefusal {
   readonly kind: "refusal";
   readonly reason: RequestRefusalReason;

@@ -18,8 +18,9 @@ import {
 } from "./message-fields.ts";
 
 /**
- * Returns `etcdserverpb.KV` with faster code for the most common messages: a put without options, a read of one key, and the
- * response of a range. The results are the same as those of the generated code, which still handles all other messages.
+ * Returns `etcdserverpb.KV` with faster code for the most common messages: a put without options, a
+ * read of one key, and the response of a range. The results are the same as those of the generated
+ * code, which still handles all other messages.
  */
 export function withCommonKvMessages(service: ServiceDefinition): ServiceDefinition {
   const put = service["Put"] as MethodDefinition<object, object>;
@@ -73,7 +74,10 @@ function decodeOneKey(bytes: Buffer): RangeRequest__Output | undefined {
   };
 }
 
-/** Reads a field of bytes; `undefined` if it has another tag, is cut off, or its length is not in the shortest form of 1 or 2 bytes. */
+/**
+ * Reads a field of bytes; `undefined` if it has another tag, is cut off, or its length is not in
+ * the shortest form of 1 or 2 bytes.
+ */
 function bytesAt(bytes: Buffer, at: number, tag: number): Buffer | undefined {
   if (at + 2 > bytes.length || bytes[at] !== tag) return undefined;
   let length = bytes[at + 1] as number;

@@ -11,7 +11,10 @@ const PERMISSION_TYPES = ["read", "write", "readwrite"] as const;
 
 const tag = (field: number, wireType: number): number => (field << 3) | wireType;
 
-/** Encodes a change as etcd's database stores it: a `mvccpb.KeyValue`, which has only the key for a deletion. */
+/**
+ * Encodes a change as etcd's database stores it: a `mvccpb.KeyValue`, which has only the key for a
+ * deletion.
+ */
 export function encodeStoredEvent(event: KeyEvent): Uint8Array {
   const writer = Writer.create().uint32(tag(1, BYTES)).bytes(event.key);
   if (event.kind === "delete") return writer.finish();
@@ -29,7 +32,10 @@ export function encodeStoredLease(id: bigint, ttlSeconds: number): Uint8Array {
   return writer.uint32(tag(2, NUMBER)).int64(ttlSeconds).finish();
 }
 
-/** Decodes a `mvccpb.KeyValue`. Like the following decoders, it throws an `Error` for malformed bytes. */
+/**
+ * Decodes a `mvccpb.KeyValue`. Like the following decoders, it throws an `Error` for malformed
+ * bytes.
+ */
 export function decodeStoredPair(bytes: Uint8Array): KeyValue {
   const pair = new StoredMessage(bytes);
   return {
@@ -54,7 +60,10 @@ export function decodeStoredLease(bytes: Uint8Array): {
   return { id: lease.int64(1), ttlSeconds, remainingSeconds };
 }
 
-/** Decodes an `authpb.User`. `password` is a hash, or empty if the user must not log in with a password. */
+/**
+ * Decodes an `authpb.User`. `password` is a hash, or empty if the user must not log in with a
+ * password.
+ */
 export function decodeStoredUser(bytes: Uint8Array): {
   readonly password: Uint8Array;
   readonly roles: readonly RoleName[];
@@ -65,7 +74,10 @@ export function decodeStoredUser(bytes: Uint8Array): {
   return { password: hasPassword ? user.bytes(2) : emptyBytes(), roles };
 }
 
-/** Decodes the permissions of an `authpb.Role`. It leaves out those of an unknown type, which permit nothing in etcd. */
+/**
+ * Decodes the permissions of an `authpb.Role`. It leaves out those of an unknown type, which permit
+ * nothing in etcd.
+ */
 export function decodeStoredPermissions(bytes: Uint8Array): readonly Permission[] {
   return new StoredMessage(bytes).list(2).flatMap((encoded) => {
     const permission = new StoredMessage(encoded);

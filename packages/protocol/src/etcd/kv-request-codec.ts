@@ -19,7 +19,10 @@ import type { TxnRequest__Output } from "../generated/etcdserverpb/TxnRequest.ts
 import { firstRefusal, RefusedRequestError, sortOptionsOf } from "./refused-request.ts";
 import { bigintOf, lowerBoundOf, revisionOf, upperBoundOf, wholeNumberOf } from "./safe-integer.ts";
 
-/** Maximum depth of nested transactions. etcd allows 128 operations per transaction, and each nested transaction is one of them. */
+/**
+ * Maximum depth of nested transactions. etcd allows 128 operations per transaction, and each nested
+ * transaction is one of them.
+ */
 const TXN_DEPTH_MAX = 128;
 const NO_BYTES = new Uint8Array(0);
 

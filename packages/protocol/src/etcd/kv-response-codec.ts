@@ -50,7 +50,10 @@ export function encodeKeyValue(pair: KeyValue): WireKeyValue {
   };
 }
 
-/** As in etcd, the headers inside a transaction have only a revision, and those of nested transactions are empty. */
+/**
+ * As in etcd, the headers inside a transaction have only a revision, and those of nested
+ * transactions are empty.
+ */
 function encodeStep(step: TxnResult["responses"][number]): ResponseOp {
   switch (step.kind) {
     case "put":

@@ -21,7 +21,10 @@ export function encodeHashKv(header: ResponseHeader, found: HashKv): HashKVRespo
   };
 }
 
-/** A request of `Maintenance.Alarm`. `no-alarm`: the request would change an alarm but names no kind. */
+/**
+ * A request of `Maintenance.Alarm`. `no-alarm`: the request would change an alarm but names no
+ * kind.
+ */
 export type AlarmRequest =
   | { readonly kind: "list"; readonly of: AlarmKind | undefined }
   | {

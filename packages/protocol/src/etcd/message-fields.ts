@@ -1,4 +1,5 @@
-// Writes the protobuf fields that etcd's most common responses share, with the same bytes as the generated code.
+// Writes the protobuf fields that etcd's most common responses share, with the same bytes as the
+// generated code.
 import type { ResponseHeader } from "../generated/etcdserverpb/ResponseHeader.ts";
 import type { KeyValue } from "../generated/mvccpb/KeyValue.ts";
 

@@ -5,7 +5,10 @@ import type { RangeRequest__Output } from "../generated/etcdserverpb/RangeReques
 import type { RequestOp__Output } from "../generated/etcdserverpb/RequestOp.ts";
 import type { TxnRequest__Output } from "../generated/etcdserverpb/TxnRequest.ts";
 
-/** Errors that are found while a request is decoded. The status codec has etcd's closest message for each. */
+/**
+ * Errors that are found while a request is decoded. The status codec has etcd's closest message for
+ * each.
+ */
 export type RefusedRequestCode =
   | "BAD_TRANSFER_TARGET"
   | "EMPTY_REQUEST_OP"

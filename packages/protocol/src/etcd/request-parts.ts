@@ -25,8 +25,8 @@ export interface PartsLimits {
  *
  * A part takes one or two bytes but up to a few microseconds to decode, so a request of the allowed
  * size could block the event loop for many seconds. This function only scans the bytes. It reads
- * known fields exactly as the decoder does and skips unknown ones. It rejects groups and fields with
- * a wrong type, because they could hide parts.
+ * known fields exactly as the decoder does and skips unknown ones. It rejects groups and fields
+ * with a wrong type, because they could hide parts.
  */
 export function checkParts(
   bytes: Uint8Array,

@@ -10,7 +10,9 @@ export function revisionOf(text: string): number {
   return Math.max(value, Number.MIN_SAFE_INTEGER);
 }
 
-/** Decodes a whole number. Negative numbers become 0, and those above 2^53 - 1 are reduced to it. */
+/**
+ * Decodes a whole number. Negative numbers become 0, and those above 2^53 - 1 are reduced to it.
+ */
 export function wholeNumberOf(text: string): number {
   if (text === "0") return 0;
   return Math.min(Math.max(Number(text), 0), Number.MAX_SAFE_INTEGER);
@@ -19,8 +21,8 @@ export function wholeNumberOf(text: string): number {
 /**
  * Decodes an inclusive lower bound of revisions; 0: no bound.
  *
- * A negative bound includes all revisions, but a range with a bound applies its `limit` after the other filters. 1 has the same
- * effect.
+ * A negative bound includes all revisions, but a range with a bound applies its `limit` after the
+ * other filters. 1 has the same effect.
  */
 export function lowerBoundOf(text: string): number {
   return text.startsWith("-") ? 1 : wholeNumberOf(text);

@@ -152,7 +152,10 @@ function unavailable(text: string): WireStatus {
   return { code: status.UNAVAILABLE, details: `etcdserver: ${text}` };
 }
 
-/** Returns the status for a result without a value: a refused or failed operation, or one whose result the node no longer has. */
+/**
+ * Returns the status for a result without a value: a refused or failed operation, or one whose
+ * result the node no longer has.
+ */
 export function statusOfResult(
   result: RequestRefusal | OperationResult | RangeAnswer,
 ): WireStatus | undefined {

@@ -7,14 +7,18 @@ const SUCCESS = 2;
 const FAILURE = 3;
 const REQUEST_TXN = 4;
 
-/** The size of the fields that are decoded in one step, in bytes: at most 256 messages. A longer field is one step. */
+/**
+ * The size of the fields that are decoded in one step, in bytes: at most 256 messages. A longer
+ * field is one step.
+ */
 const STEP_BYTES = 512;
 
 type Decode = (bytes: Buffer) => TxnRequest__Output;
 
 /**
- * Returns the same as `decode`, but yields regularly, because thousands of operations take tens of milliseconds. Concatenated
- * protobuf messages are one message, so it can decode the fields in groups.
+ * Returns the same as `decode`, but yields regularly, because thousands of operations take tens of
+ * milliseconds. Concatenated protobuf messages are one message, so it can decode the fields in
+ * groups.
  *
  * @param bytes a `TxnRequest` that {@link import("./request-parts.ts").checkParts} has accepted
  */
@@ -51,7 +55,10 @@ export function* txnRequestSteps(
   return txn;
 }
 
-/** Decodes a long `RequestOp`. As in the generated decoder, only the last occurrence of each field counts. */
+/**
+ * Decodes a long `RequestOp`. As in the generated decoder, only the last occurrence of each field
+ * counts.
+ */
 function* operationSteps(bytes: Buffer, decode: Decode): Generator<void, RequestOp__Output> {
   const reader = protobuf.Reader.create(bytes);
   const contents = new Map<number, number>();

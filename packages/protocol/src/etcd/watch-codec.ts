@@ -43,7 +43,9 @@ type Answer =
   | { readonly kind: "compacted"; readonly watchId: bigint; readonly compactRevision: number }
   | { readonly kind: "progress"; readonly watchId: bigint | undefined };
 
-/** Ends the reason of a refusal if another node may accept the watch. etcd has no field for this. */
+/**
+ * Ends the reason of a refusal if another node may accept the watch. etcd has no field for this.
+ */
 const ASK_ANOTHER = "; ask another";
 
 /** Whether a node refused a watch because it has too many, judged by the `cancel_reason`. */

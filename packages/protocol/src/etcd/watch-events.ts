@@ -8,7 +8,10 @@ import { wireNumber } from "./safe-integer.ts";
 const { Watch } = CLIENT_DEFINITION["etcdserverpb.Watch"] as ServiceDefinition;
 const { responseSerialize } = Watch as MethodDefinition<object, WatchResponse>;
 
-/** Encodes a change as one element of `WatchResponse.events`. A deletion has only the key and the revision. */
+/**
+ * Encodes a change as one element of `WatchResponse.events`. A deletion has only the key and the
+ * revision.
+ */
 export function encodeEvent(event: KeyEvent, previous: KeyValue | undefined): Buffer {
   const prev_kv = previous === undefined ? null : encodeKeyValue(previous);
   if (event.kind === "put") {
@@ -19,8 +22,8 @@ export function encodeEvent(event: KeyEvent, previous: KeyValue | undefined): Bu
 }
 
 /**
- * Encodes the other fields of a `WatchResponse`. The results of {@link encodeEvent} follow these bytes: concatenated
- * protobuf messages are one message.
+ * Encodes the other fields of a `WatchResponse`. The results of {@link encodeEvent} follow these
+ * bytes: concatenated protobuf messages are one message.
  */
 export function encodeWatchHead(fields: HeaderFields, watchId: bigint, fragment: boolean): Buffer {
   const header = encodeHeader(fields);

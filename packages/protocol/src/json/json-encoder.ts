@@ -27,8 +27,8 @@ const NUMBER_LENGTH_MAX = 100;
 export class TooManyMessagesError extends Error {}
 
 /**
- * Encodes JSON as a protobuf message in steps. The library converts each message without the messages and lists inside it, and
- * this class appends those.
+ * Encodes JSON as a protobuf message in steps. The library converts each message without the
+ * messages and lists inside it, and this class appends those.
  */
 export class JsonEncoder {
   readonly #parts: Uint8Array[] = [];
@@ -102,7 +102,10 @@ export class JsonEncoder {
     }
   }
 
-  /** Returns a text that has the same meaning for the library, or is invalid too, and that it converts quickly. */
+  /**
+   * Returns a text that has the same meaning for the library, or is invalid too, and that it
+   * converts quickly.
+   */
   *#simplified({ scalar }: DescField, text: string): Generator<void, string> {
     if (scalar === ScalarType.INT64 || scalar === ScalarType.UINT64) {
       // BigInt takes 400 ms for two million digits.
@@ -110,7 +113,8 @@ export class JsonEncoder {
       return isLong(digits) ? `${digits.slice(0, NUMBER_LENGTH_MAX)}…` : digits || "0";
     }
     if (scalar !== ScalarType.BYTES) return text;
-    // The library decodes base64 with white space character by character. `base64` writes lines by default.
+    // The library decodes base64 with white space character by character. `base64` writes lines by
+    // default.
     let plain = "";
     for (let at = 0; at < text.length; at += TEXT_PART_LENGTH) {
       const part = text.slice(at, at + TEXT_PART_LENGTH);

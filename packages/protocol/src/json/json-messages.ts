@@ -14,8 +14,9 @@ import { jsonPieces } from "./json-pieces.ts";
 /** Converts one type of message from and to JSON, as Protocol Buffers define it. */
 export interface JsonMessage {
   /**
-   * Encodes a message in steps. Fields may have their names from the `.proto` file or in camel case;
-   * unknown fields are ignored. Returns `undefined` as soon as it finds more than `messagesMax` messages inside it.
+   * Encodes a message in steps. Fields may have their names from the `.proto` file or in camel
+   * case; unknown fields are ignored. Returns `undefined` as soon as it finds more than
+   * `messagesMax` messages inside it.
    *
    * @throws Error that names the invalid field
    */

@@ -4,9 +4,15 @@ import { assert } from "@holdfast/base";
 
 /** The approximate length of a piece. It takes much less than a millisecond. */
 const PIECE_LENGTH = 64 * 1024;
-/** Bytes that are converted to base64 in one step. A multiple of three, so that the pieces fit together. */
+/**
+ * Bytes that are converted to base64 in one step. A multiple of three, so that the pieces fit
+ * together.
+ */
 const BASE64_BYTES = 48 * 1024;
-/** `google.protobuf.FeatureSet.FieldPresence.IMPLICIT`: the field is omitted if it has its default value. */
+/**
+ * `google.protobuf.FeatureSet.FieldPresence.IMPLICIT`: the field is omitted if it has its default
+ * value.
+ */
 const IMPLICIT = 2;
 
 /**

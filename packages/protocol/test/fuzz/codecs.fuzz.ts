@@ -31,7 +31,9 @@ import {
 const refusals = [MalformedCommandError];
 const inputCount = 1_500;
 
-/** Results of a deletion and an addition inside a transaction, which the golden samples do not have. */
+/**
+ * Results of a deletion and an addition inside a transaction, which the golden samples do not have.
+ */
 const DELETED: OperationResult = { kind: "delete-range", revision: 9, deleted: 0, prevKvs: [] };
 const WITHIN: OperationResult = {
   kind: "txn",

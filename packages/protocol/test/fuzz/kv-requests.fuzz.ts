@@ -25,7 +25,9 @@ import {
 
 type Given = never;
 
-/** Processes a request of each unary method of etcdserverpb.KV as a node does, up to the proposal. */
+/**
+ * Processes a request of each unary method of etcdserverpb.KV as a node does, up to the proposal.
+ */
 const USES: Readonly<Record<string, (request: Given) => unknown>> = {
   Range: (request) => {
     const query = decodeRange(request);

@@ -45,7 +45,10 @@ export const USERS_AND_ROLES: readonly Operation[] = (
   ] satisfies readonly AuthChange[]
 ).map((change) => ({ kind: "auth", change }));
 
-/** Together, the samples contain every variant of each encoded format. Never change one; add new ones. */
+/**
+ * Together, the samples contain every variant of each encoded format. Never change one; add new
+ * ones.
+ */
 export const BATCHES: Readonly<Record<string, CommandBatch>> = {
   put: batch(1, 0, [put("key", "value")]),
   "put-all-fields": batch(2 ** 40, 2 ** 33, [

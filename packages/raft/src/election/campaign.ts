@@ -19,8 +19,9 @@ function mayCampaign(state: RaftState): boolean {
 }
 
 /**
- * Voters, including those that an uncommitted change removes: if the leader dies meanwhile, perhaps only a leaving voter
- * has all committed entries (Raft dissertation, section 4.2.2). A removed voter's own vote does not count.
+ * Voters, including those that an uncommitted change removes: if the leader dies meanwhile, perhaps
+ * only a leaving voter has all committed entries (Raft dissertation, section 4.2.2). A removed
+ * voter's own vote does not count.
  */
 function mayBeVoter({ memberships, log, id }: RaftState): boolean {
   return memberships.since(log.commit).some((membership) => isVoter(membership, id));
@@ -77,8 +78,8 @@ function countPreVotes(state: RaftState): void {
 }
 
 /**
- * Call this when the leader transfers its leadership to this member. There is no pre-vote, and voters do not protect
- * the leader (Raft dissertation, section 3.10).
+ * Call this when the leader transfers its leadership to this member. There is no pre-vote, and
+ * voters do not protect the leader (Raft dissertation, section 3.10).
  */
 export function onTimeoutNow(state: RaftState): void {
   if (state.role.kind === "leader" || !mayCampaign(state)) return;
@@ -138,11 +139,11 @@ function countVotes(state: RaftState): void {
 }
 
 /**
- * Schedules the next election soon while there is certainly no leader, or while a member that has just started knows
- * none. Pre-votes disturb nobody (decision 31).
+ * Schedules the next election soon while there is certainly no leader, or while a member that has
+ * just started knows none. Pre-votes disturb nobody (decision 31).
  *
- * The delay doubles with each failed election. Otherwise slow disks or links would never deliver the votes before the
- * next attempt.
+ * The delay doubles with each failed election. Otherwise slow disks or links would never deliver
+ * the votes before the next attempt.
  */
 export function campaignSoon(
   state: RaftState,

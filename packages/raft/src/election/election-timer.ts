@@ -2,8 +2,8 @@ import { below, type Millis, type Random } from "@holdfast/base";
 import type { RaftOptions } from "../raft-options.ts";
 
 /**
- * The time of the next election. Each reset draws a new random timeout, so that members rarely become candidates
- * together.
+ * The time of the next election. Each reset draws a new random timeout, so that members rarely
+ * become candidates together.
  */
 export class ElectionTimer {
   readonly #options: RaftOptions;
@@ -24,13 +24,18 @@ export class ElectionTimer {
     this.#deadline = now + this.#draw();
   }
 
-  /** Moves the deadline to `floorMs` plus a random part of `spreadMs` from now, unless it is earlier. */
+  /**
+   * Moves the deadline to `floorMs` plus a random part of `spreadMs` from now, unless it is
+   * earlier.
+   */
   shorten(now: Millis, floorMs: Millis, spreadMs: Millis): void {
     const soon = now + floorMs + below(this.#random, spreadMs + 1);
     this.#deadline = Math.min(this.#deadline, soon);
   }
 
-  /** Postpones the election after a pause of the process, so that received messages are read first. */
+  /**
+   * Postpones the election after a pause of the process, so that received messages are read first.
+   */
   shift(byMs: Millis): void {
     this.#deadline += byMs;
   }

@@ -33,7 +33,10 @@ export function becomeFollower(
   if (before.kind !== "follower" || known !== leader) announceRole(state, "follower", reason);
 }
 
-/** Reports a membership change without a known result: it is in this member's log, but the next leader may remove it. */
+/**
+ * Reports a membership change without a known result: it is in this member's log, but the next
+ * leader may remove it.
+ */
 function reportUnfinishedChange({ outbox }: RaftState, { change }: LeaderRole): void {
   if (change !== undefined)
     outbox.outcomes.push({ kind: "membership-unknown", token: change.token });

@@ -14,8 +14,8 @@ export interface VoterView {
 }
 
 /**
- * Whether to grant a pre-vote (Raft dissertation, section 9.6): no leader is alive, the candidate's log is up to date, and
- * the voter could vote for it in that term.
+ * Whether to grant a pre-vote (Raft dissertation, section 9.6): no leader is alive, the candidate's
+ * log is up to date, and the voter could vote for it in that term.
  */
 export function wouldVote(
   voter: VoterView,
@@ -35,12 +35,17 @@ export function mayVote(
   return free && isUpToDate(request.last, voter);
 }
 
-/** Whether a log with this last entry is at least as up to date as the voter's (Raft, section 5.4.1). */
+/**
+ * Whether a log with this last entry is at least as up to date as the voter's (Raft, section
+ * 5.4.1).
+ */
 function isUpToDate(last: EntryId, voter: Pick<VoterView, "last">): boolean {
   return compareEntryIds(last, voter.last) >= 0;
 }
 
-/** Learners answer too: entries that they lack may have made them voters (docs/design/raft.md F11). */
+/**
+ * Learners answer too: entries that they lack may have made them voters (docs/design/raft.md F11).
+ */
 export function onPreVoteRequest(state: RaftState, request: PreVoteRequest): void {
   const voter = {
     term: state.term,
@@ -53,7 +58,8 @@ export function onPreVoteRequest(state: RaftState, request: PreVoteRequest): voi
     kind: "pre-vote-response",
     from: state.id,
     to: request.from,
-    // A refusal has the voter's own term, so that a candidate with a lower term can catch up (docs/design/raft.md F01).
+    // A refusal has the voter's own term, so that a candidate with a lower term can catch up
+    // (docs/design/raft.md F01).
     term: granted ? request.term : state.term,
     granted,
   });

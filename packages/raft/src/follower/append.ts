@@ -13,27 +13,36 @@ import type { Entry } from "../types/entry.ts";
 import type { AppendRequest, HeartbeatRequest, HeartbeatResponse } from "../types/message.ts";
 
 /**
- * This member's log lacks entries that it has acknowledged: its directory is an older copy, or its disk lost writes. It
- * has lost its votes as well.
+ * This member's log lacks entries that it has acknowledged: its directory is an older copy, or its
+ * disk lost writes. It has lost its votes as well.
  */
 export class LogRegressedError extends DamagedStoreError {
   readonly code = "LOG_REGRESSED";
   readonly outcome = "unknown";
 }
 
-/** The leader's log lacks entries that are committed on this member: the other members have lost them. */
+/**
+ * The leader's log lacks entries that are committed on this member: the other members have lost
+ * them.
+ */
 export class LastCopyError extends InvariantViolation {
   override readonly code = "LAST_COPY";
 }
 
-/** Call this when the leader of this term knows that this member has acknowledged the committed entries up to `index`. */
+/**
+ * Call this when the leader of this term knows that this member has acknowledged the committed
+ * entries up to `index`.
+ */
 export function noteAcknowledged(state: RaftState, index: LogIndex): void {
   const { acknowledged, term } = state;
   if (acknowledged.term === term && acknowledged.index >= index) return;
   state.acknowledged = { term, index };
 }
 
-/** @throws LogRegressedError if this member lacks the entry at `index` although it has acknowledged it. */
+/**
+ * @throws LogRegressedError if this member lacks the entry at `index` although it has acknowledged
+ * it.
+ */
 export function checkNotAcknowledged({ acknowledged, term }: RaftState, index: LogIndex): void {
   if (acknowledged.term !== term || index > acknowledged.index) return;
   throw new LogRegressedError(
@@ -63,7 +72,8 @@ export function onAppendRequest(state: RaftState, request: AppendRequest): void 
   const { log, id: from, term } = state;
   const { prev, entries, from: to, epoch, round } = request;
   const known = log.termAt(prev.index);
-  // Committed entries are in the log of every later leader. The terms of compacted ones are unknown.
+  // Committed entries are in the log of every later leader. The terms of compacted ones are
+  // unknown.
   if (prev.index <= log.commit) {
     if (known !== undefined && known !== prev.term) {
       throw new LastCopyError("a committed entry is in a leader's log");
@@ -109,16 +119,19 @@ function truncate(state: RaftState, from: number): void {
   if (state.memberships.truncate(from)) announceMembership(state);
 }
 
-/** Only up to the verified index: later entries may come from another leader (docs/design/raft.md G5). */
+/**
+ * Only up to the verified index: later entries may come from another leader
+ * (docs/design/raft.md G5).
+ */
 function followCommit(state: RaftState, leaderCommit: number, verified: number): void {
   state.log.advanceCommit(Math.min(leaderCommit, verified));
   if (state.log.commit >= state.reportedCommit) state.currentAt = state.now;
 }
 
 /**
- * The commit index of a heartbeat never exceeds this member's match index. A log whose last entry has the leader's term
- * equals the leader's log up to there (Raft, section 5.3). Another log may be an older copy with different entries; the
- * next append will show it.
+ * The commit index of a heartbeat never exceeds this member's match index. A log whose last entry
+ * has the leader's term equals the leader's log up to there (Raft, section 5.3). Another log may be
+ * an older copy with different entries; the next append will show it.
  */
 export function onHeartbeatRequest(state: RaftState, request: HeartbeatRequest): void {
   followLeader(state, request.from);
@@ -130,13 +143,17 @@ export function onHeartbeatRequest(state: RaftState, request: HeartbeatRequest):
   const { id: from, term } = state;
   const { from: to, epoch, round } = request;
   const { answered } = state;
-  // A further heartbeat of an answered round only carries a new commit index, which needs no response.
+  // A further heartbeat of an answered round only carries a new commit index, which needs no
+  // response.
   if (answered.term === term && answered.epoch === epoch && answered.round === round) return;
   state.answered = { term, epoch, round };
   answerHeartbeat(state, { kind: "heartbeat-response", from, to, term, epoch, round });
 }
 
-/** The response confirms only the term, so it does not wait for entries on a slow disk (docs/design/raft.md F43). */
+/**
+ * The response confirms only the term, so it does not wait for entries on a slow disk
+ * (docs/design/raft.md F43).
+ */
 export function answerHeartbeat(state: RaftState, response: HeartbeatResponse): void {
   if (state.persist.durableTerm === state.term) state.outbox.messages.push(response);
   else state.outbox.hold(response);

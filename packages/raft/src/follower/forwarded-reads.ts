@@ -8,8 +8,8 @@ interface Question {
 }
 
 /**
- * Reads that a follower forwards to the leader. All reads of one batch of inputs share a request. Ids are never reused,
- * so a late response confirms no newer read (docs/design/raft.md F04).
+ * Reads that a follower forwards to the leader. All reads of one batch of inputs share a request.
+ * Ids are never reused, so a late response confirms no newer read (docs/design/raft.md F04).
  */
 export class ForwardedReads {
   #waiting: Token[] = [];
@@ -44,8 +44,9 @@ export class ForwardedReads {
   }
 
   /**
-   * Removes and returns the reads of an answered request. A confirmation includes the reads of earlier requests, whose responses
-   * may be lost, because they began before this request was sent. A refusal does not: the leader may still confirm them.
+   * Removes and returns the reads of an answered request. A confirmation includes the reads of
+   * earlier requests, whose responses may be lost, because they began before this request was sent.
+   * A refusal does not: the leader may still confirm them.
    */
   takeAnswered(id: number, isConfirmed: boolean): readonly Token[] {
     const at = this.#asked.findIndex((asked) => asked.id === id);

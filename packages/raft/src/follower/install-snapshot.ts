@@ -9,14 +9,15 @@ import { answerHeartbeat, followLeader, LastCopyError } from "./append.ts";
 type Session = Pick<AppendAccepted, "to" | "epoch" | "round">;
 
 /**
- * Call this when the leader offers a snapshot, because its log no longer has the entries that this member needs (Raft,
- * section 7).
+ * Call this when the leader offers a snapshot, because its log no longer has the entries that this
+ * member needs (Raft, section 7).
  */
 export function onSnapshotOffer(state: RaftState, offer: SnapshotOffer): void {
   followLeader(state, offer.from);
   const { from: to, epoch, round, meta } = offer;
   const { log } = state;
-  // A snapshot contains committed entries only. If this log has them all, there is nothing to fetch.
+  // A snapshot contains committed entries only. If this log has them all, there is nothing to
+  // fetch.
   const known = log.termAt(meta.last.index);
   if (known === meta.last.term) log.advanceCommit(meta.last.index);
   if (meta.last.index <= log.commit) {
@@ -44,10 +45,11 @@ export function onSnapshotOffer(state: RaftState, offer: SnapshotOffer): void {
 }
 
 /**
- * Call this when a snapshot has been fetched. It replaces applied state and log, unless the log has caught up meanwhile
- * (docs/design/raft.md F20).
+ * Call this when a snapshot has been fetched. It replaces applied state and log, unless the log has
+ * caught up meanwhile (docs/design/raft.md F20).
  *
- * Only one snapshot is installed at a time. Another one is dropped; the leader offers it again if it is still needed.
+ * Only one snapshot is installed at a time. Another one is dropped; the leader offers it again if
+ * it is still needed.
  */
 export function onSnapshotStaged(state: RaftState, meta: SnapshotMeta): void {
   const { log, outbox, persist, offer } = state;
@@ -66,7 +68,8 @@ export function onSnapshotStaged(state: RaftState, meta: SnapshotMeta): void {
 }
 
 /**
- * Call this when the fetch has failed. The leader repeats its offer with every heartbeat; the next one starts a new fetch.
+ * Call this when the fetch has failed. The leader repeats its offer with every heartbeat; the next
+ * one starts a new fetch.
  */
 export function onSnapshotGivenUp(state: RaftState, meta: SnapshotMeta): void {
   const { offer } = state;

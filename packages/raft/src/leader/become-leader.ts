@@ -9,8 +9,8 @@ import { newPeer } from "./peers.ts";
 import { PendingReads } from "./pending-reads.ts";
 
 /**
- * A new leader first appends an empty entry of its own term. Only when this entry is committed does the leader know that
- * all older ones are (Raft, sections 5.4.2 and 8).
+ * A new leader first appends an empty entry of its own term. Only when this entry is committed does
+ * the leader know that all older ones are (Raft, sections 5.4.2 and 8).
  */
 export function becomeLeader(state: RaftState): void {
   assert(state.role.kind === "candidate", "only a candidate becomes the leader");

@@ -40,9 +40,9 @@ function tryChange(
 }
 
 /**
- * Only one change at a time, and none before the leader has committed an entry of its term. Otherwise two memberships
- * without a common quorum could be in force together (a flaw found in 2015 in the dissertation's single-server changes;
- * docs/design/raft.md F08).
+ * Only one change at a time, and none before the leader has committed an entry of its term.
+ * Otherwise two memberships without a common quorum could be in force together (a flaw found in
+ * 2015 in the dissertation's single-server changes; docs/design/raft.md F08).
  */
 function mayChange({ log, memberships }: RaftState, role: LeaderRole): boolean {
   const settled = memberships.effectiveIndex <= log.commit && role.noopIndex <= log.commit;
@@ -61,8 +61,8 @@ function appendMembership(state: RaftState, role: LeaderRole, membership: Member
 
 /**
  * Runs when the commit index or time advances. Any leader ends a committed joint configuration and
- * reports a completed change; a leader that is no longer a voter steps down (Raft dissertation, sections
- * 4.2.2 and 4.3).
+ * reports a completed change; a leader that is no longer a voter steps down (Raft dissertation,
+ * sections 4.2.2 and 4.3).
  */
 export function continueMembershipChange(state: RaftState, role: LeaderRole): void {
   const { log, memberships } = state;
@@ -92,7 +92,9 @@ function reportDone(state: RaftState, role: LeaderRole): void {
   state.outbox.outcomes.push({ kind: "membership-done", token, index });
 }
 
-/** Sends the commit index to all peers and names a successor, so that no election timeout passes. */
+/**
+ * Sends the commit index to all peers and names a successor, so that no election timeout passes.
+ */
 function stepDown(state: RaftState, role: LeaderRole): void {
   for (const peer of role.peers) sendCommit(state, role, peer);
   const successor = mostAdvanced(state, role);
@@ -101,8 +103,8 @@ function stepDown(state: RaftState, role: LeaderRole): void {
 }
 
 /**
- * Makes a learner with a planned promotion a voter once it keeps up, and removes the voter that it replaces (decision
- * 8).
+ * Makes a learner with a planned promotion a voter once it keeps up, and removes the voter that it
+ * replaces (decision 8).
  */
 export function promoteIfReady(state: RaftState, role: LeaderRole, peer: PeerProgress): void {
   const { effective } = state.memberships;

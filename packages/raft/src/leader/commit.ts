@@ -8,9 +8,9 @@ import { continueMembershipChange } from "./change-membership.ts";
 import { type LeaderRole, peerOf } from "./leader-role.ts";
 
 /**
- * Commits entries that a quorum has on disk. Only an entry of the leader's own term can be committed by counting; it
- * commits the older ones too (Raft, section 5.4.2). Afterwards this member may no longer lead: it may have committed
- * its own removal.
+ * Commits entries that a quorum has on disk. Only an entry of the leader's own term can be
+ * committed by counting; it commits the older ones too (Raft, section 5.4.2). Afterwards this
+ * member may no longer lead: it may have committed its own removal.
  */
 export function advanceCommit(state: RaftState, role: LeaderRole): void {
   const held = quorumValue(state.memberships.effective, (id) => {
@@ -49,8 +49,8 @@ export function propose(state: RaftState, role: LeaderRole, proposals: readonly 
 }
 
 /**
- * Releases the quota of entries that are committed and durable on this member. A leader with a stalled disk therefore
- * accepts no more, even if its followers commit without it.
+ * Releases the quota of entries that are committed and durable on this member. A leader with a
+ * stalled disk therefore accepts no more, even if its followers commit without it.
  */
 export function releaseQuota({ log }: RaftState, { uncommitted }: LeaderRole): void {
   let released = 0;

@@ -4,8 +4,9 @@ import type { Membership } from "../types/membership.ts";
 import type { Round } from "../types/message.ts";
 
 /**
- * Numbers the leader's heartbeats. If a quorum answers a round, no other leader had been elected when the round began.
- * This confirms reads, and shows that the leader still has contact with a quorum (docs/design/raft.md).
+ * Numbers the leader's heartbeats. If a quorum answers a round, no other leader had been elected
+ * when the round began. This confirms reads, and shows that the leader still has contact with a
+ * quorum (docs/design/raft.md).
  */
 export class ContactRounds {
   /** The latest round sent. Round 0 is the election. */
@@ -40,7 +41,10 @@ export class ContactRounds {
     return this.#latest;
   }
 
-  /** Returns whether another round was confirmed. The leader itself counts as having answered every round. */
+  /**
+   * Returns whether another round was confirmed. The leader itself counts as having answered every
+   * round.
+   */
   advanceConfirmed(
     self: MemberId,
     membership: Membership,

@@ -4,7 +4,10 @@ import type { RaftState } from "../raft-state.ts";
 import { answerConfirmedReads } from "../read-index.ts";
 import { type LeaderRole, peerOf } from "./leader-role.ts";
 
-/** Updates the confirmed round from the peers' responses (a sole voter needs none), and answers its reads. */
+/**
+ * Updates the confirmed round from the peers' responses (a sole voter needs none), and answers its
+ * reads.
+ */
 export function confirmRounds(state: RaftState, role: LeaderRole): void {
   const confirmed = role.rounds.advanceConfirmed(
     state.id,
@@ -30,7 +33,10 @@ export function sendHeartbeat(state: RaftState, role: LeaderRole, peer: PeerProg
   });
 }
 
-/** Sends a new commit index at once if no append has carried it: followers need it to answer reads and clients. */
+/**
+ * Sends a new commit index at once if no append has carried it: followers need it to answer reads
+ * and clients.
+ */
 export function sendCommit(state: RaftState, role: LeaderRole, peer: PeerProgress): void {
   const commit = Math.min(peer.match, state.log.commit);
   if (commit > peer.sentCommit) sendHeartbeat(state, role, peer);

@@ -7,7 +7,10 @@ import type { PendingReads } from "./pending-reads.ts";
 /** State that only a leader has. */
 export interface LeaderRole {
   readonly kind: "leader";
-  /** All members that receive the log, without the leader, sorted by id. Includes members that are leaving. */
+  /**
+   * All members that receive the log, without the leader, sorted by id. Includes members that are
+   * leaving.
+   */
   peers: readonly PeerProgress[];
   readonly rounds: ContactRounds;
   readonly reads: PendingReads;
@@ -35,7 +38,10 @@ export interface UncommittedQuota {
 
 export interface PendingChange {
   readonly token: Token;
-  /** Log index of the requested membership; `undefined` while the joint configuration before it is in force. */
+  /**
+   * Log index of the requested membership; `undefined` while the joint configuration before it is
+   * in force.
+   */
   readonly finalIndex: LogIndex | undefined;
 }
 

@@ -92,8 +92,9 @@ function mayLead(state: RaftState, role: LeaderRole, id: MemberId): boolean {
 }
 
 /**
- * A leader with a stalled disk delays its clients, although the other members could continue. It transfers its
- * leadership, and steps down if nobody takes over (docs/design/raft.md F32). A sole voter keeps waiting.
+ * A leader with a stalled disk delays its clients, although the other members could continue. It
+ * transfers its leadership, and steps down if nobody takes over (docs/design/raft.md F32). A sole
+ * voter keeps waiting.
  */
 export function reactToStalledDisk(state: RaftState, role: LeaderRole): void {
   if (!isStalled(state)) {

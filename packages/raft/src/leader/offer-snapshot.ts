@@ -8,8 +8,8 @@ type SnapshotOpened = Extract<Input, { readonly kind: "snapshot-opened" }>;
 type SnapshotClosed = Extract<Input, { readonly kind: "snapshot-closed" }>;
 
 /**
- * Call this when the peer needs compacted entries (Raft, section 7). Only a peer that answers gets a snapshot, because
- * the caller must keep it open; other peers are probed until they answer.
+ * Call this when the peer needs compacted entries (Raft, section 7). Only a peer that answers gets
+ * a snapshot, because the caller must keep it open; other peers are probed until they answer.
  */
 export function wantSnapshot(state: RaftState, peer: PeerProgress): void {
   const waits = peer.state === "probe" && peer.probing;
@@ -19,7 +19,10 @@ export function wantSnapshot(state: RaftState, peer: PeerProgress): void {
   state.outbox.snapshotsWanted.push({ peer: peer.id, epoch: peer.epoch });
 }
 
-/** Call this when the caller has opened a snapshot for the peer, or could not: then `index` is `undefined`. */
+/**
+ * Call this when the caller has opened a snapshot for the peer, or could not: then `index` is
+ * `undefined`.
+ */
 export function onSnapshotOpened(
   state: RaftState,
   role: LeaderRole,
@@ -40,15 +43,18 @@ export function onSnapshotOpened(
 }
 
 /**
- * Call this when the peer's download has ended. Ignored while the next snapshot is being opened, because the download
- * was of an earlier one.
+ * Call this when the peer's download has ended. Ignored while the next snapshot is being opened,
+ * because the download was of an earlier one.
  */
 export function onSnapshotClosed(role: LeaderRole, { peer: id, epoch }: SnapshotClosed): void {
   const peer = peerOf(role, id);
   if (peer?.epoch === epoch && peer.offered !== undefined) peer.snapshotEnded();
 }
 
-/** Repeats the offer with each heartbeat, because it may be lost; withdraws the offer if the peer is silent. */
+/**
+ * Repeats the offer with each heartbeat, because it may be lost; withdraws the offer if the peer is
+ * silent.
+ */
 export function repeatOffer(state: RaftState, role: LeaderRole, peer: PeerProgress): void {
   if (peer.state !== "snapshot") return;
   if (peer.isLive(state.now, state.options.snapshotTimeoutMs)) sendOffer(state, role, peer);

@@ -20,8 +20,8 @@ export function newPeer(
 }
 
 /**
- * Updates the peers after a membership change. A learner that becomes a voter keeps its progress. Leaving members
- * receive the log up to their removal, until they were told of it.
+ * Updates the peers after a membership change. A learner that becomes a voter keeps its progress.
+ * Leaving members receive the log up to their removal, until they were told of it.
  */
 export function followMembership(state: RaftState, role: LeaderRole): void {
   const { effective, effectiveIndex } = state.memberships;
@@ -30,13 +30,14 @@ export function followMembership(state: RaftState, role: LeaderRole): void {
   const { latest } = role.rounds;
   const staying = members.map((id) => {
     const known = peerOf(role, id);
-    // A member that is added again while it leaves is a new peer: its log may have been deleted meanwhile.
+    // A member that is added again while it leaves is a new peer: its log may have been deleted
+    // meanwhile.
     if (known === undefined || known.leaving !== undefined) {
       return newPeer(state, id, effectiveIndex, latest);
     }
-    // A new voter counts as just contacted. Earlier rounds needed only the former voters, because nobody else could win
-    // an election before this membership was committed. Former voters keep their acknowledged rounds; otherwise a
-    // deposed leader could confirm a read.
+    // A new voter counts as just contacted. Earlier rounds needed only the former voters, because
+    // nobody else could win an election before this membership was committed. Former voters keep
+    // their acknowledged rounds; otherwise a deposed leader could confirm a read.
     if (isVoter(effective, id) && !isVoter(former, id)) {
       known.ackedRound = Math.max(known.ackedRound, latest);
     }
@@ -47,7 +48,10 @@ export function followMembership(state: RaftState, role: LeaderRole): void {
   role.peers = [...staying, ...leaving].sort((a, b) => a.id - b.id);
 }
 
-/** Ends the sessions with members whose removal is committed, once they were told so, or after an election timeout. */
+/**
+ * Ends the sessions with members whose removal is committed, once they were told so, or after an
+ * election timeout.
+ */
 export function dropRemoved(state: RaftState, role: LeaderRole): void {
   if (!role.peers.some(({ leaving }) => leaving !== undefined)) return;
   role.peers = role.peers.filter((peer) => {

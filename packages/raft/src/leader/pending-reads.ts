@@ -12,12 +12,14 @@ interface Read {
   readonly index: LogIndex;
 }
 
-/** Maximum number of unconfirmed rounds for reads. Reads that arrive meanwhile share the next round. */
+/**
+ * Maximum number of unconfirmed rounds for reads. Reads that arrive meanwhile share the next round.
+ */
 const READ_ROUNDS_MAX = 2;
 
 /**
- * Reads at the leader. Each waits until a quorum has answered a round that started after the read arrived, and until its
- * index is committed.
+ * Reads at the leader. Each waits until a quorum has answered a round that started after the read
+ * arrived, and until its index is committed.
  */
 export class PendingReads {
   #fresh: Read[] = [];
@@ -43,7 +45,9 @@ export class PendingReads {
     this.#fresh = [];
   }
 
-  /** The reads of confirmed rounds with indices up to `readable`. Later reads have no lower indices. */
+  /**
+   * The reads of confirmed rounds with indices up to `readable`. Later reads have no lower indices.
+   */
   takeReady(confirmed: Round, readable: LogIndex): readonly Read[] {
     const done = this.#rounds.filter(
       ({ round, reads }) => round <= confirmed && (reads.at(-1)?.index ?? 0) <= readable,

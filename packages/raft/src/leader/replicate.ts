@@ -9,7 +9,10 @@ import { confirmRounds, sendCommit, sendHeartbeat } from "./heartbeats.ts";
 import type { LeaderRole } from "./leader-role.ts";
 import { repeatOffer, wantSnapshot } from "./offer-snapshot.ts";
 
-/** Runs at the end of a batch of inputs: sends new entries as far as the peers' windows allow, and starts a round for new reads. */
+/**
+ * Runs at the end of a batch of inputs: sends new entries as far as the peers' windows allow, and
+ * starts a round for new reads.
+ */
 export function replicate(state: RaftState, role: LeaderRole): void {
   if (role.reads.wantsRound) startReadRound(state, role);
   const floor = heldByLive(state, role);
@@ -46,8 +49,8 @@ function sendEntries(
 ): void {
   if (peer.state === "snapshot") return;
   if (peer.next <= state.log.compacted.index) return wantSnapshot(state, peer);
-  // Heartbeats overtake entries, so a response to one does not show that a probe was lost. Repeating its entries for longer
-  // would delay a slow peer even more.
+  // Heartbeats overtake entries, so a response to one does not show that a probe was lost.
+  // Repeating its entries for longer would delay a slow peer even more.
   const takes = peer.takesEntries(state.now, 2 * state.options.heartbeatMs);
   while (takes && peer.open && peer.next <= lastFor(state, peer)) {
     if (!sendBatch(state, role, peer, floor)) return;
@@ -60,8 +63,8 @@ function sendEntries(
 }
 
 /**
- * Returns the last entry that a peer receives. For a removed one, this is its removal: later entries may have a format that its
- * build cannot read.
+ * Returns the last entry that a peer receives. For a removed one, this is its removal: later
+ * entries may have a format that its build cannot read.
  */
 function lastFor({ log }: RaftState, { leaving }: PeerProgress): LogIndex {
   return leaving === undefined ? log.last.index : Math.min(log.last.index, leaving.index);

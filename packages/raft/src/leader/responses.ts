@@ -16,7 +16,10 @@ import { dropRemoved } from "./peers.ts";
 
 type Response = AppendAccepted | AppendRejected | HeartbeatResponse;
 
-/** Notes that the peer answers, and returns it; ignores responses of an earlier session (docs/design/raft.md F13). */
+/**
+ * Notes that the peer answers, and returns it; ignores responses of an earlier session
+ * (docs/design/raft.md F13).
+ */
 function noteResponse(
   state: RaftState,
   role: LeaderRole,
@@ -28,7 +31,10 @@ function noteResponse(
   return peer;
 }
 
-/** Any response of the current term shows that the peer still followed this leader when the round was sent. */
+/**
+ * Any response of the current term shows that the peer still followed this leader when the round
+ * was sent.
+ */
 function countRound(state: RaftState, role: LeaderRole, peer: PeerProgress, round: number): void {
   if (round > role.rounds.latest || round <= peer.ackedRound) return;
   peer.ackedRound = round;
@@ -56,15 +62,17 @@ export function onAppendAccepted(
 }
 
 /**
- * The peer has committed entries that this leader lacks, so it has their last copy. Only entries show it the conflict: it would
- * accept empty probes for ever.
+ * The peer has committed entries that this leader lacks, so it has their last copy. Only entries
+ * show it the conflict: it would accept empty probes for ever.
  */
 function probeWithEntries(role: LeaderRole, { from, epoch }: AppendAccepted): void {
   const peer = peerOf(role, from);
   if (peer?.epoch === epoch) peer.probedAt = undefined;
 }
 
-/** Call this when a leaving peer has received entries: perhaps it can now learn that it was removed. */
+/**
+ * Call this when a leaving peer has received entries: perhaps it can now learn that it was removed.
+ */
 function informLeaving(state: RaftState, role: LeaderRole, peer: PeerProgress): void {
   sendCommit(state, role, peer);
   dropRemoved(state, role);
@@ -83,7 +91,8 @@ export function onAppendRejected(
 }
 
 /**
- * A rejection at or below `match` is old, or the peer has lost entries. The round of the request distinguishes them.
+ * A rejection at or below `match` is old, or the peer has lost entries. The round of the request
+ * distinguishes them.
  */
 function reportRegression(
   { outbox }: RaftState,

@@ -85,7 +85,9 @@ export class RaftLog {
     this.#hold(entry);
   }
 
-  /** Removes the entries from `from` on, because the leader's log differs there (Raft, section 5.3). */
+  /**
+   * Removes the entries from `from` on, because the leader's log differs there (Raft, section 5.3).
+   */
   truncate(from: LogIndex): void {
     assert(from > this.#commit, "a committed entry is never truncated");
     this.#runs.truncate(from);
@@ -121,7 +123,10 @@ export class RaftLog {
     return this.#runs.compact(upTo);
   }
 
-  /** Call this when a snapshot replaces the log with the next write; the log continues after `last` (decision 7). */
+  /**
+   * Call this when a snapshot replaces the log with the next write; the log continues after `last`
+   * (decision 7).
+   */
   install(last: EntryId): void {
     assert(last.index > this.#commit, "a snapshot never moves the commit index back");
     this.#runs.reset(last);

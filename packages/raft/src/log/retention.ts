@@ -4,8 +4,9 @@ import { knowsOwnStore, type RaftState } from "../raft-state.ts";
 import { isVoter, membersOf } from "../types/membership.ts";
 
 /**
- * Call this when the applied state is durable up to `applied`, so only other members need the log before it. Some of
- * it stays for members that return soon, and what live members lack stays up to a hard limit (decision 6).
+ * Call this when the applied state is durable up to `applied`, so only other members need the log
+ * before it. Some of it stays for members that return soon, and what live members lack stays up to
+ * a hard limit (decision 6).
  */
 export function onStateDurable(state: RaftState, applied: LogIndex): void {
   const { log, options } = state;
@@ -21,7 +22,10 @@ export function onStateDurable(state: RaftState, applied: LogIndex): void {
   state.outbox.compact = { upTo: log.compact(upTo), membership };
 }
 
-/** Call this when the entries up to `applied` are applied. Those that all live members have are then rarely read again. */
+/**
+ * Call this when the entries up to `applied` are applied. Those that all live members have are then
+ * rarely read again.
+ */
 export function releaseApplied(state: RaftState, applied: LogIndex): void {
   state.log.release(Math.min(applied, floorOf(state)));
 }
@@ -32,9 +36,10 @@ function floorOf(state: RaftState): LogIndex {
 }
 
 /**
- * Whether the log still identifies this member after compaction to `upTo`. A joining member starts with the membership
- * that names it and its store, and then receives older memberships. It must keep its log until it reaches the entry
- * that added it. A voter has reached that entry, or is a first member of the cluster.
+ * Whether the log still identifies this member after compaction to `upTo`. A joining member starts
+ * with the membership that names it and its store, and then receives older memberships. It must
+ * keep its log until it reaches the entry that added it. A voter has reached that entry, or is a
+ * first member of the cluster.
  */
 function identifiesThisMember(state: RaftState, upTo: LogIndex): boolean {
   const { memberships, id } = state;
@@ -44,8 +49,9 @@ function identifiesThisMember(state: RaftState, upTo: LogIndex): boolean {
 }
 
 /**
- * Every live member has the log up to here on disk, so none of them needs these entries. A member is live if it has
- * answered within an election timeout; others use the trailing entries or receive a snapshot (decision 6).
+ * Every live member has the log up to here on disk, so none of them needs these entries. A member
+ * is live if it has answered within an election timeout; others use the trailing entries or receive
+ * a snapshot (decision 6).
  *
  * The entries after an offered snapshot stay until its download ends.
  */

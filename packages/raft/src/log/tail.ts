@@ -1,22 +1,24 @@
 import { assert, type LogIndex } from "@holdfast/base";
 import { type Entry, entryBytes } from "../types/entry.ts";
 
-/** Removes evicted slots from the array only when there are more than this many, or no other slots. */
+/**
+ * Removes evicted slots from the array only when there are more than this many, or no other slots.
+ */
 const TRIM_AT = 1024;
 /**
- * Entries that nobody needs stay in memory up to this size, in bytes. More of them would live long enough to cause full garbage
- * collections (decision 49).
+ * Entries that nobody needs stay in memory up to this size, in bytes. More of them would live long
+ * enough to cause full garbage collections (decision 49).
  */
 export const UNNEEDED_BYTES_MAX: number = 1024 * 1024;
 /**
- * Entries that are smaller on average never leave early. The log on disk keeps fewer of those than the memory does
- * (`trailingEntries`), and a backup that is late needs them.
+ * Entries that are smaller on average never leave early. The log on disk keeps fewer of those than
+ * the memory does (`trailingEntries`), and a backup that is late needs them.
  */
 const LARGE_ENTRY_BYTES = 4 * 1024;
 
 /**
- * The end of the log in memory: all entries that are not durable yet, and as many earlier ones as the limits allow.
- * Contiguous; may be empty.
+ * The end of the log in memory: all entries that are not durable yet, and as many earlier ones as
+ * the limits allow. Contiguous; may be empty.
  */
 export class Tail {
   bytesMax: number;
@@ -64,7 +66,10 @@ export class Tail {
     this.#drop(durable, this.bytesMax);
   }
 
-  /** Drops the oldest large entries up to `unneeded`, which are durable, while the tail exceeds {@link UNNEEDED_BYTES_MAX}. */
+  /**
+   * Drops the oldest large entries up to `unneeded`, which are durable, while the tail exceeds
+   * {@link UNNEEDED_BYTES_MAX}.
+   */
   release(unneeded: LogIndex): void {
     const count = this.#entries.length - this.#head;
     if (this.#bytes >= count * LARGE_ENTRY_BYTES) this.#drop(unneeded, UNNEEDED_BYTES_MAX);
@@ -82,7 +87,10 @@ export class Tail {
     this.#trim();
   }
 
-  /** Entries from `from` to `to`, at least one, up to `bytesMax`; `undefined` if `from` is not in memory. */
+  /**
+   * Entries from `from` to `to`, at least one, up to `bytesMax`; `undefined` if `from` is not in
+   * memory.
+   */
   slice(from: LogIndex, to: LogIndex, bytesMax: number): readonly Entry[] | undefined {
     if (from > to) return [];
     if (from < this.first) return undefined;

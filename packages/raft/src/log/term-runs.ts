@@ -7,7 +7,8 @@ interface Run {
 }
 
 /**
- * The term of each index: one record for each run of entries of the same term. Terms before `compacted` are unknown.
+ * The term of each index: one record for each run of entries of the same term. Terms before
+ * `compacted` are unknown.
  */
 export class TermRuns {
   #compacted: EntryId;
@@ -73,8 +74,9 @@ export class TermRuns {
   }
 
   /**
-   * The last entry at or below `index` whose term does not exceed `term`: the highest remaining index where two logs may
-   * agree (docs/design/raft.md F19). Term 0 if the log no longer knows the term of that entry.
+   * The last entry at or below `index` whose term does not exceed `term`: the highest remaining
+   * index where two logs may agree (docs/design/raft.md F19). Term 0 if the log no longer knows the
+   * term of that entry.
    */
   lastAtMost(index: LogIndex, term: Term): EntryId {
     let at = Math.min(index, this.#last.index);

@@ -9,7 +9,10 @@ interface Mark {
 /** Number of marks within the smallest limit. */
 const MARKS_PER_LIMIT = 32;
 
-/** Finds the last entry before the newest `n` bytes of the log. Counts only entries appended since the process started. */
+/**
+ * Finds the last entry before the newest `n` bytes of the log. Counts only entries appended since
+ * the process started.
+ */
 export class TrailingBytes {
   /** Bytes between two marks, which is the precision of the result. */
   readonly #stepBytes: number;
@@ -29,7 +32,9 @@ export class TrailingBytes {
     }
   }
 
-  /** Call this when entries from `from` on were truncated. The total is then up to one step too low. */
+  /**
+   * Call this when entries from `from` on were truncated. The total is then up to one step too low.
+   */
   truncated(from: LogIndex): void {
     while ((this.#marks.at(-1)?.index ?? 0) >= from) this.#marks.pop();
     this.#total = this.#marks.at(-1)?.total ?? 0;

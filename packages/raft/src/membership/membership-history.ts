@@ -7,8 +7,8 @@ export interface IndexedMembership {
 }
 
 /**
- * The memberships in the log. The last one is in force from when it is appended until it is truncated (Raft dissertation,
- * section 4.1).
+ * The memberships in the log. The last one is in force from when it is appended until it is
+ * truncated (Raft dissertation, section 4.1).
  */
 export class MembershipHistory {
   #indexed: IndexedMembership[];

@@ -12,11 +12,12 @@ export function isJoint({ outgoing }: Membership): boolean {
 }
 
 /**
- * The next membership on the way from `current`, which is not joint, to `target`: a joint configuration if the voters
- * differ, otherwise the target itself. `undefined` if the target is invalid.
+ * The next membership on the way from `current`, which is not joint, to `target`: a joint
+ * configuration if the voters differ, otherwise the target itself. `undefined` if the target is
+ * invalid.
  *
- * A voter that becomes a learner stays an outgoing voter until the joint configuration ends (Raft dissertation, section
- * 4.3).
+ * A voter that becomes a learner stays an outgoing voter until the joint configuration ends (Raft
+ * dissertation, section 4.3).
  */
 export function planChange(current: Membership, target: MembershipTarget): Membership | undefined {
   const isPaused = target.healingPaused ?? current.healingPaused ?? false;

@@ -6,12 +6,14 @@ interface Sent {
   readonly at: Millis;
 }
 
-/** Removes acknowledged appends from the array only when there are at least this many, or no others. */
+/**
+ * Removes acknowledged appends from the array only when there are at least this many, or no others.
+ */
 const TRIM_AT = 32;
 
 /**
- * Unacknowledged appends to one peer, limited in number and bytes. The last message may exceed the byte limit;
- * otherwise a larger entry could never be sent.
+ * Unacknowledged appends to one peer, limited in number and bytes. The last message may exceed the
+ * byte limit; otherwise a larger entry could never be sent.
  */
 export class InflightWindow {
   readonly #messagesMax: number;

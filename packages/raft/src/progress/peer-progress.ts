@@ -10,12 +10,17 @@ export interface PeerStart {
   readonly epoch: Epoch;
   /** The first guess for the next entry to send. */
   readonly next: LogIndex;
-  /** This round counts as answered: a new peer counts as just contacted (docs/design/raft.md F02). */
+  /**
+   * This round counts as answered: a new peer counts as just contacted (docs/design/raft.md F02).
+   */
   readonly round: Round;
   readonly now: Millis;
 }
 
-/** A removed peer receives the log up to its removal, until it was told that this is committed, or until a deadline. */
+/**
+ * A removed peer receives the log up to its removal, until it was told that this is committed, or
+ * until a deadline.
+ */
 export interface Leaving {
   /** Log index of the membership without the peer. */
   readonly index: LogIndex;
@@ -39,7 +44,10 @@ export class PeerProgress {
   readonly catchUp: CatchUp;
   state: "probe" | "replicate" | "snapshot" = "probe";
   match: LogIndex = 0;
-  /** The latest round when `match` increased. The peer answers requests of later rounds with at least `match`. */
+  /**
+   * The latest round when `match` increased. The peer answers requests of later rounds with at
+   * least `match`.
+   */
   matchRound: Round = 0;
   /** It lacks entries up to `match` that it had acknowledged. */
   hasRegressed = false;
@@ -52,7 +60,9 @@ export class PeerProgress {
   answering = false;
   /** It needs no message to commit up to here. */
   sentCommit: LogIndex = 0;
-  /** In probe: an append is in flight. The next one waits for a response to it or to a heartbeat. */
+  /**
+   * In probe: an append is in flight. The next one waits for a response to it or to a heartbeat.
+   */
   probing = false;
   /** In probe: when entries from `next` on were first sent. */
   probedAt: Millis | undefined;
@@ -81,8 +91,8 @@ export class PeerProgress {
   }
 
   /**
-   * Whether a probe carries entries. A peer that answers only heartbeats has probably received them, but is
-   * slow: sending them with every heartbeat would be useless.
+   * Whether a probe carries entries. A peer that answers only heartbeats has probably received
+   * them, but is slow: sending them with every heartbeat would be useless.
    */
   takesEntries(now: Millis, patienceMs: Millis): boolean {
     return this.probedAt === undefined || now - this.probedAt < patienceMs;
@@ -113,10 +123,12 @@ export class PeerProgress {
     if (match > this.match) this.match = match;
     if (this.next <= this.match) this.next = this.match + 1;
     this.window.acknowledge(this.match);
-    // However the peer got these entries, the leader's log has all that follow (etcd#10308, raft#110).
+    // However the peer got these entries, the leader's log has all that follow (etcd#10308,
+    // raft#110).
     const served = this.state === "snapshot" && this.match >= compacted;
     if (this.state === "probe" || served) this.#become("replicate", this.match + 1);
-    // The peer has the offered snapshot, but the log has been compacted further: it needs another one.
+    // The peer has the offered snapshot, but the log has been compacted further: it needs another
+    // one.
     else if (this.#hasOffered) this.snapshotEnded();
     return news;
   }
@@ -135,8 +147,8 @@ export class PeerProgress {
   }
 
   /**
-   * Call this when all unacknowledged messages may be lost. A probe keeps its `next`, because match + 1 may be
-   * compacted. A snapshot offer stays valid; it is repeated.
+   * Call this when all unacknowledged messages may be lost. A probe keeps its `next`, because
+   * match + 1 may be compacted. A snapshot offer stays valid; it is repeated.
    */
   disconnected(): void {
     this.answering = false;
@@ -160,7 +172,10 @@ export class PeerProgress {
     this.offered = meta;
   }
 
-  /** Call this when the snapshot has been fetched or is no longer available: a probe shows what the peer has. */
+  /**
+   * Call this when the snapshot has been fetched or is no longer available: a probe shows what the
+   * peer has.
+   */
   snapshotEnded(): void {
     const { offered } = this;
     this.#become(
@@ -171,9 +186,13 @@ export class PeerProgress {
     if (offered === undefined || !this.answering) this.probing = true;
   }
 
-  /** The connection works, so an append that is still unacknowledged after `patienceMs` was probably lost. */
+  /**
+   * The connection works, so an append that is still unacknowledged after `patienceMs` was probably
+   * lost.
+   */
   heartbeatAnswered(now: Millis, lastIndex: LogIndex, patienceMs: Millis): void {
-    // Needed even if the peer has the whole log: a failed disk read sets `probing` without sending a probe (as in etcd).
+    // Needed even if the peer has the whole log: a failed disk read sets `probing` without sending
+    // a probe (as in etcd).
     if (this.state === "probe") this.probing = false;
     if (this.match >= lastIndex) return;
     const oldest = this.window.oldestAt;
@@ -198,9 +217,10 @@ export class PeerProgress {
 }
 
 /**
- * Decides whether a learner keeps up (Raft dissertation, section 4.2.1). A round ends when the learner has every entry that
- * the leader's log had at the start of the round. If a round is shorter than an election timeout, the learner as a
- * voter would delay commits no longer than an election.
+ * Decides whether a learner keeps up (Raft dissertation, section 4.2.1). A round ends when the
+ * learner has every entry that the leader's log had at the start of the round. If a round is
+ * shorter than an election timeout, the learner as a voter would delay commits no longer than an
+ * election.
  */
 export class CatchUp {
   #target: LogIndex;

@@ -5,8 +5,8 @@ import type { Membership } from "./membership.ts";
 import type { Epoch, Message, SnapshotMeta } from "./message.ts";
 
 /**
- * Persistent state besides the log. Term and vote are one record (docs/design/raft.md G1); `commit` is a hint that speeds up a
- * restart.
+ * Persistent state besides the log. Term and vote are one record (docs/design/raft.md G1); `commit`
+ * is a hint that speeds up a restart.
  */
 export interface HardState {
   readonly term: Term;
@@ -18,28 +18,37 @@ export interface HardState {
 export const NO_HARD_STATE: HardState = { term: 0, vote: undefined, commit: 0 };
 
 /**
- * An atomic write. Writes become durable in the order of `seq`; the caller may merge consecutive ones and report only
- * the last.
+ * An atomic write. Writes become durable in the order of `seq`; the caller may merge consecutive
+ * ones and report only the last.
  */
 export interface PersistBatch {
   readonly seq: WriteSeq;
   readonly hardState: HardState | undefined;
-  /** If the first index is not above the last index of the log, the entries replace the log from there on. */
+  /**
+   * If the first index is not above the last index of the log, the entries replace the log from
+   * there on.
+   */
   readonly entries: readonly Entry[];
   readonly compact: { readonly upTo: EntryId; readonly membership: Membership } | undefined;
-  /** The fetched snapshot replaces applied state and log in this same write (decision 7); `entries` follow it. */
+  /**
+   * The fetched snapshot replaces applied state and log in this same write (decision 7); `entries`
+   * follow it.
+   */
   readonly install: SnapshotMeta | undefined;
 }
 
-/** The log no longer has the entries that a peer needs: open a snapshot for it and reply with `snapshot-opened`. */
+/**
+ * The log no longer has the entries that a peer needs: open a snapshot for it and reply with
+ * `snapshot-opened`.
+ */
 export interface SnapshotWanted {
   readonly peer: MemberId;
   readonly epoch: Epoch;
 }
 
 /**
- * The leader offers a snapshot: fetch it and reply with `snapshot-staged` or `snapshot-given-up`. A later offer
- * replaces this one.
+ * The leader offers a snapshot: fetch it and reply with `snapshot-staged` or `snapshot-given-up`. A
+ * later offer replaces this one.
  */
 export interface SnapshotFetch {
   readonly from: MemberId;
@@ -48,7 +57,9 @@ export interface SnapshotFetch {
   readonly meta: SnapshotMeta;
 }
 
-/** Entries for a slow peer that are no longer in memory: read them and reply with `entries-fetched`. */
+/**
+ * Entries for a slow peer that are no longer in memory: read them and reply with `entries-fetched`.
+ */
 export interface Fetch {
   readonly fetchId: number;
   readonly from: LogIndex;
@@ -61,12 +72,16 @@ export type Refusal = "not-leader" | "busy" | "transferring";
 /** Why a membership change was refused; no log contains any part of it. */
 export type MembershipRefusal =
   | "not-leader"
-  /** An earlier change is not complete, or the leader has not committed an entry of its term yet. */
+  /**
+   * An earlier change is not complete, or the leader has not committed an entry of its term yet.
+   */
   | "in-progress"
   /** The membership has changed since the target was computed. */
   | "outdated"
   | "transferring"
-  /** For example, the target has no voters, a member with two roles, or a member without a profile. */
+  /**
+   * For example, the target has no voters, a member with two roles, or a member without a profile.
+   */
   | "invalid";
 
 export type TransferFailure =

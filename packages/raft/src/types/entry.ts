@@ -7,8 +7,8 @@ export interface EntryId {
 }
 
 /**
- * `noop` is a new leader's first entry (Raft dissertation, section 6.4), `commands` a batch for the state machine,
- * `membership` a membership that takes effect when it is appended (decision 8).
+ * `noop` is a new leader's first entry (Raft dissertation, section 6.4), `commands` a batch for the
+ * state machine, `membership` a membership that takes effect when it is appended (decision 8).
  */
 export type EntryKind = "noop" | "commands" | "membership";
 

@@ -24,7 +24,9 @@ export type Input =
   | { readonly kind: "read-index"; readonly token: Token }
   /** All writes up to `seq` are durable. */
   | { readonly kind: "persisted"; readonly seq: WriteSeq }
-  /** The applied state is durable up to `index`: this member no longer needs the log up to there. */
+  /**
+   * The applied state is durable up to `index`: this member no longer needs the log up to there.
+   */
   | { readonly kind: "state-durable"; readonly index: LogIndex }
   /** Reply to a fetch; `undefined` if the entries could not be read. */
   | {
@@ -33,8 +35,8 @@ export type Input =
       readonly entries: readonly Entry[] | undefined;
     }
   /**
-   * Requests another membership. `basedOn` is the log index of the membership that the target was computed from
-   * (`RaftStatus.membershipIndex`); the request is refused if that is outdated.
+   * Requests another membership. `basedOn` is the log index of the membership that the target was
+   * computed from (`RaftStatus.membershipIndex`); the request is refused if that is outdated.
    */
   | {
       readonly kind: "change-membership";
@@ -49,8 +51,8 @@ export type Input =
       readonly to: MemberId | undefined;
     }
   /**
-   * Reply to {@link import("./effects.ts").SnapshotWanted}: the peer can fetch a durable snapshot that is applied up to
-   * `index`; `undefined` if there is none now.
+   * Reply to {@link import("./effects.ts").SnapshotWanted}: the peer can fetch a durable snapshot
+   * that is applied up to `index`; `undefined` if there is none now.
    */
   | {
       readonly kind: "snapshot-opened";

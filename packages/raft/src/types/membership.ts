@@ -1,6 +1,8 @@
 import { type FeatureLevel, FIRST_LEVEL, type MemberId, type StoreId } from "@holdfast/base";
 
-/** Data of a member that does not affect quorums; replicated in the membership entry (decision 28). */
+/**
+ * Data of a member that does not affect quorums; replicated in the membership entry (decision 28).
+ */
 export interface MemberProfile {
   readonly id: MemberId;
   /** The node's name in the cluster file. */
@@ -13,20 +15,22 @@ export interface MemberProfile {
 }
 
 /**
- * A learner that becomes a voter as soon as it has caught up. Replicated, so that a later leader continues it (decision
- * 8).
+ * A learner that becomes a voter as soon as it has caught up. Replicated, so that a later leader
+ * continues it (decision 8).
  */
 export interface Promotion {
   readonly learner: MemberId;
-  /** The voter that leaves in the same change: the same node with its former store (decision 28). */
+  /**
+   * The voter that leaves in the same change: the same node with its former store (decision 28).
+   */
   readonly replaces: MemberId | undefined;
 }
 
 /**
  * The replicated list of members. All arrays are sorted and free of duplicates.
  *
- * In a joint configuration, `outgoing` is not empty: decisions need a majority of `voters` and one of `outgoing`
- * (Raft dissertation, section 4.3).
+ * In a joint configuration, `outgoing` is not empty: decisions need a majority of `voters` and one
+ * of `outgoing` (Raft dissertation, section 4.3).
  */
 export interface Membership {
   readonly voters: readonly MemberId[];
@@ -42,12 +46,16 @@ export interface Membership {
   /** One for each member, sorted by id. */
   readonly profiles: readonly MemberProfile[];
   /**
-   * The cluster version: members write formats up to this level, and all of them can read it. It never decreases.
+   * The cluster version: members write formats up to this level, and all of them can read it. It
+   * never decreases.
    */
   readonly clusterVersion: FeatureLevel;
   /** An operator has paused the replacement of failed voters (decision 37). Absent if not. */
   readonly healingPaused?: true;
-  /** The encoded catalogue of keyspaces (decision 70). The core only passes it on. Absent if there is none. */
+  /**
+   * The encoded catalogue of keyspaces (decision 70). The core only passes it on. Absent if there
+   * is none.
+   */
   readonly catalogue?: string;
 }
 
@@ -63,8 +71,8 @@ export const NO_MEMBERSHIP: Membership = {
 };
 
 /**
- * The membership that a request leads to. The core plans the steps: a change of voters goes through a joint
- * configuration (Raft dissertation, section 4.3), any other change is one entry.
+ * The membership that a request leads to. The core plans the steps: a change of voters goes through
+ * a joint configuration (Raft dissertation, section 4.3), any other change is one entry.
  */
 export interface MembershipTarget {
   readonly voters: readonly MemberId[];

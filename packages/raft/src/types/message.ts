@@ -9,7 +9,10 @@ interface Envelope {
   readonly term: Term;
 }
 
-/** Numbers a leader's sessions with a peer: acknowledgements of an earlier session do not count (docs/design/raft.md F13). */
+/**
+ * Numbers a leader's sessions with a peer: acknowledgements of an earlier session do not count
+ * (docs/design/raft.md F13).
+ */
 export type Epoch = number;
 /** Numbers the rounds of heartbeats within a term (docs/design/raft.md). */
 export type Round = number;
@@ -27,7 +30,10 @@ export interface PreVoteResponse extends Envelope {
 export interface VoteRequest extends Envelope {
   readonly kind: "vote-request";
   readonly last: EntryId;
-  /** The leader asked for this election, so voters do not protect it (Raft dissertation, section 3.10). */
+  /**
+   * The leader asked for this election, so voters do not protect it (Raft dissertation, section
+   * 3.10).
+   */
   readonly transfer: boolean;
 }
 export interface VoteResponse extends Envelope {
@@ -57,7 +63,10 @@ export interface AppendRejected extends Envelope {
   readonly round: Round;
   /** The `prev.index` that did not match. */
   readonly rejected: LogIndex;
-  /** The last entry at or below `rejected` whose term does not exceed `prev.term` (docs/design/raft.md F19). */
+  /**
+   * The last entry at or below `rejected` whose term does not exceed `prev.term`
+   * (docs/design/raft.md F19).
+   */
   readonly hint: EntryId;
 }
 export interface HeartbeatRequest extends Envelope {
@@ -74,8 +83,8 @@ export interface HeartbeatResponse extends Envelope {
   readonly round: Round;
 }
 /**
- * The leader's own disk has the log up to `index`, so a follower that forms a quorum with the leader can commit without
- * asking it (decision 42).
+ * The leader's own disk has the log up to `index`, so a follower that forms a quorum with the
+ * leader can commit without asking it (decision 42).
  */
 export interface LeaderDurable extends Envelope {
   readonly kind: "leader-durable";
@@ -92,7 +101,10 @@ export interface ReadIndexResponse extends Envelope {
   /** `undefined` if refused: the sender is not the leader, or has too many reads. */
   readonly index: LogIndex | undefined;
 }
-/** Tells the target of a leadership transfer to start an election at once (Raft dissertation, section 3.10). */
+/**
+ * Tells the target of a leadership transfer to start an election at once (Raft dissertation,
+ * section 3.10).
+ */
 export interface TimeoutNow extends Envelope {
   readonly kind: "timeout-now";
 }

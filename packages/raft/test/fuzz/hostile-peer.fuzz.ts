@@ -10,8 +10,9 @@ const MEMBERS = 3;
 const NUMBERS = [0, 1, 2, 2 ** 31, 2 ** 32, 2 ** 48, 2 ** 53 - 2, 2 ** 53 - 1];
 
 /**
- * Records real messages and changes one or two fields of each to another encodable value. A member must drop invalid
- * messages and tolerate delayed or duplicate ones. It may stop only for failures in `stops.ts`.
+ * Records real messages and changes one or two fields of each to another encodable value. A member
+ * must drop invalid messages and tolerate delayed or duplicate ones. It may stop only for failures
+ * in `stops.ts`.
  */
 function attack(random: Random): void {
   const cluster = runningCluster(random);
@@ -115,7 +116,10 @@ function editList(random: Random, list: readonly unknown[]): unknown[] {
   }
 }
 
-/** The connection verifies sender and receiver (`isAddressed` in transport), so they stay as they are. */
+/**
+ * The connection verifies sender and receiver (`isAddressed` in transport), so they stay as they
+ * are.
+ */
 function editRecord(random: Random, record: object): object {
   const fields = Object.entries(record).filter(([name]) => !FIXED.has(name));
   if (fields.length === 0) return record;

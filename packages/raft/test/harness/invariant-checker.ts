@@ -11,9 +11,9 @@ import { describeEntry, nameOf } from "./describe.ts";
 import type { Disk } from "./disk.ts";
 
 /**
- * Checks every run against figure 3 of the Raft paper: one leader and one vote of each member in a term, the same
- * entry at each index, and committed entries durable on a quorum. Throws, so that no recorded output can hide a
- * violation.
+ * Checks every run against figure 3 of the Raft paper: one leader and one vote of each member in a
+ * term, the same entry at each index, and committed entries durable on a quorum. Throws, so that no
+ * recorded output can hide a violation.
  */
 export class InvariantChecker {
   readonly #leaders = new Map<Term, MemberId>();

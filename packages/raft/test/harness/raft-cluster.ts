@@ -75,7 +75,8 @@ export interface RaftClusterOptions extends Partial<RaftOptions> {
   /** @default 3 */
   readonly members?: number;
   /**
-   * For the election timeouts. With 0 nothing is random: n1 waits 1000 ms for a leader, n2 1100 ms, and so on.
+   * For the election timeouts. With 0 nothing is random: n1 waits 1000 ms for a leader, n2 1100 ms,
+   * and so on.
    *
    * @default 1
    */
@@ -91,7 +92,9 @@ interface Change {
 
 const ROUNDS_MAX = 10_000;
 
-/** Raft cores with simulated network, disks and clock. Nothing happens until the test calls for it. */
+/**
+ * Raft cores with simulated network, disks and clock. Nothing happens until the test calls for it.
+ */
 export class RaftCluster {
   options: RaftOptions;
   /** Ordered by id. */

@@ -3,7 +3,10 @@ import { expect, test } from "vitest";
 import { parseScenario, reprintScenario } from "../scenarios/scenario-text.ts";
 import { MUTANTS } from "./mutants.ts";
 
-/** Loads the scenario commands with a core that has the bug, which `test/support/mutant-plugin.ts` inserts. */
+/**
+ * Loads the scenario commands with a core that has the bug, which `test/support/mutant-plugin.ts`
+ * inserts.
+ */
 function commandsWith(mutant: object): Promise<typeof import("../scenarios/commands.ts")> {
   const commands = "../scenarios/commands.ts";
   const query = `mutant=${encodeURIComponent(JSON.stringify(mutant))}`;

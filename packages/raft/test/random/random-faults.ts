@@ -10,9 +10,10 @@ const MEMBERS = [3, 5, 1, 2, 4, 3];
 const SPARES = 1;
 
 /**
- * Runs cores with random faults: lost, duplicate and reordered messages, broken links, crashes, compaction, and false
- * reports about peers, during membership changes and leadership transfers. Throws if the cluster violates an invariant
- * (`invariant-checker.ts`), or if a read could miss an entry committed before it.
+ * Runs cores with random faults: lost, duplicate and reordered messages, broken links, crashes,
+ * compaction, and false reports about peers, during membership changes and leadership transfers.
+ * Throws if the cluster violates an invariant (`invariant-checker.ts`), or if a read could miss an
+ * entry committed before it.
  */
 export class RandomFaults {
   readonly cluster: RaftCluster;
@@ -49,7 +50,10 @@ export class RandomFaults {
     }
   }
 
-  /** Ends all faults. Returns whether a leader then commits a proposal and the logs of all members are equal. */
+  /**
+   * Ends all faults. Returns whether a leader then commits a proposal and the logs of all members
+   * are equal.
+   */
   runUntilRecovered(): boolean {
     const { cluster } = this;
     cluster.cut.clear();

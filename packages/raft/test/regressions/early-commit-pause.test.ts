@@ -2,7 +2,10 @@ import { expect, test } from "vitest";
 import { FAST_COMMITS_MIN } from "../../src/early-commit.ts";
 import { newCommandRunner } from "../scenarios/commands.ts";
 
-/** Returns a function that commits an entry `waitMs` after the leader's write, and tells whether the leader announced it. */
+/**
+ * Returns a function that commits an entry `waitMs` after the leader's write, and tells whether the
+ * leader announced it.
+ */
 function committer(): (waitMs: number) => boolean {
   const run = newCommandRunner();
   run("cluster n1 n2 n3");

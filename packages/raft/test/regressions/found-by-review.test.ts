@@ -31,7 +31,8 @@ test("a returning member catches up with a new leader whose log is compacted", (
 });
 
 test("a follower's read-index requests have new ids after each restart", () => {
-  // The leader may still hold a request from before the restart, with an index that is too old for the new read.
+  // The leader may still hold a request from before the restart, with an index that is too old for
+  // the new read.
   const cluster = new RaftCluster();
   const [asker] = others(cluster, cluster.elect());
   const asked = new Set<number>();

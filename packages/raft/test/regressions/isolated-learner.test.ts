@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { RaftCluster } from "../harness/raft-cluster.ts";
 
 /**
- * A learner starts no elections. Its replica must notice the missing leader in order to ask whether it is still a
- * member.
+ * A learner starts no elections. Its replica must notice the missing leader in order to ask whether
+ * it is still a member.
  */
 test("an isolated learner that was removed reports no leader", () => {
   const cluster = new RaftCluster();

@@ -110,7 +110,10 @@ test("a joining member fetches no snapshot whose membership lacks its store id",
   expect(fetchedBy(membershipOf([1, 2], [4]))).toBe(true);
 });
 
-/** Whether a joining member fetches a snapshot with this membership. It must answer the leader in any case. */
+/**
+ * Whether a joining member fetches a snapshot with this membership. It must answer the leader in
+ * any case.
+ */
 function fetchedBy(membership: Membership): boolean {
   const raft = joiningMember();
   const meta = { last: { index: 70, term: 1 }, membership };

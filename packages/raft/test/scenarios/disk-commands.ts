@@ -53,7 +53,8 @@ export const DISK_COMMANDS: Readonly<Record<string, Command>> = {
     cluster.canReadEntries = true;
   },
 
-  // opened n1 n3 [at=5] [epoch=2]: n1 has opened a snapshot for n3; without `at`, it could not open one
+  // opened n1 n3 [at=5] [epoch=2]: n1 has opened a snapshot for n3; without `at`, it could not open
+  // one
   opened(cluster, { plain: [at, of], named }) {
     const node = cluster.node(memberOf(at));
     const peer = memberOf(of);

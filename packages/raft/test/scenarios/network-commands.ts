@@ -10,7 +10,8 @@ import {
 import type { Command, ScenarioCluster } from "./scenario-cluster.ts";
 
 export const NETWORK_COMMANDS: Readonly<Record<string, Command>> = {
-  // deliver [kind …] [n1->n2 | n1->* | *->n2] [first | last]: delivers the matching messages one by one
+  // deliver [kind …] [n1->n2 | n1->* | *->n2] [first | last]: delivers the matching messages one by
+  // one
   deliver(cluster, { plain }) {
     for (const message of take(cluster, plain)) cluster.receive(message);
   },
@@ -60,7 +61,8 @@ export const NETWORK_COMMANDS: Readonly<Record<string, Command>> = {
     for (const word of plain) for (const link of linksOf(cluster, word)) cluster.cut.delete(link);
   },
 
-  // send n1->n2 append-request term=2 prev=1t1 entries=2t2 commit=1: delivers a message that no core has sent
+  // send n1->n2 append-request term=2 prev=1t1 entries=2t2 commit=1: delivers a message that no
+  // core has sent
   send(cluster, words) {
     const message = craftMessage(words);
     cluster.print(cluster.describe(message));

@@ -7,8 +7,8 @@ const RULE = "----";
 const SHOWN_AT_FAILURE = 40;
 
 /**
- * Parses a scenario. `#` lines are comments. A block has one or more commands, a line of four dashes, and their output
- * up to an empty line. Without output there are no dashes.
+ * Parses a scenario. `#` lines are comments. A block has one or more commands, a line of four
+ * dashes, and their output up to an empty line. Without output there are no dashes.
  */
 export function parseScenario(text: string): readonly Part[] {
   const parts: Part[] = [];
@@ -32,7 +32,10 @@ export function parseScenario(text: string): readonly Part[] {
   return parts;
 }
 
-/** Runs the commands and returns the file with their current output. Errors include the last lines before them. */
+/**
+ * Runs the commands and returns the file with their current output. Errors include the last lines
+ * before them.
+ */
 export function reprintScenario(
   parts: readonly Part[],
   run: (command: string) => readonly string[],

@@ -33,8 +33,8 @@ export const SETUP_COMMANDS: Readonly<Record<string, Command>> = {
     for (const word of plain) cluster.boot(cluster.newNode(memberOf(word)));
   },
 
-  // disk n1 term=4 vote=n2 commit=2 compacted=1t1 log=2..3t3 state=2: restarts with this disk; without `log=` it keeps
-  // its log. 2..3t3 are the entries 2 to 3 of term 3
+  // disk n1 term=4 vote=n2 commit=2 compacted=1t1 log=2..3t3 state=2: restarts with this disk;
+  // without `log=` it keeps its log. 2..3t3 are the entries 2 to 3 of term 3
   disk(cluster, words) {
     const node = cluster.node(memberOf(words.plain[0]));
     const { disk } = node;
@@ -58,7 +58,8 @@ export const SETUP_COMMANDS: Readonly<Record<string, Command>> = {
   "hold-writes": (cluster, words) => setWriteMode(cluster, words, false),
   "free-writes": (cluster, words) => setWriteMode(cluster, words, true),
 
-  // stall n1: writes become durable only at `persist` or `free-writes n1`, not when the cluster settles
+  // stall n1: writes become durable only at `persist` or `free-writes n1`, not when the cluster
+  // settles
   stall(cluster, words) {
     setWriteMode(cluster, words, false);
     for (const word of words.plain) cluster.node(memberOf(word)).stalled = true;

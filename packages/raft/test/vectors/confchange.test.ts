@@ -51,7 +51,10 @@ function follow(current: Membership, { command, input }: DatadrivenCase): Step {
   }
 }
 
-/** etcd changes one voter without a joint configuration. Ours goes through one, with the same result. */
+/**
+ * etcd changes one voter without a joint configuration. Ours goes through one, with the same
+ * result.
+ */
 function simple(current: Membership, target: MembershipTarget): Step {
   if (isJoint(current)) return stay(current, "can't apply simple config change in joint config");
   const from = current.voters.length === 0 ? { ...current, voters: target.voters } : current;
@@ -73,7 +76,8 @@ function enterJoint(current: Membership, target: MembershipTarget): Step {
   if (isJoint(current)) return stay(current, "config is already joint");
   const planned = planChange(current, target);
   if (planned === undefined) return stay(current, "can't make a zero-voter config joint");
-  // Without a change of voters we need no joint configuration. etcd creates one with two equal halves.
+  // Without a change of voters we need no joint configuration. etcd creates one with two equal
+  // halves.
   return reach(isJoint(planned) ? planned : { ...planned, outgoing: planned.voters });
 }
 
@@ -90,7 +94,10 @@ function reach(membership: Membership): Step {
   return { membership, output: words.join(" ") };
 }
 
-/** The first line of the output; the others describe replication. Our joint configurations always end automatically. */
+/**
+ * The first line of the output; the others describe replication. Our joint configurations always
+ * end automatically.
+ */
 function published({ expected }: DatadrivenCase): string {
   return (expected[0] ?? "").replace(" autoleave", "");
 }

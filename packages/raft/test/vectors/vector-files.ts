@@ -8,10 +8,11 @@ export interface VectorFile {
 }
 
 /**
- * Reads published test data that is not part of the repository: from `HOLDFAST_VECTORS`, or from `shared/data` next to
- * the repository.
+ * Reads published test data that is not part of the repository: from `HOLDFAST_VECTORS`, or from
+ * `shared/data` next to the repository.
  *
- * Returns `undefined` if the folder is missing and neither `HOLDFAST_VECTORS` nor `HOLDFAST_REQUIRE` requires it.
+ * Returns `undefined` if the folder is missing and neither `HOLDFAST_VECTORS` nor
+ * `HOLDFAST_REQUIRE` requires it.
  *
  * @throws Error if the folder is required and missing.
  */

@@ -67,7 +67,8 @@ export async function openState(directory: string, parts: OpenStateParts): Promi
   try {
     const { sliceMs, state: limits, keyIndex: keyIndexLimits } = parts.options;
     const group = FIRST_GROUP;
-    // Keep only the latest versions of keys in memory: each get reads one. Other rows are rarely read again.
+    // Keep only the latest versions of keys in memory: each get reads one. Other rows are rarely
+    // read again.
     const recentPrefix = rowLayout(group).currentPrefix;
     const store = StateStore.open({
       ...parts,
@@ -159,7 +160,10 @@ export class AppliedState {
     store.onFailure(fail);
   }
 
-  /** Runs `compute` on one consistent state, see {@link Reader.read}. Damage that the read finds stops this member. */
+  /**
+   * Runs `compute` on one consistent state, see {@link Reader.read}. Damage that the read finds
+   * stops this member.
+   */
   read<Result>(
     compute: (point: StatePoint) => Steps<Result>,
     signal?: Aborted,
@@ -267,14 +271,20 @@ export class ActiveState {
     this.#current.collector.advanced();
   }
 
-  /** Stops applying, because the log will start after a snapshot and may lose its old entries at any time. */
+  /**
+   * Stops applying, because the log will start after a snapshot and may lose its old entries at any
+   * time.
+   */
   hold(): void {
     this.#installing++;
     // Not awaited here: `#replaceBy` waits until the current entry is applied.
     void this.#current.applier.stop();
   }
 
-  /** Replaces the state, in the background, with the snapshot `meta` in `directory`, which the log now names. */
+  /**
+   * Replaces the state, in the background, with the snapshot `meta` in `directory`, which the log
+   * now names.
+   */
   replace(directory: string, meta: SnapshotMeta): void {
     const before = this.#replacing ?? Promise.resolve();
     this.#replacing = before
@@ -300,7 +310,9 @@ export class ActiveState {
     return this.#withCurrent((state) => state.openBackup(deadline));
   }
 
-  /** Resolves when everything is closed. With `flush`, it first makes all applied entries durable. */
+  /**
+   * Resolves when everything is closed. With `flush`, it first makes all applied entries durable.
+   */
   async stop(options: { readonly flush: boolean }): Promise<void> {
     this.#isStopped = true;
     // A replacement waits for the current entry, and that entry may wait for disk space.

@@ -155,7 +155,9 @@ export class Applier {
   }
 }
 
-/** The approximate number of rows that a group of entries may read. A single entry may read more. */
+/**
+ * The approximate number of rows that a group of entries may read. A single entry may read more.
+ */
 const GROUP_KEYS_MAX = 1_024;
 
 interface PreparedEntry {
@@ -170,7 +172,9 @@ interface EntryGroup {
   readonly prefetch: Prefetch | undefined;
 }
 
-/** Divides entries into groups, so that the rows of the next group can be prefetched (decision 4). */
+/**
+ * Divides entries into groups, so that the rows of the next group can be prefetched (decision 4).
+ */
 class EntryGroups {
   readonly #machine: StateMachine;
   readonly #rows: PrefetchedRows;

@@ -19,9 +19,15 @@ export interface GarbageCollectorParts {
 export const COLLECTION_WAITERS_MAX = 1024;
 /** The longest time that a caller waits, in ms. */
 const WAIT_MS_MAX = 86_400_000;
-/** The shortest pause between two parts, in ms. A pause lasts as long as the previous part took, including its waits. */
+/**
+ * The shortest pause between two parts, in ms. A pause lasts as long as the previous part took,
+ * including its waits.
+ */
 const REST_MS_MIN = 1;
-/** The pause after a failed read, in ms. A read fails if writes need the memory that its view occupies. */
+/**
+ * The pause after a failed read, in ms. A read fails if writes need the memory that its view
+ * occupies.
+ */
 const RETRY_MS = 100;
 
 interface Waiter {
@@ -37,7 +43,10 @@ export class GarbageCollector {
   readonly #parts: GarbageCollectorParts;
   readonly #waiters = new Set<Waiter>();
   #working: Promise<void> | undefined;
-  /** Resumes a part that waits until no entry is being applied, or until the store has memory for it. */
+  /**
+   * Resumes a part that waits until no entry is being applied, or until the store has memory for
+   * it.
+   */
   #resume: () => void = () => undefined;
   #cancelRest: Cancel = () => undefined;
   #isStopped = false;
@@ -56,8 +65,8 @@ export class GarbageCollector {
   }
 
   /**
-   * Resolves when this member has deleted the history that the compaction at `revision` discarded. If it
-   * rejects, the compaction itself is still in effect.
+   * Resolves when this member has deleted the history that the compaction at `revision` discarded.
+   * If it rejects, the compaction itself is still in effect.
    *
    * @throws {OverloadedError}
    * @throws {RequestTimedOutError}
@@ -94,7 +103,9 @@ export class GarbageCollector {
     });
   }
 
-  /** Resolves when the current part has ended. The collection continues when the node starts again. */
+  /**
+   * Resolves when the current part has ended. The collection continues when the node starts again.
+   */
   async stop(): Promise<void> {
     this.#isStopped = true;
     this.#cancelRest();
@@ -129,7 +140,10 @@ export class GarbageCollector {
     }
   }
 
-  /** Returns `undefined` if nothing is left to delete, and `retry` if the read failed without damage. */
+  /**
+   * Returns `undefined` if nothing is left to delete, and `retry` if the read failed without
+   * damage.
+   */
   async #plan(): Promise<CollectionPart | undefined | "retry"> {
     const { machine, logger, reader } = this.#parts;
     try {
@@ -143,7 +157,10 @@ export class GarbageCollector {
     }
   }
 
-  /** Writes a part when no entry is being applied and the store has memory for it. Returns false if the collector was stopped first. */
+  /**
+   * Writes a part when no entry is being applied and the store has memory for it. Returns false if
+   * the collector was stopped first.
+   */
   async #write(part: CollectionPart): Promise<boolean> {
     const { machine, store } = this.#parts;
     while (!this.#isStopped && (!machine.isReady || store.full)) await this.#untilResumed();

@@ -2,13 +2,18 @@ import { type Cancel, type Clock, damageIn, type Millis } from "@holdfast/base";
 import type { StateMachine } from "@holdfast/state-machine";
 import type { Reader } from "./reader.ts";
 
-/** While loads displace other pages, the pause after a load is this many times as long as the load. */
+/**
+ * While loads displace other pages, the pause after a load is this many times as long as the load.
+ */
 const REST_FACTOR = 20;
 const REST_MS_MAX: Millis = 1_000;
 /** The pause after a load that could not run, in ms. */
 const RETRY_MS: Millis = 20;
 
-/** Loads the pages that the key index requests, one at a time, in the background. Nothing waits for a load (decision 52). */
+/**
+ * Loads the pages that the key index requests, one at a time, in the background. Nothing waits for
+ * a load (decision 52).
+ */
 export class PageLoader {
   readonly #machine: StateMachine;
   readonly #reader: Reader;

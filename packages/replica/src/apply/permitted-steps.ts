@@ -4,8 +4,9 @@ import type { ReadCall, ReplicaApi, ReplicaCall } from "../replica-api.ts";
 import { NotPermittedError } from "../replica-errors.ts";
 
 /**
- * Runs a read if its user may see what it returns. Reads without a `request` are those of the node itself, and of calls whose
- * permission has been checked already. Without authentication this costs one comparison.
+ * Runs a read if its user may see what it returns. Reads without a `request` are those of the node
+ * itself, and of calls whose permission has been checked already. Without authentication this costs
+ * one comparison.
  */
 export function permittedSteps<Result>(
   auth: Auth,
@@ -32,8 +33,9 @@ function* checkedSteps<Result>(
 }
 
 /**
- * Call this before a node refuses a request because of the users that it knows: the permission may have been granted a moment ago
- * through another node. Without a leader, what the node knows decides.
+ * Call this before a node refuses a request because of the users that it knows: the permission may
+ * have been granted a moment ago through another node. Without a leader, what the node knows
+ * decides.
  */
 export async function untilUsersKnown(
   replica: Pick<ReplicaApi, "barrier">,

@@ -12,8 +12,8 @@ export interface Prefetch {
 
 /**
  * The rows that the state machine reads and writes. While the engine is slow, the rows of the next
- * entries are read in advance, off the event loop (decision 4). A write discards the prefetched row,
- * so that a later read finds the new value in the store.
+ * entries are read in advance, off the event loop (decision 4). A write discards the prefetched
+ * row, so that a later read finds the new value in the store.
  */
 export class PrefetchedRows implements RowWriter, RowSource {
   /** Reads in the thread pool make LevelDB compact its tables (decision 51). */
@@ -127,7 +127,10 @@ export class PrefetchedRows implements RowWriter, RowSource {
 class Fetch {
   /** The fetched rows that were not written since. */
   readonly rows = new Map<ByteString, Uint8Array | undefined>();
-  /** Requested keys without a row yet. A write removes its key, because the read may return the old row. */
+  /**
+   * Requested keys without a row yet. A write removes its key, because the read may return the old
+   * row.
+   */
   readonly pending = new Set<ByteString>();
 
   async run(reads: RowReads): Promise<void> {

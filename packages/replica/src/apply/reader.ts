@@ -16,7 +16,9 @@ import { Slices } from "./slices.ts";
 /** Whether the caller of a read has cancelled it. */
 export type Aborted = Pick<AbortSignalLike, "aborted">;
 
-/** The maximum number of reads that gather many rows at the same time, because the rows take memory. */
+/**
+ * The maximum number of reads that gather many rows at the same time, because the rows take memory.
+ */
 const GATHERING_MAX = 16;
 
 /**
@@ -44,8 +46,8 @@ export class Reader {
   }
 
   /**
-   * Calls `begin` in the iteration whose state the read sees. Returns a promise only if the read has to wait, because
-   * promises would cost more than most reads.
+   * Calls `begin` in the iteration whose state the read sees. Returns a promise only if the read
+   * has to wait, because promises would cost more than most reads.
    *
    * @throws {OverloadedError} if too many reads wait or run.
    * @throws {CallAbortedError} if the read has to wait and `signal` is aborted meanwhile.
@@ -91,7 +93,9 @@ function checkWanted(signal: Aborted | undefined): void {
   }
 }
 
-/** Limits how many reads continue at the same time. The others wait, in the order of their arrival. */
+/**
+ * Limits how many reads continue at the same time. The others wait, in the order of their arrival.
+ */
 class Turns {
   #free: number;
   readonly #waiting = new Set<() => void>();
@@ -116,7 +120,9 @@ class Turns {
   }
 }
 
-/** The rows of one read: from the store until the read waits for the first time, then from a view. */
+/**
+ * The rows of one read: from the store until the read waits for the first time, then from a view.
+ */
 class ReadRows implements RowSource {
   readonly #store: StateStore;
   readonly #turns: Turns;

@@ -19,7 +19,10 @@ const FLUSH_MS_MAX: Millis = 600_000;
 /** A drill runs beside the state of its node, so its key index gets little memory. */
 const KEY_INDEX_BYTES_MAX = 32 * 1024 * 1024;
 
-/** A state outside of a cluster. It starts with a snapshot, and applies archived entries like a member. */
+/**
+ * A state outside of a cluster. It starts with a snapshot, and applies archived entries like a
+ * member.
+ */
 export class ReplayedState {
   readonly #clock: Clock;
   readonly #state: AppliedState;
@@ -100,7 +103,10 @@ export class ReplayedState {
     });
   }
 
-  /** Applies the next entry, but no operation after the one that reaches `revision`. No entry may follow that one. */
+  /**
+   * Applies the next entry, but no operation after the one that reaches `revision`. No entry may
+   * follow that one.
+   */
   applyUpTo(entry: Entry, revision: Revision): Promise<void> {
     this.#state.files.machine.endAt(revision);
     return this.apply([entry]);
@@ -127,7 +133,10 @@ export class ReplayedState {
     return this.#state.read(compute);
   }
 
-  /** Hashes the history of all keys like a member that has compacted it up to `compactRevision`, by default as far as this state. */
+  /**
+   * Hashes the history of all keys like a member that has compacted it up to `compactRevision`, by
+   * default as far as this state.
+   */
   hashKv(compactRevision: Revision = -1): Promise<HashKv> {
     const { layout } = this.#state.files.machine;
     return this.read((own) => {

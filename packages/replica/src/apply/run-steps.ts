@@ -11,7 +11,10 @@ import {
 } from "@holdfast/base";
 import type { Slices } from "./slices.ts";
 
-/** Fast reads of this many rows always wait for the next slice. Reads in the thread pool make LevelDB compact (decision 51). */
+/**
+ * Fast reads of this many rows always wait for the next slice. Reads in the thread pool make
+ * LevelDB compact (decision 51).
+ */
 export const SLICED_ROWS_MAX = 16;
 
 /** Supplies the rows of a resumable computation. */
@@ -22,7 +25,10 @@ export interface RowSource {
   scan(scan: RowScan): Promise<readonly Row[]>;
   /** Whether {@link get} finds the row in memory. Absent if the source does not know. */
   isInMemory?(key: ByteString): boolean;
-  /** Called once, before the first wait, so that the source can preserve the state of this moment for later reads. */
+  /**
+   * Called once, before the first wait, so that the source can preserve the state of this moment
+   * for later reads.
+   */
   beforeWait?(): void;
   /** Called before the computation continues after a wait. It throws to end the computation. */
   afterWait?(): void;
@@ -33,7 +39,10 @@ export interface RowSource {
   commit?(appliedIndex: LogIndex): Promise<void> | undefined;
   /** Whether rows that are not in memory should be read off the event loop. */
   readonly readsNeedThreadPool: boolean;
-  /** Whether fast reads that do not fit into a slice wait for the next one, instead of using the thread pool. */
+  /**
+   * Whether fast reads that do not fit into a slice wait for the next one, instead of using the
+   * thread pool.
+   */
   readonly readsInSlices?: boolean;
 }
 

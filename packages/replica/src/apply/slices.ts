@@ -16,7 +16,10 @@ export class Slices {
   #end: Millis | undefined;
   #isScheduled = false;
 
-  /** @param busy The slices of all replicas in which this kind of work waits. They divide `sliceMs` equally. */
+  /**
+   * @param busy The slices of all replicas in which this kind of work waits. They divide `sliceMs`
+   * equally.
+   */
   constructor(clock: Clock, eventLoop: EventLoop, sliceMs: Millis, busy: Set<Slices> = new Set()) {
     this.#busy = busy;
     this.#clock = clock;
@@ -28,7 +31,10 @@ export class Slices {
     return this.#waiting.size;
   }
 
-  /** Returns whether the slice of this iteration is used up. The first check in an iteration starts the slice. */
+  /**
+   * Returns whether the slice of this iteration is used up. The first check in an iteration starts
+   * the slice.
+   */
   checkOver(): boolean {
     const now = this.#clock.now();
     if (this.#end === undefined) {

@@ -3,7 +3,10 @@ import type { RaftStatus } from "@holdfast/raft";
 
 type Progress = Pick<RaftStatus, "commit" | "currentAt">;
 
-/** Knows how old the applied state of this member may be: when it last contained all committed entries. */
+/**
+ * Knows how old the applied state of this member may be: when it last contained all committed
+ * entries.
+ */
 export class StateAge {
   readonly #clock: Clock;
   readonly #core: { status(): Progress };
@@ -22,7 +25,10 @@ export class StateAge {
     this.#awaited = this.#core.status();
   }
 
-  /** The age in ms when the state is applied up to `applied`. Infinity if this member has heard from no leader. */
+  /**
+   * The age in ms when the state is applied up to `applied`. Infinity if this member has heard from
+   * no leader.
+   */
   ageMs(applied: LogIndex): Millis {
     const { commit, currentAt } = this.#core.status();
     return this.#clock.now() - (applied >= commit ? currentAt : this.#currentAt);

@@ -8,7 +8,10 @@ import { GROUP_WAIT_MS_MAX } from "./group-commit.ts";
 
 const SELF = 1 as MemberId;
 
-/** The only voter of a cluster, as its leader. From then on its disk ends a write only when the test says so. */
+/**
+ * The only voter of a cluster, as its leader. From then on its disk ends a write only when the test
+ * says so.
+ */
 async function leader() {
   const time = new ManualTime();
   const addresses = { peerAddress: "", clientAddress: "" };

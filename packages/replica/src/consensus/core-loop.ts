@@ -116,7 +116,9 @@ export class CoreLoop {
     }
   }
 
-  /** Leaves an earlier timer as it is: one needless tick costs less than a new timer per message. */
+  /**
+   * Leaves an earlier timer as it is: one needless tick costs less than a new timer per message.
+   */
   #setTimer(): void {
     const { clock } = this.#context;
     const at = Math.min(this.#raft.nextDeadline(), this.#group.deadline);

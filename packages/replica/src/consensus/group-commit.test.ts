@@ -3,7 +3,9 @@ import { GROUP_BYTES_MAX, GROUP_WAIT_MS_MAX, GroupCommit } from "./group-commit.
 
 const SENT_AT = 1_000;
 
-/** Returns a group whose first proposal was taken at `SENT_AT`, and whose second one has `bytes`. */
+/**
+ * Returns a group whose first proposal was taken at `SENT_AT`, and whose second one has `bytes`.
+ */
 function afterFirstProposal(bytes = 10): GroupCommit {
   const group = new GroupCommit();
   group.add({ token: 1, payload: new Uint8Array(10) });

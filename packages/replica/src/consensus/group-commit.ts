@@ -1,7 +1,10 @@
 import type { Millis } from "@holdfast/base";
 import type { Proposal } from "@holdfast/raft";
 
-/** Proposals wait at most this long after the previous group, in ms. The leader then appends them without waiting for the commit. */
+/**
+ * Proposals wait at most this long after the previous group, in ms. The leader then appends them
+ * without waiting for the commit.
+ */
 export const GROUP_WAIT_MS_MAX = 10;
 /** A group of this size does not wait, in bytes. */
 export const GROUP_BYTES_MAX: number = 256 * 1024;
@@ -9,8 +12,8 @@ export const GROUP_BYTES_MAX: number = 256 * 1024;
 const NO_PROPOSALS: readonly Proposal[] = Object.freeze([]);
 
 /**
- * Gathers proposals while the leader's earlier entries are under way, so that they share one disk write on each member and one
- * message to each follower (decision 24). An idle leader never waits.
+ * Gathers proposals while the leader's earlier entries are under way, so that they share one disk
+ * write on each member and one message to each follower (decision 24). An idle leader never waits.
  */
 export class GroupCommit {
   #proposals: Proposal[] = [];

@@ -4,7 +4,9 @@ import { LogDamagedError, type WriteAheadLog } from "@holdfast/storage";
 import type { MemberContext } from "../member-context.ts";
 import type { CoreLoop } from "./core-loop.ts";
 
-/** Reads entries to apply them, or to send them to a peer when raft no longer has them in memory. */
+/**
+ * Reads entries to apply them, or to send them to a peer when raft no longer has them in memory.
+ */
 export class LogReader {
   readonly #context: MemberContext;
   readonly #core: Pick<CoreLoop, "enqueue">;
@@ -23,7 +25,10 @@ export class LogReader {
     this.#log = log;
   }
 
-  /** Returns the entries from `from` on, at least one and none after `to`; synchronously if they are in memory. */
+  /**
+   * Returns the entries from `from` on, at least one and none after `to`; synchronously if they are
+   * in memory.
+   */
   entries(from: LogIndex, to: LogIndex): readonly Entry[] | Promise<readonly Entry[]> {
     const { options } = this.#context;
     const { readBytesMax } = options;

@@ -87,6 +87,7 @@ test("after a crash between two writes of a batch, the commit index is not beyon
       expect(lastIndex === 0 || head.hardState.term === 3).toBe(true);
     }
   }
-  // Entry 5 is the last one of the first segment. Within a segment a frame is written whole or not at all.
+  // Entry 5 is the last one of the first segment. Within a segment a frame is written whole or not
+  // at all.
   expect(seen).toContain(5);
 });

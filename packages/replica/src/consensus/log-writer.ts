@@ -29,7 +29,9 @@ export interface LogWriterParts {
   readonly writeBytesMax?: number;
   /** Returns the directory of a fetched snapshot that the core installs (decision 7). */
   directoryOf(meta: SnapshotMeta): string;
-  /** Called when the log durably continues from the installed snapshot, before the core is informed. */
+  /**
+   * Called when the log durably continues from the installed snapshot, before the core is informed.
+   */
   installed(meta: SnapshotMeta): void;
   fail(failure: unknown): void;
 }
@@ -123,7 +125,10 @@ export class LogWriter {
   }
 }
 
-/** Divides entries into runs of at most `bytesMax`, or of one larger entry. Returns at least one run. */
+/**
+ * Divides entries into runs of at most `bytesMax`, or of one larger entry. Returns at least one
+ * run.
+ */
 function splitBySize(entries: readonly Entry[], bytesMax: number): readonly (readonly Entry[])[] {
   const runs: Entry[][] = [[]];
   let bytes = 0;

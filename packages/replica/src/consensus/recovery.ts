@@ -17,7 +17,10 @@ export interface RecoveredMember {
   readonly raft: Raft;
 }
 
-/** The log and the applied state contradict each other: durable data was lost, so this member must not take part. */
+/**
+ * The log and the applied state contradict each other: durable data was lost, so this member must
+ * not take part.
+ */
 export class StoreInconsistentError extends DamagedStoreError {
   readonly code = "STORE_INCONSISTENT";
   readonly outcome = "unknown";
@@ -27,7 +30,8 @@ export class StoreInconsistentError extends DamagedStoreError {
  * Opens the applied state that the log names, and creates the consensus core from the log
  * (docs/design/raft.md). Repairs nothing.
  *
- * @throws {StoreInconsistentError} if the member could otherwise break an earlier vote or acknowledgement.
+ * @throws {StoreInconsistentError} if the member could otherwise break an earlier vote or
+ * acknowledgement.
  */
 export async function recoverMember(parts: RecoveryParts): Promise<RecoveredMember> {
   const { recovered } = parts;

@@ -23,7 +23,10 @@ export interface DiskSpaceWatchParts {
   readonly electionTimeoutMs: Millis;
 }
 
-/** The interval at which followers report their disk space to the leader, in ms. They report changes at once. */
+/**
+ * The interval at which followers report their disk space to the leader, in ms. They report changes
+ * at once.
+ */
 export const REPORT_EVERY_MS: Millis = 500;
 /** The time after which a report is outdated, in ms. */
 const REPORT_VALID_MS = 3 * REPORT_EVERY_MS;

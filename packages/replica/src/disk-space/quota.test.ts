@@ -179,7 +179,8 @@ describe("a full state", () => {
       await fixture.checks(10);
       await fixture.write(bytes - 920, 300);
       await fixture.checks(100);
-      // While some space is left, history that an open snapshot holds is no reason to refuse writes.
+      // While some space is left, history that an open snapshot holds is no reason to refuse
+      // writes.
       expect(fixture.automatic).toHaveLength(bytes < 1100 ? 0 : 1);
       // Once per compaction of the history.
       expect(fixture.done.filter((one) => one === "freed space")).toHaveLength(2);

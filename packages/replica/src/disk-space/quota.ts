@@ -37,7 +37,10 @@ export function quotaWarning(stateBytes: number, quotaBytes: number): string | u
 /** The shortest and the longest interval of measurements, in ms. */
 const MEASURE_MS_MIN: Millis = 250;
 const MEASURE_MS_MAX: Millis = 5_000;
-/** The fastest possible growth of a state, in bytes per ms. The next measurement must take place before the state can reach its quota. */
+/**
+ * The fastest possible growth of a state, in bytes per ms. The next measurement must take place
+ * before the state can reach its quota.
+ */
 const GROWTH_PER_MS = 64 * 1024;
 
 /** Measures the approximate size of a state on disk, more often when less of the quota is left. */
@@ -62,8 +65,8 @@ export class StateSize {
   }
 
   /**
-   * The approximate size of the live rows, which have grown by `grownBytes` since the start. Rows that had been deleted before
-   * count until the engine has removed them.
+   * The approximate size of the live rows, which have grown by `grownBytes` since the start. Rows
+   * that had been deleted before count until the engine has removed them.
    */
   liveBytes(grownBytes: number): number {
     return Math.max(0, Math.min(this.#bytes, (this.#openedBytes ?? 0) + grownBytes));
@@ -95,7 +98,9 @@ export class StateSize {
     return Math.min(MEASURE_MS_MAX, Math.max(MEASURE_MS_MIN, untilFullMs));
   }
 
-  /** Keeps the last size if the measurement fails, for example because the engine is being closed. */
+  /**
+   * Keeps the last size if the measurement fails, for example because the engine is being closed.
+   */
   async #measure(): Promise<void> {
     const bytes = await this.#engine.approximateBytes().catch(() => undefined);
     if (bytes === undefined) return;
@@ -136,14 +141,18 @@ const CLEAR_BELOW = 0.85;
 const NONE_FREED: Revision = -1;
 /** The minimum time between two compactions of the history, and of the engine, in ms. */
 const PAUSE_MS = 2_000;
-/** The pause after a compaction of the engine is at least this many times as long as the compaction, unless an alarm stops the writes. */
+/**
+ * The pause after a compaction of the engine is at least this many times as long as the compaction,
+ * unless an alarm stops the writes.
+ */
 const PAUSE_PER_COMPACTION = 20;
 const PROPOSAL_MS = 10_000;
 
 /**
- * Keeps the state below its quota (decision 16). Every member warns its operator, and frees the disk
- * space of deleted rows before the quota is reached. The leader compacts history. If that is not
- * enough, it raises the alarm NOSPACE, which stops writes, and ends it when there is space again.
+ * Keeps the state below its quota (decision 16). Every member warns its operator, and frees the
+ * disk space of deleted rows before the quota is reached. The leader compacts history. If that is
+ * not enough, it raises the alarm NOSPACE, which stops writes, and ends it when there is space
+ * again.
  */
 export class QuotaWatch {
   readonly #parts: QuotaWatchParts;
@@ -282,7 +291,10 @@ export class QuotaWatch {
       });
   }
 
-  /** The long pause leaves the disk to the clients' writes. During an alarm it would only delay their return. */
+  /**
+   * The long pause leaves the disk to the clients' writes. During an alarm it would only delay
+   * their return.
+   */
   #isEngineResting(): boolean {
     const { clock, state } = this.#parts;
     const { at, tookMs } = this.#engineCompacted;

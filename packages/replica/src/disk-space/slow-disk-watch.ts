@@ -5,13 +5,17 @@ import type { MembershipAdmin } from "../membership/membership-admin.ts";
 
 /** A write to the log that takes at least this long is slow, in ms. */
 export const SLOW_WRITE_MS = 100;
-/** A leader transfers its leadership after this many slow writes in a row, if they took at least {@link SLOW_FOR_MS}. */
+/**
+ * A leader transfers its leadership after this many slow writes in a row, if they took at least
+ * {@link SLOW_FOR_MS}.
+ */
 export const SLOW_WRITES_MIN = 10;
 export const SLOW_FOR_MS = 5_000;
 
 /**
- * Moves the leadership away from a member whose disk is slower than those of the others: a majority has stored the entries of
- * each write before the leader has. If all disks are slow, the leadership stays. The core reacts to stalled disks itself.
+ * Moves the leadership away from a member whose disk is slower than those of the others: a majority
+ * has stored the entries of each write before the leader has. If all disks are slow, the leadership
+ * stays. The core reacts to stalled disks itself.
  */
 export class SlowDiskWatch {
   readonly #context: MemberContext;

@@ -15,14 +15,18 @@ import {
 
 /** The interval at which a leader observes the members, in ms. */
 const CHECK_MS: Millis = 500;
-/** A voter must be disconnected for at least this many election timeouts, because an election alone takes up to two. */
+/**
+ * A voter must be disconnected for at least this many election timeouts, because an election alone
+ * takes up to two.
+ */
 const ELECTION_TIMEOUTS_MIN = 3;
 /** A member that lacks more entries than this is behind. */
 export const BEHIND_ENTRIES = 1_000;
 
 /**
- * Replaces failed voters by standbys, on the leader (decision 37). It counts only the time that this leader has
- * observed itself: not the time before it took over, and not the time in which its own process was paused.
+ * Replaces failed voters by standbys, on the leader (decision 37). It counts only the time that
+ * this leader has observed itself: not the time before it took over, and not the time in which its
+ * own process was paused.
  */
 export class Healing {
   readonly #context: MemberContext;
@@ -70,7 +74,10 @@ export class Healing {
     this.#check();
   }
 
-  /** Call this when a peer connects or disconnects. The time of its condition starts again, also after a short interruption between two checks. */
+  /**
+   * Call this when a peer connects or disconnects. The time of its condition starts again, also
+   * after a short interruption between two checks.
+   */
   peerChanged(peer: MemberId): void {
     this.#observed.delete(peer);
   }

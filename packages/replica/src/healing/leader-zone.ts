@@ -2,7 +2,10 @@ import type { MemberId, Millis } from "@holdfast/base";
 import type { Membership } from "@holdfast/raft";
 import { type HealingView, nameOf, seconds, stableMs } from "./review-healing.ts";
 
-/** The leadership returns to the preferred zone no sooner than this time after it has left it, in ms. */
+/**
+ * The leadership returns to the preferred zone no sooner than this time after it has left it, in
+ * ms.
+ */
 export const RETURN_MS = 300_000;
 
 export interface LeaderZoneReview {
@@ -15,8 +18,9 @@ export interface LeaderZoneReview {
 const NOTHING: LeaderZoneReview = { decision: undefined, successor: undefined };
 
 /**
- * Chooses a voter of the preferred zone (`raft.leaderZone` in the cluster file) as the next leader. A leader that the zone has lost,
- * for example because its disk is slow, would often be lost again. So the leadership stays elsewhere for {@link RETURN_MS}.
+ * Chooses a voter of the preferred zone (`raft.leaderZone` in the cluster file) as the next leader.
+ * A leader that the zone has lost, for example because its disk is slow, would often be lost again.
+ * So the leadership stays elsewhere for {@link RETURN_MS}.
  */
 export class LeaderZone {
   readonly #zone: string | undefined;
@@ -35,7 +39,9 @@ export class LeaderZone {
     this.#isInside = isInside;
   }
 
-  /** Call this when the leader tries to transfer its leadership. If that fails, it waits as well. */
+  /**
+   * Call this when the leader tries to transfer its leadership. If that fails, it waits as well.
+   */
   transferring(now: Millis): void {
     this.#leftAt = now;
   }

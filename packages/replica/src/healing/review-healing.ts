@@ -2,7 +2,10 @@ import { hexId, type MemberId, type Millis } from "@holdfast/base";
 import type { Membership, MembershipTarget } from "@holdfast/raft";
 import { isReserved, majority } from "../membership/plan-change.ts";
 
-/** A standby must have been healthy for this time, in ms, and there is at least this time between two replacements. */
+/**
+ * A standby must have been healthy for this time, in ms, and there is at least this time between
+ * two replacements.
+ */
 export const STABLE_MS = 10_000;
 
 /** The condition of a member, and how long the leader has observed it without an interruption. */
@@ -19,7 +22,10 @@ export interface HealingView {
   /** The time since this leader last replaced a voter; `undefined` if it has not. */
   readonly sinceReplacementMs: Millis | undefined;
   observed(id: MemberId): Observed;
-  /** One delayed response makes a member look connected for an election timeout. True until that time has passed. */
+  /**
+   * One delayed response makes a member look connected for an election timeout. True until that
+   * time has passed.
+   */
   wasJustMissing(id: MemberId): boolean;
   /** `undefined` if the node has no zone. */
   zoneOf(name: string): string | undefined;
@@ -69,7 +75,10 @@ export function reviewHealing(membership: Membership, view: HealingView): Healin
   return { decisions: [...decisions, ...standbys], replacement };
 }
 
-/** The membership after a replacement. The failed voter keeps its data and receives the log when it returns. */
+/**
+ * The membership after a replacement. The failed voter keeps its data and receives the log when it
+ * returns.
+ */
 export function replaced(
   { voters, learners, promotions, profiles }: Membership,
   { dead, standby }: Replacement,
@@ -82,7 +91,10 @@ export function replaced(
   };
 }
 
-/** The members that receive the log, do not vote, and are not about to become voters, by their names. */
+/**
+ * The members that receive the log, do not vote, and are not about to become voters, by their
+ * names.
+ */
 function standbysOf({ learners, promotions, profiles }: Membership): readonly MemberId[] {
   return profiles
     .filter((profile) => {
@@ -113,7 +125,8 @@ function whyNotReplaced(
   if (connected < needed) return `only ${connected} of ${voters.length} voters are connected`;
   const joined = profiles.filter((profile) => !isReserved(profile));
   const lost = joined.filter(({ id }) => isMissing(id)).length;
-  // The absence of many members may have a common cause, such as a network fault, and then replacements would not help.
+  // The absence of many members may have a common cause, such as a network fault, and then
+  // replacements would not help.
   if (3 * lost > joined.length) {
     return `${lost} of ${joined.length} members are disconnected, which is more than a third`;
   }

@@ -7,7 +7,10 @@ interface Item {
   position: number;
 }
 
-/** Ids ordered by their deadlines: a binary heap that knows the position of each id, so that deadlines can change. */
+/**
+ * Ids ordered by their deadlines: a binary heap that knows the position of each id, so that
+ * deadlines can change.
+ */
 export class DeadlineQueue {
   readonly #byId = new Map<bigint, Item>();
   readonly #heap: Item[] = [];

@@ -11,17 +11,23 @@ import { DeadlineQueue } from "./deadline-queue.ts";
 /** The interval at which deadlines are checked, in ms. */
 const CHECK_MS = 100;
 /**
- * The number of leases and their keys whose end is proposed and not applied yet. Writes of clients wait behind them. The last
- * lease may exceed it.
+ * The number of leases and their keys whose end is proposed and not applied yet. Writes of clients
+ * wait behind them. The last lease may exceed it.
  */
 export const EXPIRIES_UNDER_WAY_MAX = 1000;
 /** The pause before a proposal to end a lease is repeated, in ms. */
 const RETRY_MS = 500;
 const PROPOSAL_MS = 5_000;
-/** The interval at which the log records the remaining time of leases that live longer than this, in ms. */
+/**
+ * The interval at which the log records the remaining time of leases that live longer than this, in
+ * ms.
+ */
 export const CHECKPOINT_MS = 60_000;
 const CHECKPOINT_LEASES_MAX = 1000;
-/** A shared lease takes keys for this part of its time to live, but at least this long, in ms (decision 60). */
+/**
+ * A shared lease takes keys for this part of its time to live, but at least this long, in ms
+ * (decision 60).
+ */
 const OPEN_PART: number = 1 / 64;
 const OPEN_MS_MIN = 200;
 /** The minimum time between two warnings, in ms. */
@@ -38,8 +44,8 @@ const ANY_EXPIRY: LeaseRevokeOperation = { kind: "lease-revoke", id: 0n, expiry:
  * A new leader takes over the leases after it has applied an entry of its own term, because only
  * then does it know all earlier renewals. It gives these leases their remaining time plus an
  * election timeout. A lease that is granted or renewed later gets its whole time to live, from the
- * moment when the operation is applied here. The leader ends an expired lease with a proposal, which
- * has no effect if a renewal precedes it in the log.
+ * moment when the operation is applied here. The leader ends an expired lease with a proposal,
+ * which has no effect if a renewal precedes it in the log.
  */
 export class LeaseKeeper implements LeaseObserver {
   readonly #context: MemberContext;
@@ -56,7 +62,9 @@ export class LeaseKeeper implements LeaseObserver {
   #underWay = 0;
   #expiredCount = 0;
   #warnedAt: Millis = Number.NEGATIVE_INFINITY;
-  /** Cancels the checks; `undefined` while this member is not the leader, or there are no leases. */
+  /**
+   * Cancels the checks; `undefined` while this member is not the leader, or there are no leases.
+   */
   #cancel: Cancel | undefined;
 
   constructor(
@@ -77,7 +85,9 @@ export class LeaseKeeper implements LeaseObserver {
     return this.#expiredCount;
   }
 
-  /** The deadlines of the leases, on a clock of their own. Empty if this member does not keep them. */
+  /**
+   * The deadlines of the leases, on a clock of their own. Empty if this member does not keep them.
+   */
   get deadlines(): Pick<DeadlineQueue, "at" | "size"> {
     return this.#deadlines;
   }
@@ -107,7 +117,10 @@ export class LeaseKeeper implements LeaseObserver {
     });
   }
 
-  /** The remaining time of a lease in ms; -1 if it does not exist, `undefined` if this member does not know it. */
+  /**
+   * The remaining time of a lease in ms; -1 if it does not exist, `undefined` if this member does
+   * not know it.
+   */
   remainingMs(id: bigint): Millis | undefined {
     if (this.#term === undefined || this.#isTakingOver || this.#ownTerm() !== this.#term) {
       return undefined;
@@ -270,7 +283,8 @@ const GRACE_MS: Millis = 500;
 
 /**
  * A clock that stops while the process is blocked or suspended, and for {@link GRACE_MS} longer,
- * because nobody can renew a lease here in that time. Read it more often than every {@link STALL_MS}.
+ * because nobody can renew a lease here in that time. Read it more often than every
+ * {@link STALL_MS}.
  */
 class RunningTime {
   readonly #clock: Clock;

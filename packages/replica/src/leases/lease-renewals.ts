@@ -7,7 +7,10 @@ import type { NodeSession } from "../propose/node-session.ts";
 import type { ReplicaCall } from "../replica-api.ts";
 import { OverloadedError, RequestTimedOutError } from "../replica-errors.ts";
 
-/** The longest time that renewals wait for the result of earlier ones, in ms. They then share one entry (decision 13). */
+/**
+ * The longest time that renewals wait for the result of earlier ones, in ms. They then share one
+ * entry (decision 13).
+ */
 const GATHER_MS_MAX: Millis = 50;
 /** The maximum number of times that renewals are proposed if their result is lost. */
 const ATTEMPTS = 3;
@@ -23,7 +26,10 @@ interface Caller {
 /** Callers by the lease that they renew. */
 type Renewals = readonly (readonly [bigint, readonly Caller[]])[];
 
-/** Renews leases for the clients of this node, many with one log entry. They wait only while others are in flight. */
+/**
+ * Renews leases for the clients of this node, many with one log entry. They wait only while others
+ * are in flight.
+ */
 export class LeaseRenewals {
   readonly #context: MemberContext;
   readonly #session: Pick<NodeSession, "propose">;
@@ -51,8 +57,8 @@ export class LeaseRenewals {
   }
 
   /**
-   * Resolves with the new time to live in seconds; 0 if the lease does not exist. A call that requires
-   * a leader fails when none has been known for some time.
+   * Resolves with the new time to live in seconds; 0 if the lease does not exist. A call that
+   * requires a leader fails when none has been known for some time.
    */
   renew(id: bigint, call: ReplicaCall): Promise<number> {
     // No lease has the id 0: in a put it means "no lease".

@@ -19,7 +19,10 @@ export interface MemberLeasesParts extends MemberContext {
 /** Sorting more leases would block the event loop too long. */
 const SORTED_MAX = 5_000;
 
-/** A member's work on leases: it renews and queries them for its clients. The leader also revokes expired ones. */
+/**
+ * A member's work on leases: it renews and queries them for its clients. The leader also revokes
+ * expired ones.
+ */
 export class MemberLeases {
   readonly renewals: LeaseRenewals;
   readonly timeToLive: TimeToLiveRequests;
@@ -49,7 +52,10 @@ export class MemberLeases {
     this.#keeper.stop();
   }
 
-  /** Returns the ids of all leases. The leader sorts them by remaining time, unless there are too many to sort. */
+  /**
+   * Returns the ids of all leases. The leader sorts them by remaining time, unless there are too
+   * many to sort.
+   */
   all(): readonly bigint[] {
     const ids = Array.from(this.#state.machine.leases.all(), ({ id }) => id);
     const { deadlines } = this.#keeper;

@@ -32,7 +32,10 @@ interface Caller {
   settle(remainingMs: Millis | undefined): void;
 }
 
-/** The response has the remaining ms of each lease, or -1 if it does not exist; `undefined` if the member does not know. */
+/**
+ * The response has the remaining ms of each lease, or -1 if it does not exist; `undefined` if the
+ * member does not know.
+ */
 export const LEASE_TIMES: PeerRequest<readonly bigint[], readonly Millis[] | undefined> = {
   name: "lease-times",
   request: z.array(z.bigint()).max(LEASE_IDS_MAX),

@@ -5,7 +5,10 @@ import type { MembershipChanges } from "../membership/membership-changes.ts";
 import { isReserved } from "../membership/plan-change.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
 
-/** The newest level that all nodes read; `undefined` if there is no node, or the level of one is unknown. */
+/**
+ * The newest level that all nodes read; `undefined` if there is no node, or the level of one is
+ * unknown.
+ */
 function lowestLevel(levels: readonly (FeatureLevel | undefined)[]): FeatureLevel | undefined {
   let lowest: FeatureLevel | undefined;
   for (const level of levels) {
@@ -54,7 +57,8 @@ export class ClusterVersion {
     if (role !== "leader" || this.#isProposing || this.#isStopped) return;
     const version = lowestLevel(
       membership.profiles
-        // A reserved place has no build yet. The leader checks the build of the store that takes it.
+        // A reserved place has no build yet. The leader checks the build of the store that takes
+        // it.
         .filter((profile) => !isReserved(profile))
         .map(({ id }) =>
           id === self ? this.#context.options.levels.newest : this.#presence.announcedBy(id),

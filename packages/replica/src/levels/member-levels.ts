@@ -24,7 +24,10 @@ export class MemberLevels {
     this.#presence = presence;
   }
 
-  /** The error for an operation that needs a higher cluster version; `undefined` if members may write it. */
+  /**
+   * The error for an operation that needs a higher cluster version; `undefined` if members may
+   * write it.
+   */
   refusal({ kind }: Operation): ClusterVersionError | undefined {
     const needed = this.#build.operations[kind];
     if (needed === undefined || needed <= this.#clusterVersion) return undefined;
@@ -35,7 +38,10 @@ export class MemberLevels {
     return new ClusterVersionError({ needed, writable: membership.clusterVersion }, older);
   }
 
-  /** The first {@link refusal} of the operations in a valid batch. It decodes the batch only during an upgrade. */
+  /**
+   * The first {@link refusal} of the operations in a valid batch. It decodes the batch only during
+   * an upgrade.
+   */
   refusalOfBatch(bytes: Uint8Array): ClusterVersionError | undefined {
     const levels = Object.values(this.#build.operations);
     if (levels.every((level) => level <= this.#clusterVersion)) return undefined;

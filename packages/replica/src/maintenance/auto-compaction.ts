@@ -52,7 +52,10 @@ export class AutoCompaction {
     this.#cancel();
   }
 
-  /** Continues with another rule. The recorded revisions remain, so that a shorter period takes effect soon. */
+  /**
+   * Continues with another rule. The recorded revisions remain, so that a shorter period takes
+   * effect soon.
+   */
   changeRule(rule: CompactionRule): void {
     this.stop();
     this.#rule = rule;
@@ -148,7 +151,10 @@ export class RevisionHistory {
     if (old > 0) this.#records.splice(0, old);
   }
 
-  /** Returns the newest recorded revision that is at least a period old; `undefined` if there is none. */
+  /**
+   * Returns the newest recorded revision that is at least a period old; `undefined` if there is
+   * none.
+   */
   onePeriodAgo(): Revision | undefined {
     const [oldest] = this.#records;
     if (oldest === undefined) return undefined;

@@ -6,7 +6,10 @@ import { AutoCompaction } from "./auto-compaction.ts";
 import { SessionExpiry } from "./session-expiry.ts";
 import { TableCheck } from "./table-check.ts";
 
-/** The regular work that keeps the replicated state small and undamaged. Most of it runs on the leader only. */
+/**
+ * The regular work that keeps the replicated state small and undamaged. Most of it runs on the
+ * leader only.
+ */
 export class Maintenance {
   readonly #tasks: readonly { start(): void; stop(): void }[];
   readonly #compaction: AutoCompaction;

@@ -18,10 +18,10 @@ export const EXPIRE_MAX = 256;
 const PROPOSAL_MS = 10_000;
 
 /**
- * Ends idle sessions while this member leads (decision 29). The leader measures the idle time by its
- * clock and translates it to a log index: all members then decide by the log alone whether a session
- * was used since. Each check ends all idle sessions, so their number stays bounded even if clients
- * open many.
+ * Ends idle sessions while this member leads (decision 29). The leader measures the idle time by
+ * its clock and translates it to a log index: all members then decide by the log alone whether a
+ * session was used since. Each check ends all idle sessions, so their number stays bounded even if
+ * clients open many.
  */
 export class SessionExpiry {
   readonly #context: MemberContext;

@@ -2,14 +2,17 @@ import { type Cancel, damageIn, type Millis, messageOf, type RateLimiter } from 
 import type { Engine } from "@holdfast/storage";
 import type { MemberContext } from "../member-context.ts";
 
-/** The speed of all checks of a node in bytes per second: about 2 % of a CPU core and of a slow disk. */
+/**
+ * The speed of all checks of a node in bytes per second: about 2 % of a CPU core and of a slow
+ * disk.
+ */
 export const TABLE_CHECK_BYTES_PER_SECOND: number = 4 * 1024 * 1024;
 /** The pause between two checks, in ms. */
 export const TABLE_CHECK_REST_MS: Millis = 10_000;
 
 /**
- * Verifies the checksums of LevelDB's tables continuously, because a disk may damage the tables while
- * the node runs, and reads do not verify them.
+ * Verifies the checksums of LevelDB's tables continuously, because a disk may damage the tables
+ * while the node runs, and reads do not verify them.
  */
 export class TableCheck {
   readonly #context: MemberContext;

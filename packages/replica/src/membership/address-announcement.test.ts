@@ -10,7 +10,10 @@ const ID = 7 as MemberId;
 const SELF = { id: ID, peerAddress: "new:2380", clientAddress: "new:2379" };
 const PAUSE_MS = 1000;
 
-/** A member with the addresses `recorded` in the membership. Its leader refuses the first `refusals` requests. */
+/**
+ * A member with the addresses `recorded` in the membership. Its leader refuses the first `refusals`
+ * requests.
+ */
 function announcing(recorded: Partial<typeof SELF>, refusals = 0) {
   const time = new ManualTime();
   const requests: MembershipRequest[] = [];

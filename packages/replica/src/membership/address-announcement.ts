@@ -18,7 +18,10 @@ export interface AddressAnnouncementParts {
   readonly keepsPeerAddress?: boolean | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** The pause before the second attempt, in ms. It doubles with each attempt, up to {@link PAUSE_MS_MAX}. */
+  /**
+   * The pause before the second attempt, in ms. It doubles with each attempt, up to
+   * {@link PAUSE_MS_MAX}.
+   */
   readonly pauseMs: Millis;
   readonly core: Pick<CoreLoop, "status">;
   readonly readIndex: Pick<ReadIndex, "wait">;
@@ -31,7 +34,8 @@ const PAUSE_MS_MAX: Millis = 60_000;
 
 /**
  * Has the leader record this node's addresses in the membership, if the configuration has changed
- * them. It succeeds only once per start: what an operator records later remains until the next start.
+ * them. It succeeds only once per start: what an operator records later remains until the next
+ * start.
  */
 export class AddressAnnouncement {
   readonly #parts: AddressAnnouncementParts;

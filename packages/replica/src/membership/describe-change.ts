@@ -37,7 +37,10 @@ function changeOf(id: MemberId, before: Membership, after: Membership): string |
   return votes ? "votes now" : "no longer votes";
 }
 
-/** A node that returns with a new store is two members for a while (decision 28). For an operator it stays one node. */
+/**
+ * A node that returns with a new store is two members for a while (decision 28). For an operator it
+ * stays one node.
+ */
 function changeOfReturned(id: MemberId, before: Membership, after: Membership): string | undefined {
   if (!isIn(before, id)) {
     return "has returned without its data, and receives them from the other members";

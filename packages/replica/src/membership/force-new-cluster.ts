@@ -5,10 +5,12 @@ import type { ReplicaParts } from "../replica-options.ts";
 import { loggedMemberships } from "./removal.ts";
 
 /**
- * Makes a stopped member the only one of its cluster, with one write to its log (decision 8). Returns the log after that.
+ * Makes a stopped member the only one of its cluster, with one write to its log (decision 8).
+ * Returns the log after that.
  *
- * All entries count as committed, because a lost leader may have acknowledged them. The member takes a new id, so that it
- * and the former members refuse each other: a returning majority would otherwise overwrite its log.
+ * All entries count as committed, because a lost leader may have acknowledged them. The member
+ * takes a new id, so that it and the former members refuse each other: a returning majority would
+ * otherwise overwrite its log.
  */
 export async function forceNewCluster(
   recovered: WalRecovered,

@@ -7,7 +7,10 @@ import { JoinRequests } from "./join-requests.ts";
 const LEADER = 1 as MemberId;
 const store = (digit: number): StoreId => String(digit).padStart(32, "0") as StoreId;
 
-/** Returns which members the leader of three replaces if a wiped node `name` asks to join while `gone` are disconnected. */
+/**
+ * Returns which members the leader of three replaces if a wiped node `name` asks to join while
+ * `gone` are disconnected.
+ */
 function replacedBy(name: string, gone: readonly number[]): readonly number[] {
   const profiles = [1, 2, 3].map((id) => ({
     id: id as MemberId,

@@ -17,7 +17,10 @@ export type MembershipRequest =
       readonly peerAddress: string;
       /** Empty if the node announces it when it joins. */
       readonly clientAddress: string;
-      /** Whether the member remains a learner. Otherwise it becomes a voter once it has caught up (decision 8). */
+      /**
+       * Whether the member remains a learner. Otherwise it becomes a voter once it has caught up
+       * (decision 8).
+       */
       readonly learner: boolean;
       /** The voter that leaves when the new member becomes one. Only the leader itself sets it. */
       readonly replaces?: MemberId | undefined;
@@ -39,8 +42,8 @@ export type MembershipRequest =
 const ADDRESSES = { peerAddress: z.string(), clientAddress: z.string() };
 
 /**
- * The response is the member that was added, changed or removed, or that leads now. The request is not repeated,
- * because the leader might carry out both copies.
+ * The response is the member that was added, changed or removed, or that leads now. The request is
+ * not repeated, because the leader might carry out both copies.
  */
 export const LEADER_REQUEST: PeerRequest<LeaderRequest, MemberId> = {
   name: "membership",

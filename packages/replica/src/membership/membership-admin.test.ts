@@ -139,7 +139,10 @@ test("a read replica cannot be promoted", async () => {
 describe("the leadership transfer before a stop", () => {
   const WITHIN_MS = 1000;
 
-  /** Returns the number of transfers, and when the call ended; `outcome` undefined: the core does not answer. */
+  /**
+   * Returns the number of transfers, and when the call ended; `outcome` undefined: the core does
+   * not answer.
+   */
   async function transferred(
     { role = "leader", voters = [SELF, PEER] }: { role?: RoleName; voters?: readonly MemberId[] },
     outcome: Outcome | undefined,

@@ -24,8 +24,8 @@ export interface MembershipAdminParts extends MemberContext {
 }
 
 /**
- * Sends requests of operators and of this member to the leader, and serves those of all members while this member
- * leads. If the response is lost, the outcome is unknown.
+ * Sends requests of operators and of this member to the leader, and serves those of all members
+ * while this member leads. If the response is lost, the outcome is unknown.
  */
 export class MembershipAdmin {
   readonly clusterVersion: ClusterVersion;
@@ -74,8 +74,8 @@ export class MembershipAdmin {
 
   /**
    * Transfers the leadership to another voter before this member stops, so that the others need not
-   * detect its absence first (decision 31). Resolves within `withinMs`, even if the transfer fails, and
-   * immediately if this member is not the leader or is the only voter.
+   * detect its absence first (decision 31). Resolves within `withinMs`, even if the transfer fails,
+   * and immediately if this member is not the leader or is the only voter.
    */
   async transferBeforeStop(withinMs: Millis): Promise<void> {
     const { self, core, clock, logger } = this.#parts;
@@ -101,7 +101,10 @@ export class MembershipAdmin {
     });
   }
 
-  /** Call this when this member has applied its own removal. It stops now, so it would miss the leader's response. */
+  /**
+   * Call this when this member has applied its own removal. It stops now, so it would miss the
+   * leader's response.
+   */
   removed(): void {
     this.#isRemoved = true;
   }

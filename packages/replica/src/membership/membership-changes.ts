@@ -66,8 +66,9 @@ export class MembershipChanges {
   }
 
   /**
-   * Replaces the catalogue of keyspaces in the membership at log index `basedOn`. Resolves with true when that is
-   * committed, and with false if nothing has changed: this member does not lead, or the membership is changing.
+   * Replaces the catalogue of keyspaces in the membership at log index `basedOn`. Resolves with
+   * true when that is committed, and with false if nothing has changed: this member does not lead,
+   * or the membership is changing.
    *
    * @throws {PeerRequestError} if the outcome is unknown.
    */

@@ -41,10 +41,11 @@ interface Answer extends PeerIdentity {
 }
 
 /**
- * While this member knows no leader, asks the nodes at the addresses of the other members for their identity, because the
- * leader may send it nothing:
+ * While this member knows no leader, asks the nodes at the addresses of the other members for their
+ * identity, because the leader may send it nothing:
  *
- * - It was removed while it was down or disconnected (decision 8). It believes a single node that has confirmed its membership,
+ * - It was removed while it was down or disconnected (decision 8). It believes a single node that
+ *   has confirmed its membership,
  * and otherwise a quorum.
  * - Its data directory is that of another cluster (decision 28).
  */
@@ -123,7 +124,8 @@ export class MembershipWatch {
 
   #isRemoved(membership: Membership, answers: readonly Answer[]): boolean {
     const without = answers.filter((answer) => this.#isWithoutSelf(answer));
-    // Member ids are never reused, so a confirmed membership without this id is later than this member's removal.
+    // Member ids are never reused, so a confirmed membership without this id is later than this
+    // member's removal.
     if (without.some(({ membershipConfirmed }) => membershipConfirmed)) return true;
     const voters = without.filter(({ expected, memberId }) => expected === memberId);
     return isQuorum(membership, this.#parts.self, new Set(voters.map(({ memberId }) => memberId)));
@@ -159,9 +161,9 @@ export class MembershipWatch {
 
 /**
  * Whether `without`, the members with a committed membership that does not contain this member,
- * include a majority of the voters, or all other voters. A single voter may be so far behind that it
- * does not know this member yet. But a majority includes a voter that has seen the addition of this
- * member, so its membership without this member is later, and proves the removal.
+ * include a majority of the voters, or all other voters. A single voter may be so far behind that
+ * it does not know this member yet. But a majority includes a voter that has seen the addition of
+ * this member, so its membership without this member is later, and proves the removal.
  */
 function isQuorum(
   { voters, outgoing }: Membership,

@@ -3,11 +3,14 @@ import type { MemberProfile, Membership, MembershipTarget } from "@holdfast/raft
 import type { MembershipRequest } from "./leader-request.ts";
 
 /**
- * The maximum number of members, including learners. It equals `NODES_MAX` of the cluster file, so that every cluster
- * can add a member for one that it has removed.
+ * The maximum number of members, including learners. It equals `NODES_MAX` of the cluster file, so
+ * that every cluster can add a member for one that it has removed.
  */
 export const MEMBERS_MAX = 31;
-/** The maximum number of learners: three standbys, and one new voter. The leader sends the whole log to each. */
+/**
+ * The maximum number of learners: three standbys, and one new voter. The leader sends the whole log
+ * to each.
+ */
 export const LEARNERS_MAX = 4;
 
 /** The peer address of a member that has no peer port. Nothing can listen on port 0. */
@@ -55,7 +58,10 @@ const TEMPORARY: ReadonlySet<MembershipRefusedCode> = new Set<MembershipRefusedC
 
 /** What the leader knows about the members besides their profiles. */
 export interface ClusterView {
-  /** Whether the leader reaches the member at this address. For the leader's own id: whether this is its own address. */
+  /**
+   * Whether the leader reaches the member at this address. For the leader's own id: whether this is
+   * its own address.
+   */
   isAt(id: MemberId, peerAddress: string): boolean;
   /** Whether the member is connected. True for the leader itself. */
   isConnected(id: MemberId): boolean;
@@ -235,12 +241,14 @@ function refuseTaken(
   }
 }
 
-/** Refuses a new voter if the larger quorum would not be connected, because then writes would stop. */
+/**
+ * Refuses a new voter if the larger quorum would not be connected, because then writes would stop.
+ */
 function requireQuorumWithOneMore(current: Membership, view: ClusterView): void {
   const connected = current.voters.filter((id) => view.isConnected(id)).length;
   const needed = majority(current.voters.length + 1);
-  // A single voter needs a second one for the new quorum, which is not connected yet. It may add one anyway: the new member
-  // starts as a learner, which blocks no writes.
+  // A single voter needs a second one for the new quorum, which is not connected yet. It may add
+  // one anyway: the new member starts as a learner, which blocks no writes.
   if (connected >= needed || current.voters.length === 1) return;
   const message = `with one more voter, a quorum needs ${needed} voters, but only ${connected} are connected`;
   throw new MembershipRefusedError("QUORUM_NOT_CONNECTED", message);

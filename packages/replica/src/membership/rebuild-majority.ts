@@ -16,12 +16,15 @@ export interface RebuildMajority {
 }
 
 /**
- * Counts the other voters that could rebuild a damaged node. If they are a majority, they have all committed entries.
+ * Counts the other voters that could rebuild a damaged node. If they are a majority, they have all
+ * committed entries.
  *
- * Only voters with the same latest membership count together, because a removed or slow node still has an earlier one. A later
- * membership cannot be committed without a majority of these voters (Raft, section 6), so they have the current one.
+ * Only voters with the same latest membership count together, because a removed or slow node still
+ * has an earlier one. A later membership cannot be committed without a majority of these voters
+ * (Raft, section 6), so they have the current one.
  *
- * @returns the count for the membership that lacks the fewest voters; `undefined` if no other node is a member
+ * @returns the count for the membership that lacks the fewest voters; `undefined` if no other node
+ * is a member
  */
 export function rebuildMajority(others: readonly RebuildHelper[]): RebuildMajority | undefined {
   const counts = others.flatMap(({ membership }) =>
@@ -30,7 +33,10 @@ export function rebuildMajority(others: readonly RebuildHelper[]): RebuildMajori
   return counts.sort((a, b) => missing(a) - missing(b))[0];
 }
 
-/** Counts the voters that have this membership, in the half of a joint configuration that lacks more of them. */
+/**
+ * Counts the voters that have this membership, in the half of a joint configuration that lacks more
+ * of them.
+ */
 function countIn(membership: Membership, others: readonly RebuildHelper[]): RebuildMajority {
   const agreeing = new Set(
     others

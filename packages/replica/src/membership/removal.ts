@@ -26,8 +26,8 @@ export function loggedMemberships(
 
 /**
  * Finds the member id of a store in the latest membership that contains the store. Returns
- * `undefined` if none does. The id cannot be computed, because an added member has its id before its
- * store exists (decision 8).
+ * `undefined` if none does. The id cannot be computed, because an added member has its id before
+ * its store exists (decision 8).
  */
 export function findMemberId(
   storeId: StoreId,
@@ -45,8 +45,8 @@ export function findMemberId(
  *
  * A new member applies the log from its beginning, with memberships from before it was added. So a
  * membership without this member is its removal only if an earlier one contained it. The store of a
- * new member begins with a membership at index 0 in which it is a learner. The log of a founding member
- * has no such memberships.
+ * new member begins with a membership at index 0 in which it is a learner. The log of a founding
+ * member has no such memberships.
  */
 export class OwnMembership {
   readonly #self: MemberId;
@@ -98,7 +98,10 @@ export class OwnMembership {
     return this.#includedFrom === undefined ? this.#first : current;
   }
 
-  /** Whether the state, applied up to `index`, contains the addition of this member, and so everything before it. */
+  /**
+   * Whether the state, applied up to `index`, contains the addition of this member, and so
+   * everything before it.
+   */
   isAddedAt(index: LogIndex): boolean {
     return this.#includedFrom !== undefined && index >= this.#includedFrom;
   }

@@ -12,7 +12,10 @@ export class PeerPresence {
   readonly #clock: Clock;
   readonly #startedAt: Millis;
   readonly #connections = new Map<MemberId, Connection>();
-  /** When the last connection to each peer ended. Entries are never removed, but there are few peers. */
+  /**
+   * When the last connection to each peer ended. Entries are never removed, but there are few
+   * peers.
+   */
   readonly #lostAt = new Map<MemberId, Millis>();
   readonly #readReplicas = new Set<MemberId>();
   /** The problems that nodes have reported since they were last connected. */
@@ -74,7 +77,10 @@ export class PeerPresence {
     return this.#connections.get(peer)?.readsLevel;
   }
 
-  /** Whether a peer has been disconnected for at least `forMs`. Peers that never connected count from the start. */
+  /**
+   * Whether a peer has been disconnected for at least `forMs`. Peers that never connected count
+   * from the start.
+   */
   isLost(peer: MemberId, forMs: Millis): boolean {
     if (this.#connections.has(peer)) return false;
     return this.#clock.now() - (this.#lostAt.get(peer) ?? this.#startedAt) >= forMs;

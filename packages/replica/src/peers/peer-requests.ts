@@ -52,8 +52,8 @@ interface Handler {
 }
 
 /**
- * Sends requests to other members and serves theirs. It owns the ids, timeouts, repetitions and limits of all types
- * of requests, and checks each body against the schema of its type.
+ * Sends requests to other members and serves theirs. It owns the ids, timeouts, repetitions and
+ * limits of all types of requests, and checks each body against the schema of its type.
  */
 export class PeerRequests {
   readonly #sender: Sender;
@@ -74,7 +74,10 @@ export class PeerRequests {
     this.#logger = logger;
   }
 
-  /** Sets the handler of a type. If it throws a `HoldfastError`, the sender gets an error with the same fields. */
+  /**
+   * Sets the handler of a type. If it throws a `HoldfastError`, the sender gets an error with the
+   * same fields.
+   */
   handle<Request, Response>(
     { name, request }: PeerRequest<Request, Response>,
     handler: (request: Request, call: PeerCall) => NoInfer<Response | Promise<Response>>,
@@ -95,8 +98,9 @@ export class PeerRequests {
   /**
    * Sends a request to a member, which may be this one, and resolves with the response.
    *
-   * @throws {PeerRequestError} with the code of the handler's error; with `NOT_SERVED` if the member has no handler
-   * for the request; with `OUTCOME_UNKNOWN` if the connection breaks or this node stops.
+   * @throws {PeerRequestError} with the code of the handler's error; with `NOT_SERVED` if the
+   * member has no handler for the request; with `OUTCOME_UNKNOWN` if the connection breaks or this
+   * node stops.
    * @throws {RequestTimedOutError} after `timeoutMs`. The outcome is unknown.
    * @throws {OverloadedError | ReplicaStoppedError} if the request was not sent.
    */
@@ -232,7 +236,10 @@ export class PeerRequests {
     return unknownOutcome(`the request "${name}" failed unexpectedly: see the other member's log`);
   }
 
-  /** Unlike `parse`, which also removes unknown fields, `validate` stops at the first of possibly many errors. */
+  /**
+   * Unlike `parse`, which also removes unknown fields, `validate` stops at the first of possibly
+   * many errors.
+   */
   #isValid(schema: z.ZodType, body: unknown, name: string, from: MemberId): boolean {
     if (z.validate(schema, body)) return true;
     if (this.#clock.now() >= this.#nextWarningAt) {

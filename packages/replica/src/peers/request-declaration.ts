@@ -4,8 +4,8 @@ import { z } from "zod";
 /**
  * Declares a message to another member that gets no response. It may be lost.
  *
- * A body may contain plain objects, arrays, strings, numbers, booleans, `undefined`, `Uint8Array` and `bigint` of
- * 64 bits.
+ * A body may contain plain objects, arrays, strings, numbers, booleans, `undefined`, `Uint8Array`
+ * and `bigint` of 64 bits.
  */
 export interface PeerNotification<Request> {
   /** Identifies the type between members, so it never changes. */
@@ -18,11 +18,13 @@ export interface PeerNotification<Request> {
 export interface PeerRequest<Request, Response> extends PeerNotification<Request> {
   readonly response: z.ZodType<Response>;
   /**
-   * The interval at which the sender repeats a request that has no response, in ms. The handler must then be safe to
-   * run twice. By default, the sender sends the request once.
+   * The interval at which the sender repeats a request that has no response, in ms. The handler
+   * must then be safe to run twice. By default, the sender sends the request once.
    */
   readonly repeatMs?: Millis;
-  /** The maximum number of these requests that wait for a response. @default PENDING_REQUESTS_MAX */
+  /**
+   * The maximum number of these requests that wait for a response. @default PENDING_REQUESTS_MAX
+   */
   readonly pendingMax?: number;
 }
 

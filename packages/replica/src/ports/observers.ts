@@ -1,4 +1,6 @@
-/** If applying an entry takes longer than this, in ms, it counts as slow. etcd has the same limit. */
+/**
+ * If applying an entry takes longer than this, in ms, it counts as slow. etcd has the same limit.
+ */
 export const SLOW_APPLY_MS = 100;
 
 /** Receives measurements of the disk. */

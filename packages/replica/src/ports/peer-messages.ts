@@ -29,7 +29,10 @@ export type PeerMessage =
       readonly body: unknown;
     };
 
-/** Carries a message between two replicas of a keyspace, over the connection between their nodes (decision 70). */
+/**
+ * Carries a message between two replicas of a keyspace, over the connection between their nodes
+ * (decision 70).
+ */
 export interface KeyspaceMessage {
   readonly kind: "keyspace";
   /** The sending node, as a member of the system group. */
@@ -41,7 +44,9 @@ export interface KeyspaceMessage {
   readonly message: PeerMessage;
 }
 
-/** Carries a request of any type, so a new type needs no new kind of message. See `PeerRequests`. */
+/**
+ * Carries a request of any type, so a new type needs no new kind of message. See `PeerRequests`.
+ */
 export interface RequestMessage {
   readonly kind: "request";
   readonly from: MemberId;
@@ -70,7 +75,9 @@ export interface RequestFailure {
   readonly retryable: boolean;
 }
 
-/** Why a leader refused a batch: it no longer leads, has too much to do, or its disk is nearly full. */
+/**
+ * Why a leader refused a batch: it no longer leads, has too much to do, or its disk is nearly full.
+ */
 export type ForwardRefusal = "not-leader" | "overloaded" | "no-space";
 
 /** Requests one chunk of a snapshot that the leader has offered (decision 7). */
@@ -82,11 +89,16 @@ export interface SnapshotRequest {
   readonly epoch: Epoch;
   readonly last: EntryId;
   readonly sequence: number;
-  /** For a snapshot of a keyspace: its id, and its member that asks. `from` and `to` then name the two nodes. */
+  /**
+   * For a snapshot of a keyspace: its id, and its member that asks. `from` and `to` then name the
+   * two nodes.
+   */
   readonly keyspace?: { readonly id: ClusterId; readonly member: MemberId };
 }
 
 export type SnapshotAnswer =
   | { readonly kind: "chunk"; readonly chunk: SnapshotChunk }
-  /** The leader no longer has the snapshot: discard the received part and wait for another offer. */
+  /**
+   * The leader no longer has the snapshot: discard the received part and wait for another offer.
+   */
   | { readonly kind: "gone"; readonly reason: string };

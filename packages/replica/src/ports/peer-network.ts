@@ -45,7 +45,10 @@ export interface PeerEvents {
   connected(peer: MemberId, node: PeerProcess, address: string): void;
   /** Called when the stream has broken. The process of the peer may still run. */
   disconnected(peer: MemberId): void;
-  /** Called when the peer's process is known to have ended: it refuses connections, or has another boot id (decision 31). */
+  /**
+   * Called when the peer's process is known to have ended: it refuses connections, or has another
+   * boot id (decision 31).
+   */
   gone(peer: MemberId): void;
   /**
    * A node requests the identity of this one. From an uninitialized node, this is also a join
@@ -76,9 +79,14 @@ export interface PeerIdentity {
   readonly membershipConfirmed: boolean;
   /** The newest feature level that the node reads. */
   readonly readsLevel: FeatureLevel;
-  /** The node is uninitialized because its former store, which belonged to a cluster, was damaged. */
+  /**
+   * The node is uninitialized because its former store, which belonged to a cluster, was damaged.
+   */
   readonly isRebuilt: boolean;
-  /** Why the node takes no part in its cluster, and what to do, for operators. Absent if it takes part. */
+  /**
+   * Why the node takes no part in its cluster, and what to do, for operators. Absent if it takes
+   * part.
+   */
   readonly problem?: string;
   readonly heartbeatMs: number;
   readonly electionTimeoutMs: number;
@@ -106,8 +114,8 @@ export interface PeerTarget extends MemberProfile {
 /** A connection for one snapshot, separate from all other traffic (decision 32). */
 export interface SnapshotSource {
   /**
-   * Rejects with a retryable error if there is no connection, or no answer within `timeoutMs`, and with an `EarlierBuildError` if it runs such a build.
-   * Rejects immediately after {@link close}.
+   * Rejects with a retryable error if there is no connection, or no answer within `timeoutMs`, and
+   * with an `EarlierBuildError` if it runs such a build. Rejects immediately after {@link close}.
    */
   request(request: SnapshotRequest, timeoutMs: Millis): Promise<SnapshotAnswer>;
   /** Makes the current request fail. May be repeated. */

@@ -55,7 +55,10 @@ interface Session {
  */
 const OPENING_SEQUENCE = 0;
 const OPENING_MS_MAX = 60_000;
-/** Maximum number of batches without a result. Later operations wait and form larger batches, which cost less (decision 24). */
+/**
+ * Maximum number of batches without a result. Later operations wait and form larger batches, which
+ * cost less (decision 24).
+ */
 const BATCHES_IN_FLIGHT_MAX = 8;
 
 /**
@@ -266,7 +269,8 @@ export class NodeSession {
       fail: (failure) => {
         // The leader would refuse the next attempt too.
         if (failure instanceof NoSpaceError) return this.#openFailed(session, failure);
-        // The next sweep tries again, because an overloaded leader would refuse an immediate attempt.
+        // The next sweep tries again, because an overloaded leader would refuse an immediate
+        // attempt.
         this.#replace(session);
       },
     });
@@ -302,10 +306,10 @@ export class NodeSession {
   }
 
   /**
-   * Call this when the cluster has ended the session because it was idle. A batch that was sent once
-   * was not applied: its operations go into the next session. If a batch was sent more than once, an
-   * earlier copy may have been applied before the session ended, so its callers get an unknown
-   * outcome.
+   * Call this when the cluster has ended the session because it was idle. A batch that was sent
+   * once was not applied: its operations go into the next session. If a batch was sent more than
+   * once, an earlier copy may have been applied before the session ended, so its callers get an
+   * unknown outcome.
    */
   #expired(session: Session, batch: PendingBatch, callers: readonly Caller[]): void {
     this.#replace(session);

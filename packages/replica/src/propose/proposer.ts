@@ -94,8 +94,8 @@ const ALL_DISKS_FULL =
 /**
  * Gets batches into the log, on whichever member leads (decision 29).
  *
- * The state machine knows the session of each batch and applies it only once, so a batch can be sent
- * as often as necessary. Its result is known when this member applies it. If the leader fails,
+ * The state machine knows the session of each batch and applies it only once, so a batch can be
+ * sent as often as necessary. Its result is known when this member applies it. If the leader fails,
  * callers therefore wait longer, but get no error.
  */
 export class Proposer {
@@ -183,8 +183,8 @@ export class Proposer {
   }
 
   /**
-   * Adds a batch, for which {@link hasCapacity} must be true. If a client sends the same batch again,
-   * it replaces the pending one, which may already be in the log.
+   * Adds a batch, for which {@link hasCapacity} must be true. If a client sends the same batch
+   * again, it replaces the pending one, which may already be in the log.
    */
   add(batch: PendingBatch): void {
     const key = batchKey(batch.session, batch.firstSequence);
@@ -235,7 +235,10 @@ export class Proposer {
     this.#refused(batchKey(toByteString(session), firstSequence), reason);
   }
 
-  /** Sends all pending batches again. Call this when the leader, the connection to it or the applied state is new. */
+  /**
+   * Sends all pending batches again. Call this when the leader, the connection to it or the applied
+   * state is new.
+   */
   sendAgain(): void {
     for (const [key, batch] of this.#pending) this.#sendIfReadable(key, batch);
   }
@@ -262,7 +265,10 @@ export class Proposer {
     return this.diskFullError ?? this.#parts.levels.refusalOfBatch(bytes);
   }
 
-  /** The entry that raised the cluster version may have been truncated since the batch was added (decision 20). */
+  /**
+   * The entry that raised the cluster version may have been truncated since the batch was added
+   * (decision 20).
+   */
   #sendIfReadable(key: string, batch: PendingBatch): void {
     if (this.#parts.levels.refusalOfBatch(batch.bytes) === undefined) this.#send(key, batch);
   }
@@ -295,13 +301,18 @@ export class Proposer {
     );
   }
 
-  /** Call this when the batch is in the log of this leader. Its result follows when it is applied. */
+  /**
+   * Call this when the batch is in the log of this leader. Its result follows when it is applied.
+   */
   #accepted(key: string, term: Term): void {
     const batch = this.#pending.get(key);
     if (batch !== undefined) batch.acceptedInTerm = term;
   }
 
-  /** Call this when an attempt did not append the batch to a log. Earlier attempts may have appended it. */
+  /**
+   * Call this when an attempt did not append the batch to a log. Earlier attempts may have appended
+   * it.
+   */
   #refused(key: string, reason: ForwardRefusal): void {
     const batch = this.#pending.get(key);
     if (batch === undefined) return;
@@ -351,8 +362,8 @@ export class Proposer {
   }
 
   /**
-   * Whether to send a batch again: never while it is in the log of this leader, otherwise at growing
-   * intervals, because copies slow a busy leader down further.
+   * Whether to send a batch again: never while it is in the log of this leader, otherwise at
+   * growing intervals, because copies slow a busy leader down further.
    */
   #isDue({ acceptedInTerm, sentAt, timesSent }: PendingBatch, now: Millis): boolean {
     const { core, self, retryMs } = this.#parts;
@@ -381,7 +392,10 @@ function batchKey(session: ByteString, firstSequence: number): string {
   return `${session}/${firstSequence}`;
 }
 
-/** A leader that transfers its leadership refuses like one that has lost it: the next leader gets the batch. */
+/**
+ * A leader that transfers its leadership refuses like one that has lost it: the next leader gets
+ * the batch.
+ */
 function forwardRefusal({
   reason,
 }: Extract<Outcome, { readonly kind: "refused" }>): ForwardRefusal {

@@ -1,15 +1,24 @@
 import type { Clock, LogIndex, Millis } from "@holdfast/base";
 
-/** When the phases of a request ended, on the replica's clock. The requests of one batch or one read index share this object. */
+/**
+ * When the phases of a request ended, on the replica's clock. The requests of one batch or one read
+ * index share this object.
+ */
 export interface RequestPhases {
-  /** When this node knew that the entry was committed, or that the leader had confirmed the read index. */
+  /**
+   * When this node knew that the entry was committed, or that the leader had confirmed the read
+   * index.
+   */
   readonly committedAt: Millis;
   readonly appliedAt: Millis;
   /** For how long this node wrote its log before the commit. */
   readonly diskMs: Millis;
 }
 
-/** Maximum number of commits whose times are known. Beyond it, later commits count as part of the last one. */
+/**
+ * Maximum number of commits whose times are known. Beyond it, later commits count as part of the
+ * last one.
+ */
 const COMMITS_MAX = 1_024;
 
 interface Commit {
@@ -48,7 +57,10 @@ export class PhaseTimes {
     else commits.push({ index, at: this.#clock.now(), writtenMs: this.#writtenMs });
   }
 
-  /** Call this when the entry of a batch was applied. `writtenBefore` is {@link writtenMs} when the batch was proposed. */
+  /**
+   * Call this when the entry of a batch was applied. `writtenBefore` is {@link writtenMs} when the
+   * batch was proposed.
+   */
   applied(index: LogIndex, writtenBefore: Millis): RequestPhases {
     const appliedAt = this.#clock.now();
     const commit = this.#commits.find((one) => one.index >= index);

@@ -20,7 +20,10 @@ import {
 import { OverloadedError, ReplicaStoppedError, RequestTimedOutError } from "../replica-errors.ts";
 import { readMeta } from "./state-meta.ts";
 
-/** The maximum number of open snapshots. Each keeps LevelDB from freeing the space of overwritten rows. */
+/**
+ * The maximum number of open snapshots. Each keeps LevelDB from freeing the space of overwritten
+ * rows.
+ */
 export const BACKUPS_MAX = 2;
 /** The time after which a snapshot is closed if nobody reads from it, in ms. */
 export const BACKUP_IDLE_MS = 60_000;
@@ -102,7 +105,10 @@ export class BackupSnapshots {
     return open;
   }
 
-  /** Waits until the engine has everything that is applied. The store keeps applied rows in memory at first. */
+  /**
+   * Waits until the engine has everything that is applied. The store keeps applied rows in memory
+   * at first.
+   */
   async #takeSnapshot(
     deadline: Millis,
   ): Promise<{ readonly snapshot: EngineSnapshot; readonly meta: StateMeta }> {

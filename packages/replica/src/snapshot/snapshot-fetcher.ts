@@ -39,8 +39,8 @@ export interface SnapshotFetcherParts {
 export const REFETCH_MS = 1_000;
 
 /**
- * Fetches the snapshot that the leader offered last. Writes it to a new directory beside the active state.
- * A newer offer ends the current transfer.
+ * Fetches the snapshot that the leader offered last. Writes it to a new directory beside the active
+ * state. A newer offer ends the current transfer.
  */
 export class SnapshotFetcher {
   readonly #parts: SnapshotFetcherParts;
@@ -89,7 +89,9 @@ export class SnapshotFetcher {
     }
   }
 
-  /** Resolves when all work has ended. Complete snapshots stay on disk until the node starts again. */
+  /**
+   * Resolves when all work has ended. Complete snapshots stay on disk until the node starts again.
+   */
   async stop(): Promise<void> {
     this.#isStopped = true;
     this.#transfer?.giveUp("the node is stopping");
@@ -244,7 +246,8 @@ class Transfer {
       const { sequence } = chunk;
       if (chunk.end === undefined) {
         next = this.#request(sequence + 1);
-        // The next round awaits this request, but there is no next round if this chunk cannot be written.
+        // The next round awaits this request, but there is no next round if this chunk cannot be
+        // written.
         next.catch(() => undefined);
       }
       try {

@@ -44,11 +44,17 @@ export interface SnapshotServerParts {
   fail(failure: unknown): void;
 }
 
-/** The maximum number of open snapshots. Each keeps LevelDB from freeing the space of overwritten rows. */
+/**
+ * The maximum number of open snapshots. Each keeps LevelDB from freeing the space of overwritten
+ * rows.
+ */
 export const SERVED_MAX = 4;
 /** The time after which a snapshot is closed if its peer requests nothing, in ms. */
 export const SERVED_IDLE_MS = 60_000;
-/** The time after which an idle snapshot is closed if another peer needs one, in ms. A peer that fetches one sends a request at least every 5 s. */
+/**
+ * The time after which an idle snapshot is closed if another peer needs one, in ms. A peer that
+ * fetches one sends a request at least every 5 s.
+ */
 export const SERVED_YIELDS_MS = 15_000;
 const CHECK_EVERY_MS = 5_000;
 
@@ -61,7 +67,10 @@ interface Transfer {
   isSent: boolean;
 }
 
-/** Sends snapshots of the leader's durable state to peers that need entries which the log no longer has (decision 7). */
+/**
+ * Sends snapshots of the leader's durable state to peers that need entries which the log no longer
+ * has (decision 7).
+ */
 export class SnapshotServer {
   readonly #parts: SnapshotServerParts;
   readonly #transfers = new Map<MemberId, Transfer>();
@@ -73,8 +82,8 @@ export class SnapshotServer {
   }
 
   /**
-   * Opens a snapshot for a peer and reports it to the core. Applied entries that are not durable yet
-   * are missing, but the log still has them: it is compacted only up to the durable state.
+   * Opens a snapshot for a peer and reports it to the core. Applied entries that are not durable
+   * yet are missing, but the log still has them: it is compacted only up to the durable state.
    */
   wanted({ peer, epoch }: SnapshotWanted): void {
     const { core, engine, clock, eventLoop, logger, nameOf } = this.#parts;
@@ -221,9 +230,9 @@ export type OfferStatus = Pick<RaftStatus, "membership" | "membershipIndex" | "c
  * membership. An older snapshot does not contain members that were added since. If such a member
  * received it, the member would conclude that it was removed.
  *
- * While the current membership is not known to be committed, its voters may get any snapshot: they may be needed to commit it, and
- * each snapshot contains them, because every member joins as a learner first. A learner must wait: an older snapshot may not contain
- * it yet.
+ * While the current membership is not known to be committed, its voters may get any snapshot: they
+ * may be needed to commit it, and each snapshot contains them, because every member joins as a
+ * learner first. A learner must wait: an older snapshot may not contain it yet.
  */
 export function oldestOffer(
   { membership, membershipIndex, commit }: OfferStatus,
@@ -243,7 +252,10 @@ interface ServedSnapshotParts {
 /** The number of chunks that stay in memory, in case the peer did not get an answer. */
 const KEPT_CHUNKS = 4;
 
-/** Reads a snapshot for one peer, chunk by chunk on request. The peer may repeat the last chunks, or start again. */
+/**
+ * Reads a snapshot for one peer, chunk by chunk on request. The peer may repeat the last chunks, or
+ * start again.
+ */
 class ServedSnapshot {
   readonly epoch: Epoch;
   readonly last: EntryId;
@@ -269,7 +281,10 @@ class ServedSnapshot {
     return this.#nextSequence * SNAPSHOT_LIMITS.chunkBytes;
   }
 
-  /** Returns `undefined` if the chunk is no longer in memory or too far ahead, or if the snapshot is closed. */
+  /**
+   * Returns `undefined` if the chunk is no longer in memory or too far ahead, or if the snapshot is
+   * closed.
+   */
   async chunk(sequence: number): Promise<SnapshotChunk | undefined> {
     const read = this.#reading.then(() => this.#readTo(sequence));
     this.#reading = read.catch(() => undefined);

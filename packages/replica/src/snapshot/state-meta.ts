@@ -4,8 +4,8 @@ import { decodeMeta, rowLayout, type StateMeta } from "@holdfast/state-machine";
 import type { EngineReads } from "@holdfast/storage";
 
 /**
- * Reads the row that says how far a state is applied. It is written in the same batch as the changes
- * of an entry (decision 26). Returns `undefined` for a new state.
+ * Reads the row that says how far a state is applied. It is written in the same batch as the
+ * changes of an entry (decision 26). Returns `undefined` for a new state.
  */
 export function readMeta(rows: EngineReads): StateMeta | undefined {
   const row = rows.getSync(rowLayout(FIRST_GROUP).metaKey);

@@ -24,7 +24,10 @@ export type ClientPings = Pick<ConnectionOptions, "pingMs" | "pingTimeoutMs">;
 export interface ClientPortOptions
   extends ClientPings,
     Pick<ConnectionOptions, "streamsMax" | "messageBytesMax"> {
-  /** The endpoints, separated by commas. Those without a scheme use TLS if the port has certificates. */
+  /**
+   * The endpoints, separated by commas. Those without a scheme use TLS if the port has
+   * certificates.
+   */
   readonly listen: string;
   /**
    * Maximum number of open connections. The node closes further ones at once.
@@ -68,22 +71,24 @@ export interface ClientPortParts {
 }
 
 /**
- * The node sends pings only to gRPC clients. If another client is silent for `keepAliveInitialDelay`, in ms, the operating
- * system checks whether it is still connected.
+ * The node sends pings only to gRPC clients. If another client is silent for
+ * `keepAliveInitialDelay`, in ms, the operating system checks whether it is still connected.
  */
 const KEPT_ALIVE = { ...SOCKET_OPTIONS, keepAlive: true, keepAliveInitialDelay: 30_000 };
 /**
- * gRPC clients offer only h2. Clients that offer both are browsers, curl and other HTTP clients, which the port serves over HTTP/1.1.
+ * gRPC clients offer only h2. Clients that offer both are browsers, curl and other HTTP clients,
+ * which the port serves over HTTP/1.1.
  */
 const TLS_PROTOCOLS = ["http/1.1", "h2"];
 /** How long a connection may take to send its last response after all calls have ended, in ms. */
 const FLUSH_MS = 500;
 
 /**
- * One port for gRPC and HTTP/1.1. The first bytes of each connection show its protocol (decision 33).
+ * One port for gRPC and HTTP/1.1. The first bytes of each connection show its protocol
+ * (decision 33).
  *
- * States: constructed, listening, draining, stopped. A drain refuses new connections and gRPC calls, and waits for the calls
- * in flight. `stop` waits only if a drain is under way.
+ * States: constructed, listening, draining, stopped. A drain refuses new connections and gRPC
+ * calls, and waits for the calls in flight. `stop` waits only if a drain is under way.
  */
 export class ClientPort {
   readonly #parts: ClientPortParts;
@@ -121,7 +126,8 @@ export class ClientPort {
 
   /** @throws PortTakenError, ListenError */
   async start(): Promise<void> {
-    // Node.js enforces the time limits of HTTP requests only after the "listening" event. These servers never listen.
+    // Node.js enforces the time limits of HTTP requests only after the "listening" event. These
+    // servers never listen.
     const { http, sockets } = this.#parts.http;
     http.emit("listening");
     sockets.emit("listening");
@@ -147,14 +153,16 @@ export class ClientPort {
     return total;
   }
 
-  /** The number of connections refused because {@link ClientPortOptions.connectionsMax} were open. */
+  /**
+   * The number of connections refused because {@link ClientPortOptions.connectionsMax} were open.
+   */
   get connectionsRefused(): number {
     return this.#refused;
   }
 
   /**
-   * Accepts no more connections and asks gRPC clients to use other nodes. Waits up to `graceMs` for the calls in flight,
-   * then closes all connections.
+   * Accepts no more connections and asks gRPC clients to use other nodes. Waits up to `graceMs` for
+   * the calls in flight, then closes all connections.
    */
   drain(graceMs: number): Promise<void> {
     this.#draining ??= this.#drain(graceMs);
@@ -198,7 +206,8 @@ export class ClientPort {
   #accept(socket: Socket, tls: TlsUse): void {
     this.#sockets.add(socket);
     socket.once("close", () => this.#closed(socket));
-    // A reset may arrive while no other listener is attached, such as before the HTTP server has taken the socket.
+    // A reset may arrive while no other listener is attached, such as before the HTTP server has
+    // taken the socket.
     socket.on("error", ignoreReset);
     if (tls === true) this.#handshakes?.begin(socket);
     else this.#serve(socket, tls === "either");
@@ -255,7 +264,8 @@ export class ClientPort {
 
   #dropped(): void {
     this.#refused += 1;
-    // Log the first refusal, then one in a thousand: a client that floods the port must not flood the log.
+    // Log the first refusal, then one in a thousand: a client that floods the port must not flood
+    // the log.
     if (this.#refused % 1000 !== 1) return;
     this.#parts.logger.warn(
       { connectionsMax: this.#options.connectionsMax, refused: this.#refused },

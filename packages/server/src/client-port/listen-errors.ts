@@ -7,7 +7,9 @@ export class PortTakenError extends HoldfastError {
   readonly outcome = "not-applied";
   override readonly retryable = true;
   readonly port: number;
-  /** The process that listens on the port. Only known on Linux, and for processes of the same user. */
+  /**
+   * The process that listens on the port. Only known on Linux, and for processes of the same user.
+   */
   readonly holder: PortHolder | undefined;
 
   constructor(address: string, port: number, holder: PortHolder | undefined) {

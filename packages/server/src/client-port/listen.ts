@@ -4,7 +4,10 @@ import type { Listeners } from "@holdfast/base/node";
 import { ListenError, PortTakenError } from "./listen-errors.ts";
 import { findPortHolder } from "./port-holder.ts";
 
-/** Whether the connections of an address use TLS. `either`: the list has the address with and without TLS. */
+/**
+ * Whether the connections of an address use TLS. `either`: the list has the address with and
+ * without TLS.
+ */
 export type TlsUse = boolean | "either";
 
 /**

@@ -2,16 +2,20 @@ import { METHODS } from "node:http";
 import type { Socket } from "node:net";
 
 /**
- * The protocol of a connection, judged by its first bytes. If in doubt, the HTTP/1.1 parser gets them.
- * `websocket`: HTTP/1.1 that may be upgraded to a WebSocket of the gateway.
+ * The protocol of a connection, judged by its first bytes. If in doubt, the HTTP/1.1 parser gets
+ * them. `websocket`: HTTP/1.1 that may be upgraded to a WebSocket of the gateway.
  */
 export type ClientProtocol = "http2" | "http1" | "websocket" | "tls";
 
-/** Why the protocol could not be determined. `unknown`: the first line belongs to no version of HTTP. */
+/**
+ * Why the protocol could not be determined. `unknown`: the first line belongs to no version of
+ * HTTP.
+ */
 export type PeekFailure = "closed" | "too-slow" | "unknown";
 
 const BEGINNINGS: readonly (readonly [ClientProtocol, Buffer])[] = [
-  // How every HTTP/2 connection begins (RFC 9113, section 3.4); no HTTP/1.1 request begins like this.
+  // How every HTTP/2 connection begins (RFC 9113, section 3.4); no HTTP/1.1 request begins like
+  // this.
   ["http2", Buffer.from("PRI * HTTP/2.0", "latin1")],
   // The record of a TLS handshake (RFC 8446, section 5.1).
   ["tls", Buffer.from([22, 3])],
@@ -22,8 +26,8 @@ const BEGINNINGS: readonly (readonly [ClientProtocol, Buffer])[] = [
 /**
  * Determines the protocol of a connection and leaves all bytes in the socket, unread.
  *
- * Calls `done` once. If it receives a protocol, it must hand the socket on; until then the socket keeps its bytes. If it
- * receives a failure, it must destroy the socket.
+ * Calls `done` once. If it receives a protocol, it must hand the socket on; until then the socket
+ * keeps its bytes. If it receives a failure, it must destroy the socket.
  */
 export function peekProtocol(
   socket: Socket,
@@ -69,7 +73,8 @@ export function protocolOf(seen: Buffer): ClientProtocol | "unknown" | undefined
     if (beginning.compare(seen, 0, shared, 0, shared) !== 0) continue;
     return shared === beginning.length ? protocol : undefined;
   }
-  // HTTP/2 requires that a wrong preface closes the connection (RFC 9113, section 3.4). etcd does not answer it either.
+  // HTTP/2 requires that a wrong preface closes the connection (RFC 9113, section 3.4). etcd does
+  // not answer it either.
   return mayBeHttp1(seen.toString("latin1")) ? "http1" : "unknown";
 }
 

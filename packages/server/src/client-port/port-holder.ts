@@ -10,8 +10,8 @@ export interface PortHolder {
 const LISTENING = "0A";
 
 /**
- * Finds the process that listens on a TCP port. Returns `undefined` if there is none, on systems other than Linux, and
- * for processes of other users.
+ * Finds the process that listens on a TCP port. Returns `undefined` if there is none, on systems
+ * other than Linux, and for processes of other users.
  */
 export async function findPortHolder(port: number): Promise<PortHolder | undefined> {
   try {

@@ -1,6 +1,9 @@
 import { ByteTurns, MemoryLimit, type SharedLimits } from "@holdfast/grpc-server";
 
-/** The default size limit of a gRPC message, in bytes: etcd's limit of a request, 1.5 MiB, and 512 KiB for the encoding. */
+/**
+ * The default size limit of a gRPC message, in bytes: etcd's limit of a request, 1.5 MiB, and 512
+ * KiB for the encoding.
+ */
 export const RECEIVE_BYTES_MAX: number = 1_572_864 + 512 * 1024;
 
 /** The size limit of a gRPC message for another limit of requests, in bytes. */
@@ -10,11 +13,20 @@ export function receiveBytesMax(requestBytesMax: number): number {
 
 /** Maximum size of the incomplete requests of all clients, in bytes. */
 const INCOMPLETE_BYTES_MAX = 256 * 1024 * 1024;
-/** Maximum size of the responses that wait for all clients, in bytes. It is twice the limit of one gRPC connection. */
+/**
+ * Maximum size of the responses that wait for all clients, in bytes. It is twice the limit of one
+ * gRPC connection.
+ */
 const UNREAD_BYTES_MAX = 1024 * 1024 * 1024;
-/** The bytes of large requests that the node reads or decompresses in one event-loop iteration, and likewise of large gRPC responses that it writes. */
+/**
+ * The bytes of large requests that the node reads or decompresses in one event-loop iteration, and
+ * likewise of large gRPC responses that it writes.
+ */
 const TRANSFERRED_BYTES_MAX = 512 * 1024;
-/** Maximum size of everything that the node holds for connections without a log-in, and for all others, in bytes. */
+/**
+ * Maximum size of everything that the node holds for connections without a log-in, and for all
+ * others, in bytes.
+ */
 const ANONYMOUS_BYTES_MAX = 32 * 1024 * 1024;
 const USERS_BYTES_MAX = 2048 * 1024 * 1024;
 

@@ -7,7 +7,10 @@ import { EventLog } from "./event-log.ts";
 
 const EVENT = { severity: "info", kind: "leader" } as const;
 
-/** Members whose connections the test opens one by one: messages from A to B need the connection that A has opened. */
+/**
+ * Members whose connections the test opens one by one: messages from A to B need the connection
+ * that A has opened.
+ */
 class Members {
   readonly #requests = new Map<MemberId, PeerRequests>();
   readonly #connected = new Map<number, (peer: MemberId) => void>();

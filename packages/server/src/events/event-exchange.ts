@@ -30,14 +30,18 @@ export const EVENTS: PeerNotification<readonly ClusterEvent[]> = {
 };
 
 /**
- * Copies events between the members, so that those of a dead node remain visible. A member that connects to another
- * subscribes to its events. The other one sends the events that the subscriber lacks, and from then on each new event
- * of its own. So a member has all events of a node up to the latest, which is what a subscription says.
+ * Copies events between the members, so that those of a dead node remain visible. A member that
+ * connects to another subscribes to its events. The other one sends the events that the subscriber
+ * lacks, and from then on each new event of its own. So a member has all events of a node up to the
+ * latest, which is what a subscription says.
  */
 export class EventExchange {
   readonly #log: EventLog;
   readonly #requests: PeerRequests;
-  /** The last subscription of each member. It may arrive before the connection to that member is open. */
+  /**
+   * The last subscription of each member. It may arrive before the connection to that member is
+   * open.
+   */
   readonly #subscriptions = new Map<MemberId, Known>();
 
   constructor(log: EventLog, links: Pick<NodeLinks, "requests" | "onConnected">) {

@@ -30,7 +30,8 @@ const FILE = "events.json";
 /**
  * The latest events of all nodes, in the memory and in a small file of this node.
  *
- * The file is not part of the store: it survives a rebuild, and a node whose file is lost gets the events from the others.
+ * The file is not part of the store: it survives a rebuild, and a node whose file is lost gets the
+ * events from the others.
  */
 export class EventLog {
   readonly #node: string;
@@ -115,7 +116,10 @@ export class EventLog {
     await this.#writing;
   }
 
-  /** Removes the oldest events of the nodes, kinds and severities that have the most, so that a frequent event does not displace a rare one. */
+  /**
+   * Removes the oldest events of the nodes, kinds and severities that have the most, so that a
+   * frequent event does not displace a rare one.
+   */
   #removeOldest(): void {
     const groups = new Map<string, [string, ClusterEvent][]>();
     for (const entry of [...this.#events].sort(([, a], [, b]) => b.at - a.at)) {

@@ -12,7 +12,10 @@ const OMITTED: ReadonlySet<string> = new Set([
   "why",
 ]);
 
-/** Each keyspace logs these steps whenever a node fails or a replica moves. As events, they would hide the cause. */
+/**
+ * Each keyspace logs these steps whenever a node fails or a replica moves. As events, they would
+ * hide the cause.
+ */
 const ROUTINE_IN_KEYSPACES: ReadonlySet<string> = new Set([
   "cluster-version",
   "connection",
@@ -76,7 +79,10 @@ export class EventLogger implements Logger {
     this.#events.record({ severity, kind: ownKind, text: `keyspace ${keyspace}: ${text}` });
   }
 
-  /** Formats a log line as a sentence, such as `started an election (term 6): the leader's process has ended`. */
+  /**
+   * Formats a log line as a sentence, such as
+   * `started an election (term 6): the leader's process has ended`.
+   */
   #textOf(message: string, given: LogFields): string {
     const { member, ...others } = { ...this.#fields, ...given };
     // The name of a peer says enough.

@@ -29,7 +29,8 @@ export interface FaultServiceParts {
 }
 
 /**
- * Injects faults into this node: into its links to other members, its disk, its wall clock and its event loop.
+ * Injects faults into this node: into its links to other members, its disk, its wall clock and its
+ * event loop.
  *
  * It exists only in a node that was started with `--enable-faults`.
  */
@@ -56,7 +57,8 @@ export class FaultService {
   }
 
   /**
-   * Replaces all faults by those of a JSON text. The caller stalls the event loop after it has answered.
+   * Replaces all faults by those of a JSON text. The caller stalls the event loop after it has
+   * answered.
    *
    * @returns the time for which the event loop is to stall, if the faults contain it
    * @throws ConfigError with all problems
@@ -133,8 +135,8 @@ export class FaultService {
 }
 
 /**
- * Shifts `Date.now` of this process, which the log and the deadlines of calls use. Everything else uses the monotonic clock, which
- * no setting of the wall clock changes.
+ * Shifts `Date.now` of this process, which the log and the deadlines of calls use. Everything else
+ * uses the monotonic clock, which no setting of the wall clock changes.
  */
 class WallClockOffset {
   readonly #systemNow = Date.now;

@@ -10,8 +10,9 @@ interface Decoding {
 /**
  * Loads `@bufbuild/protobuf` so that it decodes base64 with a Buffer.
  *
- * The library looks for `Uint8Array.prototype.setFromBase64` only once, when it is being loaded. Node.js has that function from version 25 on.
- * Without it, the library decodes each character in JavaScript, which takes 15 ms for the largest value.
+ * The library looks for `Uint8Array.prototype.setFromBase64` only once, when it is being loaded.
+ * Node.js has that function from version 25 on. Without it, the library decodes each character in
+ * JavaScript, which takes 15 ms for the largest value.
  */
 export async function withFastBase64<Library>(load: () => Promise<Library>): Promise<Library> {
   const prototype = Uint8Array.prototype as Decoding;
@@ -24,7 +25,10 @@ export async function withFastBase64<Library>(load: () => Promise<Library>): Pro
   }
 }
 
-/** Decodes a text into the beginning of this array. If this throws, the library decodes the text itself, or rejects it. */
+/**
+ * Decodes a text into the beginning of this array. If this throws, the library decodes the text
+ * itself, or rejects it.
+ */
 function setFromBase64(
   this: unknown,
   text: string,

@@ -9,23 +9,29 @@ import { SLICES } from "../requests/shared-slices.ts";
 import { withFastBase64 } from "./fast-base64.ts";
 import { SHORT_JSON_LENGTH_MAX } from "./json-sequence.ts";
 
-/** Converts the requests and responses of one method between JSON and the messages of its handler. */
+/**
+ * Converts the requests and responses of one method between JSON and the messages of its handler.
+ */
 export interface MethodCodec {
   /**
-   * Decodes a text that a `JsonSequence` has yielded. Returns a promise if that takes several steps.
+   * Decodes a text that a `JsonSequence` has yielded. Returns a promise if that takes several
+   * steps.
    *
    * @throws Error with the reason if the request is malformed, or OverloadedError
    */
   request(text: string): object | Promise<object>;
-  /** Returns the JSON text of a response in pieces. Other calls run between them. `onEncoded` gets its size in memory, in bytes. */
+  /**
+   * Returns the JSON text of a response in pieces. Other calls run between them. `onEncoded` gets
+   * its size in memory, in bytes.
+   */
   response(message: object, onEncoded?: (bytes: number) => void): AsyncGenerator<string, void>;
 }
 
 export type GatewayCodec = (method: MethodDefinition<object, object>) => MethodCodec;
 
 /**
- * Loads the codec of all methods. It converts JSON to gRPC's bytes first, so that a handler gets the same
- * message from both protocols.
+ * Loads the codec of all methods. It converts JSON to gRPC's bytes first, so that a handler gets
+ * the same message from both protocols.
  */
 export async function gatewayCodec(): Promise<GatewayCodec> {
   const { jsonMethods, registryOf } = await withFastBase64(() => import("@holdfast/protocol/json"));
@@ -65,10 +71,15 @@ function parse(text: string): Json {
   }
 }
 
-/** A response up to this size never waits for a slice, in bytes. Its JSON takes about a millisecond. */
+/**
+ * A response up to this size never waits for a slice, in bytes. Its JSON takes about a millisecond.
+ */
 const SMALL_RESPONSE_BYTES = 16 * 1024;
 
-/** Waits before the first piece too, because the handler of a large response has used this iteration already. */
+/**
+ * Waits before the first piece too, because the handler of a large response has used this iteration
+ * already.
+ */
 async function* paced(pieces: Iterable<string>, isLarge: boolean): AsyncGenerator<string, void> {
   if (isLarge) await SLICES.pause();
   for (const piece of pieces) {
@@ -98,8 +109,8 @@ export class InvalidHeaderError extends Error {
 }
 
 /**
- * Returns the gRPC metadata of an HTTP request. As in etcd's gateway: `Authorization` and all `Grpc-Metadata-…` headers. Also
- * the choice of a keyspace.
+ * Returns the gRPC metadata of an HTTP request. As in etcd's gateway: `Authorization` and all
+ * `Grpc-Metadata-…` headers. Also the choice of a keyspace.
  *
  * @throws InvalidHeaderError
  */

@@ -7,7 +7,9 @@ import { serveStream } from "./gateway-stream.ts";
 import { refuse, serveUnary } from "./gateway-unary.ts";
 import { wholeBody } from "./whole-body.ts";
 
-/** Adds the routes of etcd's JSON gateway, to be registered below `/v3`. They run the gRPC handlers. */
+/**
+ * Adds the routes of etcd's JSON gateway, to be registered below `/v3`. They run the gRPC handlers.
+ */
 export async function gatewayRoutes(
   app: FastifyInstance,
   { methods }: { readonly methods: GatewayMethods },

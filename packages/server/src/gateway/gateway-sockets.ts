@@ -19,16 +19,19 @@ import { type MethodCodec, metadataOf, wholeText } from "./gateway-codec.ts";
 import { currentPath, GATEWAY_PATHS, type GatewayMethods } from "./gateway-methods.ts";
 import { JsonSequence, RequestPacer } from "./json-sequence.ts";
 
-/** The close codes of a WebSocket after the last response and after an error (RFC 6455, section 7.4.1). */
+/**
+ * The close codes of a WebSocket after the last response and after an error (RFC 6455, section
+ * 7.4.1).
+ */
 const ENDED = 1000;
 const FAILED = 1011;
 
 /**
- * Creates the server for connections that may become a WebSocket: those that begin with a GET below `/v3`. It passes other
- * requests to `http`.
+ * Creates the server for connections that may become a WebSocket: those that begin with a GET below
+ * `/v3`. It passes other requests to `http`.
  *
- * `http` does not listen to upgrades itself, because Node.js would then emit `upgrade` instead of `request` for every request that
- * offers an upgrade, and some clients offer HTTP/2 with each one.
+ * `http` does not listen to upgrades itself, because Node.js would then emit `upgrade` instead of
+ * `request` for every request that offers an upgrade, and some clients offer HTTP/2 with each one.
  */
 export function gatewaySocketServer(
   http: Server,
@@ -122,8 +125,9 @@ export interface SocketCall {
 }
 
 /**
- * Runs one streaming call over a WebSocket, as etcd's gateway does. A message contains one or more requests, or one response. A
- * WebSocket has no half-closed state, so the call ends when either side closes it.
+ * Runs one streaming call over a WebSocket, as etcd's gateway does. A message contains one or more
+ * requests, or one response. A WebSocket has no half-closed state, so the call ends when either
+ * side closes it.
  */
 export function serveSocket(socket: WebSocket, call: SocketCall): void {
   const budget = ConnectionBudget.of(call.request.socket);
@@ -149,7 +153,10 @@ export function serveSocket(socket: WebSocket, call: SocketCall): void {
 /** The header of a ping or a pong of a client, in bytes (RFC 6455, section 5.2). */
 const CONTROL_HEADER_BYTES = 6;
 
-/** Passes the requests to the handler one by one. While the handler is busy, the node does not read the socket. */
+/**
+ * Passes the requests to the handler one by one. While the handler is busy, the node does not read
+ * the socket.
+ */
 class SocketReader {
   /** Called when {@link heldBytes} may have fallen. */
   onProgress: () => void = () => undefined;
@@ -165,7 +172,10 @@ class SocketReader {
   #isReading = false;
   #isOverBudget = false;
   readonly #decoder = new StringDecoder("utf8");
-  /** What the connection had received when the reader last had no messages, plus later pings and pongs, in bytes. */
+  /**
+   * What the connection had received when the reader last had no messages, plus later pings and
+   * pongs, in bytes.
+   */
   #readBytes: number;
 
   constructor(socket: WebSocket, call: SocketCall, stream: SocketStream, writer: SocketWriter) {
@@ -185,7 +195,10 @@ class SocketReader {
     socket.on("ping", skip).on("pong", skip);
   }
 
-  /** The approximate size of the requests that the handler has not got. The library does not report its incomplete message. */
+  /**
+   * The approximate size of the requests that the handler has not got. The library does not report
+   * its incomplete message.
+   */
   get heldBytes(): number {
     const unread = this.#call.request.socket.bytesRead - this.#readBytes;
     return Math.max(0, unread) + this.#sequence.begunLength;
@@ -260,7 +273,9 @@ class SocketStream {
     }
   }
 
-  /** Whether the call has ended. The node then ignores further messages until the socket is closed. */
+  /**
+   * Whether the call has ended. The node then ignores further messages until the socket is closed.
+   */
   get isOver(): boolean {
     return this.#isClosed || this.#writer.isOver;
   }

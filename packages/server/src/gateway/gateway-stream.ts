@@ -29,8 +29,8 @@ interface Exchange {
 }
 
 /**
- * Runs the gRPC handler of a streaming method for a JSON request. Each response is a line of JSON. If the method takes a stream of
- * requests, the body contains them one after another.
+ * Runs the gRPC handler of a streaming method for a JSON request. Each response is a line of JSON.
+ * If the method takes a stream of requests, the body contains them one after another.
  */
 export async function serveStream(
   handler: UntypedHandleCall,
@@ -67,7 +67,10 @@ export async function serveStream(
   }
 }
 
-/** Passes the requests to the handler while they arrive. The end of the body closes the client's half of the stream. */
+/**
+ * Passes the requests to the handler while they arrive. The end of the body closes the client's
+ * half of the stream.
+ */
 async function readRequests(
   call: StreamCall,
   body: IncomingMessage | undefined,
@@ -112,7 +115,10 @@ async function readRequests(
   }
 }
 
-/** Writes each response as a line. It sends the HTTP headers with the first line, so that a call that fails earlier gets the status of its error. */
+/**
+ * Writes each response as a line. It sends the HTTP headers with the first line, so that a call
+ * that fails earlier gets the status of its error.
+ */
 class LineWriter implements ResponseWriter {
   readonly #response: ServerResponse;
   readonly #headers: Record<string, string>;

@@ -16,7 +16,10 @@ import { failureBody, hasClientLeft, httpStatusOf, statusOfUnread } from "./gate
 import { type MethodCodec, metadataOf } from "./gateway-codec.ts";
 import { JsonSequence, SCANNED_BYTES_MAX } from "./json-sequence.ts";
 
-/** A gRPC handler that is called with a UnaryCall. This has all members of grpc-js's own call that our handlers use. */
+/**
+ * A gRPC handler that is called with a UnaryCall. This has all members of grpc-js's own call that
+ * our handlers use.
+ */
 type Handler = (call: UnaryCall, callback: sendUnaryData<object>) => void;
 
 interface Exchange {
@@ -78,8 +81,9 @@ export function refuse(
 }
 
 /**
- * Encodes the response while sending it, so that the node does not hold all of its JSON in memory for a slow client. Sends
- * bytes, because fastify would add a charset to the content type of a string, and etcd has none.
+ * Encodes the response while sending it, so that the node does not hold all of its JSON in memory
+ * for a slow client. Sends bytes, because fastify would add a charset to the content type of a
+ * string, and etcd has none.
  */
 async function send(
   reply: FastifyReply,
@@ -100,7 +104,9 @@ async function* bytesOf(
   for await (const piece of pieces) yield Buffer.from(piece);
 }
 
-/** Reads a body with one object, see {@link JsonSequence.push}. An empty body is an empty request. */
+/**
+ * Reads a body with one object, see {@link JsonSequence.push}. An empty body is an empty request.
+ */
 export async function oneObject(body: Buffer = Buffer.alloc(0)): Promise<string> {
   return decodeInSteps(scanSteps(body), body.length);
 }

@@ -5,8 +5,8 @@ import { SLICES } from "../requests/shared-slices.ts";
 export class JsonSequenceError extends Error {}
 
 /**
- * The maximum number of values in one request. `JSON.parse` cannot pause, and needs up to 2 µs for each. A transaction
- * without nested ones has fewer than 5,000.
+ * The maximum number of values in one request. `JSON.parse` cannot pause, and needs up to 2 µs for
+ * each. A transaction without nested ones has fewer than 5,000.
  */
 const JSON_VALUES_MAX = 16_384;
 /** A request up to this length does not wait for a slice, in characters. */
@@ -29,8 +29,8 @@ const LONG_DIGITS = 16;
 const INTEGER = /(?<![\d.eE+])-?\d+(?![\d.eE])/y;
 
 /**
- * Splits concatenated JSON objects while they arrive, and prepares each for `JSON.parse`. It examines each character
- * once, however small the pieces are.
+ * Splits concatenated JSON objects while they arrive, and prepares each for `JSON.parse`. It
+ * examines each character once, however small the pieces are.
  */
 export class JsonSequence {
   readonly #lengthMax: number;
@@ -40,7 +40,10 @@ export class JsonSequence {
   #depth = 0;
   /** A lower bound for the number of values in the incomplete object. */
   #values = 0;
-  /** The number of digits that were just read, and where the long runs of digits start in the incomplete object. */
+  /**
+   * The number of digits that were just read, and where the long runs of digits start in the
+   * incomplete object.
+   */
   #digits = 0;
   readonly #longDigits: number[] = [];
   #inString = false;
@@ -51,8 +54,8 @@ export class JsonSequence {
   }
 
   /**
-   * Yields the objects that end in this piece. The caller can pause between them, because a piece may contain very many. It
-   * must read all of them before it pushes the next piece.
+   * Yields the objects that end in this piece. The caller can pause between them, because a piece
+   * may contain very many. It must read all of them before it pushes the next piece.
    *
    * @throws JsonSequenceError
    */
@@ -117,10 +120,14 @@ export class JsonSequence {
     this.#values++;
   }
 
-  /** `from` is in a string. Skips to after the next quote, which may be escaped, or to the end of the piece. Returns that index. */
+  /**
+   * `from` is in a string. Skips to after the next quote, which may be escaped, or to the end of
+   * the piece. Returns that index.
+   */
   #skipString(piece: string, from: number): number {
     const start = this.#isEscaped ? from + 1 : from;
-    // Searching is ten times as fast as examining each character, and most of a large request is one string.
+    // Searching is ten times as fast as examining each character, and most of a large request is
+    // one string.
     const quote = piece.indexOf('"', start);
     const end = quote < 0 ? piece.length : quote;
     let backslashes = 0;
@@ -133,7 +140,10 @@ export class JsonSequence {
     return Math.min(end + 1, piece.length);
   }
 
-  /** Examines a character that is not in a string. Returns whether it ends a request, which is an outermost object. */
+  /**
+   * Examines a character that is not in a string. Returns whether it ends a request, which is an
+   * outermost object.
+   */
   #examine(character: number): boolean {
     this.#digits = character >= ZERO && character <= NINE ? this.#digits + 1 : 0;
     if (character === QUOTE) this.#inString = true;
@@ -145,8 +155,8 @@ export class JsonSequence {
 }
 
 /**
- * Puts long integers in quotes. `JSON.parse` would round lease ids, which have 63 bits. Protobuf's JSON form allows strings for
- * 64-bit fields.
+ * Puts long integers in quotes. `JSON.parse` would round lease ids, which have 63 bits. Protobuf's
+ * JSON form allows strings for 64-bit fields.
  *
  * @param longDigits the positions of long runs of digits outside strings
  */
@@ -163,7 +173,10 @@ function withLongIntegersAsText(json: string, longDigits: readonly number[]): st
   return text + json.slice(copied);
 }
 
-/** Requests of one stream that the node reads in one event-loop iteration: a few milliseconds. Empty messages count too. */
+/**
+ * Requests of one stream that the node reads in one event-loop iteration: a few milliseconds. Empty
+ * messages count too.
+ */
 const REQUESTS_PER_ITERATION = 256;
 
 /** Lets other calls run while one client sends many small requests. */
@@ -175,7 +188,10 @@ export class RequestPacer {
     this.#budget = budget;
   }
 
-  /** Await this before each request, and before each piece of `bytes`. It may never resolve if the connection closes. */
+  /**
+   * Await this before each request, and before each piece of `bytes`. It may never resolve if the
+   * connection closes.
+   */
   async step(bytes = 0): Promise<void> {
     this.#budget.work(WORK_BYTES.message + bytes);
     if (this.#budget.mustWait) await new Promise<void>((resume) => this.#budget.wait(resume));

@@ -4,7 +4,10 @@ import { OverloadedError } from "@holdfast/replica";
 
 /** A smaller body never waits for its turn, in bytes. */
 const SMALL_BODY_BYTES = 32 * 1024;
-/** The node joins this many pieces of a body. A client may send pieces of one byte, and each needs hundreds in memory. */
+/**
+ * The node joins this many pieces of a body. A client may send pieces of one byte, and each needs
+ * hundreds in memory.
+ */
 const LOOSE_PIECES_MAX = 1_024;
 
 class BodyTooLargeError extends Error {
@@ -16,7 +19,10 @@ class BodyTooLargeError extends Error {
   }
 }
 
-/** Collects a body, and counts it in `requests` until it is complete. Rejects with OverloadedError if that limit evicts it. */
+/**
+ * Collects a body, and counts it in `requests` until it is complete. Rejects with OverloadedError
+ * if that limit evicts it.
+ */
 export function wholeBody(
   body: IncomingMessage,
   { requests, reads }: SharedLimits,

@@ -14,7 +14,10 @@ import type { MethodCalls } from "../requests/call-ledger.ts";
 import { checkedAddress, memberIdOf } from "./cluster-handlers.ts";
 import { unaryCall } from "./unary-call.ts";
 
-/** holdfast.v1.Admin: etcd's Cluster service with all that Holdfast knows about a member, leadership transfers, the node's build, and its stop. */
+/**
+ * holdfast.v1.Admin: etcd's Cluster service with all that Holdfast knows about a member, leadership
+ * transfers, the node's build, and its stop.
+ */
 export function adminHandlers({
   cluster,
   headers,

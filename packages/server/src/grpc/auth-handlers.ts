@@ -74,7 +74,8 @@ function userHandlers(methods: AuthMethods) {
         invalidName("user", name) ??
         (hasPassword && tooLong("password", password, PASSWORD_BYTES_MAX));
       if (refusal) return refusal;
-      // Nobody may log in with an empty password, but such a user can use a certificate, and get a password later.
+      // Nobody may log in with an empty password, but such a user can use a certificate, and get a
+      // password later.
       const secret = password || randomBytes(SECRET_BYTES).toString("hex");
       const hash = hasPassword ? await hashPassword(secret, newPasswords) : NO_HASH;
       return { action: "user-add", user, password: hash };
@@ -183,7 +184,10 @@ interface WirePermission {
   readonly range_end: Uint8Array;
 }
 
-/** Creates handlers from functions that return the fields of a response. The handlers add the header. */
+/**
+ * Creates handlers from functions that return the fields of a response. The handlers add the
+ * header.
+ */
 class AuthMethods {
   readonly #services: ClientServices;
 

@@ -16,7 +16,10 @@ const FIELDS_MAX: number = 8 * MESSAGES_MAX;
 const LIMITS = { messagesMax: MESSAGES_MAX, fieldsMax: FIELDS_MAX };
 /** The error of the protobuf decoder for messages that are nested too deeply. */
 const TOO_DEEP = /depth exceeded/;
-/** Shorter requests cannot reach the limits, because a message takes at least 2 bytes and a field at least 1. */
+/**
+ * Shorter requests cannot reach the limits, because a message takes at least 2 bytes and a field at
+ * least 1.
+ */
 const UNCHECKED_BYTES_MAX = 16_384;
 /** The node decodes a transaction within these limits in one step, in about a millisecond. */
 const ONE_STEP = { messagesMax: 256, fieldsMax: 2_048 };
@@ -25,7 +28,9 @@ const EMPTY_COMPARISON = Buffer.of(0x0a, 0);
 
 export const TXN_PATH = "/etcdserverpb.KV/Txn";
 
-/** Prevents the decoding of requests with far too many messages or fields: see {@link checkParts}. */
+/**
+ * Prevents the decoding of requests with far too many messages or fields: see {@link checkParts}.
+ */
 export class BoundedRequests {
   readonly #forms = new MessageForms(CLIENT_DEFINITION);
 
@@ -39,7 +44,10 @@ export class BoundedRequests {
     return Object.fromEntries(bounded) as ServiceDefinition;
   }
 
-  /** Lets `Txn` of a bounded KV service return a {@link LongTransaction} if it cannot decode the request in one step. */
+  /**
+   * Lets `Txn` of a bounded KV service return a {@link LongTransaction} if it cannot decode the
+   * request in one step.
+   */
   deferLongTransactions(kv: ServiceDefinition): ServiceDefinition {
     const method = kv["Txn"] as Method;
     const fields = this.#forms.fieldsOf("TxnRequest", "etcdserverpb");
@@ -91,15 +99,19 @@ function withTooManyParts(method: MethodDefinition<object, object>): object {
   throw new Error(TOO_MANY_PARTS);
 }
 
-/** Encodes a request that is refused like one with too many parts, also by a node to which it is forwarded. */
+/**
+ * Encodes a request that is refused like one with too many parts, also by a node to which it is
+ * forwarded.
+ */
 export function encodeTooManyParts(method: MethodDefinition<object, object>): Buffer {
   if (method.path !== TXN_PATH) throw new Error(TOO_MANY_PARTS);
   return Buffer.alloc(2 * (MESSAGES_MAX + 1), EMPTY_COMPARISON);
 }
 
 /**
- * Replaces a transaction that has far too many parts or is nested too deeply. The replacement has only empty comparisons (field 1
- * of `TxnRequest`), more than any limit, so the client gets etcd's status for a transaction that is too long.
+ * Replaces a transaction that has far too many parts or is nested too deeply. The replacement has
+ * only empty comparisons (field 1 of `TxnRequest`), more than any limit, so the client gets etcd's
+ * status for a transaction that is too long.
  */
 function tooManyComparisons(method: MethodDefinition<object, object>): object {
   const txn = method.requestDeserialize(EMPTY_COMPARISON) as { readonly compare: object[] };

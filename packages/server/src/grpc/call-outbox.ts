@@ -7,8 +7,9 @@ import type { MethodCalls } from "../requests/call-ledger.ts";
 export const RESPONSE_OVERHEAD_BYTES = 1024;
 
 /**
- * Writes the responses of one stream and ends the call once. It counts the bytes that wait because the client reads too slowly. Above
- * `bytesMax`, or after {@link pause}, the node stops reading the client's requests.
+ * Writes the responses of one stream and ends the call once. It counts the bytes that wait because
+ * the client reads too slowly. Above `bytesMax`, or after {@link pause}, the node stops reading the
+ * client's requests.
  */
 export class CallOutbox<Request, Response> {
   readonly #call: ServerDuplexStream<Request, Response>;

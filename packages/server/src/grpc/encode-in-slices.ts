@@ -1,7 +1,10 @@
 import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
 import { SLICES } from "../requests/shared-slices.ts";
 
-/** Lets the handlers of these methods return responses that are already encoded: a buffer, or in a stream also its parts. */
+/**
+ * Lets the handlers of these methods return responses that are already encoded: a buffer, or in a
+ * stream also its parts.
+ */
 export function acceptEncoded(
   service: ServiceDefinition,
   names: readonly string[],
@@ -34,7 +37,9 @@ export async function encodeInSlices(
   return concatInSlices(slices);
 }
 
-/** Does the same as `Buffer.concat`, which would block the event loop too long for a large response. */
+/**
+ * Does the same as `Buffer.concat`, which would block the event loop too long for a large response.
+ */
 export async function concatInSlices(slices: readonly Buffer[]): Promise<Buffer> {
   const whole = Buffer.allocUnsafe(slices.reduce((bytes, { length }) => bytes + length, 0));
   let at = 0;

@@ -1,15 +1,23 @@
 import { encodeEvent } from "@holdfast/protocol";
 import type { WatchedEvent } from "@holdfast/service";
 
-/** The encoder does not keep a larger response for the next watch, because it may stay in memory for long. */
+/**
+ * The encoder does not keep a larger response for the next watch, because it may stay in memory for
+ * long.
+ */
 const SHARED_BYTES_MAX = 1024 * 1024;
 
 /** Encodes each change once for all watches that receive it. */
 export class EventEncoder {
   readonly #plain = new WeakMap<object, Buffer>();
-  /** Indexed by the previous pair: the node may keep the change longer, which would keep the encoded pair in memory. */
+  /**
+   * Indexed by the previous pair: the node may keep the change longer, which would keep the encoded
+   * pair in memory.
+   */
   readonly #withPrevious = new WeakMap<object, Buffer>();
-  /** The events of the last response, and their bytes. The next watch often gets the same events. */
+  /**
+   * The events of the last response, and their bytes. The next watch often gets the same events.
+   */
   #lastEvents: readonly WatchedEvent[] = [];
   #lastBytes: Buffer = Buffer.alloc(0);
 
@@ -24,7 +32,9 @@ export class EventEncoder {
     return bytes;
   }
 
-  /** Returns the events as one part of an encoded response. Several responses may share the buffer. */
+  /**
+   * Returns the events as one part of an encoded response. Several responses may share the buffer.
+   */
   joined(events: readonly WatchedEvent[]): Buffer {
     if (areSame(events, this.#lastEvents)) return this.#lastBytes;
     const bytes = Buffer.concat(events.map((event) => this.bytesOf(event)));

@@ -19,7 +19,10 @@ import { maintenanceHandlers } from "./maintenance-handlers.ts";
 import { sessionHandlers, withoutLargeCopies } from "./session-handlers.ts";
 import { watchHandlers } from "./watch-handlers.ts";
 
-/** Creates the gRPC services of one keyspace. `restrict` may refuse more calls than its permissions do. */
+/**
+ * Creates the gRPC services of one keyspace. `restrict` may refuse more calls than its permissions
+ * do.
+ */
 export function createGrpcServices(
   services: ClientServices,
   restrict: (own: Authorization) => Authorization = (own) => own,

@@ -23,7 +23,10 @@ export type KeepAliveCall = ServerDuplexStream<WireKeepAliveRequest, WireKeepAli
 
 type FinalStatus = Pick<StatusObject, "code" | "details">;
 
-/** Requests of a stream whose response is not sent or not read yet. At this number the node stops reading the stream. */
+/**
+ * Requests of a stream whose response is not sent or not read yet. At this number the node stops
+ * reading the stream.
+ */
 const KEEP_ALIVES_MAX = 1024;
 
 /** The open LeaseKeepAlive streams of a node. */
@@ -47,12 +50,14 @@ export class KeepAliveStreams {
   }
 
   /**
-   * Serves a stream. A stream that requires a leader fails immediately if this node cannot reach a quorum, otherwise as soon as
-   * no leader has been known for three election timeouts. So it survives an election, even one during which it is opened.
+   * Serves a stream. A stream that requires a leader fails immediately if this node cannot reach a
+   * quorum, otherwise as soon as no leader has been known for three election timeouts. So it
+   * survives an election, even one during which it is opened.
    */
   open(call: KeepAliveCall, context: CallContext, calls: MethodCalls): void {
     const { requireLeader } = context;
-    // The client's timeout is for the whole stream. `LeaseService` applies the server's own timeout to each renewal.
+    // The client's timeout is for the whole stream. `LeaseService` applies the server's own timeout
+    // to each renewal.
     const renewals = { ...context, timeoutMs: Number.POSITIVE_INFINITY };
     const stream = new KeepAliveStream(call, this, calls, renewals);
     if (requireLeader && this.#replica.status().lacksQuorum) {
@@ -79,9 +84,11 @@ export class KeepAliveStreams {
 }
 
 /**
- * One LeaseKeepAlive stream. Responses are sent in the order of the requests. The first failed renewal ends the stream.
+ * One LeaseKeepAlive stream. Responses are sent in the order of the requests. The first failed
+ * renewal ends the stream.
  *
- * States: open → ending (the client has sent its last request, or the node drains) → closed, after the last response.
+ * States: open → ending (the client has sent its last request, or the node drains) → closed, after
+ * the last response.
  */
 class KeepAliveStream {
   readonly #call: KeepAliveCall;
@@ -112,7 +119,9 @@ class KeepAliveStream {
     call.on("cancelled", () => this.#close({ code: status.CANCELLED, details: "" }));
   }
 
-  /** Ends the stream after the outstanding responses, so that the client connects to another node. */
+  /**
+   * Ends the stream after the outstanding responses, so that the client connects to another node.
+   */
   drain(): void {
     this.#end({ code: status.UNAVAILABLE, details: "etcdserver: server stopped" });
   }
@@ -179,7 +188,10 @@ type Outcome =
   | { readonly kind: "renewed"; readonly ttlSeconds: number }
   | { readonly kind: "failed"; readonly failure: unknown };
 
-/** Returns a failure as a value. A rejection would count as unhandled while earlier responses are outstanding. */
+/**
+ * Returns a failure as a value. A rejection would count as unhandled while earlier responses are
+ * outstanding.
+ */
 function settled(renewed: Promise<number>): Promise<Outcome> {
   return renewed.then(
     (ttlSeconds) => ({ kind: "renewed", ttlSeconds }),

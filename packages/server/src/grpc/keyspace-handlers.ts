@@ -9,7 +9,10 @@ import { settingsOf, wireKeyspace } from "./keyspace-codec.ts";
 import { restoreHandler } from "./restore-handler.ts";
 import { unaryCall } from "./unary-call.ts";
 
-/** The longest time for a change, in ms. It is above that of other requests, because a new keyspace needs an election. */
+/**
+ * The longest time for a change, in ms. It is above that of other requests, because a new keyspace
+ * needs an election.
+ */
 const CHANGE_MS_MAX = 120_000;
 
 /** holdfast.v1.Keyspaces. `services` are those of the keyspace `default`. */
@@ -75,7 +78,10 @@ export function keyspaceHandlers(
   };
 }
 
-/** Returns whether this node knows the latest catalogue. It leaves time to respond with an older one. */
+/**
+ * Returns whether this node knows the latest catalogue. It leaves time to respond with an older
+ * one.
+ */
 async function catchUp(
   { edge, calls, replica }: ClientServices,
   context: CallContext,

@@ -47,7 +47,10 @@ type DeleteRangeResponse = ReturnType<typeof encodeDeleteRange>;
 type TxnResponse = ReturnType<typeof encodeTxn>;
 type Served = Pick<KVHandlers, "Range" | "RangeStream" | "Put" | "DeleteRange" | "Txn" | "Compact">;
 
-/** etcdserverpb.KV. gRPC answers UNIMPLEMENTED for other methods. The serializers of `service` encode large responses. */
+/**
+ * etcdserverpb.KV. gRPC answers UNIMPLEMENTED for other methods. The serializers of `service`
+ * encode large responses.
+ */
 export function kvHandlers(
   services: ClientServices,
   service: ServiceDefinition,
@@ -119,7 +122,10 @@ export function kvHandlers(
   };
 }
 
-/** Range: a small response is encoded at once, a large one in slices, and one that is too large for memory while it is sent. */
+/**
+ * Range: a small response is encoded at once, a large one in slices, and one that is too large for
+ * memory while it is sent.
+ */
 function rangeCall(services: ClientServices, service: ServiceDefinition): Served["Range"] {
   const { kv, headers, ledger } = services;
   const large = new LargeKvResponse(service);
@@ -149,7 +155,10 @@ function rangeCall(services: ClientServices, service: ServiceDefinition): Served
   });
 }
 
-/** Whether the server sends a response as it is. `acceptEncoded` makes the serializer return a buffer unchanged. */
+/**
+ * Whether the server sends a response as it is. `acceptEncoded` makes the serializer return a
+ * buffer unchanged.
+ */
 function isEncoded(response: object): response is Buffer | StreamedResponse {
   return Buffer.isBuffer(response) || response instanceof StreamedResponse;
 }
@@ -181,8 +190,8 @@ function encodersOfLarge(
 }
 
 /**
- * RangeStream: a range of any size, in chunks. The last chunk has the header, `more` and `count`, so that all chunks
- * together are the response of Range.
+ * RangeStream: a range of any size, in chunks. The last chunk has the header, `more` and `count`,
+ * so that all chunks together are the response of Range.
  */
 function rangeStreamCall({
   kv,

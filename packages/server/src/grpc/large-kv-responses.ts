@@ -17,7 +17,10 @@ import { concatInSlices } from "./encode-in-slices.ts";
 
 /** How many pairs are encoded in one step. That takes about a millisecond. */
 const PAIRS_PER_STEP = 1000;
-/** The size of the keys and values that are encoded in one step, in bytes. The last pair may exceed it. */
+/**
+ * The size of the keys and values that are encoded in one step, in bytes. The last pair may exceed
+ * it.
+ */
 const BYTES_PER_STEP = 1024 * 1024;
 /** A response inside a transaction takes as long to encode as this many pairs. */
 const PAIRS_PER_RESPONSE = 4;
@@ -38,7 +41,8 @@ type LargeMethod = (typeof LARGE_KV_RESPONSES)[number];
 export function isLarge(result: RangeResult | DeleteRangeResult | TxnResult): boolean {
   let pairs = 0;
   let bytes = 0;
-  // Both functions return whether the result is large. They stop then, because each level of a transaction is checked again.
+  // Both functions return whether the result is large. They stop then, because each level of a
+  // transaction is checked again.
   const add = (kvs: readonly KeyValue[]): boolean => {
     pairs += kvs.length;
     if (pairs > PAIRS_PER_STEP) return true;
@@ -146,7 +150,9 @@ function sliceEnd(kvs: readonly KeyValue[], from: number): number {
   return at;
 }
 
-/** Puts an encoded response into `TxnResponse.responses`, as the field `field` of a `ResponseOp`. */
+/**
+ * Puts an encoded response into `TxnResponse.responses`, as the field `field` of a `ResponseOp`.
+ */
 function response(field: number, parts: readonly Buffer[]): readonly Buffer[] {
   return nested(TXN_RESPONSES, nested(field, parts));
 }

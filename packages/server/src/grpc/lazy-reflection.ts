@@ -12,7 +12,10 @@ const METHOD = "ServerReflectionInfo";
 /** A request contains a name, or a name and a number. */
 const REQUEST_BYTES_MAX = 4_096;
 
-/** Adds server reflection. It loads with the first request, because the gateway must load the protobuf library first (`withFastBase64`). */
+/**
+ * Adds server reflection. It loads with the first request, because the gateway must load the
+ * protobuf library first (`withFastBase64`).
+ */
 export function addLazyReflection(methods: ServedMethods, logger: Logger): void {
   let loading: Promise<Reflection> | undefined;
   const serve = (call: StreamCall): void => {
@@ -33,7 +36,10 @@ export function addLazyReflection(methods: ServedMethods, logger: Logger): void 
   }
 }
 
-/** Answers each request after the previous response is sent. The responses count as rationed work of the connection. */
+/**
+ * Answers each request after the previous response is sent. The responses count as rationed work of
+ * the connection.
+ */
 function answerInTurn(call: StreamCall, reflection: Reflection): void {
   const { budget } = call.connection;
   let isBusy = false;

@@ -94,7 +94,10 @@ export function leaseHandlers(
   };
 }
 
-/** Divides a response with one long field into messages with some of its items each. The last one has the other fields. */
+/**
+ * Divides a response with one long field into messages with some of its items each. The last one
+ * has the other fields.
+ */
 function* inSlices<Item>(
   items: readonly Item[],
   withItems: (items: readonly Item[]) => object,

@@ -177,8 +177,8 @@ async function answerAlarm(
 }
 
 /**
- * Sends the file that `snapshot save` of any etcd client writes, and that `holdfast snapshot restore` reads. As in etcd, the
- * responses have no header.
+ * Sends the file that `snapshot save` of any etcd client writes, and that
+ * `holdfast snapshot restore` reads. As in etcd, the responses have no header.
  */
 function snapshotCall({
   keyspace,
@@ -209,7 +209,10 @@ function snapshotCall({
   });
 }
 
-/** Checks the target version as etcd does. No downgrade is ever started, so CANCEL does nothing and succeeds. */
+/**
+ * Checks the target version as etcd does. No downgrade is ever started, so CANCEL does nothing and
+ * succeeds.
+ */
 function downgradeRefusal({ action, version }: WireDowngradeRequest): WireStatus | undefined {
   switch (action) {
     case "CANCEL":

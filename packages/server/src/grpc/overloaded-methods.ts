@@ -5,10 +5,16 @@ import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import { TOO_MANY_REQUESTS } from "./too-many-requests.ts";
 import { requestPriority } from "./unary-call.ts";
 
-/** The service whose unary calls are refused early. Other calls that need admission (decision 22) are refused only later. */
+/**
+ * The service whose unary calls are refused early. Other calls that need admission (decision 22)
+ * are refused only later.
+ */
 const REFUSED_EARLY = "etcdserverpb.KV";
 
-/** Refuses calls to an overloaded node as soon as their headers arrive. {@link Admission.run} would refuse them later. */
+/**
+ * Refuses calls to an overloaded node as soon as their headers arrive. {@link Admission.run} would
+ * refuse them later.
+ */
 export class OverloadedMethods implements Overload {
   readonly status: StatusObject = TOO_MANY_REQUESTS;
   readonly #admission: Pick<Admission, "refuses">;

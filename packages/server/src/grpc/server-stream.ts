@@ -4,12 +4,14 @@ import type { CallContext } from "@holdfast/service";
 import type { MethodCalls } from "../requests/call-ledger.ts";
 import { abortSignalOf, contextOf } from "./unary-call.ts";
 
-/** A method that returns a stream of messages, and creates them only as fast as the client reads. */
+/**
+ * A method that returns a stream of messages, and creates them only as fast as the client reads.
+ */
 export interface StreamMethod<Request, Response> {
   readonly calls: MethodCalls;
   /**
-   * Creates the messages. After the client has left, the generator is closed at its next message. `signal` is aborted at
-   * once, for a generator that waits long between messages.
+   * Creates the messages. After the client has left, the generator is closed at its next message.
+   * `signal` is aborted at once, for a generator that waits long between messages.
    */
   serve(request: Request, context: CallContext, signal: AbortSignal): AsyncIterable<Response>;
 }
@@ -27,7 +29,10 @@ export class RefusedCallError extends Error {
 /** Maximum number of messages of one stream that wait to be sent. */
 const UNTAKEN_MESSAGES_MAX = 2;
 
-/** Returns the gRPC handler of a method. It counts the calls, waits for the client, and maps errors to etcd's statuses. */
+/**
+ * Returns the gRPC handler of a method. It counts the calls, waits for the client, and maps errors
+ * to etcd's statuses.
+ */
 export function serverStream<Request, Response>(
   method: StreamMethod<Request, Response>,
 ): handleServerStreamingCall<Request, Response> {
@@ -65,7 +70,10 @@ function statusOf<Request, Response>(
   return statusOfError(failure) ?? calls.unexpected(failure);
 }
 
-/** Writes messages to a call. At most {@link UNTAKEN_MESSAGES_MAX} wait to be sent, because the client reads slowly. */
+/**
+ * Writes messages to a call. At most {@link UNTAKEN_MESSAGES_MAX} wait to be sent, because the
+ * client reads slowly.
+ */
 class StreamWriter<Response> {
   readonly #call: ServerWritableStream<unknown, Response>;
   #untaken = 0;

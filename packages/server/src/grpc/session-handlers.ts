@@ -28,16 +28,25 @@ import { identityOf } from "./unary-call.ts";
 
 type Call = ServerDuplexStream<SessionFrame__Output, SessionReply>;
 
-/** Replies that the client has not read, in bytes. Above this size the node stops reading the stream. */
+/**
+ * Replies that the client has not read, in bytes. Above this size the node stops reading the
+ * stream.
+ */
 const OUTBOX_BYTES_MAX = 8 * 1024 * 1024;
 
 /** The serializer copies results up to this size, in bytes. */
 const COPIED_BYTES_MAX = 256 * 1024;
-/** The numbers of the fields of `SessionReply` that have results, and of the field `results` in both. */
+/**
+ * The numbers of the fields of `SessionReply` that have results, and of the field `results` in
+ * both.
+ */
 const REPLY_FIELDS = { results: 2, read_results: 3 } as const;
 const RESULTS = 2;
 
-/** Lets the service send large results without a copy, which would block the event loop for 2 ms per MB. */
+/**
+ * Lets the service send large results without a copy, which would block the event loop for 2 ms per
+ * MB.
+ */
 export function withoutLargeCopies(service: ServiceDefinition): ServiceDefinition {
   const open = service["Open"] as MethodDefinition<object, SessionReply>;
   const responseSerialize = (reply: SessionReply): Buffer | readonly Buffer[] => {
@@ -180,7 +189,10 @@ class CallSink implements SessionSink {
     this.#outbox.resume();
   }
 
-  /** Ends the call with OK if the client wanted to end it. Otherwise UNAVAILABLE makes the client use another node. */
+  /**
+   * Ends the call with OK if the client wanted to end it. Otherwise UNAVAILABLE makes the client
+   * use another node.
+   */
   ended(byClient: boolean): void {
     this.#outbox.close(
       byClient || this.#outbox.isHalfClosed

@@ -15,7 +15,10 @@ import { AnswerTooLargeError } from "@holdfast/state-machine";
 import type { ClientServices } from "../client-services.ts";
 import { SLICES } from "../requests/shared-slices.ts";
 
-/** The memory that one streamed range reserves, in bytes: for the rows, the pairs and the encoding of its current chunk. */
+/**
+ * The memory that one streamed range reserves, in bytes: for the rows, the pairs and the encoding
+ * of its current chunk.
+ */
 const STREAMED_RANGE_BYTES = 8 * 1024 * 1024;
 
 interface EncodedChunk {
@@ -24,8 +27,9 @@ interface EncodedChunk {
 }
 
 /**
- * Answers a Range that is too large for memory (decision 58). gRPC sends the size of a message first, so the node reads the range twice at
- * one revision: to add up its size, and then as fast as the client receives it.
+ * Answers a Range that is too large for memory (decision 58). gRPC sends the size of a message
+ * first, so the node reads the range twice at one revision: to add up its size, and then as fast as
+ * the client receives it.
  */
 export class StreamedRanges {
   readonly #services: ClientServices;
@@ -39,7 +43,8 @@ export class StreamedRanges {
   /**
    * Streams a range whose read has failed because of its size.
    *
-   * @throws `failure` if streaming does not help; AnswerTooLargeError above `rangeBytesMax`; the errors of a read
+   * @throws `failure` if streaming does not help; AnswerTooLargeError above `rangeBytesMax`; the
+   * errors of a read
    */
   async insteadOf(
     failure: unknown,
@@ -121,7 +126,10 @@ const PADDING_TAG = 0x7a;
 const PADDING_HEAD_BYTES = 6;
 const PADDING_PART_BYTES = 1024 * 1024;
 
-/** Completes the message before it reports a failure. After half a message, Go's gRPC reports `unexpected EOF` instead of the status. */
+/**
+ * Completes the message before it reports a failure. After half a message, Go's gRPC reports
+ * `unexpected EOF` instead of the status.
+ */
 async function* padAfterFailure(
   parts: AsyncIterable<Buffer>,
   bytes: number,

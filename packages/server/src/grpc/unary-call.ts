@@ -24,8 +24,8 @@ import { TOO_MANY_REQUESTS } from "./too-many-requests.ts";
 export interface UnaryMethod<Request, Served, Response> {
   readonly calls: MethodCalls;
   /**
-   * Runs a request. Returns a promise only if it has to wait. `signal` creates a signal that is aborted when the caller no
-   * longer waits.
+   * Runs a request. Returns a promise only if it has to wait. `signal` creates a signal that is
+   * aborted when the caller no longer waits.
    */
   serve(request: Request, context: CallContext, signal: () => AbortSignal): Served;
   /** Returns the status of a result that is a refusal; otherwise `undefined`. */
@@ -80,7 +80,10 @@ type GrpcCall = Pick<
 > &
   Partial<Pick<UnaryCall, "delivery" | "takesStreamedResponse">>;
 
-/** The caller of a gRPC call. Each connection counts as one client, because an etcd client has one connection to a node. */
+/**
+ * The caller of a gRPC call. Each connection counts as one client, because an etcd client has one
+ * connection to a node.
+ */
 class GrpcCaller implements Caller, MeasuredCall, AbortSignalLike {
   readonly since: Millis;
   admittedAt: Millis | undefined;
@@ -127,7 +130,10 @@ class GrpcCaller implements Caller, MeasuredCall, AbortSignalLike {
     this.#reservation = reservation;
   }
 
-  /** Call this after the callback. A large answer keeps its reservation until the client has received it. */
+  /**
+   * Call this after the callback. A large answer keeps its reservation until the client has
+   * received it.
+   */
   responded(): void {
     const reservation = this.#reservation;
     if (reservation === undefined) return;
@@ -146,7 +152,10 @@ class GrpcCaller implements Caller, MeasuredCall, AbortSignalLike {
   }
 }
 
-/** Returns a signal that is aborted when the caller cancels the call, its deadline passes, or its connection breaks. */
+/**
+ * Returns a signal that is aborted when the caller cancels the call, its deadline passes, or its
+ * connection breaks.
+ */
 export function abortSignalOf(call: Pick<ServerUnaryCall<unknown, unknown>, "on">): AbortSignal {
   const controller = new AbortController();
   call.on("cancelled", () => controller.abort());
@@ -154,8 +163,9 @@ export function abortSignalOf(call: Pick<ServerUnaryCall<unknown, unknown>, "on"
 }
 
 /**
- * The deadline is wall-clock time, and a client resets its call when that has passed. So if the deadline of an open call has
- * passed, the wall clock has probably jumped since the headers arrived. The server's own timeout applies to such a call.
+ * The deadline is wall-clock time, and a client resets its call when that has passed. So if the
+ * deadline of an open call has passed, the wall clock has probably jumped since the headers
+ * arrived. The server's own timeout applies to such a call.
  */
 function remainingMs(deadline: Date | number): number {
   const leftMs = Number(deadline) - Date.now();

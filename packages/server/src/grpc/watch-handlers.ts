@@ -17,10 +17,16 @@ import { type WatchOutbox, type WatchResponse, WatchResponses } from "./watch-re
 
 type Call = ServerDuplexStream<WireWatchRequest, WatchResponse>;
 
-/** Maximum bytes of responses that a client has not read. Above it, the node stops reading the client's requests. */
+/**
+ * Maximum bytes of responses that a client has not read. Above it, the node stops reading the
+ * client's requests.
+ */
 const OUTBOX_BYTES_MAX = 8 * 1024 * 1024;
 
-/** A client that reconnects creates all its watches at once. The node handles this many requests of a stream at a time. */
+/**
+ * A client that reconnects creates all its watches at once. The node handles this many requests of
+ * a stream at a time.
+ */
 const REQUESTS_PER_ITERATION = 128;
 
 /** etcdserverpb.Watch */
@@ -55,8 +61,8 @@ export function watchHandlers({
 }
 
 /**
- * Passes the client's requests on. There is no `end` handler, because a client that has closed its half of the stream
- * still receives events.
+ * Passes the client's requests on. There is no `end` handler, because a client that has closed its
+ * half of the stream still receives events.
  */
 function forwardRequests(
   call: Call,

@@ -20,15 +20,24 @@ import type { EventEncoder } from "./event-encoder.ts";
 
 type EventsAnswer = Extract<WatchAnswer, { readonly kind: "events" }>;
 
-/** A response with events is encoded already, and in parts, so that watches can share its events without a copy. */
+/**
+ * A response with events is encoded already, and in parts, so that watches can share its events
+ * without a copy.
+ */
 export type WatchResponse = WireWatchResponse | readonly Buffer[];
 export type WatchOutbox = CallOutbox<WireWatchRequest, WatchResponse>;
 
-/** How many events, and how many bytes of them, are encoded in one event-loop iteration. That takes a few milliseconds. */
+/**
+ * How many events, and how many bytes of them, are encoded in one event-loop iteration. That takes
+ * a few milliseconds.
+ */
 const EVENTS_PER_ITERATION = 1_000;
 const BYTES_PER_ITERATION = 2 * 1024 * 1024;
 
-/** Responses that wait behind another one. At this number the node stops reading the client's requests. */
+/**
+ * Responses that wait behind another one. At this number the node stops reading the client's
+ * requests.
+ */
 const BEHIND_MAX = 1_024;
 
 /** Writes the responses of one watch stream, in order. */
@@ -143,8 +152,8 @@ export class WatchResponses implements WatchSink {
   }
 
   /**
-   * Returns the events of each message. If the client accepts fragments, each message is below half of the size that gRPC
-   * clients accept by default. A single event may exceed it.
+   * Returns the events of each message. If the client accepts fragments, each message is below half
+   * of the size that gRPC clients accept by default. A single event may exceed it.
    */
   #messagesOf({ events, fragment }: EventsAnswer): readonly (readonly WatchedEvent[])[] {
     if (!fragment) return [events];

@@ -7,14 +7,17 @@ import {
 import { storedResult } from "@holdfast/state-machine";
 import { SLICES } from "../requests/shared-slices.ts";
 
-/** Maximum size of the large results of writes that are being encoded, in bytes. The results of two entries always fit. */
+/**
+ * Maximum size of the large results of writes that are being encoded, in bytes. The results of two
+ * entries always fit.
+ */
 const ENCODING_BYTES_MAX = 512 * 1024 * 1024;
 /** The results of a batch of the SDK are encoded in one step up to this size, in bytes. */
 const ONE_STEP_BYTES_MAX = 256 * 1024;
 
 /**
- * Limits the memory of the results of writes while they are encoded. A write cannot wait for memory as a read does, because the
- * size of its result is known only after it is applied.
+ * Limits the memory of the results of writes while they are encoded. A write cannot wait for memory
+ * as a read does, because the size of its result is known only after it is applied.
  */
 export class WriteAnswers {
   readonly #bytesMax: number;
@@ -24,7 +27,9 @@ export class WriteAnswers {
     this.#bytesMax = bytesMax;
   }
 
-  /** Calls `encode` if the result fits. Otherwise it returns a result that has only the revision. */
+  /**
+   * Calls `encode` if the result fits. Otherwise it returns a result that has only the revision.
+   */
   encode(
     result: OperationResult,
     encode: () => Promise<Buffer>,
@@ -33,7 +38,10 @@ export class WriteAnswers {
     return this.#withMemory(bytes, encode) ?? { kind: "answer-gone", revision: result.revision };
   }
 
-  /** Encodes the results of a batch of the SDK. If they do not fit, the large ones get only their revision. */
+  /**
+   * Encodes the results of a batch of the SDK. If they do not fit, the large ones get only their
+   * revision.
+   */
   encodeBatch(results: readonly OperationResult[]): Uint8Array | Promise<Uint8Array> {
     const bytes = results.reduce((sum, result) => sum + resultBytes(result), 0);
     if (bytes <= ONE_STEP_BYTES_MAX) return encodeResults(results);

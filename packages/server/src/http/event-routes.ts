@@ -9,8 +9,8 @@ interface Query {
 }
 
 /**
- * Adds `/events`: the events of all nodes, the oldest first. `?since=` omits those before a time, in ms since 1970 or as an ISO date,
- * and `?node=` those of other nodes.
+ * Adds `/events`: the events of all nodes, the oldest first. `?since=` omits those before a time,
+ * in ms since 1970 or as an ISO date, and `?node=` those of other nodes.
  */
 export async function eventRoutes(
   app: FastifyInstance,

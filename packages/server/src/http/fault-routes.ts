@@ -6,8 +6,9 @@ import { requirePermission } from "./require-permission.ts";
 import type { WebAccess } from "./web-access.ts";
 
 /**
- * Adds `/faults`: GET returns the injected faults, PUT replaces them, and DELETE ends them. `/faults/processes/NODE` does the same for
- * the process of any node, because a dead one cannot answer.
+ * Adds `/faults`: GET returns the injected faults, PUT replaces them, and DELETE ends them.
+ * `/faults/processes/NODE` does the same for the process of any node, because a dead one cannot
+ * answer.
  */
 export async function faultRoutes(
   app: FastifyInstance,

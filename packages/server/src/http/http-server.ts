@@ -26,9 +26,15 @@ const BODY_BYTES_MAX = 1024 * 1024;
 /** The time in which a whole request must arrive, in ms. */
 const REQUEST_MS_MAX = 30_000;
 
-/** Probes and scrapers use these routes under names that the node cannot know. The routes return no keys. */
+/**
+ * Probes and scrapers use these routes under names that the node cannot know. The routes return no
+ * keys.
+ */
 const ROUTES_FOR_ANY_HOST = /^\/(health|livez|readyz|metrics|version)\b/;
-/** Besides the gateway, a keyspace's own port has only these routes. The others concern the whole node. */
+/**
+ * Besides the gateway, a keyspace's own port has only these routes. The others concern the whole
+ * node.
+ */
 const ROUTES_OF_A_KEYSPACE = /^\/(health|livez|readyz|version)\b/;
 
 const CORS_HEADERS: Readonly<Record<string, string>> = {
@@ -59,12 +65,16 @@ export interface HttpParts extends NodeReportSource {
 
 export interface HttpServers {
   readonly http: Server;
-  /** Serves connections that may become a WebSocket of the gateway, and passes other requests to `http`. */
+  /**
+   * Serves connections that may become a WebSocket of the gateway, and passes other requests to
+   * `http`.
+   */
   readonly sockets: Server;
 }
 
 /**
- * Creates the HTTP/1.1 servers of the client port: health, version, metrics, the JSON gateway, and the console.
+ * Creates the HTTP/1.1 servers of the client port: health, version, metrics, the JSON gateway, and
+ * the console.
  *
  * The servers do not listen. The client port passes its connections with `emit("connection", …)`.
  */
@@ -108,7 +118,8 @@ export async function createHttpServers(parts: HttpParts): Promise<HttpServers> 
     etcdcluster: parts.status().clusterId === undefined ? "not_decided" : ETCD_CLUSTER_VERSION,
     storage: ETCD_CLUSTER_VERSION,
   }));
-  // Of etcd's variables only these, which the metrics show too. The command line may contain secrets.
+  // Of etcd's variables only these, which the metrics show too. The command line may contain
+  // secrets.
   app.get("/debug/vars", () => {
     const { term, committed: commit, applied } = parts.status();
     return { "raft.status": { term, commit, applied } };
@@ -132,12 +143,18 @@ export async function createHttpServers(parts: HttpParts): Promise<HttpServers> 
   return servers;
 }
 
-/** fastify would otherwise load its compilers for schemas at once, and delay the first response by their start. */
+/**
+ * fastify would otherwise load its compilers for schemas at once, and delay the first response by
+ * their start.
+ */
 function withoutSchemas(): never {
   throw new Error("the routes have no schemas");
 }
 
-/** Refuses foreign web pages. Other pages get the CORS headers, and answers to their preflight requests. */
+/**
+ * Refuses foreign web pages. Other pages get the CORS headers, and answers to their preflight
+ * requests.
+ */
 function refuseForeignPages(app: FastifyInstance, access: WebAccess): void {
   app.addHook("onRequest", async ({ raw, url, method, headers, is404 }, reply) => {
     const isForAnyHost = is404 || ROUTES_FOR_ANY_HOST.test(url);
@@ -154,9 +171,11 @@ function refuseForeignPages(app: FastifyInstance, access: WebAccess): void {
 }
 
 /**
- * Answers unknown paths with plain text, as etcd does. Clients of API v2 take a 404 with JSON for a missing key.
+ * Answers unknown paths with plain text, as etcd does. Clients of API v2 take a 404 with JSON for a
+ * missing key.
  *
- * A not-found handler would run too late: fastify first parses the body, and reports its errors as JSON.
+ * A not-found handler would run too late: fastify first parses the body, and reports its errors as
+ * JSON.
  */
 function refuseUnknownPaths(app: FastifyInstance, { logger, isKeyspacePort }: HttpParts): void {
   let hasWarned = false;
@@ -179,8 +198,9 @@ function isOfGateway(url: string): boolean {
 }
 
 /**
- * Only the first request of a connection can open a WebSocket (see `peekProtocol`). If a later one asks for it, the server closes
- * the connection. So a proxy that reuses its connections tries again on a new one.
+ * Only the first request of a connection can open a WebSocket (see `peekProtocol`). If a later one
+ * asks for it, the server closes the connection. So a proxy that reuses its connections tries again
+ * on a new one.
  */
 function closeLateUpgrades(app: FastifyInstance): void {
   app.addHook("onRequest", async (request, reply) => {

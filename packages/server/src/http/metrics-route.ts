@@ -7,7 +7,10 @@ import { waitingSince } from "./request-queue.ts";
 /** The least time between two renderings of the metrics, in ms. One takes about 10 ms. */
 const RENDER_EVERY_MS = 100;
 
-/** Adds `/metrics`. All scrapes that arrived before a rendering began share it, so none gets outdated values. */
+/**
+ * Adds `/metrics`. All scrapes that arrived before a rendering began share it, so none gets
+ * outdated values.
+ */
 export function metricsRoute(app: FastifyInstance, metrics: NodeMetrics): void {
   let rendering: Promise<Buffer> | undefined;
   /** When it began; infinite while it waits. */

@@ -9,8 +9,9 @@ const LINE_BYTES_MIN = 16;
 const LINE_FEED = 0x0a;
 
 /**
- * Lets the parser of a server get its input in pieces of a few requests. Nothing can stop it within a piece, and one chunk of a
- * socket may contain thousands of requests, for which it creates megabytes of objects.
+ * Lets the parser of a server get its input in pieces of a few requests. Nothing can stop it within
+ * a piece, and one chunk of a socket may contain thousands of requests, for which it creates
+ * megabytes of objects.
  */
 export function parseInPieces(server: Server): void {
   server.prependListener("connection", (socket) => {
@@ -29,7 +30,10 @@ export function parseInPieces(server: Server): void {
   server.on("connection", (socket) => socket.on("data", () => undefined));
 }
 
-/** The parser gets no further piece of this connection. Pausing would not do, because Node.js resumes after each request. */
+/**
+ * The parser gets no further piece of this connection. Pausing would not do, because Node.js
+ * resumes after each request.
+ */
 export function stopParsing(socket: Socket): void {
   socket.removeAllListeners("data").on("data", () => socket.pause());
 }

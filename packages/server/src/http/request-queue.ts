@@ -10,7 +10,10 @@ import {
 import { InvalidHeaderError, metadataOf } from "../gateway/gateway-codec.ts";
 import { parseInPieces, stopParsing } from "./parser-input.ts";
 
-/** Pipelined requests of a connection that may wait. The node answers the next one with 429, and closes the connection. */
+/**
+ * Pipelined requests of a connection that may wait. The node answers the next one with 429, and
+ * closes the connection.
+ */
 const WAITING_MAX = 32;
 /** It closes the connection after this time even if requests still wait, in ms. */
 const CLOSING_MS = 10_000;
@@ -21,14 +24,16 @@ const TOO_MANY = `more than ${WAITING_MAX} requests wait on this connection: rea
 
 const ARRIVALS = new WeakMap<IncomingMessage, number>();
 
-/** When a pipelined request arrived, as `performance.now()`. For other requests, the current time. */
+/**
+ * When a pipelined request arrived, as `performance.now()`. For other requests, the current time.
+ */
 export function waitingSince(request: IncomingMessage): number {
   return ARRIVALS.get(request) ?? performance.now();
 }
 
 /**
- * Lets a server work on one request of each connection at a time, within the connection's budget. Node.js would start all
- * requests that arrive together.
+ * Lets a server work on one request of each connection at a time, within the connection's budget.
+ * Node.js would start all requests that arrive together.
  */
 export function queueRequests(server: Server, logIns: LogIns, shared: SharedLimits): void {
   parseInPieces(server);
@@ -104,7 +109,8 @@ class RequestQueue {
     this.#countedWrites = bytesWritten;
     this.#starts.shift();
     const [start] = this.#starts;
-    // After a response that closes the connection, the client could not learn the result of a further request.
+    // After a response that closes the connection, the client could not learn the result of a
+    // further request.
     if (start !== undefined && this.#socket.writable) this.#budget.wait(start);
   }
 

@@ -18,10 +18,12 @@ const LITERAL_HOST = /^(localhost|\d+\.\d+\.\d+\.\d+|\[[^\]]+\])$/;
 const LOOPBACK_HOST = /^(localhost|127\.\d+\.\d+\.\d+|\[::1\])$/;
 
 /**
- * Keeps foreign web pages away from the cluster. A page can send requests to every address that its browser reaches.
+ * Keeps foreign web pages away from the cluster. A page can send requests to every address that its
+ * browser reaches.
  *
- * The browser names the page in `Origin`. But the owner of a page can also point its name at the node (DNS rebinding).
- * The page then looks like the console, and only `Host` shows the foreign name.
+ * The browser names the page in `Origin`. But the owner of a page can also point its name at the
+ * node (DNS rebinding). The page then looks like the console, and only `Host` shows the foreign
+ * name.
  */
 export class WebAccess {
   readonly #replica: () => Pick<ReplicaApi, "status" | "auth">;
@@ -38,7 +40,10 @@ export class WebAccess {
     this.#settings = settings;
   }
 
-  /** Returns and logs why the node refuses the `Origin` of a request; `undefined` if the node accepts it. */
+  /**
+   * Returns and logs why the node refuses the `Origin` of a request; `undefined` if the node
+   * accepts it.
+   */
   checkOrigin(request: IncomingMessage): string | undefined {
     const { origin } = request.headers;
     const isAllowed =
@@ -48,7 +53,10 @@ export class WebAccess {
     return isAllowed ? undefined : this.#refuse(request, FOREIGN_ORIGIN);
   }
 
-  /** Returns and logs why the node refuses the `Host` of a request; `undefined` if the node accepts it. */
+  /**
+   * Returns and logs why the node refuses the `Host` of a request; `undefined` if the node accepts
+   * it.
+   */
   checkHost(request: IncomingMessage): string | undefined {
     const { headers, socket } = request;
     // Browsers always send the header. With authentication, a foreign page has no token.
@@ -62,7 +70,10 @@ export class WebAccess {
     return isAllowed ? undefined : this.#refuse(request, FOREIGN_HOST);
   }
 
-  /** Whether a node of this cluster has served the page that sends the request. Relies on {@link checkHost}. */
+  /**
+   * Whether a node of this cluster has served the page that sends the request. Relies on
+   * {@link checkHost}.
+   */
   isFromConsole({ headers: { origin = "", host }, socket }: IncomingMessage): boolean {
     if (!URL.canParse(origin)) return false;
     const page = new URL(origin);

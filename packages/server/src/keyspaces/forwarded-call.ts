@@ -15,19 +15,28 @@ import { CONNECTION_LOST, ForwardingAttempt } from "./forwarding-attempt.ts";
 import { FORWARDING_WINDOW_BYTES } from "./forwarding-link.ts";
 import { bytesOf, type Respond, type RoutedCall, refuse, STOPPED } from "./routed-call.ts";
 
-/** Until its first response, the node keeps this much of the requests of a stream for another attempt, in bytes. */
+/**
+ * Until its first response, the node keeps this much of the requests of a stream for another
+ * attempt, in bytes.
+ */
 const KEPT_BYTES_MAX = 2 * 1024 * 1024;
 /** What a decoded request needs in memory besides its bytes. */
 const REQUEST_OVERHEAD_BYTES = 256;
 /** `grpc-timeout` has at most 8 digits. */
 const TIMEOUT_MS_MAX = 99_999_999;
 
-/** Passes the requests of a client's call to another node, and the responses back. Each side waits for the other. */
+/**
+ * Passes the requests of a client's call to another node, and the responses back. Each side waits
+ * for the other.
+ */
 export class ForwardedCall {
   readonly path: string;
   readonly call: RoutedCall;
   readonly respond: Respond;
-  /** The requests of a stream that earlier attempts have taken; `undefined` if the node no longer has all of them. */
+  /**
+   * The requests of a stream that earlier attempts have taken; `undefined` if the node no longer
+   * has all of them.
+   */
   #kept: object[] | undefined = [];
   #attempt: ForwardingAttempt | undefined;
 

@@ -20,7 +20,10 @@ import {
 } from "./routed-call.ts";
 import type { ServedKeyspaces } from "./served-keyspaces.ts";
 
-/** Many clients share a connection from another node. That node limits each of them, and none may stall the others. */
+/**
+ * Many clients share a connection from another node. That node limits each of them, and none may
+ * stall the others.
+ */
 const FORWARDING_CONNECTION = {
   streamsMax: 65_536,
   openHeaderBytesMax: 256 * 1024 * 1024,

@@ -4,13 +4,21 @@ import type { Destination } from "@holdfast/node";
 import { z } from "zod";
 import type { RoutedCall } from "./routed-call.ts";
 
-/** Describes the client of a forwarded call. A node reads it only on its peer port, so no client can forge it. */
+/**
+ * Describes the client of a forwarded call. A node reads it only on its peer port, so no client can
+ * forge it.
+ */
 const ORIGIN_HEADER = "holdfast-origin";
 /** The metadata that handlers read. The JSON gateway also accepts names that HTTP/2 reserves. */
 const FORWARDED_NAME = /^(token|authorization|origin|hasleader|traceparent|holdfast-.*)$/;
-/** The trailer of a call that the receiver has not started, because it does not serve the keyspace. */
+/**
+ * The trailer of a call that the receiver has not started, because it does not serve the keyspace.
+ */
 export const NOT_HERE_TRAILER = "holdfast-not-here";
-/** Maximum size of the metadata of a forwarded call, in bytes. Larger headers would slow the shared connection down. */
+/**
+ * Maximum size of the metadata of a forwarded call, in bytes. Larger headers would slow the shared
+ * connection down.
+ */
 export const FORWARDED_METADATA_BYTES_MAX: number = 24 * 1024;
 /** HTTP/2 counts 32 bytes for each pair of a name and a value. */
 const TEXT_OVERHEAD_BYTES = 16;
@@ -39,7 +47,10 @@ export interface Origin {
   readonly takesParts: boolean;
 }
 
-/** Returns the names and values of the headers with which a node forwards a call; `undefined` if they are too large. */
+/**
+ * Returns the names and values of the headers with which a node forwards a call; `undefined` if
+ * they are too large.
+ */
 export function forwardedHeaders(
   call: RoutedCall,
   { name, id }: Destination,

@@ -27,7 +27,10 @@ export class Forwarder {
   readonly #node: Node;
   readonly #served: ServedKeyspaces;
   readonly #peers: ClientEdgeParts["peers"];
-  /** The links for new calls. Each keyspace has its own, so that its load and its limits do not affect the others. */
+  /**
+   * The links for new calls. Each keyspace has its own, so that its load and its limits do not
+   * affect the others.
+   */
   readonly #links = new Map<string, ForwardingLink>();
   /** Also has the links that only complete their calls. */
   readonly #open = new Set<ForwardingLink>();

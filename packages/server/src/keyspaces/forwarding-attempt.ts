@@ -16,7 +16,10 @@ const PASSED_TRAILER = /^(holdfast-|grpc-retry-)/;
 /** What a received part needs in memory besides its bytes. */
 const PART_OVERHEAD_BYTES = 128;
 
-/** One attempt to run a client's call on another node. That node sends only as fast as {@link next} is called. */
+/**
+ * One attempt to run a client's call on another node. That node sends only as fast as {@link next}
+ * is called.
+ */
 export class ForwardingAttempt {
   readonly requests: RelayedCall;
   /** How the call has ended; `undefined` while it runs. */

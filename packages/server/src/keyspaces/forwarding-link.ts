@@ -5,7 +5,10 @@ import { OutgoingConnection } from "@holdfast/grpc-server";
 export const FORWARDING_WINDOW_BYTES: number = 256 * 1024;
 /** The time in which the other node must accept a new connection, in ms. */
 const CONNECT_MS_MAX = 2_000;
-/** The interval of pings, in ms. The node closes a connection that has had no call or no answer for a whole interval. */
+/**
+ * The interval of pings, in ms. The node closes a connection that has had no call or no answer for
+ * a whole interval.
+ */
 const CHECK_MS = 15_000;
 /** The time in which a node that has disconnected from this one must connect again, in ms. */
 const RECONNECT_MS_MAX = 500;
@@ -43,7 +46,10 @@ export class ForwardingLink {
     }).then(() => clearTimeout(connecting));
   }
 
-  /** Runs a call once the connection is open or has failed. So a failed dial never leaves the outcome of a write unknown. */
+  /**
+   * Runs a call once the connection is open or has failed. So a failed dial never leaves the
+   * outcome of a write unknown.
+   */
   async use<Result>(call: (connection: OutgoingConnection) => Promise<Result>): Promise<Result> {
     this.#calls++;
     this.#wasUsed = true;
@@ -58,7 +64,10 @@ export class ForwardingLink {
     }
   }
 
-  /** A node that only changes its identity connects again at once, and its calls continue (decision 71). */
+  /**
+   * A node that only changes its identity connects again at once, and its calls continue
+   * (decision 71).
+   */
   closeUnless(isConnected: () => boolean): void {
     if (isConnected()) return;
     this.#closing ??= setTimeout(() => {

@@ -7,12 +7,21 @@ import { NoLeaderError, type ReplicaApi } from "@holdfast/replica";
 import { rootProblem } from "@holdfast/service";
 import type { ClientServices } from "../client-services.ts";
 
-/** The methods that act only on their keyspace. A new method of `Cluster` or `Admin` is refused until it is listed here. */
+/**
+ * The methods that act only on their keyspace. A new method of `Cluster` or `Admin` is refused
+ * until it is listed here.
+ */
 const OF_A_KEYSPACE =
   /\.(KV|Watch|Lease|Maintenance|Auth|Lock|Election|Session)\/|\.Cluster\/MemberList$|\.Admin\/(ListMembers|MoveLeader|ExplainHealing|DescribeNode|DescribeLoad)$/;
-/** How long a call waits for the latest users of `default`, in ms. A keyspace also works while `default` has no quorum. */
+/**
+ * How long a call waits for the latest users of `default`, in ms. A keyspace also works while
+ * `default` has no quorum.
+ */
 const CATCH_UP_MS = 500;
-/** How often a call waits that long if `default` has a leader, and this node has never caught up with it. */
+/**
+ * How often a call waits that long if `default` has a leader, and this node has never caught up
+ * with it.
+ */
 const CATCH_UP_ATTEMPTS_MAX = 8;
 
 export const OF_THE_CLUSTER: CallStatus = {
@@ -64,13 +73,17 @@ export class KeyspaceAccess {
     };
   }
 
-  /** While only `default` has authentication on, refuses all but the cluster's root. So a new keyspace is never open. */
+  /**
+   * While only `default` has authentication on, refuses all but the cluster's root. So a new
+   * keyspace is never open.
+   */
   checkSetUp(call: AuthorizedCall): CallStatus | undefined {
     const { replica, authenticator } = this.#ofDefault();
     if (this.#replica.auth?.isEnabled) return undefined;
     if (!replica.auth?.isEnabled) return this.#keyspaces.hasMissedAuth ? usersUnknown() : undefined;
     const identity = authenticator.identify(call);
-    // For the audit log. No user has this revision, so the client must log in again when the keyspace has its own users.
+    // For the audit log. No user has this revision, so the client must log in again when the
+    // keyspace has its own users.
     call.identity = identity && { name: identity.name, since: -1 };
     return statusOfError(rootProblem(replica.auth, identity));
   }

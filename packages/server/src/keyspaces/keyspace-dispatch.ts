@@ -36,7 +36,10 @@ import type { ServedKeyspaces } from "./served-keyspaces.ts";
 const LOG_IN = "/etcdserverpb.Auth/Authenticate";
 /** Every valid user may call this method, and it needs no quorum. */
 const CHECK_USER = "/etcdserverpb.Cluster/MemberList";
-/** How long a log-in waits for the latest bindings of users, and a new connection for the check of its user, in ms. */
+/**
+ * How long a log-in waits for the latest bindings of users, and a new connection for the check of
+ * its user, in ms.
+ */
 const LOOK_UP_MS = 1_000;
 
 type Caller = Omit<AuthorizedCall, "identity">;
@@ -46,7 +49,10 @@ type Choice = string | KeyspaceError;
 /** After a longer pause, a flood would arrive all at once and delay the other keyspaces. In ms. */
 const SHARED_PAUSE_MS_MAX = 10;
 
-/** Reads the keyspace of each gRPC call, and passes the call to the replica that the router chooses (decision 70). */
+/**
+ * Reads the keyspace of each gRPC call, and passes the call to the replica that the router chooses
+ * (decision 70).
+ */
 export class KeyspaceDispatch implements Overload {
   readonly status: StatusObject = TOO_MANY_REQUESTS;
   /** The methods of the client port. */
@@ -176,7 +182,10 @@ export class KeyspaceDispatch implements Overload {
     );
   }
 
-  /** A joining or stale node may learn the binding of a user only during its log-in to `default`, which catches up. */
+  /**
+   * A joining or stale node may learn the binding of a user only during its log-in to `default`,
+   * which catches up.
+   */
   async #logIn(method: RoutedMethod, call: RoutedCall, respond: Respond): Promise<void> {
     const choice = await this.#chooseForLogIn(call);
     if (choice !== DEFAULT_KEYSPACE || this.explicitChoice(call) !== undefined)
@@ -192,7 +201,8 @@ export class KeyspaceDispatch implements Overload {
         if (bound === undefined) respond?.(failure, response);
         else this.#serve(bound.name, method, call, respond);
       };
-      // After "authentication is not enabled", clientv3 continues in `default`. So that answer needs the latest bindings.
+      // After "authentication is not enabled", clientv3 continues in `default`. So that answer
+      // needs the latest bindings.
       const isOff = failure?.code === status.FAILED_PRECONDITION;
       const { membership, leader, hasJoined } = replica.status();
       const hasNoBindings = hasJoined && leader !== undefined && membership.catalogue === undefined;
@@ -203,7 +213,10 @@ export class KeyspaceDispatch implements Overload {
     });
   }
 
-  /** Gives a connection the budget of a user if its keyspace accepts its credentials. Only a replica can check them. */
+  /**
+   * Gives a connection the budget of a user if its keyspace accepts its credentials. Only a replica
+   * can check them.
+   */
   #recognize({ metadata, connection }: Caller): Promise<void> | undefined {
     if (tokenOf(metadata) === undefined && connection.certificateName === undefined)
       return undefined;

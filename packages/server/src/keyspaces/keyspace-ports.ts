@@ -13,8 +13,9 @@ export function onPort(list: string, port: number): string {
 }
 
 /**
- * Replaces the client addresses in the responses to a call that came through a keyspace's own port. The client sends no
- * choice, so a shared port would lead it to `default`. A member without such a port gets the address that the client used.
+ * Replaces the client addresses in the responses to a call that came through a keyspace's own port.
+ * The client sends no choice, so a shared port would lead it to `default`. A member without such a
+ * port gets the address that the client used.
  */
 export function showKeyspacePorts(
   call: RoutedCall,

@@ -78,7 +78,9 @@ export function kindOf({ kind }: RoutedMethod, { request }: RoutedCall): CallKin
 const ENCODED: unique symbol = Symbol("the bytes of a request");
 type Request = { [ENCODED]?: Buffer };
 
-/** Lets a method keep the bytes of each request, and send responses that another node has encoded. */
+/**
+ * Lets a method keep the bytes of each request, and send responses that another node has encoded.
+ */
 export function forwardable({ definition, ...method }: ServedMethod): ServedMethod {
   const requestDeserialize = (bytes: Buffer): object => {
     const request: Request = definition.requestDeserialize(bytes);

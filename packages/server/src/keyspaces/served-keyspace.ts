@@ -37,7 +37,10 @@ export class ServedKeyspace {
     handlerOf(this.methods.get(path))(call, shown);
   }
 
-  /** Ends the streams that a client can resume on another node. It cannot resume a snapshot or a streamed range. */
+  /**
+   * Ends the streams that a client can resume on another node. It cannot resume a snapshot or a
+   * streamed range.
+   */
   handOverStreams(): void {
     for (const call of this.#streams) if (call.request === undefined) call.fail(STOPPED);
   }
@@ -51,7 +54,10 @@ export class ServedKeyspace {
     }
   }
 
-  /** Ends all streams, and refuses new ones. Without `failure`, their clients continue on another node. */
+  /**
+   * Ends all streams, and refuses new ones. Without `failure`, their clients continue on another
+   * node.
+   */
   close(failure?: CallStatus): void {
     if (failure !== undefined) for (const call of this.#streams) call.fail(failure);
     endStreams(this.services);

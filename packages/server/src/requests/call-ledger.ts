@@ -33,7 +33,10 @@ export interface MeasuredCall extends RequestTimes {
   readonly request: object;
 }
 
-/** Counts the calls of one method, for metrics and for the drain, and logs their unexpected failures. */
+/**
+ * Counts the calls of one method, for metrics and for the drain, and logs their unexpected
+ * failures.
+ */
 export class MethodCalls {
   readonly name: MethodName;
   /** The durations of the calls that were passed to {@link ended}. */
@@ -98,7 +101,10 @@ export class MethodCalls {
     this.#ended();
   }
 
-  /** Logs a failure that has no status of its own, and returns the status that the client gets for it. */
+  /**
+   * Logs a failure that has no status of its own, and returns the status that the client gets for
+   * it.
+   */
   unexpected(failure: unknown): WireStatus {
     const { service, method } = this.name;
     this.#logger.error({ failure, service, method }, "a call failed unexpectedly");

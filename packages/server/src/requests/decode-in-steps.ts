@@ -2,7 +2,10 @@ import { Semaphore } from "@holdfast/base";
 import { OverloadedError } from "@holdfast/replica";
 import { SLICES } from "./shared-slices.ts";
 
-/** The number of large requests that the node decodes at a time. A decoded request takes many times its size in memory. */
+/**
+ * The number of large requests that the node decodes at a time. A decoded request takes many times
+ * its size in memory.
+ */
 const DECODING_MAX = 4;
 /** Maximum size of the large requests that are being decoded or wait for that, in bytes. */
 const UNDECODED_BYTES_MAX = 128 * 1024 * 1024;
@@ -13,8 +16,9 @@ const decoding = new Semaphore(DECODING_MAX);
 let undecodedBytes = 0;
 
 /**
- * Runs the steps that decode a request of `bytes`. Returns a promise only if there are several steps. It resolves at the beginning
- * of a turn, because the handler of a large request takes a slice too.
+ * Runs the steps that decode a request of `bytes`. Returns a promise only if there are several
+ * steps. It resolves at the beginning of a turn, because the handler of a large request takes a
+ * slice too.
  *
  * @throws OverloadedError if too many large requests wait
  */

@@ -1,11 +1,18 @@
-/** The time that all long work of the client port gets in one event-loop iteration, in ms. The last step may exceed it. */
+/**
+ * The time that all long work of the client port gets in one event-loop iteration, in ms. The last
+ * step may exceed it.
+ */
 const SLICE_MS = 2;
-/** The number of waiting tasks that may continue in one iteration, if the slice is long enough for them. */
+/**
+ * The number of waiting tasks that may continue in one iteration, if the slice is long enough for
+ * them.
+ */
 const RESUMED_MAX = 16;
 
 /**
- * Divides the decoding and encoding of large messages into slices (decision 4). All tasks share one slice per event-loop iteration
- * and take turns, so the length of an iteration does not depend on their number.
+ * Divides the decoding and encoding of large messages into slices (decision 4). All tasks share one
+ * slice per event-loop iteration and take turns, so the length of an iteration does not depend on
+ * their number.
  */
 class SharedSlices {
   readonly #waiting = new Set<() => void>();
@@ -36,7 +43,8 @@ class SharedSlices {
       this.#end = performance.now() + SLICE_MS;
       this.#resume();
     });
-    // Node.js runs all microtasks between two immediates, so each task has paused again before the next one is resumed.
+    // Node.js runs all microtasks between two immediates, so each task has paused again before the
+    // next one is resumed.
     const others = Math.min(this.#waiting.size, RESUMED_MAX - 1);
     for (let count = 0; count < others; count++) {
       setImmediate(() => {

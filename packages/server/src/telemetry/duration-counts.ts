@@ -1,4 +1,7 @@
-/** Counts durations for a histogram. A histogram of prom-client would build a key from its labels for each one. */
+/**
+ * Counts durations for a histogram. A histogram of prom-client would build a key from its labels
+ * for each one.
+ */
 export class DurationCounts {
   /** The upper bounds of the buckets, in seconds. */
   readonly bounds: readonly number[];

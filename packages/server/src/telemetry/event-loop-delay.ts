@@ -15,8 +15,8 @@ const BUSY_SHARE = 0.1;
 const MICROS = 1e6;
 
 /**
- * Measures how late one timer is, for all listeners of the process. Each `monitorEventLoopDelay` of Node.js would wake the
- * process 100 times a second, also while it is idle.
+ * Measures how late one timer is, for all listeners of the process. Each `monitorEventLoopDelay` of
+ * Node.js would wake the process 100 times a second, also while it is idle.
  */
 class Sampler {
   readonly #listeners = new Set<(lateMs: number) => void>();

@@ -33,8 +33,9 @@ const OF_ITS_CLIENTS: readonly Series<RequestMeter>[] = [
 ];
 
 /**
- * Returns the series of the named keyspaces as text; none without keyspaces. They are built anew for each scrape, so a
- * replica that has left leaves no series. There are no histograms, because their buckets would multiply with the keyspaces.
+ * Returns the series of the named keyspaces as text; none without keyspaces. They are built anew
+ * for each scrape, so a replica that has left leaves no series. There are no histograms, because
+ * their buckets would multiply with the keyspaces.
  */
 export async function keyspaceMetrics({ keyspaces, router }: Node): Promise<string> {
   const all = keyspaces.list();

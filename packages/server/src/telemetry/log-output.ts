@@ -8,8 +8,8 @@ const RETRY_MS = 20;
 const EXIT_WAIT_MS = 5_000;
 
 /**
- * Writes the lines of the log to a file descriptor in the background. It discards lines that it cannot write, and reports their
- * number when writes succeed again.
+ * Writes the lines of the log to a file descriptor in the background. It discards lines that it
+ * cannot write, and reports their number when writes succeed again.
  *
  * pino's own destination throws if the disk is full, and then does not let the process exit.
  */
@@ -90,7 +90,8 @@ function lostLine(lines: number): string {
 const outputs = new Map<number, LogOutput>();
 
 /**
- * Returns a writer for file descriptors. All loggers of the process share the output of each descriptor.
+ * Returns a writer for file descriptors. All loggers of the process share the output of each
+ * descriptor.
  *
  * Using `process.stdout` makes a pipe non-blocking, so that a slow reader does not occupy a thread.
  */

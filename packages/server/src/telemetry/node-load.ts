@@ -8,7 +8,9 @@ const MICROS = 1e6;
 /** Describes how busy this node is, for `holdfast top`. */
 export class NodeLoad {
   readonly #sources: LoadSources;
-  /** Measures between two replies. It starts with the first one, because most nodes are never asked. */
+  /**
+   * Measures between two replies. It starts with the first one, because most nodes are never asked.
+   */
   #delay: EventLoopDelay | undefined;
 
   constructor(sources: LoadSources) {

@@ -58,8 +58,8 @@ const WRITES: ReadonlySet<string> = new Set(["Put", "DeleteRange", "Txn"]);
 const FAILED = [status.UNKNOWN, status.UNAVAILABLE, status.RESOURCE_EXHAUSTED, status.INTERNAL];
 
 /**
- * The metrics of a node (docs/reference/metrics.md). Metrics with the same meaning have etcd's names, so that dashboards and alert rules for
- * etcd work.
+ * The metrics of a node (docs/reference/metrics.md). Metrics with the same meaning have etcd's
+ * names, so that dashboards and alert rules for etcd work.
  */
 export class NodeMetrics {
   readonly #registry: Registry;
@@ -385,7 +385,10 @@ export class NodeMetrics {
     });
   }
 
-  /** prom-client cannot leave out its monitor of the event loop, which would wake an idle node. So its series are replaced. */
+  /**
+   * prom-client cannot leave out its monitor of the event loop, which would wake an idle node. So
+   * its series are replaced.
+   */
   #defaultMetrics(delay: EventLoopDelay): void {
     collectDefaultMetrics({ register: this.#registry, eventLoopMonitoringPrecision: 2 ** 31 - 1 });
     for (const figure of ["min", "max", "mean", "stddev", "p50", "p90", "p99"]) {
@@ -527,7 +530,10 @@ export class NodeMetrics {
   }
 }
 
-/** Formats a code like gRPC for Go, for which dashboards are made: `RESOURCE_EXHAUSTED` is `ResourceExhausted`. */
+/**
+ * Formats a code like gRPC for Go, for which dashboards are made: `RESOURCE_EXHAUSTED` is
+ * `ResourceExhausted`.
+ */
 function codeLabel(name: string): string {
   if (name === "OK") return name;
   // Go spells it with one l.

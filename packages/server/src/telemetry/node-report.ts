@@ -4,7 +4,10 @@ import type { Keyspaces } from "@holdfast/keyspaces";
 import type { ClientServices } from "../client-services.ts";
 import type { LoadHistory } from "./load-history.ts";
 
-/** Describes this node for the console, with its load after the second `since`. Contacts no other node. */
+/**
+ * Describes this node for the console, with its load after the second `since`. Contacts no other
+ * node.
+ */
 export function nodeReport(
   services: ClientServices,
   history: LoadHistory,

@@ -5,7 +5,10 @@ import { Counter, Gauge, Histogram, type Registry } from "prom-client";
 /** 0.1 ms to 3.3 s, as in etcd. */
 const ROUND_TRIP_BUCKETS = Array.from({ length: 16 }, (_, power) => 0.0001 * 2 ** power);
 
-/** Metrics of the connections to other members (docs/reference/metrics.md), with etcd's names and hexadecimal ids. */
+/**
+ * Metrics of the connections to other members (docs/reference/metrics.md), with etcd's names and
+ * hexadecimal ids.
+ */
 export class PeerMetrics {
   readonly #roundTrips: Histogram<"To">;
 

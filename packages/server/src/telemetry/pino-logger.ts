@@ -4,7 +4,9 @@ import type { LogLevel } from "@holdfast/config";
 import { type DestinationStream, type LoggerOptions, pino } from "pino";
 import { logTo } from "./log-output.ts";
 
-/** Fields with the id of a member or cluster. The log shows them in hexadecimal, like etcd's tools. */
+/**
+ * Fields with the id of a member or cluster. The log shows them in hexadecimal, like etcd's tools.
+ */
 const ID_FIELDS = ["member", "leader", "formerLeader", "successor", "replaces", "clusterId"];
 
 function withHexIds(fields: Record<string, unknown>): Record<string, unknown> {
@@ -16,9 +18,11 @@ function withHexIds(fields: Record<string, unknown>): Record<string, unknown> {
 }
 
 /**
- * Creates a logger that writes each event as a line of JSON: `{"level":"info","time":"…","msg":"…", …}`.
+ * Creates a logger that writes each event as a line of JSON:
+ * `{"level":"info","time":"…","msg":"…", …}`.
  *
- * @param minimum Returns the current log level. Loggers of pino keep the level with which they were created.
+ * @param minimum Returns the current log level. Loggers of pino keep the level with which they were
+ * created.
  * @param destination default: standard output
  */
 export function pinoLogger(minimum: () => LogLevel, destination?: DestinationStream): Logger {

@@ -31,8 +31,8 @@ const CLOSE_MS_MAX = 500;
 const SPANS_MAX = 2_048;
 
 /**
- * Exports the spans of requests: one for the request, and one for each of its phases. They are created when the request has ended,
- * from the times that the node measures anyway.
+ * Exports the spans of requests: one for the request, and one for each of its phases. They are
+ * created when the request has ended, from the times that the node measures anyway.
  */
 export class RequestTraces {
   readonly #provider: BasicTracerProvider;

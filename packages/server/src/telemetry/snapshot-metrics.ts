@@ -6,7 +6,9 @@ const BUCKETS = Array.from({ length: 14 }, (_, power) => 0.1 * 2 ** power);
 
 type Direction = SnapshotTransfer["direction"];
 
-/** Metrics of snapshots that are sent and received (docs/reference/metrics.md), with etcd's names. */
+/**
+ * Metrics of snapshots that are sent and received (docs/reference/metrics.md), with etcd's names.
+ */
 export class SnapshotMetrics {
   readonly #byDirection: Readonly<Record<Direction, DirectionMetrics>>;
 

@@ -276,7 +276,8 @@ test("a node that has missed the binding of a user does not send it to default",
 });
 
 test("after a lost connection, a node repeats a read, but not a write", async () => {
-  // The node has an open connection only to the leader, so the controller must not change the leader.
+  // The node has an open connection only to the leader, so the controller must not change the
+  // leader.
   const pause = (paused: boolean) =>
     clientAt(holder).call("Admin/ChangeMembership", { healing: { paused } });
   await eventually(() => pause(true).catch(() => false));

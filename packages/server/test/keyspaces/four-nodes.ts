@@ -20,8 +20,8 @@ import { type Answer, bytes, callerOf } from "../open-edge.ts";
 export const patiently = () => ({ deadline: performance.now() + 30_000 });
 
 /**
- * Starts four nodes in this process, for one test file. The last one is drained, so it forwards the calls of all named
- * keyspaces. The first and the last have a port for the keyspace `ported`.
+ * Starts four nodes in this process, for one test file. The last one is drained, so it forwards the
+ * calls of all named keyspaces. The first and the last have a port for the keyspace `ported`.
  *
  * @param settings Returns further settings of the cluster file.
  */

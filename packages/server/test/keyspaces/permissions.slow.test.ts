@@ -66,7 +66,10 @@ async function logIn(name: string, password: string, metadata = {}, address = fo
   return { token };
 }
 
-/** Gives a keyspace the users root and alice, both with the role root. Its name is their password, and the value of `name`. */
+/**
+ * Gives a keyspace the users root and alice, both with the role root. Its name is their password,
+ * and the value of `name`.
+ */
 async function setUp(keyspace: string): Promise<void> {
   const client = connect("root", choose(keyspace));
   await client.put("name", keyspace);

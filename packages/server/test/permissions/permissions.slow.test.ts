@@ -53,7 +53,8 @@ test("no sequence of requests reveals or changes a key that the user was not gra
 
 test.each(Object.entries(MUTANTS))(
   "the same test fails if the permission for %s is not checked",
-  // `test/support/mutant-plugin.ts` changes the line in the modules of this import, so all of them are compiled again.
+  // `test/support/mutant-plugin.ts` changes the line in the modules of this import, so all of them
+  // are compiled again.
   { timeout: 120_000 },
   async (_, mutant) => {
     const path = "./two-worlds.ts";

@@ -19,11 +19,15 @@ import { rangeSteps } from "@holdfast/state-machine";
 import { SingleReplica } from "../single-replica.ts";
 import { WatchClient, watch } from "../watch-fixture.ts";
 
-// Each mutant compiles all imports of this file again, so it avoids the helpers that import the server.
+// Each mutant compiles all imports of this file again, so it avoids the helpers that import the
+// server.
 const bytes = (text: string): Uint8Array => Buffer.from(text, "latin1");
 
 const LETTERS = ["a", "b", "c", "d", "e", "f"] as const;
-/** There are keys between the letters too, so that permissions for the keys `a` and `b` do not cover the range from `a` to `c`. */
+/**
+ * There are keys between the letters too, so that permissions for the keys `a` and `b` do not cover
+ * the range from `a` to `c`.
+ */
 const KEYS: readonly string[] = LETTERS.flatMap((letter) => [letter, `${letter}\0`, `${letter}m`]);
 const LEASES = [1n, 2n, 3n] as const;
 const CALL = { timeoutMs: 5_000, requireLeader: false, serializable: false };
@@ -36,7 +40,10 @@ interface Grant {
   readonly end: string;
 }
 
-/** Something that a request needs: the permission for all keys from `key` to `end`, or for the keys of a lease. */
+/**
+ * Something that a request needs: the permission for all keys from `key` to `end`, or for the keys
+ * of a lease.
+ */
 type Need = { readonly type: "read" | "write" } & (
   | { readonly key: string; readonly end: string }
   | { readonly lease: bigint }
@@ -113,9 +120,11 @@ function textOf(value: unknown): string {
 }
 
 /**
- * Runs random requests of a user with random permissions in two worlds that differ only in what the user may not see.
+ * Runs random requests of a user with random permissions in two worlds that differ only in what the
+ * user may not see.
  *
- * @returns what went wrong: the user saw a difference, changed a foreign key, or was refused or permitted wrongly
+ * @returns what went wrong: the user saw a difference, changed a foreign key, or was refused or
+ * permitted wrongly
  */
 export async function findLeak(seed: number): Promise<string | undefined> {
   const dice = new Dice(seed);
@@ -180,7 +189,10 @@ async function prepare(world: World, grants: readonly Grant[]): Promise<void> {
     await world.lease.grant({ id, ttlSeconds: 60 }, { ...CALL, identity: ROOT });
 }
 
-/** Writes a key in both worlds. If Alice may not see the key, the second world writes another hidden key instead. */
+/**
+ * Writes a key in both worlds. If Alice may not see the key, the second world writes another hidden
+ * key instead.
+ */
 async function writeAsRoot(
   worlds: readonly World[],
   {

@@ -8,14 +8,15 @@ export interface AdmissionLimits {
    */
   readonly serviceMs: Millis;
   /**
-   * Approximate maximum time that a request waits for its turn, in ms. Requests that would wait longer are refused.
+   * Approximate maximum time that a request waits for its turn, in ms. Requests that would wait
+   * longer are refused.
    *
    * @default 500
    */
   readonly waitMs: Millis;
   /**
-   * The node may always serve this many requests at a time, however long they take. It serves as many critical requests in addition
-   * to others.
+   * The node may always serve this many requests at a time, however long they take. It serves as
+   * many critical requests in addition to others.
    *
    * @default 16
    */
@@ -33,14 +34,15 @@ export interface AdmissionLimits {
    */
   readonly underWayMax: number;
   /**
-   * Clients may send this many requests at once, and the node accepts them all if it can serve them within `burstMs`.
+   * Clients may send this many requests at once, and the node accepts them all if it can serve them
+   * within `burstMs`.
    *
    * @default 512
    */
   readonly burst: number;
   /**
-   * Approximate maximum time that the requests of a burst wait, in ms. If requests have waited for longer without a break,
-   * they are no burst.
+   * Approximate maximum time that the requests of a burst wait, in ms. If requests have waited for
+   * longer without a break, they are no burst.
    *
    * @default 1500
    */

@@ -46,11 +46,12 @@ const OVERLOADED_MS = 10_000;
 /**
  * Decides which requests of clients a node serves, and when (decision 22).
  *
- * The node serves a limited number of requests at a time, and the others wait in a queue. The next request is of the highest
- * priority, and the clients take turns within each priority, so a client that floods the node delays only itself. The queue has
- * places for as many requests as the node can serve in `waitMs`, or for a short burst. When it is full, the node refuses either
- * the new request or a waiting one that would be served later. It also refuses a request if, when its turn comes, the caller has
- * given up or the deadline is too close.
+ * The node serves a limited number of requests at a time, and the others wait in a queue. The next
+ * request is of the highest priority, and the clients take turns within each priority, so a client
+ * that floods the node delays only itself. The queue has places for as many requests as the node
+ * can serve in `waitMs`, or for a short burst. When it is full, the node refuses either the new
+ * request or a waiting one that would be served later. It also refuses a request if, when its turn
+ * comes, the caller has given up or the deadline is too close.
  *
  * Each keyspace has its own admission, so the requests of one never take the places of another.
  */
@@ -60,7 +61,10 @@ export class Admission {
   readonly #concurrency: ConcurrencyLimit;
   readonly #line: WaitingLine;
   readonly #share: KeyspaceShare | undefined;
-  /** Admits batches of only lease renewals, which must not queue behind requests that wait for the rate limit. */
+  /**
+   * Admits batches of only lease renewals, which must not queue behind requests that wait for the
+   * rate limit.
+   */
   #renewals: Admission | undefined;
   #underWay = 0;
   #criticalUnderWay = 0;
@@ -89,7 +93,10 @@ export class Admission {
     return this.#line.requestsWith(priority) + (this.#renewals?.waiting(priority) ?? 0);
   }
 
-  /** Returns whether the node has refused a request of one of these priorities in the last few seconds. */
+  /**
+   * Returns whether the node has refused a request of one of these priorities in the last few
+   * seconds.
+   */
   hasRefused(...priorities: readonly Priority[]): boolean {
     if (this.#renewals?.hasRefused(...priorities)) return true;
     const since = this.#ports.clock.now() - OVERLOADED_MS;
@@ -108,7 +115,8 @@ export class Admission {
   /**
    * Calls `work` at once or when it is the client's turn, and settles with its result.
    *
-   * If `work` is never called, rejects with OverloadedError or CallAbortedError. Their outcome is `not-applied`.
+   * If `work` is never called, rejects with OverloadedError or CallAbortedError. Their outcome is
+   * `not-applied`.
    */
   run<Answer>(asker: Asker, terms: RequestTerms, work: () => Promise<Answer>): Promise<Answer> {
     const { client, priority, signal } = asker;
@@ -135,7 +143,10 @@ export class Admission {
     return isNext && this.#canServe(priority) && !this.#share?.isUsedUp;
   }
 
-  /** The node serves some critical requests beyond its limit, so that they need not wait for slow requests to end. */
+  /**
+   * The node serves some critical requests beyond its limit, so that they need not wait for slow
+   * requests to end.
+   */
   #canServe(priority: Priority | undefined): boolean {
     if (this.#underWay < this.#concurrency.value) return true;
     const { underWayMin, underWayMax } = this.#limits;
@@ -168,7 +179,8 @@ export class Admission {
       return;
     }
     this.#line.add(client, request);
-    // Refuses at most one request, because only one was added. If the maximum has fallen, the others keep their places.
+    // Refuses at most one request, because only one was added. If the maximum has fallen, the
+    // others keep their places.
     if (this.#line.requests > this.#waitingMax) this.#refuseLast();
     while (this.#line.bytes > this.#limits.waitingBytesMax) this.#refuseLast();
   }
@@ -195,14 +207,18 @@ export class Admission {
   get #waitingMax(): number {
     const { waitMs, waitingMax, burst, burstMs } = this.#limits;
     const inTime = this.#concurrency.servedWithin(waitMs);
-    // If there have been waiting requests for longer, the overload lasts, and a longer queue would only delay them all.
+    // If there have been waiting requests for longer, the overload lasts, and a longer queue would
+    // only delay them all.
     const isBurst = this.#line.busyMs < burstMs;
     const ofBurst = isBurst ? Math.min(this.#concurrency.servedWithin(burstMs), burst) : 0;
     const withinRate = this.#share?.admittedWithin(waitMs) ?? waitingMax;
     return Math.min(Math.ceil(Math.max(inTime, ofBurst)), waitingMax, withinRate);
   }
 
-  /** Returns whether the client gets a place in the queue: one of its fair share, or that of a request that would be served later. */
+  /**
+   * Returns whether the client gets a place in the queue: one of its fair share, or that of a
+   * request that would be served later.
+   */
   #hasPlaceFor(client: WaitingClient, bytes: number): boolean {
     const line = this.#line;
     const max = this.#waitingMax;

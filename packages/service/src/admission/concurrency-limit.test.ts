@@ -84,7 +84,9 @@ test("nodes that share the capacity of their cluster get similar shares", () => 
     served: 0,
   }));
   const queue: { readonly node: (typeof nodes)[number]; readonly since: number }[] = [];
-  /** Serves 2,700 requests per second in their order. The nodes from `first` on always have more. */
+  /**
+   * Serves 2,700 requests per second in their order. The nodes from `first` on always have more.
+   */
   const serve = (ms: number, first: number): void => {
     for (const end = nowMs + ms; nowMs < end; nowMs += 10) {
       for (const { node, since } of queue.splice(0, 27)) {

@@ -8,18 +8,25 @@ export interface ConcurrencyLimitPorts {
   status(): Pick<ReplicaStatus, "term" | "role">;
 }
 
-/** The minimum time between two changes of the limit, and the minimum number of requests measured for each change. */
+/**
+ * The minimum time between two changes of the limit, and the minimum number of requests measured
+ * for each change.
+ */
 const WINDOW_MS = 100;
 const WINDOW_REQUESTS = 16;
 /** The duration of a request that a new node assumes, until it has measured it. */
 const FIRST_SERVICE_MS = 100;
 /** The limit grows by this factor. */
 const GROWTH_FACTOR = 1.25;
-/** While requests take more than half of `serviceMs`, the limit grows by at most this number in one change. */
+/**
+ * While requests take more than half of `serviceMs`, the limit grows by at most this number in one
+ * change.
+ */
 const GROWTH_STEP = 16;
 /**
- * Followers forward their requests, so these take longer. If a leader served its own requests for `serviceMs` too, an overloaded
- * cluster would answer up to three times as many requests of the leader's clients as of a follower's.
+ * Followers forward their requests, so these take longer. If a leader served its own requests for
+ * `serviceMs` too, an overloaded cluster would answer up to three times as many requests of the
+ * leader's clients as of a follower's.
  */
 const LEADER_SERVICE_SHARE = 0.75;
 /** In one change, the limit shrinks to no less than this share. */
@@ -28,11 +35,12 @@ const SHRINK_FACTOR_MIN = 0.6;
 /**
  * Limits how many requests the node serves at a time, so that they take `serviceMs` on average.
  *
- * By Little's law, the limit is the rate at which the node serves requests, times `serviceMs`. It grows only while
- * requests wait: otherwise the node cannot know whether it could serve more.
+ * By Little's law, the limit is the rate at which the node serves requests, times `serviceMs`. It
+ * grows only while requests wait: otherwise the node cannot know whether it could serve more.
  *
- * All nodes of an overloaded cluster share its capacity. They grow by steps and shrink by factors, so that their shares
- * become equal, like those of TCP connections (Chiu and Jain, "Analysis of the increase and decrease algorithms", 1989).
+ * All nodes of an overloaded cluster share its capacity. They grow by steps and shrink by factors,
+ * so that their shares become equal, like those of TCP connections (Chiu and Jain, "Analysis of the
+ * increase and decrease algorithms", 1989).
  */
 export class ConcurrencyLimit {
   readonly #ports: ConcurrencyLimitPorts;
@@ -50,8 +58,8 @@ export class ConcurrencyLimit {
   constructor(ports: ConcurrencyLimitPorts, limits: AdmissionLimits) {
     this.#ports = ports;
     this.#limits = limits;
-    // With a higher first limit, a node that starts under overload would answer its first requests after their
-    // deadlines, and only then lower the limit.
+    // With a higher first limit, a node that starts under overload would answer its first requests
+    // after their deadlines, and only then lower the limit.
     this.#value = Math.min(limits.underWayFirst, limits.underWayMax);
     this.#term = ports.status().term;
   }

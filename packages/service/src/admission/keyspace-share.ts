@@ -2,11 +2,17 @@ import type { Clock, EventLoop, Millis } from "@holdfast/base";
 import type { RateLimit } from "./rate-limit.ts";
 import type { RequestTerms } from "./waiting-line.ts";
 
-/** The operations that a keyspace may start in one event-loop iteration, if its node has other keyspaces. */
+/**
+ * The operations that a keyspace may start in one event-loop iteration, if its node has other
+ * keyspaces.
+ */
 const TURN_OPERATIONS = 256;
 /** For a turn, this many bytes of keys and values count as another operation. */
 const OPERATION_BYTES = 2 * 1024;
-/** Requests that wait for the rate limit start together at this interval, so that they share disk writes. In ms. */
+/**
+ * Requests that wait for the rate limit start together at this interval, so that they share disk
+ * writes. In ms.
+ */
 const RELEASE_MS = 20;
 /** An SDK client may have the operations of this time in flight, in ms. */
 const IN_FLIGHT_MS = 125;
@@ -14,9 +20,10 @@ const IN_FLIGHT_MS = 125;
 const LATEST_WEIGHT = 0.25;
 
 /**
- * Decides when a keyspace may start its next request: within its rate limit, and within its turn. The keyspaces of a node get
- * equal turns in each event-loop iteration, and a larger request uses up later turns (deficit round robin, Shreedhar and
- * Varghese, 1995). Iterations without work are short, so a keyspace can use the time that the others leave.
+ * Decides when a keyspace may start its next request: within its rate limit, and within its turn.
+ * The keyspaces of a node get equal turns in each event-loop iteration, and a larger request uses
+ * up later turns (deficit round robin, Shreedhar and Varghese, 1995). Iterations without work are
+ * short, so a keyspace can use the time that the others leave.
  */
 export class KeyspaceShare {
   readonly #clock: Clock;
@@ -51,12 +58,17 @@ export class KeyspaceShare {
     return this.#usedOfTurn >= TURN_OPERATIONS || (this.#rate?.waitMs ?? 0) > 0;
   }
 
-  /** The number of writes, and of reads, that an SDK client may have in flight; 0 without a rate limit. */
+  /**
+   * The number of writes, and of reads, that an SDK client may have in flight; 0 without a rate
+   * limit.
+   */
   get inFlightMax(): number {
     return Math.ceil(((this.#rate?.perSecond ?? 0) * IN_FLIGHT_MS) / 1000);
   }
 
-  /** Returns how many requests of the recent size the rate limit admits within a time; at least 1. */
+  /**
+   * Returns how many requests of the recent size the rate limit admits within a time; at least 1.
+   */
   admittedWithin(ms: Millis): number {
     const perSecond = this.#rate?.perSecond ?? Number.POSITIVE_INFINITY;
     return Math.ceil((perSecond * ms) / 1000 / this.#operationsPerRequest);

@@ -5,7 +5,10 @@ import { type AnswerReservation, LargeAnswers } from "./large-answers.ts";
 const LIMITS = { smallBytesMax: 10, reservedBytesMax: 200, waitingMax: 2, waitMs: 15, sendMs: 10 };
 const BYTES_MAX = 100;
 
-/** Returns reads whose reservations and time the test controls. Two answers of 60 bytes leave no room for a third. */
+/**
+ * Returns reads whose reservations and time the test controls. Two answers of 60 bytes leave no
+ * room for a third.
+ */
 function setUp() {
   let nowMs = 0;
   const timers = new Set<{ readonly due: number; readonly fire: () => void }>();

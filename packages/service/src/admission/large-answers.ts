@@ -3,13 +3,18 @@ import { CallAbortedError, OverloadedError } from "@holdfast/replica";
 import { AnswerTooLargeError, REPLY_BYTES_MAX, ResponseBudget } from "@holdfast/state-machine";
 
 export interface LargeAnswerLimits {
-  /** A larger answer needs a reservation, in bytes. The answer to a read of one key is never larger. */
+  /**
+   * A larger answer needs a reservation, in bytes. The answer to a read of one key is never larger.
+   */
   readonly smallBytesMax: number;
   /** All reservations of a node together, in bytes. */
   readonly reservedBytesMax: number;
   /** The number of reads that wait for a reservation. */
   readonly waitingMax: number;
-  /** How long a read waits for a reservation, in ms. It is longer than `sendMs`, so that it outlasts stalled clients. */
+  /**
+   * How long a read waits for a reservation, in ms. It is longer than `sendMs`, so that it outlasts
+   * stalled clients.
+   */
   readonly waitMs: Millis;
   /** How long a client may take to receive its answer while other reads wait, in ms. */
   readonly sendMs: Millis;
@@ -30,7 +35,10 @@ const KEYSPACE_PART = 0.5;
 export interface AnswerReservation {
   /** Call this when the answer begins to wait for the client. `abort` must discard the answer. */
   sending(abort: () => void): void;
-  /** Call this when the client has received a part of a streamed answer. It gets `sendMs` again for the next one. */
+  /**
+   * Call this when the client has received a part of a streamed answer. It gets `sendMs` again for
+   * the next one.
+   */
   progressed(): void;
   /** Call this when the answer is sent or discarded. Further calls have no effect. */
   release(): void;
@@ -39,7 +47,10 @@ export interface AnswerReservation {
 /** The client of a read. */
 export interface AnswerReceiver {
   readonly signal: { readonly aborted: boolean };
-  /** Takes over the reservation of a large answer. Without this method, the reservation ends with the read. */
+  /**
+   * Takes over the reservation of a large answer. Without this method, the reservation ends with
+   * the read.
+   */
   keep?(reservation: AnswerReservation): void;
   /** Whether the client can receive one answer in parts. */
   readonly takesParts?: boolean;
@@ -67,15 +78,19 @@ interface Waiter {
 /**
  * Limits the memory of the large answers that a node gathers, encodes and sends.
  *
- * The size of an answer is unknown before the read. So a read reserves the largest possible size as soon as its answer is no
- * longer small, and returns the unused part at its end. If that much is not free, the read discards what it has gathered, waits
- * for its turn, and starts again. It waits outside of the admission, so that it does not delay small requests.
+ * The size of an answer is unknown before the read. So a read reserves the largest possible size as
+ * soon as its answer is no longer small, and returns the unused part at its end. If that much is
+ * not free, the read discards what it has gathered, waits for its turn, and starts again. It waits
+ * outside of the admission, so that it does not delay small requests.
  */
 export class LargeAnswers {
   readonly #clock: Clock;
   readonly #limits: LargeAnswerLimits;
   readonly #waiting: Set<Waiter>;
-  /** The answers that have waited for their clients for longer than `sendMs`, oldest first, each with its `abort`. */
+  /**
+   * The answers that have waited for their clients for longer than `sendMs`, oldest first, each
+   * with its `abort`.
+   */
   readonly #overdue: Map<Reservation, () => void>;
   readonly #ofNode: { reservedBytes: number };
   readonly #part: number;
@@ -99,7 +114,10 @@ export class LargeAnswers {
     this.#part = isNamed ? KEYSPACE_PART : Number.POSITIVE_INFINITY;
   }
 
-  /** Runs a read once or twice. Rejects with OverloadedError if its answer is large and gets no memory in time. */
+  /**
+   * Runs a read once or twice. Rejects with OverloadedError if its answer is large and gets no
+   * memory in time.
+   */
   read<Answer>(terms: AnswerTerms, attempt: Attempt<Answer>): Promise<Answer> {
     const { timeoutMs, bytesMax = REPLY_BYTES_MAX } = terms;
     const deadline = this.#clock.now() + timeoutMs;
@@ -114,7 +132,10 @@ export class LargeAnswers {
     );
   }
 
-  /** Waits for a reservation of a known size. Rejects with OverloadedError if there is no memory in time. */
+  /**
+   * Waits for a reservation of a known size. Rejects with OverloadedError if there is no memory in
+   * time.
+   */
   async reserve(bytes: number, { timeoutMs, receiver }: AnswerTerms): Promise<AnswerReservation> {
     return this.#reserveLater(bytes, this.#clock.now() + timeoutMs, receiver);
   }
@@ -242,7 +263,10 @@ export class LargeAnswers {
     if (full.size > 0) this.#abortOverdue(full);
   }
 
-  /** Aborts the oldest overdue answer of `owners`, or of anyone. Its release starts the waiting reads, or aborts the next one. */
+  /**
+   * Aborts the oldest overdue answer of `owners`, or of anyone. Its release starts the waiting
+   * reads, or aborts the next one.
+   */
   #abortOverdue(owners?: ReadonlySet<LargeAnswers>): void {
     const oldest = [...this.#overdue].find(([{ owner }]) => owners?.has(owner) ?? true);
     if (oldest === undefined) return;

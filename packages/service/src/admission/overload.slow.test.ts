@@ -4,7 +4,10 @@ import { Admission } from "./admission.ts";
 
 const TICK_MS = 10;
 const DEADLINE_MS = 5_000;
-/** The random pause of the connection after a refusal (packages/grpc-server/src/client-connection.ts), in ms. */
+/**
+ * The random pause of the connection after a refusal
+ * (packages/grpc-server/src/client-connection.ts), in ms.
+ */
 const PAUSE_MS = 250;
 
 /** A client that sends requests at random times. */
@@ -19,12 +22,18 @@ interface Client {
 interface Results {
   answered: number;
   failed: number;
-  /** Requests that the node accepted, and refused later because others went first. They are also failed. */
+  /**
+   * Requests that the node accepted, and refused later because others went first. They are also
+   * failed.
+   */
   replaced: number;
   readonly tookMs: number[];
 }
 
-/** Sends requests to a new node that can serve `perSecond`. Returns the results by the names of the clients. */
+/**
+ * Sends requests to a new node that can serve `perSecond`. Returns the results by the names of the
+ * clients.
+ */
 async function serve(
   perSecond: number,
   seconds: number,

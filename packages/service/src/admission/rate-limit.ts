@@ -1,24 +1,27 @@
 import type { Clock, Millis } from "@holdfast/base";
 import { COUNT, type PeerNotification, type Replica } from "@holdfast/replica";
 
-/** A keyspace saves the unused operations of at most this time, in ms, but at least one. Bursts delay other keyspaces. */
+/**
+ * A keyspace saves the unused operations of at most this time, in ms, but at least one. Bursts
+ * delay other keyspaces.
+ */
 const SAVED_MS_MAX = 250;
 /** The longest time for which earlier operations can delay later ones, in ms. */
 const DEBT_MS_MAX = 10_000;
 /** A node tells the other replicas about admitted operations after this time, in ms. */
 const USAGE_REPORT_MS = 100;
 /**
- * The tokens for an operation of another replica. With 1, a difference between two buckets would last as long as a flood, and the
- * clients of the emptier one would get nothing.
+ * The tokens for an operation of another replica. With 1, a difference between two buckets would
+ * last as long as a flood, and the clients of the emptier one would get nothing.
  */
 const REPORTED_WEIGHT = 0.97;
 
 export const ADMITTED: PeerNotification<number> = { name: "admitted", request: COUNT };
 
 /**
- * The rate limit of a keyspace, for all its replicas together. Each replica has a token bucket with the whole rate, and also
- * takes tokens for the operations that the others report. So the clients of one node can use all that others leave, and no
- * request waits for another node.
+ * The rate limit of a keyspace, for all its replicas together. Each replica has a token bucket with
+ * the whole rate, and also takes tokens for the operations that the others report. So the clients
+ * of one node can use all that others leave, and no request waits for another node.
  */
 export class RateLimit {
   readonly #clock: Clock;

@@ -6,7 +6,10 @@ export interface RequestTerms {
   readonly deadline: Millis;
   /** Size of the keys and values, in bytes. */
   readonly bytes: number;
-  /** The operations that count for the share of the keyspace. Default: 1. With 0, the rate limit does not apply. */
+  /**
+   * The operations that count for the share of the keyspace. Default: 1. With 0, the rate limit
+   * does not apply.
+   */
   readonly operations?: number;
 }
 
@@ -29,19 +32,26 @@ export interface WaitingClient {
   readonly waiting: WaitingRequest[];
 }
 
-/** Maximum number of clients whose turns are remembered. A client counts once for each priority that it uses. */
+/**
+ * Maximum number of clients whose turns are remembered. A client counts once for each priority that
+ * it uses.
+ */
 const CLIENTS_MAX = 16_384;
 /**
- * A client that sends less than its share saves up to this many turns. Then it may send several requests in quick succession, and
- * the node serves them before those of other clients.
+ * A client that sends less than its share saves up to this many turns. Then it may send several
+ * requests in quick succession, and the node serves them before those of other clients.
  */
 const SAVED_TURNS_MAX = 8;
 /**
- * A request of a client that floods the node replaces another one only if it would be served at least this many turns before.
- * Otherwise such clients would replace each other's requests all the time, and the node would read many requests in vain.
+ * A request of a client that floods the node replaces another one only if it would be served at
+ * least this many turns before. Otherwise such clients would replace each other's requests all the
+ * time, and the node would read many requests in vain.
  */
 const REPLACING_TURNS = 2;
-/** The first turn of each priority. No priority has so many turns that they reach those of the next one. */
+/**
+ * The first turn of each priority. No priority has so many turns that they reach those of the next
+ * one.
+ */
 const FIRST_TURNS: Readonly<Record<Priority, number>> = {
   critical: 0,
   normal: 2 ** 50,
@@ -49,12 +59,13 @@ const FIRST_TURNS: Readonly<Record<Priority, number>> = {
 };
 
 /**
- * Requests that wait, ordered by priority. Those of one priority are in a fair order: start-time fair queueing (Goyal, Vin and
- * Cheng, 1996) with saved turns.
+ * Requests that wait, ordered by priority. Those of one priority are in a fair order: start-time
+ * fair queueing (Goyal, Vin and Cheng, 1996) with saved turns.
  *
- * Each request moves its client's next turn back by one. The turn that was served last is the virtual time. The next turn of a client
- * is at most {@link SAVED_TURNS_MAX} before it, so neither new nor idle clients have an advantage for long. A refused client loses
- * its saved turns, because it sends more than its share.
+ * Each request moves its client's next turn back by one. The turn that was served last is the
+ * virtual time. The next turn of a client is at most {@link SAVED_TURNS_MAX} before it, so neither
+ * new nor idle clients have an advantage for long. A refused client loses its saved turns, because
+ * it sends more than its share.
  */
 export class WaitingLine {
   readonly #clock: Pick<Clock, "now">;

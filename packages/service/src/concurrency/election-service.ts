@@ -23,7 +23,10 @@ const EXPIRED = "election: session expired";
 const NOT_LEADER = "election: not leader";
 const NO_LEADER = "election: no leader";
 
-/** etcd's v3electionpb.Election. The first claim in the queue of a name leads, until it resigns or its lease ends. */
+/**
+ * etcd's v3electionpb.Election. The first claim in the queue of a name leads, until it resigns or
+ * its lease ends.
+ */
 export class ElectionService {
   readonly #kv: KvService;
   readonly #queue: LockQueue;
@@ -72,7 +75,10 @@ export class ElectionService {
     return { kv, revision };
   }
 
-  /** Yields the leader, its new values and later leaders until the caller cancels the call. May miss a leader that leads briefly. */
+  /**
+   * Yields the leader, its new values and later leaders until the caller cancels the call. May miss
+   * a leader that leads briefly.
+   */
   async *observe(name: Uint8Array, context: PatientContext): AsyncGenerator<ElectedLeader> {
     const { signal } = context;
     while (!signal.aborted) {
@@ -83,7 +89,10 @@ export class ElectionService {
     }
   }
 
-  /** Yields the new values of one leader until it no longer leads. Without a leader, returns when there may be one. */
+  /**
+   * Yields the new values of one leader until it no longer leads. Without a leader, returns when
+   * there may be one.
+   */
   async *#follow(
     name: Uint8Array,
     leader: KeyValue | undefined,

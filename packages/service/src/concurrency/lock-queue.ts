@@ -24,7 +24,10 @@ import { KeyWatcher } from "./key-watcher.ts";
 
 type Compare = TxnOperation["compares"][number];
 
-/** A lock or an election refused a call. `status` and `message` are etcd's if etcd refuses such a call too. */
+/**
+ * A lock or an election refused a call. `status` and `message` are etcd's if etcd refuses such a
+ * call too.
+ */
 export class RecipeRefusedError extends HoldfastError {
   readonly code = "RECIPE_REFUSED";
   readonly outcome = "not-applied";
@@ -36,7 +39,9 @@ export class RecipeRefusedError extends HoldfastError {
   }
 }
 
-/** The context of a call without a deadline on the server, which waits until its caller cancels it. */
+/**
+ * The context of a call without a deadline on the server, which waits until its caller cancels it.
+ */
 export interface PatientContext extends CallContext {
   /** Aborted when the caller has cancelled the call. */
   readonly signal: AbortSignalLike;
@@ -49,7 +54,10 @@ export interface Claim {
   readonly lease: bigint;
   /** The create revision of the key. The claim with the lowest one is first. */
   readonly revision: Revision;
-  /** The mod revision that the call has given to the key. It identifies the last call that uses the claim. */
+  /**
+   * The mod revision that the call has given to the key. It identifies the last call that uses the
+   * claim.
+   */
   readonly modRevision: Revision;
 }
 
@@ -61,7 +69,10 @@ export interface Claimed {
   readonly storeRevision: Revision;
 }
 
-/** The time to live of the lease that a claim gets if the caller has none, in seconds; the same as in etcd. */
+/**
+ * The time to live of the lease that a claim gets if the caller has none, in seconds; the same as
+ * in etcd.
+ */
 const OWN_LEASE_SECONDS = 60;
 const SLASH = 0x2f;
 const EMPTY: Uint8Array = new Uint8Array(0);
@@ -84,10 +95,12 @@ export class LockQueue {
   }
 
   /**
-   * Adds a claim for a lease. If the lease has one already, this call takes it over, so that the claim
-   * remains when an earlier call of the same client ends. Without a value the claim keeps its own.
+   * Adds a claim for a lease. If the lease has one already, this call takes it over, so that the
+   * claim remains when an earlier call of the same client ends. Without a value the claim keeps its
+   * own.
    *
-   * Rejects if the caller has cancelled the call in the meantime, and then removes the claim if it is new.
+   * Rejects if the caller has cancelled the call in the meantime, and then removes the claim if it
+   * is new.
    */
   async claim(
     request: { readonly name: Uint8Array; readonly lease: bigint; readonly value?: Uint8Array },
@@ -126,11 +139,12 @@ export class LockQueue {
   }
 
   /**
-   * Waits until a claim is the first one. Resolves with a revision of the store at which it was first.
+   * Waits until a claim is the first one. Resolves with a revision of the store at which it was
+   * first.
    *
-   * Rejects with the message `expired` if the claim has ended. After other failures, or if the caller
-   * cancels the call, removes the claim so that the claims behind it need not wait, unless a later call
-   * has taken the claim over.
+   * Rejects with the message `expired` if the claim has ended. After other failures, or if the
+   * caller cancels the call, removes the claim so that the claims behind it need not wait, unless a
+   * later call has taken the claim over.
    */
   async untilFirst(claim: Claim, expired: string, context: PatientContext): Promise<Revision> {
     const { signal, requireLeader, identity } = context;
@@ -185,8 +199,9 @@ export class LockQueue {
   }
 
   /**
-   * Removes a claim in the background, unless a later call has taken it over. If that fails, the claim
-   * ends with its lease. The removal waits for a leader, because the call may have failed for lack of one.
+   * Removes a claim in the background, unless a later call has taken it over. If that fails, the
+   * claim ends with its lease. The removal waits for a leader, because the call may have failed for
+   * lack of one.
    */
   #abandon({ key, modRevision }: Claim, identity: Identity | undefined): void {
     const guard = revisionIs(key, "mod", modRevision);

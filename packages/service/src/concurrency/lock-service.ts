@@ -12,7 +12,10 @@ export interface HeldLock {
 const EXPIRED = "mutex: session is expired";
 const EMPTY = new Uint8Array(0);
 
-/** etcd's v3lockpb.Lock. The first claim in the queue of a name holds the lock, until `unlock` or the end of its lease. */
+/**
+ * etcd's v3lockpb.Lock. The first claim in the queue of a name holds the lock, until `unlock` or
+ * the end of its lease.
+ */
 export class LockService {
   readonly #kv: KvService;
   readonly #queue: LockQueue;
@@ -23,10 +26,11 @@ export class LockService {
   }
 
   /**
-   * Resolves when the lock is held; immediately if the lease holds it already. If `lease` is 0n, the node
-   * grants a lease of one minute.
+   * Resolves when the lock is held; immediately if the lease holds it already. If `lease` is 0n,
+   * the node grants a lease of one minute.
    *
-   * @throws {import("./lock-queue.ts").RecipeRefusedError} if the lease does not exist, or ends during the call.
+   * @throws {import("./lock-queue.ts").RecipeRefusedError} if the lease does not exist, or ends
+   * during the call.
    */
   async lock(
     request: { readonly name: Uint8Array; readonly lease: bigint },

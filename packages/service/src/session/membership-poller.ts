@@ -20,7 +20,9 @@ export interface MembershipPollerParts {
 
 const POLL_MS: Millis = 1_000;
 
-/** Detects changes of the members, the leader and the degradation level, between `start` and `stop`. */
+/**
+ * Detects changes of the members, the leader and the degradation level, between `start` and `stop`.
+ */
 export class MembershipPoller {
   readonly #parts: MembershipPollerParts;
   #last = "";

@@ -4,7 +4,10 @@ import type { SessionEnd, UserName } from "@holdfast/protocol/commands";
 import type { ReplicaApi } from "@holdfast/replica";
 import { NOBODY } from "@holdfast/state-machine";
 
-/** The maximum number of closed sessions that wait to be ended. Any others end at their idle timeout. */
+/**
+ * The maximum number of closed sessions that wait to be ended. Any others end at their idle
+ * timeout.
+ */
 const WAITING_MAX = 65_536;
 /** The maximum number of sessions that one operation ends. */
 const ENDED_AT_ONCE = 256;
@@ -13,8 +16,8 @@ const PROPOSAL_MS = 10_000;
 const ALWAYS_IDLE = Number.MAX_SAFE_INTEGER;
 
 /**
- * Ends sessions that their clients have closed. Otherwise they would occupy the cluster's session table
- * until they have been idle for an hour.
+ * Ends sessions that their clients have closed. Otherwise they would occupy the cluster's session
+ * table until they have been idle for an hour.
  */
 export class SessionCloser {
   readonly #replica: Pick<ReplicaApi, "propose">;
@@ -30,7 +33,10 @@ export class SessionCloser {
   #isEnding = false;
   #isStopped = false;
 
-  /** @param closeDelayMs The minimum time until the cluster ends a closed session, in ms. The maximum is twice as long. */
+  /**
+   * @param closeDelayMs The minimum time until the cluster ends a closed session, in ms. The
+   * maximum is twice as long.
+   */
   constructor(
     replica: Pick<ReplicaApi, "propose">,
     clock: Clock,
@@ -43,7 +49,10 @@ export class SessionCloser {
     this.#closeDelayMs = closeDelayMs;
   }
 
-  /** Call this when a client has closed its session. The state machine checks that the session is that of its user. */
+  /**
+   * Call this when a client has closed its session. The state machine checks that the session is
+   * that of its user.
+   */
   add(session: Uint8Array, closedBy: UserName = NOBODY): void {
     const waiting = this.#recent.length + this.#due.length + this.#ending.length;
     if (this.#isStopped || waiting >= WAITING_MAX) return;

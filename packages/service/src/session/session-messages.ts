@@ -13,7 +13,9 @@ export interface SessionStartRequest {
   readonly sessionId: Uint8Array;
 }
 
-/** One message, with all writes and reads that the client was asked for in one event-loop iteration. */
+/**
+ * One message, with all writes and reads that the client was asked for in one event-loop iteration.
+ */
 export interface SessionRequest {
   /** An encoded batch. Empty if there are no writes. */
   readonly commands: Uint8Array;
@@ -46,12 +48,17 @@ export interface SessionStartedReply extends SessionMembers {
   readonly memberId: number;
   readonly window: number;
   readonly requestBytesMax: number;
-  /** The number of writes, and of reads, that the client may have in flight; 0 without a rate limit. */
+  /**
+   * The number of writes, and of reads, that the client may have in flight; 0 without a rate limit.
+   */
   readonly inFlightMax: number;
   readonly degradationLevel: DegradationLevel;
 }
 
-/** Why the commands or the queries of a request failed. If `firstSequence` and `readId` are 0, the node ends the stream. */
+/**
+ * Why the commands or the queries of a request failed. If `firstSequence` and `readId` are 0, the
+ * node ends the stream.
+ */
 export interface SessionFailureReply {
   readonly firstSequence: number;
   readonly readId: number;
@@ -62,8 +69,9 @@ export interface SessionFailureReply {
 }
 
 /**
- * Called with the operations or the query of each request, for the audit log. Returns a function that is called at the end, with
- * the results of the operations, or with the failure of the whole request.
+ * Called with the operations or the query of each request, for the audit log. Returns a function
+ * that is called at the end, with the results of the operations, or with the failure of the whole
+ * request.
  */
 export type RequestAudit = (
   requests: readonly (Operation | Read)[],
@@ -71,12 +79,15 @@ export type RequestAudit = (
 
 /** Sends replies to the client of a session stream. No method is called after `ended`. */
 export interface SessionSink {
-  /** Called at the start, and when the client addresses of the members or the degradation level have changed. */
+  /**
+   * Called at the start, and when the client addresses of the members or the degradation level have
+   * changed.
+   */
   started(reply: SessionStartedReply): void;
   results(firstSequence: number, results: Uint8Array): void;
   /**
-   * `ageMs` says how old the state may be that answered a serializable request; 0 if unknown or linearizable.
-   * A large answer has a `reservation`, which the sink must release.
+   * `ageMs` says how old the state may be that answered a serializable request; 0 if unknown or
+   * linearizable. A large answer has a `reservation`, which the sink must release.
    */
   readResults(
     readId: number,
@@ -88,14 +99,18 @@ export interface SessionSink {
   /** Stop reading from the client until `resume`. */
   pause(): void;
   resume(): void;
-  /** Called when the stream has sent its last reply. `byClient` says whether the client has ended it. */
+  /**
+   * Called when the stream has sent its last reply. `byClient` says whether the client has ended
+   * it.
+   */
   ended(byClient: boolean): void;
 }
 
 /** The limits of a node and of its session streams (docs/reference/limits.md). */
 export interface SessionLimits {
   /**
-   * The maximum number of unanswered requests of one stream. At this limit, the node stops reading the stream.
+   * The maximum number of unanswered requests of one stream. At this limit, the node stops reading
+   * the stream.
    *
    * @default 64
    */
@@ -125,15 +140,16 @@ export interface SessionLimits {
    */
   readonly streamsMax: number;
   /**
-   * The maximum number of client spans to which one part of a request can belong. Further ones get no spans of the node.
+   * The maximum number of client spans to which one part of a request can belong. Further ones get
+   * no spans of the node.
    *
    * @default 64
    */
   readonly tracesMax: number;
   /**
-   * The time until a session ends after its client has closed it, in ms. It may take up to twice as long.
-   * A node that has not applied the latest end of a session cannot open sessions (decision 18), so this
-   * should be longer than the usual lag of a node.
+   * The time until a session ends after its client has closed it, in ms. It may take up to twice as
+   * long. A node that has not applied the latest end of a session cannot open sessions
+   * (decision 18), so this should be longer than the usual lag of a node.
    *
    * @default 10000
    */
@@ -157,7 +173,10 @@ export type SessionRefusalCode =
   | "INVALID_REQUEST"
   | "TOO_MANY_QUERIES";
 
-/** The client violated the protocol. The node refused commands, queries or the whole stream, and proposed nothing. */
+/**
+ * The client violated the protocol. The node refused commands, queries or the whole stream, and
+ * proposed nothing.
+ */
 export class SessionRefusedError extends HoldfastError {
   readonly code: SessionRefusalCode;
   readonly outcome = "not-applied";
@@ -168,7 +187,9 @@ export class SessionRefusedError extends HoldfastError {
   }
 }
 
-/** This node reaches no quorum, so a request would only wait for its deadline. Nothing was proposed. */
+/**
+ * This node reaches no quorum, so a request would only wait for its deadline. Nothing was proposed.
+ */
 export class NoQuorumError extends HoldfastError {
   readonly code = "NO_QUORUM";
   readonly outcome = "not-applied";

@@ -12,7 +12,10 @@ interface SessionServicePorts extends SessionPorts {
   readonly addressesOf?: AddressesOf | undefined;
 }
 
-/** The session streams of a node. It informs their clients about changes of the membership and of the degradation level. */
+/**
+ * The session streams of a node. It informs their clients about changes of the membership and of
+ * the degradation level.
+ */
 export class SessionService {
   readonly #ports: SessionPorts;
   readonly #streams = new Set<SessionStream>();

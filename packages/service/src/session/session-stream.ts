@@ -108,9 +108,9 @@ const OPENING_SEQUENCE = 1;
 /**
  * The server side of one stream of holdfast.v1.Session (docs/reference/formats/sessions.md).
  *
- * A request may contain commands and queries. Each of the two parts gets one reply, in any order. If too
- * many requests are in flight, the stream is not read. Only this node takes part in the start of a
- * stream. The session is replicated: the client opens it with its first batch.
+ * A request may contain commands and queries. Each of the two parts gets one reply, in any order.
+ * If too many requests are in flight, the stream is not read. Only this node takes part in the
+ * start of a stream. The session is replicated: the client opens it with its first batch.
  */
 export class SessionStream {
   readonly #ports: SessionPorts;
@@ -154,7 +154,10 @@ export class SessionStream {
     this.#sendStarted(this.#owner.members());
   }
 
-  /** Sends the members and the degradation level again. The client needs the other nodes when this one stops. */
+  /**
+   * Sends the members and the degradation level again. The client needs the other nodes when this
+   * one stops.
+   */
   changed(members: SessionMembers): void {
     if (this.#state === "open") this.#sendStarted(members);
   }
@@ -174,7 +177,10 @@ export class SessionStream {
     });
   }
 
-  /** Handles one message. It contains all commands and queries of one event-loop iteration of the client. */
+  /**
+   * Handles one message. It contains all commands and queries of one event-loop iteration of the
+   * client.
+   */
   request(request: SessionRequest): void {
     if (this.#state === "draining" || this.#state === "ended") return;
     if (this.#state !== "open") {
@@ -235,7 +241,8 @@ export class SessionStream {
   }
 
   #write(request: SessionRequest, inFlight: RequestInFlight): void {
-    // The header may be readable even if the operations are not. Then only this batch is refused, not the stream.
+    // The header may be readable even if the operations are not. Then only this batch is refused,
+    // not the stream.
     const firstSequence = decodeBatchHeader(request.commands)?.firstSequence ?? 0;
     const part = firstSequence === 0 ? WHOLE_STREAM : { firstSequence, readId: 0 };
     try {
@@ -276,7 +283,10 @@ export class SessionStream {
     }
   }
 
-  /** Adds the users of the operations. Without authentication, the bytes of most batches stay as they are. */
+  /**
+   * Adds the users of the operations. Without authentication, the bytes of most batches stay as
+   * they are.
+   */
   #withUser(batch: CommandBatch, user: UserName | undefined, bytes: Uint8Array): Uint8Array {
     const { identity } = this.#owner;
     if (identity === undefined && !batch.operations.some(needsNoUser)) return bytes;
@@ -490,7 +500,10 @@ type RequestCaller = RequestTimes &
     readonly signal: { readonly aborted: boolean };
   };
 
-/** The result does not keep the decoded batch in memory. It decodes it again, unless a large transaction could make that slow. */
+/**
+ * The result does not keep the decoded batch in memory. It decodes it again, unless a large
+ * transaction could make that slow.
+ */
 function describerOf(batch: CommandBatch, commands: Uint8Array): () => RequestDescription {
   const method = `holdfast.v1.Session/${batch.operations[0]?.kind}`;
   const count = batch.operations.length;
@@ -532,7 +545,8 @@ function describe(failure: unknown) {
 }
 
 /**
- * Decodes and checks the queries of a request. Returns what they read, and the computation that answers all of them from one view of the state.
+ * Decodes and checks the queries of a request. Returns what they read, and the computation that
+ * answers all of them from one view of the state.
  *
  * @throws {SessionRefusedError}
  * @throws {import("@holdfast/protocol/commands").MalformedCommandError}

@@ -23,7 +23,9 @@ export interface CatchUpParts {
   readonly logger: Logger;
   readonly layout: RowLayout;
   readonly limits: WatchLimits;
-  /** Makes a watch live if the events that it lacks are in memory. Returns whether it is live now. */
+  /**
+   * Makes a watch live if the events that it lacks are in memory. Returns whether it is live now.
+   */
   tryMakeLive(watcher: Watcher): boolean;
   /** Called when the next events of the watch have been compacted. */
   compacted(watcher: Watcher, compactRevision: Revision): void;
@@ -36,7 +38,8 @@ const WATCHES_PER_ITERATION = 16;
 /**
  * Reads the history from disk for watches that are behind, page by page, until they are live. All
  * watches whose next events are in a page share it. The watches take turns, so that none waits for
- * another with a long history. A watch whose client does not read its messages causes no disk reads.
+ * another with a long history. A watch whose client does not read its messages causes no disk
+ * reads.
  */
 export class CatchUp {
   readonly #parts: CatchUpParts;
@@ -156,7 +159,10 @@ export class CatchUp {
     }
   }
 
-  /** Pauses before a retry if the node is busy. Otherwise ends the streams of all watches that are behind, or throws an unexpected failure. */
+  /**
+   * Pauses before a retry if the node is busy. Otherwise ends the streams of all watches that are
+   * behind, or throws an unexpected failure.
+   */
   async #readFailed(failure: unknown): Promise<void> {
     if (isTemporary(failure)) return pauseBeforeRetry(this.#parts.clock);
     this.#parts.logger.warn(

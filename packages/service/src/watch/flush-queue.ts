@@ -7,8 +7,9 @@ export type Flush = (messagesMax: number) => number;
 const FLUSH_OVERHEAD_MESSAGES = 4;
 
 /**
- * Runs the flushes of all watch streams of a node, in order. Together they send a limited number of messages in each event-loop
- * iteration, because one put may have an event for every watch (decision 4).
+ * Runs the flushes of all watch streams of a node, in order. Together they send a limited number of
+ * messages in each event-loop iteration, because one put may have an event for every watch
+ * (decision 4).
  */
 export class FlushQueue {
   readonly #eventLoop: EventLoop;

@@ -1,7 +1,10 @@
 import type { EventWithBefore } from "@holdfast/state-machine";
 import { type WatchedEvent, weightOf } from "./watch-messages.ts";
 
-/** An event that watches of one stream have not sent yet. A watch without previous pairs sends this object. */
+/**
+ * An event that watches of one stream have not sent yet. A watch without previous pairs sends this
+ * object.
+ */
 export interface PendingEvent extends WatchedEvent {
   readonly event: EventWithBefore;
   /** See {@link weightOf}. */
@@ -10,14 +13,18 @@ export interface PendingEvent extends WatchedEvent {
   holders: number;
 }
 
-/** The memory that each further watch needs for an event: an element of an array, which grows in steps. */
+/**
+ * The memory that each further watch needs for an event: an element of an array, which grows in
+ * steps.
+ */
 const REFERENCE_BYTES = 16;
 /** The references to this many events weigh as much as the smallest event. */
 const SHARED_EVENTS_MAX = 32;
 
 /**
- * Whether watches may share the event at a position: only the last events of a revision. A watch that takes one event takes the rest
- * of its revision, however full the stream is. So the first event of a large revision must fill the stream after few watches.
+ * Whether watches may share the event at a position: only the last events of a revision. A watch
+ * that takes one event takes the rest of its revision, however full the stream is. So the first
+ * event of a large revision must fill the stream after few watches.
  */
 export function mayShareAt(events: readonly EventWithBefore[], at: number): boolean {
   const later = at + SHARED_EVENTS_MAX;
@@ -25,8 +32,8 @@ export function mayShareAt(events: readonly EventWithBefore[], at: number): bool
 }
 
 /**
- * Counts the memory of the pending events of one stream. The hub offers an event to all its watches in a row. Those watches
- * share the event, so its key and value count once (decision 55).
+ * Counts the memory of the pending events of one stream. The hub offers an event to all its watches
+ * in a row. Those watches share the event, so its key and value count once (decision 55).
  */
 export class PendingEvents {
   #eventBytes = 0;

@@ -16,13 +16,21 @@ const READ_MS = 10_000;
 const READS_MAX = 16;
 /** A load stops when its values exceed this size, in bytes. The next load continues. */
 const READ_BYTES_MAX = 1024 * 1024;
-/** The maximum size of the loaded pairs that are kept for other watches of the same keys, in bytes. */
+/**
+ * The maximum size of the loaded pairs that are kept for other watches of the same keys, in bytes.
+ */
 const KNOWN_BYTES_MAX = 4 * 1024 * 1024;
 
-/** The key-value pairs before some events, etcd's `prev_kv`; `undefined` if the event creates its key, or if the revision before it is compacted. */
+/**
+ * The key-value pairs before some events, etcd's `prev_kv`; `undefined` if the event creates its
+ * key, or if the revision before it is compacted.
+ */
 export type PrevKvs = ReadonlyMap<EventWithBefore, KeyValue | undefined>;
 
-/** Loads previous pairs for all watches of a node, and each pair only once for watches of the same key. */
+/**
+ * Loads previous pairs for all watches of a node, and each pair only once for watches of the same
+ * key.
+ */
 export class PrevKvLoader {
   readonly #replica: ReplicaApi;
   readonly #clock: Clock;
@@ -44,7 +52,10 @@ export class PrevKvLoader {
     return this.#known;
   }
 
-  /** Resolves with the pairs before these events. Some may be missing, because a load stops at {@link READ_BYTES_MAX}. */
+  /**
+   * Resolves with the pairs before these events. Some may be missing, because a load stops at
+   * {@link READ_BYTES_MAX}.
+   */
   async load(events: readonly EventWithBefore[]): Promise<PrevKvs> {
     const loaded = new Map<EventWithBefore, KeyValue | undefined>();
     const add = (pairs: PrevKvs): void => {
@@ -123,8 +134,8 @@ export function pauseBeforeRetry(clock: Clock): Promise<void> {
 const LOAD_EVENTS_MAX = 1_000;
 
 /**
- * The previous pairs for the pending events of one stream. Each load starts only after the pairs of the
- * one before have been sent, so that large values do not accumulate.
+ * The previous pairs for the pending events of one stream. Each load starts only after the pairs of
+ * the one before have been sent, so that large values do not accumulate.
  */
 export class StreamPrevKvs {
   readonly #loader: PrevKvLoader;
@@ -142,7 +153,10 @@ export class StreamPrevKvs {
     return this.#isLoading;
   }
 
-  /** Returns the first events of a watch, at most `count`, up to the first one whose previous pair is unknown. */
+  /**
+   * Returns the first events of a watch, at most `count`, up to the first one whose previous pair
+   * is unknown.
+   */
   completeEvents(watcher: Watcher, count: number): readonly WatchedEvent[] {
     const complete = this.#complete.get(watcher) ?? [];
     for (let at = complete.length; at < count; at++) {
@@ -174,7 +188,10 @@ export class StreamPrevKvs {
     this.#loaded = new Map();
   }
 
-  /** Loads the unknown pairs for the next events of these watches. Returns `undefined` if there are none. */
+  /**
+   * Loads the unknown pairs for the next events of these watches. Returns `undefined` if there are
+   * none.
+   */
   load(watchers: Iterable<Watcher>): Promise<void> | undefined {
     const events: EventWithBefore[] = [];
     for (const watcher of watchers) {

@@ -5,15 +5,17 @@ interface Span<Item> extends KeyRange {
   readonly items: Set<Item>;
 }
 
-/** The spans are sorted again when more than this many are new, or more than this many are empty. */
+/**
+ * The spans are sorted again when more than this many are new, or more than this many are empty.
+ */
 const UNSORTED_MIN = 64;
 /** If there are many sorted spans, the threshold is their number divided by this. */
 const UNSORTED_SHARE = 8;
 
 /**
- * Finds the items whose key range contains a key, in logarithmic time. Ranges of a single key are in a
- * map. The others are sorted by their start in an array, which is searched like a balanced tree with the
- * highest end of each subtree.
+ * Finds the items whose key range contains a key, in logarithmic time. Ranges of a single key are
+ * in a map. The others are sorted by their start in an array, which is searched like a balanced
+ * tree with the highest end of each subtree.
  */
 export class RangeIndex<Item> {
   readonly #points = new Map<ByteString, Set<Item>>();

@@ -28,9 +28,9 @@ export interface WatchHubParts {
 }
 
 /**
- * Offers each revision of this node to the watches of its keys, in the event-loop iteration in which
- * it becomes visible to reads. Nothing waits for a slow watch: if it does not take a revision, it falls
- * behind, and gets its events from disk later.
+ * Offers each revision of this node to the watches of its keys, in the event-loop iteration in
+ * which it becomes visible to reads. Nothing waits for a slow watch: if it does not take a
+ * revision, it falls behind, and gets its events from disk later.
  */
 export class WatchHub {
   readonly #live = new RangeIndex<Watcher>();
@@ -121,7 +121,8 @@ export class WatchHub {
       }
     }
     this.#revision = revision;
-    // Events that stay in memory slow the garbage collector down, so a node without watches keeps none.
+    // Events that stay in memory slow the garbage collector down, so a node without watches keeps
+    // none.
     if (this.watchers > 0) this.#recent.add(revisions);
     else this.#recent.restartAfter(revision);
   }
@@ -132,7 +133,9 @@ export class WatchHub {
     this.#catchUp.add(watcher);
   }
 
-  /** Makes a watch live if the events that it lacks are in memory. Returns whether it is live now. */
+  /**
+   * Makes a watch live if the events that it lacks are in memory. Returns whether it is live now.
+   */
   #tryMakeLive(watcher: Watcher): boolean {
     if (watcher.nextRevision <= this.#revision) {
       if (!this.#recent.contains(watcher.nextRevision) || !this.#offerRecent(watcher)) return false;
@@ -171,8 +174,8 @@ function keyBytesOf({ from, to = "" }: KeyRange): number {
 type RecentLimits = Pick<WatchLimits, "recentBytesMax" | "recentEventsMax">;
 
 /**
- * Keeps the events of the newest revisions in memory, so that watches that are only a little behind need
- * no disk read, and catch up even while clients write.
+ * Keeps the events of the newest revisions in memory, so that watches that are only a little behind
+ * need no disk read, and catch up even while clients write.
  */
 class RecentRevisions {
   readonly #limits: RecentLimits;
@@ -239,8 +242,8 @@ class RecentRevisions {
 }
 
 /**
- * Copies the previous values into one buffer, and drops the lists of earlier versions. Both are views of a much larger buffer
- * of the store, which the limits of watches do not count.
+ * Copies the previous values into one buffer, and drops the lists of earlier versions. Both are
+ * views of a much larger buffer of the store, which the limits of watches do not count.
  */
 export function withOwnPreviousValues(revisions: PublishedRevisions): PublishedRevisions {
   const { events = [] } = revisions;

@@ -19,7 +19,10 @@ export interface WatchCreateRequest {
   readonly fragment: boolean;
 }
 
-/** What a watch keeps of its request. It does not keep the keys, because they are views of the whole received message. */
+/**
+ * What a watch keeps of its request. It does not keep the keys, because they are views of the whole
+ * received message.
+ */
 export type WatchTerms = Omit<WatchCreateRequest, "key" | "rangeEnd" | "watchId">;
 
 /** An event, with the previous pair if the watch wants it and there is one. */
@@ -53,18 +56,25 @@ export type WatchAnswer =
   | {
       readonly kind: "events";
       readonly watchId: bigint;
-      /** With this message the client has all events of the watch up to this revision, unless `isPart`. */
+      /**
+       * With this message the client has all events of the watch up to this revision, unless
+       * `isPart`.
+       */
       readonly revision: Revision;
       readonly events: readonly WatchedEvent[];
       /** See {@link WatchCreateRequest.fragment}. */
       readonly fragment: boolean;
       /**
-       * The next message with events of this watch continues the same revision. Until then, or until the
-       * watch is cancelled, no other message may be sent, because the client joins consecutive messages.
+       * The next message with events of this watch continues the same revision. Until then, or
+       * until the watch is cancelled, no other message may be sent, because the client joins
+       * consecutive messages.
        */
       readonly isPart: boolean;
     }
-  /** The client has all events up to `revision`: of one watch, or of all if `watchId` is `undefined`. */
+  /**
+   * The client has all events up to `revision`: of one watch, or of all if `watchId` is
+   * `undefined`.
+   */
   | {
       readonly kind: "progress";
       readonly watchId: bigint | undefined;
@@ -92,7 +102,10 @@ export interface WatchLimits {
   readonly watchesMax: number;
   /** The maximum total size of their keys and range ends. */
   readonly keyBytesMax: number;
-  /** The size of the events that may wait for the client of one stream. Later ones are read from disk. */
+  /**
+   * The size of the events that may wait for the client of one stream. Later ones are read from
+   * disk.
+   */
   readonly streamBytesMax: number;
   /** The size and number of the most recent events, which stay in memory. */
   readonly recentBytesMax: number;
@@ -100,7 +113,10 @@ export interface WatchLimits {
   /** The size of one read from disk for watches that are behind. */
   readonly pageEvents: number;
   readonly pageBytes: number;
-  /** The number of events that are offered to watches per event-loop iteration, in about a millisecond. */
+  /**
+   * The number of events that are offered to watches per event-loop iteration, in about a
+   * millisecond.
+   */
   readonly sliceEvents: number;
   /** The number of messages with events that all streams together send per event-loop iteration. */
   readonly sliceMessages: number;
@@ -108,7 +124,10 @@ export interface WatchLimits {
   readonly pauseMsPerMessage: Millis;
   /** The longest such pause. */
   readonly pauseMsMax: Millis;
-  /** The interval of progress notifications for watches without events. Up to a tenth is added at random. */
+  /**
+   * The interval of progress notifications for watches without events. Up to a tenth is added at
+   * random.
+   */
   readonly progressMs: Millis;
 }
 

@@ -74,10 +74,11 @@ export class WatchService {
   }
 
   /**
-   * Opens a stream. With `requireLeader` it ends after three election timeouts without a leader, so an
-   * election does not end it.
+   * Opens a stream. With `requireLeader` it ends after three election timeouts without a leader, so
+   * an election does not end it.
    *
-   * @throws {NoLeaderError} if this node is still starting or joining, or if it reaches no quorum and `requireLeader` is set.
+   * @throws {NoLeaderError} if this node is still starting or joining, or if it reaches no quorum
+   * and `requireLeader` is set.
    * @throws {OverloadedError} if the node is stopping.
    */
   open(sink: WatchSink, { requireLeader, identity }: WatchOptions): WatchStream {

@@ -51,9 +51,15 @@ type WatchCreated = WatchRefusal | undefined;
 /** The stream omits a shorter pause, because timers have a resolution of 1 ms. */
 const PAUSE_MS_MIN = 1;
 
-/** The share of `streamBytesMax` for messages that the client has not read, while watches share pending events. */
+/**
+ * The share of `streamBytesMax` for messages that the client has not read, while watches share
+ * pending events.
+ */
 const OUTBOX_SHARE = 0.25;
-/** A message takes no further revision when its events have this share of `streamBytesMax`. Many gRPC clients accept only 4 MiB. */
+/**
+ * A message takes no further revision when its events have this share of `streamBytesMax`. Many
+ * gRPC clients accept only 4 MiB.
+ */
 const MESSAGE_SHARE = 0.25;
 
 const COMPACTED = "etcdserver: mvcc: required revision has been compacted";
@@ -61,14 +67,15 @@ const EMPTY_RANGE = "mvcc: watcher range is empty";
 const ID_TAKEN = "mvcc: duplicate watch ID provided on the WatchStream";
 
 /**
- * A watch stream: any number of watches of one client. The events of an event-loop iteration are sent
- * as one message per watch. If the client reads too slowly, events are not kept for it, but read from
- * disk later.
+ * A watch stream: any number of watches of one client. The events of an event-loop iteration are
+ * sent as one message per watch. If the client reads too slowly, events are not kept for it, but
+ * read from disk later.
  *
- * A message costs a client several times as much as a further event in it. So a stream that has sent many
- * messages pauses, and each watch collects its events meanwhile (decision 45).
+ * A message costs a client several times as much as a further event in it. So a stream that has
+ * sent many messages pauses, and each watch collects its events meanwhile (decision 45).
  *
- * Invariant: before a progress notification is sent, all events up to its revision were sent, and no later ones.
+ * Invariant: before a progress notification is sent, all events up to its revision were sent, and
+ * no later ones.
  */
 export class WatchStream implements WatcherStream {
   readonly #parts: WatchStreamParts;
@@ -76,7 +83,10 @@ export class WatchStream implements WatcherStream {
   /** Watches with events to send. */
   readonly #busy = new Set<Watcher>();
   readonly #prevKvs: StreamPrevKvs;
-  /** The watch of which only a part of a revision was sent. The rest must follow before anything else. */
+  /**
+   * The watch of which only a part of a revision was sent. The rest must follow before anything
+   * else.
+   */
   #split: Watcher | undefined;
   /** Watches whose events were sent since the last check for quiet watches. */
   readonly #active = new Set<Watcher>();
@@ -89,10 +99,16 @@ export class WatchStream implements WatcherStream {
   #cancelPause: Cancel | undefined;
   /** The number of messages with events since the last pause. */
   #messages = 0;
-  /** The number of watches that had events after the last pause. The next pause starts when each has had its turn. */
+  /**
+   * The number of watches that had events after the last pause. The next pause starts when each has
+   * had its turn.
+   */
   #messagesBeforePause = 0;
   #isProgressWanted = false;
-  /** The revision of the progress notification that waits for earlier events. Later events wait for the notification. */
+  /**
+   * The revision of the progress notification that waits for earlier events. Later events wait for
+   * the notification.
+   */
   #progressAt: Revision | undefined;
   #cancelTimer: Cancel | undefined;
   #isClosed = false;
@@ -108,8 +124,8 @@ export class WatchStream implements WatcherStream {
   }
 
   /**
-   * Returns why there is no watch, after it has told the client; `undefined` if there is one, or the stream is closed. If it
-   * returns a promise, the next request must wait for it.
+   * Returns why there is no watch, after it has told the client; `undefined` if there is one, or
+   * the stream is closed. If it returns a promise, the next request must wait for it.
    */
   create(request: WatchCreateRequest): WatchCreated | Promise<WatchCreated> {
     if (this.#isClosed) return undefined;
@@ -165,7 +181,10 @@ export class WatchStream implements WatcherStream {
     this.#flushSoon();
   }
 
-  /** Ends the watches whose user has lost the permission. As in etcd, they continue if the user only has a new password. */
+  /**
+   * Ends the watches whose user has lost the permission. As in etcd, they continue if the user only
+   * has a new password.
+   */
   checkPermissions(): void {
     const { hub, sink, identity } = this.#parts;
     const user = identity && { name: identity.name };
@@ -272,8 +291,8 @@ export class WatchStream implements WatcherStream {
   }
 
   /**
-   * A shared event needs memory once while it is pending, but for each watch in the outbox. So the outbox then gets only a part
-   * of the stream's limit.
+   * A shared event needs memory once while it is pending, but for each watch in the outbox. So the
+   * outbox then gets only a part of the stream's limit.
    */
   get #isOutboxFull(): boolean {
     const { sink, limits } = this.#parts;
@@ -331,7 +350,10 @@ export class WatchStream implements WatcherStream {
     return sent;
   };
 
-  /** Chooses the revision of the next progress notification, if all watches have taken their events up to the newest one. */
+  /**
+   * Chooses the revision of the next progress notification, if all watches have taken their events
+   * up to the newest one.
+   */
   #beginProgress(): void {
     if (this.#progressAt !== undefined) return;
     for (const watcher of this.#watchers.values()) if (!this.#hasTakenAll(watcher)) return;
@@ -348,7 +370,10 @@ export class WatchStream implements WatcherStream {
     if (this.#busy.size > 0 || this.#isProgressWanted) this.#flushSoon();
   }
 
-  /** Returns false if it has stopped because `#messages` has reached `messagesMax`, or the outbox is full. */
+  /**
+   * Returns false if it has stopped because `#messages` has reached `messagesMax`, or the outbox is
+   * full.
+   */
   #sendAll(messagesMax: number): boolean {
     if (this.#split !== undefined) this.#send(this.#split);
     for (const watcher of this.#busy) {
@@ -359,7 +384,10 @@ export class WatchStream implements WatcherStream {
     return true;
   }
 
-  /** Sends the pending events whose previous pairs are known: whole revisions, or parts if the client accepts them. */
+  /**
+   * Sends the pending events whose previous pairs are known: whole revisions, or parts if the
+   * client accepts them.
+   */
   #send(watcher: Watcher): void {
     const { pending, request, id: watchId } = watcher;
     const { limits, sink } = this.#parts;
@@ -386,7 +414,9 @@ export class WatchStream implements WatcherStream {
     sink.send({ kind: "events", watchId, revision, events, fragment: request.fragment, isPart });
   }
 
-  /** The number of pending events of a watch that may be sent before the next progress notification. */
+  /**
+   * The number of pending events of a watch that may be sent before the next progress notification.
+   */
   #readyEvents({ pending, ready }: Watcher): number {
     if (this.#progressAt === undefined) return ready;
     return Math.min(ready, firstOf(pending, this.#progressAt + 1));
@@ -449,7 +479,10 @@ function wholeRevisions(events: readonly PendingEvent[], count: number): number 
   return firstOf(events, (events[count] as PendingEvent).event.modRevision);
 }
 
-/** How many events belong to revisions that begin within `bytesMax`, with the previous values in `complete`. */
+/**
+ * How many events belong to revisions that begin within `bytesMax`, with the previous values in
+ * `complete`.
+ */
 function countWithin(
   events: readonly PendingEvent[],
   complete: readonly WatchedEvent[] | undefined,

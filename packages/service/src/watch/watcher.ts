@@ -28,8 +28,8 @@ export interface PageDelivery {
 /**
  * One watch.
  *
- * A live watch has taken all events up to the hub's revision. A watch that is behind has taken those
- * before {@link nextRevision}, and gets the others from disk.
+ * A live watch has taken all events up to the hub's revision. A watch that is behind has taken
+ * those before {@link nextRevision}, and gets the others from disk.
  */
 export class Watcher {
   readonly id: bigint;
@@ -37,7 +37,9 @@ export class Watcher {
   readonly stream: WatcherStream;
   readonly request: WatchTerms;
   state: "new" | "live" | "behind" | "ended" = "new";
-  /** The first revision whose events the watch has not taken. Not updated while the watch is live. */
+  /**
+   * The first revision whose events the watch has not taken. Not updated while the watch is live.
+   */
   nextRevision: Revision;
   /** The events that are to be sent, in order. */
   pending: PendingEvent[] = [];
@@ -74,8 +76,9 @@ export class Watcher {
 
   /**
    * Takes an event of its range, or ignores it if the client does not want it. Returns false if the
-   * stream is full. Then the watch has taken no event of this revision, because the stream is checked
-   * only at the first event of a revision. With `mayShare`, the event counts only once for the watches of a stream.
+   * stream is full. Then the watch has taken no event of this revision, because the stream is
+   * checked only at the first event of a revision. With `mayShare`, the event counts only once for
+   * the watches of a stream.
    */
   offer(event: EventWithBefore, mayShare = false): boolean {
     const { modRevision, kind } = event;
@@ -90,7 +93,10 @@ export class Watcher {
   }
 }
 
-/** Returns the position of the first event of a revision, or of a later one. The events are in order. */
+/**
+ * Returns the position of the first event of a revision, or of a later one. The events are in
+ * order.
+ */
 export function firstOf(events: readonly PendingEvent[], revision: Revision): number {
   let [low, high] = [0, events.length];
   while (low < high) {

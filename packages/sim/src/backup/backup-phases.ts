@@ -20,7 +20,10 @@ import type { SimulatedBackups } from "./simulated-backups.ts";
 import { LATE_MS_MAX } from "./simulated-target.ts";
 import { StateRecord } from "./state-record.ts";
 
-/** After this time without faults, late writes have arrived and each leader has checked its backup, in ms. */
+/**
+ * After this time without faults, late writes have arrived and each leader has checked its backup,
+ * in ms.
+ */
 export const QUIET_MS: Millis = 2 * LATE_MS_MAX + 10_000;
 /** A backup is healthy if its lag is below this, in seconds. */
 const LAG_SECONDS_MAX = 2;
@@ -37,7 +40,10 @@ interface Running {
   readonly record: StateRecord;
 }
 
-/** The end of a run with backups: checks the first cluster's backup, then wipes, copies, sets back and restores whole clusters. */
+/**
+ * The end of a run with backups: checks the first cluster's backup, then wipes, copies, sets back
+ * and restores whole clusters.
+ */
 export class BackupPhases {
   readonly #run: SimulatedCluster;
   readonly #backups: SimulatedBackups;
@@ -151,7 +157,10 @@ export class BackupPhases {
     return cluster;
   }
 
-  /** Writes to all clusters for some seconds. Sometimes the target is unreachable, and nodes restart. */
+  /**
+   * Writes to all clusters for some seconds. Sometimes the target is unreachable, and nodes
+   * restart.
+   */
   async #work(): Promise<void> {
     const dice = this.#dice;
     const { target } = this.#backups;

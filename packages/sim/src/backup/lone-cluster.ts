@@ -34,14 +34,20 @@ export interface DirectoryCopy {
 const CALL_MS = 5_000;
 const OPERATIONS_MAX = 12;
 
-/** A further cluster that shares the backup target of a run. It has one node, so no other member repairs what happens to its disk. */
+/**
+ * A further cluster that shares the backup target of a run. It has one node, so no other member
+ * repairs what happens to its disk.
+ */
 export class LoneCluster {
   record: StateRecord = new StateRecord();
   /** The id of the history from which it was restored. */
   restoredFrom: string | undefined;
   readonly machine: Machine;
   readonly #run: SimulatedCluster;
-  /** The cluster whose directory this one has. It shares the states up to the one with which this node starts. */
+  /**
+   * The cluster whose directory this one has. It shares the states up to the one with which this
+   * node starts.
+   */
   #original: StateRecord | undefined;
 
   /** @param slot identifies it in the trace */
@@ -67,7 +73,10 @@ export class LoneCluster {
     this.#original = copy.of.record;
   }
 
-  /** Fills the empty disk with the rows of a restored state, as `holdfast snapshot restore` fills a directory. */
+  /**
+   * Fills the empty disk with the rows of a restored state, as `holdfast snapshot restore` fills a
+   * directory.
+   */
   async fill(
     rows: readonly Row[],
     { appliedIndex: index, appliedTerm: term }: BackupSummary,

@@ -22,7 +22,10 @@ export interface TargetObserver {
   removes(name: string): void;
 }
 
-/** The target of backups. It loses, delays, repeats and refuses writes, and its lists are not atomic. */
+/**
+ * The target of backups. It loses, delays, repeats and refuses writes, and its lists are not
+ * atomic.
+ */
 export class SimulatedTarget {
   /** Whether single requests go wrong. */
   isFaulty = false;

@@ -23,7 +23,10 @@ interface RecordedRevision {
 
 const ALL_KEYS = { ...pointQuery(Uint8Array.of(0)), rangeEnd: Uint8Array.of(0) };
 
-/** All states that one cluster really had. It follows the running nodes, and uses no code of the backup. */
+/**
+ * All states that one cluster really had. It follows the running nodes, and uses no code of the
+ * backup.
+ */
 export class StateRecord {
   readonly #revisions: Map<Revision, RecordedRevision>;
   /** The leases, users and roles after each entry that changed keys or users. */
@@ -86,7 +89,10 @@ export class StateRecord {
     );
   }
 
-  /** Says how a restored state differs from the state that this cluster had at its revision; `undefined` if they are equal. */
+  /**
+   * Says how a restored state differs from the state that this cluster had at its revision;
+   * `undefined` if they are equal.
+   */
   async differenceOf(state: ReplayedState): Promise<string | undefined> {
     const { applied, point, tables } = state;
     const expected = this.#keysAt(point.revision);

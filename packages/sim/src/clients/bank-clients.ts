@@ -13,7 +13,10 @@ const LAST_CALL = { timeoutMs: 60_000 };
 /** Calls that begin together, so that they conflict. */
 const CALLS_AT_ONCE = 4;
 
-/** SDK clients that use a {@link Bank} through a namespace, mirror it, and write keys with a time to live. */
+/**
+ * SDK clients that use a {@link Bank} through a namespace, mirror it, and write keys with a time to
+ * live.
+ */
 export class BankClients {
   readonly #workload: Workload;
   readonly #dice: Dice;

@@ -22,8 +22,8 @@ export function uniqueKey(client: number | string, number: number): string {
 /** Calls one after the other, with pauses between them. */
 export interface CallLoop {
   /**
-   * Returns the client's name in the history. `life` starts with 1 and rises after each call with an unknown outcome, because
-   * a name may have only one open call in the history.
+   * Returns the client's name in the history. `life` starts with 1 and rises after each call with
+   * an unknown outcome, because a name may have only one open call in the history.
    */
   nameOf(life: number): string;
   call(name: string): Promise<void>;

@@ -64,7 +64,10 @@ export class EtcdClients {
     );
   }
 
-  /** @param patientlyOn A node on which the put waits for a leader. Default: any node, and it may not wait. */
+  /**
+   * @param patientlyOn A node on which the put waits for a leader. Default: any node, and it may
+   * not wait.
+   */
   async putUnique(number: number, timeoutMs: Millis, patientlyOn?: Machine): Promise<void> {
     const { uniqueWrites } = this.#workload;
     const key = uniqueKey(`plain ${number}`, uniqueWrites.size);

@@ -17,8 +17,8 @@ const TTL_SECONDS = 2;
 const FIRST_LEASE = 1_000_000n;
 
 /**
- * Requests that must succeed while at most a minority of the members is down: etcd requests to each node, and requests by
- * clients of the run and by a new one.
+ * Requests that must succeed while at most a minority of the members is down: etcd requests to each
+ * node, and requests by clients of the run and by a new one.
  */
 export class FinalRequests {
   readonly #workload: Workload;

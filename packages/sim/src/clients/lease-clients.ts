@@ -32,8 +32,9 @@ const PREFIX = "lease/";
 const PREFIX_END = "lease0";
 
 /**
- * Clients that grant leases, attach a key, renew them in time or at the last moment, and revoke them or let them expire.
- * Each call goes to a random node. {@link LeaseChecker} checks the responses.
+ * Clients that grant leases, attach a key, renew them in time or at the last moment, and revoke
+ * them or let them expire. Each call goes to a random node. {@link LeaseChecker} checks the
+ * responses.
  */
 export class LeaseClients {
   readonly #workload: Workload;

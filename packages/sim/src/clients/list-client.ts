@@ -11,7 +11,10 @@ const TIMEOUT_MS = 1_000;
 const DELAY_MS = 200;
 const LIMIT_MAX = 8;
 
-/** Follows a watch of all changes since the first revision, and checks that random pages at its revisions agree with it (I24). */
+/**
+ * Follows a watch of all changes since the first revision, and checks that random pages at its
+ * revisions agree with it (I24).
+ */
 export class ListClient {
   readonly #workload: Workload;
   readonly #dice: Dice;

@@ -9,7 +9,10 @@ import { connectClient } from "./workload.ts";
 const TTL_SECONDS = 2;
 /** Lock clients call this many times as often as others. */
 const RATE = 4;
-/** The mean time between two writes under the lock, in ms. Short, because a run waits until the lock is released. */
+/**
+ * The mean time between two writes under the lock, in ms. Short, because a run waits until the lock
+ * is released.
+ */
 const HELD_MS = 500;
 const CALL_MS = 5_000;
 const NAME = "lock";
@@ -17,8 +20,9 @@ const NAME = "lock";
 const PROTECTED = "lock-protected";
 
 /**
- * SDK clients that acquire the same lock and write the protected key in transactions with the lock's guard, sometimes after
- * they have lost the lock. Then they release the lock or let its lease expire.
+ * SDK clients that acquire the same lock and write the protected key in transactions with the
+ * lock's guard, sometimes after they have lost the lock. Then they release the lock or let its
+ * lease expire.
  */
 export class LockClients {
   readonly #workload: Workload;

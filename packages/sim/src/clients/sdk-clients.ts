@@ -18,7 +18,10 @@ interface Seat {
   readonly number: number;
 }
 
-/** The probability that a call has no timeout of its own, so that the circuit breaker of its client applies. */
+/**
+ * The probability that a call has no timeout of its own, so that the circuit breaker of its client
+ * applies.
+ */
 const HAS_NO_TIMEOUT = 0.4;
 /** The probability that a client closes before its next call. */
 const CLOSES = 0.03;
@@ -61,7 +64,10 @@ export class SdkClients {
     this.#loops.stop();
   }
 
-  /** Reads all unique keys and checks their writes. Then reads each shared key, so that the history ends with these reads. */
+  /**
+   * Reads all unique keys and checks their writes. Then reads each shared key, so that the history
+   * ends with these reads.
+   */
   async checkUniqueWrites(): Promise<void> {
     const client = this.#connect();
     const found = new Map<string, FoundKey>();

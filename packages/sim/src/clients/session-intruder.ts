@@ -15,8 +15,9 @@ import type { SessionWire } from "../wire/session-wire.ts";
 const INTRUSION_CHANCE = 0.2;
 
 /**
- * Returns the transport for the clients of `owner`. Another user reads along, and sends copies of some batches to the
- * same node at the same time. That user has all permissions, but must get no result from the owner's session (I30).
+ * Returns the transport for the clients of `owner`. Another user reads along, and sends copies of
+ * some batches to the same node at the same time. That user has all permissions, but must get no
+ * result from the owner's session (I30).
  */
 export function withIntruder(
   wire: SessionWire,
@@ -40,7 +41,9 @@ export function withIntruder(
     stream.send({ ...request, readId: 0, queries: emptyBytes() });
   }
 
-  /** The last session with a permitted write. A node that is behind opens sessions without a user. */
+  /**
+   * The last session with a permitted write. A node that is behind opens sessions without a user.
+   */
   let owned: Uint8Array | undefined;
   return {
     open: (address, handlers) => {

@@ -19,8 +19,9 @@ const CALL_MS = 5_000;
 const PAUSE_MS = 100;
 
 /**
- * SDK clients of users whose permissions and passwords change. After a change of the password, a client logs in again.
- * {@link PermissionChecker} checks the responses and the events of the watches.
+ * SDK clients of users whose permissions and passwords change. After a change of the password, a
+ * client logs in again. {@link PermissionChecker} checks the responses and the events of the
+ * watches.
  */
 export class UserClients {
   readonly #workload: Workload;

@@ -7,8 +7,9 @@ import { ListClient } from "./list-client.ts";
 import type { Workload } from "./workload.ts";
 
 /**
- * SDK watches of all keys, from the first or the current revision. After a compaction of events that they need, they
- * continue at the oldest revision that is kept. {@link WatchChecker} checks their events.
+ * SDK watches of all keys, from the first or the current revision. After a compaction of events
+ * that they need, they continue at the oldest revision that is kept. {@link WatchChecker} checks
+ * their events.
  */
 export class WatchClients {
   readonly #workload: Workload;
@@ -46,7 +47,8 @@ export class WatchClients {
   async #follow(number: number, first: Revision): Promise<void> {
     const { marks, note } = this.#workload;
     let from = first;
-    // The revision before the first event. Unknown after a compaction: the watch may still get some events of the compacted revision.
+    // The revision before the first event. Unknown after a compaction: the watch may still get some
+    // events of the compacted revision.
     let after: Revision | undefined = first === 1 ? 1 : undefined;
     for (let life = 1; !this.#isStopped; life++) {
       const checked = this.#checker.follow(`watch ${number}.${life}`, after);

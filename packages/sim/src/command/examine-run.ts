@@ -36,7 +36,9 @@ export interface Examination {
 const PROGRESS_MS = 10_000;
 const FAULTS_PRINTED = 60;
 
-/** Runs one seed or plan, and simplifies it if requested. Returns whether it violated no invariant. */
+/**
+ * Runs one seed or plan, and simplifies it if requested. Returns whether it violated no invariant.
+ */
 export async function examineRun(examination: Examination): Promise<boolean> {
   const { plan, shrink, mutant } = examination;
   const withMutant = mutant === undefined ? "" : ` --mutant ${mutant}`;

@@ -126,7 +126,9 @@ function optional<Value>(
   return text === undefined ? undefined : parse(text);
 }
 
-/** The first and the last seed. Without `--seeds` they are new, so that each call tests other runs. */
+/**
+ * The first and the last seed. Without `--seeds` they are new, so that each call tests other runs.
+ */
 function seedsOf(
   text: string | undefined,
   isEndless: boolean,

@@ -1,4 +1,5 @@
-// Loaded with --import before all other modules: inserts the planted bug that HOLDFAST_SIM_MUTANT names.
+// Loaded with --import before all other modules: inserts the planted bug that HOLDFAST_SIM_MUTANT
+// names.
 import { type LoadHook, register } from "node:module";
 import { isMainThread } from "node:worker_threads";
 import { MUTANTS } from "../mutants/catalogue.ts";

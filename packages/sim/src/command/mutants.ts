@@ -14,14 +14,18 @@ import {
 import { settle } from "./settle.ts";
 import { UsageError } from "./usage.ts";
 
-/** The environment variable that names the planted bug of a process. `mutant-hooks.ts` inserts the bug. */
+/**
+ * The environment variable that names the planted bug of a process. `mutant-hooks.ts` inserts the
+ * bug.
+ */
 const VARIABLE = "HOLDFAST_SIM_MUTANT";
 /** Bugs can be planted only in built files. */
 const COMMAND_PATH = fileURLToPath(new URL("../../dist/command/main.js", import.meta.url));
 const HOOKS = new URL("../../dist/command/mutant-hooks.js", import.meta.url).href;
 
 /**
- * Checks that the simulator detects each mutant that has `part` in its name, and prints the results.
+ * Checks that the simulator detects each mutant that has `part` in its name, and prints the
+ * results.
  *
  * @returns whether it detects all.
  */
@@ -45,7 +49,10 @@ export async function detectMutants(part: string, jobs: number): Promise<boolean
   return detected === mutants.length;
 }
 
-/** A violation of an invariant that is not in `seenBy` of the mutant does not count: it might have another cause. */
+/**
+ * A violation of an invariant that is not in `seenBy` of the mutant does not count: it might have
+ * another cause.
+ */
 export function isDetected({ seenBy }: Mutant, result: HuntResult): boolean {
   return result.seenBy !== undefined && seenBy.includes(result.seenBy);
 }
@@ -57,7 +64,10 @@ export async function detectInProcess({ name }: Mutant): Promise<HuntResult> {
   return JSON.parse(await text(stdout));
 }
 
-/** Runs the mutant's seeds in this process until one violates an invariant. Prints the result as JSON, and always returns true. */
+/**
+ * Runs the mutant's seeds in this process until one violates an invariant. Prints the result as
+ * JSON, and always returns true.
+ */
 export async function detectMutant(name: string): Promise<boolean> {
   const { seeds, focus, hasKeyspaces } = mutantNamed(name);
   const adjust = focus && ((drawn: Plan) => focused(drawn, focus));
@@ -83,7 +93,10 @@ export function isPlanted(name: string): boolean {
   return process.env[VARIABLE] === name;
 }
 
-/** Runs this command again in a process that has the planted bug. Returns whether its exit status is 0. */
+/**
+ * Runs this command again in a process that has the planted bug. Returns whether its exit status
+ * is 0.
+ */
 export async function repeatWithMutant(name: string): Promise<boolean> {
   mutantNamed(name);
   const [code] = await once(start(name, process.argv.slice(2), "inherit"), "close");

@@ -43,7 +43,10 @@ const REPORT_MS = 1_000;
 const PROGRESS_MS = 10_000;
 const VIOLATIONS_PRINTED = 5;
 
-/** Runs the seeds in `jobs` processes, and prints violations and a summary. Returns false after a violation or without any run. */
+/**
+ * Runs the seeds in `jobs` processes, and prints violations and a summary. Returns false after a
+ * violation or without any run.
+ */
 export async function runSeeds({
   jobs,
   ...range
@@ -63,7 +66,9 @@ export async function runSeeds({
   return summary.print();
 }
 
-/** Runs the seeds of one worker process. Sends the results to its parent process, and returns true. */
+/**
+ * Runs the seeds of one worker process. Sends the results to its parent process, and returns true.
+ */
 export async function runWorker(json: string): Promise<boolean> {
   const { first, last, forMs, stride, faultsMs, needsBackup, keyspacesEvery }: WorkerRange =
     JSON.parse(json);

@@ -55,7 +55,10 @@ export class Nemesis {
     this.#restoreMeanwhile(backups).catch((failure: unknown) => this.#cluster.fail(failure));
   }
 
-  /** Ends all faults: links and disks work, and all processes run. Then restarts older builds as the newest one. */
+  /**
+   * Ends all faults: links and disks work, and all processes run. Then restarts older builds as the
+   * newest one.
+   */
   stop(): void {
     this.#active = false;
     const cluster = this.#cluster;
@@ -155,7 +158,10 @@ export class Nemesis {
     }
   }
 
-  /** Restarts a node with another build. An older build refuses to start if the cluster version has risen above it. */
+  /**
+   * Restarts a node with another build. An older build refuses to start if the cluster version has
+   * risen above it.
+   */
   #changeBuild(dice: Dice): void {
     const cluster = this.#cluster;
     const machine = this.#drawTarget(dice);
@@ -288,7 +294,10 @@ export class Nemesis {
     );
   }
 
-  /** Whether the other voters have a quorum and every acknowledged entry if a member loses its store (decision 28). */
+  /**
+   * Whether the other voters have a quorum and every acknowledged entry if a member loses its store
+   * (decision 28).
+   */
   #canLoseStore(): boolean {
     const { machines } = this.#cluster;
     return (
@@ -318,7 +327,9 @@ export class Nemesis {
     cluster.damage(machine, "its log is damaged", (disk) => disk.flipByte("wal"));
   }
 
-  /** Copies a member's disk, or puts an earlier copy back, as if a virtual machine were restored. */
+  /**
+   * Copies a member's disk, or puts an earlier copy back, as if a virtual machine were restored.
+   */
   #goBack(dice: Dice): void {
     const cluster = this.#cluster;
     const members = membersOf(cluster.machines);
@@ -341,8 +352,8 @@ export class Nemesis {
   }
 
   /**
-   * Changes the addresses of one or all members, which may exchange them. Nodes that are not members restart, because
-   * they read the cluster file only once.
+   * Changes the addresses of one or all members, which may exchange them. Nodes that are not
+   * members restart, because they read the cluster file only once.
    */
   #move(dice: Dice): void {
     const cluster = this.#cluster;

@@ -57,7 +57,10 @@ export class Operator {
     ).then(() => undefined);
   }
 
-  /** Whether each named keyspace would keep a quorum and all acknowledged writes if a machine lost its disk now. */
+  /**
+   * Whether each named keyspace would keep a quorum and all acknowledged writes if a machine lost
+   * its disk now.
+   */
   get areKeyspacesRedundant(): boolean {
     const { keyspaces, machines, timeline } = this.#cluster;
     if (keyspaces === undefined) return true;
@@ -82,8 +85,8 @@ export class Operator {
   }
 
   /**
-   * Whether another member is in the cluster files. Without one, the wiped nodes of the cluster files would bootstrap a
-   * second cluster.
+   * Whether another member is in the cluster files. Without one, the wiped nodes of the cluster
+   * files would bootstrap a second cluster.
    */
   #canRemove(machine: Machine): boolean {
     const { machines, plan } = this.#cluster;
@@ -95,7 +98,10 @@ export class Operator {
     );
   }
 
-  /** Requests a leadership transfer, the addition of all nodes that are not members, and the end of a pause of healing. */
+  /**
+   * Requests a leadership transfer, the addition of all nodes that are not members, and the end of
+   * a pause of healing.
+   */
   requestAll(dice: Dice): Retries {
     const cluster = this.#cluster;
     const retries = new Retries(cluster.timeline, (failure) => cluster.fail(failure));

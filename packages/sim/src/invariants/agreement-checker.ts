@@ -5,7 +5,10 @@ import { ensure } from "../violation.ts";
 /** The number of latest hashes to compare. Nodes keep their last 10,000. */
 const LOOK_BACK = 2_000;
 
-/** Checks that each term has one leader (I1), and that nodes have the same hash of all applied entries at each index (I17). */
+/**
+ * Checks that each term has one leader (I1), and that nodes have the same hash of all applied
+ * entries at each index (I17).
+ */
 export class AgreementChecker {
   readonly #leaders = new Map<Term, MemberId>();
   #applied: LogIndex = 0;

@@ -27,7 +27,10 @@ import type { Marks } from "../marks.ts";
 import type { BackupPlan } from "../plan/backup-plan.ts";
 import { ensure, Violation } from "../violation.ts";
 
-/** The codes with which a restore may be refused. The simulated target changes no bytes, so nothing may count as damaged. */
+/**
+ * The codes with which a restore may be refused. The simulated target changes no bytes, so nothing
+ * may count as damaged.
+ */
 const REFUSALS: readonly string[] = [
   "NOT_RESTORABLE",
   "BACKUP_TARGET_UNUSABLE",
@@ -51,13 +54,19 @@ export function wallTimeAt(simulated: Millis): number {
   return START + Math.floor(simulated);
 }
 
-/** Restores backups as an operator does, and compares the results with what the clusters really had (I31 to I33). */
+/**
+ * Restores backups as an operator does, and compares the results with what the clusters really had
+ * (I31 to I33).
+ */
 export class BackupChecker {
   /** The machine of the operator. */
   readonly host: BackupHost;
   readonly #marks: Marks;
   readonly #plan: BackupPlan;
-  /** The clusters that have written to each history. A cluster that went back in time counts as another one. */
+  /**
+   * The clusters that have written to each history. A cluster that went back in time counts as
+   * another one.
+   */
   readonly #writers = new Map<string | undefined, Set<StateRecord>>();
   /** All objects that the target has ever had. */
   readonly #stored: ArchiveObject[] = [];
@@ -76,7 +85,10 @@ export class BackupChecker {
     if (object !== undefined) this.#stored.push(object);
   }
 
-  /** A node may remove an object only after a merged object has its entries, or after it has expired (I33). */
+  /**
+   * A node may remove an object only after a merged object has its entries, or after it has expired
+   * (I33).
+   */
   removalProblem(name: string): Violation | undefined {
     const object = objectOf(name);
     if (object === undefined || object.kind === "hashes" || object.kind === "drills")
@@ -145,7 +157,8 @@ export class BackupChecker {
       }
       const equal = writers.filter((_, at) => problems[at] === undefined);
       ensure(equal.length > 0, "I31", () => `${what}, but ${problems.join("; or ")}`);
-      // Two copies of a cluster may each have a newest state in one history, until one of them notices the other.
+      // Two copies of a cluster may each have a newest state in one history, until one of them
+      // notices the other.
       ensure(
         revision === wanted || (writers.length > 1 && !point.revision),
         "I31",
@@ -169,7 +182,10 @@ export class BackupChecker {
     return [...new Set(objects.flatMap(({ history }) => [...(this.#writers.get(history) ?? [])]))];
   }
 
-  /** Sometimes gives a history the snapshots of another one, as if somebody had copied both to one directory. */
+  /**
+   * Sometimes gives a history the snapshots of another one, as if somebody had copied both to one
+   * directory.
+   */
   #drawHistory(histories: readonly History[]): History | undefined {
     const draw = (from: readonly History[]) => from[below(this.host.random, from.length || 1)];
     const history = draw(histories);
@@ -178,7 +194,10 @@ export class BackupChecker {
     return new History(history.id, [...history.all("log", "recent"), ...other.all("snapshots")]);
   }
 
-  /** A backup that its leader calls healthy must restore the leader's `revision`, and pass a drill (I32). */
+  /**
+   * A backup that its leader calls healthy must restore the leader's `revision`, and pass a drill
+   * (I32).
+   */
   async requireRestorable(
     replica: Replica,
     record: StateRecord,

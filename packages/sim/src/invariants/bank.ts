@@ -8,8 +8,9 @@ const TOTAL = "total";
 const ALL = { prefix: "" } as const;
 
 /**
- * Calls of the SDK with the checks of their results, for simulated and for real clusters. The sum of the accounts
- * must always equal the key `total` (I36). An empty account has no key, so that keys appear and disappear.
+ * Calls of the SDK with the checks of their results, for simulated and for real clusters. The sum
+ * of the accounts must always equal the key `total` (I36). An empty account has no key, so that
+ * keys appear and disappear.
  */
 export class Bank {
   readonly #random: Random;
@@ -69,7 +70,10 @@ export class Bank {
     return mirror;
   }
 
-  /** After `sync`, a mirror must have all acknowledged writes, and equal the cluster at its revision (I38). */
+  /**
+   * After `sync`, a mirror must have all acknowledged writes, and equal the cluster at its revision
+   * (I38).
+   */
   async checkMirror(
     store: Namespace,
     mirror: Mirror,

@@ -37,8 +37,9 @@ export function isReport(message: PeerMessage): boolean {
 }
 
 /**
- * Checks the limits of the controller (I41 to I45). It uses none of the controller's observations, only the messages of
- * the system group's leader, the catalogues in its log, and the memberships of the keyspaces.
+ * Checks the limits of the controller (I41 to I45). It uses none of the controller's observations,
+ * only the messages of the system group's leader, the catalogues in its log, and the memberships of
+ * the keyspaces.
  */
 export class ControllerChecker {
   /** The last time at which a leader began a move, or a keyspace changed its membership. */
@@ -49,7 +50,10 @@ export class ControllerChecker {
   readonly #timeline: Timeline;
   readonly #marks: Marks;
   readonly #observers = new WeakMap<Replica, Observer>();
-  /** The nodes that vote in each keyspace, and those before the last swap: a report may still show them. */
+  /**
+   * The nodes that vote in each keyspace, and those before the last swap: a report may still show
+   * them.
+   */
   readonly #voters = new Map<ClusterId, readonly (readonly string[])[]>();
 
   constructor(plan: Plan, timeline: Timeline, marks: Marks) {

@@ -30,8 +30,9 @@ const TOLERATED_MS = 500;
 const ELECTION_TIMEOUTS_MIN = 3;
 
 /**
- * Checks that a leader replaces only voters that it has missed for long enough, by standbys that work, and only while a
- * majority of the voters and two thirds of the members work (I28). It replaces none while healing is paused (I29).
+ * Checks that a leader replaces only voters that it has missed for long enough, by standbys that
+ * work, and only while a majority of the voters and two thirds of the members work (I28). It
+ * replaces none while healing is paused (I29).
  */
 export class HealingChecker {
   readonly #machines: readonly Machine[];
@@ -62,7 +63,8 @@ export class HealingChecker {
         observed.since = undefined;
         continue;
       }
-      // With a stalled disk, a member may or may not respond to the leader. It counts as working, but not as steady.
+      // With a stalled disk, a member may or may not respond to the leader. It counts as working,
+      // but not as steady.
       if (machine.disk.isStalled) observed.since = undefined;
       observed.since ??= now;
       observed.until = now;

@@ -7,8 +7,8 @@ import type { Machine } from "../machine/machine.ts";
 import { ensure } from "../violation.ts";
 
 /**
- * Checks that no node receives a format that its build cannot read, and that the cluster version is never above the level of a
- * member (I26).
+ * Checks that no node receives a format that its build cannot read, and that the cluster version is
+ * never above the level of a member (I26).
  */
 export class LevelChecker {
   readonly #machines: readonly Machine[];

@@ -33,7 +33,8 @@ export class PermissionChecker {
   /**
    * Call this before a request.
    *
-   * @returns checks whether the response was right. If a permission has changed meanwhile, both responses are.
+   * @returns checks whether the response was right. If a permission has changed meanwhile, both
+   * responses are.
    */
   begin(user: string, needs: readonly Need[]): (isPermitted: boolean) => void {
     const rightsNow = (): readonly Right[] => needs.map(({ key }) => this.#rightOf(user, key));
@@ -49,7 +50,10 @@ export class PermissionChecker {
     };
   }
 
-  /** Checks an event of a watch. A node that is behind may still send events from before the user lost the permission. */
+  /**
+   * Checks an event of a watch. A node that is behind may still send events from before the user
+   * lost the permission.
+   */
   received(user: string, key: string, revision: Revision): void {
     const right = this.#rightOf(user, key);
     const isLate = right.type !== "changing" && !includes(right, "read");

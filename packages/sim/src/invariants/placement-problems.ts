@@ -8,7 +8,9 @@ interface Placed {
   readonly group: GroupRecord;
 }
 
-/** Describes the keyspaces that lack a working voter on a `usable` machine, or have further members. */
+/**
+ * Describes the keyspaces that lack a working voter on a `usable` machine, or have further members.
+ */
 export function* redundancyProblems(
   all: readonly Placed[],
   usable: readonly Machine[],
@@ -53,7 +55,10 @@ export function* balanceProblems(
   }
 }
 
-/** Describes the directories that no voter uses. A store that contradicts its group stays until the drop. */
+/**
+ * Describes the directories that no voter uses. A store that contradicts its group stays until the
+ * drop.
+ */
 export function* leakedStores(
   all: readonly Placed[],
   machines: readonly Machine[],

@@ -12,8 +12,8 @@ export interface FoundKey {
 }
 
 /**
- * Writes to unique keys. At the end each key shows whether its write was applied, and how many times. This is compared with
- * the response (I12, I13, I18).
+ * Writes to unique keys. At the end each key shows whether its write was applied, and how many
+ * times. This is compared with the response (I12, I13, I18).
  */
 export class UniqueWrites {
   readonly #writes = new Map<string, Write>();

@@ -8,7 +8,10 @@ export interface ReceivedEvent {
   readonly value: string | undefined;
 }
 
-/** Checks that watches of all keys receive each revision once, completely and in order (I23), and the same events (I24). */
+/**
+ * Checks that watches of all keys receive each revision once, completely and in order (I23), and
+ * the same events (I24).
+ */
 export class WatchChecker {
   /** The events of each revision, as the first watch received them. */
   readonly #events = new Map<Revision, string>();
@@ -66,7 +69,10 @@ export class CheckedWatch {
   }
 }
 
-/** Checks that no revision is split between two responses, because a client may reconnect between them (I23). */
+/**
+ * Checks that no revision is split between two responses, because a client may reconnect between
+ * them (I23).
+ */
 export class ResponseChecker {
   #last: Revision = 0;
 

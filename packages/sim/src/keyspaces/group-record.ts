@@ -11,7 +11,10 @@ interface Running {
   checkedUpTo: LogIndex;
 }
 
-/** What the replicas of one group have really committed. It does not rely on the reports of the nodes. */
+/**
+ * What the replicas of one group have really committed. It does not rely on the reports of the
+ * nodes.
+ */
 export class GroupRecord {
   /** The latest committed membership. */
   membership: Membership = NO_MEMBERSHIP;
@@ -50,7 +53,10 @@ export class GroupRecord {
     return profiles.some(({ id, storeId }) => storeId === store && !learners.includes(id));
   }
 
-  /** Whether all voters follow one leader and have applied all its entries. Then the group survives the loss of one. */
+  /**
+   * Whether all voters follow one leader and have applied all its entries. Then the group survives
+   * the loss of one.
+   */
   get isRedundant(): boolean {
     const { term, lastIndex, membership } = this.leader?.status ?? {};
     if (membership === undefined || membership.outgoing.length > 0) return false;

@@ -16,7 +16,10 @@ export const RESTORED: { readonly key: string; readonly revision: number } = {
 };
 const CALL_MS = 5_000;
 
-/** The clients of one keyspace, from its creation to its drop. Each of their values begins with its id. */
+/**
+ * The clients of one keyspace, from its creation to its drop. Each of their values begins with its
+ * id.
+ */
 export class KeyspaceClients {
   readonly history: HistoryRecorder;
   readonly callers: EtcdClients;
@@ -33,7 +36,10 @@ export class KeyspaceClients {
     this.#uniqueWrites.acknowledged(RESTORED.key, RESTORED.revision);
   }
 
-  /** Writes a key, reads all keys, and compares them with the responses so far. The callers must have stopped. */
+  /**
+   * Writes a key, reads all keys, and compares them with the responses so far. The callers must
+   * have stopped.
+   */
   async check(): Promise<void> {
     await this.callers.putUnique(0, CALL_MS);
     const all = { ...pointQuery(fromByteString("\0")), rangeEnd: fromByteString("\0") };

@@ -22,11 +22,16 @@ import type { SimulatedKeyspaces } from "./simulated-keyspaces.ts";
 
 /** The controller pauses up to this time between two transfers of a leadership, in ms. */
 const TRANSFER_PAUSE_MS = 300_000;
-/** The moves have stopped if there is none in this time plus the time after which a node counts as dead, in ms. */
+/**
+ * The moves have stopped if there is none in this time plus the time after which a node counts as
+ * dead, in ms.
+ */
 const QUIET_MS = 5_000;
 /** Without faults, each keyspace needs at most this number of moves on average. */
 const MOVES_MAX = 8;
-/** A node deletes a store within this time, in ms. After a failed write it pauses for up to 30 s. */
+/**
+ * A node deletes a store within this time, in ms. After a failed write it pauses for up to 30 s.
+ */
 const DELETION_MS = 40_000;
 const CHECK_MS = 500;
 /** The rate limit under a flood, in requests a second, and the duration of the flood. */
@@ -61,7 +66,10 @@ export class KeyspacePhases {
     );
   }
 
-  /** The keyspaces must leave a dead machine, if the others suffice (I46). Then an empty machine takes its place. */
+  /**
+   * The keyspaces must leave a dead machine, if the others suffice (I46). Then an empty machine
+   * takes its place.
+   */
   async replaceDead(operator: Operator): Promise<void> {
     const cluster = this.#cluster;
     const dead = cluster.machines.find(({ isDead }) => isDead);
@@ -81,7 +89,10 @@ export class KeyspacePhases {
     cluster.wipe(dead);
   }
 
-  /** All keyspaces must become redundant and balanced, and then stay in place (I46). No store may be left over (I47). */
+  /**
+   * All keyspaces must become redundant and balanced, and then stay in place (I46). No store may be
+   * left over (I47).
+   */
   async requirePlacement(): Promise<void> {
     const { machines, plan, timeline } = this.#cluster;
     const keyspaces = this.#keyspaces;
@@ -114,8 +125,8 @@ export class KeyspacePhases {
   }
 
   /**
-   * All machines lose power, and a majority of the system group's voters stays off. Each keyspace that has a majority
-   * on the other machines must serve (I48).
+   * All machines lose power, and a majority of the system group's voters stays off. Each keyspace
+   * that has a majority on the other machines must serve (I48).
    */
   async requireServiceWithoutSystem(): Promise<void> {
     const cluster = this.#cluster;
@@ -188,7 +199,9 @@ export class KeyspacePhases {
     await this.requirePlacement();
   }
 
-  /** A keyspace must serve if its majority needs a node that has lost the log of `default` (I51). */
+  /**
+   * A keyspace must serve if its majority needs a node that has lost the log of `default` (I51).
+   */
   async #requireVoteOfDamagedNode(
     tenant: Present,
     [damaged, ...others]: readonly Machine[],
@@ -233,7 +246,10 @@ export class KeyspacePhases {
     return counts;
   }
 
-  /** The backup of each keyspace must become healthy, and then restore its leader's state (I31, I32). */
+  /**
+   * The backup of each keyspace must become healthy, and then restore its leader's state
+   * (I31, I32).
+   */
   async requireBackups(): Promise<void> {
     const cluster = this.#cluster;
     const { backups } = cluster;

@@ -8,7 +8,10 @@ export interface LoggedCatalogue {
   readonly drained: readonly string[];
 }
 
-/** Reads the catalogue in a membership of the system group, without the code that the simulator tests. */
+/**
+ * Reads the catalogue in a membership of the system group, without the code that the simulator
+ * tests.
+ */
 export function catalogueIn({ catalogue }: Membership): LoggedCatalogue {
   return catalogue === undefined
     ? { keyspaces: [], dropped: [], drained: [] }

@@ -11,7 +11,10 @@ export function restoredKey(keyspace: ClusterId): KeyValue {
   return { ...pair, createRevision: revision, modRevision: revision, version: 1, lease: 0n };
 }
 
-/** Writes a store as a restore does: a state with the key {@link RESTORED}, and a log that begins after that state. */
+/**
+ * Writes a store as a restore does: a state with the key {@link RESTORED}, and a log that begins
+ * after that state.
+ */
 export async function writeRestoredStore(
   { storage, clock, eventLoop, logger, membershipCodec }: KeyspaceHost,
   directory: string,

@@ -74,7 +74,10 @@ export class SimulatedKeyspaces {
     replica.onFailure((failure) => checked(() => this.#checkFailure(machine, open, failure)));
   }
 
-  /** Returns a function that runs checks while the current process lives. The node must not catch a violation. */
+  /**
+   * Returns a function that runs checks while the current process lives. The node must not catch a
+   * violation.
+   */
   #checkerOf(machine: Machine): (check: () => void) => void {
     const { lives } = machine;
     return (check) => {
@@ -146,7 +149,10 @@ export class SimulatedKeyspaces {
   }
 }
 
-/** Calls `losing` before a store gets a suffix or is deleted. As on a real disk, a crash may interrupt the deletion. */
+/**
+ * Calls `losing` before a store gets a suffix or is deleted. As on a real disk, a crash may
+ * interrupt the deletion.
+ */
 function watched(files: Files, losing: (store: FoundStore, suffix?: string) => void): Files {
   return {
     ...files,

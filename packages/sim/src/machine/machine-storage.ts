@@ -78,7 +78,10 @@ function filesAt(files: Files, at: (path: string) => string): Files {
 /** The average duration of a scan. */
 const SCAN_MS = 1;
 
-/** Gives the scans of an engine's snapshots a duration, so that a member applies entries during its reads and loads. */
+/**
+ * Gives the scans of an engine's snapshots a duration, so that a member applies entries during its
+ * reads and loads.
+ */
 function withSlowScans(engine: Engine, clock: Clock, dice: Dice): Engine {
   return {
     ...engine,

@@ -155,7 +155,10 @@ export interface ProcessParts {
   failed(failure: unknown): void;
 }
 
-/** One process: a {@link Node} with a simulated clock, disk and network. Its inputs pass through {@link time}. */
+/**
+ * One process: a {@link Node} with a simulated clock, disk and network. Its inputs pass through
+ * {@link time}.
+ */
 export class Process {
   readonly time: ProcessTime;
   /** What the node runs on. */
@@ -230,7 +233,10 @@ export class Process {
     });
   }
 
-  /** Stops as after SIGTERM: transfers the leaderships, ends the calls, and writes the applied states. */
+  /**
+   * Stops as after SIGTERM: transfers the leaderships, ends the calls, and writes the applied
+   * states.
+   */
   async stop(): Promise<void> {
     const { node } = this;
     this.#isStopping = true;

@@ -6,8 +6,8 @@ import { LocalClock } from "./local-clock.ts";
 const ITERATION_MS = 0.02;
 
 /**
- * The clock and event loop of one process in simulated time. While the process is paused, its inputs and timers wait.
- * After its end nothing runs.
+ * The clock and event loop of one process in simulated time. While the process is paused, its
+ * inputs and timers wait. After its end nothing runs.
  */
 export class ProcessTime implements Clock, EventLoop {
   readonly #timeline: Timeline;

@@ -29,7 +29,10 @@ const USERS: Mutant["focus"] = {
   workload: { users: 2, thinkMs: 1_000 },
 };
 
-/** Mutants that only a simulation of whole nodes detects. `packages/raft/test/mutants` has those that the Raft core's tests detect. */
+/**
+ * Mutants that only a simulation of whole nodes detects. `packages/raft/test/mutants` has those
+ * that the Raft core's tests detect.
+ */
 const NODE_MUTANTS: readonly Mutant[] = [
   ...BACKUP_MUTANTS,
   {
@@ -542,7 +545,10 @@ const NODE_MUTANTS: readonly Mutant[] = [
   },
 ];
 
-/** Only its own mutants run with the bank. It would often detect the others before the invariant that they test. */
+/**
+ * Only its own mutants run with the bank. It would often detect the others before the invariant
+ * that they test.
+ */
 export const MUTANTS: readonly Mutant[] = [
   ...NODE_MUTANTS.map(({ focus, ...mutant }) => ({
     ...mutant,

@@ -1,7 +1,10 @@
 import type { FaultPlan, PlanFocus } from "../plan/plan.ts";
 import type { Mutant } from "./mutant.ts";
 
-/** Six nodes with these faults, and without those that often keep the controller from moving anything. */
+/**
+ * Six nodes with these faults, and without those that often keep the controller from moving
+ * anything.
+ */
 function only(faults: Partial<FaultPlan>, deadAfterMs = 3_000): PlanFocus {
   const kinds = [
     "crash",

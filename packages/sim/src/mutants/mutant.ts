@@ -3,7 +3,9 @@ import type { PlanFocus } from "../plan/plan.ts";
 /** A planted bug: a change in one place of the built code. */
 export interface Mutant {
   readonly name: string;
-  /** Where such a bug, or the rule that it breaks, is described: an issue, a paper or a decision. */
+  /**
+   * Where such a bug, or the rule that it breaks, is described: an issue, a paper or a decision.
+   */
   readonly from?: string;
   /** The built file, below `packages`. */
   readonly file: string;
@@ -27,7 +29,10 @@ export const MUTANT_FAULTS_MS = 20_000;
 
 export interface HuntResult {
   readonly name: string;
-  /** The first violated invariant, even if `seenBy` of the mutant does not contain it; `undefined` if there was no violation. */
+  /**
+   * The first violated invariant, even if `seenBy` of the mutant does not contain it; `undefined`
+   * if there was no violation.
+   */
   readonly seenBy: string | undefined;
   readonly message: string | undefined;
   /** The number of seeds that were run, including the one with the violation. */

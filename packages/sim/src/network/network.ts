@@ -21,7 +21,10 @@ interface Link {
   lastArrival: Millis;
 }
 
-/** The links between all machines. They can be cut, and they delay or lose messages, but never reorder them. */
+/**
+ * The links between all machines. They can be cut, and they delay or lose messages, but never
+ * reorder them.
+ */
 export class Network {
   readonly #timeline: Timeline;
   readonly #dice: Dice;

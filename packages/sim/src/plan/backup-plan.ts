@@ -13,7 +13,10 @@ export interface BackupPlan {
   readonly faultProbability: number;
   /** The share of writes that the target acknowledges and loses. */
   readonly lossProbability: number;
-  /** How many times, at the end of the run, a whole cluster is wiped, copied, set back in time or restored. */
+  /**
+   * How many times, at the end of the run, a whole cluster is wiped, copied, set back in time or
+   * restored.
+   */
   readonly disasters: number;
 }
 

@@ -6,7 +6,10 @@ const MACHINES_MAX = 7;
 /** The limit of a cluster file. With one more standby, the leader would refuse every new voter. */
 const STANDBYS_MAX = 3;
 
-/** Gives a plan named keyspaces, enough nodes to move them, and their faults. `default` keeps only a few clients. */
+/**
+ * Gives a plan named keyspaces, enough nodes to move them, and their faults. `default` keeps only a
+ * few clients.
+ */
 export function withKeyspaces(plan: Plan, dice: Dice): Plan {
   const every = (min: Millis, max: Millis, probability: number): Millis | undefined =>
     dice.chance(probability) ? dice.logarithmic(min, max) : undefined;

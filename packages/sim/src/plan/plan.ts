@@ -120,7 +120,10 @@ export interface Plan {
 /** The feature level of a simulated newer build. If builds change, all nodes run it in the end. */
 export const NEXT_LEVEL: FeatureLevel = NEWEST_LEVEL + 1;
 
-/** The levels of a simulated build. Existing operations and messages play the part of those that the next level adds. */
+/**
+ * The levels of a simulated build. Existing operations and messages play the part of those that the
+ * next level adds.
+ */
 export function levelsOfBuild(newest: FeatureLevel, { addsFormats }: Plan): BuildLevels {
   return {
     newest,
@@ -276,7 +279,10 @@ function drawFaults(
   };
 }
 
-/** Returns a function that draws the mean time between faults: `min` to `max` election timeouts, or none at all. */
+/**
+ * Returns a function that draws the mean time between faults: `min` to `max` election timeouts, or
+ * none at all.
+ */
 function faultInterval(
   dice: Dice,
   electionTimeoutMs: Millis,

@@ -20,11 +20,16 @@ export interface WorkloadPlan {
   readonly compactMs: Millis | undefined;
   readonly leaseClients: number;
   readonly lockClients: number;
-  /** SDK clients with transactions as functions, counters, a mirror and keys with a time to live. */
+  /**
+   * SDK clients with transactions as functions, counters, a mirror and keys with a time to live.
+   */
   readonly bankClients: number;
   /** Watches of all keys. */
   readonly watchClients: number;
-  /** Users whose permissions change. If there are any, authentication is on, and all other clients have the role `root`. */
+  /**
+   * Users whose permissions change. If there are any, authentication is on, and all other clients
+   * have the role `root`.
+   */
   readonly users: number;
 }
 
@@ -36,7 +41,9 @@ export function rootIn({ users }: WorkloadPlan): typeof ROOT | undefined {
   return users > 0 ? ROOT : undefined;
 }
 
-/** Draws few kinds of clients, because some kinds hide bugs that others would find (decision 19). */
+/**
+ * Draws few kinds of clients, because some kinds hide bugs that others would find (decision 19).
+ */
 export function drawWorkload(dice: Dice): WorkloadPlan {
   const some = (share: number, max: number): number =>
     dice.chance(share) ? dice.between(1, max) : 0;

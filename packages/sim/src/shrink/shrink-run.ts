@@ -25,12 +25,16 @@ export interface Shrunk {
   readonly endedBy: "runs" | "time" | undefined;
 }
 
-/** How many other seeds are tried with each plan. The next number is used when no plan fails any more with the one before. */
+/**
+ * How many other seeds are tried with each plan. The next number is used when no plan fails any
+ * more with the one before.
+ */
 const OTHER_SEED_COUNTS = [1, 3, 10] as const;
 
 /**
- * Simplifies the plan of a failing run, step by step, as long as the same invariant fails within the same number of
- * events. The result depends only on the candidate and the settings, unless the time limit ends the search.
+ * Simplifies the plan of a failing run, step by step, as long as the same invariant fails within
+ * the same number of events. The result depends only on the candidate and the settings, unless the
+ * time limit ends the search.
  */
 export async function shrinkRun(from: Candidate, settings: ShrinkSettings): Promise<Shrunk> {
   const first = await runPlan(from, settings);
@@ -80,7 +84,10 @@ class Shrinking {
     };
   }
 
-  /** Tries each simplification, and successful ones repeatedly. Returns whether another round may help. */
+  /**
+   * Tries each simplification, and successful ones repeatedly. Returns whether another round may
+   * help.
+   */
   async #simplify(otherSeeds: number): Promise<boolean> {
     const before = this.#applied.length;
     for (const { name, apply } of SIMPLIFICATIONS) {

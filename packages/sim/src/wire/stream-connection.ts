@@ -35,8 +35,8 @@ export interface StreamParts<Frame, Reply> {
 type Sent<Frame> = { readonly frame: Frame } | "dial" | "close";
 
 /**
- * One stream of a client to a process, with the behaviour of TCP. Frames arrive in order. A lost frame resets the
- * connection. A cut link ends it silently: neither side receives an error.
+ * One stream of a client to a process, with the behaviour of TCP. Frames arrive in order. A lost
+ * frame resets the connection. A cut link ends it silently: neither side receives an error.
  */
 export class StreamConnection<Frame, Reply> {
   readonly #parts: StreamParts<Frame, Reply>;
@@ -86,7 +86,10 @@ export class StreamConnection<Frame, Reply> {
     this.#endWithReason("connection reset");
   }
 
-  /** After a kill the operating system resets the connection. After a power loss the client receives nothing. */
+  /**
+   * After a kill the operating system resets the connection. After a power loss the client receives
+   * nothing.
+   */
   processEnded({ powerLost }: { readonly powerLost: boolean }): void {
     if (this.#process === undefined) return;
     this.#process = undefined;

@@ -63,7 +63,10 @@ interface UnaryWireParts {
   readonly marks: Marks;
 }
 
-/** Unary gRPC calls of etcd clients: to any node, and from there to the node that its router chooses. */
+/**
+ * Unary gRPC calls of etcd clients: to any node, and from there to the node that its router
+ * chooses.
+ */
 export class UnaryWire {
   readonly #timeline: Timeline;
   readonly #network: Network;
@@ -239,7 +242,10 @@ export class UnaryWire {
     });
   }
 
-  /** After a kill the operating system resets the connections. After a power loss the callers receive nothing. */
+  /**
+   * After a kill the operating system resets the connections. After a power loss the callers
+   * receive nothing.
+   */
   processEnded(process: Process, { powerLost }: { readonly powerLost: boolean }): void {
     const calls = this.#openCalls.get(process) ?? [];
     this.#openCalls.delete(process);
@@ -255,7 +261,10 @@ export class UnaryWire {
   }
 }
 
-/** Returns the priority of a request that waits although the node has refused one with a higher priority. */
+/**
+ * Returns the priority of a request that waits although the node has refused one with a higher
+ * priority.
+ */
 function keptInstead(
   failure: unknown,
   priority: Priority,

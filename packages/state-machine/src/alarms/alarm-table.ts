@@ -54,9 +54,9 @@ export class AlarmTable {
   }
 
   /**
-   * `activate` (by a client) and `leader-raise` (by a leader) return true even if the alarm was raised
-   * already; `deactivate` and `leader-clear` return true only if they ended it. If a client and a leader
-   * raise the same alarm, {@link replaces} decides whose it is.
+   * `activate` (by a client) and `leader-raise` (by a leader) return true even if the alarm was
+   * raised already; `deactivate` and `leader-clear` return true only if they ended it. If a client
+   * and a leader raise the same alarm, {@link replaces} decides whose it is.
    */
   apply({ action, alarm }: AlarmOperation): boolean | ApplyFailure {
     const key = alarmKey(this.#layout, alarm);

@@ -3,7 +3,10 @@ import type { AuthChange, KeyEvent } from "@holdfast/protocol/commands";
 import type { Lease } from "../leases/lease-table.ts";
 import type { RevisionWriter } from "./revision-writer.ts";
 
-/** A part of the data of another store. The state machine trusts it, so the caller checks all limits. */
+/**
+ * A part of the data of another store. The state machine trusts it, so the caller checks all
+ * limits.
+ */
 export interface ImportedPart {
   /** They must not come after their keys. */
   readonly leases?: readonly Pick<Lease, "id" | "ttlSeconds" | "remainingSeconds">[];

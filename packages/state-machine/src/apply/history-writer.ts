@@ -9,7 +9,10 @@ import { type BlockId, historyKey, isSameBlock, type RowLayout } from "../rows/r
 export interface KeyChange {
   readonly key: ByteString;
   readonly revision: Revision;
-  /** The key's latest version. May be `undefined` for a key with a lease, whose `current` row lists no versions. */
+  /**
+   * The key's latest version. May be `undefined` for a key with a lease, whose `current` row lists
+   * no versions.
+   */
   readonly previous: CurrentRecord | undefined;
   /** The block of the change's event. */
   readonly block: BlockId;
@@ -18,19 +21,25 @@ export interface KeyChange {
 }
 
 /**
- * Keeps each version of a key where reads at old revisions and the garbage collection find it: in the key's `current` row, in
- * a `history` row of its own, or in the list of one of these rows (decision 48).
+ * Keeps each version of a key where reads at old revisions and the garbage collection find it: in
+ * the key's `current` row, in a `history` row of its own, or in the list of one of these rows
+ * (decision 48).
  *
- * 1. If a version has a row of its own, the next change of its key also has a row, which tells the collection when it was replaced.
- * 2. Only the last change of a key in a revision is a version. The collection removes the others with it if they share its
- *    block. Otherwise the list names them, before the version, so that no read selects them.
+ * 1. If a version has a row of its own, the next change of its key also has a row, which tells the
+ *    collection when it was replaced.
+ * 2. Only the last change of a key in a revision is a version. The collection removes the others
+ *    with it if they share its block. Otherwise the list names them, before the version, so that no
+ *    read selects them.
  */
 export class HistoryWriter {
   readonly #rows: RowWriter;
   readonly #layout: RowLayout;
   readonly #earlierBytesMax: number;
   readonly #encoder = new RowEncoder();
-  /** The lists in the rows of the running revision. Another change of the same key replaces the row, and must keep its list. */
+  /**
+   * The lists in the rows of the running revision. Another change of the same key replaces the row,
+   * and must keep its list.
+   */
   readonly #written = new Map<ByteString, Uint8Array>();
 
   constructor(rows: RowWriter, layout: RowLayout, earlierBytesMax: number = EARLIER_BYTES_MAX) {
@@ -39,7 +48,9 @@ export class HistoryWriter {
     this.#earlierBytesMax = earlierBytesMax;
   }
 
-  /** Adds a put whose version needs no row of its own. Returns the list for the key's `current` row. */
+  /**
+   * Adds a put whose version needs no row of its own. Returns the list for the key's `current` row.
+   */
   addListed(change: KeyChange): Uint8Array {
     const { key, previous } = change;
     const earlier = this.#earlierOf(change);

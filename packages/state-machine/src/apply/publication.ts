@@ -3,7 +3,9 @@ import type { BlockEvent } from "../rows/block.ts";
 import type { CurrentRecord } from "../rows/current-row.ts";
 import { FRESH_STATE, type StateMeta } from "../rows/meta-row.ts";
 
-/** New revisions, a compaction, or a change of users and roles, that readers can see from now on. */
+/**
+ * New revisions, a compaction, or a change of users and roles, that readers can see from now on.
+ */
 export interface PublishedRevisions {
   /** The latest revision. */
   readonly revision: Revision;

@@ -43,7 +43,10 @@ type RevisionLimits = Pick<
   "resultBytesMax" | "inlineBytesMax" | "earlierBytesMax" | "revisionDeletionsMax" | "partDeletions"
 >;
 
-/** After events of this size, in bytes, the state machine publishes their revisions before the entry ends. */
+/**
+ * After events of this size, in bytes, the state machine publishes their revisions before the entry
+ * ends.
+ */
 const UNPUBLISHED_BYTES_TARGET = 256 * 1024;
 
 export interface NewVersion {
@@ -226,7 +229,8 @@ export class RevisionWriter implements RowSource {
     const block = this.#addToBlock(event);
     const { blockRevision, blockSub, ordinal } = block;
     const change = { key, revision: modRevision, previous, block, mayRepeat: true };
-    // The end of a lease deletes keys without reading their rows, so these rows must not list versions.
+    // The end of a lease deletes keys without reading their rows, so these rows must not list
+    // versions.
     const earlier = lease === 0n ? this.#history.addListed(change) : undefined;
     if (earlier === undefined) {
       this.#history.addWithRow(change, { tombstone: false, blockRevision, blockSub, ordinal });
@@ -270,7 +274,10 @@ export class RevisionWriter implements RowSource {
     this.#lastRevision = Math.max(this.#lastRevision, revision);
   }
 
-  /** Ends the running operation and its revision. Returns true if the revisions so far should be published. */
+  /**
+   * Ends the running operation and its revision. Returns true if the revisions so far should be
+   * published.
+   */
   endOperation(): boolean {
     this.#lastRevision = this.revision;
     this.#sub = 0;

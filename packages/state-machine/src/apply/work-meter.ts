@@ -4,7 +4,10 @@
  */
 const UNITS_PER_SLICE = 500;
 
-/** Counts work to decide when to pause. It uses no clock, so pauses are at the same places in every run. */
+/**
+ * Counts work to decide when to pause. It uses no clock, so pauses are at the same places in every
+ * run.
+ */
 export class WorkMeter {
   #units = 0;
 

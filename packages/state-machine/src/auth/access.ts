@@ -8,7 +8,9 @@ export interface Access {
   isRootOnly: boolean;
   readonly reads: KeyRange[];
   readonly writes: KeyRange[];
-  /** The user needs the permission to read, or to write, every key that is attached to these leases. */
+  /**
+   * The user needs the permission to read, or to write, every key that is attached to these leases.
+   */
   readonly readLeases: bigint[];
   readonly writtenLeases: bigint[];
 }
@@ -23,8 +25,9 @@ export type Read =
   | { readonly kind: "lease-keys"; readonly ids: readonly bigint[] };
 
 /**
- * The user name in a client's operation if the client has no user, but nodes propose such operations too. Theirs have no user name
- * and are always permitted. No user can have this name, so the client's operation is refused if authentication is on.
+ * The user name in a client's operation if the client has no user, but nodes propose such
+ * operations too. Theirs have no user name and are always permitted. No user can have this name, so
+ * the client's operation is refused if authentication is on.
  */
 export const NOBODY: UserName = "";
 
@@ -62,7 +65,8 @@ export class KeySet {
       else high = middle;
     }
     const range = this.#ranges[low - 1];
-    // A range that ends before it starts has no keys. As in etcd, it is still not covered if it ends before the permitted keys.
+    // A range that ends before it starts has no keys. As in etcd, it is still not covered if it
+    // ends before the permitted keys.
     if (range === undefined || (to !== undefined && to <= range.from)) return false;
     return range.to === undefined || (to !== undefined && to <= range.to && from < range.to);
   }

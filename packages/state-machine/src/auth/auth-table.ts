@@ -70,7 +70,10 @@ interface KeySets {
   readonly writes: KeySet;
 }
 
-/** The users and roles of the cluster, in memory and in rows, and the decision whether a user may do something (decision 41). */
+/**
+ * The users and roles of the cluster, in memory and in rows, and the decision whether a user may do
+ * something (decision 41).
+ */
 export class AuthTable {
   readonly #rows: RowWriter;
   readonly #layout: RowLayout;
@@ -288,8 +291,8 @@ export class AuthTable {
   }
 
   /**
-   * Why a user may not do something; `undefined` if it may. Without a user, the operation must be one
-   * of the node itself.
+   * Why a user may not do something; `undefined` if it may. Without a user, the operation must be
+   * one of the node itself.
    *
    * @param user the user of a read. An operation that is being applied names its user.
    */

@@ -14,7 +14,10 @@ import { newNodeSessionId } from "../sessions/node-session-id.ts";
 const PASSWORD = bytes("hash");
 const SECRET = bytes("secret");
 
-/** A store with the user `root`, and the user `alice`, whose role may read, write or do both with a range. */
+/**
+ * A store with the user `root`, and the user `alice`, whose role may read, write or do both with a
+ * range.
+ */
 function secured(
   ...permissions: readonly (readonly [PermissionType, string, string])[]
 ): TestStore {

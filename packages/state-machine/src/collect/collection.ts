@@ -75,7 +75,10 @@ const GARBAGE_ROWS = 1000;
 /** Limit for the blocks read in one part, in bytes. */
 const PART_BYTES: number = 1024 * 1024;
 
-/** Bytes of blocks rewritten between two pauses. This takes a few milliseconds, even if the events are small. */
+/**
+ * Bytes of blocks rewritten between two pauses. This takes a few milliseconds, even if the events
+ * are small.
+ */
 const PAUSE_BYTES: number = 64 * 1024;
 
 /** One part of the garbage collection: its writes, and the state before and after it. */

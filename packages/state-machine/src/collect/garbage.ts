@@ -82,8 +82,8 @@ function addHistory(
 }
 
 /**
- * Adds the dead versions of a list, whose last version was replaced at `until`. The collection does not change lists, so they
- * also name versions that it has removed before.
+ * Adds the dead versions of a list, whose last version was replaced at `until`. The collection does
+ * not change lists, so they also name versions that it has removed before.
  */
 function addListed(
   garbage: HistoryGarbage,

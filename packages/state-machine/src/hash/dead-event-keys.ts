@@ -4,12 +4,18 @@ import { sortSteps } from "../read/sort-steps.ts";
 import type { CollectionState } from "../rows/collection-row.ts";
 import { garbageKey, type RowLayout } from "../rows/row-layout.ts";
 
-/** The most keys of dead events that a hash keeps in memory, about 16 MiB. For more, it scans the rows again. */
+/**
+ * The most keys of dead events that a hash keeps in memory, about 16 MiB. For more, it scans the
+ * rows again.
+ */
 export const DEAD_EVENT_KEYS_MAX = 131_072;
 
 const PAGE_ROWS = 1000;
 
-/** Events that a compaction released but the collection has not removed yet, as sorted keys of `garbage` rows. */
+/**
+ * Events that a compaction released but the collection has not removed yet, as sorted keys of
+ * `garbage` rows.
+ */
 export interface DeadEventKeys {
   readonly keys: readonly ByteString[];
   /** More events may follow from this key on; `undefined` if these are all. */
@@ -62,7 +68,10 @@ function* addDeadHistory(layout: RowLayout, progress: Progress, into: SmallestKe
   }
 }
 
-/** The first row whose dead events may lack `garbage` rows; `undefined` if the collection has passed all rows. */
+/**
+ * The first row whose dead events may lack `garbage` rows; `undefined` if the collection has passed
+ * all rows.
+ */
 function firstUnmarkedRow(
   layout: RowLayout,
   { compactRevision, collection }: Progress,

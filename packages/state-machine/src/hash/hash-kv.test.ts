@@ -72,7 +72,10 @@ test("no step of the garbage collection changes the hash, with one pass or many"
   expect(hashOf(store)).toBe(hash);
 });
 
-/** Has 5,000 keys. Each tenth has a version that is compacted, and one that is replaced but not compacted. */
+/**
+ * Has 5,000 keys. Each tenth has a version that is compacted, and one that is replaced but not
+ * compacted.
+ */
 function compactedStore(): TestStore {
   const store = TestStore.withSession();
   const putEach = (step: number): void => {

@@ -4,7 +4,10 @@ import type { KeyRange } from "../rows/row-layout.ts";
 /** The memory of a change in addition to the bytes of its key. */
 const CHANGE_BYTES = 48;
 
-/** The latest creations and deletions of keys. They turn a count of the latest keys into one at an earlier revision. */
+/**
+ * The latest creations and deletions of keys. They turn a count of the latest keys into one at an
+ * earlier revision.
+ */
 export class CountChanges {
   readonly #bytesMax: number;
   #keys: ByteString[] = [];
@@ -26,7 +29,10 @@ export class CountChanges {
     if (this.#bytes > this.#bytesMax) this.#forgetOldest();
   }
 
-  /** By how many keys a range has grown after a revision; `undefined` if some of those changes are forgotten. */
+  /**
+   * By how many keys a range has grown after a revision; `undefined` if some of those changes are
+   * forgotten.
+   */
   growthAfter(revision: Revision, { from, to }: KeyRange): number | undefined {
     if (revision < this.#since) return undefined;
     let growth = 0;

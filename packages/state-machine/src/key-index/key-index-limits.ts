@@ -1,4 +1,7 @@
-/** The limits of the key index (decision 52). They change no result and no hash, so members may differ in them. */
+/**
+ * The limits of the key index (decision 52). They change no result and no hash, so members may
+ * differ in them.
+ */
 export interface KeyIndexLimits {
   /**
    * Maximum memory of the loaded pages, in bytes. With 0, the index has only counts.

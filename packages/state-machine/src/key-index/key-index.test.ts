@@ -47,7 +47,10 @@ const limits = fc.record({
   changesBytesMax: fc.constantFrom(0, 500, 1e6),
 });
 
-/** A store, and its keys at each revision as a sorted array. Reads and loads run in steps, between which entries are applied. */
+/**
+ * A store, and its keys at each revision as a sorted array. Reads and loads run in steps, between
+ * which entries are applied.
+ */
 class Model {
   store: TestStore;
   readonly #limits: KeyIndexLimits;

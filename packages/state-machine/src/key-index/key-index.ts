@@ -20,7 +20,10 @@ import { PackedRows } from "./packed-rows.ts";
 import { boundBetween, PAGE_BYTES_MAX, Page } from "./page.ts";
 import { PageTable } from "./page-table.ts";
 
-/** Only a read of at most this many keys makes pages load their values. A longer one gains little, and would displace others. */
+/**
+ * Only a read of at most this many keys makes pages load their values. A longer one gains little,
+ * and would displace others.
+ */
 export const HOT_RANGE_KEYS_MAX = 256;
 /** A load is abandoned if more keys of its page change meanwhile. */
 export const CHANGES_IN_LOAD_MAX = 4096;
@@ -42,12 +45,13 @@ export interface PartialCount {
 }
 
 /**
- * The keys in order, divided into pages (decision 52). The index knows the number of keys in each page, and has the `current` rows
- * of the loaded pages. Its methods never wait: where the index cannot answer, the caller reads the rows, and the index requests a
- * load.
+ * The keys in order, divided into pages (decision 52). The index knows the number of keys in each
+ * page, and has the `current` rows of the loaded pages. Its methods never wait: where the index
+ * cannot answer, the caller reads the rows, and the index requests a load.
  *
- * Invariants: (1) counts and loaded rows include every write, published or not; (2) a read gets rows only from pages that have not
- * changed after its revision; (3) at each commit point, the `page` rows count the `current` rows exactly.
+ * Invariants: (1) counts and loaded rows include every write, published or not; (2) a read gets
+ * rows only from pages that have not changed after its revision; (3) at each commit point, the
+ * `page` rows count the `current` rows exactly.
  */
 export class KeyIndex {
   readonly #layout: RowLayout;
@@ -119,14 +123,20 @@ export class KeyIndex {
     return this.#pages.at(this.#pages.positionOf(key)).rows !== undefined;
   }
 
-  /** The row of a key at a revision, maybe a short one; `null` if the key did not exist, `undefined` if the index cannot tell. */
+  /**
+   * The row of a key at a revision, maybe a short one; `null` if the key did not exist, `undefined`
+   * if the index cannot tell.
+   */
   get(key: ByteString, revision: Revision): Uint8Array | null | undefined {
     const page = this.#use(this.#pages.positionOf(key));
     if (page.rows === undefined || page.changedAt > revision) return undefined;
     return page.rows.get(key) ?? null;
   }
 
-  /** The first keys of a range that is not empty, with their rows at a revision; `undefined` if the index cannot tell. */
+  /**
+   * The first keys of a range that is not empty, with their rows at a revision; `undefined` if the
+   * index cannot tell.
+   */
   scan(range: KeyRange, revision: Revision, scan: KeyScan): readonly Row[] | undefined {
     const { first, last } = this.#pages.positionsOf(range);
     const found: Row[] = [];
@@ -159,8 +169,9 @@ export class KeyIndex {
   }
 
   /**
-   * Loads the next requested page from the published rows at `revision`, while entries are applied. Calls must not overlap. Returns
-   * false if all requested pages have unpublished changes: then call again later.
+   * Loads the next requested page from the published rows at `revision`, while entries are applied.
+   * Calls must not overlap. Returns false if all requested pages have unpublished changes: then
+   * call again later.
    *
    * @throws DamagedRowError
    */
@@ -193,7 +204,10 @@ export class KeyIndex {
     if (bound !== undefined) this.#use(this.#pages.positionOf(bound));
   }
 
-  /** Reads as many rows as fit into a page. If the range has more, returns the keys between which it stopped. */
+  /**
+   * Reads as many rows as fit into a page. If the range has more, returns the keys between which it
+   * stopped.
+   */
   *#readPage(
     range: KeyRange,
     into: Page,
@@ -204,7 +218,8 @@ export class KeyIndex {
       const read = yield* needScan({ from, to, limit: LOAD_SCAN_ROWS });
       for (const row of read) {
         const key = keyOfCurrent(this.#layout, row.key);
-        // A page that is slightly too large loads as a whole, so that the table splits it in the middle.
+        // A page that is slightly too large loads as a whole, so that the table splits it in the
+        // middle.
         const isFull = rows.size >= 2 * this.#limits.pageKeysMax || rows.liveBytes > PAGE_BYTES_MAX;
         if (isFull) return { last: rows.keyAt(rows.size - 1), next: key };
         into.set(key, row.value);
@@ -214,7 +229,10 @@ export class KeyIndex {
     }
   }
 
-  /** Counts the latest keys of a range, except for an end that is inside of a page that is not loaded. */
+  /**
+   * Counts the latest keys of a range, except for an end that is inside of a page that is not
+   * loaded.
+   */
   #countLatest(range: KeyRange): { counted: KeyRange; count: number; changedAt: Revision } {
     let { first, last } = this.#pages.positionsOf(range);
     let { from, to } = range;
@@ -273,7 +291,10 @@ export class KeyIndex {
   }
 }
 
-/** Adds the rows of a page that a scan selects. Returns false if one of them lacks a value that the scan needs. */
+/**
+ * Adds the rows of a page that a scan selects. Returns false if one of them lacks a value that the
+ * scan needs.
+ */
 function addRows(rows: PackedRows, range: KeyRange, scan: KeyScan, found: Row[]): boolean {
   const start = rows.rank(range.from);
   const end = range.to === undefined ? rows.size : rows.rank(range.to);

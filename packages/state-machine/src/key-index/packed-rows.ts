@@ -1,20 +1,26 @@
 import { type ByteString, sliceByteString } from "@holdfast/base";
 import { RowEncoder } from "../rows/row-encoder.ts";
 
-/** An entry is the length of its key (4 bytes), the length of its row (4 bytes), the key and the row. */
+/**
+ * An entry is the length of its key (4 bytes), the length of its row (4 bytes), the key and the
+ * row.
+ */
 const HEADER_BYTES = 8;
 const ROW_LENGTH = 4;
 /** A new buffer has this many times the size of its entries. */
 const GROWTH = 1.5;
-/** A full buffer stays if it has at least this many times the size of its entries. Otherwise it would soon be full again. */
+/**
+ * A full buffer stays if it has at least this many times the size of its entries. Otherwise it
+ * would soon be full again.
+ */
 const ROOM_MIN = 1.2;
 
 const COPIES = new RowEncoder();
 let scratch = new Uint8Array(0);
 
 /**
- * Sorted rows in one buffer, so that the garbage collector has no work with them. A write appends an entry. When the buffer is
- * full, the live entries move to its start.
+ * Sorted rows in one buffer, so that the garbage collector has no work with them. A write appends
+ * an entry. When the buffer is full, the live entries move to its start.
  */
 export class PackedRows {
   #bytes = new Uint8Array(0);
@@ -88,12 +94,15 @@ export class PackedRows {
     return part;
   }
 
-  /** Returns the position of a key, or else the bitwise complement of its rank. Tries `guess` first. */
+  /**
+   * Returns the position of a key, or else the bitwise complement of its rank. Tries `guess` first.
+   */
   #search(key: ByteString, guess: number = this.size >>> 1): number {
     const bytes = this.#bytes;
     let low = 0;
     let high = this.size;
-    // All keys between two keys have the prefix that both share with `key`, so a comparison skips it.
+    // All keys between two keys have the prefix that both share with `key`, so a comparison skips
+    // it.
     let sharedBelow = 0;
     let sharedAbove = 0;
     for (let middle = guess; low < high; middle = (low + high) >>> 1) {
@@ -149,7 +158,10 @@ export class PackedRows {
     return start;
   }
 
-  /** Moves the entries from the buffer of `source` to the start of `bytes`. Copies within one buffer need no view for each entry. */
+  /**
+   * Moves the entries from the buffer of `source` to the start of `bytes`. Copies within one buffer
+   * need no view for each entry.
+   */
   #packFrom(source: PackedRows, bytes: Uint8Array<ArrayBuffer>): void {
     const packed = source.#end;
     if (scratch.length < 2 * packed) scratch = new Uint8Array(3 * packed);

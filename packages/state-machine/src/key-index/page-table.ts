@@ -19,7 +19,10 @@ const SCAN_ROWS = 1000;
 /** Two neighbours become one page if together they have at most this share of a full page. */
 const MERGED_SHARE = 0.25;
 
-/** The pages of the key index in order. It splits and merges them, limits their memory, and stores their counts. */
+/**
+ * The pages of the key index in order. It splits and merges them, limits their memory, and stores
+ * their counts.
+ */
 export class PageTable {
   readonly #rows: RowWriter;
   readonly #layout: RowLayout;
@@ -27,7 +30,9 @@ export class PageTable {
   readonly #encoder = new RowEncoder();
   /** The first page begins at the empty key. */
   readonly #pages: Page[] = [];
-  /** The counts that differ from the `page` rows, by lower bound; `undefined` if the page is gone. */
+  /**
+   * The counts that differ from the `page` rows, by lower bound; `undefined` if the page is gone.
+   */
   readonly #unwritten = new Map<ByteString, number | undefined>();
   /** The last result of {@link positionOf}. A write usually follows a read of its key. */
   #lastKey: ByteString | undefined;
@@ -44,7 +49,10 @@ export class PageTable {
     this.#limits = limits;
   }
 
-  /** Reads the `page` rows. A state without them is usually empty, and gets one page for all its keys. */
+  /**
+   * Reads the `page` rows. A state without them is usually empty, and gets one page for all its
+   * keys.
+   */
   *open(revision: Revision): Steps<void> {
     const { pagePrefix, pageEnd, currentPrefix, currentEnd } = this.#layout;
     yield* eachRow({ from: pagePrefix, to: pageEnd }, ({ key, value }) => {
@@ -114,7 +122,8 @@ export class PageTable {
   }
 
   /**
-   * Gives a page the rows of its keys. With `bound`, the keys from there on become a page that is not loaded.
+   * Gives a page the rows of its keys. With `bound`, the keys from there on become a page that is
+   * not loaded.
    *
    * @throws DamagedRowError if the stored count contradicts the rows
    */

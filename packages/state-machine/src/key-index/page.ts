@@ -4,7 +4,10 @@ import { PackedRows } from "./packed-rows.ts";
 
 /** The index splits a loaded page with more bytes. */
 export const PAGE_BYTES_MAX: number = 512 * 1024;
-/** The lower bounds of all pages stay in memory, so the index does not split a page where it would need a longer one. */
+/**
+ * The lower bounds of all pages stay in memory, so the index does not split a page where it would
+ * need a longer one.
+ */
 export const BOUND_BYTES_MAX = 1024;
 
 /** A range of keys, which ends where the next page begins. */
@@ -20,9 +23,14 @@ export class Page {
   rows: PackedRows | undefined;
   /** Whether {@link rows} have their inline values. */
   hasValues = false;
-  /** The changes since the running load of the page began; `undefined` as a row means a deletion. */
+  /**
+   * The changes since the running load of the page began; `undefined` as a row means a deletion.
+   */
   changesInLoad: Map<ByteString, Uint8Array | undefined> | undefined;
-  /** Whether the page is too large, and {@link BOUND_BYTES_MAX} has prevented its split. The index does not load it. */
+  /**
+   * Whether the page is too large, and {@link BOUND_BYTES_MAX} has prevented its split. The index
+   * does not load it.
+   */
   isIndivisible = false;
   /** A higher number means a later use. */
   usedAt = 0;
@@ -91,7 +99,10 @@ export class Page {
   }
 }
 
-/** The bounds of all keys that share their first {@link BOUND_BYTES_MAX} with a key. There is no bound after the highest ones. */
+/**
+ * The bounds of all keys that share their first {@link BOUND_BYTES_MAX} with a key. There is no
+ * bound after the highest ones.
+ */
 export function boundsAround(key: ByteString): readonly ByteString[] {
   const bytes = Array.from(key.slice(0, BOUND_BYTES_MAX), (byte) => byte.charCodeAt(0));
   const lower = String.fromCharCode(...bytes);
@@ -100,7 +111,10 @@ export function boundsAround(key: ByteString): readonly ByteString[] {
   return last === undefined ? [lower] : [lower, String.fromCharCode(...bytes, last + 1)];
 }
 
-/** The shortest bound above `lower` and not above `upper`; `undefined` if it exceeds {@link BOUND_BYTES_MAX}. */
+/**
+ * The shortest bound above `lower` and not above `upper`; `undefined` if it exceeds
+ * {@link BOUND_BYTES_MAX}.
+ */
 export function boundBetween(lower: ByteString, upper: ByteString): ByteString | undefined {
   // Not `slice`, whose result can keep the whole key in memory.
   const bytes: number[] = [];

@@ -1,7 +1,9 @@
 import type { ByteString } from "@holdfast/base";
 import type { KeySet } from "../auth/access.ts";
 
-/** Maximum number of checks that are remembered for one lease. Each user who writes with it has one. */
+/**
+ * Maximum number of checks that are remembered for one lease. Each user who writes with it has one.
+ */
 const LEASE_CHECKS_MAX = 8;
 
 interface LeaseCheck {
@@ -12,9 +14,9 @@ interface LeaseCheck {
 }
 
 /**
- * Remembers which users may write all keys of a lease. Otherwise each put with the lease would read all of its keys, which can be
- * a million, while it is applied. A forgotten check is repeated with the same result, so what users may do depends only on the
- * replicated state.
+ * Remembers which users may write all keys of a lease. Otherwise each put with the lease would read
+ * all of its keys, which can be a million, while it is applied. A forgotten check is repeated with
+ * the same result, so what users may do depends only on the replicated state.
  */
 export class LeaseChecks {
   readonly #checks = new Map<bigint, readonly LeaseCheck[]>();

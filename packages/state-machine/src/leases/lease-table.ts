@@ -31,13 +31,17 @@ export const LEASES_MAX = 100_000;
 
 /** Keys of one shared lease. No other write is applied while a member deletes them. */
 export const SHARED_KEYS_MAX = 10_000;
-/** With this many leases, a shared lease takes far more keys, so that leases remain for other uses. */
+/**
+ * With this many leases, a shared lease takes far more keys, so that leases remain for other uses.
+ */
 const MANY_LEASES: number = LEASES_MAX / 4;
 /** Far from the small ids that people choose. */
 const FIRST_SHARED_ID: bigint = 2n ** 52n;
 
 const PAGE_ROWS = 1000;
-/** The size of the keys of one lease that stay in memory, with {@link KEY_OVERHEAD_BYTES} for each. */
+/**
+ * The size of the keys of one lease that stay in memory, with {@link KEY_OVERHEAD_BYTES} for each.
+ */
 const KNOWN_KEYS_BYTES_MAX = 512;
 const KEY_OVERHEAD_BYTES = 24;
 
@@ -94,7 +98,10 @@ export class LeaseTable {
     return this.#leases.get(id);
   }
 
-  /** All keys of a lease, in order; `undefined` if only its rows have them all. A scan costs far more than the end of a lease. */
+  /**
+   * All keys of a lease, in order; `undefined` if only its rows have them all. A scan costs far
+   * more than the end of a lease.
+   */
   knownKeys({ id, keys }: Lease): readonly ByteString[] | undefined {
     const known = this.#knownKeys.get(id) ?? [];
     return known.length === keys ? known.toSorted() : undefined;
@@ -136,7 +143,8 @@ export class LeaseTable {
   }
 
   /**
-   * Returns a lease for one more key, which lives at least `ttlSeconds` from this entry on (decision 60).
+   * Returns a lease for one more key, which lives at least `ttlSeconds` from this entry on
+   * (decision 60).
    *
    * @param revision the store's revision, from which a new lease gets its id
    */
@@ -175,7 +183,10 @@ export class LeaseTable {
     return lease.ttlSeconds;
   }
 
-  /** Closes a shared lease. Records a shorter remaining time, unless the lease was renewed after it was measured. */
+  /**
+   * Closes a shared lease. Records a shorter remaining time, unless the lease was renewed after it
+   * was measured.
+   */
   checkpoint(seen: Pick<Lease, "id" | "renewedIndex" | "remainingSeconds">): void {
     const lease = this.#leases.get(seen.id);
     if (lease?.isOpen) this.#close(lease);

@@ -15,7 +15,10 @@ import { type KeyRange, keyRange } from "../rows/row-layout.ts";
 
 /** Rows read by one scan. */
 const PAGE_ROWS = 500;
-/** For the {@link WorkMeter}. With a million rows in memory, a deletion costs about four times as much as a put. */
+/**
+ * For the {@link WorkMeter}. With a million rows in memory, a deletion costs about four times as
+ * much as a put.
+ */
 const UNITS_PER_KEY = 4;
 
 export const DELETE_RANGE: OperationRules<"delete-range"> = {

@@ -6,7 +6,10 @@ import { attachmentBounds, keyOfAttachment } from "../rows/lease-row.ts";
 
 /** Rows read by one scan. */
 const PAGE_ROWS = 500;
-/** For the {@link WorkMeter}: 4 units for the deletion, 1 for the row that attaches the key to the lease. */
+/**
+ * For the {@link WorkMeter}: 4 units for the deletion, 1 for the row that attaches the key to the
+ * lease.
+ */
 const UNITS_PER_KEY = 5;
 
 /** Ends a lease and deletes its keys in one revision, in key order. */

@@ -45,7 +45,10 @@ export function* additionFailure(
   return typeof sum === "number" ? undefined : { reason: sum };
 }
 
-/** Why one revision cannot have these puts with `ignoreValue`. Its rows must fit in memory (decision 10). */
+/**
+ * Why one revision cannot have these puts with `ignoreValue`. Its rows must fit in memory
+ * (decision 10).
+ */
 export function* copyFailure(
   puts: readonly PutOperation[],
   writer: RevisionWriter,
@@ -101,8 +104,9 @@ function keyFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | u
 }
 
 /**
- * Returns why the key cannot be attached to the lease. A lease has a maximum number of keys, because one revision must be able to
- * delete them all. Keys that the running transaction has attached are not counted yet, so it can exceed the maximum a little.
+ * Returns why the key cannot be attached to the lease. A lease has a maximum number of keys,
+ * because one revision must be able to delete them all. Keys that the running transaction has
+ * attached are not counted yet, so it can exceed the maximum a little.
  */
 function leaseFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | undefined {
   if (put.ttlSeconds !== undefined && !writer.leases.canShare(put.ttlSeconds)) {

@@ -64,7 +64,10 @@ function* holdsForRange(compare: KeyCompare, source: RowSource): Steps<boolean> 
   }
 }
 
-/** A missing key has 0 as version, create revision, mod revision and lease. Comparisons of its value always fail. */
+/**
+ * A missing key has 0 as version, create revision, mod revision and lease. Comparisons of its value
+ * always fail.
+ */
 function holdsForMissing(compare: Compare): boolean {
   return compare.target === "value" ? false : matches(compare.result, order(0n, compare.operand));
 }

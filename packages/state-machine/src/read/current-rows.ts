@@ -30,7 +30,10 @@ export function* readCurrent(source: RowSource, key: ByteString): Steps<CurrentR
   return known === null ? undefined : decodeCurrent(known);
 }
 
-/** Reads the first keys of a range with their `current` rows. `rest` is the part of the range that may have more. */
+/**
+ * Reads the first keys of a range with their `current` rows. `rest` is the part of the range that
+ * may have more.
+ */
 export function* scanCurrent(
   source: RowSource,
   range: KeyRange,

@@ -36,7 +36,10 @@ export function* findKeys(
   return { found, count };
 }
 
-/** Whether the read needs the value of each found key. Otherwise it loads those of its result at the end. */
+/**
+ * Whether the read needs the value of each found key. Otherwise it loads those of its result at the
+ * end.
+ */
 function wantsAllValues({ withValues, keepsAllFound, sort }: RangePlan): boolean {
   return (withValues && keepsAllFound) || sort?.target === "value";
 }
@@ -83,8 +86,8 @@ function toFoundKey(
 }
 
 /**
- * Counts a value that is known already as if it were loaded at the end. So the size of a response does not depend on which values
- * are inline, which may differ between members.
+ * Counts a value that is known already as if it were loaded at the end. So the size of a response
+ * does not depend on which values are inline, which may differ between members.
  */
 function weigh({ budget }: RowSource, plan: RangePlan, one: FoundKey, number: number): void {
   const valueBytes = wantsAllValues(plan) ? (one.value?.length ?? 0) : 0;

@@ -10,7 +10,10 @@ import type { RowSource } from "./state-point.ts";
 
 /** Maximum number of events whose blocks one read requests. */
 const READ_EVENTS_MAX = 16;
-/** Reads grow until they return about this many bytes. Several large blocks together would hold the event loop for too long. */
+/**
+ * Reads grow until they return about this many bytes. Several large blocks together would hold the
+ * event loop for too long.
+ */
 const READ_BYTES_TARGET = 64 * 1024;
 
 const COPIES = new RowEncoder();
@@ -62,7 +65,10 @@ export function* loadPair(
   return { key, value, createRevision, modRevision, version, lease };
 }
 
-/** Reads the events of a list of references, one after the other. Without `withValues` the values are empty. */
+/**
+ * Reads the events of a list of references, one after the other. Without `withValues` the values
+ * are empty.
+ */
 export class EventReader {
   readonly #source: RowSource;
   readonly #references: readonly EventReference[];

@@ -7,8 +7,8 @@ import type { ResponseBudget } from "./response-budget.ts";
 import { type RowSource, type StatePoint, sourceAt } from "./state-point.ts";
 
 /**
- * Reads the latest versions of single keys, which are most reads of clients. Returns the same results as
- * `rangeSteps`, encoded, at a fraction of the cost.
+ * Reads the latest versions of single keys, which are most reads of clients. Returns the same
+ * results as `rangeSteps`, encoded, at a fraction of the cost.
  *
  * @throws AnswerTooLargeError if the results exceed `budget`
  */

@@ -28,7 +28,10 @@ export interface RowSource {
   readonly revision: Revision;
   readonly keyIndex: KeyIndex;
   readonly openBlock: OpenBlock | undefined;
-  /** The size budget of the response. Reads stop early when it is exceeded, and the caller reports the error. */
+  /**
+   * The size budget of the response. Reads stop early when it is exceeded, and the caller reports
+   * the error.
+   */
   readonly budget: ResponseBudget;
 }
 
@@ -51,7 +54,10 @@ export function txnRevisionRefusal(
   return revisionRefusal(query, point);
 }
 
-/** Why `query.revision` cannot be read; `undefined` if it can. 0 and negative numbers mean the latest revision. */
+/**
+ * Why `query.revision` cannot be read; `undefined` if it can. 0 and negative numbers mean the
+ * latest revision.
+ */
 export function revisionRefusal(
   query: Pick<RangeQuery, "revision">,
   point: Revisions,

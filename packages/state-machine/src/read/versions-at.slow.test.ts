@@ -9,7 +9,10 @@ import { PAGE_ROWS } from "./range-plan.ts";
 const ALL = { from: "\0", to: "\0" };
 const LEASE: Operation = { kind: "lease-grant", id: 1n, ttlSeconds: 60 };
 
-/** Two stores that get the same operations. The second one has a history row for each earlier version. */
+/**
+ * Two stores that get the same operations. The second one has a history row for each earlier
+ * version.
+ */
 function stores(earlierBytesMax: number) {
   const lists = TestStore.withSession({ earlierBytesMax });
   const rows = TestStore.withSession({ earlierBytesMax: 0 });

@@ -16,7 +16,10 @@ import { rangeAfter, readCurrent, scanCurrent } from "./current-rows.ts";
 import { PAGE_ROWS } from "./range-plan.ts";
 import type { RowSource } from "./state-point.ts";
 
-/** A key that existed at the revision that is read: with its latest version, or with the event of an earlier one. */
+/**
+ * A key that existed at the revision that is read: with its latest version, or with the event of an
+ * earlier one.
+ */
 export interface VersionAt {
   readonly key: ByteString;
   readonly version: CurrentRecord | EventReference;
@@ -29,7 +32,10 @@ export interface VersionsPage {
   readonly rest: KeyRange | undefined;
 }
 
-/** Finds the first keys that a range had at a revision. It reads `history` rows only where the `current` rows may not suffice. */
+/**
+ * Finds the first keys that a range had at a revision. It reads `history` rows only where the
+ * `current` rows may not suffice.
+ */
 export function* versionsAt(
   source: RowSource,
   range: KeyRange,
@@ -107,7 +113,9 @@ function partBefore(rest: KeyRange | undefined, range: KeyRange, { reverse }: Ke
   return reverse ? { ...range, from: rest.to as ByteString } : { ...range, to: rest.from };
 }
 
-/** The versions that `history` rows have at a revision, and the last key if the limit was reached. */
+/**
+ * The versions that `history` rows have at a revision, and the last key if the limit was reached.
+ */
 interface History {
   readonly versions: Map<ByteString, EventReference>;
   last: ByteString | undefined;
@@ -134,7 +142,10 @@ function* readHistory(
   }
 }
 
-/** Takes `history` rows in the order of a scan. Of the rows of a key, the latest one with a version counts. */
+/**
+ * Takes `history` rows in the order of a scan. Of the rows of a key, the latest one with a version
+ * counts.
+ */
 class HistoryBuilder implements History {
   readonly versions = new Map<ByteString, EventReference>();
   last: ByteString | undefined;

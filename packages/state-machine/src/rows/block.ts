@@ -6,8 +6,8 @@ import type { RowEncoder } from "./row-encoder.ts";
 import type { BlockId, EventReference } from "./row-layout.ts";
 
 /**
- * A block has at most this many bytes, or one larger event. LevelDB reads 4 KiB at a time, so a read of a value costs about its own
- * bytes (decision 5).
+ * A block has at most this many bytes, or one larger event. LevelDB reads 4 KiB at a time, so a
+ * read of a value costs about its own bytes (decision 5).
  */
 export const BLOCK_BYTES_MAX: number = 4 * 1024;
 
@@ -26,7 +26,10 @@ const DELETE = 1;
 const LEASED = 2;
 const EVENT_HEADER_BYTES_MAX = 1 + 5 * 8 + 8;
 
-/** The approximate size of an event with its `current` and `history` rows. It depends on the key and the value only. */
+/**
+ * The approximate size of an event with its `current` and `history` rows. It depends on the key and
+ * the value only.
+ */
 export function rowBytesOf({ key, value }: Pick<BlockEvent, "key" | "value">): number {
   const inlineBytes = value.length <= INLINE_VALUE_BYTES ? value.length : 0;
   return ROWS_OVERHEAD + 3 * key.length + value.length + inlineBytes;
@@ -118,7 +121,9 @@ export class BlockTable {
     return end;
   }
 
-  /** Whether the event was removed by the garbage collection. It keeps its ordinal but has no bytes. */
+  /**
+   * Whether the event was removed by the garbage collection. It keeps its ordinal but has no bytes.
+   */
   isGarbageCollected(ordinal: number): boolean {
     return this.startOf(ordinal) === this.endOf(ordinal);
   }

@@ -19,7 +19,10 @@ export interface CurrentRecord extends EventReference {
   readonly lease: bigint;
   /** `undefined` if the value is only in the block. */
   readonly value: Uint8Array | undefined;
-  /** The encoded versions since the key's last `history` row; `undefined` if this version has a `history` row. */
+  /**
+   * The encoded versions since the key's last `history` row; `undefined` if this version has a
+   * `history` row.
+   */
   readonly earlier: Uint8Array | undefined;
 }
 
@@ -60,7 +63,10 @@ const VARINT_FIELDS = 6;
 /** A value of this many bytes, such as a counter, adds too little to a row to remove it. */
 const KEPT_VALUE_BYTES = 8;
 
-/** Returns a `current` row without its value. Both rows describe the same version, whose block has the value too (decision 52). */
+/**
+ * Returns a `current` row without its value. Both rows describe the same version, whose block has
+ * the value too (decision 52).
+ */
 export function shortCurrentRow(row: Uint8Array): Uint8Array {
   const flags = row[FLAGS_AT] as number;
   if ((flags & INLINE) === 0) return row;

@@ -4,8 +4,9 @@ import type { RowEncoder } from "./row-encoder.ts";
 import type { EventReference } from "./row-layout.ts";
 
 /**
- * A `current` row lists its key's earlier versions in up to this many bytes, which is enough for about eight. A longer list
- * moves to a `history` row (decision 48). The limit is not part of the format.
+ * A `current` row lists its key's earlier versions in up to this many bytes, which is enough for
+ * about eight. A longer list moves to a `history` row (decision 48). The limit is not part of the
+ * format.
  */
 export const EARLIER_BYTES_MAX = 64;
 

@@ -13,7 +13,8 @@ export type ExportedRow =
   | { readonly kind: "events"; readonly events: readonly BlockEvent[] };
 
 /**
- * Returns the data of a lease, a key or a block; `undefined` for all other rows, which only refer to blocks or belong to this cluster.
+ * Returns the data of a lease, a key or a block; `undefined` for all other rows, which only refer
+ * to blocks or belong to this cluster.
  *
  * @throws DamagedRowError
  */

@@ -10,7 +10,10 @@ export interface HistoryEvent extends EventReference {
 
 /** The row for the change of a key at one revision. */
 export interface HistoryRecord {
-  /** `undefined` if this version is in the key's `current` row or in the list of its next `history` row. */
+  /**
+   * `undefined` if this version is in the key's `current` row or in the list of its next `history`
+   * row.
+   */
   readonly event: HistoryEvent | undefined;
   /** The encoded versions before this change that have no rows of their own. */
   readonly earlier: Uint8Array;

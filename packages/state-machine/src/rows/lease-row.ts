@@ -7,7 +7,10 @@ import type { RowLayout } from "./row-layout.ts";
 export interface LeaseRecord {
   /** The granted time to live. */
   readonly ttlSeconds: number;
-  /** The remaining time at the last renewal or checkpoint. A new leader grants at least this much (decision 13). */
+  /**
+   * The remaining time at the last renewal or checkpoint. A new leader grants at least this much
+   * (decision 13).
+   */
   readonly remainingSeconds: number;
   /**
    * The last entry that granted or renewed the lease. An expiry names it, so that a later renewal

@@ -26,7 +26,9 @@ export const FRESH_STATE: StateMeta = Object.freeze({
   rollingHash: 0,
 });
 
-/** The format of all rows together. It rises when rows get a meaning that an older build would miss. */
+/**
+ * The format of all rows together. It rises when rows get a meaning that an older build would miss.
+ */
 const STATE_FORMAT = 1;
 const VERSION = 1;
 const BYTES = 2 + 5 * 8 + 4;

@@ -1,7 +1,10 @@
 import { type ByteString, type GroupId, type Revision, toByteString } from "@holdfast/base";
 import { DamagedRowError } from "./row-decoder.ts";
 
-/** The key prefixes of one group's rows, each `group (2) kind (1)`; see docs/reference/formats/state.md. */
+/**
+ * The key prefixes of one group's rows, each `group (2) kind (1)`; see
+ * docs/reference/formats/state.md.
+ */
 export interface RowLayout {
   /** The single row with the progress of the state. */
   readonly metaKey: ByteString;

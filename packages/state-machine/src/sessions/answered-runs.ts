@@ -21,7 +21,8 @@ export class AnsweredRuns {
   /** The run that contains a sequence number. */
   find(sequence: number): AnsweredRun | undefined {
     const at = this.#firstAbove(sequence) - 2;
-    // V8 would look a negative index up as the name of a property, which takes longer than the rest of this method.
+    // V8 would look a negative index up as the name of a property, which takes longer than the rest
+    // of this method.
     if (at < 0) return undefined;
     const first = this.#flat[at] as number;
     const count = this.#flat[at + 1] as number;

@@ -1,6 +1,9 @@
 import { type OperationResult, resultBytes } from "@holdfast/protocol/commands";
 
-/** Limit for the results of one entry together, in bytes. Every member that applies the entry holds them in memory. */
+/**
+ * Limit for the results of one entry together, in bytes. Every member that applies the entry holds
+ * them in memory.
+ */
 export const ENTRY_RESULTS_BYTES_MAX: number = 256 * 1024 * 1024;
 
 /**

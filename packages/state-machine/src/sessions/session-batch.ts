@@ -15,7 +15,10 @@ import type { Session } from "./session-table.ts";
 /** Whether an operation of a session was applied, by its sequence number. */
 export type SequenceStatus = "new" | "answered" | "forgotten" | "beyond-window";
 
-/** One batch of a session. Tells new operations from repeated ones, and stores and returns their results. */
+/**
+ * One batch of a session. Tells new operations from repeated ones, and stores and returns their
+ * results.
+ */
 export class SessionBatch {
   readonly session: Session;
   readonly #rows: RowWriter;

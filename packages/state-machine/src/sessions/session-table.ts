@@ -27,7 +27,10 @@ import { decodeSessionHead, encodeSessionHead } from "../rows/session-row.ts";
 import { AnsweredRuns } from "./answered-runs.ts";
 import { isNodeSession } from "./node-session-id.ts";
 
-/** Maximum number of sessions (decision 29). A constant, because it must be the same on every member. */
+/**
+ * Maximum number of sessions (decision 29). A constant, because it must be the same on every
+ * member.
+ */
 export const SESSIONS_MAX = 100_000;
 /** Additional sessions for nodes. Nodes need theirs to expire the sessions of clients. */
 export const NODES_SESSIONS_MAX = 1_024;
@@ -112,7 +115,10 @@ export class SessionTable {
     this.#sessions = new Map(sessions.map((session) => [session.id, session]));
   }
 
-  /** Whether a session belongs to a node or to another user, so that a client of `user` must not use or end it. */
+  /**
+   * Whether a session belongs to a node or to another user, so that a client of `user` must not use
+   * or end it.
+   */
   isForeign(id: Uint8Array, user: UserName | undefined): boolean {
     if (user !== undefined && isNodeSession(id)) return true;
     // Without authentication, the owner's client has no user either.

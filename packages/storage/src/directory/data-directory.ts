@@ -28,7 +28,10 @@ import {
   writeIdentity,
 } from "./store-identity.ts";
 
-/** The log of a member is missing, and with it the votes and entries that the member has acknowledged. */
+/**
+ * The log of a member is missing, and with it the votes and entries that the member has
+ * acknowledged.
+ */
 export class LogLostError extends DamagedStoreError {
   readonly code = "LOG_LOST";
   readonly outcome = "unknown";
@@ -118,7 +121,8 @@ export class DataDirectory {
   }
 
   /**
-   * Refuses to start a member without its log: it would have forgotten its vote and the entries that it acknowledged.
+   * Refuses to start a member without its log: it would have forgotten its vote and the entries
+   * that it acknowledged.
    *
    * @throws LogLostError if the store was a member and `isLogInitialized` is false
    */
@@ -129,7 +133,10 @@ export class DataDirectory {
     );
   }
 
-  /** Records that the store is a member of a cluster. The log must record that first. Resolves when the record is durable. */
+  /**
+   * Records that the store is a member of a cluster. The log must record that first. Resolves when
+   * the record is durable.
+   */
   recordMember(clusterId: ClusterId): Promise<void> {
     const { born, clusterId: recorded } = this.#identity;
     return born === true && recorded === clusterId
@@ -137,7 +144,10 @@ export class DataDirectory {
       : this.#update({ born: true, clusterId });
   }
 
-  /** Ends the rebuild after this store has become a voter. Removes the old store, unless {@link Rebuild.isKept} is set. */
+  /**
+   * Ends the rebuild after this store has become a voter. Removes the old store, unless
+   * {@link Rebuild.isKept} is set.
+   */
   async finishRebuild(): Promise<void> {
     if (this.rebuild?.isKept !== true) await nodeFiles(this.path).removeDirectory(DAMAGED);
     await this.#update({ rebuild: undefined });
@@ -162,7 +172,8 @@ export class DataDirectory {
 }
 
 /**
- * Reads the identity in the directory of a stopped node; `undefined` if it has none that can be read.
+ * Reads the identity in the directory of a stopped node; `undefined` if it has none that can be
+ * read.
  *
  * @throws the errors of {@link checkDirectoryFormat}
  */
@@ -187,9 +198,11 @@ const OWNER_ONLY = 0o700;
 const NEXT = "Set the node's data directory to a path in which this user may create directories";
 
 /**
- * Creates a directory for this user only, with its missing parents. Other nodes may create the same parents at the same time.
+ * Creates a directory for this user only, with its missing parents. Other nodes may create the same
+ * parents at the same time.
  *
- * The recursive `mkdir` of Node.js never returns if the system reports ENOENT for an existing parent, as Linux does below `/proc`.
+ * The recursive `mkdir` of Node.js never returns if the system reports ENOENT for an existing
+ * parent, as Linux does below `/proc`.
  *
  * @throws FilesUnusableError
  */
@@ -237,7 +250,10 @@ async function checkIsNotRestoring(path: string): Promise<void> {
   );
 }
 
-/** Removes access for users outside the directory's group. An operator may have created it for everyone to read. */
+/**
+ * Removes access for users outside the directory's group. An operator may have created it for
+ * everyone to read.
+ */
 async function removeOthersAccess(path: string): Promise<void> {
   const { mode } = await stat(path);
   const wanted = mode & ~0o007;
@@ -255,7 +271,8 @@ async function writePid(path: string): Promise<void> {
 }
 
 /**
- * A node writes its identity before its log. So if there is a log, the identity was lost, and the cluster would not know a new one.
+ * A node writes its identity before its log. So if there is a log, the identity was lost, and the
+ * cluster would not know a new one.
  *
  * @throws IdentityLostError
  */

@@ -11,7 +11,10 @@ const STORE_PARTS = /^(store|wal|damaged|state\.\d+)$/;
 /** The names of files that show LevelDB or a write-ahead log. */
 const STORE_FILE = /^CURRENT$|\.wal$/;
 
-/** The directory belongs to another node, cluster or program, or this version cannot read its identity. */
+/**
+ * The directory belongs to another node, cluster or program, or this version cannot read its
+ * identity.
+ */
 export class WrongDirectoryError extends HoldfastError {
   readonly code = "WRONG_DIRECTORY";
   readonly outcome = "not-applied";
@@ -24,8 +27,8 @@ class EtcdDirectoryError extends HoldfastError {
 }
 
 /**
- * Refuses a data directory of etcd, of an earlier build or of another program. It only lists names, because LevelDB
- * changes the files that it opens.
+ * Refuses a data directory of etcd, of an earlier build or of another program. It only lists names,
+ * because LevelDB changes the files that it opens.
  *
  * @throws EtcdDirectoryError, EarlierBuildError, WrongDirectoryError
  */

@@ -16,8 +16,8 @@ export const PID_FILE = "holdfast.pid";
 const MIB = 1024 * 1024;
 
 /**
- * Opens the small LevelDB whose lock file locks the directory. LevelDB writes while it opens, so on a full disk this function
- * releases the reserved space and tries again.
+ * Opens the small LevelDB whose lock file locks the directory. LevelDB writes while it opens, so on
+ * a full disk this function releases the reserved space and tries again.
  *
  * @throws DirectoryInUseError, StateDamagedError, DiskFullError
  */

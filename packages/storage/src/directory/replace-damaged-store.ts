@@ -20,16 +20,21 @@ export interface StoreDamage {
   readonly why: string;
   /** The last entry that the store knew to be committed; 0 if that is unknown. */
   readonly committed: LogIndex;
-  /** Whether the store is intact and only differs from the other members. Then it may be the correct one. */
+  /**
+   * Whether the store is intact and only differs from the other members. Then it may be the correct
+   * one.
+   */
   readonly isIntact: boolean;
 }
 
 /**
- * Moves a damaged store to `damaged/` and creates an empty one with a new identity. It writes the new identity before the
- * move, so that the node cannot start as the former member after a crash in between. The directory must not be open.
+ * Moves a damaged store to `damaged/` and creates an empty one with a new identity. It writes the
+ * new identity before the move, so that the node cannot start as the former member after a crash in
+ * between. The directory must not be open.
  *
- * The node keeps one damaged store. It removes a store that was itself being rebuilt, because that has never voted. It also removes
- * a store if there is no disk space for both: the caller has checked that a majority of the other members has all committed entries.
+ * The node keeps one damaged store. It removes a store that was itself being rebuilt, because that
+ * has never voted. It also removes a store if there is no disk space for both: the caller has
+ * checked that a majority of the other members has all committed entries.
  */
 export async function replaceDamagedStore(
   place: NodePlace,
@@ -68,7 +73,10 @@ export async function replaceDamagedStore(
   }
 }
 
-/** Moves the remaining files of the damaged store, then records in the identity that the new store may be used. */
+/**
+ * Moves the remaining files of the damaged store, then records in the identity that the new store
+ * may be used.
+ */
 export async function finishReplacing(
   path: string,
   store: Engine,
@@ -89,7 +97,10 @@ export async function finishReplacing(
   return ready;
 }
 
-/** Opens the database with the identity. If LevelDB cannot open it, moves it to `damaged/` too and creates a new one. */
+/**
+ * Opens the database with the identity. If LevelDB cannot open it, moves it to `damaged/` too and
+ * creates a new one.
+ */
 async function openIdentity(
   path: string,
   files: Files,

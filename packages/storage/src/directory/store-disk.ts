@@ -109,7 +109,10 @@ export class StoreDisk implements ReplicaDisk {
     });
   }
 
-  /** Opens the state that a snapshot is written to. All such states together use one of the log's two threads. */
+  /**
+   * Opens the state that a snapshot is written to. All such states together use one of the log's
+   * two threads.
+   */
   openStagingEngine(directory: string): Promise<Engine> {
     const { faults } = this.#parts;
     return openLevelEngine(this.#at(directory), {
@@ -133,8 +136,8 @@ export class StoreDisk implements ReplicaDisk {
 }
 
 /**
- * Returns the size of libuv's thread pool, which `holdfast up` sets (decision 26). Ignores sizes that leave LevelDB no
- * thread.
+ * Returns the size of libuv's thread pool, which `holdfast up` sets (decision 26). Ignores sizes
+ * that leave LevelDB no thread.
  */
 function threadPoolSize(): number {
   const size = Number(process.env["UV_THREADPOOL_SIZE"]);

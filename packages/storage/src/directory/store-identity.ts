@@ -10,19 +10,31 @@ import {
 } from "@holdfast/base";
 import type { Engine } from "../engine.ts";
 
-/** The state of a rebuild, kept until the node may vote with its new store. The names of these fields are part of the format. */
+/**
+ * The state of a rebuild, kept until the node may vote with its new store. The names of these
+ * fields are part of the format.
+ */
 export interface Rebuild {
   /** Why the old store is replaced. */
   readonly why: string;
-  /** The last entry that the old store knew to be committed. If the cluster no longer has it, the node keeps the old store. */
+  /**
+   * The last entry that the old store knew to be committed. If the cluster no longer has it, the
+   * node keeps the old store.
+   */
   readonly committed: LogIndex;
-  /** Whether the node keeps the old store after the rebuild, because its files were intact and only its data differed from the other members. */
+  /**
+   * Whether the node keeps the old store after the rebuild, because its files were intact and only
+   * its data differed from the other members.
+   */
   readonly isKept: boolean;
   /** Whether all files of the old store have been moved away. */
   readonly isReady: boolean;
 }
 
-/** The identity of a store, as in the only row of `store/`. The names of these fields are part of the format. */
+/**
+ * The identity of a store, as in the only row of `store/`. The names of these fields are part of
+ * the format.
+ */
 export interface StoreIdentity {
   /** The node's name in the cluster file. */
   readonly name: string;
@@ -54,7 +66,10 @@ export function newStoreId(random: Random): StoreId {
   return toHex(randomBytes(random, 16)) as StoreId;
 }
 
-/** Returns `undefined` if there is no identity, and `"unreadable"` if it is malformed or has an unknown version. */
+/**
+ * Returns `undefined` if there is no identity, and `"unreadable"` if it is malformed or has an
+ * unknown version.
+ */
 export function readIdentity(store: Engine): StoreIdentity | "unreadable" | undefined {
   const row = store.getSync(KEY);
   if (row === undefined) return undefined;
@@ -68,7 +83,10 @@ export async function writeIdentity(store: Engine, identity: StoreIdentity): Pro
   await store.writeDurably([{ key: KEY, value: fromByteString(text) }]);
 }
 
-/** Escapes all characters above ASCII, because rows are read as Latin-1 and {@link Rebuild.why} may contain any path. */
+/**
+ * Escapes all characters above ASCII, because rows are read as Latin-1 and {@link Rebuild.why} may
+ * contain any path.
+ */
 function asciiJson(value: unknown): string {
   return JSON.stringify(value).replace(
     /[^ -~]/g,

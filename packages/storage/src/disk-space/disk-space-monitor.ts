@@ -27,7 +27,9 @@ export interface DiskSpaceStatus {
 export const DISK_RESERVE_BYTES: number = 64 * 1024 * 1024;
 /** The interval between two checks of the disk, in ms. */
 export const SPACE_CHECK_MS: Millis = 250;
-/** The reserved space is created this long after the start, in ms: earlier writes are more urgent. */
+/**
+ * The reserved space is created this long after the start, in ms: earlier writes are more urgent.
+ */
 export const RESERVED_SPACE_DELAY_MS: Millis = 5_000;
 /**
  * After a full disk, writes resume when this multiple of the reserve is free. Without the margin,
@@ -67,7 +69,10 @@ export class DiskSpaceMonitor {
     this.#cancel = this.#parts.clock.timer(SPACE_CHECK_MS, () => void this.start());
   }
 
-  /** Uses the checks of another monitor of the same disk until {@link stop}. Call this instead of {@link start}. */
+  /**
+   * Uses the checks of another monitor of the same disk until {@link stop}. Call this instead of
+   * {@link start}.
+   */
   follow(other: DiskSpaceMonitor): void {
     other.#followers.add(this);
     this.#cancel = () => other.#followers.delete(this);

@@ -206,7 +206,9 @@ export class ReopeningEngine implements Engine {
     this.#reopening = undefined;
   }
 
-  /** Starts the read synchronously if possible, so that it sees the state at the time of the call. */
+  /**
+   * Starts the read synchronously if possible, so that it sees the state at the time of the call.
+   */
   #whenOpen<Result>(read: () => Promise<Result>): Promise<Result> {
     return this.#reopening === undefined ? read() : this.#reopening.over.then(read);
   }

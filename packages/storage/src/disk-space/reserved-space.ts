@@ -9,18 +9,24 @@ export interface ReservedSpaceOptions {
 }
 
 /**
- * Enough for LevelDB to open. It then turns up to two logs into tables: one with its write buffer and
- * a batch, and one with another batch.
+ * Enough for LevelDB to open. It then turns up to two logs into tables: one with its write buffer
+ * and a batch, and one with another batch.
  */
 export const RESERVED_SPACE_BYTES: number = 64 * 1024 * 1024;
 export const RESERVED_SPACE_PATH = "ballast";
 
 const PIECE_BYTES = 1024 * 1024;
 const SYNC_PIECES = 4;
-/** After a failed attempt, this many calls of `make` do nothing, because each attempt may write the whole file. */
+/**
+ * After a failed attempt, this many calls of `make` do nothing, because each attempt may write the
+ * whole file.
+ */
 const MAKE_PAUSE_CALLS = 256;
 
-/** Reserved disk space: a file that is deleted when the disk is full, so that LevelDB can open again (decision 9). */
+/**
+ * Reserved disk space: a file that is deleted when the disk is full, so that LevelDB can open again
+ * (decision 9).
+ */
 export class ReservedSpace {
   readonly bytes: number;
   readonly #files: Files;

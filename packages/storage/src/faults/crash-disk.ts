@@ -148,7 +148,10 @@ export class CrashDisk {
     parent.makeDurable(parent.changes);
   }
 
-  /** Inverts a byte of a file, or of any file in a directory, as a bad disk does. Only after a power cut. */
+  /**
+   * Inverts a byte of a file, or of any file in a directory, as a bad disk does. Only after a power
+   * cut.
+   */
   flipByte(path: string): void {
     const found = this.#root.at(path);
     if (found instanceof TornContent) found.flipByte(this.#random);

@@ -4,7 +4,10 @@ import { MemoryEngine } from "../memory/memory-engine.ts";
 import type { DiskAccess } from "./disk-access.ts";
 import { LoggedRows } from "./logged-rows.ts";
 
-/** Opens the simulated LevelDB in a directory of a crash disk. After a crash, open it again: it has the rows that survived. */
+/**
+ * Opens the simulated LevelDB in a directory of a crash disk. After a crash, open it again: it has
+ * the rows that survived.
+ */
 export async function openCrashEngine(disk: DiskAccess, path: string): Promise<Engine> {
   let rows: LoggedRows | undefined;
   await disk.change(() => {

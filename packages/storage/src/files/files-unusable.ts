@@ -33,7 +33,10 @@ export class FilesUnusableError extends HoldfastError {
   }
 }
 
-/** Returns a {@link FilesUnusableError} if the system's error code explains the failure, otherwise `failure`. */
+/**
+ * Returns a {@link FilesUnusableError} if the system's error code explains the failure, otherwise
+ * `failure`.
+ */
 export function explainIfUnusable(failure: unknown, path: string, next?: string): unknown {
   const why = EXPLANATIONS[codeOf(failure)];
   if (why === undefined) return failure;

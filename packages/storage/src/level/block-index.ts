@@ -6,17 +6,20 @@ import { type BlockPlace, entriesEnd, placeIn, RESTART_BYTES } from "./level-tab
 const GROUP_ENTRIES = 16;
 
 /**
- * The index block of a table. It has one entry for each data block, with a key at or above the block's last one. No entry
- * shares bytes with another.
+ * The index block of a table. It has one entry for each data block, with a key at or above the
+ * block's last one. No entry shares bytes with another.
  *
- * The indexes of a large state do not fit into the processor's caches, so each step of a binary search would wait for memory.
- * This class searches a small copy of the last key of each group of entries, and then reads one group.
+ * The indexes of a large state do not fit into the processor's caches, so each step of a binary
+ * search would wait for memory. This class searches a small copy of the last key of each group of
+ * entries, and then reads one group.
  */
 export class BlockIndex {
   readonly #entries: Uint8Array;
   /** The last keys of the groups, one after the other. */
   readonly #keys: Uint8Array;
-  /** Two numbers for each group and for the end: its start in `#keys`, and its start in `#entries`. */
+  /**
+   * Two numbers for each group and for the end: its start in `#keys`, and its start in `#entries`.
+   */
   readonly #starts: Int32Array;
 
   /** Copies what it needs of the block. */
@@ -49,7 +52,10 @@ export class BlockIndex {
     return this.#entries.length + this.#keys.length + this.#starts.byteLength;
   }
 
-  /** The only data block that can have the newest version of a key; `undefined` if the key is above all. */
+  /**
+   * The only data block that can have the newest version of a key; `undefined` if the key is above
+   * all.
+   */
   placeOf(key: Uint8Array): BlockPlace | undefined {
     const entries = new LevelBytes(this.#entries, this.#starts[2 * this.#groupOf(key) + 1]);
     while (!entries.isAtEnd) {

@@ -3,7 +3,10 @@ import type { Level } from "level";
 /** A larger batch is not used again, so that its memory does not stay allocated. */
 export const REUSED_BATCH_BYTES_MAX: number = 32 * 1024 * 1024;
 
-/** The methods that `abstract-level` requires of every chained batch. Unlike the public ones, they work after a write. */
+/**
+ * The methods that `abstract-level` requires of every chained batch. Unlike the public ones, they
+ * work after a write.
+ */
 interface ChainedBatch {
   _put(key: Uint8Array, value: Uint8Array): void;
   _del(key: Uint8Array): void;
@@ -13,9 +16,9 @@ interface ChainedBatch {
 }
 
 /**
- * Collects changes and writes them, one batch after the other, with the same native memory (decision 49). `classic-level`
- * frees a batch only at a garbage collection, so each new one would grow step by step into memory that the process has not
- * used yet.
+ * Collects changes and writes them, one batch after the other, with the same native memory
+ * (decision 49). `classic-level` frees a batch only at a garbage collection, so each new one would
+ * grow step by step into memory that the process has not used yet.
  */
 export class LevelBatch {
   readonly #database: Level<Buffer, Buffer>;
@@ -39,7 +42,10 @@ export class LevelBatch {
     this.#open()._del(key);
   }
 
-  /** Writes the changes atomically, and resolves when they are durable. Do not use this object after a failure. */
+  /**
+   * Writes the changes atomically, and resolves when they are durable. Do not use this object after
+   * a failure.
+   */
   async writeDurably(): Promise<void> {
     // The native code does not check this.
     if (this.#database.status !== "open") throw new Error("the engine is closed");

@@ -21,7 +21,10 @@ export function bloomHash(key: Uint8Array): number {
   return hash;
 }
 
-/** The filter block of a table. It has one filter for the data blocks that begin in each part of the file. */
+/**
+ * The filter block of a table. It has one filter for the data blocks that begin in each part of the
+ * file.
+ */
 export class BloomFilters {
   readonly #block: Buffer;
   /** The position of the filters' offsets. One more offset follows them, which is this number. */

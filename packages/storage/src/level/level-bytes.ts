@@ -1,4 +1,7 @@
-/** Reads the numbers and strings of LevelDB's file formats. Every method throws at the end of the bytes. */
+/**
+ * Reads the numbers and strings of LevelDB's file formats. Every method throws at the end of the
+ * bytes.
+ */
 export class LevelBytes {
   readonly #bytes: Uint8Array;
   #at: number;

@@ -44,20 +44,29 @@ export interface LevelEngineOptions {
   readonly jobs?: LevelJobs;
   /** How many of `jobs` the reads and writes of this engine leave to other engines. Default: 0. */
   readonly jobsLeftFree?: number;
-  /** Awaited before each batch. If it rejects, the batch fails as if the disk had reported this. For injected faults. */
+  /**
+   * Awaited before each batch. If it rejects, the batch fails as if the disk had reported this. For
+   * injected faults.
+   */
   readonly beforeWrite?: (() => Promise<void>) | undefined;
 }
 
 const MIB = 1024 * 1024;
 const JOBS_MAX = 2;
-/** A batch is passed to LevelDB in slices of this many rows, so that a large one does not block the event loop. */
+/**
+ * A batch is passed to LevelDB in slices of this many rows, so that a large one does not block the
+ * event loop.
+ */
 const BATCH_SLICE_ROWS = 1_000;
 /** How often a compaction checks whether LevelDB has begun it, in ms. Batches wait until then. */
 const NEW_LOG_POLL_MS = 2;
 const BINARY = { keyEncoding: "buffer", valueEncoding: "buffer" } as const;
 /** Above all keys. */
 const LAST_KEY = Buffer.alloc(64, 255);
-/** The key and the value of a row that readers skip. The iterators of `classic-level` need a database with a row. */
+/**
+ * The key and the value of a row that readers skip. The iterators of `classic-level` need a
+ * database with a row.
+ */
 const PLACEHOLDER = Buffer.alloc(0);
 /** A batch copies each value at once, so all engines can use the same memory. */
 const STORED = new ScratchBuffer();
@@ -110,7 +119,10 @@ class LevelEngine implements Engine {
   #failure: unknown;
   readonly #snapshots = new Set<LevelSnapshot>();
   readonly #batch: LevelBatch;
-  /** A batch and a compaction can both end LevelDB's memory table. They take turns: see {@link #pinSnapshots}. */
+  /**
+   * A batch and a compaction can both end LevelDB's memory table. They take turns: see
+   * {@link #pinSnapshots}.
+   */
   readonly #turns = new Semaphore(1);
   /** The number of batches that were written. */
   #batches = 0;
@@ -261,8 +273,9 @@ class LevelEngine implements Engine {
   }
 
   /**
-   * Call this before LevelDB may turn its memory table into a table. No table may have a row that is newer than an open snapshot
-   * of LevelDB: compactions would keep two versions of the row, and LevelDB 1.20 can later swap them (decision 50).
+   * Call this before LevelDB may turn its memory table into a table. No table may have a row that
+   * is newer than an open snapshot of LevelDB: compactions would keep two versions of the row, and
+   * LevelDB 1.20 can later swap them (decision 50).
    */
   async #pinSnapshots(): Promise<void> {
     const old = [...this.#snapshots].filter(({ batches }) => batches < this.#batches);

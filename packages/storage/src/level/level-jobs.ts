@@ -1,6 +1,9 @@
 import { Semaphore } from "@holdfast/base";
 
-/** Limits the jobs of a node's LevelDB engines in libuv's thread pool, so that writes of logs never wait for them (decision 26). */
+/**
+ * Limits the jobs of a node's LevelDB engines in libuv's thread pool, so that writes of logs never
+ * wait for them (decision 26).
+ */
 export class LevelJobs {
   /** A compaction keeps its thread for a long time, so the engines compact one after the other. */
   readonly compactions: Semaphore = new Semaphore(1);
@@ -12,7 +15,10 @@ export class LevelJobs {
     this.#all = new Semaphore(jobsMax);
   }
 
-  /** Returns the entrance for one engine. Its surplus jobs wait in a queue of its own, where they delay no other engine. */
+  /**
+   * Returns the entrance for one engine. Its surplus jobs wait in a queue of its own, where they
+   * delay no other engine.
+   */
   createGate(jobsLeftFree = 0): Pick<Semaphore, "run"> {
     const own = new Semaphore(Math.max(1, this.#jobsMax - jobsLeftFree));
     return { run: (job) => own.run(() => this.#all.run(job)) };

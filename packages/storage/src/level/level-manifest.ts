@@ -32,8 +32,8 @@ const CURRENT = /^(MANIFEST-\d+)\n$/;
 /**
  * The files of a LevelDB directory that contain its rows.
  *
- * Ignores a damaged end of the manifest, as LevelDB does. The caller compares the result with the files to find out
- * whether the damage was only an incomplete write.
+ * Ignores a damaged end of the manifest, as LevelDB does. The caller compares the result with the
+ * files to find out whether the damage was only an incomplete write.
  */
 export class LevelManifest {
   /** By their numbers. */
@@ -67,8 +67,8 @@ export class LevelManifest {
   }
 
   /**
-   * Reads the edits that LevelDB has appended since the last call, and returns whether there were any. LevelDB begins a new
-   * manifest only when it opens. Calls do not overlap.
+   * Reads the edits that LevelDB has appended since the last call, and returns whether there were
+   * any. LevelDB begins a new manifest only when it opens. Calls do not overlap.
    */
   async update(): Promise<boolean> {
     const before = this.#end;

@@ -126,7 +126,8 @@ describe.each([0, 2])("after %i batches, a table that cannot be opened fails", (
   test.each(Object.entries(READS))("%s", async (_, read) => {
     const directory = await mkdtemp(join(tmpdir(), "holdfast-snapshot-"));
     const first = await openLevelEngine(directory);
-    // The row with the empty key gets a table of its own, which is the only one that the next engine opens.
+    // The row with the empty key gets a table of its own, which is the only one that the next
+    // engine opens.
     await first.compact?.();
     await first.writeDurably([{ key: "a", value: Uint8Array.of(1) }]);
     await first.compact?.();

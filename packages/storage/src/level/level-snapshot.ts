@@ -23,8 +23,8 @@ export interface LevelParts {
 }
 
 /**
- * Reads a row synchronously. At most one batch follows `snapshot`, because the second one pins it. `tables` leaves the keys of
- * that batch to LevelDB.
+ * Reads a row synchronously. At most one batch follows `snapshot`, because the second one pins it.
+ * `tables` leaves the keys of that batch to LevelDB.
  */
 export function readRow(
   { database, directory, tables }: LevelParts,
@@ -63,8 +63,9 @@ const CURSOR_STEP_ROWS_MAX = 4_096;
 const ALL_ROWS = { gt: Buffer.alloc(0) };
 
 /**
- * The rows of a LevelDB directory at one moment. At first it reads from a snapshot of LevelDB. After {@link pin} it reads from
- * iterators, which keep the files of that moment and have no effect on compactions (decision 50).
+ * The rows of a LevelDB directory at one moment. At first it reads from a snapshot of LevelDB.
+ * After {@link pin} it reads from iterators, which keep the files of that moment and have no effect
+ * on compactions (decision 50).
  */
 export class LevelSnapshot implements EngineSnapshot {
   /** The number of batches that the engine had written when it took the snapshot. */
@@ -98,7 +99,10 @@ export class LevelSnapshot implements EngineSnapshot {
     return this.#isPinned || this.#hasCursor;
   }
 
-  /** Replaces LevelDB's snapshot with iterators. Resolves when that snapshot is closed. May be repeated. */
+  /**
+   * Replaces LevelDB's snapshot with iterators. Resolves when that snapshot is closed. May be
+   * repeated.
+   */
   async pin(): Promise<void> {
     if (!this.#isPinned && !this.#isClosed) {
       for (const reverse of [false, true]) {
@@ -189,8 +193,8 @@ export class LevelSnapshot implements EngineSnapshot {
   }
 
   /**
-   * Creates an iterator that stays readable when the snapshot is closed. LevelDB needs the snapshot only to create the iterator,
-   * but `abstract-level` would check and hold it during each read.
+   * Creates an iterator that stays readable when the snapshot is closed. LevelDB needs the snapshot
+   * only to create the iterator, but `abstract-level` would check and hold it during each read.
    */
   #iterator(options: object): LevelIterator {
     // Throws if the snapshot is closed, which the native code does not check.
@@ -231,7 +235,10 @@ export class LevelSnapshot implements EngineSnapshot {
     });
   }
 
-  /** Reads from the iterator's position on, which may be the scan's upper bound, until the scan's range or limit ends. */
+  /**
+   * Reads from the iterator's position on, which may be the scan's upper bound, until the scan's
+   * range or limit ends.
+   */
   async #readRange(iterator: LevelIterator, scan: RowScan): Promise<readonly Row[]> {
     const { from, to, limit, reverse = false, keysOnly = false } = scan;
     const isAfterRange = (key: ByteString): boolean => (reverse ? key < from : key >= to);
@@ -260,8 +267,9 @@ export class LevelSnapshot implements EngineSnapshot {
   }
 
   /**
-   * An iterator skips a table that it cannot read, and so finds old rows or none. It keeps the error, but `classic-level` reports
-   * it only at the iterator's end. So this moves the iterator there, with a key that is out of every range.
+   * An iterator skips a table that it cannot read, and so finds old rows or none. It keeps the
+   * error, but `classic-level` reports it only at the iterator's end. So this moves the iterator
+   * there, with a key that is out of every range.
    */
   async #unlessFailed<Result>(iterator: LevelIterator, result: Result): Promise<Result> {
     iterator.seek(ALL_ROWS.gt);

@@ -20,8 +20,9 @@ class NoWebAssemblyError extends HoldfastError {
  */
 export function loadSnappy(): Uncompress {
   if (loaded !== undefined) return loaded;
-  // A large block makes the decompressor's memory grow, which detaches its buffer. At the first detached buffer, V8
-  // discards all optimized code that uses typed arrays. That is cheap now, and takes seconds under load (decision 51).
+  // A large block makes the decompressor's memory grow, which detaches its buffer. At the first
+  // detached buffer, V8 discards all optimized code that uses typed arrays. That is cheap now, and
+  // takes seconds under load (decision 51).
   const buffer = new ArrayBuffer(1);
   structuredClone(buffer, { transfer: [buffer] });
   try {
@@ -51,7 +52,8 @@ export function unsnappyLength(input: Uint8Array): number {
 /**
  * Decompresses one block in Snappy's raw format.
  *
- * @throws {Error} whose message begins with "corruption" if the input is not a complete valid block.
+ * @throws {Error} whose message begins with "corruption" if the input is not a complete valid
+ * block.
  */
 export function unsnappy(input: Uint8Array): Uint8Array {
   const length = unsnappyLength(input);

@@ -2,10 +2,16 @@ import { close, closeSync, openSync, readSync } from "node:fs";
 
 /** Maximum number of open tables in a process. Further ones are opened for each read. */
 export const OPEN_TABLES_MAX = 256;
-/** The time after which all tables are closed, in ms. An open file keeps its disk space after LevelDB has removed it. */
+/**
+ * The time after which all tables are closed, in ms. An open file keeps its disk space after
+ * LevelDB has removed it.
+ */
 export const OPEN_TABLE_MS = 1_000;
 
-/** Reads table files synchronously. Opening a file costs twice as much as reading a block, so this class keeps files open for a moment. */
+/**
+ * Reads table files synchronously. Opening a file costs twice as much as reading a block, so this
+ * class keeps files open for a moment.
+ */
 export class TableFiles {
   /** The limit of open files applies to the process, so all instances share this count. */
   static #openInProcess = 0;
@@ -17,7 +23,8 @@ export class TableFiles {
   /**
    * Fills `bytes` from `offset` on.
    *
-   * @throws {Error} with a message that begins with "corruption" if the file is too short, or the system's error.
+   * @throws {Error} with a message that begins with "corruption" if the file is too short, or the
+   * system's error.
    */
   read(path: string, offset: number, bytes: Uint8Array): void {
     const count = this.timed(() => {
@@ -44,7 +51,8 @@ export class TableFiles {
   closeAll(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    // Closing a removed file frees its blocks, which can wait for the disk. Nothing was written, so no error matters.
+    // Closing a removed file frees its blocks, which can wait for the disk. Nothing was written, so
+    // no error matters.
     for (const file of this.#open.values()) close(file, () => undefined);
     TableFiles.#openInProcess -= this.#open.size;
     this.#open.clear();

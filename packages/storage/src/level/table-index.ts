@@ -18,7 +18,9 @@ import type { TableFiles } from "./table-files.ts";
 /** The result of a lookup that only LevelDB can answer. */
 export const ASK_LEVELDB = "ask LevelDB";
 
-/** A stored value; `null` for a deletion, and `undefined` if the table has no version of the row. */
+/**
+ * A stored value; `null` for a deletion, and `undefined` if the table has no version of the row.
+ */
 export type TableRow = Buffer | null | undefined | typeof ASK_LEVELDB;
 
 /** LevelDB reads larger blocks: it decompresses them faster, and caches them. */
@@ -31,10 +33,11 @@ const STORED = new ScratchBuffer();
 const ENTRY_KEY = new Uint8Array(OWN_BLOCK_BYTES_MAX);
 
 /**
- * The index and the filters of one table, to read its rows synchronously. It verifies each block that it
- * reads.
+ * The index and the filters of one table, to read its rows synchronously. It verifies each block
+ * that it reads.
  *
- * Constructor and {@link find} throw an error whose message begins with "corruption", or the system's error.
+ * Constructor and {@link find} throw an error whose message begins with "corruption", or the
+ * system's error.
  */
 export class TableIndex {
   /** The memory of index and filters. */
@@ -103,7 +106,10 @@ function filterPlaceIn(metaIndex: Uint8Array): BlockPlace | undefined {
   return name === BLOOM_FILTER_NAME ? placeIn(entry) : undefined;
 }
 
-/** Each entry stores only the part of its key that differs from the key before. Versions of a row are ordered newest first. */
+/**
+ * Each entry stores only the part of its key that differs from the key before. Versions of a row
+ * are ordered newest first.
+ */
 function findInBlock(block: Uint8Array, key: Uint8Array): TableRow {
   const end = entriesEnd(block);
   const entries = new LevelBytes(block);

@@ -6,15 +6,18 @@ import { LevelManifest, type ManifestTable } from "./level-manifest.ts";
 import { TableFiles } from "./table-files.ts";
 import { ASK_LEVELDB, TableIndex, type TableRow } from "./table-index.ts";
 
-/** Maximum memory for the indexes and filters of tables. LevelDB reads the rows of further tables. */
+/**
+ * Maximum memory for the indexes and filters of tables. LevelDB reads the rows of further tables.
+ */
 export const INDEX_BYTES_MAX: number = 128 * 1024 * 1024;
 
 /**
- * Reads the latest version of a row from LevelDB's tables, without LevelDB. LevelDB counts its own reads, and after about a hundred
- * it compacts the table that they passed. So random reads make it rewrite the database all the time (decision 51).
+ * Reads the latest version of a row from LevelDB's tables, without LevelDB. LevelDB counts its own
+ * reads, and after about a hundred it compacts the table that they passed. So random reads make it
+ * rewrite the database all the time (decision 51).
  *
- * Invariant: if the tables in `#levels` lack the latest version of a row, its key is in `#newer` or `#older`. LevelDB reads those
- * rows, usually from its memory table.
+ * Invariant: if the tables in `#levels` lack the latest version of a row, its key is in `#newer` or
+ * `#older`. LevelDB reads those rows, usually from its memory table.
  */
 export class TableReader {
   readonly files: TableFiles = new TableFiles();
@@ -22,7 +25,10 @@ export class TableReader {
   readonly #manifest: LevelManifest;
   readonly #indexBytesMax: number;
   readonly #updates = new Semaphore(1);
-  /** Lists of tables in the order in which a read tries them. The tables of one list are sorted and do not overlap. */
+  /**
+   * Lists of tables in the order in which a read tries them. The tables of one list are sorted and
+   * do not overlap.
+   */
   #levels: readonly (readonly ManifestTable[])[] = [];
   readonly #indexes = new Map<number, TableIndex>();
   #indexBytes = 0;
@@ -38,7 +44,10 @@ export class TableReader {
     this.#useManifest();
   }
 
-  /** Call this after LevelDB has opened the directory, which moves all rows to tables, and before the first batch. */
+  /**
+   * Call this after LevelDB has opened the directory, which moves all rows to tables, and before
+   * the first batch.
+   */
   static async open(
     directory: string,
     indexBytesMax: number = INDEX_BYTES_MAX,
@@ -53,7 +62,10 @@ export class TableReader {
     this.#newer.add(bloomHash(key));
   }
 
-  /** Call this after a batch, and wait for it before the next {@link willWrite}. Forgets the keys that are in tables now. */
+  /**
+   * Call this after a batch, and wait for it before the next {@link willWrite}. Forgets the keys
+   * that are in tables now.
+   */
   async written(): Promise<void> {
     try {
       await this.#update();
@@ -61,7 +73,8 @@ export class TableReader {
       this.#olderLog = await currentLog(this.#directory);
     } catch (failure) {
       if (codeOf(failure) === "") throw failure;
-      // The process may lack file descriptors for a moment. It is safe to keep the keys until the next batch.
+      // The process may lack file descriptors for a moment. It is safe to keep the keys until the
+      // next batch.
       return;
     }
     this.#older = this.#newer;
@@ -148,12 +161,20 @@ function tableWith(tables: readonly ManifestTable[], key: ByteString): ManifestT
   return table !== undefined && table.smallest <= key ? table : undefined;
 }
 
-/** 1 MiB. With the 30,000 keys of a memory table, one in 2,000 other keys seems to be in the filter. */
+/**
+ * 1 MiB. With the 30,000 keys of a memory table, one in 2,000 other keys seems to be in the filter.
+ */
 const WORD_BITS = 18;
-/** A filter keeps this many hashes before it allocates its words, which an idle store then never does. */
+/**
+ * A filter keeps this many hashes before it allocates its words, which an idle store then never
+ * does.
+ */
 const FIRST_HASHES_MAX = 256;
 
-/** A Bloom filter that sets two bits of one word for each key. More keys make it less exact, but not larger or slower. */
+/**
+ * A Bloom filter that sets two bits of one word for each key. More keys make it less exact, but not
+ * larger or slower.
+ */
 class KeyFilter {
   readonly #first = new Set<number>();
   #words: Int32Array | undefined;

@@ -16,14 +16,17 @@ export class Chunk {
 
 /** Maximum memory of the free chunks of a node. The garbage collector frees the others. */
 export const FREE_CHUNKS_BYTES_MAX: number = 32 * 1024 * 1024;
-/** The size of a slab, which holds several large values. Four values of 256 KiB fit with their keys. */
+/**
+ * The size of a slab, which holds several large values. Four values of 256 KiB fit with their keys.
+ */
 export const SLAB_BYTES: number = 1088 * 1024;
 /** Maximum number of free slabs of a node. */
 export const FREE_SLABS_MAX = 16;
 
 /**
- * Keeps the chunks and slabs of old tables for new ones. V8 runs a full garbage collection for every 64 MiB of buffers that have
- * reached its old generation, which was about once a second under load (decision 49).
+ * Keeps the chunks and slabs of old tables for new ones. V8 runs a full garbage collection for
+ * every 64 MiB of buffers that have reached its old generation, which was about once a second under
+ * load (decision 49).
  */
 export class ChunkPool {
   readonly #free: Chunk[] = [];

@@ -7,25 +7,42 @@ import { LargeValues } from "./large-values.ts";
 import type { RowKey } from "./row-key.ts";
 import { NO_RECORD, type RecordId, RowTable } from "./row-table.ts";
 
-/** The value of a row in memory; `null` if the row does not exist, and `undefined` if a lower layer must be asked. */
+/**
+ * The value of a row in memory; `null` if the row does not exist, and `undefined` if a lower layer
+ * must be asked.
+ */
 export type KnownValue = Uint8Array | null | undefined;
 
-/** A larger value is not in its record, because each read would copy it. A block of small events fits. */
+/**
+ * A larger value is not in its record, because each read would copy it. A block of small events
+ * fits.
+ */
 const COPIED_BYTES_MAX = 4 * 1024;
-/** The maximum number of unsorted keys that a scan accepts. Sorting them takes less than a slice (decision 4). */
+/**
+ * The maximum number of unsorted keys that a scan accepts. Sorting them takes less than a slice
+ * (decision 4).
+ */
 export const UNSORTED_KEYS_MAX = 4_096;
 /**
- * After a scan, writes sort the further keys of this many generations, so that the next scan need not wait. Otherwise they sort
- * nothing, because the store writes most generations before a read scans them.
+ * After a scan, writes sort the further keys of this many generations, so that the next scan need
+ * not wait. Otherwise they sort nothing, because the store writes most generations before a read
+ * scans them.
  */
 export const SORTING_GENERATIONS = 8;
-/** A scan sorts this many keys outside of its range, so that later scans find fewer unsorted ones. */
+/**
+ * A scan sorts this many keys outside of its range, so that later scans find fewer unsorted ones.
+ */
 const SORTED_AHEAD = 1_024;
 
-/** A write frees at most this many versions, so that it stays short after a large entry. It replaces at most one. */
+/**
+ * A write frees at most this many versions, so that it stays short after a large entry. It replaces
+ * at most one.
+ */
 const FREED_PER_WRITE = 2;
 
-/** The memory of a row in addition to its records: its entries in the index and in the sorted keys. */
+/**
+ * The memory of a row in addition to its records: its entries in the index and in the sorted keys.
+ */
 const ROW_BYTES = 92;
 
 // The fields of a record, which is one version of a row.
@@ -37,10 +54,12 @@ const PREVIOUS = 1;
 const ROW = 2;
 
 /**
- * The rows of one generation, with several versions. A reader at sequence s sees the last write at or below s.
+ * The rows of one generation, with several versions. A reader at sequence s sees the last write at
+ * or below s.
  *
- * Each version is a record of a {@link RowTable}. Writes use the records of versions that no reader needs, so rows that change
- * often do not fill the memory, and their records are still in the processor's caches.
+ * Each version is a record of a {@link RowTable}. Writes use the records of versions that no reader
+ * needs, so rows that change often do not fill the memory, and their records are still in the
+ * processor's caches.
  */
 export class GenerationRows {
   readonly #table: RowTable;
@@ -50,7 +69,10 @@ export class GenerationRows {
   readonly #sorted = new SortedKeys();
   /** Rows by their numbers. */
   #unsorted: number[] = [];
-  /** Versions that have replaced another one, in the order of their writes. Those before `#checked` are done. */
+  /**
+   * Versions that have replaced another one, in the order of their writes. Those before `#checked`
+   * are done.
+   */
   #replacing: RecordId[] = [];
   #checked = 0;
   /** The sequence before that of the first write. */
@@ -112,7 +134,10 @@ export class GenerationRows {
     this.#large.release();
   }
 
-  /** Call this before a scan until it returns true. Each call that returns false has sorted keys for one slice. */
+  /**
+   * Call this before a scan until it returns true. Each call that returns false has sorted keys for
+   * one slice.
+   */
   prepareScan(): boolean {
     this.#sorting = SORTING_GENERATIONS;
     if (this.#unsorted.length <= UNSORTED_KEYS_MAX) return true;
@@ -122,7 +147,10 @@ export class GenerationRows {
     return false;
   }
 
-  /** Iterates over the keys in `[from, to)`. A write invalidates the cursor, and so does another call of this method. */
+  /**
+   * Iterates over the keys in `[from, to)`. A write invalidates the cursor, and so does another
+   * call of this method.
+   */
   cursor(range: Parameters<SortedKeys["cursor"]>[0]): KeyCursor {
     const table = this.#table;
     const unsorted: number[] = [];
@@ -138,7 +166,10 @@ export class GenerationRows {
     return this.#sorted.cursor(range);
   }
 
-  /** The newest version of each row, in the order of their first writes. The bytes are valid until the next write or the release. */
+  /**
+   * The newest version of each row, in the order of their first writes. The bytes are valid until
+   * the next write or the release.
+   */
   *newestVersions(): IterableIterator<StoredChange> {
     const table = this.#table;
     for (const record of this.#records) {
@@ -150,7 +181,10 @@ export class GenerationRows {
     return this.#base + this.#table.field(record, SEQUENCE);
   }
 
-  /** Readers see a replaced version until the next one is published. One that an open view needs then stays until the release. */
+  /**
+   * Readers see a replaced version until the next one is published. One that an open view needs
+   * then stays until the release.
+   */
   #freeReplaced({ sequence, readers }: RowWrite): void {
     const table = this.#table;
     const end = Math.min(this.#checked + FREED_PER_WRITE, this.#replacing.length);

@@ -1,14 +1,18 @@
 import { type ChunkPool, SLAB_BYTES } from "./chunk-pool.ts";
 import type { RecordId } from "./row-table.ts";
 
-/** Values of these sizes may move to slabs, in bytes. Most are blocks of events, which are written once and rarely read soon. */
+/**
+ * Values of these sizes may move to slabs, in bytes. Most are blocks of events, which are written
+ * once and rarely read soon.
+ */
 export const SLAB_VALUE_BYTES = { min: 16_384, max: 327_680 } as const;
 
 /**
  * The values of a generation that are too large for their records.
  *
- * A value keeps its own buffer until the generation has a slab's worth of them. Further values are copied to slabs of the pool,
- * so that their buffers become garbage while they are young, and cause no full garbage collection (decision 49).
+ * A value keeps its own buffer until the generation has a slab's worth of them. Further values are
+ * copied to slabs of the pool, so that their buffers become garbage while they are young, and cause
+ * no full garbage collection (decision 49).
  */
 export class LargeValues {
   readonly #pool: ChunkPool;

@@ -8,7 +8,10 @@ import { findInMemory, type Layers, rowKeyOf } from "./generation.ts";
  */
 const STEP_ROWS_MIN = 32;
 const STEP_ROWS_MAX = 1_024;
-/** The maximum number of keys merged between two reads of the engine, so that each slice stays short (decision 4). */
+/**
+ * The maximum number of keys merged between two reads of the engine, so that each slice stays short
+ * (decision 4).
+ */
 const VISITS_MAX = 4_096;
 
 interface Step {

@@ -13,10 +13,11 @@ export type RecentRowsOptions = Pick<StateStoreOptions, "recentPrefix"> &
 const ROW_BYTES = 32;
 
 /**
- * Copies of durable rows that were written or read recently, so that the engine need not be asked again.
+ * Copies of durable rows that were written or read recently, so that the engine need not be asked
+ * again.
  *
- * The rows are in two tables. When the newer one is full, it replaces the older one. A row that is found in the older table
- * moves to the newer one.
+ * The rows are in two tables. When the newer one is full, it replaces the older one. A row that is
+ * found in the older table moves to the newer one.
  */
 export class RecentRows {
   readonly #prefix: ByteString;
@@ -65,8 +66,8 @@ export class RecentRows {
   }
 
   /**
-   * Returns the changes of a batch, and adds each one when the engine takes it. The engine pauses between slices of a large
-   * batch, so adding its rows does not block the event loop for long.
+   * Returns the changes of a batch, and adds each one when the engine takes it. The engine pauses
+   * between slices of a large batch, so adding its rows does not block the event loop for long.
    *
    * Until the batch is durable, the caller must find its rows elsewhere.
    */

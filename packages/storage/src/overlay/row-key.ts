@@ -1,12 +1,20 @@
 import { type ByteString, fromByteString } from "@holdfast/base";
 
-/** Clients cannot choose keys with equal hashes if they do not know the seed. No result or order depends on it. */
+/**
+ * Clients cannot choose keys with equal hashes if they do not know the seed. No result or order
+ * depends on it.
+ */
 const SEED = (Math.random() * 2 ** 32) | 0;
 const BYTES_INITIAL = 256;
-/** Hashing a whole key of a megabyte would block the event loop. V8 limits the hashes of strings in the same way. */
+/**
+ * Hashing a whole key of a megabyte would block the event loop. V8 limits the hashes of strings in
+ * the same way.
+ */
 const HASHED_BYTES_MAX = 16 * 1024;
 
-/** A key in the form in which a `RowTable` finds it. One object serves for one key after the other. */
+/**
+ * A key in the form in which a `RowTable` finds it. One object serves for one key after the other.
+ */
 export class RowKey {
   /** The key's bytes, followed by zeros up to a whole word. */
   bytes: Uint8Array = new Uint8Array(BYTES_INITIAL);

@@ -2,7 +2,10 @@ import { assert, type ByteString, toByteString } from "@holdfast/base";
 import { CHUNK_WORDS, Chunk, type ChunkPool } from "./chunk-pool.ts";
 import { type RowKey, wordsOf } from "./row-key.ts";
 
-/** The position of a record in its table: the number of its chunk, then that of its first word in the chunk. */
+/**
+ * The position of a record in its table: the number of its chunk, then that of its first word in
+ * the chunk.
+ */
 export type RecordId = number;
 export const NO_RECORD: RecordId = 0;
 
@@ -19,26 +22,39 @@ const SIZE = 3;
 const FIELDS = 4;
 const HEADER_WORDS = 7;
 
-/** One of the three numbers that each record has for the table's owner, who sets them after each {@link RowTable.add}. */
+/**
+ * One of the three numbers that each record has for the table's owner, who sets them after each
+ * {@link RowTable.add}.
+ */
 export type Field = 0 | 1 | 2;
 
-/** The index consists of 64 parts that grow one by one, so that a table of millions of rows never blocks the event loop. */
+/**
+ * The index consists of 64 parts that grow one by one, so that a table of millions of rows never
+ * blocks the event loop.
+ */
 const PART_BITS = 6;
 const SLOTS_INITIAL = 64;
 
-/** The size of a record is a multiple of this many words, so that a free record fits rows of about the same size. */
+/**
+ * The size of a record is a multiple of this many words, so that a free record fits rows of about
+ * the same size.
+ */
 const SIZE_STEP = 16;
 /** Larger records are not used again. */
 const FREE_SIZE_MAX = 1_024;
 
-/** Copies of values share a buffer of this size, because an allocation for each would cost more than the copy. */
+/**
+ * Copies of values share a buffer of this size, because an allocation for each would cost more than
+ * the copy.
+ */
 const COPIES_WORDS = 4 * 1024;
 let copies = new Chunk(COPIES_WORDS);
 let copiesUsed = 0;
 
 /**
- * A hash table of rows that is stored in a few large buffers (decisions 46 and 49). It holds no object for a row, so the garbage
- * collector has no work with it. The table uses its memory again, so readers get copies of values.
+ * A hash table of rows that is stored in a few large buffers (decisions 46 and 49). It holds no
+ * object for a row, so the garbage collector has no work with it. The table uses its memory again,
+ * so readers get copies of values.
  */
 export class RowTable {
   readonly #pool: ChunkPool;
@@ -46,7 +62,10 @@ export class RowTable {
   readonly #chunks: Chunk[] = [new Chunk(0)];
   /** The number of used words in the last chunk. */
   #used = 0;
-  /** Each slot has two words: the hash of a key and its record. A key is in the first free slot from its own on. */
+  /**
+   * Each slot has two words: the hash of a key and its record. A key is in the first free slot from
+   * its own on.
+   */
   readonly #parts = new Array<Int32Array | undefined>(1 << PART_BITS).fill(undefined);
   readonly #partSizes = new Int32Array(1 << PART_BITS);
   /** The first free record of each size. The first field of a free record has the next one. */
@@ -82,7 +101,10 @@ export class RowTable {
     return record;
   }
 
-  /** Lets a later row overwrite a record. The record must be hidden, or the next call must {@link add} its key. */
+  /**
+   * Lets a later row overwrite a record. The record must be hidden, or the next call must
+   * {@link add} its key.
+   */
   free(record: RecordId): void {
     const size = this.#word(record, SIZE);
     if (size > FREE_SIZE_MAX) return;
@@ -113,7 +135,9 @@ export class RowTable {
     return this.#word(record, VALUE_LENGTH) < 0;
   }
 
-  /** Like {@link value}, but returns a view, which is valid until the table changes or is released. */
+  /**
+   * Like {@link value}, but returns a view, which is valid until the table changes or is released.
+   */
   valueView(record: RecordId): Uint8Array | undefined {
     const { buffer, words } = this.#chunkOf(record);
     const at = offsetOf(record);

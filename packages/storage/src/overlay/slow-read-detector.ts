@@ -47,7 +47,10 @@ export class SlowReadDetector {
     return result;
   }
 
-  /** Leaves out the computation of a read if possible: a busy machine interrupts it, and would interrupt the thread pool too. */
+  /**
+   * Leaves out the computation of a read if possible: a busy machine interrupts it, and would
+   * interrupt the thread pool too.
+   */
   #waitedMs(): Millis {
     return this.#engine.waitedMs ?? this.#clock.now();
   }

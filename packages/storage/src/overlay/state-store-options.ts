@@ -17,9 +17,9 @@ export interface StateLimits {
    */
   readonly flushBytes: number;
   /**
-   * The delay before applied rows are flushed together, in ms. A longer delay means fewer syncs, and fewer
-   * writes of rows that change often, but more log entries to replay after a crash. The delay is twice as long if
-   * the rows have a quarter of `flushBytes` by then.
+   * The delay before applied rows are flushed together, in ms. A longer delay means fewer syncs,
+   * and fewer writes of rows that change often, but more log entries to replay after a crash. The
+   * delay is twice as long if the rows have a quarter of `flushBytes` by then.
    *
    * @default 1000
    */
@@ -71,9 +71,14 @@ export interface StateStoreOptions {
   readonly recentPrefix?: ByteString;
 }
 
-/** The reads of the applier, which also see its unpublished writes. It must not write during a scan. */
+/**
+ * The reads of the applier, which also see its unpublished writes. It must not write during a scan.
+ */
 export interface RowReads {
-  /** Whether the row or its deletion is in memory, so that {@link peek} does not read from the engine. */
+  /**
+   * Whether the row or its deletion is in memory, so that {@link peek} does not read from the
+   * engine.
+   */
   isInMemory(key: ByteString): boolean;
   /** Reads synchronously: from memory, or in some microseconds from the engine. */
   peek(key: ByteString): Uint8Array | undefined;

@@ -85,7 +85,10 @@ export class StateStore implements RowWriter {
     return new StateStore(options);
   }
 
-  /** The applied index of the last batch that was written since the store was opened; 0 before the first. */
+  /**
+   * The applied index of the last batch that was written since the store was opened; 0 before the
+   * first.
+   */
   get durableIndex(): LogIndex {
     return this.#durableIndex;
   }
@@ -112,7 +115,10 @@ export class StateStore implements RowWriter {
     return this.#overlayBytes();
   }
 
-  /** Replaces `overlayBytesMax` from the next commit point on, and changes `flushBytes` in proportion. */
+  /**
+   * Replaces `overlayBytesMax` from the next commit point on, and changes `flushBytes` in
+   * proportion.
+   */
   limitMemory(bytesMax: number): void {
     this.#overlayBytesMax = bytesMax;
     this.#flushBytes = (this.#limits.flushBytes * bytesMax) / this.#limits.overlayBytesMax;
@@ -220,7 +226,10 @@ export class StateStore implements RowWriter {
     }
   }
 
-  /** Resolves when the rows that were written so far are in the engine. Starts no flush, and never resolves if one fails. */
+  /**
+   * Resolves when the rows that were written so far are in the engine. Starts no flush, and never
+   * resolves if one fails.
+   */
   whenDurable(): Promise<void> {
     const newest = this.#generations.find(({ rows }) => rows.size > 0);
     return new Promise((resolve) =>
@@ -259,7 +268,10 @@ export class StateStore implements RowWriter {
     return value;
   }
 
-  /** A generation that grows fast gets the delay twice, so that more writes of a row replace each other (decision 26). */
+  /**
+   * A generation that grows fast gets the delay twice, so that more writes of a row replace each
+   * other (decision 26).
+   */
   #armFlush(mayWaitAgain = true): void {
     if (this.#flushTimer !== undefined || this.#flushing !== undefined) return;
     if (this.#active.rows.size === 0 || this.#closed) return;
@@ -272,7 +284,10 @@ export class StateStore implements RowWriter {
     });
   }
 
-  /** Closes the active generation and writes it, unless an entry is incomplete or a flush is running. */
+  /**
+   * Closes the active generation and writes it, unless an entry is incomplete or a flush is
+   * running.
+   */
   #startFlush(): void {
     if (this.#flushing !== undefined || this.#uncommitted || this.#closed) return;
     if (this.#failure !== undefined || this.#active.rows.size === 0) return;
@@ -287,7 +302,8 @@ export class StateStore implements RowWriter {
 
   async #writeGeneration(generation: Generation): Promise<void> {
     const start = this.#clock.now();
-    // Reads find these rows in the generation until they are durable, and only then among the recent ones.
+    // Reads find these rows in the generation until they are durable, and only then among the
+    // recent ones.
     const changes = this.#recent.adding(generation.changes);
     try {
       await this.#engine.writeDurably(changes);

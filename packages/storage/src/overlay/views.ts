@@ -161,7 +161,10 @@ export class OpenViews {
     return view;
   }
 
-  /** Reads from a shared snapshot without opening a view. Repeats the read if the engine was reopened meanwhile. */
+  /**
+   * Reads from a shared snapshot without opening a view. Repeats the read if the engine was
+   * reopened meanwhile.
+   */
   async read<Result>(
     layers: Omit<Layers, "engine">,
     read: (layers: Layers) => Promise<Result>,

@@ -4,7 +4,9 @@ import { SnapshotCorruptError } from "./snapshot-chunk.ts";
 /** Before each row: the lengths of its key and its value, each in 4 bytes, little-endian. */
 const HEADER_BYTES = 8;
 
-/** Encodes rows as a stream and cuts it into pieces of equal size. A row may span several pieces. */
+/**
+ * Encodes rows as a stream and cuts it into pieces of equal size. A row may span several pieces.
+ */
 export class RowStreamEncoder {
   readonly #pieceBytes: number;
   readonly #done: Uint8Array[] = [];

@@ -5,7 +5,10 @@ export interface SnapshotChunk {
   /** Starts at 0. */
   readonly sequence: number;
   readonly bytes: Uint8Array;
-  /** CRC-32C of the stream up to the end of this chunk, so that it also detects missing and repeated chunks. */
+  /**
+   * CRC-32C of the stream up to the end of this chunk, so that it also detects missing and repeated
+   * chunks.
+   */
   readonly crc: number;
   /** The totals of the stream; only in the last chunk. */
   readonly end: { readonly rows: number; readonly bytes: number } | undefined;
@@ -32,7 +35,9 @@ export const SNAPSHOT_LIMITS: SnapshotLimits = Object.freeze({
   rowBytesMax: 64 * KIB * KIB,
 });
 
-/** A received snapshot differs from what was sent, or has an unknown format. The member discards it. */
+/**
+ * A received snapshot differs from what was sent, or has an unknown format. The member discards it.
+ */
 export class SnapshotCorruptError extends HoldfastError {
   readonly code = "SNAPSHOT_CORRUPT";
   readonly outcome = "not-applied";

@@ -105,7 +105,10 @@ export class StagedState {
     this.#isComplete = true;
   }
 
-  /** A chunk with many small rows would block the event loop for too long, so it is decoded in steps. */
+  /**
+   * A chunk with many small rows would block the event loop for too long, so it is decoded in
+   * steps.
+   */
   async #decode(bytes: Uint8Array): Promise<void> {
     const { readBytes } = this.#limits;
     for (let from = 0; from < bytes.length; from += readBytes) {

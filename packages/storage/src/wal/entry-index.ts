@@ -28,7 +28,10 @@ export class EntryIndex {
   readonly #endsByGroup = new Map<GroupId, readonly EntryPlace[]>();
   #rewrites = 0;
 
-  /** The number of times that entries were superseded. A place found before such a change may be wrong. */
+  /**
+   * The number of times that entries were superseded. A place found before such a change may be
+   * wrong.
+   */
   get rewrites(): number {
     return this.#rewrites;
   }
@@ -76,7 +79,9 @@ export class EntryIndex {
     this.#endsByGroup.delete(group);
   }
 
-  /** Call this when a read has ended in the frame at `place`, and no entry was superseded during it. */
+  /**
+   * Call this when a read has ended in the frame at `place`, and no entry was superseded during it.
+   */
   wasRead(group: GroupId, place: EntryPlace): void {
     this.#keepEnds(group, ({ first }) => first !== place.first);
     const ends = this.#endsByGroup.get(group) ?? [];
@@ -93,7 +98,9 @@ export class EntryIndex {
     return first;
   }
 
-  /** Returns at most `limit` places for the entries `from` to `to`, and the first index after them. */
+  /**
+   * Returns at most `limit` places for the entries `from` to `to`, and the first index after them.
+   */
   find(
     group: GroupId,
     range: { readonly from: LogIndex; readonly to: LogIndex; readonly limit: number },

@@ -120,7 +120,9 @@ class PieceReader {
     }
   }
 
-  /** Decodes the whole frame, because a later write in it may supersede entries of an earlier one. */
+  /**
+   * Decodes the whole frame, because a later write in it may supersede entries of an earlier one.
+   */
   #takeFrame(
     frame: Uint8Array,
     payloadBytes: number,

@@ -7,7 +7,10 @@ import type { WalWrite } from "./wal-records.ts";
 /** Larger buffers are not reused. */
 const KEPT_BYTES = 1024 * 1024;
 
-/** Builds frames in a buffer that is reused: only one frame is in flight, so the previous one is already written. */
+/**
+ * Builds frames in a buffer that is reused: only one frame is in flight, so the previous one is
+ * already written.
+ */
 export class FrameBuilder {
   #buffer = new Uint8Array(64 * 1024);
 

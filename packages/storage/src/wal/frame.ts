@@ -43,7 +43,10 @@ export function frameBytes(payloadBytes: number): number {
   return SECTOR_BYTES * (1 + Math.ceil(more / SECTOR_ROOM));
 }
 
-/** Adds the header, the markers and both checksums to a frame that contains its payload. Returns the CRC. */
+/**
+ * Adds the header, the markers and both checksums to a frame that contains its payload. Returns the
+ * CRC.
+ */
 export function sealFrame(frame: Uint8Array, header: Omit<FrameHeader, "crc" | "version">): number {
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
   const marker = markerOf(header.segmentNumber);
@@ -83,7 +86,10 @@ export function readFrameHeader(sector: Uint8Array): FrameHeader | undefined {
   };
 }
 
-/** The CRC-32C of a frame without its markers: if all other bytes are correct, the markers prove nothing more. */
+/**
+ * The CRC-32C of a frame without its markers: if all other bytes are correct, the markers prove
+ * nothing more.
+ */
 export function frameCrc(frame: Uint8Array): number {
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
   let crc = crc32cOfView(view, AT.version, AT.crc, 0);

@@ -18,8 +18,8 @@ export function uninitializedHead(group: GroupId): WalGroupHead {
 }
 
 /**
- * The state of one group after all of its writes. The same rules apply to new writes and to recovery, so every
- * written log can be read.
+ * The state of one group after all of its writes. The same rules apply to new writes and to
+ * recovery, so every written log can be read.
  */
 export class GroupState {
   #head: WalGroupHead;

@@ -36,14 +36,17 @@ interface Spare {
 /** The smallest segment, with room for a head and some frames. */
 export const SEGMENT_BYTES_MIN: number = 4 * SECTOR_BYTES;
 
-/** The size of the log's first segment. It is small because a new node can write nothing before it exists. */
+/**
+ * The size of the log's first segment. It is small because a new node can write nothing before it
+ * exists.
+ */
 export const FIRST_SEGMENT_BYTES: number = 4 * 1024 * 1024;
 
 const SPARES_MAX = 2;
 const ZEROS = new Uint8Array(1024 * 1024);
 /**
- * Linux may cache a file in pages as large as its first writes (large folios). Each later write to such a page visits all of its
- * blocks, which takes about 30 µs for a page of 1 MiB.
+ * Linux may cache a file in pages as large as its first writes (large folios). Each later write to
+ * such a page visits all of its blocks, which takes about 30 µs for a page of 1 MiB.
  */
 const ZEROS_PART_BYTES = 64 * 1024;
 const SYNC_BYTES = 4 * 1024 * 1024;
@@ -96,7 +99,10 @@ export class SegmentFiles {
     return `${this.#options.directory}/${hex(number)}.wal`;
   }
 
-  /** Returns the numbers of all segments in ascending order. Also finds the spares and removes incomplete ones. */
+  /**
+   * Returns the numbers of all segments in ascending order. Also finds the spares and removes
+   * incomplete ones.
+   */
   async list(): Promise<readonly number[]> {
     const { files, directory, logger } = this.#options;
     const numbers: number[] = [];
@@ -117,7 +123,10 @@ export class SegmentFiles {
     return this.#options.files.open(this.pathOf(number), { create: false, durableWrites: true });
   }
 
-  /** Creates a spare in the background if there is none and enough disk space remains. See {@link diskFullReason}. */
+  /**
+   * Creates a spare in the background if there is none and enough disk space remains. See
+   * {@link diskFullReason}.
+   */
   prepare(): void {
     if (this.#spares.length > 0 || this.#preparing) return;
     if (this.#prepareCallsToSkip > 0) {
@@ -217,7 +226,10 @@ export class SegmentFiles {
     else await files.unlink(spare.path);
   }
 
-  /** Waits until there is a spare, and creates one of `bytes` if there is none. Waiting for disk space is safe because no part of the next frame was written yet. */
+  /**
+   * Waits until there is a spare, and creates one of `bytes` if there is none. Waiting for disk
+   * space is safe because no part of the next frame was written yet.
+   */
   async #waitForSpare(bytes: number): Promise<void> {
     for (;;) {
       const making = this.#work.then(() => this.#createSpareIfNone(bytes));

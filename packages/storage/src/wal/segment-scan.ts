@@ -25,7 +25,10 @@ export class SegmentReader {
     this.#windowBytes = windowBytes;
   }
 
-  /** Returns `length` bytes at `offset`; fewer only at the end of the file. Valid until the next call. */
+  /**
+   * Returns `length` bytes at `offset`; fewer only at the end of the file. Valid until the next
+   * call.
+   */
   async bytes(offset: number, length: number): Promise<Uint8Array> {
     return this.held(offset, length) ?? this.#fetch(offset, length);
   }
@@ -112,7 +115,10 @@ export async function scanSegment(
   return { offset, expected, torn };
 }
 
-/** Reads the frame at `offset`; `undefined` at the end of the log, also if an incomplete write follows. */
+/**
+ * Reads the frame at `offset`; `undefined` at the end of the log, also if an incomplete write
+ * follows.
+ */
 async function readFrame(
   reader: SegmentReader,
   scan: SegmentScan,

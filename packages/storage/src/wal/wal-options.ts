@@ -3,7 +3,9 @@ import type { Files } from "../files.ts";
 
 export interface WriteAheadLogOptions {
   readonly files: Files;
-  /** The directory of the segments, relative to the store's directory. The first append creates it. */
+  /**
+   * The directory of the segments, relative to the store's directory. The first append creates it.
+   */
   readonly directory: string;
   /**
    * The size of a segment, a multiple of the sector size. With larger segments the log switches
@@ -27,7 +29,10 @@ export interface WriteAheadLogOptions {
    */
   readonly reserveBytes?: number;
   readonly logger: Logger;
-  /** With a clock, an append that needs a new segment waits for disk space. Without a clock, it fails. */
+  /**
+   * With a clock, an append that needs a new segment waits for disk space. Without a clock, it
+   * fails.
+   */
   readonly clock?: Clock;
 }
 

@@ -63,7 +63,10 @@ export interface WalRecovered {
   readonly head: WalGroupHead;
   /** The last index; `head.compacted.index` if there are no entries. */
   readonly lastIndex: LogIndex;
-  /** `[first index, term]` for each run of entries with the same term after `compacted`, in ascending order. */
+  /**
+   * `[first index, term]` for each run of entries with the same term after `compacted`, in
+   * ascending order.
+   */
   readonly termRuns: readonly (readonly [LogIndex, Term])[];
   /** The membership entries after `compacted`, in ascending order. */
   readonly memberships: readonly WalEntry[];

@@ -299,13 +299,19 @@ export class WriteAheadLog {
     this.#frames++;
   }
 
-  /** Starts early, so that the next segment is ready, or known not to fit, when half of the current one is used. */
+  /**
+   * Starts early, so that the next segment is ready, or known not to fit, when half of the current
+   * one is used.
+   */
   #prepareSpare(): void {
     const current = this.#segments.at(-1);
     if (current !== undefined && current.tail > current.size / 4) this.#files.prepare();
   }
 
-  /** Recycles the oldest segments in the background, in order, while none of their entries is needed. */
+  /**
+   * Recycles the oldest segments in the background, in order, while none of their entries is
+   * needed.
+   */
   #retire(): void {
     if (this.#retiring || this.#closed || this.#retirable() === undefined) return;
     if (this.#retireCallsToSkip-- > 0) return;

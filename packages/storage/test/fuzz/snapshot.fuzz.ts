@@ -42,7 +42,10 @@ function chunksOf(pieces: readonly Uint8Array[]): readonly SnapshotChunk[] {
   });
 }
 
-/** The chunks of a snapshot, one of them broken: its bytes, though with valid checksums, or one of its fields. */
+/**
+ * The chunks of a snapshot, one of them broken: its bytes, though with valid checksums, or one of
+ * its fields.
+ */
 function brokenChunks(random: Random): readonly SnapshotChunk[] {
   const damaged = below(random, PIECES.length);
   if (below(random, 2) === 0) {

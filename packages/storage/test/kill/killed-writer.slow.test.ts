@@ -27,7 +27,10 @@ interface Acknowledged {
   lines: number;
 }
 
-/** Runs a writer and kills it after some lines of output: while it writes, or while it still opens its files. */
+/**
+ * Runs a writer and kills it after some lines of output: while it writes, or while it still opens
+ * its files.
+ */
 async function killWriter(
   directory: string,
   random: Random,

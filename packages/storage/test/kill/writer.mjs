@@ -1,7 +1,6 @@
 // Writes to the built log and state store until it is killed, and prints a line for each
-// acknowledged write: "started", "log <last index> <term> <vote>", "state <index>".
-// Arguments: directory, seed, and "early" to print each line before the write, which the parent must
-// detect.
+// acknowledged write: "started", "log <last index> <term> <vote>", "state <index>". Arguments:
+// directory, seed, and "early" to print each line before the write, which the parent must detect.
 import { writeSync } from "node:fs";
 import { join } from "node:path";
 import { fromByteString, SeededRandom, silentLogger, toByteString } from "@holdfast/base";

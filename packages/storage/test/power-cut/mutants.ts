@@ -76,7 +76,8 @@ export const MUTANTS: Readonly<Record<string, Mutant & { readonly seeds: number 
   "a generation counts as durable before its batch is complete": {
     file: `${SRC}/overlay/state-store.ts`,
     line: "await this.#engine.writeDurably(changes);",
-    // Without any `await`, the flush would end before the store records its start, and `flush` would never return.
+    // Without any `await`, the flush would end before the store records its start, and `flush`
+    // would never return.
     instead: "await void this.#engine.writeDurably(changes).catch(() => {});",
     seeds: 5,
   },

@@ -46,7 +46,8 @@ export class StateWork {
   async apply({ log, store }: Running, upTo: number): Promise<void> {
     while (this.applied < upTo) {
       for (const entry of await log.read(1, this.applied + 1, upTo, 1_000)) {
-        // An entry may write a row twice. Views then depend on later versions, which the store frees if no view needs them.
+        // An entry may write a row twice. Views then depend on later versions, which the store
+        // frees if no view needs them.
         store.put(APPLIED_KEY, bytesOf("incomplete"));
         store.publish();
         for (const { key, value } of changesOf(entry)) {

@@ -7,7 +7,8 @@ import type { Engine } from "../../src/engine.ts";
 import { openLevelEngine } from "../../src/level/level-engine.ts";
 import { LevelManifest } from "../../src/level/level-manifest.ts";
 
-// LevelDB 1.20 can move the newer of two versions of a row below the older one, if a snapshot made it keep both (decision 50).
+// LevelDB 1.20 can move the newer of two versions of a row below the older one, if a snapshot made
+// it keep both (decision 50).
 const MIB = 1024 * 1024;
 const KEYS = Array.from({ length: 120 }, (_, at) => `k${1_000 + at}`);
 const VERSIONS = 7;

@@ -11,7 +11,10 @@ import {
   textAt,
 } from "./peer-fields.ts";
 
-/** Each later format must start with the cluster version too, so that this build can say that it is too old. */
+/**
+ * Each later format must start with the cluster version too, so that this build can say that it is
+ * too old.
+ */
 const FORMAT = 1;
 
 /**
@@ -73,7 +76,10 @@ export function decodeMembership(bytes: Uint8Array): Membership {
   return membership;
 }
 
-/** A separate flag says whether the promotion replaces a member, because the format has no id for "none". */
+/**
+ * A separate flag says whether the promotion replaces a member, because the format has no id for
+ * "none".
+ */
 function promotionFields({ learner, replaces }: Promotion): readonly unknown[] {
   return [learner, replaces !== undefined, replaces ?? 1];
 }

@@ -2,13 +2,17 @@ import { checkMessagePack, messageOf } from "@holdfast/base";
 import { Packr, RESERVE_START_SPACE, RESET_BUFFER_MODE } from "msgpackr";
 import { MalformedPeerDataError } from "./peer-fields.ts";
 
-/** The maximum number of nested arrays and maps. A frame needs three around the body of a request. */
+/**
+ * The maximum number of nested arrays and maps. A frame needs three around the body of a request.
+ */
 const DEPTH_MAX = 16;
 const LIMITS = { depthMax: DEPTH_MAX, allowsObjects: true };
 
 const packr = new Packr({ useRecords: false, variableMapSize: true });
 
-/** Encodes data for peers as MessagePack. The result is a copy, because msgpackr reuses its buffer. */
+/**
+ * Encodes data for peers as MessagePack. The result is a copy, because msgpackr reuses its buffer.
+ */
 export function packPeerData(value: readonly unknown[]): Uint8Array {
   return Buffer.from(packr.pack(value, RESET_BUFFER_MODE));
 }
@@ -21,7 +25,8 @@ export function packVersionedPeerData(version: number, value: readonly unknown[]
 }
 
 /**
- * Checks and decodes MessagePack from peers. Byte strings are views of `bytes`. Integers of 64 bits become `bigint`.
+ * Checks and decodes MessagePack from peers. Byte strings are views of `bytes`. Integers of 64 bits
+ * become `bigint`.
  *
  * @param start the position of the value
  * @throws MalformedPeerDataError if the bytes are not exactly one valid value

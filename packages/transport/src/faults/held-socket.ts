@@ -11,14 +11,17 @@ export interface HeldSocketParts {
   closed(): void;
 }
 
-/** Maximum number of bytes that a connection holds back in each direction. Like with TCP, the sender then waits. */
+/**
+ * Maximum number of bytes that a connection holds back in each direction. Like with TCP, the sender
+ * then waits.
+ */
 const HELD_BYTES_MAX: number = 4 * 1024 * 1024;
 
 /**
  * A TCP socket whose bytes can be held back.
  *
- * The connection's beginning and end are held back too: while sending is blocked, the peer does not notice that this side has
- * closed the connection.
+ * The connection's beginning and end are held back too: while sending is blocked, the peer does not
+ * notice that this side has closed the connection.
  */
 export class HeldSocket extends Duplex {
   /** The name of the member at the other end; `undefined` while it is unknown. */
@@ -61,8 +64,8 @@ export class HeldSocket extends Duplex {
   }
 
   /**
-   * Call this when the peer has identified itself. Returns false if its bytes should not have arrived: ignore them. The connection
-   * ends with the fault.
+   * Call this when the peer has identified itself. Returns false if its bytes should not have
+   * arrived: ignore them. The connection ends with the fault.
    */
   identified(member: string): boolean {
     if (this.member === member) return true;

@@ -15,7 +15,10 @@ interface Step {
   run(): void;
 }
 
-/** One direction of a connection: its steps, such as the delivery of a chunk, run in order and as late as the fault demands. */
+/**
+ * One direction of a connection: its steps, such as the delivery of a chunk, run in order and as
+ * late as the fault demands.
+ */
 export class HeldSteps {
   readonly #clock: Clock;
   readonly #random: Random;

@@ -16,7 +16,8 @@ const ALL_OTHERS = "*";
 /**
  * Injects network faults into all peer connections of a node.
  *
- * A node knows the member of an incoming connection only when its first request arrives. Until then the faults of `*` apply.
+ * A node knows the member of an incoming connection only when its first request arrives. Until then
+ * the faults of `*` apply.
  */
 export class LinkFaults {
   readonly #clock: Clock;

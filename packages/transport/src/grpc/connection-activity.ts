@@ -2,8 +2,9 @@ import type { Duplex } from "node:stream";
 import type { Cancel, Clock } from "@holdfast/base";
 
 /**
- * Closes an incoming connection without a complete request or an identified peer. A request that has only begun does
- * not count as activity, so that such a client cannot occupy one of the few connections for ever.
+ * Closes an incoming connection without a complete request or an identified peer. A request that
+ * has only begun does not count as activity, so that such a client cannot occupy one of the few
+ * connections for ever.
  */
 export class ConnectionActivity {
   #isHeard = false;

@@ -37,14 +37,18 @@ export interface GrpcPeerNetworkParts extends PeerEndpoint {
   readonly random: Random;
   readonly logger: Logger;
   readonly limits?: Partial<PeerLimits>;
-  /** Injects faults into all connections. Without it, the connections use their sockets directly. */
+  /**
+   * Injects faults into all connections. Without it, the connections use their sockets directly.
+   */
   readonly linkFaults?: LinkFaults | undefined;
   /** Without it, the peers are not authenticated. */
   readonly tls?: PeerTls | undefined;
 }
 
 export interface PeerPortListeners {
-  /** Takes the connections of {@link GrpcPeerNetwork.dialForwarding}. Default: the node closes them. */
+  /**
+   * Takes the connections of {@link GrpcPeerNetwork.dialForwarding}. Default: the node closes them.
+   */
   readonly serveForwarded?: (socket: ClientSocket) => void;
   /** Called every 5 s for each connected peer with its response time. */
   readonly roundTrip?: (to: MemberId, seconds: number) => void;
@@ -139,7 +143,10 @@ export class GrpcPeerNetwork implements NodeNetwork {
     }
   }
 
-  /** Opens a separate connection to the peer. Its requests reject while the peer's address is unknown. */
+  /**
+   * Opens a separate connection to the peer. Its requests reject while the peer's address is
+   * unknown.
+   */
   snapshotSource(from: MemberId): SnapshotSource {
     const { identity, clock } = this.#parts;
     const source: GrpcSnapshotSource = new GrpcSnapshotSource({
@@ -154,7 +161,10 @@ export class GrpcPeerNetwork implements NodeNetwork {
     return source;
   }
 
-  /** Opens a connection for the calls of clients to the member with this name; `undefined` if it is not a peer. */
+  /**
+   * Opens a connection for the calls of clients to the member with this name; `undefined` if it is
+   * not a peer.
+   */
   dialForwarding(name: string): Duplex | undefined {
     const address = this.#links.all.findLast(({ profile }) => profile.name === name)?.address;
     if (address === undefined) return undefined;

@@ -24,9 +24,9 @@ export interface GrpcSnapshotSourceParts {
 }
 
 /**
- * Fetches a snapshot over a connection of its own, so that it shares no socket with heartbeats (decision 32). Each request
- * uses the peer's current address: the peer may move, and a new node may not know the leader's address yet when the leader
- * offers it a snapshot.
+ * Fetches a snapshot over a connection of its own, so that it shares no socket with heartbeats
+ * (decision 32). Each request uses the peer's current address: the peer may move, and a new node
+ * may not know the leader's address yet when the leader offers it a snapshot.
  */
 export class GrpcSnapshotSource implements SnapshotSource {
   readonly #parts: GrpcSnapshotSourceParts;
@@ -53,7 +53,10 @@ export class GrpcSnapshotSource implements SnapshotSource {
     }
   }
 
-  /** Returns a client for the peer's current address. Opens a new connection if the last one has ended. */
+  /**
+   * Returns a client for the peer's current address. Opens a new connection if the last one has
+   * ended.
+   */
   #clientNow(): PeerClient {
     if (this.#closed) throw new Error("the connection was closed");
     const address = this.#parts.address() ?? this.#address;

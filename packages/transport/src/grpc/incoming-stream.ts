@@ -33,8 +33,8 @@ export interface IncomingStreamParts {
 }
 
 /**
- * A stream that a peer has opened: first an identity, then frames. After invalid data only this stream ends, with a status
- * that gives the reason.
+ * A stream that a peer has opened: first an identity, then frames. After invalid data only this
+ * stream ends, with a status that gives the reason.
  */
 export class IncomingStream {
   readonly #call: ServerStream;

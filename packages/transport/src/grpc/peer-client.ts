@@ -130,7 +130,10 @@ export class PeerClient {
     };
   }
 
-  /** An idle connection gets pings, which detect a broken link, so that it is dialled again soon after it recovers. */
+  /**
+   * An idle connection gets pings, which detect a broken link, so that it is dialled again soon
+   * after it recovers.
+   */
   #pingLater(): void {
     this.#cancelTimer();
     this.#cancelTimer = this.#clock.timer(this.#limits.pingMs, () => {

@@ -10,7 +10,10 @@ import type { WireFrame, WireIdentity } from "./peer-wire.ts";
 import { StreamWriter } from "./stream-writer.ts";
 import type { Dial } from "./tcp-probe.ts";
 
-/** A peer has two streams, so that elections, heartbeats and reads never wait behind a large append (decision 32). */
+/**
+ * A peer has two streams, so that elections, heartbeats and reads never wait behind a large append
+ * (decision 32).
+ */
 export type StreamName = "raft" | "heartbeat";
 
 export const STREAM_NAMES: readonly StreamName[] = ["raft", "heartbeat"];
@@ -113,7 +116,8 @@ export class PeerConnection {
     for (const message of messages) {
       if (this.#writers.get(streamNameOf(message))?.push(message) !== true) dropped += 1;
     }
-    // The writers flush now, so that the peer works while this node writes its log and applies entries.
+    // The writers flush now, so that the peer works while this node writes its log and applies
+    // entries.
     for (const writer of this.#writers.values()) writer.flush();
     return dropped;
   }
@@ -138,7 +142,8 @@ export class PeerConnection {
   }
 
   /**
-   * Sends all queued messages, then ends the streams. Resolves when the peer has received them, or after a grace time.
+   * Sends all queued messages, then ends the streams. Resolves when the peer has received them, or
+   * after a grace time.
    */
   finish(): Promise<void> {
     if (!this.isReady) {
@@ -154,7 +159,8 @@ export class PeerConnection {
       };
       const cancel = clock.timer(limits.stopGraceMs, done);
       this.#onEnd = done;
-      // The socket accepts the frames in flight before this tick, and the writers then send their queues.
+      // The socket accepts the frames in flight before this tick, and the writers then send their
+      // queues.
       process.nextTick(() => {
         this.#retire();
         for (const stream of this.#streams.values()) stream.end();

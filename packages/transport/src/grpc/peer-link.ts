@@ -67,7 +67,10 @@ export class PeerLink {
   /** The failure of each address since the last connection, or since all had failed. */
   #failures: readonly string[] = [];
   #lastFailure: string | undefined;
-  /** Until this time the peer may still be starting; `undefined` afterwards, and after its first connection. */
+  /**
+   * Until this time the peer may still be starting; `undefined` afterwards, and after its first
+   * connection.
+   */
   #expectedBy: number | undefined;
   #warnedTimings: BootId | undefined;
   #dropLogAt = 0;
@@ -93,8 +96,8 @@ export class PeerLink {
   }
 
   /**
-   * Takes new addresses for the same store. An open connection stays, unless the handshake would refuse it now: the
-   * cluster version may have risen since then.
+   * Takes new addresses for the same store. An open connection stays, unless the handshake would
+   * refuse it now: the cluster version may have risen since then.
    */
   update(profile: PeerTarget): void {
     const isMoved = profile.peerAddress !== this.#profile.peerAddress;
@@ -126,7 +129,9 @@ export class PeerLink {
     this.#counters.bytesReceived += bytes;
   }
 
-  /** Seconds until the peer answers a call; `undefined` if it is not connected or does not answer. */
+  /**
+   * Seconds until the peer answers a call; `undefined` if it is not connected or does not answer.
+   */
   async roundTrip(): Promise<number | undefined> {
     if (!this.#connected) return undefined;
     // The identity must be current: an uninitialized one would be a request to join.
@@ -139,7 +144,8 @@ export class PeerLink {
     this.#redial.stop();
     const { name, peerAddress } = this.#parts.identity();
     if (peerAddress.split(",").includes(this.address)) {
-      // After a rebuild, this node's former member is still in the membership. Any other member with this address has moved.
+      // After a rebuild, this node's former member is still in the membership. Any other member
+      // with this address has moved.
       if (this.#profile.name === name) this.#addresses.fail();
       else this.#failed("this node has that address");
       this.#redial.start();
@@ -160,7 +166,8 @@ export class PeerLink {
   }
 
   /**
-   * Call this when the peer has opened a stream and identified itself. It is alive, so a waiting dial starts at once.
+   * Call this when the peer has opened a stream and identified itself. It is alive, so a waiting
+   * dial starts at once.
    */
   introducedItself(identity: PeerIdentity): void {
     const address = isPeerAddress(identity.peerAddress)
@@ -171,7 +178,10 @@ export class PeerLink {
     this.#tryFirst(address);
   }
 
-  /** Call this when a stream that the peer had opened has broken. Checks whether its process still listens. */
+  /**
+   * Call this when a stream that the peer had opened has broken. Checks whether its process still
+   * listens.
+   */
   incomingStreamBroke(bootId: BootId): void {
     if (this.#closed || bootId !== this.#bootId) return;
     if (this.#connected) this.#probe();
@@ -257,8 +267,9 @@ export class PeerLink {
   }
 
   /**
-   * A dying process may accept a connection without ever answering. A slow attempt is therefore checked with TCP
-   * probes. Their interval grows, because a paused process has to accept every probe when it resumes.
+   * A dying process may accept a connection without ever answering. A slow attempt is therefore
+   * checked with TCP probes. Their interval grows, because a paused process has to accept every
+   * probe when it resumes.
    */
   #probeIfSlow(connection: PeerConnection): void {
     if (this.#connected) return;
@@ -335,8 +346,8 @@ export class PeerLink {
   }
 
   /**
-   * Whether the connection lasted long enough to dial again at once. Otherwise a connection that always breaks would
-   * cause a busy loop.
+   * Whether the connection lasted long enough to dial again at once. Otherwise a connection that
+   * always breaks would cause a busy loop.
    */
   #resetPausesIfSteady(): boolean {
     const { clock, limits } = this.#parts;
@@ -345,7 +356,10 @@ export class PeerLink {
     return stood;
   }
 
-  /** Records a failure of the current address. Once all addresses have failed, logs all failures and returns true. */
+  /**
+   * Records a failure of the current address. Once all addresses have failed, logs all failures and
+   * returns true.
+   */
   #failed(trouble: string): boolean {
     this.#failures = [...this.#failures, `${this.address}: ${trouble}`];
     if (!this.#addresses.fail()) return false;

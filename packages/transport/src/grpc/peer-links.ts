@@ -5,8 +5,8 @@ import { parsePeerAddress } from "../peer-address.ts";
 import { PeerLink, type PeerLinkParts } from "./peer-link.ts";
 
 /**
- * The links to all peers: the members that the replica names, and callers that are not in this node's membership, as
- * long as they have a stream open.
+ * The links to all peers: the members that the replica names, and callers that are not in this
+ * node's membership, as long as they have a stream open.
  */
 export class PeerLinks {
   readonly #parts: PeerLinkParts;
@@ -58,8 +58,8 @@ export class PeerLinks {
     for (const peer of wanted.values()) {
       if (this.#links.has(peer.id)) continue;
       this.#add(peer);
-      // While a node catches up, it applies old memberships. They may have an old address of a connected member, so the
-      // link first tries the address that the member announced.
+      // While a node catches up, it applies old memberships. They may have an old address of a
+      // connected member, so the link first tries the address that the member announced.
       const caller = this.#callers.get(peer.id);
       if (caller !== undefined) this.get(peer.id)?.introducedItself(caller.identity);
     }

@@ -52,7 +52,10 @@ export class PeerReceiver {
     if (mine.length > 0) this.#parts.events.received(mine);
   }
 
-  /** Answers a `Hello`, even if the caller's identity is unreadable: the caller only wants this node's identity. */
+  /**
+   * Answers a `Hello`, even if the caller's identity is unreadable: the caller only wants this
+   * node's identity.
+   */
   async hello(wire: WireIdentity): Promise<PeerIdentity> {
     const { identity, helloIdentity = identity, events } = this.#parts;
     const caller = this.#links.isClosed ? undefined : readable(wire);

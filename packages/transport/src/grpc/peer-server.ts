@@ -43,9 +43,15 @@ import { decodeSnapshotRequest, encodeSnapshotChunk } from "./snapshot-codec.ts"
 
 /** The first bytes of every HTTP/2 connection (RFC 9113, section 3.4). */
 const PREFACE = Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", "latin1");
-/** A node sends these bytes before HTTP/2 on a connection for the calls of its clients. As long as {@link PREFACE}. */
+/**
+ * A node sends these bytes before HTTP/2 on a connection for the calls of its clients. As long as
+ * {@link PREFACE}.
+ */
 export const FORWARDING_PREFACE: Buffer = Buffer.from("HOLDFAST FORWARDING/1.0\n", "latin1");
-/** The limit of such connections, as a multiple of that of the others. They must not keep a member from connecting. */
+/**
+ * The limit of such connections, as a multiple of that of the others. They must not keep a member
+ * from connecting.
+ */
 const FORWARDING_CONNECTIONS_FACTOR = 2;
 
 export interface PeerServerParts {
@@ -259,7 +265,10 @@ export class PeerServer {
   }
 }
 
-/** Answers one request for a chunk, if it comes from a member of this cluster and is meant for this node. */
+/**
+ * Answers one request for a chunk, if it comes from a member of this cluster and is meant for this
+ * node.
+ */
 function answerSnapshotRequest(
   wire: WireSnapshotRequest,
   { identity, events }: PeerServerParts,

@@ -23,7 +23,8 @@ export function dialWithTls(
       ...(dial && { socket: dial(address) }),
       rejectUnauthorized: !isUnverified,
       ALPNProtocols: ["h2"],
-      // The names are checked here, so that a peer with another name gets none of the requests that wait for the handshake.
+      // The names are checked here, so that a peer with another name gets none of the requests that
+      // wait for the handshake.
       checkServerIdentity: (name, certificate) => {
         const refusal = files.whyRefused(certificate);
         if (refusal === undefined) return checkServerIdentity(name, certificate);

@@ -24,7 +24,10 @@ export class StreamWriter {
   #bytesInFlight = 0;
   #closed = false;
 
-  /** @param write Writes a frame to the stream and calls `taken` when the socket has accepted it, possibly at once. */
+  /**
+   * @param write Writes a frame to the stream and calls `taken` when the socket has accepted it,
+   * possibly at once.
+   */
   constructor(
     write: (frame: Uint8Array, taken: () => void) => void,
     counters: PeerCounters,
@@ -67,7 +70,10 @@ export class StreamWriter {
     return lost;
   }
 
-  /** Writes the queued messages, as far as the limits allow. The others follow when the socket has accepted earlier frames. */
+  /**
+   * Writes the queued messages, as far as the limits allow. The others follow when the socket has
+   * accepted earlier frames.
+   */
   flush(): void {
     while (this.#queue.length > 0 && this.#mayWrite()) this.#writeFrame();
   }

@@ -26,7 +26,8 @@ export interface MemoryPeerHubOptions {
    */
   readonly encode?: boolean;
   /**
-   * Delivers by calling `arrive`, now, later or never. `messages` is absent for handshakes and snapshot requests.
+   * Delivers by calling `arrive`, now, later or never. `messages` is absent for handshakes and
+   * snapshot requests.
    *
    * @default in a later event-loop iteration
    */
@@ -37,8 +38,8 @@ export interface MemoryPeerHubOptions {
     messages?: readonly PeerMessage[],
   ) => void;
   /**
-   * Whether two addresses cannot connect, apart from {@link MemoryPeerHub.cut}. Call {@link MemoryPeerHub.refresh} when
-   * this changes.
+   * Whether two addresses cannot connect, apart from {@link MemoryPeerHub.cut}. Call
+   * {@link MemoryPeerHub.refresh} when this changes.
    */
   readonly isCut?: (from: string, to: string) => boolean;
 }
@@ -240,7 +241,10 @@ export class MemoryPeerHub implements MemoryWire {
     }
   }
 
-  /** Reports the end of the connected process, and of a connection that the handshake would refuse now. */
+  /**
+   * Reports the end of the connected process, and of a connection that the handshake would refuse
+   * now.
+   */
   #checkConnection(network: MemoryPeerNetwork, link: MemoryLink): void {
     const { id } = link.profile;
     const { current } = link.addresses;

@@ -58,13 +58,17 @@ export interface MemoryLink {
   /** The peer's last known process. */
   bootId: BootId | undefined;
   goneReported: boolean;
-  /** The peer is not in this node's membership. The link stays as long as the peer is connected to this node. */
+  /**
+   * The peer is not in this node's membership. The link stays as long as the peer is connected to
+   * this node.
+   */
   isUnknown: boolean;
 }
 
 /**
- * An in-memory peer network with the same guarantees as the one over gRPC: `send` delivers nothing synchronously,
- * messages keep their order, and the same handshake decides about connections. Created by a `MemoryPeerHub`.
+ * An in-memory peer network with the same guarantees as the one over gRPC: `send` delivers nothing
+ * synchronously, messages keep their order, and the same handshake decides about connections.
+ * Created by a `MemoryPeerHub`.
  */
 export class MemoryPeerNetwork implements NodeNetwork {
   /** Counts the calls of {@link disconnectAll}. Earlier connections carry no messages. */
@@ -143,15 +147,18 @@ export class MemoryPeerNetwork implements NodeNetwork {
     for (const profile of wanted.values()) {
       if (this.#links.has(profile.id)) continue;
       const link = this.#link(profile, false);
-      // While a node catches up, it applies old memberships. They may have an old address of a connected member, so the
-      // link first tries the address that the member announced.
+      // While a node catches up, it applies old memberships. They may have an old address of a
+      // connected member, so the link first tries the address that the member announced.
       const caller = this.#wire.callerOf(this, profile.id);
       if (caller !== undefined) link.addresses.announce(caller.identity.peerAddress);
     }
     this.#wire.refresh();
   }
 
-  /** Call this when a peer has connected to this node. Connects back to the address that it announces. */
+  /**
+   * Call this when a peer has connected to this node. Connects back to the address that it
+   * announces.
+   */
   welcome(caller: PeerIdentity): void {
     const known = caller.memberId === undefined ? undefined : this.#links.get(caller.memberId);
     if (known !== undefined) this.#introducedItself(caller, known);

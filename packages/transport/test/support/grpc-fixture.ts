@@ -6,7 +6,10 @@ import type { PeerLimits } from "../../src/peer-limits.ts";
 import type { NetworkFixture, OpenNetworkOptions } from "../conformance/peer-cluster.ts";
 import { realClock, until } from "./real-time.ts";
 
-/** gRPC networks on loopback; with `withFaults`, their sockets are ready for injected faults; with `tls`, they use TLS. */
+/**
+ * gRPC networks on loopback; with `withFaults`, their sockets are ready for injected faults; with
+ * `tls`, they use TLS.
+ */
 export function grpcFixture(
   limits: Partial<PeerLimits> = {},
   { withFaults = false, tls }: { readonly withFaults?: boolean; readonly tls?: PeerTls } = {},

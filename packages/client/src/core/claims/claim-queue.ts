@@ -8,8 +8,8 @@ import type { RangeAnswer } from "../operation-answer.ts";
 const PAGE_KEYS = 1000;
 
 /**
- * The keys of one lock or election: `<name>/<lease id>`, each attached to that lease. Other keys with the same prefix
- * are data, or belong to longer names.
+ * The keys of one lock or election: `<name>/<lease id>`, each attached to that lease. Other keys
+ * with the same prefix are data, or belong to longer names.
  */
 export class ClaimQueue {
   /** Selects the claims, and all other keys below the name. */
@@ -28,7 +28,10 @@ export class ClaimQueue {
     return fromByteString(this.#prefix + lease.toString(16));
   }
 
-  /** Whether one of {@link keys} is a claim. Other clients may write the id unsigned, padded or in decimal. */
+  /**
+   * Whether one of {@link keys} is a claim. Other clients may write the id unsigned, padded or in
+   * decimal.
+   */
   has({ keyBytes, lease }: Entry): boolean {
     const ids = [lease.toString(16), BigInt.asUintN(64, lease).toString(16), lease.toString()];
     return ids.includes(this.#suffixOf(keyBytes).toLowerCase().replace(/^0+/, ""));
@@ -40,8 +43,9 @@ export class ClaimQueue {
   }
 
   /**
-   * Returns the claims without their values, oldest first. A claim that begins or ends during the call may be
-   * missing, because the pages share no revision: reads of an old revision take much longer.
+   * Returns the claims without their values, oldest first. A claim that begins or ends during the
+   * call may be missing, because the pages share no revision: reads of an old revision take much
+   * longer.
    */
   async list(
     client: { range(keys: KeySelector, options: RangeOptions): Promise<RangeAnswer> },

@@ -53,8 +53,8 @@ const REVOKE_WAIT_MS = 200;
 
 /**
  * Joins a lock queue and waits until no earlier claim exists. Rejects if the claim's lease ends,
- * and with `ABORTED` if the caller gives up. After any failure it revokes the lease, which deletes the
- * claim. It waits up to 200 ms for this before it rejects; a slower revocation continues.
+ * and with `ABORTED` if the caller gives up. After any failure it revokes the lease, which deletes
+ * the claim. It waits up to 200 ms for this before it rejects; a slower revocation continues.
  */
 export async function claim(
   client: ClaimClient,
@@ -104,7 +104,8 @@ async function waitUntilFirst(
       await watch.next();
     } catch (failure) {
       if (either.aborted) throw abortReason(own, signal);
-      // A compaction may have removed the awaited deletion, or a repeated read has lost its result: check again.
+      // A compaction may have removed the awaited deletion, or a repeated read has lost its result:
+      // check again.
       if (!hasCode(failure, "COMPACTED", "ANSWER_GONE")) throw failure;
     }
   }

@@ -68,7 +68,10 @@ export async function leaderOf(
   }
 }
 
-/** Yields the leader's entry, and again when the leader or its value changes; `undefined` if nobody leads. */
+/**
+ * Yields the leader's entry, and again when the leader or its value changes; `undefined` if nobody
+ * leads.
+ */
 export async function* observeLeaders(
   client: ClaimClient,
   queue: ClaimQueue,
@@ -80,7 +83,8 @@ export async function* observeLeaders(
   let lastEntry: Entry | "none yet" | undefined = "none yet";
   while (true) {
     const { entry, revision } = await leaderOf(client, queue, options);
-    // The watch starts before the `yield`, so that it fails if the cluster is replaced while the caller is busy.
+    // The watch starts before the `yield`, so that it fails if the cluster is replaced while the
+    // caller is busy.
     await using watch = client.watch(queue.keys, { ...callOptions, from: revision + 1 });
     if (lastEntry === "none yet" || entry?.modRevision !== lastEntry?.modRevision) yield entry;
     lastEntry = entry;

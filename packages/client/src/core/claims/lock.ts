@@ -23,7 +23,10 @@ export abstract class HeldClaim implements AsyncDisposable {
     return this.claim.revision;
   }
 
-  /** Aborted when the lease may have ended. If only the key is deleted, {@link guard} fails, but this does not fire. */
+  /**
+   * Aborted when the lease may have ended. If only the key is deleted, {@link guard} fails, but
+   * this does not fire.
+   */
   get lost(): AbortSignal {
     return this.claim.lease.lost;
   }

@@ -1,7 +1,10 @@
 import type { ByteString, Clock } from "@holdfast/protocol/runtime";
 import { within } from "../waiting.ts";
 
-/** After this time the next transaction runs too, in ms. The one before it may be waiting for its result. */
+/**
+ * After this time the next transaction runs too, in ms. The one before it may be waiting for its
+ * result.
+ */
 const TURN_MS_MAX = 1000;
 
 export interface Turn {
@@ -11,8 +14,9 @@ export interface Turn {
 }
 
 /**
- * Lets the transactions of one client that had a conflict run one after the other, for each key. Otherwise only one of
- * them would succeed in each round. This only saves attempts: the cluster checks every commit.
+ * Lets the transactions of one client that had a conflict run one after the other, for each key.
+ * Otherwise only one of them would succeed in each round. This only saves attempts: the cluster
+ * checks every commit.
  */
 export class RetryTurns {
   readonly #clock: Clock;

@@ -21,8 +21,9 @@ import type { Attempt } from "./attempt.ts";
 const RANGE_FIELDS = { limit: SELECTION_FIELDS.limit, order: SELECTION_FIELDS.order };
 
 /**
- * The reads and writes of a transaction's function. Reads see one revision, and the earlier writes of the function.
- * Writes stay in the client until the function returns, so their entries have 0 as revisions and version.
+ * The reads and writes of a transaction's function. Reads see one revision, and the earlier writes
+ * of the function. Writes stay in the client until the function returns, so their entries have 0 as
+ * revisions and version.
  */
 export class Transaction {
   readonly #attempt: Attempt;
@@ -36,7 +37,10 @@ export class Transaction {
     return this.#running.get(toByteString(toKey(key)));
   }
 
-  /** Reads keys in order. A new, changed or deleted key is a conflict, up to the key at which the caller stops. */
+  /**
+   * Reads keys in order. A new, changed or deleted key is a conflict, up to the key at which the
+   * caller stops.
+   */
   list(keys: KeySelector, options: ListSettings = {}): AsyncGenerator<Entry, void> {
     checkFields("the options of list in a transaction", options, LIST_SETTINGS_FIELDS);
     return this.#running.list(spanOf(toKeyRange(keys)), options);
@@ -60,7 +64,10 @@ export class Transaction {
     this.#running.writes.put(toPut(key, value, options));
   }
 
-  /** Adds to a key's value without reading it, so it causes no conflict. If it is refused, the transaction fails. */
+  /**
+   * Adds to a key's value without reading it, so it causes no conflict. If it is refused, the
+   * transaction fails.
+   */
   add(key: BytesLike, amount: number, options: AddSettings = {}): void {
     checkFields("the options of add in a transaction", options, ADD_SETTINGS_FIELDS);
     this.#running.writes.add(toAdd(key, amount, options));
@@ -71,7 +78,10 @@ export class Transaction {
     this.#running.writes.delete(spanOf(toKeyRange(keys)));
   }
 
-  /** Returns a collection whose calls belong to this transaction. Await its writes too: a schema may be asynchronous. */
+  /**
+   * Returns a collection whose calls belong to this transaction. Await its writes too: a schema may
+   * be asynchronous.
+   */
   collection<Input, Output>(
     prefix: string,
     schema: StandardSchemaV1<Input, Output>,

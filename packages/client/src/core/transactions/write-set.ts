@@ -8,7 +8,10 @@ import { type ByteString, toByteString } from "@holdfast/protocol/runtime";
 import { contains, type KeySpan, rangeOf, toBytes } from "../key-selector.ts";
 import { failureError } from "../operation-answer.ts";
 
-/** The writes of a transaction before its commit. It merges the writes of each key, because a commit may have only one. */
+/**
+ * The writes of a transaction before its commit. It merges the writes of each key, because a commit
+ * may have only one.
+ */
 export class WriteSet {
   /** These follow the deletions. Only keys that were not deleted have additions. */
   readonly #puts: Map<ByteString, PutOperation>;

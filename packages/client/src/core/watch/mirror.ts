@@ -31,7 +31,8 @@ import type { ReportedChange } from "./watch-transport.ts";
 /** The timeout, signal and priority apply to each page of the first read. */
 export interface MirrorOptions extends CallOptions {
   /**
-   * The mirror is stale if it may lack a write that is older than this, in ms. It asks the cluster four times as often.
+   * The mirror is stale if it may lack a write that is older than this, in ms. It asks the cluster
+   * four times as often.
    *
    * @default 4000
    */
@@ -59,9 +60,9 @@ const RELOAD_MS = { backoffMs: { min: 50, max: 5000 } };
 const PROGRESS_MS = { backoffMs: { min: 10, max: 500 } };
 
 /**
- * A copy of keys in memory, which follows the cluster. It always shows the keys as they were at {@link revision}, and
- * never a part of a transaction. In an outage it keeps that state. After a compaction or a restore it reads the keys
- * again. It iterates in no particular order.
+ * A copy of keys in memory, which follows the cluster. It always shows the keys as they were at
+ * {@link revision}, and never a part of a transaction. In an outage it keeps that state. After a
+ * compaction or a restore it reads the keys again. It iterates in no particular order.
  */
 export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
   readonly #keys: PrefixedKeys;
@@ -109,12 +110,17 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
     return this.#revision;
   }
 
-  /** False only if the mirror is known to have every write that ended more than `staleAfterMs` ago. */
+  /**
+   * False only if the mirror is known to have every write that ended more than `staleAfterMs` ago.
+   */
   get isStale(): boolean {
     return this.#watch === undefined || this.#clock.now() - this.#currentAt > this.#staleAfterMs;
   }
 
-  /** The last failure since the mirror was current. It keeps trying, except after `CLOSED` and `MIRROR_TOO_LARGE`. */
+  /**
+   * The last failure since the mirror was current. It keeps trying, except after `CLOSED` and
+   * `MIRROR_TOO_LARGE`.
+   */
   get error(): RequestError | undefined {
     return this.#ended.signal.reason ?? this.#error;
   }
@@ -124,7 +130,9 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
     return this.#pairs.size;
   }
 
-  /** Takes the whole key, with the prefix that selected it. Do not change the bytes of the entry. */
+  /**
+   * Takes the whole key, with the prefix that selected it. Do not change the bytes of the entry.
+   */
   get(key: BytesLike): Entry | undefined {
     const kv = this.#pairs.get(toByteString(toBytes(key)));
     return kv && new Entry(kv);
@@ -155,8 +163,9 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
   }
 
   /**
-   * Calls the listener after the mirror has changed. If the mirror had to read the keys again, the changes are the
-   * differences, including deletions. An exception of the listener becomes an unhandled rejection.
+   * Calls the listener after the mirror has changed. If the mirror had to read the keys again, the
+   * changes are the differences, including deletions. An exception of the listener becomes an
+   * unhandled rejection.
    *
    * @returns a function that removes the listener
    */
@@ -186,7 +195,10 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
     this.close();
   }
 
-  /** Returns false if the watch has failed. The next one may follow another cluster, with other revisions. */
+  /**
+   * Returns false if the watch has failed. The next one may follow another cluster, with other
+   * revisions.
+   */
   async #catchUp(deadline: Deadline): Promise<boolean> {
     this.#ended.signal.throwIfAborted();
     const watch = this.#watch;

@@ -21,9 +21,15 @@ export interface ReportedChange {
   readonly previous: KeyValue | undefined;
 }
 
-/** Events of a watch on one node. Every event except `acceptsCluster`, `created` and `changed` is the last one. */
+/**
+ * Events of a watch on one node. Every event except `acceptsCluster`, `created` and `changed` is
+ * the last one.
+ */
 export interface WatchListener {
-  /** Whether the watch may use responses with this cluster id. If not, the transport ends it on this node. */
+  /**
+   * Whether the watch may use responses with this cluster id. If not, the transport ends it on this
+   * node.
+   */
   acceptsCluster(clusterId: number): boolean;
   /**
    * Called when the node has accepted the watch. It reports all changes from `startRevision` on or,
@@ -32,9 +38,14 @@ export interface WatchListener {
   created(revision: Revision): void;
   /** Reports the next changes. The node has now reported all changes up to `revision`. */
   changed(changes: readonly ReportedChange[], revision: Revision): void;
-  /** Called when the next changes have been compacted; `compactRevision` is the lowest revision that the node has. */
+  /**
+   * Called when the next changes have been compacted; `compactRevision` is the lowest revision that
+   * the node has.
+   */
   compacted(compactRevision: Revision): void;
-  /** Called when the node has refused the watch, with its reason or with an error for the caller. */
+  /**
+   * Called when the node has refused the watch, with its reason or with an error for the caller.
+   */
   refused(refusal: string | RequestError): void;
   /** Called when the node has refused the user or the keyspace without naming its cluster. */
   notLoggedIn(refusal: RequestError): void;
@@ -48,7 +59,9 @@ export interface OpenWatch {
   /** Stops reading from the node until `resume`. */
   pause(): void;
   resume(): void;
-  /** Asks the node to report its revision through `changed`, once it has sent all changes up to it. */
+  /**
+   * Asks the node to report its revision through `changed`, once it has sent all changes up to it.
+   */
   requestProgress(): void;
   close(): void;
 }

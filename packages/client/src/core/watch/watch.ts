@@ -36,7 +36,10 @@ export class Change {
   }
 }
 
-/** The next changes were compacted. Read the keys again, and watch from the revision after that read. */
+/**
+ * The next changes were compacted. Read the keys again, and watch from the revision after that
+ * read.
+ */
 export class CompactedError extends RequestError {
   static {
     recognizeCopies(CompactedError, "CompactedError");
@@ -92,7 +95,9 @@ export interface WatchPorts {
   readonly random: Random;
 }
 
-/** Takes the changes of whole revisions. The watch has now reported all changes up to `revision`. */
+/**
+ * Takes the changes of whole revisions. The watch has now reported all changes up to `revision`.
+ */
 export type ChangeSink = (changes: readonly ReportedChange[], revision: Revision) => void;
 
 /** A caller of `next` that waits for a change. */
@@ -110,8 +115,8 @@ const QUEUED_CHANGES_MAX = 1024;
  * If a node fails, the watch continues on the next one after the last received change. It fails
  * only if the next changes were compacted (`COMPACTED`), if a node refuses it (`WATCH_REFUSED`, or
  * `PERMISSION_DENIED` and `NOT_AUTHENTICATED` because of its user), if no node has capacity for it
- * (`OVERLOADED`), if another cluster has replaced its own (`CLUSTER_CHANGED`), if its keyspace is gone
- * (`KEYSPACE_NOT_FOUND`), or by its signal (`ABORTED`).
+ * (`OVERLOADED`), if another cluster has replaced its own (`CLUSTER_CHANGED`), if its keyspace is
+ * gone (`KEYSPACE_NOT_FOUND`), or by its signal (`ABORTED`).
  */
 export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   readonly #ports: WatchPorts;
@@ -131,7 +136,9 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   #nextRevision: Revision;
   #queue = new ChangeQueue();
   #stream: OpenWatch | undefined;
-  /** Nodes that refused the watch for lack of capacity or of a log-in since a node last accepted it. */
+  /**
+   * Nodes that refused the watch for lack of capacity or of a log-in since a node last accepted it.
+   */
   #refusals = 0;
   #firstClusterId: number | undefined;
   #isPaused = false;
@@ -153,13 +160,22 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
       readonly options: WatchOptions;
       readonly addresses: AddressBook;
       readonly limits: ClientLimits;
-      /** The addresses that the client knows now. A watch may outlive all nodes that existed when it began. */
+      /**
+       * The addresses that the client knows now. A watch may outlive all nodes that existed when it
+       * began.
+       */
       knownAddresses(): readonly string[];
       /** The nodes to try first, because all others would forward the watch to them. */
       readonly preferredAddresses?: () => readonly string[];
-      /** Fixes the start of a watch without `from`. Default: the revision of the first node that accepts the watch. */
+      /**
+       * Fixes the start of a watch without `from`. Default: the revision of the first node that
+       * accepts the watch.
+       */
       revisionNow?(key: Uint8Array, signal: AbortSignal): Promise<Revision>;
-      /** Whether the watch may use a node of this cluster. Default: it fails if a second cluster answers. */
+      /**
+       * Whether the watch may use a node of this cluster. Default: it fails if a second cluster
+       * answers.
+       */
       readonly acceptsCluster?: (address: string, clusterId: number) => boolean;
       /** Gets the changes in place of the callers of `next`. */
       readonly sink?: ChangeSink | undefined;
@@ -202,8 +218,9 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   }
 
   /**
-   * Resolves when a node has accepted the watch for the first time, with the store's revision at the start of the
-   * watch. All later changes are reported. Wait for it before you ask another client to write.
+   * Resolves when a node has accepted the watch for the first time, with the store's revision at
+   * the start of the watch. All later changes are reported. Wait for it before you ask another
+   * client to write.
    */
   get startRevision(): Promise<Revision> {
     return this.#startRevision;

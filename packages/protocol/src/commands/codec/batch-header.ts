@@ -34,7 +34,10 @@ export function decodeBatchHeader(bytes: Uint8Array): BatchHeader | undefined {
   return { session: bytes.subarray(SESSION_AT, SEQUENCE_AT), firstSequence };
 }
 
-/** Reads a MessagePack integer of at least 0. It may have a signed type, because the encoder uses one above 32 bits. */
+/**
+ * Reads a MessagePack integer of at least 0. It may have a signed type, because the encoder uses
+ * one above 32 bits.
+ */
 function unsignedAt(bytes: Uint8Array, at: number): number | undefined {
   const first = bytes[at];
   if (first === undefined) return undefined;

@@ -34,7 +34,8 @@ export function encodeMessage(fields: readonly MessageField[]): Uint8Array {
 /**
  * Checks and decodes a message. Byte strings in the result are views of `bytes`.
  *
- * @param arraysMax set it for the request of a client; {@link REQUEST_ELEMENTS_MAX} then applies too
+ * @param arraysMax set it for the request of a client; {@link REQUEST_ELEMENTS_MAX} then applies
+ * too
  * @throws MalformedCommandError on invalid bytes
  */
 export function decodeMessage(bytes: Uint8Array, arraysMax?: number): readonly unknown[] {
@@ -53,7 +54,8 @@ export function decodeMessage(bytes: Uint8Array, arraysMax?: number): readonly u
       elementsMax: arraysMax === undefined ? undefined : REQUEST_ELEMENTS_MAX,
     });
     if (arrayLength(bytes, AFTER_VERSION.start) < 0) throw new Error("expected an array");
-    // msgpackr adds a property to its input. Also, views of a `Buffer` take longer to create than plain ones.
+    // msgpackr adds a property to its input. Also, views of a `Buffer` take longer to create than
+    // plain ones.
     const view = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
     return packr.unpack(view, AFTER_VERSION) as readonly unknown[];
   } catch (cause) {

@@ -1,5 +1,5 @@
-// The short forms of reads of single keys and of their results. They join many small values in one byte string,
-// because the SDK loses a fifth of its gets if msgpackr encodes each field of a pair.
+// The short forms of reads of single keys and of their results. They join many small values in one
+// byte string, because the SDK loses a fifth of its gets if msgpackr encodes each field of a pair.
 import { fromByteString, type Revision, toByteString } from "@holdfast/base";
 import type { KeyValue, PointQuery, RangeResult } from "../query.ts";
 import {
@@ -10,7 +10,8 @@ import {
 } from "./message-codec.ts";
 import { bytesAt, countAt, type Fields, fieldsOf } from "./message-fields.ts";
 
-// The positions in the record of one result. The value follows the key. A record with the key length 0 ends there.
+// The positions in the record of one result. The value follows the key. A record with the key
+// length 0 ends there.
 const VALUE_LENGTH = 4;
 const CREATE_REVISION = 8;
 const MOD_REVISION = 16;
@@ -18,7 +19,10 @@ const VERSION = 24;
 const LEASE = 32;
 const KEY = 40;
 
-/** The records of the last message. Larger results than 1 MiB do not get the short form, which limits its size. */
+/**
+ * The records of the last message. Larger results than 1 MiB do not get the short form, which
+ * limits its size.
+ */
 let scratch = new Uint8Array(0);
 
 /** A pair whose key is still the text of its query. */
@@ -29,7 +33,10 @@ export function hasPointForm(fields: Fields): boolean {
   return fields[0] instanceof Uint8Array;
 }
 
-/** The joined keys, and the length of each key but the last. So there is one field for each query, as in the long form. */
+/**
+ * The joined keys, and the length of each key but the last. So there is one field for each query,
+ * as in the long form.
+ */
 export function pointQueryFields(keys: readonly PointQuery[]): MessageField[] {
   return [fromByteString(keys.join("")), ...keys.slice(0, -1).map((key) => key.length)];
 }

@@ -35,8 +35,9 @@ export function encodeQueries(queries: readonly (PointQuery | RangeQuery)[]): Ui
 }
 
 /**
- * Decodes queries, or only their keys if the message has the short form. Byte strings are views of `bytes`. It rejects
- * more than `queriesMax` nested arrays early; {@link declaredQueries} counts the queries of both forms.
+ * Decodes queries, or only their keys if the message has the short form. Byte strings are views of
+ * `bytes`. It rejects more than `queriesMax` nested arrays early; {@link declaredQueries} counts
+ * the queries of both forms.
  *
  * @throws MalformedCommandError on invalid bytes
  */
@@ -50,7 +51,10 @@ export function decodeQueries(
   return readEach(fields, "query", readQuery);
 }
 
-/** The number of queries that the array's header declares, unchecked; -1 if the bytes are not an array. */
+/**
+ * The number of queries that the array's header declares, unchecked; -1 if the bytes are not an
+ * array.
+ */
 export function declaredQueries(bytes: Uint8Array): number {
   return arrayLength(bytes, 1);
 }

@@ -14,7 +14,8 @@ export interface Alarm {
 
 /**
  * Raises or ends an alarm; repeating the operation changes nothing. Leaders use `leader-raise` and
- * `leader-clear`, clients `activate` and `deactivate`. `leader-clear` does not end a client's alarm.
+ * `leader-clear`, clients `activate` and `deactivate`. `leader-clear` does not end a client's
+ * alarm.
  */
 export interface AlarmOperation {
   readonly kind: "alarm";

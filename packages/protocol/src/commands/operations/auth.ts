@@ -41,7 +41,10 @@ export type AuthChange =
       readonly range: Pick<Permission, "key" | "rangeEnd">;
     };
 
-/** The encoded fields of each action. An action is encoded as its position here, so new ones are added at the end. */
+/**
+ * The encoded fields of each action. An action is encoded as its position here, so new ones are
+ * added at the end.
+ */
 const FIELDS: Readonly<Record<AuthChange["action"], readonly FieldName[]>> = {
   enable: ["secret"],
   disable: [],

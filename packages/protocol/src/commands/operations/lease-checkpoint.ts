@@ -4,7 +4,10 @@ import { countAt, fieldsOf, leaseIdAt, listOf } from "../codec/message-fields.ts
 import { type OperationFormat, type RevisionResult, revisionResult } from "../operation-format.ts";
 import { OPERATION_OVERHEAD_BYTES } from "../validate/operation-limits.ts";
 
-/** The remaining time of leases, as the leader measures it. Ignored for leases that were renewed since. */
+/**
+ * The remaining time of leases, as the leader measures it. Ignored for leases that were renewed
+ * since.
+ */
 export interface LeaseCheckpointOperation {
   readonly kind: "lease-checkpoint";
   readonly leases: readonly {

@@ -24,11 +24,14 @@ export interface PutOperation {
   readonly prevKv: boolean;
   readonly ignoreValue: boolean;
   readonly ignoreLease: boolean;
-  /** Attaches the key to a shared lease that lives at least this long. Excludes `lease` and `ignoreLease`. */
+  /**
+   * Attaches the key to a shared lease that lives at least this long. Excludes `lease` and
+   * `ignoreLease`.
+   */
   readonly ttlSeconds?: number;
   /**
-   * Makes the put an addition: it writes the sum of the key's value and this number, in place of `value`. A key that
-   * exists keeps its lease.
+   * Makes the put an addition: it writes the sum of the key's value and this number, in place of
+   * `value`. A key that exists keeps its lease.
    */
   readonly amount?: number;
 }

@@ -4,7 +4,10 @@ import { countAt, fieldsOf } from "../codec/message-fields.ts";
 import { type OperationFormat, type RevisionResult, revisionResult } from "../operation-format.ts";
 import { RAISED_REVISION_MAX } from "../validate/operation-limits.ts";
 
-/** Sets the store's revision to `revision`, unless it is higher already. The skipped revisions have no changes. */
+/**
+ * Sets the store's revision to `revision`, unless it is higher already. The skipped revisions have
+ * no changes.
+ */
 export interface RaiseRevisionOperation {
   readonly kind: "raise-revision";
   readonly revision: Revision;

@@ -15,7 +15,10 @@ export interface SessionEnd {
   readonly session: Uint8Array;
   /** The session stays if it has a batch after this entry. */
   readonly idleSince: LogIndex;
-  /** The user of the client that has closed the session. The session stays if it belongs to another user. */
+  /**
+   * The user of the client that has closed the session. The session stays if it belongs to another
+   * user.
+   */
   readonly closedBy?: UserName | undefined;
 }
 

@@ -50,7 +50,10 @@ export type Compare = {
 } & (
   | { readonly target: "version" | "create" | "mod" | "lease"; readonly operand: bigint }
   | { readonly target: "value"; readonly operand: Uint8Array }
-  /** The number of keys in the range. No comparison of etcd can detect that a key of a range was deleted. */
+  /**
+   * The number of keys in the range. No comparison of etcd can detect that a key of a range was
+   * deleted.
+   */
   | { readonly target: "count"; readonly operand: bigint }
 );
 

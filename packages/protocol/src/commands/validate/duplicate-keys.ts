@@ -71,14 +71,20 @@ function addNested(touched: Touched, txn: Txn): boolean {
   return true;
 }
 
-/** Adds the smaller set to the larger one. Otherwise each level of a deep transaction would copy all keys below it. */
+/**
+ * Adds the smaller set to the larger one. Otherwise each level of a deep transaction would copy all
+ * keys below it.
+ */
 function merged(one: Set<ByteString>, other: Set<ByteString>): Set<ByteString> {
   if (one.size < other.size) return merged(other, one);
   for (const key of other) one.add(key);
   return one;
 }
 
-/** Merges only lists of similar length. With a single list, each nested transaction would sort all earlier deletions again. */
+/**
+ * Merges only lists of similar length. With a single list, each nested transaction would sort all
+ * earlier deletions again.
+ */
 function fewLists(lists: Ranges[]): readonly Ranges[] {
   const few: Ranges[] = [];
   for (let list of lists.sort((a, b) => b.length - a.length)) {

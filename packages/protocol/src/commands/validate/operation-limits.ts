@@ -30,34 +30,44 @@ export const DEFAULT_OPERATION_LIMITS: OperationLimits = Object.freeze({
 
 /**
  * Added to the size of each operation and comparison. So a batch within `requestBytesMax` has at
- * most 8,192 of them, also inside transactions, and is decoded and checked within 5 ms (decision 4).
+ * most 8,192 of them, also inside transactions, and is decoded and checked within 5 ms
+ * (decision 4).
  */
 export const OPERATION_OVERHEAD_BYTES = 192;
 
 /**
- * Maximum number of operations and comparisons in a request with {@link DEFAULT_OPERATION_LIMITS}, including
- * nested ones.
+ * Maximum number of operations and comparisons in a request with {@link DEFAULT_OPERATION_LIMITS},
+ * including nested ones.
  */
 export const REQUEST_PARTS_MAX: number = Math.floor(
   DEFAULT_OPERATION_LIMITS.requestBytesMax / OPERATION_OVERHEAD_BYTES,
 );
 
 /**
- * Maximum number of arrays in an encoded batch with {@link DEFAULT_OPERATION_LIMITS}. The smallest transaction has four nested
- * arrays, any other operation one or two, and the batch itself five.
+ * Maximum number of arrays in an encoded batch with {@link DEFAULT_OPERATION_LIMITS}. The smallest
+ * transaction has four nested arrays, any other operation one or two, and the batch itself five.
  */
 export const BATCH_ARRAYS_MAX: number = 4 * REQUEST_PARTS_MAX + 5;
 
-/** Maximum number of array elements in the encoded batch or queries of a client. Each part of a request has at most 14. */
+/**
+ * Maximum number of array elements in the encoded batch or queries of a client. Each part of a
+ * request has at most 14.
+ */
 export const REQUEST_ELEMENTS_MAX = 131_072;
 
-/** Operations of a session that may be sent before the client acknowledges older results (decision 29). */
+/**
+ * Operations of a session that may be sent before the client acknowledges older results
+ * (decision 29).
+ */
 export const SESSION_WINDOW = 8192;
 
 /** The longest time to live of a lease, in seconds, as in etcd. */
 export const LEASE_TTL_SECONDS_MAX = 9_000_000_000;
 
-/** The highest revision of `raise-revision`. It leaves 10^15 revisions below 2^53, and is part of the format. */
+/**
+ * The highest revision of `raise-revision`. It leaves 10^15 revisions below 2^53, and is part of
+ * the format.
+ */
 export const RAISED_REVISION_MAX = 8_000_000_000_000_000;
 
 /** Leases that one operation may renew. */
@@ -69,11 +79,14 @@ export const LEASE_IDS_MAX = 1024;
  */
 export const AUTH_NAMES_MAX = 100_000;
 export const PERMISSIONS_MAX = 10_000;
-/** The highest cost of a bcrypt hash from etcd, whose default is 10. Each step doubles the time of a log-in. */
+/**
+ * The highest cost of a bcrypt hash from etcd, whose default is 10. Each step doubles the time of a
+ * log-in.
+ */
 export const BCRYPT_COST_MAX = 14;
 /**
- * Bytes in the name of a user or a role. So the name of its user fits into the {@link OPERATION_OVERHEAD_BYTES} of each
- * operation in the log.
+ * Bytes in the name of a user or a role. So the name of its user fits into the
+ * {@link OPERATION_OVERHEAD_BYTES} of each operation in the log.
  */
 export const AUTH_NAME_BYTES_MAX = 128;
 
@@ -85,12 +98,16 @@ export const AUTH_NAME_BYTES_MAX = 128;
 export const REVISION_DELETIONS_MAX = 1_048_576;
 
 /**
- * Deletions in one part of an entry. An entry with many revisions becomes durable in several parts, so that not all its rows are
- * in memory. Each part has its own block of events, so the limit must be the same on every member.
+ * Deletions in one part of an entry. An entry with many revisions becomes durable in several parts,
+ * so that not all its rows are in memory. Each part has its own block of events, so the limit must
+ * be the same on every member.
  */
 export const PART_DELETIONS = 65_536;
 
-/** The stored values that the puts with `ignoreValue` of one transaction may copy, in bytes. The same on every member. */
+/**
+ * The stored values that the puts with `ignoreValue` of one transaction may copy, in bytes. The
+ * same on every member.
+ */
 export const REVISION_COPIED_BYTES_MAX: number = 64 * 1024 * 1024;
 
 /** Like {@link PART_DELETIONS}, for the bytes that such puts copy. */

@@ -20,7 +20,9 @@ export function validateOperation(
     : undefined;
 }
 
-/** Why a batch was rejected. `operation` is the position of the invalid operation, if there is one. */
+/**
+ * Why a batch was rejected. `operation` is the position of the invalid operation, if there is one.
+ */
 export type BatchRefusal = RequestRefusal & { readonly operation: number | undefined };
 
 /**
