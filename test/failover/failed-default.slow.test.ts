@@ -104,6 +104,12 @@ test(
     expect(stdout).toContain("n1: its replica of default has failed");
     expect(stdout).not.toContain("can lose any 1 node");
 
+    expect((await fetch(`http://${failed.client}/livez`)).status).toBe(200);
+    // Another node's snapshot would hide that this node may have the last copy.
+    expect(await (await post(failed, "maintenance/snapshot", {})).text()).not.toContain("blob");
+    await store.keyspaces.create("later");
+    await eventually(() => putThrough(failed, "later"), PATIENT);
+
     using auth = new AuthEndpoint(cluster.node("n2").client, new NodeAccess({}));
     const call = { timeoutMs: PATIENT.within };
     await auth.addUser("root", "secret", call);

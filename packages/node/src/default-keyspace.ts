@@ -1,5 +1,5 @@
 import { damageIn, FIRST_GROUP, type LogIndex, type Millis, messageOf } from "@holdfast/base";
-import type { Keyspaces, SystemGroup } from "@holdfast/keyspaces";
+import type { Keyspaces, KnownCatalogue, SystemGroup } from "@holdfast/keyspaces";
 import { LastCopyError } from "@holdfast/raft";
 import {
   BuildTooOldError,
@@ -32,6 +32,7 @@ const SAVE_LAST_COPY =
 
 interface DefaultKeyspaceParts {
   readonly system: SystemGroup;
+  readonly catalogue: KnownCatalogue;
   readonly keyspaces: Keyspaces;
   readonly replicas: LocalReplicas;
   readonly named: NamedKeyspaces;
@@ -46,6 +47,7 @@ export class DefaultKeyspace extends HostedKeyspace {
   /** The failure after which the node cannot continue. */
   fatal: { readonly cause: unknown } | undefined;
   readonly #system: SystemGroup;
+  readonly #catalogue: KnownCatalogue;
   readonly #keyspaces: Keyspaces;
   readonly #replicas: LocalReplicas;
   readonly #named: NamedKeyspaces;
@@ -57,9 +59,13 @@ export class DefaultKeyspace extends HostedKeyspace {
   /** Since then, a majority could have admitted the empty store. */
   #admissibleSince: Millis | undefined;
 
-  constructor({ system, keyspaces, replicas, named }: DefaultKeyspaceParts, parts: NodeParts) {
+  constructor(
+    { system, catalogue, keyspaces, replicas, named }: DefaultKeyspaceParts,
+    parts: NodeParts,
+  ) {
     super(parts.clock);
     this.#system = system;
+    this.#catalogue = catalogue;
     this.#keyspaces = keyspaces;
     this.#replicas = replicas;
     this.#named = named;
@@ -112,7 +118,7 @@ export class DefaultKeyspace extends HostedKeyspace {
     }
     const why = damage.message;
     this.#waitFor(obstacle, why);
-    if (obstacle !== undefined) return false;
+    if (obstacle !== undefined || this.isStopped) return false;
     try {
       const isIntact = damage instanceof StateDivergedError;
       await storage.replaceDefault({ why, committed: this.#committed, isIntact });
@@ -277,11 +283,12 @@ export class DefaultKeyspace extends HostedKeyspace {
   }
 
   /**
-   * Keeps an absent node connected. Returns why the other members cannot rebuild it, if they
+   * Keeps an absent node connected and informed. Returns why the other members cannot rebuild it, if they
    * cannot.
    */
   async #askOthers(): Promise<string | undefined> {
-    const { obstacle, former } = await askOtherMembers(this.#system, this.#parts);
+    const { obstacle, former, catalogues } = await askOtherMembers(this.#system, this.#parts);
+    for (const text of catalogues) this.#catalogue.learn(text);
     const now = this.#parts.clock.now();
     const isAdmissible = obstacle === undefined && this.open?.replica.identity().isRebuilt === true;
     this.#admissibleSince = isAdmissible ? (this.#admissibleSince ?? now) : undefined;

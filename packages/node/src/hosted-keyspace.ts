@@ -25,6 +25,7 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
   open: OpenReplica<Network> | undefined;
   /** Why the current store does not run. */
   protected failure: { readonly cause: unknown } | undefined;
+  protected isStopped = false;
   protected readonly steps: RepeatedStep;
   readonly #clock: Clock;
   /** The first of the failures since the replica last worked. */
@@ -32,7 +33,6 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
   #failedAt: Millis = Number.NEGATIVE_INFINITY;
   #retryMs: Millis = 0;
   #closing: Promise<readonly unknown[]> = Promise.resolve([]);
-  #isStopped = false;
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -70,7 +70,7 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
 
   /** Closes the replica for good. Returns the failures of the parts that did not close. */
   async stop(): Promise<readonly unknown[]> {
-    this.#isStopped = true;
+    this.isStopped = true;
     const wasRunning = this.open !== undefined && this.failure === undefined;
     const [failures] = await Promise.all([this.close(), this.steps.stop()]);
     await this.close();
@@ -136,9 +136,9 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
       if (this.isDamaged && (await this.setAside(this.failure?.cause))) this.failure = undefined;
       const isUnfinished = await this.tidy();
       const isDue = this.#clock.now() >= this.#failedAt + this.#retryMs;
-      if (this.open === undefined && isDue && !this.isDamaged && !this.#isStopped) {
+      if (this.open === undefined && isDue && !this.isDamaged && !this.isStopped) {
         this.open = await this.openStore();
-        if (this.open !== undefined && !this.#isStopped) void this.run(this.open);
+        if (this.open !== undefined && !this.isStopped) void this.run(this.open);
       }
       return isUnfinished ? CHECK_MS : undefined;
     } catch (failure) {

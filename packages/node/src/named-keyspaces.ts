@@ -76,8 +76,11 @@ export class NamedKeyspaces implements Hosting {
     );
   }
 
+  /** Whether no replica runs or should run here. Stores that are only kept do not count. */
   get isEmpty(): boolean {
-    return this.#hosted.size === 0;
+    return !this.catalogue.current.keyspaces.some(
+      ({ id, nodes }) => nodes.includes(this.#host.self.name) || this.get(id) !== undefined,
+    );
   }
 
   get all(): readonly OpenReplica<GroupNetwork>[] {

@@ -9,13 +9,13 @@ import {
 } from "@holdfast/keyspaces";
 import type { NodeNetwork, PeerEndpoint, ReplicaOptions } from "@holdfast/replica";
 import { DefaultKeyspace } from "./default-keyspace.ts";
+import { absentHealth, type HealthChecks, reportedHealth } from "./health-checks.ts";
 import type { KeyspaceServices } from "./keyspace-services.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 import { NamedKeyspaces } from "./named-keyspaces.ts";
 import type { NodeParts } from "./node-parts.ts";
 import { type NodeStatus, statusOf } from "./node-status.ts";
 import { peerEvents } from "./peer-events.ts";
-import { type HealthChecks, reportedHealth } from "./reported-health.ts";
 import { Router } from "./router.ts";
 
 /**
@@ -64,7 +64,7 @@ export class Node {
     const keyspaces = new Keyspaces(system, links, catalogue, parts);
     const replicas = new LocalReplicas(keyspaces, parts);
     const named = new NamedKeyspaces({ system, links, catalogue, keyspaces, replicas }, parts);
-    const ofDefault = new DefaultKeyspace({ system, keyspaces, replicas, named }, parts);
+    const ofDefault = new DefaultKeyspace({ system, catalogue, keyspaces, replicas, named }, parts);
     this.router = new Router({ system, links, keyspaces, replicas, named }, parts);
     this.endpoint = {
       identity: () => system.identity(),
@@ -105,6 +105,11 @@ export class Node {
     return this.replicas.default.services;
   }
 
+  /** Whether the replica of `default` has failed, and no later one runs as a member yet. */
+  get isAbsent(): boolean {
+    return this.#system.isAbsent;
+  }
+
   /** Calls `listener` with the current status, then after each change. */
   onStatus(listener: (status: NodeStatus) => void): void {
     const report = (): void => {
@@ -142,7 +147,10 @@ export class Node {
    */
   async health(name: string): Promise<HealthChecks> {
     const { keyspaces, router, services } = this;
-    if (name === DEFAULT_KEYSPACE) return services.health;
+    if (name === DEFAULT_KEYSPACE)
+      return this.isAbsent && !this.#named.isEmpty
+        ? absentHealth(services.health)
+        : services.health;
     try {
       await keyspaces.require(
         name,

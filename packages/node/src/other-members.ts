@@ -12,12 +12,14 @@ export interface OtherMembers {
   readonly obstacle: string | undefined;
   /** The member as which they know this node. */
   readonly former: FormerMember | undefined;
+  /** Their committed catalogues, if they know this node. */
+  readonly catalogues: readonly string[];
 }
 
 /** Sends `Hello` to the other nodes, which also tells them the problem of this one. */
 export async function askOtherMembers(
   system: SystemGroup,
-  { self, nodes }: KeyspaceHost,
+  { self, nodes, storage }: KeyspaceHost,
 ): Promise<OtherMembers> {
   const ask = async (
     places: readonly { readonly name: string; readonly peerAddress: string }[],
@@ -41,6 +43,7 @@ export async function askOtherMembers(
     return {
       obstacle: "the nodes of the configuration belong to different clusters",
       former: undefined,
+      catalogues: [],
     };
   }
   // The cluster file lacks the members that have joined since it was written.
@@ -55,10 +58,16 @@ export async function askOtherMembers(
     needed: majority(nodes.length),
     found: 0,
   };
+  // The others may have been restored as a new cluster, with the same names and addresses.
+  const ownCluster = own.clusterId ?? (storage.isLocked ? storage.identity().clusterId : undefined);
+  const former = (ownCluster ?? clusterId) === clusterId ? formerMember(own, members) : undefined;
   return {
     obstacle:
       found >= needed ? undefined : `that needs ${needed} other voters, and ${found} responded`,
-    former: formerMember(own, members),
+    former,
+    catalogues: members.flatMap(({ membership, membershipCommitted }) =>
+      former && membershipCommitted ? (membership?.catalogue ?? []) : [],
+    ),
   };
 }
 

@@ -112,7 +112,7 @@ export class Router {
     if (open === undefined || isOfMember) return open;
     if (this.#moving.has(open)) return undefined;
     if (!system.isRecovering) return open;
-    // Without any connection, the failed replica gives the client the reason.
+    // A node that knows no former member cannot connect. Its replica gives the client the reason.
     if (open === replicas.default) return system.memberId === undefined ? open : undefined;
     // A keyspace without users of its own needs those of `default`.
     return open.replica.auth?.isEnabled || keyspaces.remembersAuthOff ? open : undefined;
@@ -211,8 +211,10 @@ export class Router {
     const { clock } = this.#host;
     const { name, id } = keyspace;
     const { timeoutMs, requireLeader } = call.context();
+    // A client of `default` can use any other node.
+    const isBrief = requireLeader || name === DEFAULT_KEYSPACE;
     const deadline = replicas.default.services.calls.deadline(
-      requireLeader ? Math.min(timeoutMs, replicas.options.raft.electionTimeoutMs) : timeoutMs,
+      isBrief ? Math.min(timeoutMs, replicas.options.raft.electionTimeoutMs) : timeoutMs,
     );
     let pauseMs = PAUSE_MS.first;
     while (!call.isCancelled()) {
@@ -221,12 +223,19 @@ export class Router {
       if (attempt !== "ended") this.#routes.delete(name);
       if (attempt !== "unserved") return attempt;
       // The client gets the reason before its own deadline.
-      if (this.#isDraining || clock.now() + pauseMs >= deadline)
-        throw new NoLeaderError(`no node serves the keyspace "${name}"`);
+      if (this.#isDraining || clock.now() + pauseMs >= deadline) throw this.#unserved(name);
       await new Promise<void>((resume) => clock.timer(pauseMs, resume));
       pauseMs = Math.min(2 * pauseMs, PAUSE_MS.max);
     }
     return "ended";
+  }
+
+  #unserved(name: string): NoLeaderError {
+    // The caller is not authenticated yet, so the details stay in the log.
+    const own = this.#parts.system.isRecovering
+      ? ", and the replica of default on this node has failed: see its log"
+      : "";
+    return new NoLeaderError(`no node serves the keyspace "${name}"${own}`);
   }
 
   /** Tries each replica once: the one on this node, the leader, the others. */

@@ -34,7 +34,8 @@ export interface NodeStorage {
 export type DefaultIdentity = Pick<
   DataDirectory,
   "storeId" | "rebuild" | "checkLog" | "recordMember" | "finishRebuild"
->;
+> &
+  Partial<Pick<DataDirectory, "clusterId">>;
 
 /** The log and the applied states of one replica. */
 export interface ReplicaDisk {

@@ -123,6 +123,22 @@ export class KeyspaceAccess {
   }
 }
 
+/**
+ * Restricts the authorization of `default`. A failed replica learns no changes of its users, so it
+ * accepts no root, and nobody once another node reports that authentication is on.
+ */
+export function whileRunning(
+  { edge: { node } }: ClientServices,
+  own: Authorization,
+): Authorization {
+  return (path, call) => {
+    if (!node.isAbsent || RULES[path] === "anyone") return own(path, call);
+    // A test must be able to end the fault that has stopped the replica.
+    const needsRoot = RULES[path] === "root" && path !== "/faults";
+    return needsRoot || node.keyspaces.hasMissedAuth ? usersUnknown() : own(path, call);
+  };
+}
+
 function usersUnknown(): CallStatus | undefined {
   return statusOfError(new NoLeaderError("this node does not know the users of the cluster yet"));
 }

@@ -56,7 +56,7 @@ const READS =
   /\/(Range|LeaseTimeToLive|LeaseLeases|MemberList|ListMembers|Status|Leader|Authenticate|AuthStatus|(User|Role)(Get|List))$/;
 const CLAIMS = /\/(Lock|Campaign)$/;
 const OF_THIS_MEMBER =
-  /\/(Status|Hash|HashKV|MoveLeader|Describe(Node|Load)|ExplainHealing|StopNode)$/;
+  /\/(Status|Hash|HashKV|Snapshot|Defragment|MoveLeader|Describe(Node|Load)|ExplainHealing|StopNode)$/;
 
 /** What the router must know about a gRPC method. See `ClientCall`. */
 export interface RoutedMethod {

@@ -3,7 +3,7 @@ import { endStreams } from "@holdfast/node";
 import type { ClientServices } from "../client-services.ts";
 import { createGrpcServices } from "../grpc/grpc-server.ts";
 import { OverloadedMethods } from "../grpc/overloaded-methods.ts";
-import type { KeyspaceAccess } from "./keyspace-access.ts";
+import { type KeyspaceAccess, whileRunning } from "./keyspace-access.ts";
 import { showKeyspacePorts } from "./keyspace-ports.ts";
 import { handlerOf, type Respond, type RoutedCall, STOPPED } from "./routed-call.ts";
 
@@ -19,7 +19,10 @@ export class ServedKeyspace {
   constructor(services: ClientServices, access: KeyspaceAccess | undefined) {
     this.services = services;
     this.#access = access;
-    this.methods = createGrpcServices(services, (own) => access?.restrict(own) ?? own);
+    this.methods = createGrpcServices(
+      services,
+      (own) => access?.restrict(own) ?? whileRunning(services, own),
+    );
     this.overload = new OverloadedMethods(services.calls.admission, services.ledger);
   }
 

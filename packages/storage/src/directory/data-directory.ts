@@ -106,6 +106,11 @@ export class DataDirectory {
     return this.#identity.storeId;
   }
 
+  /** `undefined` until the store is a member. */
+  get clusterId(): ClusterId | undefined {
+    return this.#identity.clusterId;
+  }
+
   get identity(): StoreIdentity {
     return this.#identity;
   }

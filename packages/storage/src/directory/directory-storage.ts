@@ -124,7 +124,7 @@ export class DirectoryStorage implements NodeStorage {
     // The files of the open identity may be deleted too, so it must be opened again.
     await this.#unlock();
     await replaceDamagedStore(place, damage, random, logger);
-    this.#directory = await lock(this.#parts);
+    this.#directory = await DataDirectory.open(place, random);
   }
 
   async close(): Promise<void> {

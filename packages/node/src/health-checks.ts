@@ -20,3 +20,14 @@ export function reportedHealth(state: KeyspaceState | undefined, hasRoute: boole
     },
   };
 }
+
+/** A node without `default` is not ready. But it is alive: a restart would only stop its other keyspaces. */
+export function absentHealth(own: HealthChecks): HealthChecks {
+  return {
+    checkRunning: () => own.checkRunning() ?? "the replica of default has failed, and recovers",
+    checkVoter: () => own.checkVoter(),
+    checkLeader: () => own.checkLeader(),
+    checkAlarms: (excluded) => own.checkAlarms(excluded),
+    checkReads: async (options) => (options.linearizable ? own.checkReads(options) : undefined),
+  };
+}
