@@ -12,17 +12,21 @@ groups:
           next: "`holdfast status` says which nodes are missing. Start them, or see docs/guides/recover.md#lost-quorum."
 
       - alert: HoldfastWritesRefused
-        expr: holdfast_degradation_level{job="holdfast"} >= 3
+        expr: holdfast_degradation_level{job="holdfast"} >= 3 unless holdfast_default_failed == 1
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} refuses writes."
           next: "`holdfast status` has the reason: a full disk, an alarm or a missing quorum. See docs/guides/recover.md#alarms."
 
+      # A node keeps its ports open for named keyspaces while its replica of default has failed.
+      - record: holdfast:member_up
+        expr: (1 - holdfast_default_failed{job="holdfast"}) * up{job="holdfast"} or up{job="holdfast"}
+
       # The rule uses the last reported role of a node. A learner that is down for over a week counts as a voter.
       - record: holdfast:voter_up
         expr: >-
-          up{job="holdfast"}
+          holdfast:member_up
           unless on (job, instance) last_over_time(etcd_server_is_learner{job="holdfast"}[7d]) == 1
 
       - alert: HoldfastNextFailureStopsWrites
@@ -36,11 +40,11 @@ groups:
           next: "Start or replace the missing nodes now: docs/guides/members.md#replace-a-node."
 
       - alert: HoldfastNodeDown
-        expr: up{job="holdfast"} == 0
+        expr: holdfast:member_up == 0
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} does not respond."
+          summary: "{{ $labels.instance }} does not respond, or its replica of default has failed."
           next: "Read the last lines of its log, and start it again."
 
       - alert: HoldfastOverloaded

@@ -3,7 +3,9 @@ import { join } from "node:path";
 import { AuthEndpoint, NodeAccess } from "@holdfast/client";
 import { eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { expect, test } from "vitest";
+import { damageState } from "../faults/damage-state.ts";
 import { holdfast } from "../support/run-command.ts";
+import { untilAllCaughtUp } from "../support/shared-cluster.ts";
 import { PATIENT, Tenant, untilHealth } from "./tenant.ts";
 
 const TEST_MS = 400_000;
@@ -84,19 +86,45 @@ test(
 );
 
 test(
-  "a node that cannot open default forwards its calls, keeps strangers out, and opens it later",
+  "a node whose default differs from the others takes every write of a keyspace through its rebuild",
   async () => {
-    await using cluster = await startCluster();
+    await using cluster = await startCluster({ limits: { hashCheckMs: 1_000 } });
     await using store = await cluster.connect({ callTimeoutMs: 60_000 });
-    const failed = cluster.node("n1");
+    const damaged = cluster.node("n1");
     await store.keyspaces.create("shop");
     await untilHealth(store, "shop", "healthy");
-    await failed.stop();
+    for (let key = 0; key < 20; key++) await store.put(`key/${key}`, `value ${key}`);
+    await untilAllCaughtUp(cluster);
+    await damaged.stop();
+    await damageState(damaged);
+
+    await damaged.start();
+
+    await eventually(() => putThrough(damaged, "shop"), PATIENT);
+    while (!(await damaged.logs()).includes("this node votes again"))
+      expect(await putThrough(damaged, "shop")).toBe(true);
+  },
+  TEST_MS,
+);
+
+test.each(["starts", "runs"])(
+  "a node whose default fails while it %s forwards its calls, keeps strangers out, and opens it later",
+  async (moment) => {
+    await using cluster = await startCluster({ enableFaults: true });
+    await using store = await cluster.connect({ callTimeoutMs: 60_000 });
+    const failed = cluster.node("n1");
+    const { id } = await store.keyspaces.create("mail");
+    await store.keyspaces.create("shop");
+    await untilHealth(store, "shop", "healthy");
+    if (moment === "starts") await failed.stop();
     const unblock = await block(join(failed.data, "wal"));
 
-    await failed.start();
+    if (moment === "starts") await failed.start();
+    else await failed.injectFaults({ disk: { failing: true } });
+    await store.put("key", "value");
 
     await failed.untilLogged("the replica of default has failed");
+    if (moment === "runs") await failed.endFaults();
     for (const name of ["default", "shop"])
       await eventually(() => putThrough(failed, name), PATIENT);
     const endpoints = ["--endpoints", cluster.nodes.map(({ client }) => client).join()];
@@ -107,16 +135,18 @@ test(
     expect((await fetch(`http://${failed.client}/livez`)).status).toBe(200);
     // Another node's snapshot would hide that this node may have the last copy.
     expect(await (await post(failed, "maintenance/snapshot", {})).text()).not.toContain("blob");
-    await store.keyspaces.create("later");
-    await eventually(() => putThrough(failed, "later"), PATIENT);
+    await store.keyspaces.drop("mail");
+    const stores = async () => (await readdir(join(failed.data, "keyspaces"))).join();
+    await eventually(async () => !(await stores()).includes(id.toString(16)), PATIENT);
 
     using auth = new AuthEndpoint(cluster.node("n2").client, new NodeAccess({}));
     const call = { timeoutMs: PATIENT.within };
     await auth.addUser("root", "secret", call);
     await auth.grantRole("root", "root", call);
     await auth.enable(call);
-    for (const node of cluster.others(failed))
+    for (const node of cluster.nodes)
       await eventually(async () => !(await putThrough(node, "shop")));
+    await eventually(async () => !(await fetch(`http://${failed.client}/events`)).ok);
     const loggedIn = await post(failed, "auth/authenticate", { name: "root", password: "secret" });
     const { token: authorization } = (await loggedIn.json()) as { readonly token: string };
     const checkAccess = async (): Promise<void> => {

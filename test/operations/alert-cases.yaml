@@ -303,3 +303,19 @@ tests:
           - { labels: '{alertname="HoldfastKeyspaceDegraded", keyspace="shop"}', value: 1 }
           - { labels: '{alertname="HoldfastKeyspaceQuotaNearlyUsed", keyspace="shop"}', value: 1 }
           - { labels: '{alertname="HoldfastBackupFailing", keyspace="shop"}', value: 1 }
+
+  - name: a voter whose replica of default has failed counts as down
+    interval: 1m
+    input_series:
+      - { series: 'up{job="holdfast", instance="n1"}', values: "1x10" }
+      - { series: 'up{job="holdfast", instance="n2"}', values: "1x10" }
+      - { series: 'up{job="holdfast", instance="n3"}', values: "1x10" }
+      - { series: 'holdfast_default_failed{job="holdfast", instance="n1"}', values: "1x10" }
+      - { series: 'holdfast_default_failed{job="holdfast", instance="n2"}', values: "0x10" }
+      - { series: 'holdfast_degradation_level{job="holdfast", instance="n1"}', values: "4x10" }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - { labels: '{alertname="HoldfastNodeDown"}', value: 1 }
+          - { labels: '{alertname="HoldfastNextFailureStopsWrites"}', value: 1 }

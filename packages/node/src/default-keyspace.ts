@@ -283,8 +283,8 @@ export class DefaultKeyspace extends HostedKeyspace {
   }
 
   /**
-   * Keeps an absent node connected and informed. Returns why the other members cannot rebuild it, if they
-   * cannot.
+   * Keeps an absent node connected and informed. Returns why the other members cannot rebuild it,
+   * if they cannot.
    */
   async #askOthers(): Promise<string | undefined> {
     const { obstacle, former, catalogues } = await askOtherMembers(this.#system, this.#parts);

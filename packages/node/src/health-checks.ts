@@ -21,7 +21,10 @@ export function reportedHealth(state: KeyspaceState | undefined, hasRoute: boole
   };
 }
 
-/** A node without `default` is not ready. But it is alive: a restart would only stop its other keyspaces. */
+/**
+ * A node without `default` is not ready. But it is alive: a restart would only stop its other
+ * keyspaces.
+ */
 export function absentHealth(own: HealthChecks): HealthChecks {
   return {
     checkRunning: () => own.checkRunning() ?? "the replica of default has failed, and recovers",

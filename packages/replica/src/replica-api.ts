@@ -113,7 +113,7 @@ export interface ReplicaLeases {
 
 /**
  * What a replica offers to the services, on any node: it forwards requests to the leader if
- * necessary. Implemented by `Replica`.
+ * necessary. Implemented by {@link import("./replica.ts").Replica}.
  *
  * Calls reject with the errors of `replica-errors.ts`. If a committed operation changes nothing,
  * that is a result and not an error.

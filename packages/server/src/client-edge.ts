@@ -93,6 +93,7 @@ export class ClientEdge {
       status: () => node.services.replica.status(),
       watches: () => node.services.watches.counts(),
       leases: () => node.services.replica.leases.counts(),
+      isAbsent: () => node.isAbsent,
       degradationLevel: () => node.services.maintenance.degradationLevel(),
       keyspaceSeries: () => keyspaceMetrics(node),
     });

@@ -1,6 +1,6 @@
 /**
- * The file operations that the store needs: `node:fs` in production, memory in tests, a disk with
- * faults in the simulator.
+ * The file operations that the store needs: {@link import("./files/node-files.ts").nodeFiles} in
+ * production, memory in tests, a disk with faults in the simulator.
  *
  * Paths are relative to the store's directory and use `/`.
  */

@@ -6,6 +6,9 @@ import type { PeerMessage, SnapshotAnswer, SnapshotRequest } from "./peer-messag
  * Sends messages to peers. It may lose them, but never blocks and never throws, because Raft does
  * not distinguish lost messages from slow ones. Each peer has a bounded queue; messages that do not
  * fit are dropped and counted.
+ *
+ * `SystemGroup.attach` returns the one of `default`, and named keyspaces have a `GroupNetwork`.
+ * Both send through `GrpcPeerNetwork`. On the other node, `peerEvents` finds the receiver.
  */
 export interface PeerNetwork {
   /** Chooses the peers to connect to. */

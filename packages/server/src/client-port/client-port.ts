@@ -58,6 +58,7 @@ interface ByteCounts {
 }
 
 export interface ClientPortParts {
+  /** {@link import("../keyspaces/keyspace-dispatch.ts").KeyspaceDispatch} has their handlers. */
   readonly methods: ServedMethods;
   readonly overload: Overload;
   /** The servers for HTTP/1.1, which do not listen themselves. */

@@ -42,6 +42,7 @@ export interface MetricSources {
   peers(): readonly PeerStats[];
   watches(): WatchCounts;
   readonly leases: () => LeaseCounts;
+  isAbsent(): boolean;
   degradationLevel(): DegradationLevel;
   readonly certificates?: NodeCertificates | undefined;
   readonly audit?: Pick<AuditLog, "lostLines"> | undefined;
@@ -137,6 +138,15 @@ export class NodeMetrics {
       () => audit?.lostLines ?? 0,
     );
     this.#backup(sources);
+    this.#condition(sources);
+  }
+
+  #condition(sources: MetricSources): void {
+    this.#gauge(
+      "holdfast_default_failed",
+      "1 while the replica of default has failed, and the node runs without it.",
+      () => Number(sources.isAbsent()),
+    );
     this.#gauge(
       "holdfast_degradation_level",
       "What the node refuses: 0 nothing, 1 background requests, 2 requests, 3 writes, 4 all but serializable reads.",

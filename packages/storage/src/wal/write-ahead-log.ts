@@ -293,6 +293,7 @@ export class WriteAheadLog {
     const { sequence, previousCrc } = this.#expected;
     const header = { kind, segmentNumber: segment.number, sequence, payloadBytes, previousCrc };
     const { bytes, crc } = this.#builder.build(header, fill);
+    // The segment is open with `durableWrites`, so no sync follows.
     await segment.file.writeAt(segment.tail, bytes);
     segment.tail += bytes.length;
     this.#expected = { sequence: sequence + 1, previousCrc: crc };
