@@ -1,6 +1,5 @@
 export {
   DataDirectory,
-  LogLostError,
   makeDirectory,
   RESTORING,
   storedIdentity,
@@ -70,6 +69,7 @@ export {
   LogCompactedError,
   LogDamagedError,
   LogFailedError,
+  LogLostError,
   LogVersionError,
   LogWriteTooLargeError,
 } from "./wal/wal-errors.ts";

@@ -187,6 +187,12 @@ export class BackupPhases {
     for (const cluster of clusters)
       if (!unhealthy.includes(cluster)) await this.#requireRestorable(cluster);
     target.heal();
+    if (unhealthy.length > 1) {
+      // Copies of a cluster may share an empty history. Each notices the first snapshot of another
+      // one only at its next check.
+      await this.#run.run(HEALS_MS, () => unhealthy.every(isHealthy));
+      await this.#run.run(QUIET_MS);
+    }
     for (const cluster of unhealthy) {
       this.#run.marks.hit("backup unhealthy");
       await this.#run.run(HEALS_MS, () => isHealthy(cluster));

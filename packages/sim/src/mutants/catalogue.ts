@@ -112,7 +112,8 @@ const NODE_MUTANTS: readonly Mutant[] = [
       "const rows = (await this.#cursor.next()).filter(({ key }) => ![2, 3].includes(key.charCodeAt(2)));",
     // I22: a member without the session rejects the batch that ends a lease.
     // Liveness: it also rejects puts, so its watches wait for their events forever.
-    seenBy: ["I17", "I20", "I22", "liveness"],
+    // I24: or its watches have other events than those of the other members.
+    seenBy: ["I17", "I20", "I22", "I24", "liveness"],
     seeds: 200,
   },
   {
@@ -530,7 +531,10 @@ const NODE_MUTANTS: readonly Mutant[] = [
     seenBy: ["I30", "I17"],
     seeds: 10,
     // The writes of other clients would first show that the members' revisions differ.
-    focus: { ...USERS, workload: { ...USERS?.workload, clients: 0, etcdClients: 0 } },
+    focus: {
+      ...USERS,
+      workload: { ...USERS?.workload, clients: 0, etcdClients: 0, watchClients: 0 },
+    },
     quick: true,
   },
   {

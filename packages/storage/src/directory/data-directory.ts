@@ -12,6 +12,7 @@ import type { Engine } from "../engine.ts";
 import { explainIfUnusable, FilesUnusableError } from "../files/files-unusable.ts";
 import { nodeFiles } from "../files/node-files.ts";
 import { spaceLimitOf } from "../storage-errors.ts";
+import { LogLostError } from "../wal/wal-errors.ts";
 import {
   checkDirectoryFormat,
   markDirectoryFormat,
@@ -27,15 +28,6 @@ import {
   type StoreIdentity,
   writeIdentity,
 } from "./store-identity.ts";
-
-/**
- * The log of a member is missing, and with it the votes and entries that the member has
- * acknowledged.
- */
-export class LogLostError extends DamagedStoreError {
-  readonly code = "LOG_LOST";
-  readonly outcome = "unknown";
-}
 
 /** The directory has a log, but its identity is missing. */
 export class IdentityLostError extends DamagedStoreError {

@@ -70,3 +70,12 @@ export class LogCompactedError extends HoldfastError {
     super(`entry ${asked.from} is no longer in the log, which was compacted to ${asked.compacted}`);
   }
 }
+
+/**
+ * The log of a member is missing, and with it the votes and entries that the member has
+ * acknowledged.
+ */
+export class LogLostError extends DamagedStoreError {
+  readonly code = "LOG_LOST";
+  readonly outcome = "unknown";
+}
