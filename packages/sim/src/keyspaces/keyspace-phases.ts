@@ -35,7 +35,7 @@ const MOVES_MAX = 8;
 const DELETION_MS = 40_000;
 const CHECK_MS = 500;
 /** The rate limit under a flood, in requests a second, and the duration of the flood. */
-const FLOOD = { perSecond: 10, ms: 8_000, writers: 8 };
+const FLOOD = { perSecond: 10, ms: 8_000 };
 /** The replicas learn of each other's requests with a delay, and their clocks differ. */
 const RATE_TOLERANCE = 1.5;
 const CALL_MS = 20_000;
@@ -146,7 +146,10 @@ export class KeyspacePhases {
   /** Puts one keyspace through one of three trials. All of them in each run would take too long. */
   async tryOne(): Promise<void> {
     const dice = this.#cluster.stream("trial");
-    const tenant = dice.pick(this.#keyspaces.present);
+    // A slow restore may still run. It serves no client, and needs all its nodes.
+    const tenant = dice.pick(
+      this.#keyspaces.present.filter(({ keyspace }) => !keyspace.isRestoring),
+    );
     if (tenant === undefined) return;
     const machines = dice.shuffled(
       this.#usable.filter(({ name }) => tenant.keyspace.nodes.includes(name)),
@@ -164,7 +167,8 @@ export class KeyspacePhases {
     const { timeline, marks } = this.#cluster;
     await this.#limitRate(tenant, FLOOD.perSecond);
     const since = timeline.now;
-    const { written } = await this.#writeDuring(tenant, FLOOD.writers, () =>
+    const members = membersOf(this.#cluster.machines);
+    const { written } = await this.#writeDuring(tenant, [...members, ...members], () =>
       this.#cluster.run(FLOOD.ms),
     );
     const allowed = (FLOOD.perSecond * (timeline.now - since)) / 1000;
@@ -179,7 +183,7 @@ export class KeyspacePhases {
     const { keyspace, group } = tenant;
     if (leaving === undefined || this.#usable.length <= keyspace.replicas) return;
     await this.#limitRate(tenant, 0);
-    const { failures } = await this.#writeDuring(tenant, 2, async () => {
+    const { failures } = await this.#writeDuring(tenant, [leaving, leaving, leaving], async () => {
       await this.#succeed("liveness", [
         [
           "the drain",
@@ -223,21 +227,22 @@ export class KeyspacePhases {
     await this.#cluster.run(QUIET_MS);
   }
 
-  /** Writes through random nodes until `work` has ended. */
-  async #writeDuring({ clients }: Present, writers: number, work: () => Promise<void>) {
+  /** Runs one writer on each of the machines until `work` has ended. */
+  async #writeDuring(
+    { clients }: Present,
+    machines: readonly Machine[],
+    work: () => Promise<void>,
+  ) {
     const cluster = this.#cluster;
     const counts = { written: 0, failures: [] as unknown[] };
-    const members = membersOf(cluster.machines);
     let isOver = false;
-    const loops = Array.from({ length: writers }, async (_, writer) => {
+    const loops = machines.map(async (machine, writer) => {
       while (!isOver) {
-        await clients.callers
-          .putUnique(writer, CALL_MS, cluster.stream("trial").pick(members))
-          .then(
-            () => counts.written++,
-            (failure: unknown) => counts.failures.push(failure),
-          );
-        await cluster.timeline.pause(WRITE_PAUSE_MS);
+        await clients.callers.putUnique(writer, CALL_MS, machine).then(
+          () => counts.written++,
+          (failure: unknown) => counts.failures.push(failure),
+        );
+        await cluster.timeline.pause(cluster.stream("trial").exponential(WRITE_PAUSE_MS));
       }
     });
     await work();
