@@ -33,13 +33,14 @@ const execArgv = STALLS === undefined ? [] : stalls;
  */
 const GROUPS = [
   {
+    // CI never runs these tests, so they are the most likely to fail. They come first.
     name: "soak",
     include: ["{packages,test}/**/*.{soak,bench}.test.ts"],
     maxWorkers: 1,
     isolate: true,
     testTimeout: 600_000,
     hookTimeout: 600_000,
-    sequence: { groupOrder: 5 },
+    sequence: { groupOrder: 1 },
   },
   {
     // These tests measure times, run at full speed, or rebuild nodes many times.
@@ -56,7 +57,7 @@ const GROUPS = [
     maxWorkers: 1,
     isolate: true,
     execArgv,
-    sequence: { groupOrder: 4 },
+    sequence: { groupOrder: 5 },
   },
   {
     // These tests count elections or have deadlines of a few seconds, so a third file could fail
@@ -71,7 +72,7 @@ const GROUPS = [
     ],
     maxWorkers: 2,
     execArgv,
-    sequence: { groupOrder: 3 },
+    sequence: { groupOrder: 4 },
   },
   {
     // Real time does not matter to these tests, so CI gives them only the CPU time that others
@@ -80,21 +81,21 @@ const GROUPS = [
     include: ["packages/sim/test/*.slow.test.ts", "packages/raft/test/mutants/*.test.ts"],
     maxWorkers: 3,
     testTimeout: 1_800_000,
-    sequence: { groupOrder: 1 },
+    sequence: { groupOrder: 2 },
   },
   {
     name: "unit",
     include: ["packages/**/*.test.ts"],
     maxWorkers: 3,
     env: temporaryDirectories(),
-    sequence: { groupOrder: 1 },
+    sequence: { groupOrder: 2 },
   },
   {
     name: "cluster",
     include: ["**/*.test.ts"],
     maxWorkers: 3,
     execArgv,
-    sequence: { groupOrder: 2 },
+    sequence: { groupOrder: 3 },
   },
 ];
 

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { sharedCluster } from "../support/shared-cluster.ts";
 import { show } from "../support/show.ts";
 import { PROBE_FLAGS } from "./event-loop-delays.ts";
-import { BIG, fill, largeWork, whileWriting } from "./large-work.ts";
+import { BIG, connectForLargeWork, fill, largeWork, whileWriting } from "./large-work.ts";
 
 const KEYS = 50_000;
 const DELAY_MS_MAX = 50;
@@ -12,7 +12,7 @@ const cluster = sharedCluster({ nodeFlags: PROBE_FLAGS });
 test("no operation on 50,000 keys fails a write or causes an election", {
   timeout: 270_000,
 }, async () => {
-  await using client = await cluster().connect();
+  await using client = await connectForLargeWork(cluster());
   const work = Object.entries(largeWork(cluster(), client, { count: KEYS, ranges: 128 }));
   expect(work).toHaveLength(7);
 

@@ -4,7 +4,13 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
 import { show } from "../support/show.ts";
 import { PROBE_FLAGS } from "./event-loop-delays.ts";
-import { fill, largeWork, type WorkReport, whileWriting } from "./large-work.ts";
+import {
+  connectForLargeWork,
+  fill,
+  largeWork,
+  type WorkReport,
+  whileWriting,
+} from "./large-work.ts";
 
 const KEYS = 1_000_000;
 const CATCH_UP_MS_MAX = 300_000;
@@ -12,7 +18,7 @@ const cluster = sharedCluster({ nodeFlags: PROBE_FLAGS });
 
 let client: Holdfast;
 beforeAll(async () => {
-  client = await cluster().connect();
+  client = await connectForLargeWork(cluster());
   await fill(client, { to: KEYS });
   await untilAllCaughtUp(cluster());
 });

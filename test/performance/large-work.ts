@@ -22,6 +22,14 @@ const FILLERS = 2048;
 const WRITERS = 32;
 const TIMEOUT_MS = 300_000;
 
+/**
+ * Connects the client for large operations. On a slow machine, one of them takes longer than the
+ * default of `stallMs`. The client would then repeat it, and no session stores so large a result.
+ */
+export function connectForLargeWork(cluster: Cluster): Promise<Holdfast> {
+  return cluster.connect({ limits: { stallMs: TIMEOUT_MS } });
+}
+
 /** The prefix of the keys for large operations. */
 export const BIG = "big/";
 
