@@ -4,6 +4,9 @@ import { expect } from "vitest";
 import { repair } from "../support/shared-cluster.ts";
 import { disorderIn, FollowingClients } from "./following-clients.ts";
 
+/** The time for a call of the check, in ms. It reads all keys from nodes that have just started. */
+const CHECK_MS = 60_000;
+
 export interface WatchedKills {
   readonly prefix: string;
   readonly watches: number;
@@ -19,7 +22,7 @@ export interface WatchedKills {
  */
 export async function expectAllReceived(cluster: Cluster, given: WatchedKills): Promise<object> {
   const { prefix, watches, kills, perSecond, writesBetween } = given;
-  await using client = await cluster.connect();
+  await using client = await cluster.connect({ callTimeoutMs: CHECK_MS });
   const { revision } = await client.put(`${prefix}begin`, "");
   await using followers = await FollowingClients.start(cluster, {
     prefix,

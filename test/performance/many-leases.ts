@@ -4,6 +4,7 @@ import { Etcd3 } from "etcd3";
 /** The results of a test in which many leases expire at the same time. */
 export interface LeasesReport {
   readonly leases: number;
+  readonly ttlSeconds: number;
   /** The number of leases that still existed at the common renewal. */
   readonly alive: number;
   readonly renewalsMs: number;
@@ -22,7 +23,7 @@ interface Sample {
 }
 
 const IN_FLIGHT = 256;
-const PROBE_PUTS = 500;
+const PROBE_PUTS_MIN = 500;
 const TTL_SECONDS_MIN = 3;
 
 /**
@@ -47,6 +48,7 @@ export async function manyLeases(cluster: Cluster, leases: number): Promise<Leas
       samples.filter(({ answeredMs }) => answeredMs < 1_000 * ttlSeconds).at(-1)?.expired ?? 0;
     return {
       leases,
+      ttlSeconds,
       alive,
       renewalsMs,
       early: Math.max(0, early - (leases - alive)),
@@ -64,13 +66,16 @@ export async function manyLeases(cluster: Cluster, leases: number): Promise<Leas
  * this machine.
  */
 async function sufficientTtlSeconds(client: Etcd3, leases: number): Promise<number> {
+  // The first puts of new processes are several times slower. Alone, they would give many leases
+  // a time to live beyond the limit of the test.
+  const puts = Math.max(PROBE_PUTS_MIN, leases / 5);
   const since = performance.now();
   const value = Buffer.from("v");
-  await inParallel(PROBE_PUTS, async () => {
+  await inParallel(puts, async () => {
     await client.kv.put({ key: Buffer.from("probe"), value });
   });
   // Each lease takes two calls. The result is twice the expected time.
-  return ((performance.now() - since) / 1_000) * (leases / PROBE_PUTS) * 4;
+  return ((performance.now() - since) / 1_000) * (leases / puts) * 4;
 }
 
 async function inParallel(count: number, work: (at: number) => Promise<void>): Promise<void> {
