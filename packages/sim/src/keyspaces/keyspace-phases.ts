@@ -40,6 +40,11 @@ const FLOOD = { perSecond: 10, ms: 8_000 };
 const RATE_TOLERANCE = 1.5;
 const CALL_MS = 20_000;
 const WRITE_PAUSE_MS = 10;
+/**
+ * The longest load of a trial, in ms. Some plans retain a log of a few KiB, which this load fills
+ * during each snapshot. A learner can catch up only after it.
+ */
+const LOAD_MS_MAX = 10_000;
 
 type Present = SimulatedKeyspaces["present"][number];
 
@@ -181,7 +186,9 @@ export class KeyspacePhases {
   /** No write may fail because its replica leaves a drained node (I50). */
   async #requireUnnoticedMove(tenant: Present, [leaving]: readonly Machine[]): Promise<void> {
     const { keyspace, group } = tenant;
-    if (leaving === undefined || this.#usable.length <= keyspace.replicas) return;
+    // The leader refuses the drain if any keyspace would have too few nodes.
+    const needed = Math.max(...this.#keyspaces.present.map((one) => one.keyspace.replicas));
+    if (leaving === undefined || this.#usable.length <= needed) return;
     await this.#limitRate(tenant, 0);
     const { failures } = await this.#writeDuring(tenant, [leaving, leaving, leaving], async () => {
       await this.#succeed("liveness", [
@@ -235,9 +242,9 @@ export class KeyspacePhases {
   ) {
     const cluster = this.#cluster;
     const counts = { written: 0, failures: [] as unknown[] };
-    let isOver = false;
+    let end = cluster.timeline.now + LOAD_MS_MAX;
     const loops = machines.map(async (machine, writer) => {
-      while (!isOver) {
+      while (cluster.timeline.now < end) {
         await clients.callers.putUnique(writer, CALL_MS, machine).then(
           () => counts.written++,
           (failure: unknown) => counts.failures.push(failure),
@@ -246,7 +253,7 @@ export class KeyspacePhases {
       }
     });
     await work();
-    isOver = true;
+    end = 0;
     await cluster.runUntilResolved(Promise.all(loops), 2 * CALL_MS);
     return counts;
   }
