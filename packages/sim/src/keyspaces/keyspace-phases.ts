@@ -41,10 +41,10 @@ const RATE_TOLERANCE = 1.5;
 const CALL_MS = 20_000;
 const WRITE_PAUSE_MS = 10;
 /**
- * The longest load of a trial, in ms. Some plans retain a log of a few KiB, which this load fills
- * during each snapshot. A learner can catch up only after it.
+ * If a leader retains fewer bytes of its log, the load of a trial ends after this time. Otherwise
+ * the leader could compact its log during each snapshot, and a learner would never catch up.
  */
-const LOAD_MS_MAX = 10_000;
+const SHORT_LOG = { bytes: 100_000, loadMs: 10_000 };
 
 type Present = SimulatedKeyspaces["present"][number];
 
@@ -242,7 +242,8 @@ export class KeyspacePhases {
   ) {
     const cluster = this.#cluster;
     const counts = { written: 0, failures: [] as unknown[] };
-    let end = cluster.timeline.now + LOAD_MS_MAX;
+    const isShort = cluster.plan.raft.retainBytesMax < SHORT_LOG.bytes;
+    let end = isShort ? cluster.timeline.now + SHORT_LOG.loadMs : Number.POSITIVE_INFINITY;
     const loops = machines.map(async (machine, writer) => {
       while (cluster.timeline.now < end) {
         await clients.callers.putUnique(writer, CALL_MS, machine).then(
