@@ -4,8 +4,8 @@ import { expect } from "vitest";
 import { repair } from "../support/shared-cluster.ts";
 import { disorderIn, FollowingClients } from "./following-clients.ts";
 
-/** The time for a call of the check, in ms. It reads all keys from nodes that have just started. */
-const CHECK_MS = 60_000;
+/** The timeout for reading all keys from nodes that have just started, in ms. */
+const READ_ALL_MS = 60_000;
 
 export interface WatchedKills {
   readonly prefix: string;
@@ -22,7 +22,7 @@ export interface WatchedKills {
  */
 export async function expectAllReceived(cluster: Cluster, given: WatchedKills): Promise<object> {
   const { prefix, watches, kills, perSecond, writesBetween } = given;
-  await using client = await cluster.connect({ callTimeoutMs: CHECK_MS });
+  await using client = await cluster.connect();
   const { revision } = await client.put(`${prefix}begin`, "");
   await using followers = await FollowingClients.start(cluster, {
     prefix,
@@ -42,7 +42,8 @@ export async function expectAllReceived(cluster: Cluster, given: WatchedKills): 
   await repair(cluster);
   const { revision: last } = await client.put(`${prefix}end`, "");
   await followers.untilReceived(last);
-  const { entries } = await client.range({ prefix });
+  await using reader = await cluster.connect({ callTimeoutMs: READ_ALL_MS });
+  const { entries } = await reader.range({ prefix });
   const stored = entries
     .map((entry) => ({ revision: entry.modRevision, key: entry.key, value: entry.text() }))
     .sort((a, b) => a.revision - b.revision);
@@ -51,6 +52,6 @@ export async function expectAllReceived(cluster: Cluster, given: WatchedKills): 
     // Each key is written once, so the stored keys are all changes.
     expect(changes).toEqual(stored);
   }
-  expect(await writes.lost(client)).toEqual([]);
+  expect(await writes.lost(reader)).toEqual([]);
   return { writes: writes.acknowledged.length, events: stored.length * watches };
 }
