@@ -39,6 +39,7 @@ export {
   FIRST_LEVEL,
   NEWEST_LEVEL,
   newerBuildMessage,
+  SECOND_LEVEL,
 } from "./feature-level.ts";
 export {
   type BootId,
