@@ -161,6 +161,14 @@ groups:
           summary: "Keyspace {{ $labels.keyspace }} has no leader, so its writes and linearizable reads fail."
           next: "Start its missing nodes: docs/guides/monitor.md#alerts-of-keyspaces."
 
+      - alert: HoldfastKeyspaceLastCopy
+        expr: min by (job, keyspace) (holdfast_keyspace_last_copy{job="holdfast"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Only one running node has the data of keyspace {{ $labels.keyspace }}."
+          next: "Keep that node and its directory: docs/guides/monitor.md#alerts-of-keyspaces."
+
       - alert: HoldfastKeyspaceAlarm
         expr: max by (job, keyspace) (holdfast_keyspace_alarms{job="holdfast"}) > 0
         for: 1m

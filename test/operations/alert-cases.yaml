@@ -284,6 +284,8 @@ tests:
         values: "-1x30"
       - series: 'holdfast_keyspace_has_leader{job="holdfast", instance="n1", keyspace="shop"}'
         values: "0x30"
+      - series: 'holdfast_keyspace_last_copy{job="holdfast", instance="n1", keyspace="shop"}'
+        values: "1x30"
       - series: 'holdfast_keyspace_missing_replicas{job="holdfast", instance="n1", keyspace="shop"}'
         values: "2x30"
       - series: 'holdfast_keyspace_alarms{job="holdfast", instance="n1", keyspace="shop"}'
@@ -299,6 +301,7 @@ tests:
         eval_time: 20m
         exp_samples:
           - { labels: '{alertname="HoldfastKeyspaceNoLeader", keyspace="shop"}', value: 1 }
+          - { labels: '{alertname="HoldfastKeyspaceLastCopy", keyspace="shop"}', value: 1 }
           - { labels: '{alertname="HoldfastKeyspaceAlarm", keyspace="shop"}', value: 1 }
           - { labels: '{alertname="HoldfastKeyspaceDegraded", keyspace="shop"}', value: 1 }
           - { labels: '{alertname="HoldfastKeyspaceQuotaNearlyUsed", keyspace="shop"}', value: 1 }

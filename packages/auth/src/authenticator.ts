@@ -108,13 +108,16 @@ export class Authenticator {
   }
 
   /**
-   * Waits for the latest users. In a named keyspace without a quorum, `root` logs in with this
-   * replica's copy instead: nothing can force its quorum, so a snapshot is the only way to its
-   * data.
+   * Waits for the latest users. Without a quorum, `root` logs in with this replica's copy instead,
+   * because the operator must be able to examine, save and recover the cluster.
    */
   async #catchUp(name: string, context: CallContext): Promise<void> {
-    const mayUseCopy = this.#options.keyspace !== undefined && name === "root";
-    const timeoutMs = mayUseCopy ? context.timeoutMs / 2 : context.timeoutMs;
+    const mayUseCopy = (): boolean => {
+      const { lacksQuorum, hasJoined } = this.#replica.status();
+      return name === "root" && lacksQuorum && hasJoined;
+    };
+    if (mayUseCopy()) return;
+    const timeoutMs = name === "root" ? context.timeoutMs / 2 : context.timeoutMs;
     try {
       // When the leader dies, clientv3 opens its watches again, and logs in for them with their
       // requirement of a leader. The watches wait for the next leader, so the log-in waits too.
@@ -124,8 +127,7 @@ export class Authenticator {
       });
     } catch (failure) {
       // The caller chooses the timeout, so the failure alone proves nothing.
-      const { lacksQuorum, hasJoined } = this.#replica.status();
-      if (!mayUseCopy || !lacksQuorum || !hasJoined) throw failure;
+      if (!mayUseCopy()) throw failure;
     }
   }
 

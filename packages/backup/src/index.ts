@@ -1,3 +1,4 @@
+export { startRevision } from "@holdfast/base";
 export {
   type ArchiveObject,
   earlierHistoriesOf,
@@ -44,7 +45,6 @@ export {
   readBackup,
 } from "./snapshot-file/read-backup.ts";
 export { readKeys } from "./snapshot-file/read-keys.ts";
-export { startRevision } from "./start-revision.ts";
 export {
   BackupObjectMissingError,
   type BackupStore,

@@ -76,4 +76,6 @@ export {
   type RowWriter,
   type Steps,
 } from "./rows.ts";
+export { type ClusterSafety, clusterSafety, type KeyspaceCopies, lastCopies } from "./safety.ts";
 export { Semaphore } from "./semaphore.ts";
+export { startRevision } from "./start-revision.ts";

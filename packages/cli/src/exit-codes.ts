@@ -59,6 +59,10 @@ const CONFLICT_CODES = new Set([
   "BAD_TRANSFER_TARGET",
   "NODE_CRITICAL",
   "RESTART_UNSAFE",
+  // Refused recoveries.
+  "NODE_NOT_LOST",
+  "PLAN_OUTDATED",
+  "NOT_RECOVERABLE",
   // Refused changes of keyspaces.
   "KEYSPACE_EXISTS",
   "TOO_FEW_NODES",

@@ -158,9 +158,10 @@ export function summaryOf(cluster: ClusterState): Summary {
       detail: keyspaces.sentence,
     };
   }
+  const spare = Math.min(tolerance.nodes, keyspaces.spareNodes);
   const none = isWhole ? "No node" : "No other node";
-  const some = countOf(tolerance.nodes, isWhole ? "node" : "more node");
-  const may = `${tolerance.nodes === 0 ? none : some} may fail.`;
+  const some = countOf(spare, isWhole ? "node" : "more node");
+  const may = `${spare === 0 ? none : some} may fail.`;
   return {
     state: isWhole ? "good" : "warning",
     sentence: `${isWhole ? "Healthy" : "Degraded"}. ${may}`,

@@ -1,3 +1,4 @@
+import { clusterSafety, lastCopies } from "@holdfast/base";
 import { countOf } from "./format.ts";
 import type { ReportedKeyspace } from "./node-report.ts";
 
@@ -22,15 +23,26 @@ export function conditionOf({ health, alarms }: ReportedKeyspace): Condition {
 export function keyspacesSummary(keyspaces: readonly ReportedKeyspace[]): {
   readonly state: "good" | "warning" | "bad";
   readonly sentence: string;
+  /** This many nodes may fail before a keyspace loses its quorum. */
+  readonly spareNodes: number;
 } {
   const found = Object.entries(CONDITIONS).flatMap(([condition, { state, words }]) => {
     const { length } = keyspaces.filter((each) => conditionOf(each) === condition);
     return length === 0 ? [] : { state, text: `${length} ${words}` };
   });
   const counts = found.map(({ text }) => text).join(", ");
+  const serving = keyspaces.filter(({ health }) => health !== "creating");
+  // Nodes of version 0.1.0 report no quorum.
+  const safety = clusterSafety(
+    serving.map((one) => ({ quorum: (one.nodes.length >> 1) + 1, ...one })),
+  );
+  const copies = lastCopies(safety)
+    .map((sentence) => ` ${sentence}.`)
+    .join("");
   return {
+    spareNodes: safety.spareNodes,
     state: found[0]?.state ?? "good",
-    sentence: `${countOf(keyspaces.length, "keyspace")}: ${counts}.`,
+    sentence: `${countOf(keyspaces.length, "keyspace")}: ${counts}.${copies}`,
   };
 }
 

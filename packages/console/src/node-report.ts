@@ -54,7 +54,8 @@ export type ReportedMember = ClusterMember;
 export type ReportedKeyspace = Pick<
   KeyspaceDescription,
   "name" | "health" | "leader" | "revision" | "stateBytes" | "alarms" | "nodes" | "members"
->;
+> &
+  Partial<Pick<KeyspaceDescription, "quorum">>;
 
 /** The load of one second. Durations are in ms. */
 export type LoadSample = readonly [

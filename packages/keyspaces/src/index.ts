@@ -1,5 +1,7 @@
 export {
   DEFAULT_KEYSPACE,
+  decodeCatalogue,
+  encodeCatalogue,
   firstMembership,
   type Keyspace,
   KeyspaceError,
@@ -16,6 +18,34 @@ export type { KeyspaceState } from "./keyspace-state.ts";
 export { Keyspaces } from "./keyspaces.ts";
 export { KnownCatalogue } from "./known-catalogue.ts";
 export { NodeLinks } from "./node-links.ts";
+export {
+  decodeGeneration,
+  encodeGeneration,
+  type Generation,
+  replaces,
+  restoredGeneration,
+} from "./recovery/generation.ts";
+export {
+  mostAdvanced,
+  nextVoters,
+  type RecoveryAction,
+  recoveryAction,
+  type Survivor,
+} from "./recovery/plan-recovery.ts";
+export {
+  FORCE,
+  type Round,
+  SURVEY,
+  type Survey,
+  type SurveyedMember,
+  type SurveyedReplica,
+} from "./recovery/recovery-requests.ts";
 export { RepeatedStep } from "./repeated-step.ts";
-export { memberReport, REPORT_MS, type ReplicaReport } from "./reports.ts";
+export {
+  isChanging,
+  memberReport,
+  REPORT_MS,
+  type ReplicaReport,
+  START_PROGRESS,
+} from "./reports.ts";
 export { type FormerMember, SystemGroup } from "./system-group.ts";

@@ -11,9 +11,12 @@ import type { Files } from "@holdfast/storage";
 import { type Catalogue, decodeCatalogue, encodeCatalogue } from "./catalogue.ts";
 
 const ROOT = "keyspaces";
-const CATALOGUE = `${ROOT}/catalogue`;
+
 const NEW = "new";
 const STORE_NAME = /^([0-9a-f]{1,16})-([0-9a-f]{32})(?:\.(temporary|prepared|damaged|kept))?$/;
+
+/** A small file that the node replaces as a whole. */
+export type RecordName = "catalogue" | "generation" | "superseded";
 
 /** The directory of a replica. Its name is its identity. */
 export interface Store {
@@ -39,6 +42,8 @@ export function pathOf({ keyspace, storeId, state }: Store): string {
  * ```
  * catalogue            the last committed catalogue: its CRC-32C in decimal digits,
  *                      a line break, and JSON
+ * generation           the last recovery or restore, in the same form (decision 73)
+ * superseded           the generation that has replaced this node, in the same form
  * KEYSPACE-STORE/      a store, with wal/ and state.N/ as in the node's own directory
  * KEYSPACE-STORE/new/  exists until the store is a member. Without it, an empty log means lost data
  * ```
@@ -108,26 +113,34 @@ export class KeyspaceFiles {
    * catalogue.
    */
   async readCatalogue(): Promise<Catalogue | undefined> {
-    if (!(await this.#files.list(ROOT)).includes("catalogue")) return undefined;
-    const file = await this.#files.open(CATALOGUE, { create: false, durableWrites: false });
+    return decodeCatalogue((await this.read("catalogue")) ?? "");
+  }
+
+  writeCatalogue(catalogue: Catalogue): Promise<void> {
+    return this.write("catalogue", encodeCatalogue(catalogue));
+  }
+
+  /** Returns `undefined` if the file is missing, and no text if it is damaged. */
+  async read(name: RecordName): Promise<string | undefined> {
+    if (!(await this.#files.list(ROOT)).includes(name)) return undefined;
+    const file = await this.#files.open(`${ROOT}/${name}`, { create: false, durableWrites: false });
     try {
       const content = toByteString(await file.readAt(0, await file.size()));
       const text = content.slice(content.indexOf("\n") + 1);
-      return content === withChecksum(text) ? decodeCatalogue(text) : undefined;
+      return content === withChecksum(text) ? text : "";
     } finally {
       await file.close();
     }
   }
 
-  async writeCatalogue(catalogue: Catalogue): Promise<void> {
-    const path = `${CATALOGUE}.temporary`;
+  /** @param text In ASCII. */
+  async write(name: RecordName, text: string): Promise<void> {
+    const path = `${ROOT}/${name}.temporary`;
     await this.#makeRoot();
     await this.#files.unlink(path);
     const file = await this.#files.open(path, { create: true, durableWrites: true });
-    await file
-      .writeAt(0, fromByteString(withChecksum(encodeCatalogue(catalogue))))
-      .finally(() => file.close());
-    await this.#files.rename(path, CATALOGUE);
+    await file.writeAt(0, fromByteString(withChecksum(text))).finally(() => file.close());
+    await this.#files.rename(path, `${ROOT}/${name}`);
     await this.#files.syncDirectory(ROOT);
   }
 

@@ -11,12 +11,16 @@ export interface KeyspaceState extends Keyspace {
   readonly revision: number;
   readonly stateBytes: number;
   readonly alarms: readonly string[];
+  /** The number of voters that a write needs. */
+  readonly quorum: number;
   /** One for each node that has a replica or should have one. */
   readonly members: readonly {
     readonly node: string;
     readonly zone: string | undefined;
     readonly role: "leader" | "follower" | "learner" | "joining" | "failed" | "unreachable";
     readonly problem: string | undefined;
+    /** Whether the replica has not caught up since its node started. */
+    readonly isBehind: boolean;
   }[];
 }
 
@@ -27,42 +31,30 @@ export function keyspaceState(
     readonly name: string;
     readonly zone: string | undefined;
     readonly isConnected: boolean;
+    readonly waitsFor?: readonly string[] | undefined;
   }[],
 ): KeyspaceState {
   const { revision = 0, stateBytes = 0, alarms = [] } = group.latest ?? {};
   const names = new Set([...keyspace.nodes, ...group.members.map(({ node }) => node)]);
   const members = [...names].sort().map((node) => {
-    const { zone, isConnected } = nodes.find(({ name }) => name === node) ?? {};
+    const { zone, isConnected, waitsFor } = nodes.find(({ name }) => name === node) ?? {};
     const role = isConnected ? roleOf(node, group) : "unreachable";
-    return { node, zone, role, problem: group.replicas.get(node)?.problem?.text };
+    const isBehind = isConnected === true && (waitsFor?.includes(keyspace.name) ?? true);
+    return { node, zone, role, isBehind, problem: group.replicas.get(node)?.problem?.text };
   });
   const health = healthOf(keyspace, group);
-  return { ...keyspace, leader: group.leader?.node, health, revision, stateBytes, alarms, members };
-}
-
-/** Whether a group that has a quorum would lose it without a node. */
-export function needsNode({ voting, members }: GroupView, node: string): boolean {
-  return (
-    voting.includes(node) && voting.length === majority(members.filter(({ votes }) => votes).length)
-  );
-}
-
-/**
- * Returns why a node must stay in the cluster; `undefined` if it may leave. A keyspace that has no
- * quorum now also keeps its nodes, because a removed node never returns.
- */
-export function refusalToRemove(
-  node: string,
-  keyspaces: readonly KeyspaceState[],
-): string | undefined {
-  const needing = keyspaces.filter(({ members, replicas }) => {
-    const others = members.filter((member) => member.node !== node);
-    const voting = others.filter(({ role }) => role === "leader" || role === "follower");
-    return others.length < members.length && voting.length < majority(replicas);
-  });
-  if (needing.length === 0) return undefined;
-  const names = needing.map(({ name }) => name).join(", ");
-  return `without ${node}, these keyspaces have no quorum: ${names}. Start their other nodes, drain ${node}, or drop them`;
+  // In a joint configuration, the voters of both halves count.
+  const quorum = majority(group.members.filter(({ votes }) => votes).length || keyspace.replicas);
+  return {
+    ...keyspace,
+    leader: group.leader?.node,
+    health,
+    revision,
+    stateBytes,
+    alarms,
+    quorum,
+    members,
+  };
 }
 
 function roleOf(node: string, group: GroupView): KeyspaceState["members"][number]["role"] {

@@ -1,6 +1,8 @@
 import {
   type AbortSignalLike,
   type ClusterId,
+  type ClusterSafety,
+  clusterSafety,
   FIRST_LEVEL,
   HoldfastError,
   type Millis,
@@ -31,7 +33,7 @@ import {
 import { Controller } from "./controller.ts";
 import { KeyspaceFiles } from "./keyspace-files.ts";
 import type { KeyspaceHost } from "./keyspace-host.ts";
-import { type KeyspaceState, keyspaceState, needsNode, refusalToRemove } from "./keyspace-state.ts";
+import { type KeyspaceState, keyspaceState } from "./keyspace-state.ts";
 import { COMMIT_CHECK_MS, type KnownCatalogue } from "./known-catalogue.ts";
 import type { NodeLinks } from "./node-links.ts";
 import type { SystemGroup } from "./system-group.ts";
@@ -44,6 +46,8 @@ export interface ClusterNode {
   readonly zone: string | undefined;
   readonly isConnected: boolean;
   readonly isDrained: boolean;
+  /** See {@link NodeLinks.waitsFor}. */
+  readonly waitsFor: readonly string[] | undefined;
 }
 
 /**
@@ -135,7 +139,8 @@ export class Keyspaces {
       const zone = this.zones.get(name);
       const isDrained = this.#catalogue.current.drained.includes(name);
       const isConnected = this.#links.named(name) !== undefined;
-      nodes.set(name, { name, peerAddress, clientAddress, zone, isConnected, isDrained });
+      const waitsFor = this.#links.waitsFor(name);
+      nodes.set(name, { name, waitsFor, peerAddress, clientAddress, zone, isConnected, isDrained });
     }
     return [...nodes.values()].sort(byName);
   }
@@ -159,12 +164,14 @@ export class Keyspaces {
     return staying.length > 0 ? staying : serving;
   }
 
-  /** Lists the keyspaces that would lose their quorum without a node. */
-  criticalFor(node: string): string[] {
-    const { keyspaces } = this.#catalogue.current;
-    return keyspaces
-      .filter(({ id }) => needsNode(this.#links.group(id), node))
-      .map(({ name }) => name);
+  /** Whether a node is this one, or is connected and has opened its state. */
+  hasStarted(node: string): boolean {
+    return node === this.#host.self.name || this.#links.waitsFor(node) !== undefined;
+  }
+
+  /** What the named keyspaces need of each node. */
+  safety(): ClusterSafety {
+    return clusterSafety(this.list());
   }
 
   /**
@@ -177,7 +184,11 @@ export class Keyspaces {
 
   /** Returns why a node must stay in the cluster; `undefined` if it may leave. */
   refusalToRemove(node: string): string | undefined {
-    return refusalToRemove(node, this.list());
+    const { membership, generation } = this.#system;
+    const isLost = membership.profiles.some((one) => one.name === node && generation.isLost(one));
+    const { diskNeededBy } = this.safety().of(node);
+    if (isLost || diskNeededBy.length === 0) return undefined;
+    return `without ${node}, these keyspaces have no quorum: ${diskNeededBy.join(", ")}. Start their other nodes, or drain ${node}. If nodes are lost for good, run holdfast recover`;
   }
 
   /** Calls `listener` when a restore on this node may have left a store on its disk. */

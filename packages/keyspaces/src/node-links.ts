@@ -5,6 +5,7 @@ import {
   type LogIndex,
   type MemberId,
   type Millis,
+  SECOND_LEVEL,
 } from "@holdfast/base";
 import {
   type ConfiguredNode,
@@ -17,7 +18,15 @@ import {
   type SnapshotSource,
 } from "@holdfast/replica";
 import type { KeyspaceHost } from "./keyspace-host.ts";
-import { AUTH_ENABLED, GroupView, type NodeReport, REPORT, REPORT_MS } from "./reports.ts";
+import {
+  AUTH_ENABLED,
+  GroupView,
+  type NodeReport,
+  REPORT,
+  REPORT_MS,
+  START_PROGRESS,
+  type StartProgress,
+} from "./reports.ts";
 import type { SystemGroup } from "./system-group.ts";
 
 /** The controller ignores a report that is older than this, in ms. */
@@ -52,6 +61,7 @@ export class NodeLinks {
   readonly #processes = new Map<MemberId, PeerProcess>();
   /** A report may arrive before the connection to its sender is open. */
   readonly #reports = new Map<MemberId, { readonly report: NodeReport; readonly at: Millis }>();
+  readonly #starts = new Map<MemberId, StartProgress>();
   readonly #groups = new Map<ClusterId, GroupView>();
   #nodes: readonly LinkedNode[] = [];
   #unsent = new Map<MemberId, PeerMessage[]>();
@@ -74,6 +84,12 @@ export class NodeLinks {
     this.requests.listen(REPORT, (report, from) => this.#reported(report, from));
     this.requests.listen(AUTH_ENABLED, (index) => {
       this.#authIndex = Math.max(this.#authIndex, index);
+    });
+    this.requests.handle(START_PROGRESS, (progress, { from }) => {
+      const before = this.#starts.get(from);
+      if (before?.bootId !== progress.bootId || before.sequence < progress.sequence)
+        this.#starts.set(from, progress);
+      return undefined;
     });
     system.onChange(() => this.#systemChanged());
   }
@@ -112,6 +128,18 @@ export class NodeLinks {
 
   named(name: string): LinkedNode | undefined {
     return this.#nodes.findLast((node) => node.name === name);
+  }
+
+  /**
+   * The keyspaces for which a starting node still waits. `undefined` if the node is not connected,
+   * or cannot vote yet: it accepts connections while it opens its state.
+   */
+  waitsFor(name: string): readonly string[] | undefined {
+    const node = this.named(name);
+    if (node === undefined) return undefined;
+    const start = this.#starts.get(node.id);
+    if (start?.bootId === node.bootId) return start.waitsFor;
+    return node.readsLevel < SECOND_LEVEL ? [] : undefined;
   }
 
   recentReport(name: string): NodeReport | undefined {

@@ -25,6 +25,11 @@ export class RepeatedStep {
     if (this.#running === undefined) this.#runAfter(0);
   }
 
+  /** Runs the step after a pause. Call this only while no step is due. */
+  wakeAfter(pauseMs: Millis): void {
+    void Promise.resolve(this.#running).then(() => this.#runAfter(pauseMs));
+  }
+
   /** Resolves when the current step has ended. */
   async stop(): Promise<void> {
     this.#isStopped = true;

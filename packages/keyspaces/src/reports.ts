@@ -1,5 +1,11 @@
 import type { BootId, ClusterId, LogIndex, MemberId, Millis, StoreId } from "@holdfast/base";
-import { COUNT, MEMBER_ID, type PeerNotification, type ReplicaStatus } from "@holdfast/replica";
+import {
+  COUNT,
+  MEMBER_ID,
+  type PeerNotification,
+  type PeerRequest,
+  type ReplicaStatus,
+} from "@holdfast/replica";
 import { z } from "zod";
 import { KEYSPACE_ID, STORE_ID } from "./catalogue.ts";
 
@@ -85,6 +91,22 @@ export const REPORT: PeerNotification<NodeReport> = {
  * applied index.
  */
 export const AUTH_ENABLED: PeerNotification<LogIndex> = { name: "auth-enabled", request: COUNT };
+
+/** How far the start of a node has come. */
+export interface StartProgress {
+  readonly bootId: string;
+  /** Grows with each change in a process. */
+  readonly sequence: number;
+  /** The keyspaces whose replicas have not caught up, or lack their vote. */
+  readonly waitsFor: readonly string[];
+}
+
+/** A node sends it to each process once it can vote in `default`, and after each change. */
+export const START_PROGRESS: PeerRequest<StartProgress, undefined> = {
+  name: "start-progress",
+  request: z.object({ bootId: BOOT_ID, sequence: COUNT, waitsFor: z.array(z.string()) }),
+  response: z.undefined(),
+};
 
 export function isChanging({ membership, membershipIndex, committed }: ReplicaStatus): boolean {
   return membership.outgoing.length > 0 || membershipIndex > committed;

@@ -14,10 +14,12 @@ import {
   type PeerEvents,
   type PeerIdentity,
   type PeerNetwork,
+  type PeerTarget,
   type Replica,
   ReplicaStoppedError,
 } from "@holdfast/replica";
 import type { KeyspaceHost } from "./keyspace-host.ts";
+import { KnownGeneration } from "./recovery/known-generation.ts";
 
 /** The member of `default` that a node has been. */
 export type FormerMember = Pick<PeerIdentity, "clusterId" | "memberId" | "storeId" | "membership">;
@@ -39,6 +41,7 @@ const NO_CLUSTER = 1 as ClusterId;
 export class SystemGroup {
   /** Identifies the process. It stays when the replica changes. */
   readonly bootId: BootId;
+  readonly generation: KnownGeneration;
   /** Whether authentication was off in the last failed replica that had caught up. */
   hadAuthOff = false;
   readonly #host: KeyspaceHost;
@@ -51,10 +54,16 @@ export class SystemGroup {
   #problem: string | undefined;
   #former: FormerMember | undefined;
   #wasAbsent = false;
+  #peers: readonly PeerTarget[] = [];
 
   constructor(host: KeyspaceHost) {
     this.#host = host;
     this.bootId = toHex(randomBytes(host.random, 16)) as BootId;
+    this.generation = new KnownGeneration(host);
+    this.generation.onChange(() => {
+      this.#network?.disconnectAll();
+      if (this.generation.successor === undefined) this.#setPeers(this.#peers);
+    });
   }
 
   /** The latest replica of `default`. It may have stopped. Do not keep it. */
@@ -92,10 +101,15 @@ export class SystemGroup {
   }
 
   identity(): PeerIdentity {
-    const own = { ...this.replica.identity(), bootId: this.bootId };
+    const own = this.replica.identity();
     const problem = this.#problem;
-    if (problem === undefined) return own;
-    return { ...own, ...(this.#former ?? NO_MEMBER), membershipCommitted: false, problem };
+    if (problem === undefined) return this.#ofNode(own);
+    return this.#ofNode({
+      ...own,
+      ...(this.#former ?? NO_MEMBER),
+      membershipCommitted: false,
+      problem,
+    });
   }
 
   /**
@@ -103,7 +117,16 @@ export class SystemGroup {
    */
   helloIdentity(): PeerIdentity {
     if (this.#hasFailed) return { ...this.identity(), ...NO_MEMBER, clusterId: NO_CLUSTER };
-    return { ...this.replica.identity(), bootId: this.bootId };
+    return this.#ofNode(this.replica.identity());
+  }
+
+  /** A superseded node is no member and founds no cluster. It passes on what has replaced it. */
+  #ofNode(identity: PeerIdentity): PeerIdentity {
+    const { bootId, generation: known } = this;
+    const { successor } = known;
+    if (successor === undefined)
+      return { ...identity, bootId, generation: known.textFor(identity.clusterId) };
+    return { ...identity, ...NO_MEMBER, bootId, isRebuilt: true, generation: successor };
   }
 
   /** Calls `listener` when the replica, its status or the identity of the node has changed. */
@@ -117,6 +140,8 @@ export class SystemGroup {
 
   /** Call this with each new replica of `default`. Returns the network for it. */
   attach(replica: Replica): PeerNetwork {
+    // A new replica learns of its peers only from new connections.
+    let mustReconnect = this.#replica !== undefined;
     this.#replica = replica;
     replica.onChange(() => this.#changed());
     return {
@@ -124,7 +149,9 @@ export class SystemGroup {
       setPeers: (peers) => {
         if (replica.status().role === "stopped") return;
         if (this.isAbsent) this.#setIdentity(undefined, undefined);
-        this.network.setPeers(peers);
+        else if (mustReconnect) this.network.disconnectAll();
+        mustReconnect = false;
+        this.#setPeers(peers);
       },
       send: (to, messages) => {
         if (this.#problem === undefined) this.network.send(to, messages);
@@ -148,7 +175,7 @@ export class SystemGroup {
   }
 
   /** Passes on what concerns the replica. */
-  readonly events: PeerEvents = {
+  readonly events: Omit<PeerEvents, "identityRequested"> = {
     received: (messages) => {
       if (this.#problem === undefined) this.replica.events.received(messages);
     },
@@ -162,17 +189,27 @@ export class SystemGroup {
       if (this.#present.delete(peer)) this.replica.events.disconnected(peer);
     },
     gone: (peer) => this.replica.events.gone(peer),
-    identityRequested: async (caller) => {
-      const isConfirmed = await this.replica.events.identityRequested(caller);
-      // Another damaged node must not count on the entries of this one.
-      if (this.#hasFailed) throw new ReplicaStoppedError("the replica has failed", "not-applied");
-      return isConfirmed;
-    },
+
     snapshotRequested: (request) => this.replica.events.snapshotRequested(request),
   };
 
+  /** See {@link PeerEvents.identityRequested}. The replica sees no caller of another generation. */
+  async identityRequested(caller: PeerIdentity, isOfGeneration: boolean): Promise<boolean> {
+    const isConfirmed = isOfGeneration && (await this.replica.events.identityRequested(caller));
+    // Another damaged node must not count on the entries of this one.
+    if (this.#hasFailed) throw new ReplicaStoppedError("the replica has failed", "not-applied");
+    return isConfirmed;
+  }
+
   get #hasFailed(): boolean {
+    if (this.generation.successor !== undefined) return false;
     return this.isAbsent && this.replica.status().role === "stopped";
+  }
+
+  #setPeers(peers: readonly PeerTarget[]): void {
+    this.#peers = peers;
+    // The lost nodes may belong to the cluster of which this node is only a copy.
+    this.#network?.setPeers(peers.filter((peer) => !this.generation.isLost(peer)));
   }
 
   #setIdentity(problem: string | undefined, former: FormerMember | undefined): void {
@@ -180,9 +217,12 @@ export class SystemGroup {
       this.isAbsent === (problem !== undefined) && this.#former?.memberId === former?.memberId;
     this.#problem = problem;
     this.#former = former;
-    if (!isSame) this.#network?.disconnectAll();
+    if (!isSame) {
+      this.#peers = [];
+      this.#network?.disconnectAll();
+    }
     if (former?.membership !== undefined) {
-      this.#network?.setPeers(
+      this.#setPeers(
         former.membership.profiles
           .filter((profile) => !isReserved(profile))
           .map((profile) => ({

@@ -3,17 +3,11 @@ import type { Keyspaces, KnownCatalogue, SystemGroup } from "@holdfast/keyspaces
 import { LastCopyError } from "@holdfast/raft";
 import {
   BuildTooOldError,
-  forceNewCluster,
   REMOVED_REASON,
   type ReplicaOptions,
   StateDivergedError,
 } from "@holdfast/replica";
-import {
-  LogVersionError,
-  memoryStorage,
-  type NodeStorage,
-  WrongDirectoryError,
-} from "@holdfast/storage";
+import { LogVersionError, memoryStorage, type NodeStorage } from "@holdfast/storage";
 import { finishRebuild } from "./finish-rebuild.ts";
 import { HostedKeyspace } from "./hosted-keyspace.ts";
 import type { LocalReplicas } from "./local-replicas.ts";
@@ -63,7 +57,7 @@ export class DefaultKeyspace extends HostedKeyspace {
     { system, catalogue, keyspaces, replicas, named }: DefaultKeyspaceParts,
     parts: NodeParts,
   ) {
-    super(parts.clock);
+    super(parts.clock, parts);
     this.#system = system;
     this.#catalogue = catalogue;
     this.#keyspaces = keyspaces;
@@ -87,7 +81,7 @@ export class DefaultKeyspace extends HostedKeyspace {
   async prepare(): Promise<void> {
     const { storage, joining, clock, random } = this.#parts;
     try {
-      this.open = await this.#openIn(storage, joining.forceNewCluster);
+      this.open = await this.#openIn(storage);
     } catch (failure) {
       if (joining.forceNewCluster || this.#isFatal(failure)) throw failure;
       // Clients and operators need an answer. A replica that never starts gives them the reason.
@@ -99,12 +93,17 @@ export class DefaultKeyspace extends HostedKeyspace {
   /** Resolves when the state is open, or has failed. Rejects with a fatal failure. */
   async start(): Promise<void> {
     this.steps.wake();
-    if (this.open !== undefined && this.failure === undefined) await this.run(this.open);
+    if (this.open !== undefined && this.failure === undefined && !this.isStopped)
+      await this.run(this.open);
     if (this.fatal !== undefined) throw this.fatal.cause;
   }
 
   protected options(): ReplicaOptions {
     return { ...this.#replicas.options };
+  }
+
+  protected async hasStore(): Promise<boolean> {
+    return true;
   }
 
   protected async setAside(cause: unknown): Promise<boolean> {
@@ -120,7 +119,8 @@ export class DefaultKeyspace extends HostedKeyspace {
     this.#waitFor(obstacle, why);
     if (obstacle !== undefined || this.isStopped) return false;
     try {
-      const isIntact = damage instanceof StateDivergedError;
+      const isIntact = damage instanceof StateDivergedError || this.isLeftOut;
+      this.isLeftOut = false;
       await storage.replaceDefault({ why, committed: this.#committed, isIntact });
     } catch (failure) {
       logger.error({ event: "rebuild", why: messageOf(failure) }, "this node could not be rebuilt");
@@ -162,15 +162,11 @@ export class DefaultKeyspace extends HostedKeyspace {
     for (const listener of this.#listeners) listener();
   }
 
-  async #openIn(storage: NodeStorage, isForced = false): Promise<OpenReplica> {
-    const { nodes, joining, clock, random, logger, membershipCodec } = this.#parts;
+  async #openIn(storage: NodeStorage): Promise<OpenReplica> {
+    const { nodes, joining, clock, logger } = this.#parts;
     const identity = storage.identity();
     const { storeId, rebuild } = identity;
-    if (isForced && rebuild !== undefined) {
-      throw new WrongDirectoryError(
-        `${storage.path} is being rebuilt and may lack data: force the new cluster on another member`,
-      );
-    }
+
     const self = { ...this.#parts.self, storeId };
     const disk = await storage.openStore("", logger);
     try {
@@ -188,10 +184,7 @@ export class DefaultKeyspace extends HostedKeyspace {
         clock,
         logger,
         disk,
-        recovered:
-          found && isForced
-            ? await forceNewCluster(found, { self, log, membershipCodec, random, logger })
-            : found,
+        recovered: found,
         recordMember: async () => {
           const { clusterId } = log.head(FIRST_GROUP);
           if (clusterId === undefined) return;

@@ -1,7 +1,11 @@
 import type { KeyspaceState } from "@holdfast/keyspaces";
-import type { HealthService } from "@holdfast/service";
+import type { HealthFinding, HealthService } from "@holdfast/service";
+import type { Readiness } from "./readiness.ts";
 
-export type HealthChecks = Pick<HealthService, keyof HealthService>;
+export type HealthChecks = Pick<HealthService, keyof HealthService> & {
+  /** Checks that all replicas of a starting node have caught up and vote. */
+  checkReplicas?(): Promise<HealthFinding>;
+};
 
 /** A node without a replica judges by the reports of the nodes to which it would forward. */
 export function reportedHealth(state: KeyspaceState | undefined, hasRoute: boolean): HealthChecks {
@@ -10,6 +14,7 @@ export function reportedHealth(state: KeyspaceState | undefined, hasRoute: boole
   return {
     checkRunning: () => undefined,
     checkVoter: () => undefined,
+    checkAlive: async () => undefined,
     checkLeader: () => leaderless,
     checkReads: async ({ linearizable }) => unreachable ?? (linearizable ? leaderless : undefined),
     checkAlarms: (excluded = []) => {
@@ -21,16 +26,39 @@ export function reportedHealth(state: KeyspaceState | undefined, hasRoute: boole
   };
 }
 
-/**
- * A node without `default` is not ready. But it is alive: a restart would only stop its other
- * keyspaces.
- */
-export function absentHealth(own: HealthChecks): HealthChecks {
+/** The checks of a whole node. `own` are those of its replica of `default`. */
+export function nodeHealth(
+  own: HealthChecks,
+  readiness: Readiness,
+  isAbsent: boolean,
+): HealthChecks {
+  const absence = isAbsent ? "the replica of default has failed, and recovers" : undefined;
   return {
-    checkRunning: () => own.checkRunning() ?? "the replica of default has failed, and recovers",
+    checkRunning: () => own.checkRunning() ?? absence,
+    checkAlive: () => own.checkAlive(),
     checkVoter: () => own.checkVoter(),
     checkLeader: () => own.checkLeader(),
     checkAlarms: (excluded) => own.checkAlarms(excluded),
-    checkReads: async (options) => (options.linearizable ? own.checkReads(options) : undefined),
+    checkReads: (options) => own.checkReads(options),
+    checkReplicas: () => readiness.check(),
   };
 }
+
+export interface HealthCheck {
+  readonly name: string;
+  /** Whether the response leaves it out while it passes, because etcd lacks it. */
+  readonly isOwn?: boolean;
+  find(health: HealthChecks): HealthFinding | Promise<HealthFinding>;
+}
+
+/** The checks of `/readyz`. */
+export const READINESS_CHECKS: readonly HealthCheck[] = [
+  {
+    name: "data_corruption",
+    find: (health) => health.checkRunning() ?? health.checkAlarms(["NOSPACE"]),
+  },
+  { name: "serializable_read", find: (health) => health.checkReads({ linearizable: false }) },
+  { name: "linearizable_read", find: (health) => health.checkReads({ linearizable: true }) },
+  { name: "non_learner", find: (health) => health.checkVoter() },
+  { name: "replicas", isOwn: true, find: (health) => health.checkReplicas?.() },
+];

@@ -1,7 +1,12 @@
-import { type Clock, damageIn, type Millis, messageOf } from "@holdfast/base";
-import { RepeatedStep } from "@holdfast/keyspaces";
+import { type Clock, damageIn, FIRST_GROUP, type Millis, messageOf } from "@holdfast/base";
+import { type KeyspaceHost, RepeatedStep, type SurveyedReplica } from "@holdfast/keyspaces";
 import { LastCopyError } from "@holdfast/raft";
-import type { PeerNetwork, ReplicaOptions } from "@holdfast/replica";
+import {
+  type ForcedQuorum,
+  forceQuorum,
+  type PeerNetwork,
+  type ReplicaOptions,
+} from "@holdfast/replica";
 import type { OpenReplica } from "./open-replica.ts";
 
 /** The interval at which a node checks a replica that waits for its group, in ms. */
@@ -26,15 +31,25 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
   /** Why the current store does not run. */
   protected failure: { readonly cause: unknown } | undefined;
   protected isStopped = false;
+  /**
+   * Whether a recovery has left out the damaged store, which may then have the only copy of writes.
+   */
+  protected isLeftOut = false;
   protected readonly steps: RepeatedStep;
   readonly #clock: Clock;
+  readonly #host: KeyspaceHost;
+  /** Set until the next step has forced the replica. */
+  #forced: ForcedQuorum | undefined;
+  /** Whether the group has removed the last replica that ran. */
+  #hasLeft = false;
   /** The first of the failures since the replica last worked. */
   #failingSince: Millis | undefined;
   #failedAt: Millis = Number.NEGATIVE_INFINITY;
   #retryMs: Millis = 0;
   #closing: Promise<readonly unknown[]> = Promise.resolve([]);
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, host: KeyspaceHost) {
+    this.#host = host;
     this.#clock = clock;
     this.steps = new RepeatedStep(clock, () => this.#step());
   }
@@ -68,9 +83,39 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
     this.steps.wake();
   }
 
+  /** Whether the node has a store that should run. */
+  protected abstract hasStore(): Promise<boolean>;
+
+  /** Describes the replica for a recovery. `isConfirmed` is false while that is only planned. */
+  async survey(isConfirmed: boolean): Promise<SurveyedReplica> {
+    const hasStore = this.open !== undefined || (await this.hasStore());
+    const { open, failure } = this;
+    if (failure !== undefined) {
+      this.isLeftOut ||= isConfirmed && this.isDamaged;
+      return { [this.isDamaged ? "damage" : "delay"]: messageOf(failure.cause) };
+    }
+    const member = this.#forced ? undefined : open?.survey(this.#host.membershipCodec);
+    if (member !== undefined) return { member };
+    const isEmpty =
+      open === undefined ? !hasStore : open.log.head(FIRST_GROUP).clusterId === undefined;
+    return isEmpty || this.#hasLeft ? {} : { delay: "it is not open yet" };
+  }
+
+  /** Stops the running replica, and opens it again as the only voter of its group. */
+  force(forced: ForcedQuorum): void {
+    if (this.open?.survey(this.#host.membershipCodec) === undefined) return;
+    this.#forced = forced;
+    this.#hasLeft = false;
+    // `close` reports a failure of this stop.
+    this.open.replica.stop("a recovery restarts this replica").catch(() => undefined);
+    this.steps.wake();
+  }
+
   /** Closes the replica for good. Returns the failures of the parts that did not close. */
   async stop(): Promise<readonly unknown[]> {
     this.isStopped = true;
+    // The log must stay open for the write of a recovery.
+    if (this.#forced !== undefined) await this.steps.stop();
     const wasRunning = this.open !== undefined && this.failure === undefined;
     const [failures] = await Promise.all([this.close(), this.steps.stop()]);
     await this.close();
@@ -101,6 +146,9 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
     open.replica.onChange(({ role, leader }) => {
       // A removed replica stops again after each start, until its group confirms the removal.
       if (role === "stopped") this.#pauseOpening();
+      if (role === "stopped" || leader !== undefined)
+        this.#hasLeft =
+          role === "stopped" && this.failure === undefined && this.#forced === undefined;
       if (leader === undefined) this.steps.wake();
       this.changed();
     });
@@ -130,8 +178,25 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
     return this.#closing;
   }
 
+  async #force(forced: ForcedQuorum): Promise<void> {
+    const { open } = this;
+    try {
+      if (open === undefined) return;
+      await open.replica.stop();
+      await forceQuorum(forced, open.replica.status(), { ...this.#host, log: open.log });
+      open.services.logger.warn(
+        { event: "recovery", revision: forced.revision },
+        "a recovery has forced this replica: writes that only the lost nodes had are missing",
+      );
+    } finally {
+      await this.close();
+      this.#forced = undefined;
+    }
+  }
+
   async #step(): Promise<Millis | undefined> {
     try {
+      if (this.#forced !== undefined) await this.#force(this.#forced);
       if (this.open?.replica.status().role === "stopped") await this.close();
       if (this.isDamaged && (await this.setAside(this.failure?.cause))) this.failure = undefined;
       const isUnfinished = await this.tidy();
@@ -140,7 +205,7 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
         this.open = await this.openStore();
         if (this.open !== undefined && !this.isStopped) void this.run(this.open);
       }
-      return isUnfinished ? CHECK_MS : undefined;
+      return isUnfinished || (this.open === undefined && !isDue) ? CHECK_MS : undefined;
     } catch (failure) {
       // A running replica reports its own failures.
       if (this.open === undefined) this.fail(failure);

@@ -1,9 +1,10 @@
-export type { HealthChecks } from "./health-checks.ts";
+export { type HealthCheck, type HealthChecks, READINESS_CHECKS } from "./health-checks.ts";
 export { endStreams, type KeyspaceServices, type ServiceOptions } from "./keyspace-services.ts";
 export { Node } from "./node.ts";
 export type { Joining, NodeParts } from "./node-parts.ts";
 export type { NodeStatus } from "./node-status.ts";
 export type { OpenReplica } from "./open-replica.ts";
+export type { RecoveryPlan } from "./recovery/recovery.ts";
 export {
   type Attempt,
   type CallKind,

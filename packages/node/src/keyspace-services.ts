@@ -138,6 +138,8 @@ export class NodeServices {
     const kv = new KvService({ replica, calls, limits, layout, replyBytesMax });
     const lease = new LeaseService({ replica, calls, random, limits, layout });
     const queue = new LockQueue(kv, watches, lease);
+    const cluster = new ClusterService(replica, calls, zones, addressesOf);
+    cluster.hasStarted = (node) => this.#keyspaces.hasStarted(node);
     return {
       keyspace,
       replica,
@@ -163,7 +165,7 @@ export class NodeServices {
         operationLimits: limits,
         limits: sessionLimits,
       }),
-      cluster: new ClusterService(replica, calls, zones, addressesOf),
+      cluster,
       maintenance: new MaintenanceService(replica, calls, headers, layout),
       alarms: new AlarmService(replica, calls),
       health: new HealthService(replica, calls),

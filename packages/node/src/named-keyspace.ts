@@ -65,7 +65,7 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
   #undeleted: StoreId | undefined;
 
   constructor(id: ClusterId, hosting: Hosting, host: KeyspaceHost) {
-    super(hosting.clock);
+    super(hosting.clock, host);
     this.#id = id;
     this.#hosting = hosting;
     this.#host = host;
@@ -104,6 +104,10 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
     };
   }
 
+  protected async hasStore(): Promise<boolean> {
+    return (await this.#stores()).some(({ state }) => state === undefined || state === "prepared");
+  }
+
   protected async setAside(cause: unknown): Promise<boolean> {
     const stores = await this.#stores();
     const store = stores.find(({ state }) => state === undefined);
@@ -111,7 +115,8 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
     const isFirst = stores.every(({ state }) => state !== "kept");
     const mayBeRight =
       cause instanceof LastCopyError || (damageIn(cause) instanceof StateDivergedError && isFirst);
-    const state = mayBeRight ? "kept" : "damaged";
+    const state = mayBeRight || this.isLeftOut ? "kept" : "damaged";
+    this.isLeftOut = false;
     await this.#files.setState(store, state);
     this.#logger.warn(
       { event: "rebuild", kept: pathOf({ ...store, state }) },

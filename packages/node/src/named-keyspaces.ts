@@ -87,6 +87,10 @@ export class NamedKeyspaces implements Hosting {
     return [...this.#hosted.values()].flatMap(({ open }) => open ?? []);
   }
 
+  get hosted(): ReadonlyMap<ClusterId, NamedKeyspace> {
+    return this.#hosted;
+  }
+
   get(id: ClusterId): OpenReplica<GroupNetwork> | undefined {
     return this.#hosted.get(id)?.open;
   }
@@ -108,7 +112,7 @@ export class NamedKeyspaces implements Hosting {
 
   /** Opens the stores in the background, if the directory is locked. May be repeated. */
   start(): void {
-    if (this.#isStarted || !this.#host.storage.isLocked) return;
+    if (this.#isStarted || this.#isStopping || !this.#host.storage.isLocked) return;
     this.#isStarted = true;
     this.review();
   }

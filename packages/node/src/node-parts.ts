@@ -6,6 +6,8 @@ import type { ServiceOptions } from "./keyspace-services.ts";
 /** All that a node needs, except its network. */
 export interface NodeParts extends KeyspaceHost {
   readonly joining: Joining;
+  /** Returns the time in ms since 1970. Only a recovery uses it. */
+  readonly wallClock: () => number;
   readonly replicaOptions: ReplicaOptions;
   readonly serviceOptions: ServiceOptions;
   /** Default: no continuous backup. */
@@ -16,6 +18,6 @@ export interface NodeParts extends KeyspaceHost {
 
 /** How a node finds its cluster. */
 export interface Joining extends Pick<ReplicaParts, "bootstrap" | "mustJoin" | "keepsPeerAddress"> {
-  /** Whether the node drops all other members before it starts. */
+  /** Whether the node declares all other members lost when it starts. */
   readonly forceNewCluster?: boolean | undefined;
 }

@@ -1,4 +1,4 @@
-import type { Millis } from "@holdfast/base";
+import { FIRST_GROUP, type Millis } from "@holdfast/base";
 import {
   DEFAULT_KEYSPACE,
   KeyspaceError,
@@ -7,15 +7,24 @@ import {
   NodeLinks,
   SystemGroup,
 } from "@holdfast/keyspaces";
-import type { NodeNetwork, PeerEndpoint, ReplicaOptions } from "@holdfast/replica";
+import { NO_MEMBERSHIP } from "@holdfast/raft";
+import {
+  loggedMemberships,
+  type NodeNetwork,
+  type PeerEndpoint,
+  type ReplicaOptions,
+} from "@holdfast/replica";
 import { DefaultKeyspace } from "./default-keyspace.ts";
-import { absentHealth, type HealthChecks, reportedHealth } from "./health-checks.ts";
+import { GenerationWatch } from "./generation-watch.ts";
+import { type HealthChecks, nodeHealth, reportedHealth } from "./health-checks.ts";
 import type { KeyspaceServices } from "./keyspace-services.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 import { NamedKeyspaces } from "./named-keyspaces.ts";
 import type { NodeParts } from "./node-parts.ts";
 import { type NodeStatus, statusOf } from "./node-status.ts";
 import { peerEvents } from "./peer-events.ts";
+import { Readiness } from "./readiness.ts";
+import { Recovery } from "./recovery/recovery.ts";
 import { Router } from "./router.ts";
 
 /**
@@ -38,6 +47,8 @@ export class Node {
   readonly keyspaces: Keyspaces;
   readonly replicas: LocalReplicas;
   readonly router: Router;
+  readonly readiness: Readiness;
+  readonly recovery: Recovery;
   readonly endpoint: Required<PeerEndpoint>;
   /** Resolves with a failure after which the node cannot continue. */
   readonly failed: Promise<unknown>;
@@ -46,11 +57,14 @@ export class Node {
   readonly #catalogue: KnownCatalogue;
   readonly #named: NamedKeyspaces;
   readonly #default: DefaultKeyspace;
+  readonly #generations: GenerationWatch;
+  #closing: Promise<readonly unknown[]> | undefined;
   #stopping: Promise<void> | undefined;
 
   /** Finds the stores, and opens the log of `default`. After a rejection no store is open. */
   static async open(parts: NodeParts): Promise<Node> {
     const node = new Node(parts);
+    await node.#system.generation.load();
     await node.#catalogue.start();
     await node.#named.findStores();
     await node.#default.prepare();
@@ -65,16 +79,22 @@ export class Node {
     const replicas = new LocalReplicas(keyspaces, parts);
     const named = new NamedKeyspaces({ system, links, catalogue, keyspaces, replicas }, parts);
     const ofDefault = new DefaultKeyspace({ system, catalogue, keyspaces, replicas, named }, parts);
+    const generations = new GenerationWatch(system, links, catalogue, parts);
+    this.readiness = new Readiness({ system, links, catalogue, keyspaces, named }, parts);
+    this.recovery = new Recovery({ system, links, catalogue, ofDefault, named }, parts);
     this.router = new Router({ system, links, keyspaces, replicas, named }, parts);
     this.endpoint = {
       identity: () => system.identity(),
       helloIdentity: () => system.helloIdentity(),
-      events: peerEvents(system, links, named),
+      events: peerEvents(system, links, named, generations),
     };
     this.failed = new Promise((resolve) =>
       ofDefault.onChange(() => {
         if (ofDefault.fatal !== undefined) resolve(ofDefault.fatal.cause);
-        else if (ofDefault.isRemoved) void Promise.all([keyspaces.stop(), named.stop()]);
+        else if (ofDefault.isRemoved) {
+          generations.stop();
+          void Promise.all([keyspaces.stop(), named.stop()]);
+        }
       }),
     );
     this.links = links;
@@ -85,6 +105,8 @@ export class Node {
     this.#catalogue = catalogue;
     this.#named = named;
     this.#default = ofDefault;
+    this.#generations = generations;
+    system.generation.onChange(() => this.#closeIfSuperseded());
   }
 
   /**
@@ -94,10 +116,27 @@ export class Node {
    * @param listen Lets the network accept peers. No store runs before it has resolved.
    */
   async start(network: NodeNetwork, listen?: () => Promise<void>): Promise<void> {
-    this.#system.start(network);
+    const { joining, membershipCodec } = this.#parts;
+    const outline = this.replicas.default.log.outline(FIRST_GROUP);
+    const membership = loggedMemberships(outline, membershipCodec).at(-1) ?? NO_MEMBERSHIP;
+    this.#system.start(this.#generations.guard(network));
+    if (this.#closeIfSuperseded()) return listen?.();
+    const finishRecovery = joining.forceNewCluster
+      ? await this.recovery.beginAlone(membership)
+      : undefined;
     await listen?.();
-    this.#named.start();
-    await this.#default.start();
+    await Promise.all([
+      // Other nodes may have continued without this one, and its keyspaces might still have a
+      // quorum.
+      this.#generations.ask(membership).then(() => this.#named.start()),
+      this.#default.start(),
+    ]);
+    await finishRecovery?.();
+  }
+
+  /** Why the node serves no keyspace, if a recovery or restore has continued without it. */
+  get supersededReason(): string | undefined {
+    return this.#generations.supersededReason;
   }
 
   /** The services of the latest replica of `default`. Do not keep them. */
@@ -116,7 +155,8 @@ export class Node {
       const status = statusOf(this.#system.replica.status());
       listener({
         ...status,
-        notServingReason: this.#default.waitReason ?? status.notServingReason,
+        notServingReason:
+          this.supersededReason ?? this.#default.waitReason ?? status.notServingReason,
       });
     };
     this.#default.onChange(report);
@@ -129,7 +169,7 @@ export class Node {
    */
   async untilReady(): Promise<boolean> {
     const { clock } = this.#parts;
-    while (this.#stopping === undefined && !this.#default.isRemoved) {
+    while (this.#closing === undefined && !this.#default.isRemoved) {
       try {
         await this.#system.replica.barrier({ deadline: clock.now() + CATCH_UP.timeoutMs });
         return true;
@@ -147,10 +187,8 @@ export class Node {
    */
   async health(name: string): Promise<HealthChecks> {
     const { keyspaces, router, services } = this;
-    if (name === DEFAULT_KEYSPACE)
-      return this.isAbsent && !this.#named.isEmpty
-        ? absentHealth(services.health)
-        : services.health;
+    if (name === DEFAULT_KEYSPACE || this.supersededReason !== undefined)
+      return nodeHealth(services.health, this.readiness, this.isAbsent);
     try {
       await keyspaces.require(
         name,
@@ -189,13 +227,32 @@ export class Node {
   }
 
   async #stop(): Promise<void> {
+    this.#closing ??= this.#close();
+    const [failures] = await Promise.all([this.#closing, this.#system.generation.stop()]);
+    if (failures.length > 0) throw failures[0];
+  }
+
+  /** The process continues, so that it can tell clients, operators and other old nodes why. */
+  #closeIfSuperseded(): boolean {
+    const reason = this.supersededReason;
+    if (reason === undefined) return false;
+    this.#parts.logger.error({ event: "recovery" }, reason);
+    // `#close` reports the failures of these stops.
+    for (const { replica } of this.replicas.all) replica.stop(reason).catch(() => undefined);
+    this.router.drain(reason);
+    this.#closing ??= this.#close();
+    return true;
+  }
+
+  async #close(): Promise<readonly unknown[]> {
     this.router.drain();
-    this.links.requests.stop();
+    for (const part of [this.readiness, this.recovery, this.#generations, this.links.requests])
+      part.stop();
     const [failures] = await Promise.all([
       this.#default.stop(),
       this.#named.stop(),
       this.keyspaces.stop(),
     ]);
-    if (failures.length > 0) throw failures[0];
+    return failures;
   }
 }

@@ -1,6 +1,7 @@
 import type { KeyspaceBackup } from "@holdfast/backup";
-import { messageOf } from "@holdfast/base";
-import { DEFAULT_KEYSPACE, type Keyspaces } from "@holdfast/keyspaces";
+import { FIRST_GROUP, messageOf } from "@holdfast/base";
+import { DEFAULT_KEYSPACE, type Keyspaces, type SurveyedMember } from "@holdfast/keyspaces";
+import type { MembershipCodec } from "@holdfast/raft";
 import type { PeerNetwork, Replica } from "@holdfast/replica";
 import type { ReplicaDisk } from "@holdfast/storage";
 import { endStreams, type KeyspaceServices } from "./keyspace-services.ts";
@@ -37,8 +38,33 @@ export class OpenReplica<Network extends PeerNetwork = PeerNetwork> {
     this.#keyspaces = keyspaces;
   }
 
+  get log(): ReplicaDisk["log"] {
+    return this.#disk.log;
+  }
+
   get isDropped(): boolean {
     return this.#keyspaces.find(this.name)?.id !== this.services.keyspace?.().id;
+  }
+
+  /** Describes the replica for a recovery; `undefined` unless it runs as a member. */
+  survey(codec: MembershipCodec): SurveyedMember | undefined {
+    const status = this.replica.status();
+    const { memberId: id, role, term, committed, revision, membership } = status;
+    if (id === undefined || role === "stopped") return undefined;
+    const { head, lastIndex, termRuns } = this.log.outline(FIRST_GROUP);
+    const runs = [[head.compacted.index, head.compacted.term] as const, ...termRuns];
+    const from = runs.findLastIndex(([first]) => first <= committed);
+    return {
+      id,
+      term,
+      committed,
+      lastIndex,
+      terms: runs.slice(Math.max(0, from)),
+      revision,
+      membership: codec.encode(membership),
+      isLeader: role === "leader",
+      isDurable: lastIndex === status.lastIndex,
+    };
   }
 
   /** Calls `listener` before anything closes. */

@@ -1,5 +1,6 @@
 import type { NodeLinks, SystemGroup } from "@holdfast/keyspaces";
 import type { PeerEvents } from "@holdfast/replica";
+import type { GenerationWatch } from "./generation-watch.ts";
 import type { NamedKeyspaces } from "./named-keyspaces.ts";
 
 /**
@@ -9,6 +10,7 @@ export function peerEvents(
   system: SystemGroup,
   links: NodeLinks,
   named: NamedKeyspaces,
+  generations: GenerationWatch,
 ): PeerEvents {
   const { requests } = links;
   const isForNode = requests.handles.bind(requests);
@@ -35,7 +37,8 @@ export function peerEvents(
       system.events.gone(peer);
       for (const { network } of named.all) network.nodeGone(peer);
     },
-    identityRequested: (caller) => system.events.identityRequested(caller),
+    identityRequested: async (caller) =>
+      system.identityRequested(caller, await generations.calledBy(caller)),
     snapshotRequested: async ({ keyspace, ...request }) => {
       if (keyspace === undefined) return system.events.snapshotRequested(request);
       const open = named.get(keyspace.id);

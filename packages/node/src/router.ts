@@ -90,6 +90,7 @@ export class Router {
   readonly #moveListeners: ((open: OpenReplica) => void)[] = [];
   readonly #routes = new Map<string, readonly string[]>();
   #isDraining = false;
+  #drainReason: string | undefined;
 
   constructor(parts: RouterParts, host: KeyspaceHost) {
     this.#parts = parts;
@@ -149,8 +150,12 @@ export class Router {
     this.#moveListeners.push(listener);
   }
 
-  /** Call this when the node begins to stop. Its named keyspaces take no new calls. */
-  drain(): void {
+  /**
+   * Call this when the node begins to stop. Its named keyspaces take no new calls. Clients get
+   * `reason`.
+   */
+  drain(reason?: string): void {
+    this.#drainReason ??= reason;
     this.#isDraining = true;
   }
 
@@ -231,6 +236,7 @@ export class Router {
   }
 
   #unserved(name: string): NoLeaderError {
+    if (this.#drainReason !== undefined) return new NoLeaderError(this.#drainReason);
     // The caller is not authenticated yet, so the details stay in the log.
     const own = this.#parts.system.isRecovering
       ? ", and the replica of default on this node has failed: see its log"

@@ -6,11 +6,11 @@ export { quotaWarning } from "./disk-space/quota.ts";
 export { type HealingView, isStandby, seconds, stableMs } from "./healing/review-healing.ts";
 export { LeaderMonitor } from "./leader-monitor.ts";
 export { isCritical } from "./membership/critical-node.ts";
-export { forceNewCluster } from "./membership/force-new-cluster.ts";
+export { type ForcedQuorum, forceQuorum } from "./membership/force-quorum.ts";
 export type { MembershipRequest } from "./membership/leader-request.ts";
 export { isReserved, majority, NO_PEER_ADDRESS } from "./membership/plan-change.ts";
 export { rebuildMajority } from "./membership/rebuild-majority.ts";
-export { REMOVED_REASON } from "./membership/removal.ts";
+export { loggedMemberships, REMOVED_REASON } from "./membership/removal.ts";
 export { NodeBudgets } from "./node-budgets.ts";
 export { PeerRequests } from "./peers/peer-requests.ts";
 export {

@@ -98,6 +98,7 @@ async function startNode(
   const writeAnswers = new WriteAnswers();
   const self = { name: NAME, peerAddress: NO_PEER_ADDRESS, clientAddress: listen ?? NO_ADDRESS };
   const node = await Node.open({
+    wallClock: Date.now,
     clock,
     eventLoop,
     random,

@@ -239,6 +239,7 @@ function openNode(
     self: configured(self),
     nodes: config.nodes.map(configured),
     joining: start,
+    wallClock: Date.now,
     replicaOptions: replicaOptions(config),
     serviceOptions: {
       ...serviceOptions(config),

@@ -113,6 +113,7 @@ const METHODS: readonly Row[] = [
   ["holdfast.v1.Keyspaces/UpdateKeyspace", "-ddddo", {}],
   ["holdfast.v1.Keyspaces/DropKeyspace", "-ddddo", {}],
   ["holdfast.v1.Keyspaces/DrainNode", "-ddddo", {}],
+  ["holdfast.v1.Keyspaces/Recover", "-ddddo", {}],
   ["holdfast.v1.Admin/MoveLeader", "-ddddo", {}],
   ["holdfast.v1.Admin/StopNode", "-ddddo", { force: true }],
   ["etcdserverpb.Auth/AuthDisable", "-ddddo", {}],

@@ -69,6 +69,7 @@ export async function createEdge(
   const self = { name: "n1", peerAddress: NO_PEER_ADDRESS, clientAddress: "" };
   const writeAnswers = new WriteAnswers();
   const node = await Node.open({
+    wallClock: Date.now,
     ...{ clock, eventLoop, random, logger, self, nodes: [self] },
     storage: memoryStorage(clock, random),
     membershipCodec: MEMBERSHIP_CODEC,

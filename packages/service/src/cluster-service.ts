@@ -1,4 +1,10 @@
-import { HoldfastError, type MemberId, mainAddress, type Outcome } from "@holdfast/base";
+import {
+  type ClusterSafety,
+  HoldfastError,
+  type MemberId,
+  mainAddress,
+  type Outcome,
+} from "@holdfast/base";
 import {
   isCritical,
   isReserved,
@@ -57,6 +63,8 @@ export interface MembershipChange {
 
 /** Lists and changes the members of the cluster. */
 export class ClusterService {
+  /** Whether another node can vote. A node accepts connections before that. */
+  hasStarted: (node: string) => boolean = () => true;
   readonly #replica: ReplicaApi;
   readonly #calls: ReplicaCalls;
   readonly #zones: Pick<ReadonlyMap<string, string>, "get">;
@@ -139,19 +147,17 @@ export class ClusterService {
    *
    * @throws NodeCriticalError
    */
-  async checkStop(
-    context: CallContext,
-    keyspaces?: { criticalFor(node: string): readonly string[] },
-  ): Promise<void> {
+  async checkStop(context: CallContext, keyspaces?: { safety(): ClusterSafety }): Promise<void> {
     await this.#replica.barrier(this.#calls.call(context));
     const { name, memberId, membership } = this.#replica.status();
-    const needing = keyspaces?.criticalFor(name) ?? [];
+    const connected = this.knownMembers().flatMap(({ id, isConnected }) => (isConnected ? id : []));
+    const needing = keyspaces?.safety().of(name).processNeededBy ?? [];
     if (needing.length > 0) {
       throw new NodeCriticalError(
         `${name} is critical: without it, these keyspaces have no quorum: ${needing.join(", ")}`,
       );
     }
-    if (!isCritical(memberId, membership, (id) => this.#replica.isConnected(id))) return;
+    if (!isCritical(memberId, membership, (id) => connected.includes(id))) return;
     throw new NodeCriticalError(
       `${name} is critical: without it, the connected voters have no quorum`,
     );
@@ -178,7 +184,7 @@ export class ClusterService {
         isLearner: learners.includes(id) && promotion === undefined,
         becomesVoter: promotion !== undefined,
         replaces: promotion?.replaces,
-        isConnected: this.#replica.isConnected(id),
+        isConnected: this.#replica.isConnected(id) && this.hasStarted(name),
         zone: this.#zones.get(name) ?? "",
         isReadReplica: this.#replica.isReadReplica(id),
         jointHalf: jointHalf(id),

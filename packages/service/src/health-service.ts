@@ -50,6 +50,15 @@ export class HealthService {
     return role === "learner" || role === "uninitialized" ? `this member is ${role}` : undefined;
   }
 
+  /**
+   * Fails only if a restart may help: a replica that should serve cannot read. A restart would
+   * delay a replica that opens, joins or is rebuilt, and does not bring back a removed one.
+   */
+  async checkAlive(): Promise<HealthFinding> {
+    const { role, hasJoined } = this.#replica.status();
+    return hasJoined && role !== "stopped" ? this.checkReads({ linearizable: false }) : undefined;
+  }
+
   /** Checks that reads work. A linearizable read needs a quorum. */
   async checkReads(options: { readonly linearizable: boolean }): Promise<HealthFinding> {
     try {

@@ -33,6 +33,7 @@ export function refusalOfCaller(own: PeerIdentity, caller: PeerIdentity): string
   if (caller.clusterId !== own.clusterId) {
     return `node ${caller.name} belongs to cluster ${hexId(caller.clusterId)}, this one to ${hexId(own.clusterId)}`;
   }
+  if (caller.generation !== own.generation) return otherGeneration(caller);
   const tooOld = versionProblem(own, caller) ?? versionProblem(caller, own);
   if (tooOld !== undefined) return tooOld;
   const profile = own.membership?.profiles.find(({ id }) => id === caller.memberId);
@@ -147,7 +148,12 @@ export function refusalOfAnswer(
       ? `node ${answer.name} has a new data directory, so it is no longer the same member`
       : `node ${answer.name} responded at this address instead of ${expected.name || `member ${hexId(expected.id)}`}`;
   }
+  if (answer.generation !== own.generation) return otherGeneration(answer);
   return versionProblem(own, answer) ?? versionProblem(answer, own);
+}
+
+function otherGeneration({ name }: PeerIdentity): string {
+  return `node ${name} and this node have not taken part in the same recovery`;
 }
 
 /**

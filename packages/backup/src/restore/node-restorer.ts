@@ -1,5 +1,6 @@
 import type { Logger, Random, StoreId } from "@holdfast/base";
-import { DataDirectory, type NodePlace } from "@holdfast/storage";
+import { encodeGeneration, KeyspaceFiles, restoredGeneration } from "@holdfast/keyspaces";
+import { DataDirectory, type NodePlace, nodeFiles } from "@holdfast/storage";
 import type { BackupHead } from "../snapshot-file/backup-format.ts";
 import { ReplicaRestorer, type RestoredGroup } from "./replica-restorer.ts";
 
@@ -33,6 +34,11 @@ export class NodeRestorer {
     restoredFrom: string,
   ): Promise<void> {
     await this.replica.initialize(group, snapshot);
+    const generation = restoredGeneration(group.clusterId, snapshot.clusterId);
+    await new KeyspaceFiles(nodeFiles(this.#directory.path)).write(
+      "generation",
+      encodeGeneration(generation),
+    );
     await this.#directory.record({ restoredFrom });
     await this.#directory.recordMember(group.clusterId);
   }

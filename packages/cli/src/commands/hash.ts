@@ -1,17 +1,18 @@
-import { messageOf } from "@holdfast/base";
+import { clusterSafety, messageOf } from "@holdfast/base";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GivenGlobals, timeoutOf } from "../global-options.ts";
-import { type HashAnswer, hashVerdict } from "../hash/hash-verdict.ts";
+import { type HashAnswer, type HashVerdict, hashVerdict } from "../hash/hash-verdict.ts";
 import { hashJson } from "../output/etcd-json.ts";
 import { table } from "../output/table.ts";
+import { askCluster } from "../status/ask-cluster.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { foreignAddresses, memberAddresses, throwIfKeyspaceRefused } from "../with-client.ts";
 
 const HEAD: readonly string[] = ["ENDPOINT", "HASH", "REVISION", "COMPACT REVISION", "PROBLEMS"];
 
 /**
- * Compares the data of all nodes. Each node hashes it up to the newest revision that all of them
- * have.
+ * Compares the replicas of all keyspaces, or of the chosen one. Each node hashes its data up to the
+ * newest revision that all of them have.
  *
  * @returns the exit status: 3 if two nodes differ, 4 if not all nodes could be compared
  */
@@ -20,26 +21,90 @@ export async function hash(terminal: Terminal, options: GivenGlobals): Promise<n
   const given = endpointsOf(options, terminal);
   const endpoints = (await memberAddresses(given, timeoutMs)) ?? given;
   const foreign = await foreignAddresses(given, endpoints);
-  const latest = await Promise.all(
-    endpoints.map((endpoint) => {
-      const reason = foreign.get(endpoint);
-      return reason === undefined
-        ? hashOf(endpoint, 0, timeoutMs)
-        : { kind: "down" as const, endpoint, reason };
-    }),
+  const compare = async (addresses: readonly string[], keyspace?: string) => {
+    const call = { timeoutMs, keyspace };
+    const latest = await Promise.all(
+      addresses.map((endpoint) => {
+        const reason = foreign.get(endpoint);
+        return reason === undefined
+          ? hashOf(endpoint, 0, call)
+          : { kind: "down" as const, endpoint, reason };
+      }),
+    );
+    const common = commonRevision(latest);
+    return Promise.all(latest.map((answer) => atRevision(answer, common, call)));
+  };
+  const [answers, { placement, placementFailure, known }] = await Promise.all([
+    compare(endpoints),
+    askCluster(given, timeoutMs),
+  ]);
+  if (placementFailure !== undefined) throw placementFailure;
+  const compared: Compared[] = [{ answers }];
+  const safety = clusterSafety(placement?.keyspaces ?? []);
+  for (const { name, members } of placement?.keyspaces ?? []) {
+    const replicas = members.map(({ node, role }) => ({
+      endpoint: known?.members.find((member) => member.name === node)?.clientAddress ?? node,
+      // Such a node would answer with the hash of another one.
+      reason: safety.of(node).unfinished.includes(name)
+        ? `its replica is not complete (${role})`
+        : "",
+    }));
+    const complete = replicas.flatMap(({ endpoint, reason }) => (reason ? [] : endpoint));
+    const missing = replicas.flatMap((one) =>
+      one.reason ? { kind: "down" as const, ...one } : [],
+    );
+    compared.push({ keyspace: name, answers: [...(await compare(complete, name)), ...missing] });
+  }
+  const json = compared.flatMap(({ keyspace, answers: all }) =>
+    all.map((answer) => ({ ...hashJson(answer), keyspace })),
   );
-  const common = commonRevision(latest);
-  const answers = await Promise.all(latest.map((answer) => atRevision(answer, common, timeoutMs)));
-  const verdict = hashVerdict(answers);
+  await write(
+    terminal.out,
+    options.output === "json" ? `${JSON.stringify(json)}\n` : formatted(terminal, compared),
+  );
+  return { agree: EXIT.ok, unclear: EXIT.unavailable, differ: EXIT.conflict }[
+    worstOf(compared).state
+  ];
+}
 
-  const { colours } = terminal;
-  const colour = { agree: colours.green, unclear: colours.yellow, differ: colours.red };
-  const text =
-    options.output === "json"
-      ? `${JSON.stringify(answers.map(hashJson))}\n`
-      : `${colour[verdict.state](verdict.sentence)}\n\n${table(terminal, HEAD, answers.map(row))}`;
-  await write(terminal.out, text);
-  return { agree: EXIT.ok, unclear: EXIT.unavailable, differ: EXIT.conflict }[verdict.state];
+interface Compared {
+  /** Absent for the keyspace that the options have chosen. */
+  readonly keyspace?: string;
+  readonly answers: readonly HashAnswer[];
+}
+
+interface HashCall {
+  readonly timeoutMs: number;
+  readonly keyspace: string | undefined;
+}
+
+function worstOf(compared: readonly Compared[]): HashVerdict {
+  const verdicts = compared.map(({ keyspace = "default", answers }) => {
+    const { state, sentence } = hashVerdict(answers);
+    return {
+      state,
+      sentence: compared.length > 1 ? `${sentence} (keyspace ${keyspace})` : sentence,
+    };
+  });
+  const [worst] = ["differ", "unclear"].flatMap((bad) =>
+    verdicts.filter(({ state }) => state === bad),
+  );
+  const all = `AGREE: the replicas of each of the ${compared.length} keyspaces have the same data`;
+  return (
+    worst ??
+    (compared.length > 1 ? { state: "agree", sentence: all } : (verdicts[0] as HashVerdict))
+  );
+}
+
+function formatted(terminal: Terminal, compared: readonly Compared[]): string {
+  const { green, yellow, red } = terminal.colours;
+  const { state, sentence } = worstOf(compared);
+  const shown = (cells: readonly string[]) => cells.slice(compared.length > 1 ? 0 : 1);
+  const rows = compared.flatMap(({ keyspace = "default", answers }) =>
+    answers.map((answer) => shown([keyspace, ...row(answer)])),
+  );
+  const colour = { agree: green, unclear: yellow, differ: red }[state];
+  return `${colour(sentence)}\n\n${table(terminal, shown(["KEYSPACE", ...HEAD]), rows)}`;
 }
 
 function commonRevision(answers: readonly HashAnswer[]): number {
@@ -52,15 +117,19 @@ function commonRevision(answers: readonly HashAnswer[]): number {
 function atRevision(
   answer: HashAnswer,
   revision: number,
-  timeoutMs: number,
+  call: HashCall,
 ): HashAnswer | Promise<HashAnswer> {
   if (answer.kind === "down" || answer.revision === revision) return answer;
-  return hashOf(answer.endpoint, revision, timeoutMs);
+  return hashOf(answer.endpoint, revision, call);
 }
 
-async function hashOf(endpoint: string, revision: number, timeoutMs: number): Promise<HashAnswer> {
-  const { EtcdEndpoint } = await import("@holdfast/client");
-  using node = new EtcdEndpoint(endpoint);
+async function hashOf(
+  endpoint: string,
+  revision: number,
+  { timeoutMs, keyspace }: HashCall,
+): Promise<HashAnswer> {
+  const { EtcdEndpoint, NodeAccess } = await import("@holdfast/client");
+  using node = new EtcdEndpoint(endpoint, new NodeAccess({ keyspace }));
   try {
     return { kind: "up", endpoint, ...(await node.hashKv(revision, { timeoutMs })) };
   } catch (failure) {

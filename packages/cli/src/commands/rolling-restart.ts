@@ -1,3 +1,4 @@
+import { clusterSafety } from "@holdfast/base";
 import type { ClusterMember, NodeUp } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GivenGlobals, timeoutOf } from "../global-options.ts";
@@ -105,11 +106,8 @@ function haveCaughtUp(view: ClusterView, restarted: NodeUp): boolean {
 
 /** Whether a replica on the node has yet to rejoin a keyspace that works. */
 function opensReplicas({ placement }: ClusterView, name: string): boolean {
-  return (placement?.keyspaces ?? []).some(
-    ({ health, members }) =>
-      health === "degraded" &&
-      members.some(({ node, role }) => node === name && role === "joining"),
-  );
+  const working = placement?.keyspaces.filter(({ leader }) => leader !== undefined) ?? [];
+  return clusterSafety(working).of(name).unfinished.length > 0;
 }
 
 function votes({ isLearner, becomesVoter }: ClusterMember): boolean {

@@ -11,7 +11,7 @@ import { type Terminal, write } from "../terminal.ts";
 /**
  * Prints what the cluster can lose, then the status of each node and each named keyspace.
  *
- * @returns the exit status: 4 if the cluster accepts no writes
+ * @returns the exit status: 4 if a keyspace accepts no writes
  */
 export async function status(terminal: Terminal, options: GivenGlobals): Promise<number> {
   const timeoutMs = timeoutOf(options);
@@ -26,7 +26,7 @@ export async function status(terminal: Terminal, options: GivenGlobals): Promise
       ? `${JSON.stringify(nodes.map(statusJson))}\n`
       : formatted(terminal, verdict, rows) + keyspaceSection(terminal, view),
   );
-  return verdict.acceptsWrites ? EXIT.ok : EXIT.unavailable;
+  return verdict.state === "bad" ? EXIT.unavailable : EXIT.ok;
 }
 
 function formatted(

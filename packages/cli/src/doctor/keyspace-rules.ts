@@ -1,4 +1,4 @@
-import { messageOf } from "@holdfast/base";
+import { clusterSafety, lastCopies, messageOf } from "@holdfast/base";
 import type { KeyspaceDescription } from "@holdfast/client";
 import type { ClusterView } from "../status/cluster-verdict.ts";
 import { keyspaceTolerance } from "../status/keyspace-status.ts";
@@ -12,7 +12,7 @@ const QUOTA_SHARE = 0.8;
 export function keyspaceFindings({ placement, placementFailure }: ClusterView): readonly Finding[] {
   if (placementFailure === undefined) {
     return (placement?.keyspaces ?? []).flatMap((keyspace) =>
-      [replicas, alarms, quota, zones].flatMap((rule) => rule(keyspace) ?? []),
+      [replicas, lastCopy, alarms, quota, zones].flatMap((rule) => rule(keyspace) ?? []),
     );
   }
   return [
@@ -39,7 +39,19 @@ function replicas({ name, health, members }: KeyspaceDescription): Finding | und
     severity: health === "unavailable" ? "error" : "warning",
     problem: `the keyspace ${name} ${what[health]}`,
     cause: states.join("; "),
-    next: "start the members that are down; holdfast heal explain shows what the cluster does by itself; if they are lost: docs/guides/restore.md#restore-a-keyspace",
+    next: "start the members that are down; holdfast heal explain shows what the cluster does by itself; if they are lost for good: docs/guides/recover.md#lost-quorum",
+  };
+}
+
+function lastCopy(keyspace: KeyspaceDescription): Finding | undefined {
+  const [problem] = lastCopies(clusterSafety([keyspace]));
+  if (problem === undefined || keyspace.health === "creating") return undefined;
+  return {
+    code: "last-copy",
+    severity: "error",
+    problem,
+    cause: "no other running node has the data of this keyspace",
+    next: `keep that directory, and run holdfast snapshot save FILE --keyspace ${keyspace.name}`,
   };
 }
 

@@ -1,7 +1,7 @@
 import { buildName } from "@holdfast/base";
 import type { ClusterMember } from "@holdfast/client";
 import { isOfNamedKeyspace } from "../status/ask-cluster.ts";
-import { clusterTolerance, clusterVerdict } from "../status/cluster-verdict.ts";
+import { clusterTolerance, clusterVerdict, safetyOf } from "../status/cluster-verdict.ts";
 import { byteCount } from "../status/status-row.ts";
 import { keyspaceFindings } from "./keyspace-rules.ts";
 import { nodeFindings } from "./node-rules.ts";
@@ -85,7 +85,11 @@ function nodesDown({ view }: Observation): readonly Finding[] {
       const next = `check the network; if its address is wrong: holdfast member update ${shown} --client HOST:PORT`;
       return [{ code: "client-address", severity: "warning", problem, cause, next }];
     }
-    const next = "start the node; if its machine is lost: docs/guides/members.md#replace-a-node";
+    const { diskNeededBy } = safetyOf(view).of(shown);
+    const next =
+      diskNeededBy.length === 0
+        ? "start the node; if its machine is lost: docs/guides/members.md#replace-a-node"
+        : `start the node with its directory, which may have the only copy of writes to ${diskNeededBy.join(", ")}; if it is lost: docs/guides/recover.md#lost-quorum`;
     return [{ code: "node-down", severity: "error", problem: `${shown} is down`, cause, next }];
   });
 }

@@ -1,8 +1,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { HoldfastError, type Outcome } from "@holdfast/base";
 import type { NodeUp } from "@holdfast/client";
-import { type ClusterView, clusterTolerance } from "../status/cluster-verdict.ts";
-import { keyspaceTolerance } from "../status/keyspace-status.ts";
+import { type ClusterView, clusterTolerance, safetyOf } from "../status/cluster-verdict.ts";
 import { nameOf } from "./find-member.ts";
 
 /** How long a command waits for nodes that start or catch up, in ms. */
@@ -52,25 +51,34 @@ export async function untilSafeToStop(
         failedNodes.length === 0 ? "" : `${failedNodes.join(", ")} does not work, and `;
       throw new CriticalNodeError(`${name} is critical: ${reason}writes would stop without it`);
     }
-    return keyspacesSurvive(name, view) && !clusterTolerance(view).criticalNodes.includes(name);
+    checkKeyspaces(name, view);
+    return safetyOf(view).of(name).processNeededBy.length === 0;
   });
 }
 
 /** @throws CriticalNodeError if a keyspace needs the node because others are down */
-function keyspacesSurvive(name: string, view: ClusterView): boolean {
+function checkKeyspaces(name: string, view: ClusterView): void {
   if (view.placementFailure !== undefined) throw view.placementFailure;
-  const needing = (view.placement?.keyspaces ?? []).filter((keyspace) =>
-    keyspaceTolerance(keyspace).criticalNodes.includes(name),
-  );
-  for (const keyspace of needing) {
+  const safety = safetyOf(view);
+  const { processNeededBy, lastCopyOf } = safety.of(name);
+  for (const keyspace of view.placement?.keyspaces ?? []) {
+    if (!processNeededBy.includes(keyspace.name) || keyspace.health === "creating") continue;
+    if (safety.withoutQuorum.includes(keyspace.name)) {
+      const copy = lastCopyOf.includes(keyspace.name) ? "the last copy" : "a copy";
+      throw new CriticalNodeError(
+        `${name} is critical: it has ${copy} of the keyspace ${keyspace.name}, which has no quorum`,
+      );
+    }
     // The replica of a node that responds may still open or catch up.
-    const missing = keyspaceTolerance(keyspace).failedNodes;
+    const missing = safety.nodes.filter((node) =>
+      safety.of(node).unfinished.includes(keyspace.name),
+    );
     if (missing.some((node) => nodeNamed(node, view) !== undefined)) continue;
+    const reason = missing.length === 0 ? "" : `${missing.join(", ")} does not work, and `;
     throw new CriticalNodeError(
-      `${name} is critical: ${missing.join(", ")} does not work, and the keyspace ${keyspace.name} would stop without it`,
+      `${name} is critical: ${reason}the keyspace ${keyspace.name} would stop without it`,
     );
   }
-  return needing.length === 0;
 }
 
 function nodeNamed(name: string, { nodes, known }: ClusterView): NodeUp | undefined {

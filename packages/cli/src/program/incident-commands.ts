@@ -1,12 +1,32 @@
 import { doctor } from "../commands/doctor.ts";
 import { events } from "../commands/events.ts";
+import { recover } from "../commands/recover.ts";
 import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
-/** Adds the commands that explain incidents. */
+/** Adds the commands that explain and end incidents. */
 export function addIncidentCommands(context: Context): void {
   context.program.commandsGroup("Incidents:");
   addDoctor(context);
   addEvents(context);
+  addRecover(context);
+}
+
+function addRecover({ program, action }: Context): void {
+  program
+    .command("recover")
+    .description("continue all keyspaces on the surviving nodes, after a quorum is lost for good")
+    .requiredOption("--lost <names>", "the nodes that will not return, with commas")
+    .option("--dry-run", "only print the plan")
+    .option("--yes", "carry out the plan without asking")
+    .addHelpText(
+      "after",
+      examples(
+        ["holdfast recover --lost n1,n2", "prints the plan, and asks before it changes anything"],
+        ["holdfast recover --lost n1,n2 --yes", "can be repeated after an interruption"],
+      ),
+    )
+    .addHelpText("after", GLOBAL_OPTIONS_HELP)
+    .action(action(recover));
 }
 
 function addDoctor({ program, action }: Context): void {

@@ -1,3 +1,4 @@
+import { type ClusterSafety, clusterSafety, lastCopies } from "@holdfast/base";
 import type { ClusterMember, EndpointStatus, NodeUp, Placement } from "@holdfast/client";
 import {
   faultTolerance,
@@ -11,10 +12,11 @@ import {
 export interface Verdict {
   /**
    * `good`: all voters work, also those of named keyspaces; `degraded`: some do not; `bad`: the
-   * cluster accepts no writes, or no node responds.
+   * cluster or a keyspace accepts no writes, or no node responds.
    */
   readonly state: "good" | "degraded" | "bad";
   readonly sentence: string;
+  /** Whether `default` does. */
   readonly acceptsWrites: boolean;
 }
 
@@ -71,9 +73,8 @@ export function clusterVerdict({ nodes, known, behind = NONE, placement }: Clust
   const workingOfTotal = `${working} of ${countOf(total, "node")}`;
 
   if (!hasQuorum) {
-    const missing = countOf(tolerance.missing, "more node");
     return bad(
-      `NO QUORUM: ${workingOfTotal} ${takePart}; writes stop until ${missing} ${tolerance.missing === 1 ? "is" : "are"} back${problemsOf(answering, behind)}`,
+      `NO QUORUM: ${workingOfTotal} ${takePart}; writes stop until ${missingNodes(tolerance)} back${problemsOf(answering, behind)}`,
     );
   }
   const leader = leaderOf(answering);
@@ -83,10 +84,12 @@ export function clusterVerdict({ nodes, known, behind = NONE, placement }: Clust
   const refusal = refusalReason(answering, leader, tolerance);
   if (refusal !== undefined) return bad(refusal);
   const isWhole = working === total;
+  const named = clusterSafety(servingKeyspaces(placement));
+  if (named.withoutQuorum.length > 0) return keyspacesDown(named, missingOf(voters, answering));
   const keyspaces = impairedKeyspaces(placement);
   const isHealthy = isWhole && keyspaces === "";
   const term = Math.max(...answering.map(({ raftTerm }) => raftTerm));
-  const sentence = `${isHealthy ? "HEALTHY" : "DEGRADED"}: can lose ${lossesOf(isWhole ? { ...tolerance, criticalNodes: [] } : tolerance)}; ${workingOfTotal} ${takePart}, leader ${leaderAddress}, term ${leader?.raftTerm ?? term}`;
+  const sentence = `${isHealthy ? "HEALTHY" : "DEGRADED"}: can lose ${lossesOf({ ...withKeyspaces(tolerance, placement), ...(isHealthy && { criticalNodes: [] }) })}; ${workingOfTotal} ${takePart}, leader ${leaderAddress}, term ${leader?.raftTerm ?? term}`;
   return {
     state: isHealthy ? "good" : "degraded",
     sentence: `${sentence}${missingOf(voters, answering)}${problemsOf(answering, behind)}${outOfReach(answering, known)}${keyspaces}`,
@@ -98,6 +101,54 @@ export function clusterVerdict({ nodes, known, behind = NONE, placement }: Clust
 export function clusterTolerance({ nodes, known, behind = NONE }: ClusterView): Tolerance {
   const answering = answeringMembers(nodes, known);
   return toleranceOf(withoutFull(seenMembers(nodes, answering, known, behind), answering));
+}
+
+/** Returns what all keyspaces need of each node, by the rules of {@link clusterVerdict}. */
+export function safetyOf({ nodes, known, behind = NONE, placement }: ClusterView): ClusterSafety {
+  const answering = answeringMembers(nodes, known);
+  const seen = withoutFull(seenMembers(nodes, answering, known, behind), answering);
+  const members = seen.map(({ member: { name, role, isWorking } }) => {
+    if (!isWorking || role === "promoted") return { node: name, role: "unreachable" };
+    return { node: name, role: votesNow(role) ? "follower" : "standby" };
+  });
+  // This is also right for a joint configuration, whose halves have different majorities.
+  const { nodes: spare, missing } = toleranceOf(seen);
+  const quorum = members.filter(({ role }) => role === "follower").length - spare + missing;
+  return clusterSafety([{ name: "default", quorum, members }, ...(placement?.keyspaces ?? [])]);
+}
+
+/** Narrows the tolerance of `default` to what all keyspaces tolerate. */
+export function withKeyspaces(tolerance: Tolerance, placement: Placement | undefined): Tolerance {
+  const keyspaces = servingKeyspaces(placement);
+  const safety = clusterSafety(keyspaces);
+  const critical = safety.nodes.filter((node) => safety.of(node).processNeededBy.length > 0);
+  const survives = (lost: string): boolean =>
+    clusterSafety(
+      keyspaces.map((one) => ({
+        ...one,
+        members: one.members.filter(({ zone }) => zone !== lost),
+      })),
+    ).withoutQuorum.length === 0;
+  return {
+    ...tolerance,
+    nodes: Math.min(tolerance.nodes, safety.spareNodes),
+    zones: tolerance.zones.filter(survives),
+    criticalNodes: [...new Set([...tolerance.criticalNodes, ...critical])].sort(),
+  };
+}
+
+function servingKeyspaces(placement: Placement | undefined): Placement["keyspaces"] {
+  return placement?.keyspaces.filter(({ health }) => health !== "creating") ?? [];
+}
+
+function missingNodes({ missing }: Tolerance): string {
+  return `${countOf(missing, "more node")} ${missing === 1 ? "is" : "are"}`;
+}
+
+function keyspacesDown(safety: ClusterSafety, missing: string): Verdict {
+  const facts = [`no quorum in ${safety.withoutQuorum.join(", ")}`, ...lastCopies(safety)];
+  const sentence = `KEYSPACE DOWN: ${facts.join("; ")}${missing}; the other keyspaces accept writes`;
+  return { state: "bad", sentence, acceptsWrites: true };
 }
 
 /** Formats what can fail, such as `any 1 node, or zone a, b or c`. */
@@ -278,7 +329,11 @@ function impairedKeyspaces(placement: Placement | undefined): string {
   const [first, ...others] = ["unavailable", "degraded"].flatMap(
     (worst) => placement?.keyspaces.filter(({ health }) => health === worst) ?? [],
   );
-  if (first === undefined) return "";
+  const catchingUp = placement?.keyspaces.find(({ members }) =>
+    members.some(({ isBehind }) => isBehind),
+  );
+  if (first === undefined)
+    return catchingUp ? `; a replica of the keyspace ${catchingUp.name} catches up` : "";
   const more = others.length === 0 ? "" : `; the table shows ${others.length} more`;
   return `; the keyspace ${first.name} is ${first.health}${more}`;
 }

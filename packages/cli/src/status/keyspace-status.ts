@@ -1,4 +1,4 @@
-import { messageOf } from "@holdfast/base";
+import { clusterSafety, messageOf } from "@holdfast/base";
 import type { KeyspaceDescription } from "@holdfast/client";
 import { faultTolerance, type Tolerance } from "@holdfast/client/tolerance";
 import { table } from "../output/table.ts";
@@ -7,10 +7,10 @@ import { type ClusterView, lossesOf } from "./cluster-verdict.ts";
 import { byteCount } from "./status-row.ts";
 
 /** Returns what may fail before a named keyspace loses its quorum. */
-export function keyspaceTolerance({
-  members,
-  replicas,
-}: KeyspaceDescription): Omit<Tolerance, "nodesAfterHealing" | "standbys"> {
+export function keyspaceTolerance(
+  keyspace: KeyspaceDescription,
+): Omit<Tolerance, "nodesAfterHealing" | "standbys"> {
+  const { members, replicas, quorum } = keyspace;
   const all = members.map(({ node, zone = "", role }) => {
     const isWorking = role === "leader" || role === "follower";
     return { name: node, zone, role: "voter", isWorking } as const;
@@ -19,9 +19,12 @@ export function keyspaceTolerance({
   const voters = all
     .toSorted((a, b) => Number(b.isWorking) - Number(a.isWorking))
     .slice(0, replicas);
-  const { missing, nodes, zones, criticalNodes, warnings } = faultTolerance(voters);
+  const { zones, warnings } = faultTolerance(voters);
+  const safety = clusterSafety([keyspace]);
+  const missing = Math.max(0, quorum - all.filter(({ isWorking }) => isWorking).length);
+  const criticalNodes = safety.nodes.filter((node) => safety.of(node).processNeededBy.length > 0);
   const failedNodes = all.flatMap(({ name, isWorking }) => (isWorking ? [] : name));
-  return { missing, nodes, zones, criticalNodes, failedNodes, warnings };
+  return { missing, nodes: safety.spareNodes, zones, criticalNodes, failedNodes, warnings };
 }
 
 /** Such as `any 1 node`. */

@@ -27,6 +27,8 @@ export interface KeyspaceDescription extends KeyspaceSettings {
   readonly stateBytes: number;
   /** Such as `NOSPACE`. */
   readonly alarms: readonly string[];
+  /** The number of voters that a write needs. */
+  readonly quorum: number;
   /** The names of the nodes that should have a replica. */
   readonly nodes: readonly string[];
   /** The nodes that have or should have a replica. */
@@ -36,6 +38,8 @@ export interface KeyspaceDescription extends KeyspaceSettings {
     readonly role: "leader" | "follower" | "learner" | "joining" | "failed" | "unreachable";
     /** Why the replica does not run. */
     readonly problem: string | undefined;
+    /** Whether the replica has not caught up since its node started. */
+    readonly isBehind?: boolean;
   }[];
 }
 

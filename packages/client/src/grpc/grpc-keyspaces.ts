@@ -7,6 +7,7 @@ import {
   type WireKeyspaceList,
   type WireKeyspaceRead,
   type WireKeyspaceSettings,
+  type WireRecoveryPlan,
 } from "@holdfast/protocol";
 import { SystemClock } from "@holdfast/protocol/runtime";
 import { TIMEOUT } from "../core/call.ts";
@@ -73,6 +74,9 @@ const UPDATE_FIELDS: Fields<KeyspaceSettings & KeyspaceCall> = {
 const CONFIRMATION_MS = 1000;
 /** The shortest default timeout of a creation, once a node has responded, in ms. */
 const CREATE_MS = 30_000;
+
+/** The timeout of a recovery, in ms. The node gives up before it, and says why. */
+const RECOVERY_MS = 150_000;
 
 const clock = new SystemClock();
 
@@ -191,6 +195,12 @@ export class GrpcKeyspaces implements Keyspaces {
     await this.#send(options, (node, ...call) => node.DrainNode({ name, undo }, ...call));
   }
 
+  /** See `Recover` in keyspaces.proto. Without `planId`, it only returns the plan. */
+  recover(lost: readonly string[], planId = ""): Promise<WireRecoveryPlan> {
+    const request = { lost: [...lost], plan_id: planId };
+    return this.#send({}, (node, ...call) => node.Recover(request, ...call), RECOVERY_MS);
+  }
+
   /**
    * Sends a request to a node that has just responded. At a dead node, its outcome would be
    * unknown.
@@ -293,8 +303,10 @@ function descriptionOf({ settings, ...wire }: WireKeyspaceRead): KeyspaceDescrip
     revision: Number(wire.revision),
     stateBytes: Number(wire.state_bytes),
     alarms: wire.alarms,
+    quorum: wire.quorum || (wire.replicas >> 1) + 1,
     nodes: wire.nodes,
-    members: wire.members.map(({ node, zone, role, problem }) => ({
+    members: wire.members.map(({ node, zone, role, problem, behind }) => ({
+      isBehind: behind,
       node,
       zone: zone || undefined,
       role: role as KeyspaceDescription["members"][number]["role"],

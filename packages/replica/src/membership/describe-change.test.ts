@@ -42,7 +42,7 @@ test("a node that returns without its data is not said to be removed", () => {
   expect(textsOf(FIRST, ...replacementBy("n2"))).toEqual([
     "n2 has returned without its data, and receives them from the other members",
     "n2 votes now",
-    "n2 has finished its return",
+    "n2 has replaced its former store",
   ]);
 });
 

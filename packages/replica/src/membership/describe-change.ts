@@ -48,7 +48,7 @@ function changeOfReturned(id: MemberId, before: Membership, after: Membership): 
   if (!isIn(after, id)) {
     if (before.promotions.some(({ learner }) => learner === id)) return "did not finish its return";
     // A learner is replaced in the change that adds its new store.
-    return before.learners.includes(id) ? undefined : "has finished its return";
+    return before.learners.includes(id) ? undefined : "has replaced its former store";
   }
   return after.voters.includes(id) && !before.voters.includes(id) ? "votes now" : undefined;
 }

@@ -145,7 +145,7 @@ export class MembershipWatch {
     if (found.length === 0) return;
     this.#setForeignReason(
       `this node belongs to cluster ${hexId(this.#parts.clusterId)} and has reached only members of other clusters (${found.join(", ")}): ` +
-        "a node has the data directory of another cluster. Stop that node, and give it its own directory or an empty one",
+        "a node has the data directory of another cluster. Stop that node, move the directory aside, and give the node its own or a new one",
     );
   }
 

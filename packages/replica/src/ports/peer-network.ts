@@ -91,6 +91,11 @@ export interface PeerIdentity {
    * part.
    */
   readonly problem?: string;
+  /**
+   * Describes the last recovery or restore of the node's cluster (decision 73). Nodes connect only
+   * if it is equal. Absent if there was none.
+   */
+  readonly generation?: string | undefined;
   readonly heartbeatMs: number;
   readonly electionTimeoutMs: number;
   /** The `host:port` of the node's own configuration. */

@@ -28,8 +28,10 @@ export function wireKeyspace(keyspace: KeyspaceState): WireKeyspace {
     },
     state_bytes: Math.round(keyspace.stateBytes),
     alarms: [...keyspace.alarms],
+    quorum: keyspace.quorum,
     nodes: [...keyspace.nodes],
-    members: keyspace.members.map(({ node, zone = "", role, problem = "" }) => ({
+    members: keyspace.members.map(({ node, zone = "", role, problem = "", isBehind }) => ({
+      behind: isBehind,
       node,
       zone,
       role,

@@ -75,6 +75,7 @@ export function keyspaceHandlers(
       await keyspaces.drain(name, !undo, call);
       return {};
     }),
+    Recover: method("Recover", (request, context) => recover(services, request, context)),
   };
 }
 
@@ -95,6 +96,29 @@ async function catchUp(
     if (!replica.status().hasJoined) throw failure;
     return false;
   }
+}
+
+async function recover(
+  { edge, replica, calls }: ClientServices,
+  { lost, plan_id }: { readonly lost: readonly string[]; readonly plan_id: string },
+  context: CallContext,
+) {
+  // Without a leader, this node's copy of the users has decided.
+  await confirmRoot(replica, calls.call(context), context.identity).catch((failure: unknown) => {
+    if (replica.status().leader !== undefined) throw failure;
+  });
+  const { recovery } = edge.node;
+  const plan = await (plan_id === "" ? recovery.plan(lost) : recovery.run(lost, plan_id));
+  return {
+    id: plan.id,
+    survivors: [...plan.survivors],
+    complete: plan.isComplete,
+    keyspaces: plan.keyspaces.map(({ node = "", problems, ...rest }) => ({
+      ...rest,
+      node,
+      problems: [...problems],
+    })),
+  };
 }
 
 function describe(keyspaces: Keyspaces, name: string): WireKeyspace {

@@ -1,14 +1,9 @@
-import type { HealthChecks } from "@holdfast/node";
+import { type HealthCheck, type HealthChecks, READINESS_CHECKS } from "@holdfast/node";
 import type { HealthFinding } from "@holdfast/service";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 
 /** Returns the checks of the keyspace that a request chooses. */
 export type HealthOf = (request: FastifyRequest) => Promise<HealthChecks>;
-
-interface Check {
-  readonly name: string;
-  find(health: HealthChecks): HealthFinding | Promise<HealthFinding>;
-}
 
 /** Adds `/health`, `/livez` and `/readyz`, with etcd's responses. */
 export function healthRoutes(
@@ -16,10 +11,6 @@ export function healthRoutes(
   healthOf: HealthOf,
   checked: (isHealthy: boolean) => void,
 ): void {
-  const serializableRead: Check = {
-    name: "serializable_read",
-    find: (health) => health.checkReads({ linearizable: false }),
-  };
   app.get("/health", async (request, reply) => {
     const finding = await findProblem(await healthOf(request), request);
     checked(finding === undefined);
@@ -27,16 +18,10 @@ export function healthRoutes(
       .code(finding === undefined ? 200 : 503)
       .send({ health: String(finding === undefined), reason: finding ?? "" });
   });
-  checkRoutes(app, healthOf, "/livez", [serializableRead]);
-  checkRoutes(app, healthOf, "/readyz", [
-    {
-      name: "data_corruption",
-      find: (health) => health.checkRunning() ?? health.checkAlarms(["NOSPACE"]),
-    },
-    serializableRead,
-    { name: "linearizable_read", find: (health) => health.checkReads({ linearizable: true }) },
-    { name: "non_learner", find: (health) => health.checkVoter() },
+  checkRoutes(app, healthOf, "/livez", [
+    { name: "serializable_read", find: (health) => health.checkAlive() },
   ]);
+  checkRoutes(app, healthOf, "/readyz", READINESS_CHECKS);
 }
 
 async function findProblem(health: HealthChecks, request: FastifyRequest): Promise<HealthFinding> {
@@ -54,7 +39,7 @@ function checkRoutes(
   app: FastifyInstance,
   healthOf: HealthOf,
   path: string,
-  checks: readonly Check[],
+  checks: readonly HealthCheck[],
 ): void {
   app.get(path, async (request, reply) => {
     const excluded = parameters(request, "exclude");
@@ -72,12 +57,13 @@ async function answerChecks(
   request: FastifyRequest,
   reply: FastifyReply,
   health: HealthChecks,
-  checks: readonly Check[],
+  checks: readonly HealthCheck[],
 ): Promise<FastifyReply> {
   const findings = await Promise.all(checks.map((check) => check.find(health)));
-  const lines = checks.map(({ name }, at) =>
-    findings[at] === undefined ? `[+]${name} ok\n` : `[-]${name} failed: ${findings[at]}\n`,
-  );
+  const lines = checks.map(({ name, isOwn }, at) => {
+    if (findings[at] !== undefined) return `[-]${name} failed: ${findings[at]}\n`;
+    return isOwn ? "" : `[+]${name} ok\n`;
+  });
   reply.type("text/plain; charset=utf-8").header("x-content-type-options", "nosniff");
   if (findings.some((finding) => finding !== undefined)) {
     return reply.code(503).send(`${lines.join("")}\n`);

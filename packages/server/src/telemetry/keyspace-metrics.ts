@@ -1,3 +1,4 @@
+import { clusterSafety, lastCopies } from "@holdfast/base";
 import type { KeyspaceState } from "@holdfast/keyspaces";
 import type { Node } from "@holdfast/node";
 import type { ReplicaStatus } from "@holdfast/replica";
@@ -9,6 +10,11 @@ type Series<Source> = readonly [name: string, help: string, read: (source: Sourc
 const OF_THE_GROUP: readonly Series<KeyspaceState>[] = [
   ["has_leader", "Whether this node knows a leader.", ({ leader }) => Number(leader !== undefined)],
   ["missing_replicas", "Voters that the keyspace lacks.", missingReplicas],
+  [
+    "last_copy",
+    "Whether only one running node has the data.",
+    (state) => lastCopies(clusterSafety([state])).length,
+  ],
 ];
 const OF_THE_REPLICA: readonly Series<ReplicaStatus>[] = [
   ["is_leader", "Whether this replica leads.", ({ role }) => Number(role === "leader")],

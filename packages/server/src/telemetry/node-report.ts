@@ -53,9 +53,11 @@ function keyspacesReport(keyspaces: Keyspaces): Pick<NodeReport, "keyspaces" | "
   const all = keyspaces.list();
   if (all.length === 0) return {};
   return {
-    keyspaces: all.map(({ name, health, leader, revision, stateBytes, alarms, nodes, members }) => {
-      return { name, health, leader, revision, stateBytes, alarms, nodes, members };
-    }),
+    keyspaces: all.map(
+      ({ name, health, leader, revision, stateBytes, alarms, nodes, quorum, members }) => {
+        return { name, health, leader, revision, stateBytes, alarms, nodes, quorum, members };
+      },
+    ),
     drainedNodes: keyspaces.nodes().flatMap(({ name, isDrained }) => (isDrained ? name : [])),
   };
 }

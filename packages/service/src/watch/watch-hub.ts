@@ -104,8 +104,13 @@ export class WatchHub {
 
   #published(published: PublishedRevisions): void {
     const revisions = this.watchers > 0 ? withOwnPreviousValues(published) : published;
-    const { revision, events } = revisions;
-    if (events === undefined) {
+    const { revision, compactRevision, events } = revisions;
+    // A recovery skips revisions and compacts them at once. Clients may have seen them on lost
+    // nodes.
+    const isRecovered =
+      compactRevision > this.#revision &&
+      !events?.some(({ modRevision }) => modRevision === compactRevision);
+    if (events === undefined || isRecovered) {
       const firstMissing = this.#revision + 1;
       for (const watcher of [...this.#liveWatchers]) {
         // A watch that starts at a later revision lacks nothing.

@@ -187,6 +187,7 @@ export class Process {
       self: { name, peerAddress, clientAddress, isStandby, zone },
       nodes,
       joining: { bootstrap: false, forceNewCluster: machine.forcesNewCluster },
+      wallClock: () => WALL_CLOCK_START + Math.floor(this.host.clock.now()),
       replicaOptions: parts.options,
       serviceOptions: {
         slowRequestMs: Number.POSITIVE_INFINITY,
@@ -287,3 +288,6 @@ export class Process {
     };
   }
 }
+
+/** The time at which a run begins, in ms since 1970. */
+const WALL_CLOCK_START = 1_800_000_000_000;

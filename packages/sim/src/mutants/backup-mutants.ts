@@ -84,7 +84,7 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
   },
   {
     name: "backup-restore-adds-a-constant-to-the-revision",
-    file: "backup/dist/start-revision.js",
+    file: "base/dist/start-revision.js",
     code: "const byClock = ",
     instead: "return highest + MARGIN; const byClock = ",
     seenBy: ["I35"],

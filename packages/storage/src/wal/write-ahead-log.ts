@@ -76,21 +76,24 @@ export class WriteAheadLog {
     );
     const files = new SegmentFiles(options);
     const found = await recoverLog(files, options.logger);
-    const recovered = new Map<GroupId, WalRecovered>();
-    for (const [group, state] of found.groups) {
-      const { head, lastIndex, termRuns, memberships } = state;
-      recovered.set(group, {
-        head,
-        lastIndex,
-        termRuns: [...termRuns],
-        memberships: [...memberships],
-        torn: found.torn,
-      });
-    }
     const log = new WriteAheadLog(files, options, found);
+    const recovered = new Map<GroupId, WalRecovered>();
+    for (const group of found.groups.keys())
+      recovered.set(group, { ...log.outline(group), torn: found.torn });
     log.#prepareSpare();
     log.#retire();
     return { log, recovered };
+  }
+
+  /** Describes the durable entries of a group, as the next start would find them. */
+  outline(group: GroupId): Omit<WalRecovered, "torn"> {
+    const { lastIndex = 0, termRuns = [], memberships = [] } = this.#groups.get(group) ?? {};
+    return {
+      head: this.head(group),
+      lastIndex,
+      termRuns: [...termRuns],
+      memberships: [...memberships],
+    };
   }
 
   /** The durable head of a group; for an unknown group, the head of an uninitialized one. */

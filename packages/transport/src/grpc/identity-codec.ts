@@ -38,6 +38,7 @@ export function encodeIdentity(identity: PeerIdentity): WireIdentity {
     reads_level: identity.readsLevel,
     rebuilt: identity.isRebuilt,
     problem: identity.problem ?? "",
+    generation: identity.generation ?? "",
     zone: identity.zone ?? "",
     read_replica: identity.isReadReplica === true,
   };
@@ -77,6 +78,7 @@ export function decodeIdentity(wire: WireIdentity): PeerIdentity {
     membershipConfirmed: wire.membership_confirmed,
     readsLevel: wire.reads_level,
     isRebuilt: wire.rebuilt,
+    ...(wire.generation && { generation: wire.generation }),
     ...(wire.zone === "" ? {} : { zone: wire.zone }),
     ...(wire.read_replica && { isReadReplica: true }),
     ...(wire.problem === "" ? {} : { problem: wire.problem.slice(0, PROBLEM_LENGTH_MAX) }),

@@ -56,6 +56,7 @@ export interface WireIdentity {
   readonly problem: string;
   readonly zone: string;
   readonly read_replica: boolean;
+  readonly generation: string;
 }
 
 /** `PeerFrame` of `peer.proto`. A received frame may have neither field. */

@@ -1,4 +1,4 @@
-import type { Revision } from "@holdfast/base";
+import type { Revision } from "./ids.ts";
 
 /**
  * A restored cluster must not write more revisions than this in a millisecond, on average since its
@@ -6,9 +6,10 @@ import type { Revision } from "@holdfast/base";
  */
 const REVISIONS_PER_MS = 200;
 /**
- * From this date, revisions have at most 14 digits until 2040. Lua's JSON library prints no more.
+ * The start of 2025. From then, revisions have at most 14 digits until 2040. Lua's JSON library
+ * prints no more.
  */
-const EPOCH: number = Date.UTC(2025, 0);
+const EPOCH: number = 1_735_689_600_000;
 /**
  * More revisions than a cluster writes after its last snapshot, as etcd's documentation recommends.
  */
@@ -17,9 +18,9 @@ const MARGIN = 1_000_000_000;
 const SPREAD = 100_000_000_000;
 
 /**
- * Returns the revision at which a restored cluster starts. It grows with the wall clock faster than
- * a cluster writes, so it is above all revisions of clusters that were restored earlier, even if no
- * backup knows of them (decision 43).
+ * Returns the revision at which a restored or recovered keyspace starts. It grows with the wall
+ * clock faster than a cluster writes, so it is above all revisions of clusters that were restored
+ * earlier, even if no backup knows of them (decision 43).
  *
  * @param highest the highest revision that is known to be used
  * @param now in ms since 1970

@@ -1,0 +1,172 @@
+import { type ClusterId, hexId, type Millis } from "@holdfast/base";
+import {
+  decodeGeneration,
+  type Generation,
+  type KnownCatalogue,
+  type NodeLinks,
+  RepeatedStep,
+  replaces,
+  type SystemGroup,
+} from "@holdfast/keyspaces";
+import type { Membership } from "@holdfast/raft";
+import {
+  isReserved,
+  majority,
+  type NodeNetwork,
+  NoLeaderError,
+  otherAddressesOf,
+  type PeerIdentity,
+} from "@holdfast/replica";
+import type { NodeParts } from "./node-parts.ts";
+
+/** The interval and the timeout of the requests to disconnected members, in ms. */
+const ASK_MS: Millis = 1_000;
+
+/**
+ * Compares the generation of this node with those of others (decision 73). The node enters a later
+ * one that includes it, and is superseded by one that does not.
+ *
+ * Only a *response* can supersede a node, because it comes from an address that the node has for
+ * its cluster. A caller may be a copy that somebody has forced or restored elsewhere.
+ */
+export class GenerationWatch {
+  readonly #system: SystemGroup;
+  readonly #links: NodeLinks;
+  readonly #catalogue: KnownCatalogue;
+  readonly #parts: NodeParts;
+  readonly #steps: RepeatedStep;
+  #isAsking = false;
+
+  constructor(system: SystemGroup, links: NodeLinks, catalogue: KnownCatalogue, parts: NodeParts) {
+    this.#system = system;
+    this.#links = links;
+    this.#catalogue = catalogue;
+    this.#parts = parts;
+    this.#steps = new RepeatedStep(parts.clock, async () => {
+      await this.ask(system.membership);
+      this.#isAsking = this.#disconnected(system.membership).length > 0;
+      return this.#isAsking ? ASK_MS : undefined;
+    });
+    links.onChange(() => {
+      if (this.#isAsking || this.#disconnected(system.membership).length === 0) return;
+      this.#isAsking = true;
+      // Most connections return sooner, and a failover needs the time.
+      this.#steps.wakeAfter(ASK_MS);
+    });
+  }
+
+  /** Why the node serves no keyspace; `undefined` unless it is superseded. */
+  get supersededReason(): string | undefined {
+    const { successor } = this.#system.generation;
+    if (successor === undefined) return undefined;
+    const next = decodeGeneration(successor);
+    const how =
+      next === undefined || next.cluster === (this.#cluster ?? next.cluster)
+        ? "recovered without it"
+        : `restored as cluster ${hexId(next.cluster)}`;
+    return `this node serves no keyspace, because its cluster was ${how}. Keep its directory: it may have writes that the cluster lacks. See docs/guides/recover.md#nodes-that-return`;
+  }
+
+  /**
+   * Returns a network whose `hello` compares the generations, and hides the nodes of former ones.
+   */
+  guard(network: NodeNetwork): NodeNetwork {
+    return {
+      setPeers: (peers) => network.setPeers(peers),
+      send: (to, messages) => network.send(to, messages),
+      snapshotSource: (from) => network.snapshotSource(from),
+      disconnectAll: () => network.disconnectAll(),
+      hello: async (address, timeoutMs) => {
+        const other = await network.hello(address, timeoutMs);
+        await this.#responded(other);
+        if (this.#isFormer(other))
+          throw new NoLeaderError(`${other.name} is from before a recovery or restore`);
+        return other;
+      },
+    };
+  }
+
+  /** Handles the `Hello` of another node. Returns whether `default` may act on it. */
+  async calledBy(caller: PeerIdentity): Promise<boolean> {
+    const theirs = decodeGeneration(caller.generation);
+    if (theirs !== undefined && this.#isSurvivor(theirs))
+      await this.#system.generation.enter(theirs);
+    const { generation, clusterId } = this.#system.identity();
+    return (
+      caller.generation === generation ||
+      (generation === undefined && theirs?.cluster !== clusterId)
+    );
+  }
+
+  /** Sends `Hello` to the members that are not connected. Never rejects. */
+  async ask(membership: Membership): Promise<void> {
+    const { network, generation } = this.#system;
+    const found = await Promise.all(
+      this.#disconnected(membership).map(async (profile) => {
+        const addresses = [profile.peerAddress, ...otherAddressesOf(profile, this.#parts.nodes)];
+        const other = await Promise.any(
+          addresses.map((address) => network.hello(address, ASK_MS)),
+        ).catch(() => undefined);
+        const theirs = decodeGeneration(other?.generation);
+        const isRestored = theirs?.restoredFrom !== undefined && theirs.cluster !== this.#cluster;
+        return isRestored && membership.voters.includes(profile.id) ? [theirs] : [];
+      }),
+    );
+    // After a second restore, the new cluster no longer names this one as its source.
+    const [restored, ...more] = found.flat();
+    if (restored !== undefined && 1 + more.length >= majority(membership.voters.length))
+      await generation.supersede(restored).catch(() => undefined);
+  }
+
+  stop(): void {
+    void this.#steps.stop();
+  }
+
+  get #cluster(): ClusterId | undefined {
+    const { storage } = this.#parts;
+    const { clusterId = this.#system.identity().clusterId } = this.#system.replica.identity();
+    return clusterId ?? (storage.isLocked ? storage.identity().clusterId : undefined);
+  }
+
+  #disconnected({ profiles }: Membership): Membership["profiles"] {
+    return profiles
+      .filter((one) => !isReserved(one) && !this.#system.generation.isLost(one))
+      .filter(
+        ({ name }) => name !== this.#parts.self.name && this.#links.named(name) === undefined,
+      );
+  }
+
+  async #responded(other: PeerIdentity): Promise<void> {
+    const known = this.#system.generation;
+    const theirs = decodeGeneration(other.generation);
+    if (theirs === undefined || this.#isFormer(other)) return;
+    const isEmpty = this.#cluster === undefined && this.#catalogue.current.version === 0;
+    if (isEmpty) return other.clusterId === theirs.cluster ? known.enter(theirs) : undefined;
+    if (!replaces(theirs, this.#cluster ?? known.current?.cluster ?? theirs.cluster, known.current))
+      return;
+    const isMember = (storeId: string): boolean =>
+      other.membership?.profiles.some((one) => one.storeId === storeId) === true &&
+      theirs.lost.every((one) => one.storeId !== storeId);
+    const belongs = this.#isSurvivor(theirs) || (known.isUnknown && this.#stores.some(isMember));
+    return belongs ? known.enter(theirs) : known.supersede(theirs);
+  }
+
+  /** A node whose store of `default` is being replaced has two. */
+  get #stores(): readonly string[] {
+    return [this.#system.identity().storeId, this.#system.replica.identity().storeId];
+  }
+
+  #isSurvivor({ survivors }: Generation): boolean {
+    return survivors.some((store) => this.#stores.includes(store));
+  }
+
+  #isFormer({ clusterId, generation }: PeerIdentity): boolean {
+    const { current, successor } = this.#system.generation;
+    if (successor !== undefined) return true;
+    return (
+      current !== undefined &&
+      clusterId !== undefined &&
+      replaces(current, clusterId, decodeGeneration(generation))
+    );
+  }
+}
