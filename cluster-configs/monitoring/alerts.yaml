@@ -186,6 +186,14 @@ groups:
           summary: "Keyspace {{ $labels.keyspace }} lacks replicas, and the cluster has not replaced them."
           next: "`holdfast heal explain` says why: docs/guides/monitor.md#alerts-of-keyspaces."
 
+      - alert: HoldfastStandbyLags
+        expr: holdfast_standby_lag_seconds{job="holdfast"} > 10
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "Standby {{ $labels.instance }} lacks more than 10 s of writes. A recovery from it would lose them."
+          next: "Check its link and its disk: docs/guides/regions.md#set-up."
+
       - alert: HoldfastKeyspaceQuotaNearlyUsed
         expr: >-
           max by (job, keyspace) (holdfast_keyspace_size_bytes{job="holdfast"}

@@ -13,6 +13,7 @@ import { showFullQuota } from "./practices/isolation.ts";
 import { showMonitoring } from "./practices/monitoring.ts";
 import { showOverload } from "./practices/overload.ts";
 import { showRedundancy } from "./practices/redundancy.ts";
+import { showRegions } from "./practices/regions.ts";
 import { showReturningClients } from "./practices/returning-clients.ts";
 import { showScaling } from "./practices/scaling.ts";
 import { showScrubbing } from "./practices/scrubbing.ts";
@@ -66,7 +67,11 @@ export const CHAPTERS: readonly {
   {
     title: "Best practices",
     practices: [
-      { id: "zones", name: "Redundancy across data centres", run: byScenario("zone-lost") },
+      {
+        id: "zones",
+        name: "Redundancy across data centres",
+        run: inTurn(byScenario("zone-lost"), showRegions),
+      },
       { id: "backup", name: "Backup and restore", run: showBackup },
       { id: "decentralized", name: "Decentralized systems", run: byScenario("each-node-killed") },
       { id: "shutdown", name: "Graceful shutdowns", run: byScenario("rolling-restart") },

@@ -30,6 +30,7 @@ export function checkClusterConfig(config: ClusterConfig): readonly BrokenRule[]
     ...checkTimings(config.raft),
     ...checkRoles(config.nodes),
     ...checkLeaderZone(config),
+    ...checkRegions(config.nodes),
     ...checkIds(config.nodes),
     ...checkAddresses(config.nodes),
     ...checkListening(config.nodes),
@@ -67,6 +68,15 @@ function checkLeaderZone({ raft: { leaderZone }, nodes }: ClusterConfig): readon
   if (leaderZone === undefined || nodes.some(({ zone }) => zone === leaderZone)) return [];
   const path = ["raft", "leaderZone"];
   return [{ path, expected: "the zone of a node in this file", found: leaderZone }];
+}
+
+/** A distant standby without a region would get votes, and then slow every write. */
+function checkRegions(nodes: readonly NodeConfig[]): readonly BrokenRule[] {
+  const at = nodes.findIndex(({ region }) => region === undefined);
+  if (at === -1 || nodes.every(({ region }) => region === undefined)) return [];
+  return [
+    { path: ["nodes", at], expected: "a region, because other nodes have one", found: "none" },
+  ];
 }
 
 function checkIds(nodes: readonly NodeConfig[]): readonly BrokenRule[] {

@@ -274,13 +274,16 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
             keyspacePorts: keyspacePorts.optional(),
             data: dataSchema,
             zone: name.optional(),
+            region: name.optional(),
             role: z
               .enum(["voter", "standby", "read-replica"], {
                 error: "voter, standby or read-replica",
               })
               .optional(),
           },
-          { error: onlyFields("id, client, peer, listen, data, zone, role, keyspacePorts") },
+          {
+            error: onlyFields("id, client, peer, listen, data, zone, region, role, keyspacePorts"),
+          },
         ),
         { error: `a list of 1 to ${NODES_MAX} nodes` },
       )

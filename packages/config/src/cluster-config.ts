@@ -284,7 +284,13 @@ export interface NodeConfig {
   /** The failure domain, such as a data centre. `holdfast status` shows it. */
   readonly zone: string | undefined;
   /**
-   * The role with which the node begins when the file's nodes form a new cluster.
+   * A group of zones that are near each other. A standby in a region without voters has a copy of
+   * every keyspace, and never gets a vote by itself. Default: none.
+   */
+  readonly region?: string | undefined;
+  /**
+   * The role with which the node begins when the file's nodes form a new cluster, and that
+   * `holdfast member apply` gives it.
    *
    * @default "voter"
    */

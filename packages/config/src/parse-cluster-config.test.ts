@@ -291,3 +291,11 @@ test("a node may have several addresses, with URLs, sockets and free ports", () 
   expect(refusal(node('{ peer: "https://a:2" }'))).toContain("tls.peer decides");
   expect(refusal(node('{ peer: "unix:///s" }'))).toContain("a port of its own");
 });
+
+test("all nodes have a region, or none has", () => {
+  const text = (more: string) =>
+    `cluster: c\nnodes: [{ id: a, data: a, client: "a:1", peer: "a:2", region: east }, { id: b, data: b, client: "b:1", peer: "b:2"${more} }]`;
+
+  expect(parseClusterConfig(text(", region: west"), "f").nodes[1]?.region).toBe("west");
+  expect(refusal(text(""))).toContain("nodes[1]: expected a region, because other nodes have one");
+});

@@ -47,13 +47,15 @@ export function keyspacesSummary(keyspaces: readonly ReportedKeyspace[]): {
 }
 
 /** Returns the nodes that a keyspace leaves, and the wanted ones that do not vote yet. */
-export function moveOf({ nodes, members }: ReportedKeyspace): {
+export function moveOf({ nodes, standbys, members }: ReportedKeyspace): {
   readonly from: readonly string[];
   readonly to: readonly string[];
 } {
   const settled = members.filter(({ role }) => role !== "learner" && role !== "joining");
   return {
-    from: members.map(({ node }) => node).filter((node) => !nodes.includes(node)),
+    from: members
+      .map(({ node }) => node)
+      .filter((node) => !nodes.includes(node) && !standbys?.includes(node)),
     to: nodes.filter((wanted) => !settled.some(({ node }) => node === wanted)),
   };
 }

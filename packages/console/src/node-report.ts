@@ -55,7 +55,7 @@ export type ReportedKeyspace = Pick<
   KeyspaceDescription,
   "name" | "health" | "leader" | "revision" | "stateBytes" | "alarms" | "nodes" | "members"
 > &
-  Partial<Pick<KeyspaceDescription, "quorum">>;
+  Partial<Pick<KeyspaceDescription, "quorum" | "standbys">>;
 
 /** The load of one second. Durations are in ms. */
 export type LoadSample = readonly [

@@ -40,8 +40,13 @@ export interface Keyspace extends KeyspaceSettings {
    * The cluster id of its group. It is random, so a name that is created again gets another one.
    */
   readonly id: ClusterId;
-  /** The nodes that should have a replica. The group's own membership says which have one. */
+  /** The nodes that should have a voter. The group's own membership says which have one. */
   readonly nodes: readonly string[];
+  /**
+   * The further nodes that should have a replica without a vote (decision 74). Absent if there are
+   * none, and below cluster version 2.
+   */
+  readonly standbys?: readonly string[] | undefined;
   /**
    * Absent until each of `nodes` has reported an empty store. It never changes, so the group begins
    * only once.
@@ -95,6 +100,7 @@ const CATALOGUE: z.ZodType<Catalogue> = z.object({
     settings.extend({
       id: KEYSPACE_ID,
       nodes: z.array(z.string()),
+      standbys: z.array(z.string()).optional(),
       founders: z.array(FOUNDER).optional(),
       level: COUNT,
       isRestoring: z.boolean().optional(),
@@ -118,6 +124,11 @@ export function decodeCatalogue(text: string): Catalogue | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Whether a node should have a replica of a keyspace, with or without a vote. */
+export function isPlacedOn({ nodes, standbys }: Keyspace, node: string): boolean {
+  return nodes.includes(node) || standbys?.includes(node) === true;
 }
 
 /** Replaces the keyspace that has the id of `changed`. */

@@ -1,5 +1,10 @@
 import type { Millis } from "@holdfast/base";
-import { type Catalogue, type KeyspaceSettings, NODE_REPLICAS_MAX } from "./catalogue.ts";
+import {
+  type Catalogue,
+  isPlacedOn,
+  type KeyspaceSettings,
+  NODE_REPLICAS_MAX,
+} from "./catalogue.ts";
 import type { NodeReport } from "./reports.ts";
 
 /** A node as the leader of the system group sees it. */
@@ -12,6 +17,8 @@ export interface NodeView {
   readonly isStable: boolean;
   /** Such a node never votes, so it gets no replicas. */
   readonly isReadReplica: boolean;
+  /** Whether it is in a region without voters of `default`. Such a node gets only standbys. */
+  readonly isRemote?: boolean;
   /**
    * The names of the keyspaces whose replica has recently failed there. They do not move to this
    * node.
@@ -26,8 +33,13 @@ export function replicaCount({ keyspaces }: Catalogue, node: string): number {
   return keyspaces.filter(({ nodes }) => nodes.includes(node)).length;
 }
 
+/** Whether a node may get voters, apart from their number. */
+export function isAvailable(catalogue: Catalogue, node: NodeView): boolean {
+  return node.isRemote !== true && takesReplicas(catalogue, node);
+}
+
 /** Whether a node may get replicas, apart from their number. */
-export function isAvailable({ drained }: Catalogue, node: NodeView): boolean {
+export function takesReplicas({ drained }: Catalogue, node: NodeView): boolean {
   if (node.missingMs !== undefined || node.isReadReplica || drained.includes(node.name))
     return false;
   return node.report?.takesWork !== false;
@@ -39,8 +51,8 @@ export function isAvailable({ drained }: Catalogue, node: NodeView): boolean {
  */
 export function hasRoom({ keyspaces }: Catalogue, { name, report }: NodeView): boolean {
   const running = keyspaces.filter(
-    ({ id, nodes }) =>
-      nodes.includes(name) || report?.replicas.some(({ keyspace }) => keyspace === id),
+    (each) =>
+      isPlacedOn(each, name) || report?.replicas.some(({ keyspace }) => keyspace === each.id),
   );
   return 1 + running.length < NODE_REPLICAS_MAX;
 }

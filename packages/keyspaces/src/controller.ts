@@ -1,4 +1,10 @@
-import { type ClusterId, type MemberId, type Millis, messageOf } from "@holdfast/base";
+import {
+  type ClusterId,
+  type MemberId,
+  type Millis,
+  messageOf,
+  SECOND_LEVEL,
+} from "@holdfast/base";
 import {
   type HealingView,
   isReserved,
@@ -210,6 +216,7 @@ export class Controller {
         missingMs,
         isStable: condition === "healthy" && forMs >= stableMs(healing),
         isReadReplica: this.#system.isReadReplica(id),
+        isRemote: healing.isRemote(name),
         failed: this.#failedOn(name, healing.deadAfterMs),
         report: this.#links.recentReport(name),
       });
@@ -218,6 +225,7 @@ export class Controller {
     return {
       catalogue: this.#catalogue.current,
       nodes: [...nodes.values()].sort((a, b) => (a.name < b.name ? -1 : 1)),
+      allowsStandbys: this.#links.committedVersion >= SECOND_LEVEL,
       isPaused: membership.healingPaused === true,
       deadAfterMs: healing.deadAfterMs,
       justTransferred: new Set(

@@ -14,6 +14,9 @@ export type GroupChange =
    * that change.
    */
   | { readonly kind: "add"; readonly node: string; readonly replaces?: MemberId | undefined }
+  | { readonly kind: "add-standby"; readonly node: string }
+  /** Lets standbys vote. The voters that `ids` lacks become standbys in that change. */
+  | { readonly kind: "set-voters"; readonly ids: readonly MemberId[] }
   | { readonly kind: "remove-learner" | "transfer"; readonly member: MemberId };
 
 export interface GroupRequest {
@@ -31,6 +34,8 @@ export const CHANGE_GROUP: PeerRequest<GroupRequest, MemberId> = {
     change: z.union([
       z.object({ kind: z.literal("add"), node: z.string(), replaces: MEMBER_ID.optional() }),
       z.object({ kind: z.literal(["remove-learner", "transfer"]), member: MEMBER_ID }),
+      z.object({ kind: z.literal("add-standby"), node: z.string() }),
+      z.object({ kind: z.literal("set-voters"), ids: z.array(MEMBER_ID) }),
     ]),
   }),
   response: MEMBER_ID,
@@ -51,10 +56,13 @@ export function changeGroup(
   // With a deadline in the past, the leader tries once. A second attempt would use another
   // membership.
   const once = { deadline: Number.NEGATIVE_INFINITY };
-  if (change.kind === "add") {
-    const { node: name, replaces } = change;
+  if (change.kind === "set-voters") return replica.changeMembership(change, once);
+  if (change.kind === "add" || change.kind === "add-standby") {
+    const { node: name } = change;
+    const role =
+      change.kind === "add" ? { learner: false, replaces: change.replaces } : { learner: true };
     return replica.changeMembership(
-      { kind: "add", name, peerAddress: name, clientAddress: "", learner: false, replaces },
+      { kind: "add", name, peerAddress: name, clientAddress: "", ...role },
       once,
     );
   }

@@ -3,6 +3,7 @@ export {
   decodeCatalogue,
   encodeCatalogue,
   firstMembership,
+  isPlacedOn,
   type Keyspace,
   KeyspaceError,
   type KeyspaceSettings,

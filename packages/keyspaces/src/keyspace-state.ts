@@ -17,7 +17,14 @@ export interface KeyspaceState extends Keyspace {
   readonly members: readonly {
     readonly node: string;
     readonly zone: string | undefined;
-    readonly role: "leader" | "follower" | "learner" | "joining" | "failed" | "unreachable";
+    readonly role:
+      | "leader"
+      | "follower"
+      | "standby"
+      | "learner"
+      | "joining"
+      | "failed"
+      | "unreachable";
     readonly problem: string | undefined;
     /** Whether the replica has not caught up since its node started. */
     readonly isBehind: boolean;
@@ -35,7 +42,11 @@ export function keyspaceState(
   }[],
 ): KeyspaceState {
   const { revision = 0, stateBytes = 0, alarms = [] } = group.latest ?? {};
-  const names = new Set([...keyspace.nodes, ...group.members.map(({ node }) => node)]);
+  const names = new Set([
+    ...keyspace.nodes,
+    ...(keyspace.standbys ?? []),
+    ...group.members.map(({ node }) => node),
+  ]);
   const members = [...names].sort().map((node) => {
     const { zone, isConnected, waitsFor } = nodes.find(({ name }) => name === node) ?? {};
     const role = isConnected ? roleOf(node, group) : "unreachable";
@@ -61,6 +72,7 @@ function roleOf(node: string, group: GroupView): KeyspaceState["members"][number
   const { member, problem } = group.replicas.get(node) ?? {};
   if (member === undefined) return problem === undefined ? "joining" : "failed";
   if (group.leader?.node === node) return "leader";
+  if (group.standbys.some((standby) => standby.node === node)) return "standby";
   return group.voting.includes(node) ? "follower" : "learner";
 }
 

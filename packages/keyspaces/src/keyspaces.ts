@@ -84,8 +84,18 @@ export class Keyspaces {
 
   /** The zones of the nodes by their names: as they announce them, or those in the cluster file. */
   readonly zones: Pick<ReadonlyMap<string, string>, "get"> = {
-    get: (name) => this.#links.named(name)?.zone ?? this.#system.replica.zones.get(name),
+    get: (name) => this.#links.named(name)?.zone ?? this.#system.replica.places.zones.get(name),
   };
+
+  /** `undefined` if the node has no region. */
+  regionOf(node: string): string | undefined {
+    return this.#system.replica.places.regions.get(node);
+  }
+
+  /** Whether a node is in a region without voters of `default`. */
+  isRemote(node: string): boolean {
+    return this.#system.replica.places.isRemote(node, this.#system.membership);
+  }
 
   /** Never rejects, and may be repeated. */
   stop(): Promise<void> {
@@ -156,7 +166,9 @@ export class Keyspaces {
     const serving = this.nodes()
       .filter((node) => {
         const member = replicas.get(node.name)?.member;
-        return member?.hasJoined && members.some(({ id }) => id === member.id);
+        return (
+          member?.hasJoined && members.some(({ id, isStandby }) => id === member.id && !isStandby)
+        );
       })
       .sort((a, b) => Number(b.name === leader?.node) - Number(a.name === leader?.node));
     // The requests in flight on a replica fail when its group removes it.
@@ -339,7 +351,15 @@ export class Keyspaces {
     });
     const nodes = this.nodes().map((node) => {
       const missingMs = node.isConnected ? undefined : 0;
-      return { ...node, missingMs, isStable: true, isReadReplica: false, report: undefined };
+      const isRemote = this.isRemote(node.name);
+      return {
+        ...node,
+        missingMs,
+        isRemote,
+        isStable: true,
+        isReadReplica: false,
+        report: undefined,
+      };
     });
     changeCatalogue(this.#catalogue.current, request, nodes);
   }

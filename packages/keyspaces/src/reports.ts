@@ -52,6 +52,8 @@ export interface GroupMember {
   readonly id: MemberId;
   readonly node: string;
   readonly votes: boolean;
+  /** Set for a learner that does not become a voter by itself. */
+  readonly isStandby?: boolean | undefined;
 }
 
 export const BOOT_ID: z.ZodType<BootId> = z.custom<BootId>((value) => typeof value === "string");
@@ -63,7 +65,14 @@ const MEMBER_REPORT: z.ZodType<MemberReport> = z.object({
   hasJoined: z.boolean(),
   membershipIndex: COUNT,
   isChanging: z.boolean(),
-  members: z.array(z.object({ id: MEMBER_ID, node: z.string(), votes: z.boolean() })),
+  members: z.array(
+    z.object({
+      id: MEMBER_ID,
+      node: z.string(),
+      votes: z.boolean(),
+      isStandby: z.boolean().optional(),
+    }),
+  ),
   revision: COUNT,
   stateBytes: z.number(),
   alarms: z.array(z.string()),
@@ -127,6 +136,8 @@ export function memberReport(status: ReplicaStatus): MemberReport | undefined {
       id,
       node: name,
       votes: !membership.learners.includes(id),
+      ...(membership.learners.includes(id) &&
+        membership.promotions.every(({ learner }) => learner !== id) && { isStandby: true }),
     })),
     revision,
     stateBytes,
@@ -162,6 +173,14 @@ export class GroupView {
     return this.latest?.members ?? [];
   }
 
+  /** The standbys that run and have the data from before their addition. */
+  get standbys(): readonly GroupMember[] {
+    return this.members.filter(({ id, node, isStandby }) => {
+      const member = this.replicas.get(node)?.member;
+      return isStandby && member?.id === id && member.hasJoined;
+    });
+  }
+
   /** The nodes of the voters that run. */
   get voting(): readonly string[] {
     return this.members
@@ -170,10 +189,11 @@ export class GroupView {
   }
 
   /**
-   * Whether the group has a leader, a running voter on each of these nodes, and no other members.
+   * Whether the group has a leader, a running voter on each of these nodes, and no other members except standbys.
    */
   isSettledOn(nodes: readonly string[]): boolean {
-    if (this.leader?.isChanging !== false || this.members.length !== nodes.length) return false;
+    const members = this.members.filter(({ isStandby }) => !isStandby);
+    if (this.leader?.isChanging !== false || members.length !== nodes.length) return false;
     return nodes.every((node) => this.voting.includes(node));
   }
 }

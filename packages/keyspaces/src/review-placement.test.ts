@@ -13,11 +13,14 @@ class Model {
   catalogue: Catalogue = NO_CATALOGUE;
   zones: string;
   isPaused = false;
+  allowsStandbys = true;
+  /** The nodes that have left the cluster. */
+  gone: readonly string[] = [];
   readonly changes: Record<string, Partial<NodeView>> = {};
   readonly groups = new Map<ClusterId, { leader: string; members: readonly GroupMember[] }>();
   #lastId = 0;
 
-  /** @param zones One letter for each node. */
+  /** @param zones One letter for each node: a capital in the region without voters. */
   constructor(zones: string, keyspaces: number, settings: KeyspaceUpdate = {}) {
     this.zones = zones;
     for (let count = 1; count <= keyspaces; count++) {
@@ -42,19 +45,22 @@ class Model {
   }
 
   get nodes(): readonly NodeView[] {
-    return [...this.zones].map((zone, at) => {
-      const name = `n${at + 1}`;
-      const report = { bootId: "", sequence: 1, takesWork: true, replicas: this.#replicas(name) };
-      return {
-        name,
-        zone,
-        missingMs: undefined,
-        isStable: true,
-        isReadReplica: false,
-        report,
-        ...this.changes[name],
-      };
-    });
+    return [...this.zones]
+      .map((zone, at) => {
+        const name = `n${at + 1}`;
+        const report = { bootId: "", sequence: 1, takesWork: true, replicas: this.#replicas(name) };
+        return {
+          name,
+          zone,
+          missingMs: undefined,
+          isStable: true,
+          isReadReplica: false,
+          isRemote: zone < "a",
+          report,
+          ...this.changes[name],
+        };
+      })
+      .filter(({ name }) => !this.gone.includes(name));
   }
 
   get replicaCounts(): number[] {
@@ -71,8 +77,29 @@ class Model {
     this.changes[name] = { missingMs, isStable: false, report: undefined };
     for (const group of this.groups.values()) {
       if (group.leader === name)
-        group.leader = group.members.find(({ node }) => node !== name)?.node ?? "";
+        group.leader = group.members.find(({ node, votes }) => votes && node !== name)?.node ?? "";
     }
+  }
+
+  /** Leaves the groups as a recovery does. The catalogue stays. */
+  recover(...lost: readonly string[]): void {
+    this.gone = lost;
+    this.zones = this.zones.toLowerCase();
+    for (const group of this.groups.values()) {
+      group.members = group.members
+        .filter(({ node }) => !lost.includes(node))
+        .map((each, at) => withVote(each, at < 3));
+      group.leader = group.members[0]?.node ?? "";
+    }
+  }
+
+  /** Settles, and returns the distinct placements, each as `voters / standbys`. */
+  settled(): string {
+    this.settle();
+    const all = this.catalogue.keyspaces.map(
+      ({ nodes, standbys = [] }) => `${nodes.toSorted()} / ${standbys.toSorted()}`,
+    );
+    return [...new Set(all)].join("; ").trim();
   }
 
   drain(node: string): void {
@@ -89,6 +116,7 @@ class Model {
       catalogue,
       nodes,
       isPaused,
+      allowsStandbys: this.allowsStandbys,
       deadAfterMs: DEAD_MS,
       justTransferred: new Set(),
     });
@@ -102,13 +130,13 @@ class Model {
 
   settle(): void {
     for (let steps = 0; this.step(); steps++) expect(steps).toBeLessThan(200);
-    for (const { id, nodes } of this.catalogue.keyspaces) {
+    for (const { id, nodes, standbys = [] } of this.catalogue.keyspaces) {
       expect(
         this.groups
           .get(id)
-          ?.members.map(({ node }) => node)
+          ?.members.map(({ node, votes }) => (votes ? node : `(${node})`))
           .sort(),
-      ).toEqual(nodes.toSorted());
+      ).toEqual([...nodes, ...standbys.map((node) => `(${node})`)].sort());
     }
   }
 
@@ -119,12 +147,21 @@ class Model {
     }
     const { keyspace, change } = move.request;
     const group = this.groups.get(keyspace) ?? expect.unreachable();
+    if ("node" in change) expect(this.gone).not.toContain(change.node);
     if (change.kind === "add")
       group.members = [
         ...group.members.filter(({ id }) => id !== change.replaces),
         this.#voter(change.node),
       ];
-    else group.leader = group.members.find(({ id }) => id === change.member)?.node ?? "";
+    else if (change.kind === "add-standby")
+      group.members = [...group.members, withVote(this.#voter(change.node), false)];
+    else if (change.kind === "remove-learner")
+      group.members = group.members.filter(({ id }) => id !== change.member);
+    else if (change.kind === "set-voters") {
+      group.members = group.members.map((each) => withVote(each, change.ids.includes(each.id)));
+    } else group.leader = group.members.find(({ id }) => id === change.member)?.node ?? "";
+const voters = group.members.flatMap(({ node, votes }) => (votes ? node : []));
+if (!voters.includes(group.leader)) group.leader = voters[0] ?? "";
   }
 
   #voter(node: string): GroupMember {
@@ -150,6 +187,10 @@ class Model {
         })),
     );
   }
+}
+
+function withVote(member: GroupMember, votes: boolean): GroupMember {
+  return { ...member, votes, isStandby: !votes };
 }
 
 test("new keyspaces use all zones and nodes, and their leaders spread", () => {
@@ -250,4 +291,83 @@ test("a replica does not wait for a target whose disk has become full", () => {
   model.settle();
 
   expect(model.replicaCounts).toEqual([0, 1, 1, 0, 1]);
+});
+
+test("the other region gets standbys when all nodes can read them, and never a voter", () => {
+  const model = new Model("abcDEF", 5);
+  model.allowsStandbys = false;
+  expect(model.settled()).toBe("n1,n2,n3 /");
+  model.allowsStandbys = true;
+  model.kill("n1");
+  expect(model.settled()).toBe("n1,n2,n3 / n4,n5,n6");
+  model.drain("n6");
+  expect(model.settled()).toBe("n1,n2,n3 / n4,n5");
+});
+
+test("repairs continue while the standby region is down", () => {
+  const model = new Model("abcDEFa", 1);
+  model.settle();
+  for (const name of ["n1", "n4", "n5", "n6"]) model.kill(name);
+  expect(model.settled()).toBe("n2,n3,n7 / n4,n5,n6");
+});
+
+test("keyspaces follow a switch of the regions and the way back, without a new replica", () => {
+  const model = new Model("abcDEF", 5);
+  const ids = () =>
+    [...model.groups.values()].flatMap(({ members }) => members.map(({ id }) => id));
+  model.settle();
+  const before = ids();
+  model.zones = "ABCdef";
+  expect(model.settled()).toBe("n4,n5,n6 / n1,n2,n3");
+  model.zones = "abcDEF";
+  expect(model.settled()).toBe("n1,n2,n3 / n4,n5,n6");
+  expect(ids()).toEqual(before);
+});
+
+test("switches and failures at any step end with the voters in the voting region", () => {
+  const random = new SeededRandom(1);
+  for (let round = 0; round < 200; round++) {
+    const model = new Model("abcDEF", 4);
+    for (const zones of ["abcDEF", "ABCdef", "abcdef", "abcDEF", "ABCdef"]) {
+      const name = `n${1 + below(random, 9)}`;
+      model.zones = zones;
+      model.kill(name);
+      for (let steps = below(random, 6); steps > 0; steps--) model.step();
+      model.changes[name] = {};
+    }
+    expect(model.settled()).toBe("n4,n5,n6 / n1,n2,n3");
+  }
+});
+
+test.each([true, false])(
+  "a recovered region votes, and the lost one returns (late: %s)",
+  (isLate) => {
+    const model = new Model("abcDEF", 5);
+    model.settle();
+    model.recover("n1", "n2", "n3");
+    if (isLate) expect(model.settled()).toBe("n4,n5,n6 /");
+    model.gone = [];
+    model.zones = "ABCdef";
+    expect(model.settled()).toBe("n4,n5,n6 / n1,n2,n3");
+  },
+);
+
+test("a keyspace with one survivor grows back as nodes are added", () => {
+  const model = new Model("abc", 5);
+  model.recover("n1", "n2");
+  expect(model.settled()).toBe("n3 /");
+  model.zones += "a";
+  expect(model.settled()).toBe("n3,n4 /");
+  model.zones += "b";
+  expect(model.settled()).toBe("n3,n4,n5 /");
+});
+
+test("the promotions of a recovery stay", () => {
+  const model = new Model("abcDEF", 1);
+  model.settle();
+  model.recover("n1", "n2", "n3");
+  for (const group of model.groups.values())
+    group.members = group.members.map((each, at) => ({ ...each, votes: at === 0 }));
+  model.step();
+  expect(model.review()).toEqual({ moves: [], decisions: ["keyspace k1: n5 catches up"] });
 });

@@ -1,7 +1,8 @@
 import type { ClusterId, Millis } from "@holdfast/base";
 import { seconds } from "@holdfast/replica";
+import { addVoter, adoptVoters, chooseStandbys, followRegion } from "./assign-roles.ts";
 import { balanceLeaders, balanceReplicas } from "./balance.ts";
-import { type Catalogue, type Keyspace, withKeyspace } from "./catalogue.ts";
+import { type Catalogue, isPlacedOn, type Keyspace, withKeyspace } from "./catalogue.ts";
 import { candidates, isAvailable, type NodeView } from "./choose-nodes.ts";
 import type { GroupChange, GroupRequest } from "./group-requests.ts";
 import { GroupView } from "./reports.ts";
@@ -17,6 +18,8 @@ export interface PlacementView {
   /** Sorted by name. */
   readonly nodes: readonly NodeView[];
   readonly isPaused: boolean;
+  /** Whether all nodes can read a catalogue with standbys. */
+  readonly allowsStandbys: boolean;
   readonly deadAfterMs: Millis;
   /** The keyspaces whose leadership the controller has transferred a short time ago. */
   readonly justTransferred: ReadonlySet<ClusterId>;
@@ -44,8 +47,10 @@ export function reviewPlacement(view: PlacementView): PlacementReview {
 }
 
 /** Why the controller must not move anything; `undefined` if it may. */
-function whyStopped({ nodes, isPaused }: PlacementView): string | undefined {
+function whyStopped({ nodes: all, isPaused }: PlacementView): string | undefined {
   if (isPaused) return "healing is paused";
+  // The loss of the standby region must not stop the repairs among the voters.
+  const nodes = all.filter(({ isRemote }) => !isRemote);
   const missing = nodes.filter(({ missingMs }) => missingMs !== undefined).length;
   if (3 * missing > nodes.length) {
     return `${missing} of ${nodes.length} nodes are unreachable, which is more than a third`;
@@ -84,7 +89,9 @@ class Review {
     if (reason !== undefined)
       this.#decisions.push(`no replica or leader of a keyspace moves: ${reason}`);
     for (const [keyspace, group] of this.#groups) {
-      if (!this.#create(keyspace, group) && reason === undefined) this.#repair(keyspace, group);
+      if (this.#create(keyspace, group) || this.#assign(keyspace, group, reason !== undefined))
+        continue;
+      if (reason === undefined) this.#repair(keyspace, group);
     }
     if (reason === undefined && this.#moves.length === 0) this.#balance();
     if (this.#decisions.length === 0)
@@ -112,10 +119,32 @@ class Review {
       group.members.length < nodes.length &&
       group.isSettledOn(group.voting)
     ) {
-      const [node = ""] = arriving(keyspace, group);
+      const node = arriving(keyspace, group).find((name) => this.#node(name));
+      if (node === undefined) return false;
       this.#ask(keyspace, { kind: "add", node }, `${node} receives the restored data`);
     } else return false;
     return true;
+  }
+
+  /** Chooses which nodes vote and which are standbys. Returns whether the catalogue changes. */
+  #assign(keyspace: Keyspace, group: GroupView, isStopped: boolean): boolean {
+    if (group.leader?.isChanging !== false || keyspace.isRestoring) return false;
+    const { nodes, allowsStandbys } = this.#view;
+    const situation = { keyspace, group, nodes, catalogue: this.#catalogue };
+    // The adoption moves nothing, so it also happens while healing has stopped.
+    let next = adoptVoters(situation);
+    if (!isStopped) next ??= followRegion(situation);
+    if (!isStopped && this.#moving < MOVES_MAX && next === undefined) {
+      next = addVoter(situation);
+      if (next !== undefined) this.#moving++;
+    }
+    if (!isStopped && allowsStandbys) next ??= chooseStandbys(situation);
+    if (next !== undefined) this.#place(next.placed, next.what);
+    return next !== undefined;
+  }
+
+  #node(name: string): NodeView | undefined {
+    return this.#view.nodes.find((node) => node.name === name);
   }
 
   #repair(keyspace: Keyspace, group: GroupView): void {
@@ -125,9 +154,11 @@ class Review {
         return this.#note(keyspace, "it has no leader, so its replicas cannot move");
       if (leader.isChanging) return this.#note(keyspace, "its membership is changing");
     }
-    const abandoned = group.members.find(
-      ({ node, votes }) => !votes && !keyspace.nodes.includes(node),
-    );
+    const abandoned = group.members.find(({ node, votes, isStandby }) => {
+      if (votes || keyspace.nodes.includes(node)) return false;
+      // A promotion that cannot finish would block all other changes.
+      return !isPlacedOn(keyspace, node) || !(isStandby || group.replicas.get(node)?.member);
+    });
     if (abandoned !== undefined) {
       return this.#ask(
         keyspace,
@@ -149,10 +180,11 @@ class Review {
 
   /** Why a replica must leave its node; `undefined` if it stays for now. */
   #whyLeave(keyspace: Keyspace, name: string, group: GroupView): string | undefined {
-    const { nodes, deadAfterMs, catalogue } = this.#view;
-    const node = nodes.find((each) => each.name === name);
+    const { deadAfterMs, catalogue } = this.#view;
+    const node = this.#node(name);
     if (node === undefined) return `${name} has left the cluster`;
     if (catalogue.drained.includes(name)) return `${name} is drained`;
+    if (node.isRemote) return `${name} is not in the voting region`;
     const hasVoter = group.members.some((member) => member.node === name && member.votes);
     // It would never catch up, and would keep the other replicas and keyspaces from moving.
     if (!hasVoter && node.report?.takesWork === false)
@@ -202,11 +234,23 @@ class Review {
   /** Takes one step from the membership of the group towards the nodes in the catalogue. */
   #followCatalogue(keyspace: Keyspace, group: GroupView): void {
     const { members, leader, voting } = group;
-    const unwanted = members.filter(({ node }) => !keyspace.nodes.includes(node));
-    const learner = members.find(({ votes }) => !votes);
+    const unwanted = members.filter(({ node, votes }) => votes && !keyspace.nodes.includes(node));
+    const learner = members.find(({ votes, isStandby }) => !votes && !isStandby);
     if (learner !== undefined) return this.#note(keyspace, `${learner.node} catches up`);
-    const [node] = arriving(keyspace, group);
-    if (node === undefined) return;
+    if (this.#promoteStandbys(keyspace, group)) return;
+    const isNew = (name: string): boolean =>
+      this.#node(name) !== undefined && members.every(({ node }) => node !== name);
+    const node = keyspace.nodes.find(isNew);
+    if (node === undefined) {
+      const standby = keyspace.standbys?.find(isNew);
+      if (standby !== undefined)
+        this.#ask(
+          keyspace,
+          { kind: "add-standby", node: standby },
+          `${standby} joins as a standby`,
+        );
+      return;
+    }
     const leaving = unwanted.find((member) => !voting.includes(member.node)) ?? unwanted[0];
     const successor = members.find(
       (member) => !unwanted.includes(member) && voting.includes(member.node),
@@ -223,6 +267,22 @@ class Review {
       );
     }
     this.#ask(keyspace, { kind: "add", node, replaces: leaving?.id }, `${node} joins as a learner`);
+  }
+
+  /** Gives the standbys on the wanted nodes their votes. At most as many voters lose theirs. */
+  #promoteStandbys(keyspace: Keyspace, { members, standbys, voting }: GroupView): boolean {
+    const promoted = standbys.filter(({ node }) => keyspace.nodes.includes(node));
+    if (promoted.length === 0) return false;
+    const rank = (node: string): number =>
+      keyspace.nodes.includes(node) ? 2 : Number(voting.includes(node));
+    const voters = members.filter(({ votes }) => votes).sort((a, b) => rank(b.node) - rank(a.node));
+    const next = [...promoted, ...voters].slice(0, Math.max(voters.length, keyspace.replicas));
+    this.#ask(
+      keyspace,
+      { kind: "set-voters", ids: next.map(({ id }) => id) },
+      `its voters are ${next.map(({ node }) => node).join(", ")}`,
+    );
+    return true;
   }
 
   #balance(): void {
@@ -263,7 +323,9 @@ class Review {
       );
   }
 
-  #place(placed: Keyspace, what: string): void {
+  #place(keyspace: Keyspace, what: string): void {
+    const standbys = keyspace.standbys?.filter((name) => !keyspace.nodes.includes(name));
+    const placed = { ...keyspace, standbys: standbys?.length ? standbys : undefined };
     this.#catalogue = withKeyspace(this.#catalogue, placed);
     this.#note(placed, what);
     this.#moves.push({ placed, text: sentence(placed, what) });

@@ -10,7 +10,7 @@ import { KeyspaceFiles } from "../src/keyspace-files.ts";
 
 const id = 0x1f_1234_5678_9abc as ClusterId;
 const storeId = "a".repeat(32) as StoreId;
-const SHOP: Required<Keyspace> = {
+const SHOP: Required<Omit<Keyspace, "standbys">> = {
   id,
   name: "shop",
   replicas: 3,
@@ -38,6 +38,24 @@ test("the file with the catalogue never changes", async () => {
 
   await expect(toByteString(disk.bytes("keyspaces/catalogue"))).toMatchFileSnapshot(
     "golden/catalogue-1.txt",
+  );
+  expect(await files.readCatalogue()).toEqual(catalogue);
+});
+
+test("the standbys in the catalogue never change", async () => {
+  const disk = new MemoryFiles();
+  const files = new KeyspaceFiles(disk);
+  const catalogue = {
+    version: 7,
+    keyspaces: [{ ...SHOP, standbys: ["n4"] }],
+    dropped: [],
+    drained: [],
+  };
+
+  await files.writeCatalogue(catalogue);
+
+  await expect(toByteString(disk.bytes("keyspaces/catalogue"))).toMatchFileSnapshot(
+    "golden/standbys-2.txt",
   );
   expect(await files.readCatalogue()).toEqual(catalogue);
 });

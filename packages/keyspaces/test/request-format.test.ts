@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { z } from "zod";
 import { CHANGE_CATALOGUE } from "../src/change-catalogue.ts";
@@ -18,5 +19,19 @@ test("the names and fields of the reports and requests about keyspaces never cha
       }),
   );
 
-  await expect(lines.join("")).toMatchFileSnapshot("golden/requests-1.txt");
+  // The second file has the shapes that have gained optional fields or variants.
+  const first = readFileSync(new URL("golden/requests-1.txt", import.meta.url), "utf8");
+  const extended = lines.filter((line) => !first.includes(line));
+  await expect(extended.join("")).toMatchFileSnapshot("golden/requests-2.txt");
+  expect(shapesOf(lines.join(""))).toMatchObject(shapesOf(first));
 });
+
+/** Turns lists of variants into objects, so that `toMatchObject` allows further ones. */
+function shapesOf(text: string): object {
+  return Object.fromEntries(
+    [...text.matchAll(/^(\S+ \S+) (.*)$/gm)].map(([, name, json = ""]) => [
+      name,
+      JSON.parse(json, (key, value) => (key === "anyOf" ? { ...value } : value)),
+    ]),
+  );
+}

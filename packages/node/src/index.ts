@@ -15,3 +15,4 @@ export {
   mayRepeat,
   type Router,
 } from "./router.ts";
+export { standbyLagSeconds } from "./standby-lag.ts";

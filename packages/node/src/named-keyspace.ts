@@ -11,6 +11,7 @@ import {
 import {
   firstMembership,
   GroupNetwork,
+  isPlacedOn,
   type Keyspace,
   KeyspaceFiles,
   type KeyspaceHost,
@@ -159,11 +160,11 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
     const disk = await this.#host.storage.openStore(pathOf(store), this.#logger);
     try {
       const recovered = await this.#recover(keyspace, store, disk, isNew);
-      const { name, clientAddress, zone } = this.#host.self;
+      const { name, clientAddress, zone, region } = this.#host.self;
       const { links, replicas, clock } = this.#hosting;
       return replicas.create({
         keyspace: () => this.#entry ?? keyspace,
-        self: { name, peerAddress: name, clientAddress, zone, storeId: store.storeId },
+        self: { name, peerAddress: name, clientAddress, zone, region, storeId: store.storeId },
         nodes: links.addresses,
         joining: { bootstrap: false, mustJoin: true },
         options: this.options(),
@@ -221,7 +222,8 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
   }
 
   get #isWanted(): boolean {
-    return this.#keyspace?.nodes.includes(this.#host.self.name) === true;
+    const keyspace = this.#keyspace;
+    return keyspace !== undefined && isPlacedOn(keyspace, this.#host.self.name);
   }
 
   get #isInService(): boolean {

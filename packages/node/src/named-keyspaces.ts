@@ -4,6 +4,7 @@ import {
   changeGroup,
   type GroupNetwork,
   HELLO,
+  isPlacedOn,
   KeyspaceFiles,
   type KeyspaceHost,
   type Keyspaces,
@@ -79,7 +80,8 @@ export class NamedKeyspaces implements Hosting {
   /** Whether no replica runs or should run here. Stores that are only kept do not count. */
   get isEmpty(): boolean {
     return !this.catalogue.current.keyspaces.some(
-      ({ id, nodes }) => nodes.includes(this.#host.self.name) || this.get(id) !== undefined,
+      (keyspace) =>
+        isPlacedOn(keyspace, this.#host.self.name) || this.get(keyspace.id) !== undefined,
     );
   }
 
@@ -120,8 +122,8 @@ export class NamedKeyspaces implements Hosting {
   /** Call this when the catalogue or the node's settings have changed. */
   review(): void {
     if (!this.#isStarted) return;
-    for (const { id, nodes } of this.catalogue.current.keyspaces) {
-      if (nodes.includes(this.#host.self.name)) this.#add(id);
+    for (const keyspace of this.catalogue.current.keyspaces) {
+      if (isPlacedOn(keyspace, this.#host.self.name)) this.#add(keyspace.id);
     }
     for (const hosted of this.#hosted.values()) hosted.review();
   }

@@ -1,6 +1,7 @@
 import type { ClusterId } from "@holdfast/base";
 import {
   DEFAULT_KEYSPACE,
+  isPlacedOn,
   KeyspaceError,
   type KeyspaceHost,
   type Keyspaces,
@@ -164,9 +165,7 @@ export class Router {
     if (keyspace === undefined || keyspace.isRestoring || this.#isDraining) return undefined;
     const open = this.#parts.named.get(keyspace.id);
     if (!open?.replica.isServing) return undefined;
-    return this.#moving.has(open) && !keyspace.nodes.includes(this.#host.self.name)
-      ? undefined
-      : open;
+    return this.#moving.has(open) && !isPlacedOn(keyspace, this.#host.self.name) ? undefined : open;
   }
 
   /**

@@ -18,6 +18,7 @@ import type { MemberContext } from "./member-context.ts";
 import { MembershipAdmin } from "./membership/membership-admin.ts";
 import { OwnMembership } from "./membership/removal.ts";
 import type { NodeBudgets, ReplicaMemory } from "./node-budgets.ts";
+import type { NodePlaces } from "./peers/node-places.ts";
 import type { PeerPresence } from "./peers/peer-presence.ts";
 import type { PeerRequests } from "./peers/peer-requests.ts";
 import { PeerSet } from "./peers/peer-set.ts";
@@ -47,8 +48,7 @@ export interface MemberParts extends RecoveryParts {
   readonly self: ConfiguredNode;
   /** All nodes of the cluster file. */
   readonly nodes: readonly ConfiguredNode[];
-  /** The zones of the nodes by their names. */
-  readonly zones: ReadonlyMap<string, string>;
+  readonly places: NodePlaces;
   readonly options: ReplicaOptions;
   readonly log: WriteAheadLog;
   readonly network: PeerNetwork;

@@ -124,6 +124,7 @@ export function replicaIdentity(
     peerAddress: self.peerAddress,
     clientAddress: self.clientAddress,
     zone: self.zone,
+    region: self.region,
     isReadReplica: self.isReadReplica,
   };
 }

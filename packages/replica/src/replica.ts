@@ -29,6 +29,7 @@ import {
   REMOVED_REASON,
 } from "./membership/removal.ts";
 import { NodeBudgets } from "./node-budgets.ts";
+import { NodePlaces } from "./peers/node-places.ts";
 import { PeerPresence } from "./peers/peer-presence.ts";
 import { PeerRequests } from "./peers/peer-requests.ts";
 import type { PeerEvents, PeerIdentity, PeerNetwork } from "./ports/peer-network.ts";
@@ -129,12 +130,11 @@ export class Replica implements ReplicaApi {
       parts.clock,
       parts.logger,
     );
-    this.zones = new Map(parts.nodes.flatMap(({ name, zone }) => (zone ? [[name, zone]] : [])));
+    this.places = new NodePlaces([...parts.nodes, parts.self]);
     parts.diskSpace.onChange(() => this.#notifyChange());
   }
 
-  /** The zones of the nodes by their names: as they announce them, or those in the cluster file. */
-  readonly zones: Map<string, string>;
+  readonly places: NodePlaces;
 
   /** Callbacks for the network. */
   readonly events: PeerEvents = {
@@ -142,10 +142,8 @@ export class Replica implements ReplicaApi {
       this.#member?.received(messages);
       for (const message of messages) this.requests.received(message);
     },
-    connected: (peer, { name, readsLevel, zone, isReadReplica }, address) => {
-      const known = zone ?? this.#parts.nodes.find((node) => node.name === name)?.zone;
-      if (known === undefined) this.zones.delete(name);
-      else this.zones.set(name, known);
+    connected: (peer, { name, readsLevel, zone, region, isReadReplica }, address) => {
+      this.places.announced({ name, zone, region });
       this.#presence.connected(peer, readsLevel, address, isReadReplica);
       this.#member?.peerConnected(peer);
       this.#noteConnection(name, "a member is connected");
@@ -482,7 +480,7 @@ export class Replica implements ReplicaApi {
       requests: this.requests,
       presence: this.#presence,
       budgets: this.budgets,
-      zones: this.zones,
+      places: this.places,
       clusterId,
       openEngine: (directory) => this.#openEngine(directory),
       changed: (transition) => this.#changed(transition),

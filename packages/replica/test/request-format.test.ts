@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { z } from "zod";
 import { HASHES, VERDICT } from "../src/corruption-check.ts";
@@ -16,5 +17,19 @@ test("the names and fields of the requests between members never change", async 
     }),
   );
 
-  await expect(lines.join("")).toMatchFileSnapshot("golden/requests-1.txt");
+  // The second file has the shapes that have gained optional fields or variants.
+  const first = readFileSync(new URL("golden/requests-1.txt", import.meta.url), "utf8");
+  const extended = lines.filter((line) => !first.includes(line));
+  await expect(extended.join("")).toMatchFileSnapshot("golden/requests-2.txt");
+  expect(shapesOf(lines.join(""))).toMatchObject(shapesOf(first));
 });
+
+/** Turns lists of variants into objects, so that `toMatchObject` allows further ones. */
+function shapesOf(text: string): object {
+  return Object.fromEntries(
+    [...text.matchAll(/^(\S+ \S+) (.*)$/gm)].map(([, name, json = ""]) => [
+      name,
+      JSON.parse(json, (key, value) => (key === "anyOf" ? { ...value } : value)),
+    ]),
+  );
+}

@@ -1,3 +1,4 @@
+import { standbyLagSeconds } from "@holdfast/node";
 import type { ClientsConfig, NodeConfig } from "@holdfast/config";
 import type { ClientSocket, ServedMethods, SharedLimits } from "@holdfast/grpc-server";
 import { DEFAULT_OPERATION_LIMITS } from "@holdfast/protocol/commands";
@@ -94,6 +95,7 @@ export class ClientEdge {
       watches: () => node.services.watches.counts(),
       leases: () => node.services.replica.leases.counts(),
       isAbsent: () => node.isAbsent,
+      standbyLagSeconds: () => standbyLagSeconds(node),
       degradationLevel: () => node.services.maintenance.degradationLevel(),
       keyspaceSeries: () => keyspaceMetrics(node),
     });

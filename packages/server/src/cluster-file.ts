@@ -7,18 +7,22 @@ import type { Replica } from "@holdfast/replica";
  */
 export function clusterFile(
   config: ClusterConfig,
-  replica: Pick<Replica, "status" | "zones">,
+  replica: Pick<Replica, "status" | "places">,
 ): string {
   const { profiles } = replica.status().membership;
+  const { zones, regions } = replica.places;
   const nodes = profiles
     // A member without addresses has not joined yet.
     .filter(({ name, clientAddress }) => name !== "" && clientAddress !== "")
+    // In a file, all nodes have a region or none has.
+    .filter(({ name }) => regions.size === 0 || regions.has(name))
     .map(({ name, clientAddress: client, peerAddress: peer }): NodeConfig => {
       const written = config.nodes.find(({ id }) => id === name);
       const addresses = { client, peer, listen: { client, peer } };
       // The role matters only when the nodes of a file form a new cluster.
       const place = {
-        zone: replica.zones.get(name),
+        zone: zones.get(name),
+        region: regions.get(name),
         role: "voter",
         data: `.data/${name}`,
       } as const;

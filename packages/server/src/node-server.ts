@@ -321,9 +321,9 @@ function otherNames(
   return [...names];
 }
 
-function configured({ id, peer, client, zone, role }: NodeConfig): ConfiguredNode {
+function configured({ id, peer, client, zone, region, role }: NodeConfig): ConfiguredNode {
   const roles = { isStandby: role !== "voter", isReadReplica: role === "read-replica" };
-  return { name: id, peerAddress: peer, clientAddress: client, zone, ...roles };
+  return { name: id, peerAddress: peer, clientAddress: client, zone, region, ...roles };
 }
 
 /**

@@ -68,6 +68,8 @@ export interface ClusterOptions {
   readonly hosts?: readonly NodeHost[];
   /** The zones of n1, n2, and so on. */
   readonly zones?: readonly string[];
+  /** The regions of n1, n2, and so on. */
+  readonly regions?: readonly string[];
   /**
    * Starts the nodes with `--enable-faults`, which `partition` needs. On by default in
    * `holdfast/testing`.
@@ -408,7 +410,7 @@ async function clusterConfig(directory: string, options: ClusterOptions): Promis
     const [client, peer] = ports.slice(2 * at);
     const node = nodeConfig(directory, { number: at + 1, ip, client, peer });
     const role = options.roles?.[node.id] ?? "voter";
-    return { ...node, zone: options.zones?.[at], role } as const;
+    return { ...node, zone: options.zones?.[at], region: options.regions?.[at], role } as const;
   });
   return {
     cluster: "test",

@@ -67,6 +67,9 @@ test("the bytes of the calls between nodes never change", async () => {
       catalogue: "{}",
     }),
     "forwarding-preface": FORWARDING_PREFACE,
+    "identity-with-region": Buffer.concat(
+      encodeWireFrame({ identity: encodeIdentity({ ...IDENTITY, region: "r" }) }),
+    ),
   };
 
   const lines = Object.entries(samples).map(

@@ -76,6 +76,9 @@ async function isRestorable(node: NodeProcess, target: string): Promise<boolean>
 }
 
 /** Runs the `holdfast` program that the node uses. */
-async function holdfast({ command }: NodeProcess, ...args: readonly string[]): Promise<void> {
+export async function holdfast(
+  { command }: NodeProcess,
+  ...args: readonly string[]
+): Promise<void> {
   await promisify(execFile)(process.execPath, [command, ...args]);
 }

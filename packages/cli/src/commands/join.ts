@@ -13,6 +13,7 @@ export interface JoinOptions extends GivenGlobals, NodeFlags {
   readonly client: string;
   readonly peer: string;
   readonly zone?: string | undefined;
+  readonly region?: string | undefined;
   readonly learner?: boolean | undefined;
   readonly readReplica?: boolean | undefined;
 }
@@ -46,7 +47,7 @@ async function joinCluster(
   address: string,
   options: JoinOptions & { readonly data: string },
 ): Promise<string> {
-  const { name, client, peer, data, zone, readReplica = false } = options;
+  const { name, client, peer, data, zone, region, readReplica = false } = options;
   const learner = readReplica || options.learner === true;
   const role = readReplica ? "read-replica" : "voter";
   const call = { timeoutMs: timeoutOf(options) };
@@ -54,7 +55,7 @@ async function joinCluster(
   using node = new AdminEndpoint(address);
   const config = parseClusterConfig(await node.clusterFile(call), address);
   const listen = { client, peer };
-  const own = { id: name, client, peer, listen, data, zone, role } as const;
+  const own = { id: name, client, peer, listen, data, zone, region, role } as const;
   const others = config.nodes.filter(({ id }) => id !== name);
   const text = formatClusterConfig({ ...config, nodes: [...others, own] });
   try {

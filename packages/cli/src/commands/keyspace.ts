@@ -130,7 +130,7 @@ function details(terminal: Terminal, keyspace: KeyspaceDescription): string {
   const rows = keyspace.members.map(({ node, zone = "-", role, problem = "-" }) => [
     node,
     zone,
-    keyspace.nodes.includes(node) ? role : `${role}, leaving`,
+    keyspace.nodes.includes(node) || keyspace.standbys?.includes(node) ? role : `${role}, leaving`,
     printable(Buffer.from(problem)),
   ]);
   return `${facts.join("")}\n${table(terminal, ["NODE", "ZONE", "ROLE", "PROBLEM"], rows)}`;

@@ -222,6 +222,7 @@ function addJoin({ program, action }: Context): void {
     .option("--listen-peer <address>", "address to listen on for the other nodes")
     .option("--data <directory>", "data directory (default: .data/NAME)")
     .option("--zone <name>", "what fails together with this node, such as a data centre")
+    .option("--region <name>", "its region, if the other nodes have one")
     .option("--learner", "join as a standby, which does not vote until it replaces a failed voter")
     .option("--read-replica", "join as a read replica, which never votes")
     .addOption(logLevelOption())

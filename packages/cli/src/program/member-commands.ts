@@ -8,6 +8,7 @@ import {
   memberRemove,
   memberUpdate,
 } from "../commands/member.ts";
+import { memberApply } from "../commands/member-apply.ts";
 import { moveLeader } from "../commands/move-leader.ts";
 import { rollingRestart } from "../commands/rolling-restart.ts";
 import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
@@ -17,9 +18,10 @@ export function addMemberCommands(context: Context): void {
   context.program.commandsGroup("Members:");
   const member = context.program
     .command("member")
-    .description("list, add, remove, promote or update members")
-    .usage("list|add|remove|promote|update [ARGUMENTS] [OPTIONS]");
+    .description("list or change the members")
+    .usage("list|apply|add|remove|promote|update [ARGUMENTS] [OPTIONS]");
   addList(context, member);
+  addApply(context, member);
   addAdd(context, member);
   addRemove(context, member);
   addPromote(context, member);
@@ -44,6 +46,22 @@ function addList({ action }: Context, member: Command): void {
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(memberList));
+}
+
+function addApply({ action }: Context, member: Command): void {
+  member
+    .command("apply <file>")
+    .description("bring the members and their roles to those of a cluster file, in safe steps")
+    .option("--dry-run", "print the plan, and change nothing")
+    .addHelpText(
+      "after",
+      examples(
+        ["holdfast member apply cluster.yaml --dry-run", "shows the steps"],
+        ["holdfast member apply cluster.yaml", "takes them; repeat it after an interruption"],
+      ),
+    )
+    .addHelpText("after", GLOBAL_OPTIONS_HELP)
+    .action(action(memberApply));
 }
 
 function addAdd({ action }: Context, member: Command): void {

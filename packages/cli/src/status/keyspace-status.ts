@@ -10,7 +10,7 @@ import { byteCount } from "./status-row.ts";
 export function keyspaceTolerance(
   keyspace: KeyspaceDescription,
 ): Omit<Tolerance, "nodesAfterHealing" | "standbys"> {
-  const { members, replicas, quorum } = keyspace;
+  const { members, replicas, quorum, standbys } = keyspace;
   const all = members.map(({ node, zone = "", role }) => {
     const isWorking = role === "leader" || role === "follower";
     return { name: node, zone, role: "voter", isWorking } as const;
@@ -23,7 +23,7 @@ export function keyspaceTolerance(
   const safety = clusterSafety([keyspace]);
   const missing = Math.max(0, quorum - all.filter(({ isWorking }) => isWorking).length);
   const criticalNodes = safety.nodes.filter((node) => safety.of(node).processNeededBy.length > 0);
-  const failedNodes = all.flatMap(({ name, isWorking }) => (isWorking ? [] : name));
+  const failedNodes = all.flatMap(({ name, isWorking }) => (isWorking || standbys?.includes(name) ? [] : name));
   return { missing, nodes: safety.spareNodes, zones, criticalNodes, failedNodes, warnings };
 }
 

@@ -46,7 +46,7 @@ export function statusRow(
     String(node.raftTerm),
     String(node.revision),
     String(node.raftAppliedIndex),
-    String(Math.max(0, furthest - node.raftAppliedIndex)),
+    `${Math.max(0, furthest - node.raftAppliedIndex)}${standbyLag(node)}`,
     versionOf(node),
     byteCount(node.stateBytes),
     [
@@ -55,6 +55,12 @@ export function statusRow(
       ...(node.description?.warnings ?? []),
     ].join("; "),
   ];
+}
+
+function standbyLag({ description }: NodeUp): string {
+  const seconds = description?.standbyLagSeconds ?? 0;
+  if (seconds === 0) return "";
+  return Number.isFinite(seconds) ? ` (${seconds.toFixed(1)} s)` : " (no current copy)";
 }
 
 /** The errors of a node describe its higher degradation levels. */
@@ -99,7 +105,7 @@ function versionOf({ description, version }: NodeUp): string {
 }
 
 function zoneOf(member: ClusterMember | undefined): string {
-  return member?.zone || "-";
+  return [member?.region, member?.zone].filter(Boolean).join("/") || "-";
 }
 
 const UNITS = ["B", "KiB", "MiB", "GiB", "TiB"];

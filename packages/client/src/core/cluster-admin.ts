@@ -1,6 +1,7 @@
 import type { Clock, Millis } from "@holdfast/protocol/runtime";
 import { TIMEOUT } from "./call.ts";
 import {
+  ARRAY,
   BOOLEAN,
   COUNT,
   checkFields,
@@ -38,6 +39,8 @@ export interface ClusterMember {
   readonly isConnected: boolean;
   /** The member's zone in the cluster file, or empty. */
   readonly zone: string;
+  /** The member's region in the cluster file, if it has one. */
+  readonly region?: string | undefined;
   /** Whether it must never vote. False if the replying node was never connected to it. */
   readonly isReadReplica?: boolean | undefined;
   /**
@@ -71,6 +74,8 @@ export type MembershipChange =
       /** Default: unchanged. */
       readonly clientAddress?: string | undefined;
     }
+  /** Gives exactly these members a vote, in one change. The others become learners. */
+  | { readonly kind: "set-voters"; readonly ids: readonly number[] }
   /** Pauses or resumes the replacement of failed voters. */
   | { readonly kind: "set-healing"; readonly paused: boolean };
 
@@ -108,6 +113,7 @@ const CHANGE_FIELDS: FieldsByKind<MembershipChange> = {
   remove: { kind: TEXT, id: COUNT },
   promote: { kind: TEXT, id: COUNT },
   update: { kind: TEXT, id: COUNT, peerAddress: TEXT, clientAddress: TEXT },
+  "set-voters": { kind: TEXT, ids: ARRAY },
   "set-healing": { kind: TEXT, paused: BOOLEAN },
 };
 
@@ -166,6 +172,8 @@ export class ClusterAdmin implements Disposable {
   async change(change: MembershipChange, call: AdminCall): Promise<MembershipChanged> {
     checkKind("a change of the membership", change, CHANGE_FIELDS);
     checkFields("the options of change", call, CALL_FIELDS);
+    if (change.kind === "set-voters" && !change.ids?.every(COUNT.accepts))
+      throw invalidArgument("set-voters needs `ids`, the ids of members");
     if (change.kind === "set-healing" && change.paused === undefined)
       throw invalidArgument("set-healing needs `paused`");
     return this.#retry(call, async (leftMs) =>

@@ -40,6 +40,8 @@ export interface NodeDescription {
   readonly warnings: readonly string[];
   /** Why the node would not work after a restart, such as invalid certificate files. */
   readonly restartProblems: readonly string[];
+  /** How old the oldest copy on a standby is; `Infinity` if it lacks one. 0 on other nodes. */
+  readonly standbyLagSeconds?: number;
   /** Whether the cluster has named keyspaces. Only `default` says so. */
   readonly hasKeyspaces?: boolean;
   /** The named keyspace that has responded, perhaps from another node. */

@@ -14,6 +14,14 @@ export { Entry } from "./entry.ts";
 export { checkFields, rule } from "./fields.ts";
 export { Holdfast } from "./holdfast.ts";
 export type { KeyspaceDescription } from "./keyspaces.ts";
+export {
+  describeStep,
+  type MemberState,
+  type MemberStep,
+  nextMemberStep,
+  planMembers,
+  type WantedNode,
+} from "./member-plan.ts";
 export type { Namespace } from "./namespace.ts";
 export type { TxnRequestOperation } from "./operations.ts";
 export { abortedError, invalidArgument, RequestError } from "./request-error.ts";

@@ -29,13 +29,22 @@ export interface KeyspaceDescription extends KeyspaceSettings {
   readonly alarms: readonly string[];
   /** The number of voters that a write needs. */
   readonly quorum: number;
-  /** The names of the nodes that should have a replica. */
+  /** The names of the nodes that should have a voter. */
   readonly nodes: readonly string[];
+  /** The nodes in another region that should have a replica without a vote. */
+  readonly standbys?: readonly string[];
   /** The nodes that have or should have a replica. */
   readonly members: readonly {
     readonly node: string;
     readonly zone: string | undefined;
-    readonly role: "leader" | "follower" | "learner" | "joining" | "failed" | "unreachable";
+    readonly role:
+      | "leader"
+      | "follower"
+      | "standby"
+      | "learner"
+      | "joining"
+      | "failed"
+      | "unreachable";
     /** Why the replica does not run. */
     readonly problem: string | undefined;
     /** Whether the replica has not caught up since its node started. */

@@ -4,7 +4,7 @@ import type { ClusterMember } from "./cluster-admin.ts";
  * The part that a member has in quorums.
  *
  * - `voter`, `learner`: it votes, or it does not. A learner is a standby that can replace a voter.
- * - `read-replica`: it never votes.
+ * - `read-replica`: it never gets a vote by itself. A standby in another region counts as one.
  * - `joining`, `leaving`: during a joint change it votes only in the new or only in the old half.
  * - `promoted`: a learner that becomes a voter when it has caught up.
  * - `replaced`: a voter that leaves when its successor becomes a voter.
@@ -93,7 +93,12 @@ export function toleranceMembers(
 
 function roleOf(member: ClusterMember, members: readonly ClusterMember[]): QuorumRole {
   if (member.becomesVoter) return "promoted";
-  if (member.isLearner) return member.isReadReplica === true ? "read-replica" : "learner";
+  if (member.isLearner) {
+    const isRemote =
+      member.region !== undefined &&
+      members.every(({ isLearner, region }) => isLearner || region !== member.region);
+    return member.isReadReplica === true || isRemote ? "read-replica" : "learner";
+  }
   if (member.jointHalf !== undefined) return member.jointHalf === "new" ? "joining" : "leaving";
   return members.some(({ replaces }) => replaces === member.id) ? "replaced" : "voter";
 }

@@ -120,6 +120,7 @@ export class AdminEndpoint implements AdminNode {
       bootId: wire.boot_id,
       warnings: wire.warnings,
       restartProblems: wire.restart_problems,
+      standbyLagSeconds: wire.standby_lag_seconds,
       hasKeyspaces: wire.has_keyspaces,
       keyspace: wire.keyspace || undefined,
     };
@@ -218,6 +219,7 @@ interface WireNodeDescription {
   readonly boot_id: string;
   readonly warnings: readonly string[];
   readonly restart_problems: readonly string[];
+  readonly standby_lag_seconds: number;
   readonly has_keyspaces: boolean;
   readonly keyspace: string;
 }
@@ -234,6 +236,7 @@ function memberOf(wire: WireAdminMemberRead): ClusterMember {
     replaces: wire.replaces === "0" ? undefined : Number(wire.replaces),
     isConnected: wire.connection === "CONNECTED",
     zone: wire.zone,
+    region: wire.region || undefined,
     isReadReplica: wire.read_replica,
     jointHalf: JOINT_HALVES[wire.joint_half],
     peerUrl: wire.peer_url || undefined,
@@ -257,6 +260,8 @@ function wireChange(change: MembershipChange): WireMembershipRequest {
       const { id, peerAddress = "", clientAddress = "" } = change;
       return { update: { id, peer_address: peerAddress, client_address: clientAddress } };
     }
+    case "set-voters":
+      return { voters: { ids: [...change.ids] } };
     case "set-healing":
       return { healing: { paused: change.paused } };
   }

@@ -305,6 +305,7 @@ function descriptionOf({ settings, ...wire }: WireKeyspaceRead): KeyspaceDescrip
     alarms: wire.alarms,
     quorum: wire.quorum || (wire.replicas >> 1) + 1,
     nodes: wire.nodes,
+    standbys: wire.standbys,
     members: wire.members.map(({ node, zone, role, problem, behind }) => ({
       isBehind: behind,
       node,

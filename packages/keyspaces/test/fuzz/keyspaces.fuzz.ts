@@ -115,6 +115,7 @@ function use(catalogue: Catalogue, views: readonly NodeView[]): void {
     catalogue,
     nodes: views,
     isPaused: false,
+    allowsStandbys: true,
     deadAfterMs: 3,
     justTransferred: new Set(),
   });

@@ -9,7 +9,9 @@ import {
 import { describe, expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
 import { testContext } from "../../test/test-context.ts";
-import { BEHIND_ENTRIES, Healing } from "./healing.ts";
+import { BEHIND_ENTRIES } from "../membership/membership-changes.ts";
+import { NodePlaces } from "../peers/node-places.ts";
+import { Healing } from "./healing.ts";
 import { RETURN_MS } from "./leader-zone.ts";
 import { STABLE_MS } from "./review-healing.ts";
 
@@ -22,6 +24,7 @@ interface Given {
   readonly readReplicas?: readonly number[];
   /** The zones of the nodes n1, n2, and so on. */
   readonly zones?: string;
+  readonly regions?: string;
   readonly membership?: Partial<Membership>;
   readonly leaderZone?: string;
 }
@@ -78,7 +81,9 @@ function leaderOf(given: Given) {
         return new Promise(() => undefined);
       },
     },
-    new Map([...zones].map((zone, at) => [`n${at + 1}`, zone])),
+    new NodePlaces(
+      ids.map((id) => ({ name: `n${id}`, zone: zones[id - 1], region: given.regions?.[id - 1] })),
+    ),
   );
   healing.leaderChanged(1 as MemberId);
   return {
@@ -329,3 +334,18 @@ test("without failed voters, the leader explains the state of the standbys", asy
 
   expect(healing.explain()).toEqual(["all 3 voters are connected", "standby n4 is ready"]);
 });
+
+test.each([
+  { regions: "eeewww", lost: [3], voters: [] },
+  { regions: "eeeeww", lost: [3, 5, 6], voters: [[1, 2, 4]] },
+])(
+  "healing ignores the other region: $regions without $lost",
+  async ({ regions, lost, voters }) => {
+    const { time, lose, proposed } = leaderOf({ standbys: [4, 5, 6], regions });
+
+    lose(...lost);
+    await time.advance(2 * DEAD_AFTER_MS);
+
+    expect(proposed.map((target) => target.voters)).toEqual(voters);
+  },
+);

@@ -2,7 +2,8 @@ import { type Cancel, type MemberId, type Millis, messageOf } from "@holdfast/ba
 import type { RaftStatus } from "@holdfast/raft";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
-import type { MembershipChanges } from "../membership/membership-changes.ts";
+import { BEHIND_ENTRIES, type MembershipChanges } from "../membership/membership-changes.ts";
+import type { NodePlaces } from "../peers/node-places.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
 import { LeaderZone } from "./leader-zone.ts";
 import {
@@ -20,8 +21,6 @@ const CHECK_MS: Millis = 500;
  * takes up to two.
  */
 const ELECTION_TIMEOUTS_MIN = 3;
-/** A member that lacks more entries than this is behind. */
-export const BEHIND_ENTRIES = 1_000;
 
 /**
  * Replaces failed voters by standbys, on the leader (decision 37). It counts only the time that
@@ -33,7 +32,7 @@ export class Healing {
   readonly #core: Pick<CoreLoop, "status">;
   readonly #presence: Pick<PeerPresence, "isConnected" | "isReadReplica">;
   readonly #changes: Pick<MembershipChanges, "propose" | "serve">;
-  readonly #zones: ReadonlyMap<string, string>;
+  readonly #places: NodePlaces;
   readonly #observed = new Map<MemberId, Observed>();
   /** The last check that found each member disconnected. */
   readonly #missedAt = new Map<MemberId, Millis>();
@@ -43,19 +42,18 @@ export class Healing {
   #isProposing = false;
   #cancel: Cancel | undefined;
 
-  /** @param zones The zones of the nodes by their names. */
   constructor(
     context: MemberContext,
     core: Pick<CoreLoop, "status">,
     presence: Pick<PeerPresence, "isConnected" | "isReadReplica">,
     changes: Pick<MembershipChanges, "propose" | "serve">,
-    zones: ReadonlyMap<string, string>,
+    places: NodePlaces,
   ) {
     this.#context = context;
     this.#core = core;
     this.#presence = presence;
     this.#changes = changes;
-    this.#zones = zones;
+    this.#places = places;
     this.#leaderZone = new LeaderZone(context.options.healing.leaderZone, (id) => {
       const { profiles } = core.status().membership;
       return this.#zoneOf(profiles.find((profile) => profile.id === id)?.name);
@@ -135,7 +133,7 @@ export class Healing {
   }
 
   #zoneOf(name: string | undefined): string | undefined {
-    return name === undefined ? undefined : this.#zones.get(name);
+    return name === undefined ? undefined : this.#places.zones.get(name);
   }
 
   #observe(status: RaftStatus): void {
@@ -175,6 +173,7 @@ export class Healing {
         clock.now() - (this.#missedAt.get(id) ?? Number.NEGATIVE_INFINITY) <=
         electionTimeoutMs + CHECK_MS,
       zoneOf: (name) => this.#zoneOf(name),
+      isRemote: (name) => this.#places.isRemote(name, membership),
     };
   }
 

@@ -29,6 +29,8 @@ export interface HealingView {
   wasJustMissing(id: MemberId): boolean;
   /** `undefined` if the node has no zone. */
   zoneOf(name: string): string | undefined;
+  /** Whether the node is in a region without voters. */
+  isRemote(name: string): boolean;
 }
 
 /** A standby takes the place of a failed voter, which becomes a standby. */
@@ -123,7 +125,8 @@ function whyNotReplaced(
   const connected = voters.filter((id) => !isMissing(id)).length;
   const needed = majority(voters.length);
   if (connected < needed) return `only ${connected} of ${voters.length} voters are connected`;
-  const joined = profiles.filter((profile) => !isReserved(profile));
+  // The loss of the standby region must not stop the healing among the voters.
+  const joined = profiles.filter((profile) => !isReserved(profile) && !view.isRemote(profile.name));
   const lost = joined.filter(({ id }) => isMissing(id)).length;
   // The absence of many members may have a common cause, such as a network fault, and then
   // replacements would not help.
@@ -155,7 +158,9 @@ function chooseStandby(
     if (zone === lostZone) return -1;
     return membership.voters.filter((voter) => voter !== dead && zoneOf(voter) === zone).length;
   };
-  const ready = standbysOf(membership).filter((id) => whyNotReady(id, view) === undefined);
+  const ready = standbysOf(membership).filter(
+    (id) => !view.isRemote(nameOf(membership, id)) && whyNotReady(id, view) === undefined,
+  );
   return ready.sort((a, b) => rank(a) - rank(b))[0];
 }
 
@@ -171,6 +176,7 @@ function whyNotReady(standby: MemberId, view: HealingView): string | undefined {
 function describeStandby(membership: Membership, id: MemberId, view: HealingView): string {
   const reason = whyNotReady(id, view);
   const name = nameOf(membership, id);
+  if (view.isRemote(name)) return `standby ${name} replaces no voter: it is in another region`;
   return reason === undefined
     ? `standby ${name} is ready`
     : `standby ${name} is not ready: ${reason}`;

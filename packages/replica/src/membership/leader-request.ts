@@ -36,6 +36,8 @@ export type MembershipRequest =
       /** Empty to keep the address. */
       readonly clientAddress: string;
     }
+  /** Gives exactly these members a vote, in one joint change. The others become learners. */
+  | { readonly kind: "set-voters"; readonly ids: readonly MemberId[] }
   /** Whether leaders replace failed voters (decision 37). */
   | { readonly kind: "pause-healing" | "resume-healing" };
 
@@ -56,6 +58,7 @@ export const LEADER_REQUEST: PeerRequest<LeaderRequest, MemberId> = {
         z.object({ kind: z.literal(["remove", "promote"]), id: MEMBER_ID }),
         z.object({ kind: z.literal("update"), id: MEMBER_ID, ...ADDRESSES }),
         z.object({ kind: z.literal(["pause-healing", "resume-healing"]) }),
+        z.object({ kind: z.literal("set-voters"), ids: z.array(MEMBER_ID) }),
       ]),
     }),
   ]),

@@ -3,6 +3,7 @@ import type { CoreLoop } from "../consensus/core-loop.ts";
 import { Healing } from "../healing/healing.ts";
 import { ClusterVersion } from "../levels/cluster-version.ts";
 import type { MemberContext } from "../member-context.ts";
+import type { NodePlaces } from "../peers/node-places.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
 import type { PeerRequests } from "../peers/peer-requests.ts";
 import type { ReplicaCall } from "../replica-api.ts";
@@ -19,8 +20,7 @@ export interface MembershipAdminParts extends MemberContext {
     "isConnected" | "isLost" | "addressOf" | "announcedBy" | "isReadReplica"
   >;
   readonly requests: PeerRequests;
-  /** The zones of the nodes by their names. */
-  readonly zones: ReadonlyMap<string, string>;
+  readonly places: NodePlaces;
 }
 
 /**
@@ -41,7 +41,7 @@ export class MembershipAdmin {
     this.changes = new MembershipChanges(parts, core, presence, parts.peerAddress);
     this.joinRequests = new JoinRequests(parts, core, presence, this.changes);
     this.clusterVersion = new ClusterVersion(parts, core, presence, this.changes);
-    this.healing = new Healing(parts, core, presence, this.changes, parts.zones);
+    this.healing = new Healing(parts, core, presence, this.changes, parts.places);
     parts.requests.handle(LEADER_REQUEST, (request, { deadline }) =>
       this.changes.serve(request, deadline),
     );

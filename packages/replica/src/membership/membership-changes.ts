@@ -19,6 +19,9 @@ export const CHANGES_MAX = 256;
 /** A learner whose log has this share of the leader's entries has caught up. */
 const IN_SYNC_SHARE = 0.9;
 
+/** A member that lacks more entries than this is behind. */
+export const BEHIND_ENTRIES = 1_000;
+
 const NOT_LEADER = "the member that got the request no longer leads";
 const STOPPING = "the node is stopping";
 
@@ -117,11 +120,11 @@ export class MembershipChanges {
     const status = this.#core.status();
     if (status.role !== "leader") throw new NoLeaderError(NOT_LEADER);
     if (status.membership.outgoing.length > 0) return "busy";
-    if (request.kind === "promote" && this.#presence.isReadReplica(request.id)) {
+    if (votersIn(request).some((id) => this.#presence.isReadReplica(id))) {
       const message = "the member is a read replica: change its role in its cluster file first";
       throw new MembershipRefusedError("NOT_A_LEARNER", message);
     }
-    const { target, member } = planChange(status.membership, request, this.#view(status));
+    const { target, member } = planChange(status.membership, request, this.#view(status, request));
     this.#checkRemovals(status.membership, target);
     const outcome = await this.propose(status.membershipIndex, target);
     switch (outcome?.kind) {
@@ -177,7 +180,7 @@ export class MembershipChanges {
     });
   }
 
-  #view({ lastIndex, peers }: RaftStatus): ClusterView {
+  #view({ lastIndex, peers }: RaftStatus, { kind }: MembershipRequest): ClusterView {
     const { self, random } = this.#context;
     return {
       isAt: (id, address) =>
@@ -185,7 +188,9 @@ export class MembershipChanges {
       isConnected: (id) => id === self || this.#presence.isConnected(id),
       isInSync: (id) => {
         const peer = peers.find((each) => each.id === id);
-        return peer?.state === "replicate" && peer.match >= lastIndex * IN_SYNC_SHARE;
+        if (peer?.state !== "replicate" || peer.match < lastIndex * IN_SYNC_SHARE) return false;
+        // The new voters may be a majority. Then writes wait until they have the whole log.
+        return kind !== "set-voters" || (peer.isLive && lastIndex - peer.match <= BEHIND_ENTRIES);
       },
       newId: () => randomWireId(random) as MemberId,
     };
@@ -196,4 +201,9 @@ export class MembershipChanges {
       this.#context.clock.timer(RETRY_MS, resume);
     });
   }
+}
+
+function votersIn(request: MembershipRequest): readonly MemberId[] {
+  if (request.kind === "set-voters") return request.ids;
+  return request.kind === "promote" ? [request.id] : [];
 }

@@ -18,6 +18,33 @@ const add = {
   learner: false,
 } as const;
 
+describe("setting the voters", () => {
+  const current = {
+    ...cluster([1, 2, 3, 4]),
+    voters: [1, 2] as MemberId[],
+    learners: [3, 4] as MemberId[],
+  };
+  const plan = (ids: readonly number[], connected: number[], isInSync = true) =>
+    planChange(
+      current,
+      { kind: "set-voters", ids: ids as MemberId[] },
+      { ...seeing(connected), isInSync: () => isInSync },
+    );
+
+  test("voters and learners change places", () => {
+    expect(plan([4, 3], [1, 2, 3, 4]).target).toMatchObject({ voters: [3, 4], learners: [1, 2] });
+  });
+
+  test.each([
+    ["LAST_VOTER", () => plan([], [1, 2])],
+    ["MEMBER_NOT_FOUND", () => plan([1, 9], [1, 2])],
+    ["LEARNER_NOT_READY", () => plan([3, 4], [1, 2, 3, 4], false)],
+    ["QUORUM_NOT_CONNECTED", () => plan([3, 4], [1, 2, 3])],
+  ])("the leader refuses with %s", (code, attempt) => {
+    expect(attempt).toThrow(expect.objectContaining({ code }));
+  });
+});
+
 describe("adding", () => {
   test("a new voter starts as a learner with a promotion", () => {
     const { target, member } = planChange(cluster([1, 2, 3]), add, seeing([1, 2, 3]));

@@ -98,6 +98,8 @@ export function planChange(
       return planRemove(current, request.id, view);
     case "promote":
       return planPromote(current, request.id, view);
+    case "set-voters":
+      return planVoters(current, request.ids, view);
     case "update":
       return planUpdate(current, request, view);
     case "pause-healing":
@@ -176,10 +178,7 @@ function planPromote(current: Membership, id: MemberId, view: ClusterView): Plan
   if (!current.learners.includes(id)) {
     throw new MembershipRefusedError("NOT_A_LEARNER", `member ${nameAndId(profile)} votes already`);
   }
-  if (isReserved(profile) || !view.isInSync(id)) {
-    const message = `member ${nameAndId(profile)} has not caught up with the leader yet`;
-    throw new MembershipRefusedError("LEARNER_NOT_READY", message);
-  }
+  requireInSync(profile, view);
   const promotion = current.promotions.find(({ learner }) => learner === id);
   const voters = current.voters.filter((voter) => voter !== promotion?.replaces);
   return {
@@ -191,6 +190,32 @@ function planPromote(current: Membership, id: MemberId, view: ClusterView): Plan
       profiles: current.profiles.filter((other) => other.id !== promotion?.replaces),
     },
   };
+}
+
+function planVoters(
+  current: Membership,
+  ids: readonly MemberId[],
+  view: ClusterView,
+): PlannedChange {
+  const { promotions, profiles } = current;
+  const voters = ascending([...new Set(ids)]);
+  const [member] = voters;
+  if (member === undefined)
+    throw new MembershipRefusedError("LAST_VOTER", "at least one member must vote");
+  if (promotions.length > 0)
+    throw new MembershipRefusedError("CHANGE_IN_PROGRESS", "a new voter is still catching up");
+  for (const id of voters) {
+    if (!current.voters.includes(id)) requireInSync(profileOf(current, id), view);
+  }
+  requireConnected(voters, view);
+  const learners = profiles.map(({ id }) => id).filter((id) => !voters.includes(id));
+  return { member, target: { voters, learners, promotions, profiles } };
+}
+
+function requireInSync(profile: MemberProfile, view: ClusterView): void {
+  if (!isReserved(profile) && view.isInSync(profile.id)) return;
+  const message = `member ${nameAndId(profile)} has not caught up with the leader yet`;
+  throw new MembershipRefusedError("LEARNER_NOT_READY", message);
 }
 
 function planUpdate(

@@ -103,6 +103,7 @@ export interface PeerIdentity {
   readonly clientAddress: string;
   /** The zone in the node's own configuration. */
   readonly zone?: string | undefined;
+  readonly region?: string | undefined;
   /** Whether the node must never vote, as its own configuration says. */
   readonly isReadReplica?: boolean | undefined;
 }
@@ -110,7 +111,7 @@ export interface PeerIdentity {
 /** A connected process. */
 export type PeerProcess = Pick<
   PeerIdentity,
-  "name" | "bootId" | "readsLevel" | "zone" | "isReadReplica" | "problem"
+  "name" | "bootId" | "readsLevel" | "zone" | "region" | "isReadReplica" | "problem"
 >;
 
 /** A member to connect to. */
@@ -138,6 +139,7 @@ export interface ConfiguredNode {
   readonly clientAddress: string;
   /** Its failure domain. */
   readonly zone?: string | undefined;
+  readonly region?: string | undefined;
   /** Whether a new cluster begins with this node as a learner. Otherwise it votes (decision 37). */
   readonly isStandby?: boolean | undefined;
   /** Whether the node must never vote. */

@@ -1,5 +1,6 @@
 import { Metadata, type StatusObject, type UntypedServiceImplementation } from "@grpc/grpc-js";
 import { BUILD, type HoldfastError } from "@holdfast/base";
+import { standbyLagSeconds } from "@holdfast/node";
 import {
   type AdminHandlers,
   RefusedRequestError,
@@ -35,6 +36,7 @@ export function adminHandlers({
   const wireMembers = (members: readonly ClusterMember[]): WireAdminMember[] =>
     members.map((member) => ({
       ...wireMember(member),
+      region: node.keyspaces.regionOf(member.name) ?? "",
       peer_url: certificates.urlOf("peer", member.peerAddress),
       client_url: certificates.urlOf("client", member.clientEndpoints),
     }));
@@ -81,6 +83,7 @@ export function adminHandlers({
         warnings: [...certificates.warnings()],
         restart_problems: [...certificates.refusals()],
         keyspace: keyspace?.().name ?? "",
+        standby_lag_seconds: keyspace === undefined ? standbyLagSeconds(node) : 0,
         has_keyspaces: (keyspaces?.list().length ?? 0) > 0,
       }),
     }),
@@ -110,7 +113,7 @@ export function adminHandlers({
 }
 
 function requestOf(wire: WireMembershipRequestRead): MembershipRequest {
-  const { add, remove, promote, update, healing } = wire;
+  const { add, remove, promote, update, healing, voters } = wire;
   if (add) {
     const { name, learner } = add;
     const peerAddress = checkedAddress(add.peer_address);
@@ -124,6 +127,7 @@ function requestOf(wire: WireMembershipRequestRead): MembershipRequest {
     const clientAddress = optionalAddress(update.client_address);
     return { kind: "update", id: memberIdOf(update.id), peerAddress, clientAddress };
   }
+  if (voters) return { kind: "set-voters", ids: voters.ids.map(memberIdOf) };
   if (healing) return { kind: healing.paused ? "pause-healing" : "resume-healing" };
   throw new RefusedRequestError("EMPTY_REQUEST_OP", "the request contains no change");
 }

@@ -30,6 +30,7 @@ export function wireKeyspace(keyspace: KeyspaceState): WireKeyspace {
     alarms: [...keyspace.alarms],
     quorum: keyspace.quorum,
     nodes: [...keyspace.nodes],
+    standbys: [...(keyspace.standbys ?? [])],
     members: keyspace.members.map(({ node, zone = "", role, problem = "", isBehind }) => ({
       behind: isBehind,
       node,

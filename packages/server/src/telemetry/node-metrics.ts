@@ -43,6 +43,7 @@ export interface MetricSources {
   watches(): WatchCounts;
   readonly leases: () => LeaseCounts;
   isAbsent(): boolean;
+  standbyLagSeconds(): number;
   degradationLevel(): DegradationLevel;
   readonly certificates?: NodeCertificates | undefined;
   readonly audit?: Pick<AuditLog, "lostLines"> | undefined;
@@ -142,6 +143,11 @@ export class NodeMetrics {
   }
 
   #condition(sources: MetricSources): void {
+    this.#gauge(
+      "holdfast_standby_lag_seconds",
+      "The age of the oldest copy on this standby; 0 on a voter.",
+      () => sources.standbyLagSeconds(),
+    );
     this.#gauge(
       "holdfast_default_failed",
       "1 while the replica of default has failed, and the node runs without it.",

@@ -40,6 +40,7 @@ export function nodeReport(
     hasFaults: faults !== undefined,
     members: cluster.knownMembers().map(({ jointHalf, clientEndpoints, ...member }) => ({
       ...member,
+      region: node.keyspaces.regionOf(member.name),
       jointHalf: jointHalf === "both" ? undefined : jointHalf,
       clientUrl: certificates.urlOf("client", clientEndpoints),
     })),
@@ -54,8 +55,9 @@ function keyspacesReport(keyspaces: Keyspaces): Pick<NodeReport, "keyspaces" | "
   if (all.length === 0) return {};
   return {
     keyspaces: all.map(
-      ({ name, health, leader, revision, stateBytes, alarms, nodes, quorum, members }) => {
-        return { name, health, leader, revision, stateBytes, alarms, nodes, quorum, members };
+({ name, health, leader, revision, stateBytes, alarms, ...placement }) => {
+const { nodes, standbys = [], quorum, members } = placement;
+return { name, health, leader, revision, stateBytes, alarms, nodes, standbys, quorum, members };
       },
     ),
     drainedNodes: keyspaces.nodes().flatMap(({ name, isDrained }) => (isDrained ? name : [])),

@@ -40,6 +40,7 @@ export function encodeIdentity(identity: PeerIdentity): WireIdentity {
     problem: identity.problem ?? "",
     generation: identity.generation ?? "",
     zone: identity.zone ?? "",
+    ...(identity.region && { region: identity.region }),
     read_replica: identity.isReadReplica === true,
   };
 }
@@ -60,8 +61,9 @@ export function decodeIdentity(wire: WireIdentity): PeerIdentity {
     throw new MalformedPeerDataError("identity: the name is invalid");
   }
   const membership = wire.membership.length === 0 ? undefined : decodeMembership(wire.membership);
-  if (!/^[\w.-]{0,253}$/.test(wire.zone)) {
-    throw new MalformedPeerDataError("identity: the zone is invalid");
+  for (const place of ["zone", "region"] as const) {
+    if (!/^[\w.-]{0,253}$/.test(wire[place] ?? ""))
+      throw new MalformedPeerDataError(`identity: the ${place} is invalid`);
   }
   return {
     name: wire.name,
@@ -80,6 +82,7 @@ export function decodeIdentity(wire: WireIdentity): PeerIdentity {
     isRebuilt: wire.rebuilt,
     ...(wire.generation && { generation: wire.generation }),
     ...(wire.zone === "" ? {} : { zone: wire.zone }),
+    ...(wire.region && { region: wire.region }),
     ...(wire.read_replica && { isReadReplica: true }),
     ...(wire.problem === "" ? {} : { problem: wire.problem.slice(0, PROBLEM_LENGTH_MAX) }),
   };

@@ -55,6 +55,7 @@ export interface WireIdentity {
   readonly rebuilt: boolean;
   readonly problem: string;
   readonly zone: string;
+  readonly region?: string;
   readonly read_replica: boolean;
   readonly generation: string;
 }

@@ -1,0 +1,35 @@
+import { EXIT } from "../exit-codes.ts";
+import { endpointsOf, type GivenGlobals, timeoutOf } from "../global-options.ts";
+import { type Terminal, write } from "../terminal.ts";
+
+export interface MemberApplyOptions extends GivenGlobals {
+  readonly dryRun?: boolean | undefined;
+}
+
+/** Prints the steps that bring the members to those of a cluster file, and takes them. */
+export async function memberApply(
+  terminal: Terminal,
+  file: string,
+  options: MemberApplyOptions,
+): Promise<number> {
+  // Loaded here, because the other commands start faster without them.
+  const { loadClusterConfig } = await import("@holdfast/config");
+  const { describeStep } = await import("@holdfast/client/core");
+  const { MemberChanges } = await import("../members/member-changes.ts");
+  const { dryRun = false, output } = options;
+  const show = (line: string) => (output === "json" ? undefined : write(terminal.out, `${line}\n`));
+  const { nodes } = await loadClusterConfig(file);
+  const changes = new MemberChanges(nodes, endpointsOf(options, terminal), timeoutOf(options));
+  const steps = await changes.plan();
+  await show(steps.length === 0 ? "plan: no member changes" : "plan:");
+  for (const [at, step] of steps.entries()) await show(`  ${at + 1}. ${describeStep(step)}`);
+  if (!dryRun) {
+    await changes.carryOut(steps, show);
+    await show(`the members are those of ${file}`);
+    const removed = steps.flatMap((step) => (step.kind === "remove" ? step.name : []));
+    if (removed.length > 0) await show(`next: stop ${removed.join(", ")}`);
+  }
+  if (output === "json")
+    await write(terminal.out, `${JSON.stringify({ steps, applied: !dryRun })}\n`);
+  return EXIT.ok;
+}

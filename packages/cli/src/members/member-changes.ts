@@ -1,0 +1,147 @@
+import { setTimeout as pause } from "node:timers/promises";
+import { HoldfastError, type Outcome } from "@holdfast/base";
+import { type ClusterMember, connectAdmin, connectKeyspaces } from "@holdfast/client";
+import {
+  describeStep,
+  type MemberState,
+  type MemberStep,
+  nextMemberStep,
+  planMembers,
+  type WantedNode,
+} from "@holdfast/client/core";
+import { foreignAddresses } from "../with-client.ts";
+import { findMember, nameOf } from "./find-member.ts";
+import { NODES_WAIT_MS, NodesNotReadyError } from "./safe-to-stop.ts";
+
+const POLL_MS = 250;
+/** How long `member apply` waits for one step while a node receives data, in ms. */
+const COPY_WAIT_MS = 3_600_000;
+
+/** The cluster needs a step that the operator has not seen. */
+class PlanOutdatedError extends HoldfastError {
+  readonly code = "PLAN_OUTDATED";
+  readonly outcome: Outcome = "not-applied";
+}
+
+interface State extends MemberState {
+  readonly members: readonly ClusterMember[];
+}
+
+/** What one attempt has done or waits for. */
+interface Progress {
+  readonly line: string;
+  readonly isCopying: boolean;
+}
+
+/** Takes the steps of `planMembers` on a running cluster. */
+export class MemberChanges {
+  readonly #wanted: readonly WantedNode[];
+  readonly #timeoutMs: number;
+  #endpoints: readonly string[];
+
+  constructor(wanted: readonly WantedNode[], endpoints: readonly string[], timeoutMs: number) {
+    this.#wanted = wanted;
+    this.#endpoints = endpoints;
+    this.#timeoutMs = timeoutMs;
+  }
+
+  async plan(): Promise<readonly MemberStep[]> {
+    return planMembers(this.#wanted, await this.#state());
+  }
+
+  /** @throws NodesNotReadyError if the cluster makes no progress. The steps so far stay. */
+  async carryOut(plan: readonly MemberStep[], show: (line: string) => unknown): Promise<void> {
+    const shown = new Set<string>();
+    let changedAt = performance.now();
+    let activeAt = changedAt;
+    for (;;) {
+      const progress = await this.#attempt(plan).catch(waitIfTemporary);
+      if (progress === undefined) return;
+      const { line, isCopying } = progress;
+      const now = performance.now();
+      if (isCopying || !shown.has(line)) activeAt = now;
+      if (!shown.has(line)) {
+        changedAt = now;
+        shown.add(line);
+        await show(line);
+      }
+      if (now - activeAt >= NODES_WAIT_MS || now - changedAt >= COPY_WAIT_MS) {
+        throw new NodesNotReadyError(
+          `no progress for ${Math.round((now - changedAt) / 1000)} s (${line})\nstart the missing nodes, or see holdfast heal explain; then repeat the command`,
+        );
+      }
+      await pause(POLL_MS);
+    }
+  }
+
+  /** Returns `undefined` when nothing is left to do. */
+  async #attempt(plan: readonly MemberStep[]): Promise<Progress | undefined> {
+    const state = await this.#state();
+    const next = nextMemberStep(this.#wanted, state);
+    if (next.kind === "done") return undefined;
+    if (next.kind === "wait") {
+      const isCopying = state.keyspaces.some(({ members }) =>
+        ["leader", "learner"].every((needed) => members.some(({ role }) => role === needed)),
+      );
+      return waiting(next.reason, isCopying);
+    }
+    const text = describeStep(next);
+    if (!plan.map(describeStep).includes(text)) {
+      throw new PlanOutdatedError(
+        `the cluster has changed, and the plan lacks the step "${text}": repeat the command for a new plan`,
+      );
+    }
+    await this.#take(next, state.members);
+    return { line: `${next.kind === "drain" ? "begun" : "done"}: ${text}`, isCopying: false };
+  }
+
+  async #state(): Promise<State> {
+    using admin = connectAdmin(this.#endpoints);
+    const members = await admin.members({ timeoutMs: this.#timeoutMs });
+    // A removed node also lists keyspaces, but cannot confirm the members.
+    const placement = await connectKeyspaces(
+      admin.endpoint ?? this.#endpoints,
+      this.#timeoutMs,
+    ).placement();
+    return { ...placement, members: members.map((each) => ({ ...each, name: nameOf(each) })) };
+  }
+
+  async #take(step: MemberStep, members: readonly ClusterMember[]): Promise<unknown> {
+    if (step.kind === "remove") await this.#addEndpoints(members);
+    using admin = connectAdmin(this.#endpoints);
+    const call = { timeoutMs: this.#timeoutMs };
+    const idOf = (name: string): number => findMember(members, name).id;
+    switch (step.kind) {
+      case "add":
+        return await admin.change({ ...step, learner: true }, call);
+      case "set-voters":
+        return await admin.change({ kind: "set-voters", ids: step.names.map(idOf) }, call);
+      case "remove":
+        return await admin.change({ kind: "remove", id: idOf(step.name) }, call);
+      default:
+        return connectKeyspaces(this.#endpoints, this.#timeoutMs).drain(step.name, {
+          undo: step.kind === "undrain",
+        });
+    }
+  }
+
+  /** The plan may remove all nodes whose addresses the operator has given. */
+  async #addEndpoints(members: readonly ClusterMember[]): Promise<void> {
+    const others = members
+      .map(({ clientAddress }) => clientAddress)
+      .filter((address) => address !== "" && !this.#endpoints.includes(address));
+    const foreign = await foreignAddresses(this.#endpoints, others);
+    this.#endpoints = [...this.#endpoints, ...others.filter((address) => !foreign.has(address))];
+  }
+}
+
+function waiting(reason: string, isCopying: boolean): Progress {
+  return { line: `waiting: ${reason}`, isCopying };
+}
+
+/** An unknown outcome is harmless, because the next attempt reads the members again. */
+function waitIfTemporary(failure: unknown): Progress {
+  if (!(failure instanceof HoldfastError) || !(failure.retryable || failure.outcome === "unknown"))
+    throw failure;
+  return waiting(failure.message, failure.code === "LEARNER_NOT_READY");
+}

@@ -1,0 +1,78 @@
+import { expect, test } from "vitest";
+import { type MemberState, nextMemberStep, planMembers, type WantedNode } from "./member-plan.ts";
+
+/** One letter for each node: a capital for a voter. The nodes from x on are in the west. */
+function file(letters: string): WantedNode[] {
+  return [...letters].map((letter) => {
+    const id = letter.toLowerCase();
+    return {
+      id,
+      peer: id,
+      role: id === letter ? "standby" : "voter",
+      region: id < "x" ? "east" : "west",
+    };
+  });
+}
+
+function cluster(letters: string, { shop = "", down = "", drained = "" } = {}): MemberState {
+  const members = file(shop).map(({ id: node, role }, at) => {
+    const voter = at === 0 ? "leader" : "follower";
+    return {
+      node,
+      zone: undefined,
+      problem: undefined,
+      role: role === "voter" ? voter : "standby",
+    } as const;
+  });
+  const nodes = members.filter(({ role }) => role !== "standby").map(({ node }) => node);
+  return {
+    members: file(letters).map(({ id: name, role, region }, id) => ({
+      ...{ id, name, region, peerAddress: name, isStarted: true, becomesVoter: false },
+      isLearner: role !== "voter",
+      isConnected: !down.includes(name),
+    })),
+    keyspaces: shop === "" ? [] : [{ name: "shop", replicas: nodes.length, nodes, members }],
+    drainedNodes: [...drained],
+  };
+}
+
+test.each([
+  ["ABC", "ABC", {}, ""],
+  ["ABC", "ABCDE", {}, "add d, add e, abcde"],
+  ["ABCd", "ABCDE", {}, "add e, abcde"],
+  ["ABCDE", "ABC", { shop: "CDE" }, "abc, drain d, drain e, remove d, remove e"],
+  ["ABCde", "ABCDE", { drained: "d" }, "undrain d, abcde"],
+  ["ABC", "ABD", { down: "c" }, "add d, abd, remove c"],
+  ["ABCxyz", "abcXYZ", { shop: "ABCxyz" }, "xyz"],
+  ["ABCxyz", "ABCDExyz", {}, "add d, abcd, add e, abcde"],
+  ["ABCdef", "ABCxyz", {}, "add x, remove d, add y, remove e, add z, remove f"],
+])("the plan from %s to %s with %o is: %s", (from, to, given, expected) => {
+  const steps = planMembers(file(to), cluster(from, given));
+
+  const texts = steps.map((step) =>
+    "names" in step ? step.names.join("") : `${step.kind} ${step.name}`,
+  );
+  expect(texts.join(", ")).toBe(expected);
+});
+
+test.each([
+  ["ABCde", "ABCDE", { down: "e" }, "no connection to e"],
+  ["ABCDE", "ABC", { down: "a" }, "no connection to a"],
+  ["ABCd", "ABC", { shop: "ABD", drained: "d" }, "d still has replicas of shop"],
+  ["abcXYZ", "abcXYZ", { shop: "ABCxyz" }, "the replicas of shop are not in place"],
+  ["ABCxyz", "ABCxyz", { shop: "ABCxy" }, "the replicas of shop are not in place"],
+])("the way from %s to %s with %o waits: %s", (from, to, given, reason) => {
+  expect(nextMemberStep(file(to), cluster(from, given))).toEqual({ kind: "wait", reason });
+});
+
+test("a file is refused if a keyspace would lose a voter", () => {
+  expect(() => planMembers(file("ABCxy"), cluster("ABCDE", { shop: "ABCDE" }))).toThrow(
+    '"shop" needs 5 nodes for its voters, but the file leaves 3',
+  );
+});
+
+test.each([{ peer: "other" }, { region: "north" }])("a member with %o is refused", (change) => {
+  const wanted = file("ABC").map((node) => ({ ...node, ...change }));
+
+  expect(() => planMembers(wanted, cluster("ABC"))).toThrow("first restart a");
+});
