@@ -1,6 +1,7 @@
-import { readdir, readFile, writeFile } from "node:fs/promises";
+import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { requestNode } from "@holdfast/client";
+import { formatClusterConfig } from "@holdfast/config";
 import { reportFigure } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { type GuidedCluster, guidedClusters } from "./guided-cluster.ts";
@@ -18,14 +19,20 @@ async function writingDuring(guided: GuidedCluster, work: () => Promise<void>) {
     [...written].map(async ([name, keys]) => ({ keys, store: await guided.connect(name) })),
   );
   let count = 0;
+  const idle = new Set(stores);
   const timer = setInterval(() => {
     const key = `load/${count++}`;
-    for (const { store, keys } of stores)
-      store.put(key, "").then(
-        () => keys.push(key),
-        () => undefined,
-      );
-  }, 100);
+    for (const writer of idle) {
+      idle.delete(writer);
+      void writer.store
+        .put(key, "")
+        .then(
+          () => writer.keys.push(key),
+          () => undefined,
+        )
+        .then(() => idle.add(writer));
+    }
+  }, 200);
   await work().finally(() => clearInterval(timer));
   await Promise.all(stores.map(({ store }) => store.close()));
   return async () => {
@@ -145,12 +152,14 @@ test(
       others[0]?.id ?? "",
       "--force-new-cluster",
     );
-    expect(forced.stderr).toMatch(/would lose keyspaces that n\d does not have: .*shop/);
+    expect(forced.stdout).toMatch(/would lose keyspaces that n\d does not have: .*shop/);
 
     await Promise.all(restored.map((node) => node.wipe()));
-    const file = JSON.parse(await readFile(cluster.configPath, "utf8"));
-    const nodes = file.nodes.filter(({ id }: { id: string }) => !old.includes(id));
-    await writeFile(join(cluster.directory, "three.yaml"), JSON.stringify({ ...file, nodes }));
+    const nodes = cluster.config.nodes.filter(({ id }) => !old.includes(id));
+    await writeFile(
+      join(cluster.directory, "three.yaml"),
+      formatClusterConfig({ ...cluster.config, nodes }),
+    );
     await guided.operate("snapshot", "restore", "all.db", "--config", "three.yaml");
     await Promise.all(restored.map((node) => node.start()));
     await Promise.all(restored.map((node) => guided.untilReady(node)));

@@ -189,7 +189,8 @@ export class GroupView {
   }
 
   /**
-   * Whether the group has a leader, a running voter on each of these nodes, and no other members except standbys.
+   * Whether the group has a leader, a running voter on each of these nodes, and no other members
+   * except standbys.
    */
   isSettledOn(nodes: readonly string[]): boolean {
     const members = this.members.filter(({ isStandby }) => !isStandby);

@@ -92,7 +92,26 @@ export const KEYSPACE_SITUATIONS = [
   "keyspace restored from its backup",
 ] as const;
 
-export type Situation = (typeof SITUATIONS | typeof KEYSPACE_SITUATIONS)[number];
+/** Situations of the runs with an operator. */
+export const OPERATOR_SITUATIONS = [
+  "all disks replaced",
+  "node drained",
+  "cluster scaled",
+  "cluster upgraded",
+  "keyspace kept by a recovery",
+  "keyspace forced",
+  "keyspace without a survivor",
+  "recovery interrupted",
+  "lost nodes accepted a write",
+  "forced start refused",
+  "cluster restored beside old nodes",
+] as const;
+
+export type Situation = (
+  | typeof SITUATIONS
+  | typeof OPERATOR_SITUATIONS
+  | typeof KEYSPACE_SITUATIONS
+)[number];
 
 /** Counts how many times a run reached each situation. */
 export class Marks {

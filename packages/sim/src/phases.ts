@@ -329,7 +329,7 @@ async function requireSettled(
 }
 
 /** The time limit for a cluster to settle, which depends on its options. */
-function patience({ plan }: SimulatedCluster): Millis {
+export function patience({ plan }: SimulatedCluster): Millis {
   const { raft, network, writeMs, rowsMs } = plan;
   const { electionTimeoutMs, snapshotTimeoutMs } = raft;
   // A snapshot offer may have been lost just before the faults ended.

@@ -1,4 +1,4 @@
-import { KEYSPACE_SITUATIONS, SITUATIONS } from "./marks.ts";
+import { KEYSPACE_SITUATIONS, OPERATOR_SITUATIONS, SITUATIONS } from "./marks.ts";
 import { FAULTS_MS_DEFAULT, type RunResult } from "./run-seed.ts";
 
 /** Totals of many runs, as plain data for other processes. */
@@ -6,6 +6,8 @@ export interface RunFigures {
   runs: number;
   /** Those of the runs that had named keyspaces. */
   keyspaceRuns: number;
+  /** Those that had an operator. They do not count as `keyspaceRuns`. */
+  operatorRuns: number;
   events: number;
   virtualMs: number;
   elections: number;
@@ -19,6 +21,7 @@ export function noFigures(): RunFigures {
   return {
     runs: 0,
     keyspaceRuns: 0,
+    operatorRuns: 0,
     events: 0,
     virtualMs: 0,
     elections: 0,
@@ -31,7 +34,8 @@ export function noFigures(): RunFigures {
 export function countRun(figures: RunFigures, run: RunResult): void {
   addFigures(figures, {
     runs: 1,
-    keyspaceRuns: run.plan.keyspaces > 0 ? 1 : 0,
+    keyspaceRuns: Number(flagOf(run.plan) === " --keyspaces"),
+    operatorRuns: Number(run.plan.procedures !== ""),
     events: run.events,
     virtualMs: run.virtualMs,
     elections: run.elections,
@@ -53,9 +57,17 @@ export function missedSituations(figures: RunFigures): readonly string[] {
   return situationsOf(figures).filter((situation) => figures.marks[situation] === undefined);
 }
 
-function situationsOf({ runs, keyspaceRuns }: RunFigures): readonly string[] {
-  if (keyspaceRuns === 0) return SITUATIONS;
-  return keyspaceRuns === runs ? KEYSPACE_SITUATIONS : [...SITUATIONS, ...KEYSPACE_SITUATIONS];
+function situationsOf({ runs, keyspaceRuns, operatorRuns }: RunFigures): readonly string[] {
+  return [
+    ...(runs === 0 || runs > keyspaceRuns + operatorRuns ? SITUATIONS : []),
+    ...(keyspaceRuns > 0 ? KEYSPACE_SITUATIONS : []),
+    ...(operatorRuns > 0 ? OPERATOR_SITUATIONS : []),
+  ];
+}
+
+function flagOf({ keyspaces, procedures }: RunResult["plan"]): string {
+  if (procedures !== "") return " --operator";
+  return keyspaces > 0 ? " --keyspaces" : "";
 }
 
 /** The last line of a command's output. */
@@ -82,7 +94,7 @@ const EVENTS_SHOWN = 60;
 /** The command that repeats a run. */
 export function replayOf({ seed, plan }: RunResult): string {
   const faults = plan.faultsMs === FAULTS_MS_DEFAULT ? "" : ` --faults-ms ${plan.faultsMs}`;
-  return `npm run sim -- --seed ${seed}${plan.keyspaces > 0 ? " --keyspaces" : ""}${faults}`;
+  return `npm run sim -- --seed ${seed}${flagOf(plan)}${faults}`;
 }
 
 /** Describes a violation, with the last events and the command that repeats the run. */

@@ -1,7 +1,9 @@
 import type { Millis } from "@holdfast/base";
 import { RandomStreams } from "./dice.ts";
+import { runProcedures } from "./operator/procedures.ts";
 import { runPhases } from "./phases.ts";
 import { withKeyspaces } from "./plan/keyspace-plan.ts";
+import { withOperator } from "./plan/operator-plan.ts";
 import { drawPlan, type Plan } from "./plan/plan.ts";
 import type { Settle } from "./settling.ts";
 import { type RecordedFault, SimulatedCluster } from "./simulated-cluster.ts";
@@ -22,6 +24,8 @@ export interface RunSettings {
   readonly settle: Settle;
   /** Whether the cluster has named keyspaces. */
   readonly hasKeyspaces?: boolean | undefined;
+  /** Whether an operator works on the cluster. It then has named keyspaces too. */
+  readonly hasOperator?: boolean | undefined;
   /** Changes the plan of the seed. */
   readonly adjust?: ((plan: Plan) => Plan) | undefined;
   /** Receives each event as text. */
@@ -57,10 +61,11 @@ export interface RunResult {
 export function planOf(
   seed: number,
   faultsMs: Millis = FAULTS_MS_DEFAULT,
-  hasKeyspaces = false,
+  { hasKeyspaces, hasOperator }: Pick<RunSettings, "hasKeyspaces" | "hasOperator"> = {},
 ): Plan {
   const dice = new RandomStreams(seed).stream("plan");
   const plan = drawPlan(dice, faultsMs);
+  if (hasOperator) return withOperator(plan, dice);
   return hasKeyspaces ? withKeyspaces(plan, dice) : plan;
 }
 
@@ -68,7 +73,7 @@ export function planOf(
 export async function runSeed(settings: RunSettings): Promise<RunResult> {
   const { seed, faultsMs = FAULTS_MS_DEFAULT, settle, listener } = settings;
   const { eventsMax = Number.POSITIVE_INFINITY } = settings;
-  const drawn = planOf(seed, faultsMs, settings.hasKeyspaces);
+  const drawn = planOf(seed, faultsMs, settings);
   const plan = settings.adjust?.(drawn) ?? drawn;
   const cluster = new SimulatedCluster({ seed, plan, settle, listener, eventsMax });
   const violation = await runUntilViolation(cluster);
@@ -93,7 +98,7 @@ export async function runSeed(settings: RunSettings): Promise<RunResult> {
 
 async function runUntilViolation(cluster: SimulatedCluster): Promise<FoundViolation | undefined> {
   try {
-    await runPhases(cluster);
+    await (cluster.hasOperator ? runProcedures : runPhases)(cluster);
     return undefined;
   } catch (failure) {
     return foundViolation(failure, cluster.trace);

@@ -1,6 +1,6 @@
-import { damageIn, type FeatureLevel, type Millis, messageOf } from "@holdfast/base";
+import { codeOf, damageIn, type FeatureLevel, type Millis, messageOf } from "@holdfast/base";
 import { DEFAULT_KEYSPACE } from "@holdfast/keyspaces";
-import type { OpenReplica } from "@holdfast/node";
+import type { NodeParts, OpenReplica } from "@holdfast/node";
 import {
   BuildTooOldError,
   type ConfiguredNode,
@@ -93,6 +93,8 @@ export class SimulatedCluster {
   /** `undefined` if the plan has no named keyspaces. */
   readonly keyspaces: SimulatedKeyspaces | undefined;
   readonly faults: RecordedFault[] = [];
+  /** The machines in the cluster file. */
+  listed: readonly Machine[];
   /** When the faults began. */
   faultsFrom: Millis | undefined;
   readonly agreement: AgreementChecker = new AgreementChecker();
@@ -116,6 +118,7 @@ export class SimulatedCluster {
     const { timeline } = this;
     const count = machinesIn(plan);
     this.machines = Array.from({ length: count }, (_, slot) => this.#machine(slot));
+    this.listed = this.machines.slice(0, plan.nodes + plan.standbys);
     const clientSlot = count;
     this.clientSlot = clientSlot;
     this.network = new Network(
@@ -159,9 +162,16 @@ export class SimulatedCluster {
       plan.clockDrift,
     );
     this.keyspaces =
-      plan.keyspaces > 0
+      plan.keyspaces > 0 && !this.hasOperator
         ? new SimulatedKeyspaces(plan, this.clients.workload, this.stream("keyspace clients"))
         : undefined;
+  }
+
+  /**
+   * Its recoveries and restores begin new histories, so the checkers of a single history are off.
+   */
+  get hasOperator(): boolean {
+    return this.plan.procedures !== "";
   }
 
   /** Returns the random numbers of one purpose, which do not depend on those of other purposes. */
@@ -206,7 +216,8 @@ export class SimulatedCluster {
     for (const machine of this.machines) this.start(machine);
   }
 
-  start(machine: Machine): void {
+  /** @param prepare Writes to the disk before the node opens it. */
+  start(machine: Machine, prepare?: (host: NodeParts) => Promise<void>): void {
     if (machine.process !== undefined || machine.isDead) return;
     machine.lives++;
     machine.restarting = false;
@@ -252,7 +263,7 @@ export class SimulatedCluster {
       failed: (failure) => this.#stopped(machine, failure),
     });
     machine.process = process;
-    process.start();
+    process.start(prepare);
   }
 
   /** Kills the process of a machine or cuts its power, and starts it again later. */
@@ -352,6 +363,7 @@ export class SimulatedCluster {
 
   /** Checks the status and the applied entries of all nodes. */
   check(): void {
+    if (this.hasOperator) return;
     this.healing.observe(this.timeline.now);
     this.#catchViolation(() => this.keyspaces?.observe());
     for (const { name, process, slot } of this.machines) {
@@ -407,9 +419,9 @@ export class SimulatedCluster {
 
   /** The cluster file of a node: the first members and the node itself. A process reads it once. */
   #configuredFor(machine: Machine): readonly ConfiguredNode[] {
-    const { nodes, standbys, hasLeaderZone } = this.plan;
+    const { nodes, hasLeaderZone } = this.plan;
     return this.machines
-      .filter(({ slot }) => slot < nodes + standbys || slot === machine.slot)
+      .filter((one) => this.listed.includes(one) || one === machine)
       .map(({ name, peerAddress, clientAddress, slot, zone }) => ({
         ...{ name, peerAddress, clientAddress },
         isStandby: slot >= nodes,
@@ -479,6 +491,8 @@ export class SimulatedCluster {
 
   #opened(machine: Machine, open: OpenReplica, time: ProcessTime): void {
     const { replica } = open;
+    if (this.hasOperator)
+      return replica.onFailure((failure) => time.hasEnded || this.#stopped(machine, failure));
     this.keyspaces?.opened(machine, open);
     this.backups?.record(this.backups.first, open, time);
     if (open.name !== DEFAULT_KEYSPACE) return;
@@ -500,6 +514,10 @@ export class SimulatedCluster {
       this.marks.hit("write failed, node stopped");
       this.crash(machine, { powerLost: false, reason: messageOf(failure) });
       return;
+    }
+    if (machine.forcesNewCluster && codeOf(failure) === "NOT_RECOVERABLE") {
+      machine.forcesNewCluster = false;
+      return this.crash(machine, { powerLost: false, reason: messageOf(failure) });
     }
     if (failure instanceof BuildTooOldError && this.levels.isTooOld(machine)) {
       this.marks.hit("older build refused to start");

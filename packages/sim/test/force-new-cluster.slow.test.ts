@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { knowsItsRemoval, leaderOf, statusOf, votersOf } from "../src/cluster-status.ts";
+import { leaderOf, statusOf, votersOf } from "../src/cluster-status.ts";
 import { Operator } from "../src/faults/operator.ts";
 import type { Machine } from "../src/machine/machine.ts";
 import { planOf } from "../src/run-seed.ts";
@@ -44,7 +44,8 @@ test.for([1, 2, 3, 4, 5, 6, 7, 8])(
     survivor.forcesNewCluster = false;
     for (const machine of former) {
       cluster.start(machine);
-      await until(() => knowsItsRemoval(machine));
+      await until(() => machine.process?.node?.supersededReason !== undefined);
+      cluster.wipe(machine);
     }
     cluster.startAll();
     new Operator(cluster).requestAll(dice);

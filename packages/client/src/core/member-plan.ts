@@ -87,8 +87,8 @@ export function planMembers(wanted: readonly WantedNode[], state: MemberState): 
 }
 
 /**
- * Returns the first step of {@link planMembers} if it is safe now, or else why the caller must wait.
- * Returns `done` when the keyspaces have followed too. The leader checks each step again.
+ * Returns the first step of {@link planMembers} if it is safe now, or else why the caller must
+ * wait. Returns `done` when the keyspaces have followed too. The leader checks each step again.
  */
 export function nextMemberStep(
   wanted: readonly WantedNode[],

@@ -27,6 +27,7 @@ export interface Examination {
   readonly mutant: string | undefined;
   readonly faultsMs: number | undefined;
   readonly hasKeyspaces: boolean;
+  readonly hasOperator: boolean;
   readonly isVerbose: boolean;
   /** The file for the plan of a simpler run. */
   readonly shrink: string | undefined;
@@ -62,7 +63,15 @@ export async function examineRun(examination: Examination): Promise<boolean> {
   return violation === undefined;
 }
 
-function runFirst({ seed, plan: path, mutant, faultsMs, hasKeyspaces, isVerbose }: Examination) {
+function runFirst({
+  seed,
+  plan: path,
+  mutant,
+  faultsMs,
+  hasKeyspaces,
+  hasOperator,
+  isVerbose,
+}: Examination) {
   const settings = { settle, listener: isVerbose ? print : undefined };
   if (path !== undefined) {
     const { seed, plan } = parsePlanFile(readFileSync(path, "utf8"));
@@ -74,6 +83,7 @@ function runFirst({ seed, plan: path, mutant, faultsMs, hasKeyspaces, isVerbose 
     ...settings,
     seed: seed ?? 0,
     hasKeyspaces: hasKeyspaces || planted?.hasKeyspaces,
+    hasOperator: hasOperator || focus?.procedures !== undefined,
     faultsMs: faultsMs ?? (mutant === undefined ? undefined : MUTANT_FAULTS_MS),
     adjust: focus && ((drawn: Plan) => focused(drawn, focus)),
   });

@@ -27,6 +27,7 @@ one run:
   --mutant <name>        plant this bug
 
   --keyspaces            clusters with named keyspaces. Default: a fifth of new seeds, and no seed that you name
+  --operator             an operator replaces disks, scales and recovers. Default: each seventh new seed
   --faults-ms <ms>       how long faults occur, in simulated time. Default: 40000, with a mutant 20000
 
 planted bugs:
@@ -39,12 +40,14 @@ const MINUTES_MAX = 10_000;
 const JOBS_MAX = 256;
 const NEW_SEEDS = 100;
 const KEYSPACES_EVERY = 5;
+const OPERATOR_EVERY = 7;
 
 const OPTIONS = {
   minutes: { type: "string" },
   seeds: { type: "string" },
   backups: { type: "boolean" },
   keyspaces: { type: "boolean" },
+  operator: { type: "boolean" },
   jobs: { type: "string" },
   seed: { type: "string" },
   verbose: { type: "boolean" },
@@ -89,6 +92,7 @@ function runOne(values: Values): Promise<boolean> {
     seed: optional(seed, (text) => wholeNumber("--seed", text, 0, SEED_MAX)),
     faultsMs: faultsMsOf(values),
     hasKeyspaces: values.keyspaces === true,
+    hasOperator: values.operator === true,
     shrinkSeconds: wholeNumber("--shrink-seconds", values["shrink-seconds"] ?? "120", 0, 86_400),
     ...{ plan, mutant, isVerbose: verbose, shrink },
   });
@@ -102,17 +106,19 @@ function runMany(values: Values, jobs: number | undefined): Promise<boolean> {
   return runSeeds({
     ...seedsOf(values.seeds, minutes !== undefined),
     needsBackup: values.backups === true,
-    keyspacesEvery: keyspacesEveryOf(values),
+    ...kindsOf(values),
     forMs: (minutes ?? Number.POSITIVE_INFINITY) * 60_000,
     jobs: jobs ?? (minutes === undefined ? 1 : availableParallelism()),
     faultsMs: faultsMsOf(values),
   });
 }
 
-function keyspacesEveryOf({ keyspaces, backups, seeds }: Values): number | undefined {
-  if (keyspaces && backups) throw new UsageError("use --keyspaces or --backups, not both");
-  if (keyspaces) return 1;
-  return backups || seeds !== undefined ? undefined : KEYSPACES_EVERY;
+function kindsOf({ keyspaces, operator, backups, seeds }: Values) {
+  const chosen = [keyspaces, operator, backups].filter(Boolean).length;
+  if (chosen > 1) throw new UsageError("use only one of --keyspaces, --operator and --backups");
+  if (chosen === 0 && seeds === undefined)
+    return { keyspacesEvery: KEYSPACES_EVERY, operatorEvery: OPERATOR_EVERY };
+  return { keyspacesEvery: keyspaces ? 1 : undefined, operatorEvery: operator ? 1 : undefined };
 }
 
 function faultsMsOf({ "faults-ms": given }: Values): number | undefined {

@@ -77,6 +77,7 @@ export async function detectMutant(name: string): Promise<boolean> {
       seed,
       faultsMs: MUTANT_FAULTS_MS,
       hasKeyspaces,
+      hasOperator: focus?.procedures !== undefined,
       adjust,
       settle,
     });

@@ -24,6 +24,8 @@ export interface SeedRange {
   readonly needsBackup: boolean;
   /** The multiples of this number run with named keyspaces; `undefined`: no seed does. */
   readonly keyspacesEvery: number | undefined;
+  /** The same for runs with an operator. */
+  readonly operatorEvery: number | undefined;
 }
 
 /** What a worker process sends. */
@@ -70,8 +72,16 @@ export async function runSeeds({
  * Runs the seeds of one worker process. Sends the results to its parent process, and returns true.
  */
 export async function runWorker(json: string): Promise<boolean> {
-  const { first, last, forMs, stride, faultsMs, needsBackup, keyspacesEvery }: WorkerRange =
-    JSON.parse(json);
+  const {
+    first,
+    last,
+    forMs,
+    stride,
+    faultsMs,
+    needsBackup,
+    keyspacesEvery,
+    operatorEvery,
+  }: WorkerRange = JSON.parse(json);
   process.once("disconnect", () => process.exit());
   const send = (message: WorkerMessage): void => void process.send?.(message);
   const end = performance.now() + (forMs ?? Number.POSITIVE_INFINITY);
@@ -80,7 +90,8 @@ export async function runWorker(json: string): Promise<boolean> {
   for (let seed = first; seed <= (last ?? seed) && performance.now() < end; seed += stride) {
     if (needsBackup && !planOf(seed).backup.isOn) continue;
     const hasKeyspaces = keyspacesEvery !== undefined && seed % keyspacesEvery === 0;
-    const run = await runSeed({ seed, faultsMs, hasKeyspaces, settle });
+    const hasOperator = operatorEvery !== undefined && seed % operatorEvery === 0;
+    const run = await runSeed({ seed, hasOperator, faultsMs, hasKeyspaces, settle });
     countRun(figures, run);
     if (run.violation !== undefined) send({ kind: "violation", text: violationReport(run) });
     if (performance.now() - reportedAt < REPORT_MS) continue;

@@ -28,6 +28,9 @@ import { LocalClock } from "./local-clock.ts";
 import { bootStorage, type MachineStore } from "./machine-storage.ts";
 import { ProcessTime } from "./process-time.ts";
 
+/** The time at which a run begins, in ms since 1970. */
+const WALL_CLOCK_START = 1_800_000_000_000;
+
 /** A computer with its disk. One process at a time runs on it. */
 export interface Machine extends MachineStore {
   readonly slot: number;
@@ -187,7 +190,7 @@ export class Process {
       self: { name, peerAddress, clientAddress, isStandby, zone },
       nodes,
       joining: { bootstrap: false, forceNewCluster: machine.forcesNewCluster },
-      wallClock: () => WALL_CLOCK_START + Math.floor(this.host.clock.now()),
+      wallClock: () => WALL_CLOCK_START + Math.floor(time.now()),
       replicaOptions: parts.options,
       serviceOptions: {
         slowRequestMs: Number.POSITIVE_INFINITY,
@@ -228,8 +231,8 @@ export class Process {
     return name === undefined ? undefined : { name, ...(since !== undefined && { since }) };
   }
 
-  start(): void {
-    this.#run().catch((failure: unknown) => {
+  start(prepare?: (host: NodeParts) => Promise<void>): void {
+    (prepare?.(this.host).then(() => this.#run()) ?? this.#run()).catch((failure: unknown) => {
       if (!this.time.hasEnded) this.#parts.failed(failure);
     });
   }
@@ -288,6 +291,3 @@ export class Process {
     };
   }
 }
-
-/** The time at which a run begins, in ms since 1970. */
-const WALL_CLOCK_START = 1_800_000_000_000;

@@ -2,6 +2,7 @@ import { BACKUP_MUTANTS } from "./backup-mutants.ts";
 import { BANK_MUTANTS } from "./bank-mutants.ts";
 import { KEYSPACE_MUTANTS } from "./keyspace-mutants.ts";
 import type { Mutant } from "./mutant.ts";
+import { OPERATOR_MUTANTS } from "./operator-mutants.ts";
 
 /** Clusters whose nodes often change their addresses. */
 const MOVING: Mutant["focus"] = { nodes: 3, faults: { move: 5_000 } };
@@ -561,4 +562,5 @@ export const MUTANTS: readonly Mutant[] = [
   })),
   ...BANK_MUTANTS,
   ...KEYSPACE_MUTANTS,
+  ...OPERATOR_MUTANTS,
 ];

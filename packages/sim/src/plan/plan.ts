@@ -86,6 +86,8 @@ export interface Plan {
   readonly keyspaces: number;
   /** The number of zones that the nodes announce, for the placement of keyspaces. */
   readonly zones: number;
+  /** What an operator does, in this order and separated by spaces. Empty in other runs. */
+  readonly procedures: string;
   /** Nodes that are not members at the start. */
   readonly spares: number;
   readonly raft: RaftOptions;
@@ -191,6 +193,7 @@ export function drawPlan(dice: Dice, faultsMs: Millis): Plan {
     deadAfterMs,
     hasLeaderZone,
     keyspaces: 0,
+    procedures: "",
     zones: 0,
     addsFormats,
     faults: allFaults,
@@ -295,6 +298,8 @@ function faultInterval(
 
 /** Overrides a part of a plan, for bugs that need more of certain faults or clients. */
 export interface PlanFocus {
+  /** For runs with an operator. */
+  readonly procedures?: string;
   readonly nodes?: number;
   readonly standbys?: number;
   readonly deadAfterMs?: Millis;
@@ -315,6 +320,7 @@ export function focused(plan: Plan, focus: PlanFocus): Plan {
   const changed = {
     ...plan,
     ...{ nodes, standbys, deadAfterMs, hasLeaderZone, underWayMax, sessionIdleMs },
+    procedures: focus.procedures ?? plan.procedures,
     faults: { ...plan.faults, ...faults },
     workload: { ...plan.workload, ...workload },
     backup: { ...plan.backup, ...focus.backup },

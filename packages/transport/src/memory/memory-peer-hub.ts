@@ -86,6 +86,18 @@ export class MemoryPeerHub implements MemoryWire {
     this.refresh();
   }
 
+  /** Ends the connections over broken links, as unanswered pings do. */
+  timeOutBrokenLinks(): void {
+    for (const network of this.#networks.values()) {
+      for (const [id, link] of network.links) {
+        if (link.connectedTo === undefined || !this.#isCut(network.address, link.addresses.current))
+          continue;
+        link.connectedTo = undefined;
+        network.run(() => network.events.disconnected(id));
+      }
+    }
+  }
+
   /** Kills the process at an address; its undelivered messages are lost. */
   crash(address: string): void {
     this.#networks.get(address)?.end();

@@ -1,0 +1,57 @@
+import type { SimulatedCluster } from "../simulated-cluster.ts";
+import { recover, restore } from "./disasters.ts";
+import { Ledger } from "./ledger.ts";
+import { drain, replaceDisks, scale, upgrade } from "./maintenance.ts";
+import { OperatedCluster } from "./operated-cluster.ts";
+
+const PROCEDURES: Readonly<Record<string, (operated: OperatedCluster) => Promise<void>>> = {
+  replace: replaceDisks,
+  drain,
+  scale,
+  upgrade,
+  recover,
+  restore,
+};
+
+/** Each step has its own time limit, so this one is only a last resort, in ms. */
+const RUN_MS_MAX = 86_400_000;
+
+/**
+ * Lets an operator carry out the procedures of the plan while clients write and faults continue.
+ * The operator takes each step as soon as the signals of the nodes allow it (I53 to I56).
+ */
+export function runProcedures(cluster: SimulatedCluster): Promise<void> {
+  return cluster.runUntilResolved(operate(new OperatedCluster(cluster)), RUN_MS_MAX);
+}
+
+async function operate(operated: OperatedCluster): Promise<void> {
+  const { cluster } = operated;
+  cluster.network.faulty = false;
+  operated.turnOff(cluster.machines);
+  operated.turnOn(operated.members);
+  operated.ledgers = [new Ledger(cluster)];
+  for (let number = 0; number < cluster.plan.keyspaces; number++)
+    await create(operated, `k${number}`);
+  await operated.checkData("liveness");
+  operated.startFaults();
+  for (const name of cluster.plan.procedures.split(" ")) {
+    const procedure = PROCEDURES[name];
+    if (procedure === undefined) throw new Error(`there is no procedure "${name}"`);
+    for (const machine of operated.members) await operated.untilReady(machine);
+    await procedure(operated);
+    await operated.checkData("I53");
+  }
+}
+
+function create(operated: OperatedCluster, name: string): Promise<void> {
+  return operated.until(`${name} exists`, () =>
+    operated.ask(async ({ keyspaces }, call) => {
+      await keyspaces.refresh(call);
+      const keyspace =
+        keyspaces.find(name) ?? (await keyspaces.create({ name, replicas: 3 }, call));
+      if (operated.ledgers.every((ledger) => ledger.name !== name))
+        operated.ledgers = [...operated.ledgers, new Ledger(operated.cluster, keyspace)];
+      return undefined;
+    }),
+  );
+}
