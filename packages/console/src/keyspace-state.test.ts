@@ -26,7 +26,14 @@ test("the summary begins with the worst keyspaces", () => {
   const full = { ...MOVING, alarms: ["NOSPACE"] };
 
   expect(keyspacesSummary([MOVING, full, MOVING])).toEqual({
+    spareNodes: 1,
     state: "bad",
     sentence: "3 keyspaces: 1 with an alarm, 2 moving.",
   });
+});
+
+test("the summary names a last copy", () => {
+  const members = MOVING.members.filter(({ role }) => role === "leader");
+
+  expect(keyspacesSummary([{ ...MOVING, members }]).sentence).toMatch(/n\d has the last copy of/);
 });

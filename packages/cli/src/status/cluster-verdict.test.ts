@@ -367,13 +367,31 @@ test("a row shows an alarm with the name of its member", () => {
   expect(row.at(-1)).toBe("alarm NOSPACE of n2; alarm CORRUPT of ab");
 });
 
+function keyspace(
+  name: string,
+  health: string,
+  roles = "leader follower follower",
+): KeyspaceDescription {
+  const members = roles.split(" ").map((role, at) => ({ node: `n${at + 1}`, role }));
+  return { name, health, quorum: 2, members } as unknown as KeyspaceDescription;
+}
+
+test.each([
+  ["degraded", "leader follower learner", /^DEGRADED: can lose no node \(critical: n1, n2\)/],
+  ["unavailable", "joining joining follower", /^KEYSPACE DOWN: .*; n3 has the last copy of shop/],
+])("a keyspace that is %s limits what the cluster can lose", (health, roles, says) => {
+  const placement = { keyspaces: [keyspace("shop", health, roles)], drainedNodes: [] };
+
+  expect(clusterVerdict({ nodes: [up(1), up(2), up(3)], placement }).sentence).toMatch(says);
+});
+
 test.each<[KeyspaceDescription["health"], RegExp]>([
   ["moving", /^HEALTHY: .*term 2$/],
   ["degraded", /^DEGRADED: .*; the keyspace shop is degraded$/],
   ["unavailable", /^DEGRADED: .*; the keyspace shop is unavailable$/],
 ])("the verdict with a keyspace that is %s", (health, says) => {
   const placement = {
-    keyspaces: [{ name: "shop", health } as KeyspaceDescription],
+    keyspaces: [keyspace("shop", health)],
     drainedNodes: [],
   };
 
@@ -384,7 +402,7 @@ test.each<[KeyspaceDescription["health"], RegExp]>([
 
 test("the verdict names the keyspace with the worst health, and counts the other impaired ones", () => {
   const keyspaces = Object.entries({ a: "degraded", b: "healthy", c: "unavailable" }).map(
-    ([name, health]) => ({ name, health }) as KeyspaceDescription,
+    ([name, health]) => keyspace(name, health),
   );
 
   const { sentence } = clusterVerdict({

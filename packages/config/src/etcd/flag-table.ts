@@ -84,7 +84,7 @@ export const ETCD_FLAGS: readonly EtcdFlag[] = [
   mapped("discovery-endpoints", "list", "That service: a running cluster of Holdfast or etcd."),
   mapped("discovery-insecure-transport", "boolean", "Allows connections to it without TLS.", { default: "true" }),
   ...flags("mapped", "For the access to the discovery service.", { text: "discovery-cacert discovery-cert discovery-key discovery-user discovery-password" }),
-  mapped("force-new-cluster", "boolean", "Drops all other members and keeps the data. The member gets a new id."),
+  mapped("force-new-cluster", "boolean", "Drops all other members and keeps the data. The revision jumps ahead."),
   mapped("heartbeat-interval", "integer", "The interval of heartbeats, in ms.", to("raft.heartbeatMs", { default: "100" })),
   mapped("election-timeout", "integer", "The election timeout, in ms.", to("raft.electionTimeoutMs", { default: "1000" })),
   mapped("quota-backend-bytes", "integer", "The storage quota. 0 is 2 GiB, and -1 is none.", to("limits.quotaBytes")),

@@ -24,6 +24,12 @@ import {
 import type { NodeView } from "../../src/choose-nodes.ts";
 import { KeyspaceFiles } from "../../src/keyspace-files.ts";
 import { keyspaceState } from "../../src/keyspace-state.ts";
+import {
+  decodeGeneration,
+  encodeGeneration,
+  replaces,
+  restoredGeneration,
+} from "../../src/recovery/generation.ts";
 import { GroupView, type NodeReport, REPORT } from "../../src/reports.ts";
 import { reviewPlacement } from "../../src/review-placement.ts";
 
@@ -141,6 +147,22 @@ export const KEYSPACE_TARGETS: readonly FuzzTarget[] = [
     check: (input) => {
       const catalogue = decodeCatalogue(toByteString(input));
       if (catalogue !== undefined) use(catalogue, NODES);
+    },
+  },
+  {
+    name: "generation",
+    inputCount: 300,
+    make: (random) => {
+      const lost = [{ name: "n1", storeId: "a".repeat(32) as StoreId }];
+      const valid = encodeGeneration({ ...restoredGeneration(7 as ClusterId, 8), lost });
+      return mutateBytes(random, [fromByteString(valid)]);
+    },
+    check: (input) => {
+      const generation = decodeGeneration(toByteString(input));
+      if (generation === undefined) return;
+      assert.match(encodeGeneration(generation), /^[ -~]+$/);
+      assert.deepEqual(decodeGeneration(encodeGeneration(generation)), generation);
+      assert.equal(replaces(generation, generation.cluster, generation), false);
     },
   },
   scenarioTarget({

@@ -38,7 +38,7 @@ export function encodeIdentity(identity: PeerIdentity): WireIdentity {
     reads_level: identity.readsLevel,
     rebuilt: identity.isRebuilt,
     problem: identity.problem ?? "",
-    generation: identity.generation ?? "",
+    ...(identity.generation && { generation: identity.generation }),
     zone: identity.zone ?? "",
     ...(identity.region && { region: identity.region }),
     read_replica: identity.isReadReplica === true,

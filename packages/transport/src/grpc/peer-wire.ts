@@ -57,7 +57,7 @@ export interface WireIdentity {
   readonly zone: string;
   readonly region?: string;
   readonly read_replica: boolean;
-  readonly generation: string;
+  readonly generation?: string;
 }
 
 /** `PeerFrame` of `peer.proto`. A received frame may have neither field. */
