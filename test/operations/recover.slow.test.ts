@@ -138,6 +138,8 @@ test(
     expect((await guided.run("member", "remove", old[0] ?? "")).stderr).toContain(
       "no quorum: shop",
     );
+    await expect.poll(() => guided.operate("events"), POLL).toContain("shop has no quorum");
+    expect((await guided.run("hash")).stdout).toMatch(/^UNCLEAR/);
     await cluster.node(last).stop();
     await cluster.node(last).start();
     await guided.untilReady(last);

@@ -36,6 +36,7 @@ import type { KeyspaceHost } from "./keyspace-host.ts";
 import { type KeyspaceState, keyspaceState } from "./keyspace-state.ts";
 import { COMMIT_CHECK_MS, type KnownCatalogue } from "./known-catalogue.ts";
 import type { NodeLinks } from "./node-links.ts";
+import { QuorumEvents } from "./quorum-events.ts";
 import type { SystemGroup } from "./system-group.ts";
 
 /** A node of the cluster. The addresses are those in the membership of the system group. */
@@ -63,6 +64,7 @@ export class Keyspaces {
   readonly #catalogue: KnownCatalogue;
   readonly #links: NodeLinks;
   readonly #controller: Controller;
+  readonly #quorumEvents: QuorumEvents;
   readonly #listeners: (() => void)[] = [];
   readonly #restoreListeners: ((id: ClusterId) => void)[] = [];
   #isStopped = false;
@@ -78,6 +80,7 @@ export class Keyspaces {
     this.#catalogue = catalogue;
     this.#links = links;
     this.#controller = new Controller(system, catalogue, links, host);
+    this.#quorumEvents = new QuorumEvents(host);
     catalogue.onChange(() => this.#changed());
     links.onChange(() => this.#changed());
   }
@@ -404,6 +407,8 @@ export class Keyspaces {
   #changed(): void {
     if (this.#catalogue.current.version === 0 && !this.#links.hasReports) return;
     this.#controller.changed();
+    if (this.#system.replica.status().role === "leader")
+      this.#quorumEvents.review(() => this.list());
     for (const listener of this.#listeners) listener();
   }
 }

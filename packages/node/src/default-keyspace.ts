@@ -122,6 +122,7 @@ export class DefaultKeyspace extends HostedKeyspace {
       const isIntact = damage instanceof StateDivergedError || this.isLeftOut;
       this.isLeftOut = false;
       await storage.replaceDefault({ why, committed: this.#committed, isIntact });
+      await this.#system.generation.save();
     } catch (failure) {
       logger.error({ event: "rebuild", why: messageOf(failure) }, "this node could not be rebuilt");
       // The node may no longer have the lock of its directory.

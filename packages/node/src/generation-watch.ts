@@ -156,7 +156,9 @@ export class GenerationWatch {
     return [this.#system.identity().storeId, this.#system.replica.identity().storeId];
   }
 
-  #isSurvivor({ survivors }: Generation): boolean {
+  #isSurvivor({ cluster, at, survivors }: Generation): boolean {
+    // A restored cluster has had no earlier generation, so this node has only lost its file.
+    if (at === 0) return cluster === this.#cluster;
     return survivors.some((store) => this.#stores.includes(store));
   }
 

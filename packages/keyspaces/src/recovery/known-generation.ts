@@ -58,6 +58,13 @@ export class KnownGeneration {
     });
   }
 
+  /** Writes the file again. The damage of a store may have removed it. */
+  save(): Promise<void> {
+    return this.#write(async () => {
+      if (this.#text !== undefined) await this.#files.write("generation", this.#text);
+    });
+  }
+
   /** Takes effect at once, also if the write fails. */
   async supersede(by: Generation): Promise<void> {
     if (this.successor !== undefined) return;
