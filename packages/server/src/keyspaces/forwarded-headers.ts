@@ -64,8 +64,11 @@ export function forwardedHeaders(
     if (FORWARDED_NAME.test(key) && key !== ORIGIN_HEADER && typeof value === "string")
       headers.push(key, value);
   }
-  const bytes = headers.reduce((sum, { length }) => sum + length + TEXT_OVERHEAD_BYTES, 0);
-  return bytes > FORWARDED_METADATA_BYTES_MAX ? undefined : headers;
+  return headerBytes(headers) > FORWARDED_METADATA_BYTES_MAX ? undefined : headers;
+}
+
+export function headerBytes(headers: readonly string[]): number {
+  return headers.reduce((sum, { length }) => sum + length + TEXT_OVERHEAD_BYTES, 0);
 }
 
 /** Returns `undefined` if the header is missing or malformed. */

@@ -2,9 +2,14 @@ import { status } from "@grpc/grpc-js";
 import { type CallStatus, StreamCall } from "@holdfast/grpc-server";
 import type { Attempt, Destination, Node } from "@holdfast/node";
 import type { ClientEdgeParts } from "../client-services.ts";
+import { TOO_MANY_REQUESTS } from "../grpc/too-many-requests.ts";
 import { contextOf } from "../grpc/unary-call.ts";
 import { ForwardedCall } from "./forwarded-call.ts";
-import { FORWARDED_METADATA_BYTES_MAX, forwardedHeaders } from "./forwarded-headers.ts";
+import {
+  FORWARDED_METADATA_BYTES_MAX,
+  forwardedHeaders,
+  headerBytes,
+} from "./forwarded-headers.ts";
 import { CONNECTION_LOST } from "./forwarding-attempt.ts";
 import { ForwardingLink } from "./forwarding-link.ts";
 import {
@@ -99,10 +104,13 @@ export class Forwarder {
       call.fail(LARGE_METADATA);
       return "ended";
     }
-    return (
-      this.#link(keyspace.name, node)?.use((connection) => call.run(connection, headers)) ??
-      "unserved"
-    );
+    const link = this.#link(keyspace.name, node);
+    if (link === undefined) return "unserved";
+    const release = link.largeHeaders.reserve(call.call.connection.budget, headerBytes(headers));
+    if (release !== undefined)
+      return link.use((connection) => call.run(connection, headers)).finally(release);
+    call.fail(TOO_MANY_REQUESTS);
+    return "ended";
   }
 
   #link(keyspace: string, node: string): ForwardingLink | undefined {

@@ -1,5 +1,6 @@
 import type { Duplex } from "node:stream";
 import { OutgoingConnection } from "@holdfast/grpc-server";
+import { LargeHeaders } from "./large-headers.ts";
 
 /** The bytes of one call that a node takes from another before it has passed them on. */
 export const FORWARDING_WINDOW_BYTES: number = 256 * 1024;
@@ -17,6 +18,7 @@ const RECONNECT_MS_MAX = 500;
 export class ForwardingLink {
   readonly node: string;
   readonly connection: OutgoingConnection;
+  readonly largeHeaders: LargeHeaders = new LargeHeaders();
   readonly #socket: Duplex;
   /** Resolves when the other node has answered, or the connection has failed. */
   readonly #settled: Promise<void>;

@@ -209,6 +209,21 @@ test("metadata above the limit fails only its own call", async () => {
   await expect(large.get("a")).rejects.toThrow("may have at most 24576 bytes");
 });
 
+test("one client cannot fill a link with large headers", async () => {
+  const metadata = { ...choose("ported"), "holdfast-padding": "x".repeat(23_000) };
+  const greedy = clientAt(forwarder, metadata);
+  const first = await greedy.watch("a");
+  const watchMany = async () => {
+    for (let count = 0; count < 250; count++) await greedy.watch("a");
+  };
+
+  await expect(watchMany()).rejects.toThrow("too many requests");
+
+  await clientAt(forwarder, metadata).put("b");
+  first.stream.cancel();
+  await eventually(() => greedy.put("b").catch(() => false));
+});
+
 test("a forwarded call keeps its deadline", async () => {
   await clientAt(forwarder, choose("ported")).put("a");
   // The put succeeds if it waits for the disks.
