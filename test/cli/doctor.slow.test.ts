@@ -57,6 +57,17 @@ test.for(FAULTS)("%s", { timeout: TEST_MS }, async ([code, faults, problem]) => 
   await found(code, problem);
 });
 
+test("an event names a stalled disk while the write waits", { timeout: TEST_MS }, async () => {
+  const node = cluster().node("n1");
+  await node.injectFaults({ disk: { stalled: true } });
+  onTestFinished(() => node.endFaults());
+
+  await holdfast([...endpoints(), "put", "stalled", "1"]);
+
+  const events = async () => (await holdfast([...endpoints(), "events"])).stdout;
+  await expect.poll(events, { timeout: WITHIN_MS }).toMatch(/n1.*the disk has stalled/);
+});
+
 test("peer-unreachable", { timeout: TEST_MS }, async () => {
   const [first, second] = [cluster().node("n1"), cluster().node("n2")];
   await first.injectFaults({ links: { n2: { send: { blocked: true } } } });

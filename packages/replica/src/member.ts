@@ -12,6 +12,7 @@ import { type RecoveredMember, type RecoveryParts, recoverMember } from "./conse
 import { CorruptionCheck } from "./corruption-check.ts";
 import { DiskSpaceWatch } from "./disk-space/disk-space-watch.ts";
 import { SlowDiskWatch } from "./disk-space/slow-disk-watch.ts";
+import { StallWatch } from "./disk-space/stall-watch.ts";
 import { MemberLeases } from "./leases/member-leases.ts";
 import { MemberLevels } from "./levels/member-levels.ts";
 import type { MemberContext } from "./member-context.ts";
@@ -151,6 +152,7 @@ export class Member {
     });
     const slowDisk = new SlowDiskWatch(context, this.core, this.admin);
     this.#logWriter = new LogWriter({
+      stalls: new StallWatch(context.clock, context.logger, context.options.raft.diskStallMs),
       ...shared,
       observe: {
         logWritten: (seconds) => {

@@ -9,6 +9,7 @@ import type {
   SnapshotMeta,
 } from "@holdfast/raft";
 import type { WalWrite, WriteAheadLog } from "@holdfast/storage";
+import type { StallWatch } from "../disk-space/stall-watch.ts";
 import type { DiskObserver } from "../ports/observers.ts";
 import type { CoreLoop } from "./core-loop.ts";
 
@@ -20,6 +21,7 @@ export interface LogWriterParts {
   readonly membershipCodec: MembershipCodec;
   readonly clock: Clock;
   readonly observe: Pick<DiskObserver, "logWritten">;
+  readonly stalls?: StallWatch;
   /**
    * The maximum payload of one write to the log, in bytes. Half a segment is a second limit. An
    * entry that exceeds them gets a write of its own.
@@ -59,18 +61,21 @@ export class LogWriter {
   /** Resolves when the current write has ended. Discards the queue. */
   async stop(): Promise<void> {
     this.#isStopped = true;
+    this.#parts.stalls?.stop();
     this.#parts.log.stopWaiting();
     await this.#writing;
   }
 
   async #writeQueue(): Promise<void> {
-    const { core, log, installed, fail, clock, observe } = this.#parts;
+    const { core, log, installed, fail, clock, observe, stalls } = this.#parts;
     try {
       while (this.#queue.length > 0 && !this.#isStopped) {
         const batches = this.#queue;
         this.#queue = [];
         const start = clock.now();
+        stalls?.begun(start);
         await log.append(this.#allWalWrites(batches));
+        stalls?.ended();
         observe.logWritten((clock.now() - start) / 1000);
         for (const { install } of batches) if (install !== undefined) installed(install);
         const last = batches.at(-1);
