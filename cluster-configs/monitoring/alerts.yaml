@@ -48,11 +48,13 @@ groups:
           next: "Read the last lines of its log, and start it again."
 
       - alert: HoldfastOverloaded
-        expr: holdfast_degradation_level{job="holdfast"} >= 1 and holdfast_degradation_level{job="holdfast"} < 3
+        expr: >-
+          holdfast_degradation_level{job="holdfast"} >= 1 < 3
+          or holdfast_keyspace_degradation_level{job="holdfast"} >= 1 < 3
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} has refused requests for five minutes, because clients send more than it can serve."
+          summary: "{{ $labels.instance }} has refused requests{{ with $labels.keyspace }} of keyspace {{ . }}{{ end }} for five minutes, because clients send more than it can serve."
           next: "Find the client that sends too much, or use faster machines."
 
       - alert: HoldfastFrequentElections
@@ -118,11 +120,11 @@ groups:
           next: "Write the new files. The node reads them without a restart: docs/guides/tls.md#rotate-certificates."
 
       - alert: HoldfastAuditLinesLost
-        expr: increase(holdfast_audit_lost_lines_total{job="holdfast"}[10m]) > 0
+        expr: increase(holdfast_audit_lost_lines_total{job="holdfast"}[10m]) > 0 or holdfast_audit_failing{job="holdfast"} == 1
         labels: { severity: warning }
         annotations:
           summary: "The audit log of {{ $labels.instance }} lacks lines."
-          next: "Its disk is full or too slow."
+          next: "Its disk is full or too slow, or the node cannot write the file."
 
       - alert: HoldfastBackupStopped
         expr: holdfast_backup_lag_seconds{job="holdfast"} > 60
@@ -152,6 +154,19 @@ groups:
         annotations:
           summary: "No restore of the continuous backup{{ with $labels.keyspace }} of keyspace {{ . }}{{ end }} has been tested successfully for {{ $value | humanizeDuration }}."
           next: "`holdfast backup drill TARGET` says why: docs/guides/backup.md#continuous-backup."
+
+      - alert: HoldfastKeyspaceNoBackup
+        # A node forgets its snapshots when it restarts.
+        expr: >-
+          max by (job, keyspace) (max_over_time(holdfast_keyspace_backup_timestamp_seconds{job="holdfast"}[7d]))
+          < on (job) group_left ()
+          max by (job) (holdfast_keyspace_backup_timestamp_seconds{job="holdfast", keyspace="default"}) - 86400
+          and on (job, keyspace) holdfast_keyspace_has_leader{job="holdfast"}
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "A job saves the keyspace default, but keyspace {{ $labels.keyspace }} has no recent backup."
+          next: "Use `holdfast snapshot save` instead of etcdctl, or a continuous backup: docs/guides/backup.md."
 
       - alert: HoldfastKeyspaceNoLeader
         expr: max by (job, keyspace) (holdfast_keyspace_has_leader{job="holdfast"}) == 0

@@ -294,6 +294,16 @@ tests:
         values: "90x30"
       - series: 'holdfast_keyspace_quota_bytes{job="holdfast", instance="n1", keyspace="shop"}'
         values: "100x30"
+      - series: 'holdfast_keyspace_degradation_level{job="holdfast", instance="n1", keyspace="well"}'
+        values: "0x30"
+      - series: 'holdfast_keyspace_degradation_level{job="holdfast", instance="n1", keyspace="shop"}'
+        values: "2x30"
+      - series: 'holdfast_keyspace_backup_timestamp_seconds{job="holdfast", instance="n1", keyspace="default"}'
+        values: "1000000x30"
+      - series: 'holdfast_keyspace_backup_timestamp_seconds{job="holdfast", instance="n1", keyspace="well"}'
+        values: "1000000 0x29"
+      - series: 'holdfast_keyspace_backup_timestamp_seconds{job="holdfast", instance="n1", keyspace="shop"}'
+        values: "0x30"
       - series: 'holdfast_backup_failing{job="holdfast", instance="n1", keyspace="shop"}'
         values: "1x30"
     promql_expr_test:
@@ -306,6 +316,8 @@ tests:
           - { labels: '{alertname="HoldfastKeyspaceDegraded", keyspace="shop"}', value: 1 }
           - { labels: '{alertname="HoldfastKeyspaceQuotaNearlyUsed", keyspace="shop"}', value: 1 }
           - { labels: '{alertname="HoldfastBackupFailing", keyspace="shop"}', value: 1 }
+          - { labels: '{alertname="HoldfastOverloaded", keyspace="shop"}', value: 1 }
+          - { labels: '{alertname="HoldfastKeyspaceNoBackup", keyspace="shop"}', value: 1 }
 
   - name: only a lasting lag of a standby, or a missing copy, raises an alert
     interval: 1m

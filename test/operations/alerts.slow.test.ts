@@ -1,9 +1,12 @@
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
+import { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { EtcdEndpoint } from "@holdfast/client";
 import { beforeAll, expect, test } from "vitest";
 import { requireTool } from "../support/require-tool.ts";
+import { holdfast } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster();
@@ -45,4 +48,20 @@ test.each([
 
   expect(read.length).toBeGreaterThan(10);
   await expect.poll(lacking, { timeout: 60_000, interval: 250 }).toEqual(missing);
+});
+
+function run(...args: readonly string[]) {
+  return holdfast([...args, "--endpoints", cluster().endpoints.join()], {
+    cwd: cluster().directory,
+  });
+}
+
+test("doctor names the keyspaces that a backup job of etcd leaves out", async () => {
+  using node = new EtcdEndpoint(cluster().node("n1").client);
+  await Readable.from(node.snapshot()).toArray();
+  expect((await run("doctor")).stdout).toContain("no recent backup: shop");
+
+  await run("snapshot", "save", "all.db");
+
+  expect((await run("doctor")).stdout).not.toContain("no recent backup");
 });

@@ -90,8 +90,26 @@ test("status and drill work for a keyspace", async () => {
 });
 
 test("only a snapshot of default says that it lacks keyspaces", async () => {
-  expect(await run(`snapshot save ${at("default.db")}`)).toContain("lacks 1 named keyspace");
+  expect(await run(`snapshot save ${at("default.db")} --keyspace default`)).toContain(
+    "lacks 1 named keyspace",
+  );
   expect(await run(`snapshot save ${at("shop.db")} --keyspace shop`)).not.toContain("warning");
+});
+
+test("a bound user does not get default while the keyspace has authentication off", async () => {
+  expect(await run("put stray 1 --user ann:example", 1)).toContain("is bound to the keyspace");
+});
+
+test("the commands that complete a restore name the history", async () => {
+  const nodes = [{ id: "n1", client: "127.0.0.1:3000", peer: "127.0.0.1:3001", data: at("lone") }];
+  await writeFile(at("lone.yaml"), JSON.stringify({ cluster: "lone", nodes }));
+  const restore = `snapshot restore ${target} --config ${at("lone.yaml")}`;
+  const { id } = await store.keyspaces.describe("shop");
+
+  expect(await run(restore, 3)).toContain("needs 3 nodes");
+  expect(await run(`${restore} --keyspace default`)).toContain(
+    `--cluster ${id.toString(16)} --keyspace shop`,
+  );
 });
 
 test("a damaged file, a broken transfer and a name in use leave nothing behind", async () => {
@@ -99,9 +117,10 @@ test("a damaged file, a broken transfer and a name in use leave nothing behind",
     Promise.all(cluster.nodes.map(({ data }) => readdir(join(data, "keyspaces"))));
   const before = await files();
   const bytes = await readFile(at("shop.db"));
-  await writeFile(at("damaged.db"), bytes.with(-1, (bytes.at(-1) ?? 0) ^ 1));
+  const hashAt = -5 - bytes.readUInt32BE(bytes.length - 4);
+  await writeFile(at("damaged.db"), bytes.with(hashAt, (bytes.at(hashAt) ?? 0) ^ 1));
   async function* broken() {
-    yield bytes.subarray(0, 600);
+    yield bytes.subarray(8, 600);
     throw new Error("cannot read");
   }
   const options = { replicas: 3, bumpRevision: 0, highestRevision: 0, history: "" };
@@ -229,11 +248,9 @@ test("after the loss of all nodes, the backup and the last replica bring back ke
 
   const printed = await run(`snapshot restore ${target} --config ${cluster.configPath}`);
   await cluster.start();
-  await run(`snapshot restore ${target} --keyspace shop`);
   await run(`snapshot restore ${at("forced.db")} --keyspace saved`);
 
-  expect(printed).toContain(`\n  holdfast snapshot restore '${target}' --keyspace shop\n`);
-  expect(printed).toMatch(/# was dropped: .* --keyspace copy/);
+  expect(printed.match(/(?<=keyspace )\w+(?= starts)/g)).toEqual(["shop", "old", "etcd"]);
   for (const name of ["shop", "saved"]) expect(await entriesOf(name, root)).toEqual(entries);
   await expect(entriesOf("shop")).rejects.toMatchObject({ code: "NOT_AUTHENTICATED" });
   store = await cluster.connect(PATIENT);

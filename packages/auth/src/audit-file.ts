@@ -58,6 +58,11 @@ export class AuditFile {
     return this.#lost;
   }
 
+  /** Whether the last write has failed. */
+  get isFailing(): boolean {
+    return this.#hasFailed;
+  }
+
   add(line: string): void {
     const characters = this.#waiting.length + this.#unwritten.length + line.length;
     if (characters > WAITING_MAX) this.#lost++;

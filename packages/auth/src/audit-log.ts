@@ -116,6 +116,11 @@ export class AuditLog {
     return this.#file.lost;
   }
 
+  /** Whether the last write to the file has failed. */
+  get isFailing(): boolean {
+    return this.#file.isFailing;
+  }
+
   open(): Promise<void> {
     return this.#file.open();
   }

@@ -56,7 +56,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   ...all(
     "root",
     "holdfast.v1.Keyspaces",
-    "CreateKeyspace RestoreKeyspace ListKeyspaces DescribeKeyspace UpdateKeyspace DropKeyspace DrainNode Recover",
+    "CreateKeyspace RestoreKeyspace ListKeyspaces DescribeKeyspace UpdateKeyspace DropKeyspace ForgetKeyspace DrainNode Recover",
   ),
   ...all("anyone", "grpc.health.v1.Health", "Check Watch List"),
   ...all("anyone", "grpc.reflection.v1.ServerReflection", "ServerReflectionInfo"),

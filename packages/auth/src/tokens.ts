@@ -31,7 +31,7 @@ export class Tokens {
   }
 
   sign(
-    { name, since }: Required<Identity>,
+    { name, since }: Required<Pick<Identity, "name" | "since">>,
     secret: Uint8Array,
     lifeMs: number = TOKEN_SECONDS * 1000,
   ): string {

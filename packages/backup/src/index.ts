@@ -5,6 +5,7 @@ export {
   historyOf,
   objectOf,
 } from "./archive/archive-objects.ts";
+export { readInventory } from "./archive/archived-inventory.ts";
 export {
   ClusterNotChosenError,
   chooseHistory,
@@ -24,6 +25,7 @@ export { type BackupHealth, ContinuousBackup } from "./continuous-backup.ts";
 export { drillWithoutCluster, runDrill } from "./drill.ts";
 export { exportForEtcd } from "./etcd-file/export-for-etcd.ts";
 export { isEtcdSnapshot, readSnapshot, withSnapshotContent } from "./etcd-file/read-snapshot.ts";
+export { type Inventory, inventoryOf } from "./inventory.ts";
 export { type KeyspaceBackup, KeyspaceBackups } from "./keyspace-backups.ts";
 export { KeyspaceRestorer } from "./restore/keyspace-restorer.ts";
 export { restoreCluster } from "./restore/restore-cluster.ts";
@@ -37,6 +39,13 @@ export {
 export { RowBatches } from "./row-batches.ts";
 export { backupParts } from "./snapshot-file/backup-bytes.ts";
 export { BackupDamagedError } from "./snapshot-file/backup-format.ts";
+export {
+  CLUSTER_MAGIC,
+  encodeIndex,
+  partOf,
+  readIndex,
+  type SnapshotIndex,
+} from "./snapshot-file/cluster-snapshot.ts";
 export {
   type BackupSummary,
   decodeBackup,

@@ -1,9 +1,11 @@
-import { type ClusterId, hexId, type Logger } from "@holdfast/base";
-import { type Keyspace, SETTINGS } from "@holdfast/keyspaces";
+import { type ClusterId, hexId, type Logger, SECOND_LEVEL } from "@holdfast/base";
+import { decodeCatalogue, type Keyspace, SETTINGS } from "@holdfast/keyspaces";
 import type { Replica } from "@holdfast/replica";
+import { writeInventory } from "./archive/archived-inventory.ts";
 import { keyspaceStore, writeSettings } from "./archive/keyspace-archive.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { type BackupHealth, ContinuousBackup } from "./continuous-backup.ts";
+import { inventoryOf } from "./inventory.ts";
 import { RepeatedTask } from "./repeated-task.ts";
 import type { BackupStore } from "./store/backup-store.ts";
 
@@ -40,12 +42,12 @@ export class KeyspaceBackups {
   /** @param keyspace Returns the current entry in the catalogue. `default` has none. */
   create(replica: Replica, logger: Logger, keyspace: (() => Keyspace) | undefined): KeyspaceBackup {
     const host = { ...this.#host, logger, withEngine: this.#withEngine };
-    if (keyspace === undefined) return new ContinuousBackup(replica, host, this.#settings);
+    if (keyspace === undefined) return this.#createForDefault(replica, host);
     const { id, name } = keyspace();
     const store = keyspaceStore(host.store, name);
     const backup = new ContinuousBackup(replica, { ...host, store }, () => ({
       ...this.#settings(),
-      restoredFrom: this.sources.get(id),
+      restoredFrom: this.sources.get(id) ?? keyspace().restoredFrom,
       hasUsedTarget: false,
     }));
     let saved: string | undefined;
@@ -68,6 +70,48 @@ export class KeyspaceBackups {
       stop: ({ isDropped }) => {
         // The replica does not wait for this, because the target may hang.
         void saving.stop().then(() => isDropped && saveSettings(store, keyspace(), true));
+        return backup.stop();
+      },
+    };
+  }
+
+  /** Also records which keyspaces the cluster has. */
+  #createForDefault(replica: Replica, host: BackupHost): KeyspaceBackup {
+    const backup = new ContinuousBackup(replica, host, this.#settings);
+    let seen: { readonly text: string; readonly time: number; isSaved?: boolean } | undefined;
+    const saving = new RepeatedTask(host.clock, async () => {
+      const { role, clusterId = 0, membership, membershipIndex, committed } = replica.status();
+      const text = membership.catalogue;
+      // A leader of an older build would not continue the inventories.
+      if (role !== "leader" || text === undefined || membership.clusterVersion < SECOND_LEVEL)
+        seen = undefined;
+      else if (text !== seen?.text && membershipIndex <= committed)
+        seen = { text, time: host.wallTime() };
+      const catalogue = seen && !seen.isSaved && decodeCatalogue(seen.text);
+      if (!seen || !catalogue) return SETTINGS_EVERY_MS;
+      const stamp = { time: seen.time, version: catalogue.version };
+      seen.isSaved = await writeInventory(
+        host.store,
+        hexId(clusterId),
+        inventoryOf(catalogue),
+        stamp,
+      ).then(
+        () => true,
+        () => false,
+      );
+      return SETTINGS_EVERY_MS;
+    });
+    return {
+      start: () => {
+        backup.start();
+        saving.runSoon();
+      },
+      health: () => {
+        const health = backup.health();
+        return seen?.isSaved === false ? { ...health, isFailing: true } : health;
+      },
+      stop: () => {
+        void saving.stop();
         return backup.stop();
       },
     };

@@ -58,6 +58,20 @@ export interface Keyspace extends KeyspaceSettings {
    * Set until restored data has reached all replicas. Clients cannot use the keyspace in that time.
    */
   readonly isRestoring?: boolean | undefined;
+  /** The history or the keyspace from which the restore of a cluster took the data. */
+  readonly restoredFrom?: string | undefined;
+}
+
+/**
+ * A name without data. Its users stay bound, so that they never get `default` instead. The next
+ * keyspace of this name gets the settings (decision 75).
+ */
+export interface AbsentKeyspace extends KeyspaceSettings {
+  /**
+   * `not-restored`: the restore of the cluster left it out. `unnamed`: the same, and the snapshot
+   * had neither its name nor its settings.
+   */
+  readonly reason: "dropped" | "not-restored" | "unnamed";
 }
 
 /** The named keyspaces of a cluster (decision 70). */
@@ -72,6 +86,8 @@ export interface Catalogue {
   readonly dropped: readonly ClusterId[];
   /** The nodes that should have no replicas. */
   readonly drained: readonly string[];
+  /** Needs `SECOND_LEVEL`. */
+  readonly absent?: readonly AbsentKeyspace[] | undefined;
 }
 
 export const NO_CATALOGUE: Catalogue = { version: 0, keyspaces: [], dropped: [], drained: [] };
@@ -93,6 +109,9 @@ const update = z.object({
 const settings = update.extend({ name: z.string(), replicas: COUNT });
 export const UPDATE: z.ZodType<KeyspaceUpdate> = update;
 export const SETTINGS: z.ZodType<KeyspaceSettings> = settings;
+export const ABSENT: z.ZodType<AbsentKeyspace> = settings.extend({
+  reason: z.enum(["dropped", "not-restored", "unnamed"]),
+});
 
 const CATALOGUE: z.ZodType<Catalogue> = z.object({
   version: COUNT,
@@ -104,10 +123,12 @@ const CATALOGUE: z.ZodType<Catalogue> = z.object({
       founders: z.array(FOUNDER).optional(),
       level: COUNT,
       isRestoring: z.boolean().optional(),
+      restoredFrom: z.string().optional(),
     }),
   ),
   dropped: z.array(KEYSPACE_ID),
   drained: z.array(z.string()),
+  absent: z.array(ABSENT).optional(),
 });
 
 /** Encodes a catalogue as JSON in ASCII, so that each character is one byte. */

@@ -1,6 +1,13 @@
-import { type ClusterId, keyspaceNameProblem } from "@holdfast/base";
+import {
+  type ClusterId,
+  type FeatureLevel,
+  FIRST_LEVEL,
+  keyspaceNameProblem,
+  SECOND_LEVEL,
+} from "@holdfast/base";
 import { COUNT, type PeerRequest } from "@holdfast/replica";
 import { z } from "zod";
+import { forget, rememberDropped, withoutClaimed } from "./absent-keyspaces.ts";
 import {
   type Catalogue,
   DEFAULT_KEYSPACE,
@@ -17,6 +24,7 @@ import {
   withKeyspace,
 } from "./catalogue.ts";
 import { candidates, isAvailable, type NodeView } from "./choose-nodes.ts";
+import { GroupView } from "./reports.ts";
 
 /** The maximum total length of the names of all bound users. */
 const BOUND_USERS_LENGTH_MAX = 32 * 1024;
@@ -35,7 +43,11 @@ export type CatalogueRequest =
       readonly level: number;
       /** The store that has the restored data. */
       readonly restored?: Founder | undefined;
+      /** The keyspace of the same name that has lost all its replicas. */
+      readonly replaces?: ClusterId | undefined;
     }
+  /** An absent keyspace has no id. */
+  | { readonly kind: "forget"; readonly name: string }
   | { readonly kind: "update"; readonly id: ClusterId; readonly settings: KeyspaceUpdate }
   | { readonly kind: "drop"; readonly id: ClusterId }
   /**
@@ -45,17 +57,19 @@ export type CatalogueRequest =
   | { readonly kind: "abandon"; readonly id: ClusterId }
   | { readonly kind: "drain"; readonly node: string; readonly isDrained: boolean };
 
+const CREATE = z.object({
+  kind: z.literal("create"),
+  id: KEYSPACE_ID,
+  settings: SETTINGS,
+  level: COUNT,
+  restored: FOUNDER.optional(),
+});
+
 /** Goes to the leader of the system group. The response is the committed catalogue. */
 export const CHANGE_CATALOGUE: PeerRequest<CatalogueRequest, string> = {
   name: "change-catalogue",
   request: z.union([
-    z.object({
-      kind: z.literal("create"),
-      id: KEYSPACE_ID,
-      settings: SETTINGS,
-      level: COUNT,
-      restored: FOUNDER.optional(),
-    }),
+    CREATE,
     z.object({ kind: z.literal("update"), id: KEYSPACE_ID, settings: UPDATE }),
     z.object({ kind: z.literal(["drop", "abandon"]), id: KEYSPACE_ID }),
     z.object({ kind: z.literal("drain"), node: z.string(), isDrained: z.boolean() }),
@@ -63,6 +77,21 @@ export const CHANGE_CATALOGUE: PeerRequest<CatalogueRequest, string> = {
   response: z.string(),
   pendingMax: 128,
 };
+
+/** Like {@link CHANGE_CATALOGUE}, for the requests that builds of the first level do not know. */
+export const RELEASE_NAME: PeerRequest<CatalogueRequest, string> = {
+  ...CHANGE_CATALOGUE,
+  name: "release-name",
+  request: z.union([
+    CREATE.extend({ replaces: KEYSPACE_ID }),
+    z.object({ kind: z.literal("forget"), name: z.string() }),
+  ]),
+};
+
+export function declarationOf(request: CatalogueRequest): PeerRequest<CatalogueRequest, string> {
+  const replaces = request.kind === "create" && request.replaces !== undefined;
+  return replaces || request.kind === "forget" ? RELEASE_NAME : CHANGE_CATALOGUE;
+}
 
 /** @throws {KeyspaceError} unless this can be the name of a named keyspace. */
 export function checkName(name: string): void {
@@ -100,26 +129,76 @@ export function changeCatalogue(
   catalogue: Catalogue,
   request: CatalogueRequest,
   nodes: readonly NodeView[],
+  clusterVersion: FeatureLevel = FIRST_LEVEL,
 ): Catalogue {
   if (request.kind === "drain") return drain(catalogue, request, nodes);
+  if (request.kind === "forget") return forget(catalogue, request.name);
   const { keyspaces, dropped } = catalogue;
   const found = keyspaces.find(({ id }) => id === request.id);
-  if (request.kind === "drop" || request.kind === "abandon") {
-    const isUnknown = found === undefined && !dropped.includes(request.id);
-    if (request.kind === "drop" ? found === undefined : !isUnknown) return catalogue;
-    const others = keyspaces.filter((each) => each !== found);
-    return {
-      ...catalogue,
-      keyspaces: others,
-      dropped: [...dropped, request.id].slice(-DROPPED_MAX),
-    };
-  }
-  if (request.kind === "create" && !dropped.includes(request.id)) {
-    return found === undefined ? create(catalogue, request, nodes) : catalogue;
-  }
+  if (request.kind === "drop") return drop(catalogue, found, clusterVersion);
+  const isUnknown = found === undefined && !dropped.includes(request.id);
+  if (request.kind === "abandon") return isUnknown ? withDropped(catalogue, request.id) : catalogue;
+  if (request.kind === "create" && isUnknown)
+    return create(withoutLost(catalogue, request.replaces, nodes, clusterVersion), request, nodes);
   if (found === undefined)
     throw new KeyspaceError("KEYSPACE_NOT_FOUND", "the keyspace was dropped just now");
-  return withKeyspace(catalogue, updated(catalogue, found, request.settings, nodes));
+  if (request.kind === "create") return catalogue;
+  return withoutClaimed(
+    withKeyspace(catalogue, updated(catalogue, found, request.settings, nodes)),
+  );
+}
+
+function drop(
+  catalogue: Catalogue,
+  keyspace: Keyspace | undefined,
+  clusterVersion: FeatureLevel,
+): Catalogue {
+  if (keyspace === undefined) return catalogue;
+  if (keyspace.users !== undefined && clusterVersion < SECOND_LEVEL) {
+    throw invalid(
+      `the users of "${keyspace.name}" would continue in "default", because the cluster version is ${clusterVersion}: finish the upgrade, or remove their binding first`,
+    );
+  }
+  return withDropped(rememberDropped(catalogue, keyspace), keyspace.id);
+}
+
+function withDropped(catalogue: Catalogue, id: ClusterId): Catalogue {
+  return {
+    ...catalogue,
+    keyspaces: catalogue.keyspaces.filter((each) => each.id !== id),
+    dropped: [...catalogue.dropped, id].slice(-DROPPED_MAX),
+  };
+}
+
+/** Makes a keyspace absent. It does not count as dropped, so all nodes keep what is left of it. */
+function withoutLost(
+  catalogue: Catalogue,
+  id: ClusterId | undefined,
+  nodes: readonly NodeView[],
+  clusterVersion: FeatureLevel,
+): Catalogue {
+  const { keyspaces, absent = [] } = catalogue;
+  const lost = keyspaces.find((each) => each.id === id);
+  if (lost === undefined) return catalogue;
+  if (clusterVersion < SECOND_LEVEL)
+    throw invalid(`a replacement needs cluster version ${SECOND_LEVEL}: finish the upgrade first`);
+  const { replicas } = new GroupView(lost.id, nodes);
+  const holder = nodes.find(({ name, missingMs, report }) =>
+    report === undefined ? missingMs === undefined : replicas.get(name)?.member?.hasJoined,
+  );
+  if (holder !== undefined) {
+    throw new KeyspaceError(
+      "KEYSPACE_EXISTS",
+      holder.report === undefined
+        ? `${holder.name} has not reported whether it has a replica of "${lost.name}": try again`
+        : `${holder.name} still runs a replica of "${lost.name}": use holdfast recover if it lacks a quorum, or drop it to discard its data`,
+    );
+  }
+  return {
+    ...catalogue,
+    keyspaces: keyspaces.filter((each) => each !== lost),
+    absent: [...absent, { ...SETTINGS.parse(lost), reason: "not-restored" }],
+  };
 }
 
 function create(
@@ -129,12 +208,15 @@ function create(
 ): Catalogue {
   const { name, replicas } = settings;
   if (catalogue.keyspaces.some((each) => each.name === name)) {
+    const replace = restored ? ". If it has lost all its replicas, add --replace instead" : "";
     throw new KeyspaceError(
       "KEYSPACE_EXISTS",
-      `there is a keyspace "${name}" already: choose another name, or drop it first`,
+      `there is a keyspace "${name}" already: choose another name, or drop it first${replace}`,
     );
   }
-  const keyspace = updated(catalogue, { id, name, replicas, level, nodes: [] }, settings, nodes);
+  const former = catalogue.absent?.find((each) => each.name === name);
+  const inherited = { ...UPDATE.parse(former ?? {}), id, name, replicas, level, nodes: [] };
+  const keyspace = updated(catalogue, inherited, settings, nodes);
   const placement: string[] = [];
   while (placement.length < replicas) {
     const possible = candidates(catalogue, keyspace, placement, nodes);
@@ -152,7 +234,9 @@ function create(
     nodes: placement,
     ...(restored && { founders: [restored], isRestoring: true }),
   };
-  return { ...catalogue, keyspaces: [...catalogue.keyspaces, placed] };
+  const created = withoutClaimed({ ...catalogue, keyspaces: [...catalogue.keyspaces, placed] });
+  if (restored === undefined || former !== undefined) return created;
+  return forget(created, created.absent?.findLast(({ reason }) => reason === "unnamed")?.name);
 }
 
 function updated(
@@ -174,6 +258,7 @@ function updated(
   checkUsers(
     users,
     catalogue.keyspaces.filter(({ id }) => id !== keyspace.id),
+    (catalogue.absent ?? []).flatMap((each) => each.users ?? []),
   );
   return {
     ...keyspace,
@@ -184,11 +269,18 @@ function updated(
   };
 }
 
-function checkUsers(users: readonly string[], others: readonly Keyspace[]): void {
+function checkUsers(
+  users: readonly string[],
+  others: readonly Keyspace[],
+  ofAbsent: readonly string[],
+): void {
   const bound = new Map(
     others.flatMap((other) => (other.users ?? []).map((user) => [user, other.name])),
   );
-  if (JSON.stringify([...users, ...bound.keys()]).length > BOUND_USERS_LENGTH_MAX) {
+  if (
+    JSON.stringify([...new Set([...users, ...bound.keys(), ...ofAbsent])]).length >
+    BOUND_USERS_LENGTH_MAX
+  ) {
     throw invalid(
       `the names of all bound users may have ${BOUND_USERS_LENGTH_MAX} characters together: let further clients choose their keyspace by metadata or by port`,
     );

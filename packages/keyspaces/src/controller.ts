@@ -13,7 +13,12 @@ import {
   stableMs,
 } from "@holdfast/replica";
 import { type Catalogue, encodeCatalogue, withKeyspace } from "./catalogue.ts";
-import { type CatalogueRequest, CHANGE_CATALOGUE, changeCatalogue } from "./change-catalogue.ts";
+import {
+  type CatalogueRequest,
+  CHANGE_CATALOGUE,
+  changeCatalogue,
+  RELEASE_NAME,
+} from "./change-catalogue.ts";
 import type { NodeView } from "./choose-nodes.ts";
 import { CHANGE_GROUP } from "./group-requests.ts";
 import type { KeyspaceHost } from "./keyspace-host.ts";
@@ -57,9 +62,8 @@ export class Controller {
     this.#links = links;
     this.#host = host;
     this.#steps = new RepeatedStep(host.clock, () => this.#step());
-    links.requests.handle(CHANGE_CATALOGUE, (request, { deadline }) =>
-      this.#serve(request, deadline),
-    );
+    for (const declared of [CHANGE_CATALOGUE, RELEASE_NAME])
+      links.requests.handle(declared, (request, { deadline }) => this.#serve(request, deadline));
   }
 
   /** Call this after a change of the catalogue or a report. */
@@ -92,7 +96,8 @@ export class Controller {
     await this.#system.barrier({ deadline });
     const view = this.#catalogue.follow() ? this.#view(false) : undefined;
     if (view === undefined) throw busy();
-    const changed = changeCatalogue(view.catalogue, request, view.nodes);
+    const { clusterVersion } = this.#system.status().membership;
+    const changed = changeCatalogue(view.catalogue, request, view.nodes, clusterVersion);
     if (changed !== view.catalogue) {
       await this.#commit(changed);
       this.#host.logger.info({ event: "keyspace" }, describe(request, view.catalogue));
@@ -248,7 +253,9 @@ function busy(): NoLeaderError {
 function describe(request: CatalogueRequest, { keyspaces }: Catalogue): string {
   if (request.kind === "drain")
     return `${request.node} ${request.isDrained ? "is drained" : "takes replicas again"}`;
-  if (request.kind === "create") return `keyspace ${request.settings.name} was created`;
+  if (request.kind === "forget") return `the absent keyspace ${request.name} was forgotten`;
+  if (request.kind === "create")
+    return `keyspace ${request.settings.name} was ${request.replaces ? "replaced" : "created"}`;
   if (request.kind === "abandon") return "an interrupted restore of a keyspace was abandoned";
   const name = keyspaces.find(({ id }) => id === request.id)?.name;
   return `keyspace ${name} ${request.kind === "drop" ? "was dropped" : "has new settings"}`;

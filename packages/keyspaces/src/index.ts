@@ -1,4 +1,8 @@
+export { ABSENT_MAX } from "./absent-keyspaces.ts";
 export {
+  ABSENT,
+  type AbsentKeyspace,
+  type Catalogue,
   DEFAULT_KEYSPACE,
   decodeCatalogue,
   encodeCatalogue,
@@ -8,9 +12,11 @@ export {
   KeyspaceError,
   type KeyspaceSettings,
   type KeyspaceUpdate,
+  NO_CATALOGUE,
   SETTINGS,
+  withKeyspace,
 } from "./catalogue.ts";
-export { checkName } from "./change-catalogue.ts";
+export { changeCatalogue, checkName, checkSettings } from "./change-catalogue.ts";
 export { GroupNetwork, HELLO } from "./group-network.ts";
 export { CHANGE_GROUP, changeGroup, LIST_STORES, listStores } from "./group-requests.ts";
 export { KeyspaceFiles, pathOf, type Store } from "./keyspace-files.ts";

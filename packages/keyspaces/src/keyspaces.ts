@@ -18,6 +18,7 @@ import {
 } from "@holdfast/replica";
 import { newStoreId } from "@holdfast/storage";
 import {
+  type AbsentKeyspace,
   firstMembership,
   type Keyspace,
   KeyspaceError,
@@ -128,9 +129,14 @@ export class Keyspaces {
     return this.#catalogue.current.keyspaces.find((keyspace) => keyspace.name === name);
   }
 
-  /** Finds the keyspace to which a user is bound. */
-  ofUser(user: string): Keyspace | undefined {
-    return this.#catalogue.current.keyspaces.find(({ users }) => users?.includes(user));
+  /** Finds the keyspace to which a user is bound. It may be absent. */
+  ofUser(user: string): KeyspaceSettings | undefined {
+    const binds = ({ users }: KeyspaceSettings) => users?.includes(user);
+    return this.#catalogue.current.keyspaces.find(binds) ?? this.absent.find(binds);
+  }
+
+  get absent(): readonly AbsentKeyspace[] {
+    return this.#catalogue.current.absent ?? [];
   }
 
   /** Lists the named keyspaces, sorted by name. */
@@ -243,13 +249,14 @@ export class Keyspaces {
   /**
    * Creates a keyspace with data. Resolves when all its replicas have the data.
    *
+   * @param settings With `replace`, a keyspace without a running replica may have the name.
    * @param prepare Writes the log and the state of a member of `cluster` into a directory, which is
    * relative to the node's.
    * @param timeoutMs The time for the steps after `prepare`.
    * @param signal Cancels the restore. A keyspace that is already in the catalogue stays.
    */
   async restore(
-    settings: KeyspaceSettings,
+    { replace, ...settings }: KeyspaceSettings & { readonly replace?: boolean },
     prepare: (
       directory: string,
       cluster: { readonly clusterId: ClusterId; readonly membership: Membership },
@@ -259,8 +266,13 @@ export class Keyspaces {
   ): Promise<Keyspace> {
     const { self, random, clock } = this.#host;
     const restored = { name: self.name, storeId: newStoreId(random) };
-    const request = { ...this.#creation(settings), restored };
-    await this.#tryOut(request);
+    const creation = this.#creation(settings);
+    await this.refresh({
+      deadline: clock.now() + 5 * this.#system.replica.status().electionTimeoutMs,
+    });
+    const lost = replace ? this.find(settings.name) : undefined;
+    const request = { ...creation, restored, ...(lost && { replaces: lost.id }) };
+    this.#tryOut(request);
     const files = new KeyspaceFiles(this.#host.storage.files);
     const store = { keyspace: request.id, storeId: restored.storeId, state: "prepared" } as const;
     const membership = firstMembership({ ...request, founders: [restored] });
@@ -307,6 +319,19 @@ export class Keyspaces {
     }
   }
 
+  /** Releases the bound users and the settings of an absent keyspace. */
+  async forget(name: string, call: ReplicaCall): Promise<void> {
+    checkName(name);
+    await this.refresh(call);
+    if (this.absent.every((each) => each.name !== name)) {
+      throw new KeyspaceError(
+        "KEYSPACE_NOT_FOUND",
+        `there is no absent keyspace "${name}": see holdfast keyspace list`,
+      );
+    }
+    await this.#change({ kind: "forget", name }, call);
+  }
+
   /**
    * Lets the controller move all replicas away from a node, or lets the node take replicas again.
    */
@@ -320,6 +345,12 @@ export class Keyspaces {
     await this.refresh(call);
     const keyspace = this.find(name);
     if (keyspace !== undefined) return keyspace;
+    if (this.absent.some((each) => each.name === name)) {
+      throw new KeyspaceError(
+        "KEYSPACE_NOT_FOUND",
+        `there is no keyspace "${name}" now: restore it, or release its users with holdfast keyspace forget ${name}`,
+      );
+    }
     throw new KeyspaceError(
       "KEYSPACE_NOT_FOUND",
       this.#hasNoCluster
@@ -348,10 +379,7 @@ export class Keyspaces {
   }
 
   /** Throws the refusal that the leader would probably send. */
-  async #tryOut(request: Creation): Promise<void> {
-    await this.refresh({
-      deadline: this.#host.clock.now() + 5 * this.#system.replica.status().electionTimeoutMs,
-    });
+  #tryOut(request: Creation): void {
     const nodes = this.nodes().map((node) => {
       const missingMs = node.isConnected ? undefined : 0;
       const isRemote = this.isRemote(node.name);
@@ -361,10 +389,15 @@ export class Keyspaces {
         isRemote,
         isStable: true,
         isReadReplica: false,
-        report: undefined,
+        report: this.#links.recentReport(node.name),
       };
     });
-    changeCatalogue(this.#catalogue.current, request, nodes);
+    changeCatalogue(
+      this.#catalogue.current,
+      request,
+      nodes,
+      this.#system.membership.clusterVersion,
+    );
   }
 
   /** Repeats a request until the leader of the system group carries it out or refuses it. */

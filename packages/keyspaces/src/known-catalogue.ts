@@ -1,7 +1,7 @@
 import { type Millis, messageOf } from "@holdfast/base";
 import { NoLeaderError, type ReplicaCall } from "@holdfast/replica";
 import { type Catalogue, decodeCatalogue, NO_CATALOGUE } from "./catalogue.ts";
-import { type CatalogueRequest, CHANGE_CATALOGUE } from "./change-catalogue.ts";
+import { type CatalogueRequest, declarationOf } from "./change-catalogue.ts";
 import { KeyspaceFiles } from "./keyspace-files.ts";
 import type { KeyspaceHost } from "./keyspace-host.ts";
 import type { NodeLinks } from "./node-links.ts";
@@ -80,7 +80,9 @@ export class KnownCatalogue {
     const { leader, notServingReason } = this.#system.replica.status();
     if (leader === undefined) throw new NoLeaderError(notServingReason ?? "no leader is known");
     const timeoutMs = deadline - this.#host.clock.now();
-    this.learn(await this.#links.requests.request(leader, CHANGE_CATALOGUE, request, timeoutMs));
+    this.learn(
+      await this.#links.requests.request(leader, declarationOf(request), request, timeoutMs),
+    );
   }
 
   async stop(): Promise<void> {

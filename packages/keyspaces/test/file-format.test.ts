@@ -10,7 +10,7 @@ import { KeyspaceFiles } from "../src/keyspace-files.ts";
 
 const id = 0x1f_1234_5678_9abc as ClusterId;
 const storeId = "a".repeat(32) as StoreId;
-const SHOP: Required<Omit<Keyspace, "standbys">> = {
+const SHOP: Required<Omit<Keyspace, "standbys" | "restoredFrom">> = {
   id,
   name: "shop",
   replicas: 3,
@@ -27,7 +27,7 @@ const SHOP: Required<Omit<Keyspace, "standbys">> = {
 test("the file with the catalogue never changes", async () => {
   const disk = new MemoryFiles();
   const files = new KeyspaceFiles(disk);
-  const catalogue: Required<Catalogue> = {
+  const catalogue: Required<Omit<Catalogue, "absent">> = {
     version: 7,
     keyspaces: [SHOP],
     dropped: [5 as ClusterId],
@@ -56,6 +56,26 @@ test("the standbys in the catalogue never change", async () => {
 
   await expect(toByteString(disk.bytes("keyspaces/catalogue"))).toMatchFileSnapshot(
     "golden/standbys-2.txt",
+  );
+  expect(await files.readCatalogue()).toEqual(catalogue);
+});
+
+test("the fields for absent and restored keyspaces never change", async () => {
+  const disk = new MemoryFiles();
+  const files = new KeyspaceFiles(disk);
+  const absent = (["dropped", "not-restored", "unnamed"] as const).map((reason) => ({
+    name: reason,
+    replicas: 3,
+    users: [reason],
+    reason,
+  }));
+  const keyspaces = [{ ...SHOP, restoredFrom: "1f.0" }];
+  const catalogue = { version: 7, keyspaces, dropped: [], drained: [], absent };
+
+  await files.writeCatalogue(catalogue);
+
+  await expect(toByteString(disk.bytes("keyspaces/catalogue"))).toMatchFileSnapshot(
+    "golden/catalogue-absent-2.txt",
   );
   expect(await files.readCatalogue()).toEqual(catalogue);
 });

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { z } from "zod";
-import { CHANGE_CATALOGUE } from "../src/change-catalogue.ts";
+import { CHANGE_CATALOGUE, RELEASE_NAME } from "../src/change-catalogue.ts";
 import { HELLO } from "../src/group-network.ts";
 import { CHANGE_GROUP, LIST_STORES } from "../src/group-requests.ts";
 import { FORCE, SURVEY } from "../src/recovery/recovery-requests.ts";
@@ -15,6 +15,7 @@ test("the names and fields of the reports and requests about keyspaces never cha
     LIST_STORES,
     REPORT,
     AUTH_ENABLED,
+    RELEASE_NAME,
     START_PROGRESS,
     SURVEY,
     FORCE,

@@ -129,7 +129,9 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
   protected async tidy(): Promise<boolean> {
     for (const store of await this.#stores()) await this.#tidyStore(store);
     const states = (await this.#stores()).map(({ state }) => state);
-    if (!states.includes(undefined) && this.#storeId !== undefined) await this.#release();
+    // The store of a replaced keyspace stays, but must not run.
+    const mayRun = states.includes(undefined) && this.#keyspace !== undefined;
+    if (!mayRun && this.#storeId !== undefined) await this.#release();
     if (states.length === 0 && !this.#isWanted) {
       void this.stop();
       this.#hosting.emptied(this.#id);

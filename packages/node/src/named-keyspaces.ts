@@ -107,7 +107,7 @@ export class NamedKeyspaces implements Hosting {
         continue;
       this.#host.logger.warn(
         { path: pathOf(store) },
-        "the node keeps a store whose keyspace it does not know: delete it if holdfast keyspace list lacks its id",
+        "the node keeps a store whose keyspace it does not know: if a restore has replaced that keyspace, the store may have later writes",
       );
     }
   }

@@ -11,6 +11,8 @@ export interface Identity {
    * Missing for certificates.
    */
   readonly since?: number;
+  /** The node has admitted the root of `default` to this call of a named keyspace (decision 75). */
+  readonly isClusterRoot?: boolean;
 }
 
 /** The token is malformed or has expired, or its user has been deleted or has a new password. */

@@ -63,6 +63,8 @@ export interface MemberStatus {
 
 /** Maintenance of one member. */
 export class MaintenanceService {
+  /** When this replica last sent a whole snapshot to a client, in ms since 1970; 0 for never. */
+  savedAt = 0;
   readonly #headers: Headers;
   readonly #replica: ReplicaApi;
   readonly #calls: ReplicaCalls;
@@ -112,7 +114,7 @@ export class MaintenanceService {
     const backup = await this.#replica.openBackup(this.#calls.call(context));
     // The snapshot may be of a newer state than the one on which the call was permitted.
     const problem = rootProblem(this.#replica.auth, context.identity);
-    if (problem === undefined) return backup;
+    if (problem === undefined || context.identity?.isClusterRoot) return backup;
     await backup.close();
     throw problem;
   }

@@ -10,8 +10,12 @@ const JSON_AT = 9;
 
 /** Writes a small object: a checksum, and JSON. */
 export function writeRecord(store: BackupStore, name: string, fields: object): Promise<void> {
+  return store.write(name, [encodeRecord(fields)]);
+}
+
+export function encodeRecord(fields: object): Buffer {
   const json = `${JSON.stringify(fields)}\n`;
-  return store.write(name, [Buffer.from(`${hex32(crc32(json))} ${json}`)]);
+  return Buffer.from(`${hex32(crc32(json))} ${json}`);
 }
 
 /**
@@ -21,7 +25,7 @@ export function writeRecord(store: BackupStore, name: string, fields: object): P
  */
 export async function decodeRecord(
   name: string,
-  content: AsyncIterable<Uint8Array>,
+  content: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   bytesMax: number = RECORD_BYTES_MAX,
 ): Promise<Readonly<Record<string, unknown>>> {
   let bytes: Buffer = Buffer.alloc(0);

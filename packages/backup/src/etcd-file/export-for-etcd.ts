@@ -24,13 +24,13 @@ const TOMBSTONE = "t";
 export async function exportForEtcd(
   source: string,
   target: string,
-  progress?: BackupListener["progress"],
+  listener: Omit<BackupListener, "rows"> = {},
 ): Promise<BackupSummary> {
   const unfinished = `${target}${UNFINISHED}`;
   await rm(unfinished, { force: true });
   const file = await open(unfinished, "wx+", 0o600);
   try {
-    const summary = await writeDatabase(source, file, progress);
+    const summary = await writeDatabase(source, file, listener);
     const { size: fileBytes } = await file.stat();
     await file.sync();
     await file.close();
@@ -46,7 +46,7 @@ export async function exportForEtcd(
 async function writeDatabase(
   source: string,
   file: FileHandle,
-  progress: BackupListener["progress"],
+  listener: BackupListener,
 ): Promise<BackupSummary> {
   const database = new BoltFile(file);
   const layout = rowLayout(FIRST_GROUP);
@@ -65,7 +65,7 @@ async function writeDatabase(
       }
     }
   };
-  const summary = await readBackup(source, { rows, ...(progress !== undefined && { progress }) });
+  const summary = await readBackup(source, { ...listener, rows });
   await events.end();
   const leaseBucket = database.bucket("lease");
   for (const [key, value] of leases) await leaseBucket.add(key, value);

@@ -60,7 +60,7 @@ export async function readSnapshot(
  */
 export async function withSnapshotContent<Result>(
   path: string,
-  listener: Pick<BackupListener, "progress">,
+  listener: Pick<BackupListener, "progress" | "keyspace">,
   use: (content: AsyncIterable<Uint8Array>) => Promise<Result>,
 ): Promise<Result> {
   if (!(await isEtcdSnapshot(path))) return use(contentOf(path, listener));

@@ -20,10 +20,12 @@ const RESTORES_MAX = 2;
  * that.
  */
 const REPLICATION_MS_MAX = 3_600_000;
-const SECRET_BYTES = 32;
+export const SECRET_BYTES = 32;
 
 export interface KeyspaceRestore {
   readonly settings: KeyspaceSettings;
+  /** Whether a keyspace without a running replica may have the name. */
+  readonly replace: boolean;
   /** The bytes of a snapshot file. The restore reads them only if the settings are acceptable. */
   readonly content: AsyncIterable<Uint8Array>;
   /** The id of the backup's history; `undefined` for a file. */
@@ -64,7 +66,7 @@ export class KeyspaceRestorer {
   async restore(request: KeyspaceRestore): Promise<RestoredRows> {
     let restored: RestoredRows | undefined;
     await this.#keyspaces.restore(
-      request.settings,
+      { ...request.settings, replace: request.replace },
       async (directory, { clusterId, membership }) => {
         if (this.#receiving >= RESTORES_MAX)
           throw new OverloadedError(`${RESTORES_MAX} snapshots are being restored already`);

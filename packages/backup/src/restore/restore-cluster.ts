@@ -1,40 +1,24 @@
-import {
-  type ClusterId,
-  hexId,
-  type Logger,
-  NEWEST_LEVEL,
-  type Random,
-  type Revision,
-  randomWireId,
-} from "@holdfast/base";
-import type { ClusterConfig } from "@holdfast/config";
+import { type ClusterId, hexId, NEWEST_LEVEL, randomWireId } from "@holdfast/base";
+import { encodeCatalogue, KeyspaceFiles } from "@holdfast/keyspaces";
 import { foundingMembership } from "@holdfast/replica";
+import { nodeFiles } from "@holdfast/storage";
 import { encodeMembership } from "@holdfast/transport";
-import type { BackupSummary, RowListener } from "../snapshot-file/read-backup.ts";
 import { NodeRestorer } from "./node-restorer.ts";
 import { type RestoredRows, restoreRows } from "./replica-restorer.ts";
+import {
+  type KeyspacesRequest,
+  placeKeyspaces,
+  type RestoredKeyspaces,
+  type RestoreSource,
+  restoreKeyspaces,
+  unnamedKeyspaces,
+} from "./restore-keyspaces.ts";
 import { StagedDirectory } from "./staged-directory.ts";
 
-export interface RestoreRequest {
-  /** The new cluster. Each of its nodes gets a directory. */
-  readonly config: ClusterConfig;
-  /**
-   * Passes the rows of the snapshot to `listener`. May keep temporary files in `directory`
-   * meanwhile.
-   */
-  read(listener: RowListener, directory: string): Promise<BackupSummary>;
-  /**
-   * Returns the first revision of the new cluster. If it is above the restored one, the history is
-   * compacted up to there. Otherwise clients may see a revision again with different changes.
-   */
-  startAfter(restored: Revision): Revision;
-  /** The id of the backup's history; `undefined` for a snapshot file. */
-  readonly history?: string | undefined;
-  readonly random: Random;
-  readonly logger: Logger;
-}
+/** Its own source is that of `default`. */
+export type RestoreRequest = RestoreSource & KeyspacesRequest;
 
-export interface RestoredCluster extends RestoredRows {
+export interface RestoredCluster extends RestoredRows, RestoredKeyspaces {
   readonly clusterId: ClusterId;
 }
 
@@ -43,7 +27,7 @@ export interface RestoredCluster extends RestoredRows {
  * failure leaves no directory from which a node could start, and does not touch files that somebody
  * else has created in the meantime.
  *
- * @throws DirectoryNotEmptyError, FilesUnusableError, and the errors of `read`
+ * @throws DirectoryNotEmptyError, FilesUnusableError, KeyspaceError, and the errors of `read`
  */
 export async function restoreCluster(request: RestoreRequest): Promise<RestoredCluster> {
   const { config, random, logger } = request;
@@ -61,7 +45,8 @@ export async function restoreCluster(request: RestoreRequest): Promise<RestoredC
       const path = directory.staging;
       nodes.push(await NodeRestorer.open({ path, name, cluster: config.cluster }, random, logger));
     }
-    const restored = await restoreInto(nodes, (begun[0] as StagedDirectory).staging, request);
+    const directories = new Map(places.map(({ name, directory }) => [name, directory.staging]));
+    const restored = await restoreInto(nodes, directories, request);
     for (const node of nodes) await node.close();
     for (const directory of begun) await directory.fill();
     for (const directory of begun) await directory.finish();
@@ -75,9 +60,12 @@ export async function restoreCluster(request: RestoreRequest): Promise<RestoredC
 
 async function restoreInto(
   nodes: readonly NodeRestorer[],
-  directory: string,
-  { config, read, startAfter, history, random }: RestoreRequest,
+  directories: ReadonlyMap<string, string>,
+  request: RestoreRequest,
 ): Promise<RestoredCluster> {
+  const { config, read, startAfter, history, random } = request;
+  const named = await restoreKeyspaces(placeKeyspaces(request), directories, request);
+  const [directory = ""] = directories.values();
   const replicas = nodes.map(({ replica }) => replica);
   const restored = await restoreRows(replicas, (rows) => read(rows, directory), startAfter);
   const clusterId = randomWireId(random) as ClusterId;
@@ -89,11 +77,20 @@ async function restoreInto(
     readsLevel: NEWEST_LEVEL,
     isStandby: role !== "voter",
   }));
-  const membership = encodeMembership(foundingMembership(clusterId, founders));
   const { snapshot } = restored;
+  const absent = request.absent ? (named.catalogue.absent ?? []) : unnamedKeyspaces(snapshot);
+  const catalogue = { ...named.catalogue, absent };
+  const hasCatalogue = catalogue.keyspaces.length + absent.length > 0;
+  const membership = encodeMembership({
+    ...foundingMembership(clusterId, founders),
+    ...(hasCatalogue && { catalogue: encodeCatalogue(catalogue) }),
+  });
+  // With this copy, a node knows the bound users before its first client.
+  for (const path of hasCatalogue ? directories.values() : [])
+    await new KeyspaceFiles(nodeFiles(path)).writeCatalogue(catalogue);
   const restoredFrom = history ?? hexId(snapshot.clusterId);
   await Promise.all(
     nodes.map((node) => node.initialize({ clusterId, membership }, snapshot, restoredFrom)),
   );
-  return { clusterId, ...restored };
+  return { clusterId, ...restored, ...named, catalogue };
 }

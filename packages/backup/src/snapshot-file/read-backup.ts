@@ -23,6 +23,7 @@ import {
   NotASnapshotError,
   paddingBytes,
 } from "./backup-format.ts";
+import { partOf, readIndex } from "./cluster-snapshot.ts";
 
 /** The content of a snapshot file. */
 export interface BackupSummary extends BackupHead {
@@ -42,6 +43,8 @@ export type RowListener = (rows: readonly Row[], head: BackupHead) => Promise<vo
 
 export interface BackupListener {
   readonly rows?: RowListener;
+  /** Chooses the snapshot in a file that has several. Default: the first one. */
+  readonly keyspace?: string | undefined;
   /** Reports how much of the file has been read. */
   progress?(bytes: number, ofBytes: number): void;
 }
@@ -82,7 +85,7 @@ export function decodeBackup(
  */
 export async function* contentOf(
   path: string,
-  { progress }: BackupListener,
+  { progress, keyspace }: BackupListener,
 ): AsyncGenerator<Uint8Array> {
   if (path.includes("://")) throw new NotASnapshotError(`${path} is a URL, not the path of a file`);
   const file = await open(path).catch((cause: unknown) => {
@@ -91,14 +94,17 @@ export async function* contentOf(
   try {
     const found = await file.stat();
     if (!found.isFile()) throw new NotASnapshotError(`${path} is not a file`);
-    const { size } = found;
+    const index = await readIndex(path);
+    const { start = 0, bytes: size = found.size } = index ? partOf(index, keyspace) : {};
     if (
+      index === undefined &&
       !looksLikeSnapshot(await readAt(file, 0), await readAt(file, Math.max(0, size - END_BYTES)))
     ) {
       throw new NotASnapshotError(`${path} is not a snapshot file of Holdfast`);
     }
-    let at = 0;
-    for (let piece = await readAt(file, at); piece.length > 0; piece = await readAt(file, at)) {
+    for (let at = 0; at < size; ) {
+      const piece = (await readAt(file, start + at)).subarray(0, size - at);
+      if (piece.length === 0) break;
       progress?.(at, size);
       at += piece.length;
       yield piece;
@@ -114,6 +120,7 @@ export async function isSnapshotFile(path: string): Promise<boolean> {
   try {
     for await (const _ of contentOf(path, {})) return true;
   } catch (failure) {
+    if (failure instanceof BackupDamagedError) return true;
     if (!(failure instanceof NotASnapshotError)) throw failure;
   }
   return false;

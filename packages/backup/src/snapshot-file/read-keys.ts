@@ -9,7 +9,7 @@ import { type BlockEvent, exportedRow, rowLayout } from "@holdfast/state-machine
 import { readSnapshot } from "../etcd-file/read-snapshot.ts";
 import type { BackupListener } from "./read-backup.ts";
 
-export interface KeysListener extends Pick<BackupListener, "progress"> {
+export interface KeysListener extends Pick<BackupListener, "progress" | "keyspace"> {
   /**
    * Receives entries in the order of their last changes. The next ones are read after the promise
    * resolves.
@@ -26,7 +26,7 @@ export interface KeysListener extends Pick<BackupListener, "progress"> {
 export async function readKeys(
   file: string,
   prefix: Uint8Array,
-  { found, progress }: KeysListener,
+  { found, progress, keyspace }: KeysListener,
 ): Promise<void> {
   const layout = rowLayout(FIRST_GROUP);
   const start = toByteString(prefix);
@@ -52,6 +52,7 @@ export async function readKeys(
       if (latest.length > 0) await found(latest);
     }
   };
-  await readSnapshot(file, { rows: collect, progress: reportHalf(0) });
-  if (revisions.size > 0) await readSnapshot(file, { rows: select, progress: reportHalf(1) });
+  await readSnapshot(file, { keyspace, rows: collect, progress: reportHalf(0) });
+  if (revisions.size > 0)
+    await readSnapshot(file, { keyspace, rows: select, progress: reportHalf(1) });
 }

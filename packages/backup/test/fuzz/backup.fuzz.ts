@@ -10,11 +10,18 @@ import { decodeRecord } from "../../src/archive/archive-records.ts";
 import { History } from "../../src/archive/history.ts";
 import { backupBytes } from "../../src/snapshot-file/backup-bytes.ts";
 import { BackupDamagedError } from "../../src/snapshot-file/backup-format.ts";
+import { decodeIndex } from "../../src/snapshot-file/cluster-snapshot.ts";
 import { decodeBackup } from "../../src/snapshot-file/read-backup.ts";
 import { ETCD_FILE_TARGET } from "./etcd-file.fuzz.ts";
 
 const ENTRY = { index: 4, term: 1, kind: "commands", payload: Uint8Array.of(1, 2, 3) } as const;
 const BLOCK = encodeBlock({ since: 1, time: 2, revision: 3, entries: [ENTRY, ENTRY] });
+
+const INDEX = JSON.stringify({
+  keyspaces: [{ name: "a", replicas: 3, id: "1f" }],
+  absent: [{ name: "b", replicas: 3, users: ["c"], reason: "dropped" }],
+  parts: [{ keyspace: "a", bytes: 2 }],
+});
 
 /** Rejects unless the decoder accepts its input or reports damage. */
 function isAccepted(decoding: Promise<unknown>): Promise<boolean> {
@@ -70,6 +77,17 @@ export const BACKUP_TARGETS: readonly FuzzTarget[] = [
     async check(json) {
       const record = Buffer.concat([Buffer.from(`${hex32(crc32(json))} `), json]);
       await isAccepted(decodeRecord("name", inPieces(record, 50)));
+    },
+  },
+  {
+    name: "backup-indexes",
+    inputCount: 500,
+    make: (random) => mutateBytes(random, [Buffer.from(INDEX)]),
+    async check(json) {
+      const end = Buffer.concat([Buffer.from(`${hex32(crc32(json))} `), json, Buffer.alloc(4)]);
+      end.writeUInt32BE(end.length - 4, end.length - 4);
+      for (const bytes of [end, Buffer.from(json)])
+        await isAccepted(decodeIndex("name", bytes, 10 + bytes.length));
     },
   },
   scenarioTarget({

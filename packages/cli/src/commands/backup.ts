@@ -1,22 +1,22 @@
-import type { ArchiveObject, History } from "@holdfast/backup";
+import type { ArchiveObject, BackupStore, History } from "@holdfast/backup";
 import { codeOf, HoldfastError, hexId, silentLogger } from "@holdfast/base";
-import type { EndpointHash, NodeUp } from "@holdfast/client";
-import { EXIT } from "../exit-codes.ts";
-import { endpointsOf, type GivenGlobals, timeoutOf } from "../global-options.ts";
-import { ask } from "../status/ask-cluster.ts";
+import type { EndpointHash, NodeAccess, NodeUp } from "@holdfast/client";
+import { EXIT, exitCodeOf } from "../exit-codes.ts";
+import { endpointsOf, timeoutOf } from "../global-options.ts";
+import type { Scope, ScopeOptions } from "../snapshot/keyspace-access.ts";
 import { countOf } from "../status/cluster-verdict.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 
-interface BackupOptions extends GivenGlobals {
+interface BackupOptions extends ScopeOptions {
   readonly cluster?: string | undefined;
 }
 
 /**
  * Shows which states the continuous backups of a target can restore.
  *
- * @returns the exit status for the backup that was written last: 2 if it can restore nothing, 3 if
- * not its newest state
+ * @returns the exit status for the cluster that wrote last: 2 if its backup can restore nothing, 3
+ * if not the newest state of each keyspace
  */
 export async function backupStatus(
   terminal: Terminal,
@@ -25,9 +25,21 @@ export async function backupStatus(
 ): Promise<number> {
   const { namedHistories } = await import("@holdfast/backup");
   const { noBackupAt, readTarget } = await import("../snapshot/backup-target.ts");
-  const { histories, keyspaces } = await readTarget(target, options);
+  const { store, histories, keyspaces } = await readTarget(target, options);
   const shown = lastWrittenFirst(namedHistories(histories, options.cluster));
   const [latest, ...others] = shown;
+  const named = options.keyspaceFrom === undefined ? await keyspaceBackups(store, latest) : [];
+  const ofKeyspaces = named.map(({ name, history }) => ({
+    keyspace: name,
+    restorable: [],
+    ...(history && historyJson(history)),
+  }));
+  const texts = [
+    ...shown.map((each) => historyText(each, options.keyspace)),
+    ...named.map(({ name, history }) =>
+      history ? historyText(history, name) : `keyspace ${name} has no backup`,
+    ),
+  ];
   const text =
     options.output === "json"
       ? JSON.stringify({
@@ -35,18 +47,32 @@ export async function backupStatus(
           ...(latest && historyJson(latest)),
           others: others.map(historyJson),
           ...(keyspaces.length > 0 && { keyspaces }),
+          ...(named.length > 0 && { ofKeyspaces }),
         })
-      : shown.map((each) => historyText(each, options.keyspace)).join("\n\n") ||
-        noBackupAt(target, options.keyspace);
+      : texts.join("\n\n") || noBackupAt(target, options.keyspace);
   await write(terminal.out, `${text}\n`);
-  await write(terminal.err, otherKeyspacesNote(keyspaces));
+  const unshown = keyspaces.filter((each) => named.every(({ name }) => name !== each));
+  if (unshown.length > 0)
+    await write(
+      terminal.err,
+      `add --keyspace for the other backups in the target: ${unshown.join(", ")}\n`,
+    );
   if (latest === undefined || latest.intact.ranges().length === 0) return EXIT.notFound;
-  return latest.isComplete ? EXIT.ok : EXIT.conflict;
+  const isComplete = latest.isComplete && named.every(({ history }) => history?.isComplete);
+  return isComplete ? EXIT.ok : EXIT.conflict;
 }
 
-function otherKeyspacesNote(keyspaces: readonly string[]): string {
-  if (keyspaces.length === 0) return "";
-  return `this covers only the keyspace default; add --keyspace for the backups of ${keyspaces.join(", ")}\n`;
+/** Finds the last history of each named keyspace that a cluster had at the end of its backup. */
+async function keyspaceBackups(store: BackupStore, cluster: History | undefined) {
+  if (cluster === undefined) return [];
+  const { keyspaceStore, readHistories, readInventory } = await import("@holdfast/backup");
+  const { keyspaces } = await readInventory(store, cluster, Number.POSITIVE_INFINITY);
+  return Promise.all(
+    keyspaces.map(async ({ name, id }) => {
+      const [history] = lastWrittenFirst(await readHistories(keyspaceStore(store, name), id));
+      return { name, id, history };
+    }),
+  );
 }
 
 function lastWrittenFirst(histories: readonly History[]): readonly History[] {
@@ -113,21 +139,61 @@ export async function backupDrill(
   target: string,
   options: BackupOptions,
 ): Promise<number> {
+  const { askScope } = await import("../snapshot/keyspace-access.ts");
+  const { namedHistories } = await import("@holdfast/backup");
+  const { readTarget } = await import("../snapshot/backup-target.ts");
+  const { store, histories } = await readTarget(target, options);
+  const scope = await askScope(terminal, options);
+  const [latest] = lastWrittenFirst(namedHistories(histories, options.cluster));
+  let uncompared: unknown;
+  const first = await drill(terminal, target, options, scope).catch((failure: unknown) => {
+    if (!(failure instanceof NotComparedError)) throw failure;
+    uncompared = failure;
+  });
+  const running = scope.placement?.keyspaces.map(({ name, id }) => ({ name, id: hexId(id) })) ?? [];
+  const all = uncompared ? await keyspaceBackups(store, latest) : running;
+  const keyspaces = [];
+  const codes: number[] = [];
+  for (const { name: keyspace, id } of scope.chosen === undefined ? all : []) {
+    const result = await drill(
+      terminal,
+      target,
+      { ...options, keyspace, cluster: id },
+      scope,
+    ).catch(async (failure: unknown) => {
+      if (!(failure instanceof HoldfastError)) throw failure;
+      codes.push(exitCodeOf(failure, "backup"));
+      await write(terminal.err, `FAILED: keyspace ${keyspace}: ${failure.message}\n`);
+      return { error: failure.message };
+    });
+    keyspaces.push({ keyspace, ...result });
+  }
+  if (codes.includes(EXIT.conflict) && uncompared) return EXIT.conflict;
+  if (uncompared) throw uncompared;
+  const json = { ...first, ...(keyspaces.length > 0 && { keyspaces }) };
+  if (options.output === "json") await write(terminal.out, `${JSON.stringify(json)}\n`);
+  return codes[0] ?? EXIT.ok;
+}
+
+/** Tests the backup of one keyspace, and returns the figures. */
+async function drill(
+  terminal: Terminal,
+  target: string,
+  options: BackupOptions,
+  scope: Scope,
+): Promise<object> {
   const backup = await import("@holdfast/backup");
   const { noBackupAt, readTarget } = await import("../snapshot/backup-target.ts");
-  const { store, histories, keyspaces } = await readTarget(target, options);
+  const { store, histories } = await readTarget(target, options);
   if (histories.length === 0)
     throw new backup.NotRestorableError(noBackupAt(target, options.keyspace));
   const host = backup.systemHost(store, silentLogger);
-  const nodes = await Promise.all(
-    endpointsOf(options, terminal).map((address) => ask(address, timeoutOf(options))),
-  );
+  const nodes = await askNodes(terminal, options, scope);
   const up = nodes
     .filter((node) => node.kind === "up")
     .sort((a, b) => Number(b.isLeader) - Number(a.isLeader));
   const [first] = up;
   if (first === undefined) {
-    await throwIfRefused(nodes, timeoutOf(options));
     const revision = await backup.drillWithoutCluster(
       host,
       backup.chooseHistory(histories, options.cluster),
@@ -151,34 +217,41 @@ export async function backupDrill(
   const passed = await backup.runDrill(host, { history, revision: first.revision, hashAt });
   const { revision, earlierRevision, objects, bytes, seconds } = passed;
   const earlier = earlierRevision === undefined ? "" : `, and so does revision ${earlierRevision}`;
-  const text =
-    options.output === "json"
-      ? JSON.stringify({ history: history.id, ...passed })
-      : `PASSED: revision ${revision} was restored and equals the cluster${earlier}; no damage in ${countOf(objects, "object")} with ${bytes} B; ${seconds.toFixed(1)} s`;
-  await write(terminal.out, `${text}\n`);
-  await write(terminal.err, otherKeyspacesNote(keyspaces));
+  const of =
+    scope.chosen === undefined && scope.placement
+      ? `keyspace ${options.keyspace ?? "default"}: `
+      : "";
+  const text = `PASSED: ${of}revision ${revision} was restored and equals the cluster${earlier}; no damage in ${countOf(objects, "object")} with ${bytes} B; ${seconds.toFixed(1)} s\n`;
+  if (options.output !== "json") await write(terminal.out, text);
   if (named.length > 1) {
     await write(
       terminal.err,
       `the drill tested cluster ${history.id}; the target has other backups too: see holdfast backup status\n`,
     );
   }
-  return EXIT.ok;
+  return { history: history.id, ...passed };
 }
 
-/** A node that demands a log-in has no status either. */
-async function throwIfRefused(
-  nodes: readonly { readonly endpoint: string }[],
-  timeoutMs: number,
-): Promise<void> {
+/** Asks the nodes for their status in a keyspace. @throws a refusal if no node sends its status */
+async function askNodes(terminal: Terminal, options: BackupOptions, scope: Scope) {
   const { EtcdEndpoint } = await import("@holdfast/client");
-  const tryNode = async (endpoint: string): Promise<void> => {
-    using node = new EtcdEndpoint(endpoint);
-    await node.hashKv(1, { timeoutMs }).catch((failure: unknown) => {
-      if (["NOT_AUTHENTICATED", "PERMISSION_DENIED"].includes(codeOf(failure))) throw failure;
+  const { inKeyspace, isRefusal } = await import("../snapshot/keyspace-access.ts");
+  const call = { timeoutMs: timeoutOf(options) };
+  const ask = (endpoint: string) =>
+    inKeyspace(options.keyspace, scope, endpoint, async (access) => {
+      using node = new EtcdEndpoint(endpoint, access);
+      const status = await node.status(call);
+      // A node that demands a log-in has no status either.
+      const failure =
+        status.kind === "down" && (await node.hashKv(1, call).catch((thrown: unknown) => thrown));
+      if (isRefusal(failure) || codeOf(failure) === "KEYSPACE_NOT_FOUND") throw failure;
+      return { ...status, access };
     });
-  };
-  await Promise.all(nodes.map(({ endpoint }) => tryNode(endpoint)));
+  const answers = await Promise.allSettled(endpointsOf(options, terminal).map(ask));
+  const nodes = answers.flatMap((each) => (each.status === "fulfilled" ? each.value : []));
+  const refused = answers.find((each) => each.status === "rejected");
+  if (refused !== undefined && nodes.every(({ kind }) => kind === "down")) throw refused.reason;
+  return nodes;
 }
 
 /**
@@ -186,12 +259,12 @@ async function throwIfRefused(
  * have the revision any more, or not yet.
  */
 async function hashOfCluster(
-  nodes: readonly NodeUp[],
+  nodes: readonly (NodeUp & { readonly access: NodeAccess })[],
   revision: number,
 ): Promise<EndpointHash | undefined> {
   const { EtcdEndpoint } = await import("@holdfast/client");
-  for (const [at, { endpoint }] of nodes.entries()) {
-    using node = new EtcdEndpoint(endpoint);
+  for (const [at, { endpoint, access }] of nodes.entries()) {
+    using node = new EtcdEndpoint(endpoint, access);
     try {
       return await node.hashKv(revision, { timeoutMs: HASH_MS_MAX });
     } catch (failure) {

@@ -1,8 +1,9 @@
-import type { KeyspaceDescription, KeyspaceSettings, Keyspaces } from "@holdfast/client";
+import type { GrpcKeyspaces, KeyspaceDescription, KeyspaceSettings } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GivenGlobals, timeoutOf, wholeNumber } from "../global-options.ts";
 import { printable } from "../output/printable.ts";
 import { table } from "../output/table.ts";
+import { absentLines } from "../status/absent-keyspaces.ts";
 import { healthText, keyspaceLosses, keyspaceTable } from "../status/keyspace-status.ts";
 import { byteCount } from "../status/status-row.ts";
 import { askLine, type Terminal, write } from "../terminal.ts";
@@ -30,10 +31,11 @@ export async function keyspaceCreate(
 }
 
 export async function keyspaceList(terminal: Terminal, options: GivenGlobals): Promise<number> {
-  const keyspaces = await (await keyspacesOf(terminal, options)).list();
+  const placement = await (await keyspacesOf(terminal, options)).placement();
+  const { keyspaces, absent } = placement;
   const none = "there is only the keyspace default; holdfast keyspace create NAME adds one\n";
   const text = keyspaces.length === 0 ? none : keyspaceTable(terminal, keyspaces);
-  return show(terminal, options, { keyspaces }, text);
+  return show(terminal, options, { keyspaces, absent }, text + absentLines(placement));
 }
 
 export async function keyspaceDescribe(
@@ -74,6 +76,15 @@ export async function keyspaceDrop(
   return show(terminal, options, { dropped: name }, `dropped the keyspace ${name}\n`);
 }
 
+export async function keyspaceForget(
+  terminal: Terminal,
+  name: string,
+  options: GivenGlobals,
+): Promise<number> {
+  await (await keyspacesOf(terminal, options)).forget(name);
+  return show(terminal, options, { forgotten: name }, `forgot the keyspace ${name}\n`);
+}
+
 /** @throws UsageError */
 export function settingsOf({
   quota,
@@ -99,7 +110,7 @@ function quotaBytesOf(text: string): number {
   throw new UsageError(`--quota expects bytes, or a size such as 500MB or 2GiB, found "${text}"`);
 }
 
-function keyspacesOf(terminal: Terminal, options: GivenGlobals): Promise<Keyspaces> {
+function keyspacesOf(terminal: Terminal, options: GivenGlobals): Promise<GrpcKeyspaces> {
   return keyspacesAt(endpointsOf(options, terminal), timeoutOf(options));
 }
 

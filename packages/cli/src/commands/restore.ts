@@ -1,15 +1,16 @@
 import { writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { RowListener } from "@holdfast/backup";
 import { hexId } from "@holdfast/base";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, timeoutOf, wholeNumber } from "../global-options.ts";
 import { printable } from "../output/printable.ts";
 import { table } from "../output/table.ts";
 import { progressBar } from "../snapshot/progress-bar.ts";
+import type { PlannedState } from "../snapshot/restore-plan.ts";
 import type { RestoredKeys } from "../snapshot/restore-prefix.ts";
 import type { ArchivedState, SourceOptions } from "../snapshot/restore-source.ts";
-import { otherKeyspacesWarning } from "../snapshot/summary-text.ts";
 import { countOf } from "../status/cluster-verdict.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
@@ -24,6 +25,7 @@ export interface RestoreOptions extends SettingsOptions, SourceOptions {
   readonly prefix?: string | undefined;
   readonly into?: string | undefined;
   readonly dryRun?: boolean | undefined;
+  readonly replace?: boolean | undefined;
 }
 
 /**
@@ -44,7 +46,9 @@ export async function restore(
       "give --config for a new cluster, or --prefix for the running cluster, or --keyspace for a new keyspace in it",
     );
   }
-  if (Object.keys(givenSettings(options)).length > 0)
+  if (options.replace === true)
+    throw new UsageError("--replace is for one keyspace: omit it, or --config and --prefix");
+  if (Object.keys(givenSettings(options)).some((setting) => setting !== "replicas" || !config))
     throw new UsageError("only a new keyspace takes settings: omit them, or --config and --prefix");
   if (prefix !== undefined && options.bumpRevision !== undefined)
     throw new UsageError("--bump-revision needs --config");
@@ -66,61 +70,100 @@ async function restoreNodes(
       `HOLDFAST_KEYSPACE does not choose the data of a new cluster: unset it, or add --keyspace default or --keyspace ${options.keyspace}`,
     );
   }
-  const { decodeBackup, readSnapshot, restoreCluster, startRevision } = await import(
-    "@holdfast/backup"
-  );
-  const bump = await bumpOf(from, options);
+  const { restoreCluster } = await import("@holdfast/backup");
   const { loadClusterConfig } = await import("@holdfast/config");
   const { SystemRandom } = await import("@holdfast/base/node");
   const { pinoLogger } = await import("@holdfast/server");
-  const { findArchivedState } = await import("../snapshot/restore-source.ts");
+  const { absentText, planRestore } = await import("../snapshot/restore-plan.ts");
+  const sources = new Map<string | undefined, Source>();
+  const readerOf = await readers(terminal, from, options, sources);
   const config = await loadClusterConfig(options.config);
-  const archived = await findArchivedState(terminal, from, options);
-  const others = (await archived?.otherKeyspaces()) ?? [];
-  const bar = progressBar(terminal, "restoring");
-  let source: Source | undefined;
-  const { clusterId, revision, compactRevision, snapshot } = await restoreCluster({
+  const plan = await planRestore(terminal, from, options);
+  const { clusterId, revision, compactRevision, snapshot, ...named } = await restoreCluster({
     config,
-    history: archived?.history.id,
-    read: (rows, directory) =>
-      archived?.read(directory, (content, time) => {
-        source = sourceOf(archived, time);
-        return decodeBackup(from, content, rows);
-      }) ?? readSnapshot(from, { rows, progress: (...at) => bar.update(...at) }, directory),
-    startAfter: (restored) =>
-      bump === undefined
-        ? startRevision(Math.max(restored, archived?.highestRevision ?? 0), Date.now())
-        : restored + bump,
+    ...readerOf(plan),
+    keyspaces: plan.keyspaces.map((each) => ({
+      ...readerOf(each),
+      settings: { ...each.settings, ...givenSettings(options) },
+    })),
+    absent: plan.absent?.map(({ id: _, problem: __, ...absent }) => absent),
     random: new SystemRandom(),
     logger: pinoLogger(() => "error"),
-  }).finally(() => bar.stop());
+  });
   const nodes = config.nodes.map(({ id, data }) => ({ id, data }));
+  const source = sources.get(plan.keyspace);
   const restored = { revision: snapshot.revision, keys: snapshot.keys, ...source };
+  const keyspaces = named.keyspaces.map(({ name, revision: first, snapshot: own }) => ({
+    keyspace: name,
+    revision: first,
+    restored: { revision: own.revision, keys: own.keys, ...sources.get(name) },
+  }));
+  const absent = named.catalogue.absent ?? [];
+  const lists = keyspaces.length + absent.length > 0 && { keyspaces, absent };
+  const lines = keyspaces.map((each) => `${keyspaceLine(each, sources.get(each.keyspace))}\n`);
   const text =
     options.output === "json"
-      ? `${JSON.stringify({ clusterId, revision, compactRevision, restored, nodes })}\n`
-      : `${sourceLine(source)}restored revision ${restored.revision}; ${countOf(restored.keys, "key")}; cluster ${hexId(clusterId)} starts at revision ${revision}; the directories of its nodes are ready\n\n${table(
+      ? `${JSON.stringify({ clusterId, revision, compactRevision, restored, nodes, ...lists })}\n`
+      : `${lines.join("")}${sourceLine(source)}restored revision ${restored.revision}; ${countOf(restored.keys, "key")}; cluster ${hexId(clusterId)} starts at revision ${revision}; the directories of its nodes are ready\n\n${table(
           terminal,
           ["NODE", "DATA"],
           nodes.map(({ id, data }) => [id, data]),
         )}`;
   await write(terminal.out, text);
-  await write(terminal.err, otherKeyspacesWarning(snapshot) + nextRestores(from, others, options));
-  return EXIT.ok;
+  if (keyspaces.length > 0)
+    await write(
+      terminal.err,
+      "\neach keyspace has its own log, so their states are not of one common instant\n",
+    );
+  await write(terminal.err, absentText(from, plan, snapshot.otherKeyspaces, options));
+  return plan.absent?.some(({ problem }) => problem !== undefined) ? EXIT.conflict : EXIT.ok;
 }
 
-/** Returns the commands that complete the restore of a cluster. */
-function nextRestores(
+/** Returns a function that makes the reader of a state. The readers fill `sources`. */
+async function readers(
+  terminal: Terminal,
   from: string,
-  keyspaces: Awaited<ReturnType<ArchivedState["otherKeyspaces"]>>,
-  { at }: RestoreOptions,
-): string {
-  if (keyspaces.length === 0) return "";
-  const commands = keyspaces.map(({ name, isDropped }) => {
-    const command = `holdfast snapshot restore '${from}' --keyspace ${name}${at === undefined ? "" : ` --at '${at}'`}`;
-    return `  ${isDropped ? "# was dropped: " : ""}${command}\n`;
+  options: RestoreOptions,
+  sources: Map<string | undefined, Source>,
+) {
+  const { decodeBackup, readSnapshot, startRevision } = await import("@holdfast/backup");
+  const bump = await bumpOf(from, options);
+  return ({ archived, keyspace }: PlannedState) => ({
+    history: archived?.history.id,
+    read: (rows: RowListener, directory: string) => {
+      const bar = progressBar(terminal, "restoring");
+      const reading =
+        archived?.read(directory, (content, time) => {
+          sources.set(keyspace, sourceOf(archived, time));
+          return decodeBackup(from, content, rows);
+        }) ??
+        readSnapshot(from, { rows, keyspace, progress: (...at) => bar.update(...at) }, directory);
+      return reading
+        .finally(() => bar.stop())
+        .catch((failure: unknown) => {
+          if (keyspace !== options.keyspace && keyspace !== "default")
+            terminal.err.write(
+              `the restore of the keyspace ${keyspace} has failed; with --keyspace default you can restore the keyspaces one by one\n`,
+            );
+          throw failure;
+        });
+    },
+    startAfter: (restored: number) =>
+      bump === undefined
+        ? startRevision(Math.max(restored, archived?.highestRevision ?? 0), Date.now())
+        : restored + bump,
   });
-  return `\nwarning: the new cluster has only the keyspace default. Start it, then restore the named keyspaces:\n${commands.join("")}`;
+}
+
+function keyspaceLine(
+  {
+    keyspace,
+    revision,
+    restored,
+  }: { keyspace: string; revision: number; restored: { revision: number; keys: number } },
+  source: Source | undefined,
+): string {
+  return `${sourceLine(source)}restored revision ${restored.revision}; ${countOf(restored.keys, "key")}; keyspace ${keyspace} starts at revision ${revision}`;
 }
 
 async function bumpOf(from: string, { bumpRevision }: RestoreOptions): Promise<number | undefined> {
@@ -139,21 +182,32 @@ async function restoreKeyspace(
 ): Promise<number> {
   if (options.dryRun === true) throw new UsageError("--dry-run needs --prefix");
   const { withSnapshotContent } = await import("@holdfast/backup");
-  const { findArchivedState } = await import("../snapshot/restore-source.ts");
-  const archived = await findArchivedState(terminal, from, options);
-  if (archived !== undefined && archived.settings === undefined)
+  const { chooseInFile, findArchivedState, isTarget } = await import(
+    "../snapshot/restore-source.ts"
+  );
+  const { keyspace = options.keyspace, settings: ofFile } = await chooseInFile(from, options);
+  const keyspaces = await keyspacesAt(endpointsOf(options, terminal), timeoutOf(options));
+  const placement = await keyspaces.placement();
+  const existing = placement.keyspaces.find((each) => each.name === name);
+  const kept = existing ?? placement.absent?.find((each) => each.name === name);
+  // The target may also have this name from other clusters.
+  const isInPlace = options.replace && existing && name === keyspace && isTarget(from);
+  const cluster = options.cluster ?? (isInPlace ? hexId(existing.id) : undefined);
+  const archived = await findArchivedState(terminal, from, { ...options, cluster });
+  const saved = archived?.settings ?? ofFile;
+  if ((kept ?? saved) === undefined && options.output !== "json")
     await write(terminal.err, "the backup has no settings of a keyspace, so the defaults apply\n");
+  // A user is bound to one keyspace, and must not get the copy by accident.
+  const ofBackup = { replicas: 3, ...saved, ...(name !== keyspace && { users: [] }) };
   const request = {
-    replicas: 3,
-    ...archived?.settings,
-    // A user is bound to one keyspace, and must not get the copy by accident.
-    ...(name !== options.keyspace && { users: [] }),
+    // The cluster applies the settings that it has kept. They are newer than those of the backup.
+    ...(kept === undefined ? ofBackup : { replicas: kept.replicas }),
     ...givenSettings(options),
+    replace: options.replace,
     bumpRevision: await bumpOf(from, options),
     highestRevision: archived?.highestRevision ?? 0,
     history: archived?.history.id ?? "",
   };
-  const keyspaces = await keyspacesAt(endpointsOf(options, terminal), timeoutOf(options));
   const send = (content: AsyncIterable<Uint8Array>) => keyspaces.restore(name, content, request);
   const bar = progressBar(terminal, "restoring");
   let source: Source | undefined;
@@ -161,12 +215,12 @@ async function restoreKeyspace(
     archived?.read(tmpdir(), (content, time) => {
       source = sourceOf(archived, time);
       return send(content);
-    }) ?? withSnapshotContent(from, { progress: (...at) => bar.update(...at) }, send);
+    }) ?? withSnapshotContent(from, { keyspace, progress: (...at) => bar.update(...at) }, send);
   const { revision, restored } = await restoring.finally(() => bar.stop());
   const text =
     options.output === "json"
       ? JSON.stringify({ keyspace: name, revision, restored: { ...restored, ...source } })
-      : `${sourceLine(source)}restored revision ${restored.revision}; ${countOf(restored.keys, "key")}; keyspace ${name} starts at revision ${revision}`;
+      : keyspaceLine({ keyspace: name, revision, restored }, source);
   await write(terminal.out, `${text}\n`);
   return EXIT.ok;
 }
@@ -208,7 +262,8 @@ async function restoreKeys(
 ): Promise<number> {
   const { prefix, into = prefix, dryRun: isDryRun = false, output } = options;
   const { restorePrefix } = await import("../snapshot/restore-prefix.ts");
-  const { findArchivedState } = await import("../snapshot/restore-source.ts");
+  const { chooseInFile, findArchivedState } = await import("../snapshot/restore-source.ts");
+  const { keyspace } = await chooseInFile(from, options);
   const { withDirectory } = await import("@holdfast/backup");
   const archived = await findArchivedState(terminal, from, options);
   const bar = progressBar(terminal, isDryRun ? "comparing" : "restoring");
@@ -217,6 +272,7 @@ async function restoreKeys(
       restorePrefix({
         store,
         file,
+        keyspace,
         prefix,
         into,
         isDryRun,

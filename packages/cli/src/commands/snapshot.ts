@@ -1,93 +1,58 @@
-import { open, rename, rm } from "node:fs/promises";
-import { HoldfastError, messageOf } from "@holdfast/base";
+import { rename, rm } from "node:fs/promises";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GivenGlobals } from "../global-options.ts";
+import type { ScopeOptions } from "../snapshot/keyspace-access.ts";
+import { onDisk } from "../snapshot/local-file.ts";
 import { progressBar } from "../snapshot/progress-bar.ts";
-import { otherKeyspacesWarning, summaryText } from "../snapshot/summary-text.ts";
+import {
+  type CheckedFile,
+  fileText,
+  lackedKeyspaces,
+  summaryText,
+} from "../snapshot/summary-text.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 
 /** The suffix of the file until it is complete and checked. */
 const UNFINISHED = ".part";
 
-/** Saves a snapshot of the first responding node to a file, and checks the file. */
+/** A file that lacks a keyspace must not replace the last one that has it. */
+const INCOMPLETE = ".incomplete";
+
+/** Saves all keyspaces or the chosen one to a file, and checks the file. */
 export async function snapshotSave(
   terminal: Terminal,
   path: string,
-  options: GivenGlobals,
+  options: ScopeOptions,
 ): Promise<number> {
+  const { askScope } = await import("../snapshot/keyspace-access.ts");
+  const { fetchSnapshots } = await import("../snapshot/fetch-snapshots.ts");
   const unfinished = `${path}${UNFINISHED}`;
+  const scope = await askScope(terminal, options);
   try {
-    await fetchTo(unfinished, terminal, endpointsOf(options, terminal));
-    const { readSnapshot } = await import("@holdfast/backup");
-    const summary = await readSnapshot(unfinished, {});
-    await onDisk(path, () => rename(unfinished, path));
-    await write(terminal.out, summaryText(terminal, { ...summary, file: path }, options.output));
-    await write(terminal.err, otherKeyspacesWarning(summary));
-    return EXIT.ok;
+    const endpoints = endpointsOf(options, terminal);
+    const failures = await fetchSnapshots({ path: unfinished, terminal, endpoints, scope });
+    const checked = await checkFile(terminal, unfinished);
+    const isComplete = scope.chosen !== undefined || lackedKeyspaces(checked) === undefined;
+    const file = isComplete ? path : `${path}${INCOMPLETE}`;
+    await onDisk(file, () => rename(unfinished, file));
+    await show(terminal, file, checked, options);
+    if (options.keyspace !== undefined && checked.index === undefined)
+      await write(
+        terminal.err,
+        "the file lacks the settings of the keyspace: only the cluster's root can save them\n",
+      );
+    if (isComplete) return EXIT.ok;
+    const reasons = failures.map((line) => `error: could not save ${line}\n`).join("");
+    await write(
+      terminal.err,
+      `${reasons}${path} is unchanged, and ${file} has the other keyspaces: check holdfast status, and save again\n`,
+    );
+    return EXIT.unavailable;
   } catch (failure) {
     await rm(unfinished, { force: true });
     throw failure;
   }
-}
-
-/**
- * Tries the nodes in order, and prefers the error of one that responded if all fail. If the local
- * file fails, tries no other node.
- */
-async function fetchTo(
-  path: string,
-  terminal: Terminal,
-  endpoints: readonly string[],
-): Promise<void> {
-  const { RequestError } = await import("@holdfast/client");
-  const failures: HoldfastError[] = [];
-  for (const endpoint of endpoints) {
-    try {
-      return await fetchFrom(endpoint, path, terminal);
-    } catch (failure) {
-      if (!(failure instanceof RequestError)) throw failure;
-      failures.push(failure);
-    }
-  }
-  throw failures.find(({ code }) => code !== "UNAVAILABLE") ?? failures.at(-1);
-}
-
-async function fetchFrom(endpoint: string, path: string, terminal: Terminal): Promise<void> {
-  const { EtcdEndpoint } = await import("@holdfast/client");
-  using node = new EtcdEndpoint(endpoint);
-  // Another user may have created this file in a shared directory, and could read it. A new file is
-  // private.
-  await onDisk(path, () => rm(path, { force: true }));
-  const file = await onDisk(path, () => open(path, "wx"));
-  const bar = progressBar(terminal, `saving from ${endpoint}`);
-  try {
-    let bytes = 0;
-    for await (const part of node.snapshot()) {
-      await onDisk(path, () => file.writeFile(part.bytes));
-      bytes += part.bytes.length;
-      bar.update(bytes, bytes + part.remainingBytes);
-    }
-    await onDisk(path, () => file.sync());
-  } finally {
-    bar.stop();
-    await file.close();
-  }
-}
-
-/** Runs `work`. If it fails, the error names the path. */
-async function onDisk<Result>(path: string, work: () => Promise<Result>): Promise<Result> {
-  try {
-    return await work();
-  } catch (failure) {
-    if (failure instanceof HoldfastError) throw failure;
-    throw new LocalFileError(`${path}: ${messageOf(failure)}`, { cause: failure });
-  }
-}
-
-class LocalFileError extends HoldfastError {
-  readonly code = "FILE_UNUSABLE";
-  readonly outcome = "not-applied";
 }
 
 /** Checks a snapshot file and prints a summary. */
@@ -96,17 +61,41 @@ export async function snapshotStatus(
   file: string,
   options: GivenGlobals,
 ): Promise<number> {
-  const { readSnapshot } = await import("@holdfast/backup");
+  await show(terminal, file, await checkFile(terminal, file), options);
+  return EXIT.ok;
+}
+
+async function checkFile(terminal: Terminal, file: string): Promise<CheckedFile> {
+  const { readIndex, readSnapshot } = await import("@holdfast/backup");
+  const index = await readIndex(file);
   const bar = progressBar(terminal, "checking");
+  const check = async (keyspace: string | undefined) => ({
+    keyspace,
+    ...(await readSnapshot(file, { keyspace, progress: (...at) => bar.update(...at) })),
+  });
   try {
-    const summary = await readSnapshot(file, { progress: (...at) => bar.update(...at) });
-    bar.stop();
-    await write(terminal.out, summaryText(terminal, { ...summary, file }, options.output));
-    await write(terminal.err, otherKeyspacesWarning(summary));
-    return EXIT.ok;
+    const first = await check(index?.parts[0]?.keyspace);
+    const others = [];
+    for (const { keyspace } of index?.parts.slice(1) ?? []) others.push(await check(keyspace));
+    return { index, snapshots: [first, ...others] };
   } finally {
     bar.stop();
   }
+}
+
+async function show(
+  terminal: Terminal,
+  file: string,
+  checked: CheckedFile,
+  { output }: GivenGlobals,
+): Promise<void> {
+  await write(terminal.out, fileText(terminal, file, checked, output));
+  const lacked = lackedKeyspaces(checked);
+  if (lacked !== undefined)
+    await write(
+      terminal.err,
+      `warning: this snapshot lacks ${lacked}: holdfast snapshot save without --keyspace saves all keyspaces\n`,
+    );
 }
 
 /** Converts a snapshot file into a snapshot of etcd, and prints a summary. */
@@ -114,7 +103,7 @@ export async function snapshotExport(
   terminal: Terminal,
   file: string,
   etcdFile: string,
-  options: GivenGlobals,
+  options: ScopeOptions,
 ): Promise<number> {
   const { exportForEtcd, isSnapshotFile } = await import("@holdfast/backup");
   // This also protects the input, under any name.
@@ -124,9 +113,12 @@ export async function snapshotExport(
       `the export would overwrite the snapshot ${written}: choose another name for the new file`,
     );
   }
+  const { chooseInFile } = await import("../snapshot/restore-source.ts");
+  const { keyspace } = await chooseInFile(file, options);
   const bar = progressBar(terminal, "converting");
   try {
-    const convert = () => exportForEtcd(file, etcdFile, (...at) => bar.update(...at));
+    const convert = () =>
+      exportForEtcd(file, etcdFile, { keyspace, progress: (...at) => bar.update(...at) });
     const summary = await onDisk(etcdFile, convert);
     bar.stop();
     if (summary.hasAuth) {

@@ -88,8 +88,17 @@ function restart({ name, status }: NodeObservation): readonly Finding[] {
   }));
 }
 
-function overload({ name, status }: NodeObservation): readonly Finding[] {
-  const level = status.description?.degradationLevel ?? 0;
+function overload({ name, status, after }: NodeObservation): readonly Finding[] {
+  const ofKeyspaces = [...after].flatMap(([series, level]) => {
+    const keyspace = /^holdfast_keyspace_degradation_level\{keyspace="(.+)"\}$/.exec(series)?.[1];
+    // With --keyspace, the description is already that of the keyspace.
+    if (keyspace === undefined || status.description?.keyspace !== undefined) return [];
+    return overloadOf(`the keyspace ${keyspace} on ${name}`, level);
+  });
+  return [...overloadOf(name, status.description?.degradationLevel ?? 0), ...ofKeyspaces];
+}
+
+function overloadOf(name: string, level: number): readonly Finding[] {
   if (level !== 1 && level !== 2) return [];
   return [
     {
@@ -118,6 +127,17 @@ function problems({ name, status }: NodeObservation): readonly Finding[] {
 }
 
 function audit({ name, after }: NodeObservation): readonly Finding[] {
+  if (after.get("holdfast_audit_failing") === 1) {
+    return [
+      {
+        code: "audit",
+        severity: "error",
+        problem: `${name} cannot write its audit log`,
+        cause: "the last write failed; the lines wait in memory, and are lost when it is full",
+        next: "the log of that node says why: docs/guides/audit.md",
+      },
+    ];
+  }
   const lost = after.get("holdfast_audit_lost_lines_total") ?? 0;
   if (lost === 0) return [];
   return [

@@ -289,6 +289,22 @@ const FAULTS: readonly (readonly [code: string, problem: RegExp, given: Given])[
     /^the audit log of n1 is incomplete$/,
     { nodes: [node(1, { holdfast_audit_lost_lines_total: 7 }), node(2), node(3)] },
   ],
+  [
+    "audit",
+    /^n1 cannot write its audit log$/,
+    { nodes: [node(1, { holdfast_audit_failing: 1 }), node(2), node(3)] },
+  ],
+  [
+    "overloaded",
+    /^the keyspace shop on n1 is overloaded$/,
+    {
+      nodes: [
+        node(1, { 'holdfast_keyspace_degradation_level{keyspace="shop"}': 2 }),
+        node(2),
+        node(3),
+      ],
+    },
+  ],
 ];
 
 test.each(FAULTS)("%s", (code, problem, given) => {

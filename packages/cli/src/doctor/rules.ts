@@ -3,6 +3,7 @@ import type { ClusterMember } from "@holdfast/client";
 import { isOfNamedKeyspace } from "../status/ask-cluster.ts";
 import { clusterTolerance, clusterVerdict, safetyOf } from "../status/cluster-verdict.ts";
 import { byteCount } from "../status/status-row.ts";
+import { backupFindings } from "./backup-rules.ts";
 import { keyspaceFindings } from "./keyspace-rules.ts";
 import { nodeFindings } from "./node-rules.ts";
 import type { Finding, NodeObservation, Observation } from "./observation.ts";
@@ -24,6 +25,7 @@ export function findingsOf(observation: Observation): readonly Finding[] {
     ...rules.flatMap((rule) => rule(observation)),
     ...observation.nodes.flatMap(nodeFindings),
     ...keyspaceFindings(observation.view),
+    ...backupFindings(observation),
   ];
   return found.sort((a, b) => a.severity.localeCompare(b.severity));
 }

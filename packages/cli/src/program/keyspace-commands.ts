@@ -3,6 +3,7 @@ import {
   keyspaceCreate,
   keyspaceDescribe,
   keyspaceDrop,
+  keyspaceForget,
   keyspaceList,
   keyspaceUpdate,
 } from "../commands/keyspace.ts";
@@ -17,7 +18,7 @@ const ON_A_KEYSPACE: ReadonlySet<string> = new Set([
   ...["get", "put", "del", "txn", "watch", "lease", "lock", "elect", "import", "bench put"],
   ...["status", "tolerance", "doctor", "top", "hash", "compact", "alarm"],
   ...["member list", "move-leader", "auth", "user", "role", "snapshot save"],
-  ...["snapshot restore", "backup"],
+  ...["snapshot restore", "snapshot export", "backup"],
 ]);
 
 /**
@@ -52,7 +53,7 @@ export function addKeyspaceCommands({ program, action }: Context): void {
   const keyspace = program
     .command("keyspace")
     .description("manage separate stores on the same nodes")
-    .usage("create|list|describe|update|drop [ARGUMENTS] [OPTIONS]");
+    .usage("create|list|describe|update|drop|forget [ARGUMENTS] [OPTIONS]");
   const add = (usage: string, description: string, example: readonly [string, string]): Command =>
     keyspace
       .command(usage)
@@ -85,6 +86,10 @@ export function addKeyspaceCommands({ program, action }: Context): void {
   ])
     .option("-y, --yes", "do not ask; required without a terminal")
     .action(action(keyspaceDrop));
+  add("forget <name>", "release the bound users of a keyspace that was dropped or not restored", [
+    "holdfast keyspace forget shop",
+    "its users then get the keyspace default",
+  ]).action(action(keyspaceForget));
 }
 
 /** Adds the options for the settings of a keyspace. */

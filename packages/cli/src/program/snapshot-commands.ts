@@ -24,12 +24,13 @@ export function addSnapshotCommands(context: Context): void {
 function addSave(snapshot: Command, { action }: Context): void {
   snapshot
     .command("save <file>")
-    .description("save the data of the first node that responds, and check the file")
+    .description("save all keyspaces with their settings, and check the file")
     .addHelpText(
       "after",
       examples(
         ["holdfast snapshot save backup.db", "the cluster serves reads and writes meanwhile"],
         ["holdfast --endpoints 127.0.0.1:22379 snapshot save backup.db", "from this node"],
+        ["holdfast snapshot save shop.db --keyspace shop", "only this keyspace"],
       ),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
@@ -63,6 +64,7 @@ function addRestore(snapshot: Command, { action }: Context): void {
       "--into <name>",
       "with --prefix: replace PREFIX in the written keys; otherwise the name of the new keyspace",
     )
+    .option("--replace", "with --keyspace: replace a keyspace that has lost all its replicas")
     .option("--dry-run", "with --prefix: only show what would be written")
     .option(
       "--bump-revision <n>",
@@ -124,7 +126,10 @@ function addExport(snapshot: Command, { action }: Context): void {
         "then restore it with etcd's own tool: etcdutl snapshot restore etcd.db",
       ]),
     )
-    .addHelpText("after", OUTPUT_ONLY)
+    .addHelpText(
+      "after",
+      "\nThe options --keyspace and -o are also accepted; see holdfast --help.\n",
+    )
     .action(action(snapshotExport));
 }
 

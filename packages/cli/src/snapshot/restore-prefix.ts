@@ -10,6 +10,8 @@ export interface PrefixRestore {
   readonly store: Holdfast;
   /** The path of the snapshot file. */
   readonly file: string;
+  /** Chooses the snapshot in a file that has several. */
+  readonly keyspace: string | undefined;
   readonly prefix: string;
   /** Replaces the prefix in the restored keys. */
   readonly into: string;
@@ -41,6 +43,7 @@ export async function restorePrefix(request: PrefixRestore): Promise<RestoredKey
   const newPrefix = Buffer.from(into);
   const counts = { created: 0, replaced: 0, equal: 0, leased: 0 };
   await readKeys(file, oldPrefix, {
+    keyspace: request.keyspace,
     progress,
     found: async (entries) => {
       const lasting = entries.filter(({ lease }) => lease === 0n);

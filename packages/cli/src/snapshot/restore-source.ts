@@ -1,15 +1,16 @@
 import { existsSync, statSync } from "node:fs";
 import {
-  type ArchivedSettings,
-  type BackupStore,
   ClusterNotChosenError,
   chooseHistory,
   type History,
-  keyspaceStore,
+  type Inventory,
   listHistories,
   NotRestorableError,
-  readHistories,
+  partOf,
+  readIndex,
+  readInventory,
   readSettings,
+  type SnapshotIndex,
   snapshotFileOf,
   systemHost,
   withRestoredState,
@@ -32,15 +33,17 @@ export interface SourceOptions extends PointOptions {
   readonly config?: string | undefined;
 }
 
+export type Settings = Omit<Inventory["keyspaces"][number], "id">;
+
 /** The state of a continuous backup that a command line names. */
 export interface ArchivedState {
   readonly history: History;
   /** `undefined` if the target has only `default`. */
   readonly keyspace: string | undefined;
   /** Those of a named keyspace, unless the backup has lost them. */
-  readonly settings: ArchivedSettings | undefined;
-  /** Lists the named keyspaces in the backup of `default`. */
-  otherKeyspaces(): Promise<readonly Pick<ArchivedSettings, "name" | "isDropped">[]>;
+  readonly settings: Settings | undefined;
+  /** In the backup of `default`: lists the named keyspaces of that time. */
+  inventory(): Promise<Inventory>;
   /** The highest revision of any cluster in the target. */
   readonly highestRevision: Revision;
   /**
@@ -64,8 +67,7 @@ export async function findArchivedState(
   options: SourceOptions,
 ): Promise<ArchivedState | undefined> {
   const point = restorePoint(options, Date.now());
-  const isTarget = from.includes("://") || (existsSync(from) && statSync(from).isDirectory());
-  if (!isTarget) {
+  if (!isTarget(from)) {
     if ((options.revision ?? options.at ?? options.cluster) === undefined) return undefined;
     throw new UsageError(
       `--revision, --at and --cluster need a continuous backup, such as file:///var/backups/holdfast, not the path ${from}`,
@@ -99,13 +101,7 @@ export async function findArchivedState(
     keyspace,
     settings:
       options.keyspace === undefined ? undefined : await readSettings(store, history.cluster),
-    otherKeyspaces: () =>
-      Promise.all(
-        keyspaces.map(async (name) => ({
-          name,
-          isDropped: await isDropped(keyspaceStore(store, name)),
-        })),
-      ),
+    inventory: () => readInventory(store, history, point.time ?? endOf(history, histories)),
     highestRevision: Math.max(...histories.map(({ newest }) => newest?.revision ?? 0)),
     read: (directory, use) =>
       withRestoredState(
@@ -116,10 +112,35 @@ export async function findArchivedState(
   };
 }
 
-/** Whether the last keyspace of a name was dropped. */
-async function isDropped(store: BackupStore): Promise<boolean> {
-  const last = (await readHistories(store)).at(-1);
-  return last !== undefined && (await readSettings(store, last.cluster))?.isDropped === true;
+/** Whether an argument means a continuous backup. */
+export function isTarget(from: string): boolean {
+  return from.includes("://") || (existsSync(from) && statSync(from).isDirectory());
+}
+
+/** A history ends when its cluster begins another one. */
+function endOf({ cluster, beganAt }: History, histories: readonly History[]): number {
+  const next = histories.find((each) => each.cluster === cluster && each.beganAt > beganAt);
+  return next?.beganAt ?? Number.POSITIVE_INFINITY;
+}
+
+/**
+ * Chooses a snapshot of a file. Returns no fields unless `from` is a file with an index.
+ *
+ * @throws UsageError, NotRestorableError, BackupDamagedError
+ */
+export async function chooseInFile(
+  from: string,
+  options: SourceOptions,
+): Promise<{
+  readonly index?: SnapshotIndex;
+  readonly keyspace?: string;
+  readonly settings?: Settings | undefined;
+}> {
+  const index = await readIndex(from);
+  if (index === undefined) return {};
+  const others = index.parts.slice(1).map((part) => part.keyspace);
+  const { keyspace } = partOf(index, sourceKeyspace(from, others, options));
+  return { index, keyspace, settings: index.keyspaces.find(({ name }) => name === keyspace) };
 }
 
 /** @throws UsageError if the user must choose one of the keyspaces of the target */

@@ -1,4 +1,4 @@
-import type { BackupSummary } from "@holdfast/backup";
+import type { BackupSummary, SnapshotIndex } from "@holdfast/backup";
 import { hexId } from "@holdfast/base";
 import type { OutputFormat } from "../global-options.ts";
 import { table } from "../output/table.ts";
@@ -6,7 +6,6 @@ import { countOf } from "../status/cluster-verdict.ts";
 import type { Terminal } from "../terminal.ts";
 
 const HEAD: readonly string[] = [
-  "FILE",
   "HASH",
   "REVISION",
   "COMPACT REVISION",
@@ -24,23 +23,61 @@ export function summaryText(
   summary: BackupSummary & { readonly file: string },
   output: OutputFormat | undefined,
 ): string {
-  const { file, crc, revision, compactRevision, keys, fileBytes, clusterId, memberId } = summary;
-  if (output === "json") {
-    const json = {
-      hash: crc,
-      revision,
-      totalKey: keys,
-      totalSize: fileBytes,
-      compactRevision,
-      raftIndex: summary.appliedIndex,
-      raftTerm: summary.appliedTerm,
-      clusterId,
-      memberId,
-    };
-    return `${JSON.stringify(json)}\n`;
-  }
-  const row = [
-    file,
+  if (output === "json") return `${JSON.stringify(jsonOf(summary))}\n`;
+  return table(terminal, ["FILE", ...HEAD], [[summary.file, ...rowOf(summary)]]);
+}
+
+type Snapshot = BackupSummary & { readonly keyspace: string | undefined };
+
+/** The content of a file with one or more snapshots. */
+export interface CheckedFile {
+  readonly index: SnapshotIndex | undefined;
+  readonly snapshots: readonly [Snapshot, ...Snapshot[]];
+}
+
+/** Like {@link summaryText}, with a row for each keyspace. */
+export function fileText(
+  terminal: Terminal,
+  file: string,
+  { index, snapshots }: CheckedFile,
+  output: OutputFormat | undefined,
+): string {
+  if (index === undefined) return summaryText(terminal, { ...snapshots[0], file }, output);
+  const keyspaces = snapshots.map((each) => ({ name: each.keyspace, ...jsonOf(each) }));
+  if (output === "json") return `${JSON.stringify({ ...jsonOf(snapshots[0]), keyspaces })}\n`;
+  return table(
+    terminal,
+    ["KEYSPACE", ...HEAD],
+    snapshots.map((each) => [each.keyspace ?? "", ...rowOf(each)]),
+  );
+}
+
+/** Says which keyspaces of its cluster a snapshot of `default` lacks; `undefined` for none. */
+export function lackedKeyspaces({ index, snapshots }: CheckedFile): string | undefined {
+  const listed = index?.keyspaces.map(({ name }) => name) ?? [];
+  const names = listed.filter((name) => snapshots.every(({ keyspace }) => keyspace !== name));
+  const count = names.length + Math.max(0, snapshots[0].otherKeyspaces - listed.length);
+  if (count === 0) return undefined;
+  return `${countOf(count, "named keyspace")}${names.length === 0 ? "" : ` (${names.join(", ")})`}`;
+}
+
+function jsonOf(summary: BackupSummary): object {
+  return {
+    hash: summary.crc,
+    revision: summary.revision,
+    totalKey: summary.keys,
+    totalSize: summary.fileBytes,
+    compactRevision: summary.compactRevision,
+    raftIndex: summary.appliedIndex,
+    raftTerm: summary.appliedTerm,
+    clusterId: summary.clusterId,
+    memberId: summary.memberId,
+  };
+}
+
+function rowOf(summary: BackupSummary): readonly string[] {
+  const { crc, revision, compactRevision, keys, fileBytes, clusterId, memberId } = summary;
+  return [
     crc.toString(16).padStart(8, "0"),
     String(revision),
     compactRevision < 0 ? "-" : String(compactRevision),
@@ -49,11 +86,4 @@ export function summaryText(
     hexId(clusterId),
     hexId(memberId),
   ];
-  return table(terminal, HEAD, [row]);
-}
-
-/** Says that a snapshot file is not the whole cluster. Returns an empty text if it is. */
-export function otherKeyspacesWarning({ otherKeyspaces }: BackupSummary): string {
-  if (otherKeyspaces === 0) return "";
-  return `warning: this snapshot has only the keyspace default, and lacks ${countOf(otherKeyspaces, "named keyspace")}: save and restore each with --keyspace NAME\n`;
 }

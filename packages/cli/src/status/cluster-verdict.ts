@@ -7,6 +7,7 @@ import {
   toleranceMembers,
   votesNow,
 } from "@holdfast/client/tolerance";
+import { notRestored } from "./absent-keyspaces.ts";
 
 /** Whether a cluster is healthy. */
 export interface Verdict {
@@ -86,7 +87,11 @@ export function clusterVerdict({ nodes, known, behind = NONE, placement }: Clust
   const isWhole = working === total;
   const named = clusterSafety(servingKeyspaces(placement));
   if (named.withoutQuorum.length > 0) return keyspacesDown(named, missingOf(voters, answering));
-  const keyspaces = impairedKeyspaces(placement);
+  const keyspaces =
+    impairedKeyspaces(placement) +
+    notRestored(placement)
+      .map((name) => `; the keyspace ${name} is not restored`)
+      .join("");
   const isHealthy = isWhole && keyspaces === "";
   const term = Math.max(...answering.map(({ raftTerm }) => raftTerm));
   const sentence = `${isHealthy ? "HEALTHY" : "DEGRADED"}: can lose ${lossesOf({ ...withKeyspaces(tolerance, placement), ...(isHealthy && { criticalNodes: [] }) })}; ${workingOfTotal} ${takePart}, leader ${leaderAddress}, term ${leader?.raftTerm ?? term}`;

@@ -3,6 +3,7 @@ import type { KeyspaceDescription } from "@holdfast/client";
 import { faultTolerance, type Tolerance } from "@holdfast/client/tolerance";
 import { table } from "../output/table.ts";
 import type { Terminal } from "../terminal.ts";
+import { absentLines } from "./absent-keyspaces.ts";
 import { type ClusterView, lossesOf } from "./cluster-verdict.ts";
 import { byteCount } from "./status-row.ts";
 
@@ -89,5 +90,5 @@ export function keyspaceSection(
   if (placement === undefined) return "";
   const { keyspaces, drainedNodes } = placement;
   const drained = drainedNodes.length === 0 ? "" : `\ndrained nodes: ${drainedNodes.join(", ")}\n`;
-  return `\n${format(terminal, keyspaces)}${drained}`;
+  return `\n${format(terminal, keyspaces)}${absentLines(placement)}${drained}`;
 }

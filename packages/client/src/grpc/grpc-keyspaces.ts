@@ -39,6 +39,13 @@ export interface KeyspaceNodes {
 export interface Placement {
   readonly keyspaces: readonly KeyspaceDescription[];
   readonly drainedNodes: readonly string[];
+  /** The names without data whose settings and bound users the cluster keeps. Default: none. */
+  readonly absent?: readonly (KeyspaceSettings & {
+    readonly name: string;
+    readonly replicas: number;
+    /** `unnamed`: not restored, and the snapshot had neither its name nor its settings. */
+    readonly reason: "dropped" | "not-restored" | "unnamed";
+  })[];
 }
 
 /**
@@ -49,6 +56,7 @@ export interface RestoreOptions extends KeyspaceSettings {
   readonly bumpRevision: number | undefined;
   readonly highestRevision: number;
   readonly history: string;
+  readonly replace?: boolean | undefined;
 }
 
 type Request<Reply> = (
@@ -127,6 +135,7 @@ export class GrpcKeyspaces implements Keyspaces {
       ...(bumpRevision !== undefined && { bump_revision: bumpRevision }),
       highest_revision: highestRevision,
       history,
+      replace: options.replace === true,
     };
     let hasSent = false;
     const read = (): AsyncIterable<Uint8Array> => {
@@ -159,7 +168,17 @@ export class GrpcKeyspaces implements Keyspaces {
     checkFields("the options of list", options, CALL_FIELDS);
     const { timeoutMs = this.#timeoutMs } = options;
     const list = await retryTransient(clock, timeoutMs, (leftMs) => this.#bestList(leftMs()));
-    return { keyspaces: list.keyspaces.map(descriptionOf), drainedNodes: list.drained_nodes };
+    const absent = list.absent.map(({ name, replicas, settings, reason }) => ({
+      name,
+      replicas,
+      ...settingsOf(settings),
+      reason: reason as NonNullable<Placement["absent"]>[number]["reason"],
+    }));
+    return {
+      keyspaces: list.keyspaces.map(descriptionOf),
+      drainedNodes: list.drained_nodes,
+      ...(absent.length > 0 && { absent }),
+    };
   }
 
   async describe(name: string, options: KeyspaceCall = {}): Promise<KeyspaceDescription> {
@@ -186,6 +205,16 @@ export class GrpcKeyspaces implements Keyspaces {
     checkKeyspaceName(name);
     checkFields("the options of drop", options, CALL_FIELDS);
     await this.#send(options, (node, ...call) => node.DropKeyspace({ name }, ...call));
+  }
+
+  /**
+   * Releases the bound users and the settings of an absent keyspace.
+   *
+   * @throws RequestError `KEYSPACE_NOT_FOUND` unless the keyspace is absent
+   */
+  async forget(name: string): Promise<void> {
+    checkKeyspaceName(name);
+    await this.#send({}, (node, ...call) => node.ForgetKeyspace({ name }, ...call));
   }
 
   async drain(name: string, options: Parameters<Keyspaces["drain"]>[1] = {}): Promise<void> {
@@ -289,15 +318,21 @@ function wireSettings(settings: KeyspaceSettings): WireKeyspaceSettings {
   };
 }
 
+function settingsOf(wire: WireKeyspaceRead["settings"]): KeyspaceSettings {
+  return {
+    quotaBytes: Number(wire?.quota_bytes) || undefined,
+    leaderZone: wire?.leader_zone || undefined,
+    requestsPerSecond: Number(wire?.requests_per_second) || undefined,
+    users: wire?.users?.names ?? [],
+  };
+}
+
 function descriptionOf({ settings, ...wire }: WireKeyspaceRead): KeyspaceDescription {
   return {
     name: wire.name,
     id: Number(wire.id),
     replicas: wire.replicas,
-    quotaBytes: Number(settings?.quota_bytes) || undefined,
-    leaderZone: settings?.leader_zone || undefined,
-    requestsPerSecond: Number(settings?.requests_per_second) || undefined,
-    users: settings?.users?.names ?? [],
+    ...settingsOf(settings),
     health: wire.health as KeyspaceDescription["health"],
     leader: wire.leader || undefined,
     revision: Number(wire.revision),

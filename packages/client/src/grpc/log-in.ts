@@ -46,6 +46,7 @@ const NO_USER = "etcdserver: user name is empty";
 const INVALID_TOKEN = "etcdserver: invalid auth token";
 /** Each change of users or roles ends the JWTs of etcd. */
 const OLD_TOKEN = "etcdserver: revision of auth store is old";
+const BOUND_USER = /this user is bound to the keyspace/;
 const WRONG_PASSWORD = /authentication failed/;
 /** The tokens of a named keyspace begin with its name and its id. */
 const KEYSPACE_PREFIX = /^([\w-]+)~\d+~/;
@@ -175,6 +176,11 @@ export class LogIn {
     return renewed;
   }
 
+  /** Without a token and a chosen keyspace, the calls of a bound user would go to `default`. */
+  #isMisled({ details }: ServiceError): boolean {
+    return this.#keyspace === undefined && BOUND_USER.test(details);
+  }
+
   #authenticate(address: string, credentials: ChannelCredentials): Promise<Token> {
     const client = new (loadEtcdProtocol().etcdserverpb.Auth)(
       ...clientArguments(address, credentials, choosing(this.#keyspace)),
@@ -184,7 +190,7 @@ export class LogIn {
     return new Promise<Token>((resolve, reject) => {
       client.Authenticate(request, { deadline: since + LOG_IN_MS }, (failure, answer) => {
         // Authentication is off. If it is enabled later, a refused call makes the client log in.
-        if (failure?.code === status.FAILED_PRECONDITION) resolve(OFF);
+        if (failure?.code === status.FAILED_PRECONDITION && !this.#isMisled(failure)) resolve(OFF);
         else if (failure !== null) reject(failure);
         else {
           const text = answer?.token ?? "";
@@ -225,7 +231,7 @@ export function accessError(details: string, cause?: unknown): RequestError | un
   if (details.endsWith(NO_USER)) {
     return refused("NOT_AUTHENTICATED", "authentication is on, and the client has no user");
   }
-  const isRefused = needsLogIn(details) || WRONG_PASSWORD.test(details);
+  const isRefused = needsLogIn(details) || WRONG_PASSWORD.test(details) || BOUND_USER.test(details);
   return isRefused ? refused("NOT_AUTHENTICATED", details.replace(/^.*?: /, "")) : undefined;
 }
 

@@ -84,7 +84,8 @@ export function adminHandlers({
         restart_problems: [...certificates.refusals()],
         keyspace: keyspace?.().name ?? "",
         standby_lag_seconds: keyspace === undefined ? standbyLagSeconds(node) : 0,
-        has_keyspaces: (keyspaces?.list().length ?? 0) > 0,
+        has_keyspaces:
+          keyspaces !== undefined && keyspaces.list().length + keyspaces.absent.length > 0,
       }),
     }),
     DescribeLoad: unaryCall({

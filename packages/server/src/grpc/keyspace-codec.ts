@@ -1,5 +1,9 @@
 import type { KeyspaceState, KeyspaceUpdate } from "@holdfast/keyspaces";
-import type { WireKeyspace, WireKeyspaceSettingsRead } from "@holdfast/protocol";
+import type {
+  WireKeyspace,
+  WireKeyspaceSettings,
+  WireKeyspaceSettingsRead,
+} from "@holdfast/protocol";
 
 export function settingsOf(wire: WireKeyspaceSettingsRead | null): KeyspaceUpdate {
   const numberOf = (text: string | undefined) => (text === undefined ? undefined : Number(text));
@@ -12,7 +16,7 @@ export function settingsOf(wire: WireKeyspaceSettingsRead | null): KeyspaceUpdat
 }
 
 export function wireKeyspace(keyspace: KeyspaceState): WireKeyspace {
-  const { name, id, replicas, health, leader = "", revision, users = [] } = keyspace;
+  const { name, id, replicas, health, leader = "", revision } = keyspace;
   return {
     name,
     id,
@@ -20,12 +24,7 @@ export function wireKeyspace(keyspace: KeyspaceState): WireKeyspace {
     health,
     leader,
     revision,
-    settings: {
-      quota_bytes: keyspace.quotaBytes ?? 0,
-      leader_zone: keyspace.leaderZone ?? "",
-      requests_per_second: keyspace.requestsPerSecond ?? 0,
-      users: { names: [...users] },
-    },
+    settings: wireSettings(keyspace),
     state_bytes: Math.round(keyspace.stateBytes),
     alarms: [...keyspace.alarms],
     quorum: keyspace.quorum,
@@ -38,5 +37,14 @@ export function wireKeyspace(keyspace: KeyspaceState): WireKeyspace {
       role,
       problem,
     })),
+  };
+}
+
+export function wireSettings(settings: KeyspaceUpdate): WireKeyspaceSettings {
+  return {
+    quota_bytes: settings.quotaBytes ?? 0,
+    leader_zone: settings.leaderZone ?? "",
+    requests_per_second: settings.requestsPerSecond ?? 0,
+    users: { names: [...(settings.users ?? [])] },
   };
 }

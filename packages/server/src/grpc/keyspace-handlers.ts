@@ -5,7 +5,7 @@ import type { ReplicaCall } from "@holdfast/replica";
 import { type CallContext, confirmRoot } from "@holdfast/service";
 import type { ClientServices } from "../client-services.ts";
 import { detailedStatus } from "./admin-handlers.ts";
-import { settingsOf, wireKeyspace } from "./keyspace-codec.ts";
+import { settingsOf, wireKeyspace, wireSettings } from "./keyspace-codec.ts";
 import { restoreHandler } from "./restore-handler.ts";
 import { unaryCall } from "./unary-call.ts";
 
@@ -55,6 +55,7 @@ export function keyspaceHandlers(
     ListKeyspaces: method("ListKeyspaces", async (_request, context) => ({
       confirmed: await catchUp(services, context),
       keyspaces: keyspaces.list().map(wireKeyspace),
+      absent: keyspaces.absent.map((each) => ({ ...each, settings: wireSettings(each) })),
       cluster_id: replica.status().clusterId ?? 0,
       drained_nodes: keyspaces.nodes().flatMap(({ name, isDrained }) => (isDrained ? name : [])),
     })),
@@ -69,6 +70,10 @@ export function keyspaceHandlers(
     }),
     DropKeyspace: change("DropKeyspace", async ({ name }, call) => {
       await keyspaces.drop(name, call);
+      return {};
+    }),
+    ForgetKeyspace: change("ForgetKeyspace", async ({ name }, call) => {
+      await keyspaces.forget(name, call);
       return {};
     }),
     DrainNode: change("DrainNode", async ({ name, undo }, call) => {

@@ -202,6 +202,7 @@ function snapshotCall({
           const { blob, remainingBytes } = part;
           yield { blob, remaining_bytes: remainingBytes, version: ETCD_CLUSTER_VERSION };
         }
+        maintenance.savedAt = Date.now();
       } finally {
         await backup.close();
       }

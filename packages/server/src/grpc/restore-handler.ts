@@ -64,6 +64,7 @@ async function restore(call: Call, services: ClientServices): Promise<void> {
   }
   const { revision, snapshot } = await restorer.restore({
     settings: { name, replicas: Number(replicas ?? 3), ...settingsOf(settings) },
+    replace: start.replace,
     content: content(),
     signal: caller.signal,
     history: start.history || undefined,

@@ -13,6 +13,8 @@ import type { ClientServices } from "../client-services.ts";
  */
 const OF_A_KEYSPACE =
   /\.(KV|Watch|Lease|Maintenance|Auth|Lock|Election|Session)\/|\.Cluster\/MemberList$|\.Admin\/(ListMembers|MoveLeader|ExplainHealing|DescribeNode|DescribeLoad)$/;
+/** What the cluster's root may call in every keyspace, to save it and to test its backup. */
+const FOR_BACKUPS = /\.Maintenance\/(Snapshot|Status|Hash|HashKV)$|\/(MemberList|DescribeNode)$/;
 /**
  * How long a call waits for the latest users of `default`, in ms. A keyspace also works while
  * `default` has no quorum.
@@ -53,6 +55,31 @@ export class KeyspaceAccess {
 
   /** @param own The authorization by the keyspace's users. */
   restrict(own: Authorization): Authorization {
+    const usual = this.#restrict(own);
+    return (path, call) => {
+      const verdict = usual(path, call);
+      if (verdict === undefined || !FOR_BACKUPS.test(path)) return verdict;
+      return Promise.resolve(verdict).then(async (refusal) =>
+        refusal === undefined || (await this.#admitClusterRoot(call)) ? undefined : refusal,
+      );
+    };
+  }
+
+  /** While `default` has authentication off, nobody can prove to be the cluster's root. */
+  async #admitClusterRoot(call: AuthorizedCall): Promise<boolean> {
+    if (!this.#replica.auth?.isEnabled || !this.#ofDefault().replica.auth?.isEnabled) return false;
+    await this.#waitForUsers();
+    const { replica, authenticator, edge } = this.#ofDefault();
+    await authenticator.verifyJwt(call);
+    const identity = authenticator.identify(call);
+    if (identity === undefined || edge.node.isAbsent || !this.#trustsCopy) return false;
+    if (rootProblem(replica.auth, identity) !== undefined) return false;
+    call.identity = { name: identity.name, isClusterRoot: true };
+    call.connection.budget.logIn();
+    return true;
+  }
+
+  #restrict(own: Authorization): Authorization {
     return (path, call) => {
       if (!OF_A_KEYSPACE.test(path)) return OF_THE_CLUSTER;
       if (RULES[path] === "anyone") return own(path, call);

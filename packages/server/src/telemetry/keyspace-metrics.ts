@@ -1,6 +1,6 @@
 import { clusterSafety, lastCopies } from "@holdfast/base";
 import type { KeyspaceState } from "@holdfast/keyspaces";
-import type { Node } from "@holdfast/node";
+import type { Node, OpenReplica } from "@holdfast/node";
 import type { ReplicaStatus } from "@holdfast/replica";
 import type { RequestMeter } from "@holdfast/service";
 import { Counter, Gauge, Registry } from "prom-client";
@@ -23,6 +23,16 @@ const OF_THE_REPLICA: readonly Series<ReplicaStatus>[] = [
   ["quota_bytes", "Limit of that size; negative: no limit.", ({ quotaBytes }) => quotaBytes],
   ["alarms", "Active alarms.", ({ alarms }) => alarms.length],
 ];
+const DEGRADATION: Series<OpenReplica> = [
+  "degradation_level",
+  "What this replica refuses; see holdfast_degradation_level.",
+  ({ services }) => services.maintenance.degradationLevel(),
+];
+const BACKUP_TIME: Series<OpenReplica> = [
+  "backup_timestamp_seconds",
+  "When this replica last sent a snapshot to a client; with a continuous backup, the current time.",
+  ({ backup, services }) => (backup ? Date.now() : services.maintenance.savedAt) / 1000,
+];
 const OF_ITS_CLIENTS: readonly Series<RequestMeter>[] = [
   ["reads_total", "Reads.", ({ reads }) => reads.count],
   ["writes_total", "Writes and transactions.", ({ writes }) => writes.count],
@@ -43,7 +53,7 @@ const OF_ITS_CLIENTS: readonly Series<RequestMeter>[] = [
  * for each scrape, so a replica that has left leaves no series. There are no histograms, because
  * their buckets would multiply with the keyspaces.
  */
-export async function keyspaceMetrics({ keyspaces, router }: Node): Promise<string> {
+export async function keyspaceMetrics({ keyspaces, router, replicas }: Node): Promise<string> {
   const all = keyspaces.list();
   if (all.length === 0) return "";
   const registry = new Registry();
@@ -74,6 +84,14 @@ export async function keyspaceMetrics({ keyspaces, router }: Node): Promise<stri
   add(
     OF_ITS_CLIENTS,
     local.map(({ name, services }) => [name, services.meter]),
+  );
+  add(
+    [DEGRADATION],
+    local.map((open) => [open.name, open]),
+  );
+  add(
+    [BACKUP_TIME],
+    [replicas.default, ...local].map((open) => [open.name, open]),
   );
   return registry.metrics();
 }

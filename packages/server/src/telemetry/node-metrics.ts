@@ -46,7 +46,7 @@ export interface MetricSources {
   standbyLagSeconds(): number;
   degradationLevel(): DegradationLevel;
   readonly certificates?: NodeCertificates | undefined;
-  readonly audit?: Pick<AuditLog, "lostLines"> | undefined;
+  readonly audit?: Pick<AuditLog, "lostLines" | "isFailing"> | undefined;
   readonly space?: { readonly status: DiskSpaceStatus } | undefined;
   readonly replicaMetrics: ReplicaMetrics;
   readonly replicas: { readonly all: readonly OpenReplica[] };
@@ -143,6 +143,9 @@ export class NodeMetrics {
   }
 
   #condition(sources: MetricSources): void {
+    this.#gauge("holdfast_audit_failing", "1 while the node cannot write its audit log.", () =>
+      Number(sources.audit?.isFailing === true),
+    );
     this.#gauge(
       "holdfast_standby_lag_seconds",
       "The age of the oldest copy on this standby; 0 on a voter.",

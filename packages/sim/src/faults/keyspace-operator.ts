@@ -103,6 +103,8 @@ export class KeyspaceOperator {
     const members = membersOf(this.#cluster.machines);
     return {
       name,
+      // At the first level, the leader refuses to drop a keyspace with bound users.
+      ...(this.#keyspaces.mayBind(name) && { users: [`user of ${name}`] }),
       replicas: members.length >= 5 && this.#dice.chance(0.2) ? 5 : 3,
       leaderZone: this.#dice.chance(0.3) ? this.#dice.pick(members)?.zone : undefined,
       requestsPerSecond: this.#dice.chance(0.3) ? this.#dice.between(1, 5) : undefined,

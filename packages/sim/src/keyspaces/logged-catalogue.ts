@@ -1,11 +1,12 @@
 import type { ClusterId } from "@holdfast/base";
-import type { Keyspace } from "@holdfast/keyspaces";
+import type { AbsentKeyspace, Keyspace } from "@holdfast/keyspaces";
 import type { Membership } from "@holdfast/raft";
 
 export interface LoggedCatalogue {
   readonly keyspaces: readonly Keyspace[];
   readonly dropped: readonly ClusterId[];
   readonly drained: readonly string[];
+  readonly absent?: readonly AbsentKeyspace[];
 }
 
 /**

@@ -1,4 +1,11 @@
-import { type ClusterId, damageIn, hexId, messageOf, type StoreId } from "@holdfast/base";
+import {
+  type ClusterId,
+  damageIn,
+  hexId,
+  messageOf,
+  SECOND_LEVEL,
+  type StoreId,
+} from "@holdfast/base";
 import type { Keyspace } from "@holdfast/keyspaces";
 import type { OpenReplica } from "@holdfast/node";
 import { type Membership, NO_MEMBERSHIP } from "@holdfast/raft";
@@ -34,6 +41,8 @@ export class SimulatedKeyspaces {
   readonly #dice: Dice;
   readonly #system = new GroupRecord((membership) => this.#committed(membership));
   #hasClients = true;
+  /** The bound users, by the name of the keyspace. */
+  readonly #bound = new Map<string, readonly string[]>();
 
   constructor(plan: Plan, workload: Workload, dice: Dice) {
     this.#workload = workload;
@@ -95,6 +104,11 @@ export class SimulatedKeyspaces {
     for (const { group } of this.tenants.values()) group.observe();
   }
 
+  /** The operator names the users only once, so a later keyspace must inherit them. */
+  mayBind(name: string): boolean {
+    return this.#system.membership.clusterVersion >= SECOND_LEVEL && !this.#bound.has(name);
+  }
+
   stopClients(): void {
     this.#hasClients = false;
     for (const { clients } of this.tenants.values()) clients.callers.stop();
@@ -102,8 +116,19 @@ export class SimulatedKeyspaces {
 
   #committed(membership: Membership): void {
     this.catalogue = catalogueIn(membership);
+    this.#checkBindings();
     for (const keyspace of this.catalogue.keyspaces) this.#tenant(keyspace);
     for (const id of this.catalogue.dropped) this.tenants.get(id)?.clients.callers.stop();
+  }
+
+  /** No drop, creation or restore releases a bound user (I52). */
+  #checkBindings(): void {
+    const { keyspaces, absent = [] } = this.catalogue;
+    for (const [name, users] of this.#bound) {
+      const now = [...keyspaces, ...absent].find((each) => each.name === name)?.users;
+      ensure(now?.join() === users.join(), "I52", () => `the users of ${name} would get default`);
+    }
+    for (const { name, users } of keyspaces) if (users !== undefined) this.#bound.set(name, users);
   }
 
   #tenant(keyspace: Keyspace): Tenant {

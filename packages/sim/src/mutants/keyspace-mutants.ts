@@ -126,6 +126,22 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
     focus: only({ keyspaceRequest: 500, diskStall: 2_000 }),
   },
   {
+    name: "keyspaces-send-the-users-of-a-dropped-keyspace-to-default",
+    file: "keyspaces/dist/change-catalogue.js",
+    code: "rememberDropped(catalogue, keyspace)",
+    instead: "catalogue",
+    seenBy: ["I52"],
+    focus: only({ keyspaceRequest: 500 }),
+  },
+  {
+    name: "keyspaces-lose-their-settings-in-a-restore",
+    file: "keyspaces/dist/change-catalogue.js",
+    code: "UPDATE.parse(former ?? {})",
+    instead: "{}",
+    seenBy: ["I52"],
+    focus: only({ keyspaceRequest: 500 }),
+  },
+  {
     name: "keyspaces-keep-a-dropped-store",
     file: HOSTED,
     code: "this.#hosting.catalogue.current.dropped.includes(this.#id)",
