@@ -1,5 +1,6 @@
 import { execFile } from "node:child_process";
-import { readFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
@@ -58,7 +59,10 @@ function run(...args: readonly string[]) {
 
 test("doctor names the keyspaces that a backup job of etcd leaves out", async () => {
   using node = new EtcdEndpoint(cluster().node("n1").client);
-  await Readable.from(node.snapshot()).toArray();
+  const content = Readable.from(node.snapshot()).map(({ bytes }) => bytes);
+  await writeFile(join(cluster().directory, "job.db"), content);
+  const restore = await run("snapshot", "restore", "job.db", "--keyspace", "shop", "--replace");
+  expect(restore.stderr).toContain("has only the keyspace default");
   expect((await run("doctor")).stdout).toContain("no recent backup: shop");
 
   await run("snapshot", "save", "all.db");

@@ -49,6 +49,7 @@ export {
 export {
   type BackupSummary,
   decodeBackup,
+  hasOtherKeyspaces,
   isSnapshotFile,
   type RowListener,
   readBackup,

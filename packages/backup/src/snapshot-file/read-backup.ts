@@ -115,6 +115,16 @@ export async function* contentOf(
   }
 }
 
+/** Whether a file begins with a snapshot of `default`, from a cluster with named keyspaces. */
+export async function hasOtherKeyspaces(path: string): Promise<boolean> {
+  if (!(await isSnapshotFile(path))) return false;
+  for await (const piece of contentOf(path, {})) {
+    const head = decodeHead(Buffer.from(piece.subarray(0, BLOCK_BYTES)));
+    return typeof head === "object" && head.otherKeyspaces > 0;
+  }
+  return false;
+}
+
 /** Whether a file exists and is a snapshot, even a damaged one. */
 export async function isSnapshotFile(path: string): Promise<boolean> {
   try {

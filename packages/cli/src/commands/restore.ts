@@ -190,6 +190,7 @@ async function restoreKeyspace(
   const placement = await keyspaces.placement();
   const existing = placement.keyspaces.find((each) => each.name === name);
   const kept = existing ?? placement.absent?.find((each) => each.name === name);
+  await checkIsOf(name, from, options, kept !== undefined);
   // The target may also have this name from other clusters.
   const isInPlace = options.replace && existing && name === keyspace && isTarget(from);
   const cluster = options.cluster ?? (isInPlace ? hexId(existing.id) : undefined);
@@ -223,6 +224,24 @@ async function restoreKeyspace(
       : keyspaceLine({ keyspace: name, revision, restored }, source);
   await write(terminal.out, `${text}\n`);
   return EXIT.ok;
+}
+
+/** A tenant must not get the data of another keyspace by accident. */
+async function checkIsOf(
+  name: string,
+  from: string,
+  options: RestoreOptions,
+  isKnown: boolean,
+): Promise<void> {
+  if (options.into !== undefined) return;
+  const { hasOtherKeyspaces } = await import("@holdfast/backup");
+  const { chooseInFile } = await import("../snapshot/restore-source.ts");
+  const { keyspace } = await chooseInFile(from, options);
+  const source = keyspace ?? ((await hasOtherKeyspaces(from)) ? "default" : name);
+  if (source === name || (source !== "default" && !isKnown)) return;
+  throw new UsageError(
+    `${from} has only the keyspace ${source}: use a backup of ${name}, or copy these data with --into ${name}`,
+  );
 }
 
 /** Returns only those settings of a keyspace that the command line has. */
