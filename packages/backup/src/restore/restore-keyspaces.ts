@@ -76,12 +76,15 @@ export function placeKeyspaces({
   absent = [],
   random,
 }: KeyspacesRequest): Catalogue {
-  const nodes = config.nodes.map(({ id, zone, role }) => ({
+  const voting = config.nodes.flatMap(({ role, region }) => (role === "voter" && region) || []);
+  const nodes = config.nodes.map(({ id, zone, region, role }) => ({
     name: id,
     zone,
     missingMs: undefined,
     isStable: true,
     isReadReplica: role !== "voter" && role !== "standby",
+    // The controller adds the standbys of a second region.
+    isRemote: region !== undefined && voting.length > 0 && !voting.includes(region),
     report: undefined,
   }));
   // Each keyspace inherits its settings, so it keeps a leader zone that the new cluster lacks.
