@@ -127,7 +127,8 @@ test(
       `rm -r n?/keyspaces/${id}-*/wal; for d in n1/keyspaces/${id}-*; do mv $d $d.kept; done; for d in n2/keyspaces/${id}-*; do mv $d $d.damaged; done`,
     );
     const lost = (await stores()).split("\n");
-    await cluster.start();
+    await Promise.all(cluster.nodes.map((node) => node.start()));
+    await expect.poll(() => keyspaces().describe("blog"), POLL).toHaveProperty("health", "healthy");
     await writeFile(join(cluster.directory, "last.db"), "earlier");
 
     const save = await guided.run(
