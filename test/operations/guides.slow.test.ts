@@ -152,6 +152,9 @@ describe("regions.md", { timeout: 180_000 }, () => {
   ];
   shareCluster({
     nodes: 6,
+    // On a busy machine, the TLS handshakes of six nodes outlast the default timeout.
+    electionTimeoutMs: 4000,
+    heartbeatMs: 400,
     regions: [...east.map(() => "east"), ...west.map(() => "west")],
     roles: { n4: "standby", n5: "standby", n6: "standby" },
   });
