@@ -16,7 +16,7 @@ function shareCluster(options?: GuidedOptions): void {
   beforeAll(async () => {
     guided = await start(options);
   });
-  afterAll(() => guided[Symbol.asyncDispose]());
+  afterAll(() => guided?.[Symbol.asyncDispose]());
 }
 
 /** Expects that no write fails or is lost during `work`. */
@@ -150,14 +150,8 @@ describe("regions.md", { timeout: 180_000 }, () => {
     ["n1", "n2", "n3"],
     ["n4", "n5", "n6"],
   ];
-  shareCluster({
-    nodes: 6,
-    // On a busy machine, the TLS handshakes of six nodes outlast the default timeout.
-    electionTimeoutMs: 4000,
-    heartbeatMs: 400,
-    regions: [...east.map(() => "east"), ...west.map(() => "west")],
-    roles: { n4: "standby", n5: "standby", n6: "standby" },
-  });
+  // Six nodes share this machine.
+shareCluster({ regions: east.map(() => "east"), electionTimeoutMs: 3000, heartbeatMs: 300 });
   const lag = async () =>
     (await guided.cluster.node("n4").metrics()).get("holdfast_standby_lag_seconds");
   const writeVoters = (voters: readonly string[]) =>
@@ -180,8 +174,13 @@ describe("regions.md", { timeout: 180_000 }, () => {
   }
 
   test("the second region has a copy of every keyspace, and shows its lag", async () => {
+const { cluster } = guided;
+for (const _ of west) await cluster.addNode();
+await cluster.configure((node) => west.includes(node.id) ? { ...node, region: "west", role: "standby" } : node);
+await Promise.all(west.map((id) => cluster.node(id).start()));
+await guided.operate("member", "apply", cluster.configPath);
     await expectRoles(east, west);
-    await guided.untilReady("n4");
+    for (const id of west) await guided.untilReady(id);
 
     const status = await guided.follow("regions.md", "Set up");
 
