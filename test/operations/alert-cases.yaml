@@ -322,9 +322,15 @@ tests:
   - name: only a lasting lag of a standby, or a missing copy, raises an alert
     interval: 1m
     input_series:
-      - { series: 'holdfast_standby_lag_seconds{job="holdfast", instance="n4"}', values: "0.2 0.2 0.2 30 30" }
+      - {
+          series: 'holdfast_standby_lag_seconds{job="holdfast", instance="n4"}',
+          values: "0.2 0.2 0.2 30 30",
+        }
       - { series: 'holdfast_standby_lag_seconds{job="holdfast", instance="n5"}', values: "0+60x4" }
-      - { series: 'holdfast_standby_lag_seconds{job="holdfast", instance="n6"}', values: "Inf Inf Inf Inf Inf" }
+      - {
+          series: 'holdfast_standby_lag_seconds{job="holdfast", instance="n6"}',
+          values: "Inf Inf Inf Inf Inf",
+        }
     promql_expr_test:
       - expr: count by (instance) (ALERTS{alertname="HoldfastStandbyLags", alertstate="firing"})
         eval_time: 4m

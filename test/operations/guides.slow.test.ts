@@ -2,6 +2,7 @@
 import { appendFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { UniqueWrites } from "@holdfast/chaos";
+import { requestNode } from "@holdfast/client";
 import { formatClusterConfig, type NodeConfig } from "@holdfast/config";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { RunningCommand } from "../support/run-command.ts";
@@ -151,7 +152,9 @@ describe("regions.md", { timeout: 180_000 }, () => {
     ["n4", "n5", "n6"],
   ];
   // Six nodes share this machine.
-shareCluster({ regions: east.map(() => "east"), electionTimeoutMs: 3000, heartbeatMs: 300 });
+  shareCluster({ regions: east.map(() => "east"), electionTimeoutMs: 3000, heartbeatMs: 300 });
+  const follow = (heading: string) =>
+    guided.follow("regions.md", heading, { replace: { "holdfast ": "holdfast --timeout 30000 " } });
   const lag = async () =>
     (await guided.cluster.node("n4").metrics()).get("holdfast_standby_lag_seconds");
   const writeVoters = (voters: readonly string[]) =>
@@ -174,29 +177,37 @@ shareCluster({ regions: east.map(() => "east"), electionTimeoutMs: 3000, heartbe
   }
 
   test("the second region has a copy of every keyspace, and shows its lag", async () => {
-const { cluster } = guided;
-for (const _ of west) await cluster.addNode();
-await cluster.configure((node) => west.includes(node.id) ? { ...node, region: "west", role: "standby" } : node);
-await Promise.all(west.map((id) => cluster.node(id).start()));
-await guided.operate("member", "apply", cluster.configPath);
+    const { cluster } = guided;
+    for (const _ of west) await cluster.addNode();
+    await cluster.configure((node) =>
+      west.includes(node.id) ? { ...node, region: "west", role: "standby" } : node,
+    );
+    await Promise.all(west.map((id) => cluster.node(id).start()));
+    await guided.operate("member", "apply", cluster.configPath, "--timeout", "30000");
     await expectRoles(east, west);
-    for (const id of west) await guided.untilReady(id);
+    for (const id of west) {
+      const ask = () =>
+        requestNode(cluster.node(id).client, "/readyz?exclude=non_learner", {
+          timeoutMs: POLL.timeout,
+        });
+      await expect.poll(ask, POLL).toMatchObject({ status: 200 });
+    }
 
-    const status = await guided.follow("regions.md", "Set up");
+    const status = await follow("Set up");
 
     expect(status).toContain("HEALTHY");
     expect(status.match(/west +standby .* \(\d+\.\d s\)/g)).toHaveLength(3);
-    expect(await guided.operate("hash")).toContain("AGREE");
+    expect(await guided.operate("hash", "--timeout", "30000")).toContain("AGREE");
   });
 
   test("a switch and the way back lose nothing", async () => {
     await underLoad(async () => {
       await writeVoters(west);
-      await guided.follow("regions.md", "Switch regions");
+      await follow("Switch regions");
       await expectRoles(west, east);
       expect(await lag()).toBe(0);
       await writeVoters(east);
-      await guided.follow("regions.md", "Switch regions");
+      await follow("Switch regions");
       await expectRoles(east, west);
     });
   });
@@ -205,11 +216,11 @@ await guided.operate("member", "apply", cluster.configPath);
     await Promise.all(east.map((id) => guided.cluster.kill(id)));
     await expect.poll(lag, POLL).toBeGreaterThan(2);
 
-    await guided.follow("regions.md", "If the voting region is lost");
+    await follow("If the voting region is lost");
     await guided.expectData();
     await writeVoters(west);
     await Promise.all(east.map((id) => guided.cluster.node(id).wipe()));
-    await guided.follow("regions.md", "Bring the region back");
+    await follow("Bring the region back");
 
     await expectRoles(west, east);
   });

@@ -160,8 +160,8 @@ class Model {
     else if (change.kind === "set-voters") {
       group.members = group.members.map((each) => withVote(each, change.ids.includes(each.id)));
     } else group.leader = group.members.find(({ id }) => id === change.member)?.node ?? "";
-const voters = group.members.flatMap(({ node, votes }) => (votes ? node : []));
-if (!voters.includes(group.leader)) group.leader = voters[0] ?? "";
+    const voters = group.members.flatMap(({ node, votes }) => (votes ? node : []));
+    if (!voters.includes(group.leader)) group.leader = voters[0] ?? "";
   }
 
   #voter(node: string): GroupMember {

@@ -1,6 +1,6 @@
-import { standbyLagSeconds } from "@holdfast/node";
 import type { ClientsConfig, NodeConfig } from "@holdfast/config";
 import type { ClientSocket, ServedMethods, SharedLimits } from "@holdfast/grpc-server";
+import { standbyLagSeconds } from "@holdfast/node";
 import { DEFAULT_OPERATION_LIMITS } from "@holdfast/protocol/commands";
 import { ClientPort, type ClientPortOptions } from "./client-port/client-port.ts";
 import { createSharedLimits, receiveBytesMax } from "./client-port/shared-limits.ts";

@@ -19,7 +19,7 @@ export async function memberApply(
   const { dryRun = false, output } = options;
   const show = (line: string) => (output === "json" ? undefined : write(terminal.out, `${line}\n`));
   const { nodes } = await loadClusterConfig(file);
-  const changes = new MemberChanges(nodes, endpointsOf(options, terminal), timeoutOf(options));
+  using changes = new MemberChanges(nodes, endpointsOf(options, terminal), timeoutOf(options));
   const steps = await changes.plan();
   await show(steps.length === 0 ? "plan: no member changes" : "plan:");
   for (const [at, step] of steps.entries()) await show(`  ${at + 1}. ${describeStep(step)}`);

@@ -1,6 +1,12 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { HoldfastError, type Outcome } from "@holdfast/base";
-import { type ClusterMember, connectAdmin, connectKeyspaces } from "@holdfast/client";
+import {
+  type ClusterAdmin,
+  type ClusterMember,
+  connectAdmin,
+  connectKeyspaces,
+  type GrpcKeyspaces,
+} from "@holdfast/client";
 import {
   describeStep,
   type MemberState,
@@ -34,15 +40,19 @@ interface Progress {
 }
 
 /** Takes the steps of `planMembers` on a running cluster. */
-export class MemberChanges {
+export class MemberChanges implements Disposable {
   readonly #wanted: readonly WantedNode[];
   readonly #timeoutMs: number;
   #endpoints: readonly string[];
+  // The clients stay, because each new one would log in again.
+  #admin: ClusterAdmin;
+  readonly #keyspaces = new Map<string, GrpcKeyspaces>();
 
   constructor(wanted: readonly WantedNode[], endpoints: readonly string[], timeoutMs: number) {
     this.#wanted = wanted;
     this.#endpoints = endpoints;
     this.#timeoutMs = timeoutMs;
+    this.#admin = connectAdmin(endpoints);
   }
 
   async plan(): Promise<readonly MemberStep[]> {
@@ -74,6 +84,17 @@ export class MemberChanges {
     }
   }
 
+  [Symbol.dispose](): void {
+    this.#admin.close();
+  }
+
+  /** Uses the node that has just confirmed the members. A removed one would send an old list. */
+  #keyspacesAt({ endpoint = "" }: ClusterAdmin): GrpcKeyspaces {
+    const client = this.#keyspaces.get(endpoint) ?? connectKeyspaces(endpoint, this.#timeoutMs);
+    this.#keyspaces.set(endpoint, client);
+    return client;
+  }
+
   /** Returns `undefined` when nothing is left to do. */
   async #attempt(plan: readonly MemberStep[]): Promise<Progress | undefined> {
     const state = await this.#state();
@@ -96,19 +117,15 @@ export class MemberChanges {
   }
 
   async #state(): Promise<State> {
-    using admin = connectAdmin(this.#endpoints);
+    const admin = this.#admin;
     const members = await admin.members({ timeoutMs: this.#timeoutMs });
-    // A removed node also lists keyspaces, but cannot confirm the members.
-    const placement = await connectKeyspaces(
-      admin.endpoint ?? this.#endpoints,
-      this.#timeoutMs,
-    ).placement();
+    const placement = await this.#keyspacesAt(admin).placement();
     return { ...placement, members: members.map((each) => ({ ...each, name: nameOf(each) })) };
   }
 
   async #take(step: MemberStep, members: readonly ClusterMember[]): Promise<unknown> {
     if (step.kind === "remove") await this.#addEndpoints(members);
-    using admin = connectAdmin(this.#endpoints);
+    const admin = this.#admin;
     const call = { timeoutMs: this.#timeoutMs };
     const idOf = (name: string): number => findMember(members, name).id;
     switch (step.kind) {
@@ -119,7 +136,7 @@ export class MemberChanges {
       case "remove":
         return await admin.change({ kind: "remove", id: idOf(step.name) }, call);
       default:
-        return connectKeyspaces(this.#endpoints, this.#timeoutMs).drain(step.name, {
+        return this.#keyspacesAt(admin).drain(step.name, {
           undo: step.kind === "undrain",
         });
     }
@@ -130,8 +147,11 @@ export class MemberChanges {
     const others = members
       .map(({ clientAddress }) => clientAddress)
       .filter((address) => address !== "" && !this.#endpoints.includes(address));
+    if (others.length === 0) return;
     const foreign = await foreignAddresses(this.#endpoints, others);
     this.#endpoints = [...this.#endpoints, ...others.filter((address) => !foreign.has(address))];
+    this.#admin.close();
+    this.#admin = connectAdmin(this.#endpoints);
   }
 }
 

@@ -24,7 +24,9 @@ export function keyspaceTolerance(
   const safety = clusterSafety([keyspace]);
   const missing = Math.max(0, quorum - all.filter(({ isWorking }) => isWorking).length);
   const criticalNodes = safety.nodes.filter((node) => safety.of(node).processNeededBy.length > 0);
-  const failedNodes = all.flatMap(({ name, isWorking }) => (isWorking || standbys?.includes(name) ? [] : name));
+  const failedNodes = all.flatMap(({ name, isWorking }) =>
+    isWorking || standbys?.includes(name) ? [] : name,
+  );
   return { missing, nodes: safety.spareNodes, zones, criticalNodes, failedNodes, warnings };
 }
 

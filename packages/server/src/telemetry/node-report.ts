@@ -54,12 +54,21 @@ function keyspacesReport(keyspaces: Keyspaces): Pick<NodeReport, "keyspaces" | "
   const all = keyspaces.list();
   if (all.length === 0) return {};
   return {
-    keyspaces: all.map(
-({ name, health, leader, revision, stateBytes, alarms, ...placement }) => {
-const { nodes, standbys = [], quorum, members } = placement;
-return { name, health, leader, revision, stateBytes, alarms, nodes, standbys, quorum, members };
-      },
-    ),
+    keyspaces: all.map(({ name, health, leader, revision, stateBytes, alarms, ...placement }) => {
+      const { nodes, standbys = [], quorum, members } = placement;
+      return {
+        name,
+        health,
+        leader,
+        revision,
+        stateBytes,
+        alarms,
+        nodes,
+        standbys,
+        quorum,
+        members,
+      };
+    }),
     drainedNodes: keyspaces.nodes().flatMap(({ name, isDrained }) => (isDrained ? name : [])),
   };
 }
