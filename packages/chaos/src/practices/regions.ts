@@ -1,3 +1,4 @@
+import { setTimeout as pause } from "node:timers/promises";
 import { type Cluster, eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { UniqueWrites } from "../load/unique-writes.ts";
 import { median } from "../percentiles.ts";
@@ -9,6 +10,8 @@ const WRITES_PER_SECOND = 1_000;
 const WRITERS = 64;
 /** Near and far take turns, so that a change in the machine's speed affects both. */
 const TURNS = 6;
+const TURN_MS = 1_000;
+const WARM_UP_MS = 5_000;
 const RATIO_MAX = 1.2;
 const LOSS_MS_MAX = 1_000;
 const LIMIT_MS = 60_000;
@@ -91,13 +94,13 @@ async function measure(
     // The voters hold the delayed bytes, so these are lost with them.
     await Promise.all(east.map((node) => node.injectFaults({ links })));
     const from = writes.acknowledged.length;
-    await writes.untilMore(WRITES_PER_SECOND);
+    await pause(TURN_MS);
     return writes.acknowledged
       .slice(from)
       .map(({ startedAt, acknowledgedAt }) => acknowledgedAt - startedAt);
   };
   // V8 compiles the path of a write meanwhile.
-  await writes.untilMore(3 * WRITES_PER_SECOND);
+  await pause(WARM_UP_MS);
   const near: number[] = [];
   const far: number[] = [];
   const [since, before] = [performance.now(), writes.acknowledged.length];

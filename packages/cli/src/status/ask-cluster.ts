@@ -4,7 +4,7 @@ import { keyspacesAt, throwIfKeyspaceRefused } from "../with-client.ts";
 import type { ClusterView, KnownMembers } from "./cluster-verdict.ts";
 import { membersBehind } from "./members-behind.ts";
 
-/** The longest timeout of a request for the list of the members, in ms. */
+/** The longest timeout of a request for the confirmed list of the members, in ms. */
 const LIST_MS = 1000;
 
 /**
@@ -98,7 +98,8 @@ async function knownMembers(
   try {
     return { members: await admin.members(call), isConfirmed: true };
   } catch {
-    return admin.members({ ...call, serializable: true }).then(
+    // This list needs no quorum, but the log-in before it may be slow.
+    return admin.members({ timeoutMs, serializable: true }).then(
       (members) => ({ members, isConfirmed: false }),
       () => undefined,
     );
