@@ -1,4 +1,5 @@
 import { clusterSafety, messageOf } from "@holdfast/base";
+import type { Placement } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GivenGlobals, timeoutOf } from "../global-options.ts";
 import { type HashAnswer, type HashVerdict, hashVerdict } from "../hash/hash-verdict.ts";
@@ -21,8 +22,8 @@ export async function hash(terminal: Terminal, options: GivenGlobals): Promise<n
   const given = endpointsOf(options, terminal);
   const endpoints = (await memberAddresses(given, timeoutMs)) ?? given;
   const foreign = await foreignAddresses(given, endpoints);
-  const compare = async (addresses: readonly string[], keyspace?: string) => {
-    const call = { timeoutMs, keyspace };
+  const compare = async (addresses: readonly string[], keyspace?: string, all?: Placement) => {
+    const call = { timeoutMs, keyspace, placement: all };
     const latest = await Promise.all(
       addresses.map((endpoint) => {
         const reason = foreign.get(endpoint);
@@ -53,7 +54,8 @@ export async function hash(terminal: Terminal, options: GivenGlobals): Promise<n
     const missing = replicas.flatMap((one) =>
       one.reason ? { kind: "down" as const, ...one } : [],
     );
-    compared.push({ keyspace: name, answers: [...(await compare(complete, name)), ...missing] });
+    const hashes = await compare(complete, name, placement);
+    compared.push({ keyspace: name, answers: [...hashes, ...missing] });
   }
   const json = compared.flatMap(({ keyspace, answers: all }) =>
     all.map((answer) => ({ ...hashJson(answer), keyspace })),
@@ -76,6 +78,7 @@ interface Compared {
 interface HashCall {
   readonly timeoutMs: number;
   readonly keyspace: string | undefined;
+  readonly placement: Placement | undefined;
 }
 
 function worstOf(compared: readonly Compared[]): HashVerdict {
@@ -126,12 +129,17 @@ function atRevision(
 async function hashOf(
   endpoint: string,
   revision: number,
-  { timeoutMs, keyspace }: HashCall,
+  { timeoutMs, keyspace, placement }: HashCall,
 ): Promise<HashAnswer> {
-  const { EtcdEndpoint, NodeAccess } = await import("@holdfast/client");
-  using node = new EtcdEndpoint(endpoint, new NodeAccess({ keyspace }));
+  const { EtcdEndpoint } = await import("@holdfast/client");
+  const { inKeyspace } = await import("../snapshot/keyspace-access.ts");
   try {
-    return { kind: "up", endpoint, ...(await node.hashKv(revision, { timeoutMs })) };
+    const scope = { chosen: undefined, placement };
+    const answer = await inKeyspace(keyspace, scope, endpoint, async (access) => {
+      using node = new EtcdEndpoint(endpoint, access);
+      return await node.hashKv(revision, { timeoutMs });
+    });
+    return { kind: "up", endpoint, ...answer };
   } catch (failure) {
     throwIfKeyspaceRefused(failure);
     return { kind: "down", endpoint, reason: messageOf(failure) };
