@@ -1,13 +1,15 @@
-import { readdir, writeFile } from "node:fs/promises";
+import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { requestNode } from "@holdfast/client";
 import { formatClusterConfig } from "@holdfast/config";
 import { reportFigure } from "@holdfast/testkit";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { type GuidedCluster, guidedClusters } from "./guided-cluster.ts";
 
 const start = await guidedClusters();
 const LONG = { timeout: 400_000 };
+const DAY_MS = 86_400_000;
 const POLL = { timeout: 60_000, interval: 250 };
 
 /**
@@ -184,5 +186,60 @@ test(
     );
     expect(put.code).toBe(4);
     await guided.expectData();
+  },
+);
+
+test(
+  "the backup restores the states before and after a recovery that has lost writes",
+  LONG,
+  async () => {
+    const target = await mkdtemp(join(tmpdir(), "holdfast-backup-"));
+    onTestFinished(() => rm(target, { recursive: true }));
+    await using guided = await start({
+      keyspaces: ["shop"],
+      backup: {
+        target: `file://${target}`,
+        snapshotEveryMs: DAY_MS,
+        retentionMs: DAY_MS,
+        drillEveryMs: DAY_MS,
+      },
+    });
+    const { cluster } = guided;
+    const archive = async (key: string): Promise<void> => {
+      await using shop = await guided.connect("shop");
+      const { revision } = await shop.put(key, "");
+      await expect
+        .poll(() => guided.operate("backup", "status", target), POLL)
+        .toMatch(new RegExp(`to ${revision}\\b`));
+    };
+    const restored = (...point: string[]) =>
+      guided.operate(
+        "snapshot",
+        "restore",
+        target,
+        "--keyspace",
+        "shop",
+        "--prefix",
+        "x/",
+        "--into",
+        "copy/",
+        "--dry-run",
+        "--user",
+        `${guided.alice.user}:${guided.alice.password}`,
+        ...point,
+      );
+    await cluster.node("n1").stop();
+    await archive("x/lost");
+    const before = new Date().toISOString();
+    await Promise.all(["n2", "n3"].map((id) => cluster.node(id).kill()));
+    await cluster.node("n1").start();
+
+    await expect
+      .poll(() => guided.operate("recover", "--lost", "n2,n3", "--yes"), POLL)
+      .toContain("recovered");
+    await archive("x/later");
+
+    expect(await restored()).toContain("later");
+    expect(await restored("--at", before)).toContain("lost");
   },
 );

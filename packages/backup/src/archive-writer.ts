@@ -253,16 +253,25 @@ export class ArchiveWriter {
 
   async #begin(cluster: string, earlier: readonly History[]): Promise<History> {
     const { store, logger, random } = this.#host;
-    const { clusterName, restoredFrom, hasUsedTarget } = this.#settings();
+    const { clusterName, restoredFrom, hasUsedTarget, recoveredAt = 0 } = this.#settings();
     const others = (await readHistories(store)).filter((each) => each.cluster !== cluster);
     // Random, because two copies of a cluster may begin a history at the same time.
     const id = cluster + (earlier.length === 0 ? FIRST_HISTORY : `.${hex32(random.uint32())}`);
     const before = earlier.at(-1);
     const relation = before && (await compareHistory(before, this.#replica, this.#host));
-    const follows = relation === "unknown" ? before?.id : undefined;
+    // A forced replica has skipped and compacted all revisions of the lost nodes.
+    const isRecovered =
+      recoveredAt > (before?.beganAt ?? recoveredAt) &&
+      this.#replica.status().compactRevision > (before?.newest?.revision ?? 0);
+    const follows = relation === "unknown" || isRecovered ? before?.id : undefined;
     const origin = { clusterName, time: this.#host.wallTime(), restoredFrom, follows };
     await writeRecord(store, originName(id), origin);
-    if (follows !== undefined) {
+    if (isRecovered) {
+      logger.warn(
+        { event: "backup", kept: follows, history: id },
+        "the backup may have writes that the recovery has lost: the leader keeps it and begins a new history",
+      );
+    } else if (follows !== undefined) {
       logger.warn(
         { event: "backup", kept: follows, history: id },
         "the backup ends before the log begins, so the leader cannot compare them: it keeps that backup and begins a new history",

@@ -28,6 +28,8 @@ export interface BackupSettings {
   readonly restoredFrom: string | undefined;
   /** Whether an earlier process of this node has used the same target. Default: unknown. */
   readonly hasUsedTarget?: boolean;
+  /** The time of the last recovery, in ms since 1970. Default: there was none. */
+  readonly recoveredAt?: number;
   readonly snapshotEveryMs: number;
   readonly retentionMs: number;
   readonly drillEveryMs: number;

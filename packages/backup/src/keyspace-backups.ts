@@ -40,13 +40,19 @@ export class KeyspaceBackups {
   }
 
   /** @param keyspace Returns the current entry in the catalogue. `default` has none. */
-  create(replica: Replica, logger: Logger, keyspace: (() => Keyspace) | undefined): KeyspaceBackup {
+  create(
+    replica: Replica,
+    logger: Logger,
+    keyspace: (() => Keyspace) | undefined,
+    recoveredAt: () => number,
+  ): KeyspaceBackup {
+    const settings = (): BackupSettings => ({ ...this.#settings(), recoveredAt: recoveredAt() });
     const host = { ...this.#host, logger, withEngine: this.#withEngine };
-    if (keyspace === undefined) return this.#createForDefault(replica, host);
+    if (keyspace === undefined) return this.#createForDefault(replica, host, settings);
     const { id, name } = keyspace();
     const store = keyspaceStore(host.store, name);
     const backup = new ContinuousBackup(replica, { ...host, store }, () => ({
-      ...this.#settings(),
+      ...settings(),
       restoredFrom: this.sources.get(id) ?? keyspace().restoredFrom,
       hasUsedTarget: false,
     }));
@@ -76,8 +82,12 @@ export class KeyspaceBackups {
   }
 
   /** Also records which keyspaces the cluster has. */
-  #createForDefault(replica: Replica, host: BackupHost): KeyspaceBackup {
-    const backup = new ContinuousBackup(replica, host, this.#settings);
+  #createForDefault(
+    replica: Replica,
+    host: BackupHost,
+    settings: () => BackupSettings,
+  ): KeyspaceBackup {
+    const backup = new ContinuousBackup(replica, host, settings);
     let seen: { readonly text: string; readonly time: number; isSaved?: boolean } | undefined;
     const saving = new RepeatedTask(host.clock, async () => {
       const { role, clusterId = 0, membership, membershipIndex, committed } = replica.status();

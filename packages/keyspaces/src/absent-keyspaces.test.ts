@@ -68,3 +68,10 @@ test("a restored keyspace takes the place of one unnamed keyspace", () => {
 
   expect(after({ ...NO_CATALOGUE, absent }, restore(1, "shop")).absent).toEqual([absent[0]]);
 });
+
+test("a replacement is refused while an unreachable member may have a replica", () => {
+  const nodes = NODES.map((node) => ({ ...node, missingMs: 1 }));
+  const request = { ...restore(2, "shop"), replaces: DROP.id };
+
+  expect(() => changeCatalogue(SHOP, request, nodes, SECOND_LEVEL)).toThrow("n1 is unreachable");
+});

@@ -13,6 +13,7 @@ import {
   DEFAULT_KEYSPACE,
   FOUNDER,
   type Founder,
+  isPlacedOn,
   KEYSPACE_ID,
   type Keyspace,
   KeyspaceError,
@@ -192,6 +193,16 @@ function withoutLost(
       holder.report === undefined
         ? `${holder.name} has not reported whether it has a replica of "${lost.name}": try again`
         : `${holder.name} still runs a replica of "${lost.name}": use holdfast recover if it lacks a quorum, or drop it to discard its data`,
+    );
+  }
+  // Such a replica might return, and serve beside the restored keyspace.
+  const unknown = nodes.find(
+    ({ name, missingMs }) => missingMs !== undefined && isPlacedOn(lost, name),
+  );
+  if (unknown !== undefined) {
+    throw new KeyspaceError(
+      "KEYSPACE_EXISTS",
+      `${unknown.name} is unreachable, and may have a replica of "${lost.name}": start it, or run holdfast recover --lost ${unknown.name}`,
     );
   }
   return {

@@ -190,6 +190,11 @@ export class Keyspaces {
     return node === this.#host.self.name || this.#links.waitsFor(node) !== undefined;
   }
 
+  /** When the cluster was last recovered or restored, in ms since 1970; 0 if it never was. */
+  get recoveredAt(): number {
+    return this.#system.generation.current?.at ?? 0;
+  }
+
   /** What the named keyspaces need of each node. */
   safety(): ClusterSafety {
     return clusterSafety(this.list());

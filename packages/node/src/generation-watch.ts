@@ -109,7 +109,9 @@ export class GenerationWatch {
         ).catch(() => undefined);
         const theirs = decodeGeneration(other?.generation);
         const isRestored = theirs?.restoredFrom !== undefined && theirs.cluster !== this.#cluster;
-        return isRestored && membership.voters.includes(profile.id) ? [theirs] : [];
+        // A later restore may have taken only some machines of an earlier one so far.
+        const isLater = isRestored && theirs.at > (generation.current?.at ?? 0);
+        return isLater && membership.voters.includes(profile.id) ? [theirs] : [];
       }),
     );
     // After a second restore, the new cluster no longer names this one as its source.
@@ -156,9 +158,9 @@ export class GenerationWatch {
     return [this.#system.identity().storeId, this.#system.replica.identity().storeId];
   }
 
-  #isSurvivor({ cluster, at, survivors }: Generation): boolean {
+  #isSurvivor({ cluster, by, survivors }: Generation): boolean {
     // A restored cluster has had no earlier generation, so this node has only lost its file.
-    if (at === 0) return cluster === this.#cluster;
+    if (by === "") return cluster === this.#cluster;
     return survivors.some((store) => this.#stores.includes(store));
   }
 

@@ -108,7 +108,7 @@ export class LocalReplicas {
       replica,
       network: plan.connect(replica),
       services: this.services.create({ keyspace, replica, logger }, rate),
-      backup: backups?.create(replica, logger, keyspace),
+      backup: backups?.create(replica, logger, keyspace, () => this.#keyspaces.recoveredAt),
       keyspaces: this.#keyspaces,
     });
     if (keyspace === undefined) this.#default = open;

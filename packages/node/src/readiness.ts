@@ -11,7 +11,7 @@ import {
   START_PROGRESS,
   type SystemGroup,
 } from "@holdfast/keyspaces";
-import { isStandby, type Replica, type ReplicaStatus } from "@holdfast/replica";
+import { isReserved, isStandby, type Replica, type ReplicaStatus } from "@holdfast/replica";
 import type { NamedKeyspaces } from "./named-keyspaces.ts";
 
 /** The interval at which a starting node reviews its replicas, in ms. */
@@ -136,7 +136,8 @@ export class Readiness {
     if (replica.isServing && replica.status().lacksQuorum && hasItsRole(replica.status()))
       return undefined;
     const mayHaveCopy = ({ node, role }: KeyspaceState["members"][number]): boolean =>
-      role !== "joining" && system.membership.profiles.some(({ name }) => name === node);
+      role !== "joining" &&
+      system.membership.profiles.some((one) => one.name === node && !isReserved(one));
     // Only a restore brings back a keyspace that a recovery has left without any copy.
     const isLost = system.generation.current?.abandoned.includes(id) && !members.some(mayHaveCopy);
     return isLost ? undefined : this.#progressOf(replica);

@@ -7,6 +7,7 @@ export {
   below,
   type Cancel,
   type Clock,
+  clusterSafety,
   compareBytes,
   type EventLoop,
   emptyBytes,

@@ -12,11 +12,21 @@ export class ClusterNotChosenError extends HoldfastError {
  * replaced all others, such as by a restore.
  *
  * @param wanted the id of a history, or the id or name of a cluster. Default: any.
+ * @param time The wanted moment, in ms since 1970. It may be before the cluster began its last
+ * history.
  * @throws ClusterNotChosenError, NotRestorableError if there are no histories
  */
-export function chooseHistory(histories: readonly History[], wanted?: string): History {
+export function chooseHistory(
+  histories: readonly History[],
+  wanted?: string,
+  time: number = Number.POSITIVE_INFINITY,
+): History {
   if (histories.length === 0) throw new NotRestorableError("the target has no backup");
-  const named = namedHistories(histories, wanted);
+  const all = namedHistories(histories, wanted);
+  const earlier = all.filter(
+    ({ origin, beganAt }) => origin?.follows === undefined || beganAt <= time,
+  );
+  const named = earlier.length > 0 ? earlier : all;
   const chosen = named.find((each) => named.every((other) => descends(each, other, histories)));
   if (chosen !== undefined) return chosen;
   throw new ClusterNotChosenError(

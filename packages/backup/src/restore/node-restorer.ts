@@ -32,9 +32,10 @@ export class NodeRestorer {
     group: RestoredGroup,
     snapshot: BackupHead,
     restoredFrom: string,
+    restoredAt: number,
   ): Promise<void> {
     await this.replica.initialize(group, snapshot);
-    const generation = restoredGeneration(group.clusterId, snapshot.clusterId);
+    const generation = restoredGeneration(group.clusterId, snapshot.clusterId, restoredAt);
     await new KeyspaceFiles(nodeFiles(this.#directory.path)).write(
       "generation",
       encodeGeneration(generation),

@@ -88,9 +88,12 @@ async function restoreInto(
   // With this copy, a node knows the bound users before its first client.
   for (const path of hasCatalogue ? directories.values() : [])
     await new KeyspaceFiles(nodeFiles(path)).writeCatalogue(catalogue);
+  const restoredAt = Date.now();
   const restoredFrom = history ?? hexId(snapshot.clusterId);
   await Promise.all(
-    nodes.map((node) => node.initialize({ clusterId, membership }, snapshot, restoredFrom)),
+    nodes.map((node) =>
+      node.initialize({ clusterId, membership }, snapshot, restoredFrom, restoredAt),
+    ),
   );
   return { clusterId, ...restored, ...named, catalogue };
 }

@@ -7,7 +7,7 @@ import { UsageError } from "../usage-error.ts";
 import { keyspacesAt } from "../with-client.ts";
 
 export interface RecoverOptions extends GivenGlobals {
-  readonly lost: string;
+  readonly lost?: string | undefined;
   readonly yes?: boolean | undefined;
   readonly dryRun?: boolean | undefined;
 }
@@ -19,8 +19,8 @@ type Plan = Awaited<ReturnType<GrpcKeyspaces["recover"]>>;
  * confirmed.
  */
 export async function recover(terminal: Terminal, options: RecoverOptions): Promise<number> {
-  const lost = [...new Set(options.lost.split(",").flatMap((name) => name.trim() || []))];
-  if (lost.length === 0) throw new UsageError("--lost expects names of nodes, such as n1,n2");
+  const lost = [...new Set(options.lost?.split(",").flatMap((name) => name.trim() || []))];
+
   const isJson = options.output === "json";
   const show = (text: string) => write(isJson ? terminal.err : terminal.out, text);
   const cluster = await keyspacesAt(endpointsOf(options, terminal), timeoutOf(options));
@@ -66,11 +66,11 @@ function planText(
   const notes = [
     ...keyspaces.flatMap(({ name, problems }) => problems.map((problem) => `${name}: ${problem}`)),
     ...(mayLose ? ["A forced keyspace loses the writes that only the lost nodes have."] : []),
-    ...(complete
+    ...(complete || lost.length === 0
       ? []
       : ["The lost nodes leave the cluster. Make sure that no client can reach them."]),
   ].map((note) => `${terminal.colours.yellow(note)}\n`);
-  const nodes = `lost: ${lost.join(", ")}\nsurvivors: ${survivors.join(", ")}\n`;
+  const nodes = `lost: ${lost.join(", ") || "none"}\nsurvivors: ${survivors.join(", ")}\n`;
   return `${nodes}\n${table(terminal, ["KEYSPACE", "PLAN"], rows)}\n${notes.join("")}`;
 }
 

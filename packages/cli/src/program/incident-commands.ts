@@ -15,7 +15,7 @@ function addRecover({ program, action }: Context): void {
   program
     .command("recover")
     .description("continue all keyspaces on the surviving nodes, after a quorum is lost for good")
-    .requiredOption("--lost <names>", "the nodes that will not return, with commas")
+    .option("--lost <names>", "the nodes that will not return, with commas (default: none)")
     .option("--dry-run", "only print the plan")
     .option("--yes", "carry out the plan without asking")
     .addHelpText(

@@ -82,7 +82,7 @@ export async function findArchivedState(
       `the target also has data of an earlier build (${earlier.join(", ")}), which needs that build and holdfast import. This build can restore:\n${listHistories(histories)}`,
     );
   }
-  const history = chooseHistory(histories, options.cluster);
+  const history = chooseHistory(histories, options.cluster, point.time);
   const others = listHistories(histories.filter((each) => each !== history));
   try {
     history.snapshotsFor(point);
@@ -90,7 +90,11 @@ export async function findArchivedState(
     if (others === "") throw failure;
     throw new NotRestorableError(`${messageOf(failure)}\nthe target also has:\n${others}`);
   }
-  if (others !== "" && options.cluster === undefined)
+  if (
+    others !== "" &&
+    options.cluster === undefined &&
+    endOf(history, histories) === Number.POSITIVE_INFINITY
+  )
     terminal.err.write(`cluster ${history.id} has replaced these backups:\n${others}\n`);
   const logger: Logger = {
     ...silentLogger,

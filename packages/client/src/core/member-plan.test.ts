@@ -31,7 +31,8 @@ function cluster(letters: string, { shop = "", down = "", drained = "" } = {}): 
       isLearner: role !== "voter",
       isConnected: !down.includes(name),
     })),
-    keyspaces: shop === "" ? [] : [{ name: "shop", replicas: nodes.length, nodes, members }],
+    keyspaces:
+      shop === "" ? [] : [{ name: "shop", replicas: nodes.length, quorum: 2, nodes, members }],
     drainedNodes: [...drained],
   };
 }
@@ -75,4 +76,11 @@ test.each([{ peer: "other" }, { region: "north" }])("a member with %o is refused
   const wanted = file("ABC").map((node) => ({ ...node, ...change }));
 
   expect(() => planMembers(wanted, cluster("ABC"))).toThrow("first restart a");
+});
+
+test("a node that is down leaves before its replicas have moved, unless a keyspace needs it", () => {
+  const next = (shop: string) =>
+    nextMemberStep(file("ABC"), cluster("ABCd", { shop, down: "d", drained: "d" })).kind;
+
+  expect([next("ABD"), next("AD")]).toEqual(["remove", "wait"]);
 });

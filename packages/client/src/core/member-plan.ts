@@ -1,3 +1,4 @@
+import { clusterSafety } from "@holdfast/protocol/runtime";
 import type { ClusterMember } from "./cluster-admin.ts";
 import type { KeyspaceDescription } from "./keyspaces.ts";
 import { RequestError, refused } from "./request-error.ts";
@@ -18,7 +19,7 @@ export interface MemberState {
   readonly members: readonly Omit<ClusterMember, "zone" | "clientAddress" | "replaces">[];
   readonly keyspaces: readonly Pick<
     KeyspaceDescription,
-    "name" | "replicas" | "nodes" | "members"
+    "name" | "replicas" | "quorum" | "nodes" | "members"
   >[];
   readonly drainedNodes: readonly string[];
 }
@@ -163,6 +164,9 @@ function whyUnsafe(step: MemberStep, state: MemberState): string | undefined {
     members.some(({ node }) => node === step.name),
   );
   if (left.length === 0) return undefined;
+  // While many nodes are down, no replica moves. So a node that is down leaves first, if it can.
+  const isDown = !state.members.some(({ name, isConnected }) => name === step.name && isConnected);
+  if (isDown && clusterSafety(left).of(step.name).diskNeededBy.length === 0) return undefined;
   return `${step.name} still has replicas of ${left.map(({ name }) => name).join(", ")}`;
 }
 
@@ -178,6 +182,8 @@ function whyAbsent(names: readonly string[], { members }: MemberState): string |
 function whyUnfinished(wanted: readonly WantedNode[], state: MemberState): string | undefined {
   const { near, remote } = hostsOf(wanted);
   const unfinished = state.keyspaces.filter(({ members, replicas }) => {
+    // Only a restore brings back a keyspace without any replica, and that needs the new nodes.
+    if (members.every(({ role }) => role === "joining" || role === "unreachable")) return false;
     const count = (nodes: readonly string[], ...roles: readonly string[]): number =>
       members.filter(({ node, role }) => nodes.includes(node) && roles.includes(role)).length;
     return (

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { encodeGeneration, replaces, restoredGeneration } from "./generation.ts";
 
 const [SOURCE, CLUSTER, OTHER] = [7 as ClusterId, 8 as ClusterId, 9 as ClusterId];
-const RESTORED = restoredGeneration(CLUSTER, SOURCE);
+const RESTORED = restoredGeneration(CLUSTER, SOURCE, 1);
 const RECOVERED = {
   ...RESTORED,
   at: 5,

@@ -6,9 +6,9 @@ import { type Founder, KEYSPACE_ID, STORE_ID } from "../catalogue.ts";
 /** What a recovery or a restore has begun (decision 73). A cluster without either has none. */
 export interface Generation {
   readonly cluster: ClusterId;
-  /** When it began, in ms since 1970, but after the generation before it. 0 for a restore. */
+  /** When it began, in ms since 1970, but after the generation before it.  */
   readonly at: number;
-  /** The node that began it. Orders two generations of the same time. */
+  /** The node that began it. Orders two generations of the same time. Empty for a restore. */
   readonly by: string;
   /** The cluster whose backup this one was restored from. */
   readonly restoredFrom?: ClusterId | undefined;
@@ -50,9 +50,9 @@ export function decodeGeneration(text: string | undefined): Generation | undefin
 }
 
 /** The first generation of a restored cluster. A snapshot of etcd names no source. */
-export function restoredGeneration(cluster: ClusterId, source: number): Generation {
+export function restoredGeneration(cluster: ClusterId, source: number, at: number): Generation {
   const restoredFrom = KEYSPACE_ID.safeParse(source).data;
-  return { cluster, at: 0, by: "", restoredFrom, survivors: [], lost: [], abandoned: [], plan: "" };
+  return { cluster, at, by: "", restoredFrom, survivors: [], lost: [], abandoned: [], plan: "" };
 }
 
 /** Whether `next` takes the place of the generation `former` of `cluster`. */

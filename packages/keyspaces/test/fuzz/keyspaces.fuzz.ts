@@ -154,7 +154,7 @@ export const KEYSPACE_TARGETS: readonly FuzzTarget[] = [
     inputCount: 300,
     make: (random) => {
       const lost = [{ name: "n1", storeId: "a".repeat(32) as StoreId }];
-      const valid = encodeGeneration({ ...restoredGeneration(7 as ClusterId, 8), lost });
+      const valid = encodeGeneration({ ...restoredGeneration(7 as ClusterId, 8, 9), lost });
       return mutateBytes(random, [fromByteString(valid)]);
     },
     check: (input) => {

@@ -32,7 +32,7 @@ import {
 } from "./survivors.ts";
 
 /** A recovery gives up after this time, in ms. The operator can repeat it. */
-const RECOVERY_MS_MAX: Millis = 120_000;
+const RECOVERY_MS_MAX = 120_000;
 /** The pause between two surveys, in ms. */
 const ROUND_MS: Millis = 100;
 /** A forced `default` gets at least this many voters, if enough nodes have survived. */

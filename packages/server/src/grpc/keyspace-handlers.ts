@@ -110,7 +110,7 @@ async function recover(
 ) {
   // Without a leader, this node's copy of the users has decided.
   await confirmRoot(replica, calls.call(context), context.identity).catch((failure: unknown) => {
-    if (replica.status().leader !== undefined) throw failure;
+    if (replica.status().leader !== undefined || edge.node.keyspaces.hasMissedAuth) throw failure;
   });
   const { recovery } = edge.node;
   const plan = await (plan_id === "" ? recovery.plan(lost) : recovery.run(lost, plan_id));

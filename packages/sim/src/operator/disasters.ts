@@ -85,7 +85,7 @@ export async function restore(operated: OperatedCluster): Promise<void> {
       await writeRestoredStore(host, "", { clusterId, membership });
       await new KeyspaceFiles(host.storage.files).write(
         "generation",
-        encodeGeneration(restoredGeneration(clusterId, source)),
+        encodeGeneration(restoredGeneration(clusterId, source, 1)),
       );
     });
   }
