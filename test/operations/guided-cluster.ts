@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { AuthEndpoint, type Holdfast, NodeAccess, requestNode } from "@holdfast/client";
+import { AuthEndpoint, type Holdfast, NodeAccess } from "@holdfast/client";
 import {
   type Cluster,
   type ClusterOptions,
@@ -137,17 +137,20 @@ export class GuidedCluster implements AsyncDisposable {
     return stdout;
   }
 
-  /** The node's response to `/readyz`. The status is 0 if the node does not respond. */
-  readyz(node: NodeOrId): Promise<{ readonly status: number; readonly text: string }> {
-    return requestNode(this.cluster.node(node).client, "/readyz", CALL).catch((failure) => ({
-      status: 0,
-      text: String(failure),
-    }));
+  /** Requests a path without a log-in, as a probe does. The status is 0 without a response. */
+  async probe(
+    node: NodeOrId,
+    path = "/readyz",
+  ): Promise<{ readonly status: number; readonly text: string }> {
+    const text = await this.shell(
+      `curl -sS -w '%{http_code}' 'https://${this.cluster.node(node).client}${path}'`,
+    ).catch((failure) => `${failure}000`);
+    return { status: Number(text.slice(-3)), text: text.slice(0, -3) };
   }
 
   async untilReady(node: NodeOrId): Promise<void> {
     const isReady = async (): Promise<boolean> => {
-      const { status, text } = await this.readyz(node);
+      const { status, text } = await this.probe(node);
       if (status !== 200) throw new Error(text);
       return true;
     };

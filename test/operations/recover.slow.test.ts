@@ -1,7 +1,6 @@
 import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { requestNode } from "@holdfast/client";
 import { formatClusterConfig } from "@holdfast/config";
 import { reportFigure } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
@@ -104,11 +103,9 @@ test(
     await Promise.all(lost.map((node) => node.start()));
     for (const node of lost) {
       await expect
-        .poll(async () => (await guided.readyz(node)).text, POLL)
+        .poll(async () => (await guided.probe(node)).text, POLL)
         .toContain("was recovered without it. Keep its directory");
-      expect((await requestNode(node.client, "/livez", { timeoutMs: POLL.timeout })).status).toBe(
-        200,
-      );
+      expect((await guided.probe(node, "/livez")).status).toBe(200);
       expect((await readdir(join(node.data, "keyspaces"))).join()).toMatch(/-[0-9a-f]{32}/);
     }
     await guided.expectData(["default", ...surviving]);
@@ -171,7 +168,7 @@ test(
 
     for (const id of old)
       await expect
-        .poll(async () => (await guided.readyz(id)).text, POLL)
+        .poll(async () => (await guided.probe(id)).text, POLL)
         .toContain("was restored as cluster");
     const endpoints = old.map((id) => cluster.node(id).client).join();
     const { user, password } = guided.alice;
@@ -193,12 +190,13 @@ test(
   "the backup restores the states before and after a recovery that has lost writes",
   LONG,
   async () => {
-    const target = await mkdtemp(join(tmpdir(), "holdfast-backup-"));
-    onTestFinished(() => rm(target, { recursive: true }));
+    const directory = await mkdtemp(join(tmpdir(), "holdfast-backup-"));
+    onTestFinished(() => rm(directory, { recursive: true }));
+    const target = `file://${directory}`;
     await using guided = await start({
       keyspaces: ["shop"],
       backup: {
-        target: `file://${target}`,
+        target,
         snapshotEveryMs: DAY_MS,
         retentionMs: DAY_MS,
         drillEveryMs: DAY_MS,
@@ -210,7 +208,7 @@ test(
       const { revision } = await shop.put(key, "");
       await expect
         .poll(() => guided.operate("backup", "status", target), POLL)
-        .toMatch(new RegExp(`to ${revision}\\b`));
+        .toMatch(new RegExp(`to revision ${revision}\\b`));
     };
     const restored = (...point: string[]) =>
       guided.operate(
