@@ -97,6 +97,7 @@ export const OPERATOR_SITUATIONS = [
   "all disks replaced",
   "node drained",
   "cluster scaled",
+  "regions switched",
   "cluster upgraded",
   "keyspace kept by a recovery",
   "keyspace forced",

@@ -422,7 +422,8 @@ export class SimulatedCluster {
     const { nodes, hasLeaderZone } = this.plan;
     return this.machines
       .filter((one) => this.listed.includes(one) || one === machine)
-      .map(({ name, peerAddress, clientAddress, slot, zone }) => ({
+      .map(({ name, peerAddress, clientAddress, slot, zone, region }) => ({
+        region,
         ...{ name, peerAddress, clientAddress },
         isStandby: slot >= nodes,
         zone: hasLeaderZone ? zoneOf(slot) : zone,

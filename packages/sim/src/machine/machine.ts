@@ -22,6 +22,7 @@ import type { DiskCopy } from "@holdfast/storage/faults";
 import { MEMBERSHIP_CODEC } from "@holdfast/transport";
 import type { MemoryPeerHub } from "@holdfast/transport/memory";
 import type { Dice } from "../dice.ts";
+import { regionOf } from "../plan/operator-plan.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { Timeline } from "../timeline.ts";
 import { LocalClock } from "./local-clock.ts";
@@ -40,6 +41,7 @@ export interface Machine extends MachineStore {
   readonly clientAddress: string;
   /** The zone that it announces. */
   readonly zone: string | undefined;
+  readonly region: string | undefined;
   readonly dice: Dice;
   readonly clock: LocalClock;
   /** Whether its disk was wiped while it was a member. */
@@ -91,6 +93,7 @@ export function newMachine(
     clientAddress: clientAddressOf(slot),
     zone: plan.zones === 0 ? undefined : `z${slot % plan.zones}`,
     dice,
+    region: regionOf(slot, plan),
     clock: clockOf(dice, plan.clockDrift),
     disk,
     storeId: newStoreId(dice.random),
@@ -173,7 +176,7 @@ export class Process {
 
   constructor(parts: ProcessParts) {
     const { machine, nodes, logger } = parts;
-    const { name, peerAddress, clientAddress, zone, dice } = machine;
+    const { name, peerAddress, clientAddress, zone, region, dice } = machine;
     const { segmentBytes, underWayMax, watchLimits, closeDelayMs } = parts.plan;
     const time = new ProcessTime(parts.timeline, machine.clock);
     const storage = bootStorage(machine, time, dice, segmentBytes);
@@ -187,7 +190,7 @@ export class Process {
       logger,
       storage: parts.watch?.(storage) ?? storage,
       membershipCodec: MEMBERSHIP_CODEC,
-      self: { name, peerAddress, clientAddress, isStandby, zone },
+      self: { name, peerAddress, clientAddress, isStandby, zone, region },
       nodes,
       joining: { bootstrap: false, forceNewCluster: machine.forcesNewCluster },
       wallClock: () => WALL_CLOCK_START + Math.floor(time.now()),

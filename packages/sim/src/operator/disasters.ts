@@ -21,7 +21,11 @@ const RECOVERY_MS = 15_000;
 export async function recover(operated: OperatedCluster): Promise<void> {
   const { cluster, dice, members: before } = operated;
   const { timeline, marks } = cluster;
-  const lost = dice.shuffled(before).slice(0, dice.between(1, before.length - 1));
+  const voting = before.filter(({ region }) => region !== operated.standbyRegion);
+  const lost =
+    voting.length < before.length && dice.chance(0.5)
+      ? voting
+      : dice.shuffled(before).slice(0, dice.between(1, before.length - 1));
   const survivors = before.filter((machine) => !lost.includes(machine));
   // One survivor may lack writes that another has.
   operated.cutOff(survivors.slice(1, 2));

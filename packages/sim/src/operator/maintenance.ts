@@ -1,5 +1,5 @@
 import type { MemberId } from "@holdfast/base";
-import { nextMemberStep } from "@holdfast/client/core";
+import { nextMemberStep, type WantedNode } from "@holdfast/client/core";
 import type { Node } from "@holdfast/node";
 import type { ReplicaCall } from "@holdfast/replica";
 import type { Machine } from "../machine/machine.ts";
@@ -49,6 +49,13 @@ export async function upgrade(operated: OperatedCluster): Promise<void> {
   cluster.marks.hit("cluster upgraded");
 }
 
+/** Moves the votes of all keyspaces to the other region. */
+export async function switchRegions(operated: OperatedCluster): Promise<void> {
+  operated.standbyRegion = operated.standbyRegion === "west" ? "east" : "west";
+  await applyMembers(operated, operated.members);
+  operated.cluster.marks.hit("regions switched");
+}
+
 /** Goes from three nodes to five, or from five to three. */
 export async function scale(operated: OperatedCluster): Promise<void> {
   const { members, cluster, dice } = operated;
@@ -68,12 +75,16 @@ export async function applyMembers(
 ): Promise<void> {
   const { cluster, members } = operated;
   const added = wanted.filter((machine) => !members.includes(machine));
+  const file = wanted.map(({ name, peerAddress, region }): WantedNode => {
+    const role = region === operated.standbyRegion ? "standby" : "voter";
+    return { id: name, peer: peerAddress, region, role };
+  });
   cluster.listed = wanted;
   for (const machine of added) cluster.wipe(machine);
   operated.turnOn(added);
   operated.members = members.filter((machine) => wanted.includes(machine));
   await operated.until("the members are those of the file", () =>
-    operated.ask((node, call) => takeStep(node, wanted, call)),
+    operated.ask((node, call) => takeStep(node, file, call)),
   );
   operated.members = wanted;
   operated.turnOff(cluster.machines.filter((machine) => !wanted.includes(machine)));
@@ -81,22 +92,20 @@ export async function applyMembers(
 
 async function takeStep(
   { services, keyspaces }: Node,
-  wanted: readonly Machine[],
+  file: readonly WantedNode[],
   call: ReplicaCall,
 ): Promise<string | undefined> {
   await keyspaces.refresh(call);
   const members = services.cluster.knownMembers().map(({ jointHalf, ...member }) => ({
     ...member,
+    region: keyspaces.regionOf(member.name),
     jointHalf: jointHalf === "both" ? undefined : jointHalf,
   }));
-  const step = nextMemberStep(
-    wanted.map(({ name, peerAddress }) => ({ id: name, peer: peerAddress, role: "voter" })),
-    {
-      members,
-      keyspaces: keyspaces.list(),
-      drainedNodes: keyspaces.nodes().flatMap(({ name, isDrained }) => (isDrained ? name : [])),
-    },
-  );
+  const step = nextMemberStep(file, {
+    members,
+    keyspaces: keyspaces.list(),
+    drainedNodes: keyspaces.nodes().flatMap(({ name, isDrained }) => (isDrained ? name : [])),
+  });
   const idOf = (node: string) => members.find(({ name }) => name === node)?.id as MemberId;
   switch (step.kind) {
     case "done":

@@ -28,6 +28,10 @@ export class OperatedCluster {
   /** The machines that the operator counts as members. */
   members: readonly Machine[];
   ledgers: readonly Ledger[] = [];
+  /**
+   * The region whose machines have the role `standby` in the cluster file, if there are regions.
+   */
+  standbyRegion = "west";
   #nemesis: Nemesis | undefined;
   #cutOff: readonly Machine[] = [];
 

@@ -1,11 +1,12 @@
 import type { SimulatedCluster } from "../simulated-cluster.ts";
 import { recover, restore } from "./disasters.ts";
 import { Ledger } from "./ledger.ts";
-import { drain, replaceDisks, scale, upgrade } from "./maintenance.ts";
+import { drain, replaceDisks, scale, switchRegions, upgrade } from "./maintenance.ts";
 import { OperatedCluster } from "./operated-cluster.ts";
 
 const PROCEDURES: Readonly<Record<string, (operated: OperatedCluster) => Promise<void>>> = {
   replace: replaceDisks,
+  switch: switchRegions,
   drain,
   scale,
   upgrade,

@@ -13,7 +13,7 @@ const FAULTS: readonly FaultKind[] = [
 ];
 const MACHINES = 5;
 
-/** Gives a plan five machines, named keyspaces, and procedures for an operator. */
+/** Gives a plan five machines or two regions, named keyspaces, and procedures for an operator. */
 export function withOperator(drawn: Plan, dice: Dice): Plan {
   const plan = withKeyspaces(drawn, dice);
   const nodes = dice.pick([3, 5, 5]);
@@ -22,6 +22,13 @@ export function withOperator(drawn: Plan, dice: Dice): Plan {
     ...dice.shuffled(["replace", "drain", "scale", "upgrade", "recover", "recover"]).slice(0, 2),
     ...(dice.chance(0.3) ? ["restore"] : []),
   ];
+  const beside = dice.pick(["replace", "recover", "recover"]);
+  const regions = {
+    nodes: 3,
+    standbys: 3,
+    spares: 0,
+    procedures: dice.shuffled(["switch", beside]).join(" "),
+  };
   const off = FAULT_KINDS.filter((kind) => !FAULTS.includes(kind)).map((kind) => [kind, undefined]);
   return {
     ...plan,
@@ -29,8 +36,15 @@ export function withOperator(drawn: Plan, dice: Dice): Plan {
     standbys,
     spares: MACHINES - nodes - standbys,
     procedures: procedures.join(" "),
+    ...(dice.chance(0.25) && regions),
     addsFormats: false,
     backup: { ...plan.backup, isOn: false },
     faults: { ...plan.faults, ...Object.fromEntries(off) },
   };
+}
+
+/** The region of a machine. Only plans with a switch have regions. */
+export function regionOf(slot: number, { procedures, nodes }: Plan): string | undefined {
+  if (!procedures.includes("switch")) return undefined;
+  return slot < nodes ? "east" : "west";
 }
