@@ -77,13 +77,8 @@ export class Readiness {
   /** Returns the current {@link progress}. Without a leader of `default`, other checks fail. */
   async check(): Promise<string | undefined> {
     if (this.#review()) return undefined;
-    const { leader, hasJoined } = this.#parts.system.replica.status();
-    if (
-      leader === undefined &&
-      hasJoined &&
-      this.#waiting.size === 1 &&
-      this.#waiting.has(DEFAULT_KEYSPACE)
-    )
+    const { leader } = this.#parts.system.replica.status();
+    if (leader === undefined && this.#waiting.size === 1 && this.#waiting.has(DEFAULT_KEYSPACE))
       return undefined;
     await new Promise<void>((resume) => {
       const cancel = this.#host.clock.timer(WAIT_MS, resume);

@@ -112,6 +112,7 @@ const METHODS: readonly Row[] = [
   ["holdfast.v1.Keyspaces/DescribeKeyspace", "-ddddo", {}],
   ["holdfast.v1.Keyspaces/UpdateKeyspace", "-ddddo", {}],
   ["holdfast.v1.Keyspaces/DropKeyspace", "-ddddo", {}],
+  ["holdfast.v1.Keyspaces/ForgetKeyspace", "-ddddo", {}],
   ["holdfast.v1.Keyspaces/DrainNode", "-ddddo", {}],
   ["holdfast.v1.Keyspaces/Recover", "-ddddo", {}],
   ["holdfast.v1.Admin/MoveLeader", "-ddddo", {}],

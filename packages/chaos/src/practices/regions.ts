@@ -51,13 +51,13 @@ export async function showRegions(print: (line: string) => void): Promise<Shown>
   const backMs = performance.now() - lostAt;
   await stopped;
   const missing = new Set(await writes.lost(client));
-  const lossMs = writes.acknowledged
-    .filter(({ key }) => missing.has(key))
-    .reduce((most, { acknowledgedAt }) => Math.max(most, lostAt - acknowledgedAt), 0);
+  const lost = writes.acknowledged.filter(({ key }) => missing.has(key));
+  const lossMs = lost.reduce((most, { startedAt }) => Math.max(most, lostAt - startedAt), 0);
+  const firstLossAt = lost.reduce((first, one) => Math.min(first, one.acknowledgedAt), lostAt);
   // A log has no gaps: no later write of the old region may have survived a lost one.
   const hasGap = writes.acknowledged.some(
     ({ key, startedAt, acknowledgedAt }) =>
-      !missing.has(key) && startedAt > lostAt - lossMs && acknowledgedAt < lostAt,
+      !missing.has(key) && startedAt > firstLossAt && acknowledgedAt < lostAt,
   );
   return {
     did: `write to a keyspace with standbys ${ROUND_TRIP_MS} ms away, kill the voting region, and recover`,
