@@ -202,17 +202,9 @@ test("a snapshot of etcd becomes a keyspace", async () => {
   expect(revision).toBe(restored.revision);
 });
 
-/** A forced cluster keeps its keyspaces, and their last replicas can be saved without a quorum. */
-async function saveFromForcedCluster(): Promise<void> {
-  await using forced = new RunningCommand([
-    "serve",
-    "--config",
-    cluster.configPath,
-    "--node",
-    "n1",
-    "--force-new-cluster",
-  ]);
-  await forced.prints(/node serves/, { within: POLL.timeout });
+/** The last replica of a keyspace can be saved without a quorum. */
+async function saveFromLastReplica(): Promise<void> {
+  await cluster.node("n1").start();
   const keyspaces = connectKeyspaces(cluster.endpoints, POLL.timeout);
   await expect
     .poll(() => keyspaces.describe("shop"), POLL)
@@ -220,9 +212,10 @@ async function saveFromForcedCluster(): Promise<void> {
   const save = (file: string) => `snapshot save ${at(file)} --keyspace shop --user root`;
   const [refusal] = await Promise.all([
     run(`${save("refused.db")}:wrong`, 1),
-    run(`${save("forced.db")}:example`),
+    run(`${save("last.db")}:example`),
   ]);
   expect(refusal).toContain("NOT_AUTHENTICATED");
+  await cluster.node("n1").kill();
 }
 
 test("after the loss of all nodes, the backup and the last replica bring back keys, leases and users", {
@@ -243,12 +236,12 @@ test("after the loss of all nodes, the backup and the last replica bring back ke
   await store.close();
   // After a crash, only a quorum could tell the last replica that its newest entries are committed.
   await Promise.all(cluster.nodes.map((node) => (node === last ? node.stop() : node.kill())));
-  await saveFromForcedCluster();
+  await saveFromLastReplica();
   await Promise.all(cluster.nodes.map((node) => node.wipe()));
 
   const printed = await run(`snapshot restore ${target} --config ${cluster.configPath}`);
   await cluster.start();
-  await run(`snapshot restore ${at("forced.db")} --keyspace saved`);
+  await run(`snapshot restore ${at("last.db")} --keyspace saved`);
 
   expect(printed.match(/(?<=keyspace )\w+(?= starts)/g)).toEqual(["shop", "old", "etcd"]);
   for (const name of ["shop", "saved"]) expect(await entriesOf(name, root)).toEqual(entries);
@@ -258,4 +251,23 @@ test("after the loss of all nodes, the backup and the last replica bring back ke
   await untilArchived("shop", 1e9);
   const [lost, next] = await readHistories(keyspaceStore(openBackupStore(target), "shop"));
   expect(next?.origin?.restoredFrom).toBe(lost?.id);
+});
+
+test("--force-new-cluster also forces the named keyspaces of its node", async () => {
+  const { revision } = await store.keyspaces.describe("old");
+  await store.close();
+  await Promise.all(cluster.nodes.map((node) => node.stop()));
+
+  await using forced = new RunningCommand([
+    "serve",
+    "--config",
+    cluster.configPath,
+    "--node",
+    "n1",
+    "--force-new-cluster",
+  ]);
+  await forced.prints(/node serves/, { within: POLL.timeout });
+
+  await using old = await cluster.connect({ ...PATIENT, keyspace: "old" });
+  expect((await old.put("forced", "")).revision).toBeGreaterThan(revision + 1);
 });

@@ -136,7 +136,7 @@ test("a node with the directory of another cluster answers no reads and says why
     what: "an open client port",
   });
   const reason =
-    /this node belongs to cluster \w+ and has reached only members of other clusters \(n\d: \w+, n\d: \w+\): .* give it its own directory/;
+    /this node belongs to cluster \w+ and has reached only members of other clusters \(n\d: \w+, n\d: \w+\): .* move the directory aside/;
   const read = await fetch(`http://${follower.client}/v3/kv/range`, {
     method: "POST",
     body: JSON.stringify({ key: Buffer.from("whose").toString("base64"), serializable: true }),

@@ -195,7 +195,11 @@ export class SystemGroup {
 
   /** See {@link PeerEvents.identityRequested}. The replica sees no caller of another generation. */
   async identityRequested(caller: PeerIdentity, isOfGeneration: boolean): Promise<boolean> {
-    const isConfirmed = isOfGeneration && (await this.replica.events.identityRequested(caller));
+    const { clusterId, leader, committed, membershipIndex } = this.replica.status();
+    const hasHadQuorum = leader !== undefined || committed > membershipIndex;
+    const isConfirmed = isOfGeneration
+      ? await this.replica.events.identityRequested(caller)
+      : caller.clusterId !== clusterId && hasHadQuorum;
     // Another damaged node must not count on the entries of this one.
     if (this.#hasFailed) throw new ReplicaStoppedError("the replica has failed", "not-applied");
     return isConfirmed;

@@ -79,7 +79,9 @@ export class GenerationWatch {
       hello: async (address, timeoutMs) => {
         const other = await network.hello(address, timeoutMs);
         await this.#responded(other);
-        if (this.#isFormer(other))
+        // A member must see another cluster, to report that it may have the wrong directory.
+        const { clusterId = other.clusterId } = this.#system.replica.status();
+        if (this.#isFormer(other) && (clusterId === other.clusterId || this.#system.isAbsent))
           throw new NoLeaderError(`${other.name} is from before a recovery or restore`);
         return other;
       },
@@ -107,7 +109,7 @@ export class GenerationWatch {
         const other = await Promise.any(
           addresses.map((address) => network.hello(address, ASK_MS)),
         ).catch(() => undefined);
-        const theirs = decodeGeneration(other?.generation);
+        const theirs = other && this.#generationOf(other);
         const isRestored = theirs?.restoredFrom !== undefined && theirs.cluster !== this.#cluster;
         // A later restore may have taken only some machines of an earlier one so far.
         const isLater = isRestored && theirs.at > (generation.current?.at ?? 0);
@@ -138,9 +140,24 @@ export class GenerationWatch {
       );
   }
 
+  /**
+   * Ignores another restored cluster until it has had a quorum. An operator may have restored the
+   * directory of a single member by mistake.
+   */
+  #generationOf({
+    generation,
+    clusterId,
+    membershipConfirmed,
+  }: PeerIdentity): Generation | undefined {
+    const theirs = decodeGeneration(generation);
+    const isOtherRestore =
+      theirs?.by === "" && clusterId !== undefined && clusterId !== this.#cluster;
+    return isOtherRestore && !membershipConfirmed ? undefined : theirs;
+  }
+
   async #responded(other: PeerIdentity): Promise<void> {
     const known = this.#system.generation;
-    const theirs = decodeGeneration(other.generation);
+    const theirs = this.#generationOf(other);
     if (theirs === undefined || this.#isFormer(other)) return;
     const isEmpty = this.#cluster === undefined && this.#catalogue.current.version === 0;
     if (isEmpty) return other.clusterId === theirs.cluster ? known.enter(theirs) : undefined;

@@ -77,7 +77,8 @@ export interface PeerIdentity {
   readonly membershipCommitted: boolean;
   /**
    * Whether the membership contains everything that was committed before this request. False if the
-   * node did not check.
+   * node did not check. To a caller from outside its generation and cluster, a node confirms only
+   * that its cluster has had a quorum.
    */
   readonly membershipConfirmed: boolean;
   /** The newest feature level that the node reads. */
