@@ -51,7 +51,7 @@ const GROUPS = [
       "test/clients/http2-conformance.*test.ts",
       "test/failover/{all-killed,leader-stopped,one-node-killed}.*test.ts",
       "test/faults/{chaos-*,flipped-bytes,full-disk,partitions,rolling-restart}.*test.ts",
-      "test/operations/{grow-and-shrink,recover,second-voter}.*test.ts",
+      "test/operations/{grow-and-shrink,guides,recover,second-voter}.*test.ts",
       "test/{performance,security/hostile}/*.test.ts",
     ],
     maxWorkers: 1,
