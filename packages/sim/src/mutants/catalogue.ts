@@ -283,7 +283,8 @@ const NODE_MUTANTS: readonly Mutant[] = [
     file: "service/dist/watch/catch-up.js",
     code: "watcher.nextRevision = next;",
     instead: "watcher.nextRevision = next + 1;",
-    seenBy: ["I23"],
+    // If the missed revision is the last one, no later event shows the gap.
+    seenBy: ["I23", "liveness"],
     seeds: 60,
     quick: true,
   },
