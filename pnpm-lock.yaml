@@ -472,6 +472,9 @@ importers:
 
   packages/embedded:
     dependencies:
+      '@holdfast/backup':
+        specifier: workspace:*
+        version: link:../backup
       '@holdfast/base':
         specifier: workspace:*
         version: link:../base

@@ -95,7 +95,7 @@ const MAY_IMPORT = {
     "config",
     "console",
   ],
-  embedded: ["base", "storage", "service", "node", "config", "client", "server"],
+  embedded: ["base", "storage", "service", "node", "config", "backup", "client", "server"],
   testkit: ["base", "config", "client"],
   chaos: ["base", "checker", "config", "client", "testkit"],
   cli: ["base", "certificates", "backup", "config", "client", "server", "storage", "chaos"],

@@ -1,7 +1,9 @@
 import type {
   Entry,
+  Holder,
   KeySelector,
   Namespace,
+  PageOptions,
   TxnBranchAnswer,
   TxnRequestOperation,
 } from "@holdfast/client";
@@ -119,6 +121,48 @@ test.each([
     expect((await client.range({ prefix: "" })).entries.flatMap(rowsOf)).toEqual(others);
   },
 );
+
+test("fenced calls, pages and expiries give the results of the model", async () => {
+  await using client = await cluster().connect();
+  const paging = fc.record({ limit: fc.integer({ min: 1, max: 3 }), reverse: fc.boolean() });
+  const check = ({ store: fenced }: Holder) =>
+    fc.assert(
+      fc.asyncProperty(calls, keys, paging, key, async (sequence, paged, options, expiring) => {
+        const store = fenced.namespace("fenced/");
+        const model = new StoreModel((await store.delete({ prefix: "" })).revision);
+        for (const call of sequence)
+          expect(await lend(call, (lent) => run(store, lent))).toEqual(model.call(call));
+        const order = options.reverse ? "descend" : "ascend";
+        expect(model.call({ kind: "range", keys: paged, order })).toMatchObject({
+          rows: await allPages(store, paged, options),
+        });
+
+        const before = await store.get(expiring);
+        expect(await lend(expiring, (lent) => store.expire(lent, { ttlSeconds: 600 }))).toBe(
+          before !== undefined,
+        );
+        expect((await store.get(expiring))?.value).toEqual(before?.value);
+        expect(await lend(expiring, (lent) => store.timeToLive(lent))).toEqual(
+          before && expect.closeTo(600, -2),
+        );
+        expect(await client.tryLock("model")).toBeUndefined();
+      }),
+      { numRuns: 25 },
+    );
+
+  await client.withLock("model", check, { ttlSeconds: 600 });
+  await client.lead("model", check, { ttlSeconds: 600 });
+});
+
+async function allPages(
+  store: Namespace,
+  selector: KeySelector,
+  options: PageOptions,
+): Promise<readonly Row[]> {
+  const { entries, cursor } = await lend(selector, (lent) => store.page(lent, options));
+  const later = cursor === undefined ? [] : await allPages(store, selector, { ...options, cursor });
+  return [...entries.flatMap(rowsOf), ...later];
+}
 
 test("an unknown field at any depth of a generated call is refused", async () => {
   await using store = await cluster().connect();

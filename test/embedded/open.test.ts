@@ -1,4 +1,4 @@
-import { mkdir, symlink, writeFile } from "node:fs/promises";
+import { cp, mkdir, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Holdfast, RequestError } from "@holdfast/client";
 import { temporaryDirectory } from "@holdfast/testkit";
@@ -107,15 +107,18 @@ test("stores in memory are independent, and work with fake timers", async () => 
   await expect(one.get("a")).rejects.toMatchObject({ code: "CLOSED" });
 });
 
-test("a directory is refused while it is open, under any path and to any process", async () => {
+test("an open directory is shared under any path, and refused to other processes, also after a copy", async () => {
   const [data, link] = [join(directory.path, "once"), join(directory.path, "link")];
   await using first = await open({ data });
   await symlink(data, link);
 
   for (const path of [data, link]) {
-    const message = `${path} is already open in this process: share that store, or close it first`;
-    await expect(open({ data: path })).rejects.toMatchObject({ code: "DIRECTORY_IN_USE", message });
+    await using second = await open({ data: path });
+    expect(second.member).toBe(first.member);
+    const other = open({ data: path, config: { limits: { quotaBytes: -1 } } });
+    await expect(other).rejects.toThrow("is already open in this process with other options");
   }
+  await cp(join(data, "store"), join(directory.path, "copy"), { recursive: true });
   const other = `import { open } from "holdfast";
     await open({ data: process.argv[1] }).then((store) => store.close(), (error) => console.log(error.code, error.message));`;
   expect(await runProgram(other, data)).toContain(
@@ -146,6 +149,11 @@ test.for<[object, string]>([
   [{ config: FILE }, "config needs node"],
   [{ config: FILE, node: "n1", listen: "127.0.0.1:1" }, "listen cannot be used with config"],
   [{ config: "cluster-configs/three-nodes.yaml", node: "n4" }, "one of the ids n1, n2, n3"],
+  [{ config: { limits: { quota: 1 } } }, "limits.quota"],
+  [{ config: { tls: {} } }, "config.tls needs config.nodes"],
+  [{ restoreFrom: FILE }, "need data"],
+  [{ data: PROJECT, restoreFrom: FILE }, "is not empty"],
+  [{ join: "127.0.0.1:1" }, "join needs config"],
   [{ signal: AbortSignal.abort() }, "cancelled"],
 ])("open refuses %j", async ([options, message]) => {
   const refused = open(options as OpenOptions);

@@ -25,7 +25,7 @@ export { type BackupHealth, ContinuousBackup } from "./continuous-backup.ts";
 export { drillWithoutCluster, runDrill } from "./drill.ts";
 export { exportForEtcd } from "./etcd-file/export-for-etcd.ts";
 export { isEtcdSnapshot, readSnapshot, withSnapshotContent } from "./etcd-file/read-snapshot.ts";
-export { type Inventory, inventoryOf } from "./inventory.ts";
+export type { Inventory } from "./inventory.ts";
 export { type KeyspaceBackup, KeyspaceBackups } from "./keyspace-backups.ts";
 export { KeyspaceRestorer } from "./restore/keyspace-restorer.ts";
 export { restoreCluster } from "./restore/restore-cluster.ts";
@@ -40,8 +40,6 @@ export { RowBatches } from "./row-batches.ts";
 export { backupParts } from "./snapshot-file/backup-bytes.ts";
 export { BackupDamagedError } from "./snapshot-file/backup-format.ts";
 export {
-  CLUSTER_MAGIC,
-  encodeIndex,
   partOf,
   readIndex,
   type SnapshotIndex,

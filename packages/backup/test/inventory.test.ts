@@ -2,12 +2,13 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { CLUSTER_MAGIC, encodeIndex } from "@holdfast/protocol/snapshot-index";
 import { expect, onTestFinished, test } from "vitest";
 import { writeRecord } from "../src/archive/archive-records.ts";
 import { readInventory, writeInventory } from "../src/archive/archived-inventory.ts";
 import { History } from "../src/archive/history.ts";
 import { inventoryOf } from "../src/inventory.ts";
-import { CLUSTER_MAGIC, decodeIndex, encodeIndex } from "../src/snapshot-file/cluster-snapshot.ts";
+import { decodeIndex } from "../src/snapshot-file/cluster-snapshot.ts";
 import { openBackupStore } from "../src/store/open-backup-store.ts";
 
 const SHOP = {

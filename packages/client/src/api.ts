@@ -23,7 +23,15 @@ export type {
   NodeUp,
   StatusSource,
 } from "./core/cluster-status.ts";
-export { Collection, InvalidValueError } from "./core/collection.ts";
+export { Collection } from "./core/collections/collection.ts";
+export type { CollectionMirror } from "./core/collections/collection-mirror.ts";
+export type { CollectionChange, CollectionWatch } from "./core/collections/collection-watch.ts";
+export {
+  type CollectionEntry,
+  type CollectionOptions,
+  InvalidValueError,
+} from "./core/collections/record-format.ts";
+export type { TransactionCollection, Update } from "./core/collections/transaction-collection.ts";
 export { Entry } from "./core/entry.ts";
 export { Holdfast, type KeyspaceOptions } from "./core/holdfast.ts";
 export type { BytesLike, KeySelector } from "./core/key-selector.ts";
@@ -34,7 +42,7 @@ export type {
   Keyspaces,
 } from "./core/keyspaces.ts";
 export { Lease, type LeaseOptions } from "./core/lease.ts";
-export { Namespace } from "./core/namespace.ts";
+export { type Holder, type LeadOptions, Namespace } from "./core/namespace.ts";
 export type {
   AddAnswer,
   CompactAnswer,
@@ -53,6 +61,7 @@ export type {
   TxnRequest,
   TxnRequestOperation,
 } from "./core/operations.ts";
+export type { Page, PageOptions } from "./core/page.ts";
 export { RequestError } from "./core/request-error.ts";
 export type { BreakerState, NodeResilience, Resilience } from "./core/resilience.ts";
 export type { TransactionOptions } from "./core/transactions/run-transaction.ts";

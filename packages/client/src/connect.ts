@@ -7,9 +7,9 @@ import type { KeySelector } from "./core/key-selector.ts";
 import { closedError, invalidArgument } from "./core/request-error.ts";
 import type { SessionClient } from "./core/session-client.ts";
 import { WATCH_FIELDS, Watch, type WatchOptions } from "./core/watch/watch.ts";
-import { GrpcStatusSource } from "./grpc/etcd-endpoint.ts";
 import { GrpcKeyspaces, type KeyspaceNodes } from "./grpc/grpc-keyspaces.ts";
 import { GrpcSessionTransport } from "./grpc/grpc-session-transport.ts";
+import { GrpcStatusSource } from "./grpc/grpc-status-source.ts";
 import { GrpcWatchTransport } from "./grpc/grpc-watch-transport.ts";
 import { ACCESS_FIELDS, type AccessOptions, NodeAccess } from "./grpc/node-access.ts";
 import {
@@ -50,7 +50,7 @@ function grpcTransports(
   return {
     sessions: new GrpcSessionTransport(access),
     watches: new GrpcWatchTransport(access),
-    status: new GrpcStatusSource(access),
+    status: new GrpcStatusSource(access, options),
     route: access.keyspace === undefined ? undefined : { entry: () => parent?.address },
     keyspaces: (session) => ({
       admin: () => keyspacesOf(session, options),

@@ -19,7 +19,11 @@ export {
   EtcdEndpoint,
   type SnapshotPart,
 } from "./grpc/etcd-endpoint.ts";
+/** @internal */
+export { fetchSnapshots } from "./grpc/fetch-snapshots.ts";
 export type { GrpcKeyspaces, Placement } from "./grpc/grpc-keyspaces.ts";
+/** @internal */
+export { findScope, inKeyspace, isRefusal, type Scope } from "./grpc/keyspace-scope.ts";
 export { NodeAccess } from "./grpc/node-access.ts";
 export { findOtherClusters, otherClustersAmong } from "./grpc/other-clusters.ts";
 export {
@@ -28,3 +32,5 @@ export {
   requestMetrics,
   requestNode,
 } from "./grpc/request-node.ts";
+/** @internal */
+export { SnapshotWriter } from "./snapshot-writer.ts";

@@ -60,6 +60,8 @@ export interface Transports {
   readonly sessions: SessionTransport;
   readonly watches: WatchTransport;
   readonly status: StatusSource;
+  /** Whether this process runs the only member of the store. */
+  readonly isLocal?: boolean;
   /** Present if the transports choose a keyspace. */
   readonly route?: KeyspaceRoute | undefined;
   /** Absent in a store without a cluster. */
@@ -108,6 +110,7 @@ export function createClient(
     priority,
     zone,
     watching,
+    isLocal: transports.isLocal,
     startSpan: startCallSpan,
   };
   const keyspaces = transports.keyspaces?.(session);

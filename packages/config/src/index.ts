@@ -17,6 +17,7 @@ export {
   type TlsConfig,
   type TlsPorts,
 } from "./cluster-config.ts";
+export type { WrittenConfig, WrittenNode } from "./cluster-config-schema.ts";
 export { ConfigError } from "./config-error.ts";
 export { type Environment, NODE_VARIABLES } from "./environment.ts";
 export {
@@ -29,7 +30,7 @@ export {
 } from "./faults.ts";
 export { formatClusterConfig } from "./format-cluster-config.ts";
 export type { LogLevel } from "./log-levels.ts";
-export { loadClusterConfig, parseClusterConfig } from "./parse-cluster-config.ts";
+export { clusterConfigOf, loadClusterConfig, parseClusterConfig } from "./parse-cluster-config.ts";
 export { type ReloadedNodeConfig, reloadNodeConfig } from "./reload-node-config.ts";
 export {
   type NodeFlags,

@@ -1,6 +1,6 @@
 import { type FileHandle, open } from "node:fs/promises";
 import { codeOf, messageOf } from "@holdfast/base";
-import { type Document, LineCounter, parseDocument } from "yaml";
+import { type Document, LineCounter, parseDocument, stringify } from "yaml";
 import type { z } from "zod";
 import { readBackupConfig } from "./backup-config.ts";
 import { type BrokenRule, checkClusterConfig, formatPath } from "./check-cluster-config.ts";
@@ -56,6 +56,20 @@ export function parseClusterConfig(text: string, path: string): ClusterConfig {
     throw new ConfigError(path, problems);
   }
   return config;
+}
+
+/** Like {@link parseClusterConfig}, for the content of a cluster file as an object. */
+export function clusterConfigOf(written: object, name: string): ClusterConfig {
+  try {
+    return parseClusterConfig(stringify(written, { aliasDuplicateObjects: false }), name);
+  } catch (failure) {
+    if (!(failure instanceof ConfigError))
+      throw unreadable(name, "plain values", messageOf(failure));
+    throw new ConfigError(
+      name,
+      failure.problems.map((problem) => ({ ...problem, line: undefined })),
+    );
+  }
 }
 
 /**

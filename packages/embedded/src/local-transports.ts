@@ -1,5 +1,6 @@
+import { resolve as resolvePath } from "node:path";
 import { SystemClock } from "@holdfast/base/node";
-import type { EndpointStatus, RequestError } from "@holdfast/client";
+import type { EndpointStatus } from "@holdfast/client";
 import type {
   OpenWatch,
   ReportedChange,
@@ -10,9 +11,11 @@ import type {
   WatchListener,
   WatchRequest,
 } from "@holdfast/client/core";
+import { RequestError, within } from "@holdfast/client/core";
 import {
+  type CallReply,
   type FromStream,
-  type StatusReply,
+  type MemberCalls,
   type StreamReply,
   type StreamRequest,
   type StreamStart,
@@ -40,7 +43,12 @@ export class LocalTransports implements Transports {
     open: (_, request, listener) => this.#watch(request, listener),
     close: () => undefined,
   };
-  readonly status: Transports["status"] = { status: (...asked) => this.#status(...asked) };
+  readonly status: Transports["status"] = {
+    status: (...asked) => this.#status(...asked),
+    leaseSeconds: (_, id, timeoutMs) => this.call("leaseSeconds", { id, timeoutMs }),
+    saveSnapshot: (_, path, signal) => this.call("saveSnapshot", resolvePath(path), signal),
+  };
+  readonly isLocal = true;
   readonly #post: (message: ToStream) => void;
   readonly #streams = new Map<number, Handlers<StreamReply>>();
   #lastId = 0;
@@ -59,6 +67,27 @@ export class LocalTransports implements Transports {
   fail(failure: RequestError): void {
     this.#failure = failure;
     for (const id of [...this.#streams.keys()]) this.#close(id)?.failed(failure);
+  }
+
+  call<Name extends keyof MemberCalls>(
+    name: Name,
+    argument: Parameters<MemberCalls[Name]>[0],
+    signal?: AbortSignal,
+  ): Promise<Awaited<ReturnType<MemberCalls[Name]>>> {
+    return new Promise((resolve, reject) => {
+      const cancel = (): void => send({ kind: "cancel" });
+      const received = (reply: CallReply): void => {
+        signal?.removeEventListener("abort", cancel);
+        close();
+        if ("value" in reply) resolve(reply.value as never);
+        else reject(new RequestError({ ...reply.failure, outcome: "not-applied" }));
+      };
+      const { send, close } = this.#open(
+        { kind: "call", name, argument },
+        { received, ended: reject, failed: reject },
+      );
+      signal?.addEventListener("abort", cancel);
+    });
   }
 
   #open<Reply extends StreamReply>(start: StreamStart, handlers: Handlers<Reply>): Stream {
@@ -138,25 +167,13 @@ export class LocalTransports implements Transports {
     };
   }
 
-  #status(endpoint: string, timeoutMs: number): Promise<EndpointStatus> {
-    return new Promise((resolve) => {
-      const finish = (status: EndpointStatus): void => {
-        cancel();
-        close();
-        resolve(status);
-      };
-      const ended = (reason: string): void => finish({ kind: "down", endpoint, reason });
-      const cancel = new SystemClock().timer(timeoutMs, () =>
-        ended(`no response within ${timeoutMs} ms`),
-      );
-      const { close } = this.#open<StatusReply>(
-        { kind: "status" },
-        {
-          received: (status) => finish({ ...status, endpoint }),
-          ended,
-          failed: ({ message }) => ended(message),
-        },
-      );
-    });
+  async #status(endpoint: string, timeoutMs: number): Promise<EndpointStatus> {
+    const down = (reason: string): EndpointStatus => ({ kind: "down", endpoint, reason });
+    const asked = this.call("status", undefined).then(
+      (status) => ({ ...status, endpoint }),
+      ({ message }: RequestError) => down(message),
+    );
+    await within(new SystemClock(), timeoutMs, asked);
+    return Promise.race([asked, down(`no response within ${timeoutMs} ms`)]);
   }
 }

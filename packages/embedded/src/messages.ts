@@ -1,6 +1,6 @@
 // What an application and its member send each other. Both sides come from one build, so neither
 // checks the messages.
-import type { NodeUp } from "@holdfast/client";
+import type { NodeUp, RequestError } from "@holdfast/client";
 import type {
   ReportedChange,
   SessionFrame,
@@ -11,9 +11,36 @@ import type { ResolvedNodeConfig } from "@holdfast/config";
 import type { NodeStatus } from "@holdfast/server";
 import type { LoneOptions } from "@holdfast/server/lone";
 
+export type ClusterPlan = ResolvedNodeConfig & {
+  readonly enableFaults: boolean;
+  readonly mustJoin: boolean;
+};
+export type NodePlan = LoneOptions | ClusterPlan;
+
+export function directoryOf(node: NodePlan): string | undefined {
+  return "config" in node ? node.node.data : node.data;
+}
+
+/** The requests to a member without a peer port that have one reply. */
+export interface MemberCalls {
+  status(): StatusReply;
+  leaseSeconds(asked: {
+    readonly id: bigint;
+    readonly timeoutMs: number;
+  }): Promise<number | undefined>;
+  saveSnapshot(path: string, signal: AbortSignal): Promise<void>;
+  advanceTime(ms: number): Promise<void>;
+}
+
+export type CallReply =
+  | { readonly value: unknown }
+  | { readonly failure: Pick<RequestError, "code" | "message" | "retryable"> };
+
 /** Which member to run. */
 export interface MemberPlan {
-  readonly node: LoneOptions | (ResolvedNodeConfig & { readonly enableFaults: boolean });
+  readonly node: NodePlan;
+  readonly restoreFrom: string | undefined;
+  readonly waitForDirectory: boolean;
   /**
    * `unread[0]` counts the lines on their way to the application. Both threads share its memory.
    */
@@ -22,12 +49,15 @@ export interface MemberPlan {
 
 /** The first message of a stream. */
 export type StreamStart =
-  | { readonly kind: "session" | "status" }
+  | { readonly kind: "session" }
+  | { readonly kind: "call"; readonly name: keyof MemberCalls; readonly argument: unknown }
   | { readonly kind: "watch"; readonly request: WatchRequest };
 
 export type StreamRequest =
   | SessionFrame
   | { readonly kind: "progress" }
+  /** Ends a call early. It still replies, when it has removed its files. */
+  | { readonly kind: "cancel" }
   /** The watch has room again for changes of this size. */
   | { readonly kind: "taken"; readonly bytes: number };
 
@@ -44,7 +74,7 @@ export type WatchReply =
     };
 
 export type StatusReply = Omit<NodeUp, "endpoint">;
-export type StreamReply = SessionReply | WatchReply | StatusReply;
+export type StreamReply = SessionReply | WatchReply | CallReply;
 
 export type ToStream =
   | { readonly kind: "open"; readonly id: number; readonly start: StreamStart }
@@ -60,6 +90,8 @@ export type ToMember = ToStream | { readonly kind: "stop" };
 export type FromMember =
   | FromStream
   | { readonly kind: "status"; readonly status: NodeStatus }
+  /** What the start waits for; `undefined` when the member is ready. */
+  | { readonly kind: "start"; readonly waitsFor: string | undefined }
   | { readonly kind: "log"; readonly line: string }
   /** The last message: the member has closed its files and ports. */
   | {

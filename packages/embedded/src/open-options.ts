@@ -1,11 +1,14 @@
 import type { AccessOptions } from "@holdfast/client";
 import {
+  BOOLEAN,
   CLIENT_FIELDS,
   type ClientOptions,
   checkFields,
   invalidArgument,
+  isRecord,
   rule,
 } from "@holdfast/client/core";
+import type { WrittenConfig, WrittenNode } from "@holdfast/config";
 import { parseAddress } from "@holdfast/config/address";
 
 /** A logger of pino, or any object with these methods. */
@@ -18,6 +21,18 @@ export interface MemberLogger {
   debug(fields: object, message: string): void;
 }
 
+/**
+ * The content of a cluster file (docs/reference/configuration.md). Without `nodes`, the store has
+ * one member and no peer port, and takes only `cluster`, `limits`, `compaction`, `clients` and
+ * `backup`.
+ */
+export interface MemberConfig extends Omit<WrittenConfig, "cluster" | "nodes"> {
+  /** @default "embedded" */
+  readonly cluster?: string;
+  /** The option `data` may stand in for their directories. */
+  readonly nodes?: readonly (Omit<WrittenNode, "data"> & { readonly data?: string })[];
+}
+
 /** Which member `open` runs. */
 export interface MemberOptions {
   /**
@@ -27,18 +42,34 @@ export interface MemberOptions {
   readonly data?: string;
   /**
    * Opens a client port without TLS at `host:port`, for etcd's clients and the console. Not with
-   * `config`.
+   * `node`.
    */
   readonly listen?: string;
-  /** The path of a cluster file. The member opens the ports that the file names. */
-  readonly config?: string;
+  /** The settings, or the path of a cluster file. The member opens the ports of its node. */
+  readonly config?: string | MemberConfig;
   /** The id of this member in the cluster file. */
   readonly node?: string;
+  /**
+   * The client addresses of members of a running cluster. A member without data adds itself to that
+   * cluster, and never creates one. With authentication, this needs the role `root`.
+   */
+  readonly join?: string | readonly string[];
+  /**
+   * A snapshot file, or the target of a continuous backup, whose latest state the store begins
+   * with. The directory must be empty, and the store must have one member. Others can then `join`
+   * it.
+   */
+  readonly restoreFrom?: string;
+  /**
+   * Waits until the timeout for a directory that another process or store still has.
+   *
+   * @default false: fails with `DIRECTORY_IN_USE`
+   */
+  readonly waitForDirectory?: boolean;
   /** Receives the member's log. Default: no log. */
   readonly logger?: MemberLogger;
   /**
-   * How long `open` waits for the member to start and to know a leader, in ms. It does not
-   * interrupt the recovery of the files.
+   * The timeout of all phases of `open`, in ms, or `Infinity`.
    *
    * @default 60000
    */
@@ -52,21 +83,38 @@ export interface MemberOptions {
 export type OpenOptions = MemberOptions & Omit<ClientOptions, "timeoutMs"> & AccessOptions;
 
 const NAME = rule("text that is not empty", (value) => typeof value === "string" && value !== "");
+const LONE_SETTINGS = ["cluster", "limits", "compaction", "clients", "backup"];
 const LEVELS = ["error", "warn", "info", "debug"];
 const CHECKED_BY_CONNECT = rule("anything", () => true);
 
-const FIELDS = {
+const MEMBER_FIELDS = {
   data: NAME,
   listen: rule(
     'host:port, such as "127.0.0.1:2379"',
     (value) => typeof value === "string" && parseAddress(value) !== undefined,
   ),
-  config: NAME,
+  config: rule(
+    "an object or the path of a cluster file",
+    (value) => NAME.accepts(value) || isRecord(value),
+  ),
+  join: rule(
+    "one or more client addresses",
+    (value) => [value].flat().length > 0 && [value].flat().every(NAME.accepts),
+  ),
+  restoreFrom: NAME,
+  waitForDirectory: BOOLEAN,
   node: NAME,
   logger: rule("a logger of pino", (value) =>
     LEVELS.every((level) => typeof Object(value)[level] === "function"),
   ),
+};
+const FIELDS = {
+  ...MEMBER_FIELDS,
   ...CLIENT_FIELDS,
+  timeoutMs: rule(
+    `${CLIENT_FIELDS.timeoutMs.expected}, or Infinity`,
+    (value) => value === Number.POSITIVE_INFINITY || CLIENT_FIELDS.timeoutMs.accepts(value),
+  ),
   user: CHECKED_BY_CONNECT,
   password: CHECKED_BY_CONNECT,
   token: CHECKED_BY_CONNECT,
@@ -74,24 +122,45 @@ const FIELDS = {
   keyspace: CHECKED_BY_CONNECT,
 };
 
+export function clientOptionsOf(options: OpenOptions): ClientOptions & AccessOptions {
+  return Object.fromEntries(Object.entries(options).filter(([name]) => !(name in MEMBER_FIELDS)));
+}
+
 /** @throws RequestError `INVALID_ARGUMENT` */
 export function checkOpenOptions(options: OpenOptions): void {
   checkFields("the options of open", options, FIELDS);
-  const { config, node, data, listen, keyspace } = options;
-  if (config !== undefined) {
-    if (node === undefined)
-      throw invalidArgument(`config needs node: the id of this member in ${config}, such as "n1"`);
-    if (listen !== undefined)
-      throw invalidArgument(`listen cannot be used with config: set the addresses in ${config}`);
-    return;
-  }
-  for (const name of ["node", "user", "password", "token", "tls", "keyspace"] as const) {
+  const { config, node, listen, join, restoreFrom } = options;
+  if (typeof config !== "string" && config?.nodes === undefined) return checkLoneOptions(options);
+  const where = typeof config === "string" ? config : "config.nodes";
+  if (node === undefined)
+    throw invalidArgument(`config needs node: the id of this member in ${where}, such as "n1"`);
+  if (listen !== undefined)
+    throw invalidArgument(`listen cannot be used with config: set the addresses in ${where}`);
+  if (join !== undefined && restoreFrom !== undefined)
+    throw invalidArgument(
+      "restoreFrom cannot be used with join: restore the first member, and let the others join it",
+    );
+}
+
+function checkLoneOptions(options: OpenOptions): void {
+  const { data, keyspace, restoreFrom } = options;
+  const config = (options.config ?? {}) as MemberConfig;
+  const other = Object.keys(config).find((name) => !LONE_SETTINGS.includes(name));
+  if (other !== undefined)
+    throw invalidArgument(
+      `config.${other} needs config.nodes; without them, a store takes ${LONE_SETTINGS.join(", ")}`,
+    );
+  if (data === undefined && (restoreFrom ?? config.backup) !== undefined)
+    throw invalidArgument("restoreFrom and config.backup need data, the directory of the store");
+  for (const name of ["node", "join", "user", "password", "token", "tls", "keyspace"] as const) {
     if (name === "keyspace" && (keyspace === false || keyspace === "default")) continue;
     if (options[name] !== undefined)
-      throw invalidArgument(`${name} needs config, the path of a cluster file`);
+      throw invalidArgument(`${name} needs config with nodes, or the path of a cluster file`);
   }
   // A missing environment variable must not turn a durable store into one that forgets everything.
-  const missing = ["data", "config"].find((name) => name in options);
+  const missing = (["data", "config"] as const).find(
+    (name) => name in options && options[name] === undefined,
+  );
   if (data === undefined && missing !== undefined) {
     throw invalidArgument(
       `${missing} is undefined: give a path, or omit the field for a store in memory`,

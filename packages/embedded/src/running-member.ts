@@ -1,17 +1,19 @@
 import { EventEmitter } from "node:events";
 import { MessageChannel, type MessagePort, Worker } from "node:worker_threads";
 import { messageOf } from "@holdfast/base";
-import { SystemClock } from "@holdfast/base/node";
-import { abortedError, RequestError } from "@holdfast/client/core";
+import { CLIENT_FIELDS, checkFields, invalidArgument, RequestError } from "@holdfast/client/core";
 import type { NodeStatus } from "@holdfast/server";
+import type { ClusterMembership } from "./cluster-membership.ts";
 import type { EmbeddedMember, MemberEvents } from "./embedded-member.ts";
 import { LocalTransports } from "./local-transports.ts";
-import type { FromMember, MemberPlan, ToMember } from "./messages.ts";
+import { directoryOf, type FromMember, type MemberPlan, type ToMember } from "./messages.ts";
 import type { MemberLogger } from "./open-options.ts";
 import { runMember } from "./run-member.ts";
 
 /** This path is valid from src/, dist/ and the bundle. */
 const THREAD = "../../holdfast/bundle/member-thread.js";
+
+const LEAVE_MS = 60_000;
 
 /** The application's side of a member: starts it, passes on its messages, and stops it. */
 export class RunningMember extends EventEmitter<MemberEvents> implements EmbeddedMember {
@@ -23,71 +25,83 @@ export class RunningMember extends EventEmitter<MemberEvents> implements Embedde
     notServingReason: "starting",
   };
   failure: RequestError | undefined;
+  /** What the start waits for. */
+  waitsFor: string | undefined;
+  /** Rejects if the member ends first. */
+  readonly ready: Promise<void>;
+  /** Resolves when the member has released its directory and its ports. */
+  readonly ended: Promise<void>;
+  readonly #membership: ClusterMembership | undefined;
+  #settleReady: (failure?: RequestError) => void = () => undefined;
+  #isReady = false;
+  #isLeaving = false;
   readonly #port: Worker | MessagePort;
   readonly #logger: MemberLogger | undefined;
   readonly #unreadLines = new Int32Array(new SharedArrayBuffer(4));
-  readonly #ended: Promise<void>;
+
   #isStopping = false;
 
-  /**
-   * @param release Ends the claim on the member's directory. Only a member with a directory gets a
-   * thread.
-   */
+  /** Only a member with a directory gets a thread, and only one with a peer port a `membership`. */
   constructor(
-    node: MemberPlan["node"],
+    start: Omit<MemberPlan, "log">,
     logger: MemberLogger | undefined,
-    release: (() => void) | undefined,
+    membership: ClusterMembership | undefined,
   ) {
     super();
+    // Each store that shares the member may listen.
+    this.setMaxListeners(0);
+    this.#membership = membership;
+    const isInMemory = directoryOf(start.node) === undefined;
     this.#logger = logger;
     const level = logger?.level === "debug" || logger?.level === "trace" ? "debug" : "info";
-    const plan: MemberPlan = { node, log: logger && { level, unread: this.#unreadLines } };
-    this.#port = release === undefined ? runHere(plan) : runInThread(plan);
+    const plan: MemberPlan = { ...start, log: logger && { level, unread: this.#unreadLines } };
+    this.#port = isInMemory ? runHere(plan) : runInThread(plan);
     const events = this.#port as EventEmitter;
     events.on("message", (message: FromMember) => this.#received(message));
     events.on("error", (cause) => {
       this.failure = failed("NODE_FAILED", `the member has stopped: ${messageOf(cause)}`, cause);
     });
-    this.#ended = new Promise((resolve) => {
-      events.once(release === undefined ? "close" : "exit", () => {
-        release?.();
+    this.ready = new Promise((resolve, reject) => {
+      this.#settleReady = (failure) => (failure === undefined ? resolve() : reject(failure));
+    });
+    this.ready.catch(() => undefined);
+    this.ended = new Promise((resolve) => {
+      events.once(isInMemory ? "close" : "exit", () => {
         resolve();
         this.#reportEnd();
       });
     });
   }
 
-  /** Resolves when the member knows a leader. */
-  untilServing(timeoutMs: number, signal: AbortSignal | undefined): Promise<void> {
-    return new Promise((resolve, reject) => {
-      const finish = (failure?: RequestError): void => {
-        cancel();
-        signal?.removeEventListener("abort", abort);
-        this.off("status", check).off("failure", finish);
-        if (failure === undefined) resolve();
-        else reject(failure);
-      };
-      const check = ({ notServingReason }: NodeStatus): void => {
-        if (notServingReason === undefined) finish();
-      };
-      const abort = (): void => finish(abortedError("not-applied", signal?.reason));
-      const cancel = new SystemClock().timer(timeoutMs, () => {
-        const message = `the member does not serve after ${timeoutMs} ms: ${this.status.notServingReason}`;
-        finish(
-          new RequestError({ code: "TIMEOUT", message, outcome: "not-applied", retryable: true }),
-        );
-      });
-      this.on("status", check).on("failure", finish);
-      signal?.addEventListener("abort", abort);
-      if (signal?.aborted) abort();
-    });
+  async leave(options: { readonly timeoutMs?: number } = {}): Promise<void> {
+    checkFields("the options of leave", options, { timeoutMs: CLIENT_FIELDS.timeoutMs });
+    if (this.#membership === undefined)
+      throw invalidArgument("the only member of a store cannot leave it: call close");
+    this.#isLeaving = true;
+    try {
+      await this.#membership.leave(options.timeoutMs ?? LEAVE_MS);
+    } catch (failure) {
+      this.#isLeaving = false;
+      if (this.status.role === "stopped") this.#reportFailure();
+      throw failure;
+    }
+    await this.stop();
+    this.failure = undefined;
+  }
+
+  async advanceTime(ms: number): Promise<void> {
+    if (this.#port instanceof Worker)
+      throw invalidArgument("advanceTime needs a store in memory: open it without data");
+    if (!Number.isSafeInteger(ms) || ms < 0)
+      throw invalidArgument("advanceTime needs a whole number of ms, at least 0");
+    await this.transports.call("advanceTime", ms);
   }
 
   /** Resolves when the member has released its directory and its ports. May be repeated. */
   stop(): Promise<void> {
     this.#isStopping = true;
     this.#post({ kind: "stop" });
-    return this.#ended;
+    return this.ended;
   }
 
   #post(message: ToMember): void {
@@ -98,6 +112,10 @@ export class RunningMember extends EventEmitter<MemberEvents> implements Embedde
     switch (message.kind) {
       case "status":
         return this.#setStatus(message.status);
+      case "start":
+        this.waitsFor = message.waitsFor;
+        this.#isReady = message.waitsFor === undefined;
+        return this.#isReady ? this.#settleReady() : undefined;
       case "log": {
         Atomics.sub(this.#unreadLines, 0, 1);
         const { level, msg, time: _, ...fields } = JSON.parse(message.line);
@@ -128,6 +146,13 @@ export class RunningMember extends EventEmitter<MemberEvents> implements Embedde
       leader: undefined,
       notServingReason: reason.message,
     });
+    this.#settleReady(reason);
+    // Otherwise `open` or `leave` reports the failure.
+    if (this.#isReady && !this.#isLeaving) this.#reportFailure();
+  }
+
+  #reportFailure(): void {
+    const { failure } = this;
     if (failure !== undefined && !this.emit("failure", failure)) {
       process.emitWarning(failure.message, "HoldfastWarning");
     }

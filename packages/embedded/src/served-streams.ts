@@ -1,10 +1,10 @@
-import { messageOf } from "@holdfast/base";
+import { codeOf, HoldfastError, messageOf } from "@holdfast/base";
 import type { ReportedChange, WatchRequest } from "@holdfast/client/core";
 import type { KeyspaceServices } from "@holdfast/node";
 import { type Identity, type WatchAnswer, weightOf } from "@holdfast/service";
 import {
   type FromStream,
-  type StatusReply,
+  type MemberCalls,
   type StreamReply,
   type StreamRequest,
   type StreamStart,
@@ -14,7 +14,7 @@ import {
 } from "./messages.ts";
 
 /** The application can read and change the member's files, so a password would protect nothing. */
-const OWNER: Identity = { name: "root" };
+export const OWNER: Identity = { name: "root" };
 
 interface Client {
   reply(reply: StreamReply): void;
@@ -32,10 +32,12 @@ interface ServedStream {
  */
 export class ServedStreams {
   readonly #services: KeyspaceServices;
+  readonly #calls: MemberCalls;
   readonly #post: (message: FromStream) => void;
   readonly #streams = new Map<number, ServedStream>();
 
-  constructor(services: KeyspaceServices, post: (message: FromStream) => void) {
+  constructor(services: KeyspaceServices, calls: MemberCalls, post: (message: FromStream) => void) {
+    this.#calls = calls;
     this.#services = services;
     this.#post = post;
   }
@@ -58,11 +60,31 @@ export class ServedStreams {
       if (start.kind === "watch")
         this.#streams.set(id, serveWatch(services, start.request, client));
       else if (start.kind === "session") this.#streams.set(id, serveSession(services, client));
-      else client.reply(statusOf(services));
+      else
+        this.#streams.set(
+          id,
+          serveCall((signal) => this.#calls[start.name](start.argument as never, signal), client),
+        );
     } catch (failure) {
       client.end(messageOf(failure));
     }
   }
+}
+
+function serveCall(call: (signal: AbortSignal) => unknown, { reply }: Client): ServedStream {
+  const closed = new AbortController();
+  Promise.resolve(closed.signal)
+    .then(call)
+    .then(
+      (value) => reply({ value }),
+      (failure: unknown) => {
+        const retryable = failure instanceof HoldfastError && failure.retryable;
+        reply({
+          failure: { code: codeOf(failure) || "INTERNAL", message: messageOf(failure), retryable },
+        });
+      },
+    );
+  return { receive: () => closed.abort(), close: () => closed.abort() };
 }
 
 function serveSession({ sessions }: KeyspaceServices, { reply, end }: Client): ServedStream {
@@ -170,25 +192,4 @@ function copyOf(kv: ReportedChange["kv"]): ReportedChange["kv"] {
   const { createRevision, modRevision, version, lease } = kv;
   const [key, value] = [withOwnBuffer(kv.key), withOwnBuffer(kv.value)];
   return { key, value, createRevision, modRevision, version, lease };
-}
-
-function statusOf({ replica, maintenance }: KeyspaceServices): StatusReply {
-  const { clusterId = 0, memberId = 0 } = replica.status();
-  const { version, leader, isLearner, revision, stateBytes, errors, alarms, ...raft } =
-    maintenance.status();
-  return {
-    kind: "up",
-    version,
-    clusterId,
-    memberId,
-    leaderId: leader,
-    isLeader: leader !== 0 && leader === memberId,
-    isLearner,
-    revision,
-    raftTerm: raft.term,
-    raftIndex: raft.lastIndex,
-    raftAppliedIndex: raft.appliedIndex,
-    stateBytes,
-    errors: [...errors, ...alarms.map(({ kind }) => `alarm:${kind}`)],
-  };
 }

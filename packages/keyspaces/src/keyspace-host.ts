@@ -6,6 +6,8 @@ import type { NodeStorage } from "@holdfast/storage";
 /** The surroundings of a node: those of a real machine, or of the simulator. */
 export interface KeyspaceHost {
   readonly clock: Clock;
+  /** Returns the time in ms since 1970. It may jump. */
+  readonly wallClock: () => number;
   readonly eventLoop: EventLoop;
   readonly random: Random;
   readonly logger: Logger;

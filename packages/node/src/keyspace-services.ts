@@ -153,6 +153,7 @@ export class NodeServices {
       locks: new LockService(kv, queue),
       elections: new ElectionService(kv, queue, watches),
       sessions: new SessionService({
+        wallClock: this.#host.wallClock,
         replica,
         calls,
         clock,

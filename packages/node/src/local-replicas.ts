@@ -88,6 +88,7 @@ export class LocalReplicas {
         isMovable: keyspace !== undefined,
         options: plan.options,
         clock: plan.clock,
+        wallClock: this.#parts.wallClock,
         eventLoop,
         random,
         logger,

@@ -6,8 +6,7 @@ import type { ServiceOptions } from "./keyspace-services.ts";
 /** All that a node needs, except its network. */
 export interface NodeParts extends KeyspaceHost {
   readonly joining: Joining;
-  /** Returns the time in ms since 1970. Only a recovery uses it. */
-  readonly wallClock: () => number;
+
   readonly replicaOptions: ReplicaOptions;
   readonly serviceOptions: ServiceOptions;
   /** Default: no continuous backup. */

@@ -16,7 +16,12 @@ import {
 } from "@holdfast/replica";
 import { DefaultKeyspace } from "./default-keyspace.ts";
 import { GenerationWatch } from "./generation-watch.ts";
-import { type HealthChecks, nodeHealth, reportedHealth } from "./health-checks.ts";
+import {
+  type HealthChecks,
+  nodeHealth,
+  READINESS_CHECKS,
+  reportedHealth,
+} from "./health-checks.ts";
 import type { KeyspaceServices } from "./keyspace-services.ts";
 import { LocalReplicas } from "./local-replicas.ts";
 import { NamedKeyspaces } from "./named-keyspaces.ts";
@@ -203,6 +208,16 @@ export class Node {
       router.local(name, false)?.services.health ??
       reportedHealth(state, keyspaces.route(name).length > 0)
     );
+  }
+
+  /** Returns why `/readyz` fails, if it does. A standby counts as ready without a vote. */
+  async whyNotReady(): Promise<string | undefined> {
+    const health = await this.health(DEFAULT_KEYSPACE);
+    for (const { name, find } of READINESS_CHECKS) {
+      const problem = name === "non_learner" ? undefined : await find(health);
+      if (problem !== undefined) return problem;
+    }
+    return this.readiness.progress;
   }
 
   /** Applies the settings that can change at run time. */

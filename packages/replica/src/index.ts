@@ -41,8 +41,9 @@ export type {
 } from "./ports/peer-network.ts";
 export { otherAddressesOf } from "./ports/peer-network.ts";
 export type { RequestPhases } from "./propose/request-phases.ts";
-export { type ArchivePoint, Replica } from "./replica.ts";
+export { Replica } from "./replica.ts";
 export type {
+  ArchivePoint,
   LeaseCounts,
   ReadCall,
   ReadPoint,

@@ -8,6 +8,8 @@ import type { ReplicaOptions } from "./replica-options.ts";
 export interface MemberContext {
   readonly self: MemberId;
   readonly clock: Clock;
+  /** Returns the time in ms since 1970. It may jump, so no lock depends on it (decision 76). */
+  readonly wallClock: () => number;
   readonly eventLoop: EventLoop;
   readonly random: Random;
   readonly logger: Logger;

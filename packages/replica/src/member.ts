@@ -50,6 +50,7 @@ export interface MemberParts extends RecoveryParts {
   /** All nodes of the cluster file. */
   readonly nodes: readonly ConfiguredNode[];
   readonly places: NodePlaces;
+  readonly wallClock: () => number;
   readonly options: ReplicaOptions;
   readonly log: WriteAheadLog;
   readonly network: PeerNetwork;
@@ -109,6 +110,7 @@ export class Member {
     const context = {
       self: id,
       clock,
+      wallClock: parts.wallClock,
       eventLoop,
       random,
       logger,
@@ -178,7 +180,7 @@ export class Member {
     return this.ownMembership.isAddedAt(this.state.applied);
   }
 
-  /** See {@link import("./replica.ts").ArchivePoint}. */
+  /** See {@link import("./replica-api.ts").ArchivePoint}. */
   get settled(): SettledEntry | undefined {
     return this.#settled;
   }

@@ -272,3 +272,15 @@ export interface ReplicaStatus {
   readonly alarms: readonly Alarm[];
   readonly electionTimeoutMs: number;
 }
+
+/** Up to where a member's entries can be archived: all of them are committed and applied. */
+export interface ArchivePoint {
+  readonly clusterId: ClusterId;
+  readonly isLeader: boolean;
+  readonly index: LogIndex;
+  readonly term: Term;
+  /** The rolling hash after that entry (decision 17). */
+  readonly hash: number;
+  /** The store's revision after that entry. */
+  readonly revision: Revision;
+}

@@ -37,6 +37,8 @@ export interface ReplicaParts {
   readonly isMovable?: boolean;
   readonly options: ReplicaOptions;
   readonly clock: Clock;
+  /** Returns the time in ms since 1970. */
+  readonly wallClock: () => number;
   readonly eventLoop: EventLoop;
   readonly random: Random;
   readonly logger: Logger;

@@ -1,5 +1,4 @@
 import {
-  type ClusterId,
   FIRST_GROUP,
   type LogIndex,
   type MemberId,
@@ -7,7 +6,6 @@ import {
   messageOf,
   type Revision,
   type Steps,
-  type Term,
 } from "@holdfast/base";
 import type { Operation, OperationResult } from "@holdfast/protocol/commands";
 import type { Entry, Transition } from "@holdfast/raft";
@@ -34,6 +32,7 @@ import { PeerPresence } from "./peers/peer-presence.ts";
 import { PeerRequests } from "./peers/peer-requests.ts";
 import type { PeerEvents, PeerIdentity, PeerNetwork } from "./ports/peer-network.ts";
 import {
+  type ArchivePoint,
   NO_LEASES,
   type ReadCall,
   type ReadPoint,
@@ -55,18 +54,6 @@ import type { AdjustableOptions, ReplicaParts } from "./replica-options.ts";
 import { replicaIdentity, replicaStatus } from "./replica-status.ts";
 import type { BackupSnapshot } from "./snapshot/backup-snapshots.ts";
 import { TransitionLog } from "./transition-log.ts";
-
-/** Up to where a member's entries can be archived: all of them are committed and applied. */
-export interface ArchivePoint {
-  readonly clusterId: ClusterId;
-  readonly isLeader: boolean;
-  readonly index: LogIndex;
-  readonly term: Term;
-  /** The rolling hash after that entry (decision 17). */
-  readonly hash: number;
-  /** The store's revision after that entry. */
-  readonly revision: Revision;
-}
 
 interface Task {
   start(): void;
@@ -175,7 +162,8 @@ export class Replica implements ReplicaApi {
    */
   adjust(changes: AdjustableOptions): void {
     Object.assign(this.#parts.options, changes);
-    if (this.#stopReason === undefined) this.#maintenance?.compactionChanged(changes.compaction);
+    if (this.#stopReason === undefined)
+      this.#maintenance?.compaction.changeRule(changes.compaction);
   }
 
   identity(): PeerIdentity {
@@ -313,6 +301,12 @@ export class Replica implements ReplicaApi {
       this.#serving()?.leases.timeToLive.remainingMs(id, call) ?? this.#notServing(),
     counts: () => this.#serving()?.leases.counts() ?? NO_LEASES,
   };
+
+  /** Removes the keys and the history whose time is over by the wall clock (decision 76). */
+  async removeExpired(): Promise<void> {
+    await this.#serving()?.leases.untilExpired();
+    await this.#maintenance?.compaction.followWallClock();
+  }
 
   get auth(): Auth | undefined {
     return this.#member?.state.machine.auth;
@@ -519,7 +513,12 @@ export class Replica implements ReplicaApi {
       removed: () => this.#removed(),
       changed: () => this.#notifyChange(),
     });
-    this.#maintenance = new Maintenance(member, this.budgets, () => this.#stateSize);
+    this.#maintenance = new Maintenance(
+      member,
+      this.budgets,
+      () => this.#stateSize,
+      this.#parts.directories.revisionTimes,
+    );
     return [
       this.#maintenance,
       this.#membershipWatch,
@@ -598,7 +597,7 @@ export class Replica implements ReplicaApi {
   /** If a member is still being opened, `#open` closes it. */
   async #close(options: { readonly flush: boolean }): Promise<void> {
     await this.#opening.catch(() => undefined);
-    await this.#member?.stop(options);
+    await Promise.all([this.#member?.stop(options), this.#maintenance?.compaction.stop()]);
   }
 
   get #foreignReason(): string | undefined {

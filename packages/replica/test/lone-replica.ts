@@ -26,6 +26,7 @@ export async function replicaOn(disk: MemoryDisk, time: ManualTime, budgets?: Re
       bootstrap: false,
       options: resolveReplicaOptions({ raft: resolveRaftOptions() }),
       clock: time,
+      wallClock: () => time.now(),
       eventLoop: time,
       random: new SeededRandom(1),
       logger: silentLogger,

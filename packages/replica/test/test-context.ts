@@ -13,6 +13,7 @@ export function testContext(
   return {
     self: 1 as MemberId,
     clock: time,
+    wallClock: () => (given.clock ?? time).now(),
     eventLoop: time,
     random: new SeededRandom(1),
     logger: silentLogger,

@@ -1,4 +1,4 @@
-import { type Clock, type Logger, messageOf, type Random } from "@holdfast/base";
+import { type Logger, messageOf } from "@holdfast/base";
 import { SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
 import {
   CLUSTER_LIMITS,
@@ -6,9 +6,9 @@ import {
   COMPACTION_DEFAULT,
   HEALING_DEFAULT,
 } from "@holdfast/config/defaults";
-import { type KeyspaceServices, Node } from "@holdfast/node";
+import { Node, type NodeParts } from "@holdfast/node";
 import { NO_PEER_ADDRESS } from "@holdfast/replica";
-import { memoryStorage, type NodeStorage } from "@holdfast/storage";
+import { memoryStorage } from "@holdfast/storage";
 import { MEMBERSHIP_CODEC } from "@holdfast/transport";
 import { MemoryPeerHub } from "@holdfast/transport/memory";
 import { EventLog } from "./events/event-log.ts";
@@ -23,20 +23,27 @@ export interface LoneOptions {
   readonly data?: string | undefined;
   /** The address of the client port, `host:port`. Default: no port. */
   readonly listen?: string | undefined;
+  /** Its nodes are ignored. Default: {@link LONE_CONFIG}. */
+  readonly settings?: ClusterConfig | undefined;
+  /** Returns the time in ms since 1970. Default: `Date.now`. */
+  readonly wallClock?: () => number;
 }
 
 /** The owner must also call `stop` after `stopped` has resolved. */
-export interface LoneNode extends Pick<RunningNode, "stop" | "stopped" | "onStatus"> {
-  readonly services: KeyspaceServices;
-}
+export type LoneNode = Pick<RunningNode, "node" | "stop" | "stopped" | "onStatus">;
 
 /** The client address of a node without a port. */
 export const NO_ADDRESS = "embedded";
 const NAME = "n1";
+export const LONE_NODE: NodeParts["self"] = {
+  name: NAME,
+  peerAddress: NO_PEER_ADDRESS,
+  clientAddress: NO_ADDRESS,
+};
 /** The time for the calls in flight on the port during a stop, in ms. */
 const DRAIN_MS = 500;
 
-const CONFIG: ClusterConfig = {
+export const LONE_CONFIG: ClusterConfig = {
   cluster: "embedded",
   raft: { heartbeatMs: 100, electionTimeoutMs: 1000, leaderZone: undefined },
   limits: CLUSTER_LIMITS,
@@ -69,7 +76,7 @@ export async function runLoneNode(options: LoneOptions, output: Logger): Promise
     void node.failed.then((failure) => end({ reason: "failed", message: messageOf(failure) }));
     logger.info({ event: "start", data: options.data, client: options.listen }, "node serves");
     return {
-      services: node.services,
+      node,
       stopped,
       stop,
       onStatus: (listener) => node.onStatus(listener),
@@ -81,7 +88,7 @@ export async function runLoneNode(options: LoneOptions, output: Logger): Promise
 }
 
 async function startNode(
-  { data, listen }: LoneOptions,
+  { data, listen, settings = LONE_CONFIG, wallClock = Date.now }: LoneOptions,
   {
     logger,
     events,
@@ -90,15 +97,21 @@ async function startNode(
   resources: Resources,
 ): Promise<Node> {
   const [clock, eventLoop, random] = [new SystemClock(), new SystemEventLoop(), new SystemRandom()];
-  const storage = resources.add(await openStorage(data, clock, random, logger));
+  const { storage, backups } = await openStorage(
+    data,
+    settings,
+    { clock, random, logger },
+    resources,
+  );
   const replicaMetrics =
     listen === undefined
       ? undefined
       : new (await import("./telemetry/replica-metrics.ts")).ReplicaMetrics();
   const writeAnswers = new WriteAnswers();
-  const self = { name: NAME, peerAddress: NO_PEER_ADDRESS, clientAddress: listen ?? NO_ADDRESS };
+  const self = { ...LONE_NODE, clientAddress: listen ?? NO_ADDRESS };
   const node = await Node.open({
-    wallClock: Date.now,
+    wallClock,
+    backups,
     clock,
     eventLoop,
     random,
@@ -108,9 +121,9 @@ async function startNode(
     membershipCodec: MEMBERSHIP_CODEC,
     nodes: [self],
     joining: { bootstrap: false },
-    replicaOptions: replicaOptions(CONFIG),
+    replicaOptions: replicaOptions(settings),
     serviceOptions: {
-      ...serviceOptions(CONFIG),
+      ...serviceOptions(settings),
       encodeResults: (results) => writeAnswers.encodeBatch(results),
     },
     observerOf: (keyspace) => replicaMetrics?.observerOf(keyspace),
@@ -135,9 +148,9 @@ async function startNode(
       stopNode,
       certificates: new NodeCertificates(),
       space: storage.space,
-      clusterFile: () => clusterFile(CONFIG, node.replicas.default.replica),
+      clusterFile: () => clusterFile(settings, node.replicas.default.replica),
     },
-    { listen },
+    { ...settings.clients, listen },
   );
   resources.add({ close: () => edge.drain(DRAIN_MS) });
   await edge.start();
@@ -146,18 +159,16 @@ async function startNode(
 
 async function openStorage(
   path: string | undefined,
-  clock: Clock,
-  random: Random,
-  logger: Logger,
-): Promise<NodeStorage> {
-  if (path === undefined) return memoryStorage(clock, random);
+  settings: ClusterConfig,
+  host: Pick<NodeParts, "clock" | "random" | "logger">,
+  resources: Resources,
+): Promise<Pick<NodeParts, "storage" | "backups">> {
+  if (path === undefined) return { storage: resources.add(memoryStorage(host.clock, host.random)) };
   const { DirectoryStorage } = await import("@holdfast/storage/directory");
-  const place = { path, name: NAME, cluster: CONFIG.cluster };
-  return DirectoryStorage.open({
-    place,
-    reserveBytes: CLUSTER_LIMITS.diskReserveBytes,
-    clock,
-    random,
-    logger,
-  });
+  const place = { path, name: NAME, cluster: settings.cluster };
+  const reserveBytes = settings.limits.diskReserveBytes;
+  const storage = resources.add(await DirectoryStorage.open({ ...host, place, reserveBytes }));
+  if (settings.backup === undefined) return { storage };
+  const { nodeBackups } = await import("./node-backups.ts");
+  return { storage, backups: nodeBackups(storage, () => settings, host.logger) };
 }

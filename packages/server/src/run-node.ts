@@ -18,6 +18,7 @@ export interface NodeEnd {
 
 /** A started node. */
 export interface RunningNode {
+  readonly node: Node;
   /** Further calls return the same promise. */
   stop(): Promise<void>;
   /**
@@ -106,6 +107,7 @@ function onDefault({ replicas }: Node, listener: (replica: Replica) => void): vo
 
 /** Reports the life of a started node to the program that runs it. */
 class NodeRun implements RunningNode {
+  readonly node: Node;
   readonly stopped: Promise<NodeEnd>;
   readonly ready: Promise<void>;
   readonly removed: Promise<void>;
@@ -118,6 +120,7 @@ class NodeRun implements RunningNode {
 
   constructor(server: NodeServer, config: RunningConfig, events: EventLog, logger: Logger) {
     const { node } = server;
+    this.node = node;
     this.logger = logger;
     this.#server = server;
     this.#config = config;

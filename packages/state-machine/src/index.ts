@@ -12,6 +12,7 @@ export {
   LEASES_MAX,
   type Lease,
   type LeaseObserver,
+  openMs,
 } from "./leases/lease-table.ts";
 export { accessOf, alarmFailure, needsNoUser } from "./operation-table.ts";
 export { type HistoryPage, historyPageSteps } from "./read/history-page.ts";

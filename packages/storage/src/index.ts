@@ -46,6 +46,7 @@ export { StateStore } from "./overlay/state-store.ts";
 export type { RowReads } from "./overlay/state-store-options.ts";
 export { STATE_LIMITS, type StateLimits } from "./overlay/state-store-options.ts";
 export type { View } from "./overlay/views.ts";
+export { type RevisionTime, RevisionTimes } from "./revision-times.ts";
 export { RowStreamDecoder } from "./snapshot/row-stream.ts";
 export type { SnapshotChunk } from "./snapshot/snapshot-chunk.ts";
 export {

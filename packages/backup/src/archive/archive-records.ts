@@ -1,4 +1,5 @@
 import { crc32 } from "node:zlib";
+import { encodeRecord } from "@holdfast/protocol/snapshot-index";
 import type { BackupStore } from "../store/backup-store.ts";
 import { damaged } from "./archive-blocks.ts";
 import { hex32 } from "./archive-objects.ts";
@@ -11,11 +12,6 @@ const JSON_AT = 9;
 /** Writes a small object: a checksum, and JSON. */
 export function writeRecord(store: BackupStore, name: string, fields: object): Promise<void> {
   return store.write(name, [encodeRecord(fields)]);
-}
-
-export function encodeRecord(fields: object): Buffer {
-  const json = `${JSON.stringify(fields)}\n`;
-  return Buffer.from(`${hex32(crc32(json))} ${json}`);
 }
 
 /**

@@ -1,25 +1,14 @@
 import { open } from "node:fs/promises";
 import { keyspaceNameProblem } from "@holdfast/base";
-import { decodeRecord, encodeRecord } from "../archive/archive-records.ts";
+import { CLUSTER_MAGIC, LENGTH_BYTES } from "@holdfast/protocol/snapshot-index";
+import { decodeRecord } from "../archive/archive-records.ts";
 import { NotRestorableError } from "../archive/history.ts";
 import { INVENTORY_BYTES_MAX, type Inventory, inventoryIn } from "../inventory.ts";
 import { BackupDamagedError } from "./backup-format.ts";
 
-/** Begins a file with the snapshots of several keyspaces and an index. */
-export const CLUSTER_MAGIC: Buffer = Buffer.from("\x89HFMANY\n", "latin1");
-const LENGTH_BYTES = 4;
-
 export interface SnapshotIndex extends Inventory {
   /** The snapshots in the order of the file. There is at least one. */
   readonly parts: readonly { readonly keyspace: string; readonly bytes: number }[];
-}
-
-/** Returns the bytes that follow the last snapshot. */
-export function encodeIndex(index: SnapshotIndex): Buffer {
-  const record = encodeRecord(index);
-  const bytes = Buffer.concat([record], record.length + LENGTH_BYTES);
-  bytes.writeUInt32BE(record.length, record.length);
-  return bytes;
 }
 
 /**

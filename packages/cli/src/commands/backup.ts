@@ -1,9 +1,9 @@
 import type { ArchiveObject, BackupStore, History } from "@holdfast/backup";
 import { codeOf, HoldfastError, hexId, silentLogger } from "@holdfast/base";
-import type { EndpointHash, NodeAccess, NodeUp } from "@holdfast/client";
+import type { EndpointHash, NodeAccess, NodeUp, Scope } from "@holdfast/client";
 import { EXIT, exitCodeOf } from "../exit-codes.ts";
 import { endpointsOf, timeoutOf } from "../global-options.ts";
-import type { Scope, ScopeOptions } from "../snapshot/keyspace-access.ts";
+import type { ScopeOptions } from "../snapshot/keyspace-access.ts";
 import { countOf } from "../status/cluster-verdict.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
@@ -235,7 +235,7 @@ async function drill(
 /** Asks the nodes for their status in a keyspace. @throws a refusal if no node sends its status */
 async function askNodes(terminal: Terminal, options: BackupOptions, scope: Scope) {
   const { EtcdEndpoint } = await import("@holdfast/client");
-  const { inKeyspace, isRefusal } = await import("../snapshot/keyspace-access.ts");
+  const { inKeyspace, isRefusal } = await import("@holdfast/client");
   const call = { timeoutMs: timeoutOf(options) };
   const ask = (endpoint: string) =>
     inKeyspace(options.keyspace, scope, endpoint, async (access) => {

@@ -132,7 +132,7 @@ async function hashOf(
   { timeoutMs, keyspace, placement }: HashCall,
 ): Promise<HashAnswer> {
   const { EtcdEndpoint } = await import("@holdfast/client");
-  const { inKeyspace } = await import("../snapshot/keyspace-access.ts");
+  const { inKeyspace } = await import("@holdfast/client");
   try {
     const scope = { chosen: undefined, placement };
     const answer = await inKeyspace(keyspace, scope, endpoint, async (access) => {

@@ -26,12 +26,15 @@ export async function snapshotSave(
   options: ScopeOptions,
 ): Promise<number> {
   const { askScope } = await import("../snapshot/keyspace-access.ts");
-  const { fetchSnapshots } = await import("../snapshot/fetch-snapshots.ts");
+  const { fetchSnapshots, SnapshotWriter } = await import("@holdfast/client");
   const unfinished = `${path}${UNFINISHED}`;
   const scope = await askScope(terminal, options);
   try {
     const endpoints = endpointsOf(options, terminal);
-    const failures = await fetchSnapshots({ path: unfinished, terminal, endpoints, scope });
+    const progress = (label: string) => progressBar(terminal, label);
+    const failures = await SnapshotWriter.write(unfinished, (file) =>
+      fetchSnapshots({ file, endpoints, scope, progress }),
+    );
     const checked = await checkFile(terminal, unfinished);
     const isComplete = scope.chosen !== undefined || lackedKeyspaces(checked) === undefined;
     const file = isComplete ? path : `${path}${INCOMPLETE}`;

@@ -54,7 +54,13 @@ export interface NodeDown {
   readonly reason: string;
 }
 
-/** Returns the status of single nodes. An unreachable node is `down`, not an exception. */
+/** The calls to single nodes, which need no session. */
 export interface StatusSource {
+  /** An unreachable node is `down`, not an exception. */
   status(endpoint: string, timeoutMs: number): Promise<EndpointStatus>;
+  /** The remaining time of a lease in whole seconds; `undefined` if it does not exist. */
+  leaseSeconds?(endpoint: string, id: bigint, timeoutMs: number): Promise<number | undefined>;
+  /** Uses the first of the nodes that responds. */
+  saveSnapshot?(endpoints: readonly string[], path: string, signal: AbortSignal): Promise<void>;
+  close?(): void;
 }

@@ -8,7 +8,9 @@ import { type Priority, randomWireId } from "@holdfast/protocol/runtime";
 import { AddressBook } from "./address-book.ts";
 import { type CallTerms, same } from "./call.ts";
 import type { CallOptions, ReadOptions } from "./call-options.ts";
+import { localClaimId } from "./claims/claim-key.ts";
 import type { ClientLimits } from "./client-limits.ts";
+import type { StatusSource } from "./cluster-status.ts";
 import type { KeyPrefix } from "./key-prefix.ts";
 import type { KeySelector } from "./key-selector.ts";
 import {
@@ -39,6 +41,8 @@ export interface CallSpan {
 }
 
 export interface HoldfastOptions {
+  /** Whether this process runs the only member of the store. */
+  readonly isLocal?: boolean | undefined;
   /** The default timeout of calls, in ms. */
   readonly timeoutMs: number;
   /**
@@ -75,6 +79,8 @@ export class Connection {
    */
   lastClusterChange: RequestError | undefined;
   readonly #session: SessionClient;
+  readonly #nodes: StatusSource;
+  readonly #isLocal: boolean;
   readonly timeoutMs: number;
   readonly #priority: Priority;
   /** The terms of calls without options. */
@@ -86,7 +92,9 @@ export class Connection {
   readonly #leases = new Map<Lease, "abandon" | "revoke">();
   #isClosed = false;
 
-  constructor(session: SessionClient, options: HoldfastOptions) {
+  constructor(session: SessionClient, nodes: StatusSource, options: HoldfastOptions) {
+    this.#nodes = nodes;
+    this.#isLocal = options.isLocal ?? false;
     this.#session = session;
     this.turns = new RetryTurns(session.ports.clock);
     this.timeoutMs = options.timeoutMs;
@@ -102,6 +110,25 @@ export class Connection {
       for (const watch of [...this.#watches]) watch.fail(error);
       for (const lease of [...this.#leases.keys()]) lease.abandon(error.message);
     };
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  /** Each keyspace has its own. */
+  get clusterId(): number {
+    return this.#session.cluster.id;
+  }
+
+  /** Returns `undefined` if the lease has ended, or if the client is changing its node. */
+  async leaseSeconds(id: bigint): Promise<number | undefined> {
+    const { address, limits } = this.#session;
+    if (this.#nodes.leaseSeconds === undefined)
+      throw invalidArgument("this client has no transport for the time of leases");
+    return address === undefined
+      ? undefined
+      : this.#nodes.leaseSeconds(address, id, limits.stallMs);
   }
 
   write<Result>(
@@ -161,9 +188,12 @@ export class Connection {
   }
 
   async grant(options: LeaseOptions, atClose: "abandon" | "revoke"): Promise<Lease> {
-    const { clock } = this.ports;
+    const { clock, random } = this.ports;
+    const isLocalClaim = this.#isLocal && atClose === "revoke";
     const ttlSeconds = toTtlSeconds(options.ttlSeconds ?? LEASE_TTL_SECONDS);
-    const id = toLeaseId(options.id ?? BigInt(randomWireId(this.ports.random)));
+    const id = toLeaseId(
+      options.id ?? (isLocalClaim ? localClaimId(random) : BigInt(randomWireId(random))),
+    );
     const requestedAt = clock.now();
     const { signal } = options;
     const terms = signal === undefined ? {} : { signal };
@@ -196,6 +226,7 @@ export class Connection {
     for (const lease of [...this.#leases.keys()]) lease.abandon("the client was closed");
     this.#watching?.ports.transport.close();
     this.reads.close();
+    this.#nodes.close?.();
     await closed;
   }
 

@@ -1,18 +1,38 @@
 import type { KeyValue } from "@holdfast/protocol/commands";
-import type { Millis, Revision } from "@holdfast/protocol/runtime";
+import { type Millis, type Revision, toByteString } from "@holdfast/protocol/runtime";
 
 /** Keeps a byte order mark, so that text can be written back unchanged. */
 const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
 /** `JSON.parse` refuses a byte order mark. */
 const jsonDecoder = new TextDecoder();
+const strictDecoder = new TextDecoder("utf-8", { ignoreBOM: true, fatal: true });
 
 /** Replaces invalid UTF-8 by U+FFFD. */
 export function textOf(bytes: Uint8Array): string {
   return decoder.decode(bytes);
 }
 
+export function readable(bytes: Uint8Array): string | { readonly base64: string } {
+  try {
+    return strictDecoder.decode(bytes);
+  } catch {
+    return { base64: btoa(toByteString(bytes)) };
+  }
+}
+
+/** Lets `console.log` show what `toJSON` returns. */
+export function logAsJson({ prototype }: { readonly prototype: { toJSON(): unknown } }): void {
+  Object.defineProperty(prototype, Symbol.for("nodejs.util.inspect.custom"), {
+    value: prototype.toJSON,
+  });
+}
+
 /** A key with its value at one revision. Text is decoded on demand. */
 export class Entry {
+  static {
+    logAsJson(Entry);
+  }
+
   readonly keyBytes: Uint8Array;
   readonly value: Uint8Array;
   /** The revision at which the key was created, or created again after a deletion. */
@@ -53,5 +73,15 @@ export class Entry {
    */
   json<T = unknown>(): T {
     return JSON.parse(jsonDecoder.decode(this.value)) as T;
+  }
+
+  /**
+   * The entry for logs and `JSON.stringify`. The lease is decimal text. A key or value that is not
+   * UTF-8 becomes `{ base64 }`.
+   */
+  toJSON(): Record<string, unknown> {
+    const { createRevision, modRevision, version } = this;
+    const [key, value] = [readable(this.keyBytes), readable(this.value)];
+    return { key, value, createRevision, modRevision, version, lease: String(this.lease) };
   }
 }

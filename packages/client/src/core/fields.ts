@@ -102,3 +102,4 @@ export const SIGNAL: Rule = rule(
     "aborted" in value &&
     "addEventListener" in value,
 );
+export const FUNCTION: Rule = rule("a function", (value) => typeof value === "function");

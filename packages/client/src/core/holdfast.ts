@@ -5,7 +5,7 @@ import { same, TIMEOUT } from "./call.ts";
 import { CALL_FIELDS, type CallOptions } from "./call-options.ts";
 import type { EndpointStatus, StatusSource } from "./cluster-status.ts";
 import { Connection, type HoldfastOptions } from "./connection.ts";
-import { checkFields } from "./fields.ts";
+import { checkFields, SIGNAL } from "./fields.ts";
 import { checkKeyspaceName, type Keyspaces, NO_KEYSPACES, noClusterError } from "./keyspaces.ts";
 import { toLeaseId, toRevoke } from "./lease.ts";
 import { Namespace } from "./namespace.ts";
@@ -18,7 +18,13 @@ import {
 import { toCompact, toRaiseRevision } from "./operations.ts";
 import { PrefixedKeys } from "./prefixed-keys.ts";
 import { recognizeCopies } from "./recognize-copies.ts";
-import { closedError, RequestError, refused } from "./request-error.ts";
+import {
+  abortedError,
+  closedError,
+  invalidArgument,
+  RequestError,
+  refused,
+} from "./request-error.ts";
 import type { Resilience } from "./resilience.ts";
 import type { SessionClient } from "./session-client.ts";
 
@@ -68,6 +74,7 @@ export class Holdfast extends Namespace implements AsyncDisposable {
   /** The clients of keyspaces. Those without options have their keyspace's name as the key. */
   readonly #children = new Map<string | symbol, Holdfast>();
   #leaveParent: (() => void) | undefined;
+  readonly #closed = new AbortController();
 
   constructor(
     session: SessionClient,
@@ -75,7 +82,7 @@ export class Holdfast extends Namespace implements AsyncDisposable {
     options: HoldfastOptions,
     ports?: KeyspacePorts,
   ) {
-    const connection = new Connection(session, options);
+    const connection = new Connection(session, statusSource, options);
     super(new PrefixedKeys(connection));
     this.#connection = connection;
     this.#session = session;
@@ -214,6 +221,35 @@ export class Holdfast extends Namespace implements AsyncDisposable {
   }
 
   /**
+   * Saves a snapshot to a file, for `open({ restoreFrom })` or `holdfast snapshot restore`. It has
+   * all keyspaces, unless this client is that of one. With authentication, this needs the role
+   * `root`. An older file stays until the new one is complete, checked and durable.
+   *
+   * @throws RequestError `FILE_UNUSABLE`; `UNAVAILABLE` if no node can send one of the keyspaces
+   */
+  async saveSnapshot(path: string, options: { readonly signal?: AbortSignal } = {}): Promise<void> {
+    checkFields("the options of saveSnapshot", options, { signal: SIGNAL });
+    if (typeof path !== "string" || path === "")
+      throw invalidArgument("saveSnapshot needs the path of a file");
+    if (this.#statusSource.saveSnapshot === undefined)
+      throw invalidArgument("this client has no transport for snapshots");
+    const signal = AbortSignal.any([
+      this.#closed.signal,
+      ...(options.signal ? [options.signal] : []),
+    ]);
+    try {
+      signal.throwIfAborted();
+      // A node has applied all acknowledged writes after a linearizable read. Another address might
+      // lead to another cluster.
+      await this.range("\0", { countOnly: true, signal });
+      await this.#statusSource.saveSnapshot([this.endpoint ?? []].flat(), path, signal);
+    } catch (failure) {
+      if (this.#closed.signal.aborted) throw closedError("not-applied");
+      throw signal.aborted ? abortedError("not-applied", signal.reason) : failure;
+    }
+  }
+
+  /**
    * Closes the connection, ends all watches and mirrors, and gives up all locks and leaderships
    * after their `lost` signals. Other leases expire. Open and later calls fail with `CLOSED`.
    * Resolves when the node has ended the session, after a second at most. A lock that no node has
@@ -221,6 +257,7 @@ export class Holdfast extends Namespace implements AsyncDisposable {
    */
   async close(): Promise<void> {
     if (!this.#session.isClosed) this.#leaveParent?.();
+    this.#closed.abort();
     await Promise.all([this.#connection, ...this.#children.values()].map((open) => open.close()));
   }
 

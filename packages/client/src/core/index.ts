@@ -1,5 +1,6 @@
 // The client without gRPC, for use with another transport.
 
+export { saveFile } from "../snapshot-writer.ts";
 export {
   CLIENT_FIELDS,
   type ClientOptions,
@@ -7,11 +8,13 @@ export {
   type Transports,
 } from "../start-client.ts";
 export { AddressBook } from "./address-book.ts";
+export { TIMEOUT_MS_MAX } from "./call.ts";
+export { isLocalClaimId } from "./claims/claim-key.ts";
 export type { Lock } from "./claims/lock.ts";
 export { CLIENT_LIMITS, type ClientLimits } from "./client-limits.ts";
 export type { ClusterMember } from "./cluster-admin.ts";
 export { Entry } from "./entry.ts";
-export { checkFields, rule } from "./fields.ts";
+export { BOOLEAN, checkFields, isRecord, rule } from "./fields.ts";
 export { Holdfast } from "./holdfast.ts";
 export type { KeyspaceDescription } from "./keyspaces.ts";
 export {
@@ -36,6 +39,7 @@ export type {
   StartFrame,
 } from "./session-transport.ts";
 export type { Transaction } from "./transactions/transaction.ts";
+export { within } from "./waiting.ts";
 export type { Mirror } from "./watch/mirror.ts";
 export type { Change } from "./watch/watch.ts";
 export { CompactedError, Watch } from "./watch/watch.ts";

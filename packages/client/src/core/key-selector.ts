@@ -108,6 +108,11 @@ export function toKeyRange(selector: KeySelector): KeyRange {
     );
   }
   if (from === undefined) throw invalidArgument("a range of keys needs `prefix` or `from`");
+  // A missing variable must not extend a deletion to all later keys.
+  if (to === undefined && "to" in selector)
+    throw invalidArgument(
+      "`to` in a range of keys is undefined; give a key, or omit the field for no upper limit",
+    );
   const key = firstKey(toBytes(from));
   if (to === undefined) return { key, rangeEnd: ZERO_BYTE };
   const rangeEnd = toBytes(to);

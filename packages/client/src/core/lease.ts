@@ -107,6 +107,19 @@ export class Lease implements AsyncDisposable {
   }
 
   /**
+   * Fires {@link lost} with this reason, and revokes the lease in the background.
+   *
+   * @internal
+   */
+  lose(why: string): void {
+    if (this.#isOver) return;
+    this.#isToRevoke = true;
+    this.#end(why);
+    // If the revocation fails, the lease expires.
+    this.revoke().catch(() => undefined);
+  }
+
+  /**
    * Stops the renewals, so that the lease expires. `why` becomes the message of the reason of
    * {@link lost}.
    */

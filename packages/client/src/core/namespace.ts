@@ -1,5 +1,7 @@
 import type { KeyValue } from "@holdfast/protocol/commands";
+import { type Revision, toByteString } from "@holdfast/protocol/runtime";
 import type { StandardSchemaV1 } from "@standard-schema/spec";
+import { same } from "./call.ts";
 import {
   ADD_FIELDS,
   type AddOptions,
@@ -20,10 +22,12 @@ import { CLAIM_FIELDS, type Claim, type ClaimOptions, claim } from "./claims/cla
 import { ClaimQueue } from "./claims/claim-queue.ts";
 import { Leadership, leaderOf, observeLeaders } from "./claims/election.ts";
 import { Lock } from "./claims/lock.ts";
-import { Collection } from "./collection.ts";
+import { type ClaimedWork, runAlone, runAsLeader, runWithLock } from "./claims/run-with-claim.ts";
+import { Collection } from "./collections/collection.ts";
+import { type CollectionOptions, RecordFormat } from "./collections/record-format.ts";
 import { NO_OPTIONS } from "./connection.ts";
 import { Entry } from "./entry.ts";
-import { checkFields, SIGNAL } from "./fields.ts";
+import { BYTES, checkFields, SIGNAL } from "./fields.ts";
 import {
   type BytesLike,
   type KeySelector,
@@ -32,7 +36,7 @@ import {
   toKey,
   toKeyRange,
 } from "./key-selector.ts";
-import { LEASE_FIELDS, type Lease, type LeaseOptions } from "./lease.ts";
+import { LEASE_FIELDS, type Lease, type LeaseOptions, toTtlSeconds } from "./lease.ts";
 import {
   type AddAnswer,
   addAnswer,
@@ -56,9 +60,11 @@ import {
   toQuery,
   toTxn,
 } from "./operations.ts";
+import { type Page, type PageOptions, readPage } from "./page.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
-import { invalidArgument } from "./request-error.ts";
+import { hasCode, invalidArgument } from "./request-error.ts";
 import { Snapshot } from "./snapshot.ts";
+import { readTimeToLive } from "./time-to-live.ts";
 import {
   runTransaction,
   TRANSACTION_FIELDS,
@@ -67,6 +73,24 @@ import {
 import type { Transaction } from "./transactions/transaction.ts";
 import { MIRROR_FIELDS, Mirror, type MirrorOptions } from "./watch/mirror.ts";
 import { WATCH_FIELDS, type Watch, type WatchOptions } from "./watch/watch.ts";
+
+/** What the function of {@link Namespace.withLock} or {@link Namespace.lead} gets. */
+export interface Holder {
+  /**
+   * Fires when the function must stop: at the loss of its claim, at `close`, or at the caller's
+   * signal.
+   */
+  readonly signal: AbortSignal;
+  /** The keys of the caller. Once the claim has ended, each write fails with `LEASE_LOST`. */
+  readonly store: Namespace;
+  /** A fencing token for other systems: each holder has a higher one than the holder before it. */
+  readonly token: Revision;
+}
+
+export interface LeadOptions extends ClaimOptions {
+  /** What {@link Namespace.leader} returns while this caller leads. Default: empty. */
+  readonly value?: BytesLike;
+}
 
 /**
  * The calls on keys. A client is the namespace of all keys, and {@link namespace} returns one for
@@ -111,6 +135,41 @@ export class Namespace {
     const given = { ...options };
     const snapshot = new Snapshot(this.#keys, () => given, given.revision);
     return entriesOf(snapshot.pages(spanOf(toKeyRange(keys)), given));
+  }
+
+  /**
+   * Reads one page of keys. Its cursor may go to a browser: it outlives compactions, and cannot
+   * lead outside `keys`. It shows the last key of the page. Each page has the latest data.
+   *
+   * @throws RequestError `INVALID_ARGUMENT` for a cursor of other keys
+   */
+  page(keys: KeySelector, options: PageOptions = {}): Promise<Page<Entry>> {
+    return readPage<Entry>(this, keys, options, same);
+  }
+
+  /**
+   * Returns the whole seconds until the cluster deletes a key; `undefined` if the key is missing,
+   * or has neither a time to live nor a lease.
+   */
+  async timeToLive(key: BytesLike, options: CallOptions = {}): Promise<number | undefined> {
+    checkFields("the options of timeToLive", options, CALL_FIELDS);
+    return readTimeToLive(this.#keys, toPointQuery(key), options);
+  }
+
+  /**
+   * Gives a key a new time to live from now on, and keeps its value. Watches see a put. Returns
+   * false if the key is missing.
+   */
+  async expire(
+    key: BytesLike,
+    options: CallOptions & { readonly ttlSeconds: number },
+  ): Promise<boolean> {
+    checkFields("the options of expire", options, ADD_FIELDS);
+    const put = toPut(key, "", { ttlSeconds: toTtlSeconds(options.ttlSeconds) });
+    return this.#keys.write({ ...put, ignoreValue: true }, options, putAnswer).then(
+      () => true,
+      (failure: unknown) => (hasCode(failure, "KEY_NOT_FOUND") ? false : Promise.reject(failure)),
+    );
   }
 
   /** Writes one key. */
@@ -216,14 +275,15 @@ export class Namespace {
   }
 
   /**
-   * Returns the keys below a prefix as JSON values, which a Standard Schema checks at each read and
-   * write.
+   * Returns the keys below a prefix as JSON values. A Standard Schema, if there is one, checks them
+   * at each read and write.
    */
-  collection<Input, Output>(
+  collection<Input = unknown, Output = Input>(
     prefix: string,
-    schema: StandardSchemaV1<Input, Output>,
+    schema?: StandardSchemaV1<Input, Output>,
+    options?: CollectionOptions,
   ): Collection<Input, Output> {
-    return new Collection(this, prefix, schema);
+    return new Collection(this, new RecordFormat(prefix, schema, options));
   }
 
   /**
@@ -254,6 +314,81 @@ export class Namespace {
   }
 
   /**
+   * Like {@link lock}, but returns `undefined` if another caller holds the lock or waits for it.
+   */
+  async tryLock(name: BytesLike, options: ClaimOptions = {}): Promise<Lock | undefined> {
+    checkFields("the options of tryLock", options, CLAIM_FIELDS);
+    const [own, { ttlSeconds: _, ...call }] = [toBytes(name), options];
+    // A refused caller then writes nothing, and is in nobody's way.
+    if ((await this.leader(own, call)) !== undefined) return undefined;
+    return this.#claim(own, "", { ...options, isTry: true }).then(
+      (held) => new Lock(held),
+      (failure: unknown) => (hasCode(failure, "LOCK_HELD") ? undefined : Promise.reject(failure)),
+    );
+  }
+
+  /**
+   * Waits for a lock, runs a function once, releases the lock, and returns the function's result.
+   * The cluster refuses writes through the function's `store` once the lock is lost. The function
+   * must not take the same lock again.
+   *
+   * ```ts
+   * await client.withLock("settle", ({ store }) => store.put("settled", "yes"));
+   * ```
+   */
+  async withLock<Result>(
+    name: BytesLike,
+    run: (holder: Holder) => Result | Promise<Result>,
+    options: ClaimOptions = {},
+  ): Promise<Result> {
+    checkFields("the options of withLock", options, CLAIM_FIELDS);
+    return runWithLock(this.#work(name, run, options));
+  }
+
+  /**
+   * Runs a function while this caller leads an election, with fenced writes as in {@link withLock}.
+   * After a loss or an outage it waits for the function to end, campaigns, and runs it again.
+   *
+   * It ends with the function's result or error if the function ends by itself. It resolves with
+   * `undefined` after the option `signal` or `close`, when the function has ended.
+   */
+  async lead<Result>(
+    name: BytesLike,
+    run: (holder: Holder) => Result | Promise<Result>,
+    options: LeadOptions = {},
+  ): Promise<Result | undefined> {
+    checkFields("the options of lead", options, { value: BYTES, ...CLAIM_FIELDS });
+    const work = this.#work(name, run, options);
+    const { connection, prefix } = this.#keys;
+    const election = (prefix?.text ?? "") + toByteString(toBytes(name));
+    return runAsLeader({
+      ...work,
+      run: (fenced, signal, held) =>
+        runAlone(run, `${connection.clusterId} ${election}`, async () => {
+          signal.throwIfAborted();
+          return work.run(fenced, signal, held);
+        }),
+    });
+  }
+
+  #work<Result>(
+    name: BytesLike,
+    run: (holder: Holder) => Result | Promise<Result>,
+    { value = "", ...options }: LeadOptions,
+  ): ClaimedWork<Result> {
+    if (typeof run !== "function")
+      throw invalidArgument("withLock and lead need a name, then a function, then the options");
+    const [ownName, ownValue] = [toBytes(name), toBytes(value)];
+    return {
+      keys: this.#keys,
+      signal: options.signal,
+      claim: () => this.#claim(ownName, ownValue, options),
+      run: (fenced, signal, { revision: token }) =>
+        run({ signal, store: new Namespace(fenced), token }),
+    };
+  }
+
+  /**
    * Waits until this client leads an election, in the order of the callers. The leader's entry then
    * has `value`.
    */
@@ -266,7 +401,11 @@ export class Namespace {
     return new Leadership(await this.#claim(name, value, options), this);
   }
 
-  #claim(name: BytesLike, value: BytesLike, options: ClaimOptions): Promise<Claim> {
+  #claim(
+    name: BytesLike,
+    value: BytesLike,
+    options: ClaimOptions & { readonly isTry?: boolean },
+  ): Promise<Claim> {
     const grant = (asked: LeaseOptions) => this.#keys.connection.grant(asked, "revoke");
     return claim(this, this.#keys.connection.ports.clock, { name, value, grant, ...options });
   }

@@ -12,10 +12,14 @@ import type { Millis, Revision } from "@holdfast/protocol/runtime";
 import { Entry } from "./entry.ts";
 import type { ReadAnswer } from "./read-queue.ts";
 import {
+  detailsOf,
   malformedAnswerError,
   RequestError,
   type RequestErrorDetails,
+  readRefusedError,
   refused,
+  sessionExpiredError,
+  withRemedy,
 } from "./request-error.ts";
 
 export interface PutAnswer {
@@ -159,7 +163,7 @@ export function resultError(result: OperationResult, expected: string): RequestE
   if (result.kind === "answer-gone") {
     return new RequestError({
       code: "ANSWER_GONE",
-      message: `the operation was applied at revision ${result.revision}, but its result was too large to store or send`,
+      message: `the operation was applied at revision ${result.revision}, but its result was too large to store or send; do not repeat it, and read what you need`,
       outcome: "applied",
       retryable: false,
     });
@@ -167,47 +171,63 @@ export function resultError(result: OperationResult, expected: string): RequestE
   return malformedAnswerError(`the result of a ${result.kind} instead of a ${expected}`, undefined);
 }
 
+const REFUSALS = {
+  "lease-not-found": refused(
+    "LEASE_NOT_FOUND",
+    "the lease does not exist; grant a new one, and write its keys again",
+  ),
+  "key-not-found": refused(
+    "KEY_NOT_FOUND",
+    "the put was to keep the key's value or lease, but the key does not exist; write it without keepLease",
+  ),
+  "not-an-integer": refused(
+    "NOT_AN_INTEGER",
+    "cannot add: the key's value is not a decimal integer; put one first, or use another key",
+  ),
+  overflow: refused(
+    "OVERFLOW",
+    "cannot add: the value or the sum is beyond ±(2^53 - 1); keep larger numbers as text, in a transaction",
+  ),
+  "too-many-copies": refused(
+    "REQUEST_TOO_LARGE",
+    "the puts would copy too many stored values: use several requests",
+  ),
+  "too-many-deletions": refused(
+    "TOO_MANY_KEYS",
+    `the operation would delete more than ${REVISION_DELETIONS_MAX} keys; delete smaller ranges`,
+  ),
+  malformed: refused(
+    "MALFORMED_REQUEST",
+    "the cluster could not decode the request; use the SDK of the cluster's version",
+  ),
+  "lease-full": refused(
+    "TOO_MANY_KEYS",
+    `too many keys are attached to the lease, whose limit is ${REVISION_DELETIONS_MAX}; use another lease`,
+  ),
+  "lease-exists": refused(
+    "LEASE_EXISTS",
+    "the lease exists already; choose another id, or omit the option",
+  ),
+  "expiry-overtaken": refused(
+    "LEASE_EXISTS",
+    "the lease exists already; choose another id, or omit the option",
+  ),
+  "no-space": refused(
+    "NO_SPACE",
+    "the store is full and accepts only deletions; delete keys and call compact, or raise limits.quotaBytes (quotaBytes of a keyspace)",
+  ),
+  corrupt: refused(
+    "CORRUPT",
+    "the members' data differ, so the cluster accepts no writes; holdfast doctor names the member",
+  ),
+};
+
 function failureDetails(failure: ApplyFailure): RequestErrorDetails {
   switch (failure.reason) {
-    case "lease-not-found":
-      return refused("LEASE_NOT_FOUND", "the lease does not exist");
-    case "key-not-found":
-      return refused(
-        "KEY_NOT_FOUND",
-        "the put was to keep the key's value or lease, but the key does not exist",
-      );
-    case "not-an-integer":
-      return refused("NOT_AN_INTEGER", "cannot add: the key's value is not a decimal integer");
-    case "overflow":
-      return refused("OVERFLOW", "cannot add: the value or the sum is beyond ±(2^53 - 1)");
     case "compacted":
-      return refused(
-        "COMPACTED",
-        `the requested revision was compacted; the lowest readable revision is ${failure.compactRevision}`,
-      );
+      return detailsOf(readRefusedError(failure));
     case "future-revision":
-      return refused("FUTURE_REVISION", "the requested revision is higher than the store's");
-    case "too-many-copies":
-      return refused(
-        "REQUEST_TOO_LARGE",
-        "the puts would copy too many stored values: use several requests",
-      );
-    case "too-many-deletions":
-      return refused(
-        "TOO_MANY_KEYS",
-        `the operation would delete more than ${REVISION_DELETIONS_MAX} keys`,
-      );
-    case "malformed":
-      return refused("MALFORMED_REQUEST", "the cluster could not decode the request");
-    case "lease-full":
-      return refused("TOO_MANY_KEYS", "too many keys are attached to the lease");
-    case "lease-exists":
-    case "expiry-overtaken": // Only a leader that ends an expired lease gets this reason.
-      return refused("LEASE_EXISTS", "the lease exists already");
-    case "no-space":
-      return refused("NO_SPACE", "the store is full and accepts only deletions");
-    case "corrupt":
-      return refused("CORRUPT", "the members' data differ, so the cluster accepts no writes");
+      return detailsOf(readRefusedError({ reason: failure.reason }));
     case "too-many-alarms":
     case "too-many-leases":
     case "too-many-sessions":
@@ -220,12 +240,7 @@ function failureDetails(failure: ApplyFailure): RequestErrorDetails {
       };
     case "session-expired":
     case "sequence-forgotten":
-      return {
-        code: "SESSION_EXPIRED",
-        message: "the session has expired; it is unknown whether the write was applied",
-        outcome: "unknown",
-        retryable: false,
-      };
+      return detailsOf(sessionExpiredError("unknown"));
     case "user-missing":
     case "permission-denied":
     case "foreign-session":
@@ -241,6 +256,11 @@ function failureDetails(failure: ApplyFailure): RequestErrorDetails {
     case "too-many-names":
       // The SDK gets only the first three, because its sessions contain no changes of users and
       // roles.
-      return refused("PERMISSION_DENIED", describeFailure(failure).message);
+      return refused(
+        "PERMISSION_DENIED",
+        withRemedy("PERMISSION_DENIED", describeFailure(failure).message),
+      );
+    default:
+      return REFUSALS[failure.reason];
   }
 }

@@ -6,6 +6,8 @@ import type {
 } from "@holdfast/protocol/commands";
 import { toByteString } from "@holdfast/protocol/runtime";
 import type { CallOptions, ReadOptions } from "./call-options.ts";
+import type { Claim } from "./claims/claim.ts";
+import { Fence } from "./claims/fence.ts";
 import type { Connection } from "./connection.ts";
 import { KeyPrefix } from "./key-prefix.ts";
 import type { KeySelector } from "./key-selector.ts";
@@ -19,15 +21,25 @@ import type { ChangeSink, Watch, WatchOptions } from "./watch/watch.ts";
 export class PrefixedKeys {
   readonly connection: Connection;
   readonly prefix: KeyPrefix | undefined;
+  readonly fence: Fence | undefined;
 
-  constructor(connection: Connection, prefix?: KeyPrefix) {
+  constructor(connection: Connection, prefix?: KeyPrefix, fence?: Fence) {
+    this.fence = fence;
     this.connection = connection;
     this.prefix = prefix;
   }
 
   below(prefix: Uint8Array): PrefixedKeys {
     const text = (this.prefix?.text ?? "") + toByteString(prefix);
-    return new PrefixedKeys(this.connection, new KeyPrefix(text));
+    return new PrefixedKeys(this.connection, new KeyPrefix(text), this.fence);
+  }
+
+  fencedBy(claim: Claim): PrefixedKeys {
+    return new PrefixedKeys(
+      this.connection,
+      this.prefix,
+      new Fence(claim, this.prefix, this.fence),
+    );
   }
 
   write<Result>(
@@ -35,11 +47,14 @@ export class PrefixedKeys {
     options: CallOptions,
     toResult: (result: OperationResult) => Result,
   ): Promise<Result> {
-    const { connection, prefix } = this;
-    if (prefix === undefined) return connection.write(operation, options, toResult);
-    return connection.write(prefix.operation(operation), options, (result) =>
-      toResult(prefix.result(result)),
-    );
+    const { connection, prefix, fence } = this;
+    if (prefix === undefined && fence === undefined)
+      return connection.write(operation, options, toResult);
+    const whole = prefix?.operation(operation) ?? operation;
+    return connection.write(fence?.guarded(whole) ?? whole, options, (result) => {
+      const own = fence?.resultOf(result) ?? result;
+      return toResult(prefix?.result(own) ?? own);
+    });
   }
 
   read<Result>(

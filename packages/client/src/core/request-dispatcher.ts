@@ -16,6 +16,7 @@ import {
   type RequestErrorDetails,
   readRefusedError,
   sessionExpiredError,
+  withRemedy,
 } from "./request-error.ts";
 import type { RetryBudget } from "./retry-budget.ts";
 import { RetryTimer } from "./retry-timer.ts";
@@ -445,7 +446,8 @@ export class RequestDispatcher {
 
   #failGroup(group: ReadGroup, details: RequestErrorDetails): void {
     this.#reads.remove(group);
-    failAll(group.calls, new RequestError({ ...details, outcome: "not-applied" }));
+    const message = withRemedy(details.code, details.message);
+    failAll(group.calls, new RequestError({ ...details, message, outcome: "not-applied" }));
   }
 
   #sessionExpired(): void {

@@ -1,4 +1,3 @@
-import type { ReadRefusal } from "@holdfast/protocol/commands";
 import { HoldfastError, type Outcome } from "@holdfast/protocol/runtime";
 import { recognizeCopies } from "./recognize-copies.ts";
 
@@ -49,6 +48,26 @@ export function refused(code: string, message: string): RequestErrorDetails {
   return { code, message, outcome: "not-applied", retryable: false };
 }
 
+const REMEDIES: Readonly<Record<string, string>> = {
+  PERMISSION_DENIED: "give the user a role for these keys, or connect as another user",
+  ANSWER_TOO_LARGE: "list and page read large ranges in parts",
+};
+
+/** Rewrites a message that a node has worded for etcd's clients. */
+export function withRemedy(code: string, message: string): string {
+  const plain = message.replace(/^(etcdserver|holdfast): /, "");
+  return Object.hasOwn(REMEDIES, code) ? `${plain}; ${REMEDIES[code]}` : plain;
+}
+
+/** Whether the cluster, and not the request, caused a failure, so that waiting may help. */
+export function isOutage(failure: unknown): boolean {
+  if (!(failure instanceof RequestError) || hasCode(failure, "CONFLICT")) return false;
+  return (
+    failure.retryable ||
+    hasCode(failure, "TIMEOUT", "UNAVAILABLE", "NO_QUORUM", "SESSION_EXPIRED", "CLUSTER_CHANGED")
+  );
+}
+
 export function hasCode(failure: unknown, ...codes: readonly string[]): boolean {
   return failure instanceof RequestError && codes.includes(failure.code);
 }
@@ -77,7 +96,10 @@ export function timeoutError(
   outcome: Outcome,
   lastFailure: RequestError | undefined,
 ): RequestError {
-  const why = lastFailure === undefined ? "" : `: ${lastFailure.message}`;
+  const why =
+    lastFailure === undefined
+      ? "; check the cluster's status, or raise timeoutMs"
+      : `: ${lastFailure.message}`;
   return new RequestError({
     code: "TIMEOUT",
     message: `no response within ${timeoutMs} ms${why}`,
@@ -109,7 +131,7 @@ export function overloadedError(what: string): RequestError {
 export function tooLargeError(bytes: number, max: number): RequestError {
   return new RequestError({
     code: "REQUEST_TOO_LARGE",
-    message: `the operation has about ${bytes} bytes, above the limit of ${max}; split the value or the transaction`,
+    message: `the operation has about ${bytes} bytes, above the limit of ${max}; split the value or the transaction, or raise limits.operationBytesMax of the client and clients.requestBytesMax of the cluster`,
     outcome: "not-applied",
     retryable: false,
   });
@@ -118,19 +140,24 @@ export function tooLargeError(bytes: number, max: number): RequestError {
 export function sessionExpiredError(outcome: Outcome): RequestError {
   return new RequestError({
     code: "SESSION_EXPIRED",
-    message: "the session has expired; it is unknown whether the write was applied",
+    message:
+      "the session has expired; it is unknown whether the write was applied, so read before you repeat it",
     outcome,
     retryable: false,
   });
 }
 
-export function readRefusedError(refusal: ReadRefusal): RequestError {
+export function readRefusedError(
+  refusal:
+    | { readonly reason: "compacted"; readonly compactRevision: number }
+    | { readonly reason: "future-revision" },
+): RequestError {
   const isCompacted = refusal.reason === "compacted";
   return new RequestError({
     code: isCompacted ? "COMPACTED" : "FUTURE_REVISION",
     message: isCompacted
-      ? `the requested revision was compacted; the lowest readable revision is ${refusal.compactRevision}`
-      : "the requested revision is higher than the store's",
+      ? `the requested revision was compacted; the lowest readable revision is ${refusal.compactRevision}; read a later one, or raise compaction.retention`
+      : "the requested revision is higher than the store's; use a revision that this keyspace has returned",
     outcome: "not-applied",
     retryable: false,
   });

@@ -1,8 +1,10 @@
 import { Metadata, type ServiceError } from "@grpc/grpc-js";
 import { type EtcdProtocol, endLater } from "@holdfast/protocol";
 import type { Outcome, Priority } from "@holdfast/protocol/runtime";
-import type { EndpointStatus, StatusSource } from "../core/cluster-status.ts";
+import { CALL_FIELDS } from "../core/call-options.ts";
+import type { EndpointStatus } from "../core/cluster-status.ts";
 import { Entry } from "../core/entry.ts";
+import { checkFields } from "../core/fields.ts";
 import {
   type BytesLike,
   type KeySelector,
@@ -91,6 +93,7 @@ export class EtcdEndpoint {
     value: BytesLike,
     call: EndpointCall,
   ): Promise<{ readonly revision: number }> {
+    checkFields("the options of put", { priority: call.priority }, CALL_FIELDS);
     const request = { key: toKey(key), value: toBytes(value) };
     const response = await this.#ask<{ header: { revision: string } | null }>((settle) =>
       this.#kv.Put(request, metadataOf(call), { deadline: deadlineOf(call) }, settle),
@@ -222,8 +225,10 @@ export class EtcdEndpoint {
    *
    * @throws RequestError with the node's refusal.
    */
-  async *snapshot(): AsyncGenerator<SnapshotPart> {
+  async *snapshot(signal?: AbortSignal): AsyncGenerator<SnapshotPart> {
     const call = this.#maintenance.Snapshot({});
+    const cancel = (): void => endLater(() => call.cancel());
+    signal?.addEventListener("abort", cancel);
     try {
       for await (const message of call as AsyncIterable<WireSnapshot>) {
         yield { bytes: message.blob, remainingBytes: Number(message.remaining_bytes) };
@@ -231,7 +236,8 @@ export class EtcdEndpoint {
     } catch (failure) {
       throw requestErrorOf(this.address, failure as ServiceError);
     } finally {
-      endLater(() => call.cancel());
+      signal?.removeEventListener("abort", cancel);
+      cancel();
     }
   }
 
@@ -292,20 +298,6 @@ export class EtcdEndpoint {
     const answer = await unary(start);
     if ("response" in answer) return answer.response;
     throw requestErrorOf(this.address, answer.error);
-  }
-}
-
-/** Requests etcd's `Maintenance.Status`, with a new connection for each request. */
-export class GrpcStatusSource implements StatusSource {
-  readonly #access: NodeAccess;
-
-  constructor(access: NodeAccess) {
-    this.#access = access;
-  }
-
-  async status(endpoint: string, timeoutMs: number): Promise<EndpointStatus> {
-    using node = new EtcdEndpoint(endpoint, this.#access);
-    return await node.status({ timeoutMs });
   }
 }
 

@@ -1,6 +1,6 @@
 import { otherClusterReason } from "../core/cluster-identity.ts";
 import type { EndpointStatus } from "../core/cluster-status.ts";
-import { GrpcStatusSource } from "./etcd-endpoint.ts";
+import { GrpcStatusSource } from "./grpc-status-source.ts";
 import { NodeAccess } from "./node-access.ts";
 
 /**

@@ -26,8 +26,7 @@ import { BRANCH_FORMATS, type TxnOperation, type TxnResult } from "./operations/
 import { OPERATION_OVERHEAD_BYTES } from "./validate/operation-limits.ts";
 
 /**
- * What can be proposed to the state machine. No operation contains the time or a random choice: the
- * result of applying it depends only on the log.
+ * What can be proposed to the state machine. The result of applying it depends only on the log.
  *
  * `user` is the client's user while authentication is on. The permission is checked when the
  * operation is applied (decision 41).

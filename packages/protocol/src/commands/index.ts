@@ -101,4 +101,9 @@ export {
   REVISION_DELETIONS_MAX,
   SESSION_WINDOW,
 } from "./validate/operation-limits.ts";
-export { validateBatch, validateOperation, validateQuery } from "./validate/validate-operation.ts";
+export {
+  type BatchRefusal,
+  validateBatch,
+  validateOperation,
+  validateQuery,
+} from "./validate/validate-operation.ts";

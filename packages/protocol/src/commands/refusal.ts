@@ -34,6 +34,7 @@ export type RequestRefusalReason =
   | "value-provided"
   | "lease-provided"
   | "addition"
+  | "time-provided"
   | "too-many-operations"
   | "duplicate-key"
   | "invalid-sort-option"
@@ -71,6 +72,7 @@ const REQUEST_TEXTS: Readonly<Record<RequestRefusalReason, string>> = {
   "key-not-provided": "etcdserver: key is not provided",
   "value-provided": "etcdserver: value is provided",
   "lease-provided": "etcdserver: lease is provided",
+  "time-provided": "holdfast: only a node may name the time of a put",
   addition: "holdfast: an addition must have neither a value nor flags",
   "too-many-operations": "etcdserver: too many operations in txn request",
   "duplicate-key": "etcdserver: duplicate key given in txn request",

@@ -223,3 +223,63 @@ test("a member that no longer leads ends no leases", async () => {
   expect(fixture.proposed).toEqual([]);
   expect(fixture.keeper.deadlines.size).toBe(0);
 });
+
+describe("a key with a time to live", () => {
+  const put = (fixture: LeaseFixture, writtenAtMs: number): bigint => {
+    const [key, flags] = [
+      Uint8Array.of(fixture.machine.revision),
+      { prevKv: false, ignoreValue: false, ignoreLease: false },
+    ];
+    fixture.apply({
+      kind: "put",
+      key,
+      value: key,
+      lease: 0n,
+      ...flags,
+      ttlSeconds: 30,
+      writtenAtMs,
+    });
+    return [...fixture.machine.leases.all()].at(-1)?.id as bigint;
+  };
+  const elect = async (fixture: LeaseFixture): Promise<void> => {
+    fixture.ledTerm = (fixture.ledTerm ?? 0) + 1;
+    fixture.noop(fixture.ledTerm);
+    await fixture.time.advance(CHECK_MS);
+  };
+
+  test("gains no time from elections, a stall or a later put", async () => {
+    const fixture = await keeping();
+    const lease = put(fixture, fixture.time.now());
+    fixture.time.stall(10_000);
+    put(fixture, fixture.time.now());
+    for (let round = 0; round < 4; round++) {
+      await elect(fixture);
+      await fixture.time.advance(4_800);
+    }
+
+    expect(fixture.keeper.remainingMs(lease)).toBe(400);
+    await fixture.time.advance(500);
+    expect(fixture.has(lease)).toBe(false);
+  });
+
+  test("depends on no wall clock while the leader stays, or after a renewal", async () => {
+    const fixture = await keeping();
+    await fixture.time.advance(3_600_000);
+    const lease = put(fixture, 0);
+    expect(fixture.keeper.remainingMs(lease)).toBe(30_000);
+
+    fixture.renew(lease);
+    await elect(fixture);
+
+    expect(fixture.keeper.remainingMs(lease)).toBe(30_000 + ELECTION_MS);
+  });
+
+  test("ends although its date is far ahead", async () => {
+    const fixture = await keeping();
+    const lease = put(fixture, 1e12);
+    await elect(fixture);
+    await fixture.time.advance(30_000 + ELECTION_MS + CHECK_MS);
+
+    expect(fixture.has(lease)).toBe(false);
+  });
+});

@@ -1,7 +1,7 @@
 import type { Cancel, Clock, Millis, Term } from "@holdfast/base";
 import { messageOf } from "@holdfast/base";
 import type { LeaseCheckpointOperation, LeaseRevokeOperation } from "@holdfast/protocol/commands";
-import type { Lease, LeaseObserver, StateMachine } from "@holdfast/state-machine";
+import { type Lease, type LeaseObserver, openMs, type StateMachine } from "@holdfast/state-machine";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
@@ -24,12 +24,7 @@ const PROPOSAL_MS = 5_000;
  */
 export const CHECKPOINT_MS = 60_000;
 const CHECKPOINT_LEASES_MAX = 1000;
-/**
- * A shared lease takes keys for this part of its time to live, but at least this long, in ms
- * (decision 60).
- */
-const OPEN_PART: number = 1 / 64;
-const OPEN_MS_MIN = 200;
+
 /** The minimum time between two warnings, in ms. */
 const WARN_MS = 10_000;
 /** The number of leases that a new leader takes over per event-loop iteration. */
@@ -46,6 +41,9 @@ const ANY_EXPIRY: LeaseRevokeOperation = { kind: "lease-revoke", id: 0n, expiry:
  * election timeout. A lease that is granted or renewed later gets its whole time to live, from the
  * moment when the operation is applied here. The leader ends an expired lease with a proposal,
  * which has no effect if a renewal precedes it in the log.
+ *
+ * Nobody renews keys with a time to live. So their time also runs during a stall, and a new leader
+ * takes it from the wall clock (decision 76).
  */
 export class LeaseKeeper implements LeaseObserver {
   readonly #context: MemberContext;
@@ -54,6 +52,8 @@ export class LeaseKeeper implements LeaseObserver {
   readonly #session: Pick<NodeSession, "propose">;
   #time: RunningTime;
   readonly #deadlines = new DeadlineQueue();
+  /** The deadlines of the leases with a date, on the clock that does not stop. */
+  readonly #datedDeadlines = new DeadlineQueue();
   readonly #checkpoints = new DeadlineQueue();
   /** The term in which this leader keeps the leases; `undefined` if it does not. */
   #term: Term | undefined;
@@ -126,15 +126,27 @@ export class LeaseKeeper implements LeaseObserver {
       return undefined;
     }
     const at = this.#deadlines.at(id);
-    if (at !== undefined) return Math.max(0, at - this.#time.now());
+    const datedAt = this.#datedDeadlines.at(id) ?? Number.POSITIVE_INFINITY;
+    if (at !== undefined)
+      return Math.max(0, Math.min(at - this.#time.now(), datedAt - this.#context.clock.now()));
     // A lease that is about to end has no deadline.
     return this.#state.machine.leases.find(id) === undefined ? -1 : 0;
   }
 
-  begun({ id, ttlSeconds, isOpen }: Lease): void {
+  /** Counts the time that the wall clock has gained, and checks the deadlines at once. */
+  followWallClock(): void {
+    if (this.#cancel === undefined) return;
+    if (this.#term !== undefined)
+      for (const lease of this.#state.machine.leases.all()) this.#limitByDate(lease);
+    this.#check();
+  }
+
+  begun({ id, ttlSeconds, isOpen, writtenAtMs }: Lease): void {
     this.start();
     const now = this.#time.now();
     this.#deadlines.set(id, now + ttlSeconds * 1000);
+    if (writtenAtMs === undefined) this.#datedDeadlines.delete(id);
+    else this.#datedDeadlines.set(id, this.#context.clock.now() + ttlSeconds * 1000);
     // The first checkpoint closes a shared lease, so further keys must not delay it.
     if (isOpen) this.#checkpoints.set(id, this.#checkpoints.at(id) ?? now + openMs(ttlSeconds));
     else if (isLong(ttlSeconds)) this.#checkpoints.set(id, now + CHECKPOINT_MS);
@@ -146,6 +158,7 @@ export class LeaseKeeper implements LeaseObserver {
 
   ended(id: bigint): void {
     this.#deadlines.delete(id);
+    this.#datedDeadlines.delete(id);
     this.#checkpoints.delete(id);
   }
 
@@ -185,10 +198,18 @@ export class LeaseKeeper implements LeaseObserver {
       // Skip leases that were renewed or ended meanwhile.
       if (this.#deadlines.has(id) || leases.find(id) !== lease) continue;
       this.#deadlines.set(id, now + remainingSeconds * 1000 + electionTimeoutMs);
+      this.#limitByDate(lease);
       if (lease.isOpen) this.#checkpoints.set(id, now);
       else if (isLong(ttlSeconds)) this.#checkpoints.set(id, now + CHECKPOINT_MS);
     }
     this.#isTakingOver = false;
+  }
+
+  #limitByDate(lease: Lease): void {
+    const { clock, wallClock } = this.#context;
+    const at = clock.now() + wallRemainingMs(lease, wallClock());
+    if (at < (this.#datedDeadlines.at(lease.id) ?? Number.POSITIVE_INFINITY))
+      this.#datedDeadlines.set(lease.id, at);
   }
 
   /** Discards the deadlines, because this member no longer leads or leads another term. */
@@ -198,14 +219,18 @@ export class LeaseKeeper implements LeaseObserver {
     this.#term = undefined;
     this.#isTakingOver = false;
     this.#deadlines.clear();
+    this.#datedDeadlines.clear();
     this.#checkpoints.clear();
   }
 
   #expire(term: Term, now: Millis): void {
     if (this.#state.machine.alarms.refusal(ANY_EXPIRY) !== undefined) return;
     while (this.#underWay < EXPIRIES_UNDER_WAY_MAX) {
-      const id = this.#deadlines.takeDue(now);
+      const id =
+        this.#deadlines.takeDue(now) ?? this.#datedDeadlines.takeDue(this.#context.clock.now());
       if (id === undefined) return;
+      this.#deadlines.delete(id);
+      this.#datedDeadlines.delete(id);
       this.#end(id, term).catch((failure) => this.#warn(failure));
     }
   }
@@ -268,8 +293,9 @@ export class LeaseKeeper implements LeaseObserver {
   }
 }
 
-function openMs(ttlSeconds: number): Millis {
-  return Math.max(OPEN_MS_MIN, ttlSeconds * 1000 * OPEN_PART);
+/** The remaining time of a lease by the wall clock, in ms; infinite if the lease has no date. */
+export function wallRemainingMs({ writtenAtMs, ttlSeconds }: Lease, wallNow: number): Millis {
+  return (writtenAtMs ?? Number.POSITIVE_INFINITY) + ttlSeconds * 1000 - wallNow;
 }
 
 function isLong(ttlSeconds: number): boolean {

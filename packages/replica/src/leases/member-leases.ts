@@ -5,7 +5,7 @@ import type { MemberContext } from "../member-context.ts";
 import type { PeerRequests } from "../peers/peer-requests.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import type { LeaseCounts } from "../replica-api.ts";
-import { LeaseKeeper } from "./lease-keeper.ts";
+import { LeaseKeeper, wallRemainingMs } from "./lease-keeper.ts";
 import { LeaseRenewals } from "./lease-renewals.ts";
 import { TimeToLiveRequests } from "./time-to-live-requests.ts";
 
@@ -18,6 +18,9 @@ export interface MemberLeasesParts extends MemberContext {
 
 /** Sorting more leases would block the event loop too long. */
 const SORTED_MAX = 5_000;
+/** A member waits this long for the end of expired keys, in ms. Its own clock may be ahead. */
+const EXPIRY_WAIT_MS = 3_000;
+const POLL_MS = 5;
 
 /**
  * A member's work on leases: it renews and queries them for its clients. The leader also revokes
@@ -27,10 +30,13 @@ export class MemberLeases {
   readonly renewals: LeaseRenewals;
   readonly timeToLive: TimeToLiveRequests;
   readonly #keeper: LeaseKeeper;
+  readonly #context: MemberContext;
+  #isStopped = false;
   readonly #core: CoreLoop;
   readonly #state: ActiveState;
 
   constructor(parts: MemberLeasesParts) {
+    this.#context = parts;
     this.#core = parts.core;
     this.#state = parts.state;
     this.#keeper = new LeaseKeeper(parts, parts.core, parts.state, parts.session);
@@ -48,7 +54,24 @@ export class MemberLeases {
     else this.#keeper.stop();
   }
 
+  /** Waits until the keys whose time to live is over by this member's wall clock are deleted. */
+  async untilExpired(): Promise<void> {
+    const { clock, wallClock } = this.#context;
+    const now = wallClock();
+    this.#keeper.followWallClock();
+    let due = [...this.#state.machine.leases.all()].filter((one) => wallRemainingMs(one, now) <= 0);
+    let deadline = clock.now() + EXPIRY_WAIT_MS;
+    while (due.length > 0 && clock.now() < deadline && !this.#isStopped) {
+      await new Promise<void>((resume) => clock.timer(POLL_MS, resume));
+      const before = due.length;
+      due = due.filter(({ id }) => this.#state.machine.leases.find(id) !== undefined);
+      // The leader knows that all of them will end, however many they are.
+      if (due.length < before && this.#core.isLeader) deadline = clock.now() + EXPIRY_WAIT_MS;
+    }
+  }
+
   stop(): void {
+    this.#isStopped = true;
     this.#keeper.stop();
   }
 

@@ -1,4 +1,5 @@
 import type { CompactOperation } from "@holdfast/protocol/commands";
+import { MemoryFiles, RevisionTimes } from "@holdfast/storage";
 import { describe, expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
 import { testContext } from "../../test/test-context.ts";
@@ -24,9 +25,13 @@ class Fixture {
 
   readonly compaction: AutoCompaction;
 
-  constructor(rule: CompactionRule) {
+  constructor(rule: CompactionRule, files = new MemoryFiles(), wallStart = 0) {
     this.compaction = new AutoCompaction(
-      testContext({ options: { compaction: rule }, clock: this.time }),
+      testContext({
+        options: { compaction: rule },
+        clock: this.time,
+        wallClock: () => wallStart + this.time.now(),
+      }),
       this,
       { machine: this },
       {
@@ -38,6 +43,7 @@ class Fixture {
           return Promise.resolve({ kind, revision: this.revision });
         },
       },
+      new RevisionTimes(files),
     );
     this.compaction.start();
   }
@@ -100,7 +106,7 @@ describe("periodic compaction", () => {
 
   test("of a year has a limited number of records, which cover the whole year", () => {
     const time = new ManualTime();
-    const history = new RevisionHistory(time, 366 * 24 * HOUR);
+    const history = new RevisionHistory(testContext({ clock: time }), 366 * 24 * HOUR);
     let revision = 1;
     for (let moment = 0; moment <= RECORDS_MAX + 500; moment++) {
       history.record(revision++);
@@ -153,4 +159,18 @@ test("without a rule nothing is compacted", async () => {
 
   expect(fixture.compacted).toEqual([]);
   expect(fixture.time.timers).toBe(0);
+});
+
+test("a program that runs for a moment each minute compacts the history of an hour ago", async () => {
+  const files = new MemoryFiles();
+  for (let minute = 0; minute <= 200; minute++) {
+    const run = new Fixture({ mode: "periodic", retentionMs: HOUR }, files, minute * MINUTE);
+    run.revision = 1 + minute;
+    await run.compaction.followWallClock();
+    await run.compaction.stop();
+
+    expect(run.compactRevision).toBeLessThanOrEqual(Math.max(-1, run.revision - 60));
+    if (minute > 70) expect(run.compactRevision).toBeGreaterThan(run.revision - 70);
+  }
+  expect((await new RevisionTimes(files).read()).length).toBeLessThan(30);
 });

@@ -1,5 +1,6 @@
 import { type Cancel, type Clock, type Millis, messageOf, type Revision } from "@holdfast/base";
 import type { StateMachine } from "@holdfast/state-machine";
+import type { RevisionTime, RevisionTimes } from "@holdfast/storage";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
 import type { NodeSession } from "../propose/node-session.ts";
@@ -22,6 +23,10 @@ export class AutoCompaction {
   readonly #core: Pick<CoreLoop, "isLeader">;
   readonly #state: { readonly machine: Pick<StateMachine, "revision" | "compactRevision"> };
   readonly #session: Pick<NodeSession, "propose">;
+  readonly #file: RevisionTimes;
+  /** The reads and writes of the file, in order. Never rejects. */
+  #fileWork: Promise<void> | undefined;
+  #isStopped = false;
   #rule: CompactionRule;
   #history: RevisionHistory | undefined;
   #succeededAt: Millis = Number.NEGATIVE_INFINITY;
@@ -33,7 +38,9 @@ export class AutoCompaction {
     core: Pick<CoreLoop, "isLeader">,
     state: { readonly machine: Pick<StateMachine, "revision" | "compactRevision"> },
     session: Pick<NodeSession, "propose">,
+    file: RevisionTimes,
   ) {
+    this.#file = file;
     this.#context = context;
     this.#core = core;
     this.#state = state;
@@ -44,12 +51,24 @@ export class AutoCompaction {
 
   start(): void {
     if (this.#rule.mode === "off") return;
-    this.#history?.record(this.#state.machine.revision);
+    this.#record();
     this.#setTimer();
   }
 
-  stop(): void {
+  /** Resolves when the file is closed. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
     this.#cancel();
+    await this.#fileWork;
+  }
+
+  /** Counts the time that the wall clock has gained, and compacts at once if that is due. */
+  async followWallClock(): Promise<void> {
+    await this.#fileWork;
+    if (this.#isStopped) return;
+    this.#history?.followWallClock();
+    this.#succeededAt = Number.NEGATIVE_INFINITY;
+    await this.#check();
   }
 
   /**
@@ -57,7 +76,7 @@ export class AutoCompaction {
    * effect soon.
    */
   changeRule(rule: CompactionRule): void {
-    this.stop();
+    this.#cancel();
     this.#rule = rule;
     this.#history = this.#createHistory(this.#history?.records ?? []);
     this.start();
@@ -65,25 +84,39 @@ export class AutoCompaction {
 
   #createHistory(records: readonly RevisionRecord[]): RevisionHistory | undefined {
     if (this.#rule.mode !== "periodic") return undefined;
-    return new RevisionHistory(this.#context.clock, this.#rule.retentionMs, records);
+    return new RevisionHistory(this.#context, this.#rule.retentionMs, records);
   }
 
   #setTimer(): void {
     this.#cancel = this.#context.clock.timer(
       this.#history?.recordEveryMs ?? REVISION_CHECK_MS,
       () => {
-        this.#check();
+        void this.#check();
         this.#setTimer();
       },
     );
   }
 
-  #check(): void {
+  #record(): void {
+    if (this.#history === undefined) return;
+    this.#history.record(this.#state.machine.revision);
+    this.#fileWork ??= this.#file.read().then((saved) => this.#history?.restore(saved));
+    this.#fileWork = this.#fileWork
+      .then(() => this.#file.write(this.#history?.records ?? []))
+      .catch((failure: unknown) =>
+        this.#context.logger.debug(
+          { why: messageOf(failure) },
+          "could not save the age of the history",
+        ),
+      );
+  }
+
+  async #check(): Promise<void> {
     const { revision, compactRevision } = this.#state.machine;
-    this.#history?.record(revision);
+    this.#record();
     if (!this.#core.isLeader || this.#isCompacting) return;
     const target = this.#target(revision);
-    if (target !== undefined && target > Math.max(compactRevision, 0)) void this.#compact(target);
+    if (target !== undefined && target > Math.max(compactRevision, 0)) await this.#compact(target);
   }
 
   #target(revision: Revision): Revision | undefined {
@@ -115,9 +148,9 @@ const RECORDS_PER_COMPACTION = 10;
 /** The maximum number of records. Periods above 100 hours have fewer records per hour. */
 export const RECORDS_MAX = 1000;
 
-interface RevisionRecord {
+interface RevisionRecord extends RevisionTime {
+  /** On the monotonic clock. */
   readonly at: Millis;
-  readonly revision: Revision;
 }
 
 /** Records the store's revision regularly, to find the one that was current a period ago. */
@@ -127,10 +160,16 @@ export class RevisionHistory {
   readonly compactEveryMs: Millis;
   readonly #clock: Clock;
   readonly #retentionMs: Millis;
-  readonly #records: RevisionRecord[];
+  readonly #wallClock: () => number;
+  #records: RevisionRecord[];
 
-  constructor(clock: Clock, retentionMs: Millis, records: readonly RevisionRecord[] = []) {
+  constructor(
+    { clock, wallClock }: Pick<MemberContext, "clock" | "wallClock">,
+    retentionMs: Millis,
+    records: readonly RevisionRecord[] = [],
+  ) {
     this.#clock = clock;
+    this.#wallClock = wallClock;
     this.#records = [...records];
     this.#retentionMs = retentionMs;
     this.compactEveryMs = Math.min(retentionMs, HOUR_MS);
@@ -144,9 +183,35 @@ export class RevisionHistory {
     return this.#records;
   }
 
+  /** Adds the records of an earlier run. */
+  restore(saved: readonly RevisionTime[]): void {
+    const at = this.#records[0]?.at ?? this.#clock.now();
+    this.#records.unshift(...saved.map((one) => ({ ...one, at })));
+    this.followWallClock();
+    this.#thinOut();
+  }
+
+  /** Makes each record at least as old as the wall clock says. */
+  followWallClock(): void {
+    const [now, wallNow] = [this.#clock.now(), this.#wallClock()];
+    this.#records = this.#records.map(({ at, wallMs, revision }) => ({
+      at: Math.min(at, now - (wallNow - wallMs)),
+      wallMs: Math.min(wallMs, wallNow),
+      revision,
+    }));
+  }
+
+  /** Each start adds a record, and a program may start every second. */
+  #thinOut(): void {
+    const earlier = this.#records.at(-3);
+    if (earlier !== undefined && this.#clock.now() - earlier.at < this.recordEveryMs)
+      this.#records.splice(-2, 1);
+  }
+
   record(revision: Revision): void {
     const now = this.#clock.now();
-    this.#records.push({ at: now, revision });
+    this.#records.push({ at: now, wallMs: this.#wallClock(), revision });
+    this.#thinOut();
     const old = this.#records.findLastIndex(({ at }) => now - at >= this.#retentionMs);
     if (old > 0) this.#records.splice(0, old);
   }

@@ -1,7 +1,7 @@
+import type { RevisionTimes } from "@holdfast/storage";
 import { QuotaWatch, type StateSize } from "../disk-space/quota.ts";
 import type { Member } from "../member.ts";
 import type { NodeBudgets } from "../node-budgets.ts";
-import type { CompactionRule } from "../replica-options.ts";
 import { AutoCompaction } from "./auto-compaction.ts";
 import { SessionExpiry } from "./session-expiry.ts";
 import { TableCheck } from "./table-check.ts";
@@ -12,26 +12,22 @@ import { TableCheck } from "./table-check.ts";
  */
 export class Maintenance {
   readonly #tasks: readonly { start(): void; stop(): void }[];
-  readonly #compaction: AutoCompaction;
+  readonly compaction: AutoCompaction;
 
   /** @param size Returns the size of the active state. */
   constructor(
     { context, core, state, session }: Member,
     { tableChecks }: NodeBudgets,
     size: () => StateSize | undefined,
+    revisionTimes: RevisionTimes,
   ) {
-    this.#compaction = new AutoCompaction(context, core, state, session);
+    this.compaction = new AutoCompaction(context, core, state, session, revisionTimes);
     this.#tasks = [
       new TableCheck(context, () => state.files.engine, tableChecks),
       new SessionExpiry(context, core, state, session),
-      this.#compaction,
+      this.compaction,
       new QuotaWatch({ ...context, core, state, session, size }),
     ];
-  }
-
-  /** Call this when the rule for automatic compaction has changed. */
-  compactionChanged(rule: CompactionRule): void {
-    this.#compaction.changeRule(rule);
   }
 
   start(): void {

@@ -123,7 +123,7 @@ function planAdd(
   const { name, peerAddress, clientAddress, learner, replaces } = request;
   if (current.profiles.some((profile) => profile.peerAddress === NO_PEER_ADDRESS)) {
     const message =
-      "a store without a cluster file has no peer port, so it cannot get more members: restore its snapshot into a cluster";
+      "a store without a cluster file has no peer port, so it cannot get more members: open it with a config that lists its node, n1";
     throw new MembershipRefusedError("TOO_MANY_MEMBERS", message);
   }
   refuseTaken(current, undefined, request);

@@ -1,5 +1,10 @@
 import { HoldfastError, type Millis, type Outcome, type Priority } from "@holdfast/base";
-import type { Operation, OperationResult } from "@holdfast/protocol/commands";
+import type {
+  BatchRefusal,
+  Operation,
+  OperationLimits,
+  OperationResult,
+} from "@holdfast/protocol/commands";
 import type { Read } from "@holdfast/state-machine";
 import type { AnswerReservation } from "../admission/large-answers.ts";
 import type { DegradationLevel } from "../degradation-level.ts";
@@ -171,6 +176,8 @@ export type SessionRefusalCode =
   | "SESSION_MISMATCH"
   | "PERMISSION_DENIED"
   | "INVALID_REQUEST"
+  | "TOO_MANY_OPERATIONS"
+  | "REQUEST_TOO_LARGE"
   | "TOO_MANY_QUERIES";
 
 /**
@@ -194,4 +201,25 @@ export class NoQuorumError extends HoldfastError {
   readonly code = "NO_QUORUM";
   readonly outcome = "not-applied";
   override readonly retryable = true;
+}
+
+/** Explains a refusal to users of the SDK. The texts of etcd name neither a limit nor a remedy. */
+export function invalidBatchError(
+  { reason, operation, message }: BatchRefusal,
+  { txnOperationsMax, requestBytesMax }: OperationLimits,
+): SessionRefusedError {
+  if (reason === "too-many-operations") {
+    return new SessionRefusedError(
+      "TOO_MANY_OPERATIONS",
+      `the transaction has more than ${txnOperationsMax} writes, reads or comparisons, including two for each lock that fences it; split it, read a range in place of single keys, or raise clients.txnOperationsMax`,
+    );
+  }
+  if (reason === "request-too-large") {
+    return new SessionRefusedError(
+      "REQUEST_TOO_LARGE",
+      `the request has more than ${requestBytesMax} bytes; split the value or the transaction, or raise clients.requestBytesMax`,
+    );
+  }
+  const where = operation === undefined ? "" : `operation ${operation}: `;
+  return new SessionRefusedError("INVALID_REQUEST", `${where}${message}`);
 }

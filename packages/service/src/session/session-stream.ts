@@ -4,6 +4,7 @@ import {
   HoldfastError,
   type Logger,
   messageOf,
+  SECOND_LEVEL,
   type Steps,
   toHex,
 } from "@holdfast/base";
@@ -52,7 +53,9 @@ import { degradationLevel } from "../degradation-level.ts";
 import { type Identity, identityProblem, userInLog } from "../identity.ts";
 import { firstKey, type RequestDescription, type RequestTimes } from "../measured-request.ts";
 import type { RequestMeter } from "../request-meter.ts";
+import { hasTimeToLive, withTime } from "./dated-puts.ts";
 import {
+  invalidBatchError,
   NoQuorumError,
   type RequestAudit,
   SESSION_PROTOCOL,
@@ -66,6 +69,8 @@ import {
 
 export interface SessionPorts {
   readonly clock: Clock;
+  /** Returns the time in ms since 1970. */
+  readonly wallClock: () => number;
   readonly replica: ReplicaApi;
   readonly calls: ReplicaCalls;
   readonly logger: Logger;
@@ -254,7 +259,7 @@ export class SessionStream {
       const user = this.#owner.identity?.name;
       const bytes = opens
         ? this.#fencedOpening(batch, user)
-        : this.#withUser(batch, user, request.commands);
+        : this.#completed(batch, user, request.commands);
       const audited = this.#owner.audit?.(batch.operations);
       const caller = this.#callerOf(request, request.commandTraces);
       const describeBatch = describerOf(batch, request.commands);
@@ -283,15 +288,17 @@ export class SessionStream {
     }
   }
 
-  /**
-   * Adds the users of the operations. Without authentication, the bytes of most batches stay as
-   * they are.
-   */
-  #withUser(batch: CommandBatch, user: UserName | undefined, bytes: Uint8Array): Uint8Array {
+  /** Adds users and times. Without authentication, the bytes of most batches stay as they are. */
+  #completed(batch: CommandBatch, user: UserName | undefined, bytes: Uint8Array): Uint8Array {
     const { identity } = this.#owner;
-    if (identity === undefined && !batch.operations.some(needsNoUser)) return bytes;
+    const { replica, wallClock } = this.#ports;
+    const isDated =
+      batch.operations.some(hasTimeToLive) &&
+      replica.status().membership.clusterVersion >= SECOND_LEVEL;
+    if (identity === undefined && !isDated && !batch.operations.some(needsNoUser)) return bytes;
+    const now = Math.max(0, Math.ceil(wallClock()));
     const operations = batch.operations.map((operation) => ({
-      ...operation,
+      ...(isDated ? withTime(operation, now) : operation),
       user: userInLog(operation, identity),
     }));
     return encodeBatch({ ...batch, user, operations });
@@ -319,8 +326,7 @@ export class SessionStream {
     }
     const refusal = validateBatch(batch, this.#ports.operationLimits);
     if (refusal !== undefined) {
-      const where = refusal.operation === undefined ? "" : `operation ${refusal.operation}: `;
-      throw new SessionRefusedError("INVALID_REQUEST", `${where}${refusal.message}`);
+      throw invalidBatchError(refusal, this.#ports.operationLimits);
     }
     const opens = batch.operations[0]?.kind === "session-open";
     if (opens !== (batch.firstSequence === OPENING_SEQUENCE)) {

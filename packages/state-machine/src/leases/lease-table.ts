@@ -38,6 +38,7 @@ const MANY_LEASES: number = LEASES_MAX / 4;
 /** Far from the small ids that people choose. */
 const FIRST_SHARED_ID: bigint = 2n ** 52n;
 
+const OPEN_MS_MIN = 200;
 const PAGE_ROWS = 1000;
 /**
  * The size of the keys of one lease that stay in memory, with {@link KEY_OVERHEAD_BYTES} for each.
@@ -148,9 +149,9 @@ export class LeaseTable {
    *
    * @param revision the store's revision, from which a new lease gets its id
    */
-  share(ttlSeconds: number, revision: Revision): bigint {
+  share(ttlSeconds: number, revision: Revision, writtenAtMs?: number): bigint {
     let lease = this.#open.get(ttlClass(ttlSeconds));
-    if (lease === undefined || !this.#hasRoom(lease)) {
+    if (lease === undefined || !this.#hasRoom(lease) || this.#isOutdated(lease, writtenAtMs)) {
       if (lease !== undefined) this.#close(lease);
       let id = FIRST_SHARED_ID + BigInt(revision);
       while (this.#leases.has(id)) id++;
@@ -159,7 +160,14 @@ export class LeaseTable {
       this.#open.set(ttlClass(ttlSeconds), lease);
       this.counts.granted++;
     }
-    if (lease.renewedIndex !== this.#entry || lease.ttlSeconds < ttlSeconds) {
+    const before = lease.writtenAtMs;
+    if (writtenAtMs !== undefined) lease.writtenAtMs = Math.max(before ?? 0, writtenAtMs);
+    else if (before !== undefined) delete lease.writtenAtMs;
+    if (
+      lease.renewedIndex !== this.#entry ||
+      lease.writtenAtMs !== before ||
+      lease.ttlSeconds < ttlSeconds
+    ) {
       lease.ttlSeconds = Math.max(lease.ttlSeconds, ttlSeconds);
       this.#restart(lease, this.#entry);
     }
@@ -179,6 +187,8 @@ export class LeaseTable {
     const lease = this.#leases.get(id);
     if (lease === undefined) return 0;
     this.counts.renewed++;
+    // A lease that a client renews must not depend on a wall clock.
+    if (lease.writtenAtMs !== undefined) delete lease.writtenAtMs;
     this.#restart(lease, index);
     return lease.ttlSeconds;
   }
@@ -242,6 +252,12 @@ export class LeaseTable {
     this.#observer?.begun(lease);
   }
 
+  /** After an outage, a put must not renew the keys from before it. */
+  #isOutdated({ ttlSeconds, writtenAtMs }: Lease, nowMs: number | undefined): boolean {
+    if (writtenAtMs === undefined || nowMs === undefined) return false;
+    return this.count < MANY_LEASES && nowMs - writtenAtMs > openMs(ttlSeconds);
+  }
+
   #hasRoom(shared: Lease | undefined): boolean {
     const keysMax = this.count < MANY_LEASES ? SHARED_KEYS_MAX : REVISION_DELETIONS_MAX;
     return shared !== undefined && shared.keys < keysMax;
@@ -265,6 +281,11 @@ export class LeaseTable {
     if (bytes <= KNOWN_KEYS_BYTES_MAX) this.#knownKeys.set(id, known);
     else this.#knownKeys.delete(id);
   }
+}
+
+/** How long a shared lease takes keys, in ms. It must be the same on every member (decision 60). */
+export function openMs(ttlSeconds: number): number {
+  return Math.max(OPEN_MS_MIN, (ttlSeconds * 1000) / 64);
 }
 
 /** Keeps the six highest bits, so that the times of one class differ by less than 1/32. */

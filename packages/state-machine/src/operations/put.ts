@@ -93,8 +93,13 @@ function* readSum(put: PutOperation, writer: RevisionWriter): Steps<ReturnType<t
   return sumOf((yield* writer.read(toByteString(put.key)))?.value, put.amount ?? 0);
 }
 
-function newLease({ lease, ttlSeconds }: PutOperation, writer: RevisionWriter): bigint {
-  return ttlSeconds === undefined ? lease : writer.leases.share(ttlSeconds, writer.revision);
+function newLease(
+  { lease, ttlSeconds, writtenAtMs }: PutOperation,
+  writer: RevisionWriter,
+): bigint {
+  return ttlSeconds === undefined
+    ? lease
+    : writer.leases.share(ttlSeconds, writer.revision, writtenAtMs);
 }
 
 function keyFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | undefined {

@@ -21,14 +21,17 @@ export interface LeaseRecord {
   readonly keys: number;
   /** Set while a shared lease takes further keys with a time to live (decision 60). */
   readonly isOpen?: true;
+  /** When the last key of a shared lease was written, in ms since 1970 (decision 76). */
+  readonly writtenAtMs?: number;
 }
 
 /** The value of an `attachment` row. Its data is in the key. */
 export const ATTACHED: Uint8Array = Uint8Array.of(1);
 
 const VERSION = 1;
-const BYTES_MAX = 2 + 4 * 8;
+const BYTES_MAX = 2 + 5 * 8;
 const OPEN = 1;
+const DATED = 2;
 const ID_BYTES = 8;
 
 export function encodeLease(encoder: RowEncoder, lease: LeaseRecord): Uint8Array {
@@ -39,7 +42,9 @@ export function encodeLease(encoder: RowEncoder, lease: LeaseRecord): Uint8Array
     .varint(lease.remainingSeconds)
     .varint(lease.renewedIndex)
     .varint(lease.keys);
-  if (lease.isOpen) encoder.byte(OPEN);
+  const flags = lease.isOpen ? OPEN : 0;
+  if (lease.writtenAtMs !== undefined) encoder.byte(flags | DATED).varint(lease.writtenAtMs);
+  else if (flags !== 0) encoder.byte(flags);
   return encoder.finish();
 }
 
@@ -52,7 +57,13 @@ export function decodeLease(row: Uint8Array): LeaseRecord {
     renewedIndex: decoder.varint(),
     keys: decoder.varint(),
   };
-  return !decoder.isAtEnd && decoder.byte() === OPEN ? { ...lease, isOpen: true } : lease;
+  if (decoder.isAtEnd) return lease;
+  const flags = decoder.byte();
+  return {
+    ...lease,
+    ...((flags & OPEN) !== 0 && { isOpen: true }),
+    ...((flags & DATED) !== 0 && { writtenAtMs: decoder.varint() }),
+  };
 }
 
 export function leaseKey(layout: RowLayout, id: bigint): ByteString {

@@ -28,6 +28,7 @@ import {
   type StoreIdentity,
   writeIdentity,
 } from "./store-identity.ts";
+import { WriterCheck } from "./writer-check.ts";
 
 /** The directory has a log, but its identity is missing. */
 export class IdentityLostError extends DamagedStoreError {
@@ -50,6 +51,7 @@ export const RESTORING = "restoring";
  * state.N/       the applied state; the log has the current N
  * keyspaces/     the replicas of named keyspaces, if there are any (decision 70)
  * ballast        the reserved disk space (decision 9)
+ * revision-times the age of the history (decision 15)
  * events.json    what happened in the cluster, for `holdfast events`
  * damaged/       the damaged store, while the node is rebuilt (decision 21)
  * restoring/     the files of a restore, until it has finished
@@ -57,6 +59,7 @@ export const RESTORING = "restoring";
  */
 export class DataDirectory {
   readonly path: string;
+  readonly writer: WriterCheck;
   readonly #store: Engine;
   #identity: StoreIdentity;
   #writing: Promise<void> = Promise.resolve();
@@ -64,6 +67,7 @@ export class DataDirectory {
 
   private constructor(path: string, store: Engine, identity: StoreIdentity) {
     this.path = path;
+    this.writer = new WriterCheck(path);
     this.#store = store;
     this.#identity = identity;
   }
@@ -154,6 +158,7 @@ export class DataDirectory {
   async close(): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosed = true;
+    this.writer.close();
     await this.#writing.catch(() => undefined);
     await rm(join(this.path, PID_FILE), { force: true });
     await this.#store.close();

@@ -36,7 +36,7 @@ function openStore(path: string): Promise<Engine> {
   return openLevelEngine(join(path, "store"), { cacheSize: MIB, writeBufferSize: MIB });
 }
 
-async function inUse(path: string, cause: unknown): Promise<DirectoryInUseError> {
+export async function inUse(path: string, cause: unknown): Promise<DirectoryInUseError> {
   const pid = await readFile(join(path, PID_FILE), "utf8").catch(() => "");
   const holder = pid.trim() === "" ? "another process" : `process ${pid.trim()}`;
   return new DirectoryInUseError(

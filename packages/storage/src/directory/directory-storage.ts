@@ -11,7 +11,8 @@ import { DiskSpaceMonitor } from "../disk-space/disk-space-monitor.ts";
 import { nodeFiles } from "../files/node-files.ts";
 import type { Files } from "../files.ts";
 import type { NodeStorage } from "../node-storage.ts";
-import { DataDirectory } from "./data-directory.ts";
+import { DataDirectory, makeDirectory } from "./data-directory.ts";
+import { claimDirectory } from "./directory-claim.ts";
 import { replaceDamagedStore, type StoreDamage } from "./replace-damaged-store.ts";
 import {
   type InjectedDiskFaults,
@@ -50,6 +51,7 @@ export class DirectoryStorage implements NodeStorage {
   readonly space: DiskSpaceMonitor;
   readonly #parts: DirectoryStorageParts;
   readonly #shared: SharedDisk;
+  readonly #release: () => Promise<void>;
   #directory: DataDirectory | DamagedStoreError;
 
   /**
@@ -59,12 +61,15 @@ export class DirectoryStorage implements NodeStorage {
    */
   static async open(parts: DirectoryStorageParts): Promise<DirectoryStorage> {
     const { place, faults, logger } = parts;
-    const directory = await lock(parts);
+    await makeDirectory(place.path);
+    const release = await claimDirectory(place.path);
+    let directory: DataDirectory | DamagedStoreError | undefined;
     try {
+      directory = await lock(parts);
       const files = faults?.wrap(nodeFiles(place.path)) ?? nodeFiles(place.path);
       const storage = new DirectoryStorage(
         parts,
-        directory,
+        { directory, release },
         files,
         await openSharedDisk(files, logger),
       );
@@ -72,19 +77,24 @@ export class DirectoryStorage implements NodeStorage {
       return storage;
     } catch (failure) {
       if (directory instanceof DataDirectory) await directory.close();
+      await release();
       throw failure;
     }
   }
 
   private constructor(
     parts: DirectoryStorageParts,
-    directory: DataDirectory | DamagedStoreError,
+    {
+      directory,
+      release,
+    }: { directory: DataDirectory | DamagedStoreError; release(): Promise<void> },
     measured: Files,
     shared: SharedDisk,
   ) {
     this.#parts = parts;
     this.#directory = directory;
     this.#shared = shared;
+    this.#release = release;
     this.path = parts.place.path;
     this.files = nodeFiles(this.path);
     this.space = new DiskSpaceMonitor({
@@ -111,8 +121,9 @@ export class DirectoryStorage implements NodeStorage {
     const { reserveBytes, clock, faults } = this.#parts;
     const path = join(this.path, directory);
     const sizes = directory === "" ? undefined : KEYSPACE_SIZES;
+    this.#checkWriter();
     const disk = await StoreDisk.open(
-      { path, reserveBytes, clock, logger, faults, sizes },
+      { path, reserveBytes, clock, logger, faults, sizes, checkWriter: () => this.#checkWriter() },
       this.#shared,
     );
     disk.space.follow(this.space);
@@ -121,6 +132,7 @@ export class DirectoryStorage implements NodeStorage {
 
   async replaceDefault(damage: StoreDamage): Promise<void> {
     const { place, random, logger } = this.#parts;
+    this.#checkWriter();
     // The files of the open identity may be deleted too, so it must be opened again.
     await this.#unlock();
     await replaceDamagedStore(place, damage, random, logger);
@@ -130,7 +142,15 @@ export class DirectoryStorage implements NodeStorage {
   async close(): Promise<void> {
     await this.space.stop();
     await this.#shared.reservedSpace.idle();
-    await this.#unlock();
+    try {
+      await this.#unlock();
+    } finally {
+      await this.#release();
+    }
+  }
+
+  #checkWriter(): void {
+    if (this.#directory instanceof DataDirectory) this.#directory.writer.check();
   }
 
   async #unlock(): Promise<void> {
@@ -145,4 +165,10 @@ function lock({
   return DataDirectory.open(place, random).catch(
     (failure: unknown) => damageIn(failure) ?? Promise.reject(failure),
   );
+}
+
+/** @throws DirectoryInUseError */
+export async function checkIsFree(path: string): Promise<void> {
+  const release = await claimDirectory(path);
+  await release();
 }

@@ -27,6 +27,8 @@ export interface StoreDiskParts {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly faults?: InjectedDiskFaults | undefined;
+  /** Throws if the directory has another writer. */
+  readonly checkWriter?: () => void;
   /** Default: the sizes for a store that has its node to itself. */
   readonly sizes?: StoreSizes | undefined;
 }
@@ -85,7 +87,8 @@ export class StoreDisk implements ReplicaDisk {
 
   static async open(parts: StoreDiskParts, ofNode?: SharedDisk): Promise<StoreDisk> {
     const { path, reserveBytes, clock, logger, faults, sizes } = parts;
-    const files = faults?.wrap(nodeFiles(path)) ?? nodeFiles(path);
+    const checked = nodeFiles(path, parts.checkWriter);
+    const files = faults?.wrap(checked) ?? checked;
     const shared = ofNode ?? (await openSharedDisk(files, logger));
     const wal = { ...sizes, files, directory: "wal", reserveBytes, logger, clock };
     const { log, recovered } = await WriteAheadLog.open(wal);
@@ -95,8 +98,11 @@ export class StoreDisk implements ReplicaDisk {
 
   /** Opens the applied state. The engine recovers from a full disk. */
   openEngine(directory: string): Promise<Engine> {
-    const { clock, logger, faults, sizes } = this.#parts;
-    const beforeWrite = faults && (() => faults.beforeGrowth());
+    const { clock, logger, faults, sizes, checkWriter } = this.#parts;
+    const beforeWrite = async (): Promise<void> => {
+      checkWriter?.();
+      await faults?.beforeGrowth();
+    };
     const path = this.#at(directory);
     const { jobs, reservedSpace } = this.#shared;
     return ReopeningEngine.open({

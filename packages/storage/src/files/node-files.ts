@@ -16,8 +16,10 @@ const WRITE_THROUGH = process.platform === "linux" ? fs.constants.O_DSYNC : 0;
  *
  * Reads and writes use the callbacks of `node:fs`, which are measurably faster than its promises.
  * Any lack of disk space rejects with {@link DiskFullError}.
+ *
+ * @param checkWriter Runs before and after each write, and throws to fail it.
  */
-export function nodeFiles(rootDirectory: string): Files {
+export function nodeFiles(rootDirectory: string, checkWriter?: () => void): Files {
   const at = (path: string): string => join(rootDirectory, path);
   return {
     durability:
@@ -29,7 +31,7 @@ export function nodeFiles(rootDirectory: string): Files {
     makeDirectory: async (directory) => {
       await mkdir(at(directory), { recursive: true }).catch((cause) => fail(cause, at(directory)));
     },
-    open: (path, options) => openNodeFile(at(path), options),
+    open: (path, options) => openNodeFile(at(path), options, checkWriter),
     rename: (from, to) => rename(at(from), at(to)).catch((cause) => fail(cause, at(to))),
     unlink: (path) => unlink(at(path)).catch(ignoreMissing),
     removeDirectory: (directory) => rm(at(directory), { recursive: true, force: true }),
@@ -41,7 +43,11 @@ export function nodeFiles(rootDirectory: string): Files {
   };
 }
 
-async function openNodeFile(path: string, options: OpenOptions): Promise<StoreFile> {
+async function openNodeFile(
+  path: string,
+  options: OpenOptions,
+  checkWriter?: () => void,
+): Promise<StoreFile> {
   const through = options.durableWrites ? WRITE_THROUGH : 0;
   const flags = fs.constants.O_RDWR | (options.create ? fs.constants.O_CREAT : 0) | through;
   const descriptor = await new Promise<number>((resolve, reject) => {
@@ -49,12 +55,15 @@ async function openNodeFile(path: string, options: OpenOptions): Promise<StoreFi
       cause === null ? resolve(opened) : reject(toStorageError(cause, path)),
     );
   });
-  return new NodeFile(
-    path,
-    descriptor,
-    options.durableWrites && through === 0,
-    options.partBytesMax,
-  );
+  return new NodeFile(path, descriptor, options.durableWrites && through === 0, {
+    partBytesMax: options.partBytesMax,
+    checkWriter,
+  });
+}
+
+interface WriteOptions {
+  readonly partBytesMax?: number | undefined;
+  readonly checkWriter?: (() => void) | undefined;
 }
 
 class NodeFile implements StoreFile {
@@ -62,18 +71,20 @@ class NodeFile implements StoreFile {
   readonly #descriptor: number;
   readonly #syncAfterWrite: boolean;
   readonly #partBytesMax: number;
+  readonly #checkWriter: (() => void) | undefined;
   #closing: Promise<void> | undefined;
 
   constructor(
     path: string,
     descriptor: number,
     syncAfterWrite: boolean,
-    partBytesMax = Number.POSITIVE_INFINITY,
+    { partBytesMax = Number.POSITIVE_INFINITY, checkWriter }: WriteOptions = {},
   ) {
     this.name = path;
     this.#descriptor = descriptor;
     this.#syncAfterWrite = syncAfterWrite;
     this.#partBytesMax = partBytesMax;
+    this.#checkWriter = checkWriter;
   }
 
   async size(): Promise<number> {
@@ -96,11 +107,14 @@ class NodeFile implements StoreFile {
   }
 
   async writeAt(offset: number, bytes: Uint8Array): Promise<void> {
+    this.#checkWriter?.();
     let written = 0;
     while (written < bytes.length) {
       written += await this.#writeOnce(bytes, written, offset + written);
     }
     if (this.#syncAfterWrite) await this.sync();
+    // A writer that has begun meanwhile may not have read these bytes.
+    this.#checkWriter?.();
   }
 
   truncate(size: number): Promise<void> {

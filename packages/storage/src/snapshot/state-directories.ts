@@ -1,5 +1,6 @@
 import { assert } from "@holdfast/base";
 import type { Files } from "../files.ts";
+import { RevisionTimes } from "../revision-times.ts";
 
 const NAME = /^state\.([1-9][0-9]{0,14})$/;
 
@@ -8,11 +9,14 @@ const NAME = /^state\.([1-9][0-9]{0,14})$/;
  * the current one. The others are snapshots being received, and replaced states (decision 7).
  */
 export class StateDirectories {
+  /** All states of a replica have the same history. */
+  readonly revisionTimes: RevisionTimes;
   readonly #files: Files;
   #last = 0;
 
   constructor(files: Files) {
     this.#files = files;
+    this.revisionTimes = new RevisionTimes(files);
   }
 
   /**

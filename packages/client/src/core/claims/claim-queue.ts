@@ -3,6 +3,7 @@ import type { RangeOptions } from "../call-options.ts";
 import type { Entry } from "../entry.ts";
 import { type BytesLike, type KeySelector, toBytes } from "../key-selector.ts";
 import type { RangeAnswer } from "../operation-answer.ts";
+import { isClaimKey } from "./claim-key.ts";
 
 /** Keys in one read of {@link ClaimQueue.list}. */
 const PAGE_KEYS = 1000;
@@ -28,13 +29,9 @@ export class ClaimQueue {
     return fromByteString(this.#prefix + lease.toString(16));
   }
 
-  /**
-   * Whether one of {@link keys} is a claim. Other clients may write the id unsigned, padded or in
-   * decimal.
-   */
+  /** Whether one of {@link keys} is a claim. */
   has({ keyBytes, lease }: Entry): boolean {
-    const ids = [lease.toString(16), BigInt.asUintN(64, lease).toString(16), lease.toString()];
-    return ids.includes(this.#suffixOf(keyBytes).toLowerCase().replace(/^0+/, ""));
+    return !this.isNested(keyBytes) && isClaimKey(keyBytes, lease);
   }
 
   /** Whether one of {@link keys} belongs to a longer name. */

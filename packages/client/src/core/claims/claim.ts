@@ -7,7 +7,7 @@ import { type BytesLike, type KeySelector, toBytes } from "../key-selector.ts";
 import type { Lease, LeaseOptions } from "../lease.ts";
 import type { PutAnswer, RangeAnswer, TxnAnswer } from "../operation-answer.ts";
 import type { Comparison, TxnRequest, TxnRequestOperation } from "../operations.ts";
-import { abortedError, hasCode, RequestError } from "../request-error.ts";
+import { abortedError, hasCode, RequestError, refused } from "../request-error.ts";
 import { within } from "../waiting.ts";
 import type { Watch, WatchOptions } from "../watch/watch.ts";
 import { ClaimQueue } from "./claim-queue.ts";
@@ -44,12 +44,20 @@ export interface Claim {
 interface ClaimRequest extends ClaimOptions {
   readonly name: BytesLike;
   readonly value: BytesLike;
+  /** Fails with `LOCK_HELD` if there is an earlier claim. */
+  readonly isTry?: boolean;
   /** Grants the lease of the claim. */
   grant(options: LeaseOptions): Promise<Lease>;
 }
 
 /** How long a failed claim waits for the deletion of its key, in ms. */
 const REVOKE_WAIT_MS = 200;
+/** A holder begins to watch its key after this time, in ms. Shorter locks need no watch. */
+const WATCH_AFTER_MS = 20;
+/** The pause after that watch has failed, in ms. */
+const WATCH_AGAIN_MS = 500;
+
+export const CLAIM_LOST = "the claim is lost: its lease ended or its key was deleted";
 
 /**
  * Joins a lock queue and waits until no earlier claim exists. Rejects if the claim's lease ends,
@@ -70,7 +78,8 @@ export async function claim(
     const key = queue.keyOf(lease.id);
     const { revision } = await client.put(key, value, { ...options, lease: lease.id });
     const own = { lease, key, revision };
-    await waitUntilFirst(client, { ...own, queue }, signal);
+    await waitUntilFirst(client, { ...own, queue }, asked);
+    void loseWithKey(client, clock, own);
     return own;
   } catch (failure) {
     await within(
@@ -88,10 +97,32 @@ export function guardOf({ key, revision, lease }: Claim): Comparison {
   return { key: Uint8Array.from(key), createRevision: revision, lease: lease.id };
 }
 
+/** Ends a claim as soon as its key is gone, because the next claim then is the first. */
+async function loseWithKey(
+  client: ClaimClient,
+  clock: Clock,
+  { key, lease, revision }: Claim,
+): Promise<void> {
+  const signal = lease.lost;
+  await within(clock, WATCH_AFTER_MS, undefined, signal);
+  while (!signal.aborted) {
+    try {
+      const read = await client.range(key, { signal, timeoutMs: TIMEOUT_MS_MAX });
+      const [entry] = read.entries;
+      if (entry?.createRevision !== revision || entry.lease !== lease.id)
+        return lease.lose(CLAIM_LOST);
+      await using watch = client.watch(key, { from: read.revision + 1, signal });
+      if ((await watch.next()).value?.kind === "delete") lease.lose(CLAIM_LOST);
+    } catch {
+      await within(clock, WATCH_AGAIN_MS, undefined, signal);
+    }
+  }
+}
+
 async function waitUntilFirst(
   client: ClaimClient,
   own: Claim & { readonly queue: ClaimQueue },
-  signal: AbortSignal | undefined,
+  { signal, isTry }: ClaimRequest,
 ): Promise<void> {
   const signals = signal === undefined ? [own.lease.lost] : [own.lease.lost, signal];
   const either = AbortSignal.any(signals);
@@ -99,6 +130,7 @@ async function waitUntilFirst(
     try {
       const previous = await previousClaim(client, own, either);
       if (previous === undefined) return;
+      if (isTry) throw new RequestError(refused("LOCK_HELD", "another caller holds the lock"));
       const watching = { from: previous.readAt + 1, only: "deletions", signal: either } as const;
       await using watch = client.watch(previous.entry.keyBytes, watching);
       await watch.next();
@@ -136,7 +168,7 @@ async function previousClaim(
   const whileQueued = async (then: readonly TxnRequestOperation[]): Promise<TxnAnswer> => {
     const answer = await client.txn({ compare: [guardOf(own)], then }, options);
     if (answer.succeeded) return answer;
-    throw lostError("the claim is lost: its lease ended or its key was deleted");
+    throw lostError(CLAIM_LOST);
   };
   const { revision, answers } = await whileQueued([last]);
   const [answer] = answers;

@@ -23,10 +23,7 @@ export abstract class HeldClaim implements AsyncDisposable {
     return this.claim.revision;
   }
 
-  /**
-   * Aborted when the lease may have ended. If only the key is deleted, {@link guard} fails, but
-   * this does not fire.
-   */
+  /** Aborted when the lease may have ended, or somebody has deleted the key. */
   get lost(): AbortSignal {
     return this.claim.lease.lost;
   }

@@ -9,6 +9,7 @@ import type { ListSettings } from "../call-options.ts";
 import { Entry } from "../entry.ts";
 import { contains, divide, type KeySpan, rangeOf } from "../key-selector.ts";
 import type { Snapshot } from "../snapshot.ts";
+import { OpenCalls } from "./open-calls.ts";
 import { WriteSet } from "./write-set.ts";
 
 /** The part of a range that the function has seen, and how many keys the cluster had in it. */
@@ -21,6 +22,7 @@ interface SeenRange {
 export class Attempt {
   readonly snapshot: Snapshot;
   readonly writes: WriteSet = new WriteSet();
+  readonly calls: OpenCalls = new OpenCalls();
   hasEnded = false;
   /** The mod revision of each key that was read; 0 if it was missing. */
   readonly #keys = new Map<ByteString, Revision>();
@@ -30,9 +32,19 @@ export class Attempt {
     this.snapshot = snapshot;
   }
 
-  /** The keys that were read, and the first key of each range. */
-  get readKeys(): readonly ByteString[] {
-    return [...this.#keys.keys(), ...[...this.#ranges].map(({ span }) => span.from)];
+  get hasRead(): boolean {
+    return this.#keys.size + this.#ranges.size > 0;
+  }
+
+  /** Says of each key that was read whether it is written too. Its first key stands for a range. */
+  uses(prefix: ByteString): ReadonlyMap<ByteString, "read" | "write"> {
+    const spans = [
+      ...Array.from(this.#keys.keys(), (key) => ({ from: key, to: `${key}\0` })),
+      ...Array.from(this.#ranges, ({ span }) => span),
+    ];
+    return new Map(
+      spans.map((span) => [prefix + span.from, this.writes.touches(span) ? "write" : "read"]),
+    );
   }
 
   async get(key: ByteString): Promise<Entry | undefined> {

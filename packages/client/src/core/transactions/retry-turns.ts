@@ -20,8 +20,11 @@ export interface Turn {
  */
 export class RetryTurns {
   readonly #clock: Clock;
-  /** For each key, the end of its last turn. */
-  readonly #last = new Map<ByteString, Promise<void>>();
+  /** For each key, the end of the last turn that writes it, and the end of all its turns. */
+  readonly #last = new Map<
+    ByteString,
+    { readonly writer: Promise<unknown> | undefined; readonly all: Promise<unknown> }
+  >();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -31,18 +34,26 @@ export class RetryTurns {
     return this.#last.has(key);
   }
 
-  /** Joins the queues of all keys at once, so that no two turns wait for each other. */
-  take(keys: readonly ByteString[]): Turn {
-    const begun = Promise.all(keys.map((key) => this.#last.get(key)));
+  /**
+   * Joins the queues of all keys at once, so that no two turns wait for each other. Turns that only
+   * read a key run together.
+   */
+  take(keys: ReadonlyMap<ByteString, "read" | "write">): Turn {
+    const begun = Promise.all(
+      Array.from(keys, ([key, use]) => this.#last.get(key)?.[use === "read" ? "writer" : "all"]),
+    );
     let end = (): void => undefined;
     const ended = new Promise<void>((resolve) => {
       end = resolve;
     });
-    const over = begun.then(async () => {
-      await within(this.#clock, TURN_MS_MAX, ended);
-      for (const key of keys) if (this.#last.get(key) === over) this.#last.delete(key);
-    });
-    for (const key of keys) this.#last.set(key, over);
+    const over = begun.then(() => within(this.#clock, TURN_MS_MAX, ended));
+    for (const [key, use] of keys) {
+      const { writer, all: earlier } = this.#last.get(key) ?? {};
+      const all: Promise<void> = Promise.all([earlier, over]).then(() => {
+        if (this.#last.get(key)?.all === all) this.#last.delete(key);
+      });
+      this.#last.set(key, { writer: use === "write" ? over : writer, all });
+    }
     return { begun, end };
   }
 }

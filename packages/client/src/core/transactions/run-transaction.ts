@@ -53,13 +53,13 @@ export async function runTransaction<Result>(
       const givesWay =
         turn === undefined &&
         attempts < attemptsMax &&
-        attempt.readKeys.length > 0 &&
+        attempt.hasRead &&
         attempt.writes.keys.some((key) => turns.isTaken(prefix + key));
       if (ran !== undefined && !givesWay && (await commit(keys, attempt, deadline)))
         return ran.result;
       if (attempts === attemptsMax) throw conflictError(attempts, attempt.snapshot.loss);
       if (turn === undefined) {
-        turn = turns.take(attempt.readKeys.map((key) => prefix + key));
+        turn = turns.take(attempt.uses(prefix));
         await deadline.wait(Number.POSITIVE_INFINITY, turn.begun);
       } else await deadline.wait(below(ports.random, Math.min(PAUSE_MS_MAX, 2 ** attempts)));
     }
@@ -75,6 +75,7 @@ async function runOnce<Result>(
 ): Promise<{ readonly result: Result } | undefined> {
   try {
     const result = await run(new Transaction(attempt));
+    attempt.calls.check();
     if (attempt.snapshot.loss === undefined) return { result };
   } catch (failure) {
     if (attempt.snapshot.loss === undefined) throw failure;

@@ -1,7 +1,8 @@
 import { toByteString } from "@holdfast/protocol/runtime";
 import type { StandardSchemaV1 } from "@standard-schema/spec";
 import { LIST_SETTINGS_FIELDS, type ListSettings } from "../call-options.ts";
-import { Collection } from "../collection.ts";
+import { type CollectionOptions, RecordFormat } from "../collections/record-format.ts";
+import { TransactionCollection } from "../collections/transaction-collection.ts";
 import type { Entry } from "../entry.ts";
 import { checkFields } from "../fields.ts";
 import { type BytesLike, type KeySelector, spanOf, toKey, toKeyRange } from "../key-selector.ts";
@@ -33,8 +34,9 @@ export class Transaction {
   }
 
   /** Reads one key. */
-  async get(key: BytesLike): Promise<Entry | undefined> {
-    return this.#running.get(toByteString(toKey(key)));
+  get(key: BytesLike): Promise<Entry | undefined> {
+    const read = async () => this.#running.get(toByteString(toKey(key)));
+    return this.#attempt.calls.track(read());
   }
 
   /**
@@ -47,15 +49,18 @@ export class Transaction {
   }
 
   /** Like {@link list}, but returns all entries at once. */
-  async range(
+  range(
     keys: KeySelector,
     options: Pick<RangeSelection, "limit" | "order"> = {},
   ): Promise<{ readonly entries: readonly Entry[] }> {
-    checkFields("the options of range in a transaction", options, RANGE_FIELDS);
-    const settings = { limit: options.limit ?? 0, reverse: options.order === "descend" };
-    const entries: Entry[] = [];
-    for await (const entry of this.list(keys, settings)) entries.push(entry);
-    return { entries };
+    const read = async () => {
+      checkFields("the options of range in a transaction", options, RANGE_FIELDS);
+      const settings = { limit: options.limit ?? 0, reverse: options.order === "descend" };
+      const entries: Entry[] = [];
+      for await (const entry of this.list(keys, settings)) entries.push(entry);
+      return { entries };
+    };
+    return this.#attempt.calls.track(read());
   }
 
   /** Writes one key. */
@@ -82,11 +87,16 @@ export class Transaction {
    * Returns a collection whose calls belong to this transaction. Await its writes too: a schema may
    * be asynchronous.
    */
-  collection<Input, Output>(
+  collection<Input = unknown, Output = Input>(
     prefix: string,
-    schema: StandardSchemaV1<Input, Output>,
-  ): Collection<Input, Output> {
-    return new Collection(this, prefix, schema);
+    schema?: StandardSchemaV1<Input, Output>,
+    options?: CollectionOptions,
+  ): TransactionCollection<Input, Output> {
+    return new TransactionCollection(
+      this,
+      this.#attempt.calls,
+      new RecordFormat(prefix, schema, options),
+    );
   }
 
   get #running(): Attempt {

@@ -4,9 +4,14 @@ import {
   sumOf,
   type TxnBranchOperation,
 } from "@holdfast/protocol/commands";
-import { type ByteString, toByteString } from "@holdfast/protocol/runtime";
+import { type ByteString, emptyBytes, toByteString } from "@holdfast/protocol/runtime";
 import { contains, type KeySpan, rangeOf, toBytes } from "../key-selector.ts";
 import { failureError } from "../operation-answer.ts";
+
+interface Put extends PutOperation {
+  /** The addition before this put with `keepLease`. It creates the key if that is missing. */
+  readonly creator?: PutOperation;
+}
 
 /**
  * The writes of a transaction before its commit. It merges the writes of each key, because a commit
@@ -14,7 +19,7 @@ import { failureError } from "../operation-answer.ts";
  */
 export class WriteSet {
   /** These follow the deletions. Only keys that were not deleted have additions. */
-  readonly #puts: Map<ByteString, PutOperation>;
+  readonly #puts: Map<ByteString, Put>;
   readonly #deletions: KeySpan[];
 
   constructor(copied?: WriteSet) {
@@ -29,8 +34,11 @@ export class WriteSet {
 
   put(put: PutOperation): void {
     const key = toByteString(put.key);
-    if (put.ignoreLease && !this.needsStored(key)) {
-      const earlier = this.#puts.get(key);
+    const earlier = this.#puts.get(key);
+    if (put.ignoreLease && earlier?.amount !== undefined) {
+      const { amount: _, ...creator } = earlier;
+      this.#puts.set(key, { ...put, creator });
+    } else if (put.ignoreLease && !this.needsStored(key)) {
       if (earlier === undefined) throw failureError({ reason: "key-not-found" });
       this.#puts.set(key, { ...earlier, value: put.value });
     } else this.#puts.set(key, put);
@@ -56,6 +64,13 @@ export class WriteSet {
   /** The keys in a span that have a put or an addition, in order. */
   putsIn(span: KeySpan): ByteString[] {
     return [...this.#puts.keys()].filter((key) => contains(span, key)).sort();
+  }
+
+  touches(span: KeySpan): boolean {
+    return (
+      this.putsIn(span).length > 0 ||
+      this.#deletions.some(({ from, to }) => from < span.to && span.from < to)
+    );
   }
 
   /** Whether the value of a key after these writes depends on the cluster's value. */
@@ -90,7 +105,7 @@ export class WriteSet {
     const deletions = this.#deletions
       .flatMap((span) => this.#betweenPuts(span))
       .map((span) => ({ kind: "delete-range", ...rangeOf(span), prevKv: false }) as const);
-    return [...deletions, ...this.#puts.values()];
+    return [...deletions, ...Array.from(this.#puts.values(), operationOf)];
   }
 
   #betweenPuts(span: KeySpan): readonly KeySpan[] {
@@ -99,6 +114,23 @@ export class WriteSet {
       .map((from, at) => ({ from, to: keys[at] ?? span.to }))
       .filter(({ from, to }) => from < to);
   }
+}
+
+function operationOf({ creator, ...put }: Put): TxnBranchOperation {
+  if (creator === undefined) return put;
+  const exists = {
+    key: put.key,
+    rangeEnd: emptyBytes(),
+    target: "version",
+    result: "greater",
+    operand: 0n,
+  } as const;
+  return {
+    kind: "txn",
+    compares: [exists],
+    success: [put],
+    failure: [{ ...creator, value: put.value }],
+  };
 }
 
 function added(value: Uint8Array | undefined, amount: number): Uint8Array {

@@ -9,6 +9,7 @@ import {
 } from "@holdfast/protocol/runtime";
 import { same, TIMEOUT } from "../call.ts";
 import { CALL_FIELDS, type CallOptions } from "../call-options.ts";
+import { isClaimKey } from "../claims/claim-key.ts";
 import { Entry } from "../entry.ts";
 import { checkFields, type Fields, POSITIVE } from "../fields.ts";
 import {
@@ -62,7 +63,8 @@ const PROGRESS_MS = { backoffMs: { min: 10, max: 500 } };
 /**
  * A copy of keys in memory, which follows the cluster. It always shows the keys as they were at
  * {@link revision}, and never a part of a transaction. In an outage it keeps that state. After a
- * compaction or a restore it reads the keys again. It iterates in no particular order.
+ * compaction or a restore it reads the keys again. It leaves out the keys of locks. It iterates in
+ * no particular order.
  */
 export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
   readonly #keys: PrefixedKeys;
@@ -270,7 +272,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
     const pairs = new Map<ByteString, KeyValue>();
     let bytes = 0;
     for await (const page of snapshot.pages(spanOf(this.#range), {})) {
-      for (const kv of page) {
+      for (const kv of page.filter((one) => !isLock(one))) {
         pairs.set(toByteString(kv.key), kv);
         bytes += bytesOf(kv);
       }
@@ -296,9 +298,11 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
   #apply(changes: readonly ReportedChange[], revision: Revision): void {
     // A node that is behind answers each request for progress with an old revision.
     if (revision === this.#revision) return;
-    const applied = changes.map(({ kind, kv }) => {
+    const applied = changes.flatMap(({ kind: reported, kv }) => {
+      const kind = isLock(kv) ? "delete" : reported;
       const key = toByteString(kv.key);
       const previous = this.#pairs.get(key);
+      if (kind === "delete" && previous === undefined) return [];
       if (kind === "delete") this.#pairs.delete(key);
       // A view would keep the whole message in memory.
       else
@@ -350,6 +354,10 @@ function differences(
       changes.push({ kind: "delete", kv: { ...previous, modRevision }, previous });
   }
   return changes;
+}
+
+function isLock({ key, value, lease }: KeyValue): boolean {
+  return value.length === 0 && isClaimKey(key, lease);
 }
 
 function bytesOf(kv: KeyValue | undefined): number {

@@ -2,7 +2,7 @@ import type { Clock, Random, Revision } from "@holdfast/protocol/runtime";
 import type { AddressBook } from "../address-book.ts";
 import type { ClientLimits } from "../client-limits.ts";
 import { clusterChangedError } from "../cluster-identity.ts";
-import { Entry, textOf } from "../entry.ts";
+import { Entry, logAsJson, readable, textOf } from "../entry.ts";
 import { BOOLEAN, COUNT, type Fields, oneOf, SIGNAL } from "../fields.ts";
 import { type KeySelector, toKeyRange } from "../key-selector.ts";
 import { recognizeCopies } from "../recognize-copies.ts";
@@ -13,6 +13,10 @@ import type { OpenWatch, ReportedChange, WatchRequest, WatchTransport } from "./
 
 /** A put or a deletion of one key. */
 export class Change {
+  static {
+    logAsJson(Change);
+  }
+
   readonly kind: "put" | "delete";
   readonly keyBytes: Uint8Array;
   /** The revision of the change. All changes of one transaction share it. */
@@ -33,6 +37,12 @@ export class Change {
   /** The key as UTF-8 text. */
   get key(): string {
     return textOf(this.keyBytes);
+  }
+
+  /** The change for logs and `JSON.stringify`. */
+  toJSON(): Record<string, unknown> {
+    const { kind, revision, entry, previous } = this;
+    return { kind, key: readable(this.keyBytes), revision, entry, previous };
   }
 }
 

@@ -1,5 +1,10 @@
 import type { Revision } from "@holdfast/base";
-import { wholeBigint, wholeNumber } from "../codec/message-codec.ts";
+import {
+  MalformedCommandError,
+  type MessageField,
+  wholeBigint,
+  wholeNumber,
+} from "../codec/message-codec.ts";
 import {
   bigintAt,
   bytesAt,
@@ -30,6 +35,11 @@ export interface PutOperation {
    */
   readonly ttlSeconds?: number;
   /**
+   * When a node received this put with `ttlSeconds`, in ms since 1970. Only nodes add it, from the
+   * second feature level on (decision 76).
+   */
+  readonly writtenAtMs?: number;
+  /**
    * Makes the put an addition: it writes the sum of the key's value and this number, in place of
    * `value`. A key that exists keeps its lease.
    */
@@ -59,23 +69,13 @@ export const PUT: OperationFormat<PutOperation, PutResult> = {
       (put.prevKv ? PUT_PREV_KV : 0) |
       (put.ignoreValue ? PUT_IGNORE_VALUE : 0) |
       (put.ignoreLease ? PUT_IGNORE_LEASE : 0);
-    const { ttlSeconds, amount } = put;
-    if (ttlSeconds !== undefined || amount !== undefined) {
-      const fields = [
-        tag,
-        put.key,
-        put.value,
-        flags,
-        wholeBigint(put.lease),
-        wholeNumber(ttlSeconds ?? 0),
-      ];
-      return amount === undefined ? fields : [...fields, wholeNumber(amount)];
-    }
+    if (put.ttlSeconds !== undefined || put.amount !== undefined)
+      return [tag, put.key, put.value, flags, wholeBigint(put.lease), ...lastFields(put)];
     if (put.lease !== 0n) return [tag, put.key, put.value, flags, wholeBigint(put.lease)];
     return flags === 0 ? [tag, put.key, put.value] : [tag, put.key, put.value, flags];
   },
   decode(fields) {
-    fieldsOf(fields, "put", 3, 7);
+    fieldsOf(fields, "put", 3, 8);
     const flags = fields.length > 3 ? flagsAt(fields, 3, "flags", PUT_FLAGS) : 0;
     const put: PutOperation = {
       kind: "put",
@@ -89,12 +89,17 @@ export const PUT: OperationFormat<PutOperation, PutResult> = {
     if (fields.length <= 5) return put;
     const ttlSeconds = countAt(fields, 5, "time to live");
     const timed = ttlSeconds === 0 ? put : { ...put, ttlSeconds };
-    return fields.length === 6 ? timed : { ...timed, amount: integerAt(fields, 6, "amount") };
+    if (fields.length === 6) return timed;
+    if (fields.length === 7) return { ...timed, amount: integerAt(fields, 6, "amount") };
+    if (ttlSeconds === 0) throw new MalformedCommandError("time: the put has no time to live");
+    const dated = { ...timed, writtenAtMs: countAt(fields, 7, "time") };
+    return fields[6] === false ? dated : { ...dated, amount: integerAt(fields, 6, "amount") };
   },
   validate(put) {
     if (put.key.length === 0) return "key-not-provided";
     if (put.ignoreValue && put.value.length > 0) return "value-provided";
     if (put.ignoreLease && put.lease !== 0n) return "lease-provided";
+    if (put.writtenAtMs !== undefined) return "time-provided";
     return additionRefusal(put) ?? ttlRefusal(put);
   },
   bytes: ({ key, value }) => key.length + value.length,
@@ -126,6 +131,13 @@ export const PUT: OperationFormat<PutOperation, PutResult> = {
 export function isPlainPut(put: PutOperation): boolean {
   const hasFlags = put.prevKv || put.ignoreValue || put.ignoreLease;
   return put.lease === 0n && !hasFlags && put.ttlSeconds === undefined && put.amount === undefined;
+}
+
+function lastFields({ ttlSeconds = 0, amount, writtenAtMs }: PutOperation): MessageField[] {
+  const ttl = wholeNumber(ttlSeconds);
+  const added = amount === undefined ? false : wholeNumber(amount);
+  if (writtenAtMs !== undefined) return [ttl, added, wholeNumber(writtenAtMs)];
+  return amount === undefined ? [ttl] : [ttl, added];
 }
 
 function additionRefusal(put: PutOperation): RequestRefusalReason | undefined {

@@ -1,0 +1,31 @@
+import { type Random, toByteString } from "@holdfast/protocol/runtime";
+
+const SLASH = 0x2f;
+/** The 27 high bits of the lease ids from {@link localClaimId}. */
+const LOCAL_MARK = 0x486_f6c6n;
+const RANDOM_BITS = 36n;
+
+/**
+ * Whether a key is `<name>/<its lease id>`. Other clients may write the id unsigned, padded or in
+ * decimal.
+ */
+export function isClaimKey(key: Uint8Array, lease: bigint): boolean {
+  if (lease === 0n) return false;
+  const ids = [lease.toString(16), BigInt.asUintN(64, lease).toString(16), lease.toString()];
+  const suffix = toByteString(key.subarray(key.lastIndexOf(SLASH) + 1));
+  return ids.includes(suffix.toLowerCase().replace(/^0+/, ""));
+}
+
+/**
+ * Returns a lease id for a claim of the application that runs the store's only member. The next
+ * owner of the directory knows that such claims have no holder (decision 65).
+ */
+export function localClaimId(random: Random): bigint {
+  return (
+    (LOCAL_MARK << RANDOM_BITS) | (BigInt(random.uint32() & 0xf) << 32n) | BigInt(random.uint32())
+  );
+}
+
+export function isLocalClaimId(id: bigint): boolean {
+  return id >> RANDOM_BITS === LOCAL_MARK;
+}

@@ -1,0 +1,148 @@
+import type { Revision } from "@holdfast/protocol/runtime";
+import type { CallOptions } from "../call-options.ts";
+import { invalidArgument } from "../request-error.ts";
+import type { Mirror } from "../watch/mirror.ts";
+import type { Change } from "../watch/watch.ts";
+import type { CollectionChange } from "./collection-watch.ts";
+import type { RecordFormat } from "./record-format.ts";
+
+type Listener<Value> = (changes: readonly CollectionChange<Value>[]) => void;
+type Unchecked = Pick<Change, "entry" | "revision">;
+
+/**
+ * A {@link Mirror} with the values of a collection. Do not change them. If a value becomes invalid
+ * and the collection has no `onInvalid`, reads of that value throw until somebody repairs it.
+ */
+export class CollectionMirror<Value> implements Iterable<[string, Value]>, AsyncDisposable {
+  readonly #mirror: Mirror;
+  readonly #format: RecordFormat<unknown, Value>;
+  readonly #values = new Map<string, { readonly value: Value } | { readonly failure: unknown }>();
+  readonly #listeners = new Set<Listener<Value>>();
+  /** The latest change of each key that the schema, which may be asynchronous, has not seen. */
+  #unchecked = new Map<string, Unchecked>();
+  #checking: Promise<void>;
+  #revision: Revision = 0;
+
+  private constructor(mirror: Mirror, format: RecordFormat<unknown, Value>) {
+    this.#mirror = mirror;
+    this.#format = format;
+    for (const [key, entry] of mirror)
+      this.#unchecked.set(key, { entry, revision: entry.modRevision });
+    this.#checking = this.#check();
+    mirror.onChange((changes) => {
+      if (this.#unchecked.size === 0) this.#checking = this.#checking.then(() => this.#check());
+      for (const change of changes) this.#unchecked.set(change.key, change);
+    });
+  }
+
+  /** @internal */
+  static async open<Value>(
+    mirror: Mirror,
+    format: RecordFormat<unknown, Value>,
+  ): Promise<CollectionMirror<Value>> {
+    const opened = new CollectionMirror(mirror, format);
+    await opened.#checking;
+    const invalid = [...opened.#values.values()].find((one) => "failure" in one);
+    if (invalid === undefined) return opened;
+    mirror.close();
+    throw invalid.failure;
+  }
+
+  /** A revision at which the collection had exactly these values. */
+  get revision(): Revision {
+    return this.#revision;
+  }
+
+  /** See {@link Mirror.isStale}. */
+  get isStale(): boolean {
+    return this.#mirror.isStale;
+  }
+
+  /** See {@link Mirror.error}. */
+  get error(): Mirror["error"] {
+    return this.#mirror.error;
+  }
+
+  /** The number of keys. */
+  get size(): number {
+    return this.#values.size;
+  }
+
+  /** Takes the key without the prefix. */
+  get(key: string): Value | undefined {
+    const found = this.#values.get(key);
+    if (found !== undefined && "failure" in found) throw found.failure;
+    return found?.value;
+  }
+
+  /** Whether the key exists. */
+  has(key: string): boolean {
+    return this.#values.has(key);
+  }
+
+  /** The keys, in no particular order. */
+  keys(): IterableIterator<string> {
+    return this.#values.keys();
+  }
+
+  /** The values. */
+  *values(): IterableIterator<Value> {
+    for (const [, value] of this) yield value;
+  }
+
+  /** The keys with their values. */
+  *entries(): IterableIterator<[string, Value]> {
+    for (const key of this.keys()) yield [key, this.get(key) as Value];
+  }
+
+  [Symbol.iterator](): IterableIterator<[string, Value]> {
+    return this.entries();
+  }
+
+  /**
+   * See {@link Mirror.onChange}. Of several quick changes of a key, it may report only the last.
+   */
+  onChange(listener: Listener<Value>): () => void {
+    if (typeof listener !== "function") throw invalidArgument("onChange needs a function");
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  }
+
+  /** Waits until the mirror has all writes that ended before this call. */
+  async sync(options?: CallOptions): Promise<void> {
+    await this.#mirror.sync(options);
+    await this.#checking;
+  }
+
+  /** Stops following the cluster. */
+  close(): void {
+    this.#mirror.close();
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.close();
+  }
+
+  /** Shows all changes in one step, so that nobody sees a part of a transaction. */
+  async #check(): Promise<void> {
+    const [unchecked, upTo] = [this.#unchecked, this.#mirror.revision];
+    this.#unchecked = new Map();
+    const checked = [];
+    for (const [whole, { entry, revision }] of unchecked) {
+      const found =
+        entry && (await this.#format.record(entry).catch((failure: unknown) => ({ failure })));
+      checked.push({ key: whole.slice(this.#format.prefix.length), found, revision });
+    }
+    this.#revision = upTo;
+    const changes = checked.flatMap(({ key, found, revision }): CollectionChange<Value>[] => {
+      if (found === undefined)
+        return this.#values.delete(key)
+          ? [{ kind: "delete", key, value: undefined, revision }]
+          : [];
+      this.#values.set(key, found);
+      return "value" in found ? [{ kind: "put", key, value: found.value, revision }] : [];
+    });
+    if (changes.length > 0)
+      for (const listener of [...this.#listeners]) void (async () => listener(changes))();
+  }
+}

@@ -1,0 +1,122 @@
+import {
+  type CallOptions,
+  LIST_FIELDS,
+  type ListOptions,
+  type ListSettings,
+} from "../call-options.ts";
+import type { Entry } from "../entry.ts";
+import { checkFields } from "../fields.ts";
+import type { KeySelector } from "../key-selector.ts";
+import { LIFETIME_FIELDS, type Lifetime } from "../operations.ts";
+import { type Page, type PageOptions, readPage } from "../page.ts";
+import { TRANSACTION_FIELDS, type TransactionOptions } from "../transactions/run-transaction.ts";
+import type { Transaction } from "../transactions/transaction.ts";
+import type { Mirror, MirrorOptions } from "../watch/mirror.ts";
+import { WATCH_FIELDS, type Watch, type WatchOptions } from "../watch/watch.ts";
+import { CollectionMirror } from "./collection-mirror.ts";
+import { CollectionWatch } from "./collection-watch.ts";
+import type { CollectionEntry, RecordFormat } from "./record-format.ts";
+import type { Update } from "./transaction-collection.ts";
+
+/** The part of `Namespace` that a collection uses. */
+interface CollectionStore {
+  get(key: string, options?: CallOptions): Promise<Entry | undefined>;
+  list(keys: KeySelector, options: ListOptions): AsyncIterable<Entry>;
+  put(key: string, value: string, options?: Lifetime): unknown;
+  delete(key: string, options?: CallOptions): unknown;
+  transaction<Result>(
+    run: (tx: Transaction) => Promise<Result>,
+    options: TransactionOptions,
+  ): Promise<Result>;
+  watch(keys: KeySelector, options: WatchOptions): Watch;
+  mirror(keys: KeySelector, options?: MirrorOptions): Promise<Mirror>;
+}
+
+/**
+ * JSON values of one type below a prefix. Keys are given and returned without the prefix. Reads and
+ * writes of an invalid value throw {@link InvalidValueError}. Locks below the prefix are not
+ * listed.
+ */
+export class Collection<Input, Output = Input> {
+  readonly #store: CollectionStore;
+  readonly #format: RecordFormat<Input, Output>;
+  readonly #keys: KeySelector;
+
+  /** @internal */
+  constructor(store: CollectionStore, format: RecordFormat<Input, Output>) {
+    this.#store = store;
+    this.#format = format;
+    this.#keys = { prefix: format.prefix };
+  }
+
+  /** Reads one value; `undefined` if the key is missing. */
+  async get(key: string, options?: CallOptions): Promise<Output | undefined> {
+    const entry = await this.#store.get(this.#format.keyOf(key), options);
+    return entry && this.#format.decode(entry);
+  }
+
+  /** Reads all values at one revision, in the order of their keys. */
+  async *list(
+    options: ListSettings & CallOptions = {},
+  ): AsyncGenerator<CollectionEntry<Output>, void> {
+    checkFields("the options of list", options, LIST_FIELDS);
+    const { limit, ...others } = options;
+    yield* this.#format.records(this.#store.list(this.#keys, others), limit);
+  }
+
+  /** Reads one page of values, as {@link Namespace.page} does. */
+  page(options: PageOptions = {}): Promise<Page<CollectionEntry<Output>>> {
+    return readPage(this.#store, this.#keys, options, (entry) => this.#format.record(entry));
+  }
+
+  /**
+   * Writes one value, with the defaults of the schema and without the fields that it removes. If
+   * the schema transforms a field, this writes the field as it was given.
+   *
+   * @throws InvalidValueError also if {@link get} could not return the same value, as with a `Date`
+   * that JSON turns into text.
+   */
+  async put(key: string, value: Input, options?: Lifetime & CallOptions): Promise<void> {
+    await this.#store.put(this.#format.keyOf(key), await this.#format.encode(key, value), options);
+  }
+
+  /**
+   * Changes or creates one value in a transaction, and returns the new value. The function may run
+   * several times. The key keeps its time to live, unless the options name another lifetime.
+   */
+  async update(
+    key: string,
+    update: Update<Input, Output>,
+    options: Lifetime & TransactionOptions = {},
+  ): Promise<Output> {
+    checkFields("the options of update", options, { ...LIFETIME_FIELDS, ...TRANSACTION_FIELDS });
+    const { lease, keepLease, ttlSeconds, ...others } = options;
+    const lifetime = { lease, keepLease, ttlSeconds } as Lifetime;
+    const { prefix, schema } = this.#format;
+    return this.#store.transaction(
+      (tx) => tx.collection(prefix, schema).update(key, update, lifetime),
+      others,
+    );
+  }
+
+  /** Deletes one key, if it exists. */
+  async delete(key: string, options?: CallOptions): Promise<void> {
+    await this.#store.delete(this.#format.keyOf(key), options);
+  }
+
+  /** Watches all values, as {@link Namespace.watch} does. */
+  watch(options: Omit<WatchOptions, "previous"> = {}): CollectionWatch<Output> {
+    const { previous: _, ...fields } = WATCH_FIELDS;
+    checkFields("the options of watch", options, fields);
+    // Only the previous entry shows that a deletion is the end of a lock.
+    return new CollectionWatch(
+      this.#store.watch(this.#keys, { ...options, previous: true }),
+      this.#format,
+    );
+  }
+
+  /** Copies all values into memory, as {@link Namespace.mirror} does. */
+  async mirror(options?: MirrorOptions): Promise<CollectionMirror<Output>> {
+    return CollectionMirror.open(await this.#store.mirror(this.#keys, options), this.#format);
+  }
+}

@@ -1,0 +1,153 @@
+import type { StandardSchemaV1 } from "@standard-schema/spec";
+import { isClaimKey } from "../claims/claim-key.ts";
+import type { Entry } from "../entry.ts";
+import { checkFields, FUNCTION } from "../fields.ts";
+import { recognizeCopies } from "../recognize-copies.ts";
+import { invalidArgument, RequestError, refused } from "../request-error.ts";
+import { jsonOf, storedJson } from "./stored-json.ts";
+
+/**
+ * A value is not JSON, or does not match the schema of its collection. The code is `INVALID_VALUE`.
+ */
+export class InvalidValueError extends RequestError {
+  static {
+    recognizeCopies(InvalidValueError, "InvalidValueError");
+  }
+
+  /** With the prefix of the collection. */
+  readonly key: string;
+  readonly issues: readonly StandardSchemaV1.Issue[];
+
+  constructor(key: string, what: string, issues: readonly StandardSchemaV1.Issue[]) {
+    const texts = issues.map(({ path = [], message }) => {
+      const names = path.map((step) => String(typeof step === "object" ? step.key : step));
+      return names.length === 0 ? message : `${names.join(".")}: ${message}`;
+    });
+    super(
+      refused("INVALID_VALUE", `${JSON.stringify(key)}: ${what} is invalid: ${texts.join("; ")}`),
+    );
+    this.key = key;
+    this.issues = issues;
+  }
+}
+
+export interface CollectionOptions {
+  /**
+   * Makes `list`, `page`, `watch` and `mirror` skip invalid values, and is called for each. `get`
+   * and `update` still fail, so that nobody takes such a key for a free one.
+   */
+  readonly onInvalid?: (error: InvalidValueError) => void;
+}
+
+/** A value of a collection, and its key without the prefix. */
+export interface CollectionEntry<Value> {
+  readonly key: string;
+  readonly value: Value;
+}
+
+/** Translates between the keys and values of a collection and those of the store. */
+export class RecordFormat<Input, Output> {
+  readonly prefix: string;
+  readonly schema: StandardSchemaV1<Input, Output> | undefined;
+  readonly #onInvalid: CollectionOptions["onInvalid"];
+
+  constructor(
+    prefix: string,
+    schema: StandardSchemaV1<Input, Output> | undefined,
+    options: CollectionOptions = {},
+  ) {
+    const isSchema = schema === undefined || typeof schema?.["~standard"]?.validate === "function";
+    if (typeof prefix !== "string" || !isSchema)
+      throw invalidArgument(
+        "a collection needs a prefix as text, and then undefined or a Standard Schema, such as one of zod or valibot",
+      );
+    checkFields("the options of collection", options, { onInvalid: FUNCTION });
+    this.prefix = prefix;
+    this.schema = schema;
+    this.#onInvalid = options.onInvalid;
+  }
+
+  keyOf(key: string): string {
+    if (typeof key === "string" && key !== "") return this.prefix + key;
+    throw invalidArgument("a key of a collection must be text, and not empty");
+  }
+
+  /** @throws InvalidValueError also if a read would fail, or return another value */
+  async encode(key: string, value: Input): Promise<string> {
+    const whole = this.keyOf(key);
+    const output = valid(whole, "the value", await this.#validate(value));
+    const stored = await storedJson(value, output, (json) =>
+      // A transformation may throw when it gets its own output.
+      this.#parse(json).then(
+        (read) => (read.issues === undefined ? read : undefined),
+        () => undefined,
+      ),
+    );
+    if (stored !== undefined) return stored;
+    valid(whole, "the value as JSON", await this.#parse(jsonOf(value) ?? ""));
+    const message =
+      "each read would return another value; give the fields that the schema draws from chance or time";
+    throw new InvalidValueError(whole, "the value", [{ message }]);
+  }
+
+  /** @throws InvalidValueError */
+  async decode(entry: Entry): Promise<Output> {
+    return valid(entry.key, "the stored value", await this.#parse(entry.text()));
+  }
+
+  /** Whether a key below the prefix belongs to a lock or an election, or is the prefix itself. */
+  async isForeign(entry: Entry): Promise<boolean> {
+    if (entry.key === this.prefix) return true;
+    // Service registries also name their records after leases.
+    return (
+      isClaimKey(entry.keyBytes, entry.lease) &&
+      (await this.#parse(entry.text())).issues !== undefined
+    );
+  }
+
+  /** Returns `undefined` for a key that lists skip. */
+  async record(entry: Entry): Promise<CollectionEntry<Output> | undefined> {
+    if (await this.isForeign(entry)) return undefined;
+    try {
+      return { key: entry.key.slice(this.prefix.length), value: await this.decode(entry) };
+    } catch (failure) {
+      if (this.#onInvalid === undefined || !(failure instanceof InvalidValueError)) throw failure;
+      this.#onInvalid(failure);
+      return undefined;
+    }
+  }
+
+  /** Skipped keys do not count towards the limit. 0: no limit. */
+  async *records(
+    entries: AsyncIterable<Entry>,
+    limit = 0,
+  ): AsyncGenerator<CollectionEntry<Output>, void> {
+    let count = 0;
+    for await (const entry of entries) {
+      const record = await this.record(entry);
+      if (record === undefined) continue;
+      yield record;
+      if (++count === limit) return;
+    }
+  }
+
+  async #validate(value: unknown): Promise<StandardSchemaV1.Result<Output>> {
+    return this.schema?.["~standard"].validate(value) ?? { value: value as Output };
+  }
+
+  async #parse(json: string): Promise<StandardSchemaV1.Result<Output>> {
+    let value: unknown;
+    try {
+      value = JSON.parse(json);
+    } catch {
+      // The parser's message would repeat the value, which may be a secret.
+      return { issues: [{ message: "it is not JSON" }] };
+    }
+    return this.#validate(value);
+  }
+}
+
+function valid<Output>(key: string, what: string, result: StandardSchemaV1.Result<Output>): Output {
+  if (result.issues === undefined) return result.value;
+  throw new InvalidValueError(key, what, result.issues);
+}

@@ -1,0 +1,92 @@
+import {
+  CALL_FIELDS,
+  type CallOptions,
+  LIST_SETTINGS_FIELDS,
+  type ListSettings,
+} from "../call-options.ts";
+import type { Entry } from "../entry.ts";
+import { checkFields } from "../fields.ts";
+import type { KeySelector } from "../key-selector.ts";
+import { LIFETIME_FIELDS, type Lifetime } from "../operations.ts";
+import { invalidArgument } from "../request-error.ts";
+import type { OpenCalls } from "../transactions/open-calls.ts";
+import type { CollectionEntry, RecordFormat } from "./record-format.ts";
+
+/** The part of `Transaction` that a collection uses. */
+interface TransactionKeys {
+  get(key: string): Promise<Entry | undefined>;
+  list(keys: KeySelector, options: ListSettings): AsyncIterable<Entry>;
+  put(key: string, value: string, options?: Lifetime): void;
+  delete(key: string): void;
+}
+
+/** Returns the new value of a key. `current` is `undefined` if the key is missing. */
+export type Update<Input, Output> = (current: Output | undefined) => Input | Promise<Input>;
+
+/**
+ * A {@link Collection} in a transaction. Its calls have the timeout, signal and priority of the
+ * transaction, which writes nothing if its function returns before they have ended.
+ */
+export class TransactionCollection<Input, Output = Input> {
+  readonly #tx: TransactionKeys;
+  readonly #calls: OpenCalls;
+  readonly #format: RecordFormat<Input, Output>;
+
+  /** @internal */
+  constructor(tx: TransactionKeys, calls: OpenCalls, format: RecordFormat<Input, Output>) {
+    this.#tx = tx;
+    this.#calls = calls;
+    this.#format = format;
+  }
+
+  /** Reads one value; `undefined` if the key is missing. */
+  get(key: string, options: CallOptions = {}): Promise<Output | undefined> {
+    return this.#run(async () => {
+      checkFields("the options of get", options, CALL_FIELDS);
+      const entry = await this.#tx.get(this.#format.keyOf(key));
+      return entry && this.#format.decode(entry);
+    });
+  }
+
+  /** Reads values in the order of their keys. */
+  async *list(options: ListSettings = {}): AsyncGenerator<CollectionEntry<Output>, void> {
+    checkFields("the options of list in a transaction", options, LIST_SETTINGS_FIELDS);
+    const { limit, ...others } = options;
+    yield* this.#format.records(this.#tx.list({ prefix: this.#format.prefix }, others), limit);
+  }
+
+  /** Writes one value. */
+  put(key: string, value: Input, options?: Lifetime): Promise<void> {
+    return this.#run(async () =>
+      this.#tx.put(this.#format.keyOf(key), await this.#format.encode(key, value), options),
+    );
+  }
+
+  /** See {@link Collection.update}. */
+  update(key: string, update: Update<Input, Output>, options: Lifetime = {}): Promise<Output> {
+    return this.#run(async () => {
+      checkFields("the options of update", options, LIFETIME_FIELDS);
+      if (typeof update !== "function")
+        throw invalidArgument(
+          "update needs a function that returns the new value; put takes a value",
+        );
+      const current = await this.get(key);
+      const keepLease = options.keepLease ?? (options.ttlSeconds ?? options.lease) === undefined;
+      const lifetime = { ...options, keepLease: keepLease && current !== undefined } as Lifetime;
+      await this.put(key, await update(current), lifetime);
+      return (await this.get(key)) as Output;
+    });
+  }
+
+  /** Deletes one key, if it exists. */
+  delete(key: string, options: CallOptions = {}): Promise<void> {
+    // The deletion is complete at once, so it needs no `await`.
+    checkFields("the options of delete", options, CALL_FIELDS);
+    this.#tx.delete(this.#format.keyOf(key));
+    return Promise.resolve();
+  }
+
+  #run<Result>(call: () => Promise<Result>): Promise<Result> {
+    return this.#calls.track(call());
+  }
+}

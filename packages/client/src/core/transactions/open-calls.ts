@@ -1,0 +1,48 @@
+import { invalidArgument } from "../request-error.ts";
+
+/** Knows whether anybody waits for it: `await` calls `then` of a promise of another class. */
+class ObservedPromise<Value> extends Promise<Value> {
+  isObserved = false;
+
+  override then<Fulfilled = Value, Rejected = never>(
+    fulfilled?: ((value: Value) => Fulfilled | PromiseLike<Fulfilled>) | null,
+    rejected?: ((failure: unknown) => Rejected | PromiseLike<Rejected>) | null,
+  ): Promise<Fulfilled | Rejected> {
+    this.isObserved = true;
+    return super.then(fulfilled, rejected);
+  }
+}
+
+/** Finds a missing `await` in a transaction, which would commit only a part of its writes. */
+export class OpenCalls {
+  #running = 0;
+  #isChecked = false;
+  readonly #failures = new Map<{ readonly isObserved: boolean }, unknown>();
+
+  track<Value>(call: Promise<Value>): Promise<Value> {
+    // After the end, only the call itself can report its failure.
+    if (this.#isChecked) return call;
+    const tracked = new ObservedPromise<Value>((resolve) => resolve(call));
+    this.#running++;
+    // The transaction reports a failure that nobody handles, so the process need not end.
+    tracked.then(
+      () => this.#running--,
+      (failure) => {
+        this.#running--;
+        this.#failures.set(tracked, failure);
+      },
+    );
+    tracked.isObserved = false;
+    return tracked;
+  }
+
+  /** Call this when the function has returned. Throws if it must not commit. */
+  check(): void {
+    this.#isChecked = true;
+    for (const [{ isObserved }, failure] of this.#failures) if (!isObserved) throw failure;
+    if (this.#running === 0) return;
+    throw invalidArgument(
+      "the function of the transaction returned before its calls had ended, so nothing was written; await each read, and each write of a collection",
+    );
+  }
+}

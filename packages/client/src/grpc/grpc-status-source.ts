@@ -1,0 +1,63 @@
+import type { EndpointStatus, StatusSource } from "../core/cluster-status.ts";
+import { RequestError, refused } from "../core/request-error.ts";
+import { saveFile } from "../snapshot-writer.ts";
+import { CALL_TIMEOUT_MS, type ClientOptions } from "../start-client.ts";
+import { EtcdEndpoint } from "./etcd-endpoint.ts";
+import { fetchSnapshots } from "./fetch-snapshots.ts";
+import { findScope } from "./keyspace-scope.ts";
+import type { AccessOptions, NodeAccess } from "./node-access.ts";
+
+/** Calls single nodes through etcd's API. */
+export class GrpcStatusSource implements StatusSource {
+  readonly #access: NodeAccess;
+  readonly #options: AccessOptions & ClientOptions;
+  /** Applications ask for a time to live often, so this connection stays open. */
+  #forLeases: EtcdEndpoint | undefined;
+
+  constructor(access: NodeAccess, options: AccessOptions & ClientOptions = {}) {
+    this.#access = access;
+    this.#options = options;
+  }
+
+  async status(endpoint: string, timeoutMs: number): Promise<EndpointStatus> {
+    using node = new EtcdEndpoint(endpoint, this.#access);
+    return await node.status({ timeoutMs });
+  }
+
+  async leaseSeconds(endpoint: string, id: bigint, timeoutMs: number): Promise<number | undefined> {
+    if (this.#forLeases?.address !== endpoint) this.close();
+    this.#forLeases ??= new EtcdEndpoint(endpoint, this.#access);
+    const node = this.#forLeases;
+    try {
+      return (await node.timeToLive(id, { timeoutMs }))?.remainingSeconds;
+    } catch (failure) {
+      // A new connection gets renewed certificates, and waits for no backoff.
+      if (this.#forLeases === node) this.close();
+      throw failure;
+    }
+  }
+
+  async saveSnapshot(
+    endpoints: readonly string[],
+    path: string,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const scope = await findScope(
+      endpoints,
+      this.#options.callTimeoutMs ?? CALL_TIMEOUT_MS,
+      this.#options,
+    );
+    if (scope.failure !== undefined) throw scope.failure;
+    await saveFile(path, async (file) => {
+      const lacking = await fetchSnapshots({ file, endpoints, scope, signal });
+      if (lacking.length === 0) return;
+      const message = `${path} is unchanged, because no node has sent ${lacking.join("; ")}; save again later, or save each other keyspace through its own client`;
+      throw new RequestError({ ...refused("UNAVAILABLE", message), retryable: true });
+    });
+  }
+
+  close(): void {
+    this.#forLeases?.close();
+    this.#forLeases = undefined;
+  }
+}

@@ -1,0 +1,86 @@
+import { createHash, randomUUID } from "node:crypto";
+import { type FileHandle, open, rename, rm } from "node:fs/promises";
+import { dirname } from "node:path";
+import { messageOf } from "@holdfast/protocol/runtime";
+import { malformedAnswerError, RequestError, refused } from "./core/request-error.ts";
+
+/** Writes snapshots to a new file. All failures of the file have the code `FILE_UNUSABLE`. */
+export class SnapshotWriter {
+  readonly #path: string;
+  readonly #file: FileHandle;
+  #size = 0;
+
+  private constructor(path: string, file: FileHandle) {
+    this.#path = path;
+    this.#file = file;
+  }
+
+  /** Resolves when what `fill` has written is durable. */
+  static async write<Result>(
+    path: string,
+    fill: (writer: SnapshotWriter) => Promise<Result>,
+  ): Promise<Result> {
+    // Another user may have created this file in a shared directory, and could read it.
+    await onDisk(path, rm(path, { force: true }));
+    const file = await onDisk(path, open(path, "ax", 0o600));
+    try {
+      const result = await fill(new SnapshotWriter(path, file));
+      await onDisk(path, file.sync());
+      return result;
+    } finally {
+      await file.close();
+    }
+  }
+
+  async append(bytes: Uint8Array): Promise<void> {
+    await onDisk(this.#path, this.#file.writeFile(bytes));
+    this.#size += bytes.length;
+  }
+
+  /** Appends a whole snapshot or nothing, and returns its size. Its last part is its SHA-256. */
+  async appendSnapshot(parts: AsyncIterable<Uint8Array>): Promise<number> {
+    const start = this.#size;
+    const hash = createHash("sha256");
+    let last: Uint8Array = new Uint8Array();
+    try {
+      for await (const part of parts) {
+        await this.append(part);
+        hash.update(last);
+        last = Buffer.from(part);
+      }
+      if (hash.digest().equals(last)) return this.#size - start;
+      throw malformedAnswerError("a snapshot with a wrong hash", undefined);
+    } catch (failure) {
+      await onDisk(this.#path, this.#file.truncate(start));
+      this.#size = start;
+      throw failure;
+    }
+  }
+}
+
+/** Replaces the file at `path` in one step, or leaves it unchanged. Calls may overlap. */
+export async function saveFile(
+  path: string,
+  fill: (writer: SnapshotWriter) => Promise<unknown>,
+): Promise<void> {
+  const unfinished = `${path}.${randomUUID().slice(0, 8)}.part`;
+  try {
+    await SnapshotWriter.write(unfinished, fill);
+    await onDisk(path, rename(unfinished, path));
+    // Windows cannot sync a directory.
+    if (process.platform === "win32") return;
+    const directory = await onDisk(path, open(dirname(path)));
+    await onDisk(
+      path,
+      directory.sync().finally(() => directory.close()),
+    );
+  } finally {
+    await rm(unfinished, { force: true }).catch(() => undefined);
+  }
+}
+
+function onDisk<Result>(path: string, work: Promise<Result>): Promise<Result> {
+  return work.catch((cause: unknown) => {
+    throw new RequestError({ ...refused("FILE_UNUSABLE", `${path}: ${messageOf(cause)}`), cause });
+  });
+}

@@ -1,0 +1,106 @@
+import {
+  chooseHistory,
+  decodeBackup,
+  openBackupStore,
+  type RowListener,
+  readHistories,
+  readIndex,
+  readInventory,
+  readSnapshot,
+  restoreCluster,
+  snapshotFileOf,
+  startRevision,
+  systemHost,
+  withRestoredState,
+} from "@holdfast/backup";
+import type { Logger } from "@holdfast/base";
+import { SystemRandom } from "@holdfast/base/node";
+import { invalidArgument } from "@holdfast/client/core";
+import type { ClusterConfig } from "@holdfast/config";
+import { LONE_CONFIG, LONE_NODE } from "@holdfast/server/lone";
+import type { NodePlan } from "./messages.ts";
+
+/**
+ * Fills the empty directory of a store's only member from a file or a continuous backup.
+ *
+ * @throws DirectoryNotEmptyError, BackupDamagedError
+ */
+export async function restoreDirectory(
+  node: NodePlan,
+  from: string,
+  logger: Logger,
+  signal: AbortSignal,
+): Promise<void> {
+  const config = configOf(node);
+  if (config.nodes.length > 1)
+    throw invalidArgument(
+      "restoreFrom needs a config with one node: restore that member, and let the others join it",
+    );
+  const source = from.includes("://") ? await archiveAt(from, logger) : await fileAt(from);
+  await restoreCluster({
+    config,
+    logger,
+    random: new SystemRandom(),
+    history: source.history,
+    startAfter: (restored) => startRevision(Math.max(restored, source.highestRevision), Date.now()),
+    read: async (listener, directory) => {
+      if (source.otherKeyspaces > 0) throw keyspacesError(from);
+      const summary = await source.read((...rows) => {
+        signal.throwIfAborted();
+        return listener(...rows);
+      }, directory);
+      if (summary.otherKeyspaces > 0) throw keyspacesError(from);
+      return summary;
+    },
+  });
+}
+
+function keyspacesError(from: string): Error {
+  return invalidArgument(
+    `${from} is from a cluster with named keyspaces, which need three nodes: restore it with holdfast snapshot restore`,
+  );
+}
+
+function configOf(node: NodePlan): ClusterConfig {
+  if ("config" in node) return node.config;
+  const { name: id, clientAddress: client, peerAddress: peer } = LONE_NODE;
+  const own = {
+    id,
+    client,
+    peer,
+    listen: { client, peer },
+    data: node.data as string,
+    zone: undefined,
+    role: "voter",
+  } as const;
+  return { ...(node.settings ?? LONE_CONFIG), nodes: [own] };
+}
+
+async function fileAt(path: string) {
+  return {
+    history: undefined,
+    highestRevision: 0,
+    otherKeyspaces: (await readIndex(path))?.parts.slice(1).length ?? 0,
+    read: (rows: RowListener, directory: string) => readSnapshot(path, { rows }, directory),
+  };
+}
+
+async function archiveAt(target: string, logger: Logger) {
+  const store = openBackupStore(target);
+  const histories = await readHistories(store);
+  if (histories.length === 0)
+    throw invalidArgument(
+      `${target} has no continuous backup: compare restoreFrom with backup.target, and name a snapshot file without file://`,
+    );
+  const history = chooseHistory(histories, undefined, undefined);
+  return {
+    history: history.id,
+    highestRevision: Math.max(...histories.map(({ newest }) => newest?.revision ?? 0)),
+    otherKeyspaces: (await readInventory(store, history, Number.POSITIVE_INFINITY)).keyspaces
+      .length,
+    read: (rows: RowListener, directory: string) =>
+      withRestoredState(systemHost(store, logger, directory), { history, point: {} }, ({ state }) =>
+        decodeBackup(target, snapshotFileOf(state, history), rows),
+      ),
+  };
+}

@@ -1,0 +1,325 @@
+import { once } from "node:events";
+import { inspect } from "node:util";
+import fc from "fast-check";
+import { type Holder, type Namespace, open, type Transaction } from "holdfast";
+import { afterAll, describe, expect, test } from "vitest";
+import { z } from "zod";
+
+const client = await open({ callTimeoutMs: 60_000 });
+afterAll(() => client.close());
+let namespaces = 0;
+const fresh = (): Namespace => client.namespace(`${++namespaces}/`);
+const stopped = async ({ signal }: Pick<Holder, "signal">) =>
+  signal.aborted || once(signal, "abort");
+const keysOf = async (store: Namespace) =>
+  (await store.page({ prefix: "" })).entries.map(({ key }) => key);
+const User = z.object({ name: z.string() });
+
+describe("withLock", () => {
+  test("runs one function at a time, and releases the lock after an error", async () => {
+    const store = fresh();
+    const increment = async ({ store }: Holder) => {
+      await store.put("n", `${((await store.get("n"))?.json<number>() ?? 0) + 1}`);
+      throw new Error("mine");
+    };
+
+    await Promise.all(
+      [1, 2, 3].map(() => expect(store.withLock("l", increment)).rejects.toThrow("mine")),
+    );
+
+    expect(await store.withLock("l", async () => (await store.get("n"))?.text())).toBe("3");
+    expect(await keysOf(store)).toEqual(["n"]);
+  });
+
+  test.for<[string, (store: Namespace) => Promise<unknown>]>([
+    ["put", (store) => store.put("k", "2")],
+    ["add", (store) => store.add("k", 1)],
+    ["delete", (store) => store.delete("k")],
+    ["expire", (store) => store.expire("k", { ttlSeconds: 9 })],
+    [
+      "else",
+      (store) =>
+        store.txn({ compare: [{ key: "k", version: 0 }], else: [{ kind: "delete", keys: "k" }] }),
+    ],
+    ["transaction", (store) => store.transaction((tx) => tx.put("k", "2"))],
+    ["collection", (store) => store.collection("").update("k", () => 2)],
+    ["namespace", (store) => store.namespace("n/").put("k", "2")],
+    ["inner lock", (store) => store.withLock("m", ({ store }) => store.put("k", "2"))],
+  ])("refuses a write by %s, before the holder knows of its loss", async ([, write]) => {
+    const store = fresh();
+    const { revision } = await store.put("k", "1");
+
+    await store.withLock("l", async (holder) => {
+      void store.delete({ prefix: "l/" });
+      await expect(write(holder.store)).rejects.toMatchObject({
+        code: "LEASE_LOST",
+        outcome: "not-applied",
+      });
+      expect(holder.signal.aborted).toBe(true);
+    });
+
+    expect((await store.range({ prefix: "" })).entries).toMatchObject([{ modRevision: revision }]);
+  });
+});
+
+test("one of several callers of tryLock gets the lock, and learns of the deletion of its key", async () => {
+  const store = fresh();
+  const tried = await Promise.all([1, 2, 3].map(() => store.tryLock("l", { ttlSeconds: 3600 })));
+  const held = tried.filter((lock) => lock !== undefined);
+  expect(held).toHaveLength(1);
+  expect(await store.tryLock("l")).toBeUndefined();
+
+  await store.delete({ prefix: "l/" });
+
+  for (const { lost } of held) await stopped({ signal: lost });
+});
+
+describe("lead", () => {
+  test("runs again after each loss, and ends with the function's own result or error", async () => {
+    const store = fresh();
+    let runs = 0;
+    const job = async (holder: Holder) => {
+      if (++runs === 3) return (await store.leader("job"))?.text();
+      await store.delete({ prefix: "job/" });
+      await stopped(holder);
+      if (runs === 1) throw new Error("after the loss");
+      return "after the loss";
+    };
+
+    expect(await store.lead("job", job, { value: "me" })).toBe("me");
+    await expect(store.lead("job", ({ store }) => store.put("", ""))).rejects.toThrow("empty");
+    expect(await keysOf(store)).toEqual([]);
+  });
+
+  test.for(["signal", "close"])("ends at its %s, as the leader and as a candidate", async (end) => {
+    await using store = await open();
+    const stop = new AbortController();
+    const job = (holder: Holder) => {
+      void (end === "close" ? store.close() : stop.abort());
+      return stopped(holder);
+    };
+
+    const ended = await Promise.all(
+      [1, 2].map(() => store.lead("job", job, { signal: stop.signal })),
+    );
+
+    expect(ended).toEqual([undefined, undefined]);
+  });
+
+  test("waits for a former leader that runs the same function", async () => {
+    const store = fresh();
+    const order: string[] = [];
+    let second: Promise<unknown> | undefined;
+    const job = async (holder: Holder) => {
+      if (order.push("begins") === 1) {
+        await store.delete({ prefix: "job/" });
+        await stopped(holder);
+        second = store.lead("job", job);
+        for (let write = 0; write < 50; write++) await store.add("slow", 1);
+      }
+      order.push("ends");
+    };
+
+    await store.lead("job", job).then(() => second);
+
+    expect(order.join()).toBe("begins,ends,begins,ends,begins,ends");
+  });
+});
+
+test("advanceTime ends keys and history, but no lock", async () => {
+  await using store = await open();
+  const lock = await store.lock("l");
+  const { revision } = await store.put("short", "1", { ttlSeconds: 600 });
+  await store.put("long", "kept");
+  expect(await store.timeToLive("long")).toBeUndefined();
+  expect(await store.expire("long", { ttlSeconds: 86_400 })).toBe(true);
+  expect(await store.expire("missing", { ttlSeconds: 1 })).toBe(false);
+
+  await store.member.advanceTime(300_000);
+  await store.put("later", "1", { ttlSeconds: 600 });
+  expect(await store.timeToLive("short")).toBeCloseTo(300, -2);
+  await store.member.advanceTime(300_000);
+  expect([await store.get("short"), (await store.get("later"))?.text()]).toEqual([undefined, "1"]);
+  await store.member.advanceTime(3_600_000);
+
+  expect((await store.get("long"))?.text()).toBe("kept");
+  await expect(store.get("short", { revision })).rejects.toMatchObject({ code: "COMPACTED" });
+  expect((await store.txn({ compare: [lock.guard] })).succeeded).toBe(true);
+});
+
+test("a cursor outlives a compaction, and no text leads outside the selector", async () => {
+  const store = fresh();
+  for (const key of ["a", "u/1", "u/2", "z"]) await store.put(key, "");
+  const { cursor } = await store.page({ prefix: "u/" }, { limit: 1 });
+  await client.compact((await store.delete("u/1")).revision);
+  expect(await store.page({ prefix: "u/" }, { cursor })).toMatchObject({
+    entries: [{ key: "u/2" }],
+    cursor: undefined,
+  });
+
+  const forged = fc
+    .stringMatching(/^[auz]\/?.?$/)
+    .map((key) => Buffer.from(key).toString("base64url"));
+  await fc.assert(
+    fc.asyncProperty(fc.oneof(fc.string(), forged), fc.boolean(), (cursor, reverse) =>
+      store.page({ prefix: "u/" }, { cursor, reverse }).then(
+        ({ entries }) => entries.every(({ key }) => key === "u/2"),
+        ({ code }) => code === "INVALID_ARGUMENT",
+      ),
+    ),
+  );
+});
+
+describe("a collection", () => {
+  test("lists, watches and mirrors its records, and no locks", async () => {
+    const store = fresh();
+    const users = store.collection("u/", User);
+    await using watch = users.watch();
+    await using mirror = await users.mirror();
+    await store.withLock("u/ann", () => users.put("ann", { name: "Ann" }));
+    await using _ = await store.lock("u/a");
+    await using raw = await store.mirror({ prefix: "u/" });
+    await mirror.sync();
+    const ann = { key: "ann", value: { name: "Ann" } };
+
+    expect((await users.list({ limit: 1 }).next()).value).toEqual(ann);
+    expect((await users.page({ limit: 1 })).entries).toEqual([ann]);
+    expect([[...mirror], [...raw.keys()]]).toEqual([[["ann", ann.value]], ["u/ann"]]);
+    await users.delete("ann");
+    expect((await watch.next()).value).toMatchObject(ann);
+    expect((await watch.next()).value).toMatchObject({ kind: "delete", key: "ann" });
+  });
+
+  test("skips invalid values only with onInvalid", async () => {
+    const store = fresh();
+    const skipped: string[] = [];
+    const strict = store.collection("u/", User);
+    const lenient = store.collection("u/", User, { onInvalid: ({ key }) => skipped.push(key) });
+    await using mirror = await strict.mirror();
+    for (const key of ["a", "b", "c"]) await store.put(`u/${key}`, "7");
+    await strict.put("d", { name: "D" });
+    await mirror.sync();
+
+    expect((await lenient.page({ limit: 1 })).entries).toMatchObject([{ key: "d" }]);
+    expect(skipped).toEqual(["u/a", "u/b", "u/c"]);
+    expect(() => mirror.get("a")).toThrow("is invalid");
+    for (const read of [() => strict.page(), () => strict.mirror(), () => lenient.get("a")])
+      await expect(read()).rejects.toMatchObject({ code: "INVALID_VALUE" });
+  });
+
+  test("loses no concurrent update, and keeps the time to live", async () => {
+    const store = fresh();
+    const counters = store.collection<number>("c/");
+    await counters.update("a", () => 0, { ttlSeconds: 600 });
+
+    const values = await Promise.all([1, 2, 3].map(() => counters.update("a", (n = 0) => n + 1)));
+
+    expect(values.sort()).toEqual([1, 2, 3]);
+    expect(await store.timeToLive("c/a")).toBeGreaterThan(500);
+    for (const slip of [undefined, Number.NaN])
+      await expect(counters.update("a", () => slip as number)).rejects.toMatchObject({
+        code: "INVALID_VALUE",
+      });
+  });
+
+  test("stores the defaults of a schema that transforms, and not what it removes", async () => {
+    const store = fresh();
+    const id = z.number().default(Math.random);
+    const items = store.collection(
+      "i/",
+      z.object({ id, tags: z.string().transform((text) => text.split(",")) }),
+    );
+
+    await items.put("a", { tags: "x,y", ...{ secret: 1 } });
+
+    expect((await store.get("i/a"))?.json()).toEqual({
+      id: (await items.get("a"))?.id,
+      tags: "x,y",
+    });
+    const unstable = store.collection("i/", z.object({ id: id.transform(String) }));
+    await expect(unstable.put("b", {})).rejects.toThrow("each read would return another value");
+  });
+});
+
+describe("a transaction", () => {
+  test.for<[string, (tx: Transaction) => unknown]>([
+    ["a write", (tx) => void tx.collection("u/", User).put("credit", { name: "" })],
+    ["a read", (tx) => void tx.get("credit")],
+    [
+      "a write that has failed",
+      (tx) => {
+        void tx.collection("u/").put("credit", undefined);
+        return tx.get("other");
+      },
+    ],
+  ])("writes nothing if it does not await %s", async ([, slip]) => {
+    const store = fresh();
+    await expect(
+      store.transaction((tx) => {
+        tx.put("debit", "1");
+        return slip(tx);
+      }),
+    ).rejects.toMatchObject({ outcome: "not-applied" });
+    expect(await keysOf(store)).toEqual([]);
+  });
+
+  test("keeps the time to live of a key that it has added to", async () => {
+    const store = fresh();
+    for (const ttlSeconds of [600, 6000]) {
+      await store.transaction((tx) => {
+        tx.add("k", 1, { ttlSeconds });
+        tx.put("k", `${ttlSeconds}`, { keepLease: true });
+      });
+      expect((await store.get("k"))?.json()).toBe(ttlSeconds);
+      expect(await store.timeToLive("k")).toBeCloseTo(600, -2);
+    }
+  });
+
+  test("repeats beside others with which it shares only a read", async () => {
+    const store = fresh();
+    const order: string[] = [];
+    const run = (key: string) =>
+      store.transaction(async (tx) => {
+        const [, entry] = await Promise.all([tx.get("settings"), tx.get(key)]);
+        if (entry !== undefined) order.push("begins");
+        await store.put(entry === undefined ? key : "elsewhere", "");
+        if (entry !== undefined) order.push("ends");
+        tx.put(key, "");
+      });
+
+    await Promise.all([run("a"), run("b")]);
+
+    expect(order).toEqual(["begins", "begins", "ends", "ends"]);
+  });
+
+  test("that is too large names the setting", async () => {
+    const large = fresh().transaction((tx) => {
+      for (let at = 0; at < 129; at++) tx.put(`${at}`, "");
+    });
+    await expect(large).rejects.toMatchObject({
+      code: "TOO_MANY_OPERATIONS",
+      message: expect.stringMatching(/128 .*txnOperationsMax/),
+    });
+  });
+});
+
+test("an undefined end of a range and an unknown priority are refused", async () => {
+  const store = fresh();
+  await expect(store.delete({ from: "log/", to: undefined as never })).rejects.toThrow("undefined");
+  await expect(
+    store.transaction((tx) => tx.collection("").get("k", { priority: "high" as never })),
+  ).rejects.toThrow("priority");
+});
+
+test("entries are readable in JSON and in logs", async () => {
+  const store = fresh();
+  await store.put("k", Uint8Array.of(0xff));
+  const entry = await store.get("k");
+
+  expect(JSON.parse(JSON.stringify(entry))).toMatchObject({
+    key: "k",
+    value: { base64: "/w==" },
+    lease: "0",
+  });
+  expect(inspect(entry)).toContain("key: 'k'");
+});
