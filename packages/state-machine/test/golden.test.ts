@@ -3,6 +3,8 @@ import { type CommandBatch, encodeBatch } from "@holdfast/protocol/commands";
 import { readGolden } from "@holdfast/protocol/samples";
 import { expect, test } from "vitest";
 import { StateMachine } from "../src/index.ts";
+import { decodeLease, encodeLease } from "../src/rows/lease-row.ts";
+import { RowEncoder } from "../src/rows/row-encoder.ts";
 import {
   ALARM_LOG,
   COMPACTION,
@@ -42,6 +44,21 @@ test("the rows of a log never change", () => {
 
 test("the rows of a log with leases never change", () => {
   expect(inHex(applied(LEASE_LOG).rows.published.all())).toEqual(goldenRows("lease-rows.hex"));
+});
+
+test("the row of a lease with a date never changes", () => {
+  const lease = {
+    ttlSeconds: 60,
+    remainingSeconds: 59,
+    renewedIndex: 2,
+    keys: 1,
+    isOpen: true,
+    writtenAtMs: 1_800_000_000_000,
+  } as const;
+  const row = Buffer.from("013c3b02010380a0f1c2b134", "hex");
+
+  expect(Buffer.from(encodeLease(new RowEncoder(), lease))).toEqual(row);
+  expect(decodeLease(row)).toEqual(lease);
 });
 
 test("the rows of a log with times to live never change", () => {

@@ -112,6 +112,10 @@ export const BATCHES: Readonly<Record<string, CommandBatch>> = {
     put("n", "", { amount: -5_000_000_000 }),
     txn([], [put("n", "", { amount: 1, ttlSeconds: 60 })]),
   ]),
+  "dated-puts": batch(4, 3, [
+    put("k", "v", { ttlSeconds: 300, writtenAtMs: 1_800_000_000_000 }),
+    put("n", "", { amount: 0, ttlSeconds: 60, writtenAtMs: 7 }),
+  ]),
 };
 
 export const QUERIES: Readonly<Record<string, readonly RangeQuery[]>> = {

@@ -54,7 +54,7 @@ export class Clients {
     this.#lockClients = new LockClients(workload, streams.stream("locks"), this.lockChecker);
     this.finalRequests = new FinalRequests(workload, streams.stream("owed"));
     this.userClients = new UserClients(workload, streams.stream("users"), new PermissionChecker());
-    this.bankClients = new BankClients(workload, streams.stream("bank"));
+    this.bankClients = new BankClients(workload, streams.stream("bank"), clockDrift);
     this.#compactor = new Compactor(workload, streams.stream("compactions"));
     this.watchClients = new WatchClients(workload, streams.stream("followers"), new WatchChecker());
   }

@@ -3,6 +3,7 @@ import type { Holdfast, Lock } from "@holdfast/client/core";
 import type { Dice } from "../dice.ts";
 import type { LockChecker } from "../invariants/lock-checker.ts";
 import { ProcessTime } from "../machine/process-time.ts";
+import { ensure, Violation } from "../violation.ts";
 import type { Workload } from "./workload.ts";
 import { connectClient } from "./workload.ts";
 
@@ -61,9 +62,10 @@ export class LockClients {
       if (this.#stop.signal.aborted) break;
       this.#openCalls++;
       try {
-        await this.#hold(client, `holder ${number}, turn ${turn}`);
+        const holder = `holder ${number}, turn ${turn}`;
+        await (turn % 3 === 0 ? this.#holdFenced(client, holder) : this.#hold(client, holder));
       } catch (failure) {
-        if (!(failure instanceof HoldfastError)) throw failure;
+        if (!(failure instanceof HoldfastError) || failure instanceof Violation) throw failure;
         this.#workload.note("a lock client failed", number, failure.message);
       } finally {
         this.#openCalls--;
@@ -84,6 +86,22 @@ export class LockClients {
     if (lock.lost.aborted) marks.hit("lock lost");
     if (this.#dice.chance(0.7)) await lock.release();
     else lock.abandon();
+  }
+
+  /** Ignores the signal, and sometimes deletes the lock's key, so that only the fence stops it. */
+  #holdFenced(client: Holdfast, holder: string): Promise<void> {
+    return client.withLock(
+      NAME,
+      async ({ store, token }) => {
+        await this.#workload.timeline.pause(this.#dice.exponential(HELD_MS));
+        const deletion = this.#dice.chance(0.3) ? client.delete({ prefix: `${NAME}/` }) : undefined;
+        const [{ revision }, deleted] = await Promise.all([store.put(PROTECTED, holder), deletion]);
+        const isLate = deleted !== undefined && deleted.revision < revision;
+        ensure(!isLate, "I25", () => `${holder} has written after the deletion of its key`);
+        this.#checker.written({ token, revision, holder });
+      },
+      { ttlSeconds: TTL_SECONDS, signal: this.#stop.signal },
+    );
   }
 
   async #write(client: Holdfast, { guard, token }: Lock, holder: string): Promise<void> {

@@ -17,8 +17,27 @@ const BUSY_BANK = {
   },
 };
 
-/** Bugs in transactions as functions, additions and mirrors. */
+/** Bugs in transactions as functions, additions, mirrors, fences and times to live. */
 export const BANK_MUTANTS: readonly Mutant[] = [
+  {
+    name: "a-new-leader-ends-keys-at-their-date",
+    from: "decision 76",
+    file: "replica/dist/leases/lease-keeper.js",
+    code: "+ ttlSeconds * 1000 - wallNow",
+    instead: "- wallNow",
+    seenBy: ["I21"],
+    ...BUSY_BANK,
+  },
+  {
+    name: "a-fence-compares-nothing",
+    from: "decision 77",
+    file: "client/dist/core/claims/fence.js",
+    code: "compares: this.#compares",
+    instead: "compares: []",
+    seenBy: ["I25"],
+    seeds: 60,
+    focus: { workload: { ...OTHERS_OFF, lockClients: 2, thinkMs: 300 } },
+  },
   {
     name: "a-transaction-ignores-changed-keys",
     file: "client/dist/core/transactions/attempt.js",

@@ -1,6 +1,7 @@
 import { HoldfastError, type Millis } from "@holdfast/base";
 import { type Node, READINESS_CHECKS } from "@holdfast/node";
 import type { ReplicaCall } from "@holdfast/replica";
+import { CrashedError } from "@holdfast/storage/faults";
 import { describeNodes } from "../cluster-status.ts";
 import type { Dice } from "../dice.ts";
 import { Nemesis } from "../faults/nemesis.ts";
@@ -132,8 +133,12 @@ export class OperatedCluster {
         resolve(`${name} does not respond`);
       });
       process.time.run(() => {
-        if (!isLate)
-          request(node, { deadline: process.time.now() + timeoutMs }).then(resolve, reject);
+        if (isLate) return;
+        request(node, { deadline: process.time.now() + timeoutMs }).then(resolve, (failure) =>
+          // The simulated disk fails the calls of a killed process. A real one would send no
+          // answer.
+          failure instanceof CrashedError ? resolve(`${name} has crashed`) : reject(failure),
+        );
       });
     });
   }
