@@ -6,6 +6,7 @@ import { below, SeededRandom } from "@holdfast/base";
 import { temporaryDirectory } from "@holdfast/testkit";
 import { type Cluster, eventually, startCluster } from "holdfast/testing";
 import { expect, test } from "vitest";
+import { show } from "../support/show.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const FAULTS_MS = 300_000;
@@ -38,7 +39,11 @@ test("the README's program survives random faults, and no former leader writes",
       if (revision > end) break;
     }
   }
-  console.log(`${faults} faults, ${new Set(writers).size} leaderships, ${writers.length} writes`);
+  show("the README's program", {
+    faults,
+    leaderships: new Set(writers).size,
+    writes: writers.length,
+  });
   expect(new Set(writers).size).toBeGreaterThan(3);
 });
 

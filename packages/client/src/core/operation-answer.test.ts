@@ -16,7 +16,7 @@ test.each([
   expect(() => answer(result)).toThrow(
     expect.objectContaining({
       code: "TOO_MANY_KEYS",
-      message: "the operation would delete more than 1048576 keys",
+      message: "the operation would delete more than 1048576 keys; delete smaller ranges",
       outcome: "not-applied",
       retryable: false,
     }),
