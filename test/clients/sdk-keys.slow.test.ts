@@ -71,9 +71,10 @@ test("locks, elections and mirrors stay in their namespace, which has no call on
   await using mirror = await one.mirror({ prefix: "" });
   await using lock = await one.lock("job", { ttlSeconds: 600 });
   await using _ = await other.campaign("job", "me", { ttlSeconds: 600 });
+  await one.put("job/state", "idle");
   await mirror.sync();
 
-  expect([...mirror.keys()]).toEqual([Buffer.from(lock.key).toString()]);
+  expect([...mirror.keys()]).toEqual(["job/state"]);
   expect((await one.txn({ compare: [lock.guard] })).succeeded).toBe(true);
   expect([(await other.leader("job"))?.text(), await store.leader("job")]).toEqual([
     "me",

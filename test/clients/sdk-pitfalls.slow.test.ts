@@ -82,9 +82,10 @@ test("a waiter finds the holder behind more than a page of other keys", async ()
   );
   const watchers = async () =>
     (await cluster().node("n1").metrics()).get("etcd_debugging_mvcc_watcher_total");
-  await expect.poll(watchers).toBe(0);
-  const waiter = store.lock("paged", LONG).then(() => holder.lost.aborted);
+  // The holder watches its own key.
   await expect.poll(watchers).toBe(1);
+  const waiter = store.lock("paged", LONG).then(() => holder.lost.aborted);
+  await expect.poll(watchers).toBe(2);
 
   await holder.release();
 

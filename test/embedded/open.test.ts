@@ -112,18 +112,18 @@ test("an open directory is shared under any path, and refused to other processes
   await using first = await open({ data });
   await symlink(data, link);
 
-  for (const path of [data, link]) {
-    await using second = await open({ data: path });
-    expect(second.member).toBe(first.member);
-    const other = open({ data: path, config: { limits: { quotaBytes: -1 } } });
-    await expect(other).rejects.toThrow("is already open in this process with other options");
-  }
   await cp(join(data, "store"), join(directory.path, "copy"), { recursive: true });
   const other = `import { open } from "holdfast";
     await open({ data: process.argv[1] }).then((store) => store.close(), (error) => console.log(error.code, error.message));`;
   expect(await runProgram(other, data)).toContain(
     `DIRECTORY_IN_USE ${data} is used by process ${process.pid}`,
   );
+  for (const path of [data, link]) {
+    await using second = await open({ data: path });
+    expect(second.member).toBe(first.member);
+    const other = open({ data: path, config: { limits: { quotaBytes: -1 } } });
+    await expect(other).rejects.toThrow("is already open in this process with other options");
+  }
 
   await first.put("a", "1");
   await first.close();

@@ -23,9 +23,12 @@ test("the README's program survives random faults, and no former leader writes",
   await symlink(join(ROOT, "node_modules"), join(directory.path, "node_modules"));
   await using cluster = await startCluster({ app });
 
-  const faults = await injectFaults(cluster);
-
   await using store = await cluster.connect({ callTimeoutMs: 60_000 });
+
+  const faults = await injectFaults(cluster, async () =>
+    (await eventually(() => store.leader("job"))).text(),
+  );
+
   const { revision: end } = await eventually(() => store.range("last-run"));
   const candidates = new Map<string, string>();
   const writers: string[] = [];
@@ -47,12 +50,12 @@ test("the README's program survives random faults, and no former leader writes",
   expect(new Set(writers).size).toBeGreaterThan(3);
 });
 
-async function injectFaults(cluster: Cluster): Promise<number> {
+async function injectFaults(cluster: Cluster, runner: () => Promise<string>): Promise<number> {
   const random = new SeededRandom(Date.now());
   const end = performance.now() + FAULTS_MS;
   let faults = 0;
   for (; performance.now() < end; faults++) {
-    const one = cluster.node(`n${1 + below(random, 3)}`);
+    const one = cluster.node(faults % 2 === 0 ? await runner() : `n${1 + below(random, 3)}`);
     const hit = below(random, 3) === 0 ? cluster.others(one) : [one];
     const kind = ["kill", "pause", "partition"][below(random, 3)];
     if (kind === "partition") await cluster.partition(...hit);

@@ -55,7 +55,12 @@ const REMEDIES: Readonly<Record<string, string>> = {
 
 /** Rewrites a message that a node has worded for etcd's clients. */
 export function withRemedy(code: string, message: string): string {
-  const plain = message.replace(/^(etcdserver|holdfast): /, "");
+  const plain = message
+    .replace(/^(etcdserver|holdfast): /, "")
+    .replace(
+      /^grpc: trying to send .* vs\. (\d+)\).*/,
+      "the response would have more than $1 bytes",
+    );
   return Object.hasOwn(REMEDIES, code) ? `${plain}; ${REMEDIES[code]}` : plain;
 }
 
