@@ -91,6 +91,31 @@ describe("lead", () => {
     expect(await keysOf(store)).toEqual([]);
   });
 
+  test("runs again after the loss of a lock inside the function", async () => {
+    const store = fresh();
+    let runs = 0;
+    const locked = async (holder: Holder) => {
+      if (++runs === 1) await store.delete({ prefix: "l/" });
+      return (await holder.store.add("k", runs)).value;
+    };
+
+    expect(await store.lead("job", ({ store }) => store.withLock("l", locked))).toBe(2);
+  });
+
+  test("stops waiting for a lock inside the function after a loss", async () => {
+    const store = fresh();
+    await using _ = await store.lock("l");
+    await using queue = store.watch({ prefix: "l/" });
+    let runs = 0;
+    const led = store.lead("job", ({ store }) => ++runs > 1 || store.withLock("l", () => false));
+    await queue.next();
+    await store.put("after the read of the queue", "");
+
+    await store.delete({ prefix: "job/" });
+
+    expect(await led).toBe(true);
+  });
+
   test.for(["signal", "close"])("ends at its %s, as the leader and as a candidate", async (end) => {
     await using store = await open();
     const stop = new AbortController();
@@ -216,7 +241,7 @@ describe("a collection", () => {
 
     expect(values.sort()).toEqual([1, 2, 3]);
     expect(await store.timeToLive("c/a")).toBeGreaterThan(500);
-    for (const slip of [undefined, Number.NaN])
+    for (const slip of [undefined, Number.NaN, { at: new Date() }, Buffer.of(1)])
       await expect(counters.update("a", () => slip as number)).rejects.toMatchObject({
         code: "INVALID_VALUE",
       });
@@ -245,6 +270,13 @@ describe("a transaction", () => {
   test.for<[string, (tx: Transaction) => unknown]>([
     ["a write", (tx) => void tx.collection("u/", User).put("credit", { name: "" })],
     ["a read", (tx) => void tx.get("credit")],
+    ["a list", (tx) => void tx.list({ prefix: "u/" }).next()],
+    ["a list of a collection", (tx) => void tx.collection("u/").list().next()],
+    [
+      "an update before the next one of its key",
+      (tx) =>
+        Promise.all([1, 2].map(() => tx.collection<number>("").update("n", (n = 0) => n + 1))),
+    ],
     [
       "a write that has failed",
       (tx) => {

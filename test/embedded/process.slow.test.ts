@@ -140,6 +140,7 @@ test("a failure of the disk arrives as an event and as errors", async () => {
   await using directory = await temporaryDirectory();
   await using store = await open({ data: directory.path });
   const failure = once(store.member, "failure");
+  const lock = await store.lock("job", { ttlSeconds: 3600 });
   const watched = store
     .watch("other")
     .next()
@@ -155,6 +156,8 @@ test("a failure of the disk arrives as an event and as errors", async () => {
   expect(await watched).toMatchObject(expected);
   await expect(store.put("a", "1")).rejects.toMatchObject({ ...expected, outcome: "not-applied" });
   expect(store.member.status.role).toBe("stopped");
+  // The next owner of the directory gets this lock at once.
+  await expect.poll(() => lock.lost.aborted).toBe(true);
 });
 
 test("three members elect no other leader while the application blocks for 3 s", async () => {

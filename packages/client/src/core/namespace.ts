@@ -406,8 +406,10 @@ export class Namespace {
     value: BytesLike,
     options: ClaimOptions & { readonly isTry?: boolean },
   ): Promise<Claim> {
-    const grant = (asked: LeaseOptions) => this.#keys.connection.grant(asked, "revoke");
-    return claim(this, this.#keys.connection.ports.clock, { name, value, grant, ...options });
+    const { connection, fence } = this.#keys;
+    const grant = (asked: LeaseOptions) => connection.grant(asked, "revoke");
+    const request = { name, value, grant, outerLost: fence?.lost, ...options };
+    return claim(this, connection.ports.clock, request);
   }
 
   /** Returns the entry of an election's leader; `undefined` if nobody leads. */

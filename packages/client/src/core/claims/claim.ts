@@ -7,9 +7,10 @@ import { type BytesLike, type KeySelector, toBytes } from "../key-selector.ts";
 import type { Lease, LeaseOptions } from "../lease.ts";
 import type { PutAnswer, RangeAnswer, TxnAnswer } from "../operation-answer.ts";
 import type { Comparison, TxnRequest, TxnRequestOperation } from "../operations.ts";
-import { abortedError, hasCode, RequestError, refused } from "../request-error.ts";
+import { abortedError, hasCode, isOutage, RequestError, refused } from "../request-error.ts";
 import { within } from "../waiting.ts";
 import type { Watch, WatchOptions } from "../watch/watch.ts";
+import { isLocalClaimId } from "./claim-key.ts";
 import { ClaimQueue } from "./claim-queue.ts";
 
 /** The methods of `Holdfast` that locks and elections use. */
@@ -46,6 +47,8 @@ interface ClaimRequest extends ClaimOptions {
   readonly value: BytesLike;
   /** Fails with `LOCK_HELD` if there is an earlier claim. */
   readonly isTry?: boolean;
+  /** Ends the wait when the claim of an enclosing function is lost. */
+  readonly outerLost?: AbortSignal | undefined;
   /** Grants the lease of the claim. */
   grant(options: LeaseOptions): Promise<Lease>;
 }
@@ -74,6 +77,8 @@ export async function claim(
   const value = toBytes(asked.value);
   const options = signal === undefined ? {} : { signal };
   const lease = await asked.grant(ttlSeconds === undefined ? options : { ...options, ttlSeconds });
+  const lose = (): void => lease.lose("the enclosing lock or leadership has ended");
+  asked.outerLost?.addEventListener("abort", lose);
   try {
     const key = queue.keyOf(lease.id);
     const { revision } = await client.put(key, value, { ...options, lease: lease.id });
@@ -89,6 +94,8 @@ export async function claim(
       lease.revoke().catch(() => undefined),
     );
     throw failure;
+  } finally {
+    asked.outerLost?.removeEventListener("abort", lose);
   }
 }
 
@@ -113,10 +120,16 @@ async function loseWithKey(
         return lease.lose(CLAIM_LOST);
       await using watch = client.watch(key, { from: read.revision + 1, signal });
       if ((await watch.next()).value?.kind === "delete") lease.lose(CLAIM_LOST);
-    } catch {
+    } catch (failure) {
+      if (endsLocalClaim(lease, failure)) return lease.lose("the store's only member has stopped");
       await within(clock, WATCH_AGAIN_MS, undefined, signal);
     }
   }
+}
+
+/** The next owner of the directory revokes such a claim without waiting for its time to live. */
+function endsLocalClaim({ id }: Lease, failure: unknown): boolean {
+  return isLocalClaimId(id) && !isOutage(failure) && !hasCode(failure, "COMPACTED");
 }
 
 async function waitUntilFirst(

@@ -96,7 +96,8 @@ async function runWith<Result>(
 }
 
 function comesFromOutage(failure: unknown, depth = 0): boolean {
-  if (isOutage(failure)) return true;
+  // A lock inside the function may be the first to notice a pause.
+  if (isOutage(failure) || hasCode(failure, "LEASE_LOST")) return true;
   return (
     depth < CAUSES_MAX && failure instanceof Error && comesFromOutage(failure.cause, depth + 1)
   );

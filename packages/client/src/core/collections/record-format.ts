@@ -86,7 +86,7 @@ export class RecordFormat<Input, Output> {
     if (stored !== undefined) return stored;
     valid(whole, "the value as JSON", await this.#parse(jsonOf(value) ?? ""));
     const message =
-      "each read would return another value; give the fields that the schema draws from chance or time";
+      "each read would return another value; give dates and bytes as text, and give the fields that the schema draws from chance or time";
     throw new InvalidValueError(whole, "the value", [{ message }]);
   }
 

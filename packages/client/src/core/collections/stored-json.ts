@@ -73,7 +73,11 @@ function pairsOf(stored: unknown, read: unknown): (readonly [Fields, Fields])[] 
 /** Like JSON, but it tells apart what JSON cannot hold. */
 function fingerprint(value: unknown): string | undefined {
   try {
-    return JSON.stringify(value, (_, inner: unknown) => {
+    return JSON.stringify(value, function (this: Fields, name, inner: unknown) {
+      // `inner` is the result of `toJSON`.
+      const given = this[name];
+      if (given instanceof Date || ArrayBuffer.isView(given))
+        return `not JSON: ${JSON.stringify(inner)}`;
       if (inner instanceof Map || inner instanceof Set) return [...inner];
       return typeof inner === "bigint" ? `${inner}n` : inner;
     });

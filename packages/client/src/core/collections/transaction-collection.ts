@@ -70,11 +70,13 @@ export class TransactionCollection<Input, Output = Input> {
         throw invalidArgument(
           "update needs a function that returns the new value; put takes a value",
         );
-      const current = await this.get(key);
-      const keepLease = options.keepLease ?? (options.ttlSeconds ?? options.lease) === undefined;
-      const lifetime = { ...options, keepLease: keepLease && current !== undefined } as Lifetime;
-      await this.put(key, await update(current), lifetime);
-      return (await this.get(key)) as Output;
+      return this.#calls.updateAlone(this.#format.keyOf(key), async () => {
+        const current = await this.get(key);
+        const keepLease = options.keepLease ?? (options.ttlSeconds ?? options.lease) === undefined;
+        const lifetime = { ...options, keepLease: keepLease && current !== undefined } as Lifetime;
+        await this.put(key, await update(current), lifetime);
+        return (await this.get(key)) as Output;
+      });
     });
   }
 

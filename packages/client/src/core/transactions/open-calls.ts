@@ -18,6 +18,7 @@ export class OpenCalls {
   #running = 0;
   #isChecked = false;
   readonly #failures = new Map<{ readonly isObserved: boolean }, unknown>();
+  readonly #updating = new Set<string>();
 
   track<Value>(call: Promise<Value>): Promise<Value> {
     // After the end, only the call itself can report its failure.
@@ -34,6 +35,22 @@ export class OpenCalls {
     );
     tracked.isObserved = false;
     return tracked;
+  }
+
+  /** Tracks each step of a list. The function may stop between two steps. */
+  trackSteps<Item>(items: AsyncGenerator<Item, void>): AsyncGenerator<Item, void> {
+    const next = items.next.bind(items);
+    return Object.assign(items, { next: () => this.track(next()) });
+  }
+
+  /** Two updates of a key at once would read the same value, and one of them would be lost. */
+  async updateAlone<Value>(key: string, update: () => Promise<Value>): Promise<Value> {
+    if (this.#updating.has(key))
+      throw invalidArgument(
+        `two updates of ${JSON.stringify(key)} run at once in a transaction; await one before the next`,
+      );
+    this.#updating.add(key);
+    return update().finally(() => this.#updating.delete(key));
   }
 
   /** Call this when the function has returned. Throws if it must not commit. */

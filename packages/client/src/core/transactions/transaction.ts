@@ -45,7 +45,7 @@ export class Transaction {
    */
   list(keys: KeySelector, options: ListSettings = {}): AsyncGenerator<Entry, void> {
     checkFields("the options of list in a transaction", options, LIST_SETTINGS_FIELDS);
-    return this.#running.list(spanOf(toKeyRange(keys)), options);
+    return this.#attempt.calls.trackSteps(this.#running.list(spanOf(toKeyRange(keys)), options));
   }
 
   /** Like {@link list}, but returns all entries at once. */
