@@ -43,7 +43,7 @@ const COMMAND_FILES = [
 async function writeCommand(directory) {
   for (const path of COMMAND_FILES.filter((path) => !path.startsWith("!"))) {
     // Running an example leaves its data behind.
-    const filter = (file) => !/\/(\.data|node_modules)$/.test(file);
+    const filter = (file) => !/\/(\.data|\.next|node_modules)$/.test(file);
     cpSync(join(root, path), join(directory, path), { recursive: true, filter });
   }
   const entries = await writeTypes("holdfast", directory, "./packages/holdfast/bundle");

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 /** The repository's directory. */
 export const root = fileURLToPath(new URL("..", import.meta.url));
 
-const EXCLUDED_DIRECTORIES = new Set(["node_modules", "dist", "bundle", "generated"]);
+const EXCLUDED_DIRECTORIES = new Set(["node_modules", "dist", "bundle", "generated", ".next"]);
 
 /** The paths of all source files under `directory`, relative to the root, in order. */
 export function sourceFiles(directory) {

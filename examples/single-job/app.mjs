@@ -5,12 +5,10 @@ import { open } from "holdfast";
 
 const [config, node] = process.argv.slice(2);
 console.log(`${node} waits for the other instances`);
-const store = await open({ config, node });
+const store = await open({ config, node, timeoutMs: Infinity });
 
-// The application decides how to end. `close` passes the job on at once.
-for (const signal of ["SIGINT", "SIGTERM"]) {
-  process.once(signal, () => store.close().then(() => process.exit()));
-}
+// `close` ends `lead`, and passes the job on at once.
+for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => store.close());
 
 // The member has stopped, for example for a rolling restart. The supervisor starts this program
 // again.
@@ -19,26 +17,14 @@ store.member.on("failure", (error) => {
   process.exit(1);
 });
 
-while (true) {
-  try {
-    // If the leading instance dies, the next one leads after this time to live.
-    const leadership = await store.campaign("job", node, { ttlSeconds: 3 });
-    await runJob(leadership).finally(() => leadership.resign());
-  } catch (error) {
-    console.log(`${node} does not run the job: ${error.message}`);
-    await setTimeout(1000);
-  }
-}
+// If the leading instance dies, the next one leads after this time to live.
+await store.lead("job", runJob, { value: node, ttlSeconds: 3 });
 
-async function runJob(leadership) {
+async function runJob({ signal, store }) {
   console.log(`${node} runs the job`);
-  while (!leadership.lost.aborted) {
-    // A paused instance may not know yet that it has lost. The guard refuses its write.
-    const { succeeded } = await store.txn({
-      compare: [leadership.guard],
-      then: [{ kind: "put", key: "last-run", value: node }],
-    });
-    if (!succeeded) return;
-    await setTimeout(200);
+  while (true) {
+    // A paused instance may not know yet that it has lost. The cluster refuses its write.
+    await store.put("last-run", node);
+    await setTimeout(200, undefined, { signal });
   }
 }

@@ -13,6 +13,8 @@ const MINUTES = 60_000;
 /** The package with the newest release of Node. */
 const NEWEST_NODE = `node-${process.platform}-${process.arch}`;
 const NEWEST_VERSION = "26.15.1";
+const IS_SOAK = process.env["TESTS"] === "soak";
+const VITEST = ["node_modules/vitest/vitest.mjs", "run", "--no-file-parallelism"];
 const CONSOLE_LIBRARIES = ["preact", "uplot"];
 
 const PROGRAM = `
@@ -140,18 +142,22 @@ test("the packages and the examples in the READMEs work in an empty directory", 
   expect(example.stdout).toBe("hello\n");
 });
 
-/** Each run takes about 15 s, so only `npm run test:soak` tries all combinations. */
-const RUNS = [
-  ["this", "import"],
-  ["newest", "require"],
-  ["this", "require"],
-  ["newest", "import"],
-].slice(0, process.env["TESTS"] === "soak" ? 4 : 2);
+/** Each half of the examples' tests takes about 20 s, so only `npm run test:soak` repeats them. */
+const FIRST_HALF = { files: ["single-job", "failover.test"], count: 3 };
+const SECOND_HALF = { files: ["work-queue", "cron"], count: 2 };
+const RUNS = (
+  [
+    ["this", "import", SECOND_HALF],
+    ["newest", "require", FIRST_HALF],
+    ["this", "require", FIRST_HALF],
+    ["newest", "import", SECOND_HALF],
+  ] as const
+).slice(0, IS_SOAK ? 4 : 2);
 
 test.for(RUNS)(
   "the examples work on %s Node with %s",
   { timeout: 10 * MINUTES },
-  async ([version, loader], { skip }) => {
+  async ([version, loader, { files, count }], { skip }) => {
     const cwd = join(project, `${version}-${loader}`);
     await mkdir(join(cwd, "node_modules"), { recursive: true });
     let node = process.execPath;
@@ -178,10 +184,25 @@ test.for(RUNS)(
     expect((await run("--print", 'typeof require("@holdfast/client").connect')).stdout).toBe(
       "function\n",
     );
-    const tests = await run("node_modules/vitest/vitest.mjs", "run", "--no-file-parallelism");
-    expect(tests.stdout).toMatch(/Tests +3 passed \(3\)/);
+    const tests = await run(...VITEST, ...files);
+    expect(tests.stdout).toContain(`Tests  ${count} passed (${count})`);
   },
 );
+
+// The installation and the build of Next.js take more than a minute.
+if (IS_SOAK) {
+  test("the Next.js example works", { timeout: 10 * MINUTES }, async () => {
+    const cwd = join(packed.path, "nextjs");
+    await cp(join(project, "node_modules/holdfast/examples/nextjs"), cwd, { recursive: true });
+    await install(cwd, packages);
+    await symlink(join(ROOT, "node_modules/vitest"), join(cwd, "node_modules/vitest"));
+    const env = { ...process.env, NO_COLOR: "1" };
+
+    const tests = await promisify(execFile)(process.execPath, VITEST, { cwd, env });
+
+    expect(tests.stdout).toContain("Tests  2 passed (2)");
+  });
+}
 
 async function install(directory: string, wanted: readonly string[]): Promise<void> {
   const options = ["--prefer-offline", "--no-audit", "--no-fund", "--prefix", directory];
@@ -194,6 +215,7 @@ async function rewriteToRequire(directory: string): Promise<void> {
   for (const name of await readdir(directory, { recursive: true })) {
     if (!name.endsWith(".mjs")) continue;
     const code = await readFile(join(directory, name), "utf8");
+    if (!code.includes('from "holdfast')) continue;
     const changed = code.replace(
       /import (\{.*\}) from ("holdfast.*")/g,
       `const $1 = ${require}($2)`,

@@ -1,0 +1,2 @@
+// Holdfast loads a worker thread and a native module from its own directory.
+export default { serverExternalPackages: ["holdfast"] };
