@@ -75,6 +75,17 @@ test("two copies of the module share a member, and another thread is refused", a
   expect(await runProgram(code, directory.path)).toBe("false 2\nDIRECTORY_IN_USE\n");
 });
 
+test("code that a bundler has moved names the remedy", async () => {
+  await using directory = await temporaryDirectory();
+  const moved = join(directory.path, "out");
+  await cp(new URL("../../packages/holdfast/bundle", import.meta.url), moved, { recursive: true });
+  const code = "await (await import(process.argv[1])).open({ data: process.argv[2] });";
+
+  await expect(runProgram(code, join(moved, "index.js"), join(moved, "state"))).rejects.toThrow(
+    "mark holdfast as external",
+  );
+});
+
 test("a store acknowledges no write after a writer without a claim has opened its directory", async () => {
   await using directory = await temporaryDirectory();
   const data = join(directory.path, "state");

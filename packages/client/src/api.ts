@@ -24,14 +24,14 @@ export type {
   StatusSource,
 } from "./core/cluster-status.ts";
 export { Collection } from "./core/collections/collection.ts";
-export type { CollectionMirror } from "./core/collections/collection-mirror.ts";
-export type { CollectionChange, CollectionWatch } from "./core/collections/collection-watch.ts";
+export { CollectionMirror } from "./core/collections/collection-mirror.ts";
+export { type CollectionChange, CollectionWatch } from "./core/collections/collection-watch.ts";
 export {
   type CollectionEntry,
   type CollectionOptions,
   InvalidValueError,
 } from "./core/collections/record-format.ts";
-export type { TransactionCollection, Update } from "./core/collections/transaction-collection.ts";
+export { TransactionCollection, type Update } from "./core/collections/transaction-collection.ts";
 export { Entry } from "./core/entry.ts";
 export { Holdfast, type KeyspaceOptions } from "./core/holdfast.ts";
 export type { BytesLike, KeySelector } from "./core/key-selector.ts";

@@ -1,6 +1,6 @@
 import { EventEmitter } from "node:events";
 import { MessageChannel, type MessagePort, Worker } from "node:worker_threads";
-import { messageOf } from "@holdfast/base";
+import { codeOf, messageOf } from "@holdfast/base";
 import { CLIENT_FIELDS, checkFields, invalidArgument, RequestError } from "@holdfast/client/core";
 import type { NodeStatus } from "@holdfast/server";
 import type { ClusterMembership } from "./cluster-membership.ts";
@@ -12,6 +12,7 @@ import { runMember } from "./run-member.ts";
 
 /** This path is valid from src/, dist/ and the bundle. */
 const THREAD = "../../holdfast/bundle/member-thread.js";
+const BUNDLER_REMEDY = "if you bundle your application, mark holdfast as external";
 
 const LEAVE_MS = 60_000;
 
@@ -59,7 +60,9 @@ export class RunningMember extends EventEmitter<MemberEvents> implements Embedde
     const events = this.#port as EventEmitter;
     events.on("message", (message: FromMember) => this.#received(message));
     events.on("error", (cause) => {
-      this.failure = failed("NODE_FAILED", `the member has stopped: ${messageOf(cause)}`, cause);
+      const remedy = codeOf(cause) === "MODULE_NOT_FOUND" ? `; ${BUNDLER_REMEDY}` : "";
+      const message = `the member has stopped: ${messageOf(cause)}${remedy}`;
+      this.failure = failed("NODE_FAILED", message, cause);
     });
     this.ready = new Promise((resolve, reject) => {
       this.#settleReady = (failure) => (failure === undefined ? resolve() : reject(failure));

@@ -62,7 +62,11 @@ export class TransactionCollection<Input, Output = Input> {
     );
   }
 
-  /** See {@link Collection.update}. */
+  /**
+   * See {@link Collection.update}.
+   *
+   * @throws RequestError `INVALID_ARGUMENT` while another update of the key runs
+   */
   update(key: string, update: Update<Input, Output>, options: Lifetime = {}): Promise<Output> {
     return this.#run(async () => {
       checkFields("the options of update", options, LIFETIME_FIELDS);
