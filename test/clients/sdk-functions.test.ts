@@ -172,6 +172,16 @@ test("advanceTime ends keys and history, but no lock", async () => {
   expect((await store.txn({ compare: [lock.guard] })).succeeded).toBe(true);
 });
 
+test("puts between small steps of advanceTime do not keep an older key alive", async () => {
+  await using store = await open();
+  for (let step = 0; step < 72; step++) {
+    await store.put(`${step}`, "", { ttlSeconds: 3600 });
+    await store.member.advanceTime(50_000);
+  }
+
+  expect(await keysOf(store)).toHaveLength(71);
+});
+
 test("a cursor outlives a compaction, and no text leads outside the selector", async () => {
   const store = fresh();
   for (const key of ["a", "u/1", "u/2", "z"]) await store.put(key, "");

@@ -167,7 +167,7 @@ test("a store grows to a cluster, replaces each disk as soon as open resolves, a
   }
   await expect(stores.get("n1")?.member.leave()).rejects.toMatchObject({ code: "TOO_FEW_NODES" });
   const store = await start("n4");
-  await stores.get("n1")?.member.leave();
+  for (let call = 0; call < 2; call++) await stores.get("n1")?.member.leave();
   await stores.get("n2")?.close();
 
   expect(stores.get("n1")?.member).toMatchObject({

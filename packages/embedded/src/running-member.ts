@@ -35,7 +35,7 @@ export class RunningMember extends EventEmitter<MemberEvents> implements Embedde
   readonly #membership: ClusterMembership | undefined;
   #settleReady: (failure?: RequestError) => void = () => undefined;
   #isReady = false;
-  #isLeaving = false;
+  #leaving: Promise<void> | undefined;
   readonly #port: Worker | MessagePort;
   readonly #logger: MemberLogger | undefined;
   readonly #unreadLines = new Int32Array(new SharedArrayBuffer(4));
@@ -80,11 +80,11 @@ export class RunningMember extends EventEmitter<MemberEvents> implements Embedde
     checkFields("the options of leave", options, { timeoutMs: CLIENT_FIELDS.timeoutMs });
     if (this.#membership === undefined)
       throw invalidArgument("the only member of a store cannot leave it: call close");
-    this.#isLeaving = true;
+    this.#leaving ??= this.#membership.leave(options.timeoutMs ?? LEAVE_MS);
     try {
-      await this.#membership.leave(options.timeoutMs ?? LEAVE_MS);
+      await this.#leaving;
     } catch (failure) {
-      this.#isLeaving = false;
+      this.#leaving = undefined;
       if (this.status.role === "stopped") this.#reportFailure();
       throw failure;
     }
@@ -151,7 +151,7 @@ export class RunningMember extends EventEmitter<MemberEvents> implements Embedde
     });
     this.#settleReady(reason);
     // Otherwise `open` or `leave` reports the failure.
-    if (this.#isReady && !this.#isLeaving) this.#reportFailure();
+    if (this.#isReady && this.#leaving === undefined) this.#reportFailure();
   }
 
   #reportFailure(): void {

@@ -133,11 +133,15 @@ export class LeaseKeeper implements LeaseObserver {
     return this.#state.machine.leases.find(id) === undefined ? -1 : 0;
   }
 
-  /** Counts the time that the wall clock has gained, and checks the deadlines at once. */
+  /**
+   * Counts the time that the wall clock has gained, closes shared leases, and checks the deadlines.
+   */
   followWallClock(): void {
     if (this.#cancel === undefined) return;
-    if (this.#term !== undefined)
-      for (const lease of this.#state.machine.leases.all()) this.#limitByDate(lease);
+    for (const lease of this.#term === undefined ? [] : this.#state.machine.leases.all()) {
+      this.#limitByDate(lease);
+      if (lease.isOpen) this.#checkpoints.set(lease.id, 0);
+    }
     this.#check();
   }
 

@@ -1,4 +1,5 @@
 import type { HoldfastError, Millis } from "@holdfast/base";
+import type { Lease } from "@holdfast/state-machine";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
@@ -59,12 +60,16 @@ export class MemberLeases {
     const { clock, wallClock } = this.#context;
     const now = wallClock();
     this.#keeper.followWallClock();
-    let due = [...this.#state.machine.leases.all()].filter((one) => wallRemainingMs(one, now) <= 0);
+    // The next put would renew the keys of an open lease.
+    const isDue = (lease: Lease | undefined): boolean =>
+      lease !== undefined &&
+      (wallRemainingMs(lease, now) <= 0 || (lease.isOpen === true && this.#core.isLeader));
+    let due = [...this.#state.machine.leases.all()].filter(isDue);
     let deadline = clock.now() + EXPIRY_WAIT_MS;
     while (due.length > 0 && clock.now() < deadline && !this.#isStopped) {
       await new Promise<void>((resume) => clock.timer(POLL_MS, resume));
       const before = due.length;
-      due = due.filter(({ id }) => this.#state.machine.leases.find(id) !== undefined);
+      due = due.filter(({ id }) => isDue(this.#state.machine.leases.find(id)));
       // The leader knows that all of them will end, however many they are.
       if (due.length < before && this.#core.isLeader) deadline = clock.now() + EXPIRY_WAIT_MS;
     }
