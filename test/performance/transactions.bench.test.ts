@@ -19,10 +19,9 @@ test("transactions that share a read are about as fast as a plain retry loop", a
       .transaction(update(key), { attemptsMax: 1 })
       .catch((error) => (error.code === "CONFLICT" ? plain(key) : Promise.reject(error)));
 
-  const [ofLoop, ofTurns] = await Promise.all([
-    medianMs((key) => plain(`plain/${key}`)),
-    medianMs((key) => store.transaction(update(`turns/${key}`))),
-  ]);
+  await medianMs((key) => plain(`warm-up/${key}`));
+  const ofTurns = await medianMs((key) => store.transaction(update(`turns/${key}`)));
+  const ofLoop = await medianMs((key) => plain(`plain/${key}`));
 
   reportFigure(
     `median of transaction (${ofTurns.toFixed(0)} ms) to that of the loop`,
