@@ -17,6 +17,8 @@ export interface CommandOptions {
   readonly cwd?: string;
   /** Another installation of the command. */
   readonly program?: string;
+  /** A command prefix that runs Node.js with `exec`, such as in another namespace. */
+  readonly enter?: readonly string[];
 }
 
 export const COMMAND_PATH: string = fileURLToPath(
@@ -44,9 +46,10 @@ export class RunningCommand implements AsyncDisposable {
 
   constructor(
     args: readonly string[],
-    { env, input, cwd, program = COMMAND_PATH }: CommandOptions = {},
+    { env, input, cwd, program = COMMAND_PATH, enter = [] }: CommandOptions = {},
   ) {
-    this.#child = spawn(process.execPath, [program, ...args], {
+    const [file = "", ...rest] = [...enter, process.execPath, program, ...args];
+    this.#child = spawn(file, rest, {
       env: { ...process.env, HOLDFAST_ENDPOINTS: undefined, ...env },
       stdio: ["pipe", "pipe", "pipe"],
       ...(cwd === undefined ? {} : { cwd }),

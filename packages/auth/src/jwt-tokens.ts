@@ -130,7 +130,8 @@ export class JwtTokens {
   }
 
   async #readKeys(): Promise<void> {
-    this.#readAt = performance.now();
+    // If the volume hangs, each further read would keep another thread.
+    this.#readAt = Number.POSITIVE_INFINITY;
     let text = "";
     try {
       text = await readFile(this.#file, "utf8");
@@ -146,6 +147,8 @@ export class JwtTokens {
         { keysFile: this.#file, reason: messageOf(failure) },
         "the keys of the identity provider have changed and are invalid; the old ones stay in use",
       );
+    } finally {
+      this.#readAt = performance.now();
     }
     this.#text = text;
   }

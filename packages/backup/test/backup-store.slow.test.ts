@@ -1,4 +1,6 @@
+import { execFileSync } from "node:child_process";
 import { createHash, randomUUID } from "node:crypto";
+import { closeSync, openSync, renameSync, writeFileSync } from "node:fs";
 import { chown, readdir, rm, stat, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -205,4 +207,23 @@ test("a directory that was a mount point is refused while nothing is mounted the
   const store = openBackupStore(pathToFileURL(await madeDirectory()).href, use);
 
   await expect(store.write("a", pieces("a"))).rejects.toThrow("is no longer mounted");
+});
+
+test("a directory that hangs leaves threads for other files", async () => {
+  const root = await madeDirectory();
+  const [pipe, file] = [join(root, "pipe"), join(root, "file")];
+  execFileSync("mkfifo", [pipe]);
+  writeFileSync(file, "");
+  const store = openBackupStore(pathToFileURL(root).href);
+
+  // The reader of a named pipe waits for a writer.
+  const reads = Array.from({ length: 16 }, () => textOf(store, "pipe"));
+  onTestFinished(async () => {
+    const writer = openSync(pipe, "r+");
+    renameSync(file, pipe);
+    closeSync(writer);
+    await Promise.all(reads);
+  });
+
+  for (let round = 0; round < 3; round++) expect(await readdir(root)).toHaveLength(2);
 });

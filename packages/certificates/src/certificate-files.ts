@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import type { DetailedPeerCertificate, PeerCertificate, SecureContextOptions } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
-import { HoldfastError, type Logger, messageOf } from "@holdfast/base";
+import { HoldfastError, type Logger, messageOf, Semaphore } from "@holdfast/base";
 import { type CertificateUse, findProblems } from "./find-problems.ts";
 import {
   type CertificateTexts,
@@ -40,6 +40,9 @@ interface OpenOptions extends CertificateUse {
 /** The time between two checks for changed files, in ms. */
 const CHECK_MS = 5_000;
 const DAY_MS = 24 * 3_600_000;
+
+/** If the volume of the files hangs, each read keeps a thread that the log needs too. */
+const reads = new Semaphore(1);
 
 /**
  * The certificate, key, CAs and revocation list of a port. It uses changed files without a restart,
@@ -210,7 +213,7 @@ export class CertificateFiles {
 async function readTexts(paths: CertificatePaths): Promise<CertificateTexts> {
   const { certFile, keyFile, trustedCaFile, crlFile, dialCertFile, dialKeyFile } = paths;
   // This encoding keeps all bytes of a file in DER.
-  const read = (path: string): Promise<string> => readFile(path, "latin1");
+  const read = (path: string): Promise<string> => reads.run(() => readFile(path, "latin1"));
   const [cert, key, ca, crl, dialCert, dialKey] = await Promise.all([
     read(certFile),
     read(keyFile),

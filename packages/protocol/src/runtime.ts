@@ -27,4 +27,10 @@ export {
   randomWireId,
   toByteString,
 } from "@holdfast/base";
-export { SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
+export {
+  addressesOfName,
+  lookUpName,
+  SystemClock,
+  SystemEventLoop,
+  SystemRandom,
+} from "@holdfast/base/node";

@@ -8,9 +8,12 @@ import {
   type TlsPorts,
 } from "@holdfast/config";
 import type { PeerTls } from "@holdfast/transport";
+import { endOrTimeout } from "./end-or-timeout.ts";
 
 /** `holdfast status` warns of a certificate that expires in less than this time, in days. */
 const WARNING_DAYS = 30;
+/** How long the status of a node waits for its certificate files, in ms. Their volume may hang. */
+const REFRESH_MS_MAX = 1_000;
 
 type Port = "client" | "peer";
 
@@ -89,7 +92,10 @@ export class NodeCertificates {
 
   /** Looks for changed files now. */
   async refresh(): Promise<void> {
-    await Promise.all(this.#ports().map(({ files }) => files.refresh()));
+    await endOrTimeout(
+      Promise.all(this.#ports().map(({ files }) => files.refresh())),
+      REFRESH_MS_MAX,
+    );
   }
 
   #ports(): readonly { readonly port: Port; readonly files: CertificateFiles }[] {

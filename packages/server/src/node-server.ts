@@ -10,6 +10,7 @@ import { GrpcPeerNetwork, MEMBERSHIP_CODEC } from "@holdfast/transport";
 import { ClientEdge, type ClientEdgeOptions } from "./client-edge.ts";
 import { CLIENT_PORT_DEFAULTS } from "./client-port/client-port.ts";
 import { clusterFile } from "./cluster-file.ts";
+import { endOrTimeout } from "./end-or-timeout.ts";
 import { EventExchange } from "./events/event-exchange.ts";
 import type { EventLog } from "./events/event-log.ts";
 import { DiskFaults } from "./faults/disk-faults.ts";
@@ -248,15 +249,6 @@ function openNode(
     },
     observerOf: (keyspace) => replicaMetrics.observerOf(keyspace),
   });
-}
-
-/** Resolves when `work` has ended, or after `ms`. Rejects if `work` fails before that. */
-async function endOrTimeout(work: Promise<void>, ms: number): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
-  const timeout = new Promise<void>((resolve) => {
-    timer = setTimeout(resolve, ms);
-  });
-  await Promise.race([work, timeout]).finally(() => clearTimeout(timer));
 }
 
 function edgeOptions(

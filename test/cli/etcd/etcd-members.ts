@@ -35,11 +35,16 @@ export class EtcdMembers {
     return new EtcdMembers(directory.path);
   }
 
-  start(flags: string, env: Readonly<Record<string, string>> = {}): RunningCommand {
+  start(
+    flags: string,
+    env: Readonly<Record<string, string>> = {},
+    enter: readonly string[] = [],
+  ): RunningCommand {
     const member = new RunningCommand(words(flags), {
       program: ETCD_COMMAND_PATH,
       cwd: this.path,
       env,
+      enter,
     });
     onTestFinished(() => member[Symbol.asyncDispose]());
     return member;

@@ -1,8 +1,7 @@
 import { randomUUID } from "node:crypto";
-import { createReadStream } from "node:fs";
 import { chown, mkdir, open, readdir, rename, rm, stat } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
-import { codeOf, HoldfastError, messageOf } from "@holdfast/base";
+import { codeOf, HoldfastError, messageOf, Semaphore } from "@holdfast/base";
 import { nodeFiles } from "@holdfast/storage";
 import {
   BackupObjectMissingError,
@@ -20,6 +19,14 @@ const EARLIER_UNFINISHED_NAME = /Z\.[0-9a-f-]{36}\.part$/;
 const NAME_PART = /^[a-z\d][\w.-]*$/i;
 /** A process that has not written to its unfinished file for this time has ended, in ms. */
 const ABANDONED_MS = 24 * 3_600_000;
+const READ_BYTES = 64 * 1024;
+/**
+ * Calls of the file system that the backups of all keyspaces make at a time. If a share hangs, each
+ * keeps one of the four threads that the log needs too.
+ */
+const CALLS_AT_ONCE = 2;
+
+const calls = new Semaphore(CALLS_AT_ONCE);
 
 /** A node's durable record of how it has found a directory. */
 export interface DirectoryUse {
@@ -50,20 +57,24 @@ export class DirectoryBackupStore implements BackupStore {
     const path = join(this.#root, name);
     const unfinished = `${path}.${randomUUID()}${UNFINISHED}`;
     try {
-      await this.#checkRoot();
-      await makeDirectory(dirname(path), this.#root);
-      const file = await open(unfinished, "wx", 0o600);
+      const file = await calls.run(async () => {
+        await this.#checkRoot();
+        await makeDirectory(dirname(path), this.#root);
+        return open(unfinished, "wx", 0o600);
+      });
       try {
-        for await (const bytes of content) await file.writeFile(bytes);
-        await file.sync();
+        for await (const bytes of content) await calls.run(() => file.writeFile(bytes));
+        await calls.run(() => file.sync());
       } finally {
-        await file.close();
+        await calls.run(() => file.close());
       }
-      await giveAway(unfinished, dirname(path));
-      await rename(unfinished, path);
-      await nodeFiles(dirname(path)).syncDirectory("");
+      await calls.run(async () => {
+        await giveAway(unfinished, dirname(path));
+        await rename(unfinished, path);
+        await nodeFiles(dirname(path)).syncDirectory("");
+      });
     } catch (failure) {
-      await rm(unfinished, { force: true }).catch(() => undefined);
+      await calls.run(() => rm(unfinished, { force: true })).catch(() => undefined);
       throw explained(failure, path);
     }
   }
@@ -71,7 +82,7 @@ export class DirectoryBackupStore implements BackupStore {
   async *read(name: string): AsyncGenerator<Uint8Array> {
     const path = join(this.#root, name);
     try {
-      yield* createReadStream(path);
+      yield* piecesOf(path);
     } catch (failure) {
       if (codeOf(failure) !== "ENOENT") throw explained(failure, path);
       throw new BackupObjectMissingError(this.#root, name, { cause: failure });
@@ -82,8 +93,10 @@ export class DirectoryBackupStore implements BackupStore {
     const directory = prefix.slice(0, prefix.lastIndexOf("/") + 1);
     const names: string[] = [];
     try {
-      await this.#checkRoot();
-      await this.#collect(directory, prefix, names);
+      await calls.run(async () => {
+        await this.#checkRoot();
+        await this.#collect(directory, prefix, names);
+      });
     } catch (failure) {
       throw explained(failure, join(this.#root, directory));
     }
@@ -92,9 +105,11 @@ export class DirectoryBackupStore implements BackupStore {
 
   async remove(name: string): Promise<void> {
     const path = join(this.#root, name);
-    await rm(path, { force: true }).catch((failure: unknown) => {
-      throw explained(failure, path);
-    });
+    await calls
+      .run(() => rm(path, { force: true }))
+      .catch((failure: unknown) => {
+        throw explained(failure, path);
+      });
   }
 
   async #checkRoot(): Promise<void> {
@@ -133,6 +148,19 @@ export class DirectoryBackupStore implements BackupStore {
       else if (!UNFINISHED_NAME.test(name)) names.push(name);
       else if (!EARLIER_UNFINISHED_NAME.test(name)) await removeIfAbandoned(join(this.#root, name));
     }
+  }
+}
+
+async function* piecesOf(path: string): AsyncGenerator<Uint8Array> {
+  const file = await calls.run(() => open(path));
+  try {
+    for (;;) {
+      const { buffer, bytesRead } = await calls.run(() => file.read(Buffer.alloc(READ_BYTES)));
+      if (bytesRead === 0) return;
+      yield buffer.subarray(0, bytesRead);
+    }
+  } finally {
+    await calls.run(() => file.close());
   }
 }
 

@@ -1,5 +1,6 @@
 import { Readable } from "node:stream";
 import type { S3Client, S3ClientConfig } from "@aws-sdk/client-s3";
+import { lookUpName } from "@holdfast/base/node";
 import {
   BackupObjectMissingError,
   type BackupStore,
@@ -63,7 +64,12 @@ export class S3BackupStore implements BackupStore {
     this.#prefix = prefix === "" ? "" : `${prefix}/`;
     this.#config = {
       maxAttempts: ATTEMPTS_MAX,
-      requestHandler: { connectionTimeout: CONNECT_MS, socketTimeout: SILENCE_MS },
+      requestHandler: {
+        connectionTimeout: CONNECT_MS,
+        socketTimeout: SILENCE_MS,
+        httpAgent: { lookup: lookUpName },
+        httpsAgent: { lookup: lookUpName },
+      },
       ...(endpoint === undefined ? {} : serverConfig(endpoint, pathStyle === "true")),
     };
   }

@@ -7,6 +7,7 @@ import type { Cancel, Clock, EventLoop } from "../clock.ts";
 import type { Millis } from "../ids.ts";
 import type { Random } from "../random.ts";
 
+export { addressesOfName, lookUpName, nameProblem, nameProblems } from "./host-names.ts";
 export { Listeners } from "./listeners.ts";
 
 // Tests of applications replace the global timers, and the functions of this module too. The SDK

@@ -88,6 +88,18 @@ function restart({ name, status }: NodeObservation): readonly Finding[] {
   }));
 }
 
+function names({ name, status }: NodeObservation): readonly Finding[] {
+  return (status.description?.warnings ?? [])
+    .filter((warning) => warning.startsWith("DNS "))
+    .map((cause) => ({
+      code: "dns",
+      severity: "warning",
+      problem: `${name} cannot resolve a host name`,
+      cause,
+      next: "check the record of that name, and the servers in /etc/resolv.conf on that machine",
+    }));
+}
+
 function overload({ name, status, after }: NodeObservation): readonly Finding[] {
   const ofKeyspaces = [...after].flatMap(([series, level]) => {
     const keyspace = /^holdfast_keyspace_degradation_level\{keyspace="(.+)"\}$/.exec(series)?.[1];
@@ -187,4 +199,4 @@ function backupOf(
   return found("the continuous backup has no new snapshot", `the newest one is ${age} s old`);
 }
 
-const RULES = [disk, space, certificates, restart, overload, problems, audit, backup];
+const RULES = [disk, space, certificates, restart, names, overload, problems, audit, backup];

@@ -8,6 +8,7 @@ import {
 } from "@grpc/grpc-js";
 import { SystemClock } from "@holdfast/protocol/runtime";
 import { channelOptions } from "./channel-options.ts";
+import { targetByName } from "./name-resolver.ts";
 
 /**
  * The arguments for a gRPC client of the node at `host:port`. grpc-js uses the global timers, which
@@ -20,12 +21,16 @@ export function clientArguments(
   interceptors: readonly Interceptor[] = [],
 ): readonly [string, ChannelCredentials, ClientOptions] {
   const options = channelOptions(address);
-  const version = isIP(address.replace(/^\[|\]?:\d+$/g, ""));
-  // The default resolver needs a timer to return an IP address. Through a proxy, grpc-js uses it in
-  // any case.
-  const isDirect = version !== 0 && options["grpc.enable_http_proxy"] === 0;
-  const target = isDirect ? `ipv${version}:${address}` : address;
+  // Through a proxy, grpc-js uses its default resolver in any case.
+  const target = options["grpc.enable_http_proxy"] === 0 ? directTarget(address) : address;
   return [target, credentials, { interceptors: [...interceptors, enforceDeadline], ...options }];
+}
+
+function directTarget(address: string): string {
+  const version = isIP(address.replace(/^\[|\]?:\d+$/g, ""));
+  // The default resolver needs a timer to return an IP address.
+  if (version !== 0) return `ipv${version}:${address}`;
+  return /^[\w.-]+:\d+$/.test(address) ? targetByName(address) : address;
 }
 
 const clock = new SystemClock();

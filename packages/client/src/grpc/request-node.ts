@@ -1,6 +1,7 @@
 import { type ClientRequest, request as requestHttp } from "node:http";
 import { request as requestHttps } from "node:https";
 import { text } from "node:stream/consumers";
+import { lookUpName } from "@holdfast/protocol/runtime";
 import { NodeAccess } from "./node-access.ts";
 
 export interface NodeRequest {
@@ -27,7 +28,7 @@ export async function requestNode(
   const signal = AbortSignal.timeout(timeoutMs);
   const { tls, headers } = await new NodeAccess().forHttp(address);
   return new Promise((resolve, reject) => {
-    const options = { method, headers, signal, agent: false };
+    const options = { method, headers, signal, agent: false, lookup: lookUpName };
     const request: ClientRequest =
       tls === undefined
         ? requestHttp(`http://${address}${path}`, options)

@@ -1,5 +1,6 @@
 import { Metadata, type StatusObject, type UntypedServiceImplementation } from "@grpc/grpc-js";
 import { BUILD, type HoldfastError } from "@holdfast/base";
+import { nameProblems } from "@holdfast/base/node";
 import { standbyLagSeconds } from "@holdfast/node";
 import {
   type AdminHandlers,
@@ -80,7 +81,7 @@ export function adminHandlers({
         puts_refused: maintenance.putsRefusedReason() ?? "",
         degradation_level: maintenance.degradationLevel(),
         boot_id: headers.replicaStatus().bootId,
-        warnings: [...certificates.warnings()],
+        warnings: [...certificates.warnings(), ...nameProblems()],
         restart_problems: [...certificates.refusals()],
         keyspace: keyspace?.().name ?? "",
         standby_lag_seconds: keyspace === undefined ? standbyLagSeconds(node) : 0,

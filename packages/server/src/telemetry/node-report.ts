@@ -1,4 +1,5 @@
 import { BUILD } from "@holdfast/base";
+import { nameProblems } from "@holdfast/base/node";
 import type { NodeReport } from "@holdfast/console";
 import type { Keyspaces } from "@holdfast/keyspaces";
 import type { ClientServices } from "../client-services.ts";
@@ -35,7 +36,7 @@ export function nodeReport(
     electionTimeoutMs: status.electionTimeoutMs,
     putsRefused: maintenance.putsRefusedReason() ?? "",
     errors: maintenance.status().errors,
-    warnings: certificates.warnings(),
+    warnings: [...certificates.warnings(), ...nameProblems()],
     isSecured: replica.auth?.isEnabled === true,
     hasFaults: faults !== undefined,
     members: cluster.knownMembers().map(({ jointHalf, clientEndpoints, ...member }) => ({

@@ -1,4 +1,5 @@
 import type { Logger, Millis } from "@holdfast/base";
+import { lookUpName } from "@holdfast/base/node";
 import { phasesOf, type RequestDescription, type TraceRequest } from "@holdfast/service";
 import {
   type Context,
@@ -54,9 +55,7 @@ export class RequestTraces {
       resource: defaultResource()
         .merge(resourceFromAttributes(names))
         .merge(detectResources({ detectors: [envDetector] })),
-      spanProcessors: [
-        new BatchSpanProcessor(new OTLPTraceExporter(), { maxQueueSize: SPANS_MAX }),
-      ],
+      spanProcessors: [new BatchSpanProcessor(createExporter(), { maxQueueSize: SPANS_MAX })],
       // Without a sampler, the provider reads the variable.
       ...(this.#beginsTraces
         ? {}
@@ -118,4 +117,13 @@ function contextOf(traceParent: string): Context | undefined {
   return parent === null
     ? undefined
     : trace.setSpanContext(ROOT_CONTEXT, { ...parent, isRemote: true });
+}
+
+function createExporter(): OTLPTraceExporter {
+  // With options for its agent, the exporter would ignore the certificates in these variables.
+  const hasCertificates = Object.keys(process.env).some((name) =>
+    /^OTEL_.*CERTIFICATE$/.test(name),
+  );
+  const httpAgentOptions = { keepAlive: true, lookup: lookUpName };
+  return new OTLPTraceExporter(hasCertificates ? {} : { httpAgentOptions });
 }

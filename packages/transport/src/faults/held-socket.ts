@@ -1,6 +1,7 @@
 import { Socket } from "node:net";
 import { Duplex } from "node:stream";
 import type { Clock, Endpoint, Random } from "@holdfast/base";
+import { lookUpName } from "@holdfast/base/node";
 import { type DirectionFault, HeldSteps } from "./held-steps.ts";
 
 export interface HeldSocketParts {
@@ -59,7 +60,7 @@ export class HeldSocket extends Duplex {
   connect(address: Endpoint): void {
     this.#sent.add(() => {
       if (this.destroyed) this.#socket.destroy();
-      else this.#socket.connect(address);
+      else this.#socket.connect({ ...address, lookup: lookUpName });
     });
   }
 

@@ -1,4 +1,4 @@
-import { connect, Socket } from "node:net";
+import { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import {
   type Cancel,
@@ -30,7 +30,7 @@ import { PeerLinks } from "./peer-links.ts";
 import { PeerReceiver } from "./peer-receiver.ts";
 import { FORWARDING_PREFACE, PeerServer } from "./peer-server.ts";
 import { dialWithTls, type PeerTls } from "./peer-tls.ts";
-import type { Dial } from "./tcp-probe.ts";
+import { type Dial, dialTcp } from "./tcp-probe.ts";
 
 export interface GrpcPeerNetworkParts extends PeerEndpoint {
   readonly clock: Clock;
@@ -168,7 +168,7 @@ export class GrpcPeerNetwork implements NodeNetwork {
   dialForwarding(name: string): Duplex | undefined {
     const address = this.#links.all.findLast(({ profile }) => profile.name === name)?.address;
     if (address === undefined) return undefined;
-    const socket = this.#connect?.(address) ?? connect(parsePeerAddress(address));
+    const socket = this.#connect?.(address) ?? dialTcp(address);
     if (socket instanceof Socket) socket.setNoDelay(true);
     socket.write(FORWARDING_PREFACE);
     return socket;

@@ -1,4 +1,4 @@
-import { connect as connectTcp, Socket } from "node:net";
+import { Socket } from "node:net";
 import { TLSSocket } from "node:tls";
 import { type MethodDefinition, status } from "@grpc/grpc-js";
 import type { Cancel, Clock, Millis } from "@holdfast/base";
@@ -8,7 +8,6 @@ import {
   type OpenCall,
   OutgoingConnection,
 } from "@holdfast/grpc-server";
-import { parsePeerAddress } from "../peer-address.ts";
 import type { PeerLimits } from "../peer-limits.ts";
 import {
   encodeWireFrame,
@@ -18,7 +17,7 @@ import {
   type WireSnapshotChunk,
   type WireSnapshotRequest,
 } from "./peer-wire.ts";
-import type { Dial } from "./tcp-probe.ts";
+import { type Dial, dialTcp } from "./tcp-probe.ts";
 
 /** A call has ended without a response. */
 export class PeerCallError extends Error {
@@ -43,7 +42,7 @@ export class PeerClient {
   constructor(address: string, clock: Clock, limits: PeerLimits, connect?: Dial) {
     this.#clock = clock;
     this.#limits = limits;
-    const socket = connect?.(address) ?? connectTcp(parsePeerAddress(address));
+    const socket = connect?.(address) ?? dialTcp(address);
     if (socket instanceof Socket) socket.setNoDelay(true);
     this.#connection = new OutgoingConnection(socket, {
       authority: address,

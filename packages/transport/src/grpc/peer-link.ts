@@ -15,7 +15,7 @@ import { newPeerCounters, type PeerCounters, type PeerStats } from "../peer-stat
 import { encodeIdentity } from "./identity-codec.ts";
 import { type ConnectionEnd, PeerConnection } from "./peer-connection.ts";
 import { RedialTimer } from "./redial-timer.ts";
-import { type Dial, type ProbeAnswer, probe } from "./tcp-probe.ts";
+import { type Dial, type ProbeAnswer, probe, whySilent } from "./tcp-probe.ts";
 
 export interface PeerLinkParts {
   readonly identity: () => PeerIdentity;
@@ -238,7 +238,7 @@ export class PeerLink {
       this.#connect();
       return;
     }
-    this.#failed(answer === "refused" ? "connection refused" : "no response");
+    this.#failed(answer === "refused" ? "connection refused" : whySilent(address));
     this.#redial.start();
   }
 

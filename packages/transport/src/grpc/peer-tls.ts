@@ -1,4 +1,5 @@
 import { checkServerIdentity, connect } from "node:tls";
+import { lookUpName } from "@holdfast/base/node";
 import type { CertificateFiles } from "@holdfast/certificates";
 import { parsePeerAddress } from "../peer-address.ts";
 import type { Dial } from "./tcp-probe.ts";
@@ -20,6 +21,7 @@ export function dialWithTls(
     return connect({
       ...files.dialOptions,
       ...endpoint,
+      lookup: lookUpName,
       ...(dial && { socket: dial(address) }),
       rejectUnauthorized: !isUnverified,
       ALPNProtocols: ["h2"],

@@ -1,6 +1,7 @@
-import { connect } from "node:net";
+import { connect, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
-import type { Clock } from "@holdfast/base";
+import { type Clock, parseEndpoint } from "@holdfast/base";
+import { lookUpName, nameProblem } from "@holdfast/base/node";
 import { parsePeerAddress } from "../peer-address.ts";
 
 /** `refused`: no process listens there. `silent`: nothing is known about the process. */
@@ -17,6 +18,17 @@ export interface ProbeOptions {
 /** Opens a connection to `host:port`, which may have injected faults. */
 export type Dial = (address: string) => Duplex;
 
+/** Opens a connection without TLS and without faults. */
+export function dialTcp(address: string): Socket {
+  return connect({ ...parsePeerAddress(address), lookup: lookUpName });
+}
+
+/** Returns why a probe of an address was silent. */
+export function whySilent(address: string): string {
+  const endpoint = parseEndpoint(address);
+  return (endpoint && "host" in endpoint && nameProblem(endpoint.host)) || "no response";
+}
+
 /**
  * Opens and closes a TCP connection to an address.
  *
@@ -24,7 +36,7 @@ export type Dial = (address: string) => Duplex;
  */
 export function probe({ address, timeoutMs, clock, dial }: ProbeOptions): Promise<ProbeAnswer> {
   return new Promise((resolve) => {
-    const socket = dial?.(address) ?? connect(parsePeerAddress(address));
+    const socket = dial?.(address) ?? dialTcp(address);
     const cancel = clock.timer(timeoutMs, () => finish("silent"));
     const finish = (answer: ProbeAnswer): void => {
       cancel();

@@ -1,0 +1,106 @@
+import type { LookupAddress } from "node:dns";
+import type { LookupFunction } from "node:net";
+import { performance } from "node:perf_hooks";
+import * as timers from "node:timers";
+import { codeOf } from "../error.ts";
+import { queryName } from "./query-name.ts";
+
+// Tests of applications may replace these functions.
+const { clearTimeout, setTimeout } = timers;
+
+/** A look-up that takes longer is slow, and its callers get the last good addresses, in ms. */
+const SLOW_MS = 250;
+/** The maximum number of names whose last result the process keeps. */
+const NAMES_MAX = 1_024;
+/** How long the process reports the problem of a name that nothing asks for any more, in ms. */
+const REPORTED_MS = 30_000;
+
+type Addresses = readonly LookupAddress[];
+
+class HostName {
+  readonly #name: string;
+  #lastGood: Addresses | undefined;
+  #inFlight: Promise<Addresses> | undefined;
+  #problem: string | undefined;
+  #askedAt = 0;
+
+  constructor(name: string) {
+    this.#name = name;
+  }
+
+  get problem(): string | undefined {
+    return performance.now() - this.#askedAt < REPORTED_MS ? this.#problem : undefined;
+  }
+
+  addresses(): Promise<Addresses> {
+    this.#askedAt = performance.now();
+    this.#inFlight ??= new Promise((resolve, reject) => {
+      this.#query(resolve).then(resolve, reject);
+    });
+    return this.#inFlight;
+  }
+
+  async #query(answerEarly: (addresses: Addresses) => void): Promise<Addresses> {
+    const unanswered = `DNS does not answer for ${this.#name}`;
+    const slow = setTimeout(() => {
+      this.#problem ??= unanswered;
+      if (this.#lastGood !== undefined) answerEarly(this.#lastGood);
+    }, SLOW_MS);
+    try {
+      this.#lastGood = await queryName(this.#name);
+      this.#problem = undefined;
+    } catch (cause) {
+      const isUnknown = codeOf(cause) === "ENOTFOUND";
+      this.#problem = isUnknown ? `DNS does not know ${this.#name}` : unanswered;
+      if (isUnknown) this.#lastGood = undefined;
+      const code = isUnknown ? "ENOTFOUND" : "EAI_AGAIN";
+      if (this.#lastGood === undefined)
+        throw Object.assign(new Error(this.#problem, { cause }), { code });
+    } finally {
+      clearTimeout(slow);
+      this.#inFlight = undefined;
+    }
+    return this.#lastGood;
+  }
+}
+
+/** The name that was used last comes last. */
+const names = new Map<string, HostName>();
+
+/**
+ * Returns at least one address of a host name. Each name has one look-up in flight, which delays
+ * no other name. While DNS does not answer, the last good addresses count.
+ *
+ * @throws Error with the code ENOTFOUND or EAI_AGAIN
+ */
+export function addressesOfName(host: string): Promise<Addresses> {
+  const key = host.toLowerCase();
+  const name = names.get(key) ?? new HostName(key);
+  names.delete(key);
+  names.set(key, name);
+  const [oldest = ""] = names.keys();
+  if (names.size > NAMES_MAX) names.delete(oldest);
+  return name.addresses();
+}
+
+/** {@link addressesOfName} as the option `lookup` of a socket. */
+export const lookUpName: LookupFunction = (host, { all }, done) => {
+  addressesOfName(host).then(
+    (addresses) => {
+      const { address, family } = addresses[0] as LookupAddress;
+      if (all) done(null, [...addresses]);
+      else done(null, address, family);
+    },
+    (failure) => done(failure, []),
+  );
+};
+
+/** Returns why the last look-up of a name has failed or is slow. */
+export function nameProblem(host: string): string | undefined {
+  return names.get(host.toLowerCase())?.problem;
+}
+
+/** Returns the problems of all names that this process uses. Each begins with "DNS". */
+export function nameProblems(): readonly string[] {
+  return [...names.values()].flatMap(({ problem }) => problem ?? []);
+}

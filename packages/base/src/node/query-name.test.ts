@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { inHostsFile, searchedNames } from "./query-name.ts";
+
+test("the hosts file has aliases, comments and several addresses for a name", () => {
+  const text = "10.0.0.1\ta DB\r\n# 10.0.0.2 db\n10.0.0.3 b # db\nnonsense db\n::1 db\n::2 db2";
+
+  expect(inHostsFile(text, "db")).toEqual([
+    { address: "10.0.0.1", family: 4 },
+    { address: "::1", family: 6 },
+  ]);
+});
+
+test.each([
+  ["", "a", ["a"]],
+  ["search x y", "a", ["a.x", "a.y", "a"]],
+  ["search x\ndomain y\n; search z", "a.b", ["a.b", "a.b.y"]],
+  ["search x .\noptions rotate ndots:5", "a.b", ["a.b.x", "a.b"]],
+  ["search x", "a.", ["a."]],
+])("with %j, the search for %s asks for %j", (text, name, names) => {
+  expect(searchedNames(text, name)).toEqual(names);
+});

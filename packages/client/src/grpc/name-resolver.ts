@@ -1,0 +1,68 @@
+import { performance } from "node:perf_hooks";
+import * as timers from "node:timers";
+import { experimental, status } from "@grpc/grpc-js";
+import { addressesOfName, messageOf } from "@holdfast/protocol/runtime";
+
+// Tests of applications may replace these functions.
+const { clearTimeout, setTimeout } = timers;
+
+const SCHEME = "holdfast";
+/** The minimum pause between two look-ups of a channel, in ms. Each failed dial asks for one. */
+const LOOK_UP_EVERY_MS = 500;
+
+/**
+ * Returns the target of a channel to `name:port`. With the resolver of grpc-js, two names without
+ * an answer would delay all other names of the process.
+ */
+export function targetByName(address: string): string {
+  experimental.registerResolver(SCHEME, NameResolver);
+  return `${SCHEME}:${address}`;
+}
+
+class NameResolver implements experimental.Resolver {
+  readonly #address: string;
+  readonly #listener: experimental.ResolverListener;
+  /** Set from the request of a look-up until its end. */
+  #pending: NodeJS.Timeout | undefined;
+  #nextAt = 0;
+
+  static getDefaultAuthority({ path }: experimental.GrpcUri): string {
+    return path;
+  }
+
+  constructor({ path }: experimental.GrpcUri, listener: experimental.ResolverListener) {
+    this.#address = path;
+    this.#listener = listener;
+  }
+
+  updateResolution(): void {
+    const pauseMs = Math.max(0, this.#nextAt - performance.now());
+    this.#pending ??= setTimeout(() => void this.#resolve(), pauseMs);
+  }
+
+  /** An idle channel calls this too, and may use the resolver again. */
+  destroy(): void {
+    clearTimeout(this.#pending);
+    this.#pending = undefined;
+  }
+
+  async #resolve(): Promise<void> {
+    const pending = this.#pending;
+    const [name = "", port] = this.#address.split(":");
+    const result = await addressesOfName(name).then(
+      (found) =>
+        experimental.statusOrFromValue(
+          found.map(({ address }) => ({ addresses: [{ host: address, port: Number(port) }] })),
+        ),
+      (failure: unknown) =>
+        experimental.statusOrFromError<never>({
+          code: status.UNAVAILABLE,
+          details: `Name resolution failed: ${messageOf(failure)}`,
+        }),
+    );
+    if (this.#pending !== pending) return;
+    this.#pending = undefined;
+    this.#nextAt = performance.now() + LOOK_UP_EVERY_MS;
+    this.#listener(result, {}, null, "");
+  }
+}

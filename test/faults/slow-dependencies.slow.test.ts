@@ -1,0 +1,72 @@
+import { execFileSync } from "node:child_process";
+import { rename } from "node:fs/promises";
+import { join } from "node:path";
+import { freePorts, reportFigure } from "@holdfast/testkit";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { EtcdMembers, logged, ready, urlFlags } from "../cli/etcd/etcd-members.ts";
+import { requireTool } from "../support/require-tool.ts";
+import { holdfast } from "../support/run-command.ts";
+import { startDnsServer } from "./dns-server.ts";
+
+vi.setConfig({ testTimeout: 180_000 });
+beforeEach((context) => requireTool("etcdctl", context));
+
+test("names without an answer from DNS delay no other name, in members and in the SDK", async (context) => {
+  requireTool("tmpfs", context);
+  const [members, ports] = [await EtcdMembers.open(), await freePorts(10)];
+  const { dropped, enter } = await startDnsServer(members.path);
+  // With a search domain, without one, and from the hosts file.
+  const hosts = ["m0", "m1.test", "m2", "m3.test", "localhost"];
+  const peer = (n: number) => `http://${hosts[n]}:${ports[5 + n]}`;
+  const start = (n: number) =>
+    members.start(
+      `--name m${n} ${urlFlags(`http://127.0.0.1:${ports[n]}`, peer(n))} --listen-peer-urls http://127.0.0.1:${ports[5 + n]}
+        --initial-cluster ${hosts.map((_, m) => `m${m}=${peer(m)}`)}`,
+      {},
+      enter,
+    );
+  const first = hosts.map((_, n) => start(n));
+  await Promise.all(first.map(ready));
+
+  // The others reach m2 at its last good address.
+  dropped.add("m0").add("m1").add("m2");
+  for (const member of first.slice(0, 3)) member.signal("SIGKILL");
+  await first[2]?.exited;
+  const since = performance.now();
+  const restarted = start(2);
+
+  await ready(restarted);
+  reportFigure("ms until the restarted member is part of a quorum", performance.now() - since, {
+    below: 5_000,
+  });
+  await logged(restarted, "DNS does not answer for m1.test");
+  const all = hosts.slice(0, 4).map((host, n) => `${host}:${ports[n]}`);
+  const put = await holdfast(["put", "a", "b", "--endpoints", all.join(), "--timeout", "15000"], {
+    enter,
+  });
+  expect(put).toMatchObject({ code: 0 });
+  const doctor = await holdfast(["doctor", "--endpoints", `127.0.0.1:${ports[2]}`]);
+  expect(doctor.stdout).toContain("DNS does not answer for m0");
+});
+
+test("certificate files that hang delay neither writes nor the status", async () => {
+  const [members, [port]] = [await EtcdMembers.open(), await freePorts(1)];
+  await members.issue("peer");
+  const member = members.start(`${urlFlags(`http://127.0.0.1:${port}`, "https://127.0.0.1:0")}
+    --peer-cert-file peer.crt --peer-key-file peer.key --peer-trusted-ca-file ca.crt
+    --peer-client-cert-file peer.crt --peer-client-key-file peer.key`);
+  onTestFinished(() => member.signal("SIGKILL"));
+  await ready(member);
+  const run = (...args: string[]) =>
+    holdfast([...args, "--endpoints", `127.0.0.1:${port}`, "--timeout", "20000"]);
+
+  // The reader of a named pipe waits for a writer.
+  for (const name of ["peer.crt", "peer.key", "ca.crt"]) {
+    execFileSync("mkfifo", [join(members.path, "pipe")]);
+    await rename(join(members.path, "pipe"), join(members.path, name));
+  }
+
+  // This request makes the node read the files.
+  expect(await run("status")).toMatchObject({ code: 0 });
+  expect(await run("put", "a", "b")).toMatchObject({ code: 0 });
+});
