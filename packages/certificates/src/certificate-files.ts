@@ -140,6 +140,15 @@ export class CertificateFiles {
     return firstToExpire === own ? "the certificate" : `the CA "${subject.replaceAll("\n", ", ")}"`;
   }
 
+  /** Whether a CA that this port trusts is, or has issued, one that another port trusts. */
+  trustsCaOf(other: CertificateFiles): boolean {
+    return other.#used.trusted.some((theirs) =>
+      this.#used.trusted.some(
+        ({ publicKey }) => theirs.publicKey.equals(publicKey) || theirs.verify(publicKey),
+      ),
+    );
+  }
+
   /** Why connections failed with the files in use, at their last check. */
   get problems(): readonly string[] {
     return this.#problems;

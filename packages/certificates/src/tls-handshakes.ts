@@ -9,6 +9,8 @@ export interface HandshakeOptions {
   /** The application protocols in the order of preference (ALPN). */
   readonly protocols: readonly string[];
   readonly timeoutMs: number;
+  /** A further check of a valid certificate. Resolves with the reason to refuse it, if any. */
+  readonly check?: ((socket: TLSSocket) => Promise<string | undefined>) | undefined;
 }
 
 /**
@@ -29,7 +31,7 @@ export class TlsHandshakes {
     accept: (socket: TLSSocket) => void,
     options: HandshakeOptions,
   ) {
-    const { protocols, timeoutMs } = options;
+    const { protocols, timeoutMs, check } = options;
     const requestCert = files.options.ca !== undefined;
     this.#refusals = new RefusalLog(logger);
     this.#server = createServer({
@@ -46,8 +48,14 @@ export class TlsHandshakes {
       const refusal = socket.authorized
         ? files.whyRefused(socket.getPeerCertificate(true))
         : whyNotAuthorized(socket);
-      if (refusal === undefined) accept(socket);
-      else this.#refuse(socket, refusal);
+      const finish = (reason: string | undefined): void => {
+        if (reason !== undefined) this.#refuse(socket, reason);
+        else if (!socket.destroyed) accept(socket);
+      };
+      if (refusal !== undefined || check === undefined) return finish(refusal);
+      // The connection may break during the check.
+      socket.on("error", () => undefined);
+      void check(socket).catch(messageOf).then(finish);
     });
     this.#server.on("tlsClientError", (failure, socket) => {
       const code = codeOf(failure);

@@ -211,12 +211,10 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
         { error: onlyFields("mode, retention") },
       )
       .optional(),
-    healing: z
-      .strictObject(
-        { deadAfterMs: milliseconds(DEAD_AFTER_MS_MAX, DEAD_AFTER_MS_MIN).optional() },
-        { error: onlyFields("deadAfterMs") },
-      )
-      .optional(),
+    healing: group({
+      deadAfterMs: milliseconds(DEAD_AFTER_MS_MAX, DEAD_AFTER_MS_MIN).optional(),
+      promoteStandbys: flag.optional(),
+    }),
     tls: group({
       client: group({
         ...tlsFields,
@@ -226,6 +224,7 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
       peer: group({
         ...tlsFields,
         verify: z.enum(["both", "server", "none"], { error: "both, server or none" }).optional(),
+        checkHost: flag.optional(),
         dialCertFile: file.optional(),
         dialKeyFile: file.optional(),
       }),

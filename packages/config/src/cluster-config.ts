@@ -154,6 +154,12 @@ export interface HealingConfig {
    * @default 60000
    */
   readonly deadAfterMs: number;
+  /**
+   * With false, a standby gets a vote in `default` only when an operator promotes it.
+   *
+   * @default true
+   */
+  readonly promoteStandbys?: boolean | undefined;
 }
 
 export const HEALING_DEFAULT: HealingConfig = Object.freeze({ deadAfterMs: 60_000 });
@@ -218,6 +224,13 @@ export interface PeerTlsConfig extends TlsConfig {
    * @default "both"
    */
   readonly verify?: "both" | "server" | "none" | undefined;
+  /**
+   * Whether the certificate of a peer that connects must name the host of a member, or the address
+   * from which it connects.
+   *
+   * @default false
+   */
+  readonly checkHost?: boolean | undefined;
   /**
    * The certificate that the node shows when it dials a peer, and its key. Default: `certFile` and
    * `keyFile`.

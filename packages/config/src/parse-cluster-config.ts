@@ -179,7 +179,10 @@ function withDefaults(
       quotaBytes: limits?.quotaBytes || CLUSTER_LIMITS.quotaBytes,
     }),
     compaction: Object.freeze(compaction),
-    healing: Object.freeze({ deadAfterMs: healing?.deadAfterMs ?? HEALING_DEFAULT.deadAfterMs }),
+    healing: Object.freeze({
+      ...healing,
+      deadAfterMs: healing?.deadAfterMs ?? HEALING_DEFAULT.deadAfterMs,
+    }),
     tls: Object.freeze(tls ?? {}),
     clients,
     http,

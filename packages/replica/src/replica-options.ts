@@ -67,6 +67,8 @@ export type CompactionRule =
 export interface HealingOptions {
   /** How long the leader must have observed the voter as disconnected. */
   readonly deadAfterMs: Millis;
+  /** With false, the leader replaces no voter. Default: true. */
+  readonly promoteStandbys?: boolean | undefined;
   /** The zone in which the leader should be. */
   readonly leaderZone?: string | undefined;
 }

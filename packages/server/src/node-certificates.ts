@@ -21,8 +21,10 @@ type Port = "client" | "peer";
 export class NodeCertificates {
   readonly client: CertificateFiles | undefined;
   readonly peer: PeerTls | undefined;
+  readonly #checksPeerNames: boolean;
 
-  constructor(client?: CertificateFiles, peer?: PeerTls) {
+  constructor(client?: CertificateFiles, peer?: PeerTls, checksPeerNames = false) {
+    this.#checksPeerNames = checksPeerNames;
     this.client = client;
     this.peer = peer;
   }
@@ -32,7 +34,9 @@ export class NodeCertificates {
     const client =
       tls.client && (await openFiles(tls.client, { host: secureHost(node.client) }, logger));
     try {
-      return new NodeCertificates(client, tls.peer && (await openPeerTls(tls.peer, node, logger)));
+      const peer = tls.peer && (await openPeerTls(tls.peer, node, logger));
+      const { checkHost = false, allowedNames } = tls.peer ?? {};
+      return new NodeCertificates(client, peer, checkHost || allowedNames !== undefined);
     } catch (failure) {
       client?.close();
       throw failure;
@@ -87,7 +91,10 @@ export class NodeCertificates {
           ? `${firstToExpire} of the ${port} port has expired`
           : `${firstToExpire} of the ${port} port expires in ${Math.floor(daysLeft)} days`,
       );
-    return [...expiring, ...this.problems(), ...this.refusals()];
+    const isShared =
+      !this.#checksPeerNames && this.client && this.peer?.files.trustsCaOf(this.client);
+    const shared = isShared ? ["the peer port accepts the certificates of clients"] : [];
+    return [...expiring, ...shared, ...this.problems(), ...this.refusals()];
   }
 
   /** Looks for changed files now. */

@@ -91,7 +91,10 @@ export class NodeServer {
       events: node.endpoint.events,
       limits: { connectionsMax: connections.peer },
       linkFaults: faults?.links,
-      tls: certificates.peer,
+      tls: certificates.peer && {
+        ...certificates.peer,
+        memberAddresses: checkedPeers(settings(), node),
+      },
       clock,
       random,
       logger,
@@ -311,6 +314,15 @@ function otherNames(
   const names = new Set([...nodes.map(({ id }) => id), ...members]);
   names.delete(own);
   return [...names];
+}
+
+/** Returns the source of the members' peer addresses, if certificates must name their hosts. */
+function checkedPeers({ tls, nodes }: ClusterConfig, node: Node) {
+  if (tls.peer?.checkHost !== true) return undefined;
+  return (): readonly string[] => [
+    ...nodes.map(({ peer }) => peer),
+    ...node.services.replica.status().membership.profiles.map(({ peerAddress }) => peerAddress),
+  ];
 }
 
 function configured({ id, peer, client, zone, region, role }: NodeConfig): ConfiguredNode {

@@ -1,15 +1,16 @@
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { connect } from "node:http2";
 import { get, type RequestOptions } from "node:https";
 import { join } from "node:path";
 import { createRevocationList, type IssuedCertificate } from "@holdfast/certificates/create";
 import { eventually, freePorts } from "@holdfast/testkit";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { etcdTool } from "../../etcd/etcd-tools.ts";
 import { requireTool } from "../../support/require-tool.ts";
-import type { RunningCommand } from "../../support/run-command.ts";
-import { EtcdMembers, ready, urlFlags } from "./etcd-members.ts";
+import { holdfast, type RunningCommand } from "../../support/run-command.ts";
+import { EtcdMembers, logged, ready, urlFlags } from "./etcd-members.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 beforeEach((context) => requireTool("etcdctl", context));
@@ -172,4 +173,57 @@ test("a ready member notifies systemd", async (context) => {
   members.start(ANY_PORT, { NOTIFY_SOCKET: path });
 
   expect(String(await once(systemd.stdout, "data"))).toContain("READY=1");
+});
+
+test("etcd declines the directory of a member, and a directory of both stores is explained", async (context) => {
+  requireTool("etcd", context);
+  const members = await EtcdMembers.open();
+  const marker = join(members.path, "default.etcd/member");
+  for (let start = 0; start < 2; start++) {
+    // Version 0.1.0 did not create the file.
+    await rm(marker, { force: true });
+    await using member = members.start(ANY_PORT);
+    await ready(member);
+  }
+
+  const flags = `${ANY_PORT} --initial-cluster default=http://127.0.0.1:0`.split(/\s+/);
+  const etcd = spawnSync(etcdTool("etcd"), flags, { cwd: members.path, timeout: 20_000 });
+
+  expect(String(etcd.stderr)).toMatch(/member.*not a directory/);
+  expect(etcd.status).toBeGreaterThan(0);
+  await rm(marker);
+  await mkdir(join(marker, "wal"), { recursive: true });
+  await expectEnd(members.start(ANY_PORT), 1, "data of both Holdfast and etcd");
+});
+
+test("with one CA for both ports, the certificate of a client is not that of a peer", async () => {
+  const [members, [client, peer]] = [await EtcdMembers.open(), await freePorts(2)];
+  await members.issue("own", ["127.0.0.1", "192.0.2.1"]);
+  const flags = `${urlFlags(`https://127.0.0.1:${client}`, `https://127.0.0.1:${peer}`)}
+    --initial-advertise-peer-urls https://192.0.2.1:1 --cert-file own.crt --key-file own.key --trusted-ca-file ca.crt
+    --peer-cert-file own.crt --peer-key-file own.key --peer-trusted-ca-file ca.crt`;
+  const isServed = async (...hosts: string[]): Promise<boolean> => {
+    const { certificate: cert, key } = await members.issue("caller", hosts);
+    const ca = (await members.authority()).certificate;
+    const session = connect(`https://127.0.0.1:${peer}`, { ca, cert, key });
+    return new Promise<boolean>((resolve) => {
+      session.on("remoteSettings", () => resolve(true));
+      for (const end of ["error", "close"]) session.on(end, () => resolve(false));
+    }).finally(() => session.destroy());
+  };
+  const doctor = `doctor --endpoints 127.0.0.1:${client} --cacert ca.crt --cert own.crt --key own.key`;
+  const findings = async () => (await holdfast(doctor.split(" "), { cwd: members.path })).stdout;
+  const member = members.start(flags);
+  await ready(member);
+
+  expect([await isServed("192.0.2.9"), await isServed()]).toEqual([false, false]);
+  for (const host of ["192.0.2.1", "127.0.0.1", "localhost"])
+    expect(await isServed(host), host).toBe(true);
+  await logged(member, "neither a member's host nor its source address");
+  expect(await findings()).not.toContain("can act as a member");
+
+  await member[Symbol.asyncDispose]();
+  await ready(members.start(`${flags} --peer-skip-client-san-verification`));
+  expect(await isServed("192.0.2.9")).toBe(true);
+  expect(await findings()).toContain("can act as a member");
 });

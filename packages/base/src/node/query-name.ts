@@ -13,7 +13,9 @@ const { setTimeout } = timers;
 /** How long a DNS server may take for the first attempt of a query, in ms. */
 const QUERY_MS = 2_000;
 const QUERY_ATTEMPTS = 2;
-/** After the IPv4 addresses, how long those of IPv6 may take, in ms. Some servers never send them. */
+/**
+ * After the IPv4 addresses, how long those of IPv6 may take, in ms. Some servers never send them.
+ */
 const IPV6_WAIT_MS = 50;
 /** The names that the system may know without the hosts file and without DNS. */
 const LOCAL_NAME = /(^|\.)localhost$|^[^.]+\.local$/;

@@ -100,6 +100,18 @@ function names({ name, status }: NodeObservation): readonly Finding[] {
     }));
 }
 
+function sharedCa({ name, status }: NodeObservation): readonly Finding[] {
+  return (status.description?.warnings ?? [])
+    .filter((warning) => warning.startsWith("the peer port accepts"))
+    .map((cause) => ({
+      code: "shared-ca",
+      severity: "warning",
+      problem: `a client of ${name} can act as a member`,
+      cause,
+      next: "give the peers their own CA, or list their names: docs/guides/tls.md#peers",
+    }));
+}
+
 function overload({ name, status, after }: NodeObservation): readonly Finding[] {
   const ofKeyspaces = [...after].flatMap(([series, level]) => {
     const keyspace = /^holdfast_keyspace_degradation_level\{keyspace="(.+)"\}$/.exec(series)?.[1];
@@ -199,4 +211,15 @@ function backupOf(
   return found("the continuous backup has no new snapshot", `the newest one is ${age} s old`);
 }
 
-const RULES = [disk, space, certificates, restart, names, overload, problems, audit, backup];
+const RULES = [
+  disk,
+  space,
+  certificates,
+  restart,
+  names,
+  sharedCa,
+  overload,
+  problems,
+  audit,
+  backup,
+];

@@ -24,7 +24,11 @@ test("without flags, a member has etcd's defaults", async () => {
       peer: "localhost:2380",
       listen: { client: "http://127.0.0.1:2379", peer: "127.0.0.1:2380" },
     },
-    config: { compaction: { mode: "off" }, limits: { quotaBytes: 2 ** 31 } },
+    config: {
+      healing: { promoteStandbys: false },
+      compaction: { mode: "off" },
+      limits: { quotaBytes: 2 ** 31 },
+    },
     warnings: [],
   });
 });
@@ -50,6 +54,11 @@ test.each([
     "--listen-client-http-urls http://127.0.0.1:9 --enable-grpc-gateway=false",
     { nodes: [{ listen: { client: "http://127.0.0.1:2379", metrics: "http://127.0.0.1:9" } }] },
   ],
+  [`${PEER_TLS} --peer-trusted-ca-file a`, { tls: { peer: { checkHost: true } } }],
+  [
+    `${PEER_TLS} --peer-trusted-ca-file a --peer-skip-client-san-verification`,
+    { tls: { peer: { checkHost: false } } },
+  ],
   [PEER_TLS, { tls: { peer: { verify: "server" } } }],
 ])("%s is mapped", async (line, config) => {
   expect((await translated(line)).config).toMatchObject(config);
@@ -57,7 +66,6 @@ test.each([
 
 test.each([
   ["--unsafe-no-fsync --unsafe-no-fsync", "--unsafe-no-fsync has no effect"],
-  [`${PEER_TLS} --peer-trusted-ca-file a`, "at any address"],
   ["--auto-compaction-mode revision --auto-compaction-retention 30m", "nothing is compacted"],
   ["--client-cert-auth", "no client URL uses TLS"],
   ["--peer-trusted-ca-file a", "--peer-trusted-ca-file has no effect"],

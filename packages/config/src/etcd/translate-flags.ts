@@ -135,6 +135,7 @@ class ClusterFile {
     this.#flags = flags;
     this.warnings = [...flags.warnings];
     this.#fields.set("cluster", cluster).set("nodes.0.data", dataDirectoryOf(flags));
+    this.#fields.set("healing.promoteStandbys", false);
     for (const flag of ETCD_FLAGS) {
       if (flag.use === "mapped") this.#map(flag);
       else if (flags.has(flag.name)) this.#skip(flag);
@@ -171,7 +172,7 @@ class ClusterFile {
       set("certFile", join(dataDirectoryOf(flags), "fixtures", port, "cert.pem"));
       set("keyFile", join(dataDirectoryOf(flags), "fixtures", port, "key.pem"));
     }
-    if (port === "peer" && hasCa) this.#warnOfPeerNames();
+    if (port === "peer" && hasCa) set("checkHost", this.#checksPeerHosts);
     set("crlMode", "serials");
     if (port === "client") {
       set("clientCertAuth", hasCa);
@@ -228,16 +229,10 @@ class ClusterFile {
       throw new FlagError(`--${name} is refused. ${note}`);
   }
 
-  #warnOfPeerNames(): void {
-    const choices = [
-      "peer-cert-allowed-cn",
-      "peer-cert-allowed-hostname",
-      "peer-skip-client-san-verification",
-    ];
-    if (choices.some((name) => this.#flags.has(name))) return;
-    this.warnings.push(
-      "unlike in etcd, each certificate of --peer-trusted-ca-file is valid for a peer at any address: limit them with --peer-cert-allowed-cn",
-    );
+  /** Allowed names are the operator's own list of the peers. */
+  get #checksPeerHosts(): boolean {
+    const isSkipped = this.#flags.isOn("peer-skip-client-san-verification");
+    return !isSkipped && !this.#fields.has("tls.peer.allowedNames");
   }
 
   #mapTokens(): void {

@@ -27,12 +27,13 @@ interface Given {
   readonly regions?: string;
   readonly membership?: Partial<Membership>;
   readonly leaderZone?: string;
+  readonly promoteStandbys?: boolean;
 }
 
 /** The healing of member 1, which leads, with peers and a core that the test plays. */
 function leaderOf(given: Given) {
   const { voters = [1, 2, 3], standbys = [4], zones = "", membership = {}, leaderZone } = given;
-  const { readReplicas = [] } = given;
+  const { readReplicas = [], promoteStandbys } = given;
   const time = new ManualTime();
   const ids = [...voters, ...standbys];
   const connected = new Set(ids);
@@ -62,7 +63,7 @@ function leaderOf(given: Given) {
   const healing = new Healing(
     testContext({
       self: 1 as MemberId,
-      options: { healing: { deadAfterMs: DEAD_AFTER_MS, leaderZone } },
+      options: { healing: { deadAfterMs: DEAD_AFTER_MS, leaderZone, promoteStandbys } },
       electionTimeoutMs: 1_000,
       clock: time,
     }),
@@ -115,6 +116,16 @@ function profileOf(id: number) {
     clientAddress: `n${id}:2379`,
   };
 }
+
+test("a standby waits for an operator if the cluster is configured so", async () => {
+  const { time, healing, lose, proposed } = leaderOf({ promoteStandbys: false });
+  lose(3);
+
+  await time.advance(2 * DEAD_AFTER_MS);
+
+  expect(proposed).toEqual([]);
+  expect(healing.explain()?.[0]).toContain("only an operator promotes");
+});
 
 test("a standby replaces a voter that has been disconnected for the configured time", async () => {
   const { time, healing, lose, proposed, commit } = leaderOf({});

@@ -166,6 +166,7 @@ export class Healing {
     return {
       isChanging: membership.outgoing.length > 0 || membershipIndex > commit,
       deadAfterMs: Math.max(options.healing.deadAfterMs, ELECTION_TIMEOUTS_MIN * electionTimeoutMs),
+      promoteStandbys: options.healing.promoteStandbys ?? true,
       sinceReplacementMs: replacedAt === undefined ? undefined : clock.now() - replacedAt,
       observed: (id) =>
         this.#observed.get(id) ?? { condition: this.#conditionOf(id, status), forMs: 0 },

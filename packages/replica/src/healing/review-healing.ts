@@ -19,6 +19,7 @@ export interface HealingView {
   /** Whether the last change of the membership is not complete. */
   readonly isChanging: boolean;
   readonly deadAfterMs: Millis;
+  readonly promoteStandbys: boolean;
   /** The time since this leader last replaced a voter; `undefined` if it has not. */
   readonly sinceReplacementMs: Millis | undefined;
   observed(id: MemberId): Observed;
@@ -119,6 +120,7 @@ function whyNotReplaced(
   const { voters, profiles, promotions, healingPaused } = membership;
   const { deadAfterMs, sinceReplacementMs } = view;
   if (healingPaused === true) return "healing is paused";
+  if (!view.promoteStandbys) return "only an operator promotes a standby in this cluster";
   if (view.isChanging) return "another change of the membership is in progress";
   const isMissing = (id: MemberId): boolean =>
     view.observed(id).condition === "disconnected" || view.wasJustMissing(id);

@@ -44,6 +44,7 @@ export const RESTORING = "restoring";
  *
  * ```
  * format-1       an empty file that directories of earlier builds lack
+ * member         an empty file, so that etcd declines the directory
  * holdfast.pid   the process id of the node, used only in messages
  * store/         a small LevelDB: its LOCK file locks the directory (decision 34),
  *                its one row is the identity

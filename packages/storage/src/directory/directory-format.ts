@@ -3,9 +3,15 @@ import { join } from "node:path";
 import { codeOf, EarlierBuildError, HoldfastError } from "@holdfast/base";
 import { explainIfUnusable } from "../files/files-unusable.ts";
 import { nodeFiles } from "../files/node-files.ts";
+import { spaceLimitOf } from "../storage-errors.ts";
 
 /** The file is empty, so that neither a crash nor a damaged sector can change what it says. */
 const FORMAT_FILE = "format-1";
+/**
+ * etcd keeps its data in a directory of this name. A file in that place makes etcd fail, which
+ * would otherwise start without keys.
+ */
+const ETCD_MEMBER = "member";
 const STORE_PARTS = /^(store|wal|damaged|state\.\d+)$/;
 
 /** The names of files that show LevelDB or a write-ahead log. */
@@ -34,8 +40,15 @@ class EtcdDirectoryError extends HoldfastError {
  */
 export async function checkDirectoryFormat(path: string): Promise<void> {
   const names = await namesIn(path);
-  const ofMember = names.includes("member") ? await namesIn(join(path, "member")) : [];
-  if (ofMember.includes("snap") || ofMember.includes("wal")) {
+  const ofMember = names.includes(ETCD_MEMBER) ? await namesIn(join(path, ETCD_MEMBER)) : [];
+  const hasEtcd = ofMember.includes("snap") || ofMember.includes("wal");
+  if (hasEtcd && names.includes(FORMAT_FILE)) {
+    throw new EtcdDirectoryError(
+      `${path} contains data of both Holdfast and etcd, and was left untouched. etcd has run here without Holdfast's keys. ` +
+        `To continue with Holdfast's data, stop etcd and move ${join(path, ETCD_MEMBER)} away: it has only what clients wrote to etcd`,
+    );
+  }
+  if (hasEtcd) {
     throw new EtcdDirectoryError(
       `${path} contains data of etcd, and was left untouched. To move the data, run etcdctl snapshot save against etcd, ` +
         "then holdfast snapshot restore into an empty directory",
@@ -62,10 +75,16 @@ export async function checkDirectoryFormat(path: string): Promise<void> {
 
 /** Marks a directory durably as one of this build. Call this before the directory gets a store. */
 export async function markDirectoryFormat(path: string): Promise<void> {
-  if ((await namesIn(path)).includes(FORMAT_FILE)) return;
-  await writeFile(join(path, FORMAT_FILE), "", { flush: true }).catch((failure: unknown) => {
-    throw explainIfUnusable(failure, path);
-  });
+  const names = await namesIn(path);
+  const missing = [FORMAT_FILE, ETCD_MEMBER].filter((name) => !names.includes(name));
+  if (missing.length === 0) return;
+  for (const name of missing) {
+    await writeFile(join(path, name), "", { flush: true }).catch((failure: unknown) => {
+      // A node must start on a full disk too. Its next start tries again.
+      if (name === ETCD_MEMBER && spaceLimitOf(failure) !== undefined) return;
+      throw explainIfUnusable(failure, path);
+    });
+  }
   await nodeFiles(path).syncDirectory("");
 }
 

@@ -1,4 +1,5 @@
 import type { Socket } from "node:net";
+import type { TLSSocket } from "node:tls";
 import {
   type ServerUnaryCall,
   type sendUnaryData,
@@ -30,6 +31,7 @@ import {
   type MayArrive,
   type ServerStream,
 } from "./incoming-stream.ts";
+import { whyNoPeer } from "./peer-hosts.ts";
 import type { PeerLinks } from "./peer-links.ts";
 import type { PeerReceiver } from "./peer-receiver.ts";
 import type { PeerTls } from "./peer-tls.ts";
@@ -91,13 +93,18 @@ export class PeerServer {
     const { connectionsMax } = parts.limits;
     const uncounted = (): number => this.#forwarding;
     this.#listeners = new Listeners(parts.logger, { noDelay: true, connectionsMax, uncounted });
+    const { files, memberAddresses } = parts.tls ?? {};
+    const check =
+      files &&
+      memberAddresses &&
+      ((socket: TLSSocket) => whyNoPeer(socket, memberAddresses(), files));
     this.#handshakes =
       parts.tls &&
       new TlsHandshakes(
         parts.tls.files,
         parts.logger.child({ port: "peer" }),
         (socket) => this.#opened(socket),
-        { protocols: ["h2"], timeoutMs: parts.limits.handshakeTimeoutMs },
+        { protocols: ["h2"], timeoutMs: parts.limits.handshakeTimeoutMs, check },
       );
   }
 

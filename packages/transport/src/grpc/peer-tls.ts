@@ -9,6 +9,11 @@ export interface PeerTls {
   readonly files: CertificateFiles;
   /** Whether the node dials peers without verifying their certificates. Default: false. */
   readonly isUnverified?: boolean;
+  /**
+   * Returns the peer addresses of all members. With it, the node checks the hosts in the
+   * certificates of peers that connect. Default: it accepts each host.
+   */
+  readonly memberAddresses?: (() => readonly string[]) | undefined;
 }
 
 /** Returns a function that connects with TLS, over the connections of `dial` if it is given. */
