@@ -1,7 +1,8 @@
 import { once } from "node:events";
-import { cp, rename } from "node:fs/promises";
-import { createServer, request } from "node:http";
+import { cp, rename, truncate } from "node:fs/promises";
+import { createServer, type IncomingMessage, request } from "node:http";
 import type { AddressInfo } from "node:net";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { objectOf, openBackupStore } from "@holdfast/backup";
 import { hasS3Server, type S3Server, startS3Server } from "@holdfast/testkit";
@@ -158,13 +159,52 @@ test.concurrent.for(KINDS)(
   },
 );
 
-/** Forwards requests to the server of a target, and can refuse all but its reads. */
-async function proxyOf(target: string, { onTestFinished }: TestContext) {
+test.concurrent.for([
+  ["uploads in parts", /^POST .*\?uploads/, /has failed its test/],
+  ["the reads of a drill", /^GET [^?]*\/hashes\//, /the test of the backup failed/],
+] as const)(
+  "a target that refuses only %s raises the alert",
+  { timeout: TEST_MS },
+  async ([, refused, event], context) => {
+    const isRefused = ({ method, url }: IncomingMessage) => refused.test(`${method} ${url}`);
+    const proxy = await proxyOf(newTarget("S3", context) ?? "", context, isRefused);
+    proxy.setRefusing(true);
+
+    const node = await BackedUpNode.start(context, proxy.target);
+
+    await context.expect
+      .poll(() => node.gauge("failing"), { timeout: 150_000, interval: 1_000 })
+      .toBe(1);
+    await node.untilEvent("error", event);
+  },
+);
+
+test.concurrent("a leader removes the remains of an upload, and saves the snapshot again", async (context) => {
+  const node = await BackedUpNode.start(context);
+  const store = openBackupStore(node.target);
+  const [snapshot = ""] = await namesWith("/snapshots/", node);
+
+  await node.restart(async () => {
+    await truncate(join(fileURLToPath(node.target), snapshot), 100);
+    for (const later of await namesWith("/hashes/", node)) await store.remove(later);
+  });
+
+  await node.untilEvent("warn", /the remains of a failed upload/);
+  await node.putAndArchive("a");
+  context.expect(await node.run("backup", "drill", node.target)).toMatchObject({ code: 0 });
+});
+
+/** Forwards requests to the server of a target, and can refuse some of them. */
+async function proxyOf(
+  target: string,
+  { onTestFinished }: TestContext,
+  isRefused = ({ method }: IncomingMessage) => method !== "GET",
+) {
   const endpoint = new URL(target).searchParams.get("endpoint") ?? "";
   let refuses = false;
   const proxy = createServer((incoming, response) => {
     const { method, headers, url } = incoming;
-    if (refuses && method !== "GET") return void response.writeHead(503).end();
+    if (refuses && isRefused(incoming)) return void response.writeHead(503).end();
     const forwarded = request(`${endpoint}${url}`, { method, headers }, (answer) =>
       answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
     );

@@ -5,7 +5,9 @@ import { encodeBlock } from "./archive/archive-blocks.ts";
 import { type ArchiveObject, damageMarkOf, nameOf, WHOLE_LOG } from "./archive/archive-objects.ts";
 import { writeRecord } from "./archive/archive-records.ts";
 import { checkedBlocks, markDamaged } from "./archive/check-objects.ts";
+import type { FailedUploads } from "./archive/failed-uploads.ts";
 import type { History } from "./archive/history.ts";
+import { testTarget } from "./archive/test-target.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { backupBytes } from "./snapshot-file/backup-bytes.ts";
 import { BackupDamagedError } from "./snapshot-file/backup-format.ts";
@@ -34,6 +36,7 @@ export class ArchiveMaintenance {
   readonly #replica: Replica;
   readonly #host: BackupHost;
   readonly #settings: () => BackupSettings;
+  readonly #uploads: FailedUploads;
   /** The problems of the last run. */
   #problems: readonly string[] = [];
   #retryMs: Millis = 0;
@@ -41,8 +44,15 @@ export class ArchiveMaintenance {
   #mergeAt: Millis = 0;
   #running: Promise<void> | undefined;
   #isStopped = false;
+  #isTargetTested = false;
 
-  constructor(replica: Replica, host: BackupHost, settings: () => BackupSettings) {
+  constructor(
+    replica: Replica,
+    host: BackupHost,
+    settings: () => BackupSettings,
+    uploads: FailedUploads,
+  ) {
+    this.#uploads = uploads;
     this.#replica = replica;
     this.#host = host;
     this.#settings = settings;
@@ -95,6 +105,9 @@ export class ArchiveMaintenance {
       jobs.push(["the backup keeps its small objects", () => this.#merge(history)]);
       jobs.push(["the backup keeps expired objects", () => this.#expire(history)]);
     }
+    // The backup counts a snapshot only after its run, so that run stays short.
+    if (!this.#isTargetTested && !needsSnapshot)
+      jobs.push(["the target of the backup has failed its test", () => this.#testTarget(history)]);
     this.#running = this.#run(jobs).then(() => {
       this.#running = undefined;
       if (needsSnapshot) saved();
@@ -137,6 +150,11 @@ export class ArchiveMaintenance {
     } finally {
       await snapshot.close();
     }
+  }
+
+  async #testTarget({ id }: History): Promise<void> {
+    await testTarget(this.#host.store, id);
+    this.#isTargetTested = true;
   }
 
   async #recordHash(history: History): Promise<void> {
@@ -190,7 +208,7 @@ export class ArchiveMaintenance {
   async #writeAndConfirm(name: string, content: AsyncIterable<Uint8Array>): Promise<void> {
     const { store } = this.#host;
     await store.write(name, content);
-    if ((await store.list(name)).includes(name)) return;
+    if ((await store.list(name)).includes(name)) return this.#uploads.succeeded(name);
     throw new BackupTargetError(`the target accepted ${name}, but does not have it`);
   }
 

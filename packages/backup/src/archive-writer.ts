@@ -4,6 +4,7 @@ import { LogCompactedError } from "@holdfast/storage";
 import { encodeBlock } from "./archive/archive-blocks.ts";
 import { directoryOf, FIRST_HISTORY, hex32, nameOf, objectsOf } from "./archive/archive-objects.ts";
 import { writeRecord } from "./archive/archive-records.ts";
+import { FailedUploads } from "./archive/failed-uploads.ts";
 import { History, type Origin } from "./archive/history.ts";
 import {
   originName,
@@ -36,6 +37,7 @@ interface Progress {
   readonly term: Term;
   readonly origin: Origin;
   readonly maintenance: ArchiveMaintenance;
+  readonly uploads: FailedUploads;
   /** As the last check found it, without damaged objects. */
   history: History;
   /** The last entry that the leader has archived or skipped, and the rolling hash after it. */
@@ -202,6 +204,7 @@ export class ArchiveWriter {
     try {
       const name = nameOf({ ...start, kind: "recent", last, revision, hash, time });
       await store.write(name, this.#blocks(first, point, time));
+      progress.uploads.succeeded(name);
     } catch (failure) {
       if (!(failure instanceof LogCompactedError)) throw failure;
       logger.warn(
@@ -236,13 +239,15 @@ export class ArchiveWriter {
     const history =
       (await findOwnHistory(earlier, this.#replica, host)) ?? (await this.#begin(cluster, earlier));
     const archived = history.newest ?? { last: point.index, hash: point.hash };
+    const uploads = new FailedUploads(host);
     return {
       term: point.term,
+      uploads,
       origin: history.origin ?? {
         clusterName: this.#settings().clusterName,
         time: history.beganAt,
       },
-      maintenance: new ArchiveMaintenance(this.#replica, host, this.#settings),
+      maintenance: new ArchiveMaintenance(this.#replica, host, this.#settings, uploads),
       history: history.intact,
       archived,
       needed: archived.last,
@@ -302,10 +307,13 @@ export class ArchiveWriter {
   async #check(): Promise<void> {
     const progress = this.#progress;
     if (progress === undefined) return;
-    const { archived, maintenance } = progress;
+    const { archived, maintenance, uploads } = progress;
     // A list does not show the results of maintenance that ends meanwhile.
     const { isIdle } = maintenance;
-    const history = await this.#list(progress, archived.last);
+    const listed = await this.#list(progress, archived.last);
+    const history = isIdle
+      ? await uploads.remove(listed, archived.last)
+      : uploads.withoutRunning(listed);
     const isDifferent =
       (history.newest?.last ?? 0) > progress.archived.last
         ? (await compareHistory(history, this.#replica, this.#host)) === "different"

@@ -55,7 +55,7 @@ export class ContinuousBackup {
       snapshotAgeSeconds,
       snapshotEverySeconds: this.#settings().snapshotEveryMs / 1000,
       drillAgeSeconds: this.#drills.ageSeconds,
-      isFailing: isFailing || this.#drills.hasFoundDamage,
+      isFailing: isFailing || this.#drills.isFailing,
     };
   }
 }

@@ -14,6 +14,8 @@ import { BackupDamagedError } from "./snapshot-file/backup-format.ts";
 export const DRILL_CHECK_MS = 60_000;
 /** If a drill is not done in time, the next node begins it after this time, in ms. */
 const NEXT_NODE_MS = 3_600_000;
+/** The pause after the first drill that failed without finding damage, in ms. */
+const SECOND_DRILL_MS = 10_000;
 /** The longest pause after a drill that failed, in ms. Each drill downloads the whole backup. */
 const DRILL_RETRY_MS = 3_600_000;
 /** How long hashing all data of this node may take, in ms. */
@@ -34,7 +36,8 @@ export class DrillSchedule {
    * in ms since 1970.
    */
   #provenAt: number;
-  #damageFoundAt = 0;
+  #failedAt = 0;
+  #alertedAt = 0;
   #retryAt = 0;
 
   constructor(replica: Replica, host: BackupHost, settings: () => BackupSettings) {
@@ -47,6 +50,7 @@ export class DrillSchedule {
         // The leader reports an unusable target as an event, and the age of the last drill grows.
         host.logger.warn({ why: messageOf(failure) }, "this node cannot read the backup");
       });
+      if (this.#failedAt > this.#provenAt && !this.isFailing) return SECOND_DRILL_MS;
       return Math.min(DRILL_CHECK_MS, settings().drillEveryMs);
     });
   }
@@ -65,9 +69,12 @@ export class DrillSchedule {
     return Math.max(0, this.#host.wallTime() - this.#provenAt) / 1000;
   }
 
-  /** Whether a drill of this node found damaged or wrong data, and none has passed since. */
-  get hasFoundDamage(): boolean {
-    return this.#damageFoundAt > this.#provenAt;
+  /**
+   * Whether a drill of this node found damaged or wrong data, or two have failed for any reason,
+   * and none has passed since.
+   */
+  get isFailing(): boolean {
+    return this.#alertedAt > this.#provenAt;
   }
 
   async #check(): Promise<void> {
@@ -105,9 +112,13 @@ export class DrillSchedule {
       );
     } catch (failure) {
       if (signal.aborted) return;
-      this.#retryAt = wallTime() + Math.min(DRILL_RETRY_MS, this.#settings().drillEveryMs);
-      if (failure instanceof DrillFailedError || failure instanceof BackupDamagedError)
-        this.#damageFoundAt = wallTime();
+      const isDamage = failure instanceof DrillFailedError || failure instanceof BackupDamagedError;
+      // One failure may be a short outage, so the next check repeats the drill.
+      if (isDamage || this.#failedAt > this.#provenAt) {
+        this.#alertedAt = wallTime();
+        this.#retryAt = wallTime() + Math.min(DRILL_RETRY_MS, this.#settings().drillEveryMs);
+      }
+      this.#failedAt = wallTime();
       logger.error({ event: "backup", why: messageOf(failure) }, "the test of the backup failed");
     }
   }

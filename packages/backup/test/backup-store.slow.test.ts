@@ -15,6 +15,9 @@ import {
   test,
   vi,
 } from "vitest";
+import { writeRecord } from "../src/archive/archive-records.ts";
+import { originName, readOwnHistories } from "../src/archive/read-histories.ts";
+import { testTarget } from "../src/archive/test-target.ts";
 import type { BackupStore } from "../src/store/backup-store.ts";
 import { openBackupStore } from "../src/store/open-backup-store.ts";
 
@@ -34,28 +37,43 @@ async function madeDirectory(): Promise<string> {
   return directory.path;
 }
 
-const S3_STARTS_WITHIN_MS = 90_000;
-let server: S3Server | undefined;
-let prefixes = 0;
-beforeAll(async () => {
-  if (hasS3Server())
-    server = await startS3Server((target) => openBackupStore(target).write("started", pieces("1")));
-}, S3_STARTS_WITHIN_MS);
-afterAll(() => server?.[Symbol.asyncDispose]());
+describe.each(["a directory", "weed", "garage", "rclone"] as const)("a store in %s", (kind) => {
+  let server: S3Server | undefined;
+  beforeAll(async () => {
+    const write = (target: string) => openBackupStore(target).write("started", pieces("1"));
+    if (kind !== "a directory" && hasS3Server(kind)) server = await startS3Server(write, kind);
+  });
+  afterAll(() => server?.[Symbol.asyncDispose]());
 
-const TARGETS = {
-  directory: async () => pathToFileURL(await madeDirectory()).href,
-  S3: async (context: TestContext) => {
-    context.skip(
-      server === undefined,
-      "needs weed: install SeaweedFS, for example from conda-forge",
-    );
-    prefixes += 1;
-    return server?.target(`tests/${prefixes}`) ?? "";
-  },
-};
+  async function newTarget(context: TestContext): Promise<string> {
+    if (kind === "a directory") return pathToFileURL(await madeDirectory()).href;
+    context.skip(server === undefined, `needs ${kind}: install it, for example from conda-forge`);
+    return server?.target(`tests/${randomUUID()}`) ?? "";
+  }
 
-describe.each(Object.entries(TARGETS))("a store in %s", (_name, newTarget) => {
+  test("finds the second history of a cluster after more than a page of names", async (context) => {
+    const store = openBackupStore(await newTarget(context));
+    const ids = ["abc.0", "abc.12345678"];
+    for (const [time, id] of ids.entries())
+      await writeRecord(store, originName(id), { clusterName: "c", time });
+    for (let round = 0; round < 101; round++) {
+      const names = Array.from({ length: 10 }, (_, at) => `abc/log/${round}-${at}`);
+      await Promise.all(names.map((name) => store.write(name, pieces("1"))));
+    }
+
+    expect((await readOwnHistories(store, "abc")).map(({ id }) => id)).toEqual(ids);
+    expect(await store.list("abc/")).toHaveLength(1011);
+    expect(await store.list("")).toHaveLength(1012);
+  });
+
+  test("passes the test of a new target", async (context) => {
+    const store = openBackupStore(await newTarget(context));
+
+    await testTarget(store, "abc.0");
+
+    expect(await store.list("")).toEqual(kind === "a directory" ? [] : ["abc/tested"]);
+  });
+
   test("writes, replaces, lists, reads and removes objects", async (context) => {
     const store = openBackupStore(await newTarget(context));
     expect(await store.list("")).toEqual([]);

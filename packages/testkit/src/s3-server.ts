@@ -1,13 +1,18 @@
-import { spawn, spawnSync } from "node:child_process";
+import { execFile, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { eventually } from "./eventually.ts";
 import { freePorts } from "./free-ports.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
 const STARTS_WITHIN_MS = 60_000;
-const USER = { accessKey: "test", secretKey: "test-secret" };
+/** Garage accepts only keys of this form. */
+const USER = { accessKey: `GK${"0".repeat(24)}`, secretKey: "1".repeat(64) };
+
+/** The commands of SeaweedFS, Garage and rclone. */
+type S3Program = "weed" | "garage" | "rclone";
 
 /** A server with the API of S3 and one bucket. */
 export interface S3Server extends AsyncDisposable {
@@ -15,20 +20,57 @@ export interface S3Server extends AsyncDisposable {
   target(prefix: string): string;
 }
 
-/** Whether SeaweedFS is installed. */
-export function hasS3Server(): boolean {
-  return spawnSync("weed", ["version"], { stdio: "ignore" }).status === 0;
+interface Prepared {
+  readonly args: readonly string[];
+  readonly port: number | undefined;
+  /** Creates the user and the bucket while the server runs. */
+  readonly setUp?: () => Promise<void>;
+}
+
+/** Whether the server is installed. */
+export function hasS3Server(program: S3Program = "weed"): boolean {
+  const version = program === "weed" ? "version" : "--version";
+  return spawnSync(program, [version], { stdio: "ignore" }).status === 0;
 }
 
 /**
- * Starts SeaweedFS, and puts the credentials in the environment of this process.
+ * Starts a server, and puts the credentials in the environment of this process.
  *
- * @param write writes an object to a target. The first object creates the bucket.
+ * @param write writes an object to a target. In SeaweedFS, the first object creates the bucket.
  */
-export async function startS3Server(write: (target: string) => Promise<void>): Promise<S3Server> {
+export async function startS3Server(
+  write: (target: string) => Promise<void>,
+  program: S3Program = "weed",
+): Promise<S3Server> {
   const directory = await temporaryDirectory();
-  const config = join(directory.path, "s3.json");
-  const data = join(directory.path, "data");
+  const { args, port, setUp } = await { weed, garage, rclone }[program](directory.path);
+  const server = spawn(program, args, { stdio: "ignore" });
+  const exited = once(server, "exit");
+  const killed = () => void server.kill("SIGKILL");
+  process.once("exit", killed);
+  process.env["AWS_ACCESS_KEY_ID"] = USER.accessKey;
+  process.env["AWS_SECRET_ACCESS_KEY"] = USER.secretKey;
+  const target = (prefix: string) => `s3://backups/${prefix}?endpoint=http://127.0.0.1:${port}`;
+  const hasStarted = () => write(target("")).then(() => true);
+  const stop = async () => {
+    process.removeListener("exit", killed);
+    killed();
+    await exited;
+    await directory.remove();
+  };
+  try {
+    await setUp?.();
+    await eventually(hasStarted, { within: STARTS_WITHIN_MS, what: `an object in ${program}` });
+  } catch (failure) {
+    await stop();
+    throw failure;
+  }
+  return { target, [Symbol.asyncDispose]: stop };
+}
+
+async function weed(directory: string): Promise<Prepared> {
+  const config = join(directory, "s3.json");
+  const data = join(directory, "data");
   await mkdir(data);
   const identity = { name: "test", credentials: [USER], actions: ["Admin"] };
   await writeFile(config, JSON.stringify({ identities: [identity] }));
@@ -38,40 +80,48 @@ export async function startS3Server(write: (target: string) => Promise<void>): P
     `-${service}.port=${ports[2 * at]}`,
     `-${service}.port.grpc=${ports[2 * at + 1]}`,
   ]);
-  const weed = spawn(
-    "weed",
-    [
-      "server",
-      "-s3",
-      `-s3.config=${config}`,
-      `-dir=${data}`,
-      "-ip=127.0.0.1",
-      "-ip.bind=127.0.0.1",
-      "-master.volumeSizeLimitMB=64",
-      "-volume.max=0",
-      "-s3.port.iceberg=0",
-      ...portFlags,
-    ],
-    { stdio: "ignore" },
-  );
-  const killed = () => void weed.kill("SIGKILL");
-  process.once("exit", killed);
-  const endpoint = `http://127.0.0.1:${ports[6]}`;
-  process.env["AWS_ACCESS_KEY_ID"] = USER.accessKey;
-  process.env["AWS_SECRET_ACCESS_KEY"] = USER.secretKey;
-  const target = (prefix: string) => `s3://backups/${prefix}?endpoint=${endpoint}`;
-  const hasStarted = () => write(target("")).then(() => true);
-  const stop = async () => {
-    process.removeListener("exit", killed);
-    killed();
-    await once(weed, "exit");
-    await directory.remove();
+  const args = [
+    "server",
+    "-s3",
+    `-s3.config=${config}`,
+    `-dir=${data}`,
+    "-ip=127.0.0.1",
+    "-ip.bind=127.0.0.1",
+    "-master.volumeSizeLimitMB=64",
+    "-volume.max=0",
+    "-s3.port.iceberg=0",
+    ...portFlags,
+  ];
+  return { args, port: ports[6] };
+}
+
+async function garage(directory: string): Promise<Prepared> {
+  const [port, rpc] = await freePorts(2);
+  const config = join(directory, "garage.toml");
+  const settings = `metadata_dir = "${directory}/meta"
+    data_dir = "${directory}/data"
+    replication_factor = 1
+    rpc_bind_addr = "127.0.0.1:${rpc}"
+    rpc_public_addr = "127.0.0.1:${rpc}"
+    rpc_secret = "${USER.secretKey}"
+    s3_api = { s3_region = "us-east-1", api_bind_addr = "127.0.0.1:${port}" }`;
+  await writeFile(config, settings);
+  const run = (line: string) => promisify(execFile)("garage", ["-c", config, ...line.split(" ")]);
+  const setUp = async (): Promise<void> => {
+    await eventually(() => run("status"), { within: STARTS_WITHIN_MS, what: "Garage's status" });
+    const { stdout: id } = await run("node id --quiet");
+    await run(`layout assign --zone a --capacity 1G ${id.slice(0, 16)}`);
+    await run("layout apply --version 1");
+    await run(`key import --yes ${USER.accessKey} ${USER.secretKey}`);
+    await run("bucket create backups");
+    await run(`bucket allow --read --write backups --key ${USER.accessKey}`);
   };
-  try {
-    await eventually(hasStarted, { within: STARTS_WITHIN_MS, what: "an object in SeaweedFS" });
-  } catch (failure) {
-    await stop();
-    throw failure;
-  }
-  return { target, [Symbol.asyncDispose]: stop };
+  return { args: ["-c", config, "server"], port, setUp };
+}
+
+async function rclone(directory: string): Promise<Prepared> {
+  const [port] = await freePorts(1);
+  await mkdir(join(directory, "backups"));
+  const user = `--auth-key=${USER.accessKey},${USER.secretKey}`;
+  return { args: ["serve", "s3", directory, `--addr=127.0.0.1:${port}`, user], port };
 }

@@ -69,7 +69,8 @@ export async function* checkedBlocks(
   if (hash !== object.hash) throw damaged(nameOf(object));
 }
 
-async function checkObject(
+/** @throws BackupDamagedError */
+export async function checkObject(
   object: ArchiveObject,
   content: AsyncIterable<Uint8Array>,
 ): Promise<void> {

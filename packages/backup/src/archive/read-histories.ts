@@ -9,8 +9,8 @@ export function originName(history: string): string {
 }
 
 /**
- * Lists the histories in a store whose directories begin with `prefix`, the oldest first. Leaves
- * out those of earlier builds.
+ * Lists the histories in a store, the oldest first. `prefix` is the id of a cluster, or a
+ * directory. Leaves out those of earlier builds.
  *
  * @throws BackupTargetError
  */
@@ -48,12 +48,15 @@ export async function readHistory(store: BackupStore, id: string): Promise<Histo
  * what the first one missed.
  */
 async function listWhole(store: BackupStore, prefix: string): Promise<readonly string[]> {
-  const first = await store.list(prefix);
+  // With the name of a directory as prefix, later pages of SeaweedFS omit the other directories.
+  const prefixes = /(^|\/)$/.test(prefix) ? [prefix] : [`${prefix}.`, `${prefix}/`];
+  const list = async () => (await Promise.all(prefixes.map((each) => store.list(each)))).flat();
+  const first = await list();
   const isRecent = (name: string): boolean => name.includes("/recent/");
   const lastRecent = new Map(first.filter(isRecent).map((name) => [historyOf(name), name]));
   const isNewer = (name: string): boolean =>
     isRecent(name) && name > (lastRecent.get(historyOf(name)) ?? "");
-  const second = await store.list(prefix);
+  const second = await list();
   return [...new Set([...first, ...second.filter((name) => !isNewer(name))])];
 }
 

@@ -8,7 +8,12 @@ export type ObjectContent = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
  * Several nodes may use the same store at the same time.
  */
 export interface BackupStore {
-  /** Creates or replaces an object. The object appears only when it is complete and durable. */
+  /** The store uploads larger objects in parts, in bytes. Default: it writes all in one way. */
+  readonly partBytes?: number;
+  /**
+   * Creates or replaces an object, and resolves when it is complete and durable. Some servers list
+   * an incomplete object during the write, and keep it after a failure.
+   */
   write(name: string, content: ObjectContent): Promise<void>;
   /**
    * Yields the content of an object in pieces of any size.
@@ -18,7 +23,7 @@ export interface BackupStore {
   read(name: string): AsyncIterable<Uint8Array>;
   /**
    * Returns the names of all objects that begin with `prefix`, sorted. Objects that come or go
-   * meanwhile may be missing.
+   * meanwhile may be missing. If `prefix` is the name of a directory, it needs its final slash.
    */
   list(prefix: string): Promise<readonly string[]>;
   /** Removes an object. Succeeds if it does not exist. */

@@ -34,6 +34,7 @@ type Sdk = typeof import("@aws-sdk/client-s3");
  * AWS_SECRET_ACCESS_KEY.
  */
 export class S3BackupStore implements BackupStore {
+  readonly partBytes: number = PART_BYTES;
   readonly #target: string;
   readonly #bucket: string;
   /** Empty, or ends with a slash. */
@@ -64,6 +65,9 @@ export class S3BackupStore implements BackupStore {
     this.#prefix = prefix === "" ? "" : `${prefix}/`;
     this.#config = {
       maxAttempts: ATTEMPTS_MAX,
+      // Garage labels the checksum of an upload in parts wrongly. Each object has its own
+      // checksums.
+      responseChecksumValidation: "WHEN_REQUIRED",
       requestHandler: {
         connectionTimeout: CONNECT_MS,
         socketTimeout: SILENCE_MS,
@@ -153,7 +157,7 @@ export class S3BackupStore implements BackupStore {
   }
 }
 
-/** The SDK needs a region for its signatures. Other servers than AWS accept any. */
+/** The SDK needs a region for its signatures. Most other servers than AWS accept any. */
 function serverConfig(endpoint: string, forcePathStyle: boolean): S3ClientConfig {
   const { AWS_REGION: region = "us-east-1" } = process.env;
   return { endpoint, forcePathStyle, region };

@@ -204,7 +204,7 @@ function backupOf(
   if (gauge("failing") === 1)
     return found(
       "the continuous backup fails",
-      `${name} cannot write all of it, or has found damage in it`,
+      `${name} cannot write all of it, or its tests of the backup fail`,
     );
   const age = gauge("snapshot_age_seconds");
   if (age <= 2 * gauge("snapshot_interval_seconds")) return [];

@@ -248,7 +248,7 @@ export class NodeMetrics {
     );
     gauge(
       "holdfast_backup_failing",
-      "1 if this leader cannot write a part of the continuous backup, or a drill of this node found damage.",
+      "1 if this leader cannot write a part of the continuous backup, or the drills of this node fail.",
       "isFailing",
     );
   }

@@ -102,6 +102,10 @@ export class SimulatedBackups {
         const { name, checker, record } = ownerOf(path);
         checker.stored(name, record);
       },
+      torn: (path) => {
+        const { name, checker } = ownerOf(path);
+        checker.torn(name);
+      },
       removes: (path) => {
         const { name, checker } = ownerOf(path);
         const violation = checker.removalProblem(name);

@@ -13,18 +13,23 @@ import type { Timeline } from "../timeline.ts";
 /** A delayed or repeated write arrives within this time, in ms. */
 export const LATE_MS_MAX = 5_000;
 
+const PART_BYTES = 64;
+const PAGE_NAMES = 10;
+
 /** What a target refuses for a while. A quota refuses only large objects. */
 export type Outage = "everything" | "writes" | "snapshots";
 
 /** Follows what one process does with the target. */
 export interface TargetObserver {
   stored(name: string): void;
+  /** The target has kept a part of a failed upload. */
+  torn(name: string): void;
   removes(name: string): void;
 }
 
 /**
  * The target of backups. It loses, delays, repeats and refuses writes, and its lists are not
- * atomic.
+ * atomic. It has the deviations of the servers in docs/guides/backup.md.
  */
 export class SimulatedTarget {
   /** Whether single requests go wrong. */
@@ -63,14 +68,13 @@ export class SimulatedTarget {
   /** The access of one process. Its requests take effect even if it ends meanwhile. */
   storeOf(time: ProcessTime, observer: TargetObserver): BackupStore {
     return {
+      partBytes: PART_BYTES,
       write: (name, content) => this.#write(time, observer, name, content),
       read: (name) => this.#read(time, name),
       list: async (prefix) => {
         const part = (areRecent: boolean): Promise<readonly string[]> =>
           this.#request(time, () =>
-            this.names.filter(
-              (name) => name.startsWith(prefix) && name.includes("/recent/") === areRecent,
-            ),
+            this.#listed(prefix).filter((name) => name.includes("/recent/") === areRecent),
           );
         return [...(await part(false)), ...(await part(true))].sort();
       },
@@ -80,6 +84,23 @@ export class SimulatedTarget {
           this.#objects.delete(name);
         }),
     };
+  }
+
+  /** Like SeaweedFS, it stays in a directory with the name `prefix` after the first page. */
+  #listed(prefix: string): readonly string[] {
+    const names = this.names.filter((name) => name.startsWith(prefix));
+    const inside = names.filter((name) => name.startsWith(`${prefix}/`));
+    return inside.length > PAGE_NAMES ? inside : names;
+  }
+
+  /** Like rclone, it loses the object that a failed upload would replace, or keeps the remains. */
+  #tear(name: string, pieces: readonly Uint8Array[], observer: TargetObserver): void {
+    if (this.#objects.delete(name) || !/\/(snapshots|log|recent)\//.test(name)) return;
+    this.#objects.set(
+      name,
+      pieces.slice(0, 1).map((first) => first.subarray(0, first.length >> 1)),
+    );
+    observer.torn(name);
   }
 
   async #write(
@@ -99,18 +120,19 @@ export class SimulatedTarget {
       const fault = this.#drawFault(name);
       if (fault === "delayed" || fault === "repeated")
         this.#timeline.after(dice.logarithmic(10, LATE_MS_MAX), store);
-      if (fault === "delayed" || fault === "refused")
+      if (fault === "torn") this.#tear(name, pieces, observer);
+      if (fault === "delayed" || fault === "refused" || fault === "torn")
         throw new BackupTargetError(`the write is ${fault}`);
       if (fault !== "lost") store();
     });
   }
 
-  #drawFault(name: string): "refused" | "delayed" | "repeated" | "lost" | undefined {
+  #drawFault(name: string): "refused" | "delayed" | "repeated" | "lost" | "torn" | undefined {
     const dice = this.#dice;
     if (this.#refuses("writes") || (this.#refuses("snapshots") && name.includes("/snapshots/")))
       return "refused";
     if (!this.isFaulty) return undefined;
-    if (dice.chance(this.#plan.lossProbability)) return "lost";
+    if (dice.chance(this.#plan.lossProbability)) return dice.pick(["lost", "torn"] as const);
     return dice.chance(this.#plan.faultProbability)
       ? dice.pick(["refused", "delayed", "repeated"] as const)
       : undefined;

@@ -1,6 +1,7 @@
 import {
   type ArchiveObject,
   type BackupHost,
+  BackupTargetError,
   History,
   historyOf,
   objectOf,
@@ -28,8 +29,8 @@ import type { BackupPlan } from "../plan/backup-plan.ts";
 import { ensure, Violation } from "../violation.ts";
 
 /**
- * The codes with which a restore may be refused. The simulated target changes no bytes, so nothing
- * may count as damaged.
+ * The codes with which a restore may be refused. The simulated target changes no bytes, so only the
+ * remains of uploads may count as damaged.
  */
 const REFUSALS: readonly string[] = [
   "NOT_RESTORABLE",
@@ -70,6 +71,8 @@ export class BackupChecker {
   readonly #writers = new Map<string | undefined, Set<StateRecord>>();
   /** All objects that the target has ever had. */
   readonly #stored: ArchiveObject[] = [];
+  /** The names of all failed uploads, and whether the target still has only their remains. */
+  readonly #torn = new Map<string, boolean>();
 
   constructor(host: BackupHost, marks: Marks, plan: BackupPlan) {
     this.host = host;
@@ -77,7 +80,12 @@ export class BackupChecker {
     this.#plan = plan;
   }
 
+  torn(name: string): void {
+    this.#torn.set(name, true);
+  }
+
   stored(name: string, writer: StateRecord | undefined): void {
+    if (this.#torn.has(name)) this.#torn.set(name, false);
     const history = historyOf(name);
     if (writer !== undefined)
       this.#writers.set(history, (this.#writers.get(history) ?? new Set()).add(writer));
@@ -90,6 +98,7 @@ export class BackupChecker {
    * (I33).
    */
   removalProblem(name: string): Violation | undefined {
+    if (this.#torn.get(name)) return undefined;
     const object = objectOf(name);
     if (object === undefined || object.kind === "hashes" || object.kind === "drills")
       return undefined;
@@ -168,6 +177,8 @@ export class BackupChecker {
       await use?.(state);
       return equal;
     }).catch((failure: unknown) => {
+      if ([...this.#torn.keys()].some((name) => messageOf(failure).includes(name)))
+        throw new BackupTargetError(messageOf(failure));
       const existed = this.#writersOf(history).every((writer) => writer.at(point.revision ?? 0));
       ensure(
         !(failure instanceof SkippedRevisionError && existed),

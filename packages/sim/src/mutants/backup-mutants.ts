@@ -119,6 +119,14 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
     focus: SHORT_LIVED,
   },
   {
+    name: "backup-trusts-the-remains-of-an-upload",
+    file: "backup/dist/archive/failed-uploads.js",
+    code: "await checkObject(object, store.read(name));",
+    instead: "",
+    seenBy: ["I32", "I33"],
+    focus: SHORT_LIVED,
+  },
+  {
     name: "backup-retention-keeps-only-the-newest-snapshot",
     file: "backup/dist/archive/history.js",
     code: "snapshot.time <= time && !snapshot.isDamaged",

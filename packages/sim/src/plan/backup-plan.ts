@@ -11,7 +11,7 @@ export interface BackupPlan {
   readonly latencyMs: Millis;
   /** The share of writes that the target refuses, delays or repeats. */
   readonly faultProbability: number;
-  /** The share of writes that the target acknowledges and loses. */
+  /** The share of writes that the target acknowledges and loses, or of which it keeps a part. */
   readonly lossProbability: number;
   /**
    * How many times, at the end of the run, a whole cluster is wiped, copied, set back in time or

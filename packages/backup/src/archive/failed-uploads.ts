@@ -1,0 +1,93 @@
+import type { LogIndex } from "@holdfast/base";
+import type { BackupHost } from "../backup-host.ts";
+import { BackupDamagedError } from "../snapshot-file/backup-format.ts";
+import { BackupObjectMissingError } from "../store/backup-store.ts";
+import { type ArchiveObject, damageMarkOf, nameOf } from "./archive-objects.ts";
+import { checkObject } from "./check-objects.ts";
+import { History } from "./history.ts";
+
+/** A new leader may have to read the small objects of several minutes. */
+const READS_AT_ONCE = 16;
+
+/**
+ * Finds the remains of failed uploads, which some servers keep under the name of the object. The
+ * leader that began an upload may have ended, so this one reads each object for which the list
+ * shows no sign of success.
+ */
+export class FailedUploads {
+  readonly #host: BackupHost;
+  /** The names of the doubtful objects that this leader has written or read to their end. */
+  #whole = new Set<string>();
+
+  constructor(host: BackupHost) {
+    this.#host = host;
+  }
+
+  succeeded(name: string): void {
+    this.#whole.add(name);
+  }
+
+  /** Returns the history without the snapshots whose upload may still run. */
+  withoutRunning(history: History): History {
+    const running = doubtfulSnapshots(history).filter((each) => !this.#whole.has(nameOf(each)));
+    return without(history, running);
+  }
+
+  /**
+   * Removes the remains, and returns the history without them. Call this only if this leader has
+   * uploaded nothing but entries after `archived` since before the list.
+   */
+  async remove(history: History, archived: LogIndex): Promise<History> {
+    const doubtful = [...doubtfulSnapshots(history), ...doubtfulEntries(history, archived)];
+    this.#whole = new Set(doubtful.map(nameOf).filter((name) => this.#whole.has(name)));
+    const removed: ArchiveObject[] = [];
+    const unread = doubtful.filter((each) => !this.#whole.has(nameOf(each)));
+    const check = async (object: ArchiveObject): Promise<void> => {
+      if (await this.#keepIfWhole(object)) this.succeeded(nameOf(object));
+      else removed.push(object);
+    };
+    while (unread.length > 0) await Promise.all(unread.splice(0, READS_AT_ONCE).map(check));
+    return without(history, removed);
+  }
+
+  async #keepIfWhole(object: ArchiveObject): Promise<boolean> {
+    const { store, logger } = this.#host;
+    const name = nameOf(object);
+    try {
+      await checkObject(object, store.read(name));
+      return true;
+    } catch (failure) {
+      // A former leader may have merged it. The next list shows whether its entries are lost.
+      if (failure instanceof BackupObjectMissingError) return object.kind === "recent";
+      if (!(failure instanceof BackupDamagedError)) throw failure;
+      await store.remove(name);
+      if (object.isDamaged) await store.remove(damageMarkOf(object));
+      logger.warn(
+        { event: "backup", name },
+        "the leader has removed the remains of a failed upload",
+      );
+      return false;
+    }
+  }
+}
+
+/** A leader records a hash only after it has checked the snapshots. */
+function doubtfulSnapshots(history: History): readonly ArchiveObject[] {
+  const hash = history.all("hashes").at(-1) ?? { last: 0, time: 0 };
+  return history.all("snapshots").filter(({ last, time }) => last > hash.last || time > hash.time);
+}
+
+/** A leader removes the parts of a merged object only after its upload. */
+function doubtfulEntries(history: History, archived: LogIndex): readonly ArchiveObject[] {
+  const recent = history.all("recent").filter(({ last }) => last <= archived);
+  const hasParts = ({ first, last }: ArchiveObject): boolean =>
+    last >= (recent[0]?.last ?? 0) &&
+    recent.some((part) => part.first >= first && part.last <= last);
+  return [...history.all("log").filter(hasParts), ...recent];
+}
+
+function without(history: History, objects: readonly ArchiveObject[]): History {
+  if (objects.length === 0) return history;
+  const kept = history.objects.filter((each) => !objects.includes(each));
+  return new History(history.id, kept, history.origin);
+}
