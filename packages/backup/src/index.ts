@@ -27,6 +27,7 @@ export { exportForEtcd } from "./etcd-file/export-for-etcd.ts";
 export { isEtcdSnapshot, readSnapshot, withSnapshotContent } from "./etcd-file/read-snapshot.ts";
 export type { Inventory } from "./inventory.ts";
 export { type KeyspaceBackup, KeyspaceBackups } from "./keyspace-backups.ts";
+export { derivedRandom } from "./restore/derived-random.ts";
 export { KeyspaceRestorer } from "./restore/keyspace-restorer.ts";
 export { restoreCluster } from "./restore/restore-cluster.ts";
 export {

@@ -15,11 +15,14 @@ export async function run(given: readonly string[], terminal: Terminal): Promise
   if (given[0] === "etcd")
     return (await import("./commands/etcd.ts")).etcd(terminal, given.slice(1));
   let exitCode: number = EXIT.ok;
-  const program = makeProgram(terminal, (code) => {
-    exitCode = code;
-  });
+  const isEtcdutl = given[0] === "etcdutl";
+  const program = isEtcdutl
+    ? (await import("./commands/etcdutl.ts")).etcdutlProgram(terminal)
+    : makeProgram(terminal, (code) => {
+        exitCode = code;
+      });
   try {
-    await program.parseAsync(given, { from: "user" });
+    await program.parseAsync(given.slice(isEtcdutl ? 1 : 0), { from: "user" });
     return exitCode;
   } catch (failure) {
     if (failure instanceof CommanderError) return failure.exitCode === 0 ? EXIT.ok : EXIT.usage;

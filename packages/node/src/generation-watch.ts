@@ -112,7 +112,8 @@ export class GenerationWatch {
         const theirs = other && this.#generationOf(other);
         const isRestored = theirs?.restoredFrom !== undefined && theirs.cluster !== this.#cluster;
         // A later restore may have taken only some machines of an earlier one so far.
-        const isLater = isRestored && theirs.at > (generation.current?.at ?? 0);
+        const own = generation.current?.at;
+        const isLater = isRestored && own !== 0 && theirs.at > (own ?? 0);
         return isLater && membership.voters.includes(profile.id) ? [theirs] : [];
       }),
     );

@@ -10,7 +10,12 @@ import {
 import { eventually, temporaryDirectory } from "@holdfast/testkit";
 import { onTestFinished } from "vitest";
 import { etcdTool } from "../../etcd/etcd-tools.ts";
-import { COMMAND_PATH, RunningCommand } from "../../support/run-command.ts";
+import {
+  COMMAND_PATH,
+  type CommandResult,
+  holdfast,
+  RunningCommand,
+} from "../../support/run-command.ts";
 
 export const ETCD_COMMAND_PATH: string = COMMAND_PATH.replace(/\.mjs$/, "-etcd.mjs");
 
@@ -56,6 +61,12 @@ export class EtcdMembers {
     const running = promisify(execFile)(etcdTool("etcdctl"), patient, { cwd: this.path });
     running.child.stdin?.on("error", () => undefined).end(input);
     return (await running).stdout;
+  }
+
+  /** Runs `holdfast-etcdutl`. */
+  etcdutl(args: string): Promise<CommandResult> {
+    const program = COMMAND_PATH.replace(/\.mjs$/, "-etcdutl.mjs");
+    return holdfast(words(args), { program, cwd: this.path });
   }
 
   /** The CA in `ca.crt`. */

@@ -1,4 +1,4 @@
-import type { Logger, Random, StoreId } from "@holdfast/base";
+import type { Logger, Random } from "@holdfast/base";
 import { encodeGeneration, KeyspaceFiles, restoredGeneration } from "@holdfast/keyspaces";
 import { DataDirectory, type NodePlace, nodeFiles } from "@holdfast/storage";
 import type { BackupHead } from "../snapshot-file/backup-format.ts";
@@ -6,13 +6,11 @@ import { ReplicaRestorer, type RestoredGroup } from "./replica-restorer.ts";
 
 /** Creates the directory of a node from a snapshot. */
 export class NodeRestorer {
-  readonly storeId: StoreId;
   readonly replica: ReplicaRestorer;
   readonly #directory: DataDirectory;
   #closing: Promise<void> | undefined;
 
   private constructor(directory: DataDirectory, replica: ReplicaRestorer) {
-    this.storeId = directory.storeId;
     this.replica = replica;
     this.#directory = directory;
   }

@@ -1,8 +1,10 @@
-import { type ClusterId, hexId, NEWEST_LEVEL, randomWireId } from "@holdfast/base";
+import { type ClusterId, hexId, NEWEST_LEVEL, randomBytes, randomWireId } from "@holdfast/base";
 import { encodeCatalogue, KeyspaceFiles } from "@holdfast/keyspaces";
 import { foundingMembership } from "@holdfast/replica";
-import { nodeFiles } from "@holdfast/storage";
+import { newStoreId, nodeFiles } from "@holdfast/storage";
 import { encodeMembership } from "@holdfast/transport";
+import { derivedRandom } from "./derived-random.ts";
+import { SECRET_BYTES } from "./keyspace-restorer.ts";
 import { NodeRestorer } from "./node-restorer.ts";
 import { type RestoredRows, restoreRows } from "./replica-restorer.ts";
 import {
@@ -16,7 +18,14 @@ import {
 import { StagedDirectory } from "./staged-directory.ts";
 
 /** Its own source is that of `default`. */
-export type RestoreRequest = RestoreSource & KeyspacesRequest;
+export type RestoreRequest = RestoreSource &
+  KeyspacesRequest & {
+    /**
+     * Creates only the directory of this node. Restores of the same data with equal nodes and equal
+     * numbers from `random` give one cluster. Default: creates all directories.
+     */
+    readonly onlyNode?: string;
+  };
 
 export interface RestoredCluster extends RestoredRows, RestoredKeyspaces {
   readonly clusterId: ClusterId;
@@ -30,11 +39,14 @@ export interface RestoredCluster extends RestoredRows, RestoredKeyspaces {
  * @throws DirectoryNotEmptyError, FilesUnusableError, KeyspaceError, and the errors of `read`
  */
 export async function restoreCluster(request: RestoreRequest): Promise<RestoredCluster> {
-  const { config, random, logger } = request;
-  const places = config.nodes.map(({ id, data }) => ({
-    name: id,
-    directory: new StagedDirectory(data),
-  }));
+  const { config, random, logger, onlyNode } = request;
+  const storeSeed = randomBytes(random, SECRET_BYTES);
+  const places = config.nodes
+    .filter(({ id }) => id === (onlyNode ?? id))
+    .map(({ id, data }) => ({
+      name: id,
+      directory: new StagedDirectory(data),
+    }));
   for (const { directory } of places) await directory.checkIsEmpty();
   const begun: StagedDirectory[] = [];
   const nodes: NodeRestorer[] = [];
@@ -43,10 +55,11 @@ export async function restoreCluster(request: RestoreRequest): Promise<RestoredC
       await directory.begin();
       begun.push(directory);
       const path = directory.staging;
-      nodes.push(await NodeRestorer.open({ path, name, cluster: config.cluster }, random, logger));
+      const place = { path, name, cluster: config.cluster };
+      nodes.push(await NodeRestorer.open(place, derivedRandom(storeSeed, name), logger));
     }
     const directories = new Map(places.map(({ name, directory }) => [name, directory.staging]));
-    const restored = await restoreInto(nodes, directories, request);
+    const restored = await restoreInto(nodes, directories, storeSeed, request);
     for (const node of nodes) await node.close();
     for (const directory of begun) await directory.fill();
     for (const directory of begun) await directory.finish();
@@ -61,19 +74,22 @@ export async function restoreCluster(request: RestoreRequest): Promise<RestoredC
 async function restoreInto(
   nodes: readonly NodeRestorer[],
   directories: ReadonlyMap<string, string>,
+  storeSeed: Uint8Array,
   request: RestoreRequest,
 ): Promise<RestoredCluster> {
-  const { config, read, startAfter, history, random } = request;
+  const { config, read, startAfter, history, random, onlyNode } = request;
   const named = await restoreKeyspaces(placeKeyspaces(request), directories, request);
   const [directory = ""] = directories.values();
   const replicas = nodes.map(({ replica }) => replica);
-  const restored = await restoreRows(replicas, (rows) => read(rows, directory), startAfter);
+  // The conversion of a snapshot of etcd would give each node another key for its tokens.
+  const secret = onlyNode === undefined ? undefined : randomBytes(random, SECRET_BYTES);
+  const restored = await restoreRows(replicas, (rows) => read(rows, directory), startAfter, secret);
   const clusterId = randomWireId(random) as ClusterId;
-  const founders = config.nodes.map(({ id, peer, client, role }, at) => ({
+  const founders = config.nodes.map(({ id, peer, client, role }) => ({
     name: id,
     peerAddress: peer,
     clientAddress: client,
-    storeId: (nodes[at] as NodeRestorer).storeId,
+    storeId: newStoreId(derivedRandom(storeSeed, id)),
     readsLevel: NEWEST_LEVEL,
     isStandby: role !== "voter",
   }));
@@ -88,7 +104,8 @@ async function restoreInto(
   // With this copy, a node knows the bound users before its first client.
   for (const path of hasCatalogue ? directories.values() : [])
     await new KeyspaceFiles(nodeFiles(path)).writeCatalogue(catalogue);
-  const restoredAt = Date.now();
+  // All nodes need the same generation, and separate restores have no common time.
+  const restoredAt = onlyNode === undefined ? Date.now() : 0;
   const restoredFrom = history ?? hexId(snapshot.clusterId);
   await Promise.all(
     nodes.map((node) =>

@@ -1,4 +1,3 @@
-import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import {
   type ClusterId,
@@ -7,6 +6,7 @@ import {
   NEWEST_LEVEL,
   type Random,
   type Revision,
+  randomBytes,
   randomWireId,
 } from "@holdfast/base";
 import type { ClusterConfig } from "@holdfast/config";
@@ -48,7 +48,7 @@ export interface RestoreSource {
 }
 
 export interface KeyspacesRequest {
-  /** The new cluster. Each of its nodes gets a directory. */
+  /** The new cluster. */
   readonly config: ClusterConfig;
   /** Default: none. */
   readonly keyspaces?: readonly (RestoreSource & { readonly settings: KeyspaceSettings })[];
@@ -124,7 +124,7 @@ export function unnamedKeyspaces({ otherKeyspaces }: BackupSummary): readonly Ab
 }
 
 /**
- * Writes all replicas of the placed keyspaces.
+ * Writes the replicas of the placed keyspaces on the nodes that have a directory.
  *
  * @param directories by the names of the nodes
  */
@@ -142,12 +142,13 @@ export async function restoreKeyspaces(
     const replicas: ReplicaRestorer[] = [];
     try {
       for (const { name, storeId } of founders) {
-        const directory = directories.get(name) as string;
+        const directory = directories.get(name);
+        if (directory === undefined) continue;
         const store = { keyspace: keyspace.id, storeId };
         await new KeyspaceFiles(nodeFiles(directory)).create(store, async () => undefined);
         replicas.push(await ReplicaRestorer.open(join(directory, pathOf(store)), logger));
       }
-      const secret = randomBytes(SECRET_BYTES);
+      const secret = randomBytes(random, SECRET_BYTES);
       const restored = await restoreRows(
         replicas,
         (rows) => read(rows, scratch),

@@ -49,7 +49,8 @@ async function serve(
 ): Promise<number> {
   const flags = await readFlags();
   const identity = await storedIdentity(dataDirectoryOf(flags));
-  let machine: Machine = { isMember: identity?.born === true, ...ownNetwork() };
+  const isUnnamed = identity?.name === "default" && identity.restoredFrom !== undefined;
+  let machine: Machine = { isMember: identity?.born === true, isUnnamed, ...ownNetwork() };
   // A restore has taken the name of the cluster from its cluster file.
   const translate = (given: GivenFlags) => translateFlags(given, machine, identity?.cluster);
   let translated = translate(flags);

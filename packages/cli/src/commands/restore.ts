@@ -18,7 +18,7 @@ import { keyspacesAt, withStore } from "../with-client.ts";
 import { type SettingsOptions, settingsOf } from "./keyspace.ts";
 
 /** Keeps the revisions of several restores in a row below 2^53. */
-const BUMP_MAX = 1_000_000_000_000_000;
+export const BUMP_MAX = 1_000_000_000_000_000;
 
 export interface RestoreOptions extends SettingsOptions, SourceOptions {
   readonly bumpRevision?: string | undefined;

@@ -68,7 +68,7 @@ export async function snapshotStatus(
   return EXIT.ok;
 }
 
-async function checkFile(terminal: Terminal, file: string): Promise<CheckedFile> {
+export async function checkFile(terminal: Terminal, file: string): Promise<CheckedFile> {
   const { readIndex, readSnapshot } = await import("@holdfast/backup");
   const index = await readIndex(file);
   const bar = progressBar(terminal, "checking");

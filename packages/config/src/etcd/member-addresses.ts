@@ -12,6 +12,8 @@ export interface Machine {
    * right.
    */
   readonly isMember: boolean;
+  /** Whether a restore without `--name` has created the directory, as in Kubernetes' runbook. */
+  readonly isUnnamed?: boolean;
   /** An address at which other machines reach this one. */
   readonly host: string | undefined;
   readonly hasIpv6: boolean;

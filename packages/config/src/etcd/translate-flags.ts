@@ -55,6 +55,10 @@ export function translateFlags(
   }
   const config = file.parse();
   const node = { ...(config.nodes[0] as NodeConfig), ...addresses };
+  if (machine.isUnnamed && node.id !== "default" && !others.has("default")) {
+    node.id = "default";
+    file.warnings.push("--name has no effect: the restore has named this member default");
+  }
   // The other members announce their client addresses themselves.
   const peers = [...others].map(([id, peer]) => ({
     ...node,

@@ -6,7 +6,10 @@ import { type Founder, KEYSPACE_ID, STORE_ID } from "../catalogue.ts";
 /** What a recovery or a restore has begun (decision 73). A cluster without either has none. */
 export interface Generation {
   readonly cluster: ClusterId;
-  /** When it began, in ms since 1970, but after the generation before it.  */
+  /**
+   * When it began, in ms since 1970, but after the generation before it. 0 after a separate restore
+   * on each node.
+   */
   readonly at: number;
   /** The node that began it. Orders two generations of the same time. Empty for a restore. */
   readonly by: string;
