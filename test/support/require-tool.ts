@@ -51,6 +51,7 @@ const TOOLS: Readonly<Record<string, Tool>> = {
     probe: ["kube-apiserver", "--version"],
     remedy: "micromamba install -c conda-forge kubernetes-server",
   },
+  kine: { probe: ["kine", "--version"], remedy: "go install github.com/k3s-io/kine@v0.17.8" },
   promtool: { probe: ["promtool", "--version"], remedy: "apt-get install prometheus" },
   chromium: { probe: ["chromium", "--version"], remedy: "apt-get install chromium" },
   prlimit: { probe: ["prlimit", "--version"], remedy: "apt-get install util-linux" },

@@ -57,6 +57,8 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   SOURCE_COMPACTED:
     "delete the copied keys with holdfast del PREFIX --prefix, pause the automatic compaction of the source, and import again",
   SOURCE_REFUSED: "log in with --source-user NAME, and check the options that start with --source-",
+  SOURCE_INCOMPLETE:
+    "the source does not serve this range as etcd does: import its keys in parts with --prefix",
   SOURCE_UNAVAILABLE:
     "check the address; if the source uses TLS, --source-cacert names the file with its CA",
   OVERLOADED: "try again in a moment",

@@ -45,6 +45,7 @@ const CONFLICT_CODES = new Set([
   "KEYS_DIFFER",
   "CANNOT_SORT",
   "SOURCE_COMPACTED",
+  "SOURCE_INCOMPLETE",
   // Refused membership changes.
   "MEMBER_NOT_FOUND",
   "MEMBER_AMBIGUOUS",

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from "node:timers/promises";
-import type { HoldfastError } from "@holdfast/base";
+import { type HoldfastError, messageOf } from "@holdfast/base";
 import {
   type AccessOptions,
   type EndpointCall,
@@ -9,6 +9,7 @@ import {
   type RangeAnswer,
   RequestError,
 } from "@holdfast/client";
+import { SourceIncompleteError } from "./import-errors.ts";
 
 /** Approximate size of a page of keys and values. */
 const PAGE_BYTES: number = 4 * 1024 * 1024;
@@ -28,6 +29,10 @@ const ATTEMPTS_MAX: number = 30;
 const RETRY_MS = 500;
 /** Log-ins for one request. A token can end at any time, but a wrong password stays wrong. */
 const LOG_INS_MAX: number = 3;
+/** kine has no range without an end, but its keys are text. */
+const AFTER_ALL_TEXT = Buffer.from("\u{10ffff}");
+/** kine lists both its own record of compactions and that of Kubernetes under this key. */
+const KINE_RECORD = "compact_rev_key";
 
 /**
  * Reads keys and leases from a cluster with etcd's API. If a node fails, it continues with the next
@@ -38,6 +43,7 @@ export class EtcdReader implements Disposable {
   readonly #toError: (failure: RequestError) => HoldfastError;
   #at = 0;
   #hasAnswered = false;
+  #isKine = false;
 
   /** `toError` converts the final error of a request. */
   constructor(
@@ -50,21 +56,45 @@ export class EtcdReader implements Disposable {
     this.#toError = toError;
   }
 
-  /** Yields all keys of a prefix in order, as they were at the revision of the first page. */
+  /** Finds out whether the cluster is kine, which serves a part of etcd's API from a database. */
+  async detectKine(): Promise<void> {
+    this.#isKine = await this.#ask((node, call) =>
+      node.timeToLive(0n, call).then(
+        () => false,
+        (failure: unknown) => {
+          if (messageOf(failure).includes("lease time to live is not supported")) return true;
+          throw failure;
+        },
+      ),
+    );
+  }
+
+  /** Whether a key has data, and not the cluster's records of itself. */
+  isData({ keyBytes }: { readonly keyBytes: Uint8Array }): boolean {
+    return !this.#isKine || !Buffer.from(KINE_RECORD).equals(keyBytes);
+  }
+
+  /**
+   * Yields all keys of a prefix in order, as they were at the revision of the first page.
+   *
+   * @throws SourceIncompleteError if the cluster has counted another number of keys
+   */
   async *pages(prefix: string): AsyncGenerator<RangeAnswer> {
-    let keys: KeySelector = { prefix };
-    const to = endOf(prefix);
-    let revision = 0;
-    let limit = FIRST_PAGE_KEYS;
+    const to = this.#isKine && prefix === "" ? { to: AFTER_ALL_TEXT } : endOf(prefix);
+    let page = await this.#page({ prefix }, { limit: FIRST_PAGE_KEYS, revision: 0 });
+    const { revision, count } = page;
+    let read = 0;
     for (;;) {
-      const page = await this.#page(keys, { limit, revision });
-      yield page;
+      read += page.entries.length;
+      yield { ...page, entries: page.entries.filter((entry) => this.isData(entry)) };
       const last = page.entries.at(-1);
-      if (!page.more || last === undefined) return;
-      revision ||= page.revision;
-      keys = { from: Buffer.concat([last.keyBytes, Buffer.alloc(1)]), ...to };
-      limit = nextLimit(page);
+      if (!page.more || last === undefined || read > count) break;
+      // kine sorts the record of Kubernetes by this longer name.
+      const suffix = this.isData(last) || last.version === 0 ? "\0" : "_apiserver\0";
+      const from = Buffer.concat([last.keyBytes, Buffer.from(suffix)]);
+      page = await this.#page({ from, ...to }, { limit: nextLimit(page), revision });
     }
+    if (read !== count) throw new SourceIncompleteError(count, read);
   }
 
   /**
@@ -77,6 +107,8 @@ export class EtcdReader implements Disposable {
 
   /** Returns `undefined` if the lease does not exist. */
   async timeToLive(id: bigint): Promise<number | undefined> {
+    // kine stores no leases. It returns the time to live as the id.
+    if (this.#isKine) return Number(id);
     const lease = await this.#ask((node, call) => node.timeToLive(id, call));
     return lease?.grantedSeconds;
   }
@@ -86,7 +118,8 @@ export class EtcdReader implements Disposable {
     await this.#ask((node, call) => node.put(key, value, call));
   }
 
-  leases(): Promise<readonly bigint[]> {
+  async leases(): Promise<readonly bigint[]> {
+    if (this.#isKine) return [];
     return this.#ask((node, call) => node.leases(call));
   }
 

@@ -1,7 +1,6 @@
 import { HoldfastError, type Outcome } from "@holdfast/base";
 import { RequestError } from "@holdfast/client";
 import { printable } from "../output/printable.ts";
-import type { KeyDigest } from "./key-digest.ts";
 
 const REFUSED_CODES: ReadonlySet<string> = new Set([
   "INVALID_ARGUMENT",
@@ -42,12 +41,27 @@ export class KeysExistError extends HoldfastError {
   }
 }
 
+/** The pages of a cluster do not have the number of keys that it has counted. */
+export class SourceIncompleteError extends HoldfastError {
+  readonly code = "SOURCE_INCOMPLETE";
+  readonly outcome: Outcome = "unknown";
+
+  constructor(counted: number, read: number) {
+    super(`the source counts ${counted} keys, but has returned ${read}`);
+  }
+}
+
+interface Digest {
+  readonly keys: number;
+  readonly hash: string;
+}
+
 /** After the copy, the clusters have different keys or values. */
 export class KeysDifferError extends HoldfastError {
   readonly code = "KEYS_DIFFER";
   readonly outcome: Outcome = "applied";
 
-  constructor(source: KeyDigest, target: KeyDigest) {
+  constructor(source: Digest, target: Digest) {
     super(
       `the clusters differ: the source has ${source.keys} keys with the hash ${source.hash}, this cluster ${target.keys} with ${target.hash}`,
     );

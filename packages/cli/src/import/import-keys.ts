@@ -54,6 +54,7 @@ export async function importKeys(
     source.access,
     (failure) => new SourceError(failure),
   );
+  await from.detectKine();
   // This makes the client drop advertised addresses that lead to another cluster, such as the
   // source.
   await store.status({ timeoutMs: target.timeoutMs });
@@ -75,7 +76,7 @@ export async function importKeys(
     await startHistoryAt(store, keys.revision);
     leases.followEnds();
     using changes = new SourceChanges(source, prefix, keys.revision);
-    const copying = copier.copyChanges(changes);
+    const copying = copier.copyChanges(changes, from);
     await untilStopped(terminal, copying, () => copied(keys));
     if (prefix === "") await leases.copyAll();
     await leases.findEnded();

@@ -1,4 +1,5 @@
 import type { Change, RangeAnswer } from "@holdfast/client";
+import type { EtcdReader } from "./etcd-reader.ts";
 import { KeyDigest, type KeysAt } from "./key-digest.ts";
 import type { KeySorter } from "./key-sorter.ts";
 import type { LeaseCopies } from "./lease-copies.ts";
@@ -53,11 +54,13 @@ export class KeyCopier {
   }
 
   /** Copies groups of changes until they end. Each group must consist of whole revisions. */
-  async copyChanges(groups: AsyncIterable<readonly Change[]>): Promise<void> {
+  async copyChanges(groups: AsyncIterable<readonly Change[]>, source: EtcdReader): Promise<void> {
     for await (const group of groups) {
-      const changes = group.map(({ keyBytes: key, revision, entry }) => {
-        return { key, revision, value: entry?.value, lease: entry?.lease ?? 0n };
-      });
+      const changes = group
+        .filter((change) => source.isData(change))
+        .map(({ keyBytes: key, revision, entry }) => {
+          return { key, revision, value: entry?.value, lease: entry?.lease ?? 0n };
+        });
       await this.#writer.write(await this.#withLeases(changes));
       this.#revision = changes.at(-1)?.revision ?? this.#revision;
     }
