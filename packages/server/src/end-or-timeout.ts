@@ -1,8 +1,7 @@
-/** Resolves when `work` has ended, or after `ms`. Rejects if `work` fails before that. */
-export async function endOrTimeout(work: Promise<unknown>, ms: number): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
-  const timeout = new Promise<void>((resolve) => {
-    timer = setTimeout(resolve, ms);
+/** Resolves with whether `work` has ended within `ms`. Rejects if `work` fails before that. */
+export function endOrTimeout(work: Promise<unknown>, ms: number): Promise<boolean> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(resolve, ms, false);
+    void work.then(() => resolve(true), reject).finally(() => clearTimeout(timer));
   });
-  await Promise.race([work, timeout]).finally(() => clearTimeout(timer));
 }

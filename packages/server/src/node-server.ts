@@ -28,6 +28,11 @@ import type { RequestTraces } from "./telemetry/request-traces.ts";
 export interface StartOptions extends Joining {
   /** Whether clients may inject faults into this node. */
   readonly enableFaults?: boolean | undefined;
+  /**
+   * Whether the client port stays closed until the node has caught up with a quorum, for a limited
+   * time. Default: only if the cluster file has one node.
+   */
+  readonly waitsForQuorum?: boolean;
   /** What the node logs about its settings. */
   readonly warnings?: readonly string[];
   /** The file descriptors for the log. Default: standard output. */
@@ -52,6 +57,8 @@ export interface NodeServerParts {
  * in ms.
  */
 const OPENING_MS_MAX = 3_000;
+/** The same while the node then catches up with a quorum, in ms. */
+const CATCH_UP_MS_MAX = 5_000;
 /** The time for a stop, in ms: leadership transfer, then the calls in flight. */
 const STOP_GRACE_MS = 1_000;
 /** The minimum time for the calls in flight, however long the transfer took, in ms. */
@@ -143,7 +150,7 @@ export class NodeServer {
    * that it refuses (decision 40). If the state takes long to open, the client port opens earlier,
    * so that operators can ask for the reason.
    */
-  async start(peerAddress: string): Promise<void> {
+  async start(peerAddress: string, waitsForQuorum = false): Promise<void> {
     const edge = this.#edge;
     try {
       const opened = this.node.start(this.#network, () =>
@@ -152,7 +159,13 @@ export class NodeServer {
           roundTrip: (to, seconds) => edge.metrics.peers.roundTrip(to, seconds),
         }),
       );
-      await endOrTimeout(opened, OPENING_MS_MAX);
+      const isOpen = await endOrTimeout(opened, OPENING_MS_MAX);
+      // Until then, the node would refuse writes, and its state could lack acknowledged ones.
+      if (isOpen && waitsForQuorum && this.node.supersededReason === undefined)
+        await endOrTimeout(
+          Promise.race([this.node.untilReady(), this.node.failed]),
+          CATCH_UP_MS_MAX,
+        );
       await edge.start();
       await opened;
     } catch (failure) {

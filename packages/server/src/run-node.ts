@@ -91,7 +91,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
       names.set(id, name);
   });
   const { client, peer, listen } = options.node;
-  await server.start(listen.peer);
+  await server.start(listen.peer, options.waitsForQuorum ?? options.config.nodes.length === 1);
   // Readers of the events take a node for failed until its next start.
   onDefault(node, (replica) => {
     const fields = { event: "start", version: buildName(BUILD), client, peer, listen };

@@ -227,3 +227,31 @@ test("with one CA for both ports, the certificate of a client is not that of a p
   expect(await isServed("192.0.2.9")).toBe(true);
   expect(await findings()).toContain("can act as a member");
 });
+
+test("the first answers of a member are right, in a new directory and after a crash", async () => {
+  const [members, [port]] = [await EtcdMembers.open(), await freePorts(1)];
+  const url = `http://127.0.0.1:${port}`;
+  const headers = { "grpc-metadata-hasleader": "true" };
+  const first = async (method: string, fields: object = {}) => {
+    const request = { method: "POST", headers, body: JSON.stringify({ key: "YQ==", ...fields }) };
+    const answer = () => fetch(`${url}/v3/kv/${method}`, request);
+    return (await vi.waitFor(answer, { timeout: 60_000, interval: 1 })).json();
+  };
+  // A second member makes the time without a leader long enough for a request.
+  const start = (name: string, client: string) =>
+    members.start(
+      `--name ${name} ${urlFlags(client, `unix://${name}`)} --initial-cluster a=unix://a,b=unix://b`,
+    );
+  await logged(start("b", "http://127.0.0.1:0"), "node starts");
+  const killed = start("a", url);
+
+  for (let revision = 2; revision <= 50; revision++)
+    expect(await first("put")).toMatchObject({ header: { revision: `${revision}` } });
+  killed.signal("SIGKILL");
+  await killed.exited;
+  start("a", url);
+
+  expect(await first("range", { serializable: true })).toMatchObject({
+    kvs: [{ mod_revision: "50" }],
+  });
+});

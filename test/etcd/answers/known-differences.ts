@@ -305,7 +305,8 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
     where: "Status and serializable reads directly after a crash of the node",
     etcd: "no answer until the node has reached a quorum",
-    holdfast: "answered, with an older revision until the node has applied its log again",
+    holdfast:
+      "`holdfast-etcd` and a single node wait for up to 5 s; otherwise answered, with an older revision until the node has applied its log again",
     why: "The state reaches the disk about a second after the log, and a node without a quorum must be able to say so. No write is lost. Not compared.",
   },
   {

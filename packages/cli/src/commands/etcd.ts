@@ -67,6 +67,7 @@ async function serve(
     bootstrap: false,
     mustJoin: translated.mustJoin,
     keepsPeerAddress: true,
+    waitsForQuorum: true,
     forceNewCluster: flags.isOn("force-new-cluster"),
     endsWhenRemoved: true,
     warnings: translated.warnings,

@@ -8,8 +8,8 @@ export interface AdmissionLimits {
    */
   readonly serviceMs: Millis;
   /**
-   * Approximate maximum time that a request waits for its turn, in ms. Requests that would wait
-   * longer are refused.
+   * Approximate maximum time that a request waits for its turn in an overloaded node, in ms.
+   * Requests that would wait longer are refused.
    *
    * @default 500
    */
@@ -34,19 +34,12 @@ export interface AdmissionLimits {
    */
   readonly underWayMax: number;
   /**
-   * Clients may send this many requests at once, and the node accepts them all if it can serve them
-   * within `burstMs`.
+   * Until requests miss their deadlines in the queue, up to this many may wait for longer than
+   * `waitMs`. That does not apply to background requests.
    *
-   * @default 512
+   * @default 16384
    */
   readonly burst: number;
-  /**
-   * Approximate maximum time that the requests of a burst wait, in ms. If requests have waited for
-   * longer without a break, they are no burst.
-   *
-   * @default 1500
-   */
-  readonly burstMs: Millis;
   /**
    * Maximum number of requests that wait, however fast they are served.
    *
@@ -67,8 +60,7 @@ export const ADMISSION_LIMITS: AdmissionLimits = Object.freeze({
   underWayMin: 16,
   underWayFirst: 64,
   underWayMax: 16_384,
-  burst: 512,
-  burstMs: 1_500,
+  burst: 16_384,
   waitingMax: 65_536,
   waitingBytesMax: 64 * 1024 * 1024,
 });

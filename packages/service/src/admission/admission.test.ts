@@ -113,7 +113,7 @@ test("a request that was cancelled or has too little time left is never served",
 });
 
 test("a client that is alone may use all places", () => {
-  const busy = new Busy({ burst: 100, burstMs: 10_000, waitMs: 1 });
+  const busy = new Busy({ burst: 100, waitMs: 1 });
 
   for (let at = 0; at < 102; at++) busy.ask("alone");
 
@@ -171,4 +171,27 @@ test("a critical request is served at once while other requests take all places,
   for (const client of ["c", "d"]) busy.ask(client, { priority: "critical" });
 
   expect(busy.served).toEqual(["a", "c"]);
+});
+
+test("a slow node refuses no request of a burst whose deadlines it can meet", async () => {
+  const busy = new Busy({ ...ADMISSION_LIMITS, underWayMax: 1 });
+
+  for (let at = 0; at < 1_000; at++) busy.ask(`client ${at % 100}`, { timeoutMs: 7_000 });
+  await busy.answerAll(6);
+
+  expect(busy.served).toHaveLength(1_000);
+});
+
+test("the queue is short after requests have missed their deadlines, until the overload has ended", async () => {
+  const busy = new Busy({ ...ADMISSION_LIMITS, underWayMax: 1 });
+  const placesInBurst = async (): Promise<number> => {
+    for (let at = 0; at <= 200; at++) busy.ask("flood");
+    const places = busy.admission.waiting("normal");
+    await busy.answerAll(100);
+    return places;
+  };
+
+  expect([await placesInBurst(), await placesInBurst()]).toEqual([200, 5]);
+  busy.nowMs += 10_000;
+  expect(await placesInBurst()).toBe(200);
 });

@@ -42,16 +42,34 @@ const ABOVE_RATE_LIMIT = new OverloadedError(
 
 /** After a refusal, the node counts as overloaded for this time, in ms. */
 const OVERLOADED_MS = 10_000;
+/** If more requests miss their deadlines in a long queue, the node is overloaded. */
+const MISSES_MAX = 16;
+/** The node accepts a burst that it can serve in this time, in ms. Requests end after 7 s. */
+const BURST_MS = 6_000;
+/**
+ * It accepts this many in any case, because its rate before a burst says little about its capacity.
+ */
+const BURST_MIN = 2_048;
+/**
+ * The node may serve this many requests of a burst at a time. With little CPU, each round of Raft
+ * takes long whatever its size, so a lower limit would lower the rate, and not the latency.
+ */
+const BURST_UNDER_WAY = 256;
+/** It serves fewer if they would take longer than this, in ms. */
+const BURST_SERVICE_MS = 2_000;
+/** That applies up to this average size of the waiting requests, in bytes. */
+const SMALL_BYTES = 16 * 1024;
 
 /**
  * Decides which requests of clients a node serves, and when (decision 22).
  *
  * The node serves a limited number of requests at a time, and the others wait in a queue. The next
  * request is of the highest priority, and the clients take turns within each priority, so a client
- * that floods the node delays only itself. The queue has places for as many requests as the node
- * can serve in `waitMs`, or for a short burst. When it is full, the node refuses either the new
- * request or a waiting one that would be served later. It also refuses a request if, when its turn
- * comes, the caller has given up or the deadline is too close.
+ * that floods the node delays only itself. The queue is long until requests miss their deadlines in
+ * it. Then it has places only for as many requests as the node can serve in `waitMs`. When it is
+ * full, the node refuses either the new request or a waiting one that would be served later. It
+ * also refuses a request if, when its turn comes, the caller has given up or the deadline is too
+ * close.
  *
  * Each keyspace has its own admission, so the requests of one never take the places of another.
  */
@@ -68,6 +86,10 @@ export class Admission {
   #renewals: Admission | undefined;
   #underWay = 0;
   #criticalUnderWay = 0;
+  /** The requests whose turn came too late, since the queue was last empty. */
+  #misses = 0;
+  /** How many requests the node serves in {@link BURST_SERVICE_MS}, judging by the last one. */
+  #burstUnderWay = 0;
   /** When the node last refused a request of each priority. */
   readonly #refusedAt = new Map<Priority, Millis>();
 
@@ -80,7 +102,7 @@ export class Admission {
     this.#ports = ports;
     this.#limits = limits;
     this.#concurrency = new ConcurrencyLimit(ports, limits);
-    this.#line = new WaitingLine(ports.clock);
+    this.#line = new WaitingLine();
   }
 
   /** See {@link KeyspaceShare.inFlightMax}. */
@@ -153,12 +175,21 @@ export class Admission {
     return priority === "critical" && this.#criticalUnderWay < Math.min(underWayMin, underWayMax);
   }
 
+  get #canServeBurst(): boolean {
+    const { requests, bytes, nextPriority } = this.#line;
+    if (nextPriority !== "normal" || bytes > requests * SMALL_BYTES) return false;
+    return (
+      this.#underWay < Math.min(this.#burstUnderWay, BURST_UNDER_WAY, this.#limits.underWayMax) &&
+      !this.#isOverloaded
+    );
+  }
+
   #start<Answer>(work: () => Promise<Answer>, asker: Asker, terms: RequestTerms): Promise<Answer> {
     this.#share?.started(terms);
     const since = this.#ports.clock.now();
     asker.admittedAt = since;
     const critical = asker.priority === "critical" ? 1 : 0;
-    this.#underWay++;
+    const place = ++this.#underWay;
     this.#criticalUnderWay += critical;
     const answer = work();
     const ended = (): void => {
@@ -166,6 +197,7 @@ export class Admission {
       this.#criticalUnderWay -= critical;
       const now = this.#ports.clock.now();
       this.#concurrency.ended(since, now);
+      this.#burstUnderWay = (place * BURST_SERVICE_MS) / (now - since);
       this.#startNext(now);
     };
     answer.then(ended, ended);
@@ -175,13 +207,14 @@ export class Admission {
   #enqueue(client: WaitingClient, request: WaitingRequest): void {
     if (!this.#hasPlaceFor(client, request.bytes)) {
       this.#noteRefusal(client);
-      request.reject(this.#rateError ?? TOO_MANY_WAIT);
+      request.reject(this.#rateError(client.priority) ?? TOO_MANY_WAIT);
       return;
     }
+    if (this.#line.requests === 0) this.#misses = 0;
     this.#line.add(client, request);
     // Refuses at most one request, because only one was added. If the maximum has fallen, the
     // others keep their places.
-    if (this.#line.requests > this.#waitingMax) this.#refuseLast();
+    if (this.#line.requests > this.#waitingMax(client.priority)) this.#refuseLast();
     while (this.#line.bytes > this.#limits.waitingBytesMax) this.#refuseLast();
   }
 
@@ -189,7 +222,7 @@ export class Admission {
     const last = this.#line.takeLast();
     if (last === undefined) return;
     this.#refusedAt.set(last.priority, this.#ports.clock.now());
-    last.request.reject(this.#rateError ?? OTHERS_WENT_FIRST);
+    last.request.reject(this.#rateError(last.priority) ?? OTHERS_WENT_FIRST);
   }
 
   #noteRefusal(client: WaitingClient): void {
@@ -198,21 +231,38 @@ export class Admission {
   }
 
   /** The reason for a refusal if the rate limit is what keeps the queue short. */
-  get #rateError(): OverloadedError | undefined {
-    return this.#waitingMax === this.#share?.admittedWithin(this.#limits.waitMs)
+  #rateError(priority: Priority): OverloadedError | undefined {
+    return this.#waitingMax(priority) === this.#share?.admittedWithin(this.#limits.waitMs)
       ? ABOVE_RATE_LIMIT
       : undefined;
   }
 
-  get #waitingMax(): number {
-    const { waitMs, waitingMax, burst, burstMs } = this.#limits;
+  /** The length of the queue up to which a request of this priority gets a new place. */
+  #waitingMax(priority: Priority): number {
+    const { waitMs, waitingMax, burst } = this.#limits;
     const inTime = this.#concurrency.servedWithin(waitMs);
-    // If there have been waiting requests for longer, the overload lasts, and a longer queue would
-    // only delay them all.
-    const isBurst = this.#line.busyMs < burstMs;
-    const ofBurst = isBurst ? Math.min(this.#concurrency.servedWithin(burstMs), burst) : 0;
+    // In a lasting overload, a longer queue would only delay all requests up to their deadlines.
+    const isBurst = priority !== "background" && !this.#isOverloaded;
+    const ofBurst = Math.min(Math.max(this.#concurrency.servedWithin(BURST_MS), BURST_MIN), burst);
     const withinRate = this.#share?.admittedWithin(waitMs) ?? waitingMax;
-    return Math.min(Math.ceil(Math.max(inTime, ofBurst)), waitingMax, withinRate);
+    return Math.min(Math.ceil(Math.max(inTime, isBurst ? ofBurst : 0)), waitingMax, withinRate);
+  }
+
+  get #isOverloaded(): boolean {
+    const refusedAt = Math.max(
+      this.#refusedAt.get("normal") ?? -Infinity,
+      this.#refusedAt.get("critical") ?? -Infinity,
+    );
+    return this.#ports.clock.now() - refusedAt < OVERLOADED_MS;
+  }
+
+  /**
+   * Counts a request whose turn came too late. A few such requests may just have short deadlines.
+   */
+  #noteMiss(priority: Priority): void {
+    const isLong = this.#line.requests > this.#concurrency.servedWithin(this.#limits.waitMs);
+    if (isLong && ++this.#misses > MISSES_MAX)
+      this.#refusedAt.set(priority, this.#ports.clock.now());
   }
 
   /**
@@ -221,7 +271,7 @@ export class Admission {
    */
   #hasPlaceFor(client: WaitingClient, bytes: number): boolean {
     const line = this.#line;
-    const max = this.#waitingMax;
+    const max = this.#waitingMax(client.priority);
     const clients = line.clients + (client.waiting.length === 0 ? 1 : 0);
     const isFair =
       line.requests < max &&
@@ -233,15 +283,18 @@ export class Admission {
   readonly #retry = (): void => this.#startNext(this.#ports.clock.now());
 
   #startNext(now: Millis): void {
-    while (this.#canServe(this.#line.nextPriority)) {
+    while (this.#canServe(this.#line.nextPriority) || this.#canServeBurst) {
       if (this.#line.requests > 0 && this.#share?.isUsedUp)
         return this.#share.retryLater(this.#retry);
+      const priority = this.#line.nextPriority ?? "normal";
       const next = this.#line.takeFirst();
       if (next === undefined) return;
       if (next.signal.aborted) {
         next.reject(new CallAbortedError("the caller gave up before its turn", "not-applied"));
+        this.#noteMiss(priority);
       } else if (next.deadline - now < this.#concurrency.serviceMs) {
         next.reject(TOO_LITTLE_TIME);
+        this.#noteMiss(priority);
       } else next.start();
     }
   }

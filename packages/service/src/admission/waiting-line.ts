@@ -1,4 +1,4 @@
-import type { AbortSignalLike, Clock, Millis, Priority } from "@holdfast/base";
+import type { AbortSignalLike, Millis, Priority } from "@holdfast/base";
 
 /** The properties of a request that decide whether it may wait for its turn. */
 export interface RequestTerms {
@@ -68,7 +68,6 @@ const FIRST_TURNS: Readonly<Record<Priority, number>> = {
  * it sends more than its share.
  */
 export class WaitingLine {
-  readonly #clock: Pick<Clock, "now">;
   /** The client whose last turn was the longest ago comes first, and is forgotten first. */
   readonly #clients = new Map<string, WaitingClient>();
   /** The clients with waiting requests, ordered by their next turns. */
@@ -77,19 +76,9 @@ export class WaitingLine {
   readonly #virtualTimes: Record<Priority, number> = { ...FIRST_TURNS };
   #requests = 0;
   #bytes = 0;
-  #since: Millis = 0;
-
-  constructor(clock: Pick<Clock, "now">) {
-    this.#clock = clock;
-  }
 
   get requests(): number {
     return this.#requests;
-  }
-
-  /** Returns for how long there have always been waiting requests, in ms. */
-  get busyMs(): Millis {
-    return this.#requests === 0 ? 0 : this.#clock.now() - this.#since;
   }
 
   /** The size of the keys and values of all waiting requests, in bytes. */
@@ -136,7 +125,6 @@ export class WaitingLine {
 
   add(client: WaitingClient, request: WaitingRequest): void {
     client.waiting.push(request);
-    if (this.#requests === 0) this.#since = this.#clock.now();
     this.#requests++;
     this.#bytes += request.bytes;
     if (client.waiting.length > 1) return;
