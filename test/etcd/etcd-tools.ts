@@ -1,4 +1,5 @@
 import { execFile, execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { mkdir, rename } from "node:fs/promises";
 import { homedir } from "node:os";
@@ -56,9 +57,18 @@ export async function buildSuite(
   suite: string,
 ): Promise<{ readonly program: string; readonly sources: string }> {
   const command = ["test", "-c", "-vet=off", "-tags=e2e"];
-  const program = await build(`${suite}.test`, command, `${SUITES}/${suite}`);
+  const program =
+    suite === "robustness"
+      ? await build(robustnessName(), command, "./robustness")
+      : await build(`${suite}.test`, command, `${SUITES}/${suite}`);
   const { stdout } = await run("go", ["mod", "download", "-json", SUITES], { cwd: MODULE });
   return { program, sources: JSON.parse(stdout).Dir };
+}
+
+/** This program has code of ours, so each change needs another name in the cache. */
+function robustnessName(): string {
+  const source = readFileSync(join(MODULE, "robustness/robustness_test.go"));
+  return `robustness-${createHash("sha256").update(source).digest("hex").slice(0, 12)}.test`;
 }
 
 /** Returns the path of the program in the cache. */

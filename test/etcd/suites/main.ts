@@ -8,26 +8,29 @@ import { EXPECTED_FAILURES, OUT_OF_SCOPE } from "./expected-failures.ts";
 import { includes, isListed, type Outcome, outcomesIn, surprisesIn } from "./outcomes.ts";
 import { HOLDFAST_ETCD, hasNamespaces, SuiteRunner } from "./suite-runner.ts";
 
-const SUITES = ["common", "e2e"];
+const SUITES = ["common", "e2e", "robustness"];
 const USAGE = `Runs etcd's own test suites against holdfast-etcd. Needs Go and curl.
 
 npm run test:etcd-suites -- [OPTIONS] [TESTS...]
 
-  TESTS            such as common, e2e/TestCtlV3Lock or 'e2e/TestCurl*' (default: all)
+  TESTS            such as common, robustness, e2e/TestCtlV3Lock or 'e2e/TestCurl*' (default: all)
   --results DIR    keeps the logs there; a second run repeats only what was unexpected
   --jobs N         tests at a time; more than 1 needs network namespaces, and so root (default: 1)
-  --server FILE    another program to test, such as etcd itself
+  --server FILE    another program to test, such as etcd itself; not for robustness
+  --min-rate N     robustness fails with fewer requests per second before a fault (default: 100)
 `;
 const OPTIONS = {
   results: { type: "string" },
   jobs: { type: "string", default: "1" },
   server: { type: "string", default: HOLDFAST_ETCD },
+  "min-rate": { type: "string", default: "" },
   help: { type: "boolean" },
 } as const;
 
 interface Settings {
   readonly results: string;
   readonly server: string;
+  readonly minRate: string;
   readonly jobs: Semaphore;
 }
 
@@ -56,7 +59,12 @@ export async function main(args: readonly string[]): Promise<number> {
     return 2;
   }
   const results = resolve(values.results ?? (await mkdtemp(join(tmpdir(), "etcd-suites-"))));
-  const settings = { results, server: resolve(values.server), jobs: new Semaphore(jobs) };
+  const settings = {
+    results,
+    server: resolve(values.server),
+    minRate: values["min-rate"],
+    jobs: new Semaphore(jobs),
+  };
   print(`the logs are in ${results}`);
   const reports = await Promise.all(selected.map((suite) => runSuite(suite, settings)));
   const surprises = reports.flatMap((report) => report.surprises);
@@ -110,7 +118,7 @@ async function runTest(name: string, runner: SuiteRunner, settings: Settings): P
     .filter((each) => each[1] !== "FAIL" && isExpected([each]))
     .map(([each]) => each.slice(`${suite}/`.length));
   const start = performance.now();
-  await appendFile(log, await runner.run(test, settings.server, done));
+  await appendFile(log, await runner.run(test, settings, done));
   const cases = await read();
   const seconds = Math.round((performance.now() - start) / 1000);
   print(`${outcomeOf(cases)} ${name}, ${seconds} s${isExpected(cases) ? "" : ": UNEXPECTED"}`);

@@ -10,6 +10,7 @@ import { buildSuite, etcdTool } from "../etcd-tools.ts";
 export const HOLDFAST_ETCD: string = fileURLToPath(
   new URL("../../../packages/holdfast/bin/holdfast-etcd.mjs", import.meta.url),
 );
+const LOG_READER = fileURLToPath(new URL("./persisted-requests.mjs", import.meta.url));
 /** For one test with all its subtests. */
 const TEST_SECONDS_MAX = 400;
 /** The namespace of processes ends the servers that a failed test leaves behind. */
@@ -60,7 +61,11 @@ export class SuiteRunner {
    * Runs a test against the program `server`. Resolves with its output. `done` names subtests to
    * leave out.
    */
-  async run(test: string, server: string, done: readonly string[]): Promise<string> {
+  async run(
+    test: string,
+    { server, minRate }: { readonly server: string; readonly minRate: string },
+    done: readonly string[],
+  ): Promise<string> {
     await using directory = await temporaryDirectory();
     // The tests expect the layout of etcd's repository, and some write to their working directory.
     const at = (path: string): string => join(directory.path, path);
@@ -77,7 +82,14 @@ export class SuiteRunner {
     const child = spawn(command, args, {
       cwd: at("tests/suite"),
       // With EXPECT_DEBUG, the log has the output of all programs.
-      env: { PATH, HOME, TMPDIR: directory.path, EXPECT_DEBUG: "true" },
+      env: {
+        PATH,
+        HOME,
+        TMPDIR: directory.path,
+        EXPECT_DEBUG: "true",
+        MIN_RATE: minRate,
+        LOG_READER,
+      },
       stdio: ["ignore", output.fd, output.fd],
     });
     await once(child, "exit");
