@@ -105,6 +105,7 @@ export const ROW_TARGETS: readonly FuzzTarget[] = [
         renewedIndex: 2,
         keys: 1,
         isOpen: true,
+        writtenAtMs: 1_800_000_000_000,
       }),
     ],
     read: decodeLease,
