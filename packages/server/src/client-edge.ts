@@ -208,6 +208,6 @@ export class ClientEdge {
   /** Resolves when the calls of all keyspaces have ended. */
   async #idle(): Promise<void> {
     await Promise.all(this.#served.all.map(({ services }) => services.ledger.idle()));
-    await this.#forwarder.idle();
+    await Promise.all([this.#forwarded.idle(), this.#forwarder.idle()]);
   }
 }

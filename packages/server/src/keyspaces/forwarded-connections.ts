@@ -38,7 +38,8 @@ export class ForwardedConnections {
   readonly #served: ServedKeyspaces;
   readonly #logger: Logger;
   readonly #methods: ServedMethods;
-  readonly #connections = new Set<ClientConnection>();
+  /** Each promise resolves when its connection has closed. */
+  readonly #connections = new Map<ClientConnection, Promise<void>>();
   #isDraining = false;
 
   constructor(router: Router, served: ServedKeyspaces, logger: Logger) {
@@ -66,14 +67,25 @@ export class ForwardedConnections {
       ...FORWARDING_CONNECTION,
       messageBytesMax,
     });
-    this.#connections.add(connection);
+    this.#connections.set(
+      connection,
+      new Promise((resolve) => socket.once("close", () => resolve())),
+    );
     socket.once("close", () => this.#connections.delete(connection));
   }
 
   /** Takes no new calls. */
   drain(): void {
     this.#isDraining = true;
-    for (const connection of this.#connections) connection.drain();
+    for (const connection of this.#connections.keys()) connection.drain();
+  }
+
+  /**
+   * After {@link drain}, resolves when all calls have their responses. That includes calls that no
+   * handler has counted yet, such as those that wait for their authorization.
+   */
+  idle(): Promise<unknown> {
+    return Promise.all(this.#connections.values());
   }
 
   #serve({ path, isOfMember }: RoutedMethod, call: RoutedCall, respond: Respond): void {
