@@ -1,11 +1,12 @@
 import { execFileSync } from "node:child_process";
-import { rename } from "node:fs/promises";
+import { constants, open, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { freePorts, reportFigure } from "@holdfast/testkit";
+import { connect } from "@holdfast/client";
+import { freePorts, reportFigure, temporaryDirectory } from "@holdfast/testkit";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { EtcdMembers, logged, ready, urlFlags } from "../cli/etcd/etcd-members.ts";
 import { requireTool } from "../support/require-tool.ts";
-import { holdfast } from "../support/run-command.ts";
+import { holdfast, RunningCommand } from "../support/run-command.ts";
 import { startDnsServer } from "./dns-server.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
@@ -69,4 +70,37 @@ test("certificate files that hang delay neither writes nor the status", async ()
   // This request makes the node read the files.
   expect(await run("status")).toMatchObject({ code: 0 });
   expect(await run("put", "a", "b")).toMatchObject({ code: 0 });
+});
+
+test("an audit log and a log output that hang delay no write", async () => {
+  await using directory = await temporaryDirectory();
+  const [client, peer] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`) as [
+    string,
+    string,
+  ];
+  const config = {
+    cluster: "test",
+    audit: { file: "pipe" },
+    nodes: [{ id: "n1", client, peer, data: "n1" }],
+  };
+  await writeFile(join(directory.path, "cluster.yaml"), JSON.stringify(config));
+  execFileSync("mkfifo", [join(directory.path, "pipe")]);
+  // The test fills the pipe, and nobody reads it.
+  const pipe = await open(join(directory.path, "pipe"), constants.O_RDWR | constants.O_NONBLOCK);
+  onTestFinished(() => pipe.close());
+  await expect(pipe.writeFile(Buffer.alloc(2 ** 21))).rejects.toThrow("EAGAIN");
+  const node = new RunningCommand(["serve", "--config", "cluster.yaml", "--node", "n1"], {
+    cwd: directory.path,
+    enter: ["sh", "-c", 'exec "$@" >pipe', "sh"],
+  });
+  try {
+    await using store = await connect(client, { timeoutMs: 60_000, callTimeoutMs: 30_000 });
+
+    for (let put = 0; put < 300; put++) await store.put("a", "");
+
+    expect(await store.get("a")).toMatchObject({ version: 300 });
+  } finally {
+    node.signal("SIGKILL");
+    await node.exited;
+  }
 });

@@ -17,6 +17,8 @@ export interface CommandOptions {
   readonly cwd?: string;
   /** Another installation of the command. */
   readonly program?: string;
+  /** An executable file to run in place of Node.js and the command. */
+  readonly binary?: string;
   /** A command prefix that runs Node.js with `exec`, such as in another namespace. */
   readonly enter?: readonly string[];
 }
@@ -46,9 +48,13 @@ export class RunningCommand implements AsyncDisposable {
 
   constructor(
     args: readonly string[],
-    { env, input, cwd, program = COMMAND_PATH, enter = [] }: CommandOptions = {},
+    { env, input, cwd, binary, program = COMMAND_PATH, enter = [] }: CommandOptions = {},
   ) {
-    const [file = "", ...rest] = [...enter, process.execPath, program, ...args];
+    const [file = "", ...rest] = [
+      ...enter,
+      ...(binary ? [binary] : [process.execPath, program]),
+      ...args,
+    ];
     this.#child = spawn(file, rest, {
       env: { ...process.env, HOLDFAST_ENDPOINTS: undefined, ...env },
       stdio: ["pipe", "pipe", "pipe"],

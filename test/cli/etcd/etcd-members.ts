@@ -19,25 +19,31 @@ import {
 
 export const ETCD_COMMAND_PATH: string = COMMAND_PATH.replace(/\.mjs$/, "-etcd.mjs");
 
+/** A test that runs for both stores shows that it expects what etcd does. */
+export const STORES = ["etcd", "holdfast-etcd"] as const;
+type Store = (typeof STORES)[number];
+
 const WITHIN_MS = 60_000;
 const notAfter = new Date(Date.now() + 365 * 24 * 3_600_000);
 
 /**
- * Runs `holdfast-etcd` and etcdctl in a temporary directory, until the test ends. White space
+ * Runs members and etcdctl in a temporary directory, until the test ends. White space
  * separates arguments.
  */
 export class EtcdMembers {
   readonly path: string;
+  readonly #store: Store;
   #authority: IssuedCertificate | undefined;
 
-  private constructor(path: string) {
+  private constructor(path: string, store: Store) {
+    this.#store = store;
     this.path = path;
   }
 
-  static async open(): Promise<EtcdMembers> {
+  static async open(store: Store = "holdfast-etcd"): Promise<EtcdMembers> {
     const directory = await temporaryDirectory();
     onTestFinished(async () => await directory[Symbol.asyncDispose]());
-    return new EtcdMembers(directory.path);
+    return new EtcdMembers(directory.path, store);
   }
 
   start(
@@ -47,6 +53,7 @@ export class EtcdMembers {
   ): RunningCommand {
     const member = new RunningCommand(words(flags), {
       program: ETCD_COMMAND_PATH,
+      ...(this.#store === "etcd" && { binary: etcdTool("etcd") }),
       cwd: this.path,
       env,
       enter,

@@ -1,3 +1,5 @@
+import { isIP } from "node:net";
+import fc from "fast-check";
 import { expect, test } from "vitest";
 import { inHostsFile, searchedNames } from "./query-name.ts";
 
@@ -18,4 +20,32 @@ test.each([
   ["search x", "a.", ["a."]],
 ])("with %j, the search for %s asks for %j", (text, name, names) => {
   expect(searchedNames(text, name)).toEqual(names);
+});
+
+test("no text gives an invalid address, or a search without the name itself", () => {
+  const word = fc.oneof(
+    fc.constantFrom(
+      "\n",
+      "#",
+      ".",
+      "db",
+      "10.0.0.1",
+      "::1",
+      "search",
+      "domain",
+      "options",
+      "ndots:",
+      "ndots:2",
+    ),
+    fc.string({ unit: "binary" }),
+  );
+  const texts = fc.array(word, { size: "medium" }).map((words) => words.join(" "));
+
+  fc.assert(
+    fc.property(texts, (text) => {
+      for (const { address, family } of inHostsFile(text, "db"))
+        expect([family, family > 0]).toEqual([isIP(address), true]);
+      expect(searchedNames(text, "db").filter((name) => !name.startsWith("db."))).toEqual(["db"]);
+    }),
+  );
 });
