@@ -30,6 +30,7 @@ export { type KeyspaceBackup, KeyspaceBackups } from "./keyspace-backups.ts";
 export { derivedRandom } from "./restore/derived-random.ts";
 export { KeyspaceRestorer } from "./restore/keyspace-restorer.ts";
 export { restoreCluster } from "./restore/restore-cluster.ts";
+export { isEmptyDirectory } from "./restore/staged-directory.ts";
 export {
   type RestoredState,
   SkippedRevisionError,

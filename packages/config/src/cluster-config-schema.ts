@@ -71,6 +71,7 @@ const FILE_EXPECTED = "the path of a file, at most 1024 characters";
 const name = z.string({ error: NAME_EXPECTED }).regex(/^[A-Za-z0-9._-]{1,253}$/, {
   error: NAME_EXPECTED,
 });
+export const zoneSchema: z.ZodType<string> = name;
 
 /** The endpoints to which clients connect. */
 export const addressSchema: z.ZodType<string> = endpoints(ADDRESS_EXPECTED)
@@ -272,7 +273,7 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
               .optional(),
             keyspacePorts: keyspacePorts.optional(),
             data: dataSchema,
-            zone: name.optional(),
+            zone: zoneSchema.optional(),
             region: name.optional(),
             role: z
               .enum(["voter", "standby", "read-replica"], {

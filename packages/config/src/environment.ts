@@ -10,6 +10,7 @@ export const NODE_VARIABLES = {
   listenClient: "HOLDFAST_LISTEN_CLIENT",
   listenPeer: "HOLDFAST_LISTEN_PEER",
   data: "HOLDFAST_DATA",
+  zone: "HOLDFAST_ZONE",
 } as const;
 
 /** Variables for settings of the whole cluster, and for the log level. */

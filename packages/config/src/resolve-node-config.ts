@@ -16,6 +16,7 @@ import {
   listenSchema,
   peerSchema,
   quotaSchema,
+  zoneSchema,
 } from "./cluster-config-schema.ts";
 import {
   compactionModeSchema,
@@ -40,6 +41,7 @@ export interface NodeFlags {
   readonly listenClient?: string | undefined;
   readonly listenPeer?: string | undefined;
   readonly data?: string | undefined;
+  readonly zone?: string | undefined;
   readonly heartbeatMs?: string | undefined;
   readonly electionTimeoutMs?: string | undefined;
   readonly quotaBytes?: string | undefined;
@@ -75,6 +77,7 @@ export function resolveNodeConfig(given: {
   const client = override(flags, env, "client", addressSchema) ?? inFile.client;
   const peer = override(flags, env, "peer", peerSchema) ?? inFile.peer;
   const data = override(flags, env, "data", dataSchema) ?? inFile.data;
+  const zone = override(flags, env, "zone", zoneSchema) ?? inFile.zone;
   const heartbeatMs =
     override(flags, env, "heartbeatMs", heartbeatSchema, wholeNumber) ?? config.raft.heartbeatMs;
   const electionTimeoutMs =
@@ -85,7 +88,7 @@ export function resolveNodeConfig(given: {
   const listen = resolveListen(inFile, { client, peer }, (field) =>
     override(flags, env, field, field === "listenPeer" ? listenPeerSchema : listenSchema),
   );
-  const node = Object.freeze({ ...inFile, client, peer, listen, data });
+  const node = Object.freeze({ ...inFile, client, peer, listen, data, zone });
   const resolved: ClusterConfig = Object.freeze({
     ...config,
     raft: Object.freeze({ ...config.raft, heartbeatMs, electionTimeoutMs }),

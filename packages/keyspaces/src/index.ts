@@ -55,4 +55,4 @@ export {
   type ReplicaReport,
   START_PROGRESS,
 } from "./reports.ts";
-export { type FormerMember, SystemGroup } from "./system-group.ts";
+export { type FormerMember, NO_CLUSTER, SystemGroup } from "./system-group.ts";

@@ -28,7 +28,7 @@ const NO_MEMBER = { clusterId: undefined, memberId: undefined, membership: undef
 /**
  * With this cluster id and no member id, the other members neither admit a node nor let it vote.
  */
-const NO_CLUSTER = 1 as ClusterId;
+export const NO_CLUSTER: ClusterId = 1 as ClusterId;
 
 /**
  * This node in the group of `default`, whose members are the nodes of the cluster (decision 71).

@@ -1,4 +1,11 @@
-import { damageIn, FIRST_GROUP, type LogIndex, type Millis, messageOf } from "@holdfast/base";
+import {
+  damageIn,
+  FIRST_GROUP,
+  HoldfastError,
+  type LogIndex,
+  type Millis,
+  messageOf,
+} from "@holdfast/base";
 import type { Keyspaces, KnownCatalogue, SystemGroup } from "@holdfast/keyspaces";
 import { LastCopyError } from "@holdfast/raft";
 import {
@@ -23,6 +30,12 @@ import { askOtherMembers } from "./other-members.ts";
 const ADMISSION_TIMEOUTS_MAX = 10;
 const SAVE_LAST_COPY =
   "Copy its directory now. To save the data, start the copy where it cannot reach the other members, and run holdfast snapshot save there";
+
+/** A removed node has stopped all its parts, so only its next process can join. */
+class AddedAgainError extends HoldfastError {
+  readonly code = "ADDED_AGAIN";
+  readonly outcome = "not-applied";
+}
 
 interface DefaultKeyspaceParts {
   readonly system: SystemGroup;
@@ -136,7 +149,7 @@ export class DefaultKeyspace extends HostedKeyspace {
 
   protected async tidy(): Promise<boolean> {
     const { storage, logger } = this.#parts;
-    if (this.isRemoved) return false;
+    if (this.isRemoved) return this.#parts.joining.rejoin === true && !(await this.#rejoin());
     if (this.#system.isAbsent && !this.isDamaged) await this.#askOthers();
     if (this.#isRebuilding && this.open !== undefined) {
       this.#isRebuilding = !(await finishRebuild(
@@ -161,6 +174,27 @@ export class DefaultKeyspace extends HostedKeyspace {
 
   protected changed(): void {
     for (const listener of this.#listeners) listener();
+  }
+
+  /** Replaces the store of a removed node if its cluster waits for it. Returns whether it ends. */
+  async #rejoin(): Promise<boolean> {
+    const { isAddedAgain } = await askOtherMembers(this.#system, this.#parts);
+    if (!isAddedAgain || this.isStopped) return false;
+    try {
+      await Promise.all([this.close(), this.#named.stop()]);
+      const { committed } = this.#system.replica.status();
+      const why = "it belongs to a removed member";
+      await this.#parts.storage.replaceDefault({ why, committed, isIntact: false });
+      await this.#system.generation.save();
+      this.#end(
+        new AddedAgainError(
+          "the cluster has added this node again: it joins with a new store at its next start",
+        ),
+      );
+    } catch (failure) {
+      this.#end(failure);
+    }
+    return true;
   }
 
   async #openIn(storage: NodeStorage): Promise<OpenReplica> {

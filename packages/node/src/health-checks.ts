@@ -14,6 +14,7 @@ export function reportedHealth(state: KeyspaceState | undefined, hasRoute: boole
   return {
     checkRunning: () => undefined,
     checkVoter: () => undefined,
+    checkAuthentication: () => "only a node with a replica knows the users of the keyspace",
     checkAlive: async () => undefined,
     checkLeader: () => leaderless,
     checkReads: async ({ linearizable }) => unreachable ?? (linearizable ? leaderless : undefined),
@@ -37,6 +38,7 @@ export function nodeHealth(
     checkRunning: () => own.checkRunning() ?? absence,
     checkAlive: () => own.checkAlive(),
     checkVoter: () => own.checkVoter(),
+    checkAuthentication: () => own.checkAuthentication(),
     checkLeader: () => own.checkLeader(),
     checkAlarms: (excluded) => own.checkAlarms(excluded),
     checkReads: (options) => own.checkReads(options),

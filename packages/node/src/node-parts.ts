@@ -19,4 +19,8 @@ export interface NodeParts extends KeyspaceHost {
 export interface Joining extends Pick<ReplicaParts, "bootstrap" | "mustJoin" | "keepsPeerAddress"> {
   /** Whether the node declares all other members lost when it starts. */
   readonly forceNewCluster?: boolean | undefined;
+  /**
+   * Whether a removed node gives up its store when the cluster adds its name again (decision 78).
+   */
+  readonly rejoin?: boolean | undefined;
 }

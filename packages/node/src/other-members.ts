@@ -14,6 +14,8 @@ export interface OtherMembers {
   readonly former: FormerMember | undefined;
   /** Their committed catalogues, if they know this node. */
   readonly catalogues: readonly string[];
+  /** Whether a quorum confirms that this member is removed, and that its node has a new place. */
+  readonly isAddedAgain: boolean;
 }
 
 /** Sends `Hello` to the other nodes, which also tells them the problem of this one. */
@@ -44,6 +46,7 @@ export async function askOtherMembers(
       obstacle: "the nodes of the configuration belong to different clusters",
       former: undefined,
       catalogues: [],
+      isAddedAgain: false,
     };
   }
   // The cluster file lacks the members that have joined since it was written.
@@ -65,10 +68,19 @@ export async function askOtherMembers(
     obstacle:
       found >= needed ? undefined : `that needs ${needed} other voters, and ${found} responded`,
     former,
+    isAddedAgain: members.some((member) => hasNewPlaceFor(own, member)),
     catalogues: members.flatMap(({ membership, membershipCommitted }) =>
       former && membershipCommitted ? (membership?.catalogue ?? []) : [],
     ),
   };
+}
+
+function hasNewPlaceFor(own: PeerIdentity, other: PeerIdentity): boolean {
+  const { clusterId, membership, membershipConfirmed, membershipCommitted } = other;
+  if (clusterId !== own.clusterId || !membershipConfirmed || !membershipCommitted) return false;
+  return (membership?.profiles ?? []).some(
+    (one) => isReserved(one) && one.name === own.name && one.peerAddress === own.peerAddress,
+  );
 }
 
 /**

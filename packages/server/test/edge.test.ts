@@ -165,6 +165,9 @@ describe("HTTP", () => {
     expect(await text("/readyz?verbose")).toBe(
       "[+]data_corruption ok\n[+]serializable_read ok\n[+]linearizable_read ok\n[+]non_learner ok\nok\n",
     );
+    expect(await text("/readyz?include=authentication")).toContain(
+      "[-]authentication failed: authentication is off",
+    );
     expect(await text("/readyz?verbose&exclude=non_learner&exclude=linearizable_read")).toBe(
       "[+]data_corruption ok\n[+]serializable_read ok\nok\n",
     );

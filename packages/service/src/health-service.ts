@@ -45,6 +45,10 @@ export class HealthService {
     return why === undefined ? `ALARM ${first}` : `ALARM ${first}: ${why}`;
   }
 
+  checkAuthentication(): HealthFinding {
+    return this.#replica.auth?.isEnabled ? undefined : "authentication is off";
+  }
+
   checkVoter(): HealthFinding {
     const { role } = this.#replica.status();
     return role === "learner" || role === "uninitialized" ? `this member is ${role}` : undefined;

@@ -97,6 +97,7 @@ export const OPERATOR_SITUATIONS = [
   "all disks replaced",
   "node drained",
   "cluster scaled",
+  "removed node joined again",
   "regions switched",
   "cluster upgraded",
   "keyspace kept by a recovery",

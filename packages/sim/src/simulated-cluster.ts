@@ -5,6 +5,7 @@ import {
   BuildTooOldError,
   type ConfiguredNode,
   type PeerMessage,
+  REMOVED_REASON,
   type Replica,
   type ReplicaStatus,
   resolveReplicaOptions,
@@ -477,6 +478,13 @@ export class SimulatedCluster {
       files: this.keyspaces?.watch(machine, storage.files) ?? storage.files,
       replaceDefault: async (damage) => {
         if (machine.process === undefined || machine.lives !== lives) return;
+        if (
+          machine.rejoins &&
+          machine.process.replica?.status().notServingReason === REMOVED_REASON
+        ) {
+          this.marks.hit("removed node joined again");
+          return storage.replaceDefault(damage);
+        }
         ensure(
           machine.isDamaged,
           "stop",
@@ -520,6 +528,8 @@ export class SimulatedCluster {
       machine.forcesNewCluster = false;
       return this.crash(machine, { powerLost: false, reason: messageOf(failure) });
     }
+    if (codeOf(failure) === "ADDED_AGAIN")
+      return this.crash(machine, { powerLost: false, reason: messageOf(failure) });
     if (failure instanceof BuildTooOldError && this.levels.isTooOld(machine)) {
       this.marks.hit("older build refused to start");
       this.changeBuild(machine, NEXT_LEVEL);

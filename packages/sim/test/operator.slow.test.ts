@@ -7,6 +7,7 @@ test.for([
   [2, "scale drain", "cluster scaled"],
   [3, "recover recover restore", "keyspace forced"],
   [4, "switch recover", "regions switched"],
+  [5, "rejoin", "removed node joined again"],
 ] as const)(
   "seed %i: the procedures '%s' violate no invariant",
   async ([seed, procedures, mark]) => {

@@ -25,6 +25,11 @@ export type RestoreRequest = RestoreSource &
      * numbers from `random` give one cluster. Default: creates all directories.
      */
     readonly onlyNode?: string;
+    /**
+     * Makes this node the only member, with a replica of every keyspace. The keyspaces get their
+     * other replicas when the other nodes are added.
+     */
+    readonly founder?: string | undefined;
   };
 
 export interface RestoredCluster extends RestoredRows, RestoredKeyspaces {
@@ -39,10 +44,10 @@ export interface RestoredCluster extends RestoredRows, RestoredKeyspaces {
  * @throws DirectoryNotEmptyError, FilesUnusableError, KeyspaceError, and the errors of `read`
  */
 export async function restoreCluster(request: RestoreRequest): Promise<RestoredCluster> {
-  const { config, random, logger, onlyNode } = request;
+  const { config, random, logger, onlyNode, founder } = request;
   const storeSeed = randomBytes(random, SECRET_BYTES);
   const places = config.nodes
-    .filter(({ id }) => id === (onlyNode ?? id))
+    .filter(({ id }) => id === (onlyNode ?? founder ?? id))
     .map(({ id, data }) => ({
       name: id,
       directory: new StagedDirectory(data),
@@ -77,21 +82,26 @@ async function restoreInto(
   storeSeed: Uint8Array,
   request: RestoreRequest,
 ): Promise<RestoredCluster> {
-  const { config, read, startAfter, history, random, onlyNode } = request;
-  const named = await restoreKeyspaces(placeKeyspaces(request), directories, request);
+  const { config, read, startAfter, history, random, onlyNode, founder } = request;
+  const placed = placeKeyspaces(request);
+  const keyspaces = placed.keyspaces.map((each) =>
+    founder === undefined ? each : { ...each, nodes: [founder] },
+  );
+  const named = await restoreKeyspaces({ ...placed, keyspaces }, directories, request);
   const [directory = ""] = directories.values();
   const replicas = nodes.map(({ replica }) => replica);
   // The conversion of a snapshot of etcd would give each node another key for its tokens.
   const secret = onlyNode === undefined ? undefined : randomBytes(random, SECRET_BYTES);
   const restored = await restoreRows(replicas, (rows) => read(rows, directory), startAfter, secret);
   const clusterId = randomWireId(random) as ClusterId;
-  const founders = config.nodes.map(({ id, peer, client, role }) => ({
+  const members = config.nodes.filter(({ id }) => id === (founder ?? id));
+  const founders = members.map(({ id, peer, client, role }) => ({
     name: id,
     peerAddress: peer,
     clientAddress: client,
     storeId: newStoreId(derivedRandom(storeSeed, id)),
     readsLevel: NEWEST_LEVEL,
-    isStandby: role !== "voter",
+    isStandby: role !== "voter" && founder === undefined,
   }));
   const { snapshot } = restored;
   const absent = request.absent ? (named.catalogue.absent ?? []) : unnamedKeyspaces(snapshot);

@@ -80,6 +80,14 @@ export class StagedDirectory {
   }
 }
 
+/** Whether a restore may fill this directory. @throws FilesUnusableError */
+export function isEmptyDirectory(path: string): Promise<boolean> {
+  return new StagedDirectory(path).checkIsEmpty().then(
+    () => true,
+    (failure) => (failure instanceof DirectoryNotEmptyError ? false : Promise.reject(failure)),
+  );
+}
+
 function remove(path: string): Promise<void> {
   return rm(path, { recursive: true, force: true });
 }

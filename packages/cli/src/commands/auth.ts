@@ -56,10 +56,32 @@ export function authCommand(
 }
 
 /** Turns authentication on. As etcdctl does, it first gives the user `root` the role `root`. */
-export async function enableAuth(auth: AuthEndpoint, call: Call): Promise<string> {
+export function authEnable(
+  terminal: Terminal,
+  { addRoot, ...options }: GivenGlobals & { readonly addRoot?: boolean },
+): Promise<number> {
+  // The options --user and --password have set these variables.
+  const { HOLDFAST_USER: user, HOLDFAST_PASSWORD: password } = process.env;
+  if (addRoot && (user !== ROOT || !password))
+    throw new UsageError(
+      "--add-root needs the password of root: add --user root, or set HOLDFAST_USER and HOLDFAST_PASSWORD",
+    );
+  return withAuth(terminal, options, (auth, call) =>
+    enable(auth, call, addRoot ? password : undefined),
+  );
+}
+
+async function enable(auth: AuthEndpoint, call: Call, password?: string): Promise<string> {
   const { enabled } = await auth.status(call);
-  const users = enabled ? [] : await auth.users(call);
-  if (users.includes(ROOT) && !(await auth.rolesOf(ROOT, call)).includes(ROOT)) {
+  let hasRoot = !enabled && (await auth.users(call)).includes(ROOT);
+  if (!enabled && password !== undefined) {
+    // Anybody could have created this user while authentication was off.
+    await (hasRoot
+      ? auth.changePassword(ROOT, password, call)
+      : auth.addUser(ROOT, password, call));
+    hasRoot = true;
+  }
+  if (hasRoot && !(await auth.rolesOf(ROOT, call)).includes(ROOT)) {
     if (!(await auth.roles(call)).includes(ROOT)) await auth.addRole(ROOT, call);
     await auth.grantRole(ROOT, ROOT, call);
   }

@@ -4,6 +4,7 @@ import { type Terminal, write } from "../terminal.ts";
 
 export interface MemberApplyOptions extends GivenGlobals {
   readonly dryRun?: boolean | undefined;
+  readonly onlyRemove?: boolean | undefined;
 }
 
 /** Prints the steps that bring the members to those of a cluster file, and takes them. */
@@ -16,16 +17,16 @@ export async function memberApply(
   const { loadClusterConfig } = await import("@holdfast/config");
   const { describeStep } = await import("@holdfast/client/core");
   const { MemberChanges } = await import("../members/member-changes.ts");
-  const { dryRun = false, output } = options;
+  const { dryRun = false, onlyRemove = false, output } = options;
   const show = (line: string) => (output === "json" ? undefined : write(terminal.out, `${line}\n`));
   const { nodes } = await loadClusterConfig(file);
   using changes = new MemberChanges(nodes, endpointsOf(options, terminal), timeoutOf(options));
-  const steps = await changes.plan();
+  const steps = await (onlyRemove ? changes.planRemovals() : changes.plan());
   await show(steps.length === 0 ? "plan: no member changes" : "plan:");
   for (const [at, step] of steps.entries()) await show(`  ${at + 1}. ${describeStep(step)}`);
-  if (!dryRun) {
+  if (!dryRun && (steps.length > 0 || !onlyRemove)) {
     await changes.carryOut(steps, show);
-    await show(`the members are those of ${file}`);
+    await show(onlyRemove ? `all members are in ${file}` : `the members are those of ${file}`);
     const removed = steps.flatMap((step) => (step.kind === "remove" ? step.name : []));
     if (removed.length > 0) await show(`next: stop ${removed.join(", ")}`);
   }

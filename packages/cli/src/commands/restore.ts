@@ -26,6 +26,7 @@ export interface RestoreOptions extends SettingsOptions, SourceOptions {
   readonly into?: string | undefined;
   readonly dryRun?: boolean | undefined;
   readonly replace?: boolean | undefined;
+  readonly firstStart?: string | undefined;
 }
 
 /**
@@ -39,6 +40,8 @@ export async function restore(
 ): Promise<number> {
   const { config, prefix, into, dryRun } = options;
   const name = into ?? options.keyspace;
+  if (options.firstStart !== undefined && config === undefined)
+    throw new UsageError("--first-start needs --config");
   if ((config ?? prefix) === undefined && name !== undefined)
     return restoreKeyspace(terminal, from, name, options);
   if ((config === undefined) === (prefix === undefined)) {
@@ -59,6 +62,26 @@ export async function restore(
   return restoreNodes(terminal, from, { ...options, config: config ?? "" });
 }
 
+/** A node that has only lost its disk must join its cluster, not replace it (decision 78). */
+async function isNeeded(
+  terminal: Terminal,
+  { config, firstStart }: RestoreOptions & { readonly config: string },
+): Promise<boolean> {
+  if (firstStart === undefined) return true;
+  const { isEmptyDirectory } = await import("@holdfast/backup");
+  const { loadClusterConfig, resolveNodeConfig } = await import("@holdfast/config");
+  const { awaitFounding } = await import("@holdfast/server");
+  const resolved = resolveNodeConfig({
+    config: await loadClusterConfig(config),
+    nodeId: firstStart,
+  });
+  const reason = (await isEmptyDirectory(resolved.node.data))
+    ? await awaitFounding(resolved, (reasons) => write(terminal.err, `waiting: ${reasons}\n`))
+    : `${resolved.node.data} is not empty`;
+  if (reason !== undefined) await write(terminal.err, `nothing to restore: ${reason}\n`);
+  return reason === undefined;
+}
+
 /** Creates the data directories of a new cluster. */
 async function restoreNodes(
   terminal: Terminal,
@@ -70,6 +93,7 @@ async function restoreNodes(
       `HOLDFAST_KEYSPACE does not choose the data of a new cluster: unset it, or add --keyspace default or --keyspace ${options.keyspace}`,
     );
   }
+  if (!(await isNeeded(terminal, options))) return EXIT.ok;
   const { restoreCluster } = await import("@holdfast/backup");
   const { loadClusterConfig } = await import("@holdfast/config");
   const { SystemRandom } = await import("@holdfast/base/node");
@@ -81,6 +105,7 @@ async function restoreNodes(
   const plan = await planRestore(terminal, from, options);
   const { clusterId, revision, compactRevision, snapshot, ...named } = await restoreCluster({
     config,
+    founder: options.firstStart,
     ...readerOf(plan),
     keyspaces: plan.keyspaces.map((each) => ({
       ...readerOf(each),
@@ -90,7 +115,9 @@ async function restoreNodes(
     random: new SystemRandom(),
     logger: pinoLogger(() => "error"),
   });
-  const nodes = config.nodes.map(({ id, data }) => ({ id, data }));
+  const nodes = config.nodes.flatMap(({ id, data }) =>
+    id === (options.firstStart ?? id) ? { id, data } : [],
+  );
   const source = sources.get(plan.keyspace);
   const restored = { revision: snapshot.revision, keys: snapshot.keys, ...source };
   const keyspaces = named.keyspaces.map(({ name, revision: first, snapshot: own }) => ({

@@ -15,6 +15,7 @@ import {
   planMembers,
   type WantedNode,
 } from "@holdfast/client/core";
+import { UsageError } from "../usage-error.ts";
 import { foreignAddresses } from "../with-client.ts";
 import { findMember, nameOf } from "./find-member.ts";
 import { NODES_WAIT_MS, NodesNotReadyError } from "./safe-to-stop.ts";
@@ -41,7 +42,7 @@ interface Progress {
 
 /** Takes the steps of `planMembers` on a running cluster. */
 export class MemberChanges implements Disposable {
-  readonly #wanted: readonly WantedNode[];
+  #wanted: readonly WantedNode[];
   readonly #timeoutMs: number;
   #endpoints: readonly string[];
   // The clients stay, because each new one would log in again.
@@ -57,6 +58,18 @@ export class MemberChanges implements Disposable {
 
   async plan(): Promise<readonly MemberStep[]> {
     return planMembers(this.#wanted, await this.#state());
+  }
+
+  /** Leaves out the nodes that are no members yet. Returns no steps unless a member must leave. */
+  async planRemovals(): Promise<readonly MemberStep[]> {
+    const state = await this.#state();
+    this.#wanted = this.#wanted.filter(({ id }) => state.members.some(({ name }) => name === id));
+    if (this.#wanted.every(({ role }) => role !== "voter"))
+      throw new UsageError(
+        "no voter of the file is a member yet: check the file, or omit --only-remove",
+      );
+    const steps = planMembers(this.#wanted, state);
+    return steps.some(({ kind }) => kind === "remove") ? steps : [];
   }
 
   /** @throws NodesNotReadyError if the cluster makes no progress. The steps so far stay. */

@@ -1,8 +1,8 @@
 import { type Command, Option } from "commander";
 import {
   authCommand,
+  authEnable,
   describePermission,
-  enableAuth,
   printable,
   roleGrantPermission,
   roleRevokePermission,
@@ -31,9 +31,9 @@ function addSwitches({ program, action }: Context): void {
         "first run holdfast user add root; from then on every request needs a user",
       ]),
     );
-  add(auth, "enable", "require a user with the permissions for each request").action(
-    action(authCommand(enableAuth)),
-  );
+  add(auth, "enable", "require a user with the permissions for each request")
+    .option("--add-root", "if authentication is off, first add root with the given password")
+    .action(action(authEnable));
   const disable = authCommand(async (node, call) => {
     await node.disable(call);
     return "authentication is off";

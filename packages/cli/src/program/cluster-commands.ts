@@ -29,6 +29,7 @@ export function addClusterCommands(context: Context): void {
   addCompact(context);
   addUp(context);
   addServe(context);
+  addEtcd(context);
   addJoin(context);
   addCert(context);
   addAlarm(context);
@@ -162,11 +163,13 @@ function addServe({ program, terminal, action }: Context): void {
       "--force-new-cluster",
       "after the loss of a majority: drop all other members, and keep the data",
     )
+    .option("--rejoin", "if this node was removed and is added again: replace its store, and exit")
     .option("--client <address>", "address that clients use, instead of the one in the file")
     .option("--peer <address>", "address that the other nodes use, instead of the one in the file")
     .option("--listen-client <address>", "address to listen on for clients, such as 0.0.0.0:2379")
     .option("--listen-peer <address>", "address to listen on for the other nodes")
     .option("--data <directory>", "data directory, instead of the one in the file")
+    .option("--zone <name>", "zone, instead of the one in the file")
     .option("--heartbeat-ms <n>", "instead of the value in the file; must be the same on all nodes")
     .option(
       "--election-timeout-ms <n>",
@@ -202,6 +205,9 @@ function addServe({ program, terminal, action }: Context): void {
         return commands.serve(...given);
       }),
     );
+}
+
+function addEtcd({ program }: Context): void {
   program
     .command("etcd")
     .description("run one node with etcd's flags; holdfast etcd --help lists them")

@@ -53,6 +53,7 @@ function addApply({ action }: Context, member: Command): void {
     .command("apply <file>")
     .description("bring the members and their roles to those of a cluster file, in safe steps")
     .option("--dry-run", "print the plan, and change nothing")
+    .option("--only-remove", "add no node, and change nothing unless a node must leave")
     .addHelpText(
       "after",
       examples(

@@ -59,6 +59,10 @@ function addRestore(snapshot: Command, { action }: Context): void {
       "--config <file>",
       "cluster file of the new cluster; all data directories that it names are created on this machine",
     )
+    .option(
+      "--first-start <id>",
+      "with --config, before each start of this node: restore only if the cluster is new",
+    )
     .option("--prefix <prefix>", "write the keys that start with PREFIX to the running cluster")
     .option(
       "--into <name>",

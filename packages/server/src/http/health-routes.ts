@@ -5,6 +5,12 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 /** Returns the checks of the keyspace that a request chooses. */
 export type HealthOf = (request: FastifyRequest) => Promise<HealthChecks>;
 
+/** With `?include=authentication`, a load balancer sends no clients to an open cluster. */
+const AUTHENTICATION: HealthCheck = {
+  name: "authentication",
+  find: (health) => health.checkAuthentication(),
+};
+
 /** Adds `/health`, `/livez` and `/readyz`, with etcd's responses. */
 export function healthRoutes(
   app: FastifyInstance,
@@ -44,6 +50,7 @@ function checkRoutes(
   app.get(path, async (request, reply) => {
     const excluded = parameters(request, "exclude");
     const wanted = checks.filter(({ name }) => !excluded.includes(name));
+    if (parameters(request, "include").includes(AUTHENTICATION.name)) wanted.push(AUTHENTICATION);
     return answerChecks(request, reply, await healthOf(request), wanted);
   });
   for (const check of checks) {

@@ -68,6 +68,8 @@ export interface Machine extends MachineStore {
   diskFailed: boolean;
   /** Whether its processes drop all other members when they start. */
   forcesNewCluster?: boolean;
+  /** Whether it starts with `--rejoin`. */
+  rejoins?: boolean;
 }
 
 export interface OldCopy {
@@ -192,7 +194,11 @@ export class Process {
       membershipCodec: MEMBERSHIP_CODEC,
       self: { name, peerAddress, clientAddress, isStandby, zone, region },
       nodes,
-      joining: { bootstrap: false, forceNewCluster: machine.forcesNewCluster },
+      joining: {
+        bootstrap: false,
+        forceNewCluster: machine.forcesNewCluster,
+        rejoin: machine.rejoins,
+      },
       wallClock: () => WALL_CLOCK_START + Math.floor(time.now()),
       replicaOptions: parts.options,
       serviceOptions: {

@@ -66,12 +66,24 @@ export async function scale(operated: OperatedCluster): Promise<void> {
   cluster.marks.hit("cluster scaled");
 }
 
+/** Goes from five nodes to three, and adds the removed nodes again with their old disks. */
+export async function rejoin(operated: OperatedCluster): Promise<void> {
+  if (operated.members.length <= 3) await scale(operated);
+  const { members, cluster, dice } = operated;
+  await scale(operated);
+  await cluster.timeline.pause(dice.logarithmic(100, 10_000));
+  for (const machine of members) machine.rejoins = true;
+  await applyMembers(operated, members, { keepsDisks: true });
+}
+
 /**
- * Does what `holdfast member apply` does. New machines get empty disks, and removed ones are off.
+ * Does what `holdfast member apply` does. New machines get empty disks by default, and removed
+ * ones are off.
  */
 export async function applyMembers(
   operated: OperatedCluster,
   wanted: readonly Machine[],
+  { keepsDisks = false }: { readonly keepsDisks?: boolean } = {},
 ): Promise<void> {
   const { cluster, members } = operated;
   const added = wanted.filter((machine) => !members.includes(machine));
@@ -80,7 +92,7 @@ export async function applyMembers(
     return { id: name, peer: peerAddress, region, role };
   });
   cluster.listed = wanted;
-  for (const machine of added) cluster.wipe(machine);
+  if (!keepsDisks) for (const machine of added) cluster.wipe(machine);
   operated.turnOn(added);
   operated.members = members.filter((machine) => wanted.includes(machine));
   await operated.until("the members are those of the file", () =>

@@ -1,7 +1,7 @@
 import type { SimulatedCluster } from "../simulated-cluster.ts";
 import { recover, restore } from "./disasters.ts";
 import { Ledger } from "./ledger.ts";
-import { drain, replaceDisks, scale, switchRegions, upgrade } from "./maintenance.ts";
+import { drain, rejoin, replaceDisks, scale, switchRegions, upgrade } from "./maintenance.ts";
 import { OperatedCluster } from "./operated-cluster.ts";
 
 const PROCEDURES: Readonly<Record<string, (operated: OperatedCluster) => Promise<void>>> = {
@@ -9,6 +9,7 @@ const PROCEDURES: Readonly<Record<string, (operated: OperatedCluster) => Promise
   switch: switchRegions,
   drain,
   scale,
+  rejoin,
   upgrade,
   recover,
   restore,

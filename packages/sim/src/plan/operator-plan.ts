@@ -19,7 +19,9 @@ export function withOperator(drawn: Plan, dice: Dice): Plan {
   const nodes = dice.pick([3, 5, 5]);
   const standbys = dice.pick([0, MACHINES - nodes]);
   const procedures = [
-    ...dice.shuffled(["replace", "drain", "scale", "upgrade", "recover", "recover"]).slice(0, 2),
+    ...dice
+      .shuffled(["replace", "drain", "scale", "rejoin", "upgrade", "recover", "recover"])
+      .slice(0, 2),
     ...(dice.chance(0.3) ? ["restore"] : []),
   ];
   const beside = dice.pick(["replace", "recover", "recover"]);

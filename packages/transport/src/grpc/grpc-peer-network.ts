@@ -1,14 +1,6 @@
 import { Socket } from "node:net";
 import type { Duplex } from "node:stream";
-import {
-  type Cancel,
-  type Clock,
-  EarlierBuildError,
-  type Logger,
-  type MemberId,
-  messageOf,
-  type Random,
-} from "@holdfast/base";
+import type { Cancel, Clock, Logger, MemberId, Random } from "@holdfast/base";
 import type { ClientSocket } from "@holdfast/grpc-server";
 import type {
   NodeNetwork,
@@ -20,16 +12,14 @@ import type {
 } from "@holdfast/replica";
 import type { LinkFaults } from "../faults/link-faults.ts";
 import { parsePeerAddress } from "../peer-address.ts";
-import { PeerSilentError } from "../peer-errors.ts";
 import { type PeerLimits, resolvePeerLimits } from "../peer-limits.ts";
 import type { PeerStats } from "../peer-stats.ts";
 import { GrpcSnapshotSource } from "./grpc-snapshot-source.ts";
-import { decodeIdentity, encodeIdentity } from "./identity-codec.ts";
-import { PeerClient } from "./peer-client.ts";
 import { PeerLinks } from "./peer-links.ts";
 import { PeerReceiver } from "./peer-receiver.ts";
 import { FORWARDING_PREFACE, PeerServer } from "./peer-server.ts";
 import { dialWithTls, type PeerTls } from "./peer-tls.ts";
+import { sendHello } from "./send-hello.ts";
 import { type Dial, dialTcp } from "./tcp-probe.ts";
 
 export interface GrpcPeerNetworkParts extends PeerEndpoint {
@@ -123,24 +113,13 @@ export class GrpcPeerNetwork implements NodeNetwork {
     if (messages.length > 0) this.#links.get(to)?.send(messages);
   }
 
-  hello(addresses: string, timeoutMs: number): Promise<PeerIdentity> {
-    const answers = addresses.split(",").map((address) => this.#helloAt(address, timeoutMs));
-    return Promise.any(answers).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
-  }
-
-  async #helloAt(address: string, timeoutMs: number): Promise<PeerIdentity> {
+  async hello(addresses: string, timeoutMs: number): Promise<PeerIdentity> {
     const { clock, identity, helloIdentity = identity } = this.#parts;
-    const request = encodeIdentity(helloIdentity());
-    const client = new PeerClient(address, clock, this.#limits, this.#connect);
-    try {
-      return decodeIdentity(await client.hello(request, timeoutMs));
-    } catch (cause) {
-      if (cause instanceof Error && cause.cause instanceof EarlierBuildError) throw cause.cause;
-      const why = messageOf(cause);
-      throw new PeerSilentError(`no peer responds at ${address}: ${why}`, { cause });
-    } finally {
-      client.disconnect();
-    }
+    return sendHello(addresses, helloIdentity(), timeoutMs, {
+      clock,
+      limits: this.#limits,
+      connect: this.#connect,
+    });
   }
 
   /**

@@ -1,0 +1,40 @@
+import { type Clock, EarlierBuildError, messageOf } from "@holdfast/base";
+import type { PeerIdentity } from "@holdfast/replica";
+import { PeerSilentError } from "../peer-errors.ts";
+import type { PeerLimits } from "../peer-limits.ts";
+import { decodeIdentity, encodeIdentity } from "./identity-codec.ts";
+import { PeerClient } from "./peer-client.ts";
+import type { Dial } from "./tcp-probe.ts";
+
+interface HelloParts {
+  readonly clock: Clock;
+  readonly limits: PeerLimits;
+  /** Default: TCP without TLS. */
+  readonly connect: Dial | undefined;
+}
+
+/**
+ * Calls `Hello` at all addresses of a node, separated by commas. Returns the first response.
+ *
+ * @throws PeerSilentError, EarlierBuildError
+ */
+export function sendHello(
+  addresses: string,
+  own: PeerIdentity,
+  timeoutMs: number,
+  { clock, limits, connect }: HelloParts,
+): Promise<PeerIdentity> {
+  const answers = addresses.split(",").map(async (address) => {
+    const request = encodeIdentity(own);
+    const client = new PeerClient(address, clock, limits, connect);
+    try {
+      return decodeIdentity(await client.hello(request, timeoutMs));
+    } catch (cause) {
+      if (cause instanceof Error && cause.cause instanceof EarlierBuildError) throw cause.cause;
+      throw new PeerSilentError(`no peer responds at ${address}: ${messageOf(cause)}`, { cause });
+    } finally {
+      client.disconnect();
+    }
+  });
+  return Promise.any(answers).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
+}
