@@ -1,6 +1,6 @@
 // pack.mjs [DIRECTORY]
-// Writes the packages for npm, `holdfast` and `@holdfast/client`, into a directory. The same commit
-// gives the same bytes.
+// Writes the packages for npm, `holdfast` and `@holdfast/client`, and the Helm chart into a
+// directory. The same commit gives the same bytes.
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -44,7 +44,7 @@ async function writeCommand(directory) {
   for (const path of COMMAND_FILES.filter((path) => !path.startsWith("!"))) {
     // Running an example leaves its data behind.
     const filter = (file) => !/\/(\.data|\.next|node_modules)$/.test(file);
-    cpSync(join(root, path), join(directory, path), { recursive: true, filter });
+    cpSync(join(root, path), join(directory, path), { recursive: true, dereference: true, filter });
   }
   const entries = await writeTypes("holdfast", directory, "./packages/holdfast/bundle");
   const readme = readFileSync(join(root, "packages/holdfast/npm-readme.md"), "utf8");
@@ -92,6 +92,19 @@ async function writeClient(directory) {
   };
 }
 
+/**
+ * Fills `directory` with the chart. Helm reads an archive of npm too, so the build needs no Helm.
+ */
+function writeChart(directory) {
+  // Without a filter, some releases of Node copy the links inside a directory as links.
+  cpSync(join(root, "cluster-configs/helm/holdfast"), directory, {
+    recursive: true,
+    dereference: true,
+    filter: () => true,
+  });
+  return { name: "holdfast-chart", version: read("packages/holdfast/package.json").version };
+}
+
 /** The names of the public entry points of a package of the workspace. */
 function entriesOf(source) {
   return Object.keys(read(`packages/${source}/package.json`).exports)
@@ -136,7 +149,7 @@ const target = resolve(process.argv[2] ?? join(root, "packed"));
 const work = mkdtempSync(join(tmpdir(), "holdfast-pack-"));
 mkdirSync(target, { recursive: true });
 try {
-  for (const write of [writeCommand, writeClient]) {
+  for (const write of [writeCommand, writeClient, writeChart]) {
     const directory = join(work, write.name);
     mkdirSync(directory);
     const manifest = { ...(await write(directory)), license, engines };

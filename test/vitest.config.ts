@@ -8,9 +8,10 @@ import { mutantPlugin } from "./support/mutant-plugin.ts";
  * which files it leaves to the others. Without TESTS, Vitest runs any file that you name.
  */
 const LEFT_OUT: Record<string, string[]> = {
-  quick: ["**/*.{slow,soak,bench}.test.ts"],
+  quick: ["**/*.{slow,soak,bench,deploy}.test.ts"],
   slow: ["**/!(*.slow).test.ts"],
-  soak: ["**/*.bench.test.ts"],
+  soak: ["**/*.{bench,deploy}.test.ts"],
+  deploy: ["**/!(*.deploy).test.ts"],
 };
 const { TESTS = "", STALLS } = process.env;
 
@@ -41,6 +42,17 @@ const GROUPS = [
     testTimeout: 600_000,
     hookTimeout: 600_000,
     sequence: { groupOrder: 1 },
+  },
+  {
+    // scripts/test-deployment.sh gives these tests their namespaces and the image.
+    name: "deploy",
+    include: ["test/deploy/*.test.ts"],
+    maxWorkers: 1,
+    isolate: true,
+    testTimeout: 1_200_000,
+    hookTimeout: 600_000,
+    expect: { poll: { timeout: 300_000, interval: 500 } },
+    sequence: { groupOrder: 6 },
   },
   {
     // These tests measure times, run at full speed, or rebuild nodes many times.

@@ -12,7 +12,6 @@ const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 test.each([
   ["docs/guides/deploy.md", /```yaml\n(.*?)```/s],
   ["cluster-configs/container/cluster.yaml", /^(.*)$/s],
-  ["cluster-configs/kubernetes/holdfast.yaml", /cluster\.yaml: \|\n(.*?)\n---/s],
 ])("the cluster file in %s is valid", async (path, pattern) => {
   await using directory = await temporaryDirectory();
   const [, block = ""] = pattern.exec(await readFile(join(ROOT, path), "utf8")) ?? [];

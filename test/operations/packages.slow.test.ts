@@ -64,11 +64,14 @@ const PAGES = {
 let packed: TemporaryDirectory;
 /** A directory with nothing but the installed packages. */
 let project: string;
+let archives: readonly string[];
+/** The archives for npm. */
 let packages: readonly string[];
 
 beforeAll(async () => {
   packed = await temporaryDirectory();
-  packages = await pack(packed.path);
+  archives = await pack(packed.path);
+  packages = archives.filter((path) => !basename(path).includes("chart"));
   project = join(packed.path, "project");
   await install(project, packages);
 }, 5 * MINUTES);
@@ -80,8 +83,8 @@ test("packing twice gives the same bytes", { timeout: 3 * MINUTES }, async () =>
 
   const second = await pack(again.path);
 
-  expect(packages).toHaveLength(2);
-  for (const [at, path] of packages.entries()) {
+  expect(archives).toHaveLength(3);
+  for (const [at, path] of archives.entries()) {
     expect((await readFile(path)).equals(await readFile(second[at] ?? ""))).toBe(true);
   }
 });

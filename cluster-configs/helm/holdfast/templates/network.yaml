@@ -1,0 +1,42 @@
+{{- $name := include "holdfast.name" . }}
+# For clients: the nodes that are ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}
+  labels: {{- include "holdfast.labels" . | nindent 4 }}
+spec:
+  selector: {{- include "holdfast.nodeLabels" . | nindent 4 }}
+  ports: [{ name: client, port: 2379 }]
+---
+# The names of the pods. The nodes must find each other before they are ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}-nodes
+  labels: {{- include "holdfast.nodeLabels" . | nindent 4 }}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {{- include "holdfast.nodeLabels" . | nindent 4 }}
+  ports: [{ name: client, port: 2379 }, { name: peer, port: 2380 }, { name: metrics, port: 2381 }]
+{{- if .Values.networkPolicy.enabled }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: {{ $name }}
+  labels: {{- include "holdfast.labels" . | nindent 4 }}
+spec:
+  podSelector:
+    matchLabels: {{- include "holdfast.nodeLabels" . | nindent 6 }}
+  policyTypes: [Ingress]
+  ingress:
+    - ports: [{ port: 2379 }, { port: 2380 }]
+      from:
+        - podSelector:
+            matchLabels: {{- include "holdfast.labels" . | nindent 14 }}
+    - ports: [{ port: 2379 }]
+      from: {{ toJson .Values.networkPolicy.clients }}
+    - ports: [{ port: 2381 }]
+{{- end }}

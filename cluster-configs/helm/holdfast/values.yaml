@@ -1,0 +1,63 @@
+# docs/guides/helm.md explains these values.
+
+# 1, 3, 5 or 7. Change it with `helm upgrade`, not with `kubectl scale`.
+nodes: 3
+
+image:
+  repository: holdfast
+  tag: "" # default: the version of the chart
+  pullSecrets: []
+
+storage:
+  size: 10Gi
+  className: "" # default: the default storage class
+
+resources:
+  requests: { cpu: 500m, memory: 512Mi }
+  limits: { memory: 2Gi }
+
+# Each secret needs tls.crt, tls.key and ca.crt.
+tls:
+  client: # default: clients connect without TLS
+    secretName: ""
+    issuerRef: {} # or an issuer of cert-manager: { name: my-ca, kind: ClusterIssuer }
+  peer:
+    secretName: "" # default: the chart creates a CA and a certificate, and keeps them
+
+# Turns authentication on.
+rootPassword:
+  secretName: ""
+  key: password
+
+backup:
+  target: "" # s3://BUCKET/PREFIX
+  secretName: "" # with AWS_REGION, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; also for `restore`
+
+# Applies only when all volumes are empty.
+restore:
+  from: "" # the target of a backup
+  at: "" # default: its newest state
+  cluster: "" # the id of the history, if the target has several
+
+# Needs the Prometheus operator. The labels are those that your Prometheus selects.
+monitoring:
+  enabled: false
+  labels: {}
+
+networkPolicy:
+  enabled: true
+  clients: [{ podSelector: {} }] # who may use the client port: all pods of this namespace
+
+# Allows an upgrade that restarts the pods while some are not ready. Writes may stop meanwhile.
+restartWhileDegraded: false
+
+# The zone of each node, in order. Default: the pod's label topology.kubernetes.io/zone.
+zones: []
+nodeSelector: {}
+tolerations: []
+podAnnotations: {}
+serviceAccountName: ""
+clusterDomain: cluster.local
+
+# Further fields of the cluster file, such as { limits: { quotaBytes: 4294967296 } }.
+config: {}

@@ -1,0 +1,28 @@
+import { execFile } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+
+if (process.env["TESTS"] !== "deploy")
+  throw new Error("these tests need their own network: run npm run test:deploy");
+
+export const ROOT: string = fileURLToPath(new URL("../../", import.meta.url));
+export const VERSION: string = JSON.parse(
+  readFileSync(`${ROOT}packages/holdfast/package.json`, "utf8"),
+).version;
+/** Long enough for busy machines. */
+export const WITHIN_MS = 300_000;
+
+/**
+ * Runs a program, and returns its standard output. Rejects with all its output if it fails.
+ *
+ * @param line The program and its first arguments, separated by white space.
+ */
+export function run(line: string, ...more: readonly string[]): Promise<string> {
+  const [program = "", ...args] = line.trim().split(/\s+/);
+  return new Promise((resolve, reject) => {
+    execFile(program, [...args, ...more], { maxBuffer: 2 ** 26 }, (failure, stdout, stderr) => {
+      if (failure === null) resolve(stdout.trim());
+      else reject(new Error(`${program} ${args[0]} has failed\n${stdout}${stderr}`));
+    });
+  });
+}
