@@ -30,7 +30,7 @@ const tested = PRACTICES.filter(({ id }) => IS_SOAK || !ONLY_IN_SOAK.has(id));
 test.for(tested)("$name: the cluster keeps its promises", { timeout: 300_000 }, async ({ run }) => {
   const shown = await run(() => undefined);
 
-  expect(shown).toMatchObject({ isCorrect: true });
+  expect(shown, shown.found).toMatchObject({ isCorrect: true });
 });
 
 test("continuous monitoring finds the damage on a node that starts slowly", {

@@ -20,6 +20,11 @@ export interface ExperimentOptions extends ClusterOptions {
    * Writes of new keys per second. The clients make half as many calls on shared keys. @default 200
    */
   readonly writesPerSecond?: number | undefined;
+  /**
+   * The outage that the writers must endure, in ms. They wait at least as long as the SDK's
+   * default.
+   */
+  readonly outageMs?: number | undefined;
 }
 
 /** Enough that a single stalled connection does not look like an outage. */
@@ -29,6 +34,7 @@ const WRITES_PER_SECOND = 200;
 /** A cluster on a busy machine needs many seconds after its last node has started. */
 const SETTLED_WITHIN_MS = 60_000;
 const HASH_MS = 10_000;
+const SDK_TIMEOUT_MS = 5_000;
 
 /**
  * A local cluster under load whose clients' calls are all recorded.
@@ -74,13 +80,15 @@ export class Experiment<Cluster extends Target = LocalCluster> implements AsyncD
   /** Starts the load on a cluster. No key may have the prefix yet. */
   static async on<Cluster extends Target>(
     cluster: Cluster,
-    load: { readonly writesPerSecond?: number | undefined; readonly prefix: string },
+    load: Pick<ExperimentOptions, "writesPerSecond" | "outageMs"> & { readonly prefix: string },
   ): Promise<Experiment<Cluster>> {
-    const { writesPerSecond = WRITES_PER_SECOND, prefix } = load;
+    const { writesPerSecond = WRITES_PER_SECOND, prefix, outageMs = 0 } = load;
+    // The open circuit breaker lets only calls with their own timeout wait (decision 39).
+    const call = outageMs > SDK_TIMEOUT_MS ? { timeoutMs: outageMs + SDK_TIMEOUT_MS } : undefined;
     const experiment = new Experiment(cluster, writesPerSecond, prefix);
     try {
       for (let connection = 0; connection < CONNECTIONS; connection++)
-        await experiment.writes.addSdk(cluster, LOOPS_PER_CONNECTION);
+        await experiment.writes.addSdk(cluster, LOOPS_PER_CONNECTION, {}, call);
       await experiment.#keys.addSdk(cluster, CONNECTIONS);
       await experiment.writes.untilMore(CONNECTIONS * LOOPS_PER_CONNECTION);
       return experiment;

@@ -28,6 +28,7 @@ export async function runScenario(scenario: Scenario, print: Print): Promise<Sho
   await using experiment = await Experiment.start({
     nodes,
     writesPerSecond,
+    outageMs: scenario.budgets.gapMs,
     ...(zones && { zones }),
     enableFaults: scenario.steps.some((step) => step.do === "faults"),
   });

@@ -68,10 +68,11 @@ export class UniqueWrites implements AsyncDisposable {
     cluster: Pick<Target, "endpoints">,
     loops: number,
     options?: ConnectOptions,
+    call?: { readonly timeoutMs: number },
   ): Promise<void> {
     const client = await connect(cluster.endpoints, options);
     this.#closers.push(() => client.close());
-    this.#add(loops, { node: undefined, put: (key, value) => client.put(key, value) });
+    this.#add(loops, { node: undefined, put: (key, value) => client.put(key, value, call) });
   }
 
   /**
