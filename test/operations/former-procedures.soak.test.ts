@@ -91,12 +91,17 @@ test("after a restore, old nodes accept no write to their keyspace", async () =>
 
   const outcome = await eventually(
     async () => {
-      const { code, stderr } = await run("put cart empty --keyspace shop", old);
-      return code === 0 ? "accepted" : /was restored/.exec(stderr)?.[0];
+      const probes = await Promise.all(
+        old.map(async ({ client }) => (await fetch(`http://${client}/readyz`)).text()),
+      );
+      const { code } = await run("put cart empty --keyspace shop", old);
+      return code === 0
+        ? "accepted"
+        : probes.every((text) => text.includes("was restored")) && "refused";
     },
     { within: POLL.timeout },
   );
-  expect(outcome).toBe("was restored");
+  expect(outcome).toBe("refused");
 });
 
 test("a keyspace keeps its settings through a save, a drop and a restore", async () => {
