@@ -138,8 +138,8 @@ export class Release {
       const load = new UniqueWrites("load/", { perSecond: 5 });
       this.loads.set(keyspace, load);
       await load.addSdk({ endpoints: [`${this.host}:2379`] }, 1, { keyspace, ...this.#access });
+      await expect.poll(() => load.acknowledged.length).toBeGreaterThan(2);
     }
-    await this.untilMoreWrites();
   }
 
   async untilMoreWrites(): Promise<void> {
