@@ -1,8 +1,11 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { closeSync, openSync } from "node:fs";
+import { closeSync, openSync, readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
+import http from "node:http";
+import https from "node:https";
 import { join } from "node:path";
+import { text } from "node:stream/consumers";
 import {
   eventually,
   freePorts,
@@ -22,6 +25,12 @@ export interface EtcdClusterOptions {
   readonly ip?: string;
   /** Additional flags of etcd. */
   readonly flags?: readonly string[];
+  /** Returns the program and its first arguments for a node, counted from 0. Default: etcd. */
+  readonly command?: (node: number) => readonly string[];
+  /** A directory with `ca.pem`, `cert.pem` and `key.pem`, for mutual TLS on both ports. */
+  readonly certificates?: string | undefined;
+  /** The addresses at which the nodes reach each other. Default: those at which they listen. */
+  readonly relays?: readonly string[] | undefined;
 }
 
 /**
@@ -46,15 +55,27 @@ export async function prepareEtcd({
   nodes = 1,
   ip = "127.0.0.1",
   flags = [],
+  command = () => [etcdTool("etcd")],
+  certificates,
+  relays,
 }: EtcdClusterOptions = {}): Promise<EtcdCluster> {
   const directory = await temporaryDirectory();
   const ports = await freePorts(2 * nodes);
   const places = Array.from({ length: nodes }, (_, at) => {
     const name = `n${at + 1}`;
     const [client, peer] = ports.slice(2 * at);
-    return { name, client: `${ip}:${client}`, peer: `${ip}:${peer}` };
+    return {
+      name,
+      client: `${ip}:${client}`,
+      peer: `${ip}:${peer}`,
+      advertised: relays?.[at] ?? `${ip}:${peer}`,
+      command: command(at),
+      certificates,
+    };
   });
-  const members = places.map((place) => `${place.name}=http://${place.peer}`).join(",");
+  const members = places
+    .map((place) => `${place.name}=${urlOf(place, place.advertised)}`)
+    .join(",");
   const shared = [`--initial-cluster=${members}`, "--initial-cluster-state=new", ...flags];
   return new EtcdCluster(
     directory,
@@ -67,21 +88,43 @@ interface EtcdPlace {
   /** `host:port` */
   readonly client: string;
   readonly peer: string;
+  readonly advertised: string;
+  readonly command: readonly string[];
+  readonly certificates: string | undefined;
+}
+
+function urlOf({ certificates }: EtcdPlace, address: string): string {
+  return `${certificates === undefined ? "http" : "https"}://${address}`;
+}
+
+function tlsFlags({ certificates }: EtcdPlace): readonly string[] {
+  if (certificates === undefined) return [];
+  return ["--", "--peer-"].flatMap((port) => [
+    `${port}client-cert-auth`,
+    `${port}trusted-ca-file=${certificates}/ca.pem`,
+    `${port}cert-file=${certificates}/cert.pem`,
+    `${port}key-file=${certificates}/key.pem`,
+  ]);
 }
 
 /** The process of one node. Tests may kill it and start it again. */
-class EtcdNode {
+export class EtcdNode {
   readonly client: string;
   readonly peer: string;
+  readonly data: string;
+  readonly #place: EtcdPlace;
   readonly #name: string;
   readonly #directory: string;
   readonly #flags: readonly string[];
   #child: ChildProcess | undefined;
 
   constructor(
-    { name, client, peer }: EtcdPlace,
+    place: EtcdPlace,
     { directory, flags }: { readonly directory: string; readonly flags: readonly string[] },
   ) {
+    const { name, client, peer } = place;
+    this.#place = place;
+    this.data = join(directory, name);
     this.client = client;
     this.peer = peer;
     this.#name = name;
@@ -93,18 +136,42 @@ class EtcdNode {
     return this.#child?.pid;
   }
 
+  get isRunning(): boolean {
+    return this.#child?.exitCode === null && this.#child.signalCode === null;
+  }
+
+  /** Resolves with the body of an HTTP response; `undefined` unless its status is 200. */
+  async get(path: string): Promise<string | undefined> {
+    const { certificates } = this.#place;
+    const [ca, cert, key] = ["ca", "cert", "key"].map(
+      (name) => certificates && readFileSync(`${certificates}/${name}.pem`),
+    );
+    const options = { ca, cert, key, agent: false, signal: AbortSignal.timeout(REQUEST_MS) };
+    const request = (certificates === undefined ? http : https).get(
+      urlOf(this.#place, this.client) + path,
+      options,
+    );
+    const [response] = await once(request, "response");
+    const body = await text(response);
+    return response.statusCode === 200 ? body : undefined;
+  }
+
   /** Starts the process. Does not wait until it serves requests. */
   async start(): Promise<void> {
     const log = openSync(this.#logPath, "a");
+    const place = this.#place;
+    const [program = "", ...first] = place.command;
     this.#child = spawn(
-      etcdTool("etcd"),
+      program,
       [
+        ...first,
         `--name=${this.#name}`,
-        `--data-dir=${join(this.#directory, this.#name)}`,
-        `--listen-client-urls=http://${this.client}`,
-        `--advertise-client-urls=http://${this.client}`,
-        `--listen-peer-urls=http://${this.peer}`,
-        `--initial-advertise-peer-urls=http://${this.peer}`,
+        `--data-dir=${this.data}`,
+        `--listen-client-urls=${urlOf(place, this.client)}`,
+        `--advertise-client-urls=${urlOf(place, this.client)}`,
+        `--listen-peer-urls=${urlOf(place, this.peer)}`,
+        `--initial-advertise-peer-urls=${urlOf(place, place.advertised)}`,
+        ...tlsFlags(place),
         ...this.#flags,
       ],
       { stdio: ["ignore", log, log], env: withoutEtcdSettings() },
@@ -162,7 +229,14 @@ export class EtcdCluster implements AsyncDisposable {
   async start(): Promise<void> {
     process.once("exit", this.#killAll);
     await Promise.all(this.nodes.map((node) => node.start()));
-    await Promise.all(this.endpoints.map((endpoint) => this.#healthy(endpoint)));
+    await Promise.all(
+      this.nodes.map((node) =>
+        eventually(() => node.get("/health"), {
+          within: HEALTHY_WITHIN_MS,
+          what: `health of etcd at ${node.client}`,
+        }),
+      ),
+    );
   }
 
   /** The last lines of each node's log, for error messages. */
@@ -181,18 +255,6 @@ export class EtcdCluster implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.stop();
-  }
-
-  async #healthy(endpoint: string): Promise<void> {
-    await eventually(
-      async () => {
-        const answer = await fetch(`http://${endpoint}/health`, {
-          signal: AbortSignal.timeout(REQUEST_MS),
-        });
-        return answer.ok;
-      },
-      { within: HEALTHY_WITHIN_MS, what: `health of etcd at ${endpoint}` },
-    );
   }
 }
 

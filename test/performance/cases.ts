@@ -233,11 +233,15 @@ export function nameOf({ usesSdk, name, load }: Case): string {
 
 /**
  * The ratio of a case is the median of its rounds' ratios, because only the two figures of one
- * round are measured together. The targets apply only if the baseline is etcd.
+ * round are measured together. By default, the targets apply only against etcd.
  */
-export function compare(measured: Measured, baseline = "etcd"): Comparison {
+export function compare(
+  measured: Measured,
+  baseline = "etcd",
+  hasTargets: boolean = baseline === "etcd",
+): Comparison {
   const rows = [...measured].map(([{ target, ...one }, rounds]) =>
-    rowOf(one, rounds, baseline === "etcd" ? target : undefined),
+    rowOf(one, rounds, hasTargets ? target : undefined),
   );
   const head = ["case", baseline, "Holdfast", "ratio", "target", ""];
   const lines = [head, head.map(() => "---"), ...rows].map((cells) => `| ${cells.join(" | ")} |`);
@@ -247,6 +251,24 @@ export function compare(measured: Measured, baseline = "etcd"): Comparison {
   };
 }
 
+/** A Markdown table of the CPU time that all nodes together spend on one operation. */
+export function cpuTable(measured: Measured, baseline: string): string {
+  const rows = [...measured]
+    .filter(([{ figure }]) => figure === "answered")
+    .map(([{ title }, rounds]) => {
+      const microseconds = (side: keyof Pair): string =>
+        median(
+          rounds.map(({ [side]: { cpuMs = 0, answered = 0 } }) => (1000 * cpuMs) / answered),
+        ).toFixed(0);
+      return `| ${title} | ${microseconds("baseline")} | ${microseconds("candidate")} |`;
+    });
+  return [
+    `| CPU time of all nodes for one operation: µs | ${baseline} | Holdfast |`,
+    "| --- | --- | --- |",
+    ...rows,
+  ].join("\n");
+}
+
 function rowOf({ title, figure }: Case, rounds: readonly Pair[], target?: number): string[] {
   const figureOf = (figures: Figures): number => figures[figure] ?? Number.NaN;
   const failedOf = (side: keyof Pair): number =>
@@ -254,7 +276,7 @@ function rowOf({ title, figure }: Case, rounds: readonly Pair[], target?: number
   const cellOf = (side: keyof Pair): string =>
     summary(
       rounds.map((round) => figureOf(round[side])),
-      figure.endsWith("Ms") ? 2 : 0,
+      figure.endsWith("Ms") || rounds.every((round) => figureOf(round[side]) < 100) ? 2 : 0,
       failedOf(side),
     );
   const ratios = rounds.map(({ baseline, candidate }) => figureOf(candidate) / figureOf(baseline));

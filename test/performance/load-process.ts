@@ -8,7 +8,7 @@ import { temporaryDirectory } from "@holdfast/testkit";
 import type { LoadReport } from "./overload/find-peak.ts";
 
 const GO_MODULE = fileURLToPath(new URL("./overload/clients/", import.meta.url));
-const THIS_CHECKOUT = fileURLToPath(new URL("../..", import.meta.url));
+export const THIS_CHECKOUT: string = fileURLToPath(new URL("../..", import.meta.url));
 
 /** The number of keys that requests choose from, by default. */
 const KEYS_DEFAULT = 10_000;
@@ -52,6 +52,8 @@ export class LoadProcess implements Disposable {
 
 interface Reachable {
   readonly endpoints: readonly string[];
+  /** A directory with `ca.pem`, `cert.pem` and `key.pem`. Default: no TLS. */
+  readonly certificates?: string | undefined;
 }
 
 export interface Data {
@@ -63,10 +65,14 @@ export interface Data {
   readonly shape?: number;
   /** The size of each object, instead of that of the shape. */
   readonly objectBytes?: number;
+  /** Whether small puts write random bytes. Objects and large values always have them. */
+  readonly isRandom?: boolean;
 }
 
 export interface GoProgram extends AsyncDisposable {
   connect(store: Reachable, data?: Data): LoadProcess;
+  /** Starts the relay for a `network` of `overload/clients/relay.go`. */
+  relay(network: object): Promise<Disposable>;
   /** Runs one load in a new process. */
   load(store: Reachable, load: string, options?: Data & { seconds?: number }): Promise<LoadReport>;
 }
@@ -76,7 +82,7 @@ export async function goProgram(): Promise<GoProgram> {
   const directory = await temporaryDirectory();
   const path = join(directory.path, "clients");
   await promisify(execFile)("go", ["build", "-mod=readonly", "-o", path, "."], { cwd: GO_MODULE });
-  const connect: GoProgram["connect"] = ({ endpoints }, data = {}) =>
+  const connect: GoProgram["connect"] = ({ endpoints, certificates = "" }, data = {}) =>
     new LoadProcess(path, [
       `-endpoints=${endpoints.join(",")}`,
       `-keys=${data.keys ?? KEYS_DEFAULT}`,
@@ -84,10 +90,17 @@ export async function goProgram(): Promise<GoProgram> {
       `-shape=${data.shape ?? 0}`,
       `-object=${data.objectBytes ?? 0}`,
       `-keyspace=${data.keyspace ?? ""}`,
+      `-tls=${certificates}`,
+      `-random=${data.isRandom ?? false}`,
       "-runs=-",
     ]);
   return {
     connect,
+    relay: async (network) => {
+      const relay = new LoadProcess(path, [`-relay=${JSON.stringify(network)}`]);
+      await relay.run("relay");
+      return relay;
+    },
     load: async (store, load, options = {}) => {
       using clients = connect(store, options);
       return await clients.run(load, options.seconds);

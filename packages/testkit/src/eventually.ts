@@ -5,6 +5,8 @@ export interface EventuallyOptions {
   readonly within?: number;
   /** Describes the condition for the error message. */
   readonly what?: string;
+  /** The longest pause between two attempts, in ms. Default: 200. */
+  readonly pauseMsMax?: number;
 }
 
 const PAUSE_MS = { min: 5, max: 200 } as const;
@@ -17,11 +19,11 @@ const PAUSE_MS = { min: 5, max: 200 } as const;
  */
 export async function eventually<Value>(
   condition: () => Promise<Value> | Value,
-  { within = 30_000, what = "the condition" }: EventuallyOptions = {},
+  { within = 30_000, what = "the condition", pauseMsMax = PAUSE_MS.max }: EventuallyOptions = {},
 ): Promise<Exclude<Value, false | undefined>> {
   const deadline = performance.now() + within;
   let lastFailure: unknown;
-  for (let pauseMs: number = PAUSE_MS.min; ; pauseMs = Math.min(pauseMs * 2, PAUSE_MS.max)) {
+  for (let pauseMs: number = PAUSE_MS.min; ; pauseMs = Math.min(pauseMs * 2, pauseMsMax)) {
     try {
       const value = await condition();
       if (value !== false && value !== undefined) return value as Exclude<Value, false | undefined>;

@@ -8,6 +8,8 @@ package main
 import (
 	"bufio"
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"encoding/json"
 	"errors"
 	"flag"
@@ -82,16 +84,26 @@ func main() {
 	shapeNumber := flag.Int("shape", 0, "chooses the keys and sizes of objects, and the pages and churn of lists")
 	objectBytes := flag.Int("object", 0, "size of each object, in bytes, instead of that of the shape")
 	chosen := flag.String("keyspace", "", "the keyspace of Holdfast that all calls choose")
+	certificates := flag.String("tls", "", "a directory with ca.pem, cert.pem and key.pem, for mutual TLS")
+	isRandom := flag.Bool("random", false, "put random bytes, which no store can compress")
+	links := flag.String("relay", "", "instead of a load, delay the traffic between members: a network of relay.go, as JSON")
 	flag.Parse()
+	if *links != "" {
+		relay(*links)
+		return
+	}
 	shape = shapes[*shapeNumber%len(shapes)]
 	if *objectBytes > 0 {
 		shape.bytesMin, shape.bytesMax = *objectBytes, *objectBytes
 	}
 	value = strings.Repeat("v", *valueBytes)
+	if *isRandom {
+		nextValue = func() string { return randomBytes(*valueBytes) }
+	}
 	// Less garbage collection, so that the clients can send more.
 	debug.SetGCPercent(400)
 
-	connected, err := connect(strings.Split(*endpoints, ","), *clients, keyspace(*chosen))
+	connected, err := connect(strings.Split(*endpoints, ","), *clients, keyspace(*chosen), loadTLS(*certificates))
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -141,8 +153,22 @@ func (name keyspace) GetRequestMetadata(context.Context, ...string) (map[string]
 
 func (keyspace) RequireTransportSecurity() bool { return false }
 
+func loadTLS(directory string) *tls.Config {
+	if directory == "" {
+		return nil
+	}
+	own, err := tls.LoadX509KeyPair(directory+"/cert.pem", directory+"/key.pem")
+	authority, readErr := os.ReadFile(directory + "/ca.pem")
+	if err := errors.Join(err, readErr); err != nil {
+		log.Fatalf("-tls: %v", err)
+	}
+	trusted := x509.NewCertPool()
+	trusted.AppendCertsFromPEM(authority)
+	return &tls.Config{Certificates: []tls.Certificate{own}, RootCAs: trusted}
+}
+
 // connect returns the clients. Each has sent one request.
-func connect(endpoints []string, clients int, chosen keyspace) ([]*clientv3.Client, error) {
+func connect(endpoints []string, clients int, chosen keyspace, secure *tls.Config) ([]*clientv3.Client, error) {
 	var options []grpc.DialOption
 	if chosen != "" {
 		options = append(options, grpc.WithPerRPCCredentials(chosen))
@@ -150,7 +176,7 @@ func connect(endpoints []string, clients int, chosen keyspace) ([]*clientv3.Clie
 	connected := make([]*clientv3.Client, clients)
 	for at := range connected {
 		client, err := clientv3.New(clientv3.Config{
-			Endpoints: endpoints, DialTimeout: connectTimeout, Logger: zap.NewNop(), DialOptions: options,
+			Endpoints: endpoints, DialTimeout: connectTimeout, Logger: zap.NewNop(), DialOptions: options, TLS: secure,
 		})
 		if err != nil {
 			return nil, err
@@ -256,6 +282,8 @@ func (run *load) repeat(client *clientv3.Client) {
 // value is what each put writes.
 var value string
 
+var nextValue = func() string { return value }
+
 func (run *load) ask(client *clientv3.Client) {
 	key := keyOf(rand.IntN(run.keys))
 	kind := run.kind
@@ -265,7 +293,7 @@ func (run *load) ask(client *clientv3.Client) {
 	run.measure(func(ctx context.Context) (err error) {
 		switch kind {
 		case "put", "beside":
-			_, err = client.Put(ctx, key, value)
+			_, err = client.Put(ctx, key, nextValue())
 		case "get":
 			_, err = client.Get(ctx, key)
 		case "serializable":

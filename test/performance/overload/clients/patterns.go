@@ -12,8 +12,9 @@ import (
 )
 
 const (
-	queueKeys  = 20
-	largeBytes = 1_000_000
+	queueKeys   = 20
+	largeBytes  = 1_000_000
+	mediumBytes = 64 * 1024
 )
 
 // patterns are the ways in which programs such as Kubernetes' API server use a store. Each call counts as one request. Those
@@ -23,6 +24,15 @@ var patterns = map[string]func(ctx context.Context, client *clientv3.Client, key
 	"prefix": readTenKeys,
 	"update": updateObject,
 	"queue":  useQueue,
+	"create": createObject,
+	"medium": func(ctx context.Context, client *clientv3.Client, _ int) error {
+		_, err := client.Put(ctx, fmt.Sprintf("medium/%d", rand.IntN(1000)), randomBytes(mediumBytes))
+		return err
+	},
+	"getlarge": func(ctx context.Context, client *clientv3.Client, _ int) error {
+		_, err := client.Get(ctx, "large")
+		return err
+	},
 	"large": func(ctx context.Context, client *clientv3.Client, _ int) error {
 		_, err := client.Put(ctx, "large", randomBytes(largeBytes))
 		return err
@@ -50,6 +60,13 @@ func readTenKeys(ctx context.Context, client *clientv3.Client, keys int) error {
 		return err
 	}
 	return expectKeys(len(found.Kvs), 10)
+}
+
+func createObject(ctx context.Context, client *clientv3.Client, _ int) error {
+	key := fmt.Sprintf("created/%016x", rand.Uint64())
+	isNew := clientv3.Compare(clientv3.ModRevision(key), "=", 0)
+	_, err := client.Txn(ctx).If(isNew).Then(clientv3.OpPut(key, objectValue())).Commit()
+	return err
 }
 
 func updateObject(ctx context.Context, client *clientv3.Client, keys int) error {
