@@ -38,7 +38,13 @@ catalog:
   zod: 4.6.7
 # All ship prebuilt binaries or need none; running their install scripts would only invite a compiler.
 allowBuilds:
-  { "@bufbuild/buf": false, classic-level: false, msgpackr-extract: false, protobufjs: false }
+  {
+    "@bufbuild/buf": false,
+    classic-level: false,
+    koffi: false,
+    msgpackr-extract: false,
+    protobufjs: false,
+  }
 strictDepBuilds: true
 confirmModulesPurge: false # without a terminal pnpm 10 otherwise stops and asks
 verifyDepsBeforeRun: false

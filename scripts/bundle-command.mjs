@@ -88,6 +88,8 @@ const bundle = await rolldown({
     "../embedded/dist/member-thread.js",
   ].map(at),
   platform: "node",
+  // They find the binary for the platform among their own dependencies.
+  external: ["@node-rs/crc32", "koffi"],
   // packages/base/src/build.ts reads it.
   transform: { define: { HOLDFAST_BUILD: JSON.stringify(build) } },
   plugins: [filesOfPackages],

@@ -73,7 +73,10 @@ export function deployedCases({
   return hasTargets ? DISTANT_CASES : DISTANT_CASES.map((one) => ({ ...one, target: 1 }));
 }
 
-/** Measures one store after the other. Paused clusters could not take turns: they would lose their connections. */
+/**
+ * Measures one store after the other. Paused clusters could not take turns: they would lose their
+ * connections.
+ */
 export async function measureDeployed(
   options: DeployedOptions,
   cases: readonly Case[],

@@ -11,7 +11,7 @@ import { etcdTool } from "../etcd/etcd-tools.ts";
 import { type GoProgram, THIS_CHECKOUT } from "./load-process.ts";
 import { MemoryGroup } from "./memory-group.ts";
 
-const READY_WITHIN_MS = 180_000;
+const READY_WITHIN_MS = 600_000;
 const SAMPLE_MS = 50;
 const MIB = 1024 * 1024;
 
@@ -23,6 +23,8 @@ export interface Conditions {
   readonly links?:
     | { readonly rttMs: readonly number[]; readonly jitterMs: number; readonly mbits: number }
     | undefined;
+  /** Further flags of each member. */
+  readonly flags?: readonly string[];
   /** The limit of each member's cgroup. Default: none. */
   readonly memoryMiB?: number | undefined;
 }
@@ -59,7 +61,9 @@ export class Deployment implements AsyncDisposable {
     return this.nodes.map(({ client }) => client);
   }
 
-  /** The most anonymous memory of any member since the last call. The kernel can reclaim the rest. */
+  /**
+   * The most anonymous memory of any member since the last call. The kernel can reclaim the rest.
+   */
   takePeakMiB(): number {
     const peak = this.#peakMiB;
     this.#peakMiB = 0;
@@ -87,7 +91,9 @@ export class Deployment implements AsyncDisposable {
     return performance.now() - since;
   }
 
-  /** Kills a follower. Resolves with the time from its next start until it answers at `path`, in ms. */
+  /**
+   * Kills a follower. Resolves with the time from its next start until it answers at `path`, in ms.
+   */
   async restart({ emptied = false, path = "/readyz" } = {}): Promise<number> {
     const metrics = await Promise.all(
       this.nodes.map((node) => eventually(() => node.get("/metrics"))),
@@ -102,7 +108,7 @@ export class Deployment implements AsyncDisposable {
     await node.start();
     await eventually(async () => !node.isRunning || (await node.get(path)), {
       within: READY_WITHIN_MS,
-      pauseMsMax: 20,
+      pauseMsMax: emptied ? 200 : 50,
       what: `${path} of the restarted member`,
     });
     return performance.now() - since;
@@ -114,7 +120,7 @@ export class Deployment implements AsyncDisposable {
 
   async #start(
     store: string,
-    { nodes, tls, links, memoryMiB }: Conditions,
+    { nodes, tls, links, memoryMiB, flags = [] }: Conditions,
     program: GoProgram,
   ): Promise<void> {
     const directory = await temporaryDirectory();
@@ -127,7 +133,7 @@ export class Deployment implements AsyncDisposable {
       nodes,
       relays,
       certificates: this.certificates,
-      flags: [`--quota-backend-bytes=${8192 * MIB}`],
+      flags: [`--quota-backend-bytes=${8192 * MIB}`, ...flags],
       command: () =>
         memoryMiB === undefined
           ? command
@@ -136,7 +142,11 @@ export class Deployment implements AsyncDisposable {
     this.#cluster = cluster;
     this.#cleanUps.push(() => cluster.stop());
     if (links) this.#use(await program.relay({ ...links, listen: relays, targets: cluster.peers }));
-    await cluster.start().finally(() => this.checkRunning("its start"));
+    try {
+      await cluster.start();
+    } finally {
+      await this.checkRunning("its start");
+    }
     const samples = setInterval(() => {
       for (const { pid, isRunning } of this.nodes)
         if (isRunning) this.#peakMiB = Math.max(this.#peakMiB, anonymousMiB(pid));

@@ -40,7 +40,7 @@ distant members with --rtt, and otherwise large values, snapshots and restarts.
 --mbits N    with --rtt: the rate of each link, in Mbit/s
 --nodes N    the number of members (default 3)
 --memory MIB instead of --vs: compare Holdfast in cgroups of this size with Holdfast without a limit. Then run all
-             loads, a restart and snapshot transfers with 1 GiB of data and ten keyspaces. Needs root.`;
+             loads, a restart and snapshot transfers with 1 GiB of data and ten keyspaces. Needs root and 40 minutes.`;
 
 const WARM_UP_SECONDS = 5;
 const KILLS = 20;

@@ -4,7 +4,9 @@ import { join } from "node:path";
 
 const ROOT = "/sys/fs/cgroup";
 
-/** A cgroup with a memory limit and without swap, like that of a container. Needs Linux and root. */
+/**
+ * A cgroup with a memory limit and without swap, like that of a container. Needs Linux and root.
+ */
 export class MemoryGroup implements Disposable {
   readonly #path: string;
 

@@ -57,7 +57,9 @@ export async function* tryMemoryLimit(trial: MemoryTrial): AsyncGenerator<TrialS
     ...work: readonly Promise<{ readonly failed: number } | number>[]
   ): Promise<TrialStep> => {
     const since = performance.now();
-    const reports = await Promise.all(work).finally(() => cluster.checkRunning(name));
+    await Promise.allSettled(work);
+    await cluster.checkRunning(name);
+    const reports = await Promise.all(work);
     const failed = reports.reduce<number>(
       (sum, one) => sum + (typeof one === "number" ? 0 : one.failed),
       0,
@@ -71,7 +73,12 @@ export async function* tryMemoryLimit(trial: MemoryTrial): AsyncGenerator<TrialS
   };
   const names = Array.from({ length: trial.keyspaces }, (_, at) => `tenant-${at + 1}`);
   for (const name of names) await cluster.holdfast("keyspace", "create", name, "--timeout=60000");
-  for (const load of [`objects:${objects / 50}`, ...KEYSPACE_LOADS]) {
+  for (const keyspace of names)
+    yield await step(
+      `objects in ${keyspace}`,
+      program.load(cluster, `objects:${objects / 50}`, { keyspace }),
+    );
+  for (const load of KEYSPACE_LOADS) {
     const runs = names.map((keyspace) =>
       program.load(cluster, load, { keyspace, seconds, keys: objects / 50, isRandom: true }),
     );

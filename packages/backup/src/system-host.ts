@@ -7,6 +7,15 @@ import { explainIfUnusable, openLevelEngine } from "@holdfast/storage";
 import type { BackupHost } from "./backup-host.ts";
 import type { BackupStore } from "./store/backup-store.ts";
 
+const MIB = 1024 * 1024;
+/** A node opens such an engine beside its own, so it must fit into the smallest memory budget. */
+export const TEMPORARY_ENGINE: Parameters<typeof openLevelEngine>[1] = {
+  cacheSize: MIB,
+  writeBufferSize: 2 * MIB,
+  reusedBatchBytesMax: 4 * MIB,
+  indexBytesMax: 4 * MIB,
+};
+
 /**
  * Returns the host of this machine. It keeps restored states below `parent`, by default in the
  * system's temporary directory.
@@ -25,7 +34,7 @@ export function systemHost(
     wallTime: () => Date.now(),
     withEngine: (use) =>
       withDirectory(parent, async (directory) => {
-        const engine = await openLevelEngine(directory);
+        const engine = await openLevelEngine(directory, TEMPORARY_ENGINE);
         return use(engine).finally(() => engine.close());
       }),
   };

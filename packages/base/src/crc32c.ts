@@ -2,7 +2,17 @@ const POLYNOMIAL = 0x82f63b78;
 const SLICES = 16;
 /** For fewer bytes, a `DataView` costs more than it saves. */
 const VIEWED_BYTES_MIN = 128;
+/** For fewer bytes, a call of native code costs more than it saves. */
+const NATIVE_BYTES_MIN = 1024;
 const tables = makeTables();
+
+type Crc32c = (bytes: Uint8Array, previous: number) => number;
+let native: Crc32c | undefined;
+
+/** Lets {@link crc32c} pass long inputs to a faster implementation of the same function. */
+export function accelerateCrc32c(faster: Crc32c): void {
+  native = faster;
+}
 
 /** The CRC-32C (Castagnoli) of `bytes[start, end)`, continued from `previous`. */
 export function crc32c(
@@ -11,6 +21,8 @@ export function crc32c(
   end: number = bytes.length,
   previous = 0,
 ): number {
+  if (native !== undefined && end - start >= NATIVE_BYTES_MIN)
+    return native(bytes.subarray(start, end), previous);
   if (end - start >= VIEWED_BYTES_MIN) {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     return crc32cOfView(view, start, end, previous);

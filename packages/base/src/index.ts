@@ -13,7 +13,7 @@ export {
   toHex,
 } from "./bytes.ts";
 export type { Cancel, Clock, EventLoop } from "./clock.ts";
-export { crc32c, crc32cOfView } from "./crc32c.ts";
+export { accelerateCrc32c, crc32c, crc32cOfView } from "./crc32c.ts";
 export {
   addressList,
   addressOf,

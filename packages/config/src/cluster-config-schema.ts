@@ -188,7 +188,7 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
       .strictObject(
         {
           diskReserveBytes: bytes(0, DISK_RESERVE_BYTES_MAX).optional(),
-          snapshotBytesPerSecond: bytes(
+          snapshotBytesPerSecond: bytesOrZero(
             SNAPSHOT_BYTES_PER_SECOND_MIN,
             SNAPSHOT_BYTES_PER_SECOND_MAX,
           ).optional(),
@@ -198,10 +198,11 @@ export const clusterConfigSchema: z.ZodType<WrittenConfig> = z.strictObject(
           stallLimitMs: milliseconds(STALL_LIMIT_MS_MAX, STALL_LIMIT_MS_MIN).optional(),
           slowRequestMs: milliseconds(SLOW_REQUEST_MS_MAX).optional(),
           keyIndexBytes: bytes(0, KEY_INDEX_BYTES_MAX).optional(),
+          memoryBytes: bytes(0, Number.MAX_SAFE_INTEGER).optional(),
         },
         {
           error: onlyFields(
-            "diskReserveBytes, snapshotBytesPerSecond, rangeBytesMax, quotaBytes, hashCheckMs, stallLimitMs, slowRequestMs, keyIndexBytes",
+            "diskReserveBytes, snapshotBytesPerSecond, rangeBytesMax, quotaBytes, hashCheckMs, stallLimitMs, slowRequestMs, keyIndexBytes, memoryBytes",
           ),
         },
       )
@@ -344,6 +345,13 @@ function path(error: string): z.ZodType<string> {
 function milliseconds(max: number, min = 1): z.ZodType<number> {
   const error = `a whole number of milliseconds from ${min} to ${max}`;
   return z.int({ error }).min(min, { error }).max(max, { error });
+}
+
+function bytesOrZero(min: number, max: number): z.ZodType<number> {
+  const error = `0, or a whole number of bytes from ${min} to ${max}`;
+  return z
+    .int({ error })
+    .refine((value) => value === 0 || (value >= min && value <= max), { error });
 }
 
 function bytes(min: number, max: number): z.ZodType<number> {

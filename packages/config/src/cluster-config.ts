@@ -40,10 +40,9 @@ export interface ClusterLimits {
   readonly diskReserveBytes: number;
   /**
    * Limit for the total rate at which a leader sends snapshots to members, in bytes per second, and
-   * for the rate at which a node sends backups. Raise it only if the nodes have idle cores, because
-   * faster snapshots delay clients (decision 11).
+   * for the rate at which a node sends backups.
    *
-   * @default 12582912 (12 MiB)
+   * @default 0: no limit on an idle node, and 12 MiB/s while clients are active (decision 11)
    */
   readonly snapshotBytesPerSecond: number;
   /**
@@ -83,12 +82,18 @@ export interface ClusterLimits {
   readonly slowRequestMs: number;
   /**
    * Maximum memory of a node's key index, in bytes. Puts and ranges of loaded keys read nothing
-   * from the disk (decision 52). The node uses at most a quarter of its memory for it. 0: only
+   * from the disk (decision 52). A small `memoryBytes` lowers it. 0: only
    * counts.
    *
    * @default 536870912 (512 MiB, for 5 to 10 M short keys)
    */
   readonly keyIndexBytes: number;
+  /**
+   * The memory of a node, in bytes. Its caches and queues derive their sizes from it (decision 79).
+   *
+   * @default 0: the limit of the container, or else the memory of the machine
+   */
+  readonly memoryBytes: number;
 }
 
 const MIB = 1024 * 1024;
@@ -96,13 +101,14 @@ const MIB = 1024 * 1024;
 /** The defaults. */
 export const CLUSTER_LIMITS: ClusterLimits = Object.freeze({
   diskReserveBytes: 64 * MIB,
-  snapshotBytesPerSecond: 12 * MIB,
+  snapshotBytesPerSecond: 0,
   quotaBytes: 2048 * MIB,
   rangeBytesMax: 2048 * MIB,
   hashCheckMs: 600_000,
   stallLimitMs: 30_000,
   slowRequestMs: 300,
   keyIndexBytes: 512 * MIB,
+  memoryBytes: 0,
 });
 
 /**

@@ -68,7 +68,8 @@ test("limits have defaults", () => {
 
   expect(absent.limits).toEqual({
     diskReserveBytes: 67_108_864,
-    snapshotBytesPerSecond: 12_582_912,
+    snapshotBytesPerSecond: 0,
+    memoryBytes: 0,
     quotaBytes: 2_147_483_648,
     rangeBytesMax: 2_147_483_648,
     hashCheckMs: 600_000,
@@ -79,6 +80,7 @@ test("limits have defaults", () => {
   expect(given.limits).toEqual({
     diskReserveBytes: 0,
     snapshotBytesPerSecond: 1_048_576,
+    memoryBytes: 0,
     quotaBytes: -1,
     rangeBytesMax: 2_147_483_648,
     hashCheckMs: 600_000,

@@ -176,6 +176,7 @@ function withDefaults(
       stallLimitMs: limits?.stallLimitMs ?? CLUSTER_LIMITS.stallLimitMs,
       slowRequestMs: limits?.slowRequestMs ?? CLUSTER_LIMITS.slowRequestMs,
       keyIndexBytes: limits?.keyIndexBytes ?? CLUSTER_LIMITS.keyIndexBytes,
+      memoryBytes: limits?.memoryBytes ?? CLUSTER_LIMITS.memoryBytes,
       quotaBytes: limits?.quotaBytes || CLUSTER_LIMITS.quotaBytes,
     }),
     compaction: Object.freeze(compaction),

@@ -22,7 +22,8 @@ export function reloadNodeConfig(
 ): ReloadedNodeConfig {
   const { config, node } = running;
   const { limits, backup, compaction, healing, http } = read.config;
-  const { diskReserveBytes, rangeBytesMax, stallLimitMs, keyIndexBytes } = config.limits;
+  const { diskReserveBytes, rangeBytesMax, stallLimitMs, keyIndexBytes, memoryBytes } =
+    config.limits;
   const { logLevel } = read;
   const next: ClusterConfig = Object.freeze({
     ...config,
@@ -33,6 +34,7 @@ export function reloadNodeConfig(
       rangeBytesMax,
       stallLimitMs,
       keyIndexBytes,
+      memoryBytes,
     }),
     compaction,
     healing,

@@ -132,6 +132,7 @@ async function startNode(
   const { runNode } = await import("@holdfast/server");
   const running: Promise<RunningNode> = runNode({
     ...options,
+    isEmbedded: true,
     logger,
     bootstrap: false,
     readConfig: async () => options,

@@ -52,25 +52,12 @@ import { PingAnswers } from "./ping-answers.ts";
 import { RateCounter } from "./rate-counter.ts";
 import { ReadPause } from "./read-pause.ts";
 import { RequestReader } from "./request-reader.ts";
+import { RequestWindows } from "./request-windows.ts";
 import { ResponseData } from "./response-data.ts";
 import { encodeSettings, readStreamWindow, SETTINGS_ACK } from "./settings.ts";
 import { StoppedStreams } from "./stopped-streams.ts";
 import { UnservedRequests } from "./unserved-requests.ts";
 
-/**
- * The server sends a WINDOW_UPDATE for a stream when the client has used this share of its window.
- */
-const CREDIT_SHARE = 1 / 4;
-/**
- * The flow-control window of a connection, in bytes. To slow a client down, the server stops
- * reading the socket instead. With HTTP/2's initial window, calls would queue in the client during
- * such a pause, and expire there.
- */
-const CONNECTION_WINDOW_BYTES = 16 * 1024 * 1024;
-/** The window before the first WINDOW_UPDATE (RFC 9113, section 6.9.2). */
-const INITIAL_CONNECTION_WINDOW_BYTES = 65_535;
-/** The server sends a WINDOW_UPDATE for the connection after this many bytes of DATA. */
-const CONNECTION_CREDIT_BYTES = 1024 * 1024;
 /**
  * A SETTINGS frame counts as this many control frames, because it may change the windows of all
  * streams.
@@ -116,8 +103,7 @@ export class ClientConnection implements StreamConnection {
    * calls may continue.
    */
   #mayContinue = false;
-  /** Bytes of DATA received since the last WINDOW_UPDATE for the connection. */
-  #uncredited = 0;
+  readonly #windows: RequestWindows;
   /**
    * The headers that refuse a call because of overload. Encoded once, because an overloaded server
    * sends them very often.
@@ -161,8 +147,7 @@ export class ClientConnection implements StreamConnection {
     this.#options = { ...CONNECTION_DEFAULTS, ...options };
     this.#pingTimer = setTimeout(() => this.#silent(), this.#options.pingMs).unref();
     this.write(encodeSettings(this.#options));
-    const more = CONNECTION_WINDOW_BYTES - INITIAL_CONNECTION_WINDOW_BYTES;
-    this.write(encodeNumberFrame(WINDOW_UPDATE, 0, more));
+    this.#windows = new RequestWindows(this.#output, this.#options, parts.shared?.large);
     socket.on("data", (chunk: Buffer) => this.#read(chunk));
     socket.once("end", () => this.#end());
     socket.once("close", () => this.#closed());
@@ -251,6 +236,7 @@ export class ClientConnection implements StreamConnection {
         checkLength(frame, 8);
         this.#countControl(1);
         if ((flags & ACK) === 0) this.#pings.add(payload, this.#responses.waitingBytes > 0);
+        else this.#windows.pingAnswered();
         return;
       case WINDOW_UPDATE:
         checkLength(frame, 4);
@@ -286,13 +272,7 @@ export class ClientConnection implements StreamConnection {
   #data(frame: Frame): void {
     const { flags, streamId, payload } = frame;
     this.#checkStream(frame);
-    // The server enlarges the connection's window at once, so that a slow handler does not block
-    // other streams.
-    this.#uncredited += payload.length;
-    if (this.#uncredited >= CONNECTION_CREDIT_BYTES) {
-      this.write(encodeNumberFrame(WINDOW_UPDATE, 0, this.#uncredited));
-      this.#uncredited = 0;
-    }
+    this.#windows.received(payload.length);
     const data = withoutPadding(frame);
     const ends = (flags & END_STREAM) !== 0;
     if (data.length === 0 && !ends) this.#countControl(1);
@@ -377,15 +357,8 @@ export class ClientConnection implements StreamConnection {
   }
 
   consumed(stream: ClientStream, bytes: number, awaitedBytes = 0): void {
-    stream.uncredited += bytes;
-    const lacking =
-      awaitedBytes === 0 || this.budget.isAnonymous ? 0 : awaitedBytes - stream.window;
-    const credit = Math.max(stream.uncredited, lacking);
-    if (credit < CREDIT_SHARE * this.#options.streamWindowBytes) return;
-    if (!this.#streams.has(stream.id)) return;
-    this.write(encodeNumberFrame(WINDOW_UPDATE, stream.id, credit));
-    stream.window += credit;
-    stream.uncredited -= credit;
+    if (this.#streams.has(stream.id))
+      this.#windows.consumed(stream, bytes, this.budget.isAnonymous ? 0 : awaitedBytes);
   }
 
   /**
@@ -465,7 +438,7 @@ export class ClientConnection implements StreamConnection {
   }
 
   #add(stream: ClientStream, hasWholeRequest: boolean): void {
-    stream.window = this.#options.streamWindowBytes;
+    this.#windows.opened(stream);
     this.#streams.set(stream.id, stream);
     this.budget.hold(stream.heldBytes);
     if (--this.#streamsUntilCopy < 0) {
@@ -506,6 +479,7 @@ export class ClientConnection implements StreamConnection {
   #remove(stream: ClientStream): void {
     if (!this.#streams.delete(stream.id)) return;
     this.budget.hold(-stream.heldBytes);
+    this.#windows.ended(stream);
     if (stream instanceof GrpcStream) this.#openHeaders.remove(stream.headers);
     this.#held.delete(stream);
     this.#unserved.count(stream, 0);

@@ -23,6 +23,8 @@ export abstract class ClientStream {
    * after an advance.
    */
   uncredited = 0;
+  /** The size to which the server refills {@link window}. */
+  fullWindow: number = INITIAL_WINDOW_BYTES;
   /** The value of {@link unservedBytes} in the connection's total. */
   countedBytes = 0;
   /** What the stream counts in the budget of its connection until it ends, in bytes. */

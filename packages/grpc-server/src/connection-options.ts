@@ -3,6 +3,7 @@ import type { ByteTurns } from "./byte-turns.ts";
 import type { CallConnection } from "./calls.ts";
 import type { SharedBudget } from "./connection-budget.ts";
 import { INITIAL_WINDOW_BYTES } from "./frames.ts";
+import type { LargeRequests } from "./large-requests.ts";
 import type { MemoryLimit } from "./memory-limit.ts";
 import type { ServedMethods } from "./served-methods.ts";
 
@@ -38,6 +39,8 @@ export interface SharedLimits extends SharedBudget {
   /** Large requests that are read, and messages that are decompressed. */
   readonly reads: ByteTurns;
   readonly writes: ByteTurns;
+  /** Default: no request waits for memory. */
+  readonly large?: LargeRequests | undefined;
 }
 
 export interface ConnectionParts {
@@ -77,6 +80,8 @@ export interface ConnectionOptions {
    * section 5.2).
    */
   readonly streamWindowBytes: number;
+  /** With this, the windows follow the link, up to this size. Only for trusted clients. */
+  readonly streamWindowBytesMax?: number;
 }
 
 /**

@@ -24,6 +24,7 @@ export {
 export { type ClientSocket, describeConnection } from "./describe-connection.ts";
 export { GrpcServer, type GrpcServerOptions } from "./grpc-server.ts";
 export { encodeMessage } from "./grpc-stream.ts";
+export { LargeRequests } from "./large-requests.ts";
 export { MemoryLimit } from "./memory-limit.ts";
 export { MessageError, MessageReader, PREFIX_BYTES } from "./message-reader.ts";
 export type { CallEvents } from "./outgoing-call.ts";

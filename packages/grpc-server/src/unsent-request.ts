@@ -1,6 +1,9 @@
 import { DATA, FRAME_BYTES_MAX, FRAME_HEADER_BYTES, writeFrameHeader } from "./frames.ts";
 import { PREFIX_BYTES } from "./message-reader.ts";
 
+/** A frame with this payload fills one record of TLS, so that its receiver need not join two. */
+const PAYLOAD_BYTES = FRAME_BYTES_MAX - FRAME_HEADER_BYTES;
+
 /**
  * A request with its prefix, or the part of it that is not sent yet. Its bytes are copied only
  * once, into the frames.
@@ -23,10 +26,10 @@ export class UnsentRequest {
   /** Removes the first `length` bytes, and returns them as DATA frames. */
   takeFrames(streamId: number, length: number): Buffer {
     const frames = Buffer.allocUnsafe(
-      length + FRAME_HEADER_BYTES * Math.ceil(length / FRAME_BYTES_MAX),
+      length + FRAME_HEADER_BYTES * Math.ceil(length / PAYLOAD_BYTES),
     );
-    for (let left = length, at = 0; left > 0; left -= FRAME_BYTES_MAX) {
-      const bytes = Math.min(FRAME_BYTES_MAX, left);
+    for (let left = length, at = 0; left > 0; left -= PAYLOAD_BYTES) {
+      const bytes = Math.min(PAYLOAD_BYTES, left);
       at = writeFrameHeader(frames, at, { type: DATA, flags: 0, streamId, length: bytes });
       for (const end = at + bytes; at < end; ) {
         const part = this.#take(end - at);

@@ -8,22 +8,26 @@ import type { LeaderDurable } from "./types/message.ts";
 
 /**
  * Reads wait until announced entries are committed. If the commit follows the leader's write later
- * than this, in ms, the followers are slow, and the leader stops announcing entries.
+ * than this and two round trips, in ms, the followers are slow, and the leader stops announcing
+ * entries.
  */
 const SLOW_COMMIT_MS = 50;
+/** Below this round trip, in ms, a busy leader saves more by omitting the announcement. */
+const NEAR_MS = 5;
 /** The leader announces entries again after this many faster commits in a row. */
 export const FAST_COMMITS_MIN = 64;
 
 /**
  * Tells a follower what this leader has on disk if the two form a quorum: the follower commits as
  * soon as its own disk has the entries, instead of waiting for two more messages (decision 42). A
- * leader that is still writing sends nothing here, because its next append contains the commit
- * index.
+ * leader that is still writing sends nothing to near followers, because its next append contains
+ * the commit index.
  */
 export function announceDurable(state: RaftState, role: LeaderRole, peer: PeerProgress): void {
   const { log, persist, memberships, outbox, id: from, term } = state;
   const index = Math.min(log.durable, peer.next - 1);
-  if (!persist.idle || index <= peer.sentCommit || log.termAt(index) !== term) return;
+  if (!persist.idle && role.rounds.roundTripMs < NEAR_MS) return;
+  if (index <= peer.sentCommit || log.termAt(index) !== term) return;
   if (peer.state !== "replicate" || peer.hasRegressed) return;
   if (!areQuorum(memberships.effective, [from, peer.id])) return;
   if (index > log.commit) role.measuredCommit ??= { index, since: state.now };
@@ -38,11 +42,14 @@ export function announceDurable(state: RaftState, role: LeaderRole, peer: PeerPr
 export function measureCommits({ now, log }: RaftState, role: LeaderRole): void {
   const { measuredCommit: measured } = role;
   if (measured === undefined) return;
-  const isSlow = now - measured.since > SLOW_COMMIT_MS;
+  const isSlow = now - measured.since > SLOW_COMMIT_MS + 2 * role.rounds.roundTripMs;
   if (isSlow) role.missingFastCommits = FAST_COMMITS_MIN;
   if (log.commit < measured.index) return;
   role.measuredCommit = undefined;
-  if (!isSlow && role.missingFastCommits > 0) role.missingFastCommits--;
+  if (isSlow) return;
+  // A commit counts for its length, so that a pause between distant members is no longer.
+  const commits = Math.max(1, Math.floor(role.rounds.roundTripMs / NEAR_MS));
+  role.missingFastCommits = Math.max(0, role.missingFastCommits - commits);
 }
 
 /** The caller has checked that the message has this member's term. */

@@ -59,7 +59,8 @@ export function addRead(state: RaftState, role: LeaderRole, origin: ReadOrigin):
   // The request itself shows that its sender followed this leader after the read began.
   const isConfirmed =
     origin.kind === "peer" && areQuorum(state.memberships.effective, [state.id, origin.peer]);
-  if (isConfirmed && index <= readable) answerRead(state, origin, index);
+  // That follower commits the announced entries itself, and reads only after it has applied them.
+  if (isConfirmed) answerRead(state, origin, index);
   else if (role.reads.count >= state.options.pendingReadsMax) answerRead(state, origin, undefined);
   else role.reads.add({ origin, index });
 }

@@ -1,5 +1,5 @@
 import type { ClusterId, HoldfastError, LogIndex, MemberId, Revision } from "@holdfast/base";
-import { decodeBatchHeader } from "@holdfast/protocol/commands";
+import { decodeBatchHeader, type Operation } from "@holdfast/protocol/commands";
 import type { Effects, Entry, Membership, Message, SnapshotMeta, Transition } from "@holdfast/raft";
 import type { Engine, StateDirectories, WriteAheadLog } from "@holdfast/storage";
 import { ActiveState } from "./apply/applied-state.ts";
@@ -27,11 +27,18 @@ import type { DiskSpace } from "./ports/disk-space.ts";
 import type { DiskObserver, SnapshotObserver } from "./ports/observers.ts";
 import type { PeerMessage, SnapshotAnswer, SnapshotRequest } from "./ports/peer-messages.ts";
 import type { ConfiguredNode, PeerNetwork } from "./ports/peer-network.ts";
+import { deletionRefusal } from "./propose/deletion-limit.ts";
 import { NodeSession } from "./propose/node-session.ts";
 import { Proposer } from "./propose/proposer.ts";
 import { PhaseTimes } from "./propose/request-phases.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
 import { Snapshots } from "./snapshot/snapshots.ts";
+
+/**
+ * While the overlay is full, writes wait. The member refuses them when its state is this old, in
+ * ms.
+ */
+const BEHIND_MS = 2_000;
 
 /**
  * The last entry after which none was being applied, with the store's revision and the rolling hash
@@ -136,7 +143,8 @@ export class Member {
       ...connected,
       diskSpace: this.#diskSpace,
       retryMs: electionTimeoutMs,
-      isBehind: () => this.state.files.store.full,
+      isBehind: () =>
+        this.state.files.store.full && this.stateAge.ageMs(this.state.applied) > BEHIND_MS,
     });
     this.#logReader = new LogReader(context, this.core, raft, parts.log);
     this.state = new ActiveState(files, {
@@ -150,6 +158,7 @@ export class Member {
       ...connected,
       state: this.state,
       pace: parts.budgets.snapshots,
+      chunksMax: options.snapshotChunksMax,
       openEngine: (directory) => parts.openStagingEngine(directory),
     });
     const slowDisk = new SlowDiskWatch(context, this.core, this.admin);
@@ -226,6 +235,15 @@ export class Member {
 
   received(messages: readonly PeerMessage[]): void {
     for (const message of messages) this.#received(message);
+  }
+
+  deletionRefusal(operations: readonly Operation[]): Error | undefined {
+    return deletionRefusal(operations, this.state.machine, this.context.options.deletionsMax);
+  }
+
+  /** Snapshots yield to the requests of clients (decision 11). */
+  countRequest(): void {
+    this.#parts.budgets.snapshotRate.requests++;
   }
 
   snapshotRequested(request: SnapshotRequest): Promise<SnapshotAnswer> {
@@ -311,6 +329,7 @@ export class Member {
   #received(message: PeerMessage): void {
     switch (message.kind) {
       case "raft":
+        if (this.#isServableRead(message.message)) this.countRequest();
         return this.core.enqueue({ kind: "message", message: message.message });
       case "forward":
         return this.#forwarded(message.from, message.batch);
@@ -327,6 +346,11 @@ export class Member {
         // `PeerRequests` handles them, also while the replica has no member.
         return;
     }
+  }
+
+  /** A member that waits for its snapshot cannot serve its reads, so they must not delay it. */
+  #isServableRead({ kind, from }: Message): boolean {
+    return kind === "read-index-request" && !this.#snapshots.isSendingTo(from);
   }
 
   #forwarded(from: MemberId, batch: Uint8Array): void {
@@ -370,6 +394,7 @@ export class Member {
   /** The state is applied up to `index`, and no entry is being applied. */
   #advanced(index: LogIndex): void {
     const { applied, revision, rollingHash: hash } = this.state.machine;
+    if (revision !== this.#settled?.revision) this.countRequest();
     this.#settled = { index, term: applied.term, revision, hash };
     this.core.applied(index);
     this.state.advanced();

@@ -3,6 +3,7 @@ import { ChunkPool } from "@holdfast/storage";
 import type { Slices } from "./apply/slices.ts";
 import { TABLE_CHECK_BYTES_PER_SECOND } from "./maintenance/table-check.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
+import { SnapshotRate } from "./snapshot/snapshot-rate.ts";
 
 /** The interval at which a node with several replicas divides its memory again, in ms. */
 export const DIVIDE_MS = 500;
@@ -24,7 +25,8 @@ export type ReplicaMemory = Readonly<Record<keyof typeof MEMORY_BUDGETS, MemoryU
  * others leave.
  */
 export class NodeBudgets {
-  readonly chunks: ChunkPool = new ChunkPool();
+  readonly chunks: ChunkPool;
+  readonly snapshotRate: SnapshotRate;
   /** The slices in which entries wait, and those in which reads wait. */
   readonly applying: Set<Slices> = new Set();
   readonly reading: Set<Slices> = new Set();
@@ -40,8 +42,10 @@ export class NodeBudgets {
   constructor(clock: Clock, options: ReplicaOptions) {
     this.#clock = clock;
     this.#options = options;
-    this.snapshots = new RateLimiter(clock, () => options.snapshotBytesPerSecond);
-    this.backups = new RateLimiter(clock, () => options.snapshotBytesPerSecond);
+    this.chunks = new ChunkPool(options.state.overlayBytesMax);
+    this.snapshotRate = new SnapshotRate(clock, options);
+    this.snapshots = new RateLimiter(clock, () => this.snapshotRate.bytesPerSecond());
+    this.backups = new RateLimiter(clock, () => this.snapshotRate.bytesPerSecond());
     this.tableChecks = new RateLimiter(clock, TABLE_CHECK_BYTES_PER_SECOND);
   }
 

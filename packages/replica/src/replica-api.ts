@@ -129,6 +129,11 @@ export interface ReplicaApi {
    */
   submit(batch: SessionBatch, call: ReplicaCall): Promise<readonly OperationResult[]>;
   /**
+   * Why this node lacks the memory for these operations. Ask before `submit`; `propose` asks
+   * itself.
+   */
+  deletionRefusal(operations: readonly Operation[]): Error | undefined;
+  /**
    * Runs `compute` on one consistent state. With `linearizable`, that state contains everything
    * that was committed before the call. Otherwise it may be old, but clients never see a state from
    * before this node became a member.

@@ -1,8 +1,12 @@
 import type { BootId, Clock, EventLoop, Logger, Millis, Random, StoreId } from "@holdfast/base";
 import { type FeatureLevel, NEWEST_LEVEL } from "@holdfast/base";
-import { laterOperations, type Operation } from "@holdfast/protocol/commands";
+import {
+  laterOperations,
+  type Operation,
+  REVISION_DELETIONS_MAX,
+} from "@holdfast/protocol/commands";
 import type { MembershipCodec, RaftOptions } from "@holdfast/raft";
-import { KEY_INDEX_LIMITS, type KeyIndexLimits } from "@holdfast/state-machine";
+import { KEY_INDEX_LIMITS, type KeyIndexLimits, REPLY_BYTES_MAX } from "@holdfast/state-machine";
 import {
   type Engine,
   STATE_LIMITS,
@@ -132,9 +136,28 @@ export interface ReplicaOptions {
    * The maximum total rate at which a leader sends snapshots to members, in bytes per second.
    * Backups have another limit of the same size.
    *
-   * @default 12 MiB (decision 11)
+   * @default 0: the rate follows the activity of clients (decision 11)
    */
   readonly snapshotBytesPerSecond: number;
+  /**
+   * The maximum number of chunks of one snapshot that its sender or its receiver holds. At least 4.
+   *
+   * @default 32
+   */
+  readonly snapshotChunksMax: number;
+  /**
+   * The size limit of the result of one write, in bytes. All results of an entry may have four
+   * times as much.
+   *
+   * @default REPLY_BYTES_MAX
+   */
+  readonly resultBytesMax: number;
+  /**
+   * This node proposes no request that deletes more keys.
+   *
+   * @default REVISION_DELETIONS_MAX
+   */
+  readonly deletionsMax: number;
   /**
    * The leader ends a session that has been idle for this time, in ms.
    *
@@ -209,7 +232,10 @@ export function resolveReplicaOptions(
     longReadsMax: 1000,
     readBytesMax: MIB,
     sliceMs: 5,
-    snapshotBytesPerSecond: 12 * MIB,
+    snapshotBytesPerSecond: 0,
+    snapshotChunksMax: 32,
+    resultBytesMax: REPLY_BYTES_MAX,
+    deletionsMax: REVISION_DELETIONS_MAX,
     sessionIdleMs: 3_600_000,
     hashCheckMs: 0,
     quotaBytes: -1,

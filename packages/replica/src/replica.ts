@@ -31,6 +31,7 @@ import { NodePlaces } from "./peers/node-places.ts";
 import { PeerPresence } from "./peers/peer-presence.ts";
 import { PeerRequests } from "./peers/peer-requests.ts";
 import type { PeerEvents, PeerIdentity, PeerNetwork } from "./ports/peer-network.ts";
+
 import {
   type ArchivePoint,
   NO_LEASES,
@@ -210,7 +211,13 @@ export class Replica implements ReplicaApi {
   }
 
   propose(operation: Operation, call: ReplicaCall): Promise<OperationResult> {
+    const refusal = this.deletionRefusal([operation]);
+    if (refusal !== undefined) return Promise.reject(refusal);
     return this.#serving()?.session.propose(operation, call) ?? this.#notServing();
+  }
+
+  deletionRefusal(operations: readonly Operation[]): Error | undefined {
+    return this.#serving()?.deletionRefusal(operations);
   }
 
   submit(batch: SessionBatch, call: ReplicaCall): Promise<readonly OperationResult[]> {
@@ -225,6 +232,7 @@ export class Replica implements ReplicaApi {
     if (member === undefined) return this.#notServing();
     // The old state of a new member may not contain the users, so it answers no client.
     const isTooOld = call.request !== undefined && !member.hasJoined;
+    if (call.request !== undefined) member.countRequest();
     const { state } = member;
     const run = (): Result | Promise<Result> =>
       state.read(
@@ -573,9 +581,8 @@ export class Replica implements ReplicaApi {
   #removed(): void {
     const { logger, self, isMovable } = this.#parts;
     if (!isMovable) logger.warn({ event: "member", name: self.name }, REMOVED_REASON);
-    this.#end(isMovable ? "the replica has moved to another node" : REMOVED_REASON, {
-      flush: true,
-    });
+    const reason = isMovable ? "the replica has moved to another node" : REMOVED_REASON;
+    this.#end(reason, { flush: true });
     this.#notifyChange();
   }
 
@@ -610,12 +617,10 @@ export class Replica implements ReplicaApi {
   }
 
   #notServing(): Promise<never> {
-    if (this.#stopReason !== undefined) {
+    if (this.#stopReason !== undefined)
       return Promise.reject(new ReplicaStoppedError(this.#stopReason, "not-applied"));
-    }
-    if (this.#foreignReason !== undefined) {
+    if (this.#foreignReason !== undefined)
       return Promise.reject(new WrongClusterError(this.#foreignReason));
-    }
     const reason = this.#whyNotServing(undefined) ?? "it is starting";
     return Promise.reject(new NoLeaderError(`this node does not serve yet: ${reason}`));
   }

@@ -64,6 +64,7 @@ export class SnapshotFixture {
     const shared = { clock: time, eventLoop: time, logger: silentLogger, observe, nameOf: String };
     this.server = new SnapshotServer({
       ...shared,
+      chunksMax: 4,
       pace: new RateLimiter(time, 64 * 1024 * 1024),
       engine: () => leader.engine,
       core: {
@@ -77,6 +78,7 @@ export class SnapshotFixture {
       fail: (failure) => this.failures.push(failure),
     });
     this.fetcher = new SnapshotFetcher({
+      chunksMax: 4,
       ...shared,
       self: FOLLOWER,
       directories: this.directories,

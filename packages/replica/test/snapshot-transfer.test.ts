@@ -85,8 +85,12 @@ test.each([
   await fixture.settle();
 
   expect(fixture.staged.length).toBe(1);
-  const chunks = new Set(fixture.sequences()).size;
-  expect(fixture.sequences().length).toBe(chunks + lost.size);
+  // The follower also requests chunks after the last one, and needs no answers to those.
+  const chunks = Math.ceil((fixture.transfers.at(-1)?.bytes ?? 0) / SNAPSHOT_LIMITS.chunkBytes);
+  expect(chunks).toBeGreaterThan(4);
+  expect(fixture.sequences().filter((sequence) => sequence < chunks)).toHaveLength(
+    chunks + Math.ceil(chunks / 2),
+  );
 });
 
 test("if the leader stops answering, the transfer ends after some time and its directory is removed", async () => {
@@ -279,7 +283,7 @@ test("a follower requests chunks only as fast as its disk writes them", async ()
   await fixture.time.advance(2_500);
 
   const taken = writes * (batchBytes / chunkBytes);
-  expect(fixture.requests.length).toBeLessThanOrEqual(taken + 1);
+  expect(fixture.requests.length).toBeLessThanOrEqual(taken + 3);
   await fixture.settle();
   expect(fixture.staged.length).toBe(1);
 });
@@ -416,4 +420,19 @@ test("a snapshot from before the committed membership is not offered, because it
   fixture.offer(2);
 
   expect(fixture.opened).toEqual([undefined, 20]);
+});
+
+test("a distant follower fetches several chunks in each round trip", async () => {
+  const fixture = await SnapshotFixture.open({ entries: 2_000 });
+  fixture.carry = async (request) => {
+    await new Promise<void>((arrive) => fixture.time.timer(100, arrive));
+    return fixture.server.chunk(request);
+  };
+  fixture.fetcher.fetch(fixture.offer());
+
+  await fixture.settle();
+
+  const { bytes = 0, seconds = 0 } = fixture.transfers.at(-1) ?? {};
+  expect(fixture.staged).toHaveLength(1);
+  expect(bytes / SNAPSHOT_LIMITS.chunkBytes / (10 * seconds)).toBeGreaterThan(2);
 });

@@ -62,7 +62,7 @@ export class ClientEdge {
     const { node, peers, logger } = parts;
     const { meter } = node.replicas.services;
     const {
-      shared = createSharedLimits(),
+      shared = createSharedLimits(parts.memory),
       requestBytesMax = DEFAULT_OPERATION_LIMITS.requestBytesMax,
     } = options;
     const connections = () => this.#port?.connections ?? 0;
@@ -88,6 +88,7 @@ export class ClientEdge {
       replicaMetrics: parts.replicaMetrics,
       replicas: node.replicas,
       space: parts.space,
+      memory: parts.memory,
       certificates: parts.certificates,
       audit: parts.audit,
       peers: () => peers?.stats() ?? [],

@@ -10,6 +10,7 @@ import type { GrpcHealth } from "./grpc/grpc-health.ts";
 import type { KeepAliveStreams } from "./grpc/keep-alive-streams.ts";
 import type { WriteAnswers } from "./grpc/write-answers.ts";
 import type { WebSettings } from "./http/web-access.ts";
+import type { MemoryBudget } from "./memory/memory-budget.ts";
 import type { NodeCertificates } from "./node-certificates.ts";
 import type { CallLedger } from "./requests/call-ledger.ts";
 import type { NodeLoad } from "./telemetry/node-load.ts";
@@ -17,6 +18,7 @@ import type { ReplicaMetrics } from "./telemetry/replica-metrics.ts";
 
 /** What the client port needs. All keyspaces share it. */
 export interface ClientEdgeParts {
+  readonly memory: MemoryBudget;
   readonly node: Node;
   readonly clock: Clock;
   readonly eventLoop: EventLoop;

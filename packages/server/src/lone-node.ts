@@ -13,7 +13,9 @@ import { MEMBERSHIP_CODEC } from "@holdfast/transport";
 import { MemoryPeerHub } from "@holdfast/transport/memory";
 import { EventLog } from "./events/event-log.ts";
 import { EventLogger } from "./events/event-logger.ts";
-import { WriteAnswers } from "./grpc/write-answers.ts";
+import { ENCODING_BYTES_MAX, WriteAnswers } from "./grpc/write-answers.ts";
+import { GarbageLimit } from "./memory/garbage-limit.ts";
+import { MemoryBudget } from "./memory/memory-budget.ts";
 import { replicaOptions, serviceOptions } from "./node-options.ts";
 import { Resources } from "./resources.ts";
 import type { NodeEnd, RunningNode } from "./run-node.ts";
@@ -97,17 +99,21 @@ async function startNode(
   resources: Resources,
 ): Promise<Node> {
   const [clock, eventLoop, random] = [new SystemClock(), new SystemEventLoop(), new SystemRandom()];
+  const memory = new MemoryBudget(settings.limits.memoryBytes, true);
+  // No budget can limit a store that keeps all its data in memory.
+  if (data !== undefined) memory.check(settings);
+  resources.add(await GarbageLimit.start(memory));
   const { storage, backups } = await openStorage(
     data,
     settings,
-    { clock, random, logger },
+    { clock, random, logger, memoryScale: memory.scale },
     resources,
   );
   const replicaMetrics =
     listen === undefined
       ? undefined
       : new (await import("./telemetry/replica-metrics.ts")).ReplicaMetrics();
-  const writeAnswers = new WriteAnswers();
+  const writeAnswers = new WriteAnswers(memory.part(1 / 8, ENCODING_BYTES_MAX));
   const self = { ...LONE_NODE, clientAddress: listen ?? NO_ADDRESS };
   const node = await Node.open({
     wallClock,
@@ -121,9 +127,9 @@ async function startNode(
     membershipCodec: MEMBERSHIP_CODEC,
     nodes: [self],
     joining: { bootstrap: false },
-    replicaOptions: replicaOptions(settings),
+    replicaOptions: replicaOptions(settings, memory),
     serviceOptions: {
-      ...serviceOptions(settings),
+      ...serviceOptions(settings, memory),
       encodeResults: (results) => writeAnswers.encodeBatch(results),
     },
     observerOf: (keyspace) => replicaMetrics?.observerOf(keyspace),
@@ -148,6 +154,7 @@ async function startNode(
       stopNode,
       certificates: new NodeCertificates(),
       space: storage.space,
+      memory,
       clusterFile: () => clusterFile(settings, node.replicas.default.replica),
     },
     { ...settings.clients, listen },
@@ -160,7 +167,7 @@ async function startNode(
 async function openStorage(
   path: string | undefined,
   settings: ClusterConfig,
-  host: Pick<NodeParts, "clock" | "random" | "logger">,
+  host: Pick<NodeParts, "clock" | "random" | "logger"> & { readonly memoryScale: number },
   resources: Resources,
 ): Promise<Pick<NodeParts, "storage" | "backups">> {
   if (path === undefined) return { storage: resources.add(memoryStorage(host.clock, host.random)) };

@@ -1,67 +1,92 @@
-import { totalmem } from "node:os";
 import type { ClusterConfig } from "@holdfast/config";
 import type { ServiceOptions } from "@holdfast/node";
 import { DEFAULT_OPERATION_LIMITS } from "@holdfast/protocol/commands";
 import { resolveRaftOptions } from "@holdfast/raft";
 import { type ReplicaOptions, resolveReplicaOptions } from "@holdfast/replica";
-import { KEY_INDEX_LIMITS, REPLY_BYTES_MAX } from "@holdfast/state-machine";
+import {
+  ADMISSION_LIMITS,
+  LARGE_ANSWER_LIMITS,
+  SESSION_LIMITS,
+  WATCH_LIMITS,
+} from "@holdfast/service";
+import { REPLY_BYTES_MAX } from "@holdfast/state-machine";
+import type { MemoryBudget } from "./memory/memory-budget.ts";
+
+/** The memory for each key while a member applies a deletion (decision 10). */
+const DELETION_BYTES = 640;
 
 /** Translates the settings of a cluster file for the replica. */
-export function replicaOptions({
-  raft,
-  limits,
-  compaction,
-  healing,
-  clients,
-}: ClusterConfig): ReplicaOptions {
-  const {
-    diskReserveBytes: _,
-    rangeBytesMax: _range,
-    stallLimitMs: __,
-    slowRequestMs: ___,
-    keyIndexBytes,
-    ...others
-  } = limits;
-  const { leaderZone, ...timings } = raft;
-  return resolveReplicaOptions({
-    ...others,
+export function replicaOptions(config: ClusterConfig, memory: MemoryBudget): ReplicaOptions {
+  const { limits, compaction, healing, clients } = config;
+  const { snapshotBytesPerSecond, quotaBytes, hashCheckMs, keyIndexBytes } = limits;
+  const { leaderZone, ...timings } = config.raft;
+  const usual = resolveReplicaOptions({
+    snapshotBytesPerSecond,
+    quotaBytes,
+    hashCheckMs,
+    compaction,
     entryBytesMax: Math.max(
       clients?.requestBytesMax ?? 0,
       DEFAULT_OPERATION_LIMITS.requestBytesMax,
     ),
-    keyIndex: { ...KEY_INDEX_LIMITS, loadedBytesMax: keyIndexBytesMax(keyIndexBytes) },
     raft: resolveRaftOptions(timings),
-    compaction,
     healing: { ...healing, leaderZone },
   });
+  const { raft, state, keyIndex } = usual;
+  return {
+    ...scaled(usual, memory, "pendingBytesMax", "snapshotChunksMax", "resultBytesMax"),
+    deletionsMax: Math.floor(
+      memory.part(Math.max(1 / 8, memory.scale / 2), usual.deletionsMax * DELETION_BYTES) /
+        DELETION_BYTES,
+    ),
+    raft: {
+      ...scaled(raft, memory, "cacheBytesMax"),
+      inflightBytesMax: memory.part(1 / 64, raft.inflightBytesMax),
+      uncommittedBytesMax: memory.part(1 / 4, raft.uncommittedBytesMax),
+    },
+    state: scaled(state, memory, "overlayBytesMax", "flushBytes", "recentBytesMax"),
+    keyIndex: {
+      ...scaled(keyIndex, memory, "valueBytesMax", "changesBytesMax"),
+      loadedBytesMax: memory.part(Math.max(1 / 16, memory.scale / 4), keyIndexBytes),
+    },
+  };
 }
 
 /** Translates the settings of a cluster file for the services. */
-export function serviceOptions({ limits, clients }: ClusterConfig): ServiceOptions {
+export function serviceOptions(
+  { limits, clients }: ClusterConfig,
+  memory: MemoryBudget,
+): ServiceOptions {
   const progressMs = clients?.watchProgressMs;
   return {
     slowRequestMs: limits.slowRequestMs,
     operationLimits: { ...DEFAULT_OPERATION_LIMITS, ...clients },
-    watchLimits: progressMs ? { progressMs } : {},
-    replyBytesMax: Math.min(limits.rangeBytesMax, REPLY_BYTES_MAX),
+    watchLimits: {
+      ...scaled(WATCH_LIMITS, memory, "recentBytesMax", "keyBytesMax"),
+      ...(progressMs && { progressMs }),
+    },
+    replyBytesMax: Math.min(limits.rangeBytesMax, memory.scaled(REPLY_BYTES_MAX)),
+    admissionLimits: {
+      ...scaled(ADMISSION_LIMITS, memory, "underWayMax", "burst", "waitingMax", "waitingBytesMax"),
+      underWayBytesMax: memory.part(1 / 64, ADMISSION_LIMITS.underWayBytesMax),
+    },
+    answerLimits: {
+      ...LARGE_ANSWER_LIMITS,
+      // The number of such answers at a time does not shrink with the memory.
+      smallBytesMax: memory.scaled(memory.scaled(LARGE_ANSWER_LIMITS.smallBytesMax)),
+      reservedBytesMax: memory.part(1 / 8, LARGE_ANSWER_LIMITS.reservedBytesMax),
+    },
+    sessionLimits: scaled(SESSION_LIMITS, memory, "answerBytesMax", "bytesMax"),
   };
 }
 
-/**
- * The key index gets at most this share of the node's memory, so that a small container does not
- * run out of it.
- */
-const KEY_INDEX_SHARE_MAX = 0.25;
-
-/** The limit of the key index for the value of `limits.keyIndexBytes`. */
-export function keyIndexBytesMax(configured: number, memoryBytes: number = nodeMemory()): number {
-  return Math.min(configured, Math.floor(KEY_INDEX_SHARE_MAX * memoryBytes));
-}
-
-/**
- * Without a limit, `constrainedMemory` returns 0, `undefined` or a huge number, depending on the
- * system.
- */
-function nodeMemory(): number {
-  return Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
+function scaled<Name extends string, Limits extends Readonly<Record<Name, number>>>(
+  limits: Limits,
+  memory: MemoryBudget,
+  ...names: readonly Name[]
+): Limits {
+  return {
+    ...limits,
+    ...Object.fromEntries(names.map((name) => [name, memory.scaled(limits[name])])),
+  };
 }

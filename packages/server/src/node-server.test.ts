@@ -1,8 +1,7 @@
-import { totalmem } from "node:os";
 import { type Logger, silentLogger } from "@holdfast/base";
 import { type NodeConfig, parseClusterConfig } from "@holdfast/config";
 import { expect, test } from "vitest";
-import { keyIndexBytesMax } from "./node-options.ts";
+
 import { logOpenAccess } from "./node-server.ts";
 
 test.each([
@@ -18,12 +17,4 @@ test.each([
   logOpenAccess(config, config.nodes[0] as NodeConfig, { enableFaults: true }, logger);
 
   expect(warnings.map((warning) => warning.split(":")[0])).toEqual(expected);
-});
-
-test("the key index gets the configured size, but at most a quarter of the memory", () => {
-  expect([0, 100, 250, 251].map((bytes) => keyIndexBytesMax(bytes, 1_000))).toEqual([
-    0, 100, 250, 250,
-  ]);
-  expect(keyIndexBytesMax(Number.MAX_SAFE_INTEGER)).toBeLessThanOrEqual(totalmem() / 4);
-  expect(keyIndexBytesMax(1024)).toBe(1024);
 });

@@ -15,7 +15,9 @@ import { EventExchange } from "./events/event-exchange.ts";
 import type { EventLog } from "./events/event-log.ts";
 import { DiskFaults } from "./faults/disk-faults.ts";
 import { FaultService, type NodeSupervisor } from "./faults/fault-service.ts";
-import { WriteAnswers } from "./grpc/write-answers.ts";
+import { ENCODING_BYTES_MAX, WriteAnswers } from "./grpc/write-answers.ts";
+import { GarbageLimit } from "./memory/garbage-limit.ts";
+import { MemoryBudget } from "./memory/memory-budget.ts";
 import { nodeBackups } from "./node-backups.ts";
 import { NodeCertificates } from "./node-certificates.ts";
 import { replicaOptions, serviceOptions } from "./node-options.ts";
@@ -33,6 +35,8 @@ export interface StartOptions extends Joining {
    * time. Default: only if the cluster file has one node.
    */
   readonly waitsForQuorum?: boolean;
+  /** Whether the node shares its process with an application. */
+  readonly isEmbedded?: boolean;
   /** What the node logs about its settings. */
   readonly warnings?: readonly string[];
   /** The file descriptors for the log. Default: standard output. */
@@ -67,6 +71,7 @@ const DRAIN_MS_MIN = 500;
 /** A node on this machine: with a directory, a peer port and a client port. */
 export class NodeServer {
   readonly node: Node;
+  readonly memory: MemoryBudget;
   readonly #network: GrpcPeerNetwork;
   readonly #edge: ClientEdge;
   readonly #faults: FaultService | undefined;
@@ -122,6 +127,7 @@ export class NodeServer {
         replicaMetrics: machine.replicaMetrics,
         audit: machine.audit,
         jwt: machine.jwt,
+        memory: machine.memory,
         peers: network,
         space: storage.space,
         restorer: new KeyspaceRestorer(node.keyspaces, machine.backups, storage.path, logger),
@@ -136,6 +142,7 @@ export class NodeServer {
       ({ notServingReason }) => notServingReason === REMOVED_REASON && edge.endStreams(),
     );
     this.node = node;
+    this.memory = machine.memory;
     this.#network = network;
     this.#edge = edge;
     this.#faults = faults;
@@ -208,13 +215,24 @@ async function openMachine(
   resources: Resources,
 ) {
   const config = settings();
+  const memory = new MemoryBudget(config.limits.memoryBytes, start.isEmbedded);
+  memory.check(config);
+  resources.add(await GarbageLimit.start(memory));
   const clock = new SystemClock();
   const random = new SystemRandom();
   const diskFaults = start.enableFaults ? new DiskFaults(clock) : undefined;
   const place = { path: self.data, name: self.id, cluster: config.cluster };
   const reserveBytes = config.limits.diskReserveBytes;
   const storage = resources.add(
-    await DirectoryStorage.open({ place, reserveBytes, clock, random, logger, faults: diskFaults }),
+    await DirectoryStorage.open({
+      place,
+      reserveBytes,
+      clock,
+      random,
+      logger,
+      faults: diskFaults,
+      memoryScale: memory.scale,
+    }),
   );
   const hasCrashed = await events.open(self.data);
   if (hasCrashed)
@@ -224,6 +242,7 @@ async function openMachine(
   await audit?.open();
   return {
     clock,
+    memory,
     random,
     diskFaults,
     storage,
@@ -233,7 +252,7 @@ async function openMachine(
     traces: resources.add(await openTraces(self.id, logger)),
     jwt: config.jwt && (await JwtTokens.open(config.jwt, { logger })),
     backups: nodeBackups(storage, settings, logger),
-    writeAnswers: new WriteAnswers(),
+    writeAnswers: new WriteAnswers(memory.part(1 / 8, ENCODING_BYTES_MAX)),
     replicaMetrics: new ReplicaMetrics(),
   };
 }
@@ -257,9 +276,9 @@ function openNode(
     nodes: config.nodes.map(configured),
     joining: start,
     wallClock: Date.now,
-    replicaOptions: replicaOptions(config),
+    replicaOptions: replicaOptions(config, machine.memory),
     serviceOptions: {
-      ...serviceOptions(config),
+      ...serviceOptions(config, machine.memory),
       trace: traces?.record,
       encodeResults: (results) => writeAnswers.encodeBatch(results),
     },

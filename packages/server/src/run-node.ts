@@ -5,6 +5,7 @@ import { REMOVED_REASON, type Replica } from "@holdfast/replica";
 import { EventLog } from "./events/event-log.ts";
 import { EventLogger } from "./events/event-logger.ts";
 import type { NodeSupervisor } from "./faults/fault-service.ts";
+import type { MemoryBudget } from "./memory/memory-budget.ts";
 import { replicaOptions } from "./node-options.ts";
 import { NodeServer, type StartOptions } from "./node-server.ts";
 import { RunningConfig } from "./running-config.ts";
@@ -19,6 +20,7 @@ export interface NodeEnd {
 /** A started node. */
 export interface RunningNode {
   readonly node: Node;
+  readonly memory: MemoryBudget;
   /** Further calls return the same promise. */
   stop(): Promise<void>;
   /**
@@ -107,6 +109,7 @@ function onDefault({ replicas }: Node, listener: (replica: Replica) => void): vo
 
 /** Reports the life of a started node to the program that runs it. */
 class NodeRun implements RunningNode {
+  readonly memory: MemoryBudget;
   readonly node: Node;
   readonly stopped: Promise<NodeEnd>;
   readonly ready: Promise<void>;
@@ -121,6 +124,7 @@ class NodeRun implements RunningNode {
   constructor(server: NodeServer, config: RunningConfig, events: EventLog, logger: Logger) {
     const { node } = server;
     this.node = node;
+    this.memory = server.memory;
     this.logger = logger;
     this.#server = server;
     this.#config = config;
@@ -157,7 +161,7 @@ class NodeRun implements RunningNode {
 
   reload(): Promise<void> {
     return this.#config.reload(this.logger, (config) =>
-      this.#server.node.adjust(replicaOptions(config), config.limits.slowRequestMs),
+      this.#server.node.adjust(replicaOptions(config, this.memory), config.limits.slowRequestMs),
     );
   }
 

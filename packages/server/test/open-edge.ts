@@ -22,6 +22,7 @@ import { onTestFinished } from "vitest";
 import { ClientEdge, type ClientEdgeOptions } from "../src/client-edge.ts";
 import type { ClientEdgeParts } from "../src/client-services.ts";
 import { WriteAnswers } from "../src/grpc/write-answers.ts";
+import { MemoryBudget } from "../src/memory/memory-budget.ts";
 import { NodeCertificates } from "../src/node-certificates.ts";
 import { ReplicaMetrics } from "../src/telemetry/replica-metrics.ts";
 import { SingleReplica } from "./single-replica.ts";
@@ -86,7 +87,7 @@ export async function createEdge(
   Object.assign(node.replicas.default, { services });
   return new ClientEdge(
     {
-      ...{ node, clock, eventLoop, logger, writeAnswers, stopNode },
+      ...{ node, clock, eventLoop, logger, writeAnswers, memory: new MemoryBudget(), stopNode },
       certificates: new NodeCertificates(),
       replicaMetrics: new ReplicaMetrics(),
       clusterFile: () => "cluster: test",

@@ -55,6 +55,6 @@ export type {
   WatchRefusal,
   WatchSink,
 } from "./watch/watch-messages.ts";
-export { weightOf } from "./watch/watch-messages.ts";
+export { WATCH_LIMITS, weightOf } from "./watch/watch-messages.ts";
 export { WatchService } from "./watch/watch-service.ts";
 export type { WatchStream } from "./watch/watch-stream.ts";

@@ -334,7 +334,7 @@ export function patience({ plan }: SimulatedCluster): Millis {
   const { electionTimeoutMs, snapshotTimeoutMs } = raft;
   // A snapshot offer may have been lost just before the faults ended.
   const offered = 1.2 * snapshotTimeoutMs;
-  const slow = 2_000 * (network.latencyMs + writeMs) + 100 * rowsMs;
+  const slow = 2_000 * (network.latencyMs + (network.distanceMs ?? 0) + writeMs) + 100 * rowsMs;
   return TIMEOUTS_MAX * electionTimeoutMs + SLACK_MS + offered + slow;
 }
 

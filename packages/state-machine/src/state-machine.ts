@@ -268,7 +268,8 @@ export class StateMachine {
       `entry ${entry.index} does not follow entry ${this.#meta.appliedIndex}`,
     );
     this.#state = "busy";
-    this.#entry = entry;
+    // Without the payload, which an idle keyspace would keep in memory.
+    this.#entry = { index: entry.index, term: entry.term };
     this.#revision.copiedBytes = 0;
     if (this.#imported !== undefined) yield* this.#import(this.#imported);
     this.#leases.beginEntry(entry.index);

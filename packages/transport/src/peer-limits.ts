@@ -27,12 +27,18 @@ export interface PeerLimits {
    */
   readonly queueMessagesMax: number;
   /**
-   * How many bytes a node sends on one stream before the receiver has read them. A heartbeat waits
-   * for at most as many bytes of entries (decision 32).
+   * How many bytes a node sends on one stream before the receiver has read them, until the receiver
+   * has measured the link (decision 32).
    *
    * @default 512 KiB
    */
   readonly streamWindowBytes: number;
+  /**
+   * The largest window, for a fast and long link.
+   *
+   * @default 12 MiB
+   */
+  readonly streamWindowBytesMax: number;
   /**
    * Maximum number of frames of one stream that the socket has not accepted yet.
    *
@@ -124,6 +130,7 @@ const DEFAULTS: PeerLimits = {
   queueBytesMax: 32 * MEBIBYTE,
   queueMessagesMax: 4_096,
   streamWindowBytes: 512 * 1024,
+  streamWindowBytesMax: 12 * MEBIBYTE,
   framesInFlightMax: 8,
   handshakeTimeoutMs: 2_000,
   probeTimeoutMs: 1_000,

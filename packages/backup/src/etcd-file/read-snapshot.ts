@@ -16,7 +16,7 @@ import {
   type RowListener,
   readBackup,
 } from "../snapshot-file/read-backup.ts";
-import { withDirectory } from "../system-host.ts";
+import { TEMPORARY_ENGINE, withDirectory } from "../system-host.ts";
 import { BoltReader, type BoltSource, checkIntact, looksLikeBolt } from "./bolt-reader.ts";
 import { importedParts } from "./etcd-database.ts";
 
@@ -43,7 +43,7 @@ export async function readSnapshot(
   return withFile(path, listener.progress, async (file) => {
     const crc = checkedHash(file).readUInt32BE();
     const summary = await withDirectory(parent, async (directory) =>
-      convertDatabase(file, await openLevelEngine(directory), listener.rows),
+      convertDatabase(file, await openLevelEngine(directory, TEMPORARY_ENGINE), listener.rows),
     );
     return { ...summary, crc, fileBytes: file.size };
   }).catch((cause: unknown) => {
@@ -67,7 +67,7 @@ export async function withSnapshotContent<Result>(
   return withFile(path, listener.progress, (file) => {
     checkedHash(file);
     return withDirectory(tmpdir(), async (directory) =>
-      withConverted(file, await openLevelEngine(directory), use),
+      withConverted(file, await openLevelEngine(directory, TEMPORARY_ENGINE), use),
     );
   });
 }

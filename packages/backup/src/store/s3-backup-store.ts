@@ -10,11 +10,11 @@ import {
 
 /**
  * Size of the parts in which a large object is sent. S3 accepts 10,000 parts, so an object may have
- * 156 GiB.
+ * 78 GiB.
  */
-const PART_BYTES: number = 16 * 1024 * 1024;
+const PART_BYTES: number = 8 * 1024 * 1024;
 /** Number of parts that are sent at the same time. The node keeps them in memory. */
-const PARTS_AT_ONCE: number = 2;
+const PARTS_AT_ONCE: number = 1;
 /** Attempts of each request. */
 const ATTEMPTS_MAX: number = 5;
 const CONNECT_MS: number = 10_000;

@@ -95,7 +95,7 @@ export async function serveNode(
       supervisor: process.connected ? supervisorOf(config) : undefined,
       requestStop,
     });
-    letHeapGrow();
+    letHeapGrow(running.memory.scale);
     optimizeEarlier(running);
     reload = () => void running.reload();
     // The signal may have arrived after the node had read its configuration.

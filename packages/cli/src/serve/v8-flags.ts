@@ -14,9 +14,11 @@ const GROWTH_PERCENT = 200;
  * With its default of 1.5 times, V8 would run six full collections a second while the node sends a
  * snapshot. This setting costs some 50 MiB of memory. V8 reads the setting again after each
  * collection.
+ *
+ * @param scale Below 1 for a node with little memory, whose heap grows less.
  */
-export function letHeapGrow(): void {
-  setFlagsFromString(`--heap-growing-percent=${GROWTH_PERCENT}`);
+export function letHeapGrow(scale: number): void {
+  setFlagsFromString(`--heap-growing-percent=${Math.round(GROWTH_PERCENT * Math.max(scale, 0.5))}`);
 }
 
 /**
@@ -47,6 +49,7 @@ const EARLY_APPLIES = 5_000;
 export function optimizeEarlier(node: Pick<RunningNode, "onApplied">): void {
   if (!process.versions.v8.startsWith("11.")) return;
   setFlagsFromString(`--interrupt-budget=${INTERRUPT_BUDGET.early}`);
+
   let applies = 0;
   node.onApplied(() => {
     if (++applies === EARLY_APPLIES)

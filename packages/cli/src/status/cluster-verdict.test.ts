@@ -163,7 +163,7 @@ test("members that only this process cannot reach do not change the verdict", ()
     "3",
     "-",
     "unreachable",
-    ...Array.from({ length: 6 }, () => "-"),
+    ...Array.from({ length: 7 }, () => "-"),
     "works, but cannot be reached from here: connection refused",
   ]);
 });
@@ -244,6 +244,7 @@ test("a row shows the lag of the node", () => {
     "15",
     "0.1.0 (98063671c0de)",
     "20.0 KiB",
+    "-",
     "disk is nearly full",
   ]);
 });
@@ -254,7 +255,7 @@ test("the row of a node that is down has all columns", () => {
     "-",
     "-",
     "down",
-    ...Array.from({ length: 6 }, () => "-"),
+    ...Array.from({ length: 7 }, () => "-"),
     "connection refused",
   ]);
 });

@@ -13,6 +13,7 @@ export const STATUS_HEAD: readonly string[] = [
   "LAG",
   "VERSION",
   "DB SIZE",
+  "MEMORY",
   "PROBLEMS",
 ];
 
@@ -49,12 +50,21 @@ export function statusRow(
     `${Math.max(0, furthest - node.raftAppliedIndex)}${standbyLag(node)}`,
     versionOf(node),
     byteCount(node.stateBytes),
+    memoryOf(node),
     [
       ...overload(node),
       ...node.errors.map((error) => problemOf(firstLine(error), known)),
       ...(node.description?.warnings ?? []),
     ].join("; "),
   ];
+}
+
+function memoryOf({ description }: NodeUp): string {
+  const { memoryUsedBytes = 0, memoryBudgetBytes = 0 } = description ?? {};
+  const [used, budget] = [memoryUsedBytes, memoryBudgetBytes].map((bytes) =>
+    Math.round(bytes / 2 ** 20),
+  );
+  return budget === 0 ? "-" : `${used}/${budget} MiB`;
 }
 
 function standbyLag({ description }: NodeUp): string {

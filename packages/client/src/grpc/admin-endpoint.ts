@@ -121,6 +121,8 @@ export class AdminEndpoint implements AdminNode {
       warnings: wire.warnings,
       restartProblems: wire.restart_problems,
       standbyLagSeconds: wire.standby_lag_seconds,
+      memoryUsedBytes: Number(wire.memory_used_bytes),
+      memoryBudgetBytes: Number(wire.memory_budget_bytes),
       hasKeyspaces: wire.has_keyspaces,
       keyspace: wire.keyspace || undefined,
     };
@@ -220,6 +222,8 @@ interface WireNodeDescription {
   readonly warnings: readonly string[];
   readonly restart_problems: readonly string[];
   readonly standby_lag_seconds: number;
+  readonly memory_used_bytes: string;
+  readonly memory_budget_bytes: string;
   readonly has_keyspaces: boolean;
   readonly keyspace: string;
 }

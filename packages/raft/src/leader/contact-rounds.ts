@@ -3,6 +3,9 @@ import { quorumValue } from "../quorum.ts";
 import type { Membership } from "../types/membership.ts";
 import type { Round } from "../types/message.ts";
 
+/** The leader forgets a measured round trip after one to two times this long, in ms. */
+const ROUND_TRIP_MEMORY_MS = 5_000;
+
 /**
  * Numbers the leader's heartbeats. If a quorum answers a round, no other leader had been elected
  * when the round began. This confirms reads, and shows that the leader still has contact with a
@@ -14,9 +17,14 @@ export class ContactRounds {
   #confirmed: Round = 0;
   /** Start times of the confirmed round and all later ones. */
   #sentAt: Millis[];
+  /** The fastest round since `#periodStart`, and that of the period before. */
+  #fastestMs = Number.POSITIVE_INFINITY;
+  #earlierFastestMs = Number.POSITIVE_INFINITY;
+  #periodStart: Millis;
 
   constructor(electedAt: Millis) {
     this.#sentAt = [electedAt];
+    this.#periodStart = electedAt;
   }
 
   get latest(): Round {
@@ -33,6 +41,25 @@ export class ContactRounds {
     const at = this.#sentAt[0];
     assert(at !== undefined, "the confirmed round has a time");
     return at;
+  }
+
+  /**
+   * The round trip to the nearest quorum, in ms; 0 before the first answer. It is that of the
+   * fastest recent round, so it includes no disk and no queue.
+   */
+  get roundTripMs(): Millis {
+    const fastest = Math.min(this.#fastestMs, this.#earlierFastestMs);
+    return Number.isFinite(fastest) ? fastest : 0;
+  }
+
+  /** Call this when another round is confirmed. */
+  measure(now: Millis): void {
+    if (now - this.#periodStart >= ROUND_TRIP_MEMORY_MS) {
+      this.#earlierFastestMs = this.#fastestMs;
+      this.#fastestMs = Number.POSITIVE_INFINITY;
+      this.#periodStart = now;
+    }
+    this.#fastestMs = Math.min(this.#fastestMs, now - this.contactAt);
   }
 
   start(now: Millis): Round {

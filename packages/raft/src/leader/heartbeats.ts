@@ -14,7 +14,9 @@ export function confirmRounds(state: RaftState, role: LeaderRole): void {
     state.memberships.effective,
     (id) => peerOf(role, id)?.ackedRound ?? 0,
   );
-  if (confirmed) answerConfirmedReads(state, role);
+  if (!confirmed) return;
+  role.rounds.measure(state.now);
+  answerConfirmedReads(state, role);
 }
 
 /** Heartbeats have a stream of their own, so that they never wait behind an append. */

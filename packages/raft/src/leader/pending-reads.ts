@@ -1,4 +1,4 @@
-import type { LogIndex, MemberId } from "@holdfast/base";
+import type { LogIndex, MemberId, Millis } from "@holdfast/base";
 import type { Token } from "../types/input.ts";
 import type { Round } from "../types/message.ts";
 
@@ -16,6 +16,8 @@ interface Read {
  * Maximum number of unconfirmed rounds for reads. Reads that arrive meanwhile share the next round.
  */
 const READ_ROUNDS_MAX = 2;
+/** The leader may have one more for each this many ms of its round trip. */
+const MS_PER_READ_ROUND = 2;
 
 /**
  * Reads at the leader. Each waits until a quorum has answered a round that started after the read
@@ -36,8 +38,11 @@ export class PendingReads {
   }
 
   /** Whether to start a round for new reads. */
-  get wantsRound(): boolean {
-    return this.#fresh.length > 0 && this.#rounds.length < READ_ROUNDS_MAX;
+  wantsRound(roundTripMs: Millis): boolean {
+    return (
+      this.#fresh.length > 0 &&
+      this.#rounds.length < READ_ROUNDS_MAX + Math.floor(roundTripMs / MS_PER_READ_ROUND)
+    );
   }
 
   assign(round: Round): void {

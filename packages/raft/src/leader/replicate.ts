@@ -14,7 +14,7 @@ import { repeatOffer, wantSnapshot } from "./offer-snapshot.ts";
  * starts a round for new reads.
  */
 export function replicate(state: RaftState, role: LeaderRole): void {
-  if (role.reads.wantsRound) startReadRound(state, role);
+  if (role.reads.wantsRound(role.rounds.roundTripMs)) startReadRound(state, role);
   const floor = heldByLive(state, role);
   for (const peer of role.peers) {
     sendEntries(state, role, peer, floor);

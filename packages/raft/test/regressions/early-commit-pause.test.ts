@@ -54,3 +54,33 @@ test("entries that only the second follower lacks do not end the pause", () => {
 
   expect(run("propose n1 next").join("\n")).not.toContain("leader-durable");
 });
+
+test("the leader announces its entries to distant followers, unless their disks are slow", () => {
+  const run = newCommandRunner();
+  for (const command of ["cluster n1 n2 n3", "elect n1"]) run(command);
+  const isAnnounced = (command: string, waitMs: number): boolean => {
+    const sent = run(command);
+    run(`wait ${waitMs}`);
+    run("settle");
+    return sent.some((line) => line.includes("leader-durable"));
+  };
+  for (let round = 0; round < 100; round++) isAnnounced(`read n1 r${round}`, 150);
+
+  const announced = [160, 160, 160, 500, 160].map((ms, at) => isAnnounced(`propose n1 x${at}`, ms));
+
+  expect(announced).toEqual([true, true, true, true, false]);
+});
+
+test("a follower gets a read index with the announced entries without a further round", () => {
+  const run = newCommandRunner();
+  for (const command of [
+    "cluster n1 n2 n3",
+    "elect n1",
+    "propose n1 x",
+    "read n2 r",
+    "deliver read-index-request n2->n1",
+  ])
+    run(command);
+
+  expect(run("deliver read-index-response n1->n2")).toContain("n2 r ready at 2");
+});

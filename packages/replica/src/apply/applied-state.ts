@@ -43,7 +43,7 @@ import { Slices } from "./slices.ts";
 export interface OpenStateParts {
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
-  readonly options: Pick<ReplicaOptions, "sliceMs" | "state" | "keyIndex">;
+  readonly options: Pick<ReplicaOptions, "sliceMs" | "state" | "keyIndex" | "resultBytesMax">;
   readonly budgets?: NodeBudgets;
   readonly logger: Logger;
   openEngine(directory: string): Promise<Engine>;
@@ -65,7 +65,7 @@ export interface OpenState {
 export async function openState(directory: string, parts: OpenStateParts): Promise<OpenState> {
   const engine = await parts.openEngine(directory);
   try {
-    const { sliceMs, state: limits, keyIndex: keyIndexLimits } = parts.options;
+    const { sliceMs, state: limits, keyIndex: keyIndexLimits, resultBytesMax } = parts.options;
     const group = FIRST_GROUP;
     // Keep only the latest versions of keys in memory: each get reads one. Other rows are rarely
     // read again.
@@ -81,6 +81,8 @@ export async function openState(directory: string, parts: OpenStateParts): Promi
     const machine = new StateMachine({
       group,
       writer: rows,
+      resultBytesMax,
+      entryResultsBytesMax: 4 * resultBytesMax,
       keyIndexLimits,
       published: parts.published,
     });

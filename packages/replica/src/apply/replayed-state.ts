@@ -9,15 +9,15 @@ import {
   type StateMachine,
   type StatePoint,
 } from "@holdfast/state-machine";
-import type { Engine } from "@holdfast/storage";
+import { type Engine, STATE_LIMITS } from "@holdfast/storage";
 import { resolveReplicaOptions } from "../replica-options.ts";
 import type { BackupSnapshot } from "../snapshot/backup-snapshots.ts";
 import { AppliedState, openState } from "./applied-state.ts";
 
 /** How long the state may take to become durable, in ms. */
 const FLUSH_MS_MAX: Millis = 600_000;
-/** A drill runs beside the state of its node, so its key index gets little memory. */
-const KEY_INDEX_BYTES_MAX = 32 * 1024 * 1024;
+/** A drill runs beside the state of its node, so it must fit into the smallest memory budget. */
+const PART_BYTES = 2 * 1024 * 1024;
 
 /**
  * A state outside of a cluster. It starts with a snapshot, and applies archived entries like a
@@ -40,7 +40,18 @@ export class ReplayedState {
   ): Promise<ReplayedState> {
     const options = resolveReplicaOptions({
       raft: resolveRaftOptions(),
-      keyIndex: { ...KEY_INDEX_LIMITS, loadedBytesMax: KEY_INDEX_BYTES_MAX },
+      keyIndex: {
+        ...KEY_INDEX_LIMITS,
+        loadedBytesMax: 2 * PART_BYTES,
+        changesBytesMax: PART_BYTES,
+      },
+      state: {
+        ...STATE_LIMITS,
+        overlayBytesMax: 3 * PART_BYTES,
+        flushBytes: PART_BYTES,
+        recentBytesMax: PART_BYTES,
+      },
+      resultBytesMax: PART_BYTES,
       snapshotBytesPerSecond: Number.POSITIVE_INFINITY,
     });
     const files = await openState("", {

@@ -121,3 +121,17 @@ test("a read that requires a leader is refused at once without one", async () =>
     code: "NO_LEADER",
   });
 });
+
+test("a read asks a new leader again, whose log may end before the first index", async () => {
+  const { time, requests, readIndex, ready } = createFixture({ applied: 4 });
+  const read = readIndex.wait({ deadline: 1000 });
+  await time.runDeferred();
+  ready(0, 9);
+
+  readIndex.leaderKnown();
+  await time.runDeferred();
+
+  expect(requests).toHaveLength(2);
+  ready(1, 4);
+  await read;
+});

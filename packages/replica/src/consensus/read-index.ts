@@ -73,8 +73,12 @@ export class ReadIndex {
     this.#waiters.reached(index);
   }
 
-  /** Requests the index for readers that waited for a leader. */
+  /**
+   * Requests the index for readers that waited for a leader, and again for those that wait for
+   * their index: the new leader's log may end before it (decision 42).
+   */
   leaderKnown(): void {
+    this.#waiters.reached(Number.MAX_SAFE_INTEGER);
     if (this.#unsent.length > 0) this.#schedule();
   }
 
@@ -115,6 +119,7 @@ export class ReadIndex {
     const { clock } = this.#context;
     const committedAt = clock.now();
     const resume = (): void => {
+      if (this.#state.applied < index) return void this.#unsent.push(...readers);
       const phases = { committedAt, appliedAt: clock.now(), diskMs: 0 };
       for (const reader of readers) {
         const { progress } = reader.call;

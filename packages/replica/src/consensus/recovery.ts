@@ -6,7 +6,10 @@ import type { ReplicaOptions } from "../replica-options.ts";
 
 export interface RecoveryParts extends OpenStateParts {
   readonly id: MemberId;
-  readonly options: Pick<ReplicaOptions, "raft" | "sliceMs" | "state" | "keyIndex">;
+  readonly options: Pick<
+    ReplicaOptions,
+    "raft" | "sliceMs" | "state" | "keyIndex" | "resultBytesMax"
+  >;
   readonly recovered: WalRecovered;
   readonly membershipCodec: MembershipCodec;
   readonly random: Random;

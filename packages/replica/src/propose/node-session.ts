@@ -56,10 +56,14 @@ interface Session {
 const OPENING_SEQUENCE = 0;
 const OPENING_MS_MAX = 60_000;
 /**
- * Maximum number of batches without a result. Later operations wait and form larger batches, which
+ * With this many batches without a result, later operations wait and form larger batches, which
  * cost less (decision 24).
  */
 const BATCHES_IN_FLIGHT_MAX = 8;
+/**
+ * They wait at most this long, in ms. Between distant members, the next result takes a round trip.
+ */
+const BATCH_WAIT_MS_MAX = 5;
 
 /**
  * The session in which this node proposes operations that have no session, such as those of etcd
@@ -82,6 +86,7 @@ export class NodeSession {
   #session: Session;
   #isScheduled = false;
   #cancelSweep: Cancel | undefined;
+  #cancelWait: Cancel | undefined;
 
   constructor(
     context: MemberContext,
@@ -119,6 +124,8 @@ export class NodeSession {
   }
 
   failAll(failure: HoldfastError): void {
+    this.#cancelWait?.();
+    this.#cancelWait = undefined;
     this.#cancelSweep?.();
     this.#cancelSweep = undefined;
     for (const caller of this.#open) this.#reject(caller, failure);
@@ -159,15 +166,20 @@ export class NodeSession {
     });
   }
 
-  #flush(): void {
+  #flush(batchesMax: number = BATCHES_IN_FLIGHT_MAX): void {
     this.#startSweeping();
     if (this.#waiting.size === 0 || !this.#proposer.hasLeader) return;
     if (this.#session.state === "new") this.#openSession(this.#session);
     if (this.#session.state !== "open") return;
     const { inFlight } = this.#session;
-    while (this.#waiting.size > 0 && inFlight.size < BATCHES_IN_FLIGHT_MAX) {
+    while (this.#waiting.size > 0 && inFlight.size < batchesMax) {
       if (!this.#sendBatch(this.#session)) return;
     }
+    if (this.#waiting.size === 0) return;
+    this.#cancelWait ??= this.#context.clock.timer(BATCH_WAIT_MS_MAX, () => {
+      this.#cancelWait = undefined;
+      this.#flush(Number.POSITIVE_INFINITY);
+    });
   }
 
   /**

@@ -11,6 +11,7 @@ import {
 import { compareEntryIds, type SnapshotFetch, type SnapshotMeta } from "@holdfast/raft";
 import {
   type Engine,
+  SNAPSHOT_LIMITS,
   type SnapshotChunk,
   SnapshotCorruptError,
   StagedState,
@@ -31,12 +32,16 @@ export interface SnapshotFetcherParts {
   readonly network: Pick<PeerNetwork, "snapshotSource">;
   readonly directories: StateDirectories;
   readonly observe: SnapshotObserver;
+  /** The maximum number of chunks that are requested and not yet written. */
+  readonly chunksMax: number;
   openEngine(directory: string): Promise<Engine>;
   nameOf(peer: MemberId): string;
 }
 
 /** The pause after a failed fetch before the core may request another one, in ms. */
 export const REFETCH_MS = 1_000;
+/** Every sender keeps this many chunks, also one of version 0.1.0. */
+const CHUNKS_MIN = 4;
 
 /**
  * Fetches the snapshot that the leader offered last. Writes it to a new directory beside the active
@@ -50,6 +55,8 @@ export class SnapshotFetcher {
   /** Resolves after the last transfer or removal. They run one after the other. */
   #work: Promise<void> = Promise.resolve();
   #isStopped = false;
+  /** Whether the last transfer failed. Its sender may keep fewer chunks for repeated requests. */
+  #hasFailed = false;
   #cancelReport: Cancel = () => undefined;
 
   constructor(parts: SnapshotFetcherParts) {
@@ -61,7 +68,10 @@ export class SnapshotFetcher {
     if (this.#isStopped || this.#transfer?.isFor(wanted) === true) return;
     this.#transfer?.giveUp("a newer one was offered");
     this.#cancelReport();
-    const transfer = new Transfer(wanted, this.#parts);
+    const transfer = new Transfer(wanted, {
+      ...this.#parts,
+      chunksMax: this.#hasFailed ? CHUNKS_MIN : this.#parts.chunksMax,
+    });
     this.#transfer = transfer;
     this.#parts.observe.snapshotsUnderWay("received", 1);
     this.#work = this.#work.then(() => this.#run(transfer));
@@ -128,6 +138,7 @@ export class SnapshotFetcher {
       if (isComplete) this.#removeStaged(keyOf(meta), directory);
       return;
     }
+    this.#hasFailed = !isComplete;
     if (isComplete) core.enqueue({ kind: "snapshot-staged", meta });
     else this.#reportGivenUpLater(meta);
   }
@@ -174,10 +185,15 @@ const RETRY_MS = 50;
 const RETRY_MS_MAX = 1_000;
 /** How many times a damaged chunk is requested again. */
 const CORRUPT_MAX = 3;
+/**
+ * A transfer requests fewer chunks at once if one takes this much longer than twice the fastest, in
+ * ms.
+ */
+const QUEUE_MS = 50;
 
 /**
- * One attempt to fetch one snapshot. It requests the next chunk while it writes the current one. If
- * the connection breaks, it repeats only the last request.
+ * One attempt to fetch one snapshot. It requests as many chunks ahead as keep the link busy. If the
+ * connection breaks, it repeats only the open requests.
  */
 class Transfer {
   readonly wanted: SnapshotFetch;
@@ -188,6 +204,9 @@ class Transfer {
   #giveUpReason: string | undefined;
   /** Callbacks that end the current pauses. */
   readonly #pauses = new Set<() => void>();
+  /** The number of requests to keep open. */
+  #ahead = 1;
+  #fastestMs = Number.POSITIVE_INFINITY;
 
   constructor(wanted: SnapshotFetch, parts: SnapshotFetcherParts) {
     this.wanted = wanted;
@@ -224,7 +243,16 @@ class Transfer {
     const engine = await openEngine(directory);
     try {
       this.#source = network.snapshotSource(this.wanted.from);
-      const staged = new StagedState({ engine, eventLoop });
+      // Each batch costs a sync, so it is as large as the memory allows.
+      const batchBytes = Math.max(
+        SNAPSHOT_LIMITS.batchBytes,
+        (this.#parts.chunksMax / 4) * SNAPSHOT_LIMITS.chunkBytes,
+      );
+      const staged = new StagedState({
+        engine,
+        eventLoop,
+        limits: { ...SNAPSHOT_LIMITS, batchBytes },
+      });
       this.#staged = staged;
       await this.#receive(staged);
       this.#checkApplied(engine);
@@ -240,25 +268,38 @@ class Transfer {
 
   async #receive(staged: StagedState): Promise<void> {
     let corrupt = 0;
-    let next = this.#request(staged.next);
+    const open = [this.#requestAhead(staged.next)];
     while (!staged.isComplete) {
-      const chunk = await next;
-      const { sequence } = chunk;
-      if (chunk.end === undefined) {
-        next = this.#request(sequence + 1);
-        // The next round awaits this request, but there is no next round if this chunk cannot be
-        // written.
-        next.catch(() => undefined);
-      }
+      const sequence = staged.next;
+      const chunk = await (open.shift() as Promise<SnapshotChunk>);
+      while (chunk.end === undefined && open.length < this.#ahead)
+        open.push(this.#requestAhead(sequence + 1 + open.length));
       try {
         await staged.take(chunk);
         corrupt = 0;
       } catch (failure) {
         const mayRepeat = failure instanceof SnapshotCorruptError && staged.next === sequence;
         if (!mayRepeat || ++corrupt > CORRUPT_MAX) throw failure;
-        next = this.#request(sequence);
+        open.unshift(this.#requestAhead(sequence));
       }
     }
+  }
+
+  /** Nobody awaits the result if the snapshot ends, or the transfer fails, before this chunk. */
+  #requestAhead(sequence: number): Promise<SnapshotChunk> {
+    const { clock, chunksMax } = this.#parts;
+    const since = clock.now();
+    const request = this.#request(sequence);
+    request.then(
+      () => {
+        const ms = clock.now() - since;
+        this.#fastestMs = Math.min(this.#fastestMs, ms);
+        const step = ms > 2 * this.#fastestMs + QUEUE_MS ? -1 : 1;
+        this.#ahead = Math.max(1, Math.min(this.#ahead + step, chunksMax - 1));
+      },
+      () => undefined,
+    );
+    return request;
   }
 
   /** Repeats the request until there is an answer, or for {@link PATIENCE_MS}. */

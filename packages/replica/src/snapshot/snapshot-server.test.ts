@@ -35,6 +35,7 @@ test("no snapshot is opened while the engine is being reopened", async () => {
     clock: time,
     eventLoop: time,
     logger: silentLogger,
+    chunksMax: 4,
     pace: new RateLimiter(time, 1_000_000),
     observe: { snapshotsUnderWay: () => undefined, snapshotEnded: () => undefined },
     engine: () => engine,

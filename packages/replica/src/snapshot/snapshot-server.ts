@@ -35,6 +35,8 @@ export interface SnapshotServerParts {
   readonly logger: Logger;
   /** The maximum speed of all transfers together. */
   readonly pace: RateLimiter;
+  /** The number of chunks that stay in memory, in case the peer did not get an answer. */
+  readonly chunksMax: number;
   readonly observe: SnapshotObserver;
   readonly core: { status(): OfferStatus } & Pick<CoreLoop, "enqueue">;
   /** Returns the engine of the active state. */
@@ -99,7 +101,8 @@ export class SnapshotServer {
       opened(undefined);
       return;
     }
-    const served = { epoch, last, snapshot, eventLoop, pace: this.#parts.pace };
+    const { pace, chunksMax } = this.#parts;
+    const served = { epoch, last, snapshot, eventLoop, pace, chunksMax };
     this.#transfers.set(peer, {
       peer,
       snapshot: new ServedSnapshot(served, clock.now()),
@@ -137,6 +140,10 @@ export class SnapshotServer {
       if (this.#transfers.get(from) === transfer) this.#end(from);
       return gone("the snapshot could not be read");
     }
+  }
+
+  isSendingTo(peer: MemberId): boolean {
+    return this.#transfers.get(peer)?.isSent === false;
   }
 
   /** Ends all transfers, because this member no longer leads. */
@@ -247,10 +254,8 @@ interface ServedSnapshotParts {
   readonly snapshot: EngineSnapshot;
   readonly eventLoop: EventLoop;
   readonly pace: RateLimiter;
+  readonly chunksMax: number;
 }
-
-/** The number of chunks that stay in memory, in case the peer did not get an answer. */
-const KEPT_CHUNKS = 4;
 
 /**
  * Reads a snapshot for one peer, chunk by chunk on request. The peer may repeat the last chunks, or
@@ -319,7 +324,7 @@ class ServedSnapshot {
       this.#reader = new SnapshotReader({ snapshot, eventLoop });
       this.#kept = [];
     }
-    if (sequence >= this.#nextSequence + KEPT_CHUNKS) return;
+    if (sequence >= this.#nextSequence + this.#parts.chunksMax) return;
     while (this.#nextSequence <= sequence && !this.#isAtEnd && !this.#isClosed) {
       await pace.pass(SNAPSHOT_LIMITS.chunkBytes);
       if (this.#isClosed) return;
@@ -330,7 +335,7 @@ class ServedSnapshot {
   async #readNext(): Promise<void> {
     try {
       this.#kept.push(await this.#reader.next());
-      if (this.#kept.length > KEPT_CHUNKS) this.#kept.shift();
+      if (this.#kept.length > this.#parts.chunksMax) this.#kept.shift();
     } catch (failure) {
       // A reader that has failed within a chunk cannot continue.
       this.#failure = failure;

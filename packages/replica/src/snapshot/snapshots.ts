@@ -26,6 +26,7 @@ export interface SnapshotsParts {
   readonly network: PeerNetwork;
   readonly directories: StateDirectories;
   readonly pace: RateLimiter;
+  readonly chunksMax: number;
   readonly observe: SnapshotObserver;
   openEngine(directory: string): Promise<Engine>;
   /** Called when the state is damaged. */
@@ -60,6 +61,10 @@ export class Snapshots {
     const { role, term } = this.#core.status();
     if (role === "leader" && term === request.term) return this.#server.chunk(request);
     return { kind: "gone", reason: `it is not the leader in term ${request.term}` };
+  }
+
+  isSendingTo(peer: MemberId): boolean {
+    return this.#server.isSendingTo(peer);
   }
 
   /** Call this when this member no longer leads. */

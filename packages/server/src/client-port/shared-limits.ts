@@ -1,4 +1,5 @@
-import { ByteTurns, MemoryLimit, type SharedLimits } from "@holdfast/grpc-server";
+import { ByteTurns, LargeRequests, MemoryLimit, type SharedLimits } from "@holdfast/grpc-server";
+import { MemoryBudget } from "../memory/memory-budget.ts";
 
 /**
  * The default size limit of a gRPC message, in bytes: etcd's limit of a request, 1.5 MiB, and 512
@@ -31,13 +32,15 @@ const ANONYMOUS_BYTES_MAX = 32 * 1024 * 1024;
 const USERS_BYTES_MAX = 2048 * 1024 * 1024;
 
 /** Creates the limits that the gRPC connections and the JSON gateway of a node share. */
-export function createSharedLimits(): SharedLimits {
+export function createSharedLimits(memory: MemoryBudget = new MemoryBudget()): SharedLimits {
   return {
-    anonymous: new MemoryLimit(ANONYMOUS_BYTES_MAX),
-    users: new MemoryLimit(USERS_BYTES_MAX),
+    anonymous: new MemoryLimit(memory.part(1 / 16, ANONYMOUS_BYTES_MAX)),
+    users: new MemoryLimit(memory.part(1 / 2, USERS_BYTES_MAX)),
     turns: new ByteTurns(TRANSFERRED_BYTES_MAX),
-    requests: new MemoryLimit(INCOMPLETE_BYTES_MAX),
-    responses: new MemoryLimit(UNREAD_BYTES_MAX),
+    requests: new MemoryLimit(memory.part(1 / 4, INCOMPLETE_BYTES_MAX)),
+    responses: new MemoryLimit(memory.part(1 / 4, UNREAD_BYTES_MAX)),
+    large:
+      memory.scale < 1 ? new LargeRequests(memory.part(1 / 64, INCOMPLETE_BYTES_MAX)) : undefined,
     reads: new ByteTurns(TRANSFERRED_BYTES_MAX),
     writes: new ByteTurns(TRANSFERRED_BYTES_MAX),
   };

@@ -28,7 +28,7 @@ export function adminHandlers({
   logger,
   load,
   keyspace,
-  edge: { node, certificates, stopNode, clusterFile },
+  edge: { node, certificates, stopNode, clusterFile, memory },
 }: ClientServices): AdminHandlers & UntypedServiceImplementation {
   // The users of a named keyspace learn nothing about the others.
   const keyspaces = keyspace === undefined ? node.keyspaces : undefined;
@@ -84,7 +84,11 @@ export function adminHandlers({
         warnings: [...certificates.warnings(), ...nameProblems()],
         restart_problems: [...certificates.refusals()],
         keyspace: keyspace?.().name ?? "",
-        standby_lag_seconds: keyspace === undefined ? standbyLagSeconds(node) : 0,
+        ...(keyspace === undefined && {
+          standby_lag_seconds: standbyLagSeconds(node),
+          memory_used_bytes: memory.usedBytes(),
+          memory_budget_bytes: memory.bytes,
+        }),
         has_keyspaces:
           keyspaces !== undefined && keyspaces.list().length + keyspaces.absent.length > 0,
       }),

@@ -11,7 +11,7 @@ import { SLICES } from "../requests/shared-slices.ts";
  * Maximum size of the large results of writes that are being encoded, in bytes. The results of two
  * entries always fit.
  */
-const ENCODING_BYTES_MAX = 512 * 1024 * 1024;
+export const ENCODING_BYTES_MAX: number = 512 * 1024 * 1024;
 /** The results of a batch of the SDK are encoded in one step up to this size, in bytes. */
 const ONE_STEP_BYTES_MAX = 256 * 1024;
 

@@ -61,7 +61,8 @@ export class ForwardedConnections {
       methods: this.#methods,
       overload: NEVER_OVERLOADED,
       logger: this.#logger,
-      shared,
+      // The other node has admitted these requests. Two nodes must not wait for each other.
+      shared: { ...shared, large: undefined },
     };
     const connection = new ClientConnection(socket, parts, {
       ...FORWARDING_CONNECTION,

@@ -3,7 +3,7 @@ import { OutgoingConnection } from "@holdfast/grpc-server";
 import { LargeHeaders } from "./large-headers.ts";
 
 /** The bytes of one call that a node takes from another before it has passed them on. */
-export const FORWARDING_WINDOW_BYTES: number = 256 * 1024;
+export const FORWARDING_WINDOW_BYTES: number = 1024 * 1024;
 /** The time in which the other node must accept a new connection, in ms. */
 const CONNECT_MS_MAX = 2_000;
 /**

@@ -1,7 +1,7 @@
 import type { DescribeLoadReply } from "@holdfast/protocol";
 import type { FrequentKey, OperationCounts } from "@holdfast/service";
 import { EventLoopDelay } from "./event-loop-delay.ts";
-import type { MetricSources } from "./node-metrics.ts";
+import type { MetricSources } from "./metric-sources.ts";
 
 const MICROS = 1e6;
 

@@ -1,58 +1,17 @@
 import { status } from "@grpc/grpc-js";
-import type { AuditLog } from "@holdfast/auth";
 import type { BackupHealth } from "@holdfast/backup";
 import { BUILD, ETCD_VERSION, hexId, type MemberId } from "@holdfast/base";
-import type { OpenReplica } from "@holdfast/node";
-import type { LeaseCounts, ReplicaStatus } from "@holdfast/replica";
-import {
-  type DegradationLevel,
-  DURATION_BUCKETS,
-  ETCD_CLUSTER_VERSION,
-  type RequestMeter,
-} from "@holdfast/service";
+import { DURATION_BUCKETS, ETCD_CLUSTER_VERSION, type RequestMeter } from "@holdfast/service";
 import type { DiskSpaceStatus } from "@holdfast/storage";
-import type { PeerStats } from "@holdfast/transport";
 import { Counter, collectDefaultMetrics, Gauge, type Metric, type Registry } from "prom-client";
 import type { NodeCertificates } from "../node-certificates.ts";
 import type { CallLedger, MethodCalls } from "../requests/call-ledger.ts";
 import type { DurationCounts } from "./duration-counts.ts";
 import type { EventLoopDelay } from "./event-loop-delay.ts";
+import type { MetricSources } from "./metric-sources.ts";
 import { PeerMetrics } from "./peer-metrics.ts";
-import type { ReplicaMetrics } from "./replica-metrics.ts";
 
 /** Numbers about the watches of a node. */
-export interface WatchCounts {
-  readonly streams: number;
-  readonly watches: number;
-  /** Watches that are behind, so that the node reads their events from disk. */
-  readonly behind: number;
-  /** Events sent since the start. */
-  readonly events: number;
-}
-
-export interface MetricSources {
-  status(): ReplicaStatus;
-  readonly ledger: CallLedger;
-  readonly meter: RequestMeter;
-  readonly eventLoopDelay: EventLoopDelay;
-  /** Each request for the metrics resets it. */
-  readonly scrapedDelay: EventLoopDelay;
-  readonly connections: () => number;
-  grpcBytes(): { readonly received: number; readonly sent: number };
-  peers(): readonly PeerStats[];
-  watches(): WatchCounts;
-  readonly leases: () => LeaseCounts;
-  isAbsent(): boolean;
-  standbyLagSeconds(): number;
-  degradationLevel(): DegradationLevel;
-  readonly certificates?: NodeCertificates | undefined;
-  readonly audit?: Pick<AuditLog, "lostLines" | "isFailing"> | undefined;
-  readonly space?: { readonly status: DiskSpaceStatus } | undefined;
-  readonly replicaMetrics: ReplicaMetrics;
-  readonly replicas: { readonly all: readonly OpenReplica[] };
-  /** Returns the series of the named keyspaces. */
-  readonly keyspaceSeries: () => Promise<string>;
-}
 
 /** Methods whose calls the metrics count as proposals. */
 const WRITES: ReadonlySet<string> = new Set(["Put", "DeleteRange", "Txn"]);
@@ -150,6 +109,14 @@ export class NodeMetrics {
       "holdfast_standby_lag_seconds",
       "The age of the oldest copy on this standby; 0 on a voter.",
       () => sources.standbyLagSeconds(),
+    );
+    this.#gauge(
+      "holdfast_memory_budget_bytes",
+      "The memory that the node may use.",
+      () => sources.memory.bytes,
+    );
+    this.#gauge("holdfast_memory_used_bytes", "Resident memory without mapped files.", () =>
+      sources.memory.usedBytes(),
     );
     this.#gauge(
       "holdfast_default_failed",

@@ -34,6 +34,12 @@ export interface AdmissionLimits {
    */
   readonly underWayMax: number;
   /**
+   * Further requests wait while those that the node serves have this size, in bytes.
+   *
+   * @default 16777216 (16 MiB)
+   */
+  readonly underWayBytesMax: number;
+  /**
    * Until requests miss their deadlines in the queue, up to this many may wait for longer than
    * `waitMs`. That does not apply to background requests.
    *
@@ -60,6 +66,7 @@ export const ADMISSION_LIMITS: AdmissionLimits = Object.freeze({
   underWayMin: 16,
   underWayFirst: 64,
   underWayMax: 16_384,
+  underWayBytesMax: 16 * 1024 * 1024,
   burst: 16_384,
   waitingMax: 65_536,
   waitingBytesMax: 64 * 1024 * 1024,

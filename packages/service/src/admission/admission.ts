@@ -85,6 +85,7 @@ export class Admission {
    */
   #renewals: Admission | undefined;
   #underWay = 0;
+  #underWayBytes = 0;
   #criticalUnderWay = 0;
   /** The requests whose turn came too late, since the queue was last empty. */
   #misses = 0;
@@ -170,9 +171,13 @@ export class Admission {
    * requests to end.
    */
   #canServe(priority: Priority | undefined): boolean {
-    if (this.#underWay < this.#concurrency.value) return true;
+    if (this.#underWay < this.#concurrency.value && this.#hasMemory) return true;
     const { underWayMin, underWayMax } = this.#limits;
     return priority === "critical" && this.#criticalUnderWay < Math.min(underWayMin, underWayMax);
+  }
+
+  get #hasMemory(): boolean {
+    return this.#underWayBytes < this.#limits.underWayBytesMax;
   }
 
   get #canServeBurst(): boolean {
@@ -180,7 +185,8 @@ export class Admission {
     if (nextPriority !== "normal" || bytes > requests * SMALL_BYTES) return false;
     return (
       this.#underWay < Math.min(this.#burstUnderWay, BURST_UNDER_WAY, this.#limits.underWayMax) &&
-      !this.#isOverloaded
+      !this.#isOverloaded &&
+      this.#hasMemory
     );
   }
 
@@ -191,10 +197,12 @@ export class Admission {
     const critical = asker.priority === "critical" ? 1 : 0;
     const place = ++this.#underWay;
     this.#criticalUnderWay += critical;
+    this.#underWayBytes += terms.bytes;
     const answer = work();
     const ended = (): void => {
       this.#underWay--;
       this.#criticalUnderWay -= critical;
+      this.#underWayBytes -= terms.bytes;
       const now = this.#ports.clock.now();
       this.#concurrency.ended(since, now);
       this.#burstUnderWay = (place * BURST_SERVICE_MS) / (now - since);

@@ -254,6 +254,8 @@ export class SessionStream {
       const batch = decodeBatch(request.commands, { arraysMax: BATCH_ARRAYS_MAX });
       this.#check(batch);
       this.#checkQuorum();
+      const tooMany = this.#ports.replica.deletionRefusal(batch.operations);
+      if (tooMany !== undefined) throw tooMany;
       const count = batch.operations.length;
       const opens = firstSequence === OPENING_SEQUENCE;
       const user = this.#owner.identity?.name;

@@ -11,6 +11,9 @@ export interface Delivery {
   readonly fails?: ((why: DeliveryFailure) => void) | undefined;
 }
 
+/** Three machines have three different distances, like round trips of 2, 30 and 150 ms. */
+const DISTANCES = [1, 0.013, 0.2];
+
 /** One direction between two machines. */
 interface Link {
   readonly from: number;
@@ -94,7 +97,9 @@ export class Network {
     if (link.cutUntil > this.#timeline.now) return delivery.fails?.("cut");
     if (this.faulty && this.#dice.chance(this.#plan.lossProbability))
       return delivery.fails?.("lost");
-    const at = Math.max(this.#timeline.now + this.#latency(), link.lastArrival);
+    const distanceMs =
+      (this.#plan.distanceMs ?? 0) * (DISTANCES[(from + to) % DISTANCES.length] ?? 0);
+    const at = Math.max(this.#timeline.now + distanceMs + this.#latency(), link.lastArrival);
     link.lastArrival = at;
     const { connection } = link;
     this.#timeline.at(at, () => {

@@ -70,6 +70,8 @@ export interface NetworkPlan {
   /** The share of messages with a latency that is a hundred to a thousand times as long. */
   readonly slowProbability: number;
   readonly lossProbability: number;
+  /** Each pair of machines is a part of this further apart, one way, in ms. Default: 0. */
+  readonly distanceMs?: Millis;
 }
 
 /** All options of a run. The seed determines them. */
@@ -178,6 +180,7 @@ export function drawPlan(dice: Dice, faultsMs: Millis): Plan {
   const backupTarget = backup.isOn ? every(4, 20) : undefined;
   const bankClients = dice.chance(0.2) ? dice.between(1, 3) : 0;
   const workload = { ...plan.workload, users, bankClients };
+  const distanceMs = dice.chance(0.2) ? raft.electionTimeoutMs * dice.logarithmic(0.02, 0.1) : 0;
   const allFaults = {
     ...faults,
     damage,
@@ -189,6 +192,7 @@ export function drawPlan(dice: Dice, faultsMs: Millis): Plan {
   };
   return {
     ...plan,
+    network: { ...plan.network, distanceMs },
     standbys,
     deadAfterMs,
     hasLeaderZone,

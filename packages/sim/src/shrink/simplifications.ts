@@ -81,7 +81,8 @@ export const SIMPLIFICATIONS: readonly Simplification[] = [
   { name: "equal clocks", apply: (plan) => changed(plan, { clockDrift: 0 }) },
   {
     name: "fast links",
-    apply: (plan) => network({ latencyMs: Math.min(plan.network.latencyMs, 1) })(plan),
+    apply: (plan) =>
+      network({ latencyMs: Math.min(plan.network.latencyMs, 1), distanceMs: 0 })(plan),
   },
   {
     name: "fast disks",

@@ -10,9 +10,11 @@ import {
 import { DiskSpaceMonitor } from "../disk-space/disk-space-monitor.ts";
 import { nodeFiles } from "../files/node-files.ts";
 import type { Files } from "../files.ts";
+import { LEVEL_SIZES } from "../level/level-engine.ts";
 import type { NodeStorage } from "../node-storage.ts";
 import { DataDirectory, makeDirectory } from "./data-directory.ts";
 import { claimDirectory } from "./directory-claim.ts";
+import { loadNativeCrc32c } from "./native-crc32c.ts";
 import { replaceDamagedStore, type StoreDamage } from "./replace-damaged-store.ts";
 import {
   type InjectedDiskFaults,
@@ -31,11 +33,13 @@ export interface DirectoryStorageParts {
   readonly random: Random;
   readonly logger: Logger;
   readonly faults?: InjectedDiskFaults | undefined;
+  /** The factor for the caches and buffers of LevelDB. Default: 1. */
+  readonly memoryScale?: number;
 }
 
 const MIB = 1024 * 1024;
 /** A node may have 31 named keyspaces, so their sizes are below the defaults. */
-const KEYSPACE_SIZES: StoreSizes = {
+const KEYSPACE_SIZES = {
   segmentBytes: 16 * MIB,
   cacheSize: 2 * MIB,
   writeBufferSize: 4 * MIB,
@@ -61,6 +65,7 @@ export class DirectoryStorage implements NodeStorage {
    */
   static async open(parts: DirectoryStorageParts): Promise<DirectoryStorage> {
     const { place, faults, logger } = parts;
+    await loadNativeCrc32c();
     await makeDirectory(place.path);
     const release = await claimDirectory(place.path);
     let directory: DataDirectory | DamagedStoreError | undefined;
@@ -120,7 +125,7 @@ export class DirectoryStorage implements NodeStorage {
   async openStore(directory: string, logger: Logger): Promise<StoreDisk> {
     const { reserveBytes, clock, faults } = this.#parts;
     const path = join(this.path, directory);
-    const sizes = directory === "" ? undefined : KEYSPACE_SIZES;
+    const sizes = scaled(directory === "" ? LEVEL_SIZES : KEYSPACE_SIZES, this.#parts.memoryScale);
     this.#checkWriter();
     const disk = await StoreDisk.open(
       { path, reserveBytes, clock, logger, faults, sizes, checkWriter: () => this.#checkWriter() },
@@ -156,6 +161,17 @@ export class DirectoryStorage implements NodeStorage {
   async #unlock(): Promise<void> {
     if (this.#directory instanceof DataDirectory) await this.#directory.close();
   }
+}
+
+function scaled(sizes: typeof LEVEL_SIZES, scale = 1): StoreSizes {
+  const { cacheSize, writeBufferSize, indexBytesMax, reusedBatchBytesMax } = sizes;
+  return {
+    ...sizes,
+    reusedBatchBytesMax: Math.floor(scale * reusedBatchBytesMax),
+    cacheSize: Math.floor(scale * cacheSize),
+    writeBufferSize: Math.floor(scale * writeBufferSize),
+    indexBytesMax: Math.floor(Math.max(scale ** 2, scale / 4) * indexBytesMax),
+  };
 }
 
 function lock({

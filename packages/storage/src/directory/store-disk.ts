@@ -41,7 +41,7 @@ const STAGING_CACHE_BYTES = 1024 * 1024;
 
 /** These sizes cannot change while a store is open. */
 export interface StoreSizes extends LevelEngineOptions {
-  readonly segmentBytes: number;
+  readonly segmentBytes?: number;
 }
 
 /** What all stores of a node share. */

@@ -4,7 +4,7 @@ import { setTimeout } from "node:timers/promises";
 import { type ByteString, type Row, type RowScan, Semaphore } from "@holdfast/base";
 import { Level } from "level";
 import type { CompactionResult, Engine, EngineSnapshot, RowChange } from "../engine.ts";
-import { LevelBatch } from "./level-batch.ts";
+import { LevelBatch, REUSED_BATCH_BYTES_MAX } from "./level-batch.ts";
 import { toOpeningError, toStorageError } from "./level-errors.ts";
 import { checkLevelFiles, checkLevelTablesInUse, currentLog } from "./level-files.ts";
 import { LevelJobs } from "./level-jobs.ts";
@@ -12,7 +12,7 @@ import { type LevelParts, LevelSnapshot, readRow, toBuffer } from "./level-snaps
 import { ScratchBuffer } from "./scratch-buffer.ts";
 import { loadSnappy } from "./snappy.ts";
 import { toStored } from "./stored-values.ts";
-import { TableReader } from "./table-reader.ts";
+import { INDEX_BYTES_MAX, TableReader } from "./table-reader.ts";
 
 /** LevelDB's settings for the applied state. */
 export interface LevelEngineOptions {
@@ -52,6 +52,14 @@ export interface LevelEngineOptions {
 }
 
 const MIB = 1024 * 1024;
+export const LEVEL_SIZES: Readonly<
+  Record<"cacheSize" | "writeBufferSize" | "indexBytesMax" | "reusedBatchBytesMax", number>
+> = {
+  cacheSize: 32 * MIB,
+  writeBufferSize: 16 * MIB,
+  indexBytesMax: INDEX_BYTES_MAX,
+  reusedBatchBytesMax: REUSED_BATCH_BYTES_MAX,
+};
 const JOBS_MAX = 2;
 /**
  * A batch is passed to LevelDB in slices of this many rows, so that a large one does not block the
@@ -93,8 +101,8 @@ export async function openLevelEngine(
   });
   const database: Database = new Level<Buffer, Buffer>(directory, {
     ...BINARY,
-    cacheSize: options.cacheSize ?? 32 * MIB,
-    writeBufferSize: options.writeBufferSize ?? 16 * MIB,
+    cacheSize: options.cacheSize ?? LEVEL_SIZES.cacheSize,
+    writeBufferSize: options.writeBufferSize ?? LEVEL_SIZES.writeBufferSize,
     compression: options.compression ?? true,
   });
   try {

@@ -1,5 +1,5 @@
-/** Longer contents get a buffer of their own. Enough for a block of events. */
-const SCRATCH_BYTES = 320 * 1024;
+/** Longer contents get a buffer of their own. Enough for a block with the largest usual value. */
+const SCRATCH_BYTES = 2 * 1024 * 1024;
 /**
  * Views up to this length are kept. Most rows are so short that a new view would cost more than
  * their copy.

@@ -31,6 +31,15 @@ export const FREE_SLABS_MAX = 16;
 export class ChunkPool {
   readonly #free: Chunk[] = [];
   readonly #freeSlabs: Uint8Array[] = [];
+  readonly #chunkBytesMax: number;
+  /** Slabs waste too much of a small overlay. */
+  readonly hasSlabs: boolean;
+
+  /** @param overlayBytesMax A small overlay needs less free memory. */
+  constructor(overlayBytesMax: number = Number.POSITIVE_INFINITY) {
+    this.#chunkBytesMax = Math.min(FREE_CHUNKS_BYTES_MAX, overlayBytesMax / 2);
+    this.hasSlabs = overlayBytesMax >= 2 * FREE_SLABS_MAX * SLAB_BYTES;
+  }
 
   /** Returns a chunk with at least this many words, and with arbitrary contents. */
   take(words: number): Chunk {
@@ -40,7 +49,7 @@ export class ChunkPool {
 
   /** Nothing may read the chunk or a view of it afterwards. */
   give(chunk: Chunk): void {
-    const hasRoom = 4 * CHUNK_WORDS * this.#free.length < FREE_CHUNKS_BYTES_MAX;
+    const hasRoom = 4 * CHUNK_WORDS * this.#free.length < this.#chunkBytesMax;
     if (hasRoom && chunk.words.length === CHUNK_WORDS) this.#free.push(chunk);
   }
 

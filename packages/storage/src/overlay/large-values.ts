@@ -35,7 +35,8 @@ export class LargeValues {
   set(record: RecordId, value: Uint8Array): void {
     const { length } = value;
     const fits = length >= SLAB_VALUE_BYTES.min && length <= SLAB_VALUE_BYTES.max;
-    if (fits && this.bytes >= SLAB_BYTES) this.#inSlabs.set(record, this.#copyToSlab(value));
+    if (fits && this.#pool.hasSlabs && this.bytes >= SLAB_BYTES)
+      this.#inSlabs.set(record, this.#copyToSlab(value));
     else this.#keep(record, value);
   }
 

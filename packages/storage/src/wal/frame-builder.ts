@@ -4,8 +4,8 @@ import { encodedWriteSize } from "./wal-codec.ts";
 import { LogWriteTooLargeError } from "./wal-errors.ts";
 import type { WalWrite } from "./wal-records.ts";
 
-/** Larger buffers are not reused. */
-const KEPT_BYTES = 1024 * 1024;
+/** A larger buffer is reused only until the next full garbage collection. */
+const KEPT_BYTES = 256 * 1024;
 
 /**
  * Builds frames in a buffer that is reused: only one frame is in flight, so the previous one is
@@ -13,6 +13,7 @@ const KEPT_BYTES = 1024 * 1024;
  */
 export class FrameBuilder {
   #buffer = new Uint8Array(64 * 1024);
+  #large: WeakRef<Uint8Array> | undefined;
 
   build(
     header: Omit<FrameHeader, "crc" | "version">,
@@ -27,7 +28,13 @@ export class FrameBuilder {
   }
 
   #bufferOf(size: number): Uint8Array {
-    if (size > KEPT_BYTES) return new Uint8Array(size);
+    if (size > KEPT_BYTES) {
+      const kept = this.#large?.deref();
+      if (kept !== undefined && kept.length >= size) return kept.subarray(0, size);
+      const large = new Uint8Array(size + KEPT_BYTES);
+      this.#large = new WeakRef(large);
+      return large.subarray(0, size);
+    }
     if (size > this.#buffer.length) {
       this.#buffer = new Uint8Array(Math.min(KEPT_BYTES, size * 2));
     }

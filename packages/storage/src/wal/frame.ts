@@ -8,6 +8,8 @@ export const FRAME_HEADER_BYTES = 40;
 
 const MAGIC = 0x4c574648; // "HFWL"
 const FIRST_ROOM = SECTOR_BYTES - FRAME_HEADER_BYTES;
+/** Sectors without their markers. One checksum of many sectors is much faster than one of each. */
+const UNMARKED = new Uint8Array(64 * SECTOR_BYTES);
 const LOW = 0x1_0000_0000;
 const AT = {
   version: 1,
@@ -94,8 +96,13 @@ export function frameCrc(frame: Uint8Array): number {
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
   let crc = crc32cOfView(view, AT.version, AT.crc, 0);
   crc = crc32cOfView(view, FRAME_HEADER_BYTES, SECTOR_BYTES, crc);
-  for (let at = SECTOR_BYTES; at < frame.length; at += SECTOR_BYTES) {
-    crc = crc32cOfView(view, at + 1, at + SECTOR_BYTES, crc);
+  for (let from = SECTOR_BYTES; from < frame.length; from += UNMARKED.length) {
+    const part = frame.subarray(from, from + UNMARKED.length);
+    UNMARKED.set(part);
+    let end = 0;
+    for (let at = 0; at < part.length; at += SECTOR_BYTES, end += SECTOR_ROOM)
+      UNMARKED.copyWithin(end, at + 1, at + SECTOR_BYTES);
+    crc = crc32c(UNMARKED, 0, end, crc);
   }
   return crc;
 }

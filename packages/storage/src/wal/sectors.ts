@@ -57,14 +57,20 @@ export class SectorWriter {
   }
 
   block(block: Uint8Array): void {
-    let from = 0;
-    while (from < block.length) {
-      if (this.#at % SECTOR_BYTES === 0) this.#at++;
-      const run = Math.min(block.length - from, SECTOR_BYTES - (this.#at % SECTOR_BYTES));
-      this.#bytes.set(run === block.length ? block : block.subarray(from, from + run), this.#at);
-      this.#at += run;
-      from += run;
+    if (block.length === 0) return;
+    if (this.#at % SECTOR_BYTES === 0) this.#at++;
+    // Copies the block at once, and then makes room for the markers from its end on. A view of each
+    // sector would cost more.
+    const start = this.#at;
+    this.#bytes.set(block, start);
+    const first = SECTOR_BYTES - (start % SECTOR_BYTES);
+    const markers = Math.max(0, Math.ceil((block.length - first) / SECTOR_ROOM));
+    for (let shift = markers, end = start + block.length; shift > 0; shift--) {
+      const from = start + first + (shift - 1) * SECTOR_ROOM;
+      this.#bytes.copyWithin(from + shift, from, end);
+      end = from;
     }
+    this.#at += block.length + markers;
   }
 }
 

@@ -17,12 +17,13 @@ const onHeartbeatStream: readonly Message[] = [
   { kind: "read-index-request", ...envelope, id: 1 },
   { kind: "read-index-response", ...envelope, id: 1, index: undefined },
   { kind: "timeout-now", ...envelope },
+  { kind: "append-accepted", ...session, match: 0 },
+  { kind: "append-rejected", ...session, rejected: 1, hint: entry },
+  { kind: "leader-durable", ...envelope, index: 1 },
 ];
 
 const onRaftStream: readonly Message[] = [
   { kind: "append-request", ...session, prev: entry, entries: [], commit: 0, floor: 0 },
-  { kind: "append-accepted", ...session, match: 0 },
-  { kind: "append-rejected", ...session, rejected: 1, hint: entry },
 ];
 
 test.each(onHeartbeatStream)("$kind is not sent on the stream of appends", (message) => {

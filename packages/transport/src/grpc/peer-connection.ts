@@ -11,8 +11,8 @@ import { StreamWriter } from "./stream-writer.ts";
 import type { Dial } from "./tcp-probe.ts";
 
 /**
- * A peer has two streams, so that elections, heartbeats and reads never wait behind a large append
- * (decision 32).
+ * A peer has two streams, so that elections, heartbeats, acknowledgements and reads never wait
+ * behind a large append (decision 32).
  */
 export type StreamName = "raft" | "heartbeat";
 
@@ -24,9 +24,7 @@ export function streamNameOf(peerMessage: PeerMessage): StreamName {
   if (peerMessage.kind !== "raft") return "raft";
   switch (peerMessage.message.kind) {
     case "append-request":
-    case "append-accepted":
-    case "append-rejected":
-    case "leader-durable":
+
     case "snapshot-offer":
       return "raft";
     default:

@@ -225,6 +225,7 @@ export class PeerServer {
     const connection = new ClientConnection(socket, parts, {
       messageBytesMax: limits.wireBytesMax,
       streamWindowBytes: limits.streamWindowBytes,
+      streamWindowBytesMax: limits.streamWindowBytesMax,
       // Pings detect a peer that lost power without closing its connection.
       pingMs: limits.idleMs,
       pingTimeoutMs: limits.pingTimeoutMs,

@@ -1,0 +1,97 @@
+import { PerformanceObserver } from "node:perf_hooks";
+import { getHeapStatistics, setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
+import { limitAllocator } from "./allocator.ts";
+import type { MemoryBudget } from "./memory-budget.ts";
+
+/** The share of the memory for data that dead buffers may take. */
+const GARBAGE_SHARE = 3 / 16;
+/**
+ * Above this share of the budget, the node returns free memory to the system, at every so many
+ * checks.
+ */
+const SHORT_SHARE = 0.6;
+const CHECKS_PER_TRIM = 20;
+/**
+ * The interval of the checks, in ms, and their number after each garbage collection. An idle node
+ * has none.
+ */
+const CHECK_MS = 5;
+const CHECKS = 200;
+
+type Collect = (options?: { readonly type: "minor" }) => void;
+
+/**
+ * Collects dead buffers before they exceed a small budget. V8 sizes its heap for the container, but
+ * lets buffers grow by 64 MiB and more in any container (decision 79).
+ */
+export class GarbageLimit {
+  readonly #budget: MemoryBudget;
+  readonly #collect: Collect = exposeCollector();
+  readonly #observer = new PerformanceObserver(() => this.#watch());
+  #timer: NodeJS.Timeout | undefined;
+  #checksLeft = 0;
+  #checks = 0;
+  /** Whether the last check has collected the young generation. */
+  #wasCollected = false;
+  readonly #trim: (() => void) | undefined;
+  /** The lowest size of all buffers since the last full collection. */
+  #liveBytes = Number.POSITIVE_INFINITY;
+
+  /** Returns `undefined` if V8's own limits suit the budget. */
+  static async start(budget: MemoryBudget): Promise<GarbageLimit | undefined> {
+    return budget.scale < 1 ? new GarbageLimit(budget, await limitAllocator()) : undefined;
+  }
+
+  private constructor(budget: MemoryBudget, trim: (() => void) | undefined) {
+    this.#trim = trim;
+    this.#budget = budget;
+    this.#observer.observe({ type: "gc" });
+    this.#watch();
+  }
+
+  close(): void {
+    this.#observer.disconnect();
+    clearInterval(this.#timer);
+  }
+
+  #watch(): void {
+    this.#checksLeft = CHECKS;
+    this.#timer ??= setInterval(() => this.#check(), CHECK_MS).unref();
+  }
+
+  #check(): void {
+    if (--this.#checksLeft === 0) {
+      clearInterval(this.#timer);
+      this.#timer = undefined;
+    }
+    const budget = this.#budget;
+    if (++this.#checks % CHECKS_PER_TRIM === 0 && budget.usedBytes() > SHORT_SHARE * budget.bytes)
+      this.#trim?.();
+    const bytesMax = budget.part(GARBAGE_SHARE, Number.POSITIVE_INFINITY);
+    // V8 frees buffers in another thread, so only the next check shows what a collection has freed.
+    const wasCollected = this.#wasCollected;
+    this.#wasCollected = false;
+    if (this.#growth() < (wasCollected ? 0.75 : 1) * bytesMax) return;
+    if (!wasCollected) {
+      this.#wasCollected = true;
+      return this.#collect({ type: "minor" });
+    }
+    this.#collect();
+    // This waits for that thread.
+    this.#collect({ type: "minor" });
+    this.#liveBytes = getHeapStatistics().external_memory;
+  }
+
+  #growth(): number {
+    const bytes = getHeapStatistics().external_memory;
+    this.#liveBytes = Math.min(this.#liveBytes, bytes);
+    return bytes - this.#liveBytes;
+  }
+}
+
+/** The flag affects only contexts that are created later, so an application gets no new global. */
+function exposeCollector(): Collect {
+  setFlagsFromString("--expose-gc");
+  return runInNewContext("gc");
+}

@@ -1,0 +1,41 @@
+import { expect, test } from "vitest";
+import { LONE_CONFIG } from "../lone-node.ts";
+import { replicaOptions } from "../node-options.ts";
+import { MemoryBudget } from "./memory-budget.ts";
+
+const MIB = 1024 * 1024;
+
+test.each([
+  [0, false, 1024, 1024],
+  [300, false, 1024, 300],
+  [4096, false, 1024, 1024],
+  [0, true, 1024, 512],
+  [0, true, 300, 256],
+  [900, true, 1024, 900],
+])(
+  "a setting of %d MiB (embedded: %s) in a container of %d MiB gives %d MiB",
+  (configured, isEmbedded, available, expected) => {
+    expect(new MemoryBudget(configured * MIB, isEmbedded, available * MIB).bytes).toBe(
+      expected * MIB,
+    );
+  },
+);
+
+test("a budget that is too small says what to raise", () => {
+  expect(() => new MemoryBudget(0, false, 128 * MIB).check({})).toThrow(
+    "the node has 128 MiB of memory, but needs 256 MiB under load: raise the memory limit of its container",
+  );
+  expect(() => new MemoryBudget(MIB, false, 512 * MIB).check({})).toThrow("limits.memoryBytes");
+  expect(() =>
+    new MemoryBudget(0, false, 256 * MIB).check({ clients: { requestBytesMax: 10 * MIB } }),
+  ).toThrow(/needs 768 MiB.*lower clients.requestBytesMax/);
+});
+
+test.each([
+  [256, 8],
+  [1152, 256],
+  [8192, 512],
+])("with %d MiB the key index gets %d MiB", (available, expected) => {
+  const { keyIndex } = replicaOptions(LONE_CONFIG, new MemoryBudget(0, false, available * MIB));
+  expect(keyIndex.loadedBytesMax).toBe(expected * MIB);
+});

@@ -1,0 +1,93 @@
+import { readFileSync } from "node:fs";
+import { totalmem } from "node:os";
+import { HoldfastError } from "@holdfast/base";
+import type { ClusterConfig } from "@holdfast/config";
+
+const MIB = 1024 * 1024;
+/** The smallest budget that a node accepts. */
+const BUDGET_BYTES_MIN = 256 * MIB;
+/** What Node.js, the program and its heap need before the first request. */
+const PROGRAM_BYTES = 128 * MIB;
+/** With this much for data, caches and queues have their default sizes. */
+const AMPLE_BYTES = 1024 * MIB;
+/**
+ * The memory for data must hold the largest request this many times: in copies, in queues, and as
+ * garbage.
+ */
+const REQUESTS_MIN = 64;
+
+class TooLittleMemoryError extends HoldfastError {
+  readonly code = "TOO_LITTLE_MEMORY";
+  readonly outcome = "not-applied";
+}
+
+/** The memory of a node, from which its caches and queues derive their sizes (decision 79). */
+export class MemoryBudget {
+  readonly bytes: number;
+  readonly #dataBytes: number;
+  readonly #isConfigured: boolean;
+
+  /**
+   * @param configured `limits.memoryBytes`; 0 if it is not set.
+   * @param isEmbedded Whether an application needs half of the machine's memory.
+   */
+  constructor(configured = 0, isEmbedded = false, available: number = availableBytes()) {
+    const share = isEmbedded ? Math.max(Math.floor(available / 2), BUDGET_BYTES_MIN) : available;
+    this.bytes = Math.min(configured || share, available);
+    this.#isConfigured = this.bytes < available && configured > 0;
+    this.#dataBytes = Math.max(this.bytes, BUDGET_BYTES_MIN) - PROGRAM_BYTES;
+  }
+
+  /** The factor for the default sizes of caches and queues, at most 1. */
+  get scale(): number {
+    return Math.min(1, this.#dataBytes / AMPLE_BYTES);
+  }
+
+  scaled(size: number): number {
+    return Math.floor(size * this.scale);
+  }
+
+  /** A share of the memory for data, for a limit whose default suits only large machines. */
+  part(share: number, bytesMax: number): number {
+    return Math.min(Math.floor(share * this.#dataBytes), bytesMax);
+  }
+
+  /**
+   * The resident memory of the process. On Linux it excludes LevelDB's mapped files, which the
+   * kernel can drop.
+   */
+  usedBytes(): number {
+    try {
+      return (
+        1024 *
+          Number(/^RssAnon:\s*(\d+)/m.exec(readFileSync("/proc/self/status", "latin1"))?.[1]) ||
+        process.memoryUsage.rss()
+      );
+    } catch {
+      return process.memoryUsage.rss();
+    }
+  }
+
+  /** @throws TooLittleMemoryError */
+  check({ clients }: Pick<ClusterConfig, "clients">): void {
+    const needed = Math.max(
+      BUDGET_BYTES_MIN,
+      PROGRAM_BYTES + REQUESTS_MIN * (clients?.requestBytesMax ?? 0),
+    );
+    if (this.bytes >= needed) return;
+    const limit = this.#isConfigured ? "limits.memoryBytes" : "the memory limit of its container";
+    const otherwise =
+      needed > BUDGET_BYTES_MIN ? ", or lower clients.requestBytesMax (--max-request-bytes)" : "";
+    throw new TooLittleMemoryError(
+      `the node has ${Math.floor(this.bytes / MIB)} MiB of memory, but needs ${Math.ceil(needed / MIB)} MiB under load: raise ${limit}${otherwise}`,
+    );
+  }
+}
+
+/**
+ * Without a limit, `constrainedMemory` returns 0, `undefined` or a huge number, depending on the
+ * system.
+ */
+function availableBytes(): number {
+  return Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
+}

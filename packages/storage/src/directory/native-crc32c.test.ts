@@ -1,0 +1,14 @@
+import { randomBytes } from "node:crypto";
+import { crc32c, crc32cOfView } from "@holdfast/base";
+import { expect, test } from "vitest";
+import { loadNativeCrc32c } from "./native-crc32c.ts";
+
+test("the native checksum equals ours, also if it continues another one", async () => {
+  expect(await loadNativeCrc32c()).toBe(true);
+  const bytes = new Uint8Array(randomBytes(100_000));
+  const view = new DataView(bytes.buffer);
+
+  for (const previous of [0, 1, 2 ** 31, 2 ** 32 - 1])
+    for (const end of [1026, 1027, 4099, bytes.length])
+      expect(crc32c(bytes, 3, end, previous)).toBe(crc32cOfView(view, 3, end, previous));
+});

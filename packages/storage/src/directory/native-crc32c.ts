@@ -1,0 +1,14 @@
+import { accelerateCrc32c } from "@holdfast/base";
+
+/**
+ * Uses the processor's instruction for CRC-32C. Returns false if its optional package is missing,
+ * or has no binary for this platform.
+ */
+export async function loadNativeCrc32c(): Promise<boolean> {
+  try {
+    accelerateCrc32c((await import("@node-rs/crc32")).crc32c);
+    return true;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,58 @@
+import { startCluster, temporaryDirectory } from "@holdfast/testkit";
+import { expect, test } from "vitest";
+import { requireTool } from "../support/require-tool.ts";
+import { Deployment } from "./deployment.ts";
+import { goProgram, THIS_CHECKOUT } from "./load-process.ts";
+import { MemoryGroup } from "./memory-group.ts";
+
+test("a member with TLS and a backup serves more large requests than fit into its 256 MiB", {
+  timeout: 300_000,
+}, async (context) => {
+  for (const tool of ["go", "etcdctl"]) requireTool(tool, context);
+  if (!MemoryGroup.isAvailable) context.skip("needs cgroups: run as root on Linux");
+  await using program = await goProgram();
+  await using backup = await temporaryDirectory();
+  const conditions = {
+    nodes: 1,
+    tls: true,
+    memoryMiB: 256,
+    flags: [`--holdfast-backup-target=file://${backup.path}`],
+  };
+  await using cluster = await Deployment.start(THIS_CHECKOUT, conditions, program);
+  using clients = program.connect(cluster, { keys: 30_000, isRandom: true });
+
+  for (const load of ["objects:30000", "put:256", "large:32", "getlarge:128"]) {
+    const { failed } = await clients.run(load, 2);
+    await cluster.checkRunning(load);
+    expect(failed, load).toBe(0);
+  }
+
+  await cluster.etcdctl("get", "--prefix", "/registry/", "--command-timeout=120s");
+  await expect(cluster.etcdctl("del", "--prefix", "/registry/")).rejects.toThrow(
+    "delete smaller ranges",
+  );
+  await cluster.etcdctl("del", "/registry/pods-0", "/registry/pods-4", "--command-timeout=120s");
+  await cluster.checkRunning("the deletion");
+});
+
+test("a node refuses a deletion and a lease that its memory could not end", async () => {
+  await using cluster = await startCluster({
+    nodes: 1,
+    limits: { memoryBytes: 256 * 1024 * 1024 },
+  });
+  await using store = await cluster.connect({ callTimeoutMs: 60_000 });
+  const { id: lease } = await store.lease({ ttlSeconds: 600 });
+  const fill = async (prefix: string, options: { lease?: typeof lease }): Promise<void> => {
+    for (let part = 0; part < 30; part++)
+      await Promise.all(
+        Array.from({ length: 1000 }, (_, at) => store.put(`${prefix}/${part}/${at}`, "", options)),
+      );
+  };
+  const refusal = { code: "TOO_MANY_KEYS", outcome: "not-applied" };
+
+  await fill("plain", {});
+
+  await expect(store.delete({ prefix: "plain/" })).rejects.toMatchObject(refusal);
+  await expect(fill("leased", { lease })).rejects.toMatchObject(refusal);
+  expect(await store.delete({ prefix: "plain/1" })).toMatchObject({ deleted: 11_000 });
+});
