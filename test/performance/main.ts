@@ -40,7 +40,7 @@ distant members with --rtt, and otherwise large values, snapshots and restarts.
 --mbits N    with --rtt: the rate of each link, in Mbit/s
 --nodes N    the number of members (default 3)
 --memory MIB instead of --vs: compare Holdfast in cgroups of this size with Holdfast without a limit. Then run all
-             loads, a restart and snapshot transfers with 1 GiB of data and ten keyspaces. Needs root and 40 minutes.`;
+             loads, a restart and snapshot transfers with 1 GiB of data and ten keyspaces. Needs root and 15 minutes.`;
 
 const WARM_UP_SECONDS = 5;
 const KILLS = 20;
@@ -105,7 +105,12 @@ async function runDeployed(options: DeployedOptions, only?: readonly string[]): 
   show(`${table}\n\n${cpuTable(measured, name)}`);
   if (memoryMiB !== undefined && only === undefined) {
     show("\n| step | s | anonymous memory: MiB | failed requests |\n| --- | --- | --- | --- |");
-    for await (const step of tryMemoryLimit({ ...options, objects: 500_000, keyspaces: 10 }))
+    for await (const step of tryMemoryLimit({
+      ...options,
+      values: 500_000,
+      objects: 20_000,
+      keyspaces: 10,
+    }))
       show(
         `| ${step.name} | ${step.seconds.toFixed(1)} | ${step.peakMiB.toFixed(0)} | ${step.failed} |`,
       );

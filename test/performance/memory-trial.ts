@@ -23,12 +23,14 @@ const LOADS = [
   "large:128",
   "getlarge:256",
 ];
-const OF_SMALL_KEYS = /^(put|get|prefix):/;
+const OF_VALUES = /^(put|get|prefix):/;
 const KEYSPACE_LOADS = ["put:128", "medium:16", "large:4", "list:1"];
 
 export interface MemoryTrial extends Conditions {
   readonly seconds: number;
-  /** The number of objects of 2 KiB in `default`. Each named keyspace gets a fiftieth. */
+  /** The number of values of 2 KiB in `default`. */
+  readonly values: number;
+  /** The number of objects that it gets for lists. Each named keyspace gets a tenth. */
   readonly objects: number;
   readonly keyspaces: number;
   /** Default: all. */
@@ -76,16 +78,20 @@ export async function* tryMemoryLimit(trial: MemoryTrial): AsyncGenerator<TrialS
   for (const keyspace of names)
     yield await step(
       `objects in ${keyspace}`,
-      program.load(cluster, `objects:${objects / 50}`, { keyspace }),
+      program.load(cluster, `objects:${objects / 10}`, { keyspace }),
     );
   for (const load of KEYSPACE_LOADS) {
     const runs = names.map((keyspace) =>
-      program.load(cluster, load, { keyspace, seconds, keys: objects / 50, isRandom: true }),
+      program.load(cluster, load, { keyspace, seconds, keys: objects / 10, isRandom: true }),
     );
     yield await step(`${load} in ${names.length} keyspaces at once`, ...runs);
   }
-  for (const load of ["fill:10000", `objects:${objects}`, ...loads]) {
-    const keys = OF_SMALL_KEYS.test(load) ? 10_000 : objects;
+  yield await step(
+    `${trial.values} values of 2 KiB`,
+    program.load(cluster, `fill:${trial.values}`, { valueBytes: 2048, isRandom: true }),
+  );
+  for (const load of [`objects:${objects}`, ...loads]) {
+    const keys = OF_VALUES.test(load) ? trial.values : objects;
     yield await step(load, program.load(cluster, load, { seconds, keys, isRandom: true }));
   }
   yield await step("a restart after `kill -9`", cluster.restart());

@@ -11,6 +11,7 @@ const MIB = 1024 * 1024;
 /** A node opens such an engine beside its own, so it must fit into the smallest memory budget. */
 export const TEMPORARY_ENGINE: Parameters<typeof openLevelEngine>[1] = {
   cacheSize: MIB,
+  openFilesMax: 100,
   writeBufferSize: 2 * MIB,
   reusedBatchBytesMax: 4 * MIB,
   indexBytesMax: 4 * MIB,

@@ -11,7 +11,11 @@ const GARBAGE_SHARE = 3 / 16;
  * checks.
  */
 const SHORT_SHARE = 0.6;
-const CHECKS_PER_TRIM = 20;
+const CHECKS_PER_TRIM = 10;
+/** Above this share, the garbage of heap and buffers may take only a quarter of the free memory. */
+const CRITICAL_SHARE = 0.75;
+/** A collection for less garbage would only take the time that frees memory. */
+const GARBAGE_BYTES_MIN = 4 * 1024 * 1024;
 /**
  * The interval of the checks, in ms, and their number after each garbage collection. An idle node
  * has none.
@@ -32,11 +36,14 @@ export class GarbageLimit {
   #timer: NodeJS.Timeout | undefined;
   #checksLeft = 0;
   #checks = 0;
+  #isShort = false;
   /** Whether the last check has collected the young generation. */
   #wasCollected = false;
   readonly #trim: (() => void) | undefined;
   /** The lowest size of all buffers since the last full collection. */
   #liveBytes = Number.POSITIVE_INFINITY;
+  /** The same with the heap. */
+  #liveTotal = Number.POSITIVE_INFINITY;
 
   /** Returns `undefined` if V8's own limits suit the budget. */
   static async start(budget: MemoryBudget): Promise<GarbageLimit | undefined> {
@@ -66,27 +73,44 @@ export class GarbageLimit {
       this.#timer = undefined;
     }
     const budget = this.#budget;
-    if (++this.#checks % CHECKS_PER_TRIM === 0 && budget.usedBytes() > SHORT_SHARE * budget.bytes)
-      this.#trim?.();
+    if (++this.#checks % CHECKS_PER_TRIM === 0) {
+      this.#isShort = budget.usedBytes() > SHORT_SHARE * budget.processBytes;
+      if (this.#isShort) this.#trim?.();
+    }
+    const { external_memory: buffers, used_heap_size: heap } = getHeapStatistics();
+    this.#liveBytes = Math.min(this.#liveBytes, buffers);
+    this.#liveTotal = Math.min(this.#liveTotal, buffers + heap);
+    if (this.#isCritical(buffers + heap - this.#liveTotal)) {
+      this.#collectAll();
+      return this.#trim?.();
+    }
     const bytesMax = budget.part(GARBAGE_SHARE, Number.POSITIVE_INFINITY);
     // V8 frees buffers in another thread, so only the next check shows what a collection has freed.
     const wasCollected = this.#wasCollected;
     this.#wasCollected = false;
-    if (this.#growth() < (wasCollected ? 0.75 : 1) * bytesMax) return;
+    if (buffers - this.#liveBytes < (wasCollected ? 0.75 : 1) * bytesMax) return;
     if (!wasCollected) {
       this.#wasCollected = true;
       return this.#collect({ type: "minor" });
     }
-    this.#collect();
-    // This waits for that thread.
-    this.#collect({ type: "minor" });
-    this.#liveBytes = getHeapStatistics().external_memory;
+    this.#collectAll();
   }
 
-  #growth(): number {
-    const bytes = getHeapStatistics().external_memory;
-    this.#liveBytes = Math.min(this.#liveBytes, bytes);
-    return bytes - this.#liveBytes;
+  #isCritical(garbage: number): boolean {
+    if (!this.#isShort || garbage < GARBAGE_BYTES_MIN) return false;
+    const { processBytes: bytes } = this.#budget;
+    const used = this.#budget.usedBytes();
+
+    return used > CRITICAL_SHARE * bytes && garbage > (bytes - used) / 4;
+  }
+
+  #collectAll(): void {
+    this.#collect();
+    // This waits for the thread that frees the buffers.
+    this.#collect({ type: "minor" });
+    const { external_memory: buffers, used_heap_size: heap } = getHeapStatistics();
+    this.#liveBytes = buffers;
+    this.#liveTotal = buffers + heap;
   }
 }
 

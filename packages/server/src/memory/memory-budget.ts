@@ -24,6 +24,8 @@ class TooLittleMemoryError extends HoldfastError {
 /** The memory of a node, from which its caches and queues derive their sizes (decision 79). */
 export class MemoryBudget {
   readonly bytes: number;
+  /** The limit of the whole process, with the application of an embedded member. */
+  readonly processBytes: number;
   readonly #dataBytes: number;
   readonly #isConfigured: boolean;
 
@@ -34,6 +36,7 @@ export class MemoryBudget {
   constructor(configured = 0, isEmbedded = false, available: number = availableBytes()) {
     const share = isEmbedded ? Math.max(Math.floor(available / 2), BUDGET_BYTES_MIN) : available;
     this.bytes = Math.min(configured || share, available);
+    this.processBytes = isEmbedded ? available : this.bytes;
     this.#isConfigured = this.bytes < available && configured > 0;
     this.#dataBytes = Math.max(this.bytes, BUDGET_BYTES_MIN) - PROGRAM_BYTES;
   }

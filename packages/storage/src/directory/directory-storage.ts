@@ -10,7 +10,7 @@ import {
 import { DiskSpaceMonitor } from "../disk-space/disk-space-monitor.ts";
 import { nodeFiles } from "../files/node-files.ts";
 import type { Files } from "../files.ts";
-import { LEVEL_SIZES } from "../level/level-engine.ts";
+import { LEVEL_SIZES, OPEN_FILES_MAX } from "../level/level-engine.ts";
 import type { NodeStorage } from "../node-storage.ts";
 import { DataDirectory, makeDirectory } from "./data-directory.ts";
 import { claimDirectory } from "./directory-claim.ts";
@@ -167,6 +167,7 @@ function scaled(sizes: typeof LEVEL_SIZES, scale = 1): StoreSizes {
   const { cacheSize, writeBufferSize, indexBytesMax, reusedBatchBytesMax } = sizes;
   return {
     ...sizes,
+    openFilesMax: Math.floor(scale * OPEN_FILES_MAX),
     reusedBatchBytesMax: Math.floor(scale * reusedBatchBytesMax),
     cacheSize: Math.floor(scale * cacheSize),
     writeBufferSize: Math.floor(scale * writeBufferSize),

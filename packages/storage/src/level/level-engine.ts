@@ -38,6 +38,8 @@ export interface LevelEngineOptions {
   readonly compression?: boolean;
   /** @default REUSED_BATCH_BYTES_MAX */
   readonly reusedBatchBytesMax?: number;
+  /** LevelDB keeps the index of each open table in memory. Default: 1000. */
+  readonly openFilesMax?: number;
   /** @default INDEX_BYTES_MAX */
   readonly indexBytesMax?: number;
   /** Default: two jobs for this engine alone, which suits Node's default pool of four threads. */
@@ -60,6 +62,7 @@ export const LEVEL_SIZES: Readonly<
   indexBytesMax: INDEX_BYTES_MAX,
   reusedBatchBytesMax: REUSED_BATCH_BYTES_MAX,
 };
+export const OPEN_FILES_MAX = 1_000;
 const JOBS_MAX = 2;
 /**
  * A batch is passed to LevelDB in slices of this many rows, so that a large one does not block the
@@ -104,6 +107,7 @@ export async function openLevelEngine(
     cacheSize: options.cacheSize ?? LEVEL_SIZES.cacheSize,
     writeBufferSize: options.writeBufferSize ?? LEVEL_SIZES.writeBufferSize,
     compression: options.compression ?? true,
+    maxOpenFiles: options.openFilesMax ?? OPEN_FILES_MAX,
   });
   try {
     await database.open();

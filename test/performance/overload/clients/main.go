@@ -217,7 +217,7 @@ func (run *load) on(connected []*clientv3.Client, amount string, duration time.D
 		err := run.failover(connected[0], int(number))
 		return time.Since(start).Seconds(), err
 	case "fill":
-		run.fill(connected, int(number), func(at int) clientv3.Op { return clientv3.OpPut(keyOf(at), value) })
+		run.fill(connected, int(number), func(at int) clientv3.Op { return clientv3.OpPut(keyOf(at), nextValue()) })
 		return time.Since(start).Seconds(), nil
 	case "list":
 		run.listAll(connected)
