@@ -76,11 +76,11 @@ export class Deployment implements AsyncDisposable {
     throw new Error(`a member ended during ${during}\n${await this.#cluster?.lastLogLines()}`);
   }
 
-  holdfast(...args: readonly string[]): Promise<unknown> {
+  holdfast(...args: readonly string[]): Promise<{ readonly stdout: Buffer }> {
     return this.#run([...commandOf(THIS_CHECKOUT, "holdfast"), ...args]);
   }
 
-  etcdctl(...args: readonly string[]): Promise<unknown> {
+  etcdctl(...args: readonly string[]): Promise<{ readonly stdout: Buffer }> {
     return this.#run([etcdTool("etcdctl"), ...args]);
   }
 
@@ -147,6 +147,8 @@ export class Deployment implements AsyncDisposable {
     } finally {
       await this.checkRunning("its start");
     }
+    // With unequal links, the place of the leader decides the result.
+    if (links && links.rttMs.length > 1) await this.#moveLeaderToFirst();
     const samples = setInterval(() => {
       for (const { pid, isRunning } of this.nodes)
         if (isRunning) this.#peakMiB = Math.max(this.#peakMiB, anonymousMiB(pid));
@@ -154,12 +156,21 @@ export class Deployment implements AsyncDisposable {
     this.#cleanUps.push(() => clearInterval(samples));
   }
 
+  async #moveLeaderToFirst(): Promise<void> {
+    const { stdout } = await this.etcdctl("endpoint", "status");
+    await this.etcdctl(
+      "move-leader",
+      String(stdout).split(", ")[1] ?? "",
+      `--endpoints=${this.endpoints.slice(1)}`,
+    );
+  }
+
   #use<Resource extends Disposable>(resource: Resource): Resource {
     this.#cleanUps.push(() => resource[Symbol.dispose]());
     return resource;
   }
 
-  #run([program = "", ...args]: readonly string[]): Promise<unknown> {
+  #run([program = "", ...args]: readonly string[]): Promise<{ readonly stdout: Buffer }> {
     const at = this.certificates;
     const tls =
       at === undefined

@@ -86,6 +86,10 @@ interface BatchHeader {
 }
 
 const RETRY_DOUBLINGS_MAX = 4;
+/** Each this many pending bytes need one `retryMs`, because a slow link may still carry them. */
+const BYTES_PER_RETRY = 256 * 1024;
+/** With more, a lost batch would reach its deadline first. */
+const TRANSFER_RETRIES_MAX = 4;
 const LEADER_OVERLOADED = "the leader has too many uncommitted entries";
 const SEQUENCE_IN_USE = "a batch of another user with the same session and sequence is under way";
 const ALL_DISKS_FULL =
@@ -365,10 +369,14 @@ export class Proposer {
    * Whether to send a batch again: never while it is in the log of this leader, otherwise at
    * growing intervals, because copies slow a busy leader down further.
    */
-  #isDue({ acceptedInTerm, sentAt, timesSent }: PendingBatch, now: Millis): boolean {
+  #isDue({ acceptedInTerm, sentAt, timesSent, timesRefused }: PendingBatch, now: Millis): boolean {
     const { core, self, retryMs } = this.#parts;
     if (acceptedInTerm === core.status().term && core.leader === self) return false;
-    return now - sentAt >= retryMs * 2 ** Math.min(Math.max(timesSent - 1, 0), RETRY_DOUBLINGS_MAX);
+    const forTransfer = timesSent > timesRefused ? Math.floor(this.#bytes / BYTES_PER_RETRY) : 0;
+    const forAnswer = 2 ** Math.min(Math.max(timesSent - 1, 0), RETRY_DOUBLINGS_MAX);
+    return (
+      now - sentAt >= retryMs * Math.max(forAnswer, Math.min(forTransfer, TRANSFER_RETRIES_MAX))
+    );
   }
 
   #timedOut(batch: PendingBatch): HoldfastError {
