@@ -38,7 +38,7 @@ async function holdfast(
 }
 
 function textOf(stream: PassThrough): string {
-  const bytes: unknown = stream.read();
+  const bytes: unknown = stream.read(stream.readableLength);
   return bytes instanceof Buffer ? bytes.toString() : "";
 }
 

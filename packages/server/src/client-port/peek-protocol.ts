@@ -54,7 +54,8 @@ export function peekProtocol(
     if (chunk === null) return;
     seen = seen.length === 0 ? chunk : Buffer.concat([seen, chunk]);
     const protocol = protocolOf(seen);
-    if (protocol === undefined) return;
+    // Since Node.js 26, `read` returns only the first of the buffered chunks.
+    if (protocol === undefined) return read();
     finish();
     socket.unshift(seen);
     done(protocol);

@@ -15,8 +15,12 @@ const LINE_FEED = 0x0a;
  */
 export function parseInPieces(server: Server): void {
   server.prependListener("connection", (socket) => {
-    const peeked = socket.read() as Buffer | null;
-    for (const piece of peeked === null ? [] : piecesOf(peeked).reverse()) socket.unshift(piece);
+    // Since Node.js 26, `read` returns only the first of the buffered chunks.
+    const peeked: Buffer[] = [];
+    do peeked.push(socket.read() ?? Buffer.alloc(0));
+    while (socket.readableLength > 0);
+    const bytes = Buffer.concat(peeked);
+    for (const piece of bytes.length === 0 ? [] : piecesOf(bytes).reverse()) socket.unshift(piece);
     const push = socket.push.bind(socket);
     socket.push = (chunk: Buffer | null) => {
       if (chunk === null) return push(null);

@@ -191,7 +191,9 @@ export class PeerServer {
       const compared = Math.min(seen.length, PREFACE.length);
       const preface = seen[0] === PREFACE[0] ? PREFACE : FORWARDING_PREFACE;
       if (preface.compare(seen, 0, compared, 0, compared) !== 0) socket.destroy();
-      if (socket.destroyed || seen.length < PREFACE.length) return;
+      if (socket.destroyed) return;
+      // Since Node.js 26, `read` returns only the first of the buffered chunks.
+      if (seen.length < PREFACE.length) return look();
       cancel();
       socket.off("readable", look);
       if (preface !== PREFACE) return this.#handOver(socket, seen.subarray(preface.length));
