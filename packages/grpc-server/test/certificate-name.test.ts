@@ -12,7 +12,7 @@ import { GrpcServer } from "../src/grpc-server.ts";
 const notAfter = new Date(Date.now() + 60_000);
 const authority = await createAuthority({ name: "the cluster's CA", notAfter });
 const stranger = await createAuthority({ name: "another CA", notAfter });
-const server = await issueCertificate(authority, { name: "n1", hosts: ["127.0.0.1"], notAfter });
+const server = await issueCertificate(authority, { name: "n1", hosts: ["localhost"], notAfter });
 
 /**
  * Calls a unary and a streaming method. Returns the names that their handlers found on the
@@ -56,8 +56,8 @@ async function namesSeen(client: IssuedCertificate | undefined) {
     client && Buffer.from(client.key),
     client && Buffer.from(client.certificate),
   );
-  const kv = new KV(`127.0.0.1:${port}`, secure);
-  const watch = new Watch(`127.0.0.1:${port}`, secure);
+  const kv = new KV(`localhost:${port}`, secure);
+  const watch = new Watch(`localhost:${port}`, secure);
   onTestFinished(() => {
     kv.close();
     watch.close();

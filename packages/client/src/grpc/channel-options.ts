@@ -1,3 +1,4 @@
+import { isIP } from "node:net";
 import type { ChannelOptions } from "@grpc/grpc-js";
 import { httpProxyFor } from "./http-proxy.ts";
 
@@ -49,7 +50,16 @@ export function channelOptions(address: string): ChannelOptions {
   const isProxied = httpProxyFor(address, process.env) !== undefined;
   const options: KnownChannelOptions = {
     ...KNOWN_OPTIONS,
+    // grpc-js would send the address as the server name of TLS, which Node.js 26 refuses
+    // (findings/grpc-js-cannot-reach-ip-addresses-with-tls.sh).
+    ...(ipAddressOf(address) && { "grpc.ssl_target_name_override": "ip-address.invalid" }),
     "grpc.enable_http_proxy": isProxied ? 1 : 0,
   };
   return { ...options };
+}
+
+/** The host of `host:port`, if it is an IP address. */
+export function ipAddressOf(address: string): string | undefined {
+  const host = address.replace(/^\[|\]?:\d+$/g, "");
+  return isIP(host) === 0 ? undefined : host;
 }

@@ -1,10 +1,16 @@
 import { readFileSync } from "node:fs";
-import { createSecureContext, type SecureContextOptions } from "node:tls";
+import {
+  checkServerIdentity,
+  createSecureContext,
+  type SecureContext,
+  type SecureContextOptions,
+} from "node:tls";
 import { type ChannelCredentials, type ClientOptions, credentials } from "@grpc/grpc-js";
 import { messageOf } from "@holdfast/protocol/runtime";
 import { BYTES, checkFields, type Fields, isRecord, rule, TEXT } from "../core/fields.ts";
 import { checkKeyspaceName } from "../core/keyspaces.ts";
 import { invalidArgument } from "../core/request-error.ts";
+import { ipAddressOf } from "./channel-options.ts";
 import { clientArguments } from "./client-arguments.ts";
 import { choosing, KEYSPACE_HEADER } from "./keyspace-metadata.ts";
 import { LogIn, type LogInOptions } from "./log-in.ts";
@@ -68,7 +74,7 @@ export class NodeAccess {
   readonly logIn: LogIn;
   readonly keyspace: string | undefined;
   readonly #tls: AccessOptions["tls"];
-  #credentials: ChannelCredentials;
+  #context: SecureContext | undefined;
 
   /**
    * @throws RequestError INVALID_ARGUMENT for invalid certificates, or a user without a password;
@@ -84,7 +90,7 @@ export class NodeAccess {
     this.#tls = tls;
     this.logIn = new LogIn(user, this.keyspace);
     try {
-      this.#credentials = create(tls);
+      this.#context = create(tls);
     } catch (failure) {
       throw invalidArgument(`the certificates cannot be used: ${messageOf(failure)}`);
     }
@@ -92,14 +98,14 @@ export class NodeAccess {
 
   /** The credentials and the options for a client of the node at `address`. */
   to(address: string): readonly [string, ChannelCredentials, ClientOptions] {
-    const credentials = this.#newCredentials();
+    const credentials = this.#newCredentials(address);
     const interceptors = this.logIn.interceptors(address, credentials);
     return clientArguments(address, credentials, [...choosing(this.keyspace), ...interceptors]);
   }
 
   /** The certificates and the headers for HTTP requests to the node at `address`. */
   async forHttp(address: string): Promise<HttpAccess> {
-    const token = await this.logIn.tokenFor(address, this.#newCredentials());
+    const token = await this.logIn.tokenFor(address, this.#newCredentials(address));
     const headers = {
       ...(token !== "" && { authorization: token }),
       ...(this.keyspace !== undefined && { [KEYSPACE_HEADER]: this.keyspace }),
@@ -109,27 +115,35 @@ export class NodeAccess {
   }
 
   /** The credentials for a new connection. */
-  #newCredentials(): ChannelCredentials {
+  #newCredentials(address: string): ChannelCredentials {
     if (typeof this.#tls === "function") {
       try {
-        this.#credentials = create(this.#tls);
+        this.#context = create(this.#tls);
       } catch {
         // While the files are replaced they may not belong together, and the old certificates may
         // still be valid.
       }
     }
-    return this.#credentials;
+    if (this.#context === undefined) return credentials.createInsecure();
+    const ip = ipAddressOf(address);
+    // Otherwise grpc-js would compare the certificate with the server name of `channelOptions`.
+    return credentials.createFromSecureContext(
+      this.#context,
+      ip === undefined
+        ? {}
+        : { checkServerIdentity: (_name, certificate) => checkServerIdentity(ip, certificate) },
+    );
   }
 }
 
-function create(tls: AccessOptions["tls"]): ChannelCredentials {
-  if (!tls) return credentials.createInsecure();
+function create(tls: AccessOptions["tls"]): SecureContext | undefined {
+  if (!tls) return undefined;
   const given = typeof tls === "function" ? tls() : tls;
   checkFields("tls", given, TLS_FIELDS);
   const { ca, key, cert } = given;
   if ((cert === undefined) !== (key === undefined))
     throw new Error("give both cert and key, or neither");
-  return credentials.createFromSecureContext(createSecureContext(tlsOptions({ ca, key, cert })));
+  return createSecureContext(tlsOptions({ ca, key, cert }));
 }
 
 function tlsOptions(tls: ClientTls): SecureContextOptions {
