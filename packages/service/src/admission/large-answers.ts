@@ -3,9 +3,7 @@ import { CallAbortedError, OverloadedError } from "@holdfast/replica";
 import { AnswerTooLargeError, REPLY_BYTES_MAX, ResponseBudget } from "@holdfast/state-machine";
 
 export interface LargeAnswerLimits {
-  /**
-   * A larger answer needs a reservation, in bytes. The answer to a read of one key is never larger.
-   */
+  /** A larger answer needs a reservation, in bytes. */
   readonly smallBytesMax: number;
   /** All reservations of a node together, in bytes. */
   readonly reservedBytesMax: number;
@@ -307,8 +305,8 @@ class ReservingBudget extends ResponseBudget {
   }
 
   override get isExceeded(): boolean {
-    if (this.isDenied || this.spent > this.bytesMax) return true;
-    if (this.spent <= this.#smallBytesMax) return false;
+    if (this.isDenied || super.isExceeded) return true;
+    if (this.isWithin(this.#smallBytesMax)) return false;
     this.reservation ??= this.#reserve(this.bytesMax);
     this.isDenied = this.reservation === undefined;
     return this.isDenied;

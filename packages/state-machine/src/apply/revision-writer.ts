@@ -22,7 +22,7 @@ import type { LeaseTable } from "../leases/lease-table.ts";
 import { compareSteps } from "../read/compare-steps.ts";
 import { type FetchedRecords, fetchedRecord, fetchRecords } from "../read/current-rows.ts";
 import { loadPair } from "../read/load-events.ts";
-import { ResponseBudget } from "../read/response-budget.ts";
+import { ResultBudget } from "../read/response-budget.ts";
 import type { RowSource } from "../read/state-point.ts";
 import { eventBytesMax, OpenBlock, rowBytesOf, tombstone } from "../rows/block.ts";
 import {
@@ -74,7 +74,7 @@ export class RevisionWriter implements RowSource {
   readonly work: WorkMeter = new WorkMeter();
   readonly changes: UnpublishedChanges = new UnpublishedChanges();
   /** Size budget for the result of the running operation. */
-  readonly budget: ResponseBudget;
+  readonly budget: ResultBudget;
   /** Keys that one revision may delete. Callers check this limit before they write. */
   readonly deletionsMax: number;
   readonly #partDeletions: number;
@@ -110,7 +110,7 @@ export class RevisionWriter implements RowSource {
     this.#history = new HistoryWriter(rows, start.layout, start.earlierBytesMax);
     this.leases = start.leases;
     this.keyIndex = start.keyIndex;
-    this.budget = new ResponseBudget(start.resultBytesMax);
+    this.budget = new ResultBudget(start.resultBytesMax);
     this.deletionsMax = start.revisionDeletionsMax ?? REVISION_DELETIONS_MAX;
     this.#partDeletions = start.partDeletions ?? PART_DELETIONS;
     this.#inlineBytesMax = start.inlineBytesMax ?? INLINE_VALUE_BYTES;

@@ -4,6 +4,7 @@ import type { CurrentRecord } from "../rows/current-row.ts";
 import type { KeyRange } from "../rows/row-layout.ts";
 import { EventReader } from "./load-events.ts";
 import { type FoundKey, type FoundKeys, PAGE_ROWS, type RangePlan } from "./range-plan.ts";
+import type { ResponseBudget } from "./response-budget.ts";
 import { keepFirst } from "./sort-steps.ts";
 import type { RowSource } from "./state-point.ts";
 import { countKeys, type VersionAt, type VersionsPage, versionsAt } from "./versions-at.ts";
@@ -93,6 +94,13 @@ function weigh({ budget }: RowSource, plan: RangePlan, one: FoundKey, number: nu
   const valueBytes = wantsAllValues(plan) ? (one.value?.length ?? 0) : 0;
   // The key after the limit only shows that there are more.
   const isBeyond = plan.limit > 0 && number > plan.limit;
-  if (plan.keepsAllFound) budget.spendPair(one.key.length, isBeyond ? 0 : valueBytes);
-  else budget.spendValue(valueBytes);
+  const ofKey = isBeyond ? budget.search : budget;
+  if (!isBeyond || plan.sort?.target === "value") ofKey.holdKey();
+  if (plan.keepsAllFound) ofKey.spendPair(one.key.length, 0);
+  if (!plan.keepsAllFound || !isBeyond) budgetOfValues(budget, plan).spendValue(valueBytes);
+}
+
+/** Where the values of found keys count, before the read has selected its result. */
+export function budgetOfValues(budget: ResponseBudget, plan: RangePlan): ResponseBudget {
+  return plan.keepsAllFound && plan.withValues ? budget : budget.search;
 }

@@ -2,7 +2,7 @@ import { emptyBytes, fromByteString, pauseIfDue, type Steps, toByteString } from
 import type { KeyValue, RangeQuery, RangeResult, ReadRefusal } from "@holdfast/protocol/commands";
 import { isEmptyRange, keyRange, type RowLayout } from "../rows/row-layout.ts";
 import { readCurrent } from "./current-rows.ts";
-import { findKeys } from "./find-keys.ts";
+import { budgetOfValues, findKeys } from "./find-keys.ts";
 import { loadEvents, valuesInto, type Weigh } from "./load-events.ts";
 import { boundsOf, type FoundKey, PAGE_ROWS, planRange, type RangePlan } from "./range-plan.ts";
 import { ResponseBudget } from "./response-budget.ts";
@@ -87,7 +87,8 @@ function* inOrder(
   const order = orderOf(plan);
   if (order === undefined) return found;
   if (plan.sort?.target !== "value") return yield* sortSteps(found, order);
-  return yield* sortSteps(yield* withValues(source, found, valuesInto(source.budget)), order);
+  const weigh = valuesInto(budgetOfValues(source.budget, plan));
+  return yield* sortSteps(yield* withValues(source, found, weigh), order);
 }
 
 function* pairsOf(

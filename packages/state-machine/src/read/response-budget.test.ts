@@ -8,6 +8,7 @@ import { AnswerTooLargeError, ResponseBudget, rangeSteps, StateMachine } from ".
 import { PAGE_ROWS } from "./range-plan.ts";
 
 const KEYS = 3_000;
+const BY_VALUE = { from: "k", to: "l", sortTarget: "value", sortOrder: "ascend" } as const;
 const store = TestStore.withSession();
 for (let n = 0; n < KEYS; n++) store.do(put(`key${String(n).padStart(4, "0")}`, "v".repeat(300)));
 
@@ -231,6 +232,17 @@ describe("a write whose result is too large", () => {
     expect(whole.result).toMatchObject({ revision: 6, kind: operation.kind });
     expect(limited.next).toMatchObject({ kind: "put", revision: 7 });
     expect(limited.rows).toEqual(whole.rows);
+  });
+
+  test.each<[string, Operation]>([
+    ["sorted values beyond the limit", txn([], [range({ ...BY_VALUE, limit: 1 })])],
+    ["sorted values that it omits", txn([], [range({ ...BY_VALUE, keysOnly: true })])],
+    [
+      "the key after the limit",
+      txn([], [put("l".repeat(2_000)), range({ from: "k4", to: "m", limit: 1 })]),
+    ],
+  ])("members with different limits store the same result, despite %s", (_what, operation) => {
+    expect(written(1_100, operation)).toEqual(written(1 << 20, operation));
   });
 });
 

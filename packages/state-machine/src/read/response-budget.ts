@@ -9,6 +9,12 @@ export const REPLY_BYTES_MAX: number = 64 * 1024 * 1024;
 
 /** Added to the key and value of each pair. */
 const PAIR_OVERHEAD_BYTES = 32;
+/**
+ * A found key takes more memory than its bytes in the response. So a limit below the default allows
+ * one key per this many bytes, but at least {@link KEYS_MIN}.
+ */
+const BYTES_PER_KEY = 256;
+const KEYS_MIN = 32_768;
 
 /** The read was stopped, because its response would exceed the limit. */
 export class AnswerTooLargeError extends HoldfastError {
@@ -25,10 +31,16 @@ export class AnswerTooLargeError extends HoldfastError {
 /** Counts the size of a response while it is collected. */
 export class ResponseBudget {
   readonly bytesMax: number;
+  readonly #keysMax: number;
   #spent = 0;
+  #keys = 0;
 
   constructor(bytesMax: number = REPLY_BYTES_MAX) {
     this.bytesMax = bytesMax;
+    this.#keysMax =
+      bytesMax < REPLY_BYTES_MAX
+        ? Math.max(KEYS_MIN, bytesMax / BYTES_PER_KEY)
+        : Number.POSITIVE_INFINITY;
   }
 
   /** The size of the response so far, in bytes. */
@@ -38,7 +50,22 @@ export class ResponseBudget {
 
   /** The response is too large, so the read can stop. */
   get isExceeded(): boolean {
-    return this.#spent > this.bytesMax;
+    return this.#spent > this.bytesMax || this.#keys > this.#keysMax;
+  }
+
+  /** Whether the read holds no more than a response of this size, in bytes. */
+  isWithin(bytes: number): boolean {
+    return this.#spent <= bytes && this.#keys * PAIR_OVERHEAD_BYTES <= bytes;
+  }
+
+  /** Counts what a read holds to find its result, such as sorted values, but does not return. */
+  get search(): ResponseBudget {
+    return this;
+  }
+
+  /** Counts a key that stays in memory until the read ends. */
+  holdKey(): void {
+    this.#keys++;
   }
 
   /** Adds a pair. `valueBytes` is 0 if the value is not loaded yet. */
@@ -64,10 +91,33 @@ export class ResponseBudget {
   /** Starts the next response. */
   reset(): void {
     this.#spent = 0;
+    this.#keys = 0;
   }
 
   /** @throws AnswerTooLargeError */
   check(): void {
     if (this.isExceeded) throw new AnswerTooLargeError(this.bytesMax);
+  }
+}
+
+/**
+ * The budget for the result of a write. Sessions store small results, so all members must drop the
+ * same ones. The search therefore counts only against {@link REPLY_BYTES_MAX}, and never against
+ * the member's own limit.
+ */
+export class ResultBudget extends ResponseBudget {
+  readonly #search = new ResponseBudget();
+
+  override get search(): ResponseBudget {
+    return this.#search;
+  }
+
+  override get isExceeded(): boolean {
+    return super.isExceeded || this.spent + this.#search.spent > REPLY_BYTES_MAX;
+  }
+
+  override reset(): void {
+    super.reset();
+    this.#search.reset();
   }
 }
