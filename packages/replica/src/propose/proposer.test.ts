@@ -32,3 +32,14 @@ test("a follower gives a slow link time for a large batch before it sends a copy
   await time.advance(1_000);
   expect(forwarded.length).toBe(2);
 });
+
+test("a follower sends a large batch again before a short deadline", async () => {
+  const { proposer, state, time, forwarded } = createFixture();
+  state.leader = OTHER;
+  const bytes = encodeBatch({ ...HEADER, ackedBelow: 1, operations: [put("k".repeat(800_000))] });
+  void proposer.submit({ ...HEADER, bytes, count: 1 }, { deadline: 3_000 });
+
+  await time.advance(2_500);
+
+  expect(forwarded.length).toBe(2);
+});

@@ -86,9 +86,10 @@ interface BatchHeader {
 }
 
 const RETRY_DOUBLINGS_MAX = 4;
-/** Each this many pending bytes need one `retryMs`, because a slow link may still carry them. */
+/** A copy waits one `retryMs` per this many pending bytes: a slow link may still carry them. */
 const BYTES_PER_RETRY = 256 * 1024;
-/** With more, a lost batch would reach its deadline first. */
+/** It waits at most this share of the time until its deadline, and this many times `retryMs`. */
+const TRANSFER_SHARE_MAX = 0.75;
 const TRANSFER_RETRIES_MAX = 4;
 const LEADER_OVERLOADED = "the leader has too many uncommitted entries";
 const SEQUENCE_IN_USE = "a batch of another user with the same session and sequence is under way";
@@ -369,14 +370,17 @@ export class Proposer {
    * Whether to send a batch again: never while it is in the log of this leader, otherwise at
    * growing intervals, because copies slow a busy leader down further.
    */
-  #isDue({ acceptedInTerm, sentAt, timesSent, timesRefused }: PendingBatch, now: Millis): boolean {
+  #isDue(batch: PendingBatch, now: Millis): boolean {
+    const { acceptedInTerm, sentAt, deadline, timesSent, timesRefused } = batch;
     const { core, self, retryMs } = this.#parts;
     if (acceptedInTerm === core.status().term && core.leader === self) return false;
     const forTransfer = timesSent > timesRefused ? Math.floor(this.#bytes / BYTES_PER_RETRY) : 0;
     const forAnswer = 2 ** Math.min(Math.max(timesSent - 1, 0), RETRY_DOUBLINGS_MAX);
-    return (
-      now - sentAt >= retryMs * Math.max(forAnswer, Math.min(forTransfer, TRANSFER_RETRIES_MAX))
+    const transferMs = Math.min(
+      retryMs * Math.min(forTransfer, TRANSFER_RETRIES_MAX),
+      TRANSFER_SHARE_MAX * (deadline - sentAt),
     );
+    return now - sentAt >= Math.max(retryMs * forAnswer, transferMs);
   }
 
   #timedOut(batch: PendingBatch): HoldfastError {
