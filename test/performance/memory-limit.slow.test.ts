@@ -35,6 +35,41 @@ test("a member with TLS and a backup serves more large requests than fit into it
   await cluster.checkRunning("the deletion");
 });
 
+test("a member with 256 MiB refuses what clients ask beyond its memory, and keeps serving", {
+  timeout: 300_000,
+}, async (context) => {
+  requireTool("go", context);
+  if (!MemoryGroup.isAvailable) context.skip("needs cgroups: run as root on Linux");
+  await using program = await goProgram();
+  await using cluster = await Deployment.start(
+    THIS_CHECKOUT,
+    { nodes: 3, tls: true, memoryMiB: 256 },
+    program,
+  );
+  await cluster.holdfast("keyspace", "create", "other", "--timeout=60000");
+  const first = { endpoints: cluster.endpoints.slice(0, 1), certificates: cluster.certificates };
+  using clients = program.connect(first, { valueBytes: 1 });
+  const run = async (load: string, from = clients) => {
+    const { outcomes } = await from.run(load, 1);
+    await cluster.checkRunning(load);
+    return Object.keys(outcomes).sort();
+  };
+
+  await run("unread:200");
+  expect(await run("large:4"), "beside stalled watches").toEqual(["OK"]);
+  await run("fill:50000");
+  for (const load of ["sorted:4", "byvalue:4", "copy:1"])
+    expect(await run(load), load).toEqual(["ResourceExhausted"]);
+  expect(await run("leases:100000")).toEqual(["OK", "ResourceExhausted"]);
+  using other = program.connect(first, { keyspace: "other" });
+  expect(await run("leases:1", other)).toEqual(["ResourceExhausted"]);
+  expect(await run("connections:9000")).toEqual(["OK", "Unavailable"]);
+  // etcd's client has no code for a refused watch.
+  expect(await run("watches:100000")).toEqual(["OK", "Unknown"]);
+  expect(await run("watches:1", other)).toEqual(["Unknown"]);
+  expect(await run("large:4")).toEqual(["OK"]);
+});
+
 test("a node refuses a deletion and a lease that its memory could not end", async () => {
   await using cluster = await startCluster({
     nodes: 1,
@@ -54,5 +89,6 @@ test("a node refuses a deletion and a lease that its memory could not end", asyn
 
   await expect(store.delete({ prefix: "plain/" })).rejects.toMatchObject(refusal);
   await expect(fill("leased", { lease })).rejects.toMatchObject(refusal);
+  await store.put("leased/0/0", "an update", { lease });
   expect(await store.delete({ prefix: "plain/1" })).toMatchObject({ deleted: 11_000 });
 });

@@ -31,6 +31,7 @@ const CONFLICT_CODES = new Set([
   "KEY_NOT_FOUND",
   "LEASE_NOT_FOUND",
   "TOO_MANY_KEYS",
+  "NO_MEMORY",
   "OUT_OF_RANGE",
   // Files on this machine.
   "SNAPSHOT_DAMAGED",

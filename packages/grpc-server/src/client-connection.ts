@@ -136,7 +136,7 @@ export class ClientConnection implements StreamConnection {
     this.#socket = socket;
     this.#output = new FrameOutput(socket, () => this.#drained());
     this.#responses = new ResponseData(this.#output, (stream, frames) => this.end(stream, frames), {
-      memory: this.budget.open(parts.shared?.responses.open(() => socket.destroy())),
+      memory: this.budget.open(parts.shared?.responses.open(() => this.budget.evict())),
       writes: parts.shared?.writes,
       resume: () => this.#sendWaiting(),
     });

@@ -169,6 +169,12 @@ export class ConnectionBudget {
     return account;
   }
 
+  /** Closes the connection. Its memory stops counting at once, so that it evicts no other one. */
+  evict(): void {
+    this.#socket.destroy();
+    this.#report();
+  }
+
   /** Counts ordinary work. It is rationed only for an anonymous connection. */
   work(bytes: number): void {
     if (this.isAnonymous) this.ration(bytes);

@@ -92,6 +92,7 @@ export class NodeServices {
   readonly #options: ServiceOptions;
   readonly #answers: LargeAnswers;
   readonly #streamedAnswers: LargeAnswers;
+  readonly #watchMemory = { bytes: 0 };
 
   constructor(
     keyspaces: Keyspaces,
@@ -134,6 +135,7 @@ export class NodeServices {
       logger,
       layout,
       limits: watchLimits,
+      memory: this.#watchMemory,
     });
     const kv = new KvService({ replica, calls, limits, layout, replyBytesMax });
     const lease = new LeaseService({ replica, calls, random, limits, layout });

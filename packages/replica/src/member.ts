@@ -27,7 +27,7 @@ import type { DiskSpace } from "./ports/disk-space.ts";
 import type { DiskObserver, SnapshotObserver } from "./ports/observers.ts";
 import type { PeerMessage, SnapshotAnswer, SnapshotRequest } from "./ports/peer-messages.ts";
 import type { ConfiguredNode, PeerNetwork } from "./ports/peer-network.ts";
-import { deletionRefusal } from "./propose/deletion-limit.ts";
+import { checkMemory } from "./propose/memory-check.ts";
 import { NodeSession } from "./propose/node-session.ts";
 import { Proposer } from "./propose/proposer.ts";
 import { PhaseTimes } from "./propose/request-phases.ts";
@@ -237,8 +237,12 @@ export class Member {
     for (const message of messages) this.#received(message);
   }
 
-  deletionRefusal(operations: readonly Operation[]): Error | undefined {
-    return deletionRefusal(operations, this.state.machine, this.context.options.deletionsMax);
+  get leaseCount(): number {
+    return this.state.machine.leases.count;
+  }
+
+  checkMemory(operations: readonly Operation[]): Promise<void> | undefined {
+    return checkMemory(operations, this.state, this.#parts.budgets, this.context.options);
   }
 
   /** Snapshots yield to the requests of clients (decision 11). */

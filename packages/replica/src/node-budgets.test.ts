@@ -14,7 +14,7 @@ const CACHES = ["keyIndex", "recentRows", "logCache"] as const;
 class ObservedBudgets extends NodeBudgets {
   readonly added: { readonly memory: ReplicaMemory }[] = [];
 
-  override add(replica: { readonly memory: ReplicaMemory }): void {
+  override add(replica: { readonly memory: ReplicaMemory; readonly leaseCount: number }): void {
     this.added.push(replica);
     super.add(replica);
   }

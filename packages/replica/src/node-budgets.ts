@@ -19,6 +19,11 @@ const MEMORY_BUDGETS = {
 /** The parts of a replica whose memory counts against a budget of the node. */
 export type ReplicaMemory = Readonly<Record<keyof typeof MEMORY_BUDGETS, MemoryUser>>;
 
+interface CountedReplica {
+  readonly memory: ReplicaMemory;
+  readonly leaseCount: number;
+}
+
 /**
  * The memory, time and bandwidth that the replicas of a node share. Together they get what the
  * options allow to a single replica. Each can always get an equal part, and may also use what the
@@ -35,7 +40,7 @@ export class NodeBudgets {
   readonly tableChecks: RateLimiter;
   readonly #clock: Clock;
   readonly #options: ReplicaOptions;
-  readonly #replicas = new Set<{ readonly memory: ReplicaMemory }>();
+  readonly #replicas = new Set<CountedReplica>();
   #cancel: Cancel | undefined;
 
   /** @param options The node may change this object while it runs. */
@@ -53,12 +58,19 @@ export class NodeBudgets {
     return this.#replicas.size > 1;
   }
 
-  add(replica: { readonly memory: ReplicaMemory }): void {
+  /** The number of leases in all replicas. */
+  get leases(): number {
+    let count = 0;
+    for (const { leaseCount } of this.#replicas) count += leaseCount;
+    return count;
+  }
+
+  add(replica: CountedReplica): void {
     this.#replicas.add(replica);
     if (this.isShared) this.#divide();
   }
 
-  delete(replica: { readonly memory: ReplicaMemory }): void {
+  delete(replica: CountedReplica): void {
     if (this.#replicas.delete(replica)) this.#divide();
   }
 

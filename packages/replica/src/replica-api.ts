@@ -129,10 +129,10 @@ export interface ReplicaApi {
    */
   submit(batch: SessionBatch, call: ReplicaCall): Promise<readonly OperationResult[]>;
   /**
-   * Why this node lacks the memory for these operations. Ask before `submit`; `propose` asks
-   * itself.
+   * Rejects if this node lacks the memory for these operations; `undefined` if they certainly fit.
+   * Call it before `submit`. `propose` calls it itself.
    */
-  deletionRefusal(operations: readonly Operation[]): Error | undefined;
+  checkMemory(operations: readonly Operation[]): Promise<void> | undefined;
   /**
    * Runs `compute` on one consistent state. With `linearizable`, that state contains everything
    * that was committed before the call. Otherwise it may be old, but clients never see a state from

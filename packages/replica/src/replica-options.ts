@@ -153,7 +153,8 @@ export interface ReplicaOptions {
    */
   readonly resultBytesMax: number;
   /**
-   * This node proposes no request that deletes more keys.
+   * This node proposes no request that deletes more keys. Below the default, this also limits the
+   * keys of a lease, and the leases of the node.
    *
    * @default REVISION_DELETIONS_MAX
    */

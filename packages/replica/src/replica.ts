@@ -211,13 +211,12 @@ export class Replica implements ReplicaApi {
   }
 
   propose(operation: Operation, call: ReplicaCall): Promise<OperationResult> {
-    const refusal = this.deletionRefusal([operation]);
-    if (refusal !== undefined) return Promise.reject(refusal);
-    return this.#serving()?.session.propose(operation, call) ?? this.#notServing();
+    const propose = () => this.#serving()?.session.propose(operation, call) ?? this.#notServing();
+    return this.checkMemory([operation])?.then(propose) ?? propose();
   }
 
-  deletionRefusal(operations: readonly Operation[]): Error | undefined {
-    return this.#serving()?.deletionRefusal(operations);
+  checkMemory(operations: readonly Operation[]): Promise<void> | undefined {
+    return this.#serving()?.checkMemory(operations);
   }
 
   submit(batch: SessionBatch, call: ReplicaCall): Promise<readonly OperationResult[]> {

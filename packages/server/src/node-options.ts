@@ -62,7 +62,8 @@ export function serviceOptions(
     slowRequestMs: limits.slowRequestMs,
     operationLimits: { ...DEFAULT_OPERATION_LIMITS, ...clients },
     watchLimits: {
-      ...scaled(WATCH_LIMITS, memory, "recentBytesMax", "keyBytesMax"),
+      ...scaled(WATCH_LIMITS, memory, "recentBytesMax", "keyBytesMax", "streamBytesMax"),
+      nodeBytesMax: memory.part(1 / 8, WATCH_LIMITS.nodeBytesMax),
       ...(progressMs && { progressMs }),
     },
     replyBytesMax: Math.min(limits.rangeBytesMax, memory.scaled(REPLY_BYTES_MAX)),

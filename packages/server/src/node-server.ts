@@ -21,7 +21,7 @@ import { MemoryBudget } from "./memory/memory-budget.ts";
 import { nodeBackups } from "./node-backups.ts";
 import { NodeCertificates } from "./node-certificates.ts";
 import { replicaOptions, serviceOptions } from "./node-options.ts";
-import { connectionLimits, openFilesLimit } from "./open-files.ts";
+import { type ConnectionLimits, connectionLimits, openFilesLimit } from "./open-files.ts";
 import { Resources } from "./resources.ts";
 import { ReplicaMetrics } from "./telemetry/replica-metrics.ts";
 import type { RequestTraces } from "./telemetry/request-traces.ts";
@@ -67,6 +67,8 @@ const CATCH_UP_MS_MAX = 5_000;
 const STOP_GRACE_MS = 1_000;
 /** The minimum time for the calls in flight, however long the transfer took, in ms. */
 const DRAIN_MS_MIN = 500;
+/** The memory of an idle client connection with TLS. */
+const CONNECTION_BYTES = 32 * 1024;
 
 /** A node on this machine: with a directory, a peer port and a client port. */
 export class NodeServer {
@@ -96,7 +98,7 @@ export class NodeServer {
     const members = (): readonly string[] => otherNames(settings(), self, node);
     const faults =
       diskFaults && new FaultService({ clock, random, logger, members, supervisor }, diskFaults);
-    const connections = checkedConnectionLimits(logger);
+    const connections = checkedConnectionLimits(machine.memory, logger);
     const network = new GrpcPeerNetwork({
       identity: node.endpoint.identity,
       helloIdentity: node.endpoint.helloIdentity,
@@ -325,15 +327,17 @@ export function logOpenAccess(
   }
 }
 
-function checkedConnectionLimits(logger: Logger): ReturnType<typeof connectionLimits> {
+function checkedConnectionLimits(memory: MemoryBudget, logger: Logger): ConnectionLimits {
+  const bytesMax = memory.part(1 / 4, CLIENT_PORT_DEFAULTS.connectionsMax * CONNECTION_BYTES);
+  const withinMemory = Math.floor(bytesMax / CONNECTION_BYTES);
   const connections = connectionLimits();
-  if (connections.client < CLIENT_PORT_DEFAULTS.connectionsMax) {
+  if (connections.client < withinMemory) {
     logger.warn(
       { openFilesMax: openFilesLimit(), clientConnectionsMax: connections.client },
       "the open-files limit is low, so the node accepts fewer client connections: raise ulimit -n",
     );
   }
-  return connections;
+  return { ...connections, client: Math.min(connections.client, withinMemory) };
 }
 
 /** Returns the names of all other nodes in the cluster file or the membership. */

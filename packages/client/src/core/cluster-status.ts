@@ -42,8 +42,9 @@ export interface NodeDescription {
   readonly restartProblems: readonly string[];
   /** How old the oldest copy on a standby is; `Infinity` if it lacks one. 0 on other nodes. */
   readonly standbyLagSeconds?: number;
-  /** The memory that the node uses, and may use, in bytes. 0 or absent if it does not say. */
+  /** The memory that the node uses, in bytes. 0 or absent if it does not say. */
   readonly memoryUsedBytes?: number;
+  /** The memory that the node may use, in bytes. 0 or absent if it does not say. */
   readonly memoryBudgetBytes?: number;
   /** Whether the cluster has named keyspaces. Only `default` says so. */
   readonly hasKeyspaces?: boolean;

@@ -87,6 +87,7 @@ const STATUS_BY_CODE: Readonly<Record<string, WireStatus>> = {
 const WITH_OWN_MESSAGE: Readonly<Record<string, status>> = {
   ANSWER_TOO_LARGE: status.RESOURCE_EXHAUSTED,
   TOO_MANY_KEYS: status.RESOURCE_EXHAUSTED,
+  NO_MEMORY: status.RESOURCE_EXHAUSTED,
   KEYSPACE_NOT_FOUND: status.NOT_FOUND,
   KEYSPACE_EXISTS: status.ALREADY_EXISTS,
   NODE_NOT_LOST: status.FAILED_PRECONDITION,

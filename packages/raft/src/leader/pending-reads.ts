@@ -16,7 +16,7 @@ interface Read {
  * Maximum number of unconfirmed rounds for reads. Reads that arrive meanwhile share the next round.
  */
 const READ_ROUNDS_MAX = 2;
-/** The leader may have one more for each this many ms of its round trip. */
+/** The leader may have one more round per this many ms of its round trip. */
 const MS_PER_READ_ROUND = 2;
 
 /**

@@ -36,6 +36,7 @@ export class EventEncoder {
    * Returns the events as one part of an encoded response. Several responses may share the buffer.
    */
   joined(events: readonly WatchedEvent[]): Buffer {
+    if (events.length === 1) return this.bytesOf(events[0] as WatchedEvent);
     if (areSame(events, this.#lastEvents)) return this.#lastBytes;
     const bytes = Buffer.concat(events.map((event) => this.bytesOf(event)));
     if (bytes.length <= SHARED_BYTES_MAX) {

@@ -8,8 +8,8 @@ import { storedResult } from "@holdfast/state-machine";
 import { SLICES } from "../requests/shared-slices.ts";
 
 /**
- * Maximum size of the large results of writes that are being encoded, in bytes. The results of two
- * entries always fit.
+ * Maximum size of the large results of writes that are being encoded, in bytes. A small memory
+ * budget lowers it.
  */
 export const ENCODING_BYTES_MAX: number = 512 * 1024 * 1024;
 /** The results of a batch of the SDK are encoded in one step up to this size, in bytes. */

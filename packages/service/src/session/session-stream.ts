@@ -254,8 +254,6 @@ export class SessionStream {
       const batch = decodeBatch(request.commands, { arraysMax: BATCH_ARRAYS_MAX });
       this.#check(batch);
       this.#checkQuorum();
-      const tooMany = this.#ports.replica.deletionRefusal(batch.operations);
-      if (tooMany !== undefined) throw tooMany;
       const count = batch.operations.length;
       const opens = firstSequence === OPENING_SEQUENCE;
       const user = this.#owner.identity?.name;
@@ -275,7 +273,9 @@ export class SessionStream {
       };
       const proposed = { bytes, session: this.#session, firstSequence, count, user };
       const counted = opens || batch.operations.every(isRenewal) ? 0 : count;
-      this.#propose(proposed, counted, request, caller).then(async (results) => {
+      const propose = () => this.#propose(proposed, counted, request, caller);
+      const applied = this.#ports.replica.checkMemory(batch.operations)?.then(propose) ?? propose();
+      applied.then(async (results) => {
         const refusal = foreignSessionError(results);
         if (refusal !== undefined) return failed(refusal);
         const encoding = encode(results);

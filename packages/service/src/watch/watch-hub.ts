@@ -18,7 +18,17 @@ import { RangeIndex } from "./range-index.ts";
 import { type WatchLimits, weightOf } from "./watch-messages.ts";
 import type { Watcher } from "./watcher.ts";
 
+/** The memory of a watch without its keys. */
+const WATCH_BYTES = 640;
+
+/** What the watches of all keyspaces of a node hold. */
+interface WatchMemory {
+  bytes: number;
+}
+
 export interface WatchHubParts {
+  /** Default: the node has no other watches. */
+  readonly memory?: WatchMemory;
   readonly replica: ReplicaApi;
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
@@ -38,12 +48,14 @@ export class WatchHub {
   readonly #catchUp: CatchUp;
   readonly #recent: RecentRevisions;
   readonly #limits: WatchLimits;
+  readonly #memory: WatchMemory;
   #revision: Revision;
   #keyBytes = 0;
 
   constructor(parts: WatchHubParts) {
     const { replica, limits } = parts;
     this.#limits = limits;
+    this.#memory = parts.memory ?? { bytes: 0 };
     this.#revision = replica.status().revision;
     this.#recent = new RecentRevisions(this.#revision, limits);
     this.#catchUp = new CatchUp({
@@ -73,8 +85,10 @@ export class WatchHub {
 
   /** Why this node cannot take another watch of this range; `undefined` if it can. */
   fullReason(range: KeyRange): string | undefined {
-    const { watchesMax, keyBytesMax } = this.#limits;
+    const { watchesMax, keyBytesMax, nodeBytesMax } = this.#limits;
     if (this.watchers >= watchesMax) return `holdfast: this node has ${watchesMax} watches already`;
+    if (this.#memory.bytes >= nodeBytesMax)
+      return "holdfast: this node has no memory for more watches";
     const isTooMuch = this.#keyBytes + keyBytesOf(range) > keyBytesMax;
     return isTooMuch
       ? `holdfast: the keys of this node's watches are limited to ${keyBytesMax} bytes`
@@ -83,11 +97,13 @@ export class WatchHub {
 
   add(watcher: Watcher): void {
     this.#keyBytes += keyBytesOf(watcher.range);
+    this.#memory.bytes += WATCH_BYTES + keyBytesOf(watcher.range);
     if (!this.#tryMakeLive(watcher)) this.#catchUp.add(watcher);
   }
 
   remove(watcher: Watcher): void {
     this.#keyBytes -= keyBytesOf(watcher.range);
+    this.#memory.bytes -= WATCH_BYTES + keyBytesOf(watcher.range);
     if (watcher.state === "live") this.#endLive(watcher);
     if (watcher.state === "behind") this.#catchUp.remove(watcher);
     watcher.state = "ended";

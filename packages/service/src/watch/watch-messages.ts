@@ -102,6 +102,8 @@ export interface WatchLimits {
   readonly watchesMax: number;
   /** The maximum total size of their keys and range ends. */
   readonly keyBytesMax: number;
+  /** The maximum memory of the watches of all keyspaces, without their events. */
+  readonly nodeBytesMax: number;
   /**
    * The size of the events that may wait for the client of one stream. Later ones are read from
    * disk.
@@ -134,6 +136,7 @@ export interface WatchLimits {
 export const WATCH_LIMITS: WatchLimits = {
   watchesMax: 100_000,
   keyBytesMax: 64 * 1024 * 1024,
+  nodeBytesMax: 1024 * 1024 * 1024,
   streamBytesMax: 4 * 1024 * 1024,
   recentBytesMax: 2 * 1024 * 1024,
   recentEventsMax: 4_096,

@@ -10,11 +10,11 @@ import type { RowLayout } from "@holdfast/state-machine";
 import type { Identity } from "../identity.ts";
 import { FlushQueue } from "./flush-queue.ts";
 import { PrevKvLoader } from "./prev-kv-loader.ts";
-import { WatchHub } from "./watch-hub.ts";
+import { WatchHub, type WatchHubParts } from "./watch-hub.ts";
 import { WATCH_LIMITS, type WatchLimits, type WatchSink } from "./watch-messages.ts";
 import { WatchStream } from "./watch-stream.ts";
 
-export interface WatchPorts {
+export interface WatchPorts extends Pick<WatchHubParts, "memory"> {
   readonly replica: ReplicaApi;
   readonly clock: Clock;
   readonly eventLoop: EventLoop;

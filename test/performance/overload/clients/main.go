@@ -30,6 +30,8 @@ import (
 	"go.uber.org/zap"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/credentials"
+	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/status"
 )
 
@@ -74,7 +76,7 @@ func main() {
 	runs := flag.String("runs", "put:32,put:1000/s",
 		"separated by commas: put, get, serializable, mixed (puts and gets), renew (leases) or a pattern of patterns.go, and the number in flight or the rate per second; "+
 			"watch and the number of watchers; follow and the rate of puts whose changes are watched; failover and the process id of the leader; mutex and the number of sessions; fill or objects and the number of keys. "+
-			"list or keylist (whole lists of the objects) and 1; beside and the rate of puts beside a client that lists; expire and the number of leases. "+
+			"list or keylist (whole lists of the objects) and 1; beside and the rate of puts beside a client that lists; expire and the number of leases; a kind of holdings.go and their number. "+
 			"With -, each line of standard input has one run and its length in seconds")
 	keys := flag.Int("keys", 10000, "number of keys that requests choose from")
 	valueBytes := flag.Int("value", 256, "size of each value, in bytes")
@@ -103,9 +105,17 @@ func main() {
 	// Less garbage collection, so that the clients can send more.
 	debug.SetGCPercent(400)
 
-	connected, err := connect(strings.Split(*endpoints, ","), *clients, keyspace(*chosen), loadTLS(*certificates))
+	config := loadTLS(*certificates)
+	connected, err := connect(strings.Split(*endpoints, ","), *clients, keyspace(*chosen), config)
 	if err != nil {
 		log.Fatal(err)
+	}
+	dial = func() (*grpc.ClientConn, error) {
+		secure := insecure.NewCredentials()
+		if config != nil {
+			secure = credentials.NewTLS(config)
+		}
+		return grpc.NewClient(connected[0].Endpoints()[0], grpc.WithTransportCredentials(secure))
 	}
 	perform := func(name string, duration time.Duration) {
 		kind, amount, _ := strings.Cut(name, ":")
@@ -207,6 +217,10 @@ func (run *load) on(connected []*clientv3.Client, amount string, duration time.D
 	start, used := time.Now(), cpuTime()
 	run.end = start.Add(duration)
 	clients := len(connected)
+	if holdings[run.kind] != nil {
+		run.hold(connected, int(number))
+		return time.Since(start).Seconds(), nil
+	}
 	switch run.kind {
 	case "watch":
 		return run.watch(connected, int(number), duration)

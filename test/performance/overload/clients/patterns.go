@@ -13,6 +13,7 @@ import (
 
 const (
 	queueKeys   = 20
+	copiedKeys  = 64
 	largeBytes  = 1_000_000
 	mediumBytes = 64 * 1024
 )
@@ -25,6 +26,15 @@ var patterns = map[string]func(ctx context.Context, client *clientv3.Client, key
 	"update": updateObject,
 	"queue":  useQueue,
 	"create": createObject,
+	"sorted": func(ctx context.Context, client *clientv3.Client, _ int) error {
+		_, err := client.Do(ctx, sortedKeys(clientv3.SortByModRevision))
+		return err
+	},
+	"byvalue": func(ctx context.Context, client *clientv3.Client, _ int) error {
+		_, err := client.Do(ctx, sortedKeys(clientv3.SortByValue, clientv3.WithLimit(1)))
+		return err
+	},
+	"copy": copyLargeValues,
 	"medium": func(ctx context.Context, client *clientv3.Client, _ int) error {
 		_, err := client.Put(ctx, fmt.Sprintf("medium/%d", rand.IntN(1000)), randomBytes(mediumBytes))
 		return err
@@ -67,6 +77,29 @@ func createObject(ctx context.Context, client *clientv3.Client, _ int) error {
 	isNew := clientv3.Compare(clientv3.ModRevision(key), "=", 0)
 	_, err := client.Txn(ctx).If(isNew).Then(clientv3.OpPut(key, objectValue())).Commit()
 	return err
+}
+
+// copyLargeValues writes large values, and then a small transaction that makes the store copy them all.
+func copyLargeValues(_ context.Context, client *clientv3.Client, _ int) error {
+	// On a slow machine, the puts take longer than the deadline of one request.
+	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
+	defer cancel()
+	copies := make([]clientv3.Op, copiedKeys)
+	for at := range copies {
+		key := fmt.Sprint("copied/", at)
+		if _, err := client.Put(ctx, key, randomBytes(largeBytes)); err != nil {
+			return err
+		}
+		copies[at] = clientv3.OpPut(key, "", clientv3.WithIgnoreValue())
+	}
+	_, err := client.Txn(ctx).Then(copies...).Commit()
+	return err
+}
+
+// sortedKeys reads the keys of the run `fill` in an order that no store can stream.
+func sortedKeys(target clientv3.SortTarget, options ...clientv3.OpOption) clientv3.Op {
+	options = append(options, clientv3.WithPrefix(), clientv3.WithKeysOnly(), clientv3.WithSort(target, clientv3.SortDescend))
+	return clientv3.OpGet("load/", options...)
 }
 
 func updateObject(ctx context.Context, client *clientv3.Client, keys int) error {

@@ -1,0 +1,47 @@
+import type { Operation } from "@holdfast/protocol/commands";
+import { del, put, range, txn } from "@holdfast/protocol/samples";
+import { expect, test } from "vitest";
+import { TestStore } from "../../test/test-store.ts";
+import { type Excess, MemoryDemand } from "./memory-demand.ts";
+
+const KEYS_MAX = 3;
+const BYTES_MAX = 2_500;
+const LEASE = 7n;
+
+// Without loaded pages, the key index cannot count a short range.
+const store = TestStore.withSession({ keyIndexLimits: { loadedBytesMax: 0 } });
+store.do({ kind: "lease-grant", id: LEASE, ttlSeconds: 60 });
+for (const key of "abc") store.do({ ...put(key, "v".repeat(1_000)), lease: LEASE });
+store.do(put("d", "v"));
+
+const copies = (keys: string) =>
+  txn(
+    [],
+    [...keys].map((key) => ({ ...put(key, ""), ignoreValue: true })),
+  );
+const sort = (to: string, revision = 0) =>
+  txn([], [range({ from: "a", to, revision, limit: 1, sortTarget: "value", sortOrder: "ascend" })]);
+
+test.each<[string, Excess | "fits", Operation]>([
+  ["a deletion at the limit", "fits", del("a", "d")],
+  [
+    "short deletions above the limit",
+    "deletions",
+    txn([], [del("a", "c"), txn([], [], [del("c", "e")])]),
+  ],
+  ["an update in a full lease", "fits", { ...put("a"), lease: LEASE }],
+  ["another key for a full lease", "lease-keys", { ...put("d"), lease: LEASE }],
+  ["copies of few bytes", "fits", copies("abdx")],
+  ["copies of many bytes", "values", copies("abc")],
+  ["a sort of few bytes", "fits", sort("c")],
+  ["a sort of many bytes", "values", sort("e")],
+  ["that sort at an early revision", "fits", sort("e", 3)],
+])("%s: %s", (_what, expected, operation) => {
+  const demand = new MemoryDemand([operation], store.machine, KEYS_MAX);
+
+  const excess = demand.isSmall
+    ? undefined
+    : store.rows.drive(demand.excess(store.machine.point, BYTES_MAX));
+
+  expect(excess ?? "fits").toBe(expected);
+});

@@ -1,0 +1,131 @@
+import { type Steps, toByteString } from "@holdfast/base";
+import type {
+  Operation,
+  PutOperation,
+  RangeQuery,
+  TxnBranchOperation,
+} from "@holdfast/protocol/commands";
+import { KEY_INDEX_LIMITS } from "../key-index/key-index-limits.ts";
+import { readCurrent } from "../read/current-rows.ts";
+import { EventReader, loadValue } from "../read/load-events.ts";
+import { PAGE_ROWS, planRange } from "../read/range-plan.ts";
+import { ResponseBudget } from "../read/response-budget.ts";
+import { type RowSource, revisionRefusal, type StatePoint, sourceAt } from "../read/state-point.ts";
+import { countKeys, type VersionsPage, versionsAt } from "../read/versions-at.ts";
+import { isEmptyRange, type KeyRange, keyRange } from "../rows/row-layout.ts";
+import type { StateMachine } from "../state-machine.ts";
+
+/** What operations need too much of. */
+export type Excess = "deletions" | "lease-keys" | "values";
+
+/**
+ * The stored data that a member would hold in memory while it applies operations (decision 79).
+ * Both branches of a transaction count.
+ */
+export class MemoryDemand {
+  /** The number of leases that the operations grant. */
+  grants = 0;
+  readonly #machine: StateMachine;
+  readonly #keysMax: number;
+  readonly #deletions: KeyRange[] = [];
+  readonly #ofFullLeases: PutOperation[] = [];
+  readonly #copies: PutOperation[] = [];
+  readonly #sorts: RangeQuery[] = [];
+
+  /** @param keysMax The limit for the deleted keys, and for the keys of one lease. */
+  constructor(operations: readonly Operation[], machine: StateMachine, keysMax: number) {
+    this.#machine = machine;
+    this.#keysMax = keysMax;
+    for (const operation of operations) this.#add(operation);
+  }
+
+  /** Whether the operations certainly fit. Otherwise {@link excess} must read the state. */
+  get isSmall(): boolean {
+    // One value is no larger than the request that wrote it.
+    if (this.#copies.length > 1 || this.#sorts.length + this.#ofFullLeases.length > 0) return false;
+    let keys = 0;
+    for (const range of this.#deletions) {
+      const { count, uncounted } = this.#machine.keyIndex.count(range, Number.POSITIVE_INFINITY);
+      keys += count + 2 * uncounted.length * KEY_INDEX_LIMITS.pageKeysMax;
+    }
+    return keys <= this.#keysMax;
+  }
+
+  /**
+   * Returns `undefined` if the operations fit. It holds only one large value at a time.
+   *
+   * @param bytesMax The limit for the values that the operations copy or sort.
+   */
+  *excess(point: StatePoint, bytesMax: number): Steps<Excess | undefined> {
+    const budget = new ResponseBudget(bytesMax);
+    const source = sourceAt(point, this.#machine.layout, budget);
+    let keys = 0;
+    for (const range of this.#deletions) {
+      keys += yield* countKeys(source, range, point.revision);
+      if (keys > this.#keysMax) return "deletions";
+    }
+    for (const { key, lease } of this.#ofFullLeases) {
+      if ((yield* readCurrent(source, toByteString(key)))?.lease !== lease) return "lease-keys";
+    }
+    for (const put of this.#copies) yield* weighCopy(put, source);
+    for (const query of this.#sorts) {
+      if (revisionRefusal(query, point) === undefined) yield* weighSort(query, source);
+    }
+    return budget.isExceeded ? "values" : undefined;
+  }
+
+  #add(one: Operation | TxnBranchOperation): void {
+    switch (one.kind) {
+      case "put":
+        return this.#addPut(one);
+      case "txn":
+        for (const inner of [...one.success, ...one.failure]) this.#add(inner);
+        return;
+      case "delete-range":
+        if (one.rangeEnd.length > 0 && !isEmptyRange(keyRange(one)))
+          this.#deletions.push(keyRange(one));
+        return;
+      case "range":
+        if (one.query.sortTarget === "value") this.#sorts.push(one.query);
+        return;
+      case "lease-grant":
+        this.grants++;
+    }
+  }
+
+  #addPut(put: PutOperation): void {
+    if (put.ignoreValue) this.#copies.push(put);
+    // No member can refuse the end of a lease, so its size has the limit of a deletion.
+    if (put.lease !== 0n && (this.#machine.leases.find(put.lease)?.keys ?? 0) >= this.#keysMax)
+      this.#ofFullLeases.push(put);
+  }
+}
+
+function* weighCopy({ key }: PutOperation, source: RowSource): Steps<void> {
+  if (source.budget.isExceeded) return;
+  const record = yield* readCurrent(source, toByteString(key));
+  if (record !== undefined) source.budget.spendValue((yield* loadValue(record, source)).length);
+}
+
+function* weighSort(query: RangeQuery, source: RowSource): Steps<void> {
+  const { budget } = source;
+  const revision = query.revision > 0 ? query.revision : source.revision;
+  let left = planRange(query).take;
+  let rest: KeyRange | undefined = keyRange(query);
+  while (rest !== undefined && !isEmptyRange(rest) && left > 0 && !budget.isExceeded) {
+    const scan = { limit: Math.min(left, PAGE_ROWS), reverse: false, withValues: false };
+    const page: VersionsPage = yield* versionsAt(source, rest, revision, scan);
+    const events = new EventReader(
+      source,
+      page.versions.map(({ version }) => version),
+      true,
+    );
+    for (const { key } of page.versions) {
+      budget.holdKey();
+      budget.spendPair(key.length, (yield* events.next()).value.length);
+      if (budget.isExceeded) return;
+    }
+    left -= page.versions.length;
+    rest = page.rest;
+  }
+}
