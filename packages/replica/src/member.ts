@@ -31,6 +31,7 @@ import { checkMemory } from "./propose/memory-check.ts";
 import { NodeSession } from "./propose/node-session.ts";
 import { Proposer } from "./propose/proposer.ts";
 import { PhaseTimes } from "./propose/request-phases.ts";
+import type { ReplicaCall } from "./replica-api.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
 import { Snapshots } from "./snapshot/snapshots.ts";
 
@@ -241,8 +242,11 @@ export class Member {
     return this.state.machine.leases.count;
   }
 
-  checkMemory(operations: readonly Operation[]): Promise<void> | undefined {
-    return checkMemory(operations, this.state, this.#parts.budgets, this.context.options);
+  checkMemory(
+    operations: () => readonly Operation[],
+    call: ReplicaCall,
+  ): Promise<void> | undefined {
+    return checkMemory(operations, call, this.state, this.#parts);
   }
 
   /** Snapshots yield to the requests of clients (decision 11). */

@@ -129,11 +129,6 @@ export interface ReplicaApi {
    */
   submit(batch: SessionBatch, call: ReplicaCall): Promise<readonly OperationResult[]>;
   /**
-   * Rejects if this node lacks the memory for these operations; `undefined` if they certainly fit.
-   * Call it before `submit`. `propose` calls it itself.
-   */
-  checkMemory(operations: readonly Operation[]): Promise<void> | undefined;
-  /**
    * Runs `compute` on one consistent state. With `linearizable`, that state contains everything
    * that was committed before the call. Otherwise it may be old, but clients never see a state from
    * before this node became a member.

@@ -7,7 +7,7 @@ import {
   type Revision,
   type Steps,
 } from "@holdfast/base";
-import type { Operation, OperationResult } from "@holdfast/protocol/commands";
+import { decodeBatch, type Operation, type OperationResult } from "@holdfast/protocol/commands";
 import type { Entry, Transition } from "@holdfast/raft";
 import type { Auth, PublishedRevisions } from "@holdfast/state-machine";
 import type { Engine, WalRecovered } from "@holdfast/storage";
@@ -212,15 +212,14 @@ export class Replica implements ReplicaApi {
 
   propose(operation: Operation, call: ReplicaCall): Promise<OperationResult> {
     const propose = () => this.#serving()?.session.propose(operation, call) ?? this.#notServing();
-    return this.checkMemory([operation])?.then(propose) ?? propose();
-  }
-
-  checkMemory(operations: readonly Operation[]): Promise<void> | undefined {
-    return this.#serving()?.checkMemory(operations);
+    const operations = () => [{ ...operation, user: call.user ?? operation.user }];
+    return this.#serving()?.checkMemory(operations, call)?.then(propose) ?? propose();
   }
 
   submit(batch: SessionBatch, call: ReplicaCall): Promise<readonly OperationResult[]> {
-    return this.#serving()?.proposer.submit(batch, call) ?? this.#notServing();
+    const submit = () => this.#serving()?.proposer.submit(batch, call) ?? this.#notServing();
+    const operations = () => decodeBatch(batch.bytes).operations;
+    return this.#serving()?.checkMemory(operations, call)?.then(submit) ?? submit();
   }
 
   async read<Result>(

@@ -44,7 +44,6 @@ const CLIENT_ADDRESS = "127.0.0.1:2379";
  * wait until there is a leader again or their deadline passes.
  */
 export class SingleReplica implements ReplicaApi {
-  readonly checkMemory = (): undefined => undefined;
   /** The reported state of its disk. */
   quotaBytes = 2 * 1024 ** 3;
   diskFullReason: string | undefined;

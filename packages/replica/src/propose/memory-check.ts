@@ -3,6 +3,7 @@ import { type Operation, REVISION_DELETIONS_MAX } from "@holdfast/protocol/comma
 import { type Excess, MemoryDemand } from "@holdfast/state-machine";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { NodeBudgets } from "../node-budgets.ts";
+import type { ReplicaCall } from "../replica-api.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 
 class TooManyKeysError extends HoldfastError {
@@ -19,24 +20,25 @@ class NoMemoryError extends HoldfastError {
  * Refuses operations that would not fit into this node's memory. In the log, they would end every
  * such member, and again at each start (decision 79).
  *
+ * @param operations Not called on a node with enough memory for any write.
  * @returns `undefined` for most operations, which need no read to pass. A promise rejects with the
  * refusal.
  */
 export function checkMemory(
-  operations: readonly Operation[],
+  operations: () => readonly Operation[],
+  { signal }: ReplicaCall,
   state: ActiveState,
-  budgets: NodeBudgets,
-  options: ReplicaOptions,
+  { budgets, options }: { readonly budgets: NodeBudgets; readonly options: ReplicaOptions },
 ): Promise<void> | undefined {
   const { deletionsMax, resultBytesMax } = options;
   if (deletionsMax >= REVISION_DELETIONS_MAX) return undefined;
-  const demand = new MemoryDemand(operations, state.machine, deletionsMax);
+  const demand = new MemoryDemand(operations(), state.machine, deletionsMax);
   // A lease takes about as much memory as a key during its deletion.
   if (demand.grants > 0 && budgets.leases + demand.grants > deletionsMax) {
     return Promise.reject(new NoMemoryError(messageOf(`for ${deletionsMax} leases: revoke some`)));
   }
   if (demand.isSmall) return undefined;
-  return Promise.resolve(state.read((point) => demand.excess(point, resultBytesMax))).then(
+  return Promise.resolve(state.read((point) => demand.excess(point, resultBytesMax), signal)).then(
     (excess) => {
       if (excess !== undefined) throw errorOf(excess, options);
     },

@@ -273,9 +273,7 @@ export class SessionStream {
       };
       const proposed = { bytes, session: this.#session, firstSequence, count, user };
       const counted = opens || batch.operations.every(isRenewal) ? 0 : count;
-      const propose = () => this.#propose(proposed, counted, request, caller);
-      const applied = this.#ports.replica.checkMemory(batch.operations)?.then(propose) ?? propose();
-      applied.then(async (results) => {
+      this.#propose(proposed, counted, request, caller).then(async (results) => {
         const refusal = foreignSessionError(results);
         if (refusal !== undefined) return failed(refusal);
         const encoding = encode(results);

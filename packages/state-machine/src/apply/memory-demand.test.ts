@@ -19,8 +19,11 @@ const copies = (keys: string) =>
     [],
     [...keys].map((key) => ({ ...put(key, ""), ignoreValue: true })),
   );
-const sort = (to: string, revision = 0) =>
-  txn([], [range({ from: "a", to, revision, limit: 1, sortTarget: "value", sortOrder: "ascend" })]);
+const sort = (to: string, options = {}) =>
+  txn(
+    [],
+    [range({ from: "a", to, ...options, limit: 1, sortTarget: "value", sortOrder: "ascend" })],
+  );
 
 test.each<[string, Excess | "fits", Operation]>([
   ["a deletion at the limit", "fits", del("a", "d")],
@@ -35,7 +38,8 @@ test.each<[string, Excess | "fits", Operation]>([
   ["copies of many bytes", "values", copies("abc")],
   ["a sort of few bytes", "fits", sort("c")],
   ["a sort of many bytes", "values", sort("e")],
-  ["that sort at an early revision", "fits", sort("e", 3)],
+  ["that sort at an early revision", "fits", sort("e", { revision: 3 })],
+  ["that sort with a filter", "fits", sort("e", { minModRevision: 3 })],
 ])("%s: %s", (_what, expected, operation) => {
   const demand = new MemoryDemand([operation], store.machine, KEYS_MAX);
 
@@ -44,4 +48,10 @@ test.each<[string, Excess | "fits", Operation]>([
     : store.rows.drive(demand.excess(store.machine.point, BYTES_MAX));
 
   expect(excess ?? "fits").toBe(expected);
+});
+
+test("a repeated grant does not count", () => {
+  const grants = [LEASE, 8n].map((id) => ({ kind: "lease-grant", id, ttlSeconds: 60 }) as const);
+
+  expect(new MemoryDemand(grants, store.machine, KEYS_MAX).grants).toBe(1);
 });

@@ -25,6 +25,7 @@ export type Excess = "deletions" | "lease-keys" | "values";
 export class MemoryDemand {
   /** The number of leases that the operations grant. */
   grants = 0;
+  readonly #operations: readonly Operation[];
   readonly #machine: StateMachine;
   readonly #keysMax: number;
   readonly #deletions: KeyRange[] = [];
@@ -34,6 +35,7 @@ export class MemoryDemand {
 
   /** @param keysMax The limit for the deleted keys, and for the keys of one lease. */
   constructor(operations: readonly Operation[], machine: StateMachine, keysMax: number) {
+    this.#operations = operations;
     this.#machine = machine;
     this.#keysMax = keysMax;
     for (const operation of operations) this.#add(operation);
@@ -57,6 +59,20 @@ export class MemoryDemand {
    * @param bytesMax The limit for the values that the operations copy or sort.
    */
   *excess(point: StatePoint, bytesMax: number): Steps<Excess | undefined> {
+    const { auth } = this.#machine;
+    // A forbidden operation fails without any work, and must not reveal the size of foreign data.
+    const permitted: Operation[] = [];
+    for (const one of this.#operations) {
+      if (!auth.isEnabled || (yield* auth.refusal(one, one.user)) === undefined)
+        permitted.push(one);
+    }
+    return yield* new MemoryDemand(permitted, this.#machine, this.#keysMax).#measure(
+      point,
+      bytesMax,
+    );
+  }
+
+  *#measure(point: StatePoint, bytesMax: number): Steps<Excess | undefined> {
     const budget = new ResponseBudget(bytesMax);
     const source = sourceAt(point, this.#machine.layout, budget);
     let keys = 0;
@@ -89,7 +105,8 @@ export class MemoryDemand {
         if (one.query.sortTarget === "value") this.#sorts.push(one.query);
         return;
       case "lease-grant":
-        this.grants++;
+        // The lease exists if the client repeats an applied batch.
+        if (this.#machine.leases.find(one.id) === undefined) this.grants++;
     }
   }
 
@@ -110,7 +127,7 @@ function* weighCopy({ key }: PutOperation, source: RowSource): Steps<void> {
 function* weighSort(query: RangeQuery, source: RowSource): Steps<void> {
   const { budget } = source;
   const revision = query.revision > 0 ? query.revision : source.revision;
-  let left = planRange(query).take;
+  let { take: left, matches } = planRange(query);
   let rest: KeyRange | undefined = keyRange(query);
   while (rest !== undefined && !isEmptyRange(rest) && left > 0 && !budget.isExceeded) {
     const scan = { limit: Math.min(left, PAGE_ROWS), reverse: false, withValues: false };
@@ -121,8 +138,10 @@ function* weighSort(query: RangeQuery, source: RowSource): Steps<void> {
       true,
     );
     for (const { key } of page.versions) {
+      const event = yield* events.next();
+      if (matches?.(event) === false) continue;
       budget.holdKey();
-      budget.spendPair(key.length, (yield* events.next()).value.length);
+      budget.spendPair(key.length, event.value.length);
       if (budget.isExceeded) return;
     }
     left -= page.versions.length;

@@ -9,6 +9,7 @@ import type {
 import { bytes, del, put, range, sessionId, txn } from "@holdfast/protocol/samples";
 import { describe, expect, test } from "vitest";
 import { TestStore } from "../../test/test-store.ts";
+import { MemoryDemand } from "../apply/memory-demand.ts";
 import { newNodeSessionId } from "../sessions/node-session-id.ts";
 
 const PASSWORD = bytes("hash");
@@ -348,4 +349,12 @@ describe("the owner of a session", () => {
 
     expect(before - store.machine.sessionCount).toBe(ended);
   });
+});
+
+test("the check for memory measures no data that the user may not access", () => {
+  const { machine, rows } = secured();
+  const excessFor = (user: string) =>
+    rows.drive(new MemoryDemand([as(user, del("a", "z"))], machine, 0).excess(machine.point, 0));
+
+  expect(["root", "alice"].map(excessFor)).toEqual(["deletions", undefined]);
 });

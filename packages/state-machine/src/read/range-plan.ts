@@ -17,7 +17,9 @@ export interface RangePlan {
     | { readonly target: Exclude<SortTarget, "key">; readonly descending: boolean }
     | undefined;
   /** Filters by the revision bounds; `undefined`: no bounds. */
-  readonly matches: ((record: CurrentRecord) => boolean) | undefined;
+  readonly matches:
+    | ((record: Pick<CurrentRecord, "createRevision" | "modRevision">) => boolean)
+    | undefined;
   readonly withValues: boolean;
   /** Every found key is in the result, so the size of the result is known during the search. */
   readonly keepsAllFound: boolean;

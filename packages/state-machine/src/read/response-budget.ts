@@ -21,9 +21,10 @@ export class AnswerTooLargeError extends HoldfastError {
   readonly code = "ANSWER_TOO_LARGE";
   readonly outcome = "not-applied";
 
-  constructor(bytesMax: number) {
+  constructor(bytesMax: number, keysMax?: number) {
+    const excess = keysMax === undefined ? `${bytesMax} vs. ${bytesMax}` : `${keysMax} keys`;
     super(
-      `grpc: trying to send message larger than max (above ${bytesMax} vs. ${bytesMax}); set a limit and continue after the last key`,
+      `grpc: trying to send message larger than max (above ${excess}); set a limit and continue after the last key`,
     );
   }
 }
@@ -39,7 +40,7 @@ export class ResponseBudget {
     this.bytesMax = bytesMax;
     this.#keysMax =
       bytesMax < REPLY_BYTES_MAX
-        ? Math.max(KEYS_MIN, bytesMax / BYTES_PER_KEY)
+        ? Math.max(KEYS_MIN, Math.floor(bytesMax / BYTES_PER_KEY))
         : Number.POSITIVE_INFINITY;
   }
 
@@ -96,6 +97,7 @@ export class ResponseBudget {
 
   /** @throws AnswerTooLargeError */
   check(): void {
+    if (this.#keys > this.#keysMax) throw new AnswerTooLargeError(this.bytesMax, this.#keysMax);
     if (this.isExceeded) throw new AnswerTooLargeError(this.bytesMax);
   }
 }
