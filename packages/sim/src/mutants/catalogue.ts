@@ -79,10 +79,11 @@ const NODE_MUTANTS: readonly Mutant[] = [
     name: "reads-do-not-wait-for-the-read-index",
     from: "etcd, ReadIndex",
     file: "replica/dist/consensus/read-index.js",
-    code: "if (this.#state.applied >= index)",
-    instead: "if (true)",
+    code: "const { index } = outcome;",
+    instead: "const index = 0;",
     seenBy: ["I14"],
     seeds: 200,
+    focus: { nodes: 3, workload: { leaseClients: 0, lockClients: 0 } },
   },
   {
     name: "a-repeated-batch-is-applied-again",
