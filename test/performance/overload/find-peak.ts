@@ -12,6 +12,11 @@ export interface LoadReport {
   readonly cpuShare: number;
 }
 
+export interface RateReport extends LoadReport {
+  /** The answers before the end of the run. Nodes serve a queued burst for seconds after it. */
+  readonly sustained: number;
+}
+
 const FIRST_RATE = 1_000;
 const GROWTH = 1.5;
 /** If the cluster answers a smaller share of the requests, the rate is too high for it. */
@@ -22,13 +27,13 @@ const ANSWERED_SHARE = 0.9;
  * per second.
  */
 export async function findPeak(
-  offer: (rate: number) => Promise<LoadReport>,
+  offer: (rate: number) => Promise<RateReport>,
   from: number = FIRST_RATE,
 ): Promise<number> {
   let peak = 0;
   for (let rate = from; ; rate = Math.round(rate * GROWTH)) {
-    const { offered, answered } = await offer(rate);
-    peak = Math.max(peak, answered);
+    const { offered, answered, sustained } = await offer(rate);
+    peak = Math.max(peak, sustained);
     if (answered < ANSWERED_SHARE * offered) return peak;
   }
 }

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs, promisify } from "node:util";
 import { startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { median } from "../cases.ts";
-import { findPeak, type LoadReport } from "./find-peak.ts";
+import { findPeak, type LoadReport, type RateReport } from "./find-peak.ts";
 
 /** A put costs a cluster more work if it has more nodes. */
 const NODES = 7;
@@ -92,7 +92,7 @@ export async function main(args: readonly string[]): Promise<number> {
   const offer = async (
     rate: number,
     { from = clients, lasts = +seconds } = {},
-  ): Promise<LoadReport> => {
+  ): Promise<RateReport> => {
     const { stdout } = await run(
       "taskset",
       [
@@ -107,7 +107,7 @@ export async function main(args: readonly string[]): Promise<number> {
       ],
       { timeout: (lasts + +deadline) * 1_000 + CONNECT_MS_MAX },
     );
-    const report = JSON.parse(stdout) as LoadReport;
+    const report = JSON.parse(stdout) as RateReport;
     print(reportLine(report));
     return report;
   };
@@ -115,7 +115,7 @@ export async function main(args: readonly string[]): Promise<number> {
     // The client that sends less is a process of its own, so it does not wait for the work of the
     // others.
     const lasts = LONGER * +seconds;
-    const [{ answered, cpuShare }, quietClient] = await Promise.all([
+    const [{ sustained: answered, cpuShare }, quietClient] = await Promise.all([
       offer(Math.round(+times * peak), { lasts }),
       offer(peak / +clients / 2, { from: "1", lasts }),
     ]);

@@ -42,13 +42,15 @@ const connectTimeout = 30 * time.Second
 // the rate of keys.
 type Report struct {
 	// Seconds is the time to which the rates refer.
-	Seconds  float64        `json:"seconds"`
-	Offered  float64        `json:"offered"`
-	Answered float64        `json:"answered"`
-	Failed   int            `json:"failed"`
-	Outcomes map[string]int `json:"outcomes"`
-	P50      float64        `json:"p50Ms"`
-	P99      float64        `json:"p99Ms"`
+	Seconds  float64 `json:"seconds"`
+	Offered  float64 `json:"offered"`
+	Answered float64 `json:"answered"`
+	// Sustained is the rate of the answers before the end of the run, without the queue that remained.
+	Sustained float64        `json:"sustained"`
+	Failed    int            `json:"failed"`
+	Outcomes  map[string]int `json:"outcomes"`
+	P50       float64        `json:"p50Ms"`
+	P99       float64        `json:"p99Ms"`
 	// CPUShare is the used part of the processor time that the clients could get during the run.
 	CPUShare float64 `json:"cpuShare"`
 }
@@ -63,6 +65,7 @@ type load struct {
 	running   sync.WaitGroup
 	mutex     sync.Mutex
 	sent      int
+	beforeEnd int
 	outcomes  map[string]int
 	latencies []time.Duration
 	// The used part of the processor time.
@@ -350,6 +353,9 @@ func (run *load) add(err error, latency time.Duration) {
 	run.outcomes[code]++
 	if err == nil {
 		run.latencies = append(run.latencies, latency)
+		if time.Now().Before(run.end) {
+			run.beforeEnd++
+		}
 	} else if run.outcomes[code] == 1 {
 		log.Printf("%s: the first %s: %v", run.name, code, err)
 	}
@@ -375,7 +381,7 @@ func (run *load) report(seconds float64) Report {
 	}
 	return Report{
 		Seconds: seconds, Offered: float64(run.sent) / seconds, Answered: answered / seconds, Failed: run.sent - succeeded,
-		Outcomes: run.outcomes, P50: run.percentile(0.5), P99: run.percentile(0.99),
+		Sustained: float64(run.beforeEnd) / seconds, Outcomes: run.outcomes, P50: run.percentile(0.5), P99: run.percentile(0.99),
 		CPUShare: run.cpuShare,
 	}
 }
