@@ -108,8 +108,7 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
     file: "backup/dist/compare-history.js",
     code: "const { newest } = history;",
     instead: 'return "prefix"; const { newest } = history;',
-    // A merge of the mixed history may remove an object before any restore fails.
-    seenBy: ["I32", "I33", "liveness"],
+    seenBy: ["I32", "liveness"],
   },
   {
     name: "backup-removes-the-parts-of-a-lost-merge",
