@@ -65,6 +65,7 @@ export { RateLimiter } from "./rate-limiter.ts";
 export { RenewedMap, RenewedSet } from "./renewed-collections.ts";
 export {
   commitPart,
+  isFullScan,
   needRows,
   needScan,
   pause,

@@ -12,12 +12,22 @@ export interface RowScan {
   readonly from: ByteString;
   /** The first key after the range. */
   readonly to: ByteString;
-  /** Maximum number of rows. Fewer rows mean that the range has no more. */
+  /** Maximum number of rows. See {@link isFullScan}. */
   readonly limit: number;
+  /** The scan also ends with the row at which its values reach this size. Default: no limit. */
+  readonly bytesMax?: number;
   /** Reads in descending order. */
   readonly reverse?: boolean;
   /** Returns keys without values. */
   readonly keysOnly?: boolean;
+}
+
+/** Whether the rows of a scan reach one of its limits. Otherwise its range has no more rows. */
+export function isFullScan({ limit, bytesMax }: RowScan, rows: readonly Row[]): boolean {
+  if (rows.length >= limit) return true;
+  return (
+    bytesMax !== undefined && rows.reduce((sum, { value }) => sum + value.length, 0) >= bytesMax
+  );
 }
 
 /**

@@ -39,11 +39,16 @@ export class SortedRows {
     const wanted = scan.reverse
       ? keys.slice(Math.max(start, end - scan.limit), end).reverse()
       : keys.slice(start, Math.min(end, start + scan.limit));
-    this.scanned += wanted.length;
-    return wanted.map((key) => ({
-      key,
-      value: scan.keysOnly ? new Uint8Array(0) : (this.#values.get(key) as Uint8Array),
-    }));
+    const rows: Row[] = [];
+    let bytes = 0;
+    for (const key of wanted) {
+      const value = scan.keysOnly ? new Uint8Array(0) : (this.#values.get(key) as Uint8Array);
+      rows.push({ key, value });
+      bytes += value.length;
+      if (bytes >= (scan.bytesMax ?? Infinity)) break;
+    }
+    this.scanned += rows.length;
+    return rows;
   }
 
   all(): readonly Row[] {

@@ -8,7 +8,7 @@ import {
   type RowWriter,
   type Steps,
 } from "@holdfast/base";
-import { BlockTable, readBlockEvent, rowBytesOf, ScanSize, withoutEvents } from "../rows/block.ts";
+import { BlockTable, readBlockEvent, rowBytesOf, withoutEvents } from "../rows/block.ts";
 import {
   type CollectionState,
   decodeCollection,
@@ -74,6 +74,8 @@ const HISTORY_ROWS = 1000;
 const GARBAGE_ROWS = 1000;
 /** Limit for the blocks read in one part, in bytes. */
 const PART_BYTES: number = 1024 * 1024;
+/** Blocks read together. Their size is unknown before, and each may be as large as a request. */
+const READ_BLOCKS_MAX = 12;
 
 /**
  * Bytes of blocks rewritten between two pauses. This takes a few milliseconds, even if the events
@@ -149,14 +151,13 @@ function* blocksPart(state: CollectionState, layout: RowLayout): Steps<Collectio
   const scan = { from, to: layout.garbageEnd, limit: GARBAGE_ROWS, keysOnly: true };
   const garbage = (yield* needScan(scan)).map(({ key }) => key);
   const marks = marksByBlock(garbage, layout);
-  const scanSize = new ScanSize();
+  let count = 1;
   const changes: BlockChanges = { puts: [], deletes: [], bytes: 0, removedBytes: 0 };
   let at = 0;
   while (at < marks.length && changes.bytes < PART_BYTES) {
-    const batch = marks.slice(at, at + scanSize.blocks);
-    const before = changes.bytes;
+    const batch = marks.slice(at, at + count);
     yield* addBlocks(batch, changes);
-    scanSize.adapt(changes.bytes - before);
+    count = Math.min(2 * count, READ_BLOCKS_MAX);
     at += batch.length;
   }
   const last = marks[at - 1]?.rows.at(-1);

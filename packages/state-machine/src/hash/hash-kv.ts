@@ -3,6 +3,7 @@ import {
   type ByteString,
   crc32c,
   fromByteString,
+  isFullScan,
   needRows,
   needScan,
   pause,
@@ -12,7 +13,7 @@ import {
 import type { HashKv, ReadRefusal } from "@holdfast/protocol/commands";
 import { deadEvents } from "../collect/garbage.ts";
 import { revisionRefusal, type StatePoint } from "../read/state-point.ts";
-import { BlockTable, readBlockEvent, ScanSize } from "../rows/block.ts";
+import { BLOCK_SCAN, BlockTable, readBlockEvent } from "../rows/block.ts";
 import { decodeCollection, NOTHING_COLLECTED } from "../rows/collection-row.ts";
 import {
   type BlockId,
@@ -24,7 +25,7 @@ import {
 } from "../rows/row-layout.ts";
 import { DEAD_EVENT_KEYS_MAX, type DeadEventKeys, deadEventKeys } from "./dead-event-keys.ts";
 
-/** Bytes of blocks hashed between two pauses. */
+/** Bytes hashed between two pauses. */
 const PAUSE_BYTES = 256 * 1024;
 const ORDINAL_MAX = 0xffff_ffff;
 /** Not 0, because a response in JSON leaves out such a field. */
@@ -88,11 +89,10 @@ function* hashBlocks(
   layout: RowLayout,
 ): Steps<number> {
   const marks = new MarksInOrder(dead, layout);
-  const scanSize = new ScanSize();
   let { from, hash } = walk;
   while (true) {
-    const { blocks: limit } = scanSize;
-    const rows = yield* needScan({ from, to: walk.end, limit });
+    const scan = { from, to: walk.end, ...BLOCK_SCAN };
+    const rows = yield* needScan(scan);
     let bytes = 0;
     let pausedAt = 0;
     for (const { key, value: block } of rows) {
@@ -105,8 +105,7 @@ function* hashBlocks(
       pausedAt = bytes;
       yield* pause();
     }
-    if (rows.length < limit) return hash;
-    scanSize.adapt(bytes);
+    if (!isFullScan(scan, rows)) return hash;
     from = `${rows.at(-1)?.key}\0`;
   }
 }
@@ -221,12 +220,13 @@ function* hashRows(
   let { from } = range;
   let hash = before;
   while (true) {
-    const rows = yield* needScan({ from, to: range.to, limit: PAGE_ROWS });
+    const scan = { from, to: range.to, limit: PAGE_ROWS, bytesMax: PAUSE_BYTES };
+    const rows = yield* needScan(scan);
     for (const { key, value } of rows) {
       hash = crc32c(fromByteString(key), 0, undefined, hash);
       hash = crc32c(value, 0, undefined, hash);
     }
-    if (rows.length < PAGE_ROWS) return hash;
+    if (!isFullScan(scan, rows)) return hash;
     from = `${rows.at(-1)?.key}\0`;
     yield* pause();
   }

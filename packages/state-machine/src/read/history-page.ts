@@ -1,5 +1,6 @@
 import {
   type ByteString,
+  isFullScan,
   needScan,
   pause,
   type Revision,
@@ -7,7 +8,7 @@ import {
   type Steps,
 } from "@holdfast/base";
 import { compactedRefusal, type ReadRefusal } from "@holdfast/protocol/commands";
-import { type BlockEvent, BlockTable, readBlockEvent, ScanSize } from "../rows/block.ts";
+import { BLOCK_SCAN, type BlockEvent, BlockTable, readBlockEvent } from "../rows/block.ts";
 import { blockKey, blockOf, type RowLayout } from "../rows/row-layout.ts";
 import type { StatePoint } from "./state-point.ts";
 
@@ -32,6 +33,7 @@ export interface HistoryPageLimits {
 
 /** Reading this many events takes about a millisecond. */
 const EVENTS_PER_SLICE = 1000;
+const FIRST_BLOCKS = 4;
 
 /**
  * Reads the changes from revision `from` on. It reads whole revisions, at least one, until a limit
@@ -44,18 +46,15 @@ export function* historyPageSteps(
 ): Steps<HistoryPage | ReadRefusal> {
   if (from < point.compactRevision) return compactedRefusal(point.compactRevision);
   const builder = new HistoryPageBuilder(from, limits);
-  const scanSize = new ScanSize();
   let at = yield* blockKeyWith(from, layout);
-  while (true) {
-    const { blocks: limit } = scanSize;
-    const rows = yield* needScan({ from: at, to: layout.blockEnd, limit });
-    let bytes = 0;
+  // A few blocks of small events already fill a page.
+  for (let limit = FIRST_BLOCKS; ; limit = Math.min(2 * limit, BLOCK_SCAN.limit)) {
+    const scan = { from: at, to: layout.blockEnd, ...BLOCK_SCAN, limit };
+    const rows = yield* needScan(scan);
     for (const row of rows) {
-      bytes += row.value.length;
       if (yield* builder.take(row, layout)) return builder.page(point);
     }
-    if (rows.length < limit) return builder.page(point);
-    scanSize.adapt(bytes);
+    if (!isFullScan(scan, rows)) return builder.page(point);
     at = `${rows.at(-1)?.key}\0`;
   }
 }

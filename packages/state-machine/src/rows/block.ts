@@ -233,25 +233,8 @@ export class OpenBlock {
   }
 }
 
-const BLOCKS_MIN = 4;
-const BLOCKS_MAX = 64;
-/** The target size of a page, in bytes. */
-const PAGE_BYTES: number = 1024 * 1024;
-
-/**
- * Decides how many blocks to read together. A block may have one small event or a value of a
- * megabyte, so the size of the last scan determines the next one.
- */
-export class ScanSize {
-  #blocks = BLOCKS_MIN;
-
-  get blocks(): number {
-    return this.#blocks;
-  }
-
-  /** Adapts the next scan to the size of the last one. */
-  adapt(bytes: number): void {
-    if (bytes > PAGE_BYTES) this.#blocks = BLOCKS_MIN;
-    else if (bytes < PAGE_BYTES / 2) this.#blocks = Math.min(BLOCKS_MAX, this.#blocks * 2);
-  }
-}
+/** The limits of one scan of blocks. A block may have one small event, or a value of a megabyte. */
+export const BLOCK_SCAN: { readonly limit: number; readonly bytesMax: number } = {
+  limit: 64,
+  bytesMax: 512 * 1024,
+};

@@ -25,6 +25,7 @@ const scan = fc.record({
   limit: fc.constantFrom(1, 2, 7, Number.POSITIVE_INFINITY),
   reverse: fc.boolean(),
   keysOnly: fc.boolean(),
+  bytesMax: fc.constantFrom(1, 5, 40, Infinity, Infinity, Infinity),
 });
 
 async function openEngine(existing?: string): Promise<Engine> {

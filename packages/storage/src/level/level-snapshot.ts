@@ -240,18 +240,20 @@ export class LevelSnapshot implements EngineSnapshot {
    * range or limit ends.
    */
   async #readRange(iterator: LevelIterator, scan: RowScan): Promise<readonly Row[]> {
-    const { from, to, limit, reverse = false, keysOnly = false } = scan;
+    const { from, to, limit, bytesMax = Infinity, reverse = false, keysOnly = false } = scan;
     const isAfterRange = (key: ByteString): boolean => (reverse ? key < from : key >= to);
     const rows: Row[] = [];
+    let bytes = 0;
     for (;;) {
       const step = await this.#next(iterator, Math.min(SCAN_STEP_ROWS, limit - rows.length));
       for (const stored of step) {
         const row = this.#toRow(stored, keysOnly);
         if (isAfterRange(row.key)) return this.#unlessFailed(iterator, rows);
-        if (row.key !== to) rows.push(row);
+        if (row.key === to) continue;
+        bytes += row.value.length;
+        if (rows.push(row) >= limit || bytes >= bytesMax) return this.#unlessFailed(iterator, rows);
       }
       if (step.length === 0) return rows;
-      if (rows.length >= limit) return this.#unlessFailed(iterator, rows);
     }
   }
 

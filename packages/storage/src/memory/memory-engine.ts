@@ -79,13 +79,18 @@ export class MemoryEngine implements Engine {
 
   #scan(scan: RowScan, sequence: number): readonly Row[] {
     this.#checkOpen();
-    const { from, to, limit, reverse = false, keysOnly = false } = scan;
+    const { from, to, limit, bytesMax = Infinity, reverse = false, keysOnly = false } = scan;
     const rows: Row[] = [];
     const cursor = this.#rows.keys.cursor({ from, to, reverse });
-    for (; cursor.key !== undefined && rows.length < limit; cursor.next()) {
+    for (
+      let bytes = 0;
+      cursor.key !== undefined && rows.length < limit && bytes < bytesMax;
+      cursor.next()
+    ) {
       const value = this.#rows.at(cursor.key, sequence)?.value;
-      if (value !== undefined)
-        rows.push({ key: cursor.key, value: keysOnly ? emptyBytes() : value });
+      if (value === undefined) continue;
+      rows.push({ key: cursor.key, value: keysOnly ? emptyBytes() : value });
+      if (!keysOnly) bytes += value.length;
     }
     return rows;
   }

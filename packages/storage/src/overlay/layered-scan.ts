@@ -1,4 +1,4 @@
-import { type ByteString, emptyBytes, type Row, type RowScan } from "@holdfast/base";
+import { type ByteString, emptyBytes, isFullScan, type Row, type RowScan } from "@holdfast/base";
 import type { KeyCursor } from "../sorted-keys.ts";
 import { findInMemory, type Layers, rowKeyOf } from "./generation.ts";
 
@@ -18,6 +18,8 @@ interface Step {
   readonly from: ByteString;
   readonly to: ByteString;
   readonly limit: number;
+  /** The size of the values that the scan may still return. */
+  readonly bytesMax: number;
   readonly reverse: boolean;
   readonly keysOnly: boolean;
   readonly engineRows: readonly Row[];
@@ -40,7 +42,7 @@ export async function layeredScan(
   let { from, to } = scan;
   let ahead = 0;
   const rows: Row[] = [];
-  while (rows.length < limit && from < to) {
+  while (!isFullScan(scan, rows) && from < to) {
     if (layers.generations.some((generation) => !generation.rows.prepareScan())) {
       // The event loop runs during this read.
       await layers.engine.scan({ from, to, limit: 1, keysOnly: true });
@@ -48,10 +50,15 @@ export async function layeredScan(
       continue;
     }
     const stepRows = Math.min(STEP_ROWS_MAX, Math.max(limit - rows.length, ahead));
-    const engineRows = await layers.engine.scan({ from, to, limit: stepRows, reverse, keysOnly });
+    const bytesMax = rows.reduce(
+      (left, { value }) => left - value.length,
+      scan.bytesMax ?? Infinity,
+    );
+    const ofEngine = { from, to, limit: stepRows, bytesMax, reverse, keysOnly };
+    const engineRows = await layers.engine.scan(ofEngine);
     check();
-    const engineDone = engineRows.length < stepRows;
-    const step = { from, to, limit, reverse, keysOnly, engineRows, engineDone };
+    const engineDone = !isFullScan(ofEngine, engineRows);
+    const step = { from, to, limit, bytesMax, reverse, keysOnly, engineRows, engineDone };
     const resume = mergeStep(layers, step, rows);
     if (resume === undefined) break;
     if (reverse) to = resume;
@@ -69,7 +76,8 @@ function mergeStep(layers: Layers, step: Step, rows: Row[]): ByteString | undefi
   const { reverse, engineRows, limit } = step;
   const cursors = cursorsOf(layers, step);
   let engineAt = 0;
-  for (let visits = 0; rows.length < limit; visits++) {
+  let bytes = 0;
+  for (let visits = 0; rows.length < limit && bytes < step.bytesMax; visits++) {
     const ahead = engineRows[engineAt];
     const key = nextKey(cursors, ahead?.key, reverse);
     if (key === undefined) return endOf(step);
@@ -78,7 +86,9 @@ function mergeStep(layers: Layers, step: Step, rows: Row[]): ByteString | undefi
     const engineRow = ahead?.key === key ? ahead : undefined;
     if (engineRow !== undefined) engineAt++;
     const row = visibleRow(layers, key, { engineRow, keysOnly: step.keysOnly });
-    if (row !== undefined) rows.push(row);
+    if (row === undefined) continue;
+    rows.push(row);
+    bytes += row.value.length;
   }
   return undefined;
 }

@@ -30,6 +30,7 @@ const scan: fc.Arbitrary<RowScan> = fc.record({
   limit: fc.oneof(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 12 })),
   reverse: fc.boolean(),
   keysOnly: fc.boolean(),
+  bytesMax: fc.constantFrom(1, 5, 40, Infinity, Infinity, Infinity),
 });
 const which = fc.nat({ max: 5 });
 const action: fc.Arbitrary<Action> = fc.oneof(
@@ -163,10 +164,16 @@ class StoreRun {
   }
 }
 
-function scanned(model: Model, { from, to, limit, reverse, keysOnly }: RowScan): readonly string[] {
+function scanned(
+  model: Model,
+  { from, to, limit, bytesMax = Infinity, reverse, keysOnly }: RowScan,
+): readonly string[] {
   const keys = [...model.keys()].filter((one) => one >= from && one < to).sort();
   if (reverse === true) keys.reverse();
-  return keys.slice(0, limit).map((one) => `${one}=${keysOnly === true ? "" : model.get(one)}`);
+  const values = keys.map((one) => (keysOnly === true ? "" : model.get(one)));
+  return keys
+    .map((one, at) => `${one}=${values[at]}`)
+    .filter((_, at) => at < limit && values.slice(0, at).join("").length < bytesMax);
 }
 
 function shown(
