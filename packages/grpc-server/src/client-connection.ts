@@ -419,7 +419,7 @@ export class ClientConnection implements StreamConnection {
       method,
       headers: request,
       messageBytesMax: this.#options.messageBytesMax,
-      reads: this.#parts.shared?.reads,
+      shared: this.#parts.shared,
     });
     this.#openHeaders.add(request);
     this.#add(stream, ends);

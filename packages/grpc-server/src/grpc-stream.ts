@@ -1,5 +1,4 @@
 import { type StatusObject, type sendUnaryData, status } from "@grpc/grpc-js";
-import type { ByteTurns } from "./byte-turns.ts";
 import {
   type CallConnection,
   type CallStatus,
@@ -13,6 +12,7 @@ import {
 import { ClientStream, type StreamOutput } from "./client-stream.ts";
 import { excerpt } from "./client-text.ts";
 import { WORK_BYTES } from "./connection-budget.ts";
+import type { SharedLimits } from "./connection-options.ts";
 import {
   DATA,
   END_HEADERS,
@@ -23,6 +23,7 @@ import {
   writeFrameHeader,
 } from "./frames.ts";
 import { encodeHeaders, type HeaderList } from "./header-blocks.ts";
+import type { LargeRequests } from "./large-requests.ts";
 import { MessageError, MessageReader, PREFIX_BYTES } from "./message-reader.ts";
 import type { RequestHeaders } from "./request-reader.ts";
 import type { ServedMethod } from "./served-methods.ts";
@@ -79,9 +80,14 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
   readonly #method: ServedMethod;
   readonly headers: RequestHeaders;
   readonly #reader: MessageReader;
+  readonly #large: LargeRequests | undefined;
   /** The request of a method that takes only one. */
   #request: object | undefined;
   #requestBytes = 0;
+  /** Bytes of DATA that arrived while the handler had unread requests. */
+  #uncredited = 0;
+  /** Requests larger than the window that have arrived, and for which no response was written. */
+  #largeRequests = 0;
   #call: UnaryCall | StreamCall | undefined;
   #hasOpened = false;
   #isOver = false;
@@ -93,7 +99,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
       readonly method: ServedMethod;
       readonly headers: RequestHeaders;
       readonly messageBytesMax: number;
-      readonly reads: ByteTurns | undefined;
+      readonly shared: SharedLimits | undefined;
     },
   ) {
     super(id, parts.headers.contentLength);
@@ -101,7 +107,8 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     this.#method = parts.method;
     this.headers = parts.headers;
     const bytesMax = parts.method.isPublic ? PUBLIC_MESSAGE_BYTES_MAX : parts.messageBytesMax;
-    this.#reader = new MessageReader(parts.headers.encoding, bytesMax, parts.reads);
+    this.#reader = new MessageReader(parts.headers.encoding, bytesMax, parts.shared?.reads);
+    this.#large = parts.shared?.large;
   }
 
   get unservedBytes(): number {
@@ -116,21 +123,34 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
 
   receive(data: Buffer, bytes: number): number {
     if (this.#isOver) return 0;
-    let reading: Promise<void> | undefined;
     let left: number;
     try {
-      left = this.#reader.push(data, (message, wasCompressed) => {
-        reading = this.#take(message, wasCompressed) ?? reading;
-      });
+      left = this.#reader.push(data, (message, wasCompressed) =>
+        this.#take(message, wasCompressed),
+      );
     } catch (failure) {
       if (!(failure instanceof MessageError)) throw failure;
       this.#refuseMessage(failure.status);
       return 0;
     }
-    const awaited = this.#method.definition.requestStream ? 0 : this.#reader.missingBytes;
-    if (reading === undefined) this.#connection.consumed(this, bytes - left, awaited);
-    else void reading.then(() => this.#connection.consumed(this, bytes - left));
+    this.#uncredited += bytes - left;
+    // Until the reader has the rest of the frame, its request would seem to lack a window.
+    if (left === 0) this.#credit();
     return left;
+  }
+
+  /**
+   * Refills the window, unless the handler has paused. A single request gets a window for all its
+   * bytes. With little memory so does each request of a stream, because it may have to wait for
+   * that.
+   */
+  #credit(): void {
+    const call = this.#call;
+    const isStream = call instanceof StreamCall;
+    if (isStream && call.unreadBytes > 0) return;
+    const awaited = isStream && this.#large === undefined ? 0 : this.#reader.missingBytes;
+    this.#connection.consumed(this, this.#uncredited, awaited);
+    this.#uncredited = 0;
   }
 
   #refuseMessage(failure: CallStatus): void {
@@ -148,6 +168,7 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
 
   requestRead(): void {
     this.#connection.recount(this);
+    this.#credit();
   }
 
   refuse(failure: Partial<StatusObject>): void {
@@ -179,6 +200,11 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
    */
   write(response: object): Promise<void> | undefined {
     if (this.#isOver) return undefined;
+    // A response cannot be that of a request which is still arriving.
+    if (this.#largeRequests > 0) {
+      this.#largeRequests--;
+      this.#large?.answered(this);
+    }
     const message = this.#method.definition.responseSerialize(response) as Buffer | Buffer[];
     this.#open();
     return Array.isArray(message) ? this.#sendParts(message) : this.#send(message);
@@ -194,12 +220,8 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     }
   }
 
-  /**
-   * If the method takes several requests, returns a promise that resolves when the next one may
-   * follow.
-   */
-  #take(message: Buffer, wasCompressed: boolean): Promise<void> | undefined {
-    if (this.#isOver) return undefined;
+  #take(message: Buffer, wasCompressed: boolean): void {
+    if (this.#isOver) return;
     const { definition, isPublic } = this.#method;
     const work = WORK_BYTES.message + (wasCompressed ? message.length : 0);
     if (isPublic && definition.requestStream) this.#connection.budget.ration(work);
@@ -212,14 +234,14 @@ export class GrpcStream extends ClientStream implements ResponseWriter {
     }
     if (this.#call instanceof StreamCall) {
       this.#connection.budget.step();
-      return this.#call.pushRequest(request, message.length + REQUEST_OVERHEAD_BYTES);
+      if (PREFIX_BYTES + message.length > this.fullWindow) this.#largeRequests++;
+      return void this.#call.pushRequest(request, message.length + REQUEST_OVERHEAD_BYTES);
     }
     if (this.#request !== undefined) {
       throw new MessageError(status.INTERNAL, "the call has more than one request");
     }
     this.#request = request;
     this.#requestBytes = message.length;
-    return undefined;
   }
 
   #run(): void {

@@ -73,19 +73,23 @@ export class RequestWindows {
     this.#link?.pingAnswered(performance.now());
   }
 
-  /** @param awaitedBytes The rest of a single request, which the client may send at once. */
+  /** @param awaitedBytes The rest of a request, which the client may send at once. */
   consumed(stream: ClientStream, bytes: number, awaitedBytes: number): void {
     const fullWindow = this.#link?.bytes ?? this.#firstBytes;
     stream.uncredited += bytes + fullWindow - stream.fullWindow;
     stream.fullWindow = fullWindow;
     const lacking = awaitedBytes - stream.window;
-    if (lacking > 0 && this.#large !== undefined) {
-      const resume = (): void => this.consumed(stream, 0, awaitedBytes);
-      if (!this.#large.admits(this, stream, { bytes: stream.unservedBytes + awaitedBytes, resume }))
-        return;
+    const requestBytes = stream.unservedBytes + awaitedBytes;
+    if (lacking > 0 && requestBytes > fullWindow && this.#large !== undefined) {
+      const resume = (): void => this.#credit(stream, Math.max(stream.uncredited, lacking));
+      return this.#large.add(this, stream, { bytes: requestBytes, resume });
     }
     const credit = Math.max(stream.uncredited, lacking);
-    if (credit < CREDIT_SHARE * Math.min(fullWindow, this.#firstBytes)) return;
+    if (credit >= CREDIT_SHARE * Math.min(fullWindow, this.#firstBytes))
+      this.#credit(stream, credit);
+  }
+
+  #credit(stream: ClientStream, credit: number): void {
     this.#output.write(encodeNumberFrame(WINDOW_UPDATE, stream.id, credit));
     stream.window += credit;
     stream.uncredited -= credit;

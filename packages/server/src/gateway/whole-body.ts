@@ -4,6 +4,8 @@ import { OverloadedError } from "@holdfast/replica";
 
 /** A smaller body never waits for its turn, in bytes. */
 const SMALL_BODY_BYTES = 32 * 1024;
+/** For its turn, a large body without a length counts as this share of the largest one. */
+const UNKNOWN_SIZE_SHARE = 1 / 4;
 /**
  * The node joins this many pieces of a body. A client may send pieces of one byte, and each needs
  * hundreds in memory.
@@ -21,11 +23,12 @@ class BodyTooLargeError extends Error {
 
 /**
  * Collects a body, and counts it in `requests` until it is complete. Rejects with OverloadedError
- * if that limit evicts it.
+ * if that limit evicts it. A large body waits for its turn in `large`, and the connection's queue
+ * ends that turn after the response.
  */
 export function wholeBody(
   body: IncomingMessage,
-  { requests, reads }: SharedLimits,
+  { requests, reads, large }: SharedLimits,
   bytesMax: number,
 ): Promise<Buffer> {
   if (Number(body.headers["content-length"]) > bytesMax) {
@@ -52,7 +55,13 @@ export function wholeBody(
       bytes += piece.length;
       if (bytes > bytesMax) return end(new BodyTooLargeError(bytesMax));
       account.set(bytes);
-      pace(WORK_BYTES.frame + piece.length);
+      const becomesLarge = bytes >= SMALL_BODY_BYTES && bytes - piece.length < SMALL_BODY_BYTES;
+      // Clients without a log-in have their own limit, and must not keep users waiting.
+      if (!becomesLarge || large === undefined || budget.isAnonymous)
+        return pace(WORK_BYTES.frame + piece.length);
+      body.pause();
+      const expected = Number(body.headers["content-length"] ?? UNKNOWN_SIZE_SHARE * bytesMax);
+      large.add(body.socket, body, { bytes: expected, resume: () => body.resume() });
     };
     const pace = (work: number): void => {
       budget.work(work);

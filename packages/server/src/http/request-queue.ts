@@ -62,6 +62,7 @@ class RequestQueue {
   readonly #socket: Socket;
   readonly #logIns: LogIns;
   readonly #budget: ConnectionBudget;
+  readonly #large: SharedLimits["large"];
   readonly #starts: (() => void)[] = [];
   #hasRefused = false;
   #countedWrites = 0;
@@ -69,6 +70,7 @@ class RequestQueue {
   constructor(socket: Socket, logIns: LogIns, shared: SharedLimits) {
     this.#socket = socket;
     this.#logIns = logIns;
+    this.#large = shared.large;
     this.#budget = ConnectionBudget.of(socket, logIns.isRequired, shared);
   }
 
@@ -87,6 +89,7 @@ class RequestQueue {
     });
     response.once("close", () => {
       memory.close();
+      this.#large?.ended(this.#socket, request);
       this.#startNext();
     });
     const start = (): void => {
