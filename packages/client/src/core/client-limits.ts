@@ -26,7 +26,7 @@ export interface ClientLimits {
   readonly openMs: number;
   /**
    * The client moves to another node if requests are open and the current one has sent nothing for
-   * this long, in ms.
+   * this long, in ms. Large writes get this time for each 512 KiB, up to half of any timeout.
    */
   readonly stallMs: number;
   /**

@@ -62,6 +62,24 @@ describe("exactly once", () => {
     expect(cluster.seen.at(-1)?.address).toBe(N2);
   });
 
+  test.each([
+    { timeoutMs: 60_000, waitMs: 3 * CLIENT_LIMITS.stallMs },
+    { timeoutMs: 5_000, waitMs: 2_500 },
+  ])(
+    "the client repeats a large write with $timeoutMs ms only after $waitMs ms",
+    async ({ timeoutMs, waitMs }) => {
+      const { time, cluster, client } = await connectedWithSession();
+      cluster.set({ kind: "paused" }, [N1]);
+      const write = track(client.put("k", new Uint8Array(1_200_000), { timeoutMs }));
+
+      await time.pass(waitMs - 100);
+      expect(write.value).toBeUndefined();
+      await time.pass(200);
+
+      expect(write.value?.revision).toBe(2);
+    },
+  );
+
   test("a call succeeds within its timeout although two of three nodes do not reply", async () => {
     const { time, cluster, client } = await connectedWithSession();
     cluster.set({ kind: "without-quorum" }, [N1, N2]);

@@ -94,6 +94,8 @@ export class RequestDispatcher {
     this.#quorumAnswered = () => parts.quorumAnswered();
     this.#stall = new StallDetector(ports.clock, limits.stallMs, {
       awaitsReply: () => this.awaitsReply,
+      writeBytes: () => this.#writes.inFlightBytes,
+      firstDeadline: () => this.#firstDeadline(),
       nodeCount: () => this.#link.addresses.length,
       stalled: (ms) => this.#link.stalled(ms),
     });
@@ -187,6 +189,14 @@ export class RequestDispatcher {
     this.#isStopped = true;
     this.#stall.stop();
     this.#retry.stop();
+  }
+
+  #firstDeadline(): number {
+    let first = Number.POSITIVE_INFINITY;
+    for (const { calls } of [...this.#writes.batches(), ...this.#reads.groups()]) {
+      for (const { settled, deadline } of calls) if (!settled) first = Math.min(first, deadline);
+    }
+    return first;
   }
 
   #adoptLimits(reply: StartedReply): void {

@@ -3,11 +3,18 @@ import type { Cancel, Clock, Millis } from "@holdfast/protocol/runtime";
 export interface StallEvents {
   /** Whether a request has no reply yet. */
   awaitsReply(): boolean;
+  /** The size of the writes in flight. */
+  writeBytes(): number;
+  /** The earliest deadline of the calls in flight. */
+  firstDeadline(): Millis;
   /** The number of known nodes. */
   nodeCount(): number;
   /** Called when the node has sent nothing for `ms` although a request has no reply. */
   stalled(ms: number): void;
 }
+
+/** Writes in flight get `stallMs` for each so many bytes. */
+const BYTES_PER_STALL = 512 * 1024;
 
 /**
  * Notices a node that keeps its connection open but does not reply, because it is paused or cut off
@@ -51,12 +58,23 @@ export class StallDetector {
     this.#cancel = this.#clock.timer(ms, () => this.#check());
   }
 
+  /**
+   * A slow link or a busy node may still be receiving large writes, and copies would only add to
+   * its load. Each call keeps half of its time for another node.
+   */
+  #transferMs(): Millis {
+    const ms = this.#timeoutMsMin * Math.ceil(this.#events.writeBytes() / BYTES_PER_STALL);
+    return Math.min(ms, Math.floor((this.#events.firstDeadline() - this.#silentSince) / 2));
+  }
+
   #check(): void {
     this.#cancel = undefined;
     if (!this.#events.awaitsReply()) return;
     const silentMs = this.#clock.now() - this.#silentSince;
-    if (silentMs < this.#timeoutMs) {
-      this.#wait(this.#timeoutMs - silentMs);
+    const timeoutMs = Math.max(this.#timeoutMs, this.#transferMs());
+    if (silentMs < timeoutMs) {
+      // A reply may shorten the timeout meanwhile.
+      this.#wait(Math.min(timeoutMs - silentMs, this.#timeoutMs));
       return;
     }
     this.#stalls += 1;

@@ -115,6 +115,10 @@ export class WriteWindow {
     return this.#waiting.size > 0;
   }
 
+  get inFlightBytes(): number {
+    return this.#inFlightBytes;
+  }
+
   /** The number of batches in flight. */
   get batchCount(): number {
     return this.#batches.size;
