@@ -1,4 +1,4 @@
-import type { LogIndex } from "@holdfast/base";
+import { type LogIndex, SECOND_LEVEL } from "@holdfast/base";
 import type { LeaderRole } from "./leader/leader-role.ts";
 import type { ReadOrigin } from "./leader/pending-reads.ts";
 import { areQuorum } from "./quorum.ts";
@@ -60,7 +60,9 @@ export function addRead(state: RaftState, role: LeaderRole, origin: ReadOrigin):
   const isConfirmed =
     origin.kind === "peer" && areQuorum(state.memberships.effective, [state.id, origin.peer]);
   // That follower commits the announced entries itself, and reads only after it has applied them.
-  if (isConfirmed) answerRead(state, origin, index);
+  // One of the first level would still wait for them after an election has dropped them.
+  const mayWait = state.memberships.effective.clusterVersion >= SECOND_LEVEL;
+  if (isConfirmed && (mayWait || index === readable)) answerRead(state, origin, index);
   else if (role.reads.count >= state.options.pendingReadsMax) answerRead(state, origin, undefined);
   else role.reads.add({ origin, index });
 }

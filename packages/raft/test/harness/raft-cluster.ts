@@ -3,6 +3,7 @@ import {
   InvariantViolation,
   type LogIndex,
   type MemberId,
+  NEWEST_LEVEL,
   type Random,
   SeededRandom,
   toByteString,
@@ -126,6 +127,7 @@ export class RaftCluster {
     const voters = Array.from({ length: members }, (_, at) => (at + 1) as MemberId);
     this.membership = {
       ...NO_MEMBERSHIP,
+      clusterVersion: NEWEST_LEVEL,
       voters,
       profiles: voters.map(profileOf),
     };
