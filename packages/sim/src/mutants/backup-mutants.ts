@@ -18,6 +18,12 @@ const SHORT_LIVED: NonNullable<Mutant["focus"]> = {
   },
 };
 
+/** Long intervals, so that a wrong history stays until a restore reads it. */
+const LONG_LIVED: NonNullable<Mutant["focus"]> = {
+  ...DISASTERS,
+  backup: { ...DISASTERS.backup, snapshotEveryMs: 3_600_000, retentionMs: 3_600_000 },
+};
+
 const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
   {
     name: "backup-restore-shifts-the-indexes-of-split-entries",
@@ -109,6 +115,7 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
     code: "const { newest } = history;",
     instead: 'return "prefix"; const { newest } = history;',
     seenBy: ["I32", "liveness"],
+    focus: LONG_LIVED,
   },
   {
     name: "backup-removes-the-parts-of-a-lost-merge",
