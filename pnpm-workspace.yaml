@@ -1,7 +1,6 @@
 packages: ["packages/*"]
 catalog:
   "@aws-sdk/client-s3": 3.1193.0
-  "@aws-sdk/lib-storage": 3.1193.0
   "@bufbuild/protobuf": 2.17.0
   "@grpc/grpc-js": 1.14.7
   "@grpc/proto-loader": 0.8.1

@@ -32,6 +32,7 @@ export interface Conditions {
 /** A cluster of etcd or of `holdfast-etcd`. Both start with the same flags. */
 export class Deployment implements AsyncDisposable {
   certificates: string | undefined;
+  password: string | undefined;
   #cluster: EtcdCluster | undefined;
   #directory = "";
   #peakMiB = 0;
@@ -82,6 +83,19 @@ export class Deployment implements AsyncDisposable {
 
   etcdctl(...args: readonly string[]): Promise<{ readonly stdout: Buffer }> {
     return this.#run([etcdTool("etcdctl"), ...args]);
+  }
+
+  /** From now on, all clients log in as `root`. */
+  async requirePassword(): Promise<void> {
+    const password = "benchmark";
+    for (const line of [
+      `user add root:${password}`,
+      "role add root",
+      "user grant-role root root",
+      "auth enable",
+    ])
+      await this.etcdctl(...line.split(" "));
+    this.password = password;
   }
 
   /** Resolves with the time that it took, in ms. */
@@ -176,10 +190,15 @@ export class Deployment implements AsyncDisposable {
       at === undefined
         ? []
         : [`--cacert=${at}/ca.pem`, `--cert=${at}/cert.pem`, `--key=${at}/key.pem`];
-    return promisify(execFile)(program, [...args, `--endpoints=${this.endpoints[0]}`, ...tls], {
-      maxBuffer: 1024 * MIB,
-      encoding: "buffer",
-    });
+    const user = this.password === undefined ? [] : [`--user=root:${this.password}`];
+    return promisify(execFile)(
+      program,
+      [...args, ...user, `--endpoints=${this.endpoints[0]}`, ...tls],
+      {
+        maxBuffer: 1024 * MIB,
+        encoding: "buffer",
+      },
+    );
   }
 }
 

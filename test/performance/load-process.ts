@@ -54,6 +54,8 @@ interface Reachable {
   readonly endpoints: readonly string[];
   /** A directory with `ca.pem`, `cert.pem` and `key.pem`. Default: no TLS. */
   readonly certificates?: string | undefined;
+  /** The password of `root`. Default: the clients do not log in. */
+  readonly password?: string | undefined;
 }
 
 export interface Data {
@@ -82,7 +84,10 @@ export async function goProgram(): Promise<GoProgram> {
   const directory = await temporaryDirectory();
   const path = join(directory.path, "clients");
   await promisify(execFile)("go", ["build", "-mod=readonly", "-o", path, "."], { cwd: GO_MODULE });
-  const connect: GoProgram["connect"] = ({ endpoints, certificates = "" }, data = {}) =>
+  const connect: GoProgram["connect"] = (
+    { endpoints, certificates = "", password = "" },
+    data = {},
+  ) =>
     new LoadProcess(path, [
       `-endpoints=${endpoints.join(",")}`,
       `-keys=${data.keys ?? KEYS_DEFAULT}`,
@@ -91,6 +96,7 @@ export async function goProgram(): Promise<GoProgram> {
       `-object=${data.objectBytes ?? 0}`,
       `-keyspace=${data.keyspace ?? ""}`,
       `-tls=${certificates}`,
+      `-password=${password}`,
       `-random=${data.isRandom ?? false}`,
       "-runs=-",
     ]);

@@ -1,4 +1,6 @@
-import { startCluster, temporaryDirectory } from "@holdfast/testkit";
+import { randomBytes } from "node:crypto";
+import { openBackupStore } from "@holdfast/backup";
+import { hasS3Server, startCluster, startS3Server, temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { requireTool } from "../support/require-tool.ts";
 import { Deployment } from "./deployment.ts";
@@ -91,4 +93,47 @@ test("a node refuses a deletion and a lease that its memory could not end", asyn
   await expect(fill("leased", { lease })).rejects.toMatchObject(refusal);
   await store.put("leased/0/0", "an update", { lease });
   expect(await store.delete({ prefix: "plain/1" })).toMatchObject({ deleted: 11_000 });
+});
+
+test("a node with little memory serves more large JSON requests at once than fit into it", {
+  timeout: 180_000,
+}, async () => {
+  await using cluster = await startCluster({
+    nodes: 1,
+    limits: { memoryBytes: 256 * 1024 * 1024 },
+  });
+  const body = JSON.stringify({ key: "aw==", value: randomBytes(1_400_000).toString("base64") });
+  const put = async () =>
+    (await fetch(`http://${cluster.endpoints[0]}/v3/kv/put`, { method: "POST", body })).status;
+
+  expect(await Promise.all(Array.from({ length: 40 }, put))).toEqual(Array(40).fill(200));
+});
+
+test("members with 256 MiB, TLS, passwords and S3 run as many keyspaces as they accept", {
+  timeout: 600_000,
+}, async (context) => {
+  for (const tool of ["go", "etcdctl"]) requireTool(tool, context);
+  if (!MemoryGroup.isAvailable) context.skip("needs cgroups: run as root on Linux");
+  if (!hasS3Server()) context.skip("needs weed: install SeaweedFS, for example from conda-forge");
+  await using program = await goProgram();
+  await using s3 = await startS3Server((target) => openBackupStore(target).write("started", []));
+  const flags = [`--holdfast-backup-target=${s3.target("cluster")}`];
+  await using cluster = await Deployment.start(
+    THIS_CHECKOUT,
+    { nodes: 3, tls: true, memoryMiB: 256, flags },
+    program,
+  );
+  const create = (name: string) => cluster.holdfast("keyspace", "create", name, "--timeout=60000");
+  const names = Array.from({ length: 11 }, (_, at) => `tenant-${at + 1}`);
+  for (const name of names) await create(name);
+  await expect(create("another")).rejects.toThrow(/at most 12 replicas.*more memory/);
+  await cluster.requirePassword();
+
+  for (const keyspace of names) {
+    const { answered } = await program.load(cluster, "large:2", { keyspace, seconds: 2 });
+    expect(answered, keyspace).toBeGreaterThan(0);
+  }
+  await cluster.restart({ emptied: true });
+
+  await cluster.checkRunning("the return of an emptied member");
 });

@@ -24,7 +24,7 @@ import {
   UPDATE,
   withKeyspace,
 } from "./catalogue.ts";
-import { candidates, isAvailable, type NodeView } from "./choose-nodes.ts";
+import { candidates, isAvailable, type NodeView, replicasMaxOf } from "./choose-nodes.ts";
 import { GroupView } from "./reports.ts";
 
 /** The maximum total length of the names of all bound users. */
@@ -337,6 +337,8 @@ function noPlace(
 ): KeyspaceError {
   const available = nodes.filter((node) => isAvailable(catalogue, node)).map((node) => node.name);
   const needs = `the keyspace "${name}" needs ${replicas} nodes`;
+  const max = Math.min(...nodes.map(replicasMaxOf));
+  const remedy = max < NODE_REPLICAS_MAX ? "Give all nodes more memory, add" : "Add";
   return available.length < replicas
     ? new KeyspaceError(
         "TOO_FEW_NODES",
@@ -344,7 +346,7 @@ function noPlace(
       )
     : new KeyspaceError(
         "TOO_MANY_REPLICAS",
-        `${needs}, but ${condition}too few have room: a node runs at most ${NODE_REPLICAS_MAX} replicas, including that of "default". Add a node, or drop a keyspace`,
+        `${needs}, but ${condition}too few have room: a node runs at most ${max} replicas, including that of "default". ${remedy} a node, or drop a keyspace`,
       );
 }
 

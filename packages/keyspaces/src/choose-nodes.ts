@@ -24,6 +24,8 @@ export interface NodeView {
    * node.
    */
   readonly failed?: ReadonlySet<string>;
+  /** See `KeyspaceHost.replicasMax`. The leader assumes that all nodes have its memory. */
+  readonly replicasMax?: number | undefined;
   /** `undefined` without a recent one. */
   readonly report: NodeReport | undefined;
 }
@@ -49,12 +51,18 @@ export function takesReplicas({ drained }: Catalogue, node: NodeView): boolean {
  * Whether a node can run one more replica, besides that of `default` and those that are still
  * leaving.
  */
-export function hasRoom({ keyspaces }: Catalogue, { name, report }: NodeView): boolean {
+export function hasRoom({ keyspaces }: Catalogue, node: NodeView): boolean {
+  const { name, report } = node;
   const running = keyspaces.filter(
     (each) =>
       isPlacedOn(each, name) || report?.replicas.some(({ keyspace }) => keyspace === each.id),
   );
-  return 1 + running.length < NODE_REPLICAS_MAX;
+  return 1 + running.length < replicasMaxOf(node);
+}
+
+/** The number of replicas that a node may run, including that of `default`. */
+export function replicasMaxOf({ replicasMax = NODE_REPLICAS_MAX }: NodeView): number {
+  return Math.min(replicasMax, NODE_REPLICAS_MAX);
 }
 
 /**

@@ -222,6 +222,7 @@ export class Controller {
         isStable: condition === "healthy" && forMs >= stableMs(healing),
         isReadReplica: this.#system.isReadReplica(id),
         isRemote: healing.isRemote(name),
+        replicasMax: this.#host.replicasMax,
         failed: this.#failedOn(name, healing.deadAfterMs),
         report: this.#links.recentReport(name),
       });

@@ -14,6 +14,8 @@ export interface KeyspaceHost {
   readonly storage: NodeStorage;
   readonly membershipCodec: MembershipCodec;
   readonly self: ConfiguredNode;
+  /** The replicas that fit into the memory of a node (decision 79). Default: any number. */
+  readonly replicasMax?: number;
   /** All nodes of the cluster file. */
   readonly nodes: readonly ConfiguredNode[];
 }

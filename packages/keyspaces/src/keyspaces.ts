@@ -394,6 +394,7 @@ export class Keyspaces {
         isRemote,
         isStable: true,
         isReadReplica: false,
+        replicasMax: this.#host.replicasMax,
         report: this.#links.recentReport(node.name),
       };
     });

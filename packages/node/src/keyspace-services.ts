@@ -93,6 +93,7 @@ export class NodeServices {
   readonly #answers: LargeAnswers;
   readonly #streamedAnswers: LargeAnswers;
   readonly #watchMemory = { bytes: 0 };
+  readonly #waiting = { bytes: 0 };
 
   constructor(
     keyspaces: Keyspaces,
@@ -182,7 +183,11 @@ export class NodeServices {
       clock,
       replica,
       limits: admissionLimits,
-      share: new KeyspaceShare(this.#host, () => this.#budgets.isShared, rate),
+      share: new KeyspaceShare(
+        this.#host,
+        { replicaCount: () => this.#budgets.replicaCount, waiting: this.#waiting },
+        rate,
+      ),
       answers: new LargeAnswers(clock, answerLimits, this.#answers, isNamed),
       streamedAnswers: new LargeAnswers(clock, answerLimits, this.#streamedAnswers, isNamed),
     });

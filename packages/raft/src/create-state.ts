@@ -38,6 +38,7 @@ export function createState(parts: RaftParts): RaftState {
   const state: RaftState = {
     id,
     options,
+    uncommittedBytesMax: options.uncommittedBytesMax,
     random,
     now,
     term: restored.hardState.term,

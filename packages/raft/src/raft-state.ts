@@ -61,6 +61,8 @@ export interface LeadershipTransfer {
 export interface RaftState {
   readonly id: MemberId;
   readonly options: RaftOptions;
+  /** The current value of that option, see `Raft.uncommitted`. */
+  uncommittedBytesMax: number;
   readonly random: Random;
   now: Millis;
   term: Term;

@@ -67,6 +67,17 @@ export class Raft {
     return this.#state.log.slice(from, to, bytesMax);
   }
 
+  /** The uncommitted entries of a leader. Above their limit it refuses proposals. */
+  get uncommitted(): MemoryUser {
+    const state = this.#state;
+    return {
+      memoryBytes: state.role.kind === "leader" ? state.role.uncommitted.bytes : 0,
+      limitMemory: (bytesMax) => {
+        state.uncommittedBytesMax = bytesMax;
+      },
+    };
+  }
+
   /** The entries in memory. A change of their limit has no effects. */
   get logCache(): MemoryUser {
     return this.#state.log;

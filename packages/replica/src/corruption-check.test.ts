@@ -1,4 +1,4 @@
-import { FIRST_GROUP, type MemberId, SeededRandom, silentLogger } from "@holdfast/base";
+import { FIRST_GROUP, type MemberId, SeededRandom, Semaphore, silentLogger } from "@holdfast/base";
 import type { Alarm, AlarmOperation } from "@holdfast/protocol/commands";
 import { NO_MEMBERSHIP, type RaftStatus } from "@holdfast/raft";
 import { rowLayout } from "@holdfast/state-machine";
@@ -57,6 +57,9 @@ class Fixture {
   readonly rolling = new Map<MemberId, number>();
   readonly members = new Map<MemberId, PeerRequests>();
   readonly failed: MemberId[] = [];
+  readonly hashTurns = new Semaphore(1);
+  /** No member collects garbage. */
+  readonly point = { compactRevision: -1 };
   /** Alarms that a leader raised. */
   alarms: Alarm[] = [];
   /** Alarms that a client raised. */
@@ -96,6 +99,7 @@ class Fixture {
       core: this.#core(all),
       presence: { isConnected: (id) => !this.isAwayKnown || id !== this.away },
       requests,
+      hashTurns: this.hashTurns,
       session: {
         propose: (operation) => Promise.resolve(this.#apply(operation as AlarmOperation)),
       },
@@ -103,6 +107,8 @@ class Fixture {
         machine: {
           applied: { index: 100, term: 1 },
           revision: 50,
+          collected: -1,
+          point: this.point,
           layout: rowLayout(FIRST_GROUP),
           rollingHashAt: () => this.rolling.get(self),
           alarms: this.#table,
@@ -139,6 +145,22 @@ function profile(id: MemberId) {
   const storeId = "0".repeat(32) as never;
   return { id, name: `n${id}`, storeId, peerAddress: address, clientAddress: address };
 }
+
+test.each([
+  { compactRevision: -1, waiting: 0 },
+  { compactRevision: 40, waiting: 3 },
+])(
+  "only hashes that must skip garbage wait for that of another keyspace: %o",
+  async ({ compactRevision, waiting }) => {
+    const { time, point, hashTurns } = new Fixture(3);
+    point.compactRevision = compactRevision;
+    void hashTurns.run(() => new Promise(() => undefined));
+
+    await time.advance(KV_EVERY_MS + CHECK_MS);
+
+    expect(hashTurns.waiting).toBe(waiting);
+  },
+);
 
 describe("the leader", () => {
   test("requests the rolling hash often, and the hash of the disk rarely", async () => {

@@ -12,6 +12,7 @@ import {
   type Random,
   type Revision,
   randomWireId,
+  type Semaphore,
 } from "@holdfast/base";
 import { hashKvSteps, type StateMachine } from "@holdfast/state-machine";
 import { z } from "zod";
@@ -40,9 +41,15 @@ export interface CorruptionCheckParts {
   readonly core: Pick<CoreLoop, "leader" | "status">;
   readonly presence: Pick<PeerPresence, "isConnected">;
   readonly requests: PeerRequests;
+  /** See `NodeBudgets.hashTurns`. */
+  readonly hashTurns: Semaphore;
   readonly session: Pick<NodeSession, "propose">;
   readonly state: Pick<ActiveState, "read"> & {
-    readonly machine: Pick<StateMachine, "applied" | "revision" | "rollingHashAt" | "layout"> & {
+    readonly machine: Pick<
+      StateMachine,
+      "applied" | "revision" | "rollingHashAt" | "layout" | "collected"
+    > & {
+      readonly point: { readonly compactRevision: Revision };
       readonly alarms: Pick<StateMachine["alarms"], "automatic">;
     };
   };
@@ -252,8 +259,11 @@ export class CorruptionCheck {
     // Only one computation reads the disk at a time.
     if (revision <= 0 || this.#isReading) return { rolling, kv: undefined };
     this.#isReading = true;
+    const { collected, point } = this.#parts.state.machine;
+    const hash = () => this.#hashOfDisk(revision);
     try {
-      return { rolling, kv: await this.#hashOfDisk(revision) };
+      const hasGarbage = collected < point.compactRevision;
+      return { rolling, kv: await (hasGarbage ? this.#parts.hashTurns.run(hash) : hash()) };
     } finally {
       this.#isReading = false;
     }

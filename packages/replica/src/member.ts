@@ -18,7 +18,7 @@ import { MemberLevels } from "./levels/member-levels.ts";
 import type { MemberContext } from "./member-context.ts";
 import { MembershipAdmin } from "./membership/membership-admin.ts";
 import { OwnMembership } from "./membership/removal.ts";
-import type { NodeBudgets, ReplicaMemory } from "./node-budgets.ts";
+import type { NodeBudgets, ReplicaCounts, ReplicaMemory } from "./node-budgets.ts";
 import type { NodePlaces } from "./peers/node-places.ts";
 import type { PeerPresence } from "./peers/peer-presence.ts";
 import type { PeerRequests } from "./peers/peer-requests.ts";
@@ -180,7 +180,11 @@ export class Member {
     this.session = new NodeSession(context, this.proposer, this.state, levels);
     this.readIndex = new ReadIndex(context, this.core, this.state);
     this.leases = new MemberLeases({ ...working, session: this.session });
-    this.#corruptionCheck = new CorruptionCheck({ ...working, session: this.session });
+    this.#corruptionCheck = new CorruptionCheck({
+      ...working,
+      session: this.session,
+      hashTurns: parts.budgets.hashTurns,
+    });
     this.ownMembership = OwnMembership.recovered(id, parts.recovered, parts.membershipCodec);
     this.#peers = new PeerSet(context, this.#network, parts.nodes);
   }
@@ -209,6 +213,7 @@ export class Member {
       overlay: store,
       recentRows: store.recentRows,
       logCache: this.core.logCache,
+      uncommitted: this.core.uncommitted,
       pending: {
         memoryBytes: Math.max(session.openBytes, proposer.pendingBytes),
         limitMemory: (max) => {
@@ -238,8 +243,9 @@ export class Member {
     for (const message of messages) this.#received(message);
   }
 
-  get leaseCount(): number {
-    return this.state.machine.leases.count;
+  get counts(): ReplicaCounts {
+    const { leases, sessionCount } = this.state.machine;
+    return { leases: leases.count, sessions: sessionCount };
   }
 
   checkMemory(

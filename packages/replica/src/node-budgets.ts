@@ -1,4 +1,4 @@
-import { type Cancel, type Clock, type MemoryUser, RateLimiter } from "@holdfast/base";
+import { type Cancel, type Clock, type MemoryUser, RateLimiter, Semaphore } from "@holdfast/base";
 import { ChunkPool } from "@holdfast/storage";
 import type { Slices } from "./apply/slices.ts";
 import { TABLE_CHECK_BYTES_PER_SECOND } from "./maintenance/table-check.ts";
@@ -13,15 +13,22 @@ const MEMORY_BUDGETS = {
   overlay: ({ state }: ReplicaOptions): number => state.overlayBytesMax,
   recentRows: ({ state }: ReplicaOptions): number => state.recentBytesMax,
   logCache: ({ raft }: ReplicaOptions): number => raft.cacheBytesMax,
+  uncommitted: ({ raft }: ReplicaOptions): number => raft.uncommittedBytesMax,
   pending: ({ pendingBytesMax }: ReplicaOptions): number => pendingBytesMax,
 };
 
 /** The parts of a replica whose memory counts against a budget of the node. */
 export type ReplicaMemory = Readonly<Record<keyof typeof MEMORY_BUDGETS, MemoryUser>>;
 
-interface CountedReplica {
+/** The parts of the replicated state that a replica keeps in memory. */
+export interface ReplicaCounts {
+  readonly leases: number;
+  readonly sessions: number;
+}
+
+export interface CountedReplica {
   readonly memory: ReplicaMemory;
-  readonly leaseCount: number;
+  readonly counts: ReplicaCounts;
 }
 
 /**
@@ -38,6 +45,8 @@ export class NodeBudgets {
   readonly snapshots: RateLimiter;
   readonly backups: RateLimiter;
   readonly tableChecks: RateLimiter;
+  /** Hashes that must skip garbage take turns, because each keeps up to 32 MiB of its keys. */
+  readonly hashTurns: Semaphore = new Semaphore(1);
   readonly #clock: Clock;
   readonly #options: ReplicaOptions;
   readonly #replicas = new Set<CountedReplica>();
@@ -54,14 +63,18 @@ export class NodeBudgets {
     this.tableChecks = new RateLimiter(clock, TABLE_CHECK_BYTES_PER_SECOND);
   }
 
+  get replicaCount(): number {
+    return this.#replicas.size;
+  }
+
   get isShared(): boolean {
     return this.#replicas.size > 1;
   }
 
-  /** The number of leases in all replicas. */
-  get leases(): number {
+  /** Returns the number in all replicas. */
+  count(kind: keyof ReplicaCounts): number {
     let count = 0;
-    for (const { leaseCount } of this.#replicas) count += leaseCount;
+    for (const { counts } of this.#replicas) count += counts[kind];
     return count;
   }
 

@@ -13,7 +13,12 @@ const codec: MembershipCodec = {
 };
 
 /** The uninitialized replica of a cluster with one node. */
-export async function replicaOn(disk: MemoryDisk, time: ManualTime, budgets?: Replica["budgets"]) {
+export async function replicaOn(
+  disk: MemoryDisk,
+  time: ManualTime,
+  budgets?: Replica["budgets"],
+  options = resolveReplicaOptions({ raft: resolveRaftOptions() }),
+) {
   const wal = { files: disk.files, directory: "wal", logger: silentLogger };
   const opening = WriteAheadLog.open({ ...wal, segmentBytes: 64 * 1024 });
   const { log, recovered } = await time.until(opening);
@@ -24,7 +29,7 @@ export async function replicaOn(disk: MemoryDisk, time: ManualTime, budgets?: Re
       bootId: "2".repeat(32) as BootId,
       nodes: [NODE],
       bootstrap: false,
-      options: resolveReplicaOptions({ raft: resolveRaftOptions() }),
+      options,
       clock: time,
       wallClock: () => time.now(),
       eventLoop: time,

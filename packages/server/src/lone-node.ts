@@ -177,5 +177,5 @@ async function openStorage(
   const storage = resources.add(await DirectoryStorage.open({ ...host, place, reserveBytes }));
   if (settings.backup === undefined) return { storage };
   const { nodeBackups } = await import("./node-backups.ts");
-  return { storage, backups: nodeBackups(storage, () => settings, host.logger) };
+  return { storage, backups: nodeBackups(storage, () => settings, host.logger, host.memoryScale) };
 }

@@ -8,6 +8,7 @@ export function nodeBackups(
   storage: DirectoryStorage,
   settings: () => ClusterConfig,
   logger: Logger,
+  memoryScale: number,
 ): KeyspaceBackups | undefined {
   const { backup, cluster: clusterName } = settings();
   if (backup === undefined) return undefined;
@@ -21,7 +22,7 @@ export function nodeBackups(
     storage.identity().record({ backupDirectory: { target, isMountPoint } });
   const hasUsedTarget = recorded() !== undefined;
   return new KeyspaceBackups(
-    systemHost(openBackupStore(target, { recorded, record }), logger),
+    systemHost(openBackupStore(target, { recorded, record }, memoryScale), logger),
     () => ({
       ...(settings().backup ?? backup),
       clusterName,

@@ -253,7 +253,7 @@ async function openMachine(
     certificates: resources.add(await NodeCertificates.open(config.tls, self, logger)),
     traces: resources.add(await openTraces(self.id, logger)),
     jwt: config.jwt && (await JwtTokens.open(config.jwt, { logger })),
-    backups: nodeBackups(storage, settings, logger),
+    backups: nodeBackups(storage, settings, logger, memory.scale),
     writeAnswers: new WriteAnswers(memory.part(1 / 8, ENCODING_BYTES_MAX)),
     replicaMetrics: new ReplicaMetrics(),
   };
@@ -278,6 +278,7 @@ function openNode(
     nodes: config.nodes.map(configured),
     joining: start,
     wallClock: Date.now,
+    replicasMax: machine.memory.replicasMax,
     replicaOptions: replicaOptions(config, machine.memory),
     serviceOptions: {
       ...serviceOptions(config, machine.memory),

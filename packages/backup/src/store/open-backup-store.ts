@@ -8,12 +8,17 @@ import { S3BackupStore } from "./s3-backup-store.ts";
  * `s3://bucket/holdfast`.
  *
  * @param use see {@link DirectoryBackupStore}
+ * @param memoryScale see {@link S3BackupStore}
  * @throws BackupTargetError
  */
-export function openBackupStore(target: string, use?: DirectoryUse): BackupStore {
+export function openBackupStore(
+  target: string,
+  use?: DirectoryUse,
+  memoryScale?: number,
+): BackupStore {
   const url = URL.canParse(target) ? new URL(target) : undefined;
   if (url?.protocol === "file:") return new DirectoryBackupStore(directoryOf(url), use);
-  if (url?.protocol === "s3:") return new S3BackupStore(url);
+  if (url?.protocol === "s3:") return new S3BackupStore(url, memoryScale);
   throw new BackupTargetError(
     `${target} is no target for backups: write file:///PATH for a directory, or s3://BUCKET/PREFIX`,
   );

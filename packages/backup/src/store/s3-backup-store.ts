@@ -1,5 +1,6 @@
-import { Readable } from "node:stream";
-import type { S3Client, S3ClientConfig } from "@aws-sdk/client-s3";
+import type { Readable } from "node:stream";
+import type { CompletedPart, S3Client, S3ClientConfig } from "@aws-sdk/client-s3";
+import { Semaphore } from "@holdfast/base";
 import { lookUpName } from "@holdfast/base/node";
 import {
   BackupObjectMissingError,
@@ -7,14 +8,17 @@ import {
   BackupTargetError,
   type ObjectContent,
 } from "./backup-store.ts";
+import { ObjectParts } from "./object-parts.ts";
 
 /**
  * Size of the parts in which a large object is sent. S3 accepts 10,000 parts, so an object may have
  * 78 GiB.
  */
 const PART_BYTES: number = 8 * 1024 * 1024;
-/** Number of parts that are sent at the same time. The node keeps them in memory. */
-const PARTS_AT_ONCE: number = 1;
+/** The parts that all uploads together keep in memory, on a node with ample memory. */
+const PARTS_AT_ONCE: number = 16;
+/** An object up to this size does not wait for that memory, in bytes. */
+const SMALL_OBJECT_BYTES: number = 256 * 1024;
 /** Attempts of each request. */
 const ATTEMPTS_MAX: number = 5;
 const CONNECT_MS: number = 10_000;
@@ -40,10 +44,21 @@ export class S3BackupStore implements BackupStore {
   /** Empty, or ends with a slash. */
   readonly #prefix: string;
   readonly #config: S3ClientConfig;
+  /**
+   * Recent entries mostly fit into one part, and must not wait behind each part of all snapshots.
+   */
+  readonly #firstParts: Semaphore;
+  readonly #laterParts: Semaphore;
   #opened: Promise<Sdk & { readonly client: S3Client }> | undefined;
 
-  /** @throws BackupTargetError */
-  constructor(target: URL) {
+  /**
+   * @param memoryScale The factor for {@link PARTS_AT_ONCE} (decision 79).
+   * @throws BackupTargetError
+   */
+  constructor(target: URL, memoryScale = 1) {
+    const turns = Math.ceil((memoryScale * PARTS_AT_ONCE) / 2);
+    this.#firstParts = new Semaphore(turns);
+    this.#laterParts = new Semaphore(turns);
     const { host, pathname } = target;
     const {
       endpoint,
@@ -79,27 +94,13 @@ export class S3BackupStore implements BackupStore {
   }
 
   async write(name: string, content: ObjectContent): Promise<void> {
-    const { client } = await this.#open();
-    const { Upload } = await import("@aws-sdk/lib-storage");
-    let contentFailure: unknown;
-    const read = async function* () {
-      try {
-        yield* content;
-      } catch (failure) {
-        contentFailure = failure;
-        throw failure;
-      }
-    };
-    // Without all parts there is no object: a failure removes them.
-    const upload = new Upload({
-      client,
-      params: { ...this.#place(name), Body: Readable.from(read()) },
-      partSize: PART_BYTES,
-      queueSize: PARTS_AT_ONCE,
-    });
-    await upload.done().catch((failure: unknown) => {
-      throw contentFailure ?? this.#explained(failure);
-    });
+    const parts = new ObjectParts(content);
+    try {
+      if (await parts.exceeds(SMALL_OBJECT_BYTES)) await this.#writeInTurns(name, parts);
+      else await this.#put(name, await parts.next(SMALL_OBJECT_BYTES));
+    } finally {
+      await parts.close();
+    }
   }
 
   async *read(name: string): AsyncGenerator<Uint8Array> {
@@ -129,10 +130,65 @@ export class S3BackupStore implements BackupStore {
 
   async remove(name: string): Promise<void> {
     const { client, DeleteObjectCommand } = await this.#open();
-    await client.send(new DeleteObjectCommand(this.#place(name))).catch((failure: unknown) => {
-      throw this.#explained(failure);
-    });
+    await client.send(new DeleteObjectCommand(this.#place(name))).catch(this.#fail);
   }
+
+  async #put(name: string, Body: Buffer): Promise<void> {
+    const { client, PutObjectCommand } = await this.#open();
+    await client.send(new PutObjectCommand({ ...this.#place(name), Body })).catch(this.#fail);
+  }
+
+  /**
+   * Reads and sends each part in one turn. The `Upload` of the AWS SDK keeps two parts for each
+   * object in memory, and all keyspaces may upload at once.
+   */
+  async #writeInTurns(name: string, parts: ObjectParts): Promise<void> {
+    const sdk = await this.#open();
+    const { client } = sdk;
+    const place = this.#place(name);
+    const Parts: CompletedPart[] = [];
+    let UploadId: string | undefined;
+    const sendPart = async (): Promise<void> => {
+      const Body = await parts.next(PART_BYTES);
+      if (Parts.length === 0 && !(await parts.exceeds(0))) return this.#put(name, Body);
+      UploadId ??= await this.#beginUpload(name);
+      const PartNumber = Parts.length + 1;
+      const { ETag, ChecksumCRC32 } = await client
+        .send(new sdk.UploadPartCommand({ ...place, UploadId, PartNumber, Body }))
+        .catch(this.#fail);
+      Parts.push({ PartNumber, ETag, ChecksumCRC32 });
+    };
+    try {
+      await this.#firstParts.run(sendPart);
+      if (Parts.length === 0) return;
+      while (await parts.exceeds(0)) await this.#laterParts.run(sendPart);
+      const whole = { ...place, UploadId, MultipartUpload: { Parts } };
+      await client.send(new sdk.CompleteMultipartUploadCommand(whole)).catch(this.#fail);
+    } catch (failure) {
+      // This removes the parts. If it fails too, the first failure says more.
+      if (UploadId !== undefined)
+        await client
+          .send(new sdk.AbortMultipartUploadCommand({ ...place, UploadId }))
+          .catch(() => undefined);
+      throw failure;
+    }
+  }
+
+  async #beginUpload(name: string): Promise<string | undefined> {
+    const { client, CreateMultipartUploadCommand } = await this.#open();
+    // S3 must know of the checksums that the SDK adds to each part, unless the user has turned them
+    // off.
+    const hasChecksums = (await client.config.requestChecksumCalculation()) === "WHEN_SUPPORTED";
+    const command = new CreateMultipartUploadCommand({
+      ...this.#place(name),
+      ChecksumAlgorithm: hasChecksums ? "CRC32" : undefined,
+    });
+    return (await client.send(command).catch(this.#fail)).UploadId;
+  }
+
+  readonly #fail = (failure: unknown): never => {
+    throw this.#explained(failure);
+  };
 
   #place(name: string): { readonly Bucket: string; readonly Key: string } {
     return { Bucket: this.#bucket, Key: `${this.#prefix}${name}` };

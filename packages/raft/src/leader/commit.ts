@@ -28,7 +28,7 @@ export function advanceCommit(state: RaftState, role: LeaderRole): void {
 
 /** Appends proposals or refuses them; a refused proposal is in no log. */
 export function propose(state: RaftState, role: LeaderRole, proposals: readonly Proposal[]): void {
-  const { log, outbox, options, term } = state;
+  const { log, outbox, term } = state;
   const { uncommitted } = role;
   for (const { token, payload } of proposals) {
     if (state.transfer !== undefined) {
@@ -36,7 +36,7 @@ export function propose(state: RaftState, role: LeaderRole, proposals: readonly 
       continue;
     }
     const bytes = payload.length + ENTRY_OVERHEAD_BYTES;
-    const full = uncommitted.bytes + bytes > options.uncommittedBytesMax;
+    const full = uncommitted.bytes + bytes > state.uncommittedBytesMax;
     if (full && uncommitted.bytes > 0) {
       outbox.outcomes.push({ kind: "refused", token, reason: "busy" });
       continue;

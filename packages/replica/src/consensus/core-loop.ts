@@ -55,6 +55,10 @@ export class CoreLoop {
     return this.#raft.logCache;
   }
 
+  get uncommitted(): MemoryUser {
+    return this.#raft.uncommitted;
+  }
+
   status(): RaftStatus {
     return this.#raft.status();
   }

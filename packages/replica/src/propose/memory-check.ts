@@ -33,9 +33,16 @@ export function checkMemory(
   const { deletionsMax, resultBytesMax } = options;
   if (deletionsMax >= REVISION_DELETIONS_MAX) return undefined;
   const demand = new MemoryDemand(operations(), state.machine, deletionsMax);
-  // A lease takes about as much memory as a key during its deletion.
-  if (demand.grants > 0 && budgets.leases + demand.grants > deletionsMax) {
+  // A lease or a session takes about as much memory as a key during its deletion.
+  if (demand.grants > 0 && budgets.count("leases") + demand.grants > deletionsMax) {
     return Promise.reject(new NoMemoryError(messageOf(`for ${deletionsMax} leases: revoke some`)));
+  }
+  if (demand.opensSession && budgets.count("sessions") >= deletionsMax) {
+    return Promise.reject(
+      new NoMemoryError(
+        messageOf(`for ${deletionsMax} sessions: close each SDK client after its use`),
+      ),
+    );
   }
   if (demand.isSmall) return undefined;
   return Promise.resolve(state.read((point) => demand.excess(point, resultBytesMax), signal)).then(

@@ -15,6 +15,8 @@ const AMPLE_BYTES = 1024 * MIB;
  * garbage.
  */
 const REQUESTS_MIN = 64;
+/** What a replica that catches up holds of the largest entries, however small its limits are. */
+const REPLICA_BYTES = 10 * MIB;
 
 class TooLittleMemoryError extends HoldfastError {
   readonly code = "TOO_LITTLE_MEMORY";
@@ -44,6 +46,10 @@ export class MemoryBudget {
   /** The factor for the default sizes of caches and queues, at most 1. */
   get scale(): number {
     return Math.min(1, this.#dataBytes / AMPLE_BYTES);
+  }
+
+  get replicasMax(): number {
+    return Math.floor(this.#dataBytes / REPLICA_BYTES);
   }
 
   scaled(size: number): number {

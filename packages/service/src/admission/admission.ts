@@ -103,7 +103,7 @@ export class Admission {
     this.#ports = ports;
     this.#limits = limits;
     this.#concurrency = new ConcurrencyLimit(ports, limits);
-    this.#line = new WaitingLine();
+    this.#line = new WaitingLine(share?.node.waiting);
   }
 
   /** See {@link KeyspaceShare.inFlightMax}. */
@@ -219,11 +219,12 @@ export class Admission {
       return;
     }
     if (this.#line.requests === 0) this.#misses = 0;
+    const bytesMax = Math.max(this.#waitingBytesMax(request.bytes), this.#line.bytes);
     this.#line.add(client, request);
     // Refuses at most one request, because only one was added. If the maximum has fallen, the
     // others keep their places.
     if (this.#line.requests > this.#waitingMax(client.priority)) this.#refuseLast();
-    while (this.#line.bytes > this.#limits.waitingBytesMax) this.#refuseLast();
+    while (this.#line.bytes > bytesMax) this.#refuseLast();
   }
 
   #refuseLast(): void {
@@ -256,6 +257,19 @@ export class Admission {
     return Math.min(Math.ceil(Math.max(inTime, isBurst ? ofBurst : 0)), waitingMax, withinRate);
   }
 
+  /**
+   * What the other keyspaces leave of the node's limit, but at least an equal part, or one request.
+   */
+  #waitingBytesMax(requestBytes: number): number {
+    const { waitingBytesMax } = this.#limits;
+    const equalPart = waitingBytesMax / (this.#share?.node.replicaCount() || 1);
+    return Math.max(
+      waitingBytesMax - this.#line.bytesOfOthers,
+      equalPart,
+      Math.min(requestBytes, waitingBytesMax),
+    );
+  }
+
   get #isOverloaded(): boolean {
     const refusedAt = Math.max(
       this.#refusedAt.get("normal") ?? -Infinity,
@@ -283,7 +297,7 @@ export class Admission {
     const clients = line.clients + (client.waiting.length === 0 ? 1 : 0);
     const isFair =
       line.requests < max &&
-      line.bytes + bytes <= this.#limits.waitingBytesMax &&
+      line.bytes + bytes <= this.#waitingBytesMax(bytes) &&
       client.waiting.length <= max / clients;
     return isFair || line.mayReplaceLast(client);
   }

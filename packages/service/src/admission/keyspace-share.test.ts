@@ -37,7 +37,8 @@ function keyspaceWith(perSecond: number | undefined, hasNeighbours = true) {
     );
     members.set(id, requests);
     const rate = new RateLimit(time, { requests, status }, () => settings.perSecond);
-    const share = new KeyspaceShare({ clock: time, eventLoop: time }, () => hasNeighbours, rate);
+    const node = { replicaCount: () => (hasNeighbours ? 2 : 1), waiting: { bytes: 0 } };
+    const share = new KeyspaceShare({ clock: time, eventLoop: time }, node, rate);
     return new Admission({ clock: time, status }, ADMISSION_LIMITS, share);
   });
   const served: { readonly client: string; readonly iteration: number }[] = [];
@@ -134,4 +135,27 @@ test("renewals skip the rate limit, but not the limit of concurrent requests", a
   for (let at = 0; at < 100; at++) ask("renewal", 0, 0);
 
   expect(served).toHaveLength(ADMISSION_LIMITS.underWayFirst);
+});
+
+test("waiting requests get the memory that other keyspaces leave, but at least an equal part", async () => {
+  const time = fakeTime();
+  const node = { replicaCount: () => 4, waiting: { bytes: 0 } };
+  const limits = { ...ADMISSION_LIMITS, underWayBytesMax: 1, waitingBytesMax: 8_000 };
+  const asker = { client: "flood", priority: "normal", signal: { aborted: false } } as const;
+  const answers: Promise<unknown>[] = [];
+  const waitingAfterFlood = (): number => {
+    const share = new KeyspaceShare({ clock: time, eventLoop: time }, node);
+    const admission = new Admission(
+      { clock: time, status: () => ({}) as ReplicaStatus },
+      limits,
+      share,
+    );
+    for (let at = 0; at < 20; at++)
+      answers.push(admission.run(asker, { deadline: Infinity, bytes: 1_000 }, async () => at));
+    return admission.waiting("normal");
+  };
+
+  expect([waitingAfterFlood(), waitingAfterFlood()]).toEqual([8, 2]);
+  await Promise.allSettled(answers);
+  expect(node.waiting.bytes).toBe(0);
 });

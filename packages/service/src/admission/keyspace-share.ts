@@ -19,6 +19,13 @@ const IN_FLIGHT_MS = 125;
 /** The weight of the latest request in the average number of operations. */
 const LATEST_WEIGHT = 0.25;
 
+/** What the keyspaces of a node have in common. */
+export interface SharedNode {
+  replicaCount(): number;
+  /** The size of the requests that wait in all keyspaces. */
+  readonly waiting: { bytes: number };
+}
+
 /**
  * Decides when a keyspace may start its next request: within its rate limit, and within its turn.
  * The keyspaces of a node get equal turns in each event-loop iteration, and a larger request uses
@@ -28,30 +35,26 @@ const LATEST_WEIGHT = 0.25;
 export class KeyspaceShare {
   readonly #clock: Clock;
   readonly #eventLoop: Pick<EventLoop, "defer">;
-  readonly #hasNeighbours: () => boolean;
+  readonly node: SharedNode;
   readonly #rate: RateLimit | undefined;
   #usedOfTurn = 0;
   #operationsPerRequest = 1;
   #isRetrying = false;
 
-  /** @param hasNeighbours Returns whether the node runs other keyspaces. */
   constructor(
     { clock, eventLoop }: { readonly clock: Clock; readonly eventLoop: Pick<EventLoop, "defer"> },
-    hasNeighbours: () => boolean,
+    node: SharedNode,
     rate?: RateLimit,
   ) {
     this.#clock = clock;
     this.#eventLoop = eventLoop;
-    this.#hasNeighbours = hasNeighbours;
+    this.node = node;
     this.#rate = rate;
   }
 
   /** Returns a share with turns of its own and no rate limit. */
   withoutRate(): KeyspaceShare {
-    return new KeyspaceShare(
-      { clock: this.#clock, eventLoop: this.#eventLoop },
-      this.#hasNeighbours,
-    );
+    return new KeyspaceShare({ clock: this.#clock, eventLoop: this.#eventLoop }, this.node);
   }
 
   get isUsedUp(): boolean {
@@ -78,7 +81,7 @@ export class KeyspaceShare {
     this.#rate?.take(operations);
     const counted = Math.max(1, operations);
     this.#operationsPerRequest += LATEST_WEIGHT * (counted - this.#operationsPerRequest);
-    if (!this.#hasNeighbours()) return;
+    if (this.node.replicaCount() <= 1) return;
     if (this.#usedOfTurn === 0) this.#eventLoop.defer(this.#nextTurn);
     this.#usedOfTurn += counted + bytes / OPERATION_BYTES;
   }

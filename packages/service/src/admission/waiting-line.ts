@@ -76,6 +76,16 @@ export class WaitingLine {
   readonly #virtualTimes: Record<Priority, number> = { ...FIRST_TURNS };
   #requests = 0;
   #bytes = 0;
+  readonly #total: { bytes: number };
+
+  /** @param total Also counts the bytes of other lines. */
+  constructor(total: { bytes: number } = { bytes: 0 }) {
+    this.#total = total;
+  }
+
+  get bytesOfOthers(): number {
+    return this.#total.bytes - this.#bytes;
+  }
 
   get requests(): number {
     return this.#requests;
@@ -127,6 +137,7 @@ export class WaitingLine {
     client.waiting.push(request);
     this.#requests++;
     this.#bytes += request.bytes;
+    this.#total.bytes += request.bytes;
     if (client.waiting.length > 1) return;
     this.#remember(client);
     this.#insert(client);
@@ -174,6 +185,7 @@ export class WaitingLine {
   #taken(request: WaitingRequest): WaitingRequest {
     this.#requests--;
     this.#bytes -= request.bytes;
+    this.#total.bytes -= request.bytes;
     return request;
   }
 

@@ -25,6 +25,7 @@ export type Excess = "deletions" | "lease-keys" | "values";
 export class MemoryDemand {
   /** The number of leases that the operations grant. */
   grants = 0;
+  opensSession = false;
   readonly #operations: readonly Operation[];
   readonly #machine: StateMachine;
   readonly #keysMax: number;
@@ -103,6 +104,9 @@ export class MemoryDemand {
         return;
       case "range":
         if (one.query.sortTarget === "value") this.#sorts.push(one.query);
+        return;
+      case "session-open":
+        this.opensSession = true;
         return;
       case "lease-grant":
         // The lease exists if the client repeats an applied batch.

@@ -90,6 +90,7 @@ func main() {
 	objectBytes := flag.Int("object", 0, "size of each object, in bytes, instead of that of the shape")
 	chosen := flag.String("keyspace", "", "the keyspace of Holdfast that all calls choose")
 	certificates := flag.String("tls", "", "a directory with ca.pem, cert.pem and key.pem, for mutual TLS")
+	password := flag.String("password", "", "log in as root with this password")
 	isRandom := flag.Bool("random", false, "put random bytes, which no store can compress")
 	links := flag.String("relay", "", "instead of a load, delay the traffic between members: a network of relay.go, as JSON")
 	flag.Parse()
@@ -109,7 +110,7 @@ func main() {
 	debug.SetGCPercent(400)
 
 	config := loadTLS(*certificates)
-	connected, err := connect(strings.Split(*endpoints, ","), *clients, keyspace(*chosen), config)
+	connected, err := connect(strings.Split(*endpoints, ","), *clients, keyspace(*chosen), config, *password)
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -181,15 +182,20 @@ func loadTLS(directory string) *tls.Config {
 }
 
 // connect returns the clients. Each has sent one request.
-func connect(endpoints []string, clients int, chosen keyspace, secure *tls.Config) ([]*clientv3.Client, error) {
+func connect(endpoints []string, clients int, chosen keyspace, secure *tls.Config, password string) ([]*clientv3.Client, error) {
 	var options []grpc.DialOption
 	if chosen != "" {
 		options = append(options, grpc.WithPerRPCCredentials(chosen))
+	}
+	user := ""
+	if password != "" {
+		user = "root"
 	}
 	connected := make([]*clientv3.Client, clients)
 	for at := range connected {
 		client, err := clientv3.New(clientv3.Config{
 			Endpoints: endpoints, DialTimeout: connectTimeout, Logger: zap.NewNop(), DialOptions: options, TLS: secure,
+			Username: user, Password: password,
 		})
 		if err != nil {
 			return nil, err
