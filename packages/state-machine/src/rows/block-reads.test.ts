@@ -11,7 +11,7 @@ const LARGE_BYTES = 600_000;
 /** The small values make a reader expect small blocks. */
 function smallThenLarge(): TestStore {
   const store = TestStore.withSession();
-  for (let at = 0; at < 80; at++) store.do(put("k", "v".repeat(at < 60 ? 4_096 : LARGE_BYTES)));
+  for (let at = 0; at < 83; at++) store.do(put("k", "v".repeat(at < 63 ? 4_096 : LARGE_BYTES)));
   return store;
 }
 

@@ -81,6 +81,17 @@ test("the store behaves like a map with snapshots, over LevelDB", async () => {
   );
 });
 
+test("a scan continues after a deleted row that has filled its limit of bytes", async () => {
+  await runOn(new MemoryEngine(), [
+    { kind: "put", key: "a", value: "large" },
+    { kind: "put", key: "b", value: "x" },
+    { kind: "commit" },
+    { kind: "flush" },
+    { kind: "delete", key: "a" },
+    { kind: "read", which: 0, key: "b", scan: { from: "a", to: "z", limit: 10, bytesMax: 2 } },
+  ]);
+});
+
 async function runOn(engine: Engine, given: readonly Action[]): Promise<void> {
   const run = new StoreRun(engine);
   for (const one of given) await run.take(one);
