@@ -107,30 +107,31 @@ describe.each(["a directory", "weed", "garage", "rclone"] as const)("a store in 
     expect(await store.list("")).toEqual(["a"]);
   });
 
-  test("uploads with little memory take turns, and a failed one leaves no object", async (context) => {
-    context.skip(kind === "a directory", "it keeps no parts in memory");
-    const store = openBackupStore(await newTarget(context), undefined, 1 / 8);
-    const order: string[] = [];
-    const content = function* (name: string, mebibytes: number) {
-      for (let at = 0; at < mebibytes; at++) {
-        order.push(name);
-        yield Buffer.alloc(1024 * 1024, name);
-      }
-      if (name === "a") throw new Error("the source ended");
-    };
+  // Only S3 keeps parts in memory.
+  if (kind !== "a directory")
+    test("uploads with little memory take turns, and a failed one leaves no object", async (context) => {
+      const store = openBackupStore(await newTarget(context), undefined, 1 / 8);
+      const order: string[] = [];
+      const content = function* (name: string, mebibytes: number) {
+        for (let at = 0; at < mebibytes; at++) {
+          order.push(name);
+          yield Buffer.alloc(1024 * 1024, name);
+        }
+        if (name === "a") throw new Error("the source ended");
+      };
 
-    const [failed] = await Promise.allSettled(
-      Object.entries({ a: 10, b: 8, c: 16 }).map(([name, size]) =>
-        store.write(name, content(name, size)),
-      ),
-    );
+      const [failed] = await Promise.allSettled(
+        Object.entries({ a: 10, b: 8, c: 16 }).map(([name, size]) =>
+          store.write(name, content(name, size)),
+        ),
+      );
 
-    expect(order.join("")).toMatch(/^abca{8}[ab]{8}c{15}$/);
-    expect(failed).toMatchObject({ reason: { message: "the source ended" } });
-    expect(await store.list("")).toEqual(["b", "c"]);
-    expect((await textOf(store, "b")).length).toBe(8 * 1024 * 1024);
-    expect((await textOf(store, "c")).length).toBe(16 * 1024 * 1024);
-  });
+      expect(order.join("")).toMatch(/^abca{8}[ab]{8}c{15}$/);
+      expect(failed).toMatchObject({ reason: { message: "the source ended" } });
+      expect(await store.list("")).toEqual(["b", "c"]);
+      expect((await textOf(store, "b")).length).toBe(8 * 1024 * 1024);
+      expect((await textOf(store, "c")).length).toBe(16 * 1024 * 1024);
+    });
 
   test("returns large objects unchanged", async (context) => {
     const store = openBackupStore(await newTarget(context));
