@@ -61,7 +61,7 @@ export interface LeadershipTransfer {
 export interface RaftState {
   readonly id: MemberId;
   readonly options: RaftOptions;
-  /** The current value of that option, see `Raft.uncommitted`. */
+  /** Starts as `options.uncommittedBytesMax`. The node changes it through `Raft.uncommitted`. */
   uncommittedBytesMax: number;
   readonly random: Random;
   now: Millis;

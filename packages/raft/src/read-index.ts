@@ -60,7 +60,7 @@ export function addRead(state: RaftState, role: LeaderRole, origin: ReadOrigin):
   const isConfirmed =
     origin.kind === "peer" && areQuorum(state.memberships.effective, [state.id, origin.peer]);
   // That follower commits the announced entries itself, and reads only after it has applied them.
-  // One of the first level would still wait for them after an election has dropped them.
+  // A follower of version 0.1.0 would still wait for them after an election has dropped them.
   const mayWait = state.memberships.effective.clusterVersion >= SECOND_LEVEL;
   if (isConfirmed && (mayWait || index === readable)) answerRead(state, origin, index);
   else if (role.reads.count >= state.options.pendingReadsMax) answerRead(state, origin, undefined);

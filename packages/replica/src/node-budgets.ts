@@ -71,7 +71,7 @@ export class NodeBudgets {
     return this.#replicas.size > 1;
   }
 
-  /** Returns the number in all replicas. */
+  /** Returns the number of leases or sessions in all replicas. */
   count(kind: keyof ReplicaCounts): number {
     let count = 0;
     for (const { counts } of this.#replicas) count += counts[kind];

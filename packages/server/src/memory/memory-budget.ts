@@ -15,7 +15,7 @@ const AMPLE_BYTES = 1024 * MIB;
  * garbage.
  */
 const REQUESTS_MIN = 64;
-/** What a replica that catches up holds of the largest entries, however small its limits are. */
+/** The memory for each replica. While it catches up, it holds several of the largest entries. */
 const REPLICA_BYTES = 10 * MIB;
 
 class TooLittleMemoryError extends HoldfastError {
