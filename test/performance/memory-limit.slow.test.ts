@@ -1,5 +1,7 @@
 import { randomBytes } from "node:crypto";
+import { writeFile } from "node:fs/promises";
 import { openBackupStore } from "@holdfast/backup";
+import { formatClusterConfig } from "@holdfast/config";
 import { hasS3Server, startCluster, startS3Server, temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { requireTool } from "../support/require-tool.ts";
@@ -93,6 +95,40 @@ test("a node refuses a deletion and a lease that its memory could not end", asyn
   await expect(fill("leased", { lease })).rejects.toMatchObject(refusal);
   await store.put("leased/0/0", "an update", { lease });
   expect(await store.delete({ prefix: "plain/1" })).toMatchObject({ deleted: 11_000 });
+});
+
+test("a node whose memory is lowered runs the oldest keyspaces that fit, and reports the others", {
+  timeout: 300_000,
+}, async () => {
+  await using cluster = await startCluster({ nodes: 3 });
+  await using store = await cluster.connect({ timeoutMs: 60_000, callTimeoutMs: 60_000 });
+  const names = Array.from({ length: 13 }, (_, at) => `tenant-${13 - at}`);
+  for (const name of names) await store.keyspaces.create(name);
+  const node = cluster.node("n1");
+  const waiting = async () =>
+    (await store.keyspaces.list()).flatMap(({ name, members }) =>
+      members.flatMap(({ node, problem }) => (problem ? `${name} on ${node}: ${problem}` : [])),
+    );
+  const readiness = async () => (await fetch(`http://${node.client}/readyz`)).status;
+  const WITHIN = { timeout: 90_000 };
+
+  const limits = { ...cluster.config.limits, memoryBytes: 256 * 1024 * 1024 };
+  await writeFile(cluster.configPath, formatClusterConfig({ ...cluster.config, limits }));
+  await cluster.restart(node);
+
+  await expect
+    .poll(waiting, WITHIN)
+    .toEqual([
+      expect.stringMatching(/^tenant-1 on n1: .* for 12 replicas, but needs it for 14: give/),
+      expect.stringMatching(/^tenant-2 on n1: /),
+    ]);
+  expect(await readiness()).toBe(503);
+  // The leader of `default` has more memory.
+  await expect(store.keyspaces.create("another")).rejects.toThrow(/at most 12 replicas/);
+
+  for (const name of names.slice(0, 2)) await store.keyspaces.drop(name);
+  await expect.poll(waiting, WITHIN).toEqual([]);
+  await expect.poll(readiness, WITHIN).toBe(200);
 });
 
 test("a node with little memory serves more large JSON requests at once than fit into it", {

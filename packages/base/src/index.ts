@@ -57,7 +57,7 @@ export {
 } from "./ids.ts";
 export { keyspaceNameProblem } from "./keyspace-name.ts";
 export { type LogFields, type Logger, silentLogger } from "./logger.ts";
-export type { MemoryUser } from "./memory-user.ts";
+export { type MemoryUser, TooLittleMemoryError } from "./memory-user.ts";
 export { arrayLength, checkMessagePack } from "./message-pack.ts";
 export { type Priority, priorityOf } from "./priority.ts";
 export { below, type Random, randomBytes, randomWireId, SeededRandom } from "./random.ts";

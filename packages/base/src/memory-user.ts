@@ -1,3 +1,5 @@
+import { HoldfastError } from "./error.ts";
+
 /** A cache or a buffer whose limit can change, so that several of them can share one budget. */
 export interface MemoryUser {
   readonly memoryBytes: number;
@@ -6,4 +8,17 @@ export interface MemoryUser {
    * the limit.
    */
   limitMemory(bytesMax: number): void;
+}
+
+/** The memory budget of a node is too small for its settings or its data (decision 79). */
+export class TooLittleMemoryError extends HoldfastError {
+  readonly code = "TOO_LITTLE_MEMORY";
+  readonly outcome = "not-applied";
+
+  /** @param what Completes "the node has the memory for". */
+  static beyond(what: string): TooLittleMemoryError {
+    return new TooLittleMemoryError(
+      `the node has the memory for ${what}: give it more memory, in its container or in limits.memoryBytes`,
+    );
+  }
 }

@@ -338,7 +338,7 @@ function noPlace(
   const available = nodes.filter((node) => isAvailable(catalogue, node)).map((node) => node.name);
   const needs = `the keyspace "${name}" needs ${replicas} nodes`;
   const max = Math.min(...nodes.map(replicasMaxOf));
-  const remedy = max < NODE_REPLICAS_MAX ? "Give all nodes more memory, add" : "Add";
+  const remedy = max < NODE_REPLICAS_MAX ? "Give the nodes more memory, add" : "Add";
   return available.length < replicas
     ? new KeyspaceError(
         "TOO_FEW_NODES",

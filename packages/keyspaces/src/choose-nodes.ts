@@ -24,7 +24,7 @@ export interface NodeView {
    * node.
    */
   readonly failed?: ReadonlySet<string>;
-  /** See `KeyspaceHost.replicasMax`. The leader assumes that all nodes have its memory. */
+  /** That of its last report, however old. */
   readonly replicasMax?: number | undefined;
   /** `undefined` without a recent one. */
   readonly report: NodeReport | undefined;

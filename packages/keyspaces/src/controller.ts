@@ -222,7 +222,7 @@ export class Controller {
         isStable: condition === "healthy" && forMs >= stableMs(healing),
         isReadReplica: this.#system.isReadReplica(id),
         isRemote: healing.isRemote(name),
-        replicasMax: this.#host.replicasMax,
+        replicasMax: this.#links.named(name)?.report?.replicasMax,
         failed: this.#failedOn(name, healing.deadAfterMs),
         report: this.#links.recentReport(name),
       });

@@ -394,7 +394,7 @@ export class Keyspaces {
         isRemote,
         isStable: true,
         isReadReplica: false,
-        replicasMax: this.#host.replicasMax,
+        replicasMax: this.#links.named(node.name)?.report?.replicasMax,
         report: this.#links.recentReport(node.name),
       };
     });

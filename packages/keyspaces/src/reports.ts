@@ -19,6 +19,8 @@ export interface NodeReport {
   readonly sequence: number;
   /** False while the node stops, or while its disk is full. */
   readonly takesWork: boolean;
+  /** See `KeyspaceHost.replicasMax`. Version 0.1.0 sends none. */
+  readonly replicasMax?: number | undefined;
   readonly replicas: readonly ReplicaReport[];
 }
 
@@ -84,6 +86,7 @@ export const REPORT: PeerNotification<NodeReport> = {
     bootId: BOOT_ID,
     sequence: COUNT,
     takesWork: z.boolean(),
+    replicasMax: COUNT.optional(),
     replicas: z.array(
       z.object({
         keyspace: KEYSPACE_ID,

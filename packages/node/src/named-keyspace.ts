@@ -43,6 +43,12 @@ export interface Hosting {
   readonly replicas: LocalReplicas;
   /** The clock for their timers. */
   readonly clock: Clock;
+  /**
+   * Reserves the memory for a replica, for as long as {@link NamedKeyspace.needsMemory}.
+   *
+   * @throws TooLittleMemoryError
+   */
+  admit(id: ClusterId): void;
   /** Called when the node's report has changed. */
   changed(): void;
   /** Called when the node has nothing of a keyspace left. */
@@ -77,6 +83,11 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
   override review(): void {
     this.#entry = this.#keyspace ?? this.#entry;
     super.review();
+  }
+
+  /** Whether a replica runs or should run here. One that leaves runs until its group removes it. */
+  get needsMemory(): boolean {
+    return this.#isWanted || this.#storeId !== undefined;
   }
 
   report(): ReplicaReport {
@@ -157,6 +168,7 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
     if (this.#storeId !== store.storeId) this.changed();
     this.#storeId = store.storeId;
     if (keyspace.founders === undefined) return undefined;
+    this.#hosting.admit(this.#id);
     await this.#files.syncNames();
     const isNew = await this.#files.isNew(store);
     const disk = await this.#host.storage.openStore(pathOf(store), this.#logger);

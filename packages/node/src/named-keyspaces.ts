@@ -1,4 +1,4 @@
-import type { Clock, ClusterId, Millis } from "@holdfast/base";
+import { type Clock, type ClusterId, type Millis, TooLittleMemoryError } from "@holdfast/base";
 import {
   CHANGE_GROUP,
   changeGroup,
@@ -40,6 +40,8 @@ export class NamedKeyspaces implements Hosting {
   readonly #system: SystemGroup;
   readonly #host: KeyspaceHost;
   readonly #hosted = new Map<ClusterId, NamedKeyspace>();
+  /** The keyspaces that have the memory for a replica. */
+  readonly #admitted = new Set<ClusterId>();
   readonly #reporting: RepeatedStep;
   #sequence = 0;
   #isStarted = false;
@@ -139,6 +141,19 @@ export class NamedKeyspaces implements Hosting {
     for (const { network } of this.all) network.linksChanged();
   }
 
+  admit(id: ClusterId): void {
+    const { replicasMax = Number.POSITIVE_INFINITY } = this.#host;
+    const needsMemory = (each: ClusterId) => this.#hosted.get(each)?.needsMemory === true;
+    for (const each of this.#admitted) if (!needsMemory(each)) this.#admitted.delete(each);
+    // All nodes prefer the oldest keyspaces, so that these keep their quorums.
+    const waiting = this.catalogue.current.keyspaces.map((each) => each.id).filter(needsMemory);
+    for (const each of waiting) if (1 + this.#admitted.size < replicasMax) this.#admitted.add(each);
+    if (this.#admitted.has(id)) return;
+    throw TooLittleMemoryError.beyond(
+      `${replicasMax} replicas, but needs it for ${1 + waiting.length}`,
+    );
+  }
+
   changed(): void {
     this.#reporting.wake();
   }
@@ -173,7 +188,8 @@ export class NamedKeyspaces implements Hosting {
       (isAbsent ? this.#host.storage.space?.status : replica.status()) ?? {};
     const replicas = [...this.#hosted.values()].map((hosted) => hosted.report());
     const takesWork = !this.#isStopping && diskFullReason === undefined;
-    this.links.broadcast({ bootId, sequence: ++this.#sequence, takesWork, replicas });
+    const { replicasMax } = this.#host;
+    this.links.broadcast({ bootId, sequence: ++this.#sequence, takesWork, replicasMax, replicas });
     const isWaiting = replicas.some(({ member }) => member?.isChanging && member.isLeader);
     return isWaiting ? WAITING_REPORT_MS : REPORT_MS;
   }

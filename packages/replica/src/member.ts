@@ -248,6 +248,10 @@ export class Member {
     return { leases: leases.count, sessions: sessionCount };
   }
 
+  get heldBytes(): number {
+    return this.state.machine.heldBytes;
+  }
+
   checkMemory(
     operations: () => readonly Operation[],
     call: ReplicaCall,
@@ -415,6 +419,7 @@ export class Member {
     this.stateAge.appliedTo(index);
     this.readIndex.appliedTo(index);
     this.#peers.appliedTo(index);
+    this.#parts.budgets.checkHeld();
     if (!this.ownMembership.isRemovedAt(index)) return;
     this.admin.removed();
     this.#parts.removed();

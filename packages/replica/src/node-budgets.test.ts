@@ -1,9 +1,9 @@
 import { encodeBatch, type Operation } from "@holdfast/protocol/commands";
-import { put } from "@holdfast/protocol/samples";
+import { del, put, txn } from "@holdfast/protocol/samples";
 import { resolveRaftOptions } from "@holdfast/raft";
-import { KEY_INDEX_LIMITS } from "@holdfast/state-machine";
+import { ITEM_BYTES, KEY_INDEX_LIMITS } from "@holdfast/state-machine";
 import { STATE_LIMITS } from "@holdfast/storage";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { replicaOn } from "../test/lone-replica.ts";
 import { ManualTime } from "../test/manual-time.ts";
 import { MemoryDisk } from "../test/memory-disk.ts";
@@ -88,9 +88,93 @@ test("the uncommitted entries of a leader count against the budget of its node",
   await expect(second).rejects.toThrow("too many uncommitted entries");
 });
 
-async function start(time: ManualTime, budgets: NodeBudgets, options?: ReplicaOptions) {
-  const { replica, network } = await replicaOn(new MemoryDisk(), time, budgets, options);
-  await replica.start(network);
+describe("a replica whose data needs more memory than its node has", () => {
+  const small = resolveReplicaOptions({
+    raft: resolveRaftOptions(),
+    heldBytesMax: 20 * ITEM_BYTES,
+  });
+  const ample = resolveReplicaOptions({ raft: resolveRaftOptions() });
+  const times = (count: number, operation: (at: number) => Operation): Operation[] =>
+    Array.from({ length: count }, (_, at) => operation(at));
+  const grants = (count: number) =>
+    times(count, (at) => ({ kind: "lease-grant", id: BigInt(at + 1), ttlSeconds: 600 }));
+  const keys = (count: number, lease = 0n) => times(count, (at) => put(`k${at}`, "", { lease }));
+
+  async function diskWith(time: ManualTime, operations: readonly Operation[]) {
+    const { replica, disk, propose } = await start(time, new NodeBudgets(time, ample));
+    await propose(operations);
+    await time.until(replica.stop());
+    return disk.clone();
+  }
+
+  test.for([
+    ["leases", grants(21), /for 20 leases and sessions, but/],
+    ["keys in one lease", [...grants(1), ...keys(21, 1n)], /of 20 keys, but a lease has 21: give/],
+  ] as const)("does not start with too many %s", async ([, operations, message]) => {
+    const time = new ManualTime();
+    const disk = await diskWith(time, operations);
+
+    const { replica, network } = await replicaOn(disk, time, new NodeBudgets(time, small), small);
+
+    await expect(time.until(replica.start(network))).rejects.toThrow(message);
+  });
+
+  test.for([
+    ["deletes", keys(21), del("k", "l")],
+    [
+      "copies",
+      times(2, (at) => put(`k${at}`, "v".repeat(6 * ITEM_BYTES))),
+      txn([], [put("k0", "", { ignoreValue: true }), put("k1", "", { ignoreValue: true })]),
+    ],
+  ] as const)(
+    "stops at an entry that %s too much, and applies it with more",
+    async ([, ...writes]) => {
+      const [before, large] = writes;
+      const time = new ManualTime();
+      const { replica, disk, propose } = await start(time, new NodeBudgets(time, small), small);
+      await propose(before);
+      const { revision } = replica.status();
+
+      await expect(propose([large])).rejects.toThrow("a committed write needs more");
+      expect(replica.status()).toMatchObject({ role: "stopped", revision });
+
+      await time.until(replica.stop());
+      const again = await start(time, new NodeBudgets(time, ample), ample, disk.clone());
+      await time.until(again.replica.barrier(CALL));
+      expect(again.replica.status().revision).toBe(revision + 1);
+    },
+  );
+
+  test("counts each revision by itself", async () => {
+    const time = new ManualTime();
+    const { replica, propose } = await start(time, new NodeBudgets(time, small), small);
+
+    await propose([...keys(20), del("k", "l"), ...keys(20), del("k", "l")]);
+
+    expect(replica.status()).toMatchObject({ role: "leader", revision: 43 });
+  });
+
+  test("stops if it has the most leases, also while only another one grows", async () => {
+    const time = new ManualTime();
+    const budgets = new NodeBudgets(time, small);
+    const [first, second] = [await start(time, budgets, small), await start(time, budgets, small)];
+
+    await first.propose(grants(15));
+    await second.propose(grants(5));
+
+    expect(first.replica.status().notServingReason).toMatch(/for 20 leases and sessions/);
+    expect(second.replica.status().role).toBe("leader");
+  });
+});
+
+async function start(
+  time: ManualTime,
+  budgets: NodeBudgets,
+  options?: ReplicaOptions,
+  disk = new MemoryDisk(),
+) {
+  const { replica, network } = await replicaOn(disk, time, budgets, options);
+  await time.until(replica.start(network));
   while (replica.status().role !== "leader") await time.advance(100);
   const fill = async (): Promise<void> => {
     const puts = Array.from({ length: 300 }, (_, at) =>
@@ -105,5 +189,7 @@ async function start(time: ManualTime, budgets: NodeBudgets, options?: ReplicaOp
     const bytes = encodeBatch({ ...header, ackedBelow: 1, operations: [operation] });
     return replica.submit({ ...header, bytes, count: 1 }, CALL);
   };
-  return { replica, fill, submit };
+  const propose = (operations: readonly Operation[]) =>
+    time.until(Promise.all(operations.map((one) => replica.propose(one, CALL))));
+  return { replica, disk, fill, submit, propose };
 }

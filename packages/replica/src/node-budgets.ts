@@ -1,7 +1,16 @@
-import { type Cancel, type Clock, type MemoryUser, RateLimiter, Semaphore } from "@holdfast/base";
+import {
+  type Cancel,
+  type Clock,
+  type MemoryUser,
+  RateLimiter,
+  Semaphore,
+  TooLittleMemoryError,
+} from "@holdfast/base";
+import { ITEM_BYTES } from "@holdfast/state-machine";
 import { ChunkPool } from "@holdfast/storage";
 import type { Slices } from "./apply/slices.ts";
 import { TABLE_CHECK_BYTES_PER_SECOND } from "./maintenance/table-check.ts";
+import type { MemberContext } from "./member-context.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
 import { SnapshotRate } from "./snapshot/snapshot-rate.ts";
 
@@ -26,9 +35,15 @@ export interface ReplicaCounts {
   readonly sessions: number;
 }
 
-export interface CountedReplica {
+interface Holder {
+  /** The memory of its leases and sessions, which it cannot free. */
+  readonly heldBytes: number;
+}
+
+export interface CountedReplica extends Holder {
   readonly memory: ReplicaMemory;
   readonly counts: ReplicaCounts;
+  readonly context: Pick<MemberContext, "fail">;
 }
 
 /**
@@ -47,6 +62,8 @@ export class NodeBudgets {
   readonly tableChecks: RateLimiter;
   /** Hashes that must skip garbage take turns, because each keeps up to 32 MiB of its keys. */
   readonly hashTurns: Semaphore = new Semaphore(1);
+  /** The state machines that load their leases and sessions. */
+  readonly loading: Set<Holder> = new Set();
   readonly #clock: Clock;
   readonly #options: ReplicaOptions;
   readonly #replicas = new Set<CountedReplica>();
@@ -78,6 +95,21 @@ export class NodeBudgets {
     return count;
   }
 
+  /** Stops the replica with the most leases and sessions, if those of all do not fit. */
+  checkHeld(): void {
+    this.#largestInExcess(this.#replicas)?.context.fail(this.#heldTooMuch());
+  }
+
+  /**
+   * The same for one of {@link loading}. They count apart from the running replicas, because a
+   * snapshot loads beside the state that it replaces.
+   *
+   * @throws TooLittleMemoryError
+   */
+  checkLoading(machine: Holder): void {
+    if (this.#largestInExcess(this.loading) === machine) throw this.#heldTooMuch();
+  }
+
   add(replica: CountedReplica): void {
     this.#replicas.add(replica);
     if (this.isShared) this.#divide();
@@ -85,6 +117,21 @@ export class NodeBudgets {
 
   delete(replica: CountedReplica): void {
     if (this.#replicas.delete(replica)) this.#divide();
+  }
+
+  #largestInExcess<Each extends Holder>(holders: Iterable<Each>): Each | undefined {
+    let bytes = 0;
+    let largest: Each | undefined;
+    for (const holder of holders) {
+      bytes += holder.heldBytes;
+      if (holder.heldBytes > (largest?.heldBytes ?? 0)) largest = holder;
+    }
+    return bytes > this.#options.heldBytesMax ? largest : undefined;
+  }
+
+  #heldTooMuch(): TooLittleMemoryError {
+    const max = Math.floor(this.#options.heldBytesMax / ITEM_BYTES);
+    return TooLittleMemoryError.beyond(`${max} leases and sessions, but its keyspaces have more`);
   }
 
   #divide(): void {

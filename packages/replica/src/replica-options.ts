@@ -160,6 +160,13 @@ export interface ReplicaOptions {
    */
   readonly deletionsMax: number;
   /**
+   * The memory for one revision, and that for all leases and sessions of the node, in bytes. A
+   * replica that needs more stops with `TOO_LITTLE_MEMORY` (decision 79).
+   *
+   * @default Infinity
+   */
+  readonly heldBytesMax: number;
+  /**
    * The leader ends a session that has been idle for this time, in ms.
    *
    * @default 3600000
@@ -237,6 +244,7 @@ export function resolveReplicaOptions(
     snapshotChunksMax: 32,
     resultBytesMax: REPLY_BYTES_MAX,
     deletionsMax: REVISION_DELETIONS_MAX,
+    heldBytesMax: Number.POSITIVE_INFINITY,
     sessionIdleMs: 3_600_000,
     hashCheckMs: 0,
     quotaBytes: -1,

@@ -9,11 +9,14 @@ import {
   SESSION_LIMITS,
   WATCH_LIMITS,
 } from "@holdfast/service";
-import { REPLY_BYTES_MAX } from "@holdfast/state-machine";
+import { ITEM_BYTES, REPLY_BYTES_MAX } from "@holdfast/state-machine";
 import type { MemoryBudget } from "./memory/memory-budget.ts";
 
-/** The memory for each key while a member applies a deletion (decision 10). */
-const DELETION_BYTES = 640;
+/**
+ * The share of the memory for data by which a replica may exceed the limits of writes before it
+ * stops. Other nodes check their writes too, and against a state that is slightly old.
+ */
+const EXCESS_SHARE = 1 / 4;
 
 /** Translates the settings of a cluster file for the replica. */
 export function replicaOptions(config: ClusterConfig, memory: MemoryBudget): ReplicaOptions {
@@ -33,12 +36,11 @@ export function replicaOptions(config: ClusterConfig, memory: MemoryBudget): Rep
     healing: { ...healing, leaderZone },
   });
   const { raft, state, keyIndex } = usual;
+  const writeShare = Math.max(1 / 8, memory.scale / 2);
   return {
     ...scaled(usual, memory, "pendingBytesMax", "snapshotChunksMax", "resultBytesMax"),
-    deletionsMax: Math.floor(
-      memory.part(Math.max(1 / 8, memory.scale / 2), usual.deletionsMax * DELETION_BYTES) /
-        DELETION_BYTES,
-    ),
+    deletionsMax: Math.floor(memory.part(writeShare, usual.deletionsMax * ITEM_BYTES) / ITEM_BYTES),
+    heldBytesMax: memory.part(writeShare + EXCESS_SHARE, usual.heldBytesMax),
     raft: {
       ...scaled(raft, memory, "cacheBytesMax"),
       inflightBytesMax: memory.part(1 / 64, raft.inflightBytesMax),

@@ -2,6 +2,7 @@ export type { PreparedBatch } from "./applied-entry.ts";
 export type { ImportedPart } from "./apply/apply-import.ts";
 export { type Excess, MemoryDemand } from "./apply/memory-demand.ts";
 export type { AppliedEvent, PublishedRevisions } from "./apply/publication.ts";
+export { ITEM_BYTES } from "./apply/revision-memory.ts";
 export { type Access, KeySet, NOBODY, type Read } from "./auth/access.ts";
 export { type Auth, ROOT, type User } from "./auth/auth-table.ts";
 export type { CollectionPart } from "./collect/collection.ts";

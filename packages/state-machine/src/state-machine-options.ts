@@ -41,6 +41,13 @@ export interface StateMachineOptions {
    * @default REVISION_DELETIONS_MAX
    */
   readonly revisionDeletionsMax?: number;
+  /**
+   * The memory for the deleted keys and the copied values of one revision, in bytes. The machine
+   * throws `TooLittleMemoryError` instead of using more, so members may differ in this option.
+   *
+   * @default Infinity
+   */
+  readonly heldBytesMax?: number;
   /** Deletions after which an entry's applied part may become durable. Only tests set it. */
   readonly partDeletions?: number;
   /** @default KEY_INDEX_LIMITS */

@@ -21,6 +21,7 @@ import {
 } from "./applied-entry.ts";
 import { applyImport, type ImportedPart } from "./apply/apply-import.ts";
 import { Publication } from "./apply/publication.ts";
+import { ITEM_BYTES } from "./apply/revision-memory.ts";
 import { RevisionWriter } from "./apply/revision-writer.ts";
 import { type Auth, AuthTable } from "./auth/auth-table.ts";
 import { type CollectionPart, GarbageCollection } from "./collect/collection.ts";
@@ -162,6 +163,11 @@ export class StateMachine {
     return this.#sessions.count;
   }
 
+  /** The approximate memory of the leases and sessions. */
+  get heldBytes(): number {
+    return ITEM_BYTES * (this.#leases.count + this.#sessions.count);
+  }
+
   hasSession(id: ByteString): boolean {
     return this.#sessions.has(id);
   }
@@ -177,22 +183,25 @@ export class StateMachine {
    * Loads everything that the machine keeps in memory, such as sessions, leases, alarms, users and
    * roles, but no keys.
    *
+   * @param grown Called whenever {@link heldBytes} has grown. It may throw to end the loading.
    * @throws DamagedRowError, or NewerStateError if a newer build wrote the state
+   * @throws TooLittleMemoryError if this member could not apply the end of a lease
    */
-  *open(): Steps<void> {
+  *open(grown?: () => void): Steps<void> {
     this.#state = "closed";
     const [row] = yield* needRows([this.layout.metaKey]);
     this.#meta = row === undefined ? FRESH_STATE : decodeMeta(row);
     yield* this.keyIndex.open(this.#meta.revision);
     this.#leases = new LeaseTable(this.#rows, this.layout);
-    yield* this.#leases.load();
+    yield* this.#leases.load(grown);
     this.#alarms = new AlarmTable(this.#rows, this.layout);
     yield* this.#alarms.load();
     this.#auth = new AuthTable(this.#rows, this.layout, this.#leases);
     yield* this.#auth.load();
     this.#revision = this.#revisionWriter();
+    for (const { keys } of this.#leases.all()) this.#revision.memory.checkLease(keys);
     this.#sessions = new SessionTable(this.#rows, this.layout, this.#auth);
-    yield* this.#sessions.load(this.#meta.sessionsEndedUpTo);
+    yield* this.#sessions.load(this.#meta.sessionsEndedUpTo, grown);
     this.#collection = new GarbageCollection(this.#rows, this.layout);
     yield* this.#collection.load();
     this.#hashes = new RecentHashes(this.#meta.appliedIndex, this.#meta.rollingHash);
@@ -257,6 +266,7 @@ export class StateMachine {
    *
    * @throws MalformedCommandError on a batch of an unknown version
    * @throws DamagedRowError
+   * @throws TooLittleMemoryError see {@link StateMachineOptions.heldBytesMax}
    */
   *apply(entry: AppliedEntry): Steps<readonly OperationResult[]> {
     assert(

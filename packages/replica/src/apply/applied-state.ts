@@ -43,7 +43,10 @@ import { Slices } from "./slices.ts";
 export interface OpenStateParts {
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
-  readonly options: Pick<ReplicaOptions, "sliceMs" | "state" | "keyIndex" | "resultBytesMax">;
+  readonly options: Pick<
+    ReplicaOptions,
+    "sliceMs" | "state" | "keyIndex" | "resultBytesMax" | "heldBytesMax"
+  >;
   readonly budgets?: NodeBudgets;
   readonly logger: Logger;
   openEngine(directory: string): Promise<Engine>;
@@ -83,10 +86,18 @@ export async function openState(directory: string, parts: OpenStateParts): Promi
       writer: rows,
       resultBytesMax,
       entryResultsBytesMax: 4 * resultBytesMax,
+      heldBytesMax: parts.options.heldBytesMax,
       keyIndexLimits,
       published: parts.published,
     });
-    await runSteps(machine.open(), rows, new Slices(parts.clock, parts.eventLoop, sliceMs));
+    const { budgets } = parts;
+    const opening = machine.open(() => budgets?.checkLoading(machine));
+    budgets?.loading.add(machine);
+    try {
+      await runSteps(opening, rows, new Slices(parts.clock, parts.eventLoop, sliceMs));
+    } finally {
+      budgets?.loading.delete(machine);
+    }
     return { directory, engine, store, rows, machine };
   } catch (failure) {
     await engine.close();

@@ -6,10 +6,7 @@ import type { ReplicaOptions } from "../replica-options.ts";
 
 export interface RecoveryParts extends OpenStateParts {
   readonly id: MemberId;
-  readonly options: Pick<
-    ReplicaOptions,
-    "raft" | "sliceMs" | "state" | "keyIndex" | "resultBytesMax"
-  >;
+  readonly options: OpenStateParts["options"] & Pick<ReplicaOptions, "raft">;
   readonly recovered: WalRecovered;
   readonly membershipCodec: MembershipCodec;
   readonly random: Random;

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { totalmem } from "node:os";
-import { HoldfastError } from "@holdfast/base";
+import { TooLittleMemoryError } from "@holdfast/base";
 import type { ClusterConfig } from "@holdfast/config";
 
 const MIB = 1024 * 1024;
@@ -17,11 +17,6 @@ const AMPLE_BYTES = 1024 * MIB;
 const REQUESTS_MIN = 64;
 /** The memory for each replica. While it catches up, it holds several of the largest entries. */
 const REPLICA_BYTES = 10 * MIB;
-
-class TooLittleMemoryError extends HoldfastError {
-  readonly code = "TOO_LITTLE_MEMORY";
-  readonly outcome = "not-applied";
-}
 
 /** The memory of a node, from which its caches and queues derive their sizes (decision 79). */
 export class MemoryBudget {

@@ -36,11 +36,17 @@ import { blockKey, currentKey, type EventReference, type RowLayout } from "../ro
 import type { StateMachineOptions } from "../state-machine-options.ts";
 import { HistoryWriter } from "./history-writer.ts";
 import { type AppliedEvent, UnpublishedChanges } from "./publication.ts";
+import { RevisionMemory } from "./revision-memory.ts";
 import { WorkMeter } from "./work-meter.ts";
 
 type RevisionLimits = Pick<
   StateMachineOptions,
-  "resultBytesMax" | "inlineBytesMax" | "earlierBytesMax" | "revisionDeletionsMax" | "partDeletions"
+  | "resultBytesMax"
+  | "inlineBytesMax"
+  | "earlierBytesMax"
+  | "revisionDeletionsMax"
+  | "partDeletions"
+  | "heldBytesMax"
 >;
 
 /**
@@ -77,6 +83,7 @@ export class RevisionWriter implements RowSource {
   readonly budget: ResultBudget;
   /** Keys that one revision may delete. Callers check this limit before they write. */
   readonly deletionsMax: number;
+  readonly memory: RevisionMemory;
   readonly #partDeletions: number;
   readonly #rows: RowWriter;
   readonly #history: HistoryWriter;
@@ -112,6 +119,7 @@ export class RevisionWriter implements RowSource {
     this.keyIndex = start.keyIndex;
     this.budget = new ResultBudget(start.resultBytesMax);
     this.deletionsMax = start.revisionDeletionsMax ?? REVISION_DELETIONS_MAX;
+    this.memory = new RevisionMemory(start.heldBytesMax);
     this.#partDeletions = start.partDeletions ?? PART_DELETIONS;
     this.#inlineBytesMax = start.inlineBytesMax ?? INLINE_VALUE_BYTES;
     this.layout = start.layout;
@@ -184,6 +192,7 @@ export class RevisionWriter implements RowSource {
   /** Writes a new version of a loaded key. */
   put(key: ByteString, next: NewVersion): void {
     this.copiedBytes += next.copiedBytes;
+    this.memory.copied(next.copiedBytes);
     this.#put(key, fetchedRecord(this.#fetched, key), next);
   }
 
@@ -283,6 +292,7 @@ export class RevisionWriter implements RowSource {
     this.#sub = 0;
     this.#history.endRevision();
     this.budget.reset();
+    this.memory.reset();
     return this.#unpublishedBytes >= UNPUBLISHED_BYTES_TARGET;
   }
 
@@ -315,6 +325,7 @@ export class RevisionWriter implements RowSource {
 
   #remove(key: ByteString, previous: CurrentRecord | undefined, lease: bigint): void {
     this.#deletions++;
+    this.memory.deleted();
     const revision = this.#lastRevision + 1;
     const at = { key: fromByteString(key), modRevision: revision, sub: this.#sub++ };
     const event: AppliedEvent = { ...tombstone(at), before: this.#fetched.get(key) };

@@ -71,7 +71,7 @@ export class LeaseTable {
   readonly #rows: RowWriter;
   readonly #encoder = new RowEncoder();
   readonly #changed = new Set<MutableLease>();
-  #leases = new Map<bigint, MutableLease>();
+  readonly #leases = new Map<bigint, MutableLease>();
   /** The open shared lease of each {@link ttlClass}. */
   readonly #open = new Map<number, MutableLease>();
   #entry: LogIndex = 0;
@@ -118,20 +118,20 @@ export class LeaseTable {
     this.#observer = observer;
   }
 
-  *load(): Steps<void> {
-    const leases: MutableLease[] = [];
+  *load(grown?: () => void): Steps<void> {
     let from = this.#layout.leasePrefix;
     while (true) {
       const rows = yield* needScan({ from, to: this.#layout.leaseEnd, limit: PAGE_ROWS });
       for (const { key, value } of rows) {
-        leases.push({ id: idOfLease(this.#layout, key), ...decodeLease(value) });
+        const lease = { id: idOfLease(this.#layout, key), ...decodeLease(value) };
+        this.#leases.set(lease.id, lease);
+        if (lease.isOpen) this.#open.set(ttlClass(lease.ttlSeconds), lease);
       }
-      if (rows.length < PAGE_ROWS) break;
+      grown?.();
+      if (rows.length < PAGE_ROWS) return;
       from = `${rows.at(-1)?.key}\0`;
       yield* pause();
     }
-    this.#leases = new Map(leases.map((lease) => [lease.id, lease]));
-    for (const lease of leases) if (lease.isOpen) this.#open.set(ttlClass(lease.ttlSeconds), lease);
   }
 
   beginEntry(index: LogIndex): void {

@@ -93,25 +93,23 @@ export class SessionTable {
     return idle;
   }
 
-  *load(endedUpTo: LogIndex): Steps<void> {
+  *load(endedUpTo: LogIndex, grown?: () => void): Steps<void> {
     this.#endedUpTo = endedUpTo;
-    const sessions: Session[] = [];
-    const byId = new Map<ByteString, Session>();
     let from = this.#layout.sessionPrefix;
     while (true) {
       const rows = yield* needScan({ from, to: this.#layout.sessionEnd, limit: PAGE_ROWS });
       for (const row of rows) {
         const id = sessionOf(this.#layout, row.key);
         const session = { id, ...decodeSessionHead(row.value), answered: new AnsweredRuns() };
-        sessions.push(session);
-        byId.set(id, session);
+        this.#sessions.set(id, session);
       }
+      grown?.();
       if (rows.length < PAGE_ROWS) break;
       from = `${rows.at(-1)?.key}\0`;
       yield* pause();
     }
-    yield* this.#loadAnswers(byId);
-    sessions.sort((a, b) => a.lastIndex - b.lastIndex);
+    yield* this.#loadAnswers();
+    const sessions = [...this.#sessions.values()].sort((a, b) => a.lastIndex - b.lastIndex);
     this.#sessions = new Map(sessions.map((session) => [session.id, session]));
   }
 
@@ -196,14 +194,14 @@ export class SessionTable {
     this.#sessions.set(session.id, session);
   }
 
-  *#loadAnswers(byId: ReadonlyMap<ByteString, Session>): Steps<void> {
+  *#loadAnswers(): Steps<void> {
     let from = this.#layout.answersPrefix;
     const to = this.#layout.answersEnd;
     while (true) {
       const rows = yield* needScan({ from, to, limit: PAGE_ROWS, keysOnly: true });
       for (const row of rows) {
         const { session, first, count } = partsOfAnswers(this.#layout, row.key);
-        byId.get(session)?.answered.add({ first, count });
+        this.#sessions.get(session)?.answered.add({ first, count });
       }
       if (rows.length < PAGE_ROWS) return;
       from = `${rows.at(-1)?.key}\0`;
