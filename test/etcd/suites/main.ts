@@ -118,7 +118,11 @@ async function runTest(name: string, runner: SuiteRunner, settings: Settings): P
     .filter((each) => each[1] !== "FAIL" && isExpected([each]))
     .map(([each]) => each.slice(`${suite}/`.length));
   const start = performance.now();
-  await appendFile(log, await runner.run(test, settings, done));
+  const output = await runner.run(test, settings, done);
+  await appendFile(log, output);
+  // Some tests delete the data directory without waiting for the end of the server.
+  if (output.includes("TempDir RemoveAll cleanup"))
+    await appendFile(log, await runner.run(test, settings, done));
   const cases = await read();
   const seconds = Math.round((performance.now() - start) / 1000);
   print(`${outcomeOf(cases)} ${name}, ${seconds} s${isExpected(cases) ? "" : ": UNEXPECTED"}`);
