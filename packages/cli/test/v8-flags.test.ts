@@ -1,4 +1,4 @@
-import { cachedDataVersionTag } from "node:v8";
+import { cachedDataVersionTag, setFlagsFromString } from "node:v8";
 import { expect, test } from "vitest";
 import { optimizeEarlier } from "../src/serve/v8-flags.ts";
 
@@ -12,9 +12,19 @@ test("Node.js 20 gets its default budget back when the node has applied entries 
       applied = listener;
     },
   });
+  const isNode20 = process.versions.node.startsWith("20.");
+  const atStart = cachedDataVersionTag();
   for (let times = 0; times < 4_999; times++) applied();
-  expect(cachedDataVersionTag() !== withDefaults).toBe(process.versions.node.startsWith("20."));
+  expect(cachedDataVersionTag()).toBe(atStart);
 
   applied();
+  expect(cachedDataVersionTag() !== atStart).toBe(isNode20);
+
+  // Only the limits of inlining stay.
+  expect(cachedDataVersionTag() !== withDefaults).toBe(isNode20);
+  if (isNode20)
+    setFlagsFromString(
+      "--max-inlined-bytecode-size=460 --max-inlined-bytecode-size-cumulative=920",
+    );
   expect(cachedDataVersionTag()).toBe(withDefaults);
 });

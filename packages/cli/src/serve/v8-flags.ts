@@ -39,16 +39,27 @@ const INTERRUPT_BUDGET = { early: 16_000, default: 67_584 };
 const EARLY_APPLIES = 5_000;
 
 /**
+ * The bytes of bytecode that V8 inlines into a function: of one callee, and of all. Its defaults
+ * are 460 and 920.
+ */
+const INLINED_BYTES = { each: 100, all: 200 };
+
+/**
  * Lets Node 20 optimize functions after a quarter of the calls. It lacks the quick optimizer of
  * later versions (Maglev), so the code that runs once for each log entry would stay slow for tens
  * of thousands of entries (decision 44).
  *
  * Then it restores the default. V8 discards optimized code when a branch runs for the first time,
  * so with the small budget it compiles the code for each new kind of load several times.
+ *
+ * It also inlines less. A put runs some 500 functions, and with the default their compilation takes
+ * more than half of a node's CPU time in its first seconds.
  */
 export function optimizeEarlier(node: Pick<RunningNode, "onApplied">): void {
   if (!process.versions.v8.startsWith("11.")) return;
   setFlagsFromString(`--interrupt-budget=${INTERRUPT_BUDGET.early}`);
+  setFlagsFromString(`--max-inlined-bytecode-size=${INLINED_BYTES.each}`);
+  setFlagsFromString(`--max-inlined-bytecode-size-cumulative=${INLINED_BYTES.all}`);
 
   let applies = 0;
   node.onApplied(() => {
