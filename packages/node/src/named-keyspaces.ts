@@ -147,7 +147,9 @@ export class NamedKeyspaces implements Hosting {
     for (const each of this.#admitted) if (!needsMemory(each)) this.#admitted.delete(each);
     // All nodes prefer the oldest keyspaces, so that these keep their quorums.
     const waiting = this.catalogue.current.keyspaces.map((each) => each.id).filter(needsMemory);
-    for (const each of waiting) if (1 + this.#admitted.size < replicasMax) this.#admitted.add(each);
+    // The keyspace of `id` may have been dropped just now.
+    for (const each of [...waiting, id])
+      if (1 + this.#admitted.size < replicasMax) this.#admitted.add(each);
     if (this.#admitted.has(id)) return;
     throw TooLittleMemoryError.beyond(
       `${replicasMax} replicas, but needs it for ${1 + waiting.length}`,
