@@ -147,7 +147,7 @@ export class StateMachine {
   }
 
   /** Includes the changes that the current entry has made so far. */
-  get leases(): Pick<LeaseTable, "count" | "counts" | "find" | "all" | "observe"> {
+  get leases(): Pick<LeaseTable, "count" | "counts" | "find" | "sharedFor" | "all" | "observe"> {
     return this.#leases;
   }
 

@@ -57,10 +57,11 @@ function errorOf(excess: Excess, { deletionsMax, resultBytesMax }: ReplicaOption
     return new NoMemoryError(
       messageOf(`to copy or sort ${resultBytesMax} bytes in one write: use smaller requests`),
     );
-  const remedy =
-    excess === "lease-keys"
-      ? "the lease has that many: use several leases"
-      : "the request would delete more: delete smaller ranges";
+  const remedy = {
+    deletions: "the request would delete more: delete smaller ranges",
+    "lease-keys": "the lease has that many: use several leases",
+    "expiring-keys": "that many would expire together: try again later",
+  }[excess];
   return new TooManyKeysError(messageOf(`to delete ${deletionsMax} keys at once, and ${remedy}`));
 }
 

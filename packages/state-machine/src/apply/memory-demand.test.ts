@@ -55,3 +55,19 @@ test("a repeated grant does not count", () => {
 
   expect(new MemoryDemand(grants, store.machine, KEYS_MAX).grants).toBe(1);
 });
+
+test("a put with a time to live counts as a grant, or as a key of the lease that it shares", () => {
+  const own = TestStore.withSession();
+  const expiring = (key: string, ttlSeconds = 60) => put(key, "", { ttlSeconds });
+  const demandOf = (...operations: Operation[]) =>
+    new MemoryDemand(operations, own.machine, KEYS_MAX);
+  own.do(expiring("a"));
+
+  expect(demandOf(expiring("b"))).toMatchObject({ grants: 0, isSmall: true });
+  expect(demandOf(expiring("b", 5), expiring("c", 5), expiring("d", 9)).grants).toBe(2);
+
+  for (const key of "bc") own.do(expiring(key));
+  const demand = demandOf(expiring("d"));
+  expect(demand.isSmall).toBe(false);
+  expect(own.rows.drive(demand.excess(own.machine.point, BYTES_MAX))).toBe("expiring-keys");
+});

@@ -16,14 +16,14 @@ import { isEmptyRange, type KeyRange, keyRange } from "../rows/row-layout.ts";
 import type { StateMachine } from "../state-machine.ts";
 
 /** What operations need too much of. */
-export type Excess = "deletions" | "lease-keys" | "values";
+export type Excess = "deletions" | "lease-keys" | "expiring-keys" | "values";
 
 /**
  * The stored data that a member would hold in memory while it applies operations (decision 79).
  * Both branches of a transaction count.
  */
 export class MemoryDemand {
-  /** The number of leases that the operations grant. */
+  /** The number of leases that the operations may create, also for a time to live. */
   grants = 0;
   opensSession = false;
   readonly #operations: readonly Operation[];
@@ -33,6 +33,8 @@ export class MemoryDemand {
   readonly #ofFullLeases: PutOperation[] = [];
   readonly #copies: PutOperation[] = [];
   readonly #sorts: RangeQuery[] = [];
+  readonly #newTimesToLive = new Set<number>();
+  #overfillsSharedLease = false;
 
   /** @param keysMax The limit for the deleted keys, and for the keys of one lease. */
   constructor(operations: readonly Operation[], machine: StateMachine, keysMax: number) {
@@ -44,6 +46,7 @@ export class MemoryDemand {
 
   /** Whether the operations certainly fit. Otherwise {@link excess} must read the state. */
   get isSmall(): boolean {
+    if (this.#overfillsSharedLease) return false;
     // One value is no larger than the request that wrote it.
     if (this.#copies.length > 1 || this.#sorts.length + this.#ofFullLeases.length > 0) return false;
     let keys = 0;
@@ -74,6 +77,7 @@ export class MemoryDemand {
   }
 
   *#measure(point: StatePoint, bytesMax: number): Steps<Excess | undefined> {
+    if (this.#overfillsSharedLease) return "expiring-keys";
     const budget = new ResponseBudget(bytesMax);
     const source = sourceAt(point, this.#machine.layout, budget);
     let keys = 0;
@@ -119,6 +123,16 @@ export class MemoryDemand {
     // No member can refuse the end of a lease, so its size has the limit of a deletion.
     if (put.lease !== 0n && (this.#machine.leases.find(put.lease)?.keys ?? 0) >= this.#keysMax)
       this.#ofFullLeases.push(put);
+    if (put.ttlSeconds !== undefined) this.#addExpiring(put.ttlSeconds);
+  }
+
+  #addExpiring(ttlSeconds: number): void {
+    const shared = this.#machine.leases.sharedFor(ttlSeconds);
+    if (shared !== undefined) this.#overfillsSharedLease ||= shared.keys >= this.#keysMax;
+    else if (!this.#newTimesToLive.has(ttlSeconds)) {
+      this.#newTimesToLive.add(ttlSeconds);
+      this.grants++;
+    }
   }
 }
 

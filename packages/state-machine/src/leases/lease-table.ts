@@ -138,9 +138,15 @@ export class LeaseTable {
     this.#entry = index;
   }
 
+  /** The lease that {@link share} would probably use; `undefined` if it would create one. */
+  sharedFor(ttlSeconds: number): Lease | undefined {
+    const lease = this.#open.get(ttlClass(ttlSeconds));
+    return this.#hasRoom(lease) ? lease : undefined;
+  }
+
   /** Whether {@link share} stays within the limit of leases. */
   canShare(ttlSeconds: number): boolean {
-    return this.count < LEASES_MAX || this.#hasRoom(this.#open.get(ttlClass(ttlSeconds)));
+    return this.count < LEASES_MAX || this.sharedFor(ttlSeconds) !== undefined;
   }
 
   /**
