@@ -1,10 +1,14 @@
 import { randomBytes } from "node:crypto";
-import { writeFile } from "node:fs/promises";
+import { readdir, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { openBackupStore } from "@holdfast/backup";
 import { formatClusterConfig } from "@holdfast/config";
 import { hasS3Server, startCluster, startS3Server, temporaryDirectory } from "@holdfast/testkit";
+import { open } from "holdfast";
 import { expect, test } from "vitest";
 import { requireTool } from "../support/require-tool.ts";
+import { holdfast } from "../support/run-command.ts";
 import { Deployment } from "./deployment.ts";
 import { goProgram, THIS_CHECKOUT } from "./load-process.ts";
 import { MemoryGroup } from "./memory-group.ts";
@@ -129,6 +133,49 @@ test("a node whose memory is lowered runs the oldest keyspaces that fit, and rep
   for (const name of names.slice(0, 2)) await store.keyspaces.drop(name);
   await expect.poll(waiting, WITHIN).toEqual([]);
   await expect.poll(readiness, WITHIN).toBe(200);
+});
+
+test("a restore refuses a deletion in the backup that needs more than its memory", {
+  timeout: 300_000,
+}, async (context) => {
+  if (!MemoryGroup.isAvailable) context.skip("needs cgroups: run as root on Linux");
+  await using directory = await temporaryDirectory();
+  const at = (name: string) => join(directory.path, name);
+  const target = pathToFileURL(at("backup")).href;
+  const timeoutMs = 120_000;
+  await using store = await open({ data: at("first"), config: { backup: { target } } });
+  // Otherwise the first snapshot of the backup could follow the deletion.
+  await expect
+    .poll(async () => (await holdfast(["backup", "status", target])).stdout, { timeout: timeoutMs })
+    .toContain("to revision");
+  for (let part = 0; part < 80; part++)
+    await Promise.all(Array.from({ length: 1000 }, (_, key) => store.put(`${part}/${key}`, "")));
+  const { revision } = await store.delete({ prefix: "" }, { timeoutMs });
+  await store.close();
+  const node = { id: "n1", client: "127.0.0.1:1", peer: "127.0.0.1:2", data: at("restored") };
+  await writeFile(at("cluster.yaml"), JSON.stringify({ cluster: "restored", nodes: [node] }));
+  const bytes = 256 * 1024 * 1024;
+  using container = new MemoryGroup(bytes);
+  const restore = (...flags: string[]) =>
+    holdfast(["snapshot", "restore", target, `--config=${at("cluster.yaml")}`, ...flags], {
+      enter: container.prefix,
+    });
+  const refusal = "the restore has the memory for a deletion of 78643 keys";
+  const embedded = { data: at("embedded"), restoreFrom: target, timeoutMs };
+
+  expect(await restore()).toMatchObject({ code: 1, stderr: expect.stringContaining(refusal) });
+  await expect(open({ ...embedded, config: { limits: { memoryBytes: bytes } } })).rejects.toThrow(
+    refusal,
+  );
+
+  expect(await readdir(directory.path)).not.toContain("restored");
+  expect((await restore(`--revision=${revision - 1}`)).stdout).toContain("80000 keys");
+  await (await open(embedded)).close();
+  await using small = await open({
+    data: embedded.data,
+    config: { limits: { memoryBytes: bytes } },
+  });
+  expect(await small.get("0/0")).toBeUndefined();
 });
 
 test("a node with little memory serves more large JSON requests at once than fit into it", {

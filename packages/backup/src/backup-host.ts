@@ -12,6 +12,8 @@ export interface BackupHost {
   readonly eventLoop: EventLoop;
   readonly random: Random;
   readonly logger: Logger;
+  /** The memory for one replayed write, and that for all leases and sessions. Default: no limit. */
+  readonly heldBytesMax?: number;
   /** Returns the time of day, in whole ms since 1970. */
   wallTime(): number;
   /** Calls `use` with an empty engine, then closes and deletes the engine. */

@@ -57,7 +57,8 @@ const UNKNOWN_MS_MAX = 3_000;
  * `use` with the result. The state of a revision is that directly after the operation that created
  * the revision.
  *
- * @throws BackupDamagedError with the name of the object, NotRestorableError, BackupTargetError
+ * @throws BackupDamagedError with the name of the object, NotRestorableError, BackupTargetError,
+ * TooLittleMemoryError
  */
 export async function withRestoredState<Result>(
   host: BackupHost,
@@ -117,8 +118,7 @@ async function loadSnapshot(
   });
   if (revision !== snapshot.revision || appliedIndex !== snapshot.last) throw damaged(name);
   await batches.flush();
-  const { clock, eventLoop, logger } = host;
-  return ReplayedState.open(engine, clock, eventLoop, logger);
+  return ReplayedState.open(engine, host);
 }
 
 /**

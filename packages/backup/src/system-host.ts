@@ -2,7 +2,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Logger } from "@holdfast/base";
-import { SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
+import { MemoryBudget, SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
 import { explainIfUnusable, openLevelEngine } from "@holdfast/storage";
 import type { BackupHost } from "./backup-host.ts";
 import type { BackupStore } from "./store/backup-store.ts";
@@ -17,14 +17,19 @@ export const TEMPORARY_ENGINE: Parameters<typeof openLevelEngine>[1] = {
   indexBytesMax: 4 * MIB,
 };
 
-/**
- * Returns the host of this machine. It keeps restored states below `parent`, by default in the
- * system's temporary directory.
- */
+/** The disk space and the memory for a restored state. */
+export interface RestoreSpace {
+  /** Where the state gets a directory. Default: the system's temporary directory. */
+  readonly parent?: string;
+  /** Default: that of the container or the machine. */
+  readonly memory?: MemoryBudget;
+}
+
+/** Returns the host of this machine. */
 export function systemHost(
   store: BackupStore,
   logger: Logger,
-  parent: string = tmpdir(),
+  { parent = tmpdir(), memory = new MemoryBudget() }: RestoreSpace = {},
 ): BackupHost {
   return {
     store,
@@ -32,6 +37,7 @@ export function systemHost(
     clock: new SystemClock(),
     eventLoop: new SystemEventLoop(),
     random: new SystemRandom(),
+    heldBytesMax: memory.heldBytesMax,
     wallTime: () => Date.now(),
     withEngine: (use) =>
       withDirectory(parent, async (directory) => {

@@ -58,12 +58,11 @@ export function revisionAt(index: number): number {
 
 /** Returns the state after entry `last`, computed without a backup. */
 export async function stateAfter(last: number): Promise<ReplayedState> {
-  const state = await ReplayedState.open(
-    new MemoryEngine(),
-    new SystemClock(),
-    new SystemEventLoop(),
-    silentLogger,
-  );
+  const state = await ReplayedState.open(new MemoryEngine(), {
+    clock: new SystemClock(),
+    eventLoop: new SystemEventLoop(),
+    logger: silentLogger,
+  });
   onTestFinished(() => state.close());
   await state.apply(entriesOf(1, last));
   return state;

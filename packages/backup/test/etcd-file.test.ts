@@ -10,7 +10,9 @@ async function read(content: Uint8Array): Promise<unknown> {
   await using directory = await temporaryDirectory();
   const path = join(directory.path, "etcd.db");
   await writeFile(path, content);
-  const result = await readSnapshot(path, {}, directory.path).catch((failure: unknown) => failure);
+  const result = await readSnapshot(path, {}, { parent: directory.path }).catch(
+    (failure: unknown) => failure,
+  );
   expect(await readdir(directory.path)).toEqual(["etcd.db"]);
   return result;
 }

@@ -15,10 +15,21 @@ export class TooLittleMemoryError extends HoldfastError {
   readonly code = "TOO_LITTLE_MEMORY";
   readonly outcome = "not-applied";
 
+  #what = "its work";
+
   /** @param what Completes "the node has the memory for". */
   static beyond(what: string): TooLittleMemoryError {
-    return new TooLittleMemoryError(
+    const failure = new TooLittleMemoryError(
       `the node has the memory for ${what}: give it more memory, in its container or in limits.memoryBytes`,
+    );
+    failure.#what = what;
+    return failure;
+  }
+
+  /** The same failure in a restore, which may run without a node. */
+  ofRestore(): TooLittleMemoryError {
+    return new TooLittleMemoryError(
+      `the restore has the memory for ${this.#what}: repeat it with more memory`,
     );
   }
 }

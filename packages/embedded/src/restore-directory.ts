@@ -14,7 +14,7 @@ import {
   withRestoredState,
 } from "@holdfast/backup";
 import type { Logger } from "@holdfast/base";
-import { SystemRandom } from "@holdfast/base/node";
+import { MemoryBudget, SystemRandom } from "@holdfast/base/node";
 import { invalidArgument } from "@holdfast/client/core";
 import type { ClusterConfig } from "@holdfast/config";
 import { LONE_CONFIG, LONE_NODE } from "@holdfast/server/lone";
@@ -23,7 +23,7 @@ import type { NodePlan } from "./messages.ts";
 /**
  * Fills the empty directory of a store's only member from a file or a continuous backup.
  *
- * @throws DirectoryNotEmptyError, BackupDamagedError
+ * @throws DirectoryNotEmptyError, BackupDamagedError, TooLittleMemoryError
  */
 export async function restoreDirectory(
   node: NodePlan,
@@ -36,7 +36,10 @@ export async function restoreDirectory(
     throw invalidArgument(
       "restoreFrom needs a config with one node: restore that member, and let the others join it",
     );
-  const source = from.includes("://") ? await archiveAt(from, logger) : await fileAt(from);
+  const memory = new MemoryBudget(config.limits.memoryBytes, true);
+  const source = from.includes("://")
+    ? await archiveAt(from, logger, memory)
+    : await fileAt(from, memory);
   await restoreCluster({
     config,
     logger,
@@ -76,16 +79,16 @@ function configOf(node: NodePlan): ClusterConfig {
   return { ...(node.settings ?? LONE_CONFIG), nodes: [own] };
 }
 
-async function fileAt(path: string) {
+async function fileAt(path: string, memory: MemoryBudget) {
   return {
     history: undefined,
     highestRevision: 0,
     otherKeyspaces: (await readIndex(path))?.parts.slice(1).length ?? 0,
-    read: (rows: RowListener, directory: string) => readSnapshot(path, { rows }, directory),
+    read: (rows: RowListener, parent: string) => readSnapshot(path, { rows }, { parent, memory }),
   };
 }
 
-async function archiveAt(target: string, logger: Logger) {
+async function archiveAt(target: string, logger: Logger, memory: MemoryBudget) {
   const store = openBackupStore(target);
   const histories = await readHistories(store);
   if (histories.length === 0)
@@ -98,9 +101,11 @@ async function archiveAt(target: string, logger: Logger) {
     highestRevision: Math.max(...histories.map(({ newest }) => newest?.revision ?? 0)),
     otherKeyspaces: (await readInventory(store, history, Number.POSITIVE_INFINITY)).keyspaces
       .length,
-    read: (rows: RowListener, directory: string) =>
-      withRestoredState(systemHost(store, logger, directory), { history, point: {} }, ({ state }) =>
-        decodeBackup(target, snapshotFileOf(state, history), rows),
+    read: (rows: RowListener, parent: string) =>
+      withRestoredState(
+        systemHost(store, logger, { parent, memory }),
+        { history, point: {} },
+        ({ state }) => decodeBackup(target, snapshotFileOf(state, history), rows),
       ),
   };
 }

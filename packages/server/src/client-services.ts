@@ -1,6 +1,7 @@
 import type { AuditLog, Authenticator, JwtTokens } from "@holdfast/auth";
 import type { KeyspaceRestorer } from "@holdfast/backup";
 import type { Clock, EventLoop, Logger } from "@holdfast/base";
+import type { MemoryBudget } from "@holdfast/base/node";
 import type { KeyspaceServices, Node } from "@holdfast/node";
 import type { NodeStorage } from "@holdfast/storage";
 import type { GrpcPeerNetwork } from "@holdfast/transport";
@@ -10,7 +11,6 @@ import type { GrpcHealth } from "./grpc/grpc-health.ts";
 import type { KeepAliveStreams } from "./grpc/keep-alive-streams.ts";
 import type { WriteAnswers } from "./grpc/write-answers.ts";
 import type { WebSettings } from "./http/web-access.ts";
-import type { MemoryBudget } from "./memory/memory-budget.ts";
 import type { NodeCertificates } from "./node-certificates.ts";
 import type { CallLedger } from "./requests/call-ledger.ts";
 import type { NodeLoad } from "./telemetry/node-load.ts";

@@ -1,5 +1,5 @@
 import { type Logger, messageOf } from "@holdfast/base";
-import { SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
+import { MemoryBudget, SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
 import {
   CLUSTER_LIMITS,
   type ClusterConfig,
@@ -15,7 +15,6 @@ import { EventLog } from "./events/event-log.ts";
 import { EventLogger } from "./events/event-logger.ts";
 import { ENCODING_BYTES_MAX, WriteAnswers } from "./grpc/write-answers.ts";
 import { GarbageLimit } from "./memory/garbage-limit.ts";
-import { MemoryBudget } from "./memory/memory-budget.ts";
 import { replicaOptions, serviceOptions } from "./node-options.ts";
 import { Resources } from "./resources.ts";
 import type { NodeEnd, RunningNode } from "./run-node.ts";
@@ -106,7 +105,8 @@ async function startNode(
   const { storage, backups } = await openStorage(
     data,
     settings,
-    { clock, random, logger, memoryScale: memory.scale },
+    { clock, random, logger },
+    memory,
     resources,
   );
   const replicaMetrics =
@@ -167,15 +167,18 @@ async function startNode(
 async function openStorage(
   path: string | undefined,
   settings: ClusterConfig,
-  host: Pick<NodeParts, "clock" | "random" | "logger"> & { readonly memoryScale: number },
+  host: Pick<NodeParts, "clock" | "random" | "logger">,
+  memory: MemoryBudget,
   resources: Resources,
 ): Promise<Pick<NodeParts, "storage" | "backups">> {
   if (path === undefined) return { storage: resources.add(memoryStorage(host.clock, host.random)) };
   const { DirectoryStorage } = await import("@holdfast/storage/directory");
   const place = { path, name: NAME, cluster: settings.cluster };
   const reserveBytes = settings.limits.diskReserveBytes;
-  const storage = resources.add(await DirectoryStorage.open({ ...host, place, reserveBytes }));
+  const storage = resources.add(
+    await DirectoryStorage.open({ ...host, place, reserveBytes, memoryScale: memory.scale }),
+  );
   if (settings.backup === undefined) return { storage };
   const { nodeBackups } = await import("./node-backups.ts");
-  return { storage, backups: nodeBackups(storage, () => settings, host.logger, host.memoryScale) };
+  return { storage, backups: nodeBackups(storage, () => settings, host.logger, memory) };
 }

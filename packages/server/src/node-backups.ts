@@ -1,5 +1,6 @@
 import { KeyspaceBackups, openBackupStore, systemHost } from "@holdfast/backup";
 import type { Logger } from "@holdfast/base";
+import type { MemoryBudget } from "@holdfast/base/node";
 import type { ClusterConfig } from "@holdfast/config";
 import type { DirectoryStorage } from "@holdfast/storage";
 
@@ -8,7 +9,7 @@ export function nodeBackups(
   storage: DirectoryStorage,
   settings: () => ClusterConfig,
   logger: Logger,
-  memoryScale: number,
+  memory: MemoryBudget,
 ): KeyspaceBackups | undefined {
   const { backup, cluster: clusterName } = settings();
   if (backup === undefined) return undefined;
@@ -22,7 +23,7 @@ export function nodeBackups(
     storage.identity().record({ backupDirectory: { target, isMountPoint } });
   const hasUsedTarget = recorded() !== undefined;
   return new KeyspaceBackups(
-    systemHost(openBackupStore(target, { recorded, record }, memoryScale), logger),
+    systemHost(openBackupStore(target, { recorded, record }, memory.scale), logger, { memory }),
     () => ({
       ...(settings().backup ?? backup),
       clusterName,

@@ -1,3 +1,4 @@
+import type { MemoryBudget } from "@holdfast/base/node";
 import type { ClusterConfig } from "@holdfast/config";
 import type { ServiceOptions } from "@holdfast/node";
 import { DEFAULT_OPERATION_LIMITS } from "@holdfast/protocol/commands";
@@ -10,13 +11,6 @@ import {
   WATCH_LIMITS,
 } from "@holdfast/service";
 import { ITEM_BYTES, REPLY_BYTES_MAX } from "@holdfast/state-machine";
-import type { MemoryBudget } from "./memory/memory-budget.ts";
-
-/**
- * The share of the memory for data by which a replica may exceed the limits of writes before it
- * stops. Other nodes check their writes too, and against a state that is slightly old.
- */
-const EXCESS_SHARE = 1 / 4;
 
 /** Translates the settings of a cluster file for the replica. */
 export function replicaOptions(config: ClusterConfig, memory: MemoryBudget): ReplicaOptions {
@@ -36,11 +30,10 @@ export function replicaOptions(config: ClusterConfig, memory: MemoryBudget): Rep
     healing: { ...healing, leaderZone },
   });
   const { raft, state, keyIndex } = usual;
-  const writeShare = Math.max(1 / 8, memory.scale / 2);
   return {
     ...scaled(usual, memory, "pendingBytesMax", "snapshotChunksMax", "resultBytesMax"),
-    deletionsMax: Math.floor(memory.part(writeShare, usual.deletionsMax * ITEM_BYTES) / ITEM_BYTES),
-    heldBytesMax: memory.part(writeShare + EXCESS_SHARE, usual.heldBytesMax),
+    deletionsMax: Math.min(usual.deletionsMax, Math.floor(memory.writeBytesMax / ITEM_BYTES)),
+    heldBytesMax: memory.heldBytesMax,
     raft: {
       ...scaled(raft, memory, "cacheBytesMax"),
       inflightBytesMax: memory.part(1 / 64, raft.inflightBytesMax),

@@ -1,7 +1,7 @@
 import { AuditLog, JwtTokens } from "@holdfast/auth";
 import { KeyspaceRestorer } from "@holdfast/backup";
 import { addressOf, type Logger } from "@holdfast/base";
-import { SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
+import { MemoryBudget, SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
 import { type ClusterConfig, isLoopbackAddress, type NodeConfig } from "@holdfast/config";
 import { type Joining, Node } from "@holdfast/node";
 import { type ConfiguredNode, REMOVED_REASON } from "@holdfast/replica";
@@ -17,7 +17,6 @@ import { DiskFaults } from "./faults/disk-faults.ts";
 import { FaultService, type NodeSupervisor } from "./faults/fault-service.ts";
 import { ENCODING_BYTES_MAX, WriteAnswers } from "./grpc/write-answers.ts";
 import { GarbageLimit } from "./memory/garbage-limit.ts";
-import { MemoryBudget } from "./memory/memory-budget.ts";
 import { nodeBackups } from "./node-backups.ts";
 import { NodeCertificates } from "./node-certificates.ts";
 import { replicaOptions, serviceOptions } from "./node-options.ts";
@@ -253,7 +252,7 @@ async function openMachine(
     certificates: resources.add(await NodeCertificates.open(config.tls, self, logger)),
     traces: resources.add(await openTraces(self.id, logger)),
     jwt: config.jwt && (await JwtTokens.open(config.jwt, { logger })),
-    backups: nodeBackups(storage, settings, logger, memory.scale),
+    backups: nodeBackups(storage, settings, logger, memory),
     writeAnswers: new WriteAnswers(memory.part(1 / 8, ENCODING_BYTES_MAX)),
     replicaMetrics: new ReplicaMetrics(),
   };

@@ -1,11 +1,11 @@
 import { BUILD, buildName, ETCD_VERSION, type Logger, messageOf } from "@holdfast/base";
+import type { MemoryBudget } from "@holdfast/base/node";
 import type { ResolvedNodeConfig } from "@holdfast/config";
 import type { Node, NodeStatus } from "@holdfast/node";
 import { REMOVED_REASON, type Replica } from "@holdfast/replica";
 import { EventLog } from "./events/event-log.ts";
 import { EventLogger } from "./events/event-logger.ts";
 import type { NodeSupervisor } from "./faults/fault-service.ts";
-import type { MemoryBudget } from "./memory/memory-budget.ts";
 import { replicaOptions } from "./node-options.ts";
 import { NodeServer, type StartOptions } from "./node-server.ts";
 import { RunningConfig } from "./running-config.ts";

@@ -10,7 +10,7 @@ import {
   type ServiceError,
 } from "@grpc/grpc-js";
 import { silentLogger } from "@holdfast/base";
-import { SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
+import { MemoryBudget, SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
 import { CLUSTER_LIMITS } from "@holdfast/config";
 import { Node, type ServiceOptions } from "@holdfast/node";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
@@ -22,7 +22,6 @@ import { onTestFinished } from "vitest";
 import { ClientEdge, type ClientEdgeOptions } from "../src/client-edge.ts";
 import type { ClientEdgeParts } from "../src/client-services.ts";
 import { WriteAnswers } from "../src/grpc/write-answers.ts";
-import { MemoryBudget } from "../src/memory/memory-budget.ts";
 import { NodeCertificates } from "../src/node-certificates.ts";
 import { ReplicaMetrics } from "../src/telemetry/replica-metrics.ts";
 import { SingleReplica } from "./single-replica.ts";

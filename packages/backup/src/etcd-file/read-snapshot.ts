@@ -3,7 +3,7 @@ import { readSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { silentLogger } from "@holdfast/base";
-import { SystemClock, SystemEventLoop } from "@holdfast/base/node";
+import { MemoryBudget, SystemClock, SystemEventLoop } from "@holdfast/base/node";
 import { ReplayedState } from "@holdfast/replica";
 import { type Engine, openLevelEngine } from "@holdfast/storage";
 import { snapshotFileOf } from "../restored-state.ts";
@@ -16,7 +16,7 @@ import {
   type RowListener,
   readBackup,
 } from "../snapshot-file/read-backup.ts";
-import { TEMPORARY_ENGINE, withDirectory } from "../system-host.ts";
+import { type RestoreSpace, TEMPORARY_ENGINE, withDirectory } from "../system-host.ts";
 import { BoltReader, type BoltSource, checkIntact, looksLikeBolt } from "./bolt-reader.ts";
 import { importedParts } from "./etcd-database.ts";
 
@@ -31,19 +31,24 @@ export function isEtcdSnapshot(path: string): Promise<boolean> {
  * Like {@link readBackup}, but also converts a snapshot of etcd. Its summary has no ids, and the
  * start of the file's hash as `crc`.
  *
- * @param parent where a temporary directory holds the converted state
+ * @param space for the converted state
  * @throws SnapshotUnsupportedError, and the errors of {@link readBackup}
  */
 export async function readSnapshot(
   path: string,
   listener: BackupListener,
-  parent: string = tmpdir(),
+  { parent = tmpdir(), memory }: RestoreSpace = {},
 ): Promise<BackupSummary> {
   if (!(await isEtcdSnapshot(path))) return readBackup(path, listener);
   return withFile(path, listener.progress, async (file) => {
     const crc = checkedHash(file).readUInt32BE();
     const summary = await withDirectory(parent, async (directory) =>
-      convertDatabase(file, await openLevelEngine(directory, TEMPORARY_ENGINE), listener.rows),
+      convertDatabase(
+        file,
+        await openLevelEngine(directory, TEMPORARY_ENGINE),
+        listener.rows,
+        memory,
+      ),
     );
     return { ...summary, crc, fileBytes: file.size };
   }).catch((cause: unknown) => {
@@ -80,9 +85,13 @@ export function convertDatabase(
   database: BoltSource,
   engine: Engine,
   listener?: RowListener,
+  memory?: MemoryBudget,
 ): Promise<BackupSummary> {
-  return withConverted(database, engine, (content) =>
-    decodeBackup("its converted state", content, listener),
+  return withConverted(
+    database,
+    engine,
+    (content) => decodeBackup("its converted state", content, listener),
+    memory,
   );
 }
 
@@ -90,13 +99,14 @@ async function withConverted<Result>(
   database: BoltSource,
   engine: Engine,
   use: (content: AsyncIterable<Uint8Array>) => Promise<Result>,
+  { heldBytesMax }: MemoryBudget = new MemoryBudget(),
 ): Promise<Result> {
-  const state = await ReplayedState.open(
-    engine,
-    new SystemClock(),
-    new SystemEventLoop(),
-    silentLogger,
-  );
+  const state = await ReplayedState.open(engine, {
+    clock: new SystemClock(),
+    eventLoop: new SystemEventLoop(),
+    logger: silentLogger,
+    heldBytesMax,
+  });
   try {
     for (const part of importedParts(new BoltReader(database))) await state.import(part);
     return await use(snapshotFileOf(state, { cluster: "0" }));

@@ -9,6 +9,7 @@ import type { Random } from "../random.ts";
 
 export { addressesOfName, lookUpName, nameProblem, nameProblems } from "./host-names.ts";
 export { Listeners } from "./listeners.ts";
+export { MemoryBudget } from "./memory-budget.ts";
 
 // Tests of applications replace the global timers, and the functions of this module too. The SDK
 // needs the real ones.

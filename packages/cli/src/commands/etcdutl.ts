@@ -108,7 +108,7 @@ async function restore(terminal: Terminal, file: string, flags: RestoreFlags): P
   const plan = await planRestore(terminal, file, { config: "flags" });
   const sourceOf = (keyspace: string | undefined) => ({
     read: (rows: RowListener, directory: string) =>
-      readSnapshot(file, { rows, keyspace }, directory),
+      readSnapshot(file, { rows, keyspace }, { parent: directory }),
     startAfter: (restored: number) => restored + bump,
   });
   const { clusterId, revision, snapshot } = await restoreCluster({

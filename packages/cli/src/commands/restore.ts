@@ -164,7 +164,11 @@ async function readers(
           sources.set(keyspace, sourceOf(archived, time));
           return decodeBackup(from, content, rows);
         }) ??
-        readSnapshot(from, { rows, keyspace, progress: (...at) => bar.update(...at) }, directory);
+        readSnapshot(
+          from,
+          { rows, keyspace, progress: (...at) => bar.update(...at) },
+          { parent: directory },
+        );
       return reading
         .finally(() => bar.stop())
         .catch((failure: unknown) => {

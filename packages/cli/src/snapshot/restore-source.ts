@@ -109,7 +109,7 @@ export async function findArchivedState(
     highestRevision: Math.max(...histories.map(({ newest }) => newest?.revision ?? 0)),
     read: (directory, use) =>
       withRestoredState(
-        systemHost(store, logger, directory),
+        systemHost(store, logger, { parent: directory }),
         { history, point },
         ({ state, time }) => use(snapshotFileOf(state, history), time),
       ),

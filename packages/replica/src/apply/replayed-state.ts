@@ -1,4 +1,12 @@
-import type { Clock, EventLoop, Logger, Millis, Revision, Steps } from "@holdfast/base";
+import {
+  type Clock,
+  type EventLoop,
+  type Logger,
+  type Millis,
+  type Revision,
+  type Steps,
+  TooLittleMemoryError,
+} from "@holdfast/base";
 import type { HashKv } from "@holdfast/protocol/commands";
 import { type Entry, resolveRaftOptions } from "@holdfast/raft";
 import {
@@ -10,6 +18,7 @@ import {
   type StatePoint,
 } from "@holdfast/state-machine";
 import { type Engine, STATE_LIMITS } from "@holdfast/storage";
+import { NodeBudgets } from "../node-budgets.ts";
 import { resolveReplicaOptions } from "../replica-options.ts";
 import type { BackupSnapshot } from "../snapshot/backup-snapshots.ts";
 import { AppliedState, openState } from "./applied-state.ts";
@@ -19,9 +28,17 @@ const FLUSH_MS_MAX: Millis = 600_000;
 /** A drill runs beside the state of its node, so it must fit into the smallest memory budget. */
 const PART_BYTES = 2 * 1024 * 1024;
 
+export interface ReplayedStateParts {
+  readonly clock: Clock;
+  readonly eventLoop: EventLoop;
+  readonly logger: Logger;
+  /** The memory for one write, and that for all leases and sessions. Default: no limit. */
+  readonly heldBytesMax?: number;
+}
+
 /**
  * A state outside of a cluster. It starts with a snapshot, and applies archived entries like a
- * member.
+ * member. It rejects with `TooLittleMemoryError` where a member would stop (decision 79).
  */
 export class ReplayedState {
   readonly #clock: Clock;
@@ -34,9 +51,7 @@ export class ReplayedState {
   /** @param engine Has the rows of a snapshot. The state closes it. */
   static async open(
     engine: Engine,
-    clock: Clock,
-    eventLoop: EventLoop,
-    logger: Logger,
+    { clock, eventLoop, logger, heldBytesMax = Number.POSITIVE_INFINITY }: ReplayedStateParts,
   ): Promise<ReplayedState> {
     const options = resolveReplicaOptions({
       raft: resolveRaftOptions(),
@@ -52,16 +67,22 @@ export class ReplayedState {
         recentBytesMax: PART_BYTES,
       },
       resultBytesMax: PART_BYTES,
+      heldBytesMax,
       snapshotBytesPerSecond: Number.POSITIVE_INFINITY,
     });
+    const budgets = new NodeBudgets(clock, options);
     const files = await openState("", {
+      budgets,
       clock,
       eventLoop,
       logger,
       options,
       openEngine: async () => engine,
       published: () => undefined,
+    }).catch((failure: unknown) => {
+      throw explained(failure);
     });
+    budgets.loading.add(files.machine);
     return new ReplayedState(clock, (self) => {
       const ignore = (): void => undefined;
       return new AppliedState(files, {
@@ -69,16 +90,18 @@ export class ReplayedState {
         eventLoop,
         logger,
         options,
+        budgets,
         observe: { logWritten: ignore, stateWritten: ignore, appliedSlowly: ignore },
         core: { enqueue: ignore },
         log: { entries: (from) => self.#entries.filter(({ index }) => index >= from) },
         proposer: { applied: ignore },
         advanced: (index) => {
+          budgets.checkLoading(files.machine);
           if (index >= (self.#entries.at(-1)?.index ?? 0)) self.#settle();
         },
         fail: (failure) => {
-          self.#failure = failure;
-          self.#settle(failure);
+          self.#failure = explained(failure);
+          self.#settle(self.#failure);
         },
       });
     });
@@ -170,4 +193,8 @@ export class ReplayedState {
   close(): Promise<void> {
     return this.#state.stop({ flush: false });
   }
+}
+
+function explained(failure: unknown): unknown {
+  return failure instanceof TooLittleMemoryError ? failure.ofRestore() : failure;
 }

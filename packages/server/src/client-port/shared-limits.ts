@@ -1,5 +1,5 @@
+import { MemoryBudget } from "@holdfast/base/node";
 import { ByteTurns, LargeRequests, MemoryLimit, type SharedLimits } from "@holdfast/grpc-server";
-import { MemoryBudget } from "../memory/memory-budget.ts";
 
 /**
  * The default size limit of a gRPC message, in bytes: etcd's limit of a request, 1.5 MiB, and 512

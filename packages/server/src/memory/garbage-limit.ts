@@ -1,8 +1,8 @@
 import { PerformanceObserver } from "node:perf_hooks";
 import { getHeapStatistics, setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
+import type { MemoryBudget } from "@holdfast/base/node";
 import { limitAllocator } from "./allocator.ts";
-import type { MemoryBudget } from "./memory-budget.ts";
 
 /** The share of the memory for data that dead buffers may take. */
 const GARBAGE_SHARE = 3 / 16;

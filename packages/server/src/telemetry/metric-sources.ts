@@ -1,10 +1,10 @@
 import type { AuditLog } from "@holdfast/auth";
+import type { MemoryBudget } from "@holdfast/base/node";
 import type { OpenReplica } from "@holdfast/node";
 import type { LeaseCounts, ReplicaStatus } from "@holdfast/replica";
 import type { DegradationLevel, RequestMeter } from "@holdfast/service";
 import type { DiskSpaceStatus } from "@holdfast/storage";
 import type { PeerStats } from "@holdfast/transport";
-import type { MemoryBudget } from "../memory/memory-budget.ts";
 import type { NodeCertificates } from "../node-certificates.ts";
 import type { CallLedger } from "../requests/call-ledger.ts";
 import type { EventLoopDelay } from "./event-loop-delay.ts";

@@ -25,12 +25,11 @@ export async function writeRestoredStore(
   try {
     const { stateDirectory } = disk.log.head(FIRST_GROUP);
     await disk.directories.keepOnly(stateDirectory);
-    const state = await ReplayedState.open(
-      await disk.openEngine(stateDirectory),
+    const state = await ReplayedState.open(await disk.openEngine(stateDirectory), {
       clock,
       eventLoop,
       logger,
-    );
+    });
     await state.import({ events: [{ kind: "put", ...restoredKey(clusterId) }] });
     // A snapshot makes the state durable.
     const { appliedIndex: index, appliedTerm: term } = await state.openBackup();

@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { totalmem } from "node:os";
-import { TooLittleMemoryError } from "@holdfast/base";
-import type { ClusterConfig } from "@holdfast/config";
+import { TooLittleMemoryError } from "../memory-user.ts";
 
 const MIB = 1024 * 1024;
 /** The smallest budget that a node accepts. */
@@ -17,6 +16,11 @@ const AMPLE_BYTES = 1024 * MIB;
 const REQUESTS_MIN = 64;
 /** The memory for each replica. While it catches up, it holds several of the largest entries. */
 const REPLICA_BYTES = 10 * MIB;
+/**
+ * The share of the memory for data by which a replica may exceed the limits of writes before it
+ * stops. Other nodes check their writes too, and against a state that is slightly old.
+ */
+const EXCESS_SHARE = 1 / 4;
 
 /** The memory of a node, from which its caches and queues derive their sizes (decision 79). */
 export class MemoryBudget {
@@ -47,6 +51,18 @@ export class MemoryBudget {
     return Math.floor(this.#dataBytes / REPLICA_BYTES);
   }
 
+  /**
+   * The memory that one write may need beyond its request, such as for the keys that it deletes.
+   */
+  get writeBytesMax(): number {
+    return Math.floor(Math.max(1 / 8, this.scale / 2) * this.#dataBytes);
+  }
+
+  /** The memory for a committed write, and that for all leases and sessions. */
+  get heldBytesMax(): number {
+    return this.writeBytesMax + Math.floor(EXCESS_SHARE * this.#dataBytes);
+  }
+
   scaled(size: number): number {
     return Math.floor(size * this.scale);
   }
@@ -73,7 +89,11 @@ export class MemoryBudget {
   }
 
   /** @throws TooLittleMemoryError */
-  check({ clients }: Pick<ClusterConfig, "clients">): void {
+  check({
+    clients,
+  }: {
+    readonly clients?: { readonly requestBytesMax?: number } | undefined;
+  }): void {
     const needed = Math.max(
       BUDGET_BYTES_MIN,
       PROGRAM_BYTES + REQUESTS_MIN * (clients?.requestBytesMax ?? 0),

@@ -1,6 +1,4 @@
 import { expect, test } from "vitest";
-import { LONE_CONFIG } from "../lone-node.ts";
-import { replicaOptions } from "../node-options.ts";
 import { MemoryBudget } from "./memory-budget.ts";
 
 const MIB = 1024 * 1024;
@@ -29,13 +27,4 @@ test("a budget that is too small says what to raise", () => {
   expect(() =>
     new MemoryBudget(0, false, 256 * MIB).check({ clients: { requestBytesMax: 10 * MIB } }),
   ).toThrow(/needs 768 MiB.*lower clients.requestBytesMax/);
-});
-
-test.each([
-  [256, 8],
-  [1152, 256],
-  [8192, 512],
-])("with %d MiB the key index gets %d MiB", (available, expected) => {
-  const { keyIndex } = replicaOptions(LONE_CONFIG, new MemoryBudget(0, false, available * MIB));
-  expect(keyIndex.loadedBytesMax).toBe(expected * MIB);
 });
