@@ -57,8 +57,11 @@ interface LevelIterator {
 
 /** A scan reads this many rows per call of its iterator. */
 const SCAN_STEP_ROWS = 1_000;
-/** Maximum number of rows per step of a cursor, however small they are. */
-const CURSOR_STEP_ROWS_MAX = 4_096;
+/**
+ * Maximum number of rows per step of a cursor, however small they are. `classic-level` blocks the
+ * event loop while it creates two buffers for each.
+ */
+const CURSOR_STEP_ROWS_MAX = 256;
 /** The empty key is not that of a row. */
 const ALL_ROWS = { gt: Buffer.alloc(0) };
 
