@@ -30,6 +30,9 @@ export class SnapshotFixture {
   readonly opened: (number | undefined)[] = [];
   /** The log index of the committed membership. */
   configuredAt = 0;
+  /** The last entry that the log no longer has. */
+  compacted = 0;
+  readonly options = { snapshotBytesPerSecond: 0 };
   readonly closed: string[] = [];
   readonly staged: SnapshotMeta[] = [];
   readonly givenUp: SnapshotMeta[] = [];
@@ -65,6 +68,7 @@ export class SnapshotFixture {
     this.server = new SnapshotServer({
       ...shared,
       chunksMax: 4,
+      options: this.options,
       pace: new RateLimiter(time, 64 * 1024 * 1024),
       engine: () => leader.engine,
       core: {
@@ -72,6 +76,7 @@ export class SnapshotFixture {
           membership: NO_MEMBERSHIP,
           membershipIndex: this.configuredAt,
           commit: this.configuredAt,
+          compacted: this.compacted,
         }),
         enqueue: (input) => this.#enqueued(input),
       },

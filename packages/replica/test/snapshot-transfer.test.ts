@@ -301,6 +301,27 @@ test("snapshots are sent within the speed limit", async () => {
   expect(bytes / seconds).toBeLessThan(64 * 1024 * 1024 * 1.5);
 });
 
+test.for([
+  ["does not yield if the log has lost the entries after the first", 601, 0, false],
+  ["yields if the log still continues the first", 600, 0, true],
+  ["keeps a configured rate", 601, 1, true],
+] as const)("a second snapshot for a peer %s", async ([, compacted, configured, isPaced]) => {
+  const fixture = await SnapshotFixture.open();
+  fixture.options.snapshotBytesPerSecond = configured;
+  fixture.fetcher.fetch(fixture.offer());
+  await fixture.settle();
+
+  fixture.compacted = compacted;
+  fixture.fetcher.fetch(fixture.offer(2));
+  await fixture.settle();
+
+  const [first = 0, second = 0] = fixture.transfers.flatMap(({ direction, isComplete, seconds }) =>
+    direction === "sent" && isComplete ? seconds : [],
+  );
+  expect(fixture.staged).toHaveLength(2);
+  expect(second > first / 2).toBe(isPaced);
+});
+
 test("a snapshot without requests is closed after some time, and the core is informed", async () => {
   const fixture = await SnapshotFixture.open({ entries: 10 });
   const { meta, term, epoch, from } = fixture.offer(4);

@@ -27,18 +27,23 @@ import {
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { SnapshotObserver } from "../ports/observers.ts";
 import type { SnapshotAnswer, SnapshotRequest } from "../ports/peer-messages.ts";
+import type { ReplicaOptions } from "../replica-options.ts";
 import { readApplied } from "./state-meta.ts";
 
 export interface SnapshotServerParts {
   readonly clock: Clock;
   readonly eventLoop: EventLoop;
   readonly logger: Logger;
+  readonly options: Pick<ReplicaOptions, "snapshotBytesPerSecond">;
   /** The maximum speed of all transfers together. */
   readonly pace: RateLimiter;
   /** The number of chunks that stay in memory, in case the peer did not get an answer. */
   readonly chunksMax: number;
   readonly observe: SnapshotObserver;
-  readonly core: { status(): OfferStatus } & Pick<CoreLoop, "enqueue">;
+  readonly core: { status(): OfferStatus & Pick<RaftStatus, "compacted"> } & Pick<
+    CoreLoop,
+    "enqueue"
+  >;
   /** Returns the engine of the active state. */
   engine(): Engine;
   nameOf(peer: MemberId): string;
@@ -91,6 +96,7 @@ export class SnapshotServer {
     const { core, engine, clock, eventLoop, logger, nameOf } = this.#parts;
     const opened = (index: LogIndex | undefined): void =>
       core.enqueue({ kind: "snapshot-opened", peer, epoch, index });
+    const pace = this.#paceFor(peer);
     this.#end(peer);
     // The core asks again later.
     if (!this.#makeRoom() || engine().isReopening === true) return opened(undefined);
@@ -101,7 +107,7 @@ export class SnapshotServer {
       opened(undefined);
       return;
     }
-    const { pace, chunksMax } = this.#parts;
+    const { chunksMax } = this.#parts;
     const served = { epoch, last, snapshot, eventLoop, pace, chunksMax };
     this.#transfers.set(peer, {
       peer,
@@ -156,6 +162,17 @@ export class SnapshotServer {
     this.endAll();
     this.#cancelCheck?.();
     await this.#closing;
+  }
+
+  /**
+   * If the log lost the entries after the peer's last snapshot, clients write too fast for a
+   * transfer that yields to them. The peer would get one snapshot after the other (decision 11).
+   */
+  #paceFor(peer: MemberId): RateLimiter | undefined {
+    const { core, options, pace } = this.#parts;
+    const before = this.#transfers.get(peer)?.snapshot.last.index;
+    const wasTooSlow = before !== undefined && before < core.status().compacted;
+    return wasTooSlow && options.snapshotBytesPerSecond === 0 ? undefined : pace;
   }
 
   #end(peer: MemberId): void {
@@ -253,7 +270,7 @@ interface ServedSnapshotParts {
   readonly last: EntryId;
   readonly snapshot: EngineSnapshot;
   readonly eventLoop: EventLoop;
-  readonly pace: RateLimiter;
+  readonly pace: RateLimiter | undefined;
   readonly chunksMax: number;
 }
 
@@ -326,7 +343,7 @@ class ServedSnapshot {
     }
     if (sequence >= this.#nextSequence + this.#parts.chunksMax) return;
     while (this.#nextSequence <= sequence && !this.#isAtEnd && !this.#isClosed) {
-      await pace.pass(SNAPSHOT_LIMITS.chunkBytes);
+      await pace?.pass(SNAPSHOT_LIMITS.chunkBytes);
       if (this.#isClosed) return;
       await this.#readNext();
     }

@@ -13,6 +13,7 @@ import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { SnapshotObserver } from "../ports/observers.ts";
 import type { SnapshotAnswer, SnapshotRequest } from "../ports/peer-messages.ts";
 import type { PeerNetwork } from "../ports/peer-network.ts";
+import type { ReplicaOptions } from "../replica-options.ts";
 import { SnapshotFetcher } from "./snapshot-fetcher.ts";
 import { SnapshotServer } from "./snapshot-server.ts";
 
@@ -25,6 +26,7 @@ export interface SnapshotsParts {
   readonly state: ActiveState;
   readonly network: PeerNetwork;
   readonly directories: StateDirectories;
+  readonly options: ReplicaOptions;
   readonly pace: RateLimiter;
   readonly chunksMax: number;
   readonly observe: SnapshotObserver;
