@@ -178,6 +178,26 @@ test("a restore refuses a deletion in the backup that needs more than its memory
   expect(await small.get("0/0")).toBeUndefined();
 });
 
+test("the conversion of a snapshot of etcd refuses a revision before it fills the memory", {
+  timeout: 300_000,
+}, async (context) => {
+  for (const tool of ["go", "etcd", "etcdctl"]) requireTool(tool, context);
+  if (!MemoryGroup.isAvailable) context.skip("needs cgroups: run as root on Linux");
+  await using program = await goProgram();
+  await using directory = await temporaryDirectory();
+  await using etcd = await Deployment.start("etcd", { nodes: 1, tls: false }, program);
+  using clients = program.connect(etcd, { valueBytes: 1 });
+  const file = join(directory.path, "etcd.db");
+  await clients.run("fill:80000");
+  await etcd.etcdctl("del", "--prefix", "load/", "--command-timeout=120s");
+  await etcd.etcdctl("snapshot", "save", file);
+  using container = new MemoryGroup(256 * 1024 * 1024);
+
+  const { stderr } = await holdfast(["snapshot", "status", file], { enter: container.prefix });
+
+  expect(stderr).toContain("the restore has the memory for 78643 changes in a revision");
+});
+
 test("a node with little memory serves more large JSON requests at once than fit into it", {
   timeout: 180_000,
 }, async () => {

@@ -1,7 +1,10 @@
 import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { ITEM_BYTES } from "@holdfast/state-machine";
 import { temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
+import { BoltReader } from "../src/etcd-file/bolt-reader.ts";
+import { importedParts } from "../src/etcd-file/etcd-database.ts";
 import { readSnapshot } from "../src/index.ts";
 import { ETCD_SNAPSHOT } from "./fuzz/etcd-file.fuzz.ts";
 
@@ -35,4 +38,15 @@ test.each([
   const message = expect.stringMatching(why);
 
   expect(await read(content)).toMatchObject({ code: "SNAPSHOT_DAMAGED", message });
+});
+
+test("a conversion does not collect more leases than fit into its memory", () => {
+  const file = Buffer.from(ETCD_SNAPSHOT);
+  const read = (at: number, bytes: number) => file.subarray(at, at + bytes);
+  const convert = (items: number) => () => [
+    ...importedParts(new BoltReader({ size: file.length, read }), items * ITEM_BYTES),
+  ];
+
+  expect(convert(0)).toThrow("the restore has the memory for 0 leases");
+  expect(convert(100)).not.toThrow();
 });

@@ -5,6 +5,7 @@ import {
   HoldfastError,
   messageOf,
   type Revision,
+  TooLittleMemoryError,
   toByteString,
 } from "@holdfast/base";
 import {
@@ -24,7 +25,7 @@ import {
   type Permission,
   RAISED_REVISION_MAX,
 } from "@holdfast/protocol/commands";
-import { type ImportedPart, LEASES_MAX, ROOT } from "@holdfast/state-machine";
+import { type ImportedPart, ITEM_BYTES, LEASES_MAX, ROOT } from "@holdfast/state-machine";
 import { BackupDamagedError } from "../snapshot-file/backup-format.ts";
 import { type BoltReader, checkIntact } from "./bolt-reader.ts";
 
@@ -45,16 +46,21 @@ export class SnapshotUnsupportedError extends HoldfastError {
  * Yields the users, roles, leases and history in etcd's database. Members and alarms end with the
  * old cluster.
  *
- * @throws BackupDamagedError, SnapshotUnsupportedError
+ * @param heldBytesMax The memory for the changes of one revision, and that for the leases.
+ * @throws BackupDamagedError, SnapshotUnsupportedError, TooLittleMemoryError
  */
-export function* importedParts(database: BoltReader): Generator<ImportedPart> {
+export function* importedParts(
+  database: BoltReader,
+  heldBytesMax: number,
+): Generator<ImportedPart> {
   checkIntact(database.has("key") && database.has("meta"), "it is not a database of etcd");
   const compactRevision = compactRevisionOf(database);
-  const leases = leasesOf(database);
+  const itemsMax = Math.floor(heldBytesMax / ITEM_BYTES);
+  const leases = leasesOf(database, itemsMax);
   yield { leases, auth: [...authChanges(database)] };
   let events: KeyEvent[] = [];
   let bytes = 0;
-  for (const changes of revisionsOf(database, new Set(leases.map(({ id }) => id)))) {
+  for (const changes of revisionsOf(database, new Set(leases.map(({ id }) => id)), itemsMax)) {
     const isOldest = changes[0]?.modRevision === compactRevision;
     if (bytes >= PART_BYTES && !isOldest) {
       yield { events };
@@ -97,9 +103,10 @@ function revisionIn(key: Buffer): Revision {
   return revision;
 }
 
-function leasesOf(database: BoltReader): NonNullable<ImportedPart["leases"]> {
+function leasesOf(database: BoltReader, leasesMax: number): NonNullable<ImportedPart["leases"]> {
   return Array.from(database.entries("lease"), ([key, value], at) => {
     checkSupported(at < LEASES_MAX, `more than ${LEASES_MAX} leases`);
+    checkFits(at + 1, leasesMax, "leases");
     const lease = decoded(decodeStoredLease, value);
     const { id, ttlSeconds } = lease;
     const hasId = id !== 0n && key.length === 8 && key.readBigInt64BE() === id;
@@ -115,6 +122,7 @@ function leasesOf(database: BoltReader): NonNullable<ImportedPart["leases"]> {
 function* revisionsOf(
   database: BoltReader,
   leases: ReadonlySet<bigint>,
+  changesMax: number,
 ): Generator<readonly KeyEvent[]> {
   const withEndedLease = new Set<ByteString>();
   let changes: KeyEvent[] = [];
@@ -127,7 +135,7 @@ function* revisionsOf(
       yield changes;
       changes = [];
     }
-    changes.push(event);
+    checkFits(changes.push(event), changesMax, "changes in a revision");
     if (event.lease === 0n || leases.has(event.lease))
       withEndedLease.delete(toByteString(event.key));
     else withEndedLease.add(toByteString(event.key));
@@ -240,4 +248,10 @@ function checkSupported(condition: boolean, found: string): void {
   throw new SnapshotUnsupportedError(
     `the snapshot has ${found}. Holdfast cannot store that: change it in etcd, and save a new snapshot`,
   );
+}
+
+/** The state machine counts too, but only after it has got the whole part. */
+function checkFits(count: number, max: number, what: string): void {
+  if (count <= max) return;
+  throw TooLittleMemoryError.beyond(`${max} ${what}, but the snapshot has more`).ofRestore();
 }

@@ -108,7 +108,8 @@ async function withConverted<Result>(
     heldBytesMax,
   });
   try {
-    for (const part of importedParts(new BoltReader(database))) await state.import(part);
+    for (const part of importedParts(new BoltReader(database), heldBytesMax))
+      await state.import(part);
     return await use(snapshotFileOf(state, { cluster: "0" }));
   } finally {
     await state.close();
