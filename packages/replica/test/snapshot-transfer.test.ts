@@ -304,15 +304,15 @@ test("snapshots are sent within the speed limit", async () => {
 test.for([
   ["does not yield if the log has lost the entries after the first", 601, 0, false],
   ["yields if the log still continues the first", 600, 0, true],
-  ["keeps a configured rate", 601, 1, true],
+  ["follows a rate that an operator sets", 601, 1, true],
 ] as const)("a second snapshot for a peer %s", async ([, compacted, configured, isPaced]) => {
   const fixture = await SnapshotFixture.open();
-  fixture.options.snapshotBytesPerSecond = configured;
   fixture.fetcher.fetch(fixture.offer());
   await fixture.settle();
 
   fixture.compacted = compacted;
   fixture.fetcher.fetch(fixture.offer(2));
+  fixture.options.snapshotBytesPerSecond = configured;
   await fixture.settle();
 
   const [first = 0, second = 0] = fixture.transfers.flatMap(({ direction, isComplete, seconds }) =>

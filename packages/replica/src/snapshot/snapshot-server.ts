@@ -168,11 +168,14 @@ export class SnapshotServer {
    * If the log lost the entries after the peer's last snapshot, clients write too fast for a
    * transfer that yields to them. The peer would get one snapshot after the other (decision 11).
    */
-  #paceFor(peer: MemberId): RateLimiter | undefined {
+  #paceFor(peer: MemberId): Pick<RateLimiter, "pass"> {
     const { core, options, pace } = this.#parts;
     const before = this.#transfers.get(peer)?.snapshot.last.index;
-    const wasTooSlow = before !== undefined && before < core.status().compacted;
-    return wasTooSlow && options.snapshotBytesPerSecond === 0 ? undefined : pace;
+    if (before === undefined || before >= core.status().compacted) return pace;
+    // An operator may set a rate during the transfer.
+    return {
+      pass: async (bytes) => (options.snapshotBytesPerSecond > 0 ? pace.pass(bytes) : undefined),
+    };
   }
 
   #end(peer: MemberId): void {
@@ -270,7 +273,7 @@ interface ServedSnapshotParts {
   readonly last: EntryId;
   readonly snapshot: EngineSnapshot;
   readonly eventLoop: EventLoop;
-  readonly pace: RateLimiter | undefined;
+  readonly pace: Pick<RateLimiter, "pass">;
   readonly chunksMax: number;
 }
 
@@ -343,7 +346,7 @@ class ServedSnapshot {
     }
     if (sequence >= this.#nextSequence + this.#parts.chunksMax) return;
     while (this.#nextSequence <= sequence && !this.#isAtEnd && !this.#isClosed) {
-      await pace?.pass(SNAPSHOT_LIMITS.chunkBytes);
+      await pace.pass(SNAPSHOT_LIMITS.chunkBytes);
       if (this.#isClosed) return;
       await this.#readNext();
     }
