@@ -42,8 +42,8 @@ export interface ClusterLimits {
    * Limit for the total rate at which a leader sends snapshots to members, in bytes per second, and
    * for the rate at which a node sends backups.
    *
-   * @default 0: no limit on an idle node, and 12 MiB/s while clients are active, unless that was
-   * too slow for a member (decision 11)
+   * @default 0: no limit on an idle node, and 12 MiB/s while clients are active, unless a member
+   * needs more to catch up (decision 11)
    */
   readonly snapshotBytesPerSecond: number;
   /**

@@ -6,7 +6,7 @@ import { onChangeMembership } from "./leader/change-membership.ts";
 import { advanceCommit, propose, releaseQuota } from "./leader/commit.ts";
 import { peerOf } from "./leader/leader-role.ts";
 import { onTransferLeadership } from "./leader/leadership-transfer.ts";
-import { onSnapshotClosed, onSnapshotOpened } from "./leader/offer-snapshot.ts";
+import { onSnapshotClosed, onSnapshotOpened, onSnapshotProgress } from "./leader/offer-snapshot.ts";
 import { onEntriesFetched } from "./leader/replicate.ts";
 import { onStateDurable } from "./log/retention.ts";
 import { knownLeader, type RaftState } from "./raft-state.ts";
@@ -39,6 +39,9 @@ export function handle(state: RaftState, input: Input): void {
       return onTransferLeadership(state, input.token, input.to);
     case "snapshot-opened":
       if (role.kind === "leader") onSnapshotOpened(state, role, input);
+      return;
+    case "snapshot-progress":
+      if (role.kind === "leader") onSnapshotProgress(role, input);
       return;
     case "snapshot-closed":
       if (role.kind === "leader") onSnapshotClosed(role, input);

@@ -71,7 +71,8 @@ export interface RaftOptions {
   readonly trailingBytes: number;
   /**
    * Maximum bytes of log kept for members that lag or receive a snapshot, accurate to 1/32 of
-   * `trailingBytes`. Members that need older entries receive a snapshot.
+   * `trailingBytes`. Members that need older entries receive a snapshot. A leader also keeps as
+   * many bytes as it has sent of a snapshot, until its receiver has caught up.
    *
    * @default 256 MiB
    */

@@ -1,4 +1,5 @@
 import type { LogIndex, MemberId, Millis, Term } from "@holdfast/base";
+import { isSnapshotUrgent } from "./log/retention.ts";
 import { knownLeader, type RaftState } from "./raft-state.ts";
 import type { RoleName } from "./types/effects.ts";
 import { isOnlyVoter, type Membership } from "./types/membership.ts";
@@ -10,6 +11,8 @@ export interface PeerStatus {
   readonly next: LogIndex;
   /** Whether the peer has answered within the last election timeout. */
   readonly isLive: boolean;
+  /** Whether clients write so fast that the log may lose the entries after the peer's snapshot. */
+  readonly isSnapshotUrgent: boolean;
 }
 
 /** A core's state at one moment. */
@@ -62,6 +65,7 @@ export function statusOf(state: RaftState): RaftStatus {
       match: peer.match,
       next: peer.next,
       isLive: peer.isLive(state.now, state.options.electionTimeoutMs),
+      isSnapshotUrgent: isSnapshotUrgent(state, peer),
     })),
     currentAt: currentAt(state),
   };

@@ -13,6 +13,7 @@ import { MemoryDisk } from "./memory-disk.ts";
 
 export const LEADER = 1_000 as MemberId;
 export const FOLLOWER = 2_000 as MemberId;
+export const OTHER = 3_000 as MemberId;
 export const TERM = 3;
 
 /**
@@ -30,8 +31,10 @@ export class SnapshotFixture {
   readonly opened: (number | undefined)[] = [];
   /** The log index of the committed membership. */
   configuredAt = 0;
-  /** The last entry that the log no longer has. */
-  compacted = 0;
+  /** The peer whose snapshot is urgent. */
+  urgent: MemberId | undefined;
+  /** The bytes that the server has reported to the core. */
+  readonly progress: number[] = [];
   readonly options = { snapshotBytesPerSecond: 0 };
   readonly closed: string[] = [];
   readonly staged: SnapshotMeta[] = [];
@@ -76,7 +79,14 @@ export class SnapshotFixture {
           membership: NO_MEMBERSHIP,
           membershipIndex: this.configuredAt,
           commit: this.configuredAt,
-          compacted: this.compacted,
+          peers: [FOLLOWER, OTHER].map((id) => ({
+            id,
+            state: "snapshot",
+            match: 0,
+            next: 1,
+            isLive: true,
+            isSnapshotUrgent: id === this.urgent,
+          })),
         }),
         enqueue: (input) => this.#enqueued(input),
       },
@@ -97,6 +107,7 @@ export class SnapshotFixture {
 
   #enqueued(input: Input): void {
     if (input.kind === "snapshot-opened") this.opened.push(input.index);
+    if (input.kind === "snapshot-progress") this.progress.push(input.bytes);
     if (input.kind === "snapshot-closed") this.closed.push(`${input.peer}/${input.epoch}`);
     if (input.kind === "snapshot-staged") this.staged.push(input.meta);
     if (input.kind === "snapshot-given-up") this.givenUp.push(input.meta);

@@ -7,7 +7,7 @@ import { PATIENCE_MS, REFETCH_MS } from "../src/snapshot/snapshot-fetcher.ts";
 import { SERVED_IDLE_MS, SERVED_MAX, SERVED_YIELDS_MS } from "../src/snapshot/snapshot-server.ts";
 import { damageSnapshots } from "./damage-snapshots.ts";
 import { fingerprint, stateParts } from "./made-state.ts";
-import { FOLLOWER, LEADER, SnapshotFixture, TERM } from "./snapshot-fixture.ts";
+import { FOLLOWER, LEADER, OTHER, SnapshotFixture, TERM } from "./snapshot-fixture.ts";
 
 const LIVE = "state.1";
 
@@ -302,16 +302,16 @@ test("snapshots are sent within the speed limit", async () => {
 });
 
 test.for([
-  ["does not yield if the log has lost the entries after the first", 601, 0, false],
-  ["yields if the log still continues the first", 600, 0, true],
-  ["follows a rate that an operator sets", 601, 1, true],
-] as const)("a second snapshot for a peer %s", async ([, compacted, configured, isPaced]) => {
+  ["does not yield if it is urgent", FOLLOWER, 0, false],
+  ["yields if only that of another peer is urgent", OTHER, 0, true],
+  ["follows a rate that an operator sets, even if it is urgent", FOLLOWER, 1, true],
+] as const)("a snapshot %s", async ([, urgent, configured, isPaced]) => {
   const fixture = await SnapshotFixture.open();
   fixture.fetcher.fetch(fixture.offer());
   await fixture.settle();
 
-  fixture.compacted = compacted;
   fixture.fetcher.fetch(fixture.offer(2));
+  fixture.urgent = urgent;
   fixture.options.snapshotBytesPerSecond = configured;
   await fixture.settle();
 
@@ -320,6 +320,18 @@ test.for([
   );
   expect(fixture.staged).toHaveLength(2);
   expect(second > first / 2).toBe(isPaced);
+});
+
+test("the core learns the size of the snapshot so far after each chunk", async () => {
+  const fixture = await SnapshotFixture.open();
+
+  fixture.fetcher.fetch(fixture.offer());
+  await fixture.settle();
+
+  const { chunkBytes } = SNAPSHOT_LIMITS;
+  const sent = fixture.transfers.find(({ direction }) => direction === "sent");
+  expect(fixture.progress.slice(0, 2)).toEqual([chunkBytes, 2 * chunkBytes]);
+  expect(fixture.progress.at(-1)).toBe(sent?.bytes);
 });
 
 test("a snapshot without requests is closed after some time, and the core is informed", async () => {

@@ -5,6 +5,7 @@ import type { Input } from "../types/input.ts";
 import { type LeaderRole, peerOf } from "./leader-role.ts";
 
 type SnapshotOpened = Extract<Input, { readonly kind: "snapshot-opened" }>;
+type SnapshotProgress = Extract<Input, { readonly kind: "snapshot-progress" }>;
 type SnapshotClosed = Extract<Input, { readonly kind: "snapshot-closed" }>;
 
 /**
@@ -40,6 +41,16 @@ export function onSnapshotOpened(
   assert(index <= log.commit, "a snapshot contains only committed entries");
   peer.offer({ last: { index, term }, membership: memberships.at(index) });
   sendOffer(state, role, peer);
+}
+
+/** The bytes decrease if the peer starts its download again. The log then keeps what it has. */
+export function onSnapshotProgress(
+  role: LeaderRole,
+  { peer: id, epoch, bytes }: SnapshotProgress,
+): void {
+  const peer = peerOf(role, id);
+  if (peer?.epoch !== epoch || peer.offered === undefined) return;
+  peer.snapshotBytes = Math.max(peer.snapshotBytes, bytes);
 }
 
 /**

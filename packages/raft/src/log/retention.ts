@@ -1,5 +1,6 @@
 import type { LogIndex } from "@holdfast/base";
 import type { LeaderRole } from "../leader/leader-role.ts";
+import type { PeerProgress } from "../progress/peer-progress.ts";
 import { knowsOwnStore, type RaftState } from "../raft-state.ts";
 import { isVoter, membersOf } from "../types/membership.ts";
 
@@ -9,11 +10,12 @@ import { isVoter, membersOf } from "../types/membership.ts";
  * a hard limit (decision 6).
  */
 export function onStateDurable(state: RaftState, applied: LogIndex): void {
-  const { log, options } = state;
+  const { log, options, role } = state;
+  if (role.kind === "leader") forgetSnapshots(state, role);
   const ready = Math.min(applied, log.applicable);
   const beyondBytes = Math.min(ready, log.beyondTrailing(options.trailingBytes));
   const trailing = Math.max(ready - options.trailingEntries, beyondBytes);
-  const hardLimit = Math.min(ready, log.beyondTrailing(options.retainBytesMax));
+  const hardLimit = Math.min(ready, log.beyondTrailing(retainedBytesMax(state)));
   const upTo = Math.max(Math.min(trailing, floorOf(state)), hardLimit);
   // Compacts in steps, because each compaction is written to the log.
   const step = upTo <= beyondBytes ? 1 : Math.max(1, Math.floor(options.trailingEntries / 4));
@@ -28,6 +30,34 @@ export function onStateDurable(state: RaftState, applied: LogIndex): void {
  */
 export function releaseApplied(state: RaftState, applied: LogIndex): void {
   state.log.release(Math.min(applied, floorOf(state)));
+}
+
+/**
+ * Whether the entries after the peer's snapshot use more than half of the log that it may keep. The
+ * other half is for the time of the installation, and for a burst of writes.
+ */
+export function isSnapshotUrgent({ log, options }: RaftState, peer: PeerProgress): boolean {
+  if (peer.offered === undefined) return false;
+  const bytesMax = options.retainBytesMax + peer.snapshotBytes;
+  return peer.offered.last.index < log.beyondTrailing(bytesMax / 2);
+}
+
+/**
+ * The hard limit of the log, in bytes. It grows with a snapshot: the entries that clients write
+ * during the transfer cost less than another snapshot, unless they are larger.
+ */
+function retainedBytesMax({ options, role }: RaftState): number {
+  const peers = role.kind === "leader" ? role.peers : [];
+  return options.retainBytesMax + Math.max(0, ...peers.map((peer) => peer.snapshotBytes));
+}
+
+/** Ends the larger limit for peers that have caught up after their snapshot, or have gone. */
+function forgetSnapshots({ log, now, options }: RaftState, role: LeaderRole): void {
+  for (const peer of role.peers) {
+    if (peer.snapshotBytes === 0 || peer.state === "snapshot") continue;
+    const hasCaughtUp = peer.match >= log.beyondTrailing(options.trailingBytes);
+    if (hasCaughtUp || !peer.isLive(now, options.snapshotTimeoutMs)) peer.snapshotBytes = 0;
+  }
 }
 
 /** See {@link heldByLive}. A follower knows it from its leader. */
@@ -53,7 +83,8 @@ function identifiesThisMember(state: RaftState, upTo: LogIndex): boolean {
  * is live if it has answered within an election timeout; others use the trailing entries or receive
  * a snapshot (decision 6).
  *
- * The entries after an offered snapshot stay until its download ends.
+ * The entries after an offered snapshot stay until its download ends. Until the peer has caught up,
+ * it may be silent for as long as during the download.
  */
 export function heldByLive({ log, now, options }: RaftState, role: LeaderRole): LogIndex {
   let least = log.durable;
@@ -61,8 +92,10 @@ export function heldByLive({ log, now, options }: RaftState, role: LeaderRole): 
     if (peer.state === "snapshot") {
       const from = peer.offered?.last.index ?? log.compacted.index;
       if (from < least) least = from;
-    } else if (peer.match < least && peer.isLive(now, options.electionTimeoutMs)) {
-      least = peer.match;
+    } else if (peer.match < least) {
+      const { snapshotTimeoutMs, electionTimeoutMs } = options;
+      const patienceMs = peer.snapshotBytes > 0 ? snapshotTimeoutMs : electionTimeoutMs;
+      if (peer.isLive(now, patienceMs)) least = peer.match;
     }
   }
   return least;

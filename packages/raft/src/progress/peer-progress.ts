@@ -72,6 +72,11 @@ export class PeerProgress {
   fetchId: number | undefined;
   /** In snapshot: the offered snapshot; `undefined` while the caller opens one. */
   offered: SnapshotMeta | undefined;
+  /**
+   * The bytes that the peer has fetched of its latest snapshot; 0 once it has caught up. The log
+   * may exceed `retainBytesMax` by this size (decision 6).
+   */
+  snapshotBytes = 0;
   leaving: Leaving | undefined;
 
   constructor({ id, epoch, next, round, now }: PeerStart, options: RaftOptions) {
@@ -164,6 +169,7 @@ export class PeerProgress {
   /** Call this when the peer needs compacted entries. */
   wantSnapshot(): void {
     this.#become("snapshot", this.next);
+    this.snapshotBytes = 0;
   }
 
   /** Call this when the peer can fetch this snapshot. */

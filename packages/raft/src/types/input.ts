@@ -60,6 +60,13 @@ export type Input =
       readonly epoch: Epoch;
       readonly index: LogIndex | undefined;
     }
+  /** The caller has read the first `bytes` of the open snapshot for the peer. */
+  | {
+      readonly kind: "snapshot-progress";
+      readonly peer: MemberId;
+      readonly epoch: Epoch;
+      readonly bytes: number;
+    }
   /** The peer's download has ended or was given up; the leader probes the peer again. */
   | { readonly kind: "snapshot-closed"; readonly peer: MemberId; readonly epoch: Epoch }
   /** A snapshot was fetched and verified, and is durable beside the current state. */

@@ -65,6 +65,14 @@ export const DISK_COMMANDS: Readonly<Record<string, Command>> = {
     cluster.step(node.id, { kind: "snapshot-opened", peer, epoch, index });
   },
 
+  // sent n1 n3 500 [epoch=2]: n1 has sent 500 bytes of its snapshot to n3
+  sent(cluster, { plain: [at, of, bytes], named }) {
+    const node = cluster.node(memberOf(at));
+    const peer = memberOf(of);
+    const epoch = epochIn(named) ?? node.wanted.get(peer) ?? 0;
+    cluster.step(node.id, { kind: "snapshot-progress", peer, epoch, bytes: numberOf(bytes) });
+  },
+
   // closed n1 n3 [epoch=2]: n3's download from n1 has ended
   closed(cluster, { plain: [at, of], named }) {
     const node = cluster.node(memberOf(at));

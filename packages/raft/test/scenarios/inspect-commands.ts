@@ -10,8 +10,10 @@ export const INSPECT_COMMANDS: Readonly<Record<string, Command>> = {
 
   // peers n1: the progress of n1's peers
   peers(cluster, { plain: [at] }) {
-    for (const { id, state, match, next } of cluster.node(memberOf(at)).raft.status().peers) {
-      cluster.print(`${at} peer ${nameOf(id)}: ${state}, match ${match}, next ${next}`);
+    const { peers } = cluster.node(memberOf(at)).raft.status();
+    for (const { id, state, match, next, isSnapshotUrgent } of peers) {
+      const urgent = isSnapshotUrgent ? " (urgent)" : "";
+      cluster.print(`${at} peer ${nameOf(id)}: ${state}${urgent}, match ${match}, next ${next}`);
     }
   },
 

@@ -59,6 +59,7 @@ function leaderOf(given: Given) {
     match: LAST_INDEX - (behind.has(id) ? BEHIND_ENTRIES + 1 : 0),
     next: LAST_INDEX,
     isLive: connected.has(id),
+    isSnapshotUrgent: false,
   });
   const healing = new Healing(
     testContext({

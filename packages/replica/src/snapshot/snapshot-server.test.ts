@@ -42,7 +42,7 @@ test("no snapshot is opened while the engine is being reopened", async () => {
     engine: () => engine,
     nameOf: String,
     core: {
-      status: () => ({ membership: NO_MEMBERSHIP, membershipIndex: 0, commit: 0, compacted: 0 }),
+      status: () => ({ membership: NO_MEMBERSHIP, membershipIndex: 0, commit: 0, peers: [] }),
       enqueue: (input) => opened.push(input),
     },
     fail: (failure) => expect.fail(String(failure)),

@@ -40,10 +40,7 @@ export interface SnapshotServerParts {
   /** The number of chunks that stay in memory, in case the peer did not get an answer. */
   readonly chunksMax: number;
   readonly observe: SnapshotObserver;
-  readonly core: { status(): OfferStatus & Pick<RaftStatus, "compacted"> } & Pick<
-    CoreLoop,
-    "enqueue"
-  >;
+  readonly core: { status(): OfferStatus & Pick<RaftStatus, "peers"> } & Pick<CoreLoop, "enqueue">;
   /** Returns the engine of the active state. */
   engine(): Engine;
   nameOf(peer: MemberId): string;
@@ -96,7 +93,6 @@ export class SnapshotServer {
     const { core, engine, clock, eventLoop, logger, nameOf } = this.#parts;
     const opened = (index: LogIndex | undefined): void =>
       core.enqueue({ kind: "snapshot-opened", peer, epoch, index });
-    const pace = this.#paceFor(peer);
     this.#end(peer);
     // The core asks again later.
     if (!this.#makeRoom() || engine().isReopening === true) return opened(undefined);
@@ -108,7 +104,15 @@ export class SnapshotServer {
       return;
     }
     const { chunksMax } = this.#parts;
-    const served = { epoch, last, snapshot, eventLoop, pace, chunksMax };
+    const served: ServedSnapshotParts = {
+      epoch,
+      last,
+      snapshot,
+      eventLoop,
+      chunksMax,
+      beforeRead: () => this.#pass(peer),
+      afterRead: (bytes) => core.enqueue({ kind: "snapshot-progress", peer, epoch, bytes }),
+    };
     this.#transfers.set(peer, {
       peer,
       snapshot: new ServedSnapshot(served, clock.now()),
@@ -165,17 +169,14 @@ export class SnapshotServer {
   }
 
   /**
-   * If the log lost the entries after the peer's last snapshot, clients write too fast for a
-   * transfer that yields to them. The peer would get one snapshot after the other (decision 11).
+   * Waits until a chunk for the peer may be read. An urgent snapshot does not yield to clients,
+   * because the peer would need another one afterwards (decision 11).
    */
-  #paceFor(peer: MemberId): Pick<RateLimiter, "pass"> {
+  async #pass(peer: MemberId): Promise<void> {
     const { core, options, pace } = this.#parts;
-    const before = this.#transfers.get(peer)?.snapshot.last.index;
-    if (before === undefined || before >= core.status().compacted) return pace;
-    // An operator may set a rate during the transfer.
-    return {
-      pass: async (bytes) => (options.snapshotBytesPerSecond > 0 ? pace.pass(bytes) : undefined),
-    };
+    const isUrgent = core.status().peers.some((one) => one.id === peer && one.isSnapshotUrgent);
+    const hasFixedRate = options.snapshotBytesPerSecond > 0;
+    if (hasFixedRate || !isUrgent) await pace.pass(SNAPSHOT_LIMITS.chunkBytes);
   }
 
   #end(peer: MemberId): void {
@@ -273,8 +274,11 @@ interface ServedSnapshotParts {
   readonly last: EntryId;
   readonly snapshot: EngineSnapshot;
   readonly eventLoop: EventLoop;
-  readonly pace: Pick<RateLimiter, "pass">;
   readonly chunksMax: number;
+  /** Resolves when the next chunk may be read. */
+  beforeRead(): Promise<void>;
+  /** Receives the size of all chunks so far. */
+  afterRead(bytes: number): void;
 }
 
 /**
@@ -301,9 +305,9 @@ class ServedSnapshot {
     this.#reader = new SnapshotReader(parts);
   }
 
-  /** The approximate size of all chunks so far. */
+  /** The size of all chunks so far. */
   get bytes(): number {
-    return this.#nextSequence * SNAPSHOT_LIMITS.chunkBytes;
+    return this.#reader.bytes;
   }
 
   /**
@@ -336,7 +340,7 @@ class ServedSnapshot {
   }
 
   async #readTo(sequence: number): Promise<void> {
-    const { eventLoop, snapshot, pace } = this.#parts;
+    const { eventLoop, snapshot, beforeRead } = this.#parts;
     if (this.#failure !== undefined) throw this.#failure;
     const isDiscarded = sequence < (this.#kept[0]?.sequence ?? 0);
     if (isDiscarded && sequence === 0 && !this.#isClosed) {
@@ -346,7 +350,7 @@ class ServedSnapshot {
     }
     if (sequence >= this.#nextSequence + this.#parts.chunksMax) return;
     while (this.#nextSequence <= sequence && !this.#isAtEnd && !this.#isClosed) {
-      await pace.pass(SNAPSHOT_LIMITS.chunkBytes);
+      await beforeRead();
       if (this.#isClosed) return;
       await this.#readNext();
     }
@@ -361,5 +365,6 @@ class ServedSnapshot {
       this.#failure = failure;
       throw failure;
     }
+    if (!this.#isClosed) this.#parts.afterRead(this.bytes);
   }
 }

@@ -31,6 +31,11 @@ export class SnapshotReader {
     this.#encoder = new RowStreamEncoder(limits.chunkBytes);
   }
 
+  /** The size of all chunks so far. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
   /** Returns the next chunk. Calls do not overlap, and none follows the last chunk. */
   async next(): Promise<SnapshotChunk> {
     while (this.#encoder.pieces === 0 && !this.#atEnd) {
