@@ -130,7 +130,7 @@ const projects = GROUPS.map(
       // Long enough for busy machines.
       testTimeout: 90_000,
       hookTimeout: 90_000,
-      expect: { poll: { timeout: 10_000 } },
+      expect: { poll: { timeout: 30_000 } },
       ...group,
     },
   }),

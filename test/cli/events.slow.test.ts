@@ -4,19 +4,18 @@ import { holdfast, RunningCommand } from "../support/run-command.ts";
 import { repair, sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster();
-const WITHIN = { within: 15_000 };
 
 test("a surviving node explains the end of the leader, and the leader's own events remain", async () => {
   const leader = await cluster().leader();
   const [other] = cluster().others(leader);
   const endpoints = ["--endpoints", other?.client ?? ""];
   await using follow = new RunningCommand([...endpoints, "events", "--follow"]);
-  await follow.prints(new RegExp(`${leader.id} +leader +became the leader`), WITHIN);
+  await follow.prints(new RegExp(`${leader.id} +leader +became the leader`));
 
   await leader.kill();
 
   const cause = `former leader ${leader.id}\\): the leader's process has ended`;
-  await follow.prints(new RegExp(`election +began an election \\(term \\d+, ${cause}`), WITHIN);
+  await follow.prints(new RegExp(`election +began an election \\(term \\d+, ${cause}`));
   const ofLeader = await holdfast([...endpoints, "events", "--node", leader.id, "--json"]);
   const kinds = ofLeader.stdout
     .trim()
@@ -25,7 +24,7 @@ test("a surviving node explains the end of the leader, and the leader's own even
   expect(kinds).toEqual(expect.arrayContaining(["start", "election", "leader"]));
 
   await repair(cluster());
-  await follow.prints(new RegExp(`${leader.id} +crash +the last process`), WITHIN);
+  await follow.prints(new RegExp(`${leader.id} +crash +the last process`));
 });
 
 test("the leader records changes of the membership", async () => {
@@ -38,7 +37,7 @@ test("the leader records changes of the membership", async () => {
     const { stdout } = await run("events", "--since", "5m");
     expect(stdout).toMatch(/healing +healing is paused\n.*healing +healing is resumed/s);
     return true;
-  }, WITHIN);
+  });
   expect((await run("events", "--since", "2099-01-01")).stderr).toBe("no events\n");
   expect((await run("events", "--since", "2")).stderr).toContain("--since expects a duration");
   expect(await run("events", "--since", "soon")).toMatchObject({

@@ -12,7 +12,6 @@ import { writeClusterFile } from "./cluster-file.ts";
 const cluster = sharedCluster({ nodes: 1 });
 const KEYS = 12_000;
 const KEYS_PER_WRITE = 100;
-const STARTS_WITHIN_MS = 20_000;
 /** Larger than a page of etcd's database. */
 const LARGE = "x".repeat(10_000);
 
@@ -58,7 +57,7 @@ test("etcd continues at the revision of a restored cluster, although no change h
   const restored = await holdfast(["snapshot", "restore", at("first"), "--config", path]);
   expect(restored).toMatchObject({ code: 0 });
   await using up = new RunningCommand(["up", path]);
-  await up.prints(/Ctrl-C/, { within: STARTS_WITHIN_MS });
+  await up.prints(/Ctrl-C/);
   expect(await save(at("second"), config.nodes[0]?.client)).toMatchObject({ code: 0 });
 
   const exported = await holdfast(["snapshot", "export", at("second"), at("db"), "-o", "json"]);

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { connect } from "@holdfast/client";
 import { eventually, freePorts, temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
-import { holdfast, RunningCommand } from "../support/run-command.ts";
+import { holdfast, RunningCommand, STARTS_WITHIN_MS } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
 const WITHIN_MS = 20_000;
@@ -21,7 +21,7 @@ test("join adds a node without changes on the others, and starts it again after 
   await store.put("before", "n4");
 
   await using first = new RunningCommand([...command, "--data", data, "--zone", "c"]);
-  await eventually(votes, { within: WITHIN_MS, what: "n4 votes" });
+  await eventually(votes, { within: STARTS_WITHIN_MS, what: "n4 votes" });
   const { stdout: status } = await holdfast(["--endpoints", address, "status"]);
   expect(status).toMatch(new RegExp(`^${client} +[0-9a-f]+ +c `, "m"));
   first.signal("SIGTERM");
@@ -33,7 +33,7 @@ test("join adds a node without changes on the others, and starts it again after 
     return (await joined.get("before"))?.text();
   };
 
-  expect(await eventually(read, { within: WITHIN_MS, what: "n4 serves reads" })).toBe("n4");
+  expect(await eventually(read, { within: STARTS_WITHIN_MS, what: "n4 serves reads" })).toBe("n4");
   second.signal("SIGTERM");
   await second.exited;
   await writeFile(

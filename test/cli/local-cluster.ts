@@ -3,8 +3,6 @@ import { afterAll, beforeAll } from "vitest";
 import { type CommandResult, holdfast, RunningCommand } from "../support/run-command.ts";
 import { writeClusterFile } from "./cluster-file.ts";
 
-const STARTS_WITHIN_MS = 20_000;
-
 /** Three nodes that `holdfast up` runs. */
 export interface LocalCluster {
   readonly endpoints: readonly string[];
@@ -22,7 +20,7 @@ export function localCluster(): () => LocalCluster {
     const { path, config } = await writeClusterFile(directory.path, { nodes: 3 });
     endpoints = config.nodes.map(({ client }) => client);
     up = new RunningCommand(["up", path]);
-    await up.prints(/Ctrl-C/, { within: STARTS_WITHIN_MS });
+    await up.prints(/Ctrl-C/);
   });
   afterAll(async () => {
     await up[Symbol.asyncDispose]();

@@ -10,7 +10,6 @@ import { type CommandResult, holdfast, RunningCommand } from "../support/run-com
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
 import { writeClusterFile } from "./cluster-file.ts";
 
-const STARTS_WITHIN_MS = 20_000;
 const KEYS = 300;
 const BUMP = 1_000_000_000;
 const cluster = sharedCluster({ nodes: 1 });
@@ -85,7 +84,7 @@ test("a cluster from a snapshot has all its data, and reuses no revision", async
     compactRevision: revision,
   });
   await using up = new RunningCommand(["up", path]);
-  await up.prints(/Ctrl-C/, { within: STARTS_WITHIN_MS });
+  await up.prints(/Ctrl-C/);
   await using store = await connect(config.nodes.map(({ client }) => client));
   expect((await store.get("k1"))?.text()).toBe("v201");
   expect(await store.get("k0")).toBeUndefined();

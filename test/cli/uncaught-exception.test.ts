@@ -3,7 +3,6 @@ import { expect, test } from "vitest";
 import { RunningCommand } from "../support/run-command.ts";
 import { writeClusterFile } from "./cluster-file.ts";
 
-const STARTS_WITHIN_MS = 10_000;
 /** A module that throws when the process gets the signal, outside all code of the node. */
 const THROWING =
   "data:text/javascript,process.on('SIGUSR2',()=>{throw(new(Error)('from-a-test'))})";
@@ -14,9 +13,9 @@ test("an exception that nothing catches ends a node with a line in its log", asy
   await using node = new RunningCommand(["serve", "--config", path, "--node", "n1"], {
     env: { NODE_OPTIONS: `--import=${THROWING}` },
   });
-  await node.prints(/"node serves"/, { within: STARTS_WITHIN_MS });
+  await node.prints(/"node serves"/);
   // The node logs nothing later by itself.
-  await node.prints(/"became the leader"/, { within: STARTS_WITHIN_MS });
+  await node.prints(/"became the leader"/);
 
   node.signal("SIGUSR2");
 

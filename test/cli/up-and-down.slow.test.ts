@@ -14,10 +14,9 @@ import {
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { etcdTool } from "../etcd/etcd-tools.ts";
 import { requireTool } from "../support/require-tool.ts";
-import { holdfast, RunningCommand } from "../support/run-command.ts";
+import { holdfast, RunningCommand, STARTS_WITHIN_MS } from "../support/run-command.ts";
 import { writeClusterFile } from "./cluster-file.ts";
 
-const STARTS_WITHIN_MS = 20_000;
 const ENDS_WITHIN_MS = 3000;
 
 describe("up", () => {
@@ -29,7 +28,7 @@ describe("up", () => {
     const file = await writeClusterFile(directory.path, { nodes: 3 });
     config = file.config;
     up = new RunningCommand(["up", file.path]);
-    await up.prints(/Ctrl-C/, { within: STARTS_WITHIN_MS });
+    await up.prints(/Ctrl-C/);
   });
   afterAll(async () => {
     await up[Symbol.asyncDispose]();
@@ -67,12 +66,8 @@ describe("up", () => {
 
     process.kill(victim.pid, "SIGKILL");
 
-    await up.prints(new RegExp(`${victim.id} was killed by SIGKILL; restarting it`), {
-      within: 5000,
-    });
-    const [, pid] = await up.prints(new RegExp(`${victim.id} has restarted as process (\\d+)`), {
-      within: 10_000,
-    });
+    await up.prints(new RegExp(`${victim.id} was killed by SIGKILL; restarting it`));
+    const [, pid] = await up.prints(new RegExp(`${victim.id} has restarted as process (\\d+)`));
     expect(Number(pid)).not.toBe(victim.pid);
     await using back = await connect(victim.client);
     expect((await back.get("greeting"))?.text()).toBe("hello");
@@ -84,13 +79,18 @@ describe("up", () => {
 
     process.kill(leader.pid, "SIGKILL");
 
-    const [, next] = await up.prints(/(n\d) is the new leader, term \d+/, { within: 10_000 });
+    const [, next] = await up.prints(/(n\d) is the new leader, term \d+/);
     expect(next).not.toBe(leader.id);
   });
 
   test("SIGINT stops all nodes with exit status 0, and no process is left", async () => {
-    await eventually(async () => (await pidsOf(config)).length === 3, { within: 10_000 });
-    const pids = await pidsOf(config);
+    const pids = await eventually(
+      async () => {
+        const responding = await pidsOf(config);
+        return responding.length === 3 && responding;
+      },
+      { within: STARTS_WITHIN_MS, what: "a response of each node" },
+    );
     const since = performance.now();
 
     up.signal("SIGINT");
@@ -109,7 +109,7 @@ test("nodes stop when the process that started them is killed", async () => {
   await using directory = await temporaryDirectory();
   const { path, config } = await writeClusterFile(directory.path, { nodes: 1 });
   await using up = new RunningCommand(["up", path]);
-  await up.prints(/Ctrl-C/, { within: STARTS_WITHIN_MS });
+  await up.prints(/Ctrl-C/);
   const [row] = tableRows(up.stdout);
   if (row === undefined) throw new Error("the table has no row");
 
@@ -156,7 +156,7 @@ async function pidsOf({ nodes }: ClusterConfig): Promise<readonly number[]> {
   const statuses = await Promise.all(
     nodes.map(async ({ client, data }) => {
       const endpoint = new EtcdEndpoint(client);
-      const { kind } = await endpoint.status({ timeoutMs: 500 });
+      const { kind } = await endpoint.status({ timeoutMs: 2000 });
       endpoint.close();
       return kind === "up" ? [await pidIn(data)] : [];
     }),

@@ -3,6 +3,7 @@ import { connect, connectAdmin, EtcdEndpoint, type Holdfast, RequestError } from
 import { eventually, type NodeProcess } from "holdfast/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { expectLinearizable } from "../support/history-checks.ts";
+import { STARTS_WITHIN_MS } from "../support/run-command.ts";
 import { repair, sharedCluster } from "../support/shared-cluster.ts";
 
 /** etcd ends requests after 7 s. The client waits a little longer. */
@@ -147,7 +148,7 @@ test("writes succeed when one of the two nodes is back, and nothing is lost", as
   const [back] = cluster().others(survivor);
   await back?.start();
 
-  await eventually(() => client.put("after", "one is back"), { within: 10_000 });
+  await eventually(() => client.put("after", "one is back"), { within: STARTS_WITHIN_MS });
 
   expect((await client.get("kept"))?.text()).toBe("from before");
 });

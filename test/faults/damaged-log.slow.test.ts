@@ -2,6 +2,7 @@ import { cp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { eventually, type NodeProcess } from "@holdfast/testkit";
 import { beforeAll, beforeEach, expect, test } from "vitest";
+import { STARTS_WITHIN_MS } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 import { type FramePosition, type LogFile, newestLogFile, SECTOR_BYTES } from "./log-file.ts";
 
@@ -23,7 +24,7 @@ beforeAll(async () => {
   const [state, earlierState] = [join(node.data, "state.1"), `${node.data}-state`];
   await cp(state, earlierState, { recursive: true });
   await node.start();
-  await eventually(() => client.put("last", LONG_VALUE), { within: 10_000 });
+  await eventually(() => client.put("last", LONG_VALUE), { within: STARTS_WITHIN_MS });
   await node.kill();
   // The killed node may have saved the result of the last write, which cannot happen while that
   // write is incomplete in the log. So restore the state from before it.
@@ -66,7 +67,7 @@ test("the node continues a log whose incomplete end was removed, and can read it
   await log.save();
   await node.start();
   await using client = await cluster().connect();
-  await eventually(() => client.put("after", "the cut"), { within: 10_000 });
+  await eventually(() => client.put("after", "the cut"), { within: STARTS_WITHIN_MS });
 
   await node.kill();
   await node.start();

@@ -4,7 +4,7 @@ import { connect } from "@holdfast/client";
 import { eventually, type NodeProcess } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { untilVoter } from "../operations/operator.ts";
-import { holdfast } from "../support/run-command.ts";
+import { holdfast, STARTS_WITHIN_MS } from "../support/run-command.ts";
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
 import { caughtUp } from "./checked-load.ts";
 
@@ -112,7 +112,7 @@ function termOf(node: NodeProcess): Promise<number> {
       const status = await node.status();
       return status.kind === "up" ? status.raftTerm : undefined;
     },
-    { within: 15_000, what: `an answer of ${node.id}` },
+    { within: STARTS_WITHIN_MS, what: `an answer of ${node.id}` },
   );
 }
 

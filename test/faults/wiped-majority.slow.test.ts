@@ -1,6 +1,7 @@
 import { EtcdEndpoint } from "@holdfast/client";
 import { eventually, type NodeProcess } from "@holdfast/testkit";
 import { beforeAll, expect, test } from "vitest";
+import { STARTS_WITHIN_MS } from "../support/run-command.ts";
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
 
 /** Enough for many `Hello` requests: uninitialized nodes send one every 100 ms. */
@@ -72,7 +73,7 @@ test("wiped nodes do not mistake a restarted survivor for an uninitialized node"
   for (let restart = 0; restart < 3; restart++) {
     await survivor.kill();
     await survivor.start();
-    await eventually(() => errorsOf(survivor), { within: 10_000 });
+    await eventually(() => errorsOf(survivor), { within: STARTS_WITHIN_MS });
   }
 
   await stayUninitialized(wiped);
@@ -95,7 +96,9 @@ async function startEmpty(node: NodeProcess): Promise<void> {
 
 /** Checks for a second that none of the nodes joins or creates a cluster. */
 async function stayUninitialized(nodes: readonly NodeProcess[]): Promise<void> {
-  await Promise.all(nodes.map((node) => eventually(() => errorsOf(node), { within: 10_000 })));
+  await Promise.all(
+    nodes.map((node) => eventually(() => errorsOf(node), { within: STARTS_WITHIN_MS })),
+  );
   const since = performance.now();
   const outcome = await eventually(
     async () => {

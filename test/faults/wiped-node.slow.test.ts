@@ -2,6 +2,7 @@ import { UniqueWrites } from "@holdfast/chaos";
 import { EtcdEndpoint } from "@holdfast/client";
 import { eventually } from "@holdfast/testkit";
 import { beforeAll, expect, test } from "vitest";
+import { STARTS_WITHIN_MS } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
 /** Three election timeouts, so that a candidate asks for votes more than once. */
@@ -29,7 +30,7 @@ beforeAll(async () => {
   await n2.kill();
   await n2.wipe();
   await n2.start();
-  await eventually(async () => (await n2.status()).kind === "up", { within: 10_000 });
+  await eventually(async () => (await n2.status()).kind === "up", { within: STARTS_WITHIN_MS });
 });
 
 test("a wiped node does not vote, so one intact node cannot write", async () => {
@@ -55,7 +56,7 @@ test("writes succeed when the third node returns, and no acknowledged write is l
   await cluster().node("n3").start();
   await using client = await cluster().connect({ timeoutMs: 15_000 });
 
-  await eventually(() => client.put("after", "n3 is back"), { within: 15_000 });
+  await eventually(() => client.put("after", "n3 is back"), { within: STARTS_WITHIN_MS });
 
   expect(await early.lost(client)).toEqual([]);
   expect(await late.lost(client)).toEqual([]);

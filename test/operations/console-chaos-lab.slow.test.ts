@@ -7,7 +7,6 @@ import { requireTool } from "../support/require-tool.ts";
 import { RunningCommand } from "../support/run-command.ts";
 import { openBrowser, openConsole } from "./open-browser.ts";
 
-const STARTS_WITHIN_MS = 60_000;
 /** A new leader is there after a fraction of a second. The rest is for busy machines. */
 const WITHIN_MS = 30_000;
 /** The file for the picture in the README. `npm run screenshot` sets it. */
@@ -29,7 +28,7 @@ beforeAll(async () => {
   const { path, config } = await writeClusterFile(directory.path, { nodes: 3 });
   client = config.nodes[0]?.client ?? "";
   up = new RunningCommand(["up", path, "--enable-faults"]);
-  await up.prints(/Ctrl-C/, { within: STARTS_WITHIN_MS });
+  await up.prints(/Ctrl-C/);
 });
 afterAll(async () => {
   await browser?.close();

@@ -1,5 +1,6 @@
 import { type Cluster, eventually, freePorts, type NodeProcess } from "@holdfast/testkit";
 import { expect, test } from "vitest";
+import { STARTS_WITHIN_MS } from "../support/run-command.ts";
 import { repair, sharedCluster } from "../support/shared-cluster.ts";
 import { members } from "./operator.ts";
 
@@ -31,7 +32,7 @@ async function untilAddressesAreRecorded({ nodes }: Cluster): Promise<void> {
     if (String(recorded.sort()) !== String(expected)) throw new Error(recorded.join("; "));
     return true;
   };
-  await eventually(look, { within: 20_000, what: "the new addresses in the membership" });
+  await eventually(look, { within: STARTS_WITHIN_MS, what: "the new addresses in the membership" });
 }
 
 test("a node that restarts at another address rejoins, and clients learn the address", async () => {

@@ -5,7 +5,7 @@ import { UniqueWrites } from "@holdfast/chaos";
 import { formatClusterConfig } from "@holdfast/config";
 import { eventually, type NodeProcess, temporaryDirectory } from "@holdfast/testkit";
 import { beforeAll, expect, test } from "vitest";
-import { holdfast } from "../support/run-command.ts";
+import { holdfast, STARTS_WITHIN_MS } from "../support/run-command.ts";
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
 import { grpcRefusal, message } from "./grpc-refusal.ts";
 import { beginningOfCall, dial, HTTP2_BEGIN, receivedUntilClosed } from "./raw-connection.ts";
@@ -132,7 +132,7 @@ test("a node with the directory of another cluster answers no reads and says why
   await follower.start();
 
   await eventually(async () => (await follower.status()).kind === "up", {
-    within: 15_000,
+    within: STARTS_WITHIN_MS,
     what: "an open client port",
   });
   const reason =

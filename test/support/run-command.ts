@@ -26,6 +26,11 @@ export interface CommandOptions {
 export const COMMAND_PATH: string = fileURLToPath(
   new URL("../../packages/holdfast/bin/holdfast.mjs", import.meta.url),
 );
+/**
+ * The limit of every wait that includes the start of a process, in ms. A start needs about a second
+ * of CPU time, which can take 20 s while other test files share the cores.
+ */
+export const STARTS_WITHIN_MS = 60_000;
 const ENDS_WITHIN_MS = 10_000;
 
 /** Runs `holdfast` and waits until it ends. */
@@ -92,7 +97,7 @@ export class RunningCommand implements AsyncDisposable {
   }
 
   /** Waits until the standard output matches, and resolves with the match. */
-  async prints(pattern: RegExp, { within }: { readonly within: number }): Promise<RegExpExecArray> {
+  async prints(pattern: RegExp, { within = STARTS_WITHIN_MS } = {}): Promise<RegExpExecArray> {
     const look = (): RegExpExecArray | undefined => {
       const match = pattern.exec(this.#stdout);
       if (match !== null) return match;

@@ -6,6 +6,7 @@ import {
   startCluster,
 } from "holdfast/testing";
 import { afterAll, beforeAll, beforeEach, expect } from "vitest";
+import { STARTS_WITHIN_MS } from "./run-command.ts";
 
 const ERROR_LEVELS: ReadonlySet<unknown> = new Set(["error", "fatal"]);
 /** Matches decimal ids of members and clusters. Logs must write them in hexadecimal. */
@@ -66,6 +67,10 @@ export async function repair(cluster: Cluster): Promise<void> {
 
 /** Waits until all nodes have applied the same entries. */
 export async function untilAllCaughtUp(cluster: Cluster): Promise<void> {
+  await eventually(() => Promise.all(cluster.nodes.map(appliedBy)), {
+    within: STARTS_WITHIN_MS,
+    what: "a response of each node",
+  });
   await eventually(
     async () => {
       const all = await Promise.all(cluster.nodes.map((node) => appliedBy(node)));

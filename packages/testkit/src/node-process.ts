@@ -51,7 +51,7 @@ export interface NodeProcessOptions {
 const COMMAND_PATH = fileURLToPath(new URL("../../holdfast/bin/holdfast.mjs", import.meta.url));
 /** Long enough for busy machines. */
 const REQUEST_MS = 10_000;
-const LOGGED_MS = 15_000;
+const LOGGED_MS = 40_000;
 const LIBUV_THREADS = "8";
 /** The lines of output that a test shows when an application fails. */
 const CRASH_LINES = 20;
@@ -184,7 +184,7 @@ export class NodeProcess {
    * Waits for a complete line of the log that contains the text or matches the pattern, and returns
    * the first such line.
    *
-   * @throws Error if the log has no such line after 15 seconds.
+   * @throws Error if the log has no such line after 40 seconds.
    */
   async untilLogged(expected: string | RegExp): Promise<string> {
     const matches = (line: string): boolean =>
