@@ -51,6 +51,7 @@ export function createState(parts: RaftParts): RaftState {
     fastElectionsUntil: now + options.electionTimeoutMs,
     fastElections: 0,
     floor: 0,
+    stateDurable: 0,
     lastFetchId: 0,
     lastEpoch: 0,
     lastApplyTo: 0,

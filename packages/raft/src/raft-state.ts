@@ -84,6 +84,8 @@ export interface RaftState {
   fastElections: number;
   /** Every live member has the log up to here, according to the leader. */
   floor: LogIndex;
+  /** The applied state is durable up to here, according to the last `state-durable` input. */
+  stateDurable: LogIndex;
   /** Fetches are numbered for the life of the core, so that a late reply matches no new fetch. */
   lastFetchId: number;
   /**

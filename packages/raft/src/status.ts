@@ -11,7 +11,7 @@ export interface PeerStatus {
   readonly next: LogIndex;
   /** Whether the peer has answered within the last election timeout. */
   readonly isLive: boolean;
-  /** Whether clients write so fast that the log may lose the entries after the peer's snapshot. */
+  /** Whether the log exceeds `retainBytesMax` to keep the entries after the peer's snapshot. */
   readonly isSnapshotUrgent: boolean;
 }
 

@@ -4,6 +4,7 @@ import { becomeFollower } from "./election/roles.ts";
 import type { LeaderRole } from "./leader/leader-role.ts";
 import { reactToStalledDisk, tickTransfer } from "./leader/leadership-transfer.ts";
 import { heartbeat } from "./leader/replicate.ts";
+import { compactLongLog } from "./log/retention.ts";
 import type { RaftState } from "./raft-state.ts";
 import { tickReads } from "./read-index.ts";
 import { isOnlyVoter } from "./types/membership.ts";
@@ -22,7 +23,9 @@ function tickLeader(state: RaftState, role: LeaderRole): void {
     return;
   }
   reactToStalledDisk(state, role);
-  if (state.role === role && state.now >= role.nextHeartbeatAt) heartbeat(state, role);
+  if (state.role !== role || state.now < role.nextHeartbeatAt) return;
+  compactLongLog(state);
+  heartbeat(state, role);
 }
 
 /**

@@ -11,7 +11,10 @@ import { isVoter, membersOf } from "../types/membership.ts";
  */
 export function onStateDurable(state: RaftState, applied: LogIndex): void {
   const { log, options, role } = state;
-  if (role.kind === "leader") forgetSnapshots(state, role);
+  state.stateDurable = applied;
+  for (const peer of role.kind === "leader" ? role.peers : []) {
+    if (peer.snapshotBytes > 0 && !continuesSnapshot(state, peer)) peer.snapshotBytes = 0;
+  }
   const ready = Math.min(applied, log.applicable);
   const beyondBytes = Math.min(ready, log.beyondTrailing(options.trailingBytes));
   const trailing = Math.max(ready - options.trailingEntries, beyondBytes);
@@ -33,13 +36,19 @@ export function releaseApplied(state: RaftState, applied: LogIndex): void {
 }
 
 /**
- * Whether the entries after the peer's snapshot use more than half of the log that it may keep. The
- * other half is for the time of the installation, and for a burst of writes.
+ * Call this at each heartbeat. A log above the fixed limit must shrink even if no further state
+ * becomes durable, because that log may fill the disk and so prevent all writes.
  */
-export function isSnapshotUrgent({ log, options }: RaftState, peer: PeerProgress): boolean {
-  if (peer.offered === undefined) return false;
-  const bytesMax = options.retainBytesMax + peer.snapshotBytes;
-  return peer.offered.last.index < log.beyondTrailing(bytesMax / 2);
+export function compactLongLog(state: RaftState): void {
+  const { log, options, stateDurable } = state;
+  const isLong = log.beyondTrailing(options.retainBytesMax) > log.compacted.index;
+  if (isLong) onStateDurable(state, stateDurable);
+}
+
+/** Whether the log exceeds its fixed limit to keep the entries after the peer's snapshot. */
+export function isSnapshotUrgent({ log, options }: RaftState, { offered }: PeerProgress): boolean {
+  if (offered === undefined || offered.last.index < log.compacted.index) return false;
+  return offered.last.index < log.beyondTrailing(options.retainBytesMax);
 }
 
 /**
@@ -51,13 +60,11 @@ function retainedBytesMax({ options, role }: RaftState): number {
   return options.retainBytesMax + Math.max(0, ...peers.map((peer) => peer.snapshotBytes));
 }
 
-/** Ends the larger limit for peers that have caught up after their snapshot, or have gone. */
-function forgetSnapshots({ log, now, options }: RaftState, role: LeaderRole): void {
-  for (const peer of role.peers) {
-    if (peer.snapshotBytes === 0 || peer.state === "snapshot") continue;
-    const hasCaughtUp = peer.match >= log.beyondTrailing(options.trailingBytes);
-    if (hasCaughtUp || !peer.isLive(now, options.snapshotTimeoutMs)) peer.snapshotBytes = 0;
-  }
+/** Whether a larger log can still save the peer another snapshot. */
+function continuesSnapshot({ log, now, options }: RaftState, peer: PeerProgress): boolean {
+  if (peer.offered !== undefined) return peer.offered.last.index >= log.compacted.index;
+  const hasCaughtUp = peer.match >= log.beyondTrailing(options.trailingBytes);
+  return !hasCaughtUp && peer.isLive(now, options.snapshotTimeoutMs);
 }
 
 /** See {@link heldByLive}. A follower knows it from its leader. */
