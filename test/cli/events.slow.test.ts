@@ -15,7 +15,9 @@ test("a surviving node explains the end of the leader, and the leader's own even
   await leader.kill();
 
   const cause = `former leader ${leader.id}\\): the leader's process has ended`;
-  await follow.prints(new RegExp(`election +began an election \\(term \\d+, ${cause}`));
+  await follow.prints(new RegExp(`election +began an election \\(term \\d+, ${cause}`), {
+    within: 15_000,
+  });
   const ofLeader = await holdfast([...endpoints, "events", "--node", leader.id, "--json"]);
   const kinds = ofLeader.stdout
     .trim()

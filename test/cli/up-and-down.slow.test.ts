@@ -66,7 +66,9 @@ describe("up", () => {
 
     process.kill(victim.pid, "SIGKILL");
 
-    await up.prints(new RegExp(`${victim.id} was killed by SIGKILL; restarting it`));
+    await up.prints(new RegExp(`${victim.id} was killed by SIGKILL; restarting it`), {
+      within: 5000,
+    });
     const [, pid] = await up.prints(new RegExp(`${victim.id} has restarted as process (\\d+)`));
     expect(Number(pid)).not.toBe(victim.pid);
     await using back = await connect(victim.client);
@@ -79,7 +81,7 @@ describe("up", () => {
 
     process.kill(leader.pid, "SIGKILL");
 
-    const [, next] = await up.prints(/(n\d) is the new leader, term \d+/);
+    const [, next] = await up.prints(/(n\d) is the new leader, term \d+/, { within: 10_000 });
     expect(next).not.toBe(leader.id);
   });
 
