@@ -27,8 +27,8 @@ export const COMMAND_PATH: string = fileURLToPath(
   new URL("../../packages/holdfast/bin/holdfast.mjs", import.meta.url),
 );
 /**
- * The limit of every wait that includes the start of a process, in ms. A start needs about a second
- * of CPU time, which can take 20 s while other test files share the cores.
+ * The limit of a wait that includes the start of a process, in ms. A start needs about a second of
+ * CPU time, which can take 20 s while other test files share the cores.
  */
 export const STARTS_WITHIN_MS = 60_000;
 const ENDS_WITHIN_MS = 10_000;

@@ -43,7 +43,7 @@ export function onSnapshotOpened(
   sendOffer(state, role, peer);
 }
 
-/** The bytes decrease if the peer starts its download again. The log then keeps what it has. */
+/** Records the largest size, so that a restarted download does not lower the limit of the log. */
 export function onSnapshotProgress(
   role: LeaderRole,
   { peer: id, epoch, bytes }: SnapshotProgress,

@@ -52,8 +52,8 @@ export function isSnapshotUrgent({ log, options }: RaftState, { offered }: PeerP
 }
 
 /**
- * The hard limit of the log, in bytes. It grows with a snapshot: the entries that clients write
- * during the transfer cost less than another snapshot, unless they are larger.
+ * The hard limit of the log, in bytes. It grows with a snapshot, because entries up to the size of
+ * the snapshot are cheaper to send than another snapshot.
  */
 function retainedBytesMax({ options, role }: RaftState): number {
   const peers = role.kind === "leader" ? role.peers : [];
@@ -90,8 +90,8 @@ function identifiesThisMember(state: RaftState, upTo: LogIndex): boolean {
  * is live if it has answered within an election timeout; others use the trailing entries or receive
  * a snapshot (decision 6).
  *
- * The entries after an offered snapshot stay until its download ends. Until the peer has caught up,
- * it may be silent for as long as during the download.
+ * The entries after an offered snapshot stay until its download ends. While that peer catches up,
+ * the leader waits `snapshotTimeoutMs` for its answers, not an election timeout.
  */
 export function heldByLive({ log, now, options }: RaftState, role: LeaderRole): LogIndex {
   let least = log.durable;
