@@ -147,6 +147,9 @@ importers:
       '@holdfast/checker':
         specifier: workspace:*
         version: link:packages/checker
+      '@holdfast/cli':
+        specifier: workspace:*
+        version: link:packages/cli
       '@holdfast/client':
         specifier: workspace:*
         version: link:packages/client
@@ -358,6 +361,10 @@ importers:
       '@holdfast/base':
         specifier: workspace:*
         version: link:../base
+    devDependencies:
+      '@holdfast/testkit':
+        specifier: workspace:*
+        version: link:../testkit
 
   packages/cli:
     dependencies:
@@ -604,6 +611,10 @@ importers:
       '@holdfast/base':
         specifier: workspace:*
         version: link:../base
+    devDependencies:
+      '@holdfast/testkit':
+        specifier: workspace:*
+        version: link:../testkit
 
   packages/replica:
     dependencies:

@@ -1,6 +1,6 @@
 // Checks that packages import only lower packages, and that package.json and tsconfig.json list
-// exactly the imported ones. Also checks that each package has a short README, and a source file
-// for each entry point.
+// exactly the imported ones. Also checks that each package has a short README, a source file
+// for each entry point, and its tests in the right place.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root, sourceFiles } from "./source-files.mjs";
@@ -126,6 +126,8 @@ for (const [row, name] of rows.entries()) {
   const inTests = new Set();
   for (const path of sourceFiles(directory)) {
     if (VAGUE_NAME.test(path)) problems.push(`${path}: name the file after what it contains`);
+    if (isMisplacedTest(path))
+      problems.push(`${path}: name the test after the file beside it, or move it to test/`);
     const isTest = path.endsWith(".test.ts") || path.startsWith(`${directory}/test/`);
     for (const [target, imported] of importsOf(path)) {
       if (imported === name) continue;
@@ -187,6 +189,14 @@ function missingEntryPoints(directory, exports = {}) {
     .flatMap((conditions) => conditions["@holdfast/source"] ?? [])
     .filter((source) => !existsSync(join(root, directory, source)))
     .map((source) => `${directory}/package.json exports ${source}, which does not exist`);
+}
+
+/** A test in src/ has the name of the one file that it tests. All other tests are in test/. */
+function isMisplacedTest(path) {
+  const [, tested] = /^(packages\/[^/]+\/src\/.+?)(\.slow|\.release)?\.test\.ts$/.exec(path) ?? [];
+  return (
+    tested !== undefined && ![".ts", ".tsx"].some((end) => existsSync(join(root, tested + end)))
+  );
 }
 
 function readmeProblems(path) {

@@ -7,7 +7,7 @@ cd "$(dirname "$0")/.."
 
 if [ $$ -ne 1 ]; then
   for tool in podman podman-compose helm kube-apiserver kube-controller-manager etcdctl promtool chromium rclone; do
-    command -v $tool >/dev/null || { echo "$tool is missing: .ci/run shows how to install it" >&2; exit 1; }
+    command -v $tool >/dev/null || { echo "$tool is missing: run npm run install:tools -- --help" >&2; exit 1; }
   done
   work=$(mktemp -d)
   trap 'rm -rf "$work"' EXIT
@@ -63,4 +63,4 @@ podman build --quiet --format docker --network none --pull-never --layers=false 
   --tag "holdfast:$(node -p 'require("./packages/holdfast/package.json").version')" \
   --file cluster-configs/container/Containerfile packed
 
-TESTS=deploy node_modules/.bin/vitest run --config test/vitest.config.ts "$@"
+TESTS=release node_modules/.bin/vitest run --config test/vitest.config.ts --project deploy "$@"

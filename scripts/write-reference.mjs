@@ -17,7 +17,7 @@ const ENTRIES = {
 const KINDS = ["TSDeclareFunction", "ClassDeclaration", "VariableDeclaration"];
 const HEAD = `# API reference
 
-<!-- \`npm run reference\` writes this page from the docstrings. -->
+<!-- \`npm run docs:api\` writes this page from the docstrings. -->
 <!-- rumdl-disable MD013 -->
 
 For developers who look up a call. \`@holdfast/client\` has these exports too, except \`open\` and \`testing\`.`;
@@ -102,6 +102,6 @@ const page = `${[HEAD, ...sections.flat()].join("\n\n")}\n`;
 if (!process.argv.includes("--check")) {
   writeFileSync(join(root, PAGE), page);
 } else if (readFileSync(join(root, PAGE), "utf8") !== page) {
-  console.error(`${PAGE} differs from the docstrings; run: npm run reference`);
+  console.error(`${PAGE} differs from the docstrings; run: npm run docs:api`);
   process.exit(1);
 }

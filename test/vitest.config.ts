@@ -1,17 +1,20 @@
-import { existsSync, statfsSync } from "node:fs";
+import { existsSync, readFileSync, statfsSync } from "node:fs";
+import { availableParallelism } from "node:os";
+import { relative } from "node:path";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { useCachedPrograms } from "./support/cache.ts";
 import { mutantPlugin } from "./support/mutant-plugin.ts";
+
+useCachedPrograms();
 
 /**
  * The end of a file's name says which command runs it. Each command sets TESTS, and this table says
  * which files it leaves to the others. Without TESTS, Vitest runs any file that you name.
  */
 const LEFT_OUT: Record<string, string[]> = {
-  quick: ["**/*.{slow,soak,bench,deploy}.test.ts"],
+  quick: ["**/*.{slow,release}.test.ts"],
   slow: ["**/!(*.slow).test.ts"],
-  soak: ["**/*.{bench,deploy}.test.ts"],
-  deploy: ["**/!(*.deploy).test.ts"],
 };
 const { TESTS = "", STALLS } = process.env;
 
@@ -28,21 +31,18 @@ function temporaryDirectories(): { readonly TMPDIR?: string } {
 const stalls = ["--import", new URL("support/random-stalls.mjs", import.meta.url).href];
 const execArgv = STALLS === undefined ? [] : stalls;
 
+const ROOT = new URL("..", import.meta.url).pathname;
+const WORKERS = Math.max(3, availableParallelism() - 1);
+/** The tests that download packages may need the certificates of a proxy. */
+const FOR_DOWNLOADS = { NODE_EXTRA_CA_CERTS: process.env["NODE_EXTRA_CA_CERTS"] ?? "" };
+
+type Group = NonNullable<TestProjectInlineConfiguration["test"]> & { include: string[] };
+
 /**
  * The groups say how many files share two cores. A file belongs to the first group that matches it,
  * and the last group takes all remaining files. .ci/run names each group that has slow tests.
  */
-const GROUPS = [
-  {
-    // CI never runs these tests, so they are the most likely to fail. They come first.
-    name: "soak",
-    include: ["{packages,test}/**/*.{soak,bench}.test.ts"],
-    maxWorkers: 1,
-    isolate: true,
-    testTimeout: 600_000,
-    hookTimeout: 600_000,
-    sequence: { groupOrder: 1 },
-  },
+const GROUPS: readonly Group[] = [
   {
     // scripts/test-deployment.sh gives these tests their namespaces and the image.
     name: "deploy",
@@ -52,62 +52,70 @@ const GROUPS = [
     testTimeout: 1_200_000,
     hookTimeout: 600_000,
     expect: { poll: { timeout: 300_000, interval: 500 } },
-    sequence: { groupOrder: 6 },
+    sequence: { groupOrder: 5 },
   },
   {
-    // These tests measure times, run at full speed, or rebuild nodes many times.
-    name: "alone",
-    include: [
-      "packages/server/test/large-{answers,requests}.*test.ts",
-      "test/cli/rolling-restart-go.*test.ts",
-      "test/clients/http2-conformance.*test.ts",
-      "test/failover/{all-killed,leader-stopped,one-node-killed}.*test.ts",
-      "test/faults/{chaos-*,flipped-bytes,full-disk,partitions,rolling-restart}.*test.ts",
-      "test/operations/{grow-and-shrink,guides,recover,second-voter}.*test.ts",
-      "test/{performance,security/hostile}/*.test.ts",
-    ],
+    // Real time does not matter to these tests, so CI gives them only the CPU time that others
+    // leave.
+    name: "simulator",
+    include: ["packages/sim/test/*.{slow,release}.test.ts", "packages/raft/test/mutants/*.test.ts"],
+    maxWorkers: WORKERS,
+    testTimeout: 1_800_000,
+    sequence: { groupOrder: 1 },
+  },
+  {
+    // Many of these tests measure times, run at full speed, or have five nodes and more.
+    name: "release",
+    include: ["{packages,test}/**/*.release.test.ts"],
     maxWorkers: 1,
     isolate: true,
     execArgv,
-    sequence: { groupOrder: 5 },
+    env: FOR_DOWNLOADS,
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
+    sequence: { groupOrder: 4 },
+  },
+  {
+    // These tests measure times, or rebuild nodes many times.
+    name: "alone",
+    include: [
+      "packages/server/test/large-answers.*test.ts",
+      "test/failover/{all-killed,one-node-killed}.*test.ts",
+      "test/faults/{chaos-*,flipped-bytes,full-disk,partitions,slow-requests}.*test.ts",
+      "test/operations/recover.*test.ts",
+    ],
+    maxWorkers: 1,
+    execArgv,
+    sequence: { groupOrder: 3 },
   },
   {
     // These tests count elections or have deadlines of a few seconds, so a third file could fail
     // them.
     name: "faults",
     include: [
-      "test/{failover,faults}/*.test.ts",
+      "test/{failover,faults}/*.slow.test.ts",
       "test/embedded/process.*test.ts",
-      "test/operations/{process,rolling-upgrade}.*test.ts",
+      "test/operations/{process,releases/rolling-upgrade}.*test.ts",
       "test/security/{bad-*,many-connections}.*test.ts",
       "test/support/private-network.*test.ts",
     ],
     maxWorkers: 2,
     execArgv,
-    sequence: { groupOrder: 4 },
-  },
-  {
-    // Real time does not matter to these tests, so CI gives them only the CPU time that others
-    // leave.
-    name: "simulator",
-    include: ["packages/sim/test/*.slow.test.ts", "packages/raft/test/mutants/*.test.ts"],
-    maxWorkers: 3,
-    testTimeout: 1_800_000,
     sequence: { groupOrder: 2 },
   },
   {
     name: "unit",
     include: ["packages/**/*.test.ts"],
-    maxWorkers: 3,
+    maxWorkers: WORKERS,
     env: temporaryDirectories(),
-    sequence: { groupOrder: 2 },
+    sequence: { groupOrder: 1 },
   },
   {
     name: "cluster",
     include: ["**/*.test.ts"],
-    maxWorkers: 3,
+    maxWorkers: WORKERS,
     execArgv,
-    sequence: { groupOrder: 3 },
+    sequence: { groupOrder: 1 },
   },
 ];
 
@@ -115,7 +123,7 @@ const GROUPS = [
 const resolve = { conditions: ["@holdfast/source"] };
 
 const projects = GROUPS.map(
-  (group, index): TestProjectInlineConfiguration => ({
+  ({ env, ...group }, index): TestProjectInlineConfiguration => ({
     resolve,
     ssr: { resolve },
     plugins: [mutantPlugin()],
@@ -127,6 +135,9 @@ const projects = GROUPS.map(
       ],
       // The files of a worker share modules, because no test changes their state.
       isolate: false,
+      // Each process of Node.js would first parse these certificates, in up to 0.2 s.
+      env: { NODE_EXTRA_CA_CERTS: "", ...env },
+      setupFiles: ["test/support/show-logs.ts"],
       // Long enough for busy machines.
       testTimeout: 90_000,
       hookTimeout: 90_000,
@@ -136,21 +147,42 @@ const projects = GROUPS.map(
   }),
 );
 
-const LONGEST =
-  /\/(backup-targets|doctor|etcdctl|keyspaces|paused-nodes|peer-network|seeds)\.slow\.test\.ts$/;
+const SECONDS: Record<string, number> = JSON.parse(
+  readFileSync(`${ROOT}test/seconds.json`, "utf8"),
+).slow;
 
-/** Starts the longest files first, so that no group ends with one busy worker. */
+/**
+ * Starts the longest files of each group first, so that no group ends with one busy worker. The
+ * files that share a worker's cluster come last, because its nodes also need CPU time while idle.
+ */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification): number => (LONGEST.test(moduleId) ? 0 : 1);
-    return (await super.sort(files)).sort((one, other) => rank(one) - rank(other));
+    const seconds = (path: string): number =>
+      readFileSync(path, "utf8").includes("workerCluster(")
+        ? -1
+        : (SECONDS[relative(ROOT, path)] ?? 0);
+    const sorted = (await super.sort(files)).map((file) => ({
+      file,
+      seconds: seconds(file.moduleId),
+    }));
+    // Vitest starts a new worker whenever the group changes.
+    const groups = [...new Set(sorted.map(({ file }) => file.project))];
+    return groups.flatMap((group) =>
+      sorted
+        .filter(({ file }) => file.project === group)
+        .sort((one, other) => other.seconds - one.seconds)
+        .map(({ file }) => file),
+    );
   }
 }
 
 export default defineConfig({
-  root: new URL("..", import.meta.url).pathname,
+  root: ROOT,
   test: {
     projects,
+    tags: [
+      { name: "release", description: "a test of a slow file that only the release run includes" },
+    ],
     sequence: { sequencer: LongestFirst },
     reporters: ["default", "./scripts/closing-line-reporter.mjs"],
   },

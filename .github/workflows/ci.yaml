@@ -22,4 +22,4 @@ jobs:
       - uses: actions/setup-node@v5
         with: { node-version: "${{ matrix.node }}", package-manager-cache: false }
       - run: npm test
-      - run: npm run test:slow -- test/operations/packages.slow.test.ts
+      - run: npm run test:slow -- test/operations/packages.release.test.ts

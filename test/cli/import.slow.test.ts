@@ -1,10 +1,9 @@
 import { connect, EtcdEndpoint } from "@holdfast/client";
-import { eventually } from "@holdfast/testkit";
+import { type Cluster, eventually } from "@holdfast/testkit";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { type EtcdCluster, startEtcd } from "../etcd/etcd-cluster.ts";
+import { startEtcd } from "../etcd/etcd-cluster.ts";
 import { etcdctl } from "../etcd/etcd-tools.ts";
-import { isInstalled } from "../support/is-installed.ts";
-import { requireTool } from "../support/require-tool.ts";
+import { isInstalled, requireTool } from "../support/require-tool.ts";
 import { type CommandOptions, holdfast, RunningCommand } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
@@ -14,7 +13,7 @@ const COPIED_WITHIN_MS = 20_000;
 /** Long enough for busy machines to copy and renew a lease. */
 const TTL_SECONDS = 8;
 const target = sharedCluster({ nodes: 1 });
-let etcd: EtcdCluster;
+let etcd: Cluster;
 
 beforeAll(async () => {
   if (isInstalled("etcd") && isInstalled("etcdctl")) etcd = await startEtcd();

@@ -1,9 +1,9 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { connect } from "@holdfast/client";
-import { eventually, freePorts, temporaryDirectory } from "@holdfast/testkit";
+import { eventually, freePorts, STARTS_WITHIN_MS, temporaryDirectory } from "@holdfast/testkit";
 import { expect, test } from "vitest";
-import { holdfast, RunningCommand, STARTS_WITHIN_MS } from "../support/run-command.ts";
+import { holdfast, RunningCommand } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
 const WITHIN_MS = 20_000;

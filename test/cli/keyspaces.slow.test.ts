@@ -114,7 +114,7 @@ test("drain empties a node", LONG, async () => {
   expect(members.map(({ node }) => node)).toEqual(["n1", "n3", "n4"]);
 });
 
-test("the 33rd replica of a node is refused", LONG, async () => {
+test("the 33rd replica of a node is refused", { ...LONG, tags: "release" }, async () => {
   const added = Array.from({ length: 30 }, (_, at) => `tenant-${at}`);
   await Promise.all(added.map((name) => store.keyspaces.create(name, { timeoutMs: LONG.timeout })));
 

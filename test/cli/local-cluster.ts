@@ -1,3 +1,4 @@
+import type { NodeConfig } from "@holdfast/config";
 import { type TemporaryDirectory, temporaryDirectory } from "@holdfast/testkit";
 import { afterAll, beforeAll } from "vitest";
 import { type CommandResult, holdfast, RunningCommand } from "../support/run-command.ts";
@@ -5,6 +6,7 @@ import { writeClusterFile } from "./cluster-file.ts";
 
 /** Three nodes that `holdfast up` runs. */
 export interface LocalCluster {
+  readonly nodes: readonly NodeConfig[];
   readonly endpoints: readonly string[];
   /** Runs a `holdfast` command for this cluster. */
   run(...args: readonly string[]): Promise<CommandResult>;
@@ -14,11 +16,13 @@ export interface LocalCluster {
 export function localCluster(): () => LocalCluster {
   let directory: TemporaryDirectory;
   let up: RunningCommand;
+  let nodes: readonly NodeConfig[] = [];
   let endpoints: readonly string[] = [];
   beforeAll(async () => {
     directory = await temporaryDirectory();
     const { path, config } = await writeClusterFile(directory.path, { nodes: 3 });
-    endpoints = config.nodes.map(({ client }) => client);
+    nodes = config.nodes;
+    endpoints = nodes.map(({ client }) => client);
     up = new RunningCommand(["up", path]);
     await up.prints(/Ctrl-C/);
   });
@@ -28,5 +32,5 @@ export function localCluster(): () => LocalCluster {
   });
   const run = (...args: readonly string[]) =>
     holdfast(["--endpoints", endpoints.join(","), ...args]);
-  return () => ({ endpoints, run });
+  return () => ({ nodes, endpoints, run });
 }

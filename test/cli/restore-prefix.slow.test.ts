@@ -3,9 +3,9 @@ import { connect } from "@holdfast/client";
 import { temporaryDirectory } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
 import { holdfast } from "../support/run-command.ts";
-import { sharedCluster } from "../support/shared-cluster.ts";
+import { workerCluster } from "../support/shared-cluster.ts";
 
-const cluster = sharedCluster({ nodes: 1 });
+const cluster = workerCluster({ nodes: 1 });
 const LARGE = "x".repeat(1000);
 
 test("the keys with a prefix are restored as new writes, and other keys stay", async () => {

@@ -8,13 +8,14 @@ import type { ClusterConfig } from "@holdfast/config";
 import {
   eventually,
   reportFigure,
+  STARTS_WITHIN_MS,
   type TemporaryDirectory,
   temporaryDirectory,
 } from "@holdfast/testkit";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { etcdTool } from "../etcd/etcd-tools.ts";
 import { requireTool } from "../support/require-tool.ts";
-import { holdfast, RunningCommand, STARTS_WITHIN_MS } from "../support/run-command.ts";
+import { holdfast, RunningCommand } from "../support/run-command.ts";
 import { writeClusterFile } from "./cluster-file.ts";
 
 const ENDS_WITHIN_MS = 3000;

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { type CommandResult, holdfast } from "../support/run-command.ts";
-import { sharedCluster } from "../support/shared-cluster.ts";
+import { workerCluster } from "../support/shared-cluster.ts";
 
-const cluster = sharedCluster();
+const cluster = workerCluster();
 
 function run(...args: readonly string[]): Promise<CommandResult> {
   return holdfast(["--endpoints", cluster().endpoints.join(","), ...args]);

@@ -1,9 +1,9 @@
 import { eventually } from "@holdfast/testkit";
 import { Etcd3 } from "etcd3";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { sharedCluster } from "../support/shared-cluster.ts";
+import { workerCluster } from "../support/shared-cluster.ts";
 
-const cluster = sharedCluster();
+const cluster = workerCluster();
 
 let client: Etcd3;
 beforeAll(() => {

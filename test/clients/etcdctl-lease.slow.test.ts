@@ -2,9 +2,9 @@ import { eventually } from "@holdfast/testkit";
 import { beforeEach, expect, test } from "vitest";
 import { etcdctl } from "../etcd/etcd-tools.ts";
 import { requireTool } from "../support/require-tool.ts";
-import { sharedCluster } from "../support/shared-cluster.ts";
+import { workerCluster } from "../support/shared-cluster.ts";
 
-const cluster = sharedCluster();
+const cluster = workerCluster();
 
 beforeEach((context) => requireTool("etcdctl", context));
 

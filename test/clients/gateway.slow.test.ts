@@ -1,12 +1,12 @@
+import type { Cluster } from "@holdfast/testkit";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type EtcdCluster, startEtcd } from "../etcd/etcd-cluster.ts";
-import { isInstalled } from "../support/is-installed.ts";
-import { requireTool } from "../support/require-tool.ts";
+import { startEtcd } from "../etcd/etcd-cluster.ts";
+import { isInstalled, requireTool } from "../support/require-tool.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
 const HAS_ETCD = isInstalled("etcd");
 const cluster = sharedCluster({ nodes: 1 });
-let etcd: EtcdCluster | undefined;
+let etcd: Cluster | undefined;
 
 beforeAll(async () => {
   if (HAS_ETCD) etcd = await startEtcd();

@@ -1,8 +1,7 @@
 import { execFile } from "node:child_process";
-import { homedir } from "node:os";
-import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { cached } from "../support/cache.ts";
 import type { GrpcAnswer } from "../support/grpc-call.ts";
 import { requireTool, type SkippableTest } from "../support/require-tool.ts";
 
@@ -22,8 +21,6 @@ export interface GrpcProgram {
 }
 
 const SOURCES = fileURLToPath(new URL("./programs/", import.meta.url));
-const { XDG_CACHE_HOME: cache = join(homedir(), ".cache") } = process.env;
-export const cached = (name: string): string => join(cache, "holdfast", "grpc-programs", name);
 const CARGO_PROJECT = ["--quiet", "--locked", "--manifest-path=rust/Cargo.toml"];
 const OUTPUT_BYTES_MAX = 64 * 1024 * 1024;
 
@@ -56,7 +53,9 @@ export const GRPC_PROGRAMS: readonly GrpcProgram[] = [
 /** Skips the test if the language is not installed, or if the download fails. */
 export async function download({ download }: GrpcProgram, test: SkippableTest): Promise<void> {
   requireTool(download[0], test);
-  await outputOf(download).catch((failure: Error) => test.skip(failure.message));
+  await outputOf(download).catch((failure: Error) =>
+    test.skip(`needs a download: ${failure.message}`),
+  );
 }
 
 export interface GrpcRequests {

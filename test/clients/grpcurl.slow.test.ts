@@ -1,8 +1,7 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
-import { isInstalled } from "../support/is-installed.ts";
-import { requireTool } from "../support/require-tool.ts";
+import { isInstalled, requireTool } from "../support/require-tool.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
 const cluster = sharedCluster(() => (isInstalled("grpcurl") ? { nodes: 1 } : undefined));

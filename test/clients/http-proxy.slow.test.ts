@@ -4,9 +4,9 @@ import { type AddressInfo, connect } from "node:net";
 import { freePorts } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
 import { holdfast } from "../support/run-command.ts";
-import { sharedCluster } from "../support/shared-cluster.ts";
+import { workerCluster } from "../support/shared-cluster.ts";
 
-const cluster = sharedCluster({ nodes: 1 });
+const cluster = workerCluster({ nodes: 1 });
 /** A name that only a proxy can resolve. */
 const BEHIND_PROXY = "node.invalid:2379";
 

@@ -6,10 +6,10 @@ import { Keyv } from "keyv";
 import { Keyv as Keyv6 } from "keyv-6";
 import { createStorage } from "unstorage";
 import * as vitest from "vitest";
-import { sharedCluster } from "../support/shared-cluster.ts";
+import { workerCluster } from "../support/shared-cluster.ts";
 
 const { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } = vitest;
-const cluster = sharedCluster({ nodes: 1 });
+const cluster = workerCluster({ nodes: 1 });
 const NAMES = ["user", "users", "user/b", "user:b"];
 
 let store: Holdfast;

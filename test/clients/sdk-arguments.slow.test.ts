@@ -1,8 +1,8 @@
 import { connect, connectAdmin, type Holdfast, watchNodes } from "@holdfast/client";
 import { expect, test } from "vitest";
-import { sharedCluster } from "../support/shared-cluster.ts";
+import { workerCluster } from "../support/shared-cluster.ts";
 
-const cluster = sharedCluster({ nodes: 1 });
+const cluster = workerCluster({ nodes: 1 });
 
 const REFUSED = { code: "INVALID_ARGUMENT", outcome: "not-applied", retryable: false };
 const PUT = { kind: "put", key: "k", value: "w" } as const;

@@ -1,8 +1,8 @@
 import { connect, type Holdfast } from "@holdfast/client";
 import { expect, onTestFinished, test } from "vitest";
-import { repair, sharedCluster } from "../support/shared-cluster.ts";
+import { repair, workerCluster } from "../support/shared-cluster.ts";
 
-const cluster = sharedCluster();
+const cluster = workerCluster();
 
 async function open(): Promise<Holdfast> {
   const client = await connect(cluster().endpoints);

@@ -2,10 +2,10 @@ import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
-import { sharedCluster } from "../support/shared-cluster.ts";
+import { workerCluster } from "../support/shared-cluster.ts";
 
 const ROOT = new URL("../..", import.meta.url);
-const cluster = sharedCluster({ nodes: 1 });
+const cluster = workerCluster({ nodes: 1 });
 
 test("the examples of the SDK guide print what their comments say, and let the process end", async () => {
   const guide = await readFile(new URL("docs/guides/sdk.md", ROOT), "utf8");

@@ -2,9 +2,9 @@ import type { Holdfast } from "@holdfast/client";
 import * as valibot from "valibot";
 import { afterAll, beforeAll, describe, expect, expectTypeOf, test } from "vitest";
 import { z } from "zod";
-import { sharedCluster } from "../support/shared-cluster.ts";
+import { workerCluster } from "../support/shared-cluster.ts";
 
-const cluster = sharedCluster({ nodes: 1 });
+const cluster = workerCluster({ nodes: 1 });
 
 let store: Holdfast;
 beforeAll(async () => {

@@ -204,6 +204,7 @@ test(
 );
 
 test("a client follows when all replicas move, and needs no quorum of default", {
+  tags: "release",
   timeout: 180_000,
 }, async () => {
   const shop = store.keyspace("shop");
@@ -260,7 +261,10 @@ test("a client follows when all replicas move, and needs no quorum of default", 
   expect(await alone.keyspaces.list()).toMatchObject([{ name: "shop" }]);
 });
 
-test("embedded members use a keyspace on other nodes, and run replicas", LONG, async () => {
+test("embedded members use a keyspace on other nodes, and run replicas", {
+  ...LONG,
+  tags: "release",
+}, async () => {
   const options = { ...PATIENT, config: cluster.configPath };
   const opening = open({ ...options, node: "n2", keyspace: "shop" });
   await using plain = await open({ ...options, node: "n1" });

@@ -1,11 +1,10 @@
-import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { writeFile } from "node:fs/promises";
 import { Agent, request } from "node:https";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { createAuthority, issueCertificate } from "@holdfast/certificates/create";
-import { eventually, temporaryDirectory } from "@holdfast/testkit";
+import { eventually, Subprocess, temporaryDirectory } from "@holdfast/testkit";
 import { afterAll, vi } from "vitest";
 import { ETCD_COMMAND_PATH } from "../cli/etcd/etcd-members.ts";
 import { WITHIN_MS } from "./tools.ts";
@@ -43,8 +42,9 @@ users: [{ name: test, user: { client-certificate: cert, client-key: key } }]`;
     await writeFile(join(cwd, name), text, { mode: 0o600 });
   vi.stubEnv("KUBECONFIG", join(cwd, "config")).stubEnv("KUBECACHEDIR", cwd);
   const start = (program: string, flags: string, ...first: string[]): void => {
-    const child = spawn(program, [...first, ...flags.split(/\s+/)], { cwd, stdio: "ignore" });
-    afterAll(() => void child.kill("SIGKILL"));
+    const command = [program, ...first, ...flags.split(/\s+/)];
+    const started = new Subprocess({ name: program, command, cwd });
+    afterAll(() => started.kill());
   };
   const agent = new Agent({ ...credentials, keepAlive: true });
   const api: Api = async (method, path, body) => {

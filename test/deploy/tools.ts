@@ -2,8 +2,8 @@ import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
-if (process.env["TESTS"] !== "deploy")
-  throw new Error("these tests need their own network: run npm run test:deploy");
+if (process.env["CONTAINERS_STORAGE_CONF"] === undefined)
+  throw new Error("these tests need their own network: run npm run test:release -- image chart");
 
 export const ROOT: string = fileURLToPath(new URL("../../", import.meta.url));
 export const VERSION: string = JSON.parse(

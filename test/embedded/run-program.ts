@@ -1,8 +1,12 @@
-import { RunningCommand } from "../support/run-command.ts";
+import { Subprocess } from "@holdfast/testkit";
 
 /** Runs an ES module in a new process. It can import the built package `holdfast`. */
-export function startProgram(code: string, ...args: readonly string[]): RunningCommand {
-  return new RunningCommand(["--eval", code, ...args], { program: "--input-type=module" });
+export function startProgram(code: string, ...args: readonly string[]): Subprocess {
+  return new Subprocess({
+    name: "the application",
+    command: [process.execPath, "--input-type=module", "--eval", code, ...args],
+    env: { HOLDFAST_ENDPOINTS: undefined },
+  });
 }
 
 /** Returns all output of a program that ends by itself. Rejects if the program fails. */

@@ -19,7 +19,7 @@ export class EtcdctlPair implements AsyncDisposable {
     this.#pair = pair;
     this.#directories = directories;
     const { etcd, holdfast } = pair.clusters;
-    const { endpoints, peers } = etcd;
+    const [endpoints, peers] = [etcd.endpoints, etcd.nodes.map(({ peer }) => peer)];
     this.etcd = new EtcdctlSide({ endpoints, peers, directory: directories[0].path });
     this.holdfast = new EtcdctlSide({
       endpoints: pair.endpoints,

@@ -2,11 +2,11 @@ import { execFile, execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { mkdir, rename } from "node:fs/promises";
-import { homedir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import type { Cluster } from "@holdfast/testkit";
+import { cached } from "../support/cache.ts";
 
 type EtcdTool = "etcd" | "etcdctl" | "etcdutl";
 
@@ -27,8 +27,7 @@ const run = promisify(execFile);
 export function etcdTool(name: EtcdTool): string {
   const { HOLDFAST_ETCD_TOOLS: directory } = process.env;
   if (directory !== undefined && directory !== "") return join(directory, name);
-  const built = join(cacheDirectory(), name);
-  return existsSync(built) ? built : name;
+  return existsSync(pinnedTool(name)) ? pinnedTool(name) : name;
 }
 
 /**
@@ -89,20 +88,9 @@ async function build(name: string, command: readonly string[], source: string): 
   return path;
 }
 
-/**
- * Builds the pinned release of etcd for `npm run build:etcd`, and the named test suites. Resolves
- * with the exit status.
- */
-export async function main(suites: readonly string[] = []): Promise<number> {
-  // Without this check, the tests that need this release would be skipped.
-  if ((await buildEtcdTools()) && hasPinnedEtcd()) {
-    for (const suite of suites) await buildSuite(suite);
-    return 0;
-  }
-  process.stderr.write(
-    "The pinned release of etcd is missing. Install Go, and unset HOLDFAST_ETCD_TOOLS.\n",
-  );
-  return 1;
+/** The path at which {@link buildEtcdTools} puts a tool. */
+export function pinnedTool(name: EtcdTool): string {
+  return join(cacheDirectory(), name);
 }
 
 /** Whether {@link etcdTool} finds the release of etcd that {@link buildEtcdTools} builds. */
@@ -112,8 +100,7 @@ export function hasPinnedEtcd(): boolean {
 }
 
 function cacheDirectory(): string {
-  const { XDG_CACHE_HOME: cache = join(homedir(), ".cache") } = process.env;
-  return join(cache, "holdfast", `etcd-${pinnedVersion()}`);
+  return cached(`etcd-${pinnedVersion()}`);
 }
 
 let pinned: string | undefined;

@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { isInstalled } from "../support/is-installed.ts";
-import { requireTool } from "../support/require-tool.ts";
+import { isInstalled, requireTool } from "../support/require-tool.ts";
 import { type EtcdctlPair, startEtcdctlPair } from "./compare-commands.ts";
 import { ETCDCTL_CASES } from "./etcdctl/cases.ts";
 import { isRun, nameOf } from "./etcdctl/etcdctl-case.ts";
@@ -17,8 +16,8 @@ beforeEach((context) => {
 });
 afterAll(() => pair?.[Symbol.asyncDispose]());
 
-for (const one of ETCDCTL_CASES) {
-  test.skipIf(!isRun(one))(nameOf(one), async () => {
+for (const one of ETCDCTL_CASES.filter(isRun)) {
+  test(nameOf(one), async () => {
     const [expected, found] = await Promise.all([pair.etcd.run(one), pair.holdfast.run(one)]);
 
     expect(found).toEqual(expected);

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from "vitest";
-import { requireTool } from "../support/require-tool.ts";
+import { requireTool, whyMissing } from "../support/require-tool.ts";
 import { compareRequests } from "./compare-requests.ts";
 import { compareUsers } from "./compare-users.ts";
 import { compareWatches } from "./compare-watches.ts";
@@ -7,10 +7,10 @@ import { describeReport } from "./describe-report.ts";
 import { etcdctl, hasPinnedEtcd } from "./etcd-tools.ts";
 import { startPair } from "./stores/store-pair.ts";
 
-/** `npm run test:soak` makes more requests. `npm run compare` makes any number. */
-const IS_SOAK = process.env["TESTS"] === "soak";
-const REQUESTS = IS_SOAK ? 1_200 : 400;
-const STEPS = IS_SOAK ? 200 : 80;
+/** `npm run test:release` makes more requests. `npm run compare` makes any number. */
+const IS_RELEASE = process.env["TESTS"] === "release";
+const REQUESTS = IS_RELEASE ? 1_200 : 400;
+const STEPS = IS_RELEASE ? 200 : 80;
 
 beforeEach((context) => requireTool("etcd", context));
 
@@ -31,9 +31,11 @@ test("random watches receive the same events as in etcd", async () => {
   expect(report.events).toBeGreaterThan(STEPS / 4);
 });
 
-test("random users with random permissions get the same responses as in etcd", async (context) => {
+test("random users with random permissions get the same responses as in etcd", {
+  tags: "release",
+}, async (context) => {
   // Authentication differs between releases of etcd, and Holdfast follows the pinned one.
-  context.skip(!hasPinnedEtcd(), "needs the pinned release of etcd: npm run build:etcd");
+  context.skip(!hasPinnedEtcd(), whyMissing("pinned-etcd"));
   await using pair = await startPair(1);
 
   const report = await compareUsers(pair, { seed: 20_262, requests: 2 * REQUESTS });
@@ -42,7 +44,9 @@ test("random users with random permissions get the same responses as in etcd", a
   expect(report.refused).toBeGreaterThan(REQUESTS / 5);
 });
 
-test("a forwarded keyspace responds like etcd, and etcdctl reaches it as a bound user", async () => {
+test("a forwarded keyspace responds like etcd, and etcdctl reaches it as a bound user", {
+  tags: "release",
+}, async () => {
   await using pair = await startPair(1, true);
 
   const report = await compareRequests(pair, { seed: 20_263, requests: REQUESTS / 4 });

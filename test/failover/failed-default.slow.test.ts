@@ -85,27 +85,26 @@ test(
   TEST_MS,
 );
 
-test(
-  "a node whose default differs from the others takes every write of a keyspace through its rebuild",
-  async () => {
-    await using cluster = await startCluster({ limits: { hashCheckMs: 1_000 } });
-    await using store = await cluster.connect({ callTimeoutMs: 60_000 });
-    const damaged = cluster.node("n1");
-    await store.keyspaces.create("shop");
-    await untilHealth(store, "shop", "healthy");
-    for (let key = 0; key < 20; key++) await store.put(`key/${key}`, `value ${key}`);
-    await untilAllCaughtUp(cluster);
-    await damaged.stop();
-    await damageState(damaged);
+test("a node whose default differs from the others takes every write of a keyspace through its rebuild", {
+  tags: "release",
+  timeout: TEST_MS,
+}, async () => {
+  await using cluster = await startCluster({ limits: { hashCheckMs: 1_000 } });
+  await using store = await cluster.connect({ callTimeoutMs: 60_000 });
+  const damaged = cluster.node("n1");
+  await store.keyspaces.create("shop");
+  await untilHealth(store, "shop", "healthy");
+  for (let key = 0; key < 20; key++) await store.put(`key/${key}`, `value ${key}`);
+  await untilAllCaughtUp(cluster);
+  await damaged.stop();
+  await damageState(damaged);
 
-    await damaged.start();
+  await damaged.start();
 
-    await eventually(() => putThrough(damaged, "shop"), PATIENT);
-    while (!(await damaged.logs()).includes("this node votes again"))
-      expect(await putThrough(damaged, "shop")).toBe(true);
-  },
-  TEST_MS,
-);
+  await eventually(() => putThrough(damaged, "shop"), PATIENT);
+  while (!(await damaged.logs()).includes("this node votes again"))
+    expect(await putThrough(damaged, "shop")).toBe(true);
+});
 
 test.each(["starts", "runs"])(
   "a node whose default fails while it %s forwards its calls, keeps strangers out, and opens it later",

@@ -1,9 +1,9 @@
 import { KeyWorkload, recordHistory } from "@holdfast/chaos";
 import { connect, connectAdmin, EtcdEndpoint, type Holdfast, RequestError } from "@holdfast/client";
+import { STARTS_WITHIN_MS } from "@holdfast/testkit";
 import { eventually, type NodeProcess } from "holdfast/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { expectLinearizable } from "../support/history-checks.ts";
-import { STARTS_WITHIN_MS } from "../support/run-command.ts";
 import { repair, sharedCluster } from "../support/shared-cluster.ts";
 
 /** etcd ends requests after 7 s. The client waits a little longer. */

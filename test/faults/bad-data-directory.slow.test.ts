@@ -47,8 +47,8 @@ const aFile: Damage = async (path) => {
   await writeFile(path, "not a directory");
 };
 
-/** CI runs only a few cases, because each starts a process. `npm run test:soak` runs all. */
-const isAll = process.env["TESTS"] === "soak";
+/** CI runs only a few cases, because each starts a process. `npm run test:release` runs all. */
+const isAll = process.env["TESTS"] === "release";
 const REFUSED: readonly (readonly [string, string, Damage, string])[] = [
   ["the log, a directory", LOG, aDirectory, "FILES_UNUSABLE"],
   ["the state's manifest, missing", "state.1/MANIFEST-000002", missing, "STATE_DAMAGED"],
@@ -102,14 +102,13 @@ test("a lost identity is refused at every start, not only at the first", async (
   expect(second).toBe(first);
 });
 
-test.runIf(!isRoot)(
-  "a log that this user may not read is refused, and the error says so",
-  async () => {
-    await chmod(join(node.data, LOG), 0);
+test("a log that this user may not read is refused, and the error says so", async () => {
+  await chmod(join(node.data, LOG), 0);
+  // Without these capabilities, the modes of files apply to root too.
+  const enter = isRoot ? ["setpriv", "--bounding-set=-dac_override,-dac_read_search"] : [];
 
-    expect(await startRefused()).toContain("this user has no permission to read and write it");
-  },
-);
+  expect(await startRefused(enter)).toContain("this user has no permission to read and write it");
+});
 
 test.each(isAll ? SERVED : SERVED.slice(0, 1))(
   "%s, and unknown files: the node restores its state from the log with all acknowledged writes",
@@ -127,9 +126,9 @@ test.each(isAll ? SERVED : SERVED.slice(0, 1))(
 );
 
 /** Starts the node, which must fail, and returns the last line of its log as text. */
-async function startRefused(): Promise<string> {
+async function startRefused(enter: readonly string[] = []): Promise<string> {
   const started = ["serve", "--config", cluster().configPath, "--node", node.id];
-  const result = await holdfast(started);
+  const result = await holdfast(started, { enter });
   expect(result.code).toBe(1);
   const last = JSON.parse(result.stdout.trimEnd().split("\n").at(-1) ?? "");
   expect(last).toMatchObject({ level: "error", node: node.id });

@@ -1,8 +1,7 @@
 import { cp, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { eventually, type NodeProcess } from "@holdfast/testkit";
+import { eventually, type NodeProcess, STARTS_WITHIN_MS } from "@holdfast/testkit";
 import { beforeAll, beforeEach, expect, test } from "vitest";
-import { STARTS_WITHIN_MS } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 import { type FramePosition, type LogFile, newestLogFile, SECTOR_BYTES } from "./log-file.ts";
 

@@ -8,8 +8,8 @@ import { untilVoter } from "../operations/operator.ts";
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
 import { KnownKeys } from "./known-keys.ts";
 
-/** `npm run test:soak` damages a file of each kind, other runs a single random file. */
-const IS_SOAK = process.env["TESTS"] === "soak";
+/** `npm run test:release` damages a file of each kind, in all cases. CI damages one random file. */
+const IS_RELEASE = process.env["TESTS"] === "release";
 const SEED = Number(process.env["SEED"] ?? 1);
 const TABLE_OF_STATE = /^state\.\d+\/\d+\.ldb$/;
 const READS = 20;
@@ -33,14 +33,16 @@ beforeAll(async () => {
   await untilAllCaughtUp(cluster());
 });
 
-test.for([
+const CASES = [
+  { role: "leader", state: "running" },
   { role: "follower", state: "stopped" },
   { role: "leader", state: "stopped" },
   { role: "follower", state: "running" },
-  { role: "leader", state: "running" },
-] as const)(
+] as const;
+
+test.for(IS_RELEASE ? CASES : CASES.slice(0, 1))(
   "20 flipped bytes in a file of a $state $role cause no wrong answer and no refused write, and the node votes again",
-  { timeout: IS_SOAK ? 1_200_000 : 120_000 },
+  { timeout: IS_RELEASE ? 1_200_000 : 120_000 },
   async ({ role, state }) => {
     await using writes = new UniqueWrites(`${state} ${role}/`, { perSecond: 50 });
     await writes.addSdk(cluster(), 2);
@@ -63,7 +65,7 @@ test.for([
       await untilVoter(cluster(), node);
       await answersCorrectly(node);
       expect(known.wrong, `after ${path} of ${node.id} was damaged`).toEqual([]);
-      if (path === undefined || !IS_SOAK) break;
+      if (path === undefined || !IS_RELEASE) break;
     }
     await writes.stop();
     expect(writes.failed).toEqual([]);

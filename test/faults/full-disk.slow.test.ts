@@ -16,7 +16,9 @@ const NO_SPACE = { code: "NO_SPACE", outcome: "not-applied", retryable: false };
 
 beforeEach((context) => requireTool("tmpfs", context));
 
-test("a leader with a full disk transfers leadership, stores its state in the reserved space, and recovers when there is space", async () => {
+test("a leader with a full disk transfers leadership, stores its state in the reserved space, and recovers when there is space", {
+  tags: "release",
+}, async () => {
   await using small = await ClusterOnSmallDisks.start();
   const { cluster } = small;
   await using writes = new UniqueWrites("one-full/", LOAD);
@@ -106,7 +108,9 @@ test("with all disks full, nodes refuse writes with etcd's error and serve reads
   await untilAllCaughtUp(cluster);
 });
 
-test("a node starts on a disk without free space, reports it, and serves reads", async () => {
+test("a node starts on a disk without free space, reports it, and serves reads", {
+  tags: "release",
+}, async () => {
   await using small = await ClusterOnSmallDisks.start();
   const { cluster } = small;
   const [full] = cluster.others(await cluster.leader());

@@ -1,8 +1,7 @@
 import { join } from "node:path";
 import { type NodeProcess, type TemporaryDirectory, temporaryDirectory } from "@holdfast/testkit";
 import { afterAll, afterEach, beforeAll, beforeEach } from "vitest";
-import { isInstalled } from "../support/is-installed.ts";
-import { requireTool } from "../support/require-tool.ts";
+import { isInstalled, requireTool } from "../support/require-tool.ts";
 import { ShiftedClock } from "./shifted-clock.ts";
 
 const NODES = ["n1", "n2", "n3"];

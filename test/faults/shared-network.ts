@@ -1,7 +1,6 @@
 import { afterAll, afterEach, beforeAll, beforeEach } from "vitest";
-import { isInstalled } from "../support/is-installed.ts";
 import { PrivateNetwork } from "../support/private-network.ts";
-import { requireTool } from "../support/require-tool.ts";
+import { isInstalled, requireTool } from "../support/require-tool.ts";
 
 const TOOLS = ["netns", "iptables"] as const;
 const NODES = 3;

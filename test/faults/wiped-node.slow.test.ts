@@ -1,8 +1,7 @@
 import { UniqueWrites } from "@holdfast/chaos";
 import { EtcdEndpoint } from "@holdfast/client";
-import { eventually } from "@holdfast/testkit";
+import { eventually, STARTS_WITHIN_MS } from "@holdfast/testkit";
 import { beforeAll, expect, test } from "vitest";
-import { STARTS_WITHIN_MS } from "../support/run-command.ts";
 import { sharedCluster } from "../support/shared-cluster.ts";
 
 /** Three election timeouts, so that a candidate asks for votes more than once. */

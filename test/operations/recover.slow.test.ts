@@ -112,132 +112,128 @@ test(
   },
 );
 
-test(
-  "no command gives up the last copy of a keyspace, and old nodes stop after a restore",
-  LONG,
-  async () => {
-    await using guided = await start({ nodes: 5 });
-    const { cluster } = guided;
-    await guided.operate("heal", "pause");
-    await guided.operate("snapshot", "save", "all.db");
-    const hosts = (await keyspacesOf(guided)).find(({ name }) => name === "shop")?.members ?? [];
-    const [last = "", ...old] = hosts.map(({ node }) => node);
-    const others = cluster.nodes.filter(({ id }) => hosts.every(({ node }) => node !== id));
-    await Promise.all(old.map((id) => cluster.node(id).kill()));
+test("no command gives up the last copy of a keyspace, and old nodes stop after a restore", {
+  ...LONG,
+  tags: "release",
+}, async () => {
+  await using guided = await start({ nodes: 5 });
+  const { cluster } = guided;
+  await guided.operate("heal", "pause");
+  await guided.operate("snapshot", "save", "all.db");
+  const hosts = (await keyspacesOf(guided)).find(({ name }) => name === "shop")?.members ?? [];
+  const [last = "", ...old] = hosts.map(({ node }) => node);
+  const others = cluster.nodes.filter(({ id }) => hosts.every(({ node }) => node !== id));
+  await Promise.all(old.map((id) => cluster.node(id).kill()));
 
-    await expect
-      .poll(() => guided.run("status"), POLL)
-      .toMatchObject({
-        code: 4,
-        stdout: expect.stringMatching(
-          new RegExp(`^KEYSPACE DOWN: .*${last} has the last copy of shop`),
-        ),
-      });
-    expect((await guided.run("drain", last, "--keep-replicas")).stderr).toContain("critical");
-    expect((await guided.run("member", "remove", old[0] ?? "")).stderr).toContain(
-      "no quorum: shop",
-    );
-    await expect.poll(() => guided.operate("events"), POLL).toContain("shop has no quorum");
-    expect((await guided.run("hash")).stdout).toMatch(/^UNCLEAR/);
-    await cluster.node(last).stop();
-    await cluster.node(last).start();
-    await guided.untilReady(last);
-
-    const restored = [cluster.node(last), ...others];
-    await Promise.all(restored.map((node) => node.kill()));
-    const forced = await guided.run(
-      "serve",
-      "--config",
-      cluster.configPath,
-      "--node",
-      others[0]?.id ?? "",
-      "--force-new-cluster",
-    );
-    expect(forced.stdout).toMatch(/would lose keyspaces that n\d does not have: .*shop/);
-
-    await Promise.all(restored.map((node) => node.wipe()));
-    const nodes = cluster.config.nodes.filter(({ id }) => !old.includes(id));
-    await writeFile(
-      join(cluster.directory, "three.yaml"),
-      formatClusterConfig({ ...cluster.config, nodes }),
-    );
-    await guided.operate("snapshot", "restore", "all.db", "--config", "three.yaml");
-    await Promise.all(restored.map((node) => node.start()));
-    await Promise.all(restored.map((node) => guided.untilReady(node)));
-    await Promise.all(old.map((id) => cluster.node(id).start()));
-
-    for (const id of old)
-      await expect
-        .poll(async () => (await guided.probe(id)).text, POLL)
-        .toContain("was restored as cluster");
-    const endpoints = old.map((id) => cluster.node(id).client).join();
-    const { user, password } = guided.alice;
-    const put = await guided.run(
-      "put",
-      "k",
-      "v",
-      "--endpoints",
-      endpoints,
-      "--user",
-      `${user}:${password}`,
-    );
-    expect(put.code).toBe(4);
-    await guided.expectData();
-  },
-);
-
-test(
-  "the backup restores the states before and after a recovery that has lost writes",
-  LONG,
-  async () => {
-    const directory = await mkdtemp(join(tmpdir(), "holdfast-backup-"));
-    onTestFinished(() => rm(directory, { recursive: true }));
-    const target = `file://${directory}`;
-    await using guided = await start({
-      keyspaces: ["shop"],
-      backup: {
-        target,
-        snapshotEveryMs: DAY_MS,
-        retentionMs: DAY_MS,
-        drillEveryMs: DAY_MS,
-      },
+  await expect
+    .poll(() => guided.run("status"), POLL)
+    .toMatchObject({
+      code: 4,
+      stdout: expect.stringMatching(
+        new RegExp(`^KEYSPACE DOWN: .*${last} has the last copy of shop`),
+      ),
     });
-    const { cluster } = guided;
-    const archive = async (key: string): Promise<void> => {
-      await using shop = await guided.connect("shop");
-      const { revision } = await shop.put(key, "");
-      await expect
-        .poll(() => guided.operate("backup", "status", target), POLL)
-        .toMatch(new RegExp(`to revision ${revision}\\b`));
-    };
-    const restored = (...point: string[]) =>
-      guided.operate(
-        "snapshot",
-        "restore",
-        target,
-        "--keyspace",
-        "shop",
-        "--prefix",
-        "x/",
-        "--into",
-        "copy/",
-        "--dry-run",
-        "--user",
-        `${guided.alice.user}:${guided.alice.password}`,
-        ...point,
-      );
-    await cluster.node("n1").stop();
-    await archive("x/lost");
-    const before = new Date().toISOString();
-    await Promise.all(["n2", "n3"].map((id) => cluster.node(id).kill()));
-    await cluster.node("n1").start();
+  expect((await guided.run("drain", last, "--keep-replicas")).stderr).toContain("critical");
+  expect((await guided.run("member", "remove", old[0] ?? "")).stderr).toContain("no quorum: shop");
+  await expect.poll(() => guided.operate("events"), POLL).toContain("shop has no quorum");
+  expect((await guided.run("hash")).stdout).toMatch(/^UNCLEAR/);
+  await cluster.node(last).stop();
+  await cluster.node(last).start();
+  await guided.untilReady(last);
 
+  const restored = [cluster.node(last), ...others];
+  await Promise.all(restored.map((node) => node.kill()));
+  const forced = await guided.run(
+    "serve",
+    "--config",
+    cluster.configPath,
+    "--node",
+    others[0]?.id ?? "",
+    "--force-new-cluster",
+  );
+  expect(forced.stdout).toMatch(/would lose keyspaces that n\d does not have: .*shop/);
+
+  await Promise.all(restored.map((node) => node.wipe()));
+  const nodes = cluster.config.nodes.filter(({ id }) => !old.includes(id));
+  await writeFile(
+    join(cluster.directory, "three.yaml"),
+    formatClusterConfig({ ...cluster.config, nodes }),
+  );
+  await guided.operate("snapshot", "restore", "all.db", "--config", "three.yaml");
+  await Promise.all(restored.map((node) => node.start()));
+  await Promise.all(restored.map((node) => guided.untilReady(node)));
+  await Promise.all(old.map((id) => cluster.node(id).start()));
+
+  for (const id of old)
     await expect
-      .poll(() => guided.operate("recover", "--lost", "n2,n3", "--yes"), POLL)
-      .toContain("recovered");
-    await archive("x/later");
+      .poll(async () => (await guided.probe(id)).text, POLL)
+      .toContain("was restored as cluster");
+  const endpoints = old.map((id) => cluster.node(id).client).join();
+  const { user, password } = guided.alice;
+  const put = await guided.run(
+    "put",
+    "k",
+    "v",
+    "--endpoints",
+    endpoints,
+    "--user",
+    `${user}:${password}`,
+  );
+  expect(put.code).toBe(4);
+  await guided.expectData();
+});
 
-    expect(await restored()).toContain("later");
-    expect(await restored("--at", before)).toContain("lost");
-  },
-);
+test("the backup restores the states before and after a recovery that has lost writes", {
+  ...LONG,
+  tags: "release",
+}, async () => {
+  const directory = await mkdtemp(join(tmpdir(), "holdfast-backup-"));
+  onTestFinished(() => rm(directory, { recursive: true }));
+  const target = `file://${directory}`;
+  await using guided = await start({
+    keyspaces: ["shop"],
+    backup: {
+      target,
+      snapshotEveryMs: DAY_MS,
+      retentionMs: DAY_MS,
+      drillEveryMs: DAY_MS,
+    },
+  });
+  const { cluster } = guided;
+  const archive = async (key: string): Promise<void> => {
+    await using shop = await guided.connect("shop");
+    const { revision } = await shop.put(key, "");
+    await expect
+      .poll(() => guided.operate("backup", "status", target), POLL)
+      .toMatch(new RegExp(`to revision ${revision}\\b`));
+  };
+  const restored = (...point: string[]) =>
+    guided.operate(
+      "snapshot",
+      "restore",
+      target,
+      "--keyspace",
+      "shop",
+      "--prefix",
+      "x/",
+      "--into",
+      "copy/",
+      "--dry-run",
+      "--user",
+      `${guided.alice.user}:${guided.alice.password}`,
+      ...point,
+    );
+  await cluster.node("n1").stop();
+  await archive("x/lost");
+  const before = new Date().toISOString();
+  await Promise.all(["n2", "n3"].map((id) => cluster.node(id).kill()));
+  await cluster.node("n1").start();
+
+  await expect
+    .poll(() => guided.operate("recover", "--lost", "n2,n3", "--yes"), POLL)
+    .toContain("recovered");
+  await archive("x/later");
+
+  expect(await restored()).toContain("later");
+  expect(await restored("--at", before)).toContain("lost");
+});

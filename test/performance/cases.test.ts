@@ -1,6 +1,9 @@
 import { expect, test } from "vitest";
-import { CASES, compare, type Figures, type Measured } from "./cases.ts";
+import { CASES, type Figures, type Measured, rowsOf } from "./cases.ts";
 import { chartPage } from "./chart.ts";
+import { report } from "./report.ts";
+
+const compare = (measured: Measured) => report(rowsOf(measured), "etcd");
 
 const figures = (answered: number, p50Ms: number, failed = 0): Figures => ({
   answered,
@@ -49,6 +52,24 @@ test("a ratio compares only figures of the same round", () => {
   expect(table).toContain(
     "| 2000 (1000–4000) | 4400 (1100–6000) | 1.10 (1.10–3.00) | ≥ 1.3 | MISS |",
   );
+});
+
+test("without a baseline, the target applies to the median figure", () => {
+  const { table, misses } = report(
+    [
+      { title: "pause", measured: [20, 90, 30], target: { atMost: 50 } },
+      { title: "rate", measured: [900], target: { atLeast: 1000 } },
+    ],
+    "",
+  );
+
+  expect(table.split("\n")).toEqual([
+    "| case | Holdfast | target |  |",
+    "| --- | --- | --- | --- |",
+    "| pause | 30.00 (20.00–90.00) | ≤ 50 | PASS |",
+    "| rate | 900 | ≥ 1000 | MISS |",
+  ]);
+  expect(misses).toBe(1);
 });
 
 test("the page shows each load of both stores, and needs no other file", () => {

@@ -1,3 +1,5 @@
+import type { Row } from "./report.ts";
+
 /** The figures of one run, or of some part of it. */
 export interface Figures {
   /** Requests per second; for watches, delivered events per second; for lists, keys per second. */
@@ -219,85 +221,40 @@ export const LARGE_CASES: readonly Case[] = [MEMORY, MANY_KEYS, LONG_LIST];
 /** For each case, the figures of all rounds. */
 export type Measured = ReadonlyMap<Case, readonly Pair[]>;
 
-export interface Comparison {
-  /** A Markdown table. */
-  readonly table: string;
-  /** The number of cases that miss their target. */
-  readonly misses: number;
-}
-
 /** The name of a case for `--only`, such as `go:put:256` or `sdk:get:1024`. */
 export function nameOf({ usesSdk, name, load }: Case): string {
   return `${usesSdk ? "sdk" : "go"}:${name ?? load}`;
 }
 
-/**
- * The ratio of a case is the median of its rounds' ratios, because only the two figures of one
- * round are measured together. By default, the targets apply only against etcd.
- */
-export function compare(
-  measured: Measured,
-  baseline = "etcd",
-  hasTargets: boolean = baseline === "etcd",
-): Comparison {
-  const rows = [...measured].map(([{ target, ...one }, rounds]) =>
-    rowOf(one, rounds, hasTargets ? target : undefined),
-  );
-  const head = ["case", baseline, "Holdfast", "ratio", "target", ""];
-  const lines = [head, head.map(() => "---"), ...rows].map((cells) => `| ${cells.join(" | ")} |`);
-  return {
-    table: lines.join("\n"),
-    misses: rows.filter((cells) => cells.at(-1) === "MISS").length,
-  };
+/** One row for each case. */
+export function rowsOf(measured: Measured, hasTargets = true): readonly Row[] {
+  return [...measured].map(([{ title, figure, target }, rounds]) => {
+    const figures = (side: keyof Pair) => rounds.map((round) => round[side][figure] ?? Number.NaN);
+    const failed = (side: keyof Pair) => rounds.reduce((sum, round) => sum + round[side].failed, 0);
+    return {
+      title,
+      measured: figures("candidate"),
+      against: figures("baseline"),
+      failed: { measured: failed("candidate"), against: failed("baseline") },
+      ...(hasTargets &&
+        target !== undefined && {
+          target: figure === "answered" ? { atLeast: target } : { atMost: target },
+        }),
+    };
+  });
 }
 
-/** A Markdown table of the CPU time that all nodes together spend on one operation. */
-export function cpuTable(measured: Measured, baseline: string): string {
-  const rows = [...measured]
+/** For each rate, the CPU time that all nodes together spend on one operation. */
+export function cpuRows(measured: Measured): readonly Row[] {
+  return [...measured]
     .filter(([{ figure }]) => figure === "answered")
     .map(([{ title }, rounds]) => {
-      const microseconds = (side: keyof Pair): string =>
-        median(
-          rounds.map(({ [side]: { cpuMs = 0, answered = 0 } }) => (1000 * cpuMs) / answered),
-        ).toFixed(0);
-      return `| ${title} | ${microseconds("baseline")} | ${microseconds("candidate")} |`;
+      const microseconds = (side: keyof Pair) =>
+        rounds.map(({ [side]: { cpuMs = 0, answered = 0 } }) => (1000 * cpuMs) / answered);
+      return {
+        title: `${title}: µs of CPU time for each`,
+        measured: microseconds("candidate"),
+        against: microseconds("baseline"),
+      };
     });
-  return [
-    `| CPU time of all nodes for one operation: µs | ${baseline} | Holdfast |`,
-    "| --- | --- | --- |",
-    ...rows,
-  ].join("\n");
-}
-
-function rowOf({ title, figure }: Case, rounds: readonly Pair[], target?: number): string[] {
-  const figureOf = (figures: Figures): number => figures[figure] ?? Number.NaN;
-  const failedOf = (side: keyof Pair): number =>
-    rounds.reduce((sum, round) => sum + round[side].failed, 0);
-  const cellOf = (side: keyof Pair): string =>
-    summary(
-      rounds.map((round) => figureOf(round[side])),
-      figure.endsWith("Ms") || rounds.every((round) => figureOf(round[side]) < 100) ? 2 : 0,
-      failedOf(side),
-    );
-  const ratios = rounds.map(({ baseline, candidate }) => figureOf(candidate) / figureOf(baseline));
-  const cells = [title, cellOf("baseline"), cellOf("candidate"), summary(ratios, 2)];
-  if (target === undefined) return [...cells, "", ""];
-  const isRate = figure === "answered";
-  const ratio = median(ratios);
-  const isReached = failedOf("candidate") === 0 && (isRate ? ratio >= target : ratio <= target);
-  return [...cells, `${isRate ? "≥" : "≤"} ${target}`, isReached ? "PASS" : "MISS"];
-}
-
-/** The median, the lowest and the highest value, and the number of failed requests. */
-function summary(values: readonly number[], digits: number, failed = 0): string {
-  const [shown, low, high] = [median(values), Math.min(...values), Math.max(...values)].map(
-    (value) => value.toFixed(digits),
-  );
-  return `${shown} (${low}–${high}${failed === 0 ? "" : `, ${failed} failed`})`;
-}
-
-export function median(values: readonly number[]): number {
-  const sorted = values.toSorted((a, b) => a - b);
-  const middle = (sorted.length - 1) / 2;
-  return ((sorted[Math.floor(middle)] ?? 0) + (sorted[Math.ceil(middle)] ?? 0)) / 2;
 }

@@ -1,4 +1,5 @@
-import { type Measured, median, type Pair } from "./cases.ts";
+import type { Measured, Pair } from "./cases.ts";
+import { median } from "./report.ts";
 
 const PANELS = [
   { title: "Puts", kind: "put" },

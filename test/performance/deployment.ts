@@ -1,17 +1,28 @@
 import { execFile } from "node:child_process";
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
-import { rm, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
+import http from "node:http";
+import https from "node:https";
 import { join } from "node:path";
-
+import { text } from "node:stream/consumers";
 import { promisify } from "node:util";
 import { createAuthority, issueCertificate } from "@holdfast/certificates/create";
-import { eventually, freePorts, temporaryDirectory } from "@holdfast/testkit";
-import { type EtcdCluster, type EtcdNode, prepareEtcd } from "../etcd/etcd-cluster.ts";
+import {
+  type Cluster,
+  eventually,
+  freePorts,
+  type NodeProcess,
+  STARTS_WITHIN_MS,
+  temporaryDirectory,
+} from "@holdfast/testkit";
+import { startEtcd } from "../etcd/etcd-cluster.ts";
 import { etcdTool } from "../etcd/etcd-tools.ts";
 import { type GoProgram, THIS_CHECKOUT } from "./load-process.ts";
 import { MemoryGroup } from "./memory-group.ts";
 
 const READY_WITHIN_MS = 600_000;
+const REQUEST_MS = 1000;
 const SAMPLE_MS = 50;
 const MIB = 1024 * 1024;
 
@@ -33,7 +44,7 @@ export interface Conditions {
 export class Deployment implements AsyncDisposable {
   certificates: string | undefined;
   password: string | undefined;
-  #cluster: EtcdCluster | undefined;
+  #cluster: Cluster | undefined;
   #directory = "";
   #peakMiB = 0;
   readonly #cleanUps: (() => unknown)[] = [];
@@ -54,7 +65,7 @@ export class Deployment implements AsyncDisposable {
     }
   }
 
-  get nodes(): readonly EtcdNode[] {
+  get nodes(): readonly NodeProcess[] {
     return this.#cluster?.nodes ?? [];
   }
 
@@ -110,17 +121,16 @@ export class Deployment implements AsyncDisposable {
    */
   async restart({ emptied = false, path = "/readyz" } = {}): Promise<number> {
     const metrics = await Promise.all(
-      this.nodes.map((node) => eventually(() => node.get("/metrics"))),
+      this.nodes.map((node) => eventually(() => this.#get(node, "/metrics"))),
     );
     const node = this.nodes[
-      metrics.findLastIndex((text) => /^etcd_server_is_leader 0/m.test(text))
-    ] as EtcdNode;
-    node.killNow();
-    await node.exited();
-    if (emptied) await rm(node.data, { recursive: true });
+      metrics.findLastIndex((page) => /^etcd_server_is_leader 0/m.test(page))
+    ] as NodeProcess;
+    await node.kill();
+    if (emptied) await node.wipe();
     const since = performance.now();
     await node.start();
-    await eventually(async () => !node.isRunning || (await node.get(path)), {
+    await eventually(async () => !node.isRunning || (await this.#get(node, path)), {
       within: READY_WITHIN_MS,
       pauseMsMax: emptied ? 200 : 50,
       what: `${path} of the restarted member`,
@@ -142,22 +152,36 @@ export class Deployment implements AsyncDisposable {
     this.#directory = directory.path;
     if (tls) this.certificates = await writeCertificates(directory.path);
     const command = store === "etcd" ? [etcdTool("etcd")] : commandOf(store, "holdfast-etcd");
-    const relays = links && (await freePorts(nodes)).map((port) => `127.0.0.1:${port}`);
-    const cluster = await prepareEtcd({
+    const hosts = Array.from({ length: nodes }, () => ({
+      ip: "127.0.0.1",
+      enter: memoryMiB === undefined ? [] : this.#use(new MemoryGroup(memoryMiB * MIB)).prefix,
+    }));
+    const cluster = await startEtcd({
       nodes,
-      relays,
+      hosts,
+      command,
       certificates: this.certificates,
       flags: [`--quota-backend-bytes=${8192 * MIB}`, ...flags],
-      command: () =>
-        memoryMiB === undefined
-          ? command
-          : [...this.#use(new MemoryGroup(memoryMiB * MIB)).prefix, ...command],
+      start: [],
     });
     this.#cluster = cluster;
     this.#cleanUps.push(() => cluster.stop());
-    if (links) this.#use(await program.relay({ ...links, listen: relays, targets: cluster.peers }));
+    if (links) {
+      const targets = cluster.nodes.map(({ peer }) => peer);
+      const listen = (await freePorts(nodes)).map((port) => `127.0.0.1:${port}`);
+      await cluster.configure((node) => ({
+        ...node,
+        peer: listen[targets.indexOf(node.peer)] ?? "",
+      }));
+      this.#use(await program.relay({ ...links, listen, targets }));
+    }
     try {
-      await cluster.start();
+      // The cluster's own wait for a leader would need the certificates in the environment.
+      await Promise.all(cluster.nodes.map((node) => node.start()));
+      for (const node of cluster.nodes) {
+        const what = `the health of ${node.id}`;
+        await eventually(() => this.#get(node, "/health"), { within: STARTS_WITHIN_MS, what });
+      }
     } finally {
       await this.checkRunning("its start");
     }
@@ -168,6 +192,21 @@ export class Deployment implements AsyncDisposable {
         if (isRunning) this.#peakMiB = Math.max(this.#peakMiB, anonymousMiB(pid));
     }, SAMPLE_MS);
     this.#cleanUps.push(() => clearInterval(samples));
+  }
+
+  /** Resolves with the body of an HTTP response; `undefined` unless its status is 200. */
+  async #get({ client }: NodeProcess, path: string): Promise<string | undefined> {
+    const at = this.certificates;
+    const [ca, cert, key] = ["ca", "cert", "key"].map(
+      (name) => at && readFileSync(`${at}/${name}.pem`),
+    );
+    const options = { ca, cert, key, agent: false, signal: AbortSignal.timeout(REQUEST_MS) };
+    const request = at
+      ? https.get(`https://${client}${path}`, options)
+      : http.get(`http://${client}${path}`, options);
+    const [response] = await once(request, "response");
+    const body = await text(response);
+    return response.statusCode === 200 ? body : undefined;
   }
 
   async #moveLeaderToFirst(): Promise<void> {

@@ -1,6 +1,7 @@
 import { type Cluster, startCluster } from "@holdfast/testkit";
 import { goProgram } from "./load-process.ts";
 import { type MeasureOptions, START_WITHIN_MS, WARM_UP } from "./measure.ts";
+import type { Row } from "./report.ts";
 
 interface Step {
   readonly title: string;
@@ -48,15 +49,15 @@ const MICROSECONDS = 1_000_000;
 
 /**
  * Measures how the cost of Holdfast's work grows with the size of values, the numbers of keys,
- * watchers and nodes. Returns a table: the rate, and the processor time of all nodes together for
- * each put or event, including that for connecting.
+ * watchers and nodes. Each step has two rows: the rate, and the processor time of all nodes
+ * together for each put or event, including that for connecting.
  */
 export async function measureGrowth(
   { seconds, warmUpSeconds }: Omit<MeasureOptions, "rounds">,
   keyCounts: readonly number[],
-): Promise<string> {
+): Promise<readonly Row[]> {
   await using program = await goProgram();
-  const rows = ["| work | per second | CPU time each, µs |", "| --- | --- | --- |"];
+  const rows: Row[] = [];
   for (const { nodes, steps } of [VALUES, keysOf(keyCounts), WATCHERS, ...NODES]) {
     await using cluster = await startCluster({ nodes, within: START_WITHIN_MS });
     await program.load(cluster, WARM_UP, { seconds: warmUpSeconds });
@@ -67,11 +68,12 @@ export async function measureGrowth(
       const used = (await cpuSeconds(cluster)) - before;
       const each = (used * MICROSECONDS) / (report.answered * report.seconds);
       rows.push(
-        `| ${title} | ${report.answered.toFixed(0)} | ${each.toFixed(each < 10 ? 1 : 0)} |`,
+        { title: `${title}: per second`, measured: [report.answered] },
+        { title: `${title}: µs of CPU time for each`, measured: [each] },
       );
     }
   }
-  return rows.join("\n");
+  return rows;
 }
 
 /** The processor time that all nodes have used, in seconds. */

@@ -1,24 +1,15 @@
-// npm run bench:keyspaces: measures the isolation, the scaling and the idle cost of keyspaces.
+// Benchmarks of the isolation, the scaling and the idle cost of keyspaces.
 import { readFile } from "node:fs/promises";
 import { setTimeout as pause } from "node:timers/promises";
-import { parseArgs } from "node:util";
 import { Semaphore } from "@holdfast/base";
-import { median, Tenants, untilBalanced } from "@holdfast/chaos";
+import { Tenants, untilBalanced } from "@holdfast/chaos";
 import { type Cluster, startCluster } from "@holdfast/testkit";
-import { prepareEtcd } from "../etcd/etcd-cluster.ts";
+import { startEtcd } from "../etcd/etcd-cluster.ts";
 import { buildEtcdTools } from "../etcd/etcd-tools.ts";
 import { goProgram } from "./load-process.ts";
 import { cpuMs } from "./measure.ts";
+import type { Row } from "./report.ts";
 
-/** A goal above its `must` means that more is better. A row without limits only informs. */
-interface Row {
-  readonly name: string;
-  readonly measured: number;
-  readonly against: number;
-  readonly limits?: readonly [must: number, goal: number];
-}
-
-const CASES: Readonly<Record<string, () => Promise<readonly Row[]>>> = { isolation, scaling, idle };
 const RATE_LIMIT = 1000;
 const QUIET_LOAD = "put:200/s";
 /** The puts in flight for each node of a cluster. */
@@ -26,46 +17,11 @@ const IN_FLIGHT = 512;
 const IDLE_STORES = 30;
 const CALL = { callTimeoutMs: 60_000 };
 
-/** Resolves with 1 if a figure misses its `must`. */
-export async function main(args: string[]): Promise<number> {
-  const { values } = parseArgs({
-    args,
-    options: { only: { type: "string", multiple: true }, help: { type: "boolean" } },
-  });
-  const names = values.only ?? Object.keys(CASES);
-  if (values.help || names.some((name) => !Object.hasOwn(CASES, name))) {
-    print(
-      `npm run bench:keyspaces [-- --only ${Object.keys(CASES).join("|")}]\nNeeds Linux, Go and the built command.`,
-    );
-    return values.help ? 0 : 64;
-  }
-  const shown = (figure: number) => figure.toLocaleString("en", { maximumSignificantDigits: 3 });
-  let status = 0;
-  print("case", "measured", "against", "ratio", "must", "goal");
-  for (const chosen of names) {
-    for (const { name, measured, against, limits } of (await CASES[chosen]?.()) ?? []) {
-      const ratio = measured / against;
-      const isMoreBetter = limits !== undefined && limits[1] > limits[0];
-      const meets = (limit: number) => (isMoreBetter ? ratio >= limit : ratio <= limit);
-      const verdicts = limits?.map(
-        (limit) => `${isMoreBetter ? "≥" : "≤"} ${limit} ${meets(limit) ? "PASS" : "MISS"}`,
-      );
-      print(name, shown(measured), shown(against), `${shown(ratio)} ×`, ...(verdicts ?? []));
-      if (limits !== undefined && !meets(limits[0])) status = 1;
-    }
-  }
-  return status;
-}
-
-function print(name: string, ...cells: readonly string[]): void {
-  process.stdout.write(`${name.padEnd(56)}${cells.map((cell) => cell.padStart(12)).join("")}\n`);
-}
-
 /**
  * A quiet keyspace alone and beside a flood, in turns. Both send at random times, whether or not
  * they get answers.
  */
-async function isolation(): Promise<readonly Row[]> {
+export async function measureIsolation(): Promise<readonly Row[]> {
   await using program = await goProgram();
   await using cluster = await startCluster();
   await using store = await cluster.connect(CALL);
@@ -85,15 +41,14 @@ async function isolation(): Promise<readonly Row[]> {
   }
   return [
     {
-      name: "p99 beside a flood against alone, ms",
-      measured: median(rounds.map(({ beside }) => beside.p99Ms)),
-      against: median(rounds.map(({ alone }) => alone.p99Ms)),
-      limits: [3, 1.5],
+      title: "p99 of puts beside a flood: ms",
+      measured: rounds.map(({ beside }) => beside.p99Ms),
+      against: rounds.map(({ alone }) => alone.p99Ms),
+      target: { atMost: 3 },
     },
     {
-      name: "  offered puts/s of the flood against its limit",
-      measured: median(rounds.map(({ flooded }) => flooded.offered)),
-      against: RATE_LIMIT,
+      title: `offered puts/s of the flood, with a limit of ${RATE_LIMIT}`,
+      measured: rounds.map(({ flooded }) => flooded.offered),
     },
   ];
 }
@@ -102,7 +57,7 @@ async function isolation(): Promise<readonly Row[]> {
  * All nodes share this machine, so the CPU time of the busiest node shows what nodes with equal
  * CPUs could do.
  */
-async function scaling(): Promise<readonly Row[]> {
+export async function measureScaling(): Promise<readonly Row[]> {
   await using program = await goProgram();
   await using three = await startCluster({ nodes: 3 });
   await using six = await startCluster({ nodes: 6 });
@@ -137,31 +92,29 @@ async function scaling(): Promise<readonly Row[]> {
   for (let round = 0; round < 5; round++) {
     rounds.push({ small: await small.putsPerCpuSecond(1), large: await large.putsPerCpuSecond(1) });
   }
-  const against = median(rounds.map((round) => round.small));
-  const measured = median(rounds.map((round) => round.large));
   return [
     {
-      name: "puts per CPU-second, 6 keyspaces on 6 nodes, 1 on 3",
-      measured,
-      against,
-      limits: [1.5, 1.9],
+      title: "puts per second of the busiest node's CPU time",
+      measured: rounds.map((round) => round.large),
+      against: rounds.map((round) => round.small),
+      target: { atLeast: 1.5 },
     },
   ];
 }
 
-async function idle(): Promise<readonly Row[]> {
+export async function measureIdleKeyspaces(): Promise<readonly Row[]> {
   await buildEtcdTools();
   const [ours, theirs] = [await idleKeyspaces(), await idleEtcd()];
-  const row = (name: string, of: keyof typeof ours) => ({
-    name,
-    measured: ours[of],
-    against: theirs[of],
+  const row = (title: string, of: keyof typeof ours): Row => ({
+    title,
+    measured: [ours[of]],
+    against: [theirs[of]],
   });
-  const limits = [0.25, 0.1] as const;
+  const target = { atMost: 0.25 };
   return [
-    { ...row("idle CPU, 30 keyspaces against 30 etcd clusters, %", "cpuPercent"), limits },
-    { ...row("their resident memory, MiB", "resident"), limits },
-    row("  with shared pages counted once (PSS), MiB", "proportional"),
+    { ...row("CPU time: per cent of a core", "cpuPercent"), target },
+    { ...row("resident memory: MiB", "resident"), target },
+    row("with shared pages counted once (PSS): MiB", "proportional"),
   ];
 }
 
@@ -176,12 +129,13 @@ async function idleKeyspaces() {
 
 async function idleEtcd() {
   const clusters = [];
-  // Each cluster listens for the exit of this process.
-  process.setMaxListeners(2 * IDLE_STORES);
+  // Each start of a cluster listens for the exit of this process.
+  process.setMaxListeners(3 * IDLE_STORES);
   try {
     // One process has too few ports for all members, so each cluster gets an address of its own.
     for (let number = 1; number <= IDLE_STORES; number++) {
-      clusters.push(await prepareEtcd({ nodes: 3, ip: `127.0.1.${number}` }));
+      const hosts = Array(3).fill({ ip: `127.0.1.${number}`, enter: [] });
+      clusters.push(await startEtcd({ nodes: 3, hosts, start: [] }));
     }
     const starts = new Semaphore(3);
     // Each start must have ended before the clusters stop.

@@ -2,7 +2,7 @@ import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { EtcdEndpoint, type NodeUp } from "@holdfast/client";
-import { eventually, startCluster } from "@holdfast/testkit";
+import { type Cluster, eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { startEtcd } from "../etcd/etcd-cluster.ts";
 import {
   CASES,
@@ -17,10 +17,10 @@ import {
   MANY_KEYS,
   MEMORY,
   type Measured,
-  median,
   type Pair,
 } from "./cases.ts";
 import { connectSdk, type Data, type GoProgram, goProgram } from "./load-process.ts";
+import { median } from "./report.ts";
 import { type Side, TURNS_ELECTION_TIMEOUT_MS, takeTurns } from "./take-turns.ts";
 
 const NODES = 3;
@@ -56,19 +56,6 @@ export interface MeasureCasesOptions extends MeasureOptions {
   readonly kills: number;
   /** Limits the keys of each fill, for a short run. A multiple of 10. */
   readonly keysMax?: number;
-}
-
-/** A cluster of etcd or Holdfast. */
-interface Store extends AsyncDisposable {
-  readonly endpoints: readonly string[];
-  readonly nodes: readonly StoreNode[];
-}
-
-interface StoreNode {
-  readonly client: string;
-  readonly pid: number | undefined;
-  start(): Promise<void>;
-  exited(): Promise<unknown>;
 }
 
 /**
@@ -172,7 +159,7 @@ async function measureIdle({ seconds, warmUpSeconds, checkout }: MeasureOptions)
   await using other = await startBaseline(checkout);
   await using holdfast = await startCluster(HOLDFAST);
   await setTimeout(3 * warmUpSeconds * 1000);
-  const figuresOf = async (store: Store): Promise<Figures> => {
+  const figuresOf = async (store: Cluster): Promise<Figures> => {
     const before = await cpuMs(store);
     await setTimeout(2 * seconds * 1000);
     return { cpuMs: ((await cpuMs(store)) - before) / (2 * seconds), failed: 0 };
@@ -182,7 +169,7 @@ async function measureIdle({ seconds, warmUpSeconds, checkout }: MeasureOptions)
 }
 
 /** Starts the Holdfast of `checkout`, or else etcd. */
-async function startBaseline(checkout?: string, electionTimeoutMs?: number): Promise<Store> {
+async function startBaseline(checkout?: string, electionTimeoutMs?: number): Promise<Cluster> {
   if (checkout === undefined) {
     const flags = electionTimeoutMs ? [`--election-timeout=${electionTimeoutMs}`] : [];
     return startEtcd({ nodes: NODES, flags });
@@ -212,9 +199,9 @@ async function startBaseline(checkout?: string, electionTimeoutMs?: number): Pro
 async function oneAfterTheOther(
   program: GoProgram,
   { warmUpSeconds, checkout }: MeasureOptions,
-  measureStore: (store: Store) => Promise<Figures>,
+  measureStore: (store: Cluster) => Promise<Figures>,
 ): Promise<Pair> {
-  const figuresOf = async (starting: Promise<Store>): Promise<Figures> => {
+  const figuresOf = async (starting: Promise<Cluster>): Promise<Figures> => {
     await using store = await starting;
     await program.load(store, WARM_UP, { seconds: warmUpSeconds });
     return await measureStore(store);
@@ -226,7 +213,7 @@ async function oneAfterTheOther(
 }
 
 /** Kills the leader several times. Each time, the killed node starts again and catches up. */
-async function killLeaders(store: Store, program: GoProgram, kills: number): Promise<Figures> {
+async function killLeaders(store: Cluster, program: GoProgram, kills: number): Promise<Figures> {
   const times: number[] = [];
   while (times.length < kills) {
     const leader = await leaderOfEqualNodes(store);
@@ -239,7 +226,7 @@ async function killLeaders(store: Store, program: GoProgram, kills: number): Pro
 }
 
 /** Waits until all nodes know the same leader and have applied the same entries. */
-function leaderOfEqualNodes({ nodes }: Store): Promise<StoreNode> {
+function leaderOfEqualNodes({ nodes }: Cluster): Promise<NodeProcess> {
   return eventually(
     async () => {
       const statuses = await Promise.all(nodes.map(({ client }) => statusOf(client)));
@@ -282,7 +269,7 @@ export async function measureLarge(
 ): Promise<Measured> {
   await using program = await goProgram();
   const measured = new Map(cases.map((one) => [one, [] as Pair[]]));
-  const memoryOf = async (store: Store): Promise<Figures> => {
+  const memoryOf = async (store: Cluster): Promise<Figures> => {
     await fill(store, program, { keys: options.memoryKeys });
     return { residentMiB: await residentMiB(store), failed: 0 };
   };
@@ -334,7 +321,7 @@ async function measureManyKeys(
 }
 
 async function fill(
-  store: Store,
+  store: Cluster,
   program: GoProgram,
   data: Data,
   kind: Fill["kind"] = "fill",

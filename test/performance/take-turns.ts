@@ -1,6 +1,7 @@
-import { type Figures, median, type Pair } from "./cases.ts";
+import type { Figures, Pair } from "./cases.ts";
 import type { LoadProcess } from "./load-process.ts";
 import type { LoadReport } from "./overload/find-peak.ts";
+import { median } from "./report.ts";
 
 /**
  * The longest turn. Each turn begins and ends without requests in flight, so it must be much longer

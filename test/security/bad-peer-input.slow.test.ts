@@ -3,9 +3,14 @@ import { cp, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { UniqueWrites } from "@holdfast/chaos";
 import { formatClusterConfig } from "@holdfast/config";
-import { eventually, type NodeProcess, temporaryDirectory } from "@holdfast/testkit";
+import {
+  eventually,
+  type NodeProcess,
+  STARTS_WITHIN_MS,
+  temporaryDirectory,
+} from "@holdfast/testkit";
 import { beforeAll, expect, test } from "vitest";
-import { holdfast, STARTS_WITHIN_MS } from "../support/run-command.ts";
+import { holdfast } from "../support/run-command.ts";
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
 import { grpcRefusal, message } from "./grpc-refusal.ts";
 import { beginningOfCall, dial, HTTP2_BEGIN, receivedUntilClosed } from "./raw-connection.ts";

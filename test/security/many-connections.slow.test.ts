@@ -17,9 +17,9 @@ const openFilesMax = Number(execFileSync("sh", ["-c", "ulimit -n"], { encoding: 
  * process.
  */
 const ALL = Math.min(IDLE_MAX, Math.floor(openFilesMax / 2)) - 50;
-/** The number in CI. `npm run test:soak` opens all. */
+/** The number in CI. `npm run test:release` opens all. */
 const SOME = Math.min(400, ALL);
-const count = process.env["TESTS"] === "soak" ? ALL : SOME;
+const count = process.env["TESTS"] === "release" ? ALL : SOME;
 /** Maximum memory of an idle HTTP/2 connection in the node. Measured: 22 KB. */
 const CONNECTION_BYTES_MAX = 64 * 1024;
 const SECOND_ROUND_BYTES_MAX = 100 * MEBIBYTE;

@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { requireTool } from "./require-tool.ts";
 
 function notes(): { readonly all: string[]; skip(note?: string): void } {
@@ -12,16 +12,6 @@ test("a missing tool skips the test and prints how to install it", () => {
   requireTool("no-such-tool", skipped);
 
   expect(skipped.all).toEqual(["needs no-such-tool: install no-such-tool"]);
-});
-
-test("a missing tool in HOLDFAST_REQUIRE fails the test", () => {
-  const { HOLDFAST_REQUIRE: before } = process.env;
-  onTestFinished(() => {
-    Object.assign(process.env, { HOLDFAST_REQUIRE: before ?? "" });
-  });
-  Object.assign(process.env, { HOLDFAST_REQUIRE: "etcdctl, no-such-tool" });
-
-  expect(() => requireTool("no-such-tool", notes())).toThrow(/needs no-such-tool/);
 });
 
 test("an installed tool does not skip the test", () => {

@@ -1,7 +1,6 @@
-import { type ChildProcess, spawn } from "node:child_process";
-import { once } from "node:events";
+import { Readable, Writable } from "node:stream";
 import { fileURLToPath } from "node:url";
-import { eventually } from "@holdfast/testkit";
+import { Subprocess } from "@holdfast/testkit";
 
 /** The result of a finished command. */
 export interface CommandResult {
@@ -17,8 +16,6 @@ export interface CommandOptions {
   readonly cwd?: string;
   /** Another installation of the command. */
   readonly program?: string;
-  /** An executable file to run in place of Node.js and the command. */
-  readonly binary?: string;
   /** A command prefix that runs Node.js with `exec`, such as in another namespace. */
   readonly enter?: readonly string[];
 }
@@ -26,92 +23,81 @@ export interface CommandOptions {
 export const COMMAND_PATH: string = fileURLToPath(
   new URL("../../packages/holdfast/bin/holdfast.mjs", import.meta.url),
 );
-/**
- * The limit of a wait that includes the start of a process, in ms. A start needs about a second of
- * CPU time, which can take 20 s while other test files share the cores.
- */
-export const STARTS_WITHIN_MS = 60_000;
-const ENDS_WITHIN_MS = 10_000;
 
-/** Runs `holdfast` and waits until it ends. */
-export async function holdfast(
+/** These commands start nodes or other programs, or report on the bundle. */
+const NEEDS_A_PROCESS =
+  /^(up|serve|join|etcd|etcdutl|lock|chaos|resilience|demo|bench|drill|-V|--version)$/;
+/** The command passes these options to its clients through the variables of its process. */
+const SETS_VARIABLES = /^--(keyspace|user|cacert|cert|key)(=|$)/;
+
+/**
+ * Runs `holdfast` and waits until it ends. The start of a process costs more than most commands. So
+ * the command runs in this process, unless it depends on the state of its process or changes it.
+ */
+export function holdfast(
   args: readonly string[],
   options: CommandOptions = {},
 ): Promise<CommandResult> {
-  await using command = new RunningCommand(args, options);
+  const { input, ...ofProcess } = options;
+  const needsProcess =
+    Object.keys(ofProcess).length > 0 ||
+    args.some((arg) => NEEDS_A_PROCESS.test(arg) || SETS_VARIABLES.test(arg));
+  return needsProcess ? holdfastProcess(args, options) : runHere(args, input);
+}
+
+/** Like {@link holdfast}, but always runs the built command as a process. */
+export async function holdfastProcess(
+  args: readonly string[],
+  options: CommandOptions = {},
+): Promise<CommandResult> {
+  const command = new RunningCommand(args, options);
   const code = await command.exited;
   return { code, stdout: command.stdout, stderr: command.stderr };
 }
 
-/** A running `holdfast` command. Disposal ends it and the nodes that it has started. */
-export class RunningCommand implements AsyncDisposable {
-  readonly exited: Promise<number | undefined>;
-  readonly #child: ChildProcess;
-  #stdout = "";
-  #stderr = "";
-  #isOver = false;
+async function runHere(args: readonly string[], input = ""): Promise<CommandResult> {
+  const { processTerminal, run } = await import("@holdfast/cli");
+  const [out, err] = [new Output(), new Output()];
+  try {
+    const code = await run(args, {
+      ...processTerminal(),
+      out,
+      err,
+      input: Readable.from([Buffer.from(input)]),
+      env: { ...process.env, HOLDFAST_ENDPOINTS: undefined },
+    });
+    return { code, stdout: out.text, stderr: err.text };
+  } finally {
+    // The command sets this variable, and it would silence the nodes that the test starts later.
+    delete process.env["GRPC_VERBOSITY"];
+  }
+}
 
+class Output extends Writable {
+  readonly #pieces: Buffer[] = [];
+
+  get text(): string {
+    return Buffer.concat(this.#pieces).toString();
+  }
+
+  override _write(piece: Buffer, _encoding: string, done: () => void): void {
+    this.#pieces.push(piece);
+    done();
+  }
+}
+
+/** A running `holdfast` command. Disposal ends it and the nodes that it has started. */
+export class RunningCommand extends Subprocess {
   constructor(
     args: readonly string[],
-    { env, input, cwd, binary, program = COMMAND_PATH, enter = [] }: CommandOptions = {},
+    { env, input = "", cwd, program = COMMAND_PATH, enter = [] }: CommandOptions = {},
   ) {
-    const [file = "", ...rest] = [
-      ...enter,
-      ...(binary ? [binary] : [process.execPath, program]),
-      ...args,
-    ];
-    this.#child = spawn(file, rest, {
-      env: { ...process.env, HOLDFAST_ENDPOINTS: undefined, ...env },
-      stdio: ["pipe", "pipe", "pipe"],
-      ...(cwd === undefined ? {} : { cwd }),
+    super({
+      name: `holdfast ${args.join(" ")}`,
+      command: [...enter, process.execPath, program, ...args],
+      env: { HOLDFAST_ENDPOINTS: undefined, ...env },
+      input,
+      cwd,
     });
-    this.#child.stdout?.setEncoding("utf8").on("data", (text: string) => {
-      this.#stdout += text;
-    });
-    this.#child.stderr?.setEncoding("utf8").on("data", (text: string) => {
-      this.#stderr += text;
-    });
-    // The command may have ended without reading its input.
-    this.#child.stdin?.on("error", () => undefined).end(input ?? "");
-    this.exited = once(this.#child, "close").then(([code]) => {
-      this.#isOver = true;
-      return typeof code === "number" ? code : undefined;
-    });
-  }
-
-  get pid(): number {
-    if (this.#child.pid === undefined) throw new Error("the command was not started");
-    return this.#child.pid;
-  }
-
-  get stdout(): string {
-    return this.#stdout;
-  }
-
-  get stderr(): string {
-    return this.#stderr;
-  }
-
-  signal(signal: NodeJS.Signals): void {
-    this.#child.kill(signal);
-  }
-
-  /** Waits until the standard output matches, and resolves with the match. */
-  async prints(pattern: RegExp, { within = STARTS_WITHIN_MS } = {}): Promise<RegExpExecArray> {
-    const look = (): RegExpExecArray | undefined => {
-      const match = pattern.exec(this.#stdout);
-      if (match !== null) return match;
-      if (this.#isOver) throw new Error(`the command ended\n${this.#stdout}${this.#stderr}`);
-      return undefined;
-    };
-    return eventually(look, { within, what: `${pattern} on standard output` });
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    if (this.#isOver) return;
-    this.signal("SIGTERM");
-    const killTimer = setTimeout(() => this.signal("SIGKILL"), ENDS_WITHIN_MS);
-    await this.exited;
-    clearTimeout(killTimer);
   }
 }

@@ -1,3 +1,5 @@
+import { STARTS_WITHIN_MS } from "@holdfast/testkit";
+import { Etcd3 } from "etcd3";
 import {
   type Cluster,
   type ClusterOptions,
@@ -5,8 +7,7 @@ import {
   type NodeProcess,
   startCluster,
 } from "holdfast/testing";
-import { afterAll, beforeAll, beforeEach, expect } from "vitest";
-import { STARTS_WITHIN_MS } from "./run-command.ts";
+import { afterAll, beforeAll, expect } from "vitest";
 
 const ERROR_LEVELS: ReadonlySet<unknown> = new Set(["error", "fatal"]);
 /** Matches decimal ids of members and clusters. Logs must write them in hexadecimal. */
@@ -20,10 +21,10 @@ export interface SharedClusterOptions extends ClusterOptions {
 
 /**
  * Starts one cluster for all tests of a file, because this takes longer than most tests. A test
- * that stops nodes calls {@link repair} at its end.
+ * that stops nodes calls {@link repair} at its end. Prefer {@link workerCluster} if the tests only
+ * use keys and leases.
  *
- * The tests of the file fail if a node logs an error or a decimal id. If a test fails, the last
- * lines of the logs are printed.
+ * The file fails if a node logs an error or a decimal id.
  *
  * `given` is a function if the options depend on earlier hooks. If it returns `undefined`, no
  * cluster is started, and the tests must be skipped.
@@ -42,20 +43,67 @@ export function sharedCluster(
     // Unless a test needs faults, the nodes run as they do in production.
     if (options !== undefined) cluster = await startCluster({ enableFaults: false, ...options });
   });
-  beforeEach(({ onTestFailed }) => {
-    onTestFailed(async () => {
-      process.stderr.write(`${await current().lastLogLines()}\n`);
-    });
-  });
   afterAll(async () => {
     const lines = cluster === undefined ? [] : await linesLogged(cluster);
     await cluster?.stop();
-    const errors = options?.expectsErrors === true ? [] : lines.filter(isError);
-    // With the first line in the message, the summary of a run shows the cause.
-    expect(errors, `a node logged ${errors[0]}`).toEqual([]);
-    expect(lines.filter((line) => DECIMAL_ID.test(line))).toEqual([]);
+    expectCleanLog(lines, options?.expectsErrors);
   });
   return current;
+}
+
+/**
+ * The clusters of this worker by their sizes, while no file uses them. They end with the worker.
+ */
+const unused = new Map<number, Cluster>();
+
+/**
+ * Like {@link sharedCluster}, but the later files of the same worker get the cluster too. Each file
+ * starts without keys and leases, but at any revision, and with history that may be compacted. The
+ * tests must not change members, users or keyspaces.
+ */
+export function workerCluster({ nodes = 3 }: { readonly nodes?: number } = {}): () => Cluster {
+  let cluster: Cluster | undefined;
+  beforeAll(async () => {
+    cluster = unused.get(nodes) ?? (await startCluster({ nodes, enableFaults: false }));
+    unused.delete(nodes);
+  });
+  afterAll(async () => {
+    if (cluster === undefined) return;
+    try {
+      expectCleanLog(await linesLogged(cluster));
+      await clear(cluster);
+      unused.set(nodes, cluster);
+    } catch (failure) {
+      await cluster.stop();
+      throw failure;
+    }
+  });
+  return () => {
+    if (cluster === undefined) throw new Error("the worker's cluster did not start");
+    return cluster;
+  };
+}
+
+async function clear(cluster: Cluster): Promise<void> {
+  await cluster.heal();
+  await repair(cluster);
+  const etcd = new Etcd3({ hosts: cluster.endpoints.map((address) => `http://${address}`) });
+  try {
+    const { leases } = await etcd.leaseClient.leaseLeases();
+    // A lease may expire first.
+    await Promise.allSettled(leases.map(({ ID }) => etcd.leaseClient.leaseRevoke({ ID })));
+    await etcd.delete().all();
+  } finally {
+    etcd.close();
+  }
+  await untilAllCaughtUp(cluster);
+}
+
+function expectCleanLog(lines: readonly string[], expectsErrors = false): void {
+  const errors = expectsErrors ? [] : lines.filter(isError);
+  // With the first line in the message, the summary of a run shows the cause.
+  expect(errors, `a node logged ${errors[0]}`).toEqual([]);
+  expect(lines.filter((line) => DECIMAL_ID.test(line))).toEqual([]);
 }
 
 /** Starts the stopped nodes and waits until all nodes have the same data. */

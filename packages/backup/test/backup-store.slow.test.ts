@@ -37,121 +37,126 @@ async function madeDirectory(): Promise<string> {
   return directory.path;
 }
 
-describe.each(["a directory", "weed", "garage", "rclone"] as const)("a store in %s", (kind) => {
-  let server: S3Server | undefined;
-  beforeAll(async () => {
-    const write = (target: string) => openBackupStore(target).write("started", pieces("1"));
-    if (kind !== "a directory" && hasS3Server(kind)) server = await startS3Server(write, kind);
-  });
-  afterAll(() => server?.[Symbol.asyncDispose]());
+const KINDS = ["a directory", "weed", "garage", "rclone"] as const;
 
-  async function newTarget(context: TestContext): Promise<string> {
-    if (kind === "a directory") return pathToFileURL(await madeDirectory()).href;
-    context.skip(server === undefined, `needs ${kind}: install it, for example from conda-forge`);
-    return server?.target(`tests/${randomUUID()}`) ?? "";
-  }
+describe.each(process.env["TESTS"] === "release" ? KINDS : KINDS.slice(0, 1))(
+  "a store in %s",
+  (kind) => {
+    let server: S3Server | undefined;
+    beforeAll(async () => {
+      const write = (target: string) => openBackupStore(target).write("started", pieces("1"));
+      if (kind !== "a directory" && hasS3Server(kind)) server = await startS3Server(write, kind);
+    });
+    afterAll(() => server?.[Symbol.asyncDispose]());
 
-  test("finds the second history of a cluster after more than a page of names", async (context) => {
-    const store = openBackupStore(await newTarget(context));
-    const ids = ["abc.0", "abc.12345678"];
-    for (const [time, id] of ids.entries())
-      await writeRecord(store, originName(id), { clusterName: "c", time });
-    for (let round = 0; round < 101; round++) {
-      const names = Array.from({ length: 10 }, (_, at) => `abc/log/${round}-${at}`);
-      await Promise.all(names.map((name) => store.write(name, pieces("1"))));
+    async function newTarget(context: TestContext): Promise<string> {
+      if (kind === "a directory") return pathToFileURL(await madeDirectory()).href;
+      context.skip(server === undefined, `needs ${kind}: npm run install:tools -- ${kind}`);
+      return server?.target(`tests/${randomUUID()}`) ?? "";
     }
 
-    expect((await readOwnHistories(store, "abc")).map(({ id }) => id)).toEqual(ids);
-    expect(await store.list("abc/")).toHaveLength(1011);
-    expect(await store.list("")).toHaveLength(1012);
-  });
+    test("finds the second history of a cluster after more than a page of names", async (context) => {
+      const store = openBackupStore(await newTarget(context));
+      const ids = ["abc.0", "abc.12345678"];
+      for (const [time, id] of ids.entries())
+        await writeRecord(store, originName(id), { clusterName: "c", time });
+      for (let round = 0; round < 101; round++) {
+        const names = Array.from({ length: 10 }, (_, at) => `abc/log/${round}-${at}`);
+        await Promise.all(names.map((name) => store.write(name, pieces("1"))));
+      }
 
-  test("passes the test of a new target", async (context) => {
-    const store = openBackupStore(await newTarget(context));
-
-    await testTarget(store, "abc.0");
-
-    expect(await store.list("")).toEqual(kind === "a directory" ? [] : ["abc/tested"]);
-  });
-
-  test("writes, replaces, lists, reads and removes objects", async (context) => {
-    const store = openBackupStore(await newTarget(context));
-    expect(await store.list("")).toEqual([]);
-
-    await store.write("c1/log/2-3", pieces("old"));
-    await store.write("c1/log/2-3", pieces("ne", "w"));
-    await store.write("c1/log/1-1", pieces());
-    await store.write("c2/snapshot", pieces("s"));
-
-    expect(await store.list("")).toEqual(["c1/log/1-1", "c1/log/2-3", "c2/snapshot"]);
-    expect(await store.list("c1/log/2")).toEqual(["c1/log/2-3"]);
-    expect(await textOf(store, "c1/log/2-3")).toBe("new");
-    expect(await textOf(store, "c1/log/1-1")).toBe("");
-    await store.remove("c1/log/2-3");
-    await store.remove("c1/log/2-3");
-    const removed = textOf(store, "c1/log/2-3");
-    await expect(removed).rejects.toMatchObject({ code: "BACKUP_OBJECT_MISSING" });
-  });
-
-  test("keeps the old object if the content of the new one fails", async (context) => {
-    const store = openBackupStore(await newTarget(context));
-    await store.write("a", pieces("old"));
-    const failing = async function* () {
-      yield Buffer.from("new");
-      throw new Error("the source ended");
-    };
-
-    await expect(store.write("a", failing())).rejects.toThrow("the source ended");
-
-    expect(await textOf(store, "a")).toBe("old");
-    expect(await store.list("")).toEqual(["a"]);
-  });
-
-  // Only S3 keeps parts in memory.
-  if (kind !== "a directory")
-    test("uploads with little memory take turns, and a failed one leaves no object", async (context) => {
-      const store = openBackupStore(await newTarget(context), undefined, 1 / 8);
-      const order: string[] = [];
-      const content = function* (name: string, mebibytes: number) {
-        for (let at = 0; at < mebibytes; at++) {
-          order.push(name);
-          yield Buffer.alloc(1024 * 1024, name);
-        }
-        if (name === "a") throw new Error("the source ended");
-      };
-
-      const [failed] = await Promise.allSettled(
-        Object.entries({ a: 10, b: 8, c: 16 }).map(([name, size]) =>
-          store.write(name, content(name, size)),
-        ),
-      );
-
-      expect(order.join("")).toMatch(/^abca{8}[ab]{8}c{15}$/);
-      expect(failed).toMatchObject({ reason: { message: "the source ended" } });
-      expect(await store.list("")).toEqual(["b", "c"]);
-      expect((await textOf(store, "b")).length).toBe(8 * 1024 * 1024);
-      expect((await textOf(store, "c")).length).toBe(16 * 1024 * 1024);
+      expect((await readOwnHistories(store, "abc")).map(({ id }) => id)).toEqual(ids);
+      expect(await store.list("abc/")).toHaveLength(1011);
+      expect(await store.list("")).toHaveLength(1012);
     });
 
-  test("returns large objects unchanged", async (context) => {
-    const store = openBackupStore(await newTarget(context));
-    const written = createHash("sha256");
-    // More than one part of S3.
-    const content = async function* () {
-      for (let at = 0; at < 17; at++) {
-        const bytes = Buffer.alloc(1024 * 1024, at);
-        written.update(bytes);
-        yield bytes;
-      }
-    };
+    test("passes the test of a new target", async (context) => {
+      const store = openBackupStore(await newTarget(context));
 
-    await store.write("large", content());
+      await testTarget(store, "abc.0");
 
-    const read = createHash("sha256");
-    for await (const bytes of store.read("large")) read.update(bytes);
-    expect(read.digest("hex")).toBe(written.digest("hex"));
-  });
-});
+      expect(await store.list("")).toEqual(kind === "a directory" ? [] : ["abc/tested"]);
+    });
+
+    test("writes, replaces, lists, reads and removes objects", async (context) => {
+      const store = openBackupStore(await newTarget(context));
+      expect(await store.list("")).toEqual([]);
+
+      await store.write("c1/log/2-3", pieces("old"));
+      await store.write("c1/log/2-3", pieces("ne", "w"));
+      await store.write("c1/log/1-1", pieces());
+      await store.write("c2/snapshot", pieces("s"));
+
+      expect(await store.list("")).toEqual(["c1/log/1-1", "c1/log/2-3", "c2/snapshot"]);
+      expect(await store.list("c1/log/2")).toEqual(["c1/log/2-3"]);
+      expect(await textOf(store, "c1/log/2-3")).toBe("new");
+      expect(await textOf(store, "c1/log/1-1")).toBe("");
+      await store.remove("c1/log/2-3");
+      await store.remove("c1/log/2-3");
+      const removed = textOf(store, "c1/log/2-3");
+      await expect(removed).rejects.toMatchObject({ code: "BACKUP_OBJECT_MISSING" });
+    });
+
+    test("keeps the old object if the content of the new one fails", async (context) => {
+      const store = openBackupStore(await newTarget(context));
+      await store.write("a", pieces("old"));
+      const failing = async function* () {
+        yield Buffer.from("new");
+        throw new Error("the source ended");
+      };
+
+      await expect(store.write("a", failing())).rejects.toThrow("the source ended");
+
+      expect(await textOf(store, "a")).toBe("old");
+      expect(await store.list("")).toEqual(["a"]);
+    });
+
+    // Only S3 keeps parts in memory.
+    if (kind !== "a directory")
+      test("uploads with little memory take turns, and a failed one leaves no object", async (context) => {
+        const store = openBackupStore(await newTarget(context), undefined, 1 / 8);
+        const order: string[] = [];
+        const content = function* (name: string, mebibytes: number) {
+          for (let at = 0; at < mebibytes; at++) {
+            order.push(name);
+            yield Buffer.alloc(1024 * 1024, name);
+          }
+          if (name === "a") throw new Error("the source ended");
+        };
+
+        const [failed] = await Promise.allSettled(
+          Object.entries({ a: 10, b: 8, c: 16 }).map(([name, size]) =>
+            store.write(name, content(name, size)),
+          ),
+        );
+
+        expect(order.join("")).toMatch(/^abca{8}[ab]{8}c{15}$/);
+        expect(failed).toMatchObject({ reason: { message: "the source ended" } });
+        expect(await store.list("")).toEqual(["b", "c"]);
+        expect((await textOf(store, "b")).length).toBe(8 * 1024 * 1024);
+        expect((await textOf(store, "c")).length).toBe(16 * 1024 * 1024);
+      });
+
+    test("returns large objects unchanged", async (context) => {
+      const store = openBackupStore(await newTarget(context));
+      const written = createHash("sha256");
+      // More than one part of S3.
+      const content = async function* () {
+        for (let at = 0; at < 17; at++) {
+          const bytes = Buffer.alloc(1024 * 1024, at);
+          written.update(bytes);
+          yield bytes;
+        }
+      };
+
+      await store.write("large", content());
+
+      const read = createHash("sha256");
+      for await (const bytes of store.read("large")) read.update(bytes);
+      expect(read.digest("hex")).toBe(written.digest("hex"));
+    });
+  },
+);
 
 test("files of a process that ended while it wrote are not objects, and are deleted after a day", async () => {
   const root = await madeDirectory();

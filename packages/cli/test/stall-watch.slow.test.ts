@@ -36,18 +36,16 @@ test("a process that was paused for longer than the limit continues", async () =
   expect(new Set(lines())).toEqual(new Set(["iteration"]));
 });
 
-test.runIf(process.platform === "linux")(
-  "a process whose event loop waits for a CPU continues",
-  async () => {
-    const { child, lines } = start("starve", ["taskset", "-c", "0"]);
-    await expect.poll(lines).not.toEqual([]);
+test("a process whose event loop waits for a CPU continues", async ({ skip }) => {
+  skip(process.platform !== "linux", "needs Linux");
+  const { child, lines } = start("starve", ["taskset", "-c", "0"]);
+  await expect.poll(lines).not.toEqual([]);
 
-    await passed(3 * STALL_LIMIT_MS);
+  await passed(3 * STALL_LIMIT_MS);
 
-    expect(child.signalCode).toBeNull();
-    expect(new Set(lines())).toEqual(new Set(["iteration"]));
-  },
-);
+  expect(child.signalCode).toBeNull();
+  expect(new Set(lines())).toEqual(new Set(["iteration"]));
+});
 
 test("a process with an open inspector continues", async () => {
   const { child, lines } = start("block", [], ["--inspect=127.0.0.1:0"]);

@@ -66,12 +66,14 @@ class Crowd {
   }
 }
 
-test.each([
+const OUTAGES = [
   { fault: "killed", clients: 50, pauseMs: 100 },
   { fault: "killed", clients: 500, pauseMs: 1000 },
   { fault: "paused", clients: 500, pauseMs: 1000 },
   { fault: "without a quorum", clients: 500, pauseMs: 1000 },
-])(
+];
+
+test.each(process.env["TESTS"] === "release" ? OUTAGES : OUTAGES.slice(0, 1))(
   "after all nodes were $fault for 30 s, $clients clients cause at most 1.5 times the normal load",
   async ({ fault, ...load }) => {
     const crowd = new Crowd();

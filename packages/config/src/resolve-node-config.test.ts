@@ -128,8 +128,6 @@ test("accepts the variables of the command line, the build and the tests", () =>
     HOLDFAST_COMMIT: "98063671c0de",
     HOLDFAST_ENDPOINTS: "127.0.0.1:1",
     HOLDFAST_ETCD_TOOLS: "somewhere",
-    HOLDFAST_REQUIRE: "etcdctl",
-    HOLDFAST_VECTORS: "somewhere",
   };
 
   expect(resolve({ env }).node.id).toBe("n1");

@@ -1,5 +1,5 @@
-// npm run bench: measures how many entries three Raft cores commit per second on one processor
-// core, without disk and network. Prints JSON.
+// npm run bench -- core: measures how many entries three Raft cores commit per second on one
+// processor core, without disk and network. Prints JSON.
 import { cpus } from "node:os";
 import { JoinedCores } from "./joined-cores.ts";
 

@@ -25,6 +25,7 @@ test("reads the limit from the format of Linux", () => {
   expect(openFilesLimit("")).toBe(Number.POSITIVE_INFINITY);
 });
 
-test.runIf(process.platform === "linux")("reads the limit of this process", () => {
+test("reads the limit of this process", ({ skip }) => {
+  skip(process.platform !== "linux", "needs Linux");
   expect(openFilesLimit()).toBeGreaterThan(0);
 });

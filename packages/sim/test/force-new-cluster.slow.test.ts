@@ -8,7 +8,7 @@ import { settle } from "./settle.ts";
 
 const WITHIN_MS = 300_000;
 
-test.for([1, 2, 3, 4, 5, 6, 7, 8])(
+test.for(process.env["TESTS"] === "release" ? [1, 2, 3, 4, 5, 6, 7, 8] : [1, 2])(
   "seed %i: a forced member keeps its entries through power cuts, and its cluster grows again",
   async (seed) => {
     const plan = { ...planOf(seed), nodes: 3, standbys: 0 };

@@ -129,7 +129,9 @@ const DISCONNECTED: Candidate = {
   plan: { ...FULL, network: { ...FULL.network, lossProbability: 1 } },
 };
 
-test("a plan keeps only what violates the invariant, and each search has the same result", async () => {
+test("a plan keeps only what violates the invariant, and each search has the same result", {
+  tags: "release",
+}, async () => {
   const before = await repeat(DISCONNECTED);
   const first = await shrinkRun(DISCONNECTED, { settle });
   const { plan } = first.smallest;

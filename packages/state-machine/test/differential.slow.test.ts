@@ -36,8 +36,8 @@ import {
 } from "./random-actions.ts";
 import { TestStore, type TestStoreOptions } from "./test-store.ts";
 
-/** Command sequences in one run. `npm run test:soak` runs more. */
-const RUNS = process.env["TESTS"] === "soak" ? 1_000 : 300;
+/** Command sequences in one run. `npm run test:release` runs more. */
+const RUNS = process.env["TESTS"] === "release" ? 1_000 : 100;
 /** A low limit, so that the hash needs several passes. */
 const PASS_REFERENCES = 20;
 const seed = Number(process.env["HOLDFAST_SEED"] ?? Math.floor(Math.random() * 0x7fff_ffff));

@@ -11,35 +11,57 @@ while read -r line; do pids=$line; done
 [ -z "$1" ] || rm -rf -- "$1" || { sleep 1; rm -rf -- "$1"; }`;
 
 /**
- * A shell that kills a cluster's processes and deletes its directory when this process ends,
- * however it ends: the system then closes the shell's input. The nodes cannot do this themselves,
- * because they may be paused.
+ * A shell that kills processes and deletes a directory when this process ends, however it ends: the
+ * system then closes the shell's input. The processes cannot do this themselves, because they may
+ * be paused.
  */
 export class Cleaner {
-  readonly #shell: ChildProcess;
-  readonly #closed: Promise<unknown>;
+  readonly #directory: string;
+  readonly #pids = new Set<number>();
+  #shell: ChildProcess | undefined;
+  #closed: Promise<unknown> | undefined;
 
   constructor(directory = "") {
+    this.#directory = directory;
+  }
+
+  /** Starts the shell unless it runs. */
+  start(): void {
+    if (this.#shell !== undefined) return;
     // In its own process group, it survives a signal to the group of the test.
-    this.#shell = spawn("/bin/sh", ["-c", SCRIPT, "holdfast-cleaner", directory], {
+    const shell = spawn("/bin/sh", ["-c", SCRIPT, "holdfast-cleaner", this.#directory], {
       detached: true,
       stdio: ["pipe", "ignore", "ignore"],
       env: { PATH: process.env["PATH"] },
     });
     // Without a shell, a cluster still cleans up when it stops and when this process exits.
-    this.#closed = new Promise((resolve) => this.#shell.on("exit", resolve).on("error", resolve));
-    (this.#shell.stdin as Socket).on("error", () => undefined).unref();
-    this.#shell.unref();
+    this.#closed = new Promise((resolve) => shell.on("exit", resolve).on("error", resolve));
+    (shell.stdin as Socket).on("error", () => undefined).unref();
+    shell.unref();
+    this.#shell = shell;
   }
 
-  setProcesses(pids: readonly number[]): void {
-    this.#shell.stdin?.write(`${pids.join(" ")}\n`);
+  add(pid: number): void {
+    this.start();
+    this.#pids.add(pid);
+    this.#sendPids();
+  }
+
+  /** Call this when the process has ended, because the system may give its pid to another. */
+  delete(pid: number): void {
+    this.#pids.delete(pid);
+    this.#sendPids();
   }
 
   /** Cleans up now, and waits for the end of the shell. */
   async close(): Promise<void> {
-    this.#shell.ref();
-    this.#shell.stdin?.end();
+    this.#shell?.ref();
+    this.#shell?.stdin?.end();
+    this.#shell = undefined;
     await this.#closed;
+  }
+
+  #sendPids(): void {
+    this.#shell?.stdin?.write(`${[...this.#pids].join(" ")}\n`);
   }
 }

@@ -23,6 +23,7 @@ import { Cleaner } from "./cleaner.ts";
 import { eventually } from "./eventually.ts";
 import { freePorts } from "./free-ports.ts";
 import { LOOPBACK_HOST, type NodeHost, NodeProcess } from "./node-process.ts";
+import type { Launch } from "./subprocess.ts";
 import { type TemporaryDirectory, temporaryDirectory } from "./temporary-directory.ts";
 
 /** A node of a cluster, or its id, such as `n1`. */
@@ -37,6 +38,11 @@ export interface ClusterOptions {
    * `holdfast serve`.
    */
   readonly app?: string | URL;
+  /**
+   * Describes the process of a node for another server with etcd's API, such as etcd itself. It
+   * replaces `app`, `program` and `nodeFlags`.
+   */
+  readonly launcher?: (node: NodeConfig, cluster: ClusterConfig) => Launch;
   /** @default 100 */
   readonly heartbeatMs?: number;
   /** @default 1000 */
@@ -126,7 +132,7 @@ export class Cluster implements AsyncDisposable {
   #groups: readonly (readonly string[])[] = [];
   /** The nodes that were paused when the links were set last. */
   #withOldLinks: ReadonlySet<NodeProcess> = new Set();
-  #cleaner: Cleaner | undefined;
+  readonly #cleaner: Cleaner;
   #config: ClusterConfig;
   #nodes: readonly NodeProcess[];
   #lastNumber: number;
@@ -146,6 +152,7 @@ export class Cluster implements AsyncDisposable {
   ) {
     this.directory = place.directory;
     this.#temporary = place.temporary;
+    this.#cleaner = new Cleaner(place.temporary?.path);
     this.#options = place;
     this.#hosts = place.hosts ?? [];
     this.configPath = join(place.directory, "cluster.yaml");
@@ -167,7 +174,7 @@ export class Cluster implements AsyncDisposable {
   }
 
   async start({ start, within = LEADER_WITHIN_MS }: ClusterOptions = {}): Promise<void> {
-    this.#cleaner ??= new Cleaner(this.#temporary?.path);
+    this.#cleaner.start();
     await mkdir(this.directory, { recursive: true });
     await writeFile(this.configPath, formatClusterConfig(this.config));
     process.once("exit", this.#killAll);
@@ -346,8 +353,7 @@ export class Cluster implements AsyncDisposable {
     await Promise.all(this.nodes.map((node) => node.kill()));
     process.removeListener("exit", this.#killAll);
     await this.#temporary?.remove();
-    await this.#cleaner?.close();
-    this.#cleaner = undefined;
+    await this.#cleaner.close();
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -355,7 +361,7 @@ export class Cluster implements AsyncDisposable {
   }
 
   #process(node: NodeConfig): NodeProcess {
-    const { nodeFlags, program, enableFaults, app } = this.#options;
+    const { nodeFlags, program, enableFaults, app, launcher } = this.#options;
     return new NodeProcess(node, {
       configPath: this.configPath,
       logPath: join(this.directory, `${node.id}.log`),
@@ -363,7 +369,8 @@ export class Cluster implements AsyncDisposable {
       program,
       enableFaults,
       app: app instanceof URL ? fileURLToPath(app) : app,
-      changed: () => this.#cleaner?.setProcesses(this.nodes.flatMap(({ pid }) => pid ?? [])),
+      launch: launcher && (() => launcher(node, this.#config)),
+      cleaner: this.#cleaner,
       enter: hostOf(this.#hosts, Number(node.id.slice(1))).enter,
     });
   }

@@ -1,6 +1,3 @@
-import { type ChildProcess, spawn } from "node:child_process";
-import { once } from "node:events";
-import { closeSync, openSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import {
@@ -11,7 +8,9 @@ import {
   requestNode,
 } from "@holdfast/client";
 import type { Faults, NodeConfig } from "@holdfast/config";
+import type { Cleaner } from "./cleaner.ts";
 import { eventually } from "./eventually.ts";
+import { type Launch, Subprocess } from "./subprocess.ts";
 
 /** How a process ended. */
 export interface ExitStatus {
@@ -44,8 +43,9 @@ export interface NodeProcessOptions {
   readonly enableFaults?: boolean | undefined;
   /** The path of an application that runs in place of `holdfast serve`. */
   readonly app?: string | undefined;
-  /** Called when the process has started or ended. */
-  changed(): void;
+  /** Describes another program that runs in place of `holdfast serve`. */
+  readonly launch?: (() => Launch) | undefined;
+  readonly cleaner: Cleaner;
 }
 
 const COMMAND_PATH = fileURLToPath(new URL("../../holdfast/bin/holdfast.mjs", import.meta.url));
@@ -53,8 +53,6 @@ const COMMAND_PATH = fileURLToPath(new URL("../../holdfast/bin/holdfast.mjs", im
 const REQUEST_MS = 10_000;
 const LOGGED_MS = 40_000;
 const LIBUV_THREADS = "8";
-/** The lines of output that a test shows when an application fails. */
-const CRASH_LINES = 20;
 
 /** The process of one node. Tests kill, pause, stop and restart it. */
 export class NodeProcess {
@@ -67,9 +65,9 @@ export class NodeProcess {
   readonly #options: NodeProcessOptions;
   /** The `holdfast` command for the next start. Default: that of this build. */
   command: string = COMMAND_PATH;
-  #child: ChildProcess | undefined;
+  /** The current or last process. */
+  #process: Subprocess | undefined;
   #isPaused = false;
-  #ended: Promise<ExitStatus> | undefined;
 
   constructor({ id, client, peer, data, zone }: NodeConfig, options: NodeProcessOptions) {
     this.id = id;
@@ -81,11 +79,11 @@ export class NodeProcess {
   }
 
   get pid(): number | undefined {
-    return this.#child?.pid;
+    return this.isRunning ? this.#process?.pid : undefined;
   }
 
   get isRunning(): boolean {
-    return this.#child !== undefined;
+    return this.#process?.isRunning ?? false;
   }
 
   get isPaused(): boolean {
@@ -94,47 +92,42 @@ export class NodeProcess {
 
   /** Starts the process unless it runs. Does not wait until it serves requests. */
   async start(): Promise<void> {
-    if (this.#child !== undefined) return;
-    const log = openSync(this.#options.logPath, "a");
-    const { nodeFlags = [], enter = [], configPath, program: node, enableFaults } = this.#options;
-    const { app, changed } = this.#options;
-    const serve = [this.command, "serve", "--config", configPath, "--node", this.id];
-    if (enableFaults) serve.push("--enable-faults");
-    const command = app === undefined ? serve : [app, configPath, this.id];
-    const faults = app !== undefined && enableFaults ? { HOLDFAST_ENABLE_FAULTS: "true" } : {};
-    const [program = "", ...args] = [...enter, node ?? process.execPath, ...nodeFlags, ...command];
-    const child = spawn(program, args, {
-      stdio: ["ignore", log, log],
-      env: { ...process.env, ...faults, UV_THREADPOOL_SIZE: LIBUV_THREADS },
+    if (this.isRunning) return;
+    const { launch = () => this.#launchHoldfast(), enter = [], ...options } = this.#options;
+    const { command, ...rest } = launch();
+    const started = new Subprocess({
+      ...rest,
+      command: [...enter, ...command],
+      name: `${this.id} at ${this.client}`,
+      logPath: options.logPath,
+      cleaner: options.cleaner,
     });
-    closeSync(log);
-    this.#child = child;
+    this.#process = started;
     this.#isPaused = false;
-    changed();
-    this.#ended = once(child, "exit").then(
-      ([code, signal]: readonly (number | string | null)[]) => {
-        if (this.#child === child) this.#child = undefined;
-        changed();
-        // Otherwise the test would show only that the cluster has no leader.
-        if (app !== undefined && typeof code === "number" && code !== 0) void this.#showCrash(code);
-        return {
-          code: Number.isInteger(code) ? Number(code) : undefined,
-          signal: signal?.toString(),
-        };
-      },
-    );
-    await once(child, "spawn");
+    // Otherwise the test of an application would show only that the cluster has no leader.
+    void started.exited.then((code = 0) => {
+      if (options.app === undefined || code === 0) return;
+      const output = started.lastLines;
+      process.stderr.write(`${this.id} exited with code ${code}. Its last output:\n${output}\n`);
+    });
   }
 
-  async #showCrash(code: number): Promise<void> {
-    const output = (await this.logs()).split("\n").slice(-CRASH_LINES).join("\n");
-    process.stderr.write(`${this.id} exited with code ${code}. Its last output:\n${output}\n`);
+  #launchHoldfast(): Launch {
+    const { program = process.execPath, nodeFlags = [], ...options } = this.#options;
+    const { app, configPath, enableFaults } = options;
+    const serve = [this.command, "serve", "--config", configPath, "--node", this.id];
+    if (enableFaults) serve.push("--enable-faults");
+    const args = app === undefined ? serve : [app, configPath, this.id];
+    const faults = app !== undefined && enableFaults ? { HOLDFAST_ENABLE_FAULTS: "true" } : {};
+    return {
+      command: [program, ...nodeFlags, ...args],
+      env: { ...faults, UV_THREADPOOL_SIZE: LIBUV_THREADS },
+    };
   }
 
   /** Sends SIGKILL and waits for the exit. */
   async kill(): Promise<void> {
-    this.signal("SIGKILL");
-    await this.#ended;
+    await this.#process?.kill();
   }
 
   /** Sends SIGKILL without waiting. */
@@ -160,13 +153,14 @@ export class NodeProcess {
 
   /** Waits for the exit of the current or last process. */
   async exited(): Promise<ExitStatus> {
-    if (this.#ended === undefined) throw new Error(`${this.id} was never started`);
-    return this.#ended;
+    const last = this.#process;
+    if (last === undefined) throw new Error(`${this.id} was never started`);
+    return { code: await last.exited, signal: last.endedBy };
   }
 
   /** Deletes the data directory. The process must not run. */
   async wipe(): Promise<void> {
-    if (this.#child !== undefined)
+    if (this.isRunning)
       throw new Error(`${this.id} is still running: kill it before you wipe its directory`);
     await rm(this.data, { recursive: true, force: true });
   }
@@ -232,6 +226,6 @@ export class NodeProcess {
 
   signal(signal: NodeJS.Signals): void {
     if (signal === "SIGSTOP" || signal === "SIGCONT") this.#isPaused = signal === "SIGSTOP";
-    this.#child?.kill(signal);
+    this.#process?.signal(signal);
   }
 }

@@ -1,13 +1,12 @@
-import { execFile, spawn, spawnSync } from "node:child_process";
-import { once } from "node:events";
+import { execFile, spawnSync } from "node:child_process";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { eventually } from "./eventually.ts";
 import { freePorts } from "./free-ports.ts";
+import { STARTS_WITHIN_MS, Subprocess } from "./subprocess.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
-const STARTS_WITHIN_MS = 60_000;
 /** Garage accepts only keys of this form. */
 const USER = { accessKey: `GK${"0".repeat(24)}`, secretKey: "1".repeat(64) };
 
@@ -44,18 +43,14 @@ export async function startS3Server(
 ): Promise<S3Server> {
   const directory = await temporaryDirectory();
   const { args, port, setUp } = await { weed, garage, rclone }[program](directory.path);
-  const server = spawn(program, args, { stdio: "ignore" });
-  const exited = once(server, "exit");
-  const killed = () => void server.kill("SIGKILL");
-  process.once("exit", killed);
+  const logPath = join(directory.path, "server.log");
+  const server = new Subprocess({ name: program, command: [program, ...args], logPath });
   process.env["AWS_ACCESS_KEY_ID"] = USER.accessKey;
   process.env["AWS_SECRET_ACCESS_KEY"] = USER.secretKey;
   const target = (prefix: string) => `s3://backups/${prefix}?endpoint=http://127.0.0.1:${port}`;
   const hasStarted = () => write(target("")).then(() => true);
   const stop = async () => {
-    process.removeListener("exit", killed);
-    killed();
-    await exited;
+    await server.kill();
     await directory.remove();
   };
   try {

@@ -74,7 +74,9 @@ test("kubeadm's manifests grow a cluster with TLS to three members, and a remove
   expect(await members.start(manifest(2)).exited).toBe(0);
 });
 
-test("a forced cluster keeps its data, ignores the former majority, and grows again", async () => {
+test("a forced cluster keeps its data, ignores the former majority, and grows again", {
+  tags: "release",
+}, async () => {
   const [members, at] = [await EtcdMembers.open(), await addresses()];
   const cluster = (...all: number[]) =>
     `--initial-cluster ${all.map((n) => `m${n}=http://${at(n, "peer")}`)}`;
@@ -107,7 +109,9 @@ test("a forced cluster keeps its data, ignores the former majority, and grows ag
   expect(await ctl(1, "get key --prefix")).toBe("key\nbefore\nkey2\nafter\n");
 });
 
-test("a member whose store is being rebuilt cannot force a cluster", async () => {
+test("a member whose store is being rebuilt cannot force a cluster", {
+  tags: "release",
+}, async () => {
   const [members, at] = [await EtcdMembers.open(), await addresses()];
   const flags = urlFlags(`http://${at(0, "client")}`, `http://${at(0, "peer")}`);
   const first = members.start(flags);
@@ -123,7 +127,9 @@ test("a member whose store is being rebuilt cannot force a cluster", async () =>
   expect(await forced.exited).not.toBe(0);
 });
 
-test("members with several peer URLs and different limits apply the same large writes", async () => {
+test("members with several peer URLs and different limits apply the same large writes", {
+  tags: "release",
+}, async () => {
   const [members, at] = [await EtcdMembers.open(), await addresses()];
   // Nothing listens at the first URL of each member.
   const urls = (n: number) => [`https://${at(n, "other")}`, `unixs://peer${n}:1`];
@@ -156,7 +162,7 @@ test("members with several peer URLs and different limits apply the same large w
   expect(await run("snapshot", "save", "large.db")).toMatchObject({ code: 0 });
 });
 
-test("members of an existing cluster never form a new one", async () => {
+test("members of an existing cluster never form a new one", { tags: "release" }, async () => {
   const members = await EtcdMembers.open();
   const start = (name: string) =>
     members.start(`--name ${name} ${urlFlags("http://127.0.0.1:0", `unix://${name}`)}
@@ -166,7 +172,9 @@ test("members of an existing cluster never form a new one", async () => {
   await logged(start("a"), "no member of the existing cluster responds");
 });
 
-test("members find each other through a discovery service, and a further one is refused", async () => {
+test("members find each other through a discovery service, and a further one is refused", {
+  tags: "release",
+}, async () => {
   const [members, at] = [await EtcdMembers.open(), await addresses()];
   const [service] = await ready(members.start(urlFlags("http://127.0.0.1:0")));
   const start = (n: number) =>
@@ -181,7 +189,7 @@ test("members find each other through a discovery service, and a further one is 
   await logged(start(2), "has its 2 members already");
 });
 
-test("a member checks the certificate with which a peer dials", async () => {
+test("a member checks the certificate with which a peer dials", { tags: "release" }, async () => {
   const [members, at] = [await EtcdMembers.open(), await addresses()];
   await members.issue("peer");
   await members.issue("stranger", ["127.0.0.1", "peer"]);

@@ -7,15 +7,10 @@ import {
   type IssuedCertificate,
   issueCertificate,
 } from "@holdfast/certificates/create";
-import { eventually, temporaryDirectory } from "@holdfast/testkit";
+import { eventually, Subprocess, temporaryDirectory } from "@holdfast/testkit";
 import { onTestFinished } from "vitest";
 import { etcdTool } from "../../etcd/etcd-tools.ts";
-import {
-  COMMAND_PATH,
-  type CommandResult,
-  holdfast,
-  RunningCommand,
-} from "../../support/run-command.ts";
+import { COMMAND_PATH, type CommandResult, holdfast } from "../../support/run-command.ts";
 
 export const ETCD_COMMAND_PATH: string = COMMAND_PATH.replace(/\.mjs$/, "-etcd.mjs");
 
@@ -50,13 +45,14 @@ export class EtcdMembers {
     flags: string,
     env: Readonly<Record<string, string>> = {},
     enter: readonly string[] = [],
-  ): RunningCommand {
-    const member = new RunningCommand(words(flags), {
-      program: ETCD_COMMAND_PATH,
-      ...(this.#store === "etcd" && { binary: etcdTool("etcd") }),
+  ): Subprocess {
+    const program =
+      this.#store === "etcd" ? [etcdTool("etcd")] : [process.execPath, ETCD_COMMAND_PATH];
+    const member = new Subprocess({
+      name: `${this.#store} ${words(flags).join(" ")}`,
+      command: [...enter, ...program, ...words(flags)],
       cwd: this.path,
       env,
-      enter,
     });
     onTestFinished(() => member[Symbol.asyncDispose]());
     return member;
@@ -98,7 +94,7 @@ export class EtcdMembers {
 }
 
 /** Waits for a line of the member's log, and returns it. */
-export function logged(member: RunningCommand, text: string): Promise<string> {
+export function logged(member: Subprocess, text: string): Promise<string> {
   const find = (): string => {
     const line = member.stderr
       .split("\n")
@@ -111,7 +107,7 @@ export function logged(member: RunningCommand, text: string): Promise<string> {
 }
 
 /** Waits until the member is ready, and returns its client addresses. */
-export async function ready(member: RunningCommand): Promise<readonly string[]> {
+export async function ready(member: Subprocess): Promise<readonly string[]> {
   return JSON.parse(await logged(member, "ready to serve client requests")).addresses;
 }
 

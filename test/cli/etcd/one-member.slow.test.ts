@@ -160,7 +160,7 @@ test("the flags for pings, streams, progress and tokens reach the clients", asyn
   await expect.poll(read, { timeout: 20_000 }).toContain("invalid auth token");
 });
 
-test("a ready member notifies systemd", async (context) => {
+test("a ready member notifies systemd", { tags: "release" }, async (context) => {
   requireTool("systemd-notify", context);
   requireTool("python3", context);
   const members = await EtcdMembers.open();
@@ -196,7 +196,9 @@ test("etcd declines the directory of a member, and a directory of both stores is
   await expectEnd(members.start(ANY_PORT), 1, "data of both Holdfast and etcd");
 });
 
-test("with one CA for both ports, the certificate of a client is not that of a peer", async () => {
+test("with one CA for both ports, the certificate of a client is not that of a peer", {
+  tags: "release",
+}, async () => {
   const [members, [client, peer]] = [await EtcdMembers.open(), await freePorts(2)];
   await members.issue("own", ["127.0.0.1", "192.0.2.1"]);
   const flags = `${urlFlags(`https://127.0.0.1:${client}`, `https://127.0.0.1:${peer}`)}
@@ -228,7 +230,9 @@ test("with one CA for both ports, the certificate of a client is not that of a p
   expect(await findings()).toContain("can act as a member");
 });
 
-test("the first answers of a member are right, in a new directory and after a crash", async () => {
+test("the first answers of a member are right, in a new directory and after a crash", {
+  tags: "release",
+}, async () => {
   const [members, [port]] = [await EtcdMembers.open(), await freePorts(1)];
   const url = `http://127.0.0.1:${port}`;
   const headers = { "grpc-metadata-hasleader": "true" };

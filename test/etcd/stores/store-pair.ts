@@ -1,5 +1,5 @@
 import { type Cluster, eventually, freePorts, startCluster } from "@holdfast/testkit";
-import { type EtcdCluster, startEtcd } from "../etcd-cluster.ts";
+import { startEtcd } from "../etcd-cluster.ts";
 import { WireStore } from "./wire-store.ts";
 
 /** Otherwise each password of a user would take longer than many other requests. */
@@ -12,7 +12,7 @@ export class StorePair implements AsyncDisposable {
   readonly nodes: number;
   readonly etcd: WireStore;
   readonly holdfast: WireStore;
-  readonly clusters: { readonly etcd: EtcdCluster; readonly holdfast: Cluster };
+  readonly clusters: { readonly etcd: Cluster; readonly holdfast: Cluster };
   /** Where clients reach Holdfast. */
   readonly endpoints: readonly string[];
   /**

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { Semaphore } from "@holdfast/base";
-import { main as buildEtcd } from "../etcd-tools.ts";
+import { buildEtcdTools } from "../etcd-tools.ts";
 import { EXPECTED_FAILURES, OUT_OF_SCOPE } from "./expected-failures.ts";
 import { includes, isListed, type Outcome, outcomesIn, surprisesIn } from "./outcomes.ts";
 import { HOLDFAST_ETCD, hasNamespaces, SuiteRunner } from "./suite-runner.ts";
@@ -16,12 +16,14 @@ npm run test:etcd-suites -- [OPTIONS] [TESTS...]
   TESTS            such as common, robustness, e2e/TestCtlV3Lock or 'e2e/TestCurl*' (default: all)
   --results DIR    keeps the logs there; a second run repeats only what was unexpected
   --jobs N         tests at a time; more than 1 needs network namespaces, and so root (default: 1)
+  --shard N/M      only the Nth of every M tests
   --server FILE    another program to test, such as etcd itself; not for robustness
   --min-rate N     robustness fails with fewer requests per second before a fault (default: 100)
 `;
 const OPTIONS = {
   results: { type: "string" },
   jobs: { type: "string", default: "1" },
+  shard: { type: "string", default: "1/1" },
   server: { type: "string", default: HOLDFAST_ETCD },
   "min-rate": { type: "string", default: "" },
   help: { type: "boolean" },
@@ -45,11 +47,16 @@ export async function main(args: readonly string[]): Promise<number> {
     allowPositionals: true,
   });
   const jobs = Number(values.jobs);
-  if (values.help || !(jobs === 1 || (jobs > 1 && hasNamespaces()))) {
+  const [shard = 0, shards = 0] = values.shard.split("/").map(Number);
+  if (
+    values.help ||
+    !(shard >= 1 && shard <= shards) ||
+    !(jobs === 1 || (jobs > 1 && hasNamespaces()))
+  ) {
     print(USAGE);
     return values.help ? 0 : 2;
   }
-  if ((await buildEtcd()) !== 0) return 1;
+  if (!(await buildEtcdTools())) throw new Error("the suites need Go: install it");
   const patterns = positionals.length > 0 ? positionals : SUITES;
   const selected = await select(patterns);
   const names = selected.flatMap((suite) => suite.names);
@@ -66,7 +73,11 @@ export async function main(args: readonly string[]): Promise<number> {
     jobs: new Semaphore(jobs),
   };
   print(`the logs are in ${results}`);
-  const reports = await Promise.all(selected.map((suite) => runSuite(suite, settings)));
+  const reports = await Promise.all(
+    selected.map(({ names: all, ...suite }) =>
+      runSuite({ ...suite, names: all.filter((_, at) => at % shards === shard - 1) }, settings),
+    ),
+  );
   const surprises = reports.flatMap((report) => report.surprises);
   print(["", ...surprises, ...reports.map(({ counts }) => counts)].join("\n"));
   return surprises.length > 0 ? 1 : 0;

@@ -1,7 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { below, type Random } from "@holdfast/base";
+import { below, type Random, SeededRandom } from "@holdfast/base";
 import { EtcdEndpoint } from "@holdfast/client";
 import type { Cluster, NodeProcess } from "@holdfast/testkit";
+import { STARTS_WITHIN_MS, startCluster } from "@holdfast/testkit";
+import type { Given } from "../options.ts";
+import { type Row, show } from "../report.ts";
 
 export interface PauseOptions {
   /** No pause begins after this time, in ms. */
@@ -161,4 +164,30 @@ class LightLoad {
     }
     endpoint.close();
   }
+}
+
+/** The case `resume` of the benchmark. */
+export async function measureResumes(given: Given): Promise<readonly Row[]> {
+  const { seconds = 300, nodes = 3, node = process.execPath, seed = Date.now() % 2 ** 31 } = given;
+  const answerWithinMs = 5000;
+  show(`seed ${seed}, nodes run ${node}`);
+  const within = STARTS_WITHIN_MS;
+  await using cluster = await startCluster({ nodes: Number(nodes), program: node, within });
+  const { pauses, worstMs, failures } = await pauseNodes(cluster, {
+    forMs: Number(seconds) * 1000,
+    shortestMs: 2000,
+    longestMs: 35_000,
+    answerWithinMs,
+    random: new SeededRandom(Number(seed)),
+    onPause: (pause) => show(`${pause.nodes.join(" ")} paused for ${pause.pausedMs} ms`),
+  });
+  if (failures.length > 0) show([...failures, await cluster.lastLogLines()].join("\n"));
+  return [
+    {
+      title: `the slowest answer after ${pauses} pauses: ms`,
+      measured: [worstMs],
+      failed: { measured: failures.length },
+      target: { atMost: answerWithinMs },
+    },
+  ];
 }

@@ -3,12 +3,13 @@ import { fileURLToPath } from "node:url";
 import { eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { requestOf } from "../../security/hostile/wire.ts";
 import { grpcCall } from "../../support/grpc-call.ts";
+import type { Row } from "../report.ts";
 
 /**
  * No single request within the limits may hold the event loop longer, in ms of CPU time
  * (docs/reference/limits.md).
  */
-export const PAUSE_MS_MAX = 50;
+const PAUSE_MS_MAX = 50;
 /**
  * The bound applies to the median, because a garbage collection or cold code may lengthen any one
  * run.
@@ -114,20 +115,11 @@ function cases(): readonly Case[] {
   ];
 }
 
-/**
- * Sends large requests to a new node, one at a time, and prints their pauses. Returns whether all
- * are within the bound.
- */
-export async function measureRequests(
-  program: string,
-  print: (line: string) => void,
-): Promise<boolean> {
+/** Sends large requests to a new node, one at a time, and measures the longest pause of each. */
+export async function measureRequests(program: string): Promise<readonly Row[]> {
   await using cluster = await startCluster({ nodes: 1, program, nodeFlags: ["--import", PROBE] });
   const node = cluster.node("n1");
-  const row = (name: string, cells: readonly string[]): void =>
-    print(name.padEnd(40) + cells.map((cell) => cell.padStart(8)).join(""));
-  row("longest pause, ms of CPU time", ["first", "median", "worst"]);
-  let failed = 0;
+  const rows: Row[] = [];
   for (const { name, send, prepare = [] } of cases()) {
     const runs: number[] = [];
     while (runs.length < RUNS) {
@@ -136,15 +128,13 @@ export async function measureRequests(
       await send(node.client);
       runs.push(await longestMs(node));
     }
-    const median = runs.toSorted((a, b) => a - b)[RUNS >> 1] as number;
-    if (median > PAUSE_MS_MAX) failed++;
-    row(
-      name,
-      [runs[0] as number, median, Math.max(...runs)].map((ms) => ms.toFixed(1)),
-    );
+    rows.push({
+      title: `${name}: ms of CPU time`,
+      measured: runs,
+      target: { atMost: PAUSE_MS_MAX },
+    });
   }
-  print(`${failed} medians of ${RUNS} runs exceed the bound of ${PAUSE_MS_MAX} ms`);
-  return failed === 0;
+  return rows;
 }
 
 /** Returns the longest pause since the last call. */

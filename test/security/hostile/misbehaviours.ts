@@ -50,7 +50,9 @@ function again(bytes: Buffer, others: Partial<Misbehaviour> = {}): Misbehaviour 
   return { next: () => bytes, reads: true, ...others };
 }
 
-/** Each of these exhausts a node without budgets. `npm run hostile` runs them by default. */
+/**
+ * Each of these exhausts a node without budgets. `npm run bench -- hostile` runs them by default.
+ */
 export const MAIN_KINDS: Readonly<Record<string, Misbehaviour>> = {
   "unread-reflection": calls(() => ({ path: REFLECTION, data: repeated(FILE_OF_KV, 2_000) })),
   "large-headers": calls((number) => ({

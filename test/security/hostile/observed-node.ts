@@ -35,8 +35,6 @@ const ROOT = { user: "root", password: "the password of root" };
 export interface NodeSetup {
   readonly hasAuth: boolean;
   readonly hasTls: boolean;
-  /** The path of another build's `holdfast.mjs`. */
-  readonly command?: string | undefined;
 }
 
 export interface Harm {
@@ -121,14 +119,13 @@ export class ObservedNode implements AsyncDisposable {
     return this.#cluster.node("n1");
   }
 
-  async #start({ hasAuth, command }: NodeSetup): Promise<void> {
+  async #start({ hasAuth }: NodeSetup): Promise<void> {
     const metrics = `127.0.0.1:${(await freePorts(1))[0]}`;
     this.#metrics = metrics;
     await this.#cluster.configure((node) => ({
       ...node,
       listen: { client: node.client, peer: node.peer, metrics },
     }));
-    if (command !== undefined) this.#node.command = command;
     await this.#node.start();
     const isReady = () =>
       fetch(`http://${metrics}/readyz`).then(

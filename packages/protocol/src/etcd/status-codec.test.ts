@@ -26,6 +26,7 @@ test.each([
   ["REQUEST_TIMED_OUT", status.UNAVAILABLE, "etcdserver: request timed out"],
   ["STOPPED", status.UNAVAILABLE, "etcdserver: server stopped"],
   ["WRONG_CLUSTER", status.UNAVAILABLE, "etcdserver: our own words"],
+  ["CLUSTER_VERSION", status.UNAVAILABLE, "etcdserver: not capable: our own words"],
   ["OVERLOADED", status.RESOURCE_EXHAUSTED, "etcdserver: too many requests"],
   ["NO_SPACE", status.RESOURCE_EXHAUSTED, "etcdserver: mvcc: database space exceeded"],
   ["REQUEST_TOO_LARGE", status.INVALID_ARGUMENT, "etcdserver: request is too large"],

@@ -21,22 +21,18 @@ test("port 0 becomes one that the system chose", async () => {
   expect(port).toBeGreaterThan(0);
 });
 
-test.runIf(process.platform === "linux")(
-  "a taken port is refused with the port, the process and its command",
-  async () => {
-    const { port } = await listenOn(`${HOST}:0`);
+test("a taken port is refused with the port, the process and its command", async ({ skip }) => {
+  skip(process.platform !== "linux", "needs Linux");
+  const { port } = await listenOn(`${HOST}:0`);
 
-    const refused = await listenOn(`${HOST}:${port}`).catch((failure: unknown) => failure);
+  const refused = await listenOn(`${HOST}:${port}`).catch((failure: unknown) => failure);
 
-    expect(refused).toBeInstanceOf(PortTakenError);
-    expect((refused as PortTakenError).holder?.pid).toBe(process.pid);
-    expect((refused as PortTakenError).message).toMatch(
-      new RegExp(
-        `^port ${port} of ${HOST} is in use by process ${process.pid} \\(.*node.*\\); stop`,
-      ),
-    );
-  },
-);
+  expect(refused).toBeInstanceOf(PortTakenError);
+  expect((refused as PortTakenError).holder?.pid).toBe(process.pid);
+  expect((refused as PortTakenError).message).toMatch(
+    new RegExp(`^port ${port} of ${HOST} is in use by process ${process.pid} \\(.*node.*\\); stop`),
+  );
+});
 
 test("an address of another machine is refused with what to check", async () => {
   const refused = await listenOn("192.0.2.1:0").catch((failure: unknown) => failure);

@@ -55,7 +55,7 @@ test.each(Object.entries(MUTANTS))(
   "the same test fails if the permission for %s is not checked",
   // `test/support/mutant-plugin.ts` changes the line in the modules of this import, so all of them
   // are compiled again.
-  { timeout: 120_000 },
+  { tags: "release", timeout: 120_000 },
   async (_, mutant) => {
     const path = "./two-worlds.ts";
     const query = `mutant=${encodeURIComponent(JSON.stringify(mutant))}`;

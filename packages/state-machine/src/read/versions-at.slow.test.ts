@@ -163,6 +163,6 @@ test("any changes of one key, also in one revision, give the same reads and garb
       expect(plain(lists.rowsOf("block"))).toEqual(plain(rows.rowsOf("block")));
       expect(lists.rowsOf("history").length).toBeLessThanOrEqual(rows.rowsOf("history").length);
     }),
-    { numRuns: process.env["TESTS"] === "soak" ? 100 : 30 },
+    { numRuns: process.env["TESTS"] === "release" ? 100 : 30 },
   );
 });

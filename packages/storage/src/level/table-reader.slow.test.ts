@@ -54,7 +54,7 @@ function keyOf(number: number): Buffer {
 const KEY = Buffer.from("key");
 const VALUE = Buffer.from("value");
 
-test.each([true, false])(
+test.each(process.env["TESTS"] === "release" ? [true, false] : [true])(
   "agrees with the writes while LevelDB compacts, with compression %s",
   async (compression) => {
     const { directory, reader, write } = await opened({ compression, writeBufferSize: 256 * 1024 });

@@ -72,7 +72,7 @@ test.each<{ readonly falseSyncs: readonly FalseSync[]; readonly seeds: number }>
 
 test.each(Object.entries(MUTANTS))(
   "the test detects a mutant: %s",
-  { timeout: 60_000 },
+  { tags: "release", timeout: 60_000 },
   async (_name, mutant) => {
     const wrong = await storageWith(mutant);
 

@@ -1,0 +1,44 @@
+name: Release tests
+
+on:
+  schedule: [{ cron: "17 2 * * *" }]
+  workflow_dispatch:
+
+permissions: { contents: read }
+
+jobs:
+  parts:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    outputs: { names: "${{ steps.list.outputs.names }}" }
+    steps:
+      - uses: actions/checkout@v5
+      - run: npx --yes "$(node -p 'require("./package.json").packageManager')" install --frozen-lockfile
+      - id: list
+        run: echo "names=$(npm run --silent test:release -- --list)" >>"$GITHUB_OUTPUT"
+
+  part:
+    needs: parts
+    strategy:
+      fail-fast: false
+      matrix: { part: "${{ fromJSON(needs.parts.outputs.names) }}" }
+    runs-on: ubuntu-24.04
+    # The tests need root, namespaces and Debian's packages. Podman cannot store images on an overlay.
+    container:
+      { image: "node:20-bookworm", options: --privileged --init --cgroupns=host, volumes: [/tmp] }
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        # The upgrade tests build earlier releases from the history.
+        with: { fetch-depth: 0 }
+      - run: git config --global --add safe.directory "$PWD"
+      - uses: actions/setup-go@v6
+        with: { go-version-file: test/etcd/module/go.mod, cache: false }
+      - uses: mamba-org/setup-micromamba@v2
+        with: { init-shell: none }
+      - if: matrix.part == 'clients'
+        uses: dtolnay/rust-toolchain@stable
+      - if: matrix.part == 'clients'
+        run: apt-get update -qq && apt-get install -y -qq default-jdk-headless maven python3-pip
+      - run: npx --yes "$(node -p 'require("./package.json").packageManager')" install --frozen-lockfile
+      - run: npm run test:release -- ${{ matrix.part }}

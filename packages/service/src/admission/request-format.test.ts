@@ -1,6 +1,0 @@
-import { expect, test } from "vitest";
-import { ADMITTED } from "./rate-limit.ts";
-
-test("the message with which replicas share a rate limit never changes", () => {
-  expect([ADMITTED.name, ADMITTED.request.parse(7)]).toEqual(["admitted", 7]);
-});

@@ -1,0 +1,158 @@
+import { silentLogger } from "@holdfast/base";
+import { expect, test } from "vitest";
+import { MemoryFiles } from "../src/memory/memory-files.ts";
+import { DiskFullError } from "../src/storage-errors.ts";
+import { WriteAheadLog } from "../src/wal/write-ahead-log.ts";
+import { append, entry, openLog, readAll, SECTOR } from "./log-fixture.ts";
+import { ManualClock, realEventLoop } from "./manual-time.ts";
+import { WatchedFiles } from "./watched-files.ts";
+
+const SEGMENT = 8 * 1024;
+/** Seven entries of this size fill a segment of 8 KiB after its first frame. */
+const LARGE = 900;
+
+async function openLimited(
+  files: MemoryFiles,
+  options: { readonly reserveBytes?: number; readonly clock?: ManualClock } = {},
+): Promise<WriteAheadLog> {
+  const { log } = await WriteAheadLog.open({
+    files,
+    directory: "wal",
+    segmentBytes: SEGMENT,
+    logger: silentLogger,
+    ...options,
+  });
+  return log;
+}
+
+/** Appends large entries one by one and waits for the background work after each. */
+async function appendAll(log: WriteAheadLog, from: number, to: number): Promise<void> {
+  for (let index = from; index <= to; index++) {
+    await log.append([append(entry(index, 1, LARGE))]);
+    await settled();
+  }
+}
+
+/**
+ * Files in memory complete in microtasks, so the background work ends within a few event-loop
+ * iterations.
+ */
+async function settled(): Promise<void> {
+  for (let count = 0; count < 3; count++) await realEventLoop.next();
+}
+
+test("the next segment is ready before the current one is half full", async () => {
+  const log = await openLimited(new MemoryFiles());
+
+  await appendAll(log, 1, 2);
+  const { spareReady, segments } = log.stats();
+
+  expect({ spareReady, segments, diskFullReason: log.diskFullReason }).toEqual({
+    spareReady: true,
+    segments: 1,
+    diskFullReason: undefined,
+  });
+});
+
+test("when half of a segment is used, the log reports that the next one does not fit on the disk", async () => {
+  const log = await openLimited(new MemoryFiles({ capacityBytes: SEGMENT + 1_000 }));
+  await appendAll(log, 1, 2);
+  expect(log.diskFullReason).toBeUndefined();
+
+  await appendAll(log, 3, 4);
+
+  expect(log.diskFullReason).toContain("the log's next segment needs");
+});
+
+test("a segment is not created in advance if less than the reserve would remain", async () => {
+  const files = new MemoryFiles({ capacityBytes: 2 * SEGMENT + 999 });
+  const log = await openLimited(files, { reserveBytes: 1_000 });
+  await appendAll(log, 1, 4);
+  expect(log.stats().spareReady).toBe(false);
+  expect(log.diskFullReason).toContain("must remain free");
+
+  files.capacityBytes = 2 * SEGMENT + 1_000;
+  log.prepareAgain();
+  await settled();
+
+  expect(log.diskFullReason).toBeUndefined();
+  expect(log.stats().spareReady).toBe(true);
+});
+
+test("a segment that does not fit leaves nothing on the disk", async () => {
+  const files = new MemoryFiles();
+  const limited = new WatchedFiles(files, (change) => {
+    if (change.kind === "sync" && change.path.endsWith(".tmp")) {
+      throw new DiskFullError(change.path, { cause: undefined });
+    }
+  });
+
+  const { log } = await openLog(limited, { segmentBytes: SEGMENT });
+
+  await expect(log.append([append(entry(1))])).rejects.toMatchObject({ code: "LOG_FAILED" });
+  expect(files.paths()).toEqual([]);
+});
+
+test("an append that needs a segment waits for disk space and loses nothing", async () => {
+  const files = new MemoryFiles({ capacityBytes: SEGMENT + 1_000 });
+  const clock = new ManualClock();
+  const log = await openLimited(files, { clock });
+  await appendAll(log, 1, 7);
+  let isDone = false;
+  const waiting = log.append([append(entry(8, 1, LARGE))]).then(() => {
+    isDone = true;
+  });
+  await settled();
+  clock.advance(1_000);
+  await settled();
+  expect(isDone).toBe(false);
+
+  files.capacityBytes = 2 * SEGMENT;
+  clock.advance(1_000);
+  await waiting;
+
+  const { log: again } = await openLog(files.clone());
+  expect(await readAll(again)).toHaveLength(8);
+});
+
+test("a waiting append fails when the member stops", async () => {
+  const clock = new ManualClock();
+  const log = await openLimited(new MemoryFiles({ capacityBytes: 100 }), { clock });
+  const waiting = log.append([append(entry(1))]);
+  waiting.catch(() => undefined);
+  await settled();
+  expect(log.diskFullReason).toContain("the log's next segment needs");
+
+  await log.close();
+
+  await expect(waiting).rejects.toMatchObject({ code: "LOG_FAILED" });
+});
+
+test("if a file size limit prevents a segment, the attempts become rare and write little", async () => {
+  const clock = new ManualClock();
+  const written: number[] = [];
+  const files = new WatchedFiles(new MemoryFiles(), (change) => {
+    if (change.kind !== "write" || !change.path.endsWith(".tmp")) return;
+    written.push(change.bytes.length);
+    const isBeyond = change.offset + change.bytes.length > SEGMENT / 2;
+    if (isBeyond) throw new DiskFullError(change.path, { cause: undefined });
+  });
+  const { log } = await WriteAheadLog.open({
+    files,
+    directory: "wal",
+    segmentBytes: SEGMENT,
+    logger: silentLogger,
+    clock,
+  });
+  const waiting = log.append([append(entry(1))]);
+  waiting.catch(() => undefined);
+
+  for (let ms = 0; ms < 60_000; ms += 250) {
+    await settled();
+    clock.advance(250);
+  }
+
+  expect(written.length).toBeLessThan(20);
+  expect(new Set(written)).toEqual(new Set([SECTOR]));
+  await log.close();
+});

@@ -1,0 +1,53 @@
+import { readFile, rename } from "node:fs/promises";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { startCluster, temporaryDirectory } from "@holdfast/testkit";
+import { describe, expect, test } from "vitest";
+import { holdfast } from "../../support/run-command.ts";
+import { FIXTURE, KEYSPACE, keysOf, unpackFixture } from "./fixture.ts";
+import { RELEASES } from "./releases.ts";
+
+const KEYSPACES = ["default", KEYSPACE];
+
+describe.for(RELEASES)("version $version", (release) => {
+  test.for(["directories", "snapshot", "backup"] as const)(
+    "a cluster serves the keys, leases, users and keyspaces of its %s",
+    async (kind) => {
+      await using files = await temporaryDirectory();
+      unpackFixture(release, files.path);
+      const path = join(files.path, FIXTURE[kind]);
+      const written = JSON.parse(await readFile(join(files.path, FIXTURE.content), "utf8"));
+      await using cluster = await startCluster({ start: [] });
+
+      if (kind === "directories") {
+        for (const { id, data } of cluster.nodes) await rename(join(path, id), data);
+      } else {
+        const from = kind === "backup" ? pathToFileURL(path).href : path;
+        const restored = await holdfast([
+          "snapshot",
+          "restore",
+          from,
+          "--config",
+          cluster.configPath,
+        ]);
+        expect(restored.code, restored.stderr).toBe(0);
+      }
+      await cluster.start();
+
+      await using client = await cluster.connect({ callTimeoutMs: 30_000 });
+      // A snapshot of version 0.1.0 has only one keyspace.
+      const names = release.version === "0.1.0" && kind === "snapshot" ? ["default"] : KEYSPACES;
+      for (const name of names) {
+        expect(await keysOf(client, name)).toEqual(written[name]);
+        expect(written[name].length).toBeGreaterThan(4);
+        await client.keyspace(name).put("new", "1");
+      }
+      if (names.includes(KEYSPACE))
+        expect((await client.keyspaces.describe(KEYSPACE)).quotaBytes).toBe(written.quotaBytes);
+      const leased = await client.get("leased");
+      expect(await client.renewLease(leased?.lease ?? 0n)).toBe(100 * 365 * 86_400);
+      const user = await holdfast(["user", "get", "ann", "--endpoints", cluster.endpoints.join()]);
+      expect(user.stdout).toContain("reader");
+    },
+  );
+});

@@ -1,0 +1,55 @@
+import { execFileSync } from "node:child_process";
+import { mkdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { cached } from "../../support/cache.ts";
+
+/** A published version, whose directories, backups and clients must keep working. */
+export interface Release {
+  readonly version: string;
+  readonly commit: string;
+  /** The highest feature level that it reads (decision 20). */
+  readonly level: number;
+}
+
+/** The newest release is the first. Each has a fixture, which `write-fixture.ts` creates. */
+export const RELEASES: readonly [Release, ...Release[]] = [
+  { version: "0.2.0", commit: "9ebd6d6efc9e9137ce82987fde310ce316abd65a", level: 2 },
+  { version: "0.1.0", commit: "366476d9b3ea77dd1f9eaf4a28efc96a5aae650b", level: 1 },
+];
+
+const REPOSITORY = fileURLToPath(new URL("../../../", import.meta.url));
+
+/** The name of a release for `requireTool` and `npm run install:tools`. */
+export function toolNameOf({ version }: Release): string {
+  return `holdfast-${version}`;
+}
+
+/** The path of the release's `holdfast` command, after {@link buildRelease}. */
+export function commandOf(release: Release): string {
+  // This link exists in all releases, although the package has moved.
+  return join(cached(toolNameOf(release)), "node_modules/holdfast/bin/holdfast.mjs");
+}
+
+/**
+ * Builds a release from the history of this repository into the user's cache, with the release's
+ * own dependencies and build script. It leaves out the check of types, which changes no code.
+ *
+ * @throws Error with the output of the step that has failed
+ */
+export function buildRelease(release: Release): void {
+  const directory = cached(toolNameOf(release));
+  rmSync(directory, { recursive: true, force: true });
+  mkdirSync(directory, { recursive: true });
+  const script = `
+    git cat-file -e "$0" || git fetch --quiet origin "$0"
+    git archive "$0" | tar -x -C "$1"
+    cd "$1"
+    npx --yes "$(node -p 'require("./package.json").packageManager')" install --frozen-lockfile --prefer-offline
+    sed 's/tsc --build/& --noCheck/' package.json >unchecked.json && mv unchecked.json package.json
+    npm run build`;
+  execFileSync("sh", ["-ec", `exec >&2${script}`, release.commit, directory], {
+    cwd: REPOSITORY,
+    stdio: "pipe",
+  });
+}

@@ -1,0 +1,160 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { json } from "node:stream/consumers";
+import { eventually } from "@holdfast/testkit";
+import { context, trace } from "@opentelemetry/api";
+import {
+  InMemorySpanExporter,
+  NodeTracerProvider,
+  SimpleSpanProcessor,
+} from "@opentelemetry/sdk-trace-node";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { grpcCall } from "../support/grpc-call.ts";
+import { workerCluster } from "../support/shared-cluster.ts";
+
+interface Span {
+  readonly name: string;
+  readonly traceId: string;
+  readonly spanId: string;
+  readonly parentSpanId?: string;
+  readonly kind: number;
+  readonly startTimeUnixNano: string;
+  readonly endTimeUnixNano: string;
+  readonly status: { readonly code: number; readonly message?: string };
+}
+
+interface ExportedTraces {
+  readonly resourceSpans: readonly {
+    readonly resource: { readonly attributes: readonly object[] };
+    readonly scopeSpans: readonly { readonly spans: readonly Span[] }[];
+  }[];
+}
+
+const WITHIN = { within: 10_000, what: "the exported spans" };
+const VARIABLES = { OTEL_EXPORTER_OTLP_ENDPOINT: "", OTEL_BSP_SCHEDULE_DELAY: "50" };
+const received: ExportedTraces[] = [];
+const collector = createServer((request, response) => {
+  void json(request).then((body) => {
+    received.push(body as ExportedTraces);
+    response.setHeader("content-type", "application/json").end("{}");
+  });
+});
+
+beforeAll(async () => {
+  collector.listen(0, "127.0.0.1");
+  await once(collector, "listening");
+  const { port } = collector.address() as AddressInfo;
+  Object.assign(process.env, VARIABLES, {
+    OTEL_EXPORTER_OTLP_ENDPOINT: `http://127.0.0.1:${port}`,
+  });
+});
+// With more nodes, the followers can commit a put before the leader has written it. The put then
+// has no phase "disk".
+const cluster = workerCluster({ nodes: 1 });
+afterAll(() => {
+  // Other test files use the same process.
+  for (const name of Object.keys(VARIABLES)) delete process.env[name];
+  collector.close();
+  collector.closeAllConnections();
+});
+
+function spansOf(traceId: string): readonly Span[] {
+  return received
+    .flatMap(({ resourceSpans }) => resourceSpans)
+    .flatMap(({ scopeSpans }) => scopeSpans)
+    .flatMap(({ spans }) => spans)
+    .filter((span) => span.traceId === traceId);
+}
+
+/** Puts a key as an etcd client does whose request belongs to a trace. */
+async function put(traceparent: string, message = "\n\u0001a\u0012\u0001b"): Promise<number> {
+  const { client } = await cluster().leader();
+  const path = "/etcdserverpb.KV/Put";
+  const headers = { traceparent };
+  return (await grpcCall(client, { path, message: Buffer.from(message), headers })).status;
+}
+
+test("a request of an etcd client becomes a child of the client's span, with a span for each phase", async () => {
+  const traceId = "a".repeat(32);
+  expect(await put(`00-${traceId}-${"b".repeat(16)}-01`)).toBe(0);
+
+  const spans = await eventually(() => {
+    const found = spansOf(traceId);
+    return found.some(({ name }) => name === "etcdserverpb.KV/Put") ? found : undefined;
+  }, WITHIN);
+
+  const request = spans.find(({ name }) => name === "etcdserverpb.KV/Put");
+  expect(request).toMatchObject({ parentSpanId: "b".repeat(16), kind: 2, status: { code: 0 } });
+  const phases = spans.filter(({ parentSpanId }) => parentSpanId === request?.spanId);
+  expect(phases.map(({ name }) => name)).toEqual(
+    expect.arrayContaining(["consensus", "disk", "apply", "response"]),
+  );
+  for (const { startTimeUnixNano, endTimeUnixNano } of phases) {
+    expect(BigInt(startTimeUnixNano)).toBeGreaterThanOrEqual(
+      BigInt(request?.startTimeUnixNano ?? 0),
+    );
+    expect(BigInt(endTimeUnixNano)).toBeLessThanOrEqual(BigInt(request?.endTimeUnixNano ?? 0));
+  }
+  const leader = await cluster().leader();
+  expect(received.flatMap(({ resourceSpans }) => resourceSpans)[0]?.resource.attributes).toEqual(
+    expect.arrayContaining([
+      { key: "service.name", value: { stringValue: "holdfast" } },
+      { key: "service.instance.id", value: { stringValue: leader.id } },
+    ]),
+  );
+});
+
+test("a call of the SDK is a child of the application's span, and the parent of the node's spans", async () => {
+  const exporter = new InMemorySpanExporter();
+  const provider = new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });
+  provider.register();
+  await using client = await cluster().connect();
+  await client.put("outside", "of any trace");
+
+  const { traceId, spanId } = await trace
+    .getTracer("test")
+    .startActiveSpan("order", async (order) => {
+      await Promise.all([client.put("a", "b"), client.get("a")]);
+      order.end();
+      return order.spanContext();
+    });
+
+  const calls = exporter.getFinishedSpans().filter(({ name }) => name !== "order");
+  expect(calls.map(({ name }) => name).sort()).toEqual(["holdfast put", "holdfast range"]);
+  expect(calls.map(({ parentSpanContext }) => parentSpanContext?.spanId)).toEqual([spanId, spanId]);
+  const parents = await eventually(() => {
+    const found = spansOf(traceId).filter(({ name }) => name.startsWith("holdfast.v1.Session/"));
+    return found.length === 2
+      ? new Map(found.map(({ name, parentSpanId }) => [name, parentSpanId]))
+      : undefined;
+  }, WITHIN);
+  for (const kind of ["put", "range"]) {
+    const call = calls.find(({ name }) => name === `holdfast ${kind}`);
+    expect(parents.get(`holdfast.v1.Session/${kind}`)).toBe(call?.spanContext().spanId);
+  }
+  await provider.shutdown();
+  trace.disable();
+  context.disable();
+});
+
+test("a failed request has its error, and requests outside of sampled traces have no spans", async () => {
+  const [unsampled, failed] = ["c".repeat(32), "d".repeat(32)];
+  await put(`00-${unsampled}-${"b".repeat(16)}-00`);
+  await put("nonsense");
+  // Without a key.
+  expect(await put(`00-${failed}-${"b".repeat(16)}-01`, "")).toBe(3);
+
+  const [span] = await eventually(() => {
+    const found = spansOf(failed);
+    return found.length > 0 ? found : undefined;
+  }, WITHIN);
+
+  expect(span?.status).toEqual({ code: 2, message: "etcdserver: key is not provided" });
+  expect(spansOf(unsampled)).toEqual([]);
+  const names = received
+    .flatMap(({ resourceSpans }) => resourceSpans)
+    .flatMap(({ scopeSpans }) => scopeSpans)
+    .flatMap(({ spans }) => spans.filter(({ parentSpanId }) => !parentSpanId));
+  expect(names).toEqual([]);
+});

@@ -1,0 +1,58 @@
+import { parseArgs } from "node:util";
+
+/** The options of all benchmarks. `value` says what an option takes; `N` is a positive number. */
+export const OPTIONS = {
+  vs: { type: "string", value: "etcd|DIR", help: "the baseline: etcd, or another built checkout" },
+  only: {
+    type: "string",
+    multiple: true,
+    value: "NAME",
+    help: "only this row, such as go:put:256",
+  },
+  rounds: { type: "string", value: "N", help: "how often each figure is measured" },
+  seconds: { type: "string", value: "N", help: "the length of each measurement" },
+  html: { type: "string", value: "FILE", help: "also draws the latency over the throughput" },
+  large: { type: "boolean", help: "millions of keys instead of the other rows; needs 20 GB" },
+  tls: { type: "boolean", help: "TLS for clients; in store also for peers, and mutual" },
+  cold: { type: "boolean", help: "no warm-up" },
+  rtt: { type: "string", value: "MS,MS", help: "the round trip between members, or of each pair" },
+  jitter: { type: "string", value: "N", help: "with --rtt: up to N ms more in each direction" },
+  mbits: { type: "string", value: "N", help: "with --rtt: the rate of each link, in Mbit/s" },
+  nodes: { type: "string", value: "N", help: "the number of members (default 3)" },
+  memory: { type: "string", value: "N", help: "cgroups of N MiB against no limit; needs root" },
+  times: {
+    type: "string",
+    value: "N",
+    help: "the load, as a multiple of the capacity (default 5)",
+  },
+  clients: { type: "string", value: "N", help: "the number of clients (default 200)" },
+  node: { type: "string", value: "FILE", help: "the Node.js that runs the nodes" },
+  seed: { type: "string", value: "N", help: "repeats the random choices of an earlier run" },
+  "without-auth": { type: "boolean", help: "leaves authentication off" },
+  help: { type: "boolean", help: "prints this text" },
+} as const;
+
+export type Given = ReturnType<typeof parse>["values"];
+
+/** The command line is wrong. The message says what to change. */
+export class UsageError extends Error {}
+
+export function parse(args: readonly string[]) {
+  try {
+    return parseArgs({ args: [...args], options: OPTIONS, allowPositionals: true });
+  } catch (failure) {
+    throw new UsageError((failure as Error).message);
+  }
+}
+
+/** @throws UsageError if the value of a numeric option is no positive number. */
+export function checkNumbers(given: Given): void {
+  for (const [name, text] of Object.entries(given)) {
+    const option = OPTIONS[name as keyof Given];
+    if (!("value" in option) || !["N", "MS,MS"].includes(option.value)) continue;
+    const pattern = name === "seconds" ? /^\d*\.?\d+$/ : /^\d+$/;
+    const numbers = name === "rtt" ? String(text).split(",") : [String(text)];
+    if (!numbers.every((one) => pattern.test(one) && Number(one) > 0))
+      throw new UsageError(`--${name} takes a positive number, not "${text}"`);
+  }
+}

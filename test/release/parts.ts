@@ -1,0 +1,194 @@
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+/** A part of `npm run test:release`. It should take at most 30 minutes on two cores. */
+export interface Part {
+  readonly name: string;
+  /** Its test files. A file belongs to the first part that matches it. */
+  readonly files?: RegExp;
+  /** Parts of the paths of slow files that it runs too, because it has other tools than CI. */
+  readonly repeats?: readonly string[];
+  /** Runs in place of Vitest. CI takes no sample of such a part. */
+  readonly command?: string;
+  /** Names in `support/tools.ts`. */
+  readonly tools?: readonly string[];
+  /** About how long a new machine needs for the tools that `.ci/run` has not installed. */
+  readonly setupSeconds?: number;
+  /** After a change of these paths, CI prefers the part's files for its sample. */
+  readonly watches?: RegExp;
+}
+
+export const ROOT: string = fileURLToPath(new URL("../..", import.meta.url));
+
+const ETCD = ["etcd", "etcdctl"];
+const KERNEL = ["netns", "iptables", "faketime"];
+const CONTAINERS = ["podman", "helm", "kube-apiserver", "kube-controller-manager"];
+const DEPLOYMENT = [...CONTAINERS, "etcdctl", "promtool", "chromium", "rclone"];
+const SUITES = { tools: ["pinned-etcd", "netns", "curl"] };
+const CLUSTER = /^packages\/(raft|replica|node|keyspaces|transport)\//;
+
+export const PARTS: readonly Part[] = [
+  {
+    name: "simulator",
+    files: /^packages\/(sim|raft)\//,
+    watches: /^packages\/(sim|raft|replica|node|keyspaces|service)\//,
+  },
+  { name: "new-seeds", command: "npm run sim -- --minutes 20" },
+  { name: "mutants", command: "npm run sim -- --mutants" },
+  {
+    name: "backups",
+    files: /backup|restore-at-first-start/,
+    tools: [...ETCD, "weed", "garage", "rclone"],
+    setupSeconds: 30,
+    watches: /^packages\/backup\/|^packages\/cli\/src\/snapshot\//,
+  },
+  { name: "packages", files: /^packages\//, watches: /^packages\// },
+  {
+    name: "console",
+    files: /console|foreign-page/,
+    tools: ["chromium"],
+    setupSeconds: 30,
+    watches: /^packages\/console\//,
+  },
+  {
+    name: "npm",
+    files: /operations\/(packages|install-instructions)|^test\/embedded\//,
+    watches: /^(examples|scripts)\/|^packages\/(holdfast|embedded)\/|^README/,
+  },
+  {
+    name: "upgrades",
+    files: /operations\/(releases\/|former-procedures)/,
+    tools: ["holdfast-0.2.0", "holdfast-0.1.0"],
+    setupSeconds: 40,
+    watches: /golden\/|feature-level/,
+  },
+  {
+    name: "guides",
+    files: /operations\/guides|cli\/tutorial/,
+    tools: ETCD,
+    watches: /^docs\/guides\//,
+  },
+  {
+    name: "operations",
+    files: /^test\/operations\//,
+    tools: [...ETCD, "promtool"],
+    setupSeconds: 15,
+    watches: CLUSTER,
+  },
+  {
+    name: "image",
+    files: /deploy\/image/,
+    command: "bash scripts/test-deployment.sh image",
+    tools: DEPLOYMENT,
+  },
+  {
+    name: "chart",
+    files: /^test\/deploy\//,
+    command: "bash scripts/test-deployment.sh chart",
+    tools: DEPLOYMENT,
+  },
+  {
+    name: "kubernetes",
+    files: /envtest|kine/,
+    tools: ["pinned-etcd", "kube-apiserver", "kine"],
+    setupSeconds: 600,
+  },
+  {
+    name: "etcd",
+    files: /^test\/etcd\/|beside-etcd/,
+    repeats: [
+      "test/etcd/",
+      "cli/etcd/clusters",
+      "cli/etcd/one-member",
+      "cli/import",
+      "cli/export",
+      "clients/etcdctl",
+      "clients/gateway",
+    ],
+    tools: ["pinned-etcd", "debian-etcd", "netns", "systemd-notify"],
+    setupSeconds: 200,
+    watches: /^packages\/(protocol|service|state-machine|auth)\//,
+  },
+  {
+    name: "etcd-common-1",
+    command: "npm run test:etcd-suites -- common --jobs 2 --shard 1/2",
+    ...SUITES,
+  },
+  {
+    name: "etcd-common-2",
+    command: "npm run test:etcd-suites -- common --jobs 2 --shard 2/2",
+    ...SUITES,
+  },
+  { name: "etcd-e2e", command: "npm run test:etcd-suites -- e2e --jobs 2", ...SUITES },
+  // The rate depends on the machine.
+  {
+    name: "etcd-robustness",
+    command: "npm run test:etcd-suites -- robustness --min-rate 0",
+    ...SUITES,
+  },
+  {
+    name: "clients",
+    files: /^test\/clients\//,
+    tools: [...ETCD, "grpcurl", "curl"],
+    setupSeconds: 10,
+    watches: /^proto\/|^packages\/(client|grpc-server|server)\//,
+  },
+  {
+    name: "command",
+    files: /^test\/cli\//,
+    tools: [...ETCD, "systemd-notify"],
+    watches: /^packages\/cli\//,
+  },
+  {
+    name: "security",
+    files: /^test\/security\//,
+    tools: ETCD,
+    watches: /^packages\/(auth|certificates|grpc-server)\//,
+  },
+  { name: "failover", files: /^test\/failover\//, tools: ETCD, watches: CLUSTER },
+  {
+    name: "chaos",
+    files: /faults\/(chaos|random-faults|tenants)/,
+    tools: [...ETCD, ...KERNEL],
+    watches: /^packages\/chaos\//,
+  },
+  {
+    name: "network",
+    files: /faults\/(partitions|unsteady|half-open|paused|slow-dep)/,
+    tools: [...ETCD, ...KERNEL],
+    watches: CLUSTER,
+  },
+  {
+    name: "faults",
+    files: /^test\/(faults|support)\//,
+    tools: [...ETCD, ...KERNEL],
+    watches: /^packages\/(storage|replica|node)\//,
+  },
+  {
+    name: "memory",
+    files: /performance\/(memory-limit|one-gibibyte|a-million)/,
+    tools: [...ETCD, "weed"],
+    setupSeconds: 60,
+    watches: /memory/,
+  },
+  { name: "load", files: /^test\//, tools: ETCD, watches: /^test\/performance\// },
+];
+
+/** A file with one of these has tests or cases that only the release run includes. */
+const LONG_FORM = /tags: "release"|"TESTS"\] === "release"/;
+
+/** The test files of the release run, with their parts. Paths are relative to the repository. */
+export function releaseFiles(): ReadonlyMap<string, Part> {
+  const files = git("ls-files", "--cached", "--others", "--exclude-standard", "*.test.ts").filter(
+    (file) =>
+      file.endsWith(".release.test.ts") || LONG_FORM.test(readFileSync(join(ROOT, file), "utf8")),
+  );
+  return new Map(files.map((file) => [file, PARTS.find((part) => part.files?.test(file)) as Part]));
+}
+
+/** Returns the lines of Git's output. */
+export function git(...args: readonly string[]): readonly string[] {
+  return execFileSync("git", args, { cwd: ROOT, encoding: "utf8" }).split("\n").filter(Boolean);
+}

@@ -1,0 +1,104 @@
+import { execFileSync } from "node:child_process";
+import { buildEtcdTools, etcdTool, pinnedTool } from "../etcd/etcd-tools.ts";
+import { buildRelease, commandOf, RELEASES, toolNameOf } from "../operations/releases/releases.ts";
+import { cached } from "./cache.ts";
+
+/** Something besides Node.js that a test needs. */
+export interface Tool {
+  /** A command that succeeds only if the tool works. */
+  readonly probe: readonly [string, ...string[]];
+  /** Its packages of Debian. */
+  readonly debian?: readonly string[];
+  /** Its package of conda-forge. */
+  readonly conda?: string;
+  /** Builds it into the user's cache. */
+  build?(): unknown;
+  /** What it needs besides the installation. */
+  readonly needs?: string;
+}
+
+const ROOT = "root on Linux";
+const ANY_RATE = ["rate", "1mbit", "burst", "10kb", "latency", "50ms"];
+const SHIFTED_DATE =
+  'LD_PRELOAD=$(echo /usr/lib/*/faketime/libfaketime.so.1) FAKETIME="-20y" date +%Y | grep -v "$(date +%Y)"';
+
+const debian = (program: string, ...packages: string[]): Tool => ({
+  probe: [program, "--version"],
+  debian: packages.length > 0 ? packages : [program],
+});
+const conda = (program: string, name = program, argument = "--version"): Tool => ({
+  probe: [program, argument],
+  conda: name,
+});
+
+export const TOOLS: Readonly<Record<string, Tool>> = {
+  etcd: { probe: [etcdTool("etcd"), "--version"], debian: ["etcd-server"] },
+  etcdctl: { probe: [etcdTool("etcdctl"), "version"], debian: ["etcd-client"] },
+  "debian-etcd": {
+    probe: ["sh", "-c", "/usr/bin/etcd --version && /usr/bin/etcdctl version"],
+    debian: ["etcd-server", "etcd-client"],
+  },
+  "pinned-etcd": { probe: [pinnedTool("etcdutl"), "version"], build: buildEtcdTools, needs: "Go" },
+  netns: { probe: ["unshare", "--net", "ip", "link"], debian: ["iproute2"], needs: ROOT },
+  iptables: { probe: ["iptables", "-L", "-n"], debian: ["iptables"], needs: ROOT },
+  tmpfs: { probe: ["unshare", "--mount", "mount", "-t", "tmpfs", "tmpfs", "/tmp"], needs: ROOT },
+  tbf: {
+    probe: ["unshare", "--net", "tc", "qdisc", "add", "dev", "lo", "root", "tbf", ...ANY_RATE],
+    debian: ["iproute2"],
+    needs: `${ROOT} with the queue tbf`,
+  },
+  faketime: {
+    probe: ["unshare", "--mount", "sh", "-c", SHIFTED_DATE],
+    debian: ["libfaketime"],
+    needs: ROOT,
+  },
+  go: { probe: ["go", "version"] },
+  curl: debian("curl"),
+  prlimit: debian("prlimit", "util-linux"),
+  "systemd-notify": debian("systemd-notify", "systemd"),
+  zsh: debian("zsh"),
+  fish: debian("fish"),
+  chromium: debian("chromium"),
+  promtool: debian("promtool", "prometheus"),
+  podman: debian(
+    "podman",
+    "podman",
+    "podman-compose",
+    "runc",
+    "netavark",
+    "aardvark-dns",
+    "catatonit",
+  ),
+  actionlint: conda("actionlint"),
+  grpcurl: conda("grpcurl"),
+  weed: conda("weed", "seaweedfs", "version"),
+  garage: conda("garage"),
+  rclone: conda("rclone"),
+  helm: conda("helm", "kubernetes-helm", "version"),
+  "kube-apiserver": conda("kube-apiserver", "kubernetes-server"),
+  "kube-controller-manager": conda("kube-controller-manager", "kubernetes-server"),
+  kine: {
+    probe: ["kine", "--version"],
+    build: () =>
+      execFileSync("go", ["install", "github.com/k3s-io/kine@v0.17.8"], {
+        env: { ...process.env, GOBIN: cached("bin") },
+        stdio: "pipe",
+      }),
+    needs: "Go",
+  },
+  ...Object.fromEntries(
+    RELEASES.map((release): [string, Tool] => [
+      toolNameOf(release),
+      {
+        probe: [process.execPath, commandOf(release), "--version"],
+        build: () => buildRelease(release),
+        needs: "the history of this repository",
+      },
+    ]),
+  ),
+};
+
+/** A name without an entry in {@link TOOLS} is a program that the contributor installs. */
+export function toolOf(name: string): Tool {
+  return TOOLS[name] ?? { probe: [name, "--version"] };
+}
