@@ -20,11 +20,8 @@ test("Node.js 20 gets its default budget back when the node has applied entries 
   applied();
   expect(cachedDataVersionTag() !== atStart).toBe(isNode20);
 
-  // Only the limits of inlining stay.
+  // Only the limit for all inlined code stays.
   expect(cachedDataVersionTag() !== withDefaults).toBe(isNode20);
-  if (isNode20)
-    setFlagsFromString(
-      "--max-inlined-bytecode-size=460 --max-inlined-bytecode-size-cumulative=920",
-    );
+  if (isNode20) setFlagsFromString("--max-inlined-bytecode-size-cumulative=920");
   expect(cachedDataVersionTag()).toBe(withDefaults);
 });

@@ -39,10 +39,10 @@ const INTERRUPT_BUDGET = { early: 16_000, default: 67_584 };
 const EARLY_APPLIES = 5_000;
 
 /**
- * The bytes of bytecode that V8 inlines into a function: of one callee, and of all. Its defaults
- * are 460 and 920.
+ * The bytes of bytecode that V8 inlines into one function. Its default is 920. V8's other limits of
+ * inlining must keep their values after the start of the process.
  */
-const INLINED_BYTES = { each: 100, all: 200 };
+const INLINED_BYTES = 200;
 
 /**
  * Lets Node 20 optimize functions after a quarter of the calls. It lacks the quick optimizer of
@@ -58,8 +58,7 @@ const INLINED_BYTES = { each: 100, all: 200 };
 export function optimizeEarlier(node: Pick<RunningNode, "onApplied">): void {
   if (!process.versions.v8.startsWith("11.")) return;
   setFlagsFromString(`--interrupt-budget=${INTERRUPT_BUDGET.early}`);
-  setFlagsFromString(`--max-inlined-bytecode-size=${INLINED_BYTES.each}`);
-  setFlagsFromString(`--max-inlined-bytecode-size-cumulative=${INLINED_BYTES.all}`);
+  setFlagsFromString(`--max-inlined-bytecode-size-cumulative=${INLINED_BYTES}`);
 
   let applies = 0;
   node.onApplied(() => {
