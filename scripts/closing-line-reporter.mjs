@@ -89,10 +89,11 @@ function skippedLines(tests) {
   );
 }
 
-/** Updates the times of the files that passed, under the name of the level. */
+/** Updates the times of the files that passed, if the table has their level. */
 function recordSeconds(modules) {
   const all = JSON.parse(readFileSync(SECONDS, "utf8"));
-  const times = { ...all[TESTS] };
+  const times = all[TESTS];
+  if (times === undefined) return;
   for (const module of modules.filter((one) => one.state() === "passed"))
     times[module.relativeModuleId] = Math.ceil(module.diagnostic().duration / 1000);
   all[TESTS] = Object.fromEntries(Object.entries(times).sort());

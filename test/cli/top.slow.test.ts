@@ -1,9 +1,9 @@
 import { eventually } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { holdfast } from "../support/run-command.ts";
-import { workerCluster } from "../support/shared-cluster.ts";
+import { sharedCluster } from "../support/shared-cluster.ts";
 
-const cluster = workerCluster();
+const cluster = sharedCluster();
 
 interface Shown {
   readonly nodes: readonly {

@@ -157,7 +157,7 @@ export const PARTS: readonly Part[] = [
   {
     name: "network",
     files: /faults\/(partitions|unsteady|half-open|paused|slow-dep)/,
-    tools: [...ETCD, ...KERNEL],
+    tools: [...ETCD, ...KERNEL, "tbf"],
     watches: CLUSTER,
   },
   {
