@@ -83,6 +83,7 @@ const GROUPS: readonly Group[] = [
       "test/failover/{all-killed,one-node-killed}.*test.ts",
       "test/faults/{chaos-*,flipped-bytes,full-disk,partitions,slow-requests}.*test.ts",
       "test/operations/recover.*test.ts",
+      "test/performance/memory-limit.*test.ts",
     ],
     maxWorkers: 1,
     execArgv,

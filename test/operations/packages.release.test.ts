@@ -51,7 +51,7 @@ const TSCONFIG = {
 
 /**
  * The programs of these pages must compile with the packed types.
- * `test/cli/tutorial.release.test.ts` runs the first two.
+ * `test/cli/tutorial.slow.test.ts` runs the first two.
  */
 const PAGES = {
   readme: "README.md",

@@ -66,7 +66,7 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: "guides",
-    files: /operations\/guides|cli\/tutorial/,
+    files: /operations\/guides/,
     tools: ETCD,
     watches: /^docs\/guides\//,
   },

@@ -14,6 +14,7 @@ import { goProgram, THIS_CHECKOUT } from "./load-process.ts";
 import { MemoryGroup } from "./memory-group.ts";
 
 test("a member with TLS and a backup serves more large requests than fit into its 256 MiB", {
+  tags: "release",
   timeout: 300_000,
 }, async (context) => {
   for (const tool of ["go", "etcdctl"]) requireTool(tool, context);
@@ -44,6 +45,7 @@ test("a member with TLS and a backup serves more large requests than fit into it
 });
 
 test("a member with 256 MiB refuses what clients ask beyond its memory, and keeps serving", {
+  tags: "release",
   timeout: 300_000,
 }, async (context) => {
   requireTool("go", context);
@@ -102,6 +104,7 @@ test("a node refuses a deletion and a lease that its memory could not end", asyn
 });
 
 test("a node whose memory is lowered runs the oldest keyspaces that fit, and reports the others", {
+  tags: "release",
   timeout: 300_000,
 }, async () => {
   await using cluster = await startCluster({ nodes: 3 });
@@ -136,6 +139,7 @@ test("a node whose memory is lowered runs the oldest keyspaces that fit, and rep
 });
 
 test("a restore refuses a deletion in the backup that needs more than its memory", {
+  tags: "release",
   timeout: 300_000,
 }, async (context) => {
   if (!MemoryGroup.isAvailable) context.skip("needs cgroups: run as root on Linux");
@@ -199,6 +203,7 @@ test("the conversion of a snapshot of etcd refuses a revision before it fills th
 });
 
 test("a node with little memory serves more large JSON requests at once than fit into it", {
+  tags: "release",
   timeout: 180_000,
 }, async () => {
   await using cluster = await startCluster({
@@ -213,6 +218,7 @@ test("a node with little memory serves more large JSON requests at once than fit
 });
 
 test("members with 256 MiB, TLS, passwords and S3 run as many keyspaces as they accept", {
+  tags: "release",
   timeout: 600_000,
 }, async (context) => {
   for (const tool of ["go", "etcdctl"]) requireTool(tool, context);
