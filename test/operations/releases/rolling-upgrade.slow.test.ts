@@ -50,7 +50,7 @@ test.for(process.env["TESTS"] === "release" ? UPGRADES : UPGRADES.slice(0, 1))(
     await load.writes.untilMore(20);
 
     const raisesLevel = release.level < NEWEST_LEVEL;
-    if (raisesLevel) await first.untilLogged(`the cluster version is ${NEWEST_LEVEL}`);
+    if (raisesLevel) await first.untilLogged(`"clusterVersion":${NEWEST_LEVEL}`);
     await commitTransactions(cluster);
     await changeMembers(cluster);
     expect(cluster.nodes.every((node) => node.isRunning)).toBe(true);
