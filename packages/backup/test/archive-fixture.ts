@@ -24,14 +24,14 @@ const SESSION = new Uint8Array(16).fill(7);
 /** Each entry after the first one has this many puts. */
 export const PUTS = 5;
 
-function entryAt(index: number): Entry {
+function entryAt(index: number, writer: string): Entry {
   const firstSequence = index === 1 ? 0 : (index - 2) * PUTS + 1;
   const puts = Array.from(
     { length: PUTS },
     (_, at): Operation => ({
       kind: "put",
       key: fromByteString(`key ${(index * PUTS + at) % 7}`),
-      value: fromByteString(`${index}.${at}`),
+      value: fromByteString(`${writer}${index}.${at}`),
       lease: 0n,
       prevKv: false,
       ignoreValue: false,
@@ -45,10 +45,10 @@ function entryAt(index: number): Entry {
 
 /**
  * The entries from `first` to `last` of a log that opens a session, then puts {@link PUTS} values
- * per entry.
+ * per entry. Another `writer` puts other values.
  */
-export function entriesOf(first: number, last: number): readonly Entry[] {
-  return Array.from({ length: last - first + 1 }, (_, at) => entryAt(first + at));
+export function entriesOf(first: number, last: number, writer = ""): readonly Entry[] {
+  return Array.from({ length: last - first + 1 }, (_, at) => entryAt(first + at, writer));
 }
 
 /** The store's revision after entry `index`. */
@@ -57,14 +57,14 @@ export function revisionAt(index: number): number {
 }
 
 /** Returns the state after entry `last`, computed without a backup. */
-export async function stateAfter(last: number): Promise<ReplayedState> {
+export async function stateAfter(last: number, writer = ""): Promise<ReplayedState> {
   const state = await ReplayedState.open(new MemoryEngine(), {
     clock: new SystemClock(),
     eventLoop: new SystemEventLoop(),
     logger: silentLogger,
   });
   onTestFinished(() => state.close());
-  await state.apply(entriesOf(1, last));
+  await state.apply(entriesOf(1, last, writer));
   return state;
 }
 
@@ -121,9 +121,12 @@ export class TestArchive {
   }
 
   /** Archives a snapshot of the state after entry `last`. */
-  async snapshot(last: number): Promise<string> {
+  async snapshot(last: number, writer = ""): Promise<string> {
     const name = nameOf(objectFor("snapshots", 1, last));
-    await this.store.write(name, snapshotFileOf(await stateAfter(last), new History(HISTORY, [])));
+    await this.store.write(
+      name,
+      snapshotFileOf(await stateAfter(last, writer), new History(HISTORY, [])),
+    );
     return name;
   }
 

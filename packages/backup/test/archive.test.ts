@@ -100,6 +100,18 @@ test("a restore finds entries that were merged after its list, and is refused if
   expect(await archive.restore({}, listed)).toMatchObject({ applied: 8 });
 });
 
+test("if a copy of the cluster wrote the newest snapshot, the restore uses an older one", async () => {
+  const archive = await TestArchive.create();
+  await archive.snapshot(3);
+  await archive.log(4, 8);
+  await archive.snapshot(6, "the copy");
+
+  expect(await archive.restore()).toEqual({
+    applied: 8,
+    ...(await (await stateAfter(8)).hashKv()),
+  });
+});
+
 test("if the newest snapshot is damaged, an older one and its entries give the same state", async () => {
   const archive = await TestArchive.create();
   await archive.snapshot(3);
