@@ -3,10 +3,11 @@ import { commitWithLeader } from "./early-commit.ts";
 import { onPeerGone, onSelfVoteDurable } from "./election/campaign.ts";
 import { onSnapshotGivenUp, onSnapshotStaged } from "./follower/install-snapshot.ts";
 import { onChangeMembership } from "./leader/change-membership.ts";
-import { advanceCommit, propose, releaseQuota } from "./leader/commit.ts";
+import { advanceCommit, releaseQuota } from "./leader/commit.ts";
 import { peerOf } from "./leader/leader-role.ts";
 import { onTransferLeadership } from "./leader/leadership-transfer.ts";
 import { onSnapshotClosed, onSnapshotOpened, onSnapshotProgress } from "./leader/offer-snapshot.ts";
+import { propose } from "./leader/proposals.ts";
 import { onEntriesFetched } from "./leader/replicate.ts";
 import { onStateDurable } from "./log/retention.ts";
 import { knownLeader, type RaftState } from "./raft-state.ts";
@@ -41,7 +42,7 @@ export function handle(state: RaftState, input: Input): void {
       if (role.kind === "leader") onSnapshotOpened(state, role, input);
       return;
     case "snapshot-progress":
-      if (role.kind === "leader") onSnapshotProgress(role, input);
+      if (role.kind === "leader") onSnapshotProgress(state, role, input);
       return;
     case "snapshot-closed":
       if (role.kind === "leader") onSnapshotClosed(role, input);

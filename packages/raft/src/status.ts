@@ -11,7 +11,7 @@ export interface PeerStatus {
   readonly next: LogIndex;
   /** Whether the peer has answered within the last election timeout. */
   readonly isLive: boolean;
-  /** Whether the log exceeds `retainBytesMax` to keep the entries after the peer's snapshot. */
+  /** Whether its snapshot will soon slow the clients, or makes the log exceed `retainBytesMax`. */
   readonly isSnapshotUrgent: boolean;
 }
 

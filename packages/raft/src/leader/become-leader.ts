@@ -29,6 +29,7 @@ export function becomeLeader(state: RaftState): void {
     measuredCommit: undefined,
     missingFastCommits: 0,
     uncommitted: { bytes: 0, entries: [] },
+    waiting: { bytes: 0, proposals: [] },
     nextHeartbeatAt: state.now,
     change: undefined,
     stallHandled: false,

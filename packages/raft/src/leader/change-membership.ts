@@ -103,19 +103,21 @@ function stepDown(state: RaftState, role: LeaderRole): void {
 }
 
 /**
- * Makes a learner with a planned promotion a voter once it keeps up, and removes the voter that it
- * replaces (decision 8).
+ * Once a peer keeps up, clients no longer wait for it (decision 11). A learner with a planned
+ * promotion then becomes a voter, and the voter that it replaces is removed (decision 8).
  */
-export function promoteIfReady(state: RaftState, role: LeaderRole, peer: PeerProgress): void {
+export function checkCatchUp(state: RaftState, role: LeaderRole, peer: PeerProgress): void {
   const { effective } = state.memberships;
-  if (effective.promotions.length === 0) return;
+  if (effective.promotions.length === 0 && peer.pace === undefined) return;
   const promotion = effective.promotions.find(({ learner }) => learner === peer.id);
-  if (promotion === undefined) return;
+  if (promotion === undefined && peer.pace === undefined) return;
   const view = { now: state.now, lastIndex: state.log.last.index };
   const keepsUp = peer.catchUp.answered(peer.match, {
     ...view,
     withinMs: state.options.electionTimeoutMs,
   });
+  if (keepsUp && peer.state === "replicate") peer.pace = undefined;
+  if (promotion === undefined) return;
   if (!keepsUp || state.transfer !== undefined || !mayChange(state, role)) return;
   const next = planChange(effective, promoted(effective, promotion));
   if (next !== undefined) appendMembership(state, role, next);

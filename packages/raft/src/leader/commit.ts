@@ -2,8 +2,6 @@ import { measureCommits } from "../early-commit.ts";
 import { quorumValue } from "../quorum.ts";
 import type { RaftState } from "../raft-state.ts";
 import { answerConfirmedReads } from "../read-index.ts";
-import { ENTRY_OVERHEAD_BYTES } from "../types/entry.ts";
-import type { Proposal } from "../types/input.ts";
 import { continueMembershipChange } from "./change-membership.ts";
 import { type LeaderRole, peerOf } from "./leader-role.ts";
 
@@ -24,28 +22,6 @@ export function advanceCommit(state: RaftState, role: LeaderRole): void {
   releaseQuota(state, role);
   answerConfirmedReads(state, role);
   continueMembershipChange(state, role);
-}
-
-/** Appends proposals or refuses them; a refused proposal is in no log. */
-export function propose(state: RaftState, role: LeaderRole, proposals: readonly Proposal[]): void {
-  const { log, outbox, term } = state;
-  const { uncommitted } = role;
-  for (const { token, payload } of proposals) {
-    if (state.transfer !== undefined) {
-      outbox.outcomes.push({ kind: "refused", token, reason: "transferring" });
-      continue;
-    }
-    const bytes = payload.length + ENTRY_OVERHEAD_BYTES;
-    const full = uncommitted.bytes + bytes > state.uncommittedBytesMax;
-    if (full && uncommitted.bytes > 0) {
-      outbox.outcomes.push({ kind: "refused", token, reason: "busy" });
-      continue;
-    }
-    const { index } = log.append(term, "commands", payload);
-    uncommitted.bytes += bytes;
-    uncommitted.entries.push({ index, bytes });
-    outbox.outcomes.push({ kind: "accepted", token, id: { index, term } });
-  }
 }
 
 /**

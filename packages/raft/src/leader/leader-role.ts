@@ -1,6 +1,6 @@
 import type { LogIndex, MemberId, Millis } from "@holdfast/base";
 import type { PeerProgress } from "../progress/peer-progress.ts";
-import type { Token } from "../types/input.ts";
+import type { Proposal, Token } from "../types/input.ts";
 import type { ContactRounds } from "./contact-rounds.ts";
 import type { PendingReads } from "./pending-reads.ts";
 
@@ -24,6 +24,8 @@ export interface LeaderRole {
   missingFastCommits: number;
   /** Proposals of this leadership that are not committed yet, or not durable on this member. */
   readonly uncommitted: UncommittedQuota;
+  /** Proposals that wait for a peer that catches up, oldest first. */
+  readonly waiting: { bytes: number; readonly proposals: (Proposal & { until: Millis })[] };
   nextHeartbeatAt: number;
   /** A requested membership change that is not complete. */
   change: PendingChange | undefined;

@@ -1,4 +1,5 @@
 import { assert } from "@holdfast/base";
+import { CatchUpPace } from "../progress/catch-up-pace.ts";
 import type { PeerProgress } from "../progress/peer-progress.ts";
 import type { RaftState } from "../raft-state.ts";
 import type { Input } from "../types/input.ts";
@@ -40,16 +41,19 @@ export function onSnapshotOpened(
   }
   assert(index <= log.commit, "a snapshot contains only committed entries");
   peer.offer({ last: { index, term }, membership: memberships.at(index) });
+  peer.pace = new CatchUpPace(state.options);
   sendOffer(state, role, peer);
 }
 
 /** Records the largest size, so that a restarted download does not lower the limit of the log. */
 export function onSnapshotProgress(
+  { now }: RaftState,
   role: LeaderRole,
   { peer: id, epoch, bytes }: SnapshotProgress,
 ): void {
   const peer = peerOf(role, id);
   if (peer?.epoch !== epoch || peer.offered === undefined) return;
+  peer.pace?.received(Math.max(0, bytes - peer.snapshotBytes), now);
   peer.snapshotBytes = Math.max(peer.snapshotBytes, bytes);
 }
 

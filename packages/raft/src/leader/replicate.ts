@@ -8,12 +8,14 @@ import { continueMembershipChange } from "./change-membership.ts";
 import { confirmRounds, sendCommit, sendHeartbeat } from "./heartbeats.ts";
 import type { LeaderRole } from "./leader-role.ts";
 import { repeatOffer, wantSnapshot } from "./offer-snapshot.ts";
+import { continueWaiting } from "./proposals.ts";
 
 /**
  * Runs at the end of a batch of inputs: sends new entries as far as the peers' windows allow, and
  * starts a round for new reads.
  */
 export function replicate(state: RaftState, role: LeaderRole): void {
+  continueWaiting(state, role);
   if (role.reads.wantsRound(role.rounds.roundTripMs)) startReadRound(state, role);
   const floor = heldByLive(state, role);
   for (const peer of role.peers) {

@@ -7,7 +7,7 @@ import type {
   HeartbeatResponse,
   ReadIndexRequest,
 } from "../types/message.ts";
-import { promoteIfReady } from "./change-membership.ts";
+import { checkCatchUp } from "./change-membership.ts";
 import { advanceCommit } from "./commit.ts";
 import { confirmRounds, sendCommit } from "./heartbeats.ts";
 import { type LeaderRole, peerOf } from "./leader-role.ts";
@@ -52,13 +52,16 @@ export function onAppendAccepted(
   if (peer === undefined) return;
   countRound(state, role, peer, response.round);
   if (match > peer.match) peer.matchRound = role.rounds.latest;
-  if (peer.accepted(match, state.log.compacted.index)) {
+  const inFlight = peer.window.bytes;
+  const isNews = peer.accepted(match, state.log.compacted.index);
+  peer.pace?.received(inFlight - peer.window.bytes, state.now);
+  if (isNews) {
     advanceCommit(state, role);
     if (state.role !== role) return;
     continueTransfer(state, role);
     if (peer.leaving !== undefined) informLeaving(state, role, peer);
   }
-  promoteIfReady(state, role, peer);
+  checkCatchUp(state, role, peer);
 }
 
 /**
@@ -119,7 +122,7 @@ export function onHeartbeatResponse(
   if (peer === undefined) return;
   countRound(state, role, peer, response.round);
   peer.heartbeatAnswered(state.now, state.log.last.index, state.options.heartbeatMs);
-  promoteIfReady(state, role, peer);
+  checkCatchUp(state, role, peer);
 }
 
 export function onReadIndexRequest(

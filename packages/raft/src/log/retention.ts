@@ -45,10 +45,15 @@ export function compactLongLog(state: RaftState): void {
   if (isLong) onStateDurable(state, stateDurable);
 }
 
-/** Whether the log exceeds its fixed limit to keep the entries after the peer's snapshot. */
-export function isSnapshotUrgent({ log, options }: RaftState, { offered }: PeerProgress): boolean {
+/** Whether the peer's snapshot will soon slow the clients, or makes the log exceed its limit. */
+export function isSnapshotUrgent(
+  { log, now, options }: RaftState,
+  { offered, pace }: PeerProgress,
+): boolean {
   if (offered === undefined || offered.last.index < log.compacted.index) return false;
-  return offered.last.index < log.beyondTrailing(options.retainBytesMax);
+  return (
+    pace?.isTight(now) === true || offered.last.index < log.beyondTrailing(options.retainBytesMax)
+  );
 }
 
 /**

@@ -2,6 +2,7 @@ import { assert, type LogIndex, type MemberId, type Millis } from "@holdfast/bas
 import type { RaftOptions } from "../raft-options.ts";
 import type { EntryId } from "../types/entry.ts";
 import type { Epoch, Round, SnapshotMeta } from "../types/message.ts";
+import type { CatchUpPace } from "./catch-up-pace.ts";
 import { InflightWindow } from "./inflight-window.ts";
 
 /** The start of a leader's session with a peer. */
@@ -77,6 +78,8 @@ export class PeerProgress {
    * may exceed `retainBytesMax` by this size (decision 6).
    */
   snapshotBytes = 0;
+  /** Set from the offer of a snapshot until the peer keeps up. */
+  pace: CatchUpPace | undefined;
   leaving: Leaving | undefined;
 
   constructor({ id, epoch, next, round, now }: PeerStart, options: RaftOptions) {

@@ -91,7 +91,8 @@ const BYTES_PER_RETRY = 256 * 1024;
 /** It waits at most this share of the time until its deadline, and this many times `retryMs`. */
 const TRANSFER_SHARE_MAX = 0.75;
 const TRANSFER_RETRIES_MAX = 4;
-const LEADER_OVERLOADED = "the leader has too many uncommitted entries";
+const LEADER_OVERLOADED =
+  "the leader has too many uncommitted entries, or slows writes while a member catches up";
 const SEQUENCE_IN_USE = "a batch of another user with the same session and sequence is under way";
 const ALL_DISKS_FULL =
   "the disks of the leader and of all voters that could replace it are nearly full: free disk space there";

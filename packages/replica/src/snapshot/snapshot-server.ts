@@ -170,7 +170,7 @@ export class SnapshotServer {
 
   /**
    * Waits until a chunk for the peer may be read. An urgent snapshot does not yield to clients,
-   * because the log grows until the transfer ends (decision 11).
+   * because they would otherwise have to wait for it (decision 11).
    */
   async #pass(peer: MemberId): Promise<void> {
     const { core, options, pace } = this.#parts;

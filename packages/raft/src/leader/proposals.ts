@@ -1,0 +1,82 @@
+import type { RaftState } from "../raft-state.ts";
+import type { Refusal } from "../types/effects.ts";
+import { ENTRY_OVERHEAD_BYTES } from "../types/entry.ts";
+import type { Proposal } from "../types/input.ts";
+import type { LeaderRole } from "./leader-role.ts";
+
+/** Entries up to this size, such as renewals of leases, may overtake those that wait. */
+const SMALL_ENTRY_BYTES = 2048;
+/** A proposal waits for this part of an election timeout. After a whole one it is sent again. */
+const WAITS_PER_TIMEOUT = 2;
+
+const IN_ORDER = { overtakes: false } as const;
+const OVERTAKING = { overtakes: true } as const;
+
+/**
+ * Appends proposals or refuses them; a refused proposal is in no log. They wait while a peer that
+ * catches up needs that (decision 11).
+ */
+export function propose(state: RaftState, role: LeaderRole, proposals: readonly Proposal[]): void {
+  for (const proposal of proposals) proposeOne(state, role, proposal);
+}
+
+function proposeOne(state: RaftState, role: LeaderRole, proposal: Proposal): void {
+  if (state.transfer !== undefined) return refuse(state, proposal, "transferring");
+  const { uncommitted, waiting } = role;
+  const bytes = bytesOf(proposal);
+  const isNext = waiting.bytes === 0 && mayAppend(state, role, IN_ORDER);
+  const overtakes = !isNext && bytes <= SMALL_ENTRY_BYTES && mayAppend(state, role, OVERTAKING);
+  const ahead = uncommitted.bytes + (overtakes ? 0 : waiting.bytes);
+  if (ahead > 0 && ahead + bytes > state.uncommittedBytesMax)
+    return refuse(state, proposal, "busy");
+  if (isNext || overtakes) return append(state, role, proposal, isNext ? IN_ORDER : OVERTAKING);
+  const until = state.now + state.options.electionTimeoutMs / WAITS_PER_TIMEOUT;
+  waiting.proposals.push({ ...proposal, until });
+  waiting.bytes += bytes;
+}
+
+/** Appends the proposals that need not wait any longer, and refuses those that waited too long. */
+export function continueWaiting(state: RaftState, role: LeaderRole): void {
+  const { waiting } = role;
+  let ended = 0;
+  for (const proposal of waiting.proposals) {
+    if (state.transfer !== undefined) refuse(state, proposal, "transferring");
+    else if (mayAppend(state, role, IN_ORDER)) append(state, role, proposal, IN_ORDER);
+    else if (state.now >= proposal.until) refuse(state, proposal, "busy");
+    else break;
+    waiting.bytes -= bytesOf(proposal);
+    ended++;
+  }
+  if (ended > 0) waiting.proposals.splice(0, ended);
+}
+
+/** Call this when the leadership ends. */
+export function refuseWaiting(state: RaftState, { waiting }: LeaderRole): void {
+  for (const proposal of waiting.proposals) refuse(state, proposal, "not-leader");
+}
+
+type Order = typeof IN_ORDER | typeof OVERTAKING;
+
+function mayAppend({ now }: RaftState, { peers }: LeaderRole, order: Order): boolean {
+  for (const { pace, answering } of peers)
+    if (answering && pace?.allows(now, order) === false) return false;
+  return true;
+}
+
+function append(state: RaftState, role: LeaderRole, proposal: Proposal, order: Order): void {
+  const { log, outbox, term, now } = state;
+  const bytes = bytesOf(proposal);
+  const { index } = log.append(term, "commands", proposal.payload);
+  role.uncommitted.bytes += bytes;
+  role.uncommitted.entries.push({ index, bytes });
+  for (const { pace } of role.peers) pace?.written(bytes, now, order);
+  outbox.outcomes.push({ kind: "accepted", token: proposal.token, id: { index, term } });
+}
+
+function refuse({ outbox }: RaftState, { token }: Proposal, reason: Refusal): void {
+  outbox.outcomes.push({ kind: "refused", token, reason });
+}
+
+function bytesOf({ payload }: Proposal): number {
+  return payload.length + ENTRY_OVERHEAD_BYTES;
+}

@@ -1,0 +1,65 @@
+import type { Millis } from "@holdfast/base";
+import type { RaftOptions } from "../raft-options.ts";
+
+/** Clients may write this share of the bytes that the peer receives. */
+const WRITE_SHARE = 0.75;
+/** They may be ahead of that by this part of `retainBytesMax`. */
+const BURSTS_PER_LOG = 4;
+/** A peer must receive `retainBytesMax` in this time to slow the clients without a break, in ms. */
+const SLOWEST_PEER_MS = 1_024_000;
+/** Its progress slows them for at most this many election timeouts. */
+const STALL_TIMEOUTS = 2;
+/** Small entries may overtake with this part of the allowance. */
+const SMALL_PARTS = 4;
+
+/**
+ * How much the clients may write while one peer receives a snapshot and the log after it
+ * (decision 11).
+ */
+export class CatchUpPace {
+  readonly #options: RaftOptions;
+  readonly #burstBytes: number;
+  /** Negative after an entry that was larger than the rest. */
+  #allowedBytes: number;
+  /** The part of the allowance for which small entries need not wait. */
+  #smallBytes: number;
+  /** The peer counts as stuck from this time on. */
+  #stuckAt: Millis = Number.NEGATIVE_INFINITY;
+
+  constructor(options: RaftOptions) {
+    this.#options = options;
+    this.#burstBytes = options.retainBytesMax / BURSTS_PER_LOG;
+    this.#allowedBytes = this.#burstBytes;
+    this.#smallBytes = this.#smallBytesMax;
+  }
+
+  /** Whether the clients will soon have to wait. */
+  isTight(now: Millis): boolean {
+    return now < this.#stuckAt && this.#allowedBytes < this.#burstBytes / 2;
+  }
+
+  /** Call this when the peer has received more of the snapshot or of the log. */
+  received(bytes: number, now: Millis): void {
+    const { retainBytesMax, electionTimeoutMs } = this.#options;
+    const earned = bytes * WRITE_SHARE;
+    this.#allowedBytes = Math.min(this.#burstBytes, this.#allowedBytes + earned);
+    this.#smallBytes = Math.min(this.#smallBytesMax, this.#smallBytes + earned / SMALL_PARTS);
+    const until = Math.max(now, this.#stuckAt) + (bytes / retainBytesMax) * SLOWEST_PEER_MS;
+    this.#stuckAt = Math.min(until, now + STALL_TIMEOUTS * electionTimeoutMs);
+  }
+
+  allows(now: Millis, { overtakes }: { readonly overtakes: boolean }): boolean {
+    return now >= this.#stuckAt || (overtakes ? this.#smallBytes : this.#allowedBytes) > 0;
+  }
+
+  written(bytes: number, now: Millis, { overtakes }: { readonly overtakes: boolean }): void {
+    // A debt from the time in which the peer was stuck would stop the clients when it continues.
+    const spent = now < this.#stuckAt ? bytes : Math.min(bytes, Math.max(0, this.#allowedBytes));
+    this.#allowedBytes -= spent;
+    if (overtakes) this.#smallBytes -= spent;
+  }
+
+  get #smallBytesMax(): number {
+    return this.#burstBytes / SMALL_PARTS ** 2;
+  }
+}
