@@ -5,6 +5,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
 import { COMPILE_AT_LOAD } from "../packages/holdfast/bin/load-bundle.mjs";
+import { bundlerCheck } from "./bundler-check.mjs";
 import { findCommit } from "./find-commit.mjs";
 import { CONSOLE_PACKAGES, licencesOf, packagesOf } from "./licences-of.mjs";
 import { root } from "./source-files.mjs";
@@ -24,6 +25,18 @@ const FILES_OF_PACKAGES = {
 /** This package finds the binary for the platform beside its own installed directory. */
 const INSTALLED_PACKAGES = ["msgpackr-extract"];
 
+/** These packages find the binary for the platform among their own dependencies. */
+const NATIVE_PACKAGES = ["@node-rs/crc32", "koffi"];
+/** A `require` that the bundler of an application does not follow: it cannot bundle a binary. */
+const HIDDEN_REQUIRE = 'require("node:module").createRequire(__filename)';
+
+function withHiddenBinaries(code) {
+  return NATIVE_PACKAGES.reduce(
+    (text, name) => text.replaceAll(`require("${name}")`, `${HIDDEN_REQUIRE}("${name}")`),
+    code,
+  );
+}
+
 /** The source of each copy, by its path. */
 const copies = new Map();
 /** Lets bundled packages find these files. */
@@ -37,7 +50,10 @@ const filesOfPackages = {
       /^(.*\/node_modules\/((?:@[^/]+\/)?[^/]+))\/(.*)$/.exec(id) ?? [];
     if (INSTALLED_PACKAGES.includes(name)) {
       const manifest = JSON.stringify(`${name}/package.json`);
-      return withDirectory(code, `require("node:path").dirname(require.resolve(${manifest}))`);
+      return withDirectory(
+        code,
+        `require("node:path").dirname(${HIDDEN_REQUIRE}.resolve(${manifest}))`,
+      );
     }
     if (!(name in FILES_OF_PACKAGES)) return undefined;
     for (const file of FILES_OF_PACKAGES[name]) {
@@ -88,8 +104,7 @@ const bundle = await rolldown({
     "../embedded/dist/member-thread.js",
   ].map(at),
   platform: "node",
-  // They find the binary for the platform among their own dependencies.
-  external: ["@node-rs/crc32", "koffi"],
+  external: NATIVE_PACKAGES,
   // packages/base/src/build.ts reads it.
   transform: { define: { HOLDFAST_BUILD: JSON.stringify(build) } },
   plugins: [filesOfPackages],
@@ -99,6 +114,7 @@ const { output } = await bundle.write({
   format: "cjs",
   cleanDir: true,
   dynamicImportInCjs: false,
+  banner: bundlerCheck("holdfast"),
 });
 await bundle.close();
 for (const [copy, source] of copies) cpSync(source, copy, { recursive: true });
@@ -106,7 +122,9 @@ const bundled = [...packagesOf(output), ...JSON.parse(readFileSync(CONSOLE_PACKA
 writeFileSync(join(DIRECTORY, "THIRD-PARTY-LICENSES.txt"), licencesOf(bundled));
 for (const { fileName, moduleIds } of output) {
   const path = join(DIRECTORY, fileName);
-  const code = withStableSpreads(escapeNonAscii(readFileSync(path, "utf8"), path));
+  const code = withStableSpreads(
+    withHiddenBinaries(escapeNonAscii(readFileSync(path, "utf8"), path)),
+  );
   writeFileSync(path, runsInFailover(moduleIds) ? COMPILE_AT_LOAD + code : code);
 }
 // The package consists of ES modules, the bundle of CommonJS modules.

@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { rolldown } from "rolldown";
 import { bundleTypes } from "./bundle-types.mjs";
+import { bundlerCheck } from "./bundler-check.mjs";
 import { licencesOf, packagesOf } from "./licences-of.mjs";
 import { root } from "./source-files.mjs";
 
@@ -140,7 +141,11 @@ async function bundle(input, directory) {
   const external = [/^node:/, ...Object.keys(CLIENT_DEPENDENCIES)];
   const checks = { pluginTimings: false };
   const build = await rolldown({ cwd: root, input, platform: "node", external, checks });
-  const { output } = await build.write({ dir: directory, format: "cjs" });
+  const { output } = await build.write({
+    dir: directory,
+    format: "cjs",
+    banner: bundlerCheck("@holdfast/client"),
+  });
   await build.close();
   return output;
 }

@@ -1,9 +1,10 @@
 import { cp, readdir, rm } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { eventually, freePorts, temporaryDirectory } from "@holdfast/testkit";
 import { type EmbeddedStore, open } from "holdfast";
+import { build } from "rolldown";
 import { expect, onTestFinished, test } from "vitest";
 import { holdfast } from "../support/run-command.ts";
 import { runProgram, startProgram } from "./run-program.ts";
@@ -84,6 +85,17 @@ test("code that a bundler has moved names the remedy", async () => {
   await expect(runProgram(code, join(moved, "index.js"), join(moved, "state"))).rejects.toThrow(
     "mark holdfast as external",
   );
+});
+
+test("a bundle of the package needs no binary to connect", async () => {
+  await using directory = await temporaryDirectory();
+  const input = fileURLToPath(new URL("../../packages/holdfast/bundle/index.js", import.meta.url));
+  const output = { dir: directory.path, format: "cjs" } as const;
+  await build({ input, platform: "node", output, logLevel: "silent" });
+  const code = `const { connect } = (await import(process.argv[1])).default;
+    await connect("127.0.0.1:1", { timeoutMs: 100 }).catch(({ code }) => console.log(code));`;
+
+  expect(await runProgram(code, join(directory.path, "index.js"))).toBe("TIMEOUT\n");
 });
 
 test("a store acknowledges no write after a writer without a claim has opened its directory", async () => {
