@@ -3,6 +3,7 @@ import type { Placement } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GivenGlobals, timeoutOf } from "../global-options.ts";
 import { type HashAnswer, type HashVerdict, hashVerdict } from "../hash/hash-verdict.ts";
+import { replicaAddresses } from "../hash/replica-addresses.ts";
 import { hashJson } from "../output/etcd-json.ts";
 import { table } from "../output/table.ts";
 import { askCluster } from "../status/ask-cluster.ts";
@@ -43,17 +44,10 @@ export async function hash(terminal: Terminal, options: GivenGlobals): Promise<n
   const compared: Compared[] = [{ answers }];
   const safety = clusterSafety(placement?.keyspaces ?? []);
   for (const { name, members } of placement?.keyspaces ?? []) {
-    const replicas = members.map(({ node, role }) => ({
-      endpoint: known?.members.find((member) => member.name === node)?.clientAddress ?? node,
-      // Such a node would answer with the hash of another one.
-      reason: safety.of(node).unfinished.includes(name)
-        ? `its replica is not complete (${role})`
-        : "",
-    }));
-    const complete = replicas.flatMap(({ endpoint, reason }) => (reason ? [] : endpoint));
-    const missing = replicas.flatMap((one) =>
-      one.reason ? { kind: "down" as const, ...one } : [],
-    );
+    const isComplete = (node: string): boolean => !safety.of(node).unfinished.includes(name);
+    const replicas = replicaAddresses(members, known?.members, isComplete);
+    const complete = replicas.filter((one) => typeof one === "string");
+    const missing = replicas.filter((one) => typeof one !== "string");
     const hashes = await compare(complete, name, placement);
     compared.push({ keyspace: name, answers: [...hashes, ...missing] });
   }
