@@ -72,6 +72,12 @@ describe.concurrent("holdfast", () => {
     });
   });
 
+  test("del --no-atomic deletes a prefix", async () => {
+    for (const key of ["steps/1", "steps/2"]) await run(["put", key, "1"]);
+
+    expect((await run(["del", "steps/", "--prefix", "--no-atomic"])).stdout).toMatch(/^deleted 2,/);
+  });
+
   test("del of all keys is refused without --yes", async () => {
     const { code, stderr } = await run(["del", "", "--prefix"]);
 

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { inspect } from "node:util";
 import fc from "fast-check";
-import { type Holder, type Namespace, open, type Transaction } from "holdfast";
+import { type Holder, type Namespace, open, type RequestError, type Transaction } from "holdfast";
 import { afterAll, describe, expect, test } from "vitest";
 import { z } from "zod";
 
@@ -49,7 +49,7 @@ describe("withLock", () => {
     const store = fresh();
     const { revision } = await store.put("k", "1");
 
-    await store.withLock("l", async (holder) => {
+    const held = store.withLock("l", async (holder) => {
       void store.delete({ prefix: "l/" });
       await expect(write(holder.store)).rejects.toMatchObject({
         code: "LEASE_LOST",
@@ -58,7 +58,52 @@ describe("withLock", () => {
       expect(holder.signal.aborted).toBe(true);
     });
 
+    await expect(held).rejects.toThrow("the lock ended before its function did");
     expect((await store.range({ prefix: "" })).entries).toMatchObject([{ modRevision: revision }]);
+  });
+
+  test("fails if the lock was lost and no write followed", async () => {
+    const store = fresh();
+
+    await expect(store.withLock("l", () => store.delete({ prefix: "l/" }))).rejects.toMatchObject({
+      code: "LEASE_LOST",
+    });
+  });
+
+  test("keeps its lock through a compaction", async () => {
+    const written = await fresh().withLock("l", async ({ store }) => {
+      await client.compact((await client.put("elsewhere", "")).revision);
+      return store.add("k", 1);
+    });
+
+    expect(written.value).toBe(1);
+  });
+
+  test("refuses the same lock inside its function, on any store", async () => {
+    const store = fresh();
+    const inner = (on: Namespace) => on.withLock("l", () => "inner");
+
+    await expect(store.withLock("l", () => inner(store))).rejects.toThrow("wait for itself");
+    await expect(store.lead("l", (own) => inner(own.store))).rejects.toThrow("wait for itself");
+    expect(await store.withLock("l", () => inner(store.namespace("n/")))).toBe("inner");
+  });
+
+  test("limits the wait with waitMs, but not the function", async () => {
+    const store = fresh();
+    const options = { waitMs: 500 };
+
+    const result = await store.withLock(
+      "l",
+      async ({ signal }) => {
+        await using _ = await store.lock("m");
+        const late = await store.withLock("m", () => "ran", options).catch(({ code }) => code);
+        return [late, signal.aborted];
+      },
+      options,
+    );
+
+    expect(result).toEqual(["TIMEOUT", false]);
+    expect(await keysOf(store)).toEqual([]);
   });
 });
 
@@ -89,6 +134,16 @@ describe("lead", () => {
     expect(await store.lead("job", job, { value: "me" })).toBe("me");
     await expect(store.lead("job", ({ store }) => store.put("", ""))).rejects.toThrow("empty");
     expect(await keysOf(store)).toEqual([]);
+  });
+
+  test.for<[string, (store: Namespace) => Promise<unknown>]>([
+    ["delete", (store) => store.delete({ prefix: "jobs/" })],
+    ["steps", (store) => store.namespace("jobs/").delete({ prefix: "" }, { atomic: false })],
+    ["transaction", (store) => store.transaction((tx) => tx.delete({ from: "a" }))],
+  ])("ends if its function would delete its own claim by %s", async ([, clean]) => {
+    await expect(fresh().lead("jobs", ({ store }) => clean(store))).rejects.toThrow(
+      "a name outside the deleted keys",
+    );
   });
 
   test("runs again after the loss of a lock inside the function", async () => {
@@ -343,6 +398,22 @@ describe("a transaction", () => {
       message: expect.stringMatching(/128 .*txnOperationsMax/),
     });
   });
+});
+
+test("a transaction may read and write 128 keys, and the error for more has their number", async () => {
+  const copy = (length: number) =>
+    fresh().transaction(async (tx) => {
+      await Promise.all(Array.from({ length }, (_, at) => tx.get(`${at}`)));
+      for (let at = 0; at < 128; at++) tx.put(`${at}`, "");
+    });
+
+  await copy(128);
+  const error: RequestError = await copy(129).catch((failure) => failure);
+
+  expect(error.message).toMatch(/129 reads.*128 .*txnOperationsMax/);
+  expect(error.message).not.toContain("lock");
+  // @ts-expect-error: a misspelled code does not compile.
+  expect(error.code === "TOO_MANY_OPERATION").toBe(false);
 });
 
 test("an undefined end of a range and an unknown priority are refused", async () => {

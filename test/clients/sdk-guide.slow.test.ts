@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
-import { readFile } from "node:fs/promises";
+import { readFile, rm, writeFile } from "node:fs/promises";
 import { promisify } from "node:util";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { workerCluster } from "../support/shared-cluster.ts";
 
 const ROOT = new URL("../..", import.meta.url);
@@ -20,4 +20,20 @@ test("the examples of the SDK guide print what their comments say, and let the p
   );
 
   expect(stdout.trimEnd().split("\n")).toEqual(promised);
+});
+
+test("the example of a collection compiles under strict", async () => {
+  const guide = await readFile(new URL("docs/guides/sdk.md", ROOT), "utf8");
+  const [, code] = /^## Store typed values.*?^```js\n(.*?)^```/ms.exec(guide) ?? [];
+  // Only a file inside the repository finds the packages.
+  const file = `node_modules/.sdk-guide-${process.pid}.mts`;
+  onTestFinished(() => rm(new URL(file, ROOT)));
+  const store = 'declare const store: import("@holdfast/client").Holdfast;';
+  await writeFile(new URL(file, ROOT), `${store}\n${code}`);
+  const flags = "--ignoreConfig --noEmit --strict --skipLibCheck --module nodenext --types node";
+
+  const compiled = promisify(execFile)("npx", ["tsc", ...flags.split(" "), file], { cwd: ROOT });
+
+  expect(code).toContain("users.update");
+  expect((await compiled.catch((failure) => failure)).stdout).toBe("");
 });

@@ -56,6 +56,7 @@ export {
   type Term,
 } from "./ids.ts";
 export { keyspaceNameProblem } from "./keyspace-name.ts";
+export { LEARNERS_MAX } from "./learners.ts";
 export { type LogFields, type Logger, silentLogger } from "./logger.ts";
 export { type MemoryUser, TooLittleMemoryError } from "./memory-user.ts";
 export { arrayLength, checkMessagePack } from "./message-pack.ts";
@@ -79,4 +80,4 @@ export {
 } from "./rows.ts";
 export { type ClusterSafety, clusterSafety, type KeyspaceCopies, lastCopies } from "./safety.ts";
 export { Semaphore } from "./semaphore.ts";
-export { startRevision } from "./start-revision.ts";
+export { isRevisionJump, startRevision } from "./start-revision.ts";

@@ -32,3 +32,15 @@ export function startRevision(highest: Revision, now: number): Revision {
   // apart.
   return highest + MARGIN + ((now * REVISIONS_PER_MS) % SPREAD);
 }
+
+/** A short burst of writes may exceed the average rate by this many revisions. */
+const BURST_REVISIONS = 100_000;
+
+/**
+ * Whether a revision has grown by more than writes explain, as after {@link startRevision}.
+ *
+ * @param withinMs the time in which it has grown
+ */
+export function isRevisionJump(from: Revision, to: Revision, withinMs: number): boolean {
+  return to - from > BURST_REVISIONS + (withinMs * REVISIONS_PER_MS) / 2;
+}

@@ -34,8 +34,7 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
     "holdfast user get NAME shows the roles of a user, holdfast role get NAME their permissions",
   COMPACTED: "use a later revision, or omit --rev to read the latest",
   FUTURE_REVISION: "omit --rev to read the latest revision",
-  TOO_MANY_KEYS:
-    "delete smaller prefixes or ranges one by one; holdfast get --count-only counts their keys",
+  TOO_MANY_KEYS: "holdfast del --no-atomic deletes a prefix or a range of any size in steps",
   SNAPSHOT_DAMAGED:
     "use another snapshot file, or an older state of the backup; holdfast snapshot status checks a file",
   DRILL_FAILED:

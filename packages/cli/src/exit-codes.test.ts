@@ -54,6 +54,6 @@ test("an unexpected failure has a stack trace", () => {
 
 test("a deletion of too many keys has a next step", () => {
   expect(describeFailure(new Failure("TOO_MANY_KEYS"))).toContain(
-    "  next: delete smaller prefixes or ranges one by one;",
+    "  next: holdfast del --no-atomic",
   );
 });

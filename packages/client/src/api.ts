@@ -12,7 +12,7 @@ export type {
   RangeOptions,
   ReadOptions,
 } from "./core/call-options.ts";
-export type { ClaimOptions } from "./core/claims/claim.ts";
+export type { ClaimOptions, LockOptions } from "./core/claims/claim.ts";
 export { Leadership } from "./core/claims/election.ts";
 export { Lock } from "./core/claims/lock.ts";
 export { CLIENT_LIMITS, type ClientLimits } from "./core/client-limits.ts";
@@ -33,6 +33,7 @@ export {
 } from "./core/collections/record-format.ts";
 export { TransactionCollection, type Update } from "./core/collections/transaction-collection.ts";
 export { Entry } from "./core/entry.ts";
+export type { ErrorCode } from "./core/error-codes.ts";
 export { Holdfast, type KeyspaceOptions } from "./core/holdfast.ts";
 export type { BytesLike, KeySelector } from "./core/key-selector.ts";
 export type {

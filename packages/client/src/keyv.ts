@@ -36,7 +36,7 @@ export class KeyvHoldfast {
   }
 
   async clear(): Promise<void> {
-    await this.#keys.delete({ prefix: "" });
+    await this.#keys.delete({ prefix: "" }, { atomic: false });
   }
 
   async *iterator(): AsyncGenerator<[string, string], void> {

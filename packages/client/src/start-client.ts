@@ -14,6 +14,7 @@ import { SessionClient } from "./core/session-client.ts";
 import type { KeyspaceRoute } from "./core/session-link.ts";
 import type { SessionTransport } from "./core/session-transport.ts";
 import type { WatchTransport } from "./core/watch/watch-transport.ts";
+import { HOLDERS } from "./holder-context.ts";
 
 /** The settings of a client, however it reaches the nodes. */
 export interface ClientOptions {
@@ -112,6 +113,7 @@ export function createClient(
     watching,
     isLocal: transports.isLocal,
     startSpan: startCallSpan,
+    holders: HOLDERS,
   };
   const keyspaces = transports.keyspaces?.(session);
   return { client: new Holdfast(session, transports.status, settings, keyspaces), session };

@@ -77,7 +77,7 @@ export function holdfastDriver(
       for await (const { key } of items.list({ prefix }, { keysOnly: true })) keys.push(key);
       return keys;
     },
-    clear: async (prefix = "") => void (await items.delete({ prefix })),
+    clear: async (prefix = "") => void (await items.delete({ prefix }, { atomic: false })),
     async watch(changed) {
       const mirror = await items.mirror({ prefix: "" });
       mirrors.add(mirror);

@@ -95,6 +95,25 @@ test.each([
   expect(second.value).toBeDefined();
 });
 
+test("a queued claim keeps its place while the nodes have no memory for its reads", async () => {
+  const { time, cluster, client, listeners } = await watching();
+  const first = track(client.lock("m"));
+  await time.settle();
+  const second = track(client.lock("m"));
+  await time.settle();
+  track(first.value?.release() ?? Promise.reject(new Error("not locked")));
+  await time.settle();
+
+  cluster.set({ kind: "refuses-requests", code: "NO_MEMORY", retryable: false });
+  reportDeletion(listeners);
+  await time.pass(2_000);
+  cluster.set({ kind: "healthy" });
+  await time.pass(2_000);
+
+  expect(second.error).toBeUndefined();
+  expect(second.value).toBeDefined();
+});
+
 test("observe() continues after a loss of quorum", async () => {
   const { time, cluster, client, listeners } = await watching();
   const leaders = client.observe("m");

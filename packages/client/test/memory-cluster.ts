@@ -4,6 +4,7 @@ import {
   decodeQueries,
   encodeRangeResults,
   encodeResults,
+  pointQuery,
 } from "@holdfast/protocol/commands";
 import type {
   FailureReply,
@@ -68,6 +69,8 @@ export class MemoryCluster implements SessionTransport {
   /** The window in `SessionStarted`. */
   window = 8192;
   degradationLevel = 0;
+  /** The nodes refuse a larger deletion before they propose it, as those of version 0.2.0 do. */
+  deletionsMax: number | undefined;
 
   constructor(
     time: { readonly clock: Clock; readonly eventLoop: EventLoop },
@@ -222,6 +225,8 @@ class MemoryStream implements SessionStream {
     if (behavior.kind === "cannot-decode" && hasCommands) {
       return [failure({ code: "MALFORMED", retryable: false, firstSequence: 0, readId: 0 })];
     }
+    if (hasCommands && this.#deletesTooMany(frame))
+      return [failure({ code: "TOO_MANY_KEYS", retryable: false, firstSequence, readId: 0 })];
     const hasNoQuorum = behavior.kind === "without-quorum";
     if (hasCommands && !hasNoQuorum) {
       const results = encodeResults(machine.apply(frame.commands));
@@ -231,6 +236,15 @@ class MemoryStream implements SessionStream {
       replies.push(this.#readReply(frame, behavior));
     }
     return replies;
+  }
+
+  #deletesTooMany({ commands }: RequestFrame): boolean {
+    const { machine, deletionsMax } = this.#cluster;
+    if (deletionsMax === undefined) return false;
+    const queries = decodeBatch(commands).operations.flatMap((one) =>
+      one.kind === "delete-range" ? { ...pointQuery(one.key), rangeEnd: one.rangeEnd } : [],
+    );
+    return machine.read(queries).some((range) => "count" in range && range.count > deletionsMax);
   }
 
   #readReply(

@@ -47,20 +47,15 @@ test("a watch continues on another node if one has too many watches", async () =
   expect((await watch.next()).value?.key).toBe("a");
 });
 
-test("a watch fails with a node's reason if all nodes have too many watches", async () => {
+test("a watch waits while all nodes have too many watches", async () => {
   const { nodes, watch } = await opened();
-  const next = watch.next();
-  next.catch(() => undefined);
   const full = { kind: "full", reason: "this node has 100000 watches already" } as const;
 
   await nodes[0].refuse(full);
   await nodes[1].refuse(full);
+  (await nodes[0].accept()).sendLast("2 a");
 
-  await expect(next).rejects.toMatchObject({
-    code: "OVERLOADED",
-    retryable: true,
-    message: expect.stringContaining("100000 watches"),
-  });
+  expect((await watch.next()).value?.key).toBe("a");
 });
 
 test("a watch fails with the reason if a node refuses it as invalid", async () => {

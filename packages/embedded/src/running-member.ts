@@ -1,7 +1,13 @@
 import { EventEmitter } from "node:events";
 import { MessageChannel, type MessagePort, Worker } from "node:worker_threads";
 import { codeOf, messageOf } from "@holdfast/base";
-import { CLIENT_FIELDS, checkFields, invalidArgument, RequestError } from "@holdfast/client/core";
+import {
+  CLIENT_FIELDS,
+  checkFields,
+  type ErrorCode,
+  invalidArgument,
+  RequestError,
+} from "@holdfast/client/core";
 import type { NodeStatus } from "@holdfast/server";
 import type { ClusterMembership } from "./cluster-membership.ts";
 import type { EmbeddedMember, MemberEvents } from "./embedded-member.ts";
@@ -175,5 +181,6 @@ function runInThread(plan: MemberPlan): Worker {
 }
 
 export function failed(code: string, message: string, cause?: unknown): RequestError {
-  return new RequestError({ code, message, outcome: "not-applied", retryable: false, cause });
+  const details = { message, outcome: "not-applied", retryable: false, cause } as const;
+  return new RequestError({ ...details, code: code as ErrorCode });
 }

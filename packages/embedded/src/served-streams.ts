@@ -1,5 +1,5 @@
 import { codeOf, HoldfastError, messageOf } from "@holdfast/base";
-import type { ReportedChange, WatchRequest } from "@holdfast/client/core";
+import type { ErrorCode, ReportedChange, WatchRequest } from "@holdfast/client/core";
 import type { KeyspaceServices } from "@holdfast/node";
 import { type Identity, type WatchAnswer, weightOf } from "@holdfast/service";
 import {
@@ -80,7 +80,11 @@ function serveCall(call: (signal: AbortSignal) => unknown, { reply }: Client): S
       (failure: unknown) => {
         const retryable = failure instanceof HoldfastError && failure.retryable;
         reply({
-          failure: { code: codeOf(failure) || "INTERNAL", message: messageOf(failure), retryable },
+          failure: {
+            code: (codeOf(failure) || "INTERNAL") as ErrorCode,
+            message: messageOf(failure),
+            retryable,
+          },
         });
       },
     );

@@ -9,6 +9,7 @@ import { withStore } from "../with-client.ts";
 
 export interface DelOptions extends KeyOptions, GivenGlobals {
   readonly prevKv?: boolean | undefined;
+  readonly atomic?: boolean | undefined;
   readonly yes?: boolean | undefined;
 }
 
@@ -23,9 +24,13 @@ export async function del(terminal: Terminal, key: string, options: DelOptions):
       "an empty KEY starts at the first key, so this may delete all keys; add --yes to confirm",
     );
   }
-  const previous = options.prevKv ?? false;
+  const { prevKv: previous = false, atomic = true } = options;
+  if (previous && !atomic)
+    throw new UsageError("--no-atomic excludes --prev-kv: print the keys with holdfast get first");
 
-  const answer = await withStore(terminal, options, (store) => store.delete(keys, { previous }));
+  const answer = await withStore(terminal, options, (store) =>
+    store.delete(keys, { previous, atomic }),
+  );
 
   const text =
     options.output === "json"

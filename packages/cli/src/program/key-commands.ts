@@ -71,12 +71,14 @@ function addDel({ program, action }: Context): void {
     .option("--range <end>", "keys from KEY to END, without END")
     .option("--from-key", "KEY and all keys after it")
     .option("--prev-kv", "print the deleted keys and values")
+    .option("--no-atomic", "delete any number of keys in steps; others see a part meanwhile")
     .option("--yes", "confirm a deletion that starts at the first key")
     .addHelpText(
       "after",
       examples(
         ["holdfast del greeting", "one key"],
         ["holdfast del user/ --prefix --prev-kv", "all keys with this prefix; prints each"],
+        ["holdfast del log/ --prefix --no-atomic", "more keys than one revision may delete"],
         ['holdfast del "" --prefix --yes', "everything"],
       ),
     )

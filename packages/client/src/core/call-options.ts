@@ -52,6 +52,14 @@ export interface AddOptions extends CallOptions, AddSettings {}
 export interface DeleteOptions extends CallOptions {
   /** Returns the deleted entries. */
   readonly previous?: boolean;
+  /**
+   * With `false`, deletes any number of keys in steps, each with its own revision and timeout.
+   * Others see a part of the keys meanwhile, and keys that they create may stay. After a failure,
+   * repeat the call. It needs the permission to read the keys, and excludes `previous`.
+   *
+   * @default true
+   */
+  readonly atomic?: boolean;
 }
 
 export interface ListSettings {
@@ -80,7 +88,11 @@ const READ_FIELDS: Fields<ReadOptions> = { serializable: BOOLEAN, ...CALL_FIELDS
 export const GET_FIELDS: Fields<GetOptions> = { revision: COUNT, ...READ_FIELDS };
 export const RANGE_FIELDS: Fields<RangeOptions> = { ...SELECTION_FIELDS, ...READ_FIELDS };
 export const PUT_FIELDS: Fields<PutOptions> = { ...PUT_SETTINGS_FIELDS, ...CALL_FIELDS };
-export const DELETE_FIELDS: Fields<DeleteOptions> = { previous: BOOLEAN, ...CALL_FIELDS };
+export const DELETE_FIELDS: Fields<DeleteOptions> = {
+  previous: BOOLEAN,
+  atomic: BOOLEAN,
+  ...CALL_FIELDS,
+};
 export const ADD_FIELDS: Fields<AddOptions> = { ...ADD_SETTINGS_FIELDS, ...CALL_FIELDS };
 export const LIST_SETTINGS_FIELDS: Fields<ListSettings> = { reverse: BOOLEAN, limit: COUNT };
 export const LIST_FIELDS: Fields<ListOptions> = {

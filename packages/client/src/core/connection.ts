@@ -6,9 +6,11 @@ import type {
 } from "@holdfast/protocol/commands";
 import { type Priority, randomWireId } from "@holdfast/protocol/runtime";
 import { AddressBook } from "./address-book.ts";
+import type { BackoffPorts } from "./backoff.ts";
 import { type CallTerms, same } from "./call.ts";
 import type { CallOptions, ReadOptions } from "./call-options.ts";
 import { localClaimId } from "./claims/claim-key.ts";
+import type { HolderContext } from "./claims/fence.ts";
 import type { ClientLimits } from "./client-limits.ts";
 import type { StatusSource } from "./cluster-status.ts";
 import type { KeyPrefix } from "./key-prefix.ts";
@@ -27,7 +29,6 @@ import type { ReadAnswer } from "./read-queue.ts";
 import type { RequestError } from "./request-error.ts";
 import { closedError, invalidArgument } from "./request-error.ts";
 import type { SessionClient } from "./session-client.ts";
-import type { SessionPorts } from "./session-link.ts";
 import { RetryTurns } from "./transactions/retry-turns.ts";
 import type { ChangeSink } from "./watch/watch.ts";
 import { Watch, type WatchOptions, type WatchPorts } from "./watch/watch.ts";
@@ -61,6 +62,8 @@ export interface HoldfastOptions {
    * @default no call has a span
    */
   readonly startSpan?: ((operation: string) => CallSpan | undefined) | undefined;
+  /** Without it, a lock inside itself is detected only on the `store` of the function. */
+  readonly holders?: HolderContext | undefined;
 }
 
 export const NO_OPTIONS: Readonly<Record<never, never>> = Object.freeze({});
@@ -69,9 +72,10 @@ export const NO_OPTIONS: Readonly<Record<never, never>> = Object.freeze({});
  * What a client and all its namespaces share: the session, and everything that must end with it.
  */
 export class Connection {
-  readonly ports: Pick<SessionPorts, "clock" | "random">;
+  readonly ports: BackoffPorts;
   readonly reads: ReadBalancer;
   readonly turns: RetryTurns;
+  readonly holders: HolderContext | undefined;
   readonly mirrors: Set<{ close(): void }> = new Set();
   /**
    * The error of the latest move to another cluster. Revisions from before it mean nothing after
@@ -94,6 +98,7 @@ export class Connection {
 
   constructor(session: SessionClient, nodes: StatusSource, options: HoldfastOptions) {
     this.#nodes = nodes;
+    this.holders = options.holders;
     this.#isLocal = options.isLocal ?? false;
     this.#session = session;
     this.turns = new RetryTurns(session.ports.clock);
@@ -172,7 +177,7 @@ export class Connection {
       start: ports.random.uint32(),
     });
     const transport = prefix?.watches(ports.transport) ?? ports.transport;
-    const watch = new Watch({ ...ports, transport }, keys, {
+    const watch = new Watch({ ...ports, transport, warn: this.ports.warn }, keys, {
       options,
       addresses,
       limits,

@@ -14,6 +14,7 @@ export type { Lock } from "./claims/lock.ts";
 export { CLIENT_LIMITS, type ClientLimits } from "./client-limits.ts";
 export type { ClusterMember } from "./cluster-admin.ts";
 export { Entry } from "./entry.ts";
+export type { ErrorCode } from "./error-codes.ts";
 export { BOOLEAN, checkFields, isRecord, rule } from "./fields.ts";
 export { Holdfast } from "./holdfast.ts";
 export type { KeyspaceDescription } from "./keyspaces.ts";

@@ -1,4 +1,5 @@
 import { keyspaceNameProblem } from "@holdfast/protocol/runtime";
+import type { ErrorCode } from "./error-codes.ts";
 import { RequestError, refused } from "./request-error.ts";
 
 /** The settings of a keyspace that can change. In an update, 0, `""` and `[]` clear a setting. */
@@ -119,7 +120,7 @@ export const NO_KEYSPACES: Keyspaces = {
   drain: () => Promise.reject(noClusterError("TOO_FEW_NODES")),
 };
 
-export function noClusterError(code: string): RequestError {
+export function noClusterError(code: ErrorCode): RequestError {
   const message =
     "named keyspaces need 3 nodes, but this store has no cluster: open it with a cluster file, or use namespace()";
   return new RequestError(refused(code, message));

@@ -155,6 +155,8 @@ export class Lease implements AsyncDisposable {
       const timeoutMs = Math.min(leftMs, TIMEOUT_MS_MAX);
       const result = await write({ kind: "lease-renew", ids: [this.id] }, timeoutMs);
       if (this.#isOver) return;
+      // A refused renewal does not say that the lease has ended.
+      if (result.kind === "failed") return this.#renewAfter(RETRY_MS);
       const ttlSeconds = result.kind === "lease-renew" ? (result.ttls[0] ?? 0) : 0;
       if (ttlSeconds <= 0) return this.#end("the cluster has ended the lease");
       this.#livesUntil = askedAt + this.#ttlMs;

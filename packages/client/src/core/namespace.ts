@@ -1,6 +1,7 @@
 import type { KeyValue } from "@holdfast/protocol/commands";
 import { type Revision, toByteString } from "@holdfast/protocol/runtime";
 import type { StandardSchemaV1 } from "@standard-schema/spec";
+import { Backoff } from "./backoff.ts";
 import { same } from "./call.ts";
 import {
   ADD_FIELDS,
@@ -18,14 +19,30 @@ import {
   RANGE_FIELDS,
   type RangeOptions,
 } from "./call-options.ts";
-import { CLAIM_FIELDS, type Claim, type ClaimOptions, claim } from "./claims/claim.ts";
+import {
+  CLAIM_FIELDS,
+  type Claim,
+  type ClaimOptions,
+  claim,
+  confirmClaim,
+  LOCK_FIELDS,
+  type LockOptions,
+} from "./claims/claim.ts";
 import { ClaimQueue } from "./claims/claim-queue.ts";
 import { Leadership, leaderOf, observeLeaders } from "./claims/election.ts";
+import type { Fence } from "./claims/fence.ts";
 import { Lock } from "./claims/lock.ts";
-import { type ClaimedWork, runAlone, runAsLeader, runWithLock } from "./claims/run-with-claim.ts";
+import {
+  type ClaimedWork,
+  limitWait,
+  runAlone,
+  runAsLeader,
+  runWithLock,
+} from "./claims/run-with-claim.ts";
 import { Collection } from "./collections/collection.ts";
 import { type CollectionOptions, RecordFormat } from "./collections/record-format.ts";
 import { NO_OPTIONS } from "./connection.ts";
+import { deleteAtOnce, deleteInSteps } from "./delete-keys.ts";
 import { Entry } from "./entry.ts";
 import { BYTES, checkFields, SIGNAL } from "./fields.ts";
 import {
@@ -41,7 +58,6 @@ import {
   type AddAnswer,
   addAnswer,
   type DeleteAnswer,
-  deleteAnswer,
   entryOf,
   type PutAnswer,
   putAnswer,
@@ -51,15 +67,7 @@ import {
   type TxnAnswer,
   txnAnswer,
 } from "./operation-answer.ts";
-import {
-  type TxnRequest,
-  toAdd,
-  toDelete,
-  toPointQuery,
-  toPut,
-  toQuery,
-  toTxn,
-} from "./operations.ts";
+import { type TxnRequest, toAdd, toPointQuery, toPut, toQuery, toTxn } from "./operations.ts";
 import { type Page, type PageOptions, readPage } from "./page.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
 import { hasCode, invalidArgument } from "./request-error.ts";
@@ -194,11 +202,15 @@ export class Namespace {
     return this.#keys.write(toAdd(key, amount, options), options, addAnswer);
   }
 
-  /** Deletes one key, or all selected keys. */
+  /**
+   * Deletes one key, or all selected keys.
+   *
+   * @throws RequestError `TOO_MANY_KEYS` if one revision cannot delete them all; see the option
+   * `atomic`
+   */
   async delete(keys: KeySelector, options: DeleteOptions = {}): Promise<DeleteAnswer> {
     checkFields("the options of delete", options, DELETE_FIELDS);
-    const operation = toDelete(keys, options.previous ?? false);
-    return this.#keys.write(operation, options, deleteAnswer);
+    return (options.atomic === false ? deleteInSteps : deleteAtOnce)(this.#keys, keys, options);
   }
 
   /** Evaluates comparisons and then runs one of two lists of operations, atomically. */
@@ -219,7 +231,8 @@ export class Namespace {
    * });
    * ```
    *
-   * @throws RequestError `CONFLICT` after `attemptsMax` runs. After the outcome `unknown`, the
+   * @throws RequestError `CONFLICT` after `attemptsMax` runs, or earlier if faster writers leave
+   * the function no chance. After the outcome `unknown`, the
    * writes of the last run take effect either once or never.
    */
   async transaction<Result>(
@@ -308,9 +321,9 @@ export class Namespace {
    * await client.txn({ compare: [lock.guard], then: [...] });
    * ```
    */
-  async lock(name: BytesLike, options: ClaimOptions = {}): Promise<Lock> {
-    checkFields("the options of lock", options, CLAIM_FIELDS);
-    return new Lock(await this.#claim(name, "", options));
+  async lock(name: BytesLike, options: LockOptions = {}): Promise<Lock> {
+    checkFields("the options of lock", options, LOCK_FIELDS);
+    return new Lock(await limitWait(this.#keys, options, (own) => this.#claim(name, "", own)));
   }
 
   /**
@@ -329,25 +342,28 @@ export class Namespace {
 
   /**
    * Waits for a lock, runs a function once, releases the lock, and returns the function's result.
-   * The cluster refuses writes through the function's `store` once the lock is lost. The function
-   * must not take the same lock again.
+   * The cluster refuses writes through the function's `store` once the lock is lost.
    *
    * ```ts
    * await client.withLock("settle", ({ store }) => store.put("settled", "yes"));
    * ```
+   *
+   * @throws RequestError `LEASE_LOST` if the lock ended before the function did; `TIMEOUT` after
+   * `waitMs`; `INVALID_ARGUMENT` inside a function that holds the same lock
    */
   async withLock<Result>(
     name: BytesLike,
     run: (holder: Holder) => Result | Promise<Result>,
-    options: ClaimOptions = {},
+    options: LockOptions = {},
   ): Promise<Result> {
-    checkFields("the options of withLock", options, CLAIM_FIELDS);
+    checkFields("the options of withLock", options, LOCK_FIELDS);
     return runWithLock(this.#work(name, run, options));
   }
 
   /**
    * Runs a function while this caller leads an election, with fenced writes as in {@link withLock}.
-   * After a loss or an outage it waits for the function to end, campaigns, and runs it again.
+   * After a loss, an outage or a refusal that can end, such as `NO_SPACE`, it waits for the
+   * function to end, campaigns, and runs it again.
    *
    * It ends with the function's result or error if the function ends by itself. It resolves with
    * `undefined` after the option `signal` or `close`, when the function has ended.
@@ -359,8 +375,8 @@ export class Namespace {
   ): Promise<Result | undefined> {
     checkFields("the options of lead", options, { value: BYTES, ...CLAIM_FIELDS });
     const work = this.#work(name, run, options);
-    const { connection, prefix } = this.#keys;
-    const election = (prefix?.text ?? "") + toByteString(toBytes(name));
+    const { connection } = this.#keys;
+    const election = this.#wholeName(name);
     return runAsLeader({
       ...work,
       run: (fenced, signal, held) =>
@@ -374,15 +390,16 @@ export class Namespace {
   #work<Result>(
     name: BytesLike,
     run: (holder: Holder) => Result | Promise<Result>,
-    { value = "", ...options }: LeadOptions,
+    { value = "", ...options }: LeadOptions & LockOptions,
   ): ClaimedWork<Result> {
     if (typeof run !== "function")
       throw invalidArgument("withLock and lead need a name, then a function, then the options");
     const [ownName, ownValue] = [toBytes(name), toBytes(value)];
     return {
       keys: this.#keys,
-      signal: options.signal,
-      claim: () => this.#claim(ownName, ownValue, options),
+      options,
+      claim: (own) => this.#claim(ownName, ownValue, own),
+      confirm: (held) => confirmClaim(this, held, {}),
       run: (fenced, signal, { revision: token }) =>
         run({ signal, store: new Namespace(fenced), token }),
     };
@@ -395,21 +412,33 @@ export class Namespace {
   async campaign(
     name: BytesLike,
     value: BytesLike,
-    options: ClaimOptions = {},
+    options: LockOptions = {},
   ): Promise<Leadership> {
-    checkFields("the options of campaign", options, CLAIM_FIELDS);
-    return new Leadership(await this.#claim(name, value, options), this);
+    checkFields("the options of campaign", options, LOCK_FIELDS);
+    const held = await limitWait(this.#keys, options, (own) => this.#claim(name, value, own));
+    return new Leadership(held, this);
   }
 
-  #claim(
+  #wholeName(name: BytesLike): string {
+    return (this.#keys.prefix?.text ?? "") + toByteString(toBytes(name));
+  }
+
+  async #claim(
     name: BytesLike,
     value: BytesLike,
     options: ClaimOptions & { readonly isTry?: boolean },
   ): Promise<Claim> {
     const { connection, fence } = this.#keys;
+    const enclosing = [fence ?? [], connection.holders?.current() ?? []].flat();
+    const isOwn = (held: Fence): boolean =>
+      !held.lost.aborted && held.holds(connection.clusterId, this.#wholeName(name));
+    if (options.isTry !== true && enclosing.some(isOwn))
+      throw invalidArgument(
+        "this call runs inside a function that holds the same lock, so it would wait for itself; pass the function's store to the inner code, and take the lock only once",
+      );
     const grant = (asked: LeaseOptions) => connection.grant(asked, "revoke");
     const request = { name, value, grant, outerLost: fence?.lost, ...options };
-    return claim(this, connection.ports.clock, request);
+    return claim(this, connection.ports, request);
   }
 
   /** Returns the entry of an election's leader; `undefined` if nobody leads. */
@@ -427,7 +456,8 @@ export class Namespace {
     options: { readonly signal?: AbortSignal } = {},
   ): AsyncGenerator<Entry | undefined> {
     checkFields("the options of observe", options, { signal: SIGNAL });
-    return observeLeaders(this, new ClaimQueue(name), options.signal);
+    const backoff = new Backoff(this.#keys.connection.ports, "observe");
+    return observeLeaders(this, new ClaimQueue(name), backoff, options.signal);
   }
 }
 

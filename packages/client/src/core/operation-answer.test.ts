@@ -16,7 +16,7 @@ test.each([
   expect(() => answer(result)).toThrow(
     expect.objectContaining({
       code: "TOO_MANY_KEYS",
-      message: "the operation would delete more than 1048576 keys; delete smaller ranges",
+      message: expect.stringMatching(/^\D*atomic: false\D*$/),
       outcome: "not-applied",
       retryable: false,
     }),

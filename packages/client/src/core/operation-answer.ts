@@ -5,7 +5,6 @@ import {
   type OperationResult,
   type PutResult,
   type RangeOperationResult,
-  REVISION_DELETIONS_MAX,
   type TxnResult,
 } from "@holdfast/protocol/commands";
 import type { Millis, Revision } from "@holdfast/protocol/runtime";
@@ -194,7 +193,7 @@ const REFUSALS = {
   ),
   "too-many-deletions": refused(
     "TOO_MANY_KEYS",
-    `the operation would delete more than ${REVISION_DELETIONS_MAX} keys; delete smaller ranges`,
+    "the operation would delete more keys than one revision may; delete them in steps, with the option { atomic: false } of delete",
   ),
   malformed: refused(
     "MALFORMED_REQUEST",
@@ -202,7 +201,7 @@ const REFUSALS = {
   ),
   "lease-full": refused(
     "TOO_MANY_KEYS",
-    `too many keys are attached to the lease, whose limit is ${REVISION_DELETIONS_MAX}; use another lease`,
+    "the lease has as many keys as one revision may delete; use another lease",
   ),
   "lease-exists": refused(
     "LEASE_EXISTS",

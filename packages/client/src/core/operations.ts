@@ -259,6 +259,15 @@ export function toQuery(keys: KeySelector, selection: RangeSelection): RangeQuer
   };
 }
 
+/**
+ * Returns a read without a result. It makes its transaction fail with `COMPACTED` if the store no
+ * longer has `revision`, as after a recovery (decision 83). The user must be allowed to read `key`.
+ */
+export function revisionCheck(key: Uint8Array, revision: number): TxnBranchOperation {
+  const query = { ...pointQuery(key), revision, countOnly: true, skipsCount: true };
+  return { kind: "range", query };
+}
+
 /** @throws RequestError `INVALID_ARGUMENT`, also if a branch changes one key twice. */
 export function toTxn(request: TxnRequest): TxnOperation {
   checkFields("a transaction", request, TXN_FIELDS);

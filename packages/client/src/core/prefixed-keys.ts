@@ -5,6 +5,7 @@ import type {
   RangeQuery,
 } from "@holdfast/protocol/commands";
 import { toByteString } from "@holdfast/protocol/runtime";
+import { same } from "./call.ts";
 import type { CallOptions, ReadOptions } from "./call-options.ts";
 import type { Claim } from "./claims/claim.ts";
 import { Fence } from "./claims/fence.ts";
@@ -38,7 +39,7 @@ export class PrefixedKeys {
     return new PrefixedKeys(
       this.connection,
       this.prefix,
-      new Fence(claim, this.prefix, this.fence),
+      new Fence(claim, this.connection.clusterId, this.prefix, this.fence),
     );
   }
 
@@ -51,10 +52,9 @@ export class PrefixedKeys {
     if (prefix === undefined && fence === undefined)
       return connection.write(operation, options, toResult);
     const whole = prefix?.operation(operation) ?? operation;
-    return connection.write(fence?.guarded(whole) ?? whole, options, (result) => {
-      const own = fence?.resultOf(result) ?? result;
-      return toResult(prefix?.result(own) ?? own);
-    });
+    const toOwn = (result: OperationResult): Result => toResult(prefix?.result(result) ?? result);
+    if (fence === undefined) return connection.write(whole, options, toOwn);
+    return fence.write(whole, (guarded) => connection.write(guarded, options, same)).then(toOwn);
   }
 
   read<Result>(

@@ -16,6 +16,7 @@ import {
   type RequestErrorDetails,
   readRefusedError,
   sessionExpiredError,
+  withKnownCode,
   withRemedy,
 } from "./request-error.ts";
 import type { RetryBudget } from "./retry-budget.ts";
@@ -389,7 +390,7 @@ export class RequestDispatcher {
       this.#sendMore();
       return;
     }
-    this.#lastRefusal = new RequestError(reply);
+    this.#lastRefusal = new RequestError(withKnownCode(reply));
     if (reply.code === "NO_QUORUM") {
       this.#link.withoutQuorum(this.#lastRefusal);
       this.#retry.schedule();
@@ -426,7 +427,7 @@ export class RequestDispatcher {
     const isKnown = reply.outcome === "applied" || !batch.isUncertain;
     this.#failBatch(
       batch,
-      new RequestError({ ...reply, outcome: isKnown ? reply.outcome : "unknown" }),
+      new RequestError({ ...withKnownCode(reply), outcome: isKnown ? reply.outcome : "unknown" }),
     );
   }
 
@@ -434,7 +435,7 @@ export class RequestDispatcher {
     group.awaitsReply = false;
     if (reply.retryable) return;
     if (group.calls.length === 1) {
-      this.#failGroup(group, reply);
+      this.#failGroup(group, withKnownCode(reply));
       return;
     }
     for (const single of this.#reads.split(group)) this.#sendFrame(undefined, single);

@@ -1,8 +1,9 @@
 import { HoldfastError, type Outcome } from "@holdfast/protocol/runtime";
+import { type ErrorCode, TEMPORARY_CODES } from "./error-codes.ts";
 import { recognizeCopies } from "./recognize-copies.ts";
 
 export interface RequestErrorDetails {
-  readonly code: string;
+  readonly code: ErrorCode;
   readonly message: string;
   readonly outcome: Outcome;
   readonly retryable: boolean;
@@ -12,20 +13,13 @@ export interface RequestErrorDetails {
 /**
  * A request failed. `outcome` says whether a write took effect; for the read methods of the class
  * `Holdfast` it is always `not-applied`.
- *
- * The client itself uses the codes `ABORTED`, `ANSWER_GONE`, `CLOSED`, `CLUSTER_CHANGED`,
- * `COMPACTED`, `CONFLICT`, `CORRUPT`, `FUTURE_REVISION`, `INVALID_ARGUMENT`, `INVALID_VALUE`,
- * `KEY_NOT_FOUND`, `LEASE_EXISTS`, `LEASE_LOST`, `LEASE_NOT_FOUND`, `MALFORMED_ANSWER`,
- * `MALFORMED_REQUEST`, `MIRROR_TOO_LARGE`, `NOT_AN_INTEGER`, `NOT_LEADER`, `NO_LEADER`,
- * `NO_MEMORY`, `NO_SPACE`, `OVERFLOW`, `OVERLOADED`, `REQUEST_TOO_LARGE`, `SESSION_EXPIRED`,
- * `TIMEOUT`, `TOO_MANY_KEYS`, `UNAVAILABLE` and `WATCH_REFUSED`. Other codes come from the node.
  */
 export class RequestError extends HoldfastError {
   static {
     recognizeCopies(RequestError, "RequestError");
   }
 
-  readonly code: string;
+  readonly code: ErrorCode;
   readonly outcome: Outcome;
   override readonly retryable: boolean;
 
@@ -44,7 +38,7 @@ export function detailsOf(error: RequestError): RequestErrorDetails {
 }
 
 /** For a request that had no effect, and would fail again. */
-export function refused(code: string, message: string): RequestErrorDetails {
+export function refused(code: ErrorCode, message: string): RequestErrorDetails {
   return { code, message, outcome: "not-applied", retryable: false };
 }
 
@@ -64,16 +58,18 @@ export function withRemedy(code: string, message: string): string {
   return Object.hasOwn(REMEDIES, code) ? `${plain}; ${REMEDIES[code]}` : plain;
 }
 
-/** Whether the cluster, and not the request, caused a failure, so that waiting may help. */
-export function isOutage(failure: unknown): boolean {
-  if (!(failure instanceof RequestError) || hasCode(failure, "CONFLICT")) return false;
-  return (
-    failure.retryable ||
-    hasCode(failure, "TIMEOUT", "UNAVAILABLE", "NO_QUORUM", "SESSION_EXPIRED", "CLUSTER_CHANGED")
-  );
+/** Whether a failure can end while the caller changes nothing, so that waiting may help. */
+export function isTemporary(failure: unknown): failure is RequestError {
+  if (!(failure instanceof RequestError)) return false;
+  return failure.retryable || Object.hasOwn(TEMPORARY_CODES, failure.code);
 }
 
-export function hasCode(failure: unknown, ...codes: readonly string[]): boolean {
+/** Whether the client has reached no working cluster, as opposed to one that refuses a request. */
+export function isOutage({ code }: RequestError): boolean {
+  return (TEMPORARY_CODES as Partial<Record<ErrorCode, string>>)[code] === "outage";
+}
+
+export function hasCode(failure: unknown, ...codes: readonly ErrorCode[]): boolean {
   return failure instanceof RequestError && codes.includes(failure.code);
 }
 
@@ -176,4 +172,11 @@ export function malformedAnswerError(what: string, cause: unknown): RequestError
     retryable: false,
     cause,
   });
+}
+
+/** Nodes send their codes as text, and one of a later version may have further ones. */
+export function withKnownCode<Details extends { readonly code: string }>(
+  details: Details,
+): Details & { readonly code: ErrorCode } {
+  return details as Details & { readonly code: ErrorCode };
 }

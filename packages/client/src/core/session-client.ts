@@ -7,6 +7,7 @@ import {
   type RangeQuery,
 } from "@holdfast/protocol/commands";
 import { type Outcome, type Revision, randomBytes } from "@holdfast/protocol/runtime";
+import { Backoff, type BackoffPorts } from "./backoff.ts";
 import { Call, type CallTerms, DeadlineTimer, same, TIMEOUT_MS_MAX } from "./call.ts";
 import type { ClientLimits } from "./client-limits.ts";
 import { ClusterIdentity } from "./cluster-identity.ts";
@@ -47,7 +48,7 @@ export interface SessionClientOptions {
   readonly cluster?: ClusterIdentity;
   /** Present if the client has chosen a keyspace. */
   readonly route?: KeyspaceRoute | undefined;
-  /** Called with a text for the operator when a node belongs to another cluster. */
+  /** Gets texts for the operator: a node belongs to another cluster, or a refusal lasts. */
   readonly warn?: (message: string) => void;
 }
 
@@ -76,7 +77,7 @@ const QUERY_OVERHEAD_BYTES = 64;
  * whether a write took effect.
  */
 export class SessionClient {
-  readonly ports: SessionPorts;
+  readonly ports: SessionPorts & BackoffPorts;
   readonly limits: ClientLimits;
   readonly cluster: ClusterIdentity;
   /**
@@ -97,7 +98,7 @@ export class SessionClient {
 
   constructor(ports: SessionPorts, options: SessionClientOptions) {
     const { addresses, limits, repeatsCalls = true } = options;
-    this.ports = ports;
+    this.ports = { ...ports, warn: options.warn };
     this.limits = limits;
     this.#hasKeyspace = options.route !== undefined;
     const ownsCluster = options.cluster === undefined;
@@ -273,8 +274,9 @@ export class SessionClient {
     const endBarrier = this.#writes.beginBarrier();
     // Critical writes, such as renewals of leases, may wait for this read.
     const terms = { signal, timeoutMs: TIMEOUT_MS_MAX, priority: "critical" } as const;
+    const read = () => this.read({ ...pointQuery(key), countOnly: true }, terms, same);
     try {
-      return (await this.read({ ...pointQuery(key), countOnly: true }, terms, same)).revision;
+      return (await new Backoff(this.ports, "a watch").outlast(read, signal)).revision;
     } finally {
       endBarrier();
       this.#dispatcher.scheduleSend();

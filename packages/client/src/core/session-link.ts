@@ -10,7 +10,7 @@ import { AddressBook } from "./address-book.ts";
 import type { ClientLimits } from "./client-limits.ts";
 import type { ClusterIdentity } from "./cluster-identity.ts";
 import type { NodeHealth } from "./node-health.ts";
-import { detailsOf, RequestError } from "./request-error.ts";
+import { detailsOf, RequestError, withKnownCode } from "./request-error.ts";
 import type { RetryBudget } from "./retry-budget.ts";
 import type {
   FailureReply,
@@ -449,12 +449,15 @@ export class SessionLink {
 
   #refused(attempt: Attempt, reply: FailureReply): void {
     const error = new RequestError({
-      ...reply,
+      ...withKnownCode(reply),
       message: `${attempt.address}: ${reply.message}`,
       outcome: "not-applied",
     });
     if (reply.code === "KEYSPACE_NOT_FOUND" && this.#knowsKeyspaces(attempt.address))
-      return this.#suspend(attempt, new RequestError({ ...reply, outcome: "not-applied" }));
+      return this.#suspend(
+        attempt,
+        new RequestError({ ...withKnownCode(reply), outcome: "not-applied" }),
+      );
     if (reply.retryable) this.#refusedBy.delete(attempt.address);
     else this.#refusedBy.add(attempt.address);
     this.#lose(attempt, error);

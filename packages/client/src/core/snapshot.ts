@@ -15,7 +15,7 @@ import { hasCode, RequestError, refused } from "./request-error.ts";
  * Keys of the first page. With the default limits, this many of the largest values fit into one
  * response.
  */
-const FIRST_PAGE_KEYS = 32;
+export const FIRST_PAGE_KEYS = 32;
 const PAGE_KEYS_MAX = 2000;
 /** The size that a page should have, judged by the page before it. */
 const PAGE_BYTES: number = 1024 * 1024;
@@ -88,8 +88,7 @@ export class Snapshot {
       yield kvs;
       if (!more) return;
       left -= kvs.length;
-      const bytes = kvs.reduce((sum, kv) => sum + kv.key.length + kv.value.length, 0);
-      pageKeys = Math.min(PAGE_KEYS_MAX, Math.ceil((PAGE_BYTES * kvs.length) / bytes));
+      pageKeys = keysAfterPage(kvs);
     }
   }
 
@@ -101,6 +100,12 @@ export class Snapshot {
       return this.#page(query, Math.ceil(limit / FIRST_PAGE_KEYS));
     }
   }
+}
+
+/** The number of keys for the page after this one, which must not be empty. */
+export function keysAfterPage(kvs: readonly KeyValue[]): number {
+  const bytes = kvs.reduce((sum, kv) => sum + kv.key.length + kv.value.length, 0);
+  return Math.min(PAGE_KEYS_MAX, Math.ceil((PAGE_BYTES * kvs.length) / bytes));
 }
 
 function compactedError(revision: Revision, cause: unknown): RequestError {

@@ -2,7 +2,7 @@ import type { PointQuery, RangeQuery } from "@holdfast/protocol/commands";
 import type { CallOptions } from "./call-options.ts";
 import { entryOf } from "./operation-answer.ts";
 import type { PrefixedKeys } from "./prefixed-keys.ts";
-import { isOutage } from "./request-error.ts";
+import { isTemporary } from "./request-error.ts";
 import { Deadline } from "./waiting.ts";
 
 const RETRY_MS = 50;
@@ -21,7 +21,7 @@ export async function readTimeToLive(
     if (entry === undefined || entry.lease === 0n) return undefined;
     const asked = connection
       .leaseSeconds(entry.lease)
-      .catch((failure: unknown) => (isOutage(failure) ? undefined : Promise.reject(failure)));
+      .catch((failure: unknown) => (isTemporary(failure) ? undefined : Promise.reject(failure)));
     await deadline.wait(Number.POSITIVE_INFINITY, Promise.allSettled([asked]));
     const seconds = await asked;
     if (seconds !== undefined) return seconds;

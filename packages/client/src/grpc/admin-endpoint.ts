@@ -21,6 +21,7 @@ import type {
   MembershipChanged,
 } from "../core/cluster-admin.ts";
 import type { NodeDescription } from "../core/cluster-status.ts";
+import type { ErrorCode } from "../core/error-codes.ts";
 import type { FrequentKey, NodeLoad } from "../core/node-load.ts";
 import { RequestError } from "../core/request-error.ts";
 import type { EndpointCall } from "./etcd-endpoint.ts";
@@ -285,7 +286,7 @@ export function adminErrorOf(address: string, error: ServiceError | null): Reque
   const outcome = header("holdfast-outcome");
   if (error !== null && code !== "" && OUTCOMES.has(outcome)) {
     return new RequestError({
-      code,
+      code: code as ErrorCode,
       message: error.details,
       outcome: outcome as Outcome,
       retryable: header("holdfast-retryable") === "true",

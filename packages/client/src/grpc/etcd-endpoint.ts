@@ -4,6 +4,7 @@ import type { Outcome, Priority } from "@holdfast/protocol/runtime";
 import { CALL_FIELDS } from "../core/call-options.ts";
 import type { EndpointStatus } from "../core/cluster-status.ts";
 import { Entry } from "../core/entry.ts";
+import type { ErrorCode } from "../core/error-codes.ts";
 import { checkFields } from "../core/fields.ts";
 import {
   type BytesLike,
@@ -384,7 +385,7 @@ function reasonOf(error: ServiceError | undefined, address: string): string {
 }
 
 /** gRPC status codes which prove that the node did not apply the request. */
-const REFUSALS: ReadonlyMap<number, string> = new Map([
+const REFUSALS: ReadonlyMap<number, ErrorCode> = new Map([
   [3, "INVALID_ARGUMENT"],
   [5, "NOT_FOUND"],
   [8, "RESOURCE_EXHAUSTED"],

@@ -11,6 +11,7 @@ import {
 import { endLater } from "@holdfast/protocol";
 import { messageOf } from "@holdfast/protocol/runtime";
 import { TIMEOUT_MS_MAX } from "../core/call.ts";
+import type { ErrorCode } from "../core/error-codes.ts";
 import { invalidArgument, RequestError } from "../core/request-error.ts";
 import { clientArguments } from "./client-arguments.ts";
 import { loadEtcdProtocol } from "./etcd-protocol.ts";
@@ -223,7 +224,7 @@ function needsLogIn(details: string): boolean {
 
 /** Returns the error for a node's refusal of a user; `undefined` for other refusals. */
 export function accessError(details: string, cause?: unknown): RequestError | undefined {
-  const refused = (code: string, message: string): RequestError =>
+  const refused = (code: ErrorCode, message: string): RequestError =>
     new RequestError({ code, message, outcome: "not-applied", retryable: false, cause });
   if (details.endsWith("etcdserver: permission denied")) {
     return refused("PERMISSION_DENIED", "the user may not do this");

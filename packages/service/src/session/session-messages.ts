@@ -211,7 +211,7 @@ export function invalidBatchError(
   if (reason === "too-many-operations") {
     return new SessionRefusedError(
       "TOO_MANY_OPERATIONS",
-      `the transaction has more than ${txnOperationsMax} writes, reads or comparisons, including two for each lock that fences it; split it, read a range in place of single keys, or raise clients.txnOperationsMax`,
+      `the transaction has more than ${txnOperationsMax} writes, reads or comparisons; split it, read a range in place of single keys, or raise clients.txnOperationsMax`,
     );
   }
   if (reason === "request-too-large") {

@@ -1,5 +1,6 @@
-import type { Clock, Revision } from "@holdfast/protocol/runtime";
-import { TIMEOUT_MS_MAX } from "../call.ts";
+import type { Revision } from "@holdfast/protocol/runtime";
+import { Backoff, type BackoffPorts } from "../backoff.ts";
+import { TIMEOUT, TIMEOUT_MS_MAX } from "../call.ts";
 import type { CallOptions, PutOptions, RangeOptions } from "../call-options.ts";
 import type { Entry } from "../entry.ts";
 import { type Fields, INTEGER, SIGNAL } from "../fields.ts";
@@ -7,11 +8,12 @@ import { type BytesLike, type KeySelector, toBytes } from "../key-selector.ts";
 import type { Lease, LeaseOptions } from "../lease.ts";
 import type { PutAnswer, RangeAnswer, TxnAnswer } from "../operation-answer.ts";
 import type { Comparison, TxnRequest, TxnRequestOperation } from "../operations.ts";
-import { abortedError, hasCode, isOutage, RequestError, refused } from "../request-error.ts";
+import { abortedError, hasCode, isTemporary, RequestError, refused } from "../request-error.ts";
 import { within } from "../waiting.ts";
 import type { Watch, WatchOptions } from "../watch/watch.ts";
 import { isLocalClaimId } from "./claim-key.ts";
 import { ClaimQueue } from "./claim-queue.ts";
+import { KnownRevision } from "./known-revision.ts";
 
 /** The methods of `Holdfast` that locks and elections use. */
 export interface ClaimClient {
@@ -34,13 +36,29 @@ export interface ClaimOptions {
 
 export const CLAIM_FIELDS: Fields<ClaimOptions> = { ttlSeconds: INTEGER, signal: SIGNAL };
 
+export interface LockOptions extends ClaimOptions {
+  /**
+   * The longest wait, in ms. After it the call leaves the queue and fails with `TIMEOUT`. It does
+   * not limit the time for which the caller holds the lock.
+   *
+   * @default no limit
+   */
+  readonly waitMs?: number;
+}
+
+export const LOCK_FIELDS: Fields<LockOptions> = { waitMs: TIMEOUT, ...CLAIM_FIELDS };
+
 /** A place in a lock queue: the key `<name>/<lease in hex>`, as in etcd's own clients. */
 export interface Claim {
   readonly lease: Lease;
   readonly key: Uint8Array;
   /** The create revision of the key. Each holder has a higher one than the holder before it. */
   readonly revision: Revision;
+  readonly known: KnownRevision;
 }
+
+/** A claim that is not the first yet. */
+type QueuedClaim = Omit<Claim, "known"> & { readonly queue: ClaimQueue };
 
 interface ClaimRequest extends ClaimOptions {
   readonly name: BytesLike;
@@ -57,10 +75,10 @@ interface ClaimRequest extends ClaimOptions {
 const REVOKE_WAIT_MS = 200;
 /** A holder begins to watch its key after this time, in ms. Shorter locks need no watch. */
 const WATCH_AFTER_MS = 20;
-/** The pause after that watch has failed, in ms. */
-const WATCH_AGAIN_MS = 500;
 
 export const CLAIM_LOST = "the claim is lost: its lease ended or its key was deleted";
+export const CLAIM_RECOVERED =
+  "the claim is lost: a recovery may have removed writes that its holder has seen";
 
 /**
  * Joins a lock queue and waits until no earlier claim exists. Rejects if the claim's lease ends,
@@ -69,7 +87,7 @@ export const CLAIM_LOST = "the claim is lost: its lease ended or its key was del
  */
 export async function claim(
   client: ClaimClient,
-  clock: Clock,
+  ports: BackoffPorts,
   asked: ClaimRequest,
 ): Promise<Claim> {
   const { ttlSeconds, signal } = asked;
@@ -82,13 +100,13 @@ export async function claim(
   try {
     const key = queue.keyOf(lease.id);
     const { revision } = await client.put(key, value, { ...options, lease: lease.id });
-    const own = { lease, key, revision };
-    await waitUntilFirst(client, { ...own, queue }, asked);
-    void loseWithKey(client, clock, own);
+    const known = await waitUntilFirst(client, ports, { lease, key, revision, queue }, asked);
+    const own = { lease, key, revision, known };
+    void loseWithKey(client, ports, own);
     return own;
   } catch (failure) {
     await within(
-      clock,
+      ports.clock,
       REVOKE_WAIT_MS,
       // If the revocation fails, the lease expires.
       lease.revoke().catch(() => undefined),
@@ -100,52 +118,75 @@ export async function claim(
 }
 
 /** Returns a comparison that matches as long as the claim exists. */
-export function guardOf({ key, revision, lease }: Claim): Comparison {
+export function guardOf({ key, revision, lease }: Omit<Claim, "known">): Comparison {
   return { key: Uint8Array.from(key), createRevision: revision, lease: lease.id };
 }
 
-/** Ends a claim as soon as its key is gone, because the next claim then is the first. */
-async function loseWithKey(
+/**
+ * Ends a claim if its key is gone, or if its keyspace was recovered. Returns the store's revision.
+ */
+export async function confirmClaim(
   client: ClaimClient,
-  clock: Clock,
-  { key, lease, revision }: Claim,
-): Promise<void> {
+  { key, lease, revision, known }: Claim,
+  options: CallOptions,
+): Promise<Revision> {
+  const before = known.beforeRequest();
+  const read = await client.range(key, options);
+  const [entry] = read.entries;
+  const isCompacted = (): Promise<boolean> =>
+    client.range(key, { ...options, revision: before.revision }).then(
+      () => false,
+      (failure: unknown) => hasCode(failure, "COMPACTED") || Promise.reject(failure),
+    );
+  if (entry?.createRevision !== revision || entry.lease !== lease.id) lease.lose(CLAIM_LOST);
+  else if (before.jumpsTo(read.revision) && (await isCompacted())) lease.lose(CLAIM_RECOVERED);
+  else before.continuesTo(read.revision);
+  return read.revision;
+}
+
+/** Ends a claim as soon as its key is gone, because the next claim then is the first. */
+async function loseWithKey(client: ClaimClient, ports: BackoffPorts, own: Claim): Promise<void> {
+  const { key, lease } = own;
   const signal = lease.lost;
-  await within(clock, WATCH_AFTER_MS, undefined, signal);
+  const backoff = new Backoff(ports, "the watch of a lock");
+  await within(ports.clock, WATCH_AFTER_MS, undefined, signal);
   while (!signal.aborted) {
     try {
-      const read = await client.range(key, { signal, timeoutMs: TIMEOUT_MS_MAX });
-      const [entry] = read.entries;
-      if (entry?.createRevision !== revision || entry.lease !== lease.id)
-        return lease.lose(CLAIM_LOST);
-      await using watch = client.watch(key, { from: read.revision + 1, signal });
+      const revision = await confirmClaim(client, own, { signal, timeoutMs: TIMEOUT_MS_MAX });
+      if (signal.aborted) return;
+      await using watch = client.watch(key, { from: revision + 1, signal });
       if ((await watch.next()).value?.kind === "delete") lease.lose(CLAIM_LOST);
     } catch (failure) {
       if (endsLocalClaim(lease, failure)) return lease.lose("the store's only member has stopped");
-      await within(clock, WATCH_AGAIN_MS, undefined, signal);
+      await backoff.after(failure as RequestError, signal);
     }
   }
 }
 
 /** The next owner of the directory revokes such a claim without waiting for its time to live. */
 function endsLocalClaim({ id }: Lease, failure: unknown): boolean {
-  return isLocalClaimId(id) && !isOutage(failure) && !hasCode(failure, "COMPACTED");
+  return isLocalClaimId(id) && !isTemporary(failure) && !hasCode(failure, "COMPACTED");
 }
 
 async function waitUntilFirst(
   client: ClaimClient,
-  own: Claim & { readonly queue: ClaimQueue },
+  ports: BackoffPorts,
+  own: QueuedClaim,
   { signal, isTry }: ClaimRequest,
-): Promise<void> {
+): Promise<KnownRevision> {
   const signals = signal === undefined ? [own.lease.lost] : [own.lease.lost, signal];
   const either = AbortSignal.any(signals);
+  const backoff = new Backoff(ports, "the wait for a lock");
+  const read = () => previousClaim(client, own, either);
+  const check = isTry ? read : () => backoff.outlast(read, either);
   while (true) {
     try {
-      const previous = await previousClaim(client, own, either);
-      if (previous === undefined) return;
+      const askedAt = ports.clock.now();
+      const { previous, readAt } = await check();
+      if (previous === undefined) return new KnownRevision(ports.clock, readAt, askedAt);
       if (isTry) throw new RequestError(refused("LOCK_HELD", "another caller holds the lock"));
-      const watching = { from: previous.readAt + 1, only: "deletions", signal: either } as const;
-      await using watch = client.watch(previous.entry.keyBytes, watching);
+      const watching = { from: readAt + 1, only: "deletions", signal: either } as const;
+      await using watch = client.watch(previous.keyBytes, watching);
       await watch.next();
     } catch (failure) {
       if (either.aborted) throw abortReason(own, signal);
@@ -163,9 +204,9 @@ async function waitUntilFirst(
  */
 async function previousClaim(
   client: ClaimClient,
-  own: Claim & { readonly queue: ClaimQueue },
+  own: QueuedClaim,
   signal: AbortSignal,
-): Promise<{ readonly entry: Entry; readonly readAt: Revision } | undefined> {
+): Promise<{ readonly previous: Entry | undefined; readonly readAt: Revision }> {
   const last = {
     kind: "range",
     keys: own.queue.keys,
@@ -192,10 +233,10 @@ async function previousClaim(
     // This claim may have ended before the earlier ones did.
     if (entry === undefined) await whileQueued([]);
   }
-  return entry === undefined ? undefined : { entry, readAt: revision };
+  return { previous: entry, readAt: revision };
 }
 
-function abortReason({ lease }: Claim, signal: AbortSignal | undefined): RequestError {
+function abortReason({ lease }: QueuedClaim, signal: AbortSignal | undefined): RequestError {
   if (signal?.aborted === true) return abortedError("not-applied", signal.reason);
   return lease.lost.reason as RequestError;
 }

@@ -1,3 +1,4 @@
+import type { Backoff } from "../backoff.ts";
 import { TIMEOUT_MS_MAX } from "../call.ts";
 import type { CallOptions } from "../call-options.ts";
 import type { Entry } from "../entry.ts";
@@ -75,6 +76,7 @@ export async function leaderOf(
 export async function* observeLeaders(
   client: ClaimClient,
   queue: ClaimQueue,
+  backoff: Backoff,
   signal: AbortSignal | undefined,
 ): AsyncGenerator<Entry | undefined> {
   const callOptions = signal === undefined ? {} : { signal };
@@ -82,7 +84,10 @@ export async function* observeLeaders(
   const options = { ...callOptions, timeoutMs: TIMEOUT_MS_MAX };
   let lastEntry: Entry | "none yet" | undefined = "none yet";
   while (true) {
-    const { entry, revision } = await leaderOf(client, queue, options);
+    const { entry, revision } = await backoff.outlast(
+      () => leaderOf(client, queue, options),
+      signal,
+    );
     // The watch starts before the `yield`, so that it fails if the cluster is replaced while the
     // caller is busy.
     await using watch = client.watch(queue.keys, { ...callOptions, from: revision + 1 });

@@ -4,52 +4,106 @@ import type {
   OperationResult,
   TxnBranchOperation,
 } from "@holdfast/protocol/commands";
+import { type ByteString, toByteString } from "@holdfast/protocol/runtime";
+import { textOf } from "../entry.ts";
 import type { KeyPrefix } from "../key-prefix.ts";
-import type { Lease } from "../lease.ts";
-import { toTxn } from "../operations.ts";
-import { RequestError, refused } from "../request-error.ts";
-import { CLAIM_LOST, type Claim, guardOf } from "./claim.ts";
+import { contains, spanOf } from "../key-selector.ts";
+import { revisionCheck, toTxn } from "../operations.ts";
+import { invalidArgument, RequestError, refused } from "../request-error.ts";
+import { CLAIM_LOST, CLAIM_RECOVERED, type Claim, guardOf } from "./claim.ts";
+
+/** How often a write is sent, if a new compaction overtakes it each time. */
+const SENDS_MAX = 8;
+
+/** Knows inside which functions of `withLock` the current call runs. */
+export interface HolderContext {
+  current(): readonly Fence[];
+  run<Result>(fence: Fence, run: () => Result | Promise<Result>): Promise<Result>;
+}
 
 /** Makes the cluster refuse writes once a claim is lost (decision 77). */
 export class Fence {
   /** Fires when this claim or an enclosing one is lost. */
   readonly lost: AbortSignal;
-  readonly #lease: Lease;
+  readonly #claim: Claim;
+  readonly #clusterId: number;
+  /** The whole key of the claim. */
+  readonly #key: Uint8Array;
   /** With whole keys, so that they hold in every namespace. */
   readonly #compares: readonly Compare[];
 
-  constructor(claim: Claim, prefix: KeyPrefix | undefined, outer: Fence | undefined) {
+  constructor(
+    claim: Claim,
+    clusterId: number,
+    prefix: KeyPrefix | undefined,
+    outer: Fence | undefined,
+  ) {
     const guard = toTxn({ compare: [guardOf(claim)] });
     const { compares } = prefix?.operation(guard) ?? guard;
-    this.#lease = claim.lease;
+    this.#claim = claim;
+    this.#clusterId = clusterId;
+    this.#key = prefix?.key(claim.key) ?? claim.key;
     this.#compares = outer === undefined ? compares : [...outer.#compares, ...compares];
     this.lost =
       outer === undefined ? claim.lease.lost : AbortSignal.any([outer.lost, claim.lease.lost]);
   }
 
-  /** @throws RequestError `LEASE_LOST` */
-  guarded(operation: Operation): Operation {
-    if (this.lost.aborted) throw this.#error();
-    return {
-      kind: "txn",
-      compares: this.#compares,
-      success: [operation as TxnBranchOperation],
-      failure: [],
-    };
+  /** How many of the operations of a transaction the fence takes. */
+  get operations(): number {
+    return this.#compares.length;
   }
 
-  /** @throws RequestError `LEASE_LOST` */
-  resultOf(result: OperationResult): OperationResult {
-    // The result of a failed comparison is so small that a session always stores it.
-    if (result.kind !== "txn") return result;
-    if (result.succeeded) return result.responses[0] as OperationResult;
-    this.#lease.lose(CLAIM_LOST);
-    throw this.#error();
+  /** Whether this claim or an enclosing one has this whole name. */
+  holds(clusterId: number, name: ByteString): boolean {
+    const keys = this.#compares.map(({ key }) => toByteString(key));
+    return (
+      clusterId === this.#clusterId &&
+      keys.some((key) => key.slice(0, key.lastIndexOf("/")) === name)
+    );
   }
 
-  #error(): RequestError {
+  /** @throws RequestError `INVALID_ARGUMENT` if the operation could delete the key of a claim */
+  checkDeletions(operation: Operation | TxnBranchOperation): void {
+    if (operation.kind === "txn")
+      for (const inner of [...operation.success, ...operation.failure]) this.checkDeletions(inner);
+    if (operation.kind !== "delete-range") return;
+    const own = this.#compares.find(({ key }) => contains(spanOf(operation), toByteString(key)));
+    if (own === undefined) return;
+    throw invalidArgument(
+      `the deletion includes ${JSON.stringify(textOf(own.key))}, the key of the lock or leadership under which it runs; give that a name outside the deleted keys, such as one below "locks/"`,
+    );
+  }
+
+  /** @throws RequestError `LEASE_LOST`, `INVALID_ARGUMENT` */
+  async write(
+    operation: Operation,
+    send: (guarded: Operation) => Promise<OperationResult>,
+  ): Promise<OperationResult> {
+    const { lease, known } = this.#claim;
+    this.checkDeletions(operation);
+    for (let sends = 1; !this.lost.aborted; sends++) {
+      const before = known.beforeRequest();
+      const success = [operation as TxnBranchOperation, revisionCheck(this.#key, before.revision)];
+      const result = await send({ kind: "txn", compares: this.#compares, success, failure: [] });
+      if (result.kind === "txn" && result.succeeded) {
+        before.continuesTo(result.revision);
+        return result.responses[0] as OperationResult;
+      }
+      // The result of a failed comparison is so small that a session always stores it.
+      if (result.kind === "txn") lease.lose(CLAIM_LOST);
+      else if (compactRevisionOf(result) <= before.revision) return result;
+      else if (before.jumpsTo(result.revision)) lease.lose(CLAIM_RECOVERED);
+      else if (sends === SENDS_MAX) return result;
+      else before.continuesTo(result.revision);
+    }
     const cause = this.lost.reason as RequestError;
     const message = `this store may no longer write, because its lock or leadership has ended (${cause.message}); await all writes inside the function, and choose a ttlSeconds above the longest pause`;
-    return new RequestError({ ...refused("LEASE_LOST", message), cause });
+    throw new RequestError({ ...refused("LEASE_LOST", message), cause });
   }
+}
+
+/** 0 unless a compaction has caused the result. */
+function compactRevisionOf(result: OperationResult): number {
+  const failure = result.kind === "failed" ? result.failure : undefined;
+  return failure?.reason === "compacted" ? failure.compactRevision : 0;
 }

@@ -1,73 +1,104 @@
+import { Backoff } from "../backoff.ts";
 import type { PrefixedKeys } from "../prefixed-keys.ts";
-import { hasCode, isOutage } from "../request-error.ts";
-import { backoffMs } from "../retry-budget.ts";
-import { within } from "../waiting.ts";
-import type { Claim } from "./claim.ts";
+import { hasCode, isTemporary, RequestError } from "../request-error.ts";
+import type { Claim, ClaimOptions, LockOptions } from "./claim.ts";
+import type { Fence } from "./fence.ts";
 
 /** A function that runs while its caller has a lock or a leadership. */
 export interface ClaimedWork<Result> {
   readonly keys: PrefixedKeys;
-  readonly signal: AbortSignal | undefined;
+  readonly options: LockOptions;
   /** Waits until a new claim is the first of its queue. */
-  claim(): Promise<Claim>;
+  claim(options: ClaimOptions): Promise<Claim>;
+  /** Asks the cluster whether the claim exists, and ends it if not. */
+  confirm(claim: Claim): Promise<unknown>;
   run(fenced: PrefixedKeys, signal: AbortSignal, claim: Claim): Result | Promise<Result>;
 }
 
-/** The pause before the next campaign, in ms. It doubles with each campaign that fails. */
-const CAMPAIGN_MS = { backoffMs: { min: 100, max: 1000 } };
-/** How many causes of a function's error are searched for an outage. */
+/** How many causes of a function's error are searched for one that can end. */
 const CAUSES_MAX = 8;
 
 /** Runs the work once, and always gives up the claim. */
 export async function runWithLock<Result>(work: ClaimedWork<Result>): Promise<Result> {
-  return runWith(await untilFirst(work), work);
+  const { keys, options } = work;
+  const { holders } = keys.connection;
+  const run: typeof work.run = async (fenced, signal, claim) => {
+    const fence = fenced.fence as Fence;
+    const start = () => work.run(fenced, signal, claim);
+    const result = await (holders === undefined ? start() : holders.run(fence, start));
+    const isHeld = (): boolean => !fence.lost.aborted;
+    // Without a response, the holder's own clock has decided.
+    if (isHeld() && (await work.confirm(claim).then(isHeld, () => true))) return result;
+    const cause = fence.lost.reason as RequestError;
+    const message = `the lock ended before its function did (${cause.message}), so another holder may have run at the same time; check the effects of the function, and choose a ttlSeconds above the longest pause`;
+    const details = { code: "LEASE_LOST", outcome: "unknown", retryable: false } as const;
+    throw new RequestError({ ...details, message, cause });
+  };
+  const claim = await limitWait(keys, options, (limited) => untilFirst(work, limited));
+  return runWith(claim, { ...work, run });
+}
+
+/** Turns the option `waitMs` into a signal that ends with the wait. */
+export async function limitWait(
+  { connection }: PrefixedKeys,
+  { waitMs, ...options }: LockOptions,
+  wait: (options: ClaimOptions) => Promise<Claim>,
+): Promise<Claim> {
+  if (waitMs === undefined) return wait(options);
+  const late = new AbortController();
+  const cancel = connection.ports.clock.timer(waitMs, () => late.abort());
+  const signal = AbortSignal.any([late.signal, options.signal ?? []].flat());
+  try {
+    return await wait({ ...options, signal });
+  } catch (failure) {
+    if (!hasCode(failure, "ABORTED") || options.signal?.aborted === true) throw failure;
+    const message = `the caller did not get the lock within ${waitMs} ms; try again later, or raise waitMs`;
+    throw new RequestError({ code: "TIMEOUT", message, outcome: "not-applied", retryable: true });
+  } finally {
+    cancel();
+  }
 }
 
 /** Runs the work in each leadership, until it ends by itself or the caller stops (decision 77). */
 export async function runAsLeader<Result>(work: ClaimedWork<Result>): Promise<Result | undefined> {
   const { connection, fence } = work.keys;
-  const { clock, random } = connection.ports;
-  const isStopped = (): boolean => connection.isClosed || work.signal?.aborted === true;
-  for (let failures = 1; !isStopped(); failures++) {
+  const { signal } = work.options;
+  const isStopped = (): boolean => connection.isClosed || signal?.aborted === true;
+  const backoff = new Backoff(connection.ports, "lead");
+  while (!isStopped()) {
     fence?.lost.throwIfAborted();
     try {
-      const claim = await untilFirst(work);
-      failures = 1;
-      const ended = await runWith(claim, {
-        ...work,
-        run: (...given) => unlessStopped(work, ...given),
-      });
-      if (ended !== undefined) return ended.result;
+      const claim = await untilFirst(work, work.options);
+      return await runWith(claim, { ...work, run: (...given) => unlessStopped(work, ...given) });
     } catch (failure) {
-      if (!isStopped() && !comesFromOutage(failure)) throw failure;
+      if (isStopped()) break;
+      const cause = temporaryCause(failure);
+      if (cause === undefined) throw failure;
+      await backoff.after(cause, signal);
     }
-    if (!isStopped())
-      await within(clock, backoffMs(CAMPAIGN_MS, random, failures), undefined, work.signal);
   }
   return undefined;
 }
 
-/** Returns `undefined` if the work has ended after its signal, however it has ended. */
+/** Throws the reason of the signal if the work has ended after it, however the work has ended. */
 async function unlessStopped<Result>(
   work: ClaimedWork<Result>,
   fenced: PrefixedKeys,
   signal: AbortSignal,
   claim: Claim,
-): Promise<{ readonly result: Result } | undefined> {
+): Promise<Result> {
   try {
-    const result = await work.run(fenced, signal, claim);
-    return signal.aborted ? undefined : { result };
-  } catch (failure) {
-    if (signal.aborted) return undefined;
-    throw failure;
+    return await work.run(fenced, signal, claim);
+  } finally {
+    signal.throwIfAborted();
   }
 }
 
 /** A caller that loses its place, as after a pause, joins the queue again. */
-async function untilFirst(work: ClaimedWork<unknown>): Promise<Claim> {
+async function untilFirst(work: ClaimedWork<unknown>, options: ClaimOptions): Promise<Claim> {
   for (;;) {
     try {
-      return await work.claim();
+      return await work.claim(options);
     } catch (failure) {
       if (!hasCode(failure, "LEASE_LOST", "LEASE_NOT_FOUND") || work.keys.fence?.lost.aborted)
         throw failure;
@@ -77,7 +108,7 @@ async function untilFirst(work: ClaimedWork<unknown>): Promise<Claim> {
 
 async function runWith<Result>(
   claim: Claim,
-  { keys, signal, run }: ClaimedWork<Result>,
+  { keys, options: { signal }, run }: ClaimedWork<Result>,
 ): Promise<Result> {
   const fenced = keys.fencedBy(claim);
   // `AbortSignal.any` would leave a reference in the caller's signal, which may live for long.
@@ -95,12 +126,11 @@ async function runWith<Result>(
   }
 }
 
-function comesFromOutage(failure: unknown, depth = 0): boolean {
+function temporaryCause(failure: unknown, depth = 0): RequestError | undefined {
   // A lock inside the function may be the first to notice a pause.
-  if (isOutage(failure) || hasCode(failure, "LEASE_LOST")) return true;
-  return (
-    depth < CAUSES_MAX && failure instanceof Error && comesFromOutage(failure.cause, depth + 1)
-  );
+  if (isTemporary(failure) || hasCode(failure, "LEASE_LOST")) return failure as RequestError;
+  if (depth === CAUSES_MAX || !(failure instanceof Error)) return undefined;
+  return temporaryCause(failure.cause, depth + 1);
 }
 
 /** The end of the running call of each function, by its election. */

@@ -16,6 +16,8 @@ import { WriteSet } from "./write-set.ts";
 interface SeenRange {
   span: KeySpan;
   count: number;
+  /** The sum of their versions. */
+  versions: number;
 }
 
 /** One run of a transaction's function: what it has read, and what it wants to write. */
@@ -26,6 +28,7 @@ export class Attempt {
   hasEnded = false;
   /** The mod revision of each key that was read; 0 if it was missing. */
   readonly #keys = new Map<ByteString, Revision>();
+  readonly #versions = new Map<ByteString, number>();
   readonly #ranges = new Set<SeenRange>();
 
   constructor(snapshot: Snapshot) {
@@ -34,6 +37,12 @@ export class Attempt {
 
   get hasRead(): boolean {
     return this.#keys.size + this.#ranges.size > 0;
+  }
+
+  /** For each key and range that was read, a number that each write to it changes. */
+  get versions(): ReadonlyMap<ByteString, number> {
+    const ranges = Array.from(this.#ranges, (seen) => [seen.span.from, seen.versions] as const);
+    return new Map([...this.#versions, ...ranges]);
   }
 
   /** Says of each key that was read whether it is written too. Its first key stands for a range. */
@@ -54,6 +63,7 @@ export class Attempt {
     if (writes.needsStored(key) || writes.keepsLease(key)) {
       [stored] = (await this.snapshot.read(pointQuery(fromByteString(key)))).kvs;
       this.#keys.set(key, stored?.modRevision ?? 0);
+      this.#versions.set(key, stored?.version ?? 0);
     }
     const kv = writes.over(key, stored);
     return kv && new Entry(kv);
@@ -64,13 +74,14 @@ export class Attempt {
     { reverse = false, limit = 0 }: ListSettings,
   ): AsyncGenerator<Entry, void> {
     const writes = new WriteSet(this.writes);
-    const seen: SeenRange = { span, count: 0 };
+    const seen: SeenRange = { span, count: 0, versions: 0 };
     let yielded = 0;
     const pages = this.snapshot.pages(span, { reverse });
     for await (const [key, stored] of merged(pages, writes.putsIn(span), reverse)) {
       // The function may stop here, and then depends on no later key.
       seen.span = divide(span, key, reverse).passed;
       if (stored !== undefined) seen.count++;
+      seen.versions += stored?.version ?? 0;
       this.#ranges.add(seen);
       const kv = writes.over(key, stored);
       if (kv === undefined) continue;

@@ -1,14 +1,16 @@
-import type { OperationResult } from "@holdfast/protocol/commands";
+import type { OperationResult, TxnOperation } from "@holdfast/protocol/commands";
 import { below } from "@holdfast/protocol/runtime";
 import { CALL_FIELDS, type CallOptions } from "../call-options.ts";
 import { type Fields, POSITIVE } from "../fields.ts";
 import { txnAnswer } from "../operation-answer.ts";
+import { revisionCheck } from "../operations.ts";
 import type { PrefixedKeys } from "../prefixed-keys.ts";
-import { RequestError, refused } from "../request-error.ts";
+import { detailsOf, hasCode, RequestError, refused } from "../request-error.ts";
 import { Snapshot } from "../snapshot.ts";
 import { Deadline } from "../waiting.ts";
 import { Attempt } from "./attempt.ts";
 import type { Turn } from "./retry-turns.ts";
+import { Starvation } from "./starvation.ts";
 import { Transaction } from "./transaction.ts";
 
 export interface TransactionOptions extends CallOptions {
@@ -19,7 +21,8 @@ export interface TransactionOptions extends CallOptions {
    */
   readonly timeoutMs?: number;
   /**
-   * How many times the function may run.
+   * How many times the function may run. Without this option and `timeoutMs`, the call also gives
+   * up after about two seconds if others write much faster than the function runs.
    *
    * @default 100
    */
@@ -39,16 +42,20 @@ const PAUSE_MS_MAX = 250;
 export async function runTransaction<Result>(
   keys: PrefixedKeys,
   run: (tx: Transaction) => Result | Promise<Result>,
-  { attemptsMax = ATTEMPTS_MAX, ...options }: TransactionOptions,
+  { attemptsMax: givenMax, ...options }: TransactionOptions,
 ): Promise<Result> {
   const { ports, turns } = keys.connection;
   const deadline = new Deadline(ports.clock, options);
   const prefix = keys.prefix?.text ?? "";
+  const attemptsMax = givenMax ?? ATTEMPTS_MAX;
+  const starvation = (givenMax ?? options.timeoutMs) === undefined ? new Starvation() : undefined;
   let turn: Turn | undefined;
   try {
     for (let attempts = 1; ; attempts++) {
       const attempt = new Attempt(new Snapshot(keys, () => deadline.remaining()));
+      const startedAt = ports.clock.now();
       const ran = await runOnce(attempt, run);
+      const ranMs = ports.clock.now() - startedAt;
       // New transactions would otherwise overtake the waiting ones again and again.
       const givesWay =
         turn === undefined &&
@@ -57,7 +64,8 @@ export async function runTransaction<Result>(
         attempt.writes.keys.some((key) => turns.isTaken(prefix + key));
       if (ran !== undefined && !givesWay && (await commit(keys, attempt, deadline)))
         return ran.result;
-      if (attempts === attemptsMax) throw conflictError(attempts, attempt.snapshot.loss);
+      const why = starvation?.conflict(attempt.versions, { startedAt, ranMs });
+      throwIfLast({ attempts, attemptsMax, why }, attempt.snapshot.loss);
       if (turn === undefined) {
         turn = turns.take(attempt.uses(prefix));
         await deadline.wait(Number.POSITIVE_INFINITY, turn.begun);
@@ -87,11 +95,25 @@ async function runOnce<Result>(
 
 /** Returns false after a conflict. */
 async function commit(keys: PrefixedKeys, attempt: Attempt, deadline: Deadline): Promise<boolean> {
-  const success = attempt.writes.operations();
+  const writes = attempt.writes.operations();
   // Without writes, the transaction took effect at the revision of its reads.
-  if (success.length === 0) return true;
-  const txn = { kind: "txn", compares: attempt.compares(), success, failure: [] } as const;
-  return keys.write(txn, deadline.remaining(), hasSucceeded);
+  if (writes.length === 0) return true;
+  const compares = attempt.compares();
+  // The comparisons cannot detect a key that a recovery has taken back to an older revision.
+  const check = compares
+    .slice(0, 1)
+    .map(({ key }) => revisionCheck(key, attempt.snapshot.revision));
+  const txn: TxnOperation = { kind: "txn", compares, success: [...writes, ...check], failure: [] };
+  try {
+    return await keys.write(txn, deadline.remaining(), hasSucceeded);
+  } catch (failure) {
+    if (hasCode(failure, "COMPACTED", "FUTURE_REVISION")) return false;
+    if (!hasCode(failure, "TOO_MANY_OPERATIONS")) throw failure;
+    const details = detailsOf(failure as RequestError);
+    const fence = keys.fence === undefined ? "" : `, and its locks add ${keys.fence.operations}`;
+    const message = `the function has ${compares.length} reads, with two for each range, and ${writes.length} writes${fence}: ${details.message}`;
+    throw new RequestError({ ...details, message });
+  }
 }
 
 /** The result of a conflict is so small that a session always stores it. */
@@ -99,7 +121,15 @@ function hasSucceeded(result: OperationResult): boolean {
   return result.kind === "answer-gone" || txnAnswer(result).succeeded;
 }
 
-function conflictError(attempts: number, cause: RequestError | undefined): RequestError {
-  const message = `the transaction had a conflict in each of ${attempts} attempts; read fewer keys, use add for counters, or raise attemptsMax`;
-  return new RequestError({ ...refused("CONFLICT", message), retryable: true, cause });
+function throwIfLast(
+  {
+    attempts,
+    attemptsMax,
+    why,
+  }: { attempts: number; attemptsMax: number; why: string | undefined },
+  cause: RequestError | undefined,
+): void {
+  if (attempts < attemptsMax && why === undefined) return;
+  const message = `the transaction had a conflict in each of ${attempts} attempts${why === undefined ? "" : `: ${why}`}; move slow work out of the function, read fewer keys, use add for counters, let all writers take turns with withLock, or raise attemptsMax`;
+  throw new RequestError({ ...refused("CONFLICT", message), retryable: true, cause });
 }

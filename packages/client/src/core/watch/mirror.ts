@@ -7,6 +7,7 @@ import {
   type Revision,
   toByteString,
 } from "@holdfast/protocol/runtime";
+import { Backoff } from "../backoff.ts";
 import { same, TIMEOUT } from "../call.ts";
 import { CALL_FIELDS, type CallOptions } from "../call-options.ts";
 import { isClaimKey } from "../claims/claim-key.ts";
@@ -55,16 +56,14 @@ export const MIRROR_FIELDS: Fields<MirrorOptions> = {
 const STALE_AFTER_MS = 4000;
 const CHECKS_UNTIL_STALE = 4;
 const MIRROR_BYTES_MAX: number = 256 * 1024 * 1024;
-/** The pause before the keys are read again, in ms. It doubles with each failure in a row. */
-const RELOAD_MS = { backoffMs: { min: 50, max: 5000 } };
 /** The interval at which `sync` asks a node that is behind, in ms. */
 const PROGRESS_MS = { backoffMs: { min: 10, max: 500 } };
 
 /**
  * A copy of keys in memory, which follows the cluster. It always shows the keys as they were at
  * {@link revision}, and never a part of a transaction. In an outage it keeps that state. After a
- * compaction or a restore it reads the keys again. It leaves out the keys of locks. It iterates in
- * no particular order.
+ * compaction, a recovery or a restore it reads the keys again. It leaves out the keys of locks. It
+ * iterates in no particular order.
  */
 export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
   readonly #keys: PrefixedKeys;
@@ -237,12 +236,10 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
 
   async #follow(): Promise<void> {
     const { signal } = this.#ended;
-    let failures = 0;
+    const backoff = new Backoff(this.#keys.connection.ports, "a mirror");
     while (!signal.aborted) {
       try {
         const watch = this.#watch ?? (await this.#load({ signal }));
-        await watch.startRevision;
-        failures = 0;
         // The changes go to `#apply`, so this waits for the end of the watch.
         await watch.next();
         this.close();
@@ -252,8 +249,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
         this.#error = failure;
         if (hasCode(failure, "CLOSED", "MIRROR_TOO_LARGE")) this.#end(failure);
         if (hasCode(failure, "KEYSPACE_NOT_FOUND")) this.#clear();
-        const pauseMs = backoffMs(RELOAD_MS, this.#keys.connection.ports.random, ++failures);
-        await within(this.#clock, pauseMs, undefined, signal);
+        await backoff.after(failure, signal);
       }
     }
   }

@@ -1,12 +1,13 @@
-import type { Clock, Random, Revision } from "@holdfast/protocol/runtime";
+import type { Revision } from "@holdfast/protocol/runtime";
 import type { AddressBook } from "../address-book.ts";
+import { Backoff, type BackoffPorts } from "../backoff.ts";
 import type { ClientLimits } from "../client-limits.ts";
 import { clusterChangedError } from "../cluster-identity.ts";
 import { Entry, logAsJson, readable, textOf } from "../entry.ts";
 import { BOOLEAN, COUNT, type Fields, oneOf, SIGNAL } from "../fields.ts";
 import { type KeySelector, toKeyRange } from "../key-selector.ts";
 import { recognizeCopies } from "../recognize-copies.ts";
-import { abortedError, closedError, RequestError } from "../request-error.ts";
+import { abortedError, closedError, isTemporary, RequestError } from "../request-error.ts";
 import { RetryBudget } from "../retry-budget.ts";
 import { RetryTimer } from "../retry-timer.ts";
 import type { OpenWatch, ReportedChange, WatchRequest, WatchTransport } from "./watch-transport.ts";
@@ -99,10 +100,8 @@ export const WATCH_FIELDS: Fields<WatchOptions> = {
   only: oneOf("puts", "deletions"),
 };
 
-export interface WatchPorts {
+export interface WatchPorts extends BackoffPorts {
   readonly transport: WatchTransport;
-  readonly clock: Clock;
-  readonly random: Random;
 }
 
 /**
@@ -122,11 +121,11 @@ const QUEUED_CHANGES_MAX = 1024;
 /**
  * The changes of the selected keys, each once and in order. Ends with `break` or `close`.
  *
- * If a node fails, the watch continues on the next one after the last received change. It fails
- * only if the next changes were compacted (`COMPACTED`), if a node refuses it (`WATCH_REFUSED`, or
- * `PERMISSION_DENIED` and `NOT_AUTHENTICATED` because of its user), if no node has capacity for it
- * (`OVERLOADED`), if another cluster has replaced its own (`CLUSTER_CHANGED`), if its keyspace is
- * gone (`KEYSPACE_NOT_FOUND`), or by its signal (`ABORTED`).
+ * If a node fails, the watch continues on the next one after the last received change. If no node
+ * has capacity for it, it waits. It fails only if the next changes were compacted (`COMPACTED`), if
+ * a node refuses it (`WATCH_REFUSED`, or `PERMISSION_DENIED` and `NOT_AUTHENTICATED` because of its
+ * user), if another cluster has replaced its own (`CLUSTER_CHANGED`), if its keyspace is gone
+ * (`KEYSPACE_NOT_FOUND`), or by its signal (`ABORTED`).
  */
 export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   readonly #ports: WatchPorts;
@@ -138,6 +137,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   readonly #signal: AbortSignal | undefined;
   readonly #request: Omit<WatchRequest, "startRevision">;
   readonly #retry: RetryTimer;
+  readonly #backoff: Backoff;
   readonly #closed: (watch: Watch) => void;
   readonly #acceptsCluster: (address: string, clusterId: number) => boolean;
   readonly #sink: ChangeSink | undefined;
@@ -146,9 +146,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   #nextRevision: Revision;
   #queue = new ChangeQueue();
   #stream: OpenWatch | undefined;
-  /**
-   * Nodes that refused the watch for lack of capacity or of a log-in since a node last accepted it.
-   */
+  /** Nodes that refused the watch for lack of capacity or of a log-in, in this round. */
   #refusals = 0;
   #firstClusterId: number | undefined;
   #isPaused = false;
@@ -194,6 +192,7 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
   ) {
     const { options, addresses, limits } = parts;
     this.#ports = ports;
+    this.#backoff = new Backoff(ports, "a watch");
     this.#sink = parts.sink;
     this.#signal = options.signal;
     this.#addresses = addresses;
@@ -306,8 +305,8 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
         this.fail(typeof refusal === "string" ? refusedError(refusal) : refusal),
       ended: () => this.#retryOnNextNode(),
       // The node may belong to another cluster, with other users.
-      notLoggedIn: (refusal) => this.#failUnlessOthersAccept(refusal),
-      overloaded: (reason) => this.#failUnlessOthersAccept(overloadedError(reason)),
+      notLoggedIn: (refusal) => this.#refusedByNode(refusal),
+      overloaded: (reason) => this.#refusedByNode(overloadedError(reason)),
     });
   }
 
@@ -325,10 +324,11 @@ export class Watch implements AsyncIterableIterator<Change>, AsyncDisposable {
     return !this.#isOver;
   }
 
-  #failUnlessOthersAccept(refusal: RequestError): void {
-    this.#refusals++;
-    if (this.#refusals < this.#addresses.size) this.#retryOnNextNode();
-    else this.fail(refusal);
+  #refusedByNode(refusal: RequestError): void {
+    this.#refusals = (this.#refusals + 1) % this.#addresses.size;
+    if (this.#refusals > 0) this.#retryOnNextNode();
+    else if (!isTemporary(refusal)) this.fail(refusal);
+    else void this.#backoff.after(refusal, this.#ended.signal).then(() => this.#retryOnNextNode());
   }
 
   #retryOnNextNode(): void {

@@ -202,7 +202,10 @@ function txnRefusal(
   limits: OperationLimits,
   operationsMax: number,
 ): RequestRefusalReason | undefined {
-  const operations = Math.max(txn.compares.length, txn.success.length, txn.failure.length);
+  // Only the SDK can send such a read. It returns nothing, and checks a revision (decision 83).
+  const last = txn.success.at(-1);
+  const checks = last?.kind === "range" && last.query.countOnly && last.query.skipsCount ? 1 : 0;
+  const operations = Math.max(txn.compares.length, txn.success.length - checks, txn.failure.length);
   if (operations > operationsMax) return "too-many-operations";
   if (txn.compares.some(({ key }) => key.length === 0)) return "key-not-provided";
   const left = operationsMax - operations;

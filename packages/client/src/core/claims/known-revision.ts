@@ -1,0 +1,35 @@
+import { type Clock, isRevisionJump, type Millis, type Revision } from "@holdfast/protocol/runtime";
+
+/** What a holder knew when it sent a request. */
+interface RevisionBefore {
+  readonly revision: Revision;
+  /** Whether writes do not explain the revision of the response. */
+  jumpsTo(revision: Revision): boolean;
+  /** Call this if no recovery lies before the revision of the response. */
+  continuesTo(revision: Revision): void;
+}
+
+/** The latest revision up to which the holder of a claim knows of no recovery (decision 83). */
+export class KnownRevision {
+  readonly #clock: Clock;
+  #revision: Revision;
+  /** The store had at most that revision at this time. */
+  #at: Millis;
+
+  constructor(clock: Clock, revision: Revision, askedAt: Millis) {
+    this.#clock = clock;
+    this.#revision = revision;
+    this.#at = askedAt;
+  }
+
+  beforeRequest(): RevisionBefore {
+    const [revision, at, askedAt] = [this.#revision, this.#at, this.#clock.now()];
+    return {
+      revision,
+      jumpsTo: (later) => isRevisionJump(revision, later, this.#clock.now() - at),
+      continuesTo: (later) => {
+        if (later >= this.#revision) [this.#revision, this.#at] = [later, askedAt];
+      },
+    };
+  }
+}
