@@ -1,3 +1,6 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { formatClusterConfig } from "@holdfast/config";
 import { eventually, freePorts, type NodeProcess } from "@holdfast/testkit";
 import { describe, expect, test } from "vitest";
 import { type EtcdctlResult, etcdctl } from "../etcd/etcd-tools.ts";
@@ -38,6 +41,21 @@ async function start(node: NodeProcess): Promise<void> {
   };
   await eventually(caughtUp, { within: 30_000, what: `${node.id} has caught up` });
 }
+
+test.for([
+  ["of another cluster", { cluster: "other" }, ["--yes"], "describes the cluster other"],
+  ["that removes nodes without --yes", {}, [], "confirm the removal of n2, n3 with --yes"],
+] as const)("member apply refuses a file %s", async ([, changes, flags, reason]) => {
+  const { config, directory } = cluster();
+  const file = join(directory, "one.yaml");
+  const nodes = config.nodes.slice(0, 1);
+  await writeFile(file, formatClusterConfig({ ...config, nodes, ...changes }));
+
+  const refusal = await run("member", "apply", file, ...flags);
+
+  expect(refusal).toMatchObject({ code: 1, stderr: expect.stringContaining(reason) });
+  expect(rowsOf(await prints("member", "list"))).toHaveLength(3);
+});
 
 test("member list shows addresses and roles, and -o json has etcd's field names", async () => {
   const leader = await cluster().leader();

@@ -1,5 +1,5 @@
 import { resolve, sep } from "node:path";
-import { addressOf, endpointsOf } from "@holdfast/base";
+import { addressOf, endpointsOf, LEARNERS_MAX } from "@holdfast/base";
 import { addressIdentity, overlap } from "./address.ts";
 import type { ClusterConfig, NodeConfig, RaftTimings, TlsPorts } from "./cluster-config.ts";
 
@@ -15,11 +15,8 @@ export interface BrokenRule {
  * start an election.
  */
 const HEARTBEATS_PER_ELECTION = 3;
-/**
- * One less than the replica's limit, which leaves room for a new voter. The leader sends the whole
- * log to each learner.
- */
-const LEARNERS_MAX = 3;
+/** Standbys and read replicas leave room for one new voter among the learners. */
+const NON_VOTERS_MAX = LEARNERS_MAX - 1;
 
 /**
  * Checks the rules that involve several fields: unique names, addresses and directories, and
@@ -58,8 +55,8 @@ function checkTimings({ heartbeatMs, electionTimeoutMs }: RaftTimings): readonly
 
 function checkRoles(nodes: readonly NodeConfig[]): readonly BrokenRule[] {
   const learners = nodes.filter(({ role }) => role !== "voter").length;
-  if (learners <= LEARNERS_MAX && learners < nodes.length) return [];
-  const expected = `at least one voter, and at most ${LEARNERS_MAX} standbys and read replicas`;
+  if (learners <= NON_VOTERS_MAX && learners < nodes.length) return [];
+  const expected = `at least one voter, and at most ${NON_VOTERS_MAX} standbys and read replicas`;
   const found = `${learners} standbys and read replicas among ${nodes.length} nodes`;
   return [{ path: ["nodes"], expected, found }];
 }

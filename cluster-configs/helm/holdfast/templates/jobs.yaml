@@ -1,5 +1,5 @@
 {{- $name := include "holdfast.name" . }}
-{{- $apply := list "member" "apply" "/config/cluster.yaml" "--timeout" "60000" }}
+{{- $apply := list "member" "apply" "/config/cluster.yaml" "--yes" "--timeout" "60000" }}
 {{- $commands := list $apply }}
 {{- if .Values.rootPassword.secretName }}
 {{- $commands = prepend $commands (list "auth" "enable" "--add-root" "--timeout" "60000") }}

@@ -1,6 +1,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { HoldfastError, type Outcome } from "@holdfast/base";
 import {
+  AdminEndpoint,
   type ClusterAdmin,
   type ClusterMember,
   connectAdmin,
@@ -54,6 +55,15 @@ export class MemberChanges implements Disposable {
     this.#endpoints = endpoints;
     this.#timeoutMs = timeoutMs;
     this.#admin = connectAdmin(endpoints);
+  }
+
+  /** The name of the cluster at the endpoints. */
+  async clusterName(): Promise<string | undefined> {
+    const call = { timeoutMs: this.#timeoutMs };
+    await this.#admin.members(call);
+    using node = new AdminEndpoint(this.#admin.endpoint as string);
+    // The other fields may be of another version, so this does not parse the whole file.
+    return /^cluster: ["']?(.*?)["']?$/m.exec(await node.clusterFile(call))?.[1];
   }
 
   async plan(): Promise<readonly MemberStep[]> {

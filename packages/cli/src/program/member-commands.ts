@@ -54,6 +54,7 @@ function addApply({ action }: Context, member: Command): void {
     .description("bring the members and their roles to those of a cluster file, in safe steps")
     .option("--dry-run", "print the plan, and change nothing")
     .option("--only-remove", "add no node, and change nothing unless a node must leave")
+    .option("--yes", "remove nodes without a question")
     .addHelpText(
       "after",
       examples(

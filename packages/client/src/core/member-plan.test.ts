@@ -46,6 +46,7 @@ test.each([
   ["ABC", "ABD", { down: "c" }, "add d, abd, remove c"],
   ["ABCxyz", "abcXYZ", { shop: "ABCxyz" }, "xyz"],
   ["ABCxyz", "ABCDExyz", {}, "add d, abcd, add e, abcde"],
+  ["ABCDExyz", "ABCFGxyz", { down: "de" }, "add f, abcf, remove d, remove e, add g, abcfg"],
   ["ABCdef", "ABCxyz", {}, "add x, remove d, add y, remove e, add z, remove f"],
 ])("the plan from %s to %s with %o is: %s", (from, to, given, expected) => {
   const steps = planMembers(file(to), cluster(from, given));
@@ -64,6 +65,15 @@ test.each([
   ["ABCxyz", "ABCxyz", { shop: "ABCxy" }, "the replicas of shop are not in place"],
 ])("the way from %s to %s with %o waits: %s", (from, to, given, reason) => {
   expect(nextMemberStep(file(to), cluster(from, given))).toEqual({ kind: "wait", reason });
+});
+
+test("the wait for a node that has not joined says what a removed node needs", () => {
+  const state = cluster("Ab", { down: "b" });
+  const members = state.members.map((one) => ({ ...one, isStarted: one.isConnected }));
+
+  expect(nextMemberStep(file("AB"), { ...state, members })).toMatchObject({
+    reason: expect.stringMatching(/waits for b to join.*--rejoin/),
+  });
 });
 
 test("a file is refused if a keyspace would lose a voter", () => {

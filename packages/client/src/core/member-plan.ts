@@ -1,10 +1,7 @@
-import { clusterSafety } from "@holdfast/protocol/runtime";
+import { clusterSafety, LEARNERS_MAX } from "@holdfast/protocol/runtime";
 import type { ClusterMember } from "./cluster-admin.ts";
 import type { KeyspaceDescription } from "./keyspaces.ts";
 import { RequestError, refused } from "./request-error.ts";
-
-/** The leader refuses a further learner at this number. */
-const LEARNERS_MAX = 4;
 
 /** A node of a cluster file. */
 export interface WantedNode {
@@ -69,10 +66,14 @@ export function planMembers(wanted: readonly WantedNode[], state: MemberState): 
     for (const name of names) voters.add(name);
   };
   const isFull = (): boolean => present.size - voters.size >= LEARNERS_MAX;
+  // A vote for a node that is down would wait for it, and the file takes that vote away anyway.
+  const votesMeanwhile = (node: string): boolean =>
+    goal.includes(node) ||
+    (voters.has(node) && members.some(({ name, isConnected }) => name === node && isConnected));
 
   retire(leaving().filter((name) => !hasJoined(name)));
   for (const { id: name, peer } of wanted.filter(({ id }) => !present.has(id))) {
-    if (isFull()) setVoters([...present].filter((each) => voters.has(each) || goal.includes(each)));
+    if (isFull()) setVoters([...present].filter(votesMeanwhile));
     const excess = Math.max(0, present.size - voters.size - LEARNERS_MAX + 1);
     retire(
       leaving()
@@ -174,6 +175,9 @@ function whyAbsent(names: readonly string[], { members }: MemberState): string |
   const absent = names.filter(
     (node) => !members.some(({ name, isConnected }) => name === node && isConnected),
   );
+  const unjoined = members.filter(({ name, isStarted }) => absent.includes(name) && !isStarted);
+  if (unjoined.length > 0)
+    return `the cluster waits for ${unjoined.map(({ name }) => name).join(", ")} to join: start each node with the file; one that was removed before needs an empty directory, or serve --rejoin`;
   if (absent.length > 0) return `no connection to ${absent.join(", ")}`;
   const joining = members.find(({ becomesVoter }) => becomesVoter);
   return joining && `${joining.name} has not caught up`;

@@ -1,13 +1,8 @@
 import type { MemberId, StoreId } from "@holdfast/base";
+import { LEARNERS_MAX } from "@holdfast/base";
 import { type Membership, NO_MEMBERSHIP } from "@holdfast/raft";
 import { describe, expect, test } from "vitest";
-import {
-  type ClusterView,
-  LEARNERS_MAX,
-  MEMBERS_MAX,
-  planChange,
-  RESERVED_STORE,
-} from "./plan-change.ts";
+import { type ClusterView, MEMBERS_MAX, planChange, RESERVED_STORE } from "./plan-change.ts";
 
 const NEW = 99 as MemberId;
 const add = {

@@ -1,4 +1,4 @@
-import { HoldfastError, hexId, type MemberId, type StoreId } from "@holdfast/base";
+import { HoldfastError, hexId, LEARNERS_MAX, type MemberId, type StoreId } from "@holdfast/base";
 import type { MemberProfile, Membership, MembershipTarget } from "@holdfast/raft";
 import type { MembershipRequest } from "./leader-request.ts";
 
@@ -7,11 +7,6 @@ import type { MembershipRequest } from "./leader-request.ts";
  * that every cluster can add a member for one that it has removed.
  */
 export const MEMBERS_MAX = 31;
-/**
- * The maximum number of learners: three standbys, and one new voter. The leader sends the whole log
- * to each.
- */
-export const LEARNERS_MAX = 4;
 
 /** The peer address of a member that has no peer port. Nothing can listen on port 0. */
 export const NO_PEER_ADDRESS = "localhost:0";
