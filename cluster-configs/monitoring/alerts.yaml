@@ -112,6 +112,14 @@ groups:
           summary: "{{ $labels.instance }} uses more than 80 % of limits.quotaBytes. At 100 % the cluster refuses writes."
           next: "Compact old revisions, delete keys, or raise the quota."
 
+      - alert: HoldfastLimitNearlyUsed
+        expr: max without (instance) (holdfast_limit_used_ratio{job="holdfast", limit!="quota"}) > 0.8
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Keyspace {{ $labels.keyspace }} uses more than 80 % of the limit "{{ $labels.limit }}".'
+          next: "`holdfast doctor` names the remedy: docs/reference/limits.md#warnings."
+
       - alert: HoldfastCertificateExpires
         expr: holdfast_certificate_expiry_days{job="holdfast"} < 14
         labels: { severity: warning }

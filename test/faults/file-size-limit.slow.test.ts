@@ -36,8 +36,10 @@ test("nodes with a limit on file sizes refuse writes in time, and continue after
   limitFiles(raised, "unlimited");
 
   await eventually(async () => (await cluster.leader()) === raised, WITHIN);
-  await eventually(() => client.put("after", "1"), WITHIN);
+  // A quorum needs a second node with space.
+  await expect(client.put("after", "1")).rejects.toMatchObject({ code: "NO_SPACE" });
   for (const node of cluster.others(raised)) limitFiles(node, "unlimited");
+  await eventually(() => client.put("after", "1"), WITHIN);
   await untilAllCaughtUp(cluster);
   expect(await found(client, acknowledged)).toEqual(acknowledged);
 });

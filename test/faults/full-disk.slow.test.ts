@@ -1,12 +1,16 @@
+import { randomBytes } from "node:crypto";
+import { join } from "node:path";
 import { UniqueWrites } from "@holdfast/chaos";
 import { connect, EtcdEndpoint } from "@holdfast/client";
-import { eventually } from "@holdfast/testkit";
+import { eventually, startCluster, temporaryDirectory } from "@holdfast/testkit";
 import { beforeEach, expect, test } from "vitest";
 import { expectLinearizable } from "../support/history-checks.ts";
 import { requireTool } from "../support/require-tool.ts";
+import { holdfast } from "../support/run-command.ts";
 import { untilAllCaughtUp } from "../support/shared-cluster.ts";
 import { ClusterOnSmallDisks } from "./cluster-on-small-disks.ts";
 import { diskSpaceOf, untilDiskSpaceIs } from "./node-disk-space.ts";
+import { SmallDisk } from "./small-disk.ts";
 
 const MIB = 1024 * 1024;
 const WITHIN = { within: 15_000 };
@@ -61,7 +65,7 @@ test("a leader with a full disk transfers leadership, stores its state in the re
   expectLinearizable(writes.history, { atLeast: 1_000 });
 });
 
-test("with all disks full, nodes refuse writes with etcd's error and serve reads, and continue when there is space", async () => {
+test("with all disks full, nodes refuse puts with etcd's error, serve reads and deletions, and continue when there is space", async () => {
   await using small = await ClusterOnSmallDisks.start();
   const { cluster, disks } = small;
   await using writes = new UniqueWrites("all-full/", LOAD);
@@ -100,12 +104,37 @@ test("with all disks full, nodes refuse writes with etcd's error and serve reads
   expect(await client.get("late")).toBeUndefined();
   expect(await writes.lost(client)).toEqual([]);
   expectLinearizable(writes.history, { atLeast: 100 });
+  const deletion = await client.withLock("cleanup", () => client.delete({ prefix: "all-full/" }));
+  expect(deletion.deleted).toBeGreaterThan(0);
 
   await Promise.all(disks.map((disk) => disk.free()));
 
   await eventually(() => client.put("late", "3"), WITHIN);
   expect((await client.get("late"))?.text()).toBe("3");
   await untilAllCaughtUp(cluster);
+});
+
+test("a node that fills its volume stops puts early, and continues by itself after a deletion", async () => {
+  await using directory = await temporaryDirectory();
+  await using disk = await SmallDisk.mount(join(directory.path, "n1"), 400 * MIB);
+  await using cluster = await startCluster({ nodes: 1, directory: directory.path });
+  await using client = await cluster.connect({ callTimeoutMs: 30_000 });
+  const status = async () => (await holdfast(["status", `--endpoints=${cluster.endpoints}`])).stdout;
+  const value = randomBytes(500_000);
+  const fill = async (): Promise<never> => {
+    for (let at = 0; ; at++) await client.put(`large/${at}`, value);
+  };
+
+  await expect(fill()).rejects.toMatchObject(NO_SPACE);
+  expect(await disk.freeBytes()).toBeGreaterThan(64 * MIB);
+  await disk.fill({ leaving: 100 * MIB });
+  await cluster.restart("n1");
+  await expect.poll(status, { timeout: 15_000 }).toMatch(/^NO SPACE: /);
+
+  await client.delete({ prefix: "large/" });
+
+  await eventually(() => client.put("after", "1"), { within: 30_000 });
+  await expect.poll(status, { timeout: 15_000 }).toMatch(/^HEALTHY/);
 });
 
 test("a node starts on a disk without free space, reports it, and serves reads", {

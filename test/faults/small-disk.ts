@@ -7,7 +7,7 @@ import { eventually } from "@holdfast/testkit";
 const MIB = 1024 * 1024;
 const FILLER = "filler";
 
-/** A small file system in memory for a node's directory. Tests fill it with a file of their own. */
+/** A small file system for a node's directory. Tests fill it with a file of their own. */
 export class SmallDisk implements AsyncDisposable {
   readonly path: string;
   #isMounted = true;
@@ -19,6 +19,14 @@ export class SmallDisk implements AsyncDisposable {
   static async mount(path: string, bytes: number): Promise<SmallDisk> {
     await mkdir(path, { recursive: true });
     run("mount", "-t", "tmpfs", "-o", `size=${bytes}`, "holdfast-test", path);
+    return new SmallDisk(path);
+  }
+
+  /** Mounts ext4 from a file beside `path`. Unlike tmpfs, it does not count as memory of a cgroup. */
+  static async mountImage(path: string, bytes: number): Promise<SmallDisk> {
+    await mkdir(path, { recursive: true });
+    run("mkfs.ext4", "-q", "-m", "0", `${path}.img`, `${bytes / MIB}M`);
+    run("mount", "-o", "loop", `${path}.img`, path);
     return new SmallDisk(path);
   }
 

@@ -245,6 +245,8 @@ tests:
           series: 'holdfast_audit_lost_lines_total{job="holdfast", instance="n1"}',
           values: "0+1x120",
         }
+      - series: 'holdfast_limit_used_ratio{job="holdfast", instance="n1", keyspace="default", limit="leases"}'
+        values: "0.85x120"
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 100m
@@ -258,6 +260,7 @@ tests:
           - { labels: '{alertname="HoldfastNodeBehind"}', value: 1 }
           - { labels: '{alertname="HoldfastDiskFillsUp"}', value: 1 }
           - { labels: '{alertname="HoldfastQuotaNearlyUsed"}', value: 1 }
+          - { labels: '{alertname="HoldfastLimitNearlyUsed"}', value: 1 }
           - { labels: '{alertname="HoldfastCertificateExpires"}', value: 1 }
           - { labels: '{alertname="HoldfastAuditLinesLost"}', value: 1 }
           - { labels: '{alertname="HoldfastBackupStopped"}', value: 1 }

@@ -7,6 +7,7 @@ import https from "node:https";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { promisify } from "node:util";
+import { type ConnectOptions, connect, type Holdfast } from "@holdfast/client";
 import { createAuthority, issueCertificate } from "@holdfast/certificates/create";
 import {
   type Cluster,
@@ -19,6 +20,7 @@ import {
 import { startEtcd } from "../etcd/etcd-cluster.ts";
 import { etcdTool } from "../etcd/etcd-tools.ts";
 import { type GoProgram, THIS_CHECKOUT } from "./load-process.ts";
+import { SmallDisk } from "../faults/small-disk.ts";
 import { MemoryGroup } from "./memory-group.ts";
 
 const READY_WITHIN_MS = 600_000;
@@ -38,6 +40,8 @@ export interface Conditions {
   readonly flags?: readonly string[];
   /** The limit of each member's cgroup. Default: none. */
   readonly memoryMiB?: number | undefined;
+  /** The size of each member's own volume. Default: they share a temporary directory. */
+  readonly volumeMiB?: number;
 }
 
 /** A cluster of etcd or of `holdfast-etcd`. Both start with the same flags. */
@@ -86,6 +90,15 @@ export class Deployment implements AsyncDisposable {
   async checkRunning(during: string): Promise<void> {
     if (this.nodes.every((node) => node.isRunning)) return;
     throw new Error(`a member ended during ${during}\n${await this.#cluster?.lastLogLines()}`);
+  }
+
+  /** Connects the SDK, with the certificates. */
+  connect(options: ConnectOptions = {}): Promise<Holdfast> {
+    const at = this.certificates;
+    const [ca, cert, key] = ["ca", "cert", "key"].map(
+      (name) => at && readFileSync(`${at}/${name}.pem`),
+    );
+    return connect(this.endpoints, { ...options, tls: at !== undefined && { ca, cert, key } });
   }
 
   holdfast(...args: readonly string[]): Promise<{ readonly stdout: Buffer }> {
@@ -144,7 +157,7 @@ export class Deployment implements AsyncDisposable {
 
   async #start(
     store: string,
-    { nodes, tls, links, memoryMiB, flags = [] }: Conditions,
+    { nodes, tls, links, memoryMiB, volumeMiB, flags = [] }: Conditions,
     program: GoProgram,
   ): Promise<void> {
     const directory = await temporaryDirectory();
@@ -166,6 +179,10 @@ export class Deployment implements AsyncDisposable {
     });
     this.#cluster = cluster;
     this.#cleanUps.push(() => cluster.stop());
+    for (const node of volumeMiB === undefined ? [] : cluster.nodes) {
+      const disk = await SmallDisk.mountImage(node.data, (volumeMiB ?? 0) * MIB);
+      this.#cleanUps.push(() => node.kill().then(() => disk[Symbol.asyncDispose]()));
+    }
     if (links) {
       const targets = cluster.nodes.map(({ peer }) => peer);
       const listen = (await freePorts(nodes)).map((port) => `127.0.0.1:${port}`);

@@ -72,11 +72,13 @@ test("a member with 256 MiB refuses what clients ask beyond its memory, and keep
     expect(await run(load), load).toEqual(["ResourceExhausted"]);
   expect(await run("leases:100000")).toEqual(["OK", "ResourceExhausted"]);
   using other = program.connect(first, { keyspace: "other" });
-  expect(await run("leases:1", other)).toEqual(["ResourceExhausted"]);
+  expect(await run("leases:1", other)).toEqual(["OK"]);
+  const { stdout } = await cluster.holdfast("status");
+  expect(String(stdout)).toMatch(/^DEGRADED: .* the keyspace default refuses new leases/);
   expect(await run("connections:9000")).toEqual(["OK", "Unavailable"]);
   // etcd's client has no code for a refused watch.
   expect(await run("watches:100000")).toEqual(["OK", "Unknown"]);
-  expect(await run("watches:1", other)).toEqual(["Unknown"]);
+  expect(await run("watches:1", other)).toEqual(["OK"]);
   expect(await run("large:4")).toEqual(["OK"]);
 });
 
@@ -101,6 +103,32 @@ test("a node refuses a deletion and a lease that its memory could not end", asyn
   await expect(fill("leased", { lease })).rejects.toMatchObject(refusal);
   await store.put("leased/0/0", "an update", { lease });
   expect(await store.delete({ prefix: "plain/1" })).toMatchObject({ deleted: 11_000 });
+  const metrics = await cluster.node("n1").metrics();
+  const ofLease = 'holdfast_limit_used_ratio{keyspace="default",limit="lease-keys"}';
+  expect(metrics.get(ofLease)).toBeCloseTo(1);
+  const { stdout } = await holdfast(["status", `--endpoints=${cluster.endpoints}`]);
+  expect(stdout).toContain("uses 99 % of the keys that one lease may have");
+});
+
+test("a node with 256 MiB deletes 26,000 keys of 2,000 bytes only in steps", {
+  tags: "release",
+  timeout: 300_000,
+}, async (context) => {
+  requireTool("go", context);
+  if (!MemoryGroup.isAvailable) context.skip("needs cgroups: run as root on Linux");
+  await using program = await goProgram();
+  const conditions = { nodes: 1, tls: false, memoryMiB: 256 };
+  await using cluster = await Deployment.start(THIS_CHECKOUT, conditions, program);
+  await using store = await cluster.connect({ callTimeoutMs: 60_000 });
+  const keyOf = (at: number) => `p/${at}/${randomBytes(1_000).toString("hex")}`;
+  for (let part = 0; part < 52; part++)
+    await Promise.all(Array.from({ length: 500 }, (_, at) => store.put(keyOf(at), "")));
+
+  await expect(store.delete({ prefix: "p/" })).rejects.toMatchObject({ code: "TOO_MANY_KEYS" });
+  const { deleted } = await store.delete({ prefix: "p/" }, { atomic: false });
+
+  expect(deleted).toBe(26_000);
+  await cluster.checkRunning("the deletion");
 });
 
 test("a node whose memory is lowered runs the oldest keyspaces that fit, and reports the others", {
@@ -164,21 +192,15 @@ test("a restore refuses a deletion in the backup that needs more than its memory
     holdfast(["snapshot", "restore", target, `--config=${at("cluster.yaml")}`, ...flags], {
       enter: container.prefix,
     });
-  const refusal = "the restore has the memory for a deletion of 78643 keys";
+  const refusal = "the restore has the memory for writes of 48 MiB, but an earlier one needs 49 MiB";
   const embedded = { data: at("embedded"), restoreFrom: target, timeoutMs };
 
   expect(await restore()).toMatchObject({ code: 1, stderr: expect.stringContaining(refusal) });
-  await expect(open({ ...embedded, config: { limits: { memoryBytes: bytes } } })).rejects.toThrow(
-    refusal,
-  );
 
   expect(await readdir(directory.path)).not.toContain("restored");
   expect((await restore(`--revision=${revision - 1}`)).stdout).toContain("80000 keys");
-  await (await open(embedded)).close();
-  await using small = await open({
-    data: embedded.data,
-    config: { limits: { memoryBytes: bytes } },
-  });
+  // A configured budget does not keep an old write from replaying.
+  await using small = await open({ ...embedded, config: { limits: { memoryBytes: bytes } } });
   expect(await small.get("0/0")).toBeUndefined();
 });
 

@@ -166,6 +166,7 @@ export const PARTS: readonly Part[] = [
     tools: [...ETCD, ...KERNEL],
     watches: /^packages\/(storage|replica|node)\//,
   },
+  { name: "extremes", files: /performance\/extreme-requests/, tools: [...ETCD, "loop"] },
   {
     name: "memory",
     files: /performance\/(memory-limit|one-gibibyte|a-million)/,

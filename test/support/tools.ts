@@ -42,6 +42,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   netns: { probe: ["unshare", "--net", "ip", "link"], debian: ["iproute2"], needs: ROOT },
   iptables: { probe: ["iptables", "-L", "-n"], debian: ["iptables"], needs: ROOT },
   tmpfs: { probe: ["unshare", "--mount", "mount", "-t", "tmpfs", "tmpfs", "/tmp"], needs: ROOT },
+  loop: { probe: ["losetup", "--find"], debian: ["mount", "e2fsprogs"], needs: ROOT },
   tbf: {
     probe: ["unshare", "--net", "tc", "qdisc", "add", "dev", "lo", "root", "tbf", ...ANY_RATE],
     debian: ["iproute2"],

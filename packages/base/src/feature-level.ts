@@ -11,8 +11,10 @@ export type FeatureLevel = number;
 export const FIRST_LEVEL: FeatureLevel = 1;
 /** The level of all formats that are new in version 0.2.0. */
 export const SECOND_LEVEL: FeatureLevel = 2;
+/** The level of all formats that are new in version 0.3.0. */
+export const THIRD_LEVEL: FeatureLevel = 3;
 /** The highest level that this build reads. */
-export const NEWEST_LEVEL: FeatureLevel = 2;
+export const NEWEST_LEVEL: FeatureLevel = 3;
 
 /** Tells an operator that a build is too old for the formats of its cluster. */
 export function newerBuildMessage(reads: FeatureLevel, written: FeatureLevel): string {

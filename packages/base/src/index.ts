@@ -40,6 +40,7 @@ export {
   NEWEST_LEVEL,
   newerBuildMessage,
   SECOND_LEVEL,
+  THIRD_LEVEL,
 } from "./feature-level.ts";
 export {
   type BootId,
@@ -67,6 +68,7 @@ export { RenewedMap, RenewedSet } from "./renewed-collections.ts";
 export {
   commitPart,
   isFullScan,
+  scannedBytes,
   needRows,
   needScan,
   pause,

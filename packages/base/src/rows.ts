@@ -14,7 +14,7 @@ export interface RowScan {
   readonly to: ByteString;
   /** Maximum number of rows. See {@link isFullScan}. */
   readonly limit: number;
-  /** The scan also ends with the row at which its values reach this size. Default: no limit. */
+  /** The scan also ends with the row at which keys and values reach this size. Default: no limit. */
   readonly bytesMax?: number;
   /** Reads in descending order. */
   readonly reverse?: boolean;
@@ -25,9 +25,12 @@ export interface RowScan {
 /** Whether the rows of a scan reach one of its limits. Otherwise its range has no more rows. */
 export function isFullScan({ limit, bytesMax }: RowScan, rows: readonly Row[]): boolean {
   if (rows.length >= limit) return true;
-  return (
-    bytesMax !== undefined && rows.reduce((sum, { value }) => sum + value.length, 0) >= bytesMax
-  );
+  return bytesMax !== undefined && scannedBytes(rows) >= bytesMax;
+}
+
+/** The size of rows for {@link RowScan.bytesMax}. */
+export function scannedBytes(rows: readonly Row[]): number {
+  return rows.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
 }
 
 /**

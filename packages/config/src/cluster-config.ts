@@ -31,9 +31,8 @@ export interface RaftTimings {
 /** Limits that apply to every node. */
 export interface ClusterLimits {
   /**
-   * Free disk space that must remain on a node, in bytes. With less, the node refuses writes, and a
-   * leader transfers its leadership to a node with enough space. Below 64 MiB, a burst of writes
-   * may fill the disk before the node notices.
+   * Free disk space that puts must leave on a node, in bytes. The node adds a margin of up to 96 MiB
+   * (decision 16).
    *
    * @default 67108864 (64 MiB)
    */

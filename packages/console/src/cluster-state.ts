@@ -267,7 +267,7 @@ function problemsOfNode(node: SeenNode): readonly Problem[] {
     .map((error): Problem => {
       const [cause = "", next = ""] = error
         .replace(/^NOSPACE: /, "")
-        .split(/(?<=\)\.|writes are refused): ?/);
+        .split(/(?<=\)\.|writes are refused|deletions continue): ?/);
       return { severity: "bad", title: `${name} reports a problem`, cause, next };
     });
   const warnings = report.warnings.map((warning): Problem => {

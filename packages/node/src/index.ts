@@ -1,5 +1,6 @@
 export { type HealthCheck, type HealthChecks, READINESS_CHECKS } from "./health-checks.ts";
 export { endStreams, type KeyspaceServices, type ServiceOptions } from "./keyspace-services.ts";
+export { type LimitInUse, limitsInUse, WARNING_SHARE } from "./limits-in-use.ts";
 export { Node } from "./node.ts";
 export type { Joining, NodeParts } from "./node-parts.ts";
 export type { NodeStatus } from "./node-status.ts";

@@ -92,7 +92,7 @@ export class NodeServices {
   readonly #options: ServiceOptions;
   readonly #answers: LargeAnswers;
   readonly #streamedAnswers: LargeAnswers;
-  readonly #watchMemory = { bytes: 0 };
+  readonly #watchMemory = { bytes: 0, replicaCount: () => this.#budgets.replicaCount };
   readonly #waiting = { bytes: 0 };
 
   constructor(
@@ -156,7 +156,6 @@ export class NodeServices {
       locks: new LockService(kv, queue),
       elections: new ElectionService(kv, queue, watches),
       sessions: new SessionService({
-        wallClock: this.#host.wallClock,
         replica,
         calls,
         clock,

@@ -58,6 +58,8 @@ export class NamedKeyspaces implements Hosting {
     this.clock = new AlignedClock(host.clock, replicas.options.raft.electionTimeoutMs);
     this.#host = host;
     this.#reporting = new RepeatedStep(host.clock, () => this.#report());
+    replicas.budgets.plannedReplicas = () =>
+      1 + catalogue.current.keyspaces.filter((one) => isPlacedOn(one, host.self.name)).length;
     catalogue.onChange(() => this.review());
     keyspaces.onChange(() => this.#linksChanged());
     keyspaces.onRestore((id) => {
@@ -185,9 +187,10 @@ export class NamedKeyspaces implements Hosting {
 
   #report(): Millis {
     const { bootId, replica, isAbsent } = this.#system;
-    // A closed replica no longer follows the free space.
-    const { diskFullReason } =
-      (isAbsent ? this.#host.storage.space?.status : replica.status()) ?? {};
+    // A closed replica no longer follows the free space, and a small one may use more of it.
+    const diskFullReason =
+      this.#host.storage.space?.status.diskFullReason ??
+      (isAbsent ? undefined : replica.status().diskFullReason);
     const replicas = [...this.#hosted.values()].map((hosted) => hosted.report());
     const takesWork = !this.#isStopping && diskFullReason === undefined;
     const { replicasMax } = this.#host;

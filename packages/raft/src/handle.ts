@@ -30,7 +30,7 @@ export function handle(state: RaftState, input: Input): void {
     case "persisted":
       return onPersisted(state, input.seq);
     case "state-durable":
-      return onStateDurable(state, input.index);
+      return onStateDurable(state, input.index, input.isDiskTight);
     case "entries-fetched":
       if (role.kind === "leader") onEntriesFetched(state, role, input.fetchId, input.entries);
       return;

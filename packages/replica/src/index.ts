@@ -5,6 +5,7 @@ export { StateDivergedError } from "./corruption-check.ts";
 export { quotaWarning } from "./disk-space/quota.ts";
 export { type HealingView, isStandby, seconds, stableMs } from "./healing/review-healing.ts";
 export { LeaderMonitor } from "./leader-monitor.ts";
+export type { LimitName, LimitUsage } from "./limits/limit-usage.ts";
 export { isCritical } from "./membership/critical-node.ts";
 export { type ForcedQuorum, forceQuorum } from "./membership/force-quorum.ts";
 export type { MembershipRequest } from "./membership/leader-request.ts";

@@ -1,9 +1,10 @@
 import type { ClusterId, HoldfastError, LogIndex, MemberId, Revision } from "@holdfast/base";
-import { decodeBatchHeader, type Operation } from "@holdfast/protocol/commands";
+import { decodeBatchHeader } from "@holdfast/protocol/commands";
 import type { Effects, Entry, Membership, Message, SnapshotMeta, Transition } from "@holdfast/raft";
 import type { Engine, StateDirectories, WriteAheadLog } from "@holdfast/storage";
 import { ActiveState } from "./apply/applied-state.ts";
 import { StateAge } from "./apply/state-age.ts";
+import { ClusterClock } from "./cluster-clock.ts";
 import { CoreLoop } from "./consensus/core-loop.ts";
 import { LogReader } from "./consensus/log-reader.ts";
 import { LogWriter } from "./consensus/log-writer.ts";
@@ -15,10 +16,12 @@ import { SlowDiskWatch } from "./disk-space/slow-disk-watch.ts";
 import { StallWatch } from "./disk-space/stall-watch.ts";
 import { MemberLeases } from "./leases/member-leases.ts";
 import { MemberLevels } from "./levels/member-levels.ts";
+import { LimitsKeeper, limitsOf } from "./limits/limits-keeper.ts";
 import type { MemberContext } from "./member-context.ts";
 import { MembershipAdmin } from "./membership/membership-admin.ts";
 import { OwnMembership } from "./membership/removal.ts";
-import type { NodeBudgets, ReplicaCounts, ReplicaMemory } from "./node-budgets.ts";
+import type { NodeBudgets, ReplicaMemory } from "./node-budgets.ts";
+import { MemberReports } from "./peers/member-reports.ts";
 import type { NodePlaces } from "./peers/node-places.ts";
 import type { PeerPresence } from "./peers/peer-presence.ts";
 import type { PeerRequests } from "./peers/peer-requests.ts";
@@ -27,11 +30,9 @@ import type { DiskSpace } from "./ports/disk-space.ts";
 import type { DiskObserver, SnapshotObserver } from "./ports/observers.ts";
 import type { PeerMessage, SnapshotAnswer, SnapshotRequest } from "./ports/peer-messages.ts";
 import type { ConfiguredNode, PeerNetwork } from "./ports/peer-network.ts";
-import { checkMemory } from "./propose/memory-check.ts";
 import { NodeSession } from "./propose/node-session.ts";
 import { Proposer } from "./propose/proposer.ts";
 import { PhaseTimes } from "./propose/request-phases.ts";
-import type { ReplicaCall } from "./replica-api.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
 import { Snapshots } from "./snapshot/snapshots.ts";
 
@@ -71,6 +72,8 @@ export interface MemberParts extends RecoveryParts {
   readonly diskSpace: DiskSpace;
   /** Opens a new engine for a snapshot that is being received. It uses few threads. */
   openStagingEngine(directory: string): Promise<Engine>;
+  /** Returns the size of the active state on disk. */
+  stateBytes(): number;
   changed(transition: Transition): void;
   /** Called when this member has applied a membership that does not contain it. */
   removed(): void;
@@ -96,12 +99,15 @@ export class Member {
   readonly leases: MemberLeases;
   readonly stateAge: StateAge;
   readonly ownMembership: OwnMembership;
+  readonly clusterClock: ClusterClock;
+  readonly diskSpace: DiskSpaceWatch;
   readonly #parts: MemberParts;
+  readonly #reports: MemberReports;
+  readonly #limits: LimitsKeeper;
   readonly #network: PeerNetwork;
   readonly #logReader: LogReader;
   readonly #logWriter: LogWriter;
   readonly #snapshots: Snapshots;
-  readonly #diskSpace: DiskSpaceWatch;
   readonly #corruptionCheck: CorruptionCheck;
   readonly #peers: PeerSet;
   readonly #phases: PhaseTimes;
@@ -139,10 +145,10 @@ export class Member {
     const connected = { ...shared, levels, network: this.#network };
     this.stateAge = new StateAge(clock, this.core);
     this.admin = new MembershipAdmin({ ...connected, peerAddress: parts.self.peerAddress });
-    this.#diskSpace = new DiskSpaceWatch({ ...connected, admin: this.admin });
+    this.diskSpace = new DiskSpaceWatch({ ...connected, admin: this.admin });
     this.proposer = new Proposer({
       ...connected,
-      diskSpace: this.#diskSpace,
+      diskSpace: this.diskSpace,
       retryMs: electionTimeoutMs,
       isBehind: () =>
         this.state.files.store.full && this.stateAge.ageMs(this.state.applied) > BEHIND_MS,
@@ -179,7 +185,15 @@ export class Member {
     const working = { ...connected, state: this.state, proposer: this.proposer };
     this.session = new NodeSession(context, this.proposer, this.state, levels);
     this.readIndex = new ReadIndex(context, this.core, this.state);
-    this.leases = new MemberLeases({ ...working, session: this.session });
+    this.#reports = new MemberReports({
+      ...working,
+      ownLimits: () => limitsOf(options.writeBytesMax, parts.budgets.shares),
+      received: () => this.#limits.check(),
+    });
+    this.#limits = new LimitsKeeper({ ...working, session: this.session, reports: this.#reports });
+    this.clusterClock = new ClusterClock(context, this.core, this.#reports);
+    const { session, clusterClock } = this;
+    this.leases = new MemberLeases({ ...working, session, clusterClock });
     this.#corruptionCheck = new CorruptionCheck({
       ...working,
       session: this.session,
@@ -234,8 +248,9 @@ export class Member {
     this.#peers.changed({ index, membership });
     this.#parts.budgets.add(this);
     this.core.start();
-    this.#diskSpace.start();
+    this.diskSpace.start();
     this.#corruptionCheck.start();
+    this.#reports.start();
     this.#advanced(this.state.applied);
   }
 
@@ -243,20 +258,12 @@ export class Member {
     for (const message of messages) this.#received(message);
   }
 
-  get counts(): ReplicaCounts {
-    const { leases, sessionCount } = this.state.machine;
-    return { leases: leases.count, sessions: sessionCount };
+  get stateBytes(): number {
+    return this.#parts.stateBytes();
   }
 
-  get heldBytes(): number {
-    return this.state.machine.heldBytes;
-  }
-
-  checkMemory(
-    operations: () => readonly Operation[],
-    call: ReplicaCall,
-  ): Promise<void> | undefined {
-    return checkMemory(operations, call, this.state, this.#parts);
+  shareChanged(): void {
+    this.#limits.check();
   }
 
   /** Snapshots yield to the requests of clients (decision 11). */
@@ -273,9 +280,11 @@ export class Member {
     if (peer === this.core.leader) this.proposer.sendAgain();
     this.admin.healing.peerChanged(peer);
     this.admin.clusterVersion.check();
+    this.#reports.ask(peer);
   }
 
   peerDisconnected(peer: MemberId): void {
+    this.#reports.disconnected(peer);
     this.admin.healing.peerChanged(peer);
     this.core.enqueue({ kind: "peer-disconnected", peer });
   }
@@ -298,9 +307,11 @@ export class Member {
    * Resolves when everything is closed. With `flush`, it first makes the applied entries durable.
    */
   async stop(options: { readonly flush: boolean }): Promise<void> {
+    this.#limits.stop();
+    this.#reports.stop();
     this.#parts.budgets.delete(this);
     this.core.stop();
-    this.#diskSpace.stop();
+    this.diskSpace.stop();
     this.leases.stop();
     this.#corruptionCheck.stop();
     this.#peers.stop();
@@ -354,7 +365,7 @@ export class Member {
       case "forward-refused":
         return this.proposer.forwardRefused(message, message.reason);
       case "disk-space":
-        return this.#diskSpace.reported(message.from, message.hasSpace);
+        return this.diskSpace.reported(message.from, message.hasSpace);
       case "keyspace":
         // It belongs to another replica of this node.
         return;
@@ -393,6 +404,7 @@ export class Member {
     this.ownMembership.changed(indexed);
     this.#peers.changed(indexed);
     this.admin.clusterVersion.check();
+    this.#limits.check();
   }
 
   #setLeader(leader: MemberId | undefined): void {
@@ -400,8 +412,9 @@ export class Member {
     this.core.leader = leader;
     if (leader === before) return;
     this.admin.healing.leaderChanged(leader);
-    this.#diskSpace.leaderChanged();
+    this.diskSpace.leaderChanged();
     this.leases.leaderChanged();
+    if (leader === this.id) this.#reports.askAll();
     if (leader === undefined) return;
     this.admin.clusterVersion.check();
     this.proposer.sendAgain();
@@ -419,7 +432,7 @@ export class Member {
     this.stateAge.appliedTo(index);
     this.readIndex.appliedTo(index);
     this.#peers.appliedTo(index);
-    this.#parts.budgets.checkHeld();
+    this.#limits.advanced(applied.term);
     if (!this.ownMembership.isRemovedAt(index)) return;
     this.admin.removed();
     this.#parts.removed();

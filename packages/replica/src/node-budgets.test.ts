@@ -54,21 +54,21 @@ test("a replica uses the memory that another leaves, and returns half when the o
   expect(budgets.used("logCache")[0]).toBeGreaterThan(0.9 * BUDGET);
 });
 
-test("the sessions of all replicas count against the memory of a small node", async () => {
+test("each replica of a small node has its share of the leases", async () => {
   const time = new ManualTime();
-  const options = resolveReplicaOptions({ raft: resolveRaftOptions(), deletionsMax: 2 });
+  const raft = resolveRaftOptions();
+  const options = resolveReplicaOptions({ raft, writeBytesMax: 10 * ITEM_BYTES });
   const budgets = new NodeBudgets(time, options);
   const [first, second] = [
     await start(time, budgets, options),
     await start(time, budgets, options),
   ];
+  await time.advance(1_000);
+  const granted = async ({ propose }: typeof first) =>
+    (await propose(grants(10))).filter(({ kind }) => kind === "lease-grant").length;
 
-  await time.until(first.submit(1, { kind: "session-open" }));
-  await time.until(second.submit(2, { kind: "session-open" }));
-
-  await expect(time.until(first.submit(3, { kind: "session-open" }))).rejects.toMatchObject({
-    code: "NO_MEMORY",
-  });
+  expect([await granted(first), await granted(second)]).toEqual([5, 5]);
+  expect(first.replica.usage()).toMatchObject({ leases: 1 });
 });
 
 test("the uncommitted entries of a leader count against the budget of its node", async () => {
@@ -94,11 +94,7 @@ describe("a replica whose data needs more memory than its node has", () => {
     heldBytesMax: 20 * ITEM_BYTES,
   });
   const ample = resolveReplicaOptions({ raft: resolveRaftOptions() });
-  const times = (count: number, operation: (at: number) => Operation): Operation[] =>
-    Array.from({ length: count }, (_, at) => operation(at));
-  const grants = (count: number) =>
-    times(count, (at) => ({ kind: "lease-grant", id: BigInt(at + 1), ttlSeconds: 600 }));
-  const keys = (count: number, lease = 0n) => times(count, (at) => put(`k${at}`, "", { lease }));
+  const keys = (count: number) => times(count, (at) => put(`k${at}`, ""));
 
   async function diskWith(time: ManualTime, operations: readonly Operation[]) {
     const { replica, disk, propose } = await start(time, new NodeBudgets(time, ample));
@@ -107,16 +103,13 @@ describe("a replica whose data needs more memory than its node has", () => {
     return disk.clone();
   }
 
-  test.for([
-    ["leases", grants(21), /for 20 leases and sessions, but/],
-    ["keys in one lease", [...grants(1), ...keys(21, 1n)], /of 20 keys, but a lease has 21: give/],
-  ] as const)("does not start with too many %s", async ([, operations, message]) => {
+  test("does not start with too many leases", async () => {
     const time = new ManualTime();
-    const disk = await diskWith(time, operations);
+    const disk = await diskWith(time, grants(21));
 
     const { replica, network } = await replicaOn(disk, time, new NodeBudgets(time, small), small);
 
-    await expect(time.until(replica.start(network))).rejects.toThrow(message);
+    await expect(time.until(replica.start(network))).rejects.toThrow("20 leases and sessions, but");
   });
 
   test.for([
@@ -127,7 +120,7 @@ describe("a replica whose data needs more memory than its node has", () => {
       txn([], [put("k0", "", { ignoreValue: true }), put("k1", "", { ignoreValue: true })]),
     ],
   ] as const)(
-    "stops at an entry that %s too much, and applies it with more",
+    "stops at an entry that %s more than its limits knew, and applies it with more",
     async ([, ...writes]) => {
       const [before, large] = writes;
       const time = new ManualTime();
@@ -135,7 +128,7 @@ describe("a replica whose data needs more memory than its node has", () => {
       await propose(before);
       const { revision } = replica.status();
 
-      await expect(propose([large])).rejects.toThrow("a committed write needs more");
+      await expect(propose([large])).rejects.toThrow("an earlier one needs");
       expect(replica.status()).toMatchObject({ role: "stopped", revision });
 
       await time.until(replica.stop());
@@ -153,19 +146,15 @@ describe("a replica whose data needs more memory than its node has", () => {
 
     expect(replica.status()).toMatchObject({ role: "leader", revision: 43 });
   });
-
-  test("stops if it has the most leases, also while only another one grows", async () => {
-    const time = new ManualTime();
-    const budgets = new NodeBudgets(time, small);
-    const [first, second] = [await start(time, budgets, small), await start(time, budgets, small)];
-
-    await first.propose(grants(15));
-    await second.propose(grants(5));
-
-    expect(first.replica.status().notServingReason).toMatch(/for 20 leases and sessions/);
-    expect(second.replica.status().role).toBe("leader");
-  });
 });
+
+function times(count: number, operation: (at: number) => Operation): Operation[] {
+  return Array.from({ length: count }, (_, at) => operation(at));
+}
+
+function grants(count: number): Operation[] {
+  return times(count, (at) => ({ kind: "lease-grant", id: BigInt(at + 1), ttlSeconds: 600 }));
+}
 
 async function start(
   time: ManualTime,

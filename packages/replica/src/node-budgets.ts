@@ -4,13 +4,10 @@ import {
   type MemoryUser,
   RateLimiter,
   Semaphore,
-  TooLittleMemoryError,
 } from "@holdfast/base";
-import { ITEM_BYTES } from "@holdfast/state-machine";
 import { ChunkPool } from "@holdfast/storage";
 import type { Slices } from "./apply/slices.ts";
 import { TABLE_CHECK_BYTES_PER_SECOND } from "./maintenance/table-check.ts";
-import type { MemberContext } from "./member-context.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
 import { SnapshotRate } from "./snapshot/snapshot-rate.ts";
 
@@ -29,21 +26,12 @@ const MEMORY_BUDGETS = {
 /** The parts of a replica whose memory counts against a budget of the node. */
 export type ReplicaMemory = Readonly<Record<keyof typeof MEMORY_BUDGETS, MemoryUser>>;
 
-/** The parts of the replicated state that a replica keeps in memory. */
-export interface ReplicaCounts {
-  readonly leases: number;
-  readonly sessions: number;
-}
-
-interface Holder {
-  /** The memory of its leases and sessions, which it cannot free. */
-  readonly heldBytes: number;
-}
-
-export interface CountedReplica extends Holder {
+export interface CountedReplica {
   readonly memory: ReplicaMemory;
-  readonly counts: ReplicaCounts;
-  readonly context: Pick<MemberContext, "fail">;
+  /** The size of its state on disk. */
+  readonly stateBytes: number;
+  /** Called when the node has more or fewer replicas. */
+  shareChanged(): void;
 }
 
 /**
@@ -62,8 +50,8 @@ export class NodeBudgets {
   readonly tableChecks: RateLimiter;
   /** Hashes that must skip garbage take turns, because each keeps up to 32 MiB of its keys. */
   readonly hashTurns: Semaphore = new Semaphore(1);
-  /** The state machines that load their leases and sessions. */
-  readonly loading: Set<Holder> = new Set();
+  /** Returns the number of replicas that the node should run, also those that are not open yet. */
+  plannedReplicas: () => number = () => 0;
   readonly #clock: Clock;
   readonly #options: ReplicaOptions;
   readonly #replicas = new Set<CountedReplica>();
@@ -84,54 +72,34 @@ export class NodeBudgets {
     return this.#replicas.size;
   }
 
+  /** The number of replicas that divide the node's leases and sessions (decision 81). */
+  get shares(): number {
+    return Math.max(this.#replicas.size, this.plannedReplicas());
+  }
+
   get isShared(): boolean {
     return this.#replicas.size > 1;
   }
 
-  /** Returns the number of leases or sessions in all replicas. */
-  count(kind: keyof ReplicaCounts): number {
-    let count = 0;
-    for (const { counts } of this.#replicas) count += counts[kind];
-    return count;
-  }
-
-  /** Stops the replica with the most leases and sessions, if those of all do not fit. */
-  checkHeld(): void {
-    this.#largestInExcess(this.#replicas)?.context.fail(this.#heldTooMuch());
-  }
-
-  /**
-   * The same for one of {@link loading}. They count apart from the running replicas, because a
-   * snapshot loads beside the state that it replaces.
-   *
-   * @throws TooLittleMemoryError
-   */
-  checkLoading(machine: Holder): void {
-    if (this.#largestInExcess(this.loading) === machine) throw this.#heldTooMuch();
+  /** The average size of the states on disk. */
+  get meanStateBytes(): number {
+    let bytes = 0;
+    for (const { stateBytes } of this.#replicas) bytes += stateBytes;
+    return bytes / Math.max(1, this.#replicas.size);
   }
 
   add(replica: CountedReplica): void {
     this.#replicas.add(replica);
-    if (this.isShared) this.#divide();
+    if (this.isShared) this.#changed();
   }
 
   delete(replica: CountedReplica): void {
-    if (this.#replicas.delete(replica)) this.#divide();
+    if (this.#replicas.delete(replica)) this.#changed();
   }
 
-  #largestInExcess<Each extends Holder>(holders: Iterable<Each>): Each | undefined {
-    let bytes = 0;
-    let largest: Each | undefined;
-    for (const holder of holders) {
-      bytes += holder.heldBytes;
-      if (holder.heldBytes > (largest?.heldBytes ?? 0)) largest = holder;
-    }
-    return bytes > this.#options.heldBytesMax ? largest : undefined;
-  }
-
-  #heldTooMuch(): TooLittleMemoryError {
-    const max = Math.floor(this.#options.heldBytesMax / ITEM_BYTES);
-    return TooLittleMemoryError.beyond(`${max} leases and sessions, but its keyspaces have more`);
+  #changed(): void {
+    this.#divide();
+    for (const replica of this.#replicas) replica.shareChanged();
   }
 
   #divide(): void {

@@ -13,6 +13,8 @@ import type {
 import type { Alarm, Operation, OperationResult, UserName } from "@holdfast/protocol/commands";
 import type { Membership } from "@holdfast/raft";
 import type { Auth, PublishedRevisions, Read, StatePoint } from "@holdfast/state-machine";
+import type { ClusterClock } from "./cluster-clock.ts";
+import type { LimitUsage } from "./limits/limit-usage.ts";
 import type { MembershipRequest } from "./membership/leader-request.ts";
 import type { RequestPhases } from "./propose/request-phases.ts";
 import type { BackupSnapshot } from "./snapshot/backup-snapshots.ts";
@@ -167,6 +169,12 @@ export interface ReplicaApi {
    * discarded. If it rejects, the compaction itself is still in effect.
    */
   untilCollected(revision: Revision, call: ReplicaCall): Promise<void>;
+  /** Resolves when this node has returned the disk space of compacted history to the system. */
+  defragment(call: ReplicaCall): Promise<void>;
+  /** Returns the use of the limits. It visits all leases. */
+  usage(): LimitUsage;
+  /** `undefined` while the replica does not serve. */
+  readonly clusterClock: Pick<ClusterClock, "latest" | "offsetMs"> | undefined;
   /**
    * Opens a snapshot for a backup. It contains at least everything that is applied here.
    *
@@ -270,6 +278,8 @@ export interface ReplicaStatus {
   readonly diskFullReason: string | undefined;
   /** The alarms in the applied state of this node. */
   readonly alarms: readonly Alarm[];
+  /** Whether a leader has raised one of them. */
+  readonly hasLeaderAlarm?: boolean;
   readonly electionTimeoutMs: number;
 }
 

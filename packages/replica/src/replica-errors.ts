@@ -40,8 +40,8 @@ export class OverloadedError extends HoldfastError {
 }
 
 /**
- * The disks of the leader and of all voters that could replace it are nearly full (decision 9).
- * Nothing was proposed; reads still work. An operator must free disk space.
+ * No majority of the voters has disk space for puts (decision 16). Nothing was proposed. Reads and
+ * deletions still work.
  */
 export class NoSpaceError extends HoldfastError {
   readonly code = "NO_SPACE";

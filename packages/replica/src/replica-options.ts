@@ -1,10 +1,6 @@
 import type { BootId, Clock, EventLoop, Logger, Millis, Random, StoreId } from "@holdfast/base";
 import { type FeatureLevel, NEWEST_LEVEL } from "@holdfast/base";
-import {
-  laterOperations,
-  type Operation,
-  REVISION_DELETIONS_MAX,
-} from "@holdfast/protocol/commands";
+import { laterOperations, type Operation } from "@holdfast/protocol/commands";
 import type { MembershipCodec, RaftOptions } from "@holdfast/raft";
 import { KEY_INDEX_LIMITS, type KeyIndexLimits, REPLY_BYTES_MAX } from "@holdfast/state-machine";
 import {
@@ -153,15 +149,20 @@ export interface ReplicaOptions {
    */
   readonly resultBytesMax: number;
   /**
-   * This node proposes no request that deletes more keys. Below the default, this also limits the
-   * keys of a lease, and the leases of the node.
+   * The memory of this node for one write beyond its request, and that for the leases of all its
+   * replicas, in bytes. The replicated limits follow the smallest member (decision 81).
    *
-   * @default REVISION_DELETIONS_MAX
+   * @default 1 GiB
    */
-  readonly deletionsMax: number;
+  readonly writeBytesMax: number;
   /**
-   * The memory for one revision, and that for all leases and sessions of the node, in bytes. A
-   * replica that needs more stops with `TOO_LITTLE_MEMORY` (decision 79).
+   * The same for the smallest possible node. A leader assumes it of a member that has never reported.
+   *
+   * @default 16 MiB
+   */
+  readonly writeBytesMin: number;
+  /**
+   * See `StateMachineOptions.heldBytesMax`.
    *
    * @default Infinity
    */
@@ -243,7 +244,8 @@ export function resolveReplicaOptions(
     snapshotBytesPerSecond: 0,
     snapshotChunksMax: 32,
     resultBytesMax: REPLY_BYTES_MAX,
-    deletionsMax: REVISION_DELETIONS_MAX,
+    writeBytesMax: 1024 * MIB,
+    writeBytesMin: 16 * MIB,
     heldBytesMax: Number.POSITIVE_INFINITY,
     sessionIdleMs: 3_600_000,
     hashCheckMs: 0,

@@ -52,6 +52,7 @@ export function replicaStatus(
     compactRevision: applied.compactRevision,
     sessions: applied.sessions,
     alarms: applied.alarms,
+    hasLeaderAlarm: applied.alarms.length > 0 && member?.state.machine.alarms.automatic().length !== 0,
     stateBytes: known.stateBytes,
     liveBytes: known.liveBytes,
     notServingReason: known.notServingReason,

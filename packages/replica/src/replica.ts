@@ -7,14 +7,15 @@ import {
   type Revision,
   type Steps,
 } from "@holdfast/base";
-import { decodeBatch, type Operation, type OperationResult } from "@holdfast/protocol/commands";
+import type { Operation, OperationResult } from "@holdfast/protocol/commands";
 import type { Entry, Transition } from "@holdfast/raft";
 import type { Auth, PublishedRevisions } from "@holdfast/state-machine";
 import type { Engine, WalRecovered } from "@holdfast/storage";
 import { permittedSteps, untilUsersKnown } from "./apply/permitted-steps.ts";
 import { Bootstrap, type JoinedCluster } from "./bootstrap.ts";
-import { StateSize } from "./disk-space/quota.ts";
+import { quotaShare, StateSize } from "./disk-space/quota.ts";
 import type { HealingView } from "./healing/review-healing.ts";
+import { type LimitUsage, stateUsage } from "./limits/limit-usage.ts";
 import { Maintenance } from "./maintenance/maintenance.ts";
 import { Member } from "./member.ts";
 import { AddressAnnouncement } from "./membership/address-announcement.ts";
@@ -211,15 +212,11 @@ export class Replica implements ReplicaApi {
   }
 
   propose(operation: Operation, call: ReplicaCall): Promise<OperationResult> {
-    const propose = () => this.#serving()?.session.propose(operation, call) ?? this.#notServing();
-    const operations = () => [{ ...operation, user: call.user ?? operation.user }];
-    return this.#serving()?.checkMemory(operations, call)?.then(propose) ?? propose();
+    return this.#serving()?.session.propose(operation, call) ?? this.#notServing();
   }
 
   submit(batch: SessionBatch, call: ReplicaCall): Promise<readonly OperationResult[]> {
-    const submit = () => this.#serving()?.proposer.submit(batch, call) ?? this.#notServing();
-    const operations = () => decodeBatch(batch.bytes).operations;
-    return this.#serving()?.checkMemory(operations, call)?.then(submit) ?? submit();
+    return this.#serving()?.proposer.submit(batch, call) ?? this.#notServing();
   }
 
   async read<Result>(
@@ -320,6 +317,22 @@ export class Replica implements ReplicaApi {
 
   untilCollected(revision: Revision, { deadline }: ReplicaCall): Promise<void> {
     return this.#serving()?.state.untilCollected(revision, deadline) ?? this.#notServing();
+  }
+
+  async defragment(call: ReplicaCall): Promise<void> {
+    await this.untilCollected(this.status().compactRevision, call);
+    await this.#maintenance?.quota.freeSpace();
+  }
+
+  usage(): LimitUsage {
+    const { options, diskSpace } = this.#parts;
+    const quota = quotaShare(this.#stateSize?.bytes ?? 0, options.quotaBytes);
+    const machine = this.#serving()?.state.machine;
+    return { quota, disk: diskSpace.usedShare ?? 0, ...(machine && stateUsage(machine)) };
+  }
+
+  get clusterClock(): ReplicaApi["clusterClock"] {
+    return this.#serving()?.clusterClock;
   }
 
   async openBackup(call: ReplicaCall): Promise<BackupSnapshot> {
@@ -483,6 +496,7 @@ export class Replica implements ReplicaApi {
       places: this.places,
       clusterId,
       openEngine: (directory) => this.#openEngine(directory),
+      stateBytes: () => this.#stateSize?.bytes ?? 0,
       changed: (transition) => this.#changed(transition),
       published: (revisions) => this.#published(revisions),
       removed: () => this.#removed(),
@@ -523,7 +537,7 @@ export class Replica implements ReplicaApi {
       member,
       this.budgets,
       () => this.#stateSize,
-      this.#parts.directories.revisionTimes,
+      this.#parts,
     );
     return [
       this.#maintenance,

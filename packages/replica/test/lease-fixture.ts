@@ -31,7 +31,10 @@ export class LeaseFixture {
 
   constructor() {
     this.keeper = new LeaseKeeper(
-      testContext({ clock: this.time, eventLoop: this.time, electionTimeoutMs: ELECTION_MS }),
+      {
+        ...testContext({ clock: this.time, eventLoop: this.time, electionTimeoutMs: ELECTION_MS }),
+        clusterClock: { earliest: () => this.time.now() },
+      },
       this,
       this,
       { propose: (operation) => this.#propose(operation) },
@@ -45,7 +48,7 @@ export class LeaseFixture {
   }
 
   status(): RaftStatus {
-    return { term: this.ledTerm } as RaftStatus;
+    return { term: this.ledTerm, lastIndex: this.machine.applied.index } as RaftStatus;
   }
 
   /** Applies an operation in an entry of the leader's term. */

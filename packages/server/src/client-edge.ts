@@ -15,7 +15,7 @@ import { healthOf } from "./keyspaces/keyspace-health.ts";
 import { onPort } from "./keyspaces/keyspace-ports.ts";
 import { type HandlerOptions, ServedKeyspaces } from "./keyspaces/served-keyspaces.ts";
 import { EventLoopDelay, logStalls } from "./telemetry/event-loop-delay.ts";
-import { keyspaceMetrics } from "./telemetry/keyspace-metrics.ts";
+import { keyspaceMetrics, limitMetrics } from "./telemetry/keyspace-metrics.ts";
 import { LoadHistory } from "./telemetry/load-history.ts";
 import { NodeMetrics } from "./telemetry/node-metrics.ts";
 import { nodeReport } from "./telemetry/node-report.ts";
@@ -98,7 +98,7 @@ export class ClientEdge {
       isAbsent: () => node.isAbsent,
       standbyLagSeconds: () => standbyLagSeconds(node),
       degradationLevel: () => node.services.maintenance.degradationLevel(),
-      keyspaceSeries: () => keyspaceMetrics(node),
+      keyspaceSeries: async () => (await limitMetrics(node)) + (await keyspaceMetrics(node)),
     });
     node.onStatus(() => this.metrics.noteLeader(node.replicas.default.replica.status().leader));
   }

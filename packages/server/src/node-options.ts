@@ -10,7 +10,7 @@ import {
   SESSION_LIMITS,
   WATCH_LIMITS,
 } from "@holdfast/service";
-import { ITEM_BYTES, REPLY_BYTES_MAX } from "@holdfast/state-machine";
+import { REPLY_BYTES_MAX } from "@holdfast/state-machine";
 
 /** Translates the settings of a cluster file for the replica. */
 export function replicaOptions(config: ClusterConfig, memory: MemoryBudget): ReplicaOptions {
@@ -32,7 +32,7 @@ export function replicaOptions(config: ClusterConfig, memory: MemoryBudget): Rep
   const { raft, state, keyIndex } = usual;
   return {
     ...scaled(usual, memory, "pendingBytesMax", "snapshotChunksMax", "resultBytesMax"),
-    deletionsMax: Math.min(usual.deletionsMax, Math.floor(memory.writeBytesMax / ITEM_BYTES)),
+    writeBytesMax: memory.writeBytesMax,
     heldBytesMax: memory.heldBytesMax,
     raft: {
       ...scaled(raft, memory, "cacheBytesMax"),

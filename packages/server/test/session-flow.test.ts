@@ -72,7 +72,6 @@ function service(limits: Partial<typeof SESSION_LIMITS> = {}, logger: Logger = s
   const replica = new SingleReplica();
   const clock = new ManualClock();
   const sessions = new SessionService({
-    wallClock: Date.now,
     clock,
     replica,
     calls: new ReplicaCalls({ clock: new SystemClock(), replica }),

@@ -1,6 +1,7 @@
 import type { Millis, Random, Steps } from "@holdfast/base";
 import {
   type FailedResult,
+  isClaimId,
   type Operation,
   type OperationLimits,
   type OperationResult,
@@ -153,8 +154,9 @@ export class LeaseService {
 
 function* noSteps(): Steps<void> {}
 
-/** etcd's clients expect a positive 63-bit number. */
+/** etcd's clients expect a positive 63-bit number. It must not have the mark of a claim. */
 function randomLeaseId(random: Random): bigint {
   const high = BigInt(random.uint32() >>> 1);
-  return (high << 32n) | BigInt(random.uint32()) || 1n;
+  const id = (high << 32n) | BigInt(random.uint32()) || 1n;
+  return isClaimId(id) ? id >> 1n : id;
 }

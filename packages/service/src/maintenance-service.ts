@@ -29,6 +29,7 @@ import type { Headers } from "./response-header.ts";
 export const ETCD_CLUSTER_VERSION = "3.7.0";
 
 const FULL = "the data have reached limits.quotaBytes; delete keys, or raise the quota";
+const DISKS_FULL = "no majority of the voters has disk space; delete keys, or free disk space";
 const RAISED = "a client raised it; `holdfast alarm disarm` ends it";
 const CORRUPT =
   "the data of the members differ; `holdfast hash` compares them, see docs/guides/recover.md#alarms";
@@ -109,6 +110,11 @@ export class MaintenanceService {
     return to === leader ? to : this.#replica.transferLeadership(to, call);
   }
 
+  /** Resolves when this member has freed the disk space of the compacted history. */
+  defragment(context: CallContext): Promise<void> {
+    return this.#replica.defragment(this.#calls.withoutLimit(context));
+  }
+
   /** Opens a snapshot for a backup. The caller closes it. */
   async openBackup(context: CallContext): Promise<BackupSnapshot> {
     const backup = await this.#replica.openBackup(this.#calls.call(context));
@@ -136,7 +142,7 @@ export class MaintenanceService {
 
   /** Why an alarm makes the cluster refuse puts; `undefined` if none does. */
   putsRefusedReason(): string | undefined {
-    const { alarms, membership, stateBytes, quotaBytes } = this.#headers.replicaStatus();
+    const { alarms, hasLeaderAlarm, membership, stateBytes, quotaBytes } = this.#headers.replicaStatus();
     const kinds = new Set(alarms.map(({ kind }) => kind));
     const refusal = alarmFailure(kinds, PUT);
     if (refusal === undefined) return undefined;
@@ -148,7 +154,8 @@ export class MaintenanceService {
         return profile?.name || `member ${hexId(member)}`;
       });
     const isNearQuota = quotaWarning(stateBytes, quotaBytes) !== undefined;
-    const remedy = kind === "corrupt" ? CORRUPT : isNearQuota ? FULL : RAISED;
+    const belowQuota = hasLeaderAlarm ? DISKS_FULL : RAISED;
+    const remedy = kind === "corrupt" ? CORRUPT : isNearQuota ? FULL : belowQuota;
     return `alarm ${kind.toUpperCase()} of ${names.join(", ")}: ${remedy}`;
   }
 
@@ -183,7 +190,7 @@ export class MaintenanceService {
 
 /**
  * Returns all alarms that a member knows: the replicated ones, and that its own disk is nearly full
- * (decision 9).
+ * (decision 16).
  */
 export function alarmsKnownTo({
   alarms,

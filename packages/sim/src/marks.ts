@@ -109,7 +109,20 @@ export const OPERATOR_SITUATIONS = [
   "cluster restored beside old nodes",
 ] as const;
 
+/** Situations of the runs with limits. */
+export const LIMIT_SITUATIONS = [
+  "deletion too large",
+  "lease full",
+  "too many leases",
+  "put refused by the leader",
+  "put refused by the alarm",
+  "disk filled by another program",
+  "wall clock jumped",
+  "leader with a wrong clock",
+] as const;
+
 export type Situation = (
+  | typeof LIMIT_SITUATIONS
   | typeof SITUATIONS
   | typeof OPERATOR_SITUATIONS
   | typeof KEYSPACE_SITUATIONS

@@ -6,6 +6,7 @@ import { describeNodes, leaderOf, membersOf, statusOf, votersOf } from "./cluste
 import { Nemesis } from "./faults/nemesis.ts";
 import { KeyspacePhases } from "./keyspaces/keyspace-phases.ts";
 import type { SimulatedKeyspaces } from "./keyspaces/simulated-keyspaces.ts";
+import { LimitPhases } from "./limits/limit-phases.ts";
 import { LEADER_ZONE, type Machine, zoneOf } from "./machine/machine.ts";
 import type { SimulatedCluster } from "./simulated-cluster.ts";
 import { ensure, Violation } from "./violation.ts";
@@ -67,6 +68,7 @@ export async function runPhases(cluster: SimulatedCluster): Promise<void> {
   await requireSettled(cluster, FORMATION_FACTOR * patience(cluster), "after the start");
   cluster.marks.hit("cluster formed");
   await completed(cluster, cluster.clients.userClients.prepare());
+  if (cluster.plan.writeBytes > 0) return runWithLimits(cluster);
   if (cluster.keyspaces !== undefined) return runWithKeyspaces(cluster, cluster.keyspaces);
   const nemesis = startFaults(cluster);
   await cluster.run(cluster.plan.faultsMs);
@@ -124,6 +126,24 @@ async function runWithKeyspaces(
   await requireEqualStates(cluster);
   await completed(cluster, cluster.clients.sdkClients.checkUniqueWrites());
   for (const { clients } of [cluster, ...keyspaces.tenants.values()])
+    checkHistory(cluster, clients.history);
+}
+
+/** A member with a full disk cannot catch up, so the clients delete before the cluster settles. */
+async function runWithLimits(cluster: SimulatedCluster): Promise<void> {
+  const phases = new LimitPhases(cluster, patience(cluster));
+  await phases.createKeyspaces();
+  const nemesis = startFaults(cluster);
+  phases.start();
+  await cluster.run(cluster.plan.faultsMs);
+  nemesis.stop();
+  phases.stop();
+  cluster.keyspaces?.stopClients();
+  await requireCallsToEnd(cluster);
+  await phases.requireWayBack();
+  await phases.requireLastingKeys();
+  await requireEqualStates(cluster);
+  for (const { clients } of [cluster, ...(cluster.keyspaces?.tenants.values() ?? [])])
     checkHistory(cluster, clients.history);
 }
 

@@ -1,4 +1,4 @@
-import { KEYSPACE_SITUATIONS, OPERATOR_SITUATIONS, SITUATIONS } from "./marks.ts";
+import { KEYSPACE_SITUATIONS, LIMIT_SITUATIONS, OPERATOR_SITUATIONS, SITUATIONS } from "./marks.ts";
 import { FAULTS_MS_DEFAULT, type RunResult } from "./run-seed.ts";
 
 /** Totals of many runs, as plain data for other processes. */
@@ -8,6 +8,8 @@ export interface RunFigures {
   keyspaceRuns: number;
   /** Those that had an operator. They do not count as `keyspaceRuns`. */
   operatorRuns: number;
+  /** Those that had limits. They count as neither. */
+  limitRuns: number;
   events: number;
   virtualMs: number;
   elections: number;
@@ -22,6 +24,7 @@ export function noFigures(): RunFigures {
     runs: 0,
     keyspaceRuns: 0,
     operatorRuns: 0,
+    limitRuns: 0,
     events: 0,
     virtualMs: 0,
     elections: 0,
@@ -36,6 +39,7 @@ export function countRun(figures: RunFigures, run: RunResult): void {
     runs: 1,
     keyspaceRuns: Number(flagOf(run.plan) === " --keyspaces"),
     operatorRuns: Number(run.plan.procedures !== ""),
+    limitRuns: Number(run.plan.writeBytes > 0),
     events: run.events,
     virtualMs: run.virtualMs,
     elections: run.elections,
@@ -57,15 +61,17 @@ export function missedSituations(figures: RunFigures): readonly string[] {
   return situationsOf(figures).filter((situation) => figures.marks[situation] === undefined);
 }
 
-function situationsOf({ runs, keyspaceRuns, operatorRuns }: RunFigures): readonly string[] {
+function situationsOf({ runs, keyspaceRuns, operatorRuns, limitRuns }: RunFigures): readonly string[] {
   return [
-    ...(runs === 0 || runs > keyspaceRuns + operatorRuns ? SITUATIONS : []),
+    ...(runs === 0 || runs > keyspaceRuns + operatorRuns + limitRuns ? SITUATIONS : []),
     ...(keyspaceRuns > 0 ? KEYSPACE_SITUATIONS : []),
     ...(operatorRuns > 0 ? OPERATOR_SITUATIONS : []),
+    ...(limitRuns > 0 ? LIMIT_SITUATIONS : []),
   ];
 }
 
-function flagOf({ keyspaces, procedures }: RunResult["plan"]): string {
+function flagOf({ keyspaces, procedures, writeBytes }: RunResult["plan"]): string {
+  if (writeBytes > 0) return " --limits";
   if (procedures !== "") return " --operator";
   return keyspaces > 0 ? " --keyspaces" : "";
 }

@@ -3,6 +3,7 @@ import { RandomStreams } from "./dice.ts";
 import { runProcedures } from "./operator/procedures.ts";
 import { runPhases } from "./phases.ts";
 import { withKeyspaces } from "./plan/keyspace-plan.ts";
+import { withLimits } from "./plan/limits-plan.ts";
 import { withOperator } from "./plan/operator-plan.ts";
 import { drawPlan, type Plan } from "./plan/plan.ts";
 import type { Settle } from "./settling.ts";
@@ -26,6 +27,8 @@ export interface RunSettings {
   readonly hasKeyspaces?: boolean | undefined;
   /** Whether an operator works on the cluster. It then has named keyspaces too. */
   readonly hasOperator?: boolean | undefined;
+  /** Whether the machines have little memory and small disks, which clients use up. */
+  readonly hasLimits?: boolean | undefined;
   /** Changes the plan of the seed. */
   readonly adjust?: ((plan: Plan) => Plan) | undefined;
   /** Receives each event as text. */
@@ -61,10 +64,11 @@ export interface RunResult {
 export function planOf(
   seed: number,
   faultsMs: Millis = FAULTS_MS_DEFAULT,
-  { hasKeyspaces, hasOperator }: Pick<RunSettings, "hasKeyspaces" | "hasOperator"> = {},
+  { hasKeyspaces, hasOperator, hasLimits }: Pick<RunSettings, "hasKeyspaces" | "hasOperator" | "hasLimits"> = {},
 ): Plan {
   const dice = new RandomStreams(seed).stream("plan");
   const plan = drawPlan(dice, faultsMs);
+  if (hasLimits) return withLimits(plan, dice);
   if (hasOperator) return withOperator(plan, dice);
   return hasKeyspaces ? withKeyspaces(plan, dice) : plan;
 }

@@ -35,6 +35,7 @@ import { isOfDisk, MachineDisk } from "./machine/machine-disk.ts";
 import { ProcessTime } from "./machine/process-time.ts";
 import { Marks } from "./marks.ts";
 import { Network } from "./network/network.ts";
+import { memoryOf } from "./plan/limits-plan.ts";
 import { type FaultKind, levelsOfBuild, machinesIn, NEXT_LEVEL, type Plan } from "./plan/plan.ts";
 import { rootIn } from "./plan/workload-plan.ts";
 import type { Settle } from "./settling.ts";
@@ -232,6 +233,7 @@ export class SimulatedCluster {
     const levels = levelsOfBuild(machine.readsLevel, this.plan);
     const limits = {
       ...{ raft, batchOperationsMax, readBytesMax, sessionIdleMs, state, levels },
+      ...memoryOf(machine.slot, this.plan),
       keyIndex: { ...KEY_INDEX_LIMITS, ...KEY_INDEXES[machine.slot % KEY_INDEXES.length] },
       healing: {
         deadAfterMs: this.plan.deadAfterMs,
@@ -552,6 +554,7 @@ export class SimulatedCluster {
       dice: this.#streams.stream(`disk/${slot}`),
       writeMs: this.plan.writeMs,
       rowsMs: this.plan.rowsMs,
+      volumeBytes: this.plan.diskBytes,
       process: () => this.machines[slot]?.process?.time,
       atCrashPoint: () => this.#crashIfPlanned(this.machines[slot]),
     });

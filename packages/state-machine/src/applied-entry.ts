@@ -5,7 +5,7 @@ import {
   MalformedCommandError,
   type Operation,
 } from "@holdfast/protocol/commands";
-import { rulesOf } from "./operation-table.ts";
+import { needsSpace, rulesOf } from "./operation-table.ts";
 
 /**
  * A committed entry. `payload` is `undefined` if the entry has no commands, such as a leader's
@@ -57,6 +57,11 @@ export function prepareBatch(payload: Uint8Array): PreparedBatch | undefined {
     if (failure instanceof MalformedCommandError) return undefined;
     throw failure;
   }
+}
+
+/** Whether the alarm `NOSPACE` would refuse all operations of an encoded batch. */
+export function onlyNeedsSpace(payload: Uint8Array): boolean {
+  return prepareBatch(payload)?.batch.operations.every(needsSpace) ?? true;
 }
 
 function decodeAndPrepare(payload: Uint8Array): PreparedBatch {

@@ -1,8 +1,6 @@
-export type { PreparedBatch } from "./applied-entry.ts";
+export { onlyNeedsSpace, type PreparedBatch } from "./applied-entry.ts";
 export type { ImportedPart } from "./apply/apply-import.ts";
-export { type Excess, MemoryDemand } from "./apply/memory-demand.ts";
 export type { AppliedEvent, PublishedRevisions } from "./apply/publication.ts";
-export { ITEM_BYTES } from "./apply/revision-memory.ts";
 export { type Access, KeySet, NOBODY, type Read } from "./auth/access.ts";
 export { type Auth, ROOT, type User } from "./auth/auth-table.ts";
 export type { CollectionPart } from "./collect/collection.ts";
@@ -11,12 +9,14 @@ export { nextRollingHash } from "./hash/rolling-hash.ts";
 export { KEY_INDEX_LIMITS, type KeyIndexLimits } from "./key-index/key-index-limits.ts";
 export {
   attachedKeysSteps,
+  endBytes,
   LEASES_MAX,
   type Lease,
   type LeaseObserver,
   openMs,
 } from "./leases/lease-table.ts";
-export { accessOf, alarmFailure, needsNoUser } from "./operation-table.ts";
+export { ITEM_BYTES } from "./limits/revision-memory.ts";
+export { accessOf, alarmFailure, needsNoUser, needsSpace } from "./operation-table.ts";
 export { type HistoryPage, historyPageSteps } from "./read/history-page.ts";
 export { pointReadsSteps } from "./read/point-reads.ts";
 export { createsKey, type EventWithBefore, prevKvSteps } from "./read/prev-kv.ts";

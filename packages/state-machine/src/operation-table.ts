@@ -1,5 +1,6 @@
 import type { AlarmKind, ApplyFailure, Operation } from "@holdfast/protocol/commands";
 import type { Access, Read } from "./auth/access.ts";
+import { isClaim } from "./leases/claims.ts";
 import type { OperationRules } from "./operation-rules.ts";
 import { ALARM } from "./operations/alarm.ts";
 import { AUTH } from "./operations/auth.ts";
@@ -13,6 +14,7 @@ import { PUT } from "./operations/put.ts";
 import { RAISE_REVISION } from "./operations/raise-revision.ts";
 import { SESSION_EXPIRE } from "./operations/session-expire.ts";
 import { SESSION_OPEN } from "./operations/session-open.ts";
+import { SET_LIMITS } from "./operations/set-limits.ts";
 import { TXN } from "./operations/txn.ts";
 import { keyRange } from "./rows/row-layout.ts";
 
@@ -30,6 +32,7 @@ const RULES: { readonly [Kind in Operation["kind"]]: OperationRules<Kind> } = {
   "lease-checkpoint": LEASE_CHECKPOINT,
   alarm: ALARM,
   auth: AUTH,
+  "set-limits": SET_LIMITS,
 };
 
 export function rulesOf({ kind }: Operation): OperationRules<Operation["kind"]> {
@@ -61,6 +64,11 @@ export function accessOf(request: Operation | Read): Access {
   } else if (request.kind === "lease-keys") access.readLeases.push(...request.ids);
   else rulesOf(request).access(request, access);
   return access;
+}
+
+/** Whether the alarm `NOSPACE` refuses an operation, whatever the state is. */
+export function needsSpace(operation: Operation): boolean {
+  return rulesOf(operation).refusedBy(operation).includes("nospace") && !isClaim(operation);
 }
 
 /** Why these alarms refuse an operation; `undefined` if they do not. */

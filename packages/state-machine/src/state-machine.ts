@@ -10,7 +10,7 @@ import {
   type Steps,
   type Term,
 } from "@holdfast/base";
-import { isPlainPut, type Operation, type OperationResult } from "@holdfast/protocol/commands";
+import { type ApplyFailure, isPlainPut, type KeyspaceLimits, type Operation, type OperationResult } from "@holdfast/protocol/commands";
 import { AlarmTable } from "./alarms/alarm-table.ts";
 import {
   type AppliedEntry,
@@ -21,7 +21,6 @@ import {
 } from "./applied-entry.ts";
 import { applyImport, type ImportedPart } from "./apply/apply-import.ts";
 import { Publication } from "./apply/publication.ts";
-import { ITEM_BYTES } from "./apply/revision-memory.ts";
 import { RevisionWriter } from "./apply/revision-writer.ts";
 import { type Auth, AuthTable } from "./auth/auth-table.ts";
 import { type CollectionPart, GarbageCollection } from "./collect/collection.ts";
@@ -29,6 +28,7 @@ import { nextRollingHash, RecentHashes } from "./hash/rolling-hash.ts";
 import { KeyIndex } from "./key-index/key-index.ts";
 import { KEY_INDEX_LIMITS } from "./key-index/key-index-limits.ts";
 import { LeaseTable } from "./leases/lease-table.ts";
+import { LimitsTable } from "./limits/limits-table.ts";
 import type { ApplyContext } from "./operation-rules.ts";
 import { rulesOf } from "./operation-table.ts";
 import type { StatePoint } from "./read/state-point.ts";
@@ -58,6 +58,7 @@ export class StateMachine {
   readonly #encoder = new RowEncoder();
   readonly #publication: Publication;
   readonly #options: StateMachineOptions;
+  readonly #limits: LimitsTable;
   #meta: StateMeta = FRESH_STATE;
   #entry: ApplyContext["entry"] = { index: 0, term: 0 };
   #leases: LeaseTable;
@@ -83,11 +84,12 @@ export class StateMachine {
     this.layout = rowLayout(options.group);
     const limits = { ...KEY_INDEX_LIMITS, ...options.keyIndexLimits };
     this.keyIndex = new KeyIndex(this.#rows, this.layout, limits);
-    this.#leases = new LeaseTable(this.#rows, this.layout);
+    this.#limits = new LimitsTable(this.#rows, this.layout, options.heldBytesMax);
+    this.#leases = new LeaseTable(this.#rows, this.layout, this.#limits);
     this.#alarms = new AlarmTable(this.#rows, this.layout);
     this.#auth = new AuthTable(this.#rows, this.layout, this.#leases);
     this.#revision = this.#revisionWriter();
-    this.#sessions = new SessionTable(this.#rows, this.layout, this.#auth);
+    this.#sessions = new SessionTable(this.#rows, this.layout, this.#auth, this.#limits);
     this.#collection = new GarbageCollection(this.#rows, this.layout);
   }
 
@@ -147,7 +149,7 @@ export class StateMachine {
   }
 
   /** Includes the changes that the current entry has made so far. */
-  get leases(): Pick<LeaseTable, "count" | "counts" | "find" | "sharedFor" | "all" | "observe"> {
+  get leases(): Pick<LeaseTable, "count" | "counts" | "find" | "countMax" | "all" | "observe"> {
     return this.#leases;
   }
 
@@ -163,9 +165,18 @@ export class StateMachine {
     return this.#sessions.count;
   }
 
-  /** The approximate memory of the leases and sessions. */
-  get heldBytes(): number {
-    return ITEM_BYTES * (this.#leases.count + this.#sessions.count);
+  get sessionsMax(): number {
+    return this.#sessions.countMax;
+  }
+
+  /** `undefined` before the first `set-limits`. */
+  get limits(): KeyspaceLimits | undefined {
+    return this.#limits.current;
+  }
+
+  /** @throws TooLittleMemoryError if the leases and sessions exceed `heldBytesMax` */
+  checkMemory(): void {
+    this.#limits.checkItems(this.#leases.count + this.#sessions.count);
   }
 
   hasSession(id: ByteString): boolean {
@@ -183,24 +194,24 @@ export class StateMachine {
    * Loads everything that the machine keeps in memory, such as sessions, leases, alarms, users and
    * roles, but no keys.
    *
-   * @param grown Called whenever {@link heldBytes} has grown. It may throw to end the loading.
    * @throws DamagedRowError, or NewerStateError if a newer build wrote the state
-   * @throws TooLittleMemoryError if this member could not apply the end of a lease
+   * @throws TooLittleMemoryError see {@link checkMemory}
    */
-  *open(grown?: () => void): Steps<void> {
+  *open(): Steps<void> {
     this.#state = "closed";
     const [row] = yield* needRows([this.layout.metaKey]);
     this.#meta = row === undefined ? FRESH_STATE : decodeMeta(row);
     yield* this.keyIndex.open(this.#meta.revision);
-    this.#leases = new LeaseTable(this.#rows, this.layout);
+    yield* this.#limits.load();
+    this.#leases = new LeaseTable(this.#rows, this.layout, this.#limits);
+    const grown = (): void => this.checkMemory();
     yield* this.#leases.load(grown);
     this.#alarms = new AlarmTable(this.#rows, this.layout);
     yield* this.#alarms.load();
     this.#auth = new AuthTable(this.#rows, this.layout, this.#leases);
     yield* this.#auth.load();
     this.#revision = this.#revisionWriter();
-    for (const { keys } of this.#leases.all()) this.#revision.memory.checkLease(keys);
-    this.#sessions = new SessionTable(this.#rows, this.layout, this.#auth);
+    this.#sessions = new SessionTable(this.#rows, this.layout, this.#auth, this.#limits);
     yield* this.#sessions.load(this.#meta.sessionsEndedUpTo, grown);
     this.#collection = new GarbageCollection(this.#rows, this.layout);
     yield* this.#collection.load();
@@ -280,7 +291,7 @@ export class StateMachine {
     this.#state = "busy";
     // Without the payload, which an idle keyspace would keep in memory.
     this.#entry = { index: entry.index, term: entry.term };
-    this.#revision.copiedBytes = 0;
+    this.#revision.beginPart();
     if (this.#imported !== undefined) yield* this.#import(this.#imported);
     this.#leases.beginEntry(entry.index);
     const results = entry.payload === undefined ? [] : yield* this.#applyCommands(entry);
@@ -424,7 +435,7 @@ export class StateMachine {
       case "new": {
         const refusal =
           (this.#auth.isEnabled ? yield* this.#auth.refusal(operation) : undefined) ??
-          this.#alarms.refusal(operation);
+          this.#alarmRefusal(operation);
         const result =
           refusal === undefined
             ? yield* this.#applyOperation(operation, sessionBatch)
@@ -432,6 +443,11 @@ export class StateMachine {
         return this.#endOperation(this.#answerTo(result), sequence, sessionBatch);
       }
     }
+  }
+
+  #alarmRefusal(operation: Operation): ApplyFailure | undefined {
+    const refusal = this.#alarms.refusal(operation);
+    return refusal?.reason === "no-space" && this.#leases.isReserved(operation) ? undefined : refusal;
   }
 
   #endOperation(
@@ -495,7 +511,7 @@ export class StateMachine {
   #revisionWriter(): RevisionWriter {
     const { revision, compactRevision } = this.#meta;
     const start = { layout: this.layout, leases: this.#leases, keyIndex: this.keyIndex, revision };
-    return new RevisionWriter(this.#rows, { ...this.#options, ...start, compactRevision });
+    return new RevisionWriter(this.#rows, { ...this.#options, ...start, limits: this.#limits, compactRevision });
   }
 }
 

@@ -137,6 +137,7 @@ export class NaiveStore {
     const refused = refusedByAlarm(this.alarms, operation);
     if (refused !== undefined) return this.#failed({ reason: refused });
     if (operation.kind === "compact") return this.#compact(operation.revision);
+    assert(operation.kind !== "set-limits", "the model has no limits");
     if (operation.kind === "raise-revision") {
       this.revision = Math.max(this.revision, operation.revision);
       return { kind: "raise-revision", revision: this.revision } as const;

@@ -42,7 +42,8 @@ export interface ReplicaDisk {
   readonly log: WriteAheadLog;
   readonly recovered: ReadonlyMap<GroupId, WalRecovered>;
   readonly directories: StateDirectories;
-  readonly space: Pick<DiskSpaceMonitor, "diskFullReason" | "onChange">;
+  readonly space: Pick<DiskSpaceMonitor, "diskFullReason" | "onChange"> &
+    Partial<Pick<DiskSpaceMonitor, "roomBytes" | "usedShare" | "isSmallKeyspace">>;
   openEngine(directory: string): Promise<Engine>;
   openStagingEngine(directory: string): Promise<Engine>;
   close(): Promise<void>;

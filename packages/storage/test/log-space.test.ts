@@ -156,3 +156,17 @@ test("if a file size limit prevents a segment, the attempts become rare and writ
   expect(new Set(written)).toEqual(new Set([SECTOR]));
   await log.close();
 });
+
+test("a log with small segments creates a large one only for a write that needs it", async () => {
+  const files = new MemoryFiles();
+  const options = { files, directory: "wal", segmentBytes: 8 * SEGMENT, logger: silentLogger };
+  const { log } = await WriteAheadLog.open({ ...options, usualSegmentBytes: SEGMENT });
+  await appendAll(log, 1, 3);
+  expect(log.sizeBytes()).toBe(2 * SEGMENT);
+
+  await log.append([append(entry(4, 1, 2 * SEGMENT))]);
+  await appendAll(log, 5, 6);
+  await log.close();
+
+  expect(await readAll((await WriteAheadLog.open(options)).log)).toHaveLength(6);
+});

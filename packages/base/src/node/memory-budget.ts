@@ -16,10 +16,7 @@ const AMPLE_BYTES = 1024 * MIB;
 const REQUESTS_MIN = 64;
 /** The memory for each replica. While it catches up, it holds several of the largest entries. */
 const REPLICA_BYTES = 10 * MIB;
-/**
- * The share of the memory for data by which a replica may exceed the limits of writes before it
- * stops. Other nodes check their writes too, and against a state that is slightly old.
- */
+/** The share of the memory for data by which old data may exceed the limit of one write. */
 const EXCESS_SHARE = 1 / 4;
 
 /** The memory of a node, from which its caches and queues derive their sizes (decision 79). */
@@ -28,6 +25,8 @@ export class MemoryBudget {
   /** The limit of the whole process, with the application of an embedded member. */
   readonly processBytes: number;
   readonly #dataBytes: number;
+  /** The memory for data if `limits.memoryBytes` were not set. */
+  readonly #dataBytesMax: number;
   readonly #isConfigured: boolean;
 
   /**
@@ -40,6 +39,7 @@ export class MemoryBudget {
     this.processBytes = isEmbedded ? available : this.bytes;
     this.#isConfigured = this.bytes < available && configured > 0;
     this.#dataBytes = Math.max(this.bytes, BUDGET_BYTES_MIN) - PROGRAM_BYTES;
+    this.#dataBytesMax = Math.max(share, this.bytes, BUDGET_BYTES_MIN) - PROGRAM_BYTES;
   }
 
   /** The factor for the default sizes of caches and queues, at most 1. */
@@ -55,12 +55,15 @@ export class MemoryBudget {
    * The memory that one write may need beyond its request, such as for the keys that it deletes.
    */
   get writeBytesMax(): number {
-    return Math.floor(Math.max(1 / 8, this.scale / 2) * this.#dataBytes);
+    return writeBytesOf(this.#dataBytes);
   }
 
-  /** The memory for a committed write, and that for all leases and sessions. */
+  /**
+   * The most memory for a write, and for leases and sessions, from before the cluster knew this
+   * budget. Such data may exceed a configured budget, but not the memory of the container.
+   */
   get heldBytesMax(): number {
-    return this.writeBytesMax + Math.floor(EXCESS_SHARE * this.#dataBytes);
+    return writeBytesOf(this.#dataBytesMax) + Math.floor(EXCESS_SHARE * this.#dataBytesMax);
   }
 
   scaled(size: number): number {
@@ -106,6 +109,10 @@ export class MemoryBudget {
       `the node has ${Math.floor(this.bytes / MIB)} MiB of memory, but needs ${Math.ceil(needed / MIB)} MiB under load: raise ${limit}${otherwise}`,
     );
   }
+}
+
+function writeBytesOf(dataBytes: number): number {
+  return Math.floor(Math.max(1 / 8, Math.min(1, dataBytes / AMPLE_BYTES) / 2) * dataBytes);
 }
 
 /**

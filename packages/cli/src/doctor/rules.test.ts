@@ -348,3 +348,16 @@ test("doctor does not advise to start a node that is no member", () => {
 
   expect(findings).toMatchObject([{ code: "no-member", next: expect.stringMatching(/^remove/) }]);
 });
+
+test("a limit that all nodes report is one finding, with its remedy", () => {
+  const description = {
+    ...{ version: "0.3.0", commit: "", putsRefusedReason: "", degradationLevel: 0, bootId: "" },
+    ...{ warnings: [], restartProblems: [] },
+    limits: [{ keyspace: "shop", limit: "leases", share: 0.9 }],
+  };
+  const nodes = [1, 2, 3].map((id) => node(id, {}, { status: { description } }));
+
+  expect(findingsOf(observation({ nodes }))).toMatchObject([
+    { code: "limit-leases", severity: "warning", next: expect.stringContaining("revoke leases") },
+  ]);
+});

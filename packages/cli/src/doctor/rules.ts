@@ -2,6 +2,7 @@ import { buildName } from "@holdfast/base";
 import type { ClusterMember } from "@holdfast/client";
 import { isOfNamedKeyspace } from "../status/ask-cluster.ts";
 import { clusterTolerance, clusterVerdict, safetyOf } from "../status/cluster-verdict.ts";
+import { limitWarnings } from "../status/limit-warnings.ts";
 import { byteCount } from "../status/status-row.ts";
 import { backupFindings } from "./backup-rules.ts";
 import { keyspaceFindings } from "./keyspace-rules.ts";
@@ -33,7 +34,7 @@ export function findingsOf(observation: Observation): readonly Finding[] {
 const VERDICTS: Readonly<Record<string, readonly [code: string, next: string]>> = {
   "NO QUORUM": ["no-quorum", "start the nodes that are down: docs/guides/recover.md#lost-quorum"],
   "NO LEADER": ["no-leader", "run the command again; holdfast events shows the elections"],
-  "NO SPACE": ["disks-full", "free disk space on these nodes: docs/guides/recover.md#alarms"],
+  "NO SPACE": ["disks-full", "delete keys, or free disk space on these nodes: docs/guides/recover.md#alarms"],
   UNREACHABLE: ["unreachable", "check --endpoints, the network, and that the nodes are running"],
 };
 
@@ -295,6 +296,21 @@ function quota({ nodes }: Observation): readonly Finding[] {
   ];
 }
 
+/** Other rules cover the quota and the disk. Each node reports the replicated limits. */
+function limits({ nodes }: Observation): readonly Finding[] {
+  const all = nodes.flatMap(({ status }) => limitWarnings(status));
+  const distinct = new Map(all.map((warning) => [warning.text.replace(/\d+ %/, ""), warning]));
+  return [...distinct.values()]
+    .filter(({ limit }) => limit !== "quota" && limit !== "disk")
+    .map(({ limit, text, refusal, next }) => ({
+      code: `limit-${limit}`,
+      severity: refusal === undefined ? "warning" : "error",
+      problem: refusal ?? "a limit is nearly reached",
+      cause: text,
+      next,
+    }));
+}
+
 function openFiles({ nodes }: Observation): readonly Finding[] {
   const limits = nodes.map(({ name, after }) => ({
     name,
@@ -332,7 +348,7 @@ function namesOf(nodes: readonly { readonly name: string }[]): string {
 }
 
 /** The other rules use metrics, events and settings of `default`. */
-const KEYSPACE_RULES: readonly Rule[] = [writesRefused, alarms, nodesDown, behind, layout];
+const KEYSPACE_RULES: readonly Rule[] = [writesRefused, alarms, nodesDown, behind, limits, layout];
 
 const RULES: readonly Rule[] = [
   writesRefused,
@@ -341,6 +357,7 @@ const RULES: readonly Rule[] = [
   links,
   behind,
   quota,
+  limits,
   clocks,
   versions,
   incidents,

@@ -299,7 +299,7 @@ test("a leader with a full disk means that the cluster refuses writes", () => {
   expect(verdict).toEqual({
     state: "bad",
     sentence:
-      "NO SPACE: writes are refused until disk space is freed on 127.0.0.1:1 or 127.0.0.1:2; reads still work",
+      "NO SPACE: puts are refused until keys are deleted, or disk space is freed on 127.0.0.1:1 or 127.0.0.1:2; reads and deletions still work",
     acceptsWrites: false,
   });
 });
@@ -342,7 +342,7 @@ test("a follower with a full disk does not count as working", () => {
     /^DEGRADED: can lose no node \(critical: n1, n3\); 2 of 3 .*; 127.0.0.1:2 has a full disk$/,
   );
   expect(two).toMatchObject({ state: "bad", acceptsWrites: false });
-  expect(two.sentence).toMatch(/^NO SPACE: .* on 127.0.0.1:2 or 127.0.0.1:3; reads still work$/);
+  expect(two.sentence).toMatch(/^NO SPACE: .* on 127.0.0.1:2 or 127.0.0.1:3; reads and deletions still work$/);
 });
 
 test("a follower that does not catch up does not count as working", () => {
@@ -374,7 +374,7 @@ function keyspace(
   roles = "leader follower follower",
 ): KeyspaceDescription {
   const members = roles.split(" ").map((role, at) => ({ node: `n${at + 1}`, role }));
-  return { name, health, quorum: 2, members } as unknown as KeyspaceDescription;
+  return { name, health, quorum: 2, members, alarms: [] } as unknown as KeyspaceDescription;
 }
 
 test.each([
@@ -412,4 +412,33 @@ test("the verdict names the keyspace with the worst health, and counts the other
   });
 
   expect(sentence).toMatch(/; the keyspace c is unavailable; the table shows 1 more$/);
+});
+
+test.each([
+  [{ limits: [{ keyspace: "shop", limit: "leases", share: 0.85 }] }, /^HEALTHY/, "uses 85 % of its leases"],
+  [
+    { limits: [{ keyspace: "shop", limit: "leases", share: 1 }] },
+    /^DEGRADED: .*; the keyspace shop refuses new leases$/,
+    "uses 100 % of its leases",
+  ],
+  [
+    { clockOffsetSeconds: 30 * 86_400 },
+    /^DEGRADED: .*; the clock of 127.0.0.1:2 is 30.0 days ahead of the majority$/,
+    "its clock is 30.0 days ahead",
+  ],
+])("a node with %j is named", (given, sentence, problem) => {
+  const { description } = up(2);
+  const node = up(2, { description: description && { ...description, ...given } });
+
+  expect(clusterVerdict({ nodes: [up(1), node, up(3)] }).sentence).toMatch(sentence);
+  expect(statusRow(node, [node]).at(-1)).toContain(problem);
+});
+
+test("a cluster is not healthy while a named keyspace has an alarm", () => {
+  const keyspaces = [{ ...keyspace("shop", "healthy"), alarms: ["NOSPACE"] }];
+  const placement = { keyspaces, drainedNodes: [] };
+
+  const { sentence } = clusterVerdict({ nodes: [up(1), up(2), up(3)], placement });
+
+  expect(sentence).toMatch(/^DEGRADED: .*; the keyspace shop refuses puts$/);
 });

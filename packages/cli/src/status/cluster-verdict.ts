@@ -8,11 +8,12 @@ import {
   votesNow,
 } from "@holdfast/client/tolerance";
 import { notRestored } from "./absent-keyspaces.ts";
+import { clockProblem, limitWarnings } from "./limit-warnings.ts";
 
 /** Whether a cluster is healthy. */
 export interface Verdict {
   /**
-   * `good`: all voters work, also those of named keyspaces; `degraded`: some do not; `bad`: the
+   * `good`: all voters work, also those of named keyspaces; `degraded`: some do not, or a keyspace refuses some writes; `bad`: the
    * cluster or a keyspace accepts no writes, or no node responds.
    */
   readonly state: "good" | "degraded" | "bad";
@@ -91,7 +92,8 @@ export function clusterVerdict({ nodes, known, behind = NONE, placement }: Clust
     impairedKeyspaces(placement) +
     notRestored(placement)
       .map((name) => `; the keyspace ${name} is not restored`)
-      .join("");
+      .join("") +
+    refusalsOf(answering, placement);
   const isHealthy = isWhole && keyspaces === "";
   const term = Math.max(...answering.map(({ raftTerm }) => raftTerm));
   const sentence = `${isHealthy ? "HEALTHY" : "DEGRADED"}: can lose ${lossesOf({ ...withKeyspaces(tolerance, placement), ...(isHealthy && { criticalNodes: [] }) })}; ${workingOfTotal} ${takePart}, leader ${leaderAddress}, term ${leader?.raftTerm ?? term}`;
@@ -187,7 +189,7 @@ function refusalReason(
   // over.
   if (missing > 0 || (leader !== undefined && isFull(leader))) {
     const full = fullVoters(answering).map(({ endpoint }) => endpoint);
-    return `NO SPACE: writes are refused until disk space is freed on ${full.join(" or ")}; reads still work`;
+    return `NO SPACE: puts are refused until keys are deleted, or disk space is freed on ${full.join(" or ")}; reads and deletions still work`;
   }
   const refusing = latestFirst(answering).find(({ description }) => description?.putsRefusedReason);
   return refusing && `NO PUTS: ${refusing.description?.putsRefusedReason}; reads still work`;
@@ -319,6 +321,19 @@ function problemsOf(answering: readonly NodeUp[], behind: ReadonlySet<number>): 
       return behind.has(node.memberId) ? `; ${node.endpoint} does not catch up` : "";
     })
     .join("");
+}
+
+/** Lists what the keyspaces refuse, and the nodes whose clocks the others overrule. */
+function refusalsOf(answering: readonly NodeUp[], placement: Placement | undefined): string {
+  const alarms = (placement?.keyspaces ?? [])
+    .filter(({ alarms }) => alarms.length > 0)
+    .map(({ name, alarms }) => `the keyspace ${name} refuses ${alarms.includes("CORRUPT") ? "writes" : "puts"}`);
+  const limits = answering.flatMap(limitWarnings).flatMap(({ refusal }) => refusal ?? []);
+  const clocks = answering.flatMap((node) => {
+    const problem = clockProblem(node);
+    return problem === undefined ? [] : `the clock of ${node.endpoint} is ${problem}`;
+  });
+  return [...new Set([...alarms, ...limits, ...clocks])].map((text) => `; ${text}`).join("");
 }
 
 /** Lists the members that work but do not respond to this process. */

@@ -1,6 +1,7 @@
 import { buildName, hexId } from "@holdfast/base";
 import type { ClusterMember, EndpointStatus, NodeUp } from "@holdfast/client";
 import { isUninitialized, type KnownMembers } from "./cluster-verdict.ts";
+import { clockProblem, limitWarnings } from "./limit-warnings.ts";
 
 export const STATUS_HEAD: readonly string[] = [
   "ENDPOINT",
@@ -55,8 +56,20 @@ export function statusRow(
       ...overload(node),
       ...node.errors.map((error) => problemOf(firstLine(error), known)),
       ...(node.description?.warnings ?? []),
+      ...limits(node),
     ].join("; "),
   ];
+}
+
+/** The errors of a node describe its quota, and a disk that is full. */
+function limits(node: NodeUp): readonly string[] {
+  const isFull = node.errors.some((error) => error.startsWith("NOSPACE"));
+  const hasQuotaError = node.errors.some((error) => error.startsWith("the state takes"));
+  const clock = clockProblem(node);
+  return limitWarnings(node)
+    .filter(({ limit }) => !(limit === "disk" && isFull) && !(limit === "quota" && hasQuotaError))
+    .map(({ text }) => text)
+    .concat(clock === undefined ? [] : `its clock is ${clock}`);
 }
 
 function memoryOf({ description }: NodeUp): string {

@@ -46,6 +46,17 @@ export interface NodeDescription {
   readonly memoryUsedBytes?: number;
   /** The memory that the node may use, in bytes. 0 or absent if it does not say. */
   readonly memoryBudgetBytes?: number;
+  /**
+   * The limits of which a replica on the node uses 80 % or more, such as `leases`. From a `share` of
+   * 1 on, the limit refuses requests.
+   */
+  readonly limits?: readonly {
+    readonly keyspace: string;
+    readonly limit: string;
+    readonly share: number;
+  }[];
+  /** By how much its wall clock is ahead of the majority; negative if it is behind. */
+  readonly clockOffsetSeconds?: number;
   /** Whether the cluster has named keyspaces. Only `default` says so. */
   readonly hasKeyspaces?: boolean;
   /** The named keyspace that has responded, perhaps from another node. */

@@ -1,8 +1,9 @@
-import type {
-  Operation,
-  OperationResult,
-  PointQuery,
-  RangeQuery,
+import {
+  claimId,
+  type Operation,
+  type OperationResult,
+  type PointQuery,
+  type RangeQuery,
 } from "@holdfast/protocol/commands";
 import { type Priority, randomWireId } from "@holdfast/protocol/runtime";
 import { AddressBook } from "./address-book.ts";
@@ -194,10 +195,10 @@ export class Connection {
 
   async grant(options: LeaseOptions, atClose: "abandon" | "revoke"): Promise<Lease> {
     const { clock, random } = this.ports;
-    const isLocalClaim = this.#isLocal && atClose === "revoke";
+    const newClaimId = this.#isLocal ? localClaimId : claimId;
     const ttlSeconds = toTtlSeconds(options.ttlSeconds ?? LEASE_TTL_SECONDS);
     const id = toLeaseId(
-      options.id ?? (isLocalClaim ? localClaimId(random) : BigInt(randomWireId(random))),
+      options.id ?? (atClose === "revoke" ? newClaimId(random) : BigInt(randomWireId(random))),
     );
     const requestedAt = clock.now();
     const { signal } = options;

@@ -213,7 +213,7 @@ const REFUSALS = {
   ),
   "no-space": refused(
     "NO_SPACE",
-    "the store is full and accepts only deletions; delete keys and call compact, or raise limits.quotaBytes (quotaBytes of a keyspace)",
+    "the store is full and accepts only deletions; delete keys, free disk space, or raise limits.quotaBytes (quotaBytes of a keyspace)",
   ),
   corrupt: refused(
     "CORRUPT",

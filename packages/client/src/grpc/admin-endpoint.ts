@@ -124,6 +124,8 @@ export class AdminEndpoint implements AdminNode {
       standbyLagSeconds: wire.standby_lag_seconds,
       memoryUsedBytes: Number(wire.memory_used_bytes),
       memoryBudgetBytes: Number(wire.memory_budget_bytes),
+      limits: wire.limits,
+      clockOffsetSeconds: wire.clock_offset_seconds,
       hasKeyspaces: wire.has_keyspaces,
       keyspace: wire.keyspace || undefined,
     };
@@ -225,6 +227,8 @@ interface WireNodeDescription {
   readonly standby_lag_seconds: number;
   readonly memory_used_bytes: string;
   readonly memory_budget_bytes: string;
+  readonly limits: NonNullable<NodeDescription["limits"]>;
+  readonly clock_offset_seconds: number;
   readonly has_keyspaces: boolean;
   readonly keyspace: string;
 }

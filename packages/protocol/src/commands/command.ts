@@ -22,6 +22,7 @@ import { RAISE_REVISION, type RaiseRevisionOperation } from "./operations/raise-
 import type { RangeOperation, RangeOperationResult } from "./operations/range.ts";
 import { SESSION_EXPIRE, type SessionExpireOperation } from "./operations/session-expire.ts";
 import { SESSION_OPEN, type SessionOpenOperation } from "./operations/session-open.ts";
+import { SET_LIMITS, type SetLimitsOperation } from "./operations/set-limits.ts";
 import { BRANCH_FORMATS, type TxnOperation, type TxnResult } from "./operations/txn.ts";
 import { OPERATION_OVERHEAD_BYTES } from "./validate/operation-limits.ts";
 
@@ -45,6 +46,7 @@ export type Operation = { readonly user?: UserName | undefined } & (
   | LeaseCheckpointOperation
   | AlarmOperation
   | AuthOperation
+  | SetLimitsOperation
 );
 
 /**
@@ -65,6 +67,7 @@ export type OperationResult =
   | RevisionResult<"lease-checkpoint">
   | AlarmResult
   | RevisionResult<"auth">
+  | RevisionResult<"set-limits">
   | FailedResult
   | AnswerGoneResult;
 
@@ -84,6 +87,7 @@ export const FORMATS: Formats<AnyOperation, AnyResult> = {
   "lease-checkpoint": LEASE_CHECKPOINT,
   alarm: ALARM,
   auth: AUTH,
+  "set-limits": SET_LIMITS,
 };
 
 /** The formats of the operations that a batch may have. */

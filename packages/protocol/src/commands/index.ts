@@ -2,6 +2,7 @@
 // folder compiles without Node's types.
 
 export { sumOf } from "./addition.ts";
+export { claimId, isClaimId } from "./claim-ids.ts";
 export { decodeBatchHeader, SESSION_ID_BYTES } from "./codec/batch-header.ts";
 export { decodeBatch, encodeBatch } from "./codec/command-codec.ts";
 export {
@@ -57,6 +58,7 @@ export { isPlainPut, type PutOperation, type PutResult } from "./operations/put.
 export type { RangeOperation, RangeOperationResult } from "./operations/range.ts";
 export type { SessionEnd, SessionExpireOperation } from "./operations/session-expire.ts";
 export type { SessionOpenOperation } from "./operations/session-open.ts";
+export type { KeyspaceLimits } from "./operations/set-limits.ts";
 export type {
   Compare,
   CompareResult,

@@ -4,8 +4,6 @@ import {
   AUTH_NAMES_MAX,
   LEASE_IDS_MAX,
   PERMISSIONS_MAX,
-  REVISION_COPIED_BYTES_MAX,
-  REVISION_DELETIONS_MAX,
 } from "./validate/operation-limits.ts";
 
 /** The gRPC status code, as in etcd. */
@@ -46,7 +44,8 @@ export type RequestRefusalReason =
   | "lease-ttl"
   | "lease-operation"
   | "alarm-operation"
-  | "auth-operation";
+  | "auth-operation"
+  | "limits-operation";
 
 /** The requested revision is compacted or does not exist yet. */
 export type ReadRefusal =
@@ -86,6 +85,7 @@ const REQUEST_TEXTS: Readonly<Record<RequestRefusalReason, string>> = {
   "lease-ttl": "etcdserver: too large lease TTL",
   "alarm-operation": "holdfast: use Maintenance.Alarm to change alarms",
   "auth-operation": "holdfast: use etcdserverpb.Auth to change users and roles",
+  "limits-operation": "holdfast: only the leader may change the limits",
   "lease-operation": `holdfast: invalid lease request: the id and the time to live must not be 0, one request renews at most ${LEASE_IDS_MAX} leases, and only the leader may expire a lease`,
 };
 
@@ -130,17 +130,17 @@ const FAILURES: Readonly<Record<ApplyFailure["reason"], readonly [RefusalCode, s
   "sequence-beyond-window": ["ABORTED", REQUEST_TEXTS["sequence-beyond-window"]],
   "too-many-deletions": [
     "RESOURCE_EXHAUSTED",
-    `holdfast: the request would delete more than ${REVISION_DELETIONS_MAX} keys: delete them in parts`,
+    "holdfast: the keys to delete do not fit into the memory of the smallest member: delete smaller ranges, or run holdfast del --no-atomic",
   ],
   "too-many-copies": [
     "RESOURCE_EXHAUSTED",
-    `holdfast: the puts with ignore_value would copy more than ${REVISION_COPIED_BYTES_MAX} bytes: use several requests`,
+    "holdfast: the puts with ignore_value would copy too many bytes: use several requests",
   ],
   "lease-exists": ["FAILED_PRECONDITION", "etcdserver: lease already exists"],
-  "too-many-leases": ["RESOURCE_EXHAUSTED", "holdfast: too many leases"],
+  "too-many-leases": ["RESOURCE_EXHAUSTED", "holdfast: too many leases in this keyspace: revoke some, or give the members more memory"],
   "lease-full": [
     "RESOURCE_EXHAUSTED",
-    `holdfast: ${REVISION_DELETIONS_MAX} keys are attached to the lease: use another lease`,
+    "holdfast: the lease has as many keys as one revision can delete: use another lease",
   ],
   "expiry-overtaken": ["ABORTED", "holdfast: the lease was renewed or the leader changed"],
   "no-space": ["RESOURCE_EXHAUSTED", "etcdserver: mvcc: database space exceeded"],

@@ -57,7 +57,7 @@ test("a failed operation has the status of its reason", () => {
   });
   expect(statusOfFailure({ reason: "too-many-deletions" })).toEqual({
     code: status.RESOURCE_EXHAUSTED,
-    details: "holdfast: the request would delete more than 1048576 keys: delete them in parts",
+    details: "holdfast: the keys to delete do not fit into the memory of the smallest member: delete smaller ranges, or run holdfast del --no-atomic",
   });
 });
 

@@ -116,6 +116,7 @@ export const BATCHES: Readonly<Record<string, CommandBatch>> = {
     put("k", "v", { ttlSeconds: 300, writtenAtMs: 1_800_000_000_000 }),
     put("n", "", { amount: 0, ttlSeconds: 60, writtenAtMs: 7 }),
   ]),
+  limits: batch(4, 3, [{ kind: "set-limits", revisionBytes: 5_000_000_000, items: 26_214 }]),
 };
 
 export const QUERIES: Readonly<Record<string, readonly RangeQuery[]>> = {
@@ -211,6 +212,7 @@ export const RESULTS: Readonly<Record<string, readonly OperationResult[]>> = {
     { kind: "raise-revision", revision: 2 ** 50 },
     { kind: "failed", revision: 4, failure: { reason: "foreign-session" } },
   ],
+  limits: [{ kind: "set-limits", revision: 4 }],
   "too-many-deletions": [
     { kind: "failed", revision: 5_000_000_000, failure: { reason: "too-many-deletions" } },
     { kind: "failed", revision: 4, failure: { reason: "malformed" } },

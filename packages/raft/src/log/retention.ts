@@ -4,19 +4,23 @@ import type { PeerProgress } from "../progress/peer-progress.ts";
 import { knowsOwnStore, type RaftState } from "../raft-state.ts";
 import { isVoter, membersOf } from "../types/membership.ts";
 
+/** The share of `trailingBytes` that a member keeps on a nearly full disk, enough for a restart. */
+const TIGHT_DISK_SHARE = 1 / 8;
+
 /**
  * Call this when the applied state is durable up to `applied`, so only other members need the log
  * before it. Some of it stays for members that return soon, and what live members lack stays up to
  * a hard limit (decision 6).
  */
-export function onStateDurable(state: RaftState, applied: LogIndex): void {
+export function onStateDurable(state: RaftState, applied: LogIndex, isDiskTight = false): void {
   const { log, options, role } = state;
   state.stateDurable = applied;
   for (const peer of role.kind === "leader" ? role.peers : []) {
     if (peer.snapshotBytes > 0 && !continuesSnapshot(state, peer)) peer.snapshotBytes = 0;
   }
   const ready = Math.min(applied, log.applicable);
-  const beyondBytes = Math.min(ready, log.beyondTrailing(options.trailingBytes));
+  const trailingBytes = options.trailingBytes * (isDiskTight ? TIGHT_DISK_SHARE : 1);
+  const beyondBytes = Math.min(ready, log.beyondTrailing(trailingBytes));
   const trailing = Math.max(ready - options.trailingEntries, beyondBytes);
   const hardLimit = Math.min(ready, log.beyondTrailing(retainedBytesMax(state)));
   const upTo = Math.max(Math.min(trailing, floorOf(state)), hardLimit);

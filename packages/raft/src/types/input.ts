@@ -26,8 +26,9 @@ export type Input =
   | { readonly kind: "persisted"; readonly seq: WriteSeq }
   /**
    * The applied state is durable up to `index`: this member no longer needs the log up to there.
+   * With `isDiskTight`, it keeps little of the log for members that are absent.
    */
-  | { readonly kind: "state-durable"; readonly index: LogIndex }
+  | { readonly kind: "state-durable"; readonly index: LogIndex; readonly isDiskTight?: boolean }
   /** Reply to a fetch; `undefined` if the entries could not be read. */
   | {
       readonly kind: "entries-fetched";

@@ -28,6 +28,7 @@ import {
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { LogReader } from "../consensus/log-reader.ts";
 import { NodeBudgets } from "../node-budgets.ts";
+import { type DiskSpace, isDiskTight } from "../ports/disk-space.ts";
 import type { DiskObserver } from "../ports/observers.ts";
 import type { Proposer } from "../propose/proposer.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
@@ -90,14 +91,7 @@ export async function openState(directory: string, parts: OpenStateParts): Promi
       keyIndexLimits,
       published: parts.published,
     });
-    const { budgets } = parts;
-    const opening = machine.open(() => budgets?.checkLoading(machine));
-    budgets?.loading.add(machine);
-    try {
-      await runSteps(opening, rows, new Slices(parts.clock, parts.eventLoop, sliceMs));
-    } finally {
-      budgets?.loading.delete(machine);
-    }
+    await runSteps(machine.open(), rows, new Slices(parts.clock, parts.eventLoop, sliceMs));
     return { directory, engine, store, rows, machine };
   } catch (failure) {
     await engine.close();
@@ -113,6 +107,7 @@ export interface AppliedStateParts {
   /** Default: the state shares nothing. */
   readonly budgets?: NodeBudgets;
   readonly observe: DiskObserver;
+  readonly diskSpace?: DiskSpace;
   readonly core: Pick<CoreLoop, "enqueue">;
   readonly log: Pick<LogReader, "entries">;
   readonly proposer: Pick<Proposer, "applied">;
@@ -168,7 +163,7 @@ export class AppliedState {
     });
     store.onDurable((index) => {
       observe.stateWritten(store.stats().lastFlushMs / 1000);
-      core.enqueue({ kind: "state-durable", index });
+      core.enqueue({ kind: "state-durable", index, isDiskTight: isDiskTight(parts.diskSpace ?? {}) });
     });
     store.onFailure(fail);
   }

@@ -36,7 +36,7 @@ function replay(state: ReplayedState, operations: readonly Operation[]): Promise
 }
 
 test.for([
-  ["a deletion of 20 keys", [...puts, del("k", "l")]],
+  ["writes of 0 MiB, but an earlier one needs 1 MiB", [...puts, del("k", "l")]],
   ["20 leases and sessions", grants],
 ] as const)("a replay with the memory for %s refuses more", async ([what, operations]) => {
   const state = await open(new MemoryEngine(), ITEMS_MAX);

@@ -38,7 +38,7 @@ export interface ReplayedStateParts {
 
 /**
  * A state outside of a cluster. It starts with a snapshot, and applies archived entries like a
- * member. It rejects with `TooLittleMemoryError` where a member would stop (decision 79).
+ * member. It rejects with `TooLittleMemoryError` if they need more than `heldBytesMax`.
  */
 export class ReplayedState {
   readonly #clock: Clock;
@@ -82,7 +82,6 @@ export class ReplayedState {
     }).catch((failure: unknown) => {
       throw explained(failure);
     });
-    budgets.loading.add(files.machine);
     return new ReplayedState(clock, (self) => {
       const ignore = (): void => undefined;
       return new AppliedState(files, {
@@ -96,7 +95,7 @@ export class ReplayedState {
         log: { entries: (from) => self.#entries.filter(({ index }) => index >= from) },
         proposer: { applied: ignore },
         advanced: (index) => {
-          budgets.checkLoading(files.machine);
+          files.machine.checkMemory();
           if (index >= (self.#entries.at(-1)?.index ?? 0)) self.#settle();
         },
         fail: (failure) => {

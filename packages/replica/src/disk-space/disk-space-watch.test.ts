@@ -182,3 +182,13 @@ test("old reports, and reports to a former leader, do not count", async () => {
     transferTargets: [],
   });
 });
+
+test("a leader with disk space refuses puts only if every quorum needs a full disk", () => {
+  const { watch } = createFixture();
+  watch.reported(SECOND, false);
+  expect([watch.proposalPolicy, watch.fullVoter]).toEqual(["accept", undefined]);
+
+  watch.reported(THIRD, false);
+
+  expect([watch.proposalPolicy, watch.fullVoter]).toEqual(["refuse", SECOND]);
+});

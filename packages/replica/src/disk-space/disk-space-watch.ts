@@ -1,13 +1,14 @@
 import type { Cancel, Clock, Logger, MemberId, Millis } from "@holdfast/base";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MembershipAdmin } from "../membership/membership-admin.ts";
+import { majority } from "../membership/plan-change.ts";
 import type { PeerPresence } from "../peers/peer-presence.ts";
 import type { DiskSpace } from "../ports/disk-space.ts";
 import type { PeerNetwork } from "../ports/peer-network.ts";
 
 /**
  * What a leader does with proposals: it accepts them, holds them while it transfers its leadership
- * to a voter with disk space, or refuses them until there is disk space.
+ * to a voter with disk space, or refuses those that need space.
  */
 export type ProposalPolicy = "accept" | "hold" | "refuse";
 
@@ -45,8 +46,8 @@ interface Report {
 
 /**
  * Moves the leadership away from a member whose disk is nearly full, to the voter with disk space
- * that has the longest log (decision 9). If no voter has disk space, the leader keeps leading, so
- * that reads work, and refuses proposals.
+ * that has the longest log (decision 16). If no majority has disk space, or no voter takes over,
+ * the leader refuses puts.
  */
 export class DiskSpaceWatch {
   readonly #parts: DiskSpaceWatchParts;
@@ -92,15 +93,35 @@ export class DiskSpaceWatch {
     return this.#parts.diskSpace.diskFullReason;
   }
 
+  /** While this leader refuses puts: a voter whose disk is a reason. */
+  get fullVoter(): MemberId | undefined {
+    if (this.proposalPolicy !== "refuse") return undefined;
+    return this.diskFullReason === undefined ? this.#fullFollower() : this.#parts.self;
+  }
+
   /** Always `accept` on a follower. */
   get proposalPolicy(): ProposalPolicy {
-    if (this.diskFullReason === undefined || !this.#isLeader) return "accept";
+    if (!this.#isLeader) return "accept";
+    if (this.diskFullReason === undefined)
+      return this.#fullFollower() === undefined ? "accept" : "refuse";
     if (this.#isTransferring) return "hold";
     const { presence } = this.#parts;
     const mayTakeOver = this.#isSettling
       ? (id: MemberId) => presence.isConnected(id) && this.#hasSpace(id) !== false
       : (id: MemberId) => this.#canTakeOver(id);
     return this.#otherVoters().some(mayTakeOver) ? "hold" : "refuse";
+  }
+
+  /** A voter with a full disk, if the leader needs it for a quorum. */
+  #fullFollower(): MemberId | undefined {
+    const { presence } = this.#parts;
+    for (const [id, { hasSpace }] of this.#reports) {
+      if (hasSpace || this.#hasSpace(id) !== false || !this.#isVoter(id)) continue;
+      const others = this.#otherVoters();
+      const able = others.filter((one) => presence.isConnected(one) && this.#hasSpace(one) !== false);
+      return 1 + able.length < majority(1 + others.length) ? id : undefined;
+    }
+    return undefined;
   }
 
   get #isLeader(): boolean {

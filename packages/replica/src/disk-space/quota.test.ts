@@ -15,6 +15,9 @@ class Fixture {
   bytes = 0;
   liveBytes = 0;
   isLeader = true;
+  fullVoter: MemberId | undefined;
+  readonly diskSpace = { diskFullReason: undefined, roomBytes: Number.POSITIVE_INFINITY };
+  readonly watch: QuotaWatch;
   /** Resolves when an open snapshot is closed, which keeps the engine from freeing space. */
   reading: Promise<void> | undefined;
   /** Resolves when the rows in the overlay have reached the engine. */
@@ -29,19 +32,23 @@ class Fixture {
   readonly revisions = { revision: 1, compactRevision: -1, collected: -1 };
 
   constructor(quotaBytes = QUOTA) {
-    new QuotaWatch({
+    this.watch = new QuotaWatch({
       self: SELF,
       options: { quotaBytes },
       clock: this.time,
       logger: { ...silentLogger, warn: (_, message) => this.warned.push(message) },
       core: this,
+      disks: this,
+      diskSpace: this.diskSpace,
+      budgets: { meanStateBytes: 0 },
       size: () => this,
       state: this,
       session: {
         propose: (operation) =>
           Promise.resolve(this.#apply(operation as CompactOperation | AlarmOperation)),
       },
-    }).start();
+    });
+    this.watch.start();
   }
 
   get machine() {
@@ -285,4 +292,44 @@ test("without a quota nothing is compacted, and an alarm from an earlier quota e
   await fixture.checks(10);
 
   expect(fixture.done).toEqual(["leader-clear 3"]);
+});
+
+test("full disks raise the alarm until they have space, also close to the quota", async () => {
+  const fixture = new Fixture();
+  await fixture.write(870, 870);
+  fixture.fullVoter = 3 as MemberId;
+  await fixture.checks(10);
+  expect(fixture.done).toEqual(["leader-raise 3", "compact 11", "freed space"]);
+
+  fixture.fullVoter = undefined;
+  await fixture.checks(1);
+
+  expect(fixture.automatic).toEqual([]);
+});
+
+test("the leader compacts the history before the state has used up its disk", async () => {
+  const fixture = new Fixture(-1);
+  await fixture.write(950, 300);
+  fixture.diskSpace.roomBytes = 50;
+
+  await fixture.checks(2);
+
+  expect([fixture.bytes, fixture.automatic]).toEqual([300, []]);
+});
+
+test("a defragmentation ends only when an open snapshot no longer holds the space", async () => {
+  const fixture = new Fixture();
+  await fixture.write(500, 100);
+  const close = fixture.openSnapshot();
+  let bytesAtEnd: number | undefined;
+  void fixture.watch.freeSpace().then(() => {
+    bytesAtEnd = fixture.bytes;
+  });
+  await fixture.checks(10);
+  expect(bytesAtEnd).toBeUndefined();
+
+  close();
+  await fixture.checks(1);
+
+  expect(bytesAtEnd).toBe(100);
 });

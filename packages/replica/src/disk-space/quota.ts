@@ -11,13 +11,15 @@ import type { Alarm, AlarmOperation, CompactOperation } from "@holdfast/protocol
 import type { StateMachine } from "@holdfast/state-machine";
 import type { CompactionResult, Engine, StateStore } from "@holdfast/storage";
 import type { CoreLoop } from "../consensus/core-loop.ts";
+import type { DiskSpace } from "../ports/disk-space.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
+import type { DiskSpaceWatch } from "./disk-space-watch.ts";
 
 /** The shares of the quota at which members log a warning. */
 const WARNING_LEVELS: readonly number[] = [0.9, 0.8];
 
-function quotaShare(stateBytes: number, quotaBytes: number): number {
+export function quotaShare(stateBytes: number, quotaBytes: number): number {
   return quotaBytes < 0 ? 0 : stateBytes / quotaBytes;
 }
 
@@ -116,6 +118,9 @@ export interface QuotaWatchParts {
   readonly logger: Logger;
   readonly core: Pick<CoreLoop, "isLeader">;
   readonly session: Pick<NodeSession, "propose">;
+  readonly diskSpace: Omit<DiskSpace, "onChange">;
+  readonly disks: Pick<DiskSpaceWatch, "fullVoter">;
+  readonly budgets: { readonly meanStateBytes: number };
   readonly state: {
     readonly files: { readonly store: Pick<StateStore, "whenDurable"> };
     readonly machine: Pick<StateMachine, "revision" | "compactRevision" | "collected"> & {
@@ -149,9 +154,9 @@ const PAUSE_PER_COMPACTION = 20;
 const PROPOSAL_MS = 10_000;
 
 /**
- * Keeps the state below its quota (decision 16). Every member warns its operator, and frees the
+ * Keeps the state within its quota and its disk (decision 16). Every member warns its operator, and frees the
  * disk space of deleted rows before the quota is reached. The leader compacts history. If that is
- * not enough, it raises the alarm NOSPACE, which stops writes, and ends it when there is space
+ * not enough, it raises the alarm NOSPACE, which stops puts, and ends it when there is space
  * again.
  */
 export class QuotaWatch {
@@ -164,9 +169,12 @@ export class QuotaWatch {
   #previousRevision: Revision = 0;
   /** Up to this revision the engine has freed the space of the collected history. */
   #freedUpTo: Revision = NONE_FREED;
-  /** Whether open snapshots keep the engine from freeing all space. */
-  #isHeld = false;
-  #isCompactingEngine = false;
+  /** Set while open snapshots keep the engine from freeing all space. */
+  #heldUntil: Promise<void> | undefined;
+  /** The last compaction of the engine, until it has ended. */
+  #compacting: Promise<void> | undefined;
+  /** Whether the state has reached its quota, and has not fallen below {@link CLEAR_BELOW} since. */
+  #isOverQuota = false;
   /** The end and the duration of the last compaction of the engine. */
   #engineCompacted = { at: Number.NEGATIVE_INFINITY, tookMs: 0 };
   #historyCompactedAt: Millis = Number.NEGATIVE_INFINITY;
@@ -188,20 +196,42 @@ export class QuotaWatch {
     this.#cancel();
   }
 
+  /** Frees the disk space of all history that is collected, and resolves when it is free. */
+  async freeSpace(): Promise<void> {
+    await this.#compacting?.catch(() => undefined);
+    // Callers that have waited together share the next compaction.
+    await (this.#compacting ?? this.#compactEngine());
+    if (this.#heldUntil === undefined) return;
+    await this.#heldUntil;
+    await (this.#compacting ?? this.#compactEngine());
+  }
+
   get #bytes(): number {
     return this.#parts.size()?.bytes ?? 0;
   }
 
   #check(): void {
-    const { options, core, state } = this.#parts;
-    const share = quotaShare(this.#bytes, options.quotaBytes);
+    const { options, core, state, diskSpace, budgets } = this.#parts;
+    const bytes = this.#bytes;
+    const share = quotaShare(bytes, options.quotaBytes);
+    this.#isOverQuota = share >= (this.#isOverQuota ? CLEAR_BELOW : FULL);
+    diskSpace.isSmallKeyspace = bytes < budgets.meanStateBytes;
+    const { roomBytes = Number.POSITIVE_INFINITY } = diskSpace;
+    // The state can grow to its quota, or until the disk has no room.
+    const diskShare = roomBytes === 0 ? FULL : bytes / (bytes + roomBytes);
     this.#warn(share);
-    if (share >= COMPACT_ENGINE_FROM) this.#compactEngine();
+    if (Math.max(share, diskShare) >= COMPACT_ENGINE_FROM || this.#isFull) this.#freeSpaceIfDue();
     if (core.isLeader && !this.#isProposing) {
-      const operation = this.#remedy(share);
+      // If only the leader's disk is full, another voter takes over, and the history stays.
+      const operation = this.#remedy(share, roomBytes === 0 ? 0 : diskShare);
       if (operation !== undefined) void this.#propose(operation);
     }
     this.#previousRevision = state.machine.revision;
+  }
+
+  /** Whether a leader or a client has raised the alarm. */
+  get #isFull(): boolean {
+    return this.#parts.state.machine.alarms.all().some(({ kind }) => kind === "nospace");
   }
 
   #warn(share: number): void {
@@ -217,78 +247,78 @@ export class QuotaWatch {
   }
 
   /** The next operation that a leader should propose. */
-  #remedy(share: number): CompactOperation | AlarmOperation | undefined {
-    const { clock, state } = this.#parts;
+  #remedy(share: number, diskShare: number): CompactOperation | AlarmOperation | undefined {
+    const { self, clock, state, disks } = this.#parts;
     const { alarms, compactRevision } = state.machine;
+    const { fullVoter } = disks;
     const active = alarms.automatic().find(({ kind }) => kind === "nospace");
-    if (active !== undefined && share < CLEAR_BELOW) return this.#alarmOperation("clear", active);
-    const needsSpace = share >= COMPACT_HISTORY_FROM || active !== undefined;
+    if (active !== undefined && !this.#isOverQuota && fullVoter === undefined)
+      return this.#alarmOperation("clear", active.member);
+    if (fullVoter !== undefined && !this.#isFull)
+      return this.#alarmOperation("raise", BigInt(fullVoter), "no majority has disk space");
+    const needsSpace = Math.max(share, diskShare) >= COMPACT_HISTORY_FROM || active !== undefined;
     const hasPaused = clock.now() - this.#historyCompactedAt >= PAUSE_MS;
     const revision = this.#previousRevision;
     if (needsSpace && hasPaused && revision > Math.max(compactRevision, 0)) {
       return { kind: "compact", revision };
     }
-    // An alarm that a client raised stops writes too.
-    const isRaised = alarms.all().some(({ kind }) => kind === "nospace");
-    if (share < FULL || isRaised) return undefined;
+    if (share < FULL || this.#isFull) return undefined;
     return this.#isAllFreed() || share >= FULL_IN_ANY_CASE
-      ? this.#alarmOperation("raise")
+      ? this.#alarmOperation("raise", BigInt(self), "the quota is used up")
       : undefined;
   }
 
-  #alarmOperation(action: "raise" | "clear", active?: Alarm): AlarmOperation {
-    const { self, options, logger } = this.#parts;
+  #alarmOperation(action: "raise" | "clear", member: Alarm["member"], why?: string): AlarmOperation {
+    const { options, logger } = this.#parts;
     const { quotaBytes } = options;
     const figures = { event: "alarm", stateBytes: this.#bytes, quotaBytes };
-    if (action === "raise") logger.warn(figures, "the quota is used up: raising alarm NOSPACE");
-    else logger.info(figures, "the state is below its quota again: ending alarm NOSPACE");
-    const alarm = { member: active?.member ?? BigInt(self), kind: "nospace" } as const;
-    return { kind: "alarm", action: `leader-${action}`, alarm };
+    if (action === "raise") logger.warn(figures, `${why}: raising alarm NOSPACE`);
+    else logger.info(figures, "there is space again: ending alarm NOSPACE");
+    return { kind: "alarm", action: `leader-${action}`, alarm: { member, kind: "nospace" } };
   }
 
   #isAllFreed(): boolean {
     const { compactRevision, collected } = this.#parts.state.machine;
-    return collected >= compactRevision && this.#freedUpTo >= collected && !this.#isHeld;
+    return collected >= compactRevision && this.#freedUpTo >= collected && this.#heldUntil === undefined;
   }
 
-  #compactEngine(): void {
-    const { clock, state, logger } = this.#parts;
+  #freeSpaceIfDue(): void {
+    const { state, logger } = this.#parts;
+    const isDone = state.machine.collected <= this.#freedUpTo;
+    if (isDone || this.#compacting !== undefined || this.#isEngineResting()) return;
+    // The next check tries again. The engine may be closing.
+    this.#compactEngine().catch((failure: unknown) =>
+      logger.warn({ why: messageOf(failure) }, "could not free the disk space of deleted rows"),
+    );
+  }
+
+  #compactEngine(): Promise<void> {
+    const { clock, state } = this.#parts;
     const size = this.#parts.size();
     const { collected } = state.machine;
-    const isDone = collected <= this.#freedUpTo;
-    if (size === undefined || isDone || this.#isCompactingEngine || this.#isEngineResting()) {
-      return;
-    }
-    this.#isCompactingEngine = true;
     let startedAt: Millis | undefined;
     // The garbage collection has deleted the rows only in the overlay so far.
-    state.files.store
+    this.#compacting = state.files.store
       .whenDurable()
-      .then(() => {
+      .then(async () => {
         startedAt = clock.now();
         // The wait for the compaction of another keyspace must not lengthen the pause.
-        return size.compact(() => {
+        const result = await size?.compact(() => {
           startedAt = clock.now();
         });
+        if (result === undefined) return;
+        this.#freedUpTo = collected;
+        this.#heldUntil = result.heldUntil?.then(() => {
+          this.#heldUntil = undefined;
+          this.#freedUpTo = NONE_FREED;
+        });
       })
-      .then(
-        ({ heldUntil }) => {
-          this.#freedUpTo = collected;
-          this.#isHeld = heldUntil !== undefined;
-          void heldUntil?.then(() => {
-            this.#isHeld = false;
-            this.#freedUpTo = NONE_FREED;
-          });
-        },
-        // The next check tries again. The engine may be closing.
-        (failure: unknown) =>
-          logger.warn({ why: messageOf(failure) }, "could not free the disk space of deleted rows"),
-      )
       .finally(() => {
-        this.#isCompactingEngine = false;
+        this.#compacting = undefined;
         const at = clock.now();
         this.#engineCompacted = { at, tookMs: at - (startedAt ?? at) };
       });
+    return this.#compacting;
   }
 
   /**
@@ -296,9 +326,9 @@ export class QuotaWatch {
    * their return.
    */
   #isEngineResting(): boolean {
-    const { clock, state } = this.#parts;
+    const { clock, diskSpace } = this.#parts;
     const { at, tookMs } = this.#engineCompacted;
-    const isFull = state.machine.alarms.all().some(({ kind }) => kind === "nospace");
+    const isFull = this.#isFull || diskSpace.diskFullReason !== undefined;
     return clock.now() - at < Math.max(PAUSE_MS, isFull ? 0 : PAUSE_PER_COMPACTION * tookMs);
   }
 

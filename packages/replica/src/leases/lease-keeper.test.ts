@@ -244,6 +244,7 @@ describe("a key with a time to live", () => {
   const elect = async (fixture: LeaseFixture): Promise<void> => {
     fixture.ledTerm = (fixture.ledTerm ?? 0) + 1;
     fixture.noop(fixture.ledTerm);
+    fixture.keeper.start();
     await fixture.time.advance(CHECK_MS);
   };
 

@@ -1,12 +1,15 @@
-import type { Cancel, Clock, Millis, Term } from "@holdfast/base";
+import type { Cancel, Clock, LogIndex, Millis, Term } from "@holdfast/base";
 import { messageOf } from "@holdfast/base";
 import type { LeaseCheckpointOperation, LeaseRevokeOperation } from "@holdfast/protocol/commands";
 import { type Lease, type LeaseObserver, openMs, type StateMachine } from "@holdfast/state-machine";
 import type { ActiveState } from "../apply/applied-state.ts";
+import type { ClusterClock } from "../cluster-clock.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import { DeadlineQueue } from "./deadline-queue.ts";
+
+type KeeperContext = MemberContext & { readonly clusterClock: Pick<ClusterClock, "earliest"> };
 
 /** The interval at which deadlines are checked, in ms. */
 const CHECK_MS = 100;
@@ -43,10 +46,10 @@ const ANY_EXPIRY: LeaseRevokeOperation = { kind: "lease-revoke", id: 0n, expiry:
  * which has no effect if a renewal precedes it in the log.
  *
  * Nobody renews keys with a time to live. So their time also runs during a stall, and a new leader
- * takes it from the wall clock (decision 76).
+ * takes it from the wall clocks of a majority (decision 76).
  */
 export class LeaseKeeper implements LeaseObserver {
-  readonly #context: MemberContext;
+  readonly #context: KeeperContext;
   readonly #core: Pick<CoreLoop, "isLeader" | "status">;
   readonly #state: Pick<ActiveState, "machine">;
   readonly #session: Pick<NodeSession, "propose">;
@@ -58,6 +61,10 @@ export class LeaseKeeper implements LeaseObserver {
   /** The term in which this leader keeps the leases; `undefined` if it does not. */
   #term: Term | undefined;
   #isTakingOver = false;
+  /** When this member became the leader, and the last entry of its log then. */
+  #elected: { readonly at: Millis; readonly lastIndex: LogIndex } = { at: 0, lastIndex: 0 };
+  /** Whether the dates of the inherited leases wait for the clocks of a majority. */
+  #awaitsClocks = false;
   #observed: StateMachine | undefined;
   #underWay = 0;
   #expiredCount = 0;
@@ -68,7 +75,7 @@ export class LeaseKeeper implements LeaseObserver {
   #cancel: Cancel | undefined;
 
   constructor(
-    context: MemberContext,
+    context: KeeperContext,
     core: Pick<CoreLoop, "isLeader" | "status">,
     state: Pick<ActiveState, "machine">,
     session: Pick<NodeSession, "propose">,
@@ -94,6 +101,11 @@ export class LeaseKeeper implements LeaseObserver {
 
   /** Call this when this member has become the leader. */
   start(): void {
+    this.#elected = { at: this.#context.clock.now(), lastIndex: this.#core.status().lastIndex };
+    this.#startChecks();
+  }
+
+  #startChecks(): void {
     if (this.#cancel !== undefined) return;
     this.#time = new RunningTime(this.#context.clock);
     this.#checkLater();
@@ -138,15 +150,16 @@ export class LeaseKeeper implements LeaseObserver {
    */
   followWallClock(): void {
     if (this.#cancel === undefined) return;
+    const wallNow = this.#context.clusterClock.earliest();
     for (const lease of this.#term === undefined ? [] : this.#state.machine.leases.all()) {
-      this.#limitByDate(lease);
+      this.#limitByDate(lease, wallNow);
       if (lease.isOpen) this.#checkpoints.set(lease.id, 0);
     }
     this.#check();
   }
 
   begun({ id, ttlSeconds, isOpen, writtenAtMs }: Lease): void {
-    this.start();
+    this.#startChecks();
     const now = this.#time.now();
     this.#deadlines.set(id, now + ttlSeconds * 1000);
     if (writtenAtMs === undefined) this.#datedDeadlines.delete(id);
@@ -175,6 +188,7 @@ export class LeaseKeeper implements LeaseObserver {
       if (term !== undefined) this.#takeOver(term, now).catch((failure) => this.#warn(failure));
     }
     if (this.#term === undefined || this.#isTakingOver) return;
+    if (this.#awaitsClocks) this.#followDates();
     this.#expire(this.#term, now);
     this.#checkpoint(now);
     if (this.#state.machine.leases.count === 0) this.#stopChecks();
@@ -202,16 +216,30 @@ export class LeaseKeeper implements LeaseObserver {
       // Skip leases that were renewed or ended meanwhile.
       if (this.#deadlines.has(id) || leases.find(id) !== lease) continue;
       this.#deadlines.set(id, now + remainingSeconds * 1000 + electionTimeoutMs);
-      this.#limitByDate(lease);
+      // A put that has waited for this leader has an old date, but its time begins now.
+      if (lease.writtenAtMs !== undefined && !this.#isInherited(lease)) this.begun(lease);
       if (lease.isOpen) this.#checkpoints.set(id, now);
       else if (isLong(ttlSeconds)) this.#checkpoints.set(id, now + CHECKPOINT_MS);
     }
     this.#isTakingOver = false;
+    this.#awaitsClocks = true;
   }
 
-  #limitByDate(lease: Lease): void {
-    const { clock, wallClock } = this.#context;
-    const at = clock.now() + wallRemainingMs(lease, wallClock());
+  #isInherited({ renewedIndex }: Lease): boolean {
+    return renewedIndex <= this.#elected.lastIndex;
+  }
+
+  #followDates(): void {
+    const wallNow = this.#context.clusterClock.earliest(this.#elected.at);
+    if (wallNow === undefined) return;
+    this.#awaitsClocks = false;
+    for (const lease of this.#state.machine.leases.all())
+      if (this.#isInherited(lease)) this.#limitByDate(lease, wallNow);
+  }
+
+  #limitByDate(lease: Lease, wallNow: number | undefined): void {
+    if (wallNow === undefined) return;
+    const at = this.#context.clock.now() + wallRemainingMs(lease, wallNow);
     if (at < (this.#datedDeadlines.at(lease.id) ?? Number.POSITIVE_INFINITY))
       this.#datedDeadlines.set(lease.id, at);
   }
@@ -251,7 +279,8 @@ export class LeaseKeeper implements LeaseObserver {
       const result = await this.#session.propose(operation, {
         deadline: clock.now() + PROPOSAL_MS,
       });
-      if (result.kind === "lease-revoke") this.#expiredCount++;
+      const hasEnded = this.#state.machine.leases.find(id) !== lease;
+      if (result.kind === "lease-revoke" && hasEnded) this.#expiredCount++;
     } finally {
       this.#underWay -= weight;
       this.#retryLater(id, term);

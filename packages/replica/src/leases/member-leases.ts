@@ -1,6 +1,7 @@
 import type { HoldfastError, Millis } from "@holdfast/base";
 import type { Lease } from "@holdfast/state-machine";
 import type { ActiveState } from "../apply/applied-state.ts";
+import type { ClusterClock } from "../cluster-clock.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
 import type { PeerRequests } from "../peers/peer-requests.ts";
@@ -12,6 +13,7 @@ import { TimeToLiveRequests } from "./time-to-live-requests.ts";
 
 export interface MemberLeasesParts extends MemberContext {
   readonly core: CoreLoop;
+  readonly clusterClock: ClusterClock;
   readonly session: NodeSession;
   readonly state: ActiveState;
   readonly requests: PeerRequests;

@@ -1,7 +1,7 @@
-import type { RevisionTimes } from "@holdfast/storage";
 import { QuotaWatch, type StateSize } from "../disk-space/quota.ts";
 import type { Member } from "../member.ts";
 import type { NodeBudgets } from "../node-budgets.ts";
+import type { ReplicaParts } from "../replica-options.ts";
 import { AutoCompaction } from "./auto-compaction.ts";
 import { SessionExpiry } from "./session-expiry.ts";
 import { TableCheck } from "./table-check.ts";
@@ -13,20 +13,22 @@ import { TableCheck } from "./table-check.ts";
 export class Maintenance {
   readonly #tasks: readonly { start(): void; stop(): void }[];
   readonly compaction: AutoCompaction;
+  readonly quota: QuotaWatch;
 
   /** @param size Returns the size of the active state. */
   constructor(
-    { context, core, state, session }: Member,
-    { tableChecks }: NodeBudgets,
+    { context, core, state, session, diskSpace: disks }: Member,
+    budgets: NodeBudgets,
     size: () => StateSize | undefined,
-    revisionTimes: RevisionTimes,
+    { directories: { revisionTimes }, diskSpace }: Pick<ReplicaParts, "directories" | "diskSpace">,
   ) {
     this.compaction = new AutoCompaction(context, core, state, session, revisionTimes);
+    this.quota = new QuotaWatch({ ...context, core, state, session, size, diskSpace, disks, budgets });
     this.#tasks = [
-      new TableCheck(context, () => state.files.engine, tableChecks),
+      new TableCheck(context, () => state.files.engine, budgets.tableChecks),
       new SessionExpiry(context, core, state, session),
       this.compaction,
-      new QuotaWatch({ ...context, core, state, session, size }),
+      this.quota,
     ];
   }
 

@@ -15,7 +15,7 @@ import { Slices } from "../apply/slices.ts";
 import { EXPIRE_MAX, SessionExpiry } from "./session-expiry.ts";
 
 const IDLE_MS = 3_600_000;
-/** The interval of the checks. */
+/** The interval at which the tests open sessions. */
 const CHECK_MS = IDLE_MS / 16;
 const OWN = new Uint8Array(16).fill(255);
 
@@ -97,7 +97,7 @@ test("however many sessions clients open, only those of little more than the las
   }
 
   const perHour = 16 * perCheck;
-  expect(fixture.machine.sessionCount).toBeGreaterThan(perHour);
+  expect(fixture.machine.sessionCount).toBeGreaterThan(perHour - perCheck);
   expect(fixture.machine.sessionCount).toBeLessThan(1.2 * perHour);
   expect(Math.max(...fixture.entries)).toBe(EXPIRE_MAX);
 });

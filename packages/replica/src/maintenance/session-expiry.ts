@@ -11,10 +11,17 @@ interface Mark {
   readonly applied: LogIndex;
 }
 
-/** The number of checks in the idle time. Each check records a mark. */
+/** The least number of checks in the idle time. Each check records a mark. */
 const MARKS = 16;
 /** The maximum number of sessions that one entry ends. */
 export const EXPIRE_MAX = 256;
+/** The longest interval of the checks, in ms. */
+const CHECK_MS_MAX = 10_000;
+/**
+ * From this share of the limit on, a session ends if it was idle since the last check. Vanished
+ * clients must not keep others out for an hour, and a living one opens another session.
+ */
+const CROWDED_SHARE = 0.9;
 const PROPOSAL_MS = 10_000;
 
 /**
@@ -47,7 +54,7 @@ export class SessionExpiry {
 
   start(): void {
     const { clock, options } = this.#context;
-    this.#cancel = clock.timer(options.sessionIdleMs / MARKS, () => {
+    this.#cancel = clock.timer(Math.min(options.sessionIdleMs / MARKS, CHECK_MS_MAX), () => {
       this.#check();
       this.start();
     });
@@ -62,7 +69,11 @@ export class SessionExpiry {
     const { clock, options } = this.#context;
     const now = clock.now();
     this.#marks.push({ at: now, applied: this.#state.applied });
-    const old = this.#marks.findLast(({ at }) => now - at >= options.sessionIdleMs);
+    const { sessionCount, sessionsMax } = this.#state.machine;
+    const old =
+      sessionCount >= CROWDED_SHARE * sessionsMax
+        ? this.#marks.at(-2)
+        : this.#marks.findLast(({ at }) => now - at >= options.sessionIdleMs);
     if (old === undefined) return;
     this.#marks = this.#marks.filter(({ at }) => at >= old.at);
     if (!this.#isExpiring) void this.#expireAll(old.applied);

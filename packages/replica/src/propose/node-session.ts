@@ -105,7 +105,7 @@ export class NodeSession {
     const { user } = call;
     const operation = user === undefined ? requested : { ...requested, user };
     const bytes = operationBytes(operation);
-    const refusal = this.#refusal(bytes, call);
+    const refusal = this.#refusal(bytes, call) ?? this.#proposer.diskFullErrorOf(operation);
     if (refusal !== undefined) return Promise.reject(refusal);
     return new Promise((resolve, reject) => {
       const abort = (): void => this.#abort(caller);
@@ -154,7 +154,7 @@ export class NodeSession {
     if (call.requireLeader === true && !this.#proposer.hasLeader) {
       return new NoLeaderError("no leader is known");
     }
-    return this.#proposer.diskFullError;
+    return undefined;
   }
 
   #schedule(): void {
@@ -279,7 +279,7 @@ export class NodeSession {
         this.#schedule();
       },
       fail: (failure) => {
-        // The leader would refuse the next attempt too.
+        // A leader of version 0.2.0 would refuse the next attempt too.
         if (failure instanceof NoSpaceError) return this.#openFailed(session, failure);
         // The next sweep tries again, because an overloaded leader would refuse an immediate
         // attempt.

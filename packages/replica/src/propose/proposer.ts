@@ -10,10 +10,11 @@ import {
   type Term,
   toByteString,
 } from "@holdfast/base";
-import type { OperationResult, UserName } from "@holdfast/protocol/commands";
+import type { Operation, OperationResult, UserName } from "@holdfast/protocol/commands";
 import type { Outcome } from "@holdfast/raft";
+import { needsSpace, onlyNeedsSpace } from "@holdfast/state-machine";
 import type { CoreLoop } from "../consensus/core-loop.ts";
-import type { DiskSpaceWatch } from "../disk-space/disk-space-watch.ts";
+import type { DiskSpaceWatch, ProposalPolicy } from "../disk-space/disk-space-watch.ts";
 import type { MemberLevels } from "../levels/member-levels.ts";
 import { SWEEP_MS } from "../member-context.ts";
 import type { ForwardRefusal } from "../ports/peer-messages.ts";
@@ -95,7 +96,7 @@ const LEADER_OVERLOADED =
   "the leader has too many uncommitted entries, or slows writes while a member catches up";
 const SEQUENCE_IN_USE = "a batch of another user with the same session and sequence is under way";
 const ALL_DISKS_FULL =
-  "the disks of the leader and of all voters that could replace it are nearly full: free disk space there";
+  "no majority of the voters has disk space for puts: delete keys, or free disk space";
 
 /**
  * Gets batches into the log, on whichever member leads (decision 29).
@@ -129,11 +130,10 @@ export class Proposer {
     return this.#parts.core.leader !== undefined;
   }
 
-  /** The error for new proposals while this member leads and no voter has disk space. */
-  get diskFullError(): NoSpaceError | undefined {
-    const { diskSpace } = this.#parts;
-    if (diskSpace.proposalPolicy !== "refuse") return undefined;
-    return new NoSpaceError(diskSpace.diskFullReason ?? "the disk is nearly full");
+  /** The error for an operation that needs space, while this member leads and the disks are full. */
+  diskFullErrorOf(operation: Operation): NoSpaceError | undefined {
+    const isRefused = this.#parts.diskSpace.proposalPolicy === "refuse" && needsSpace(operation);
+    return isRefused ? this.#diskFullError : undefined;
   }
 
   get pendingBytes(): number {
@@ -225,7 +225,7 @@ export class Proposer {
 
   /** Call this when a peer forwards a batch to this member as the leader. */
   forwarded(peer: MemberId, header: BatchHeader, bytes: Uint8Array): void {
-    const { proposalPolicy } = this.#parts.diskSpace;
+    const proposalPolicy = this.#policyFor(bytes);
     if (proposalPolicy !== "accept") {
       this.#refuse(peer, header, proposalPolicy === "refuse" ? "no-space" : "not-leader");
     } else if (this.#parts.isBehind()) this.#refuse(peer, header, "overloaded");
@@ -268,7 +268,21 @@ export class Proposer {
     if (call.requireLeader === true && !this.hasLeader) {
       return new NoLeaderError("no leader is known");
     }
-    return this.diskFullError ?? this.#parts.levels.refusalOfBatch(bytes);
+    if (this.#policyFor(bytes) === "refuse") return this.#diskFullError;
+    return this.#parts.levels.refusalOfBatch(bytes);
+  }
+
+  /**
+   * On full disks, a batch of puts stays out of the log. Any other batch may be the way back, and
+   * the alarm refuses its puts (decision 16).
+   */
+  #policyFor(batch: Uint8Array): ProposalPolicy {
+    const policy = this.#parts.diskSpace.proposalPolicy;
+    return policy === "refuse" && !onlyNeedsSpace(batch) ? "accept" : policy;
+  }
+
+  get #diskFullError(): NoSpaceError {
+    return new NoSpaceError(this.#parts.diskSpace.diskFullReason ?? ALL_DISKS_FULL);
   }
 
   /**
@@ -280,13 +294,13 @@ export class Proposer {
   }
 
   #send(key: string, batch: PendingBatch): void {
-    const { self, core, clock, network, diskSpace } = this.#parts;
+    const { self, core, clock, network } = this.#parts;
     const to = core.leader;
     if (to === undefined) return;
     batch.sentAt = clock.now();
     batch.acceptedInTerm = undefined;
-    const policy = to === self ? diskSpace.proposalPolicy : "accept";
-    if (policy === "refuse") this.#failIfInNoLog(key, batch, this.diskFullError);
+    const policy = to === self ? this.#policyFor(batch.bytes) : "accept";
+    if (policy === "refuse") this.#failIfInNoLog(key, batch, this.#diskFullError);
     if (policy !== "accept") return;
     batch.timesSent++;
     if (to !== self) {
@@ -340,8 +354,8 @@ export class Proposer {
   }
 
   /** Fails a batch if all attempts were refused. Otherwise a copy may be in a log. */
-  #failIfInNoLog(key: string, batch: PendingBatch, failure: HoldfastError | undefined): void {
-    if (failure === undefined || batch.timesRefused < batch.timesSent) return;
+  #failIfInNoLog(key: string, batch: PendingBatch, failure: HoldfastError): void {
+    if (batch.timesRefused < batch.timesSent) return;
     this.#remove(key, batch);
     batch.fail(failure);
   }

@@ -1,7 +1,7 @@
 import { Metadata, type StatusObject, type UntypedServiceImplementation } from "@grpc/grpc-js";
 import { BUILD, type HoldfastError } from "@holdfast/base";
 import { nameProblems } from "@holdfast/base/node";
-import { standbyLagSeconds } from "@holdfast/node";
+import { limitsInUse, standbyLagSeconds, WARNING_SHARE } from "@holdfast/node";
 import {
   type AdminHandlers,
   RefusedRequestError,
@@ -20,16 +20,9 @@ import { unaryCall } from "./unary-call.ts";
  * holdfast.v1.Admin: etcd's Cluster service with all that Holdfast knows about a member, leadership
  * transfers, the node's build, and its stop.
  */
-export function adminHandlers({
-  cluster,
-  headers,
-  maintenance,
-  ledger,
-  logger,
-  load,
-  keyspace,
-  edge: { node, certificates, stopNode, clusterFile, memory },
-}: ClientServices): AdminHandlers & UntypedServiceImplementation {
+export function adminHandlers(services: ClientServices): AdminHandlers & UntypedServiceImplementation {
+  const { cluster, headers, maintenance, ledger, logger, load, keyspace, replica } = services;
+  const { node, certificates, stopNode, clusterFile, memory } = services.edge;
   // The users of a named keyspace learn nothing about the others.
   const keyspaces = keyspace === undefined ? node.keyspaces : undefined;
   const method = (name: string): MethodCalls =>
@@ -84,6 +77,10 @@ export function adminHandlers({
         warnings: [...certificates.warnings(), ...nameProblems()],
         restart_problems: [...certificates.refusals()],
         keyspace: keyspace?.().name ?? "",
+        limits: (keyspace === undefined ? node.replicas.all : [{ services }])
+          .flatMap((open) => limitsInUse(open.services))
+          .filter(({ share }) => share >= WARNING_SHARE),
+        clock_offset_seconds: (replica.clusterClock?.offsetMs() ?? 0) / 1000,
         ...(keyspace === undefined && {
           standby_lag_seconds: standbyLagSeconds(node),
           memory_used_bytes: memory.usedBytes(),

@@ -108,10 +108,9 @@ export function maintenanceHandlers(
       encode: () => ({}),
     }),
     Snapshot: snapshotCall(services),
-    // Nothing to do: LevelDB frees space in the background.
     Defragment: unaryCall({
       calls: maintenanceMethod(ledger, "Defragment"),
-      serve: (request) => request,
+      serve: (_request, context) => maintenance.defragment(context),
       encode: () => ({}),
     }),
     Downgrade: unaryCall({

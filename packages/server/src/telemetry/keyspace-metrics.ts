@@ -1,6 +1,6 @@
 import { clusterSafety, lastCopies } from "@holdfast/base";
 import type { KeyspaceState } from "@holdfast/keyspaces";
-import type { Node, OpenReplica } from "@holdfast/node";
+import { limitsInUse, type Node, type OpenReplica } from "@holdfast/node";
 import type { ReplicaStatus } from "@holdfast/replica";
 import type { RequestMeter } from "@holdfast/service";
 import { Counter, Gauge, Registry } from "prom-client";
@@ -93,6 +93,20 @@ export async function keyspaceMetrics({ keyspaces, router, replicas }: Node): Pr
     [BACKUP_TIME],
     [replicas.default, ...local].map((open) => [open.name, open]),
   );
+  return registry.metrics();
+}
+
+/** Returns the use of the limits by all replicas on a node as text, also by that of `default`. */
+export function limitMetrics({ replicas }: Node): Promise<string> {
+  const registry = new Registry();
+  const gauge = new Gauge({
+    name: "holdfast_limit_used_ratio",
+    help: "The used share of a limit. From 1 on, the limit refuses requests.",
+    labelNames: ["keyspace", "limit"],
+    registers: [registry],
+  });
+  for (const { share, ...labels } of replicas.all.flatMap(({ services }) => limitsInUse(services)))
+    gauge.set(labels, share);
   return registry.metrics();
 }
 

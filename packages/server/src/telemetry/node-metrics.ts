@@ -458,12 +458,12 @@ export class NodeMetrics {
     );
     this.#gauge(
       "holdfast_disk_reserve_bytes",
-      "Free space below which the node refuses writes (limits.diskReserveBytes).",
+      "Free space below which the node has no room for puts: limits.diskReserveBytes and a margin.",
       () => space.status.reserveBytes,
     );
     this.#gauge(
       "holdfast_disk_short",
-      "1 while the node refuses writes because its disk is full.",
+      "1 while the disk of the node has no room for puts.",
       () => Number((space.status.diskFullReason ?? read().diskFullReason) !== undefined),
     );
   }

@@ -69,8 +69,6 @@ import {
 
 export interface SessionPorts {
   readonly clock: Clock;
-  /** Returns the time in ms since 1970. */
-  readonly wallClock: () => number;
   readonly replica: ReplicaApi;
   readonly calls: ReplicaCalls;
   readonly logger: Logger;
@@ -291,14 +289,16 @@ export class SessionStream {
   /** Adds users and times. Without authentication, the bytes of most batches stay as they are. */
   #completed(batch: CommandBatch, user: UserName | undefined, bytes: Uint8Array): Uint8Array {
     const { identity } = this.#owner;
-    const { replica, wallClock } = this.#ports;
-    const isDated =
+    const { replica } = this.#ports;
+    const mayDate =
       batch.operations.some(hasTimeToLive) &&
       replica.status().membership.clusterVersion >= SECOND_LEVEL;
+    // Without the clocks of a majority, the keys follow the rules of leases.
+    const wallMs = mayDate ? replica.clusterClock?.latest() : undefined;
+    const isDated = wallMs !== undefined;
     if (identity === undefined && !isDated && !batch.operations.some(needsNoUser)) return bytes;
-    const now = Math.max(0, Math.ceil(wallClock()));
     const operations = batch.operations.map((operation) => ({
-      ...(isDated ? withTime(operation, now) : operation),
+      ...(isDated ? withTime(operation, Math.max(0, Math.ceil(wallMs))) : operation),
       user: userInLog(operation, identity),
     }));
     return encodeBatch({ ...batch, user, operations });

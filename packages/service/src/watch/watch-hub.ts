@@ -24,6 +24,7 @@ const WATCH_BYTES = 640;
 /** What the watches of all keyspaces of a node hold. */
 interface WatchMemory {
   bytes: number;
+  replicaCount(): number;
 }
 
 export interface WatchHubParts {
@@ -55,7 +56,7 @@ export class WatchHub {
   constructor(parts: WatchHubParts) {
     const { replica, limits } = parts;
     this.#limits = limits;
-    this.#memory = parts.memory ?? { bytes: 0 };
+    this.#memory = parts.memory ?? { bytes: 0, replicaCount: () => 1 };
     this.#revision = replica.status().revision;
     this.#recent = new RecentRevisions(this.#revision, limits);
     this.#catchUp = new CatchUp({
@@ -83,12 +84,28 @@ export class WatchHub {
     return this.#catchUp.count;
   }
 
+  /** The used share of the limit for watches that is nearest. */
+  get usedShare(): number {
+    const { watchesMax, keyBytesMax } = this.#limits;
+    return Math.max(this.watchers / watchesMax, this.#keyBytes / keyBytesMax, this.#memoryShare);
+  }
+
+  /**
+   * A keyspace can always get an equal part of the node's memory for watches, and more while half of
+   * it is unused (decision 81).
+   */
+  get #memoryShare(): number {
+    const { nodeBytesMax } = this.#limits;
+    const own = WATCH_BYTES * this.watchers + this.#keyBytes;
+    const equalPart = nodeBytesMax / Math.max(1, this.#memory.replicaCount());
+    return own / Math.max(equalPart, nodeBytesMax / 2 - (this.#memory.bytes - own));
+  }
+
   /** Why this node cannot take another watch of this range; `undefined` if it can. */
   fullReason(range: KeyRange): string | undefined {
-    const { watchesMax, keyBytesMax, nodeBytesMax } = this.#limits;
+    const { watchesMax, keyBytesMax } = this.#limits;
     if (this.watchers >= watchesMax) return `holdfast: this node has ${watchesMax} watches already`;
-    if (this.#memory.bytes >= nodeBytesMax)
-      return "holdfast: this node has no memory for more watches";
+    if (this.#memoryShare >= 1) return "holdfast: this node has no memory for more watches";
     const isTooMuch = this.#keyBytes + keyBytesOf(range) > keyBytesMax;
     return isTooMuch
       ? `holdfast: the keys of this node's watches are limited to ${keyBytesMax} bytes`

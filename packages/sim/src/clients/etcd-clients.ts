@@ -8,6 +8,7 @@ import {
   type RangeQuery,
   type RangeResult,
 } from "@holdfast/protocol/commands";
+import { NoSpaceError } from "@holdfast/replica";
 import type { CallContext, KvService } from "@holdfast/service";
 import type { Dice } from "../dice.ts";
 import type { Machine } from "../machine/machine.ts";
@@ -122,6 +123,8 @@ export class EtcdClients {
     if (!("kind" in answer)) throw new Error("a put failed permanently");
     // The node repeated the put, and the first response was too large to be kept.
     if (answer.kind === "answer-gone") return { revision: answer.revision, previous: "unknown" };
+    if (answer.kind === "failed" && answer.failure.reason === "no-space")
+      throw new NoSpaceError("the alarm NOSPACE is raised");
     if (answer.kind !== "put") throw new Error(`the response to a put is ${answer.kind}`);
     return { revision: answer.revision, previous: answer.prevKv };
   }

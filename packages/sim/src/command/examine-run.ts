@@ -28,6 +28,7 @@ export interface Examination {
   readonly faultsMs: number | undefined;
   readonly hasKeyspaces: boolean;
   readonly hasOperator: boolean;
+  readonly hasLimits: boolean;
   readonly isVerbose: boolean;
   /** The file for the plan of a simpler run. */
   readonly shrink: string | undefined;
@@ -70,6 +71,7 @@ function runFirst({
   faultsMs,
   hasKeyspaces,
   hasOperator,
+  hasLimits,
   isVerbose,
 }: Examination) {
   const settings = { settle, listener: isVerbose ? print : undefined };
@@ -83,6 +85,7 @@ function runFirst({
     ...settings,
     seed: seed ?? 0,
     hasKeyspaces: hasKeyspaces || planted?.hasKeyspaces,
+    hasLimits: hasLimits || planted?.hasLimits,
     hasOperator: hasOperator || focus?.procedures !== undefined,
     faultsMs: faultsMs ?? (mutant === undefined ? undefined : MUTANT_FAULTS_MS),
     adjust: focus && ((drawn: Plan) => focused(drawn, focus)),

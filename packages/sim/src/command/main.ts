@@ -28,6 +28,7 @@ one run:
 
   --keyspaces            clusters with named keyspaces. Default: a fifth of new seeds, and no seed that you name
   --operator             an operator replaces disks, scales and recovers. Default: each seventh new seed
+  --limits               little memory, small disks and a wrong clock. Default: each sixth new seed
   --faults-ms <ms>       how long faults occur, in simulated time. Default: 40000, with a mutant 20000
 
 planted bugs:
@@ -41,6 +42,7 @@ const JOBS_MAX = 256;
 const NEW_SEEDS = 100;
 const KEYSPACES_EVERY = 5;
 const OPERATOR_EVERY = 7;
+const LIMITS_EVERY = 6;
 
 const OPTIONS = {
   minutes: { type: "string" },
@@ -48,6 +50,7 @@ const OPTIONS = {
   backups: { type: "boolean" },
   keyspaces: { type: "boolean" },
   operator: { type: "boolean" },
+  limits: { type: "boolean" },
   jobs: { type: "string" },
   seed: { type: "string" },
   verbose: { type: "boolean" },
@@ -93,6 +96,7 @@ function runOne(values: Values): Promise<boolean> {
     faultsMs: faultsMsOf(values),
     hasKeyspaces: values.keyspaces === true,
     hasOperator: values.operator === true,
+    hasLimits: values.limits === true,
     shrinkSeconds: wholeNumber("--shrink-seconds", values["shrink-seconds"] ?? "120", 0, 86_400),
     ...{ plan, mutant, isVerbose: verbose, shrink },
   });
@@ -113,12 +117,20 @@ function runMany(values: Values, jobs: number | undefined): Promise<boolean> {
   });
 }
 
-function kindsOf({ keyspaces, operator, backups, seeds }: Values) {
-  const chosen = [keyspaces, operator, backups].filter(Boolean).length;
-  if (chosen > 1) throw new UsageError("use only one of --keyspaces, --operator and --backups");
-  if (chosen === 0 && seeds === undefined)
-    return { keyspacesEvery: KEYSPACES_EVERY, operatorEvery: OPERATOR_EVERY };
-  return { keyspacesEvery: keyspaces ? 1 : undefined, operatorEvery: operator ? 1 : undefined };
+function kindsOf({ keyspaces, operator, limits, backups, seeds }: Values) {
+  const chosen = [keyspaces, operator, limits, backups].filter(Boolean).length;
+  if (chosen > 1)
+    throw new UsageError("use only one of --keyspaces, --operator, --limits and --backups");
+  const isMixed = chosen === 0 && seeds === undefined;
+  const every = (isChosen: boolean | undefined, mixed: number): number | undefined => {
+    if (isMixed) return mixed;
+    return isChosen ? 1 : undefined;
+  };
+  return {
+    keyspacesEvery: every(keyspaces, KEYSPACES_EVERY),
+    operatorEvery: every(operator, OPERATOR_EVERY),
+    limitsEvery: every(limits, LIMITS_EVERY),
+  };
 }
 
 function faultsMsOf({ "faults-ms": given }: Values): number | undefined {

@@ -69,7 +69,7 @@ export async function detectInProcess({ name }: Mutant): Promise<HuntResult> {
  * JSON, and always returns true.
  */
 export async function detectMutant(name: string): Promise<boolean> {
-  const { seeds, focus, hasKeyspaces } = mutantNamed(name);
+  const { seeds, focus, hasKeyspaces, hasLimits } = mutantNamed(name);
   const adjust = focus && ((drawn: Plan) => focused(drawn, focus));
   let result: HuntResult = { name, seenBy: undefined, message: undefined, seeds };
   for (let seed = 1; seed <= seeds; seed++) {
@@ -77,6 +77,7 @@ export async function detectMutant(name: string): Promise<boolean> {
       seed,
       faultsMs: MUTANT_FAULTS_MS,
       hasKeyspaces,
+      hasLimits,
       hasOperator: focus?.procedures !== undefined,
       adjust,
       settle,

@@ -26,6 +26,8 @@ export interface SeedRange {
   readonly keyspacesEvery: number | undefined;
   /** The same for runs with an operator. */
   readonly operatorEvery: number | undefined;
+  /** The same for runs with limits. */
+  readonly limitsEvery: number | undefined;
 }
 
 /** What a worker process sends. */
@@ -81,6 +83,7 @@ export async function runWorker(json: string): Promise<boolean> {
     needsBackup,
     keyspacesEvery,
     operatorEvery,
+    limitsEvery,
   }: WorkerRange = JSON.parse(json);
   process.once("disconnect", () => process.exit());
   const send = (message: WorkerMessage): void => void process.send?.(message);
@@ -89,9 +92,10 @@ export async function runWorker(json: string): Promise<boolean> {
   let reportedAt = performance.now();
   for (let seed = first; seed <= (last ?? seed) && performance.now() < end; seed += stride) {
     if (needsBackup && !planOf(seed).backup.isOn) continue;
-    const hasKeyspaces = keyspacesEvery !== undefined && seed % keyspacesEvery === 0;
-    const hasOperator = operatorEvery !== undefined && seed % operatorEvery === 0;
-    const run = await runSeed({ seed, hasOperator, faultsMs, hasKeyspaces, settle });
+    const [hasKeyspaces, hasOperator, hasLimits] = [keyspacesEvery, operatorEvery, limitsEvery].map(
+      (every) => every !== undefined && seed % every === 0,
+    );
+    const run = await runSeed({ seed, hasOperator, hasLimits, faultsMs, hasKeyspaces, settle });
     countRun(figures, run);
     if (run.violation !== undefined) send({ kind: "violation", text: violationReport(run) });
     if (performance.now() - reportedAt < REPORT_MS) continue;

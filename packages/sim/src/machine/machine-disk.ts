@@ -19,6 +19,8 @@ export interface MachineDiskParts {
   readonly writeMs: Millis;
   /** Additional time for writes of the applied state. */
   readonly rowsMs: Millis;
+  /** The size of the volume. Default: 0, for no limit. */
+  readonly volumeBytes?: number;
   /** The clock and event loop of the current process. */
   process(): ProcessTime | undefined;
   /** Called when a write begins and when it ends. The process may crash at these points. */
@@ -35,6 +37,8 @@ export function isOfDisk(failure: unknown): boolean {
 
 /** A disk with slow writes, which may stall, fail, and lose unsynced data. */
 export class MachineDisk {
+  /** The space that another program has taken. */
+  foreignBytes = 0;
   readonly #parts: MachineDiskParts;
   readonly #disk: CrashDisk;
   #stalledUntil: Millis = 0;
@@ -49,8 +53,17 @@ export class MachineDisk {
     });
   }
 
+  get volumeBytes(): number {
+    return this.#parts.volumeBytes ?? 0;
+  }
+
+  /** The log and the monitor respect the free space. No write fails for lack of it. */
   boot(): Boot {
-    return this.#disk.boot();
+    const boot = this.#disk.boot();
+    if (this.volumeBytes === 0) return boot;
+    const freeBytes = async (): Promise<number> =>
+      Math.max(0, this.volumeBytes - this.foreignBytes - this.#disk.usedBytes);
+    return { ...boot, files: { ...boot.files, freeBytes } };
   }
 
   crash(crash: Crash): void {

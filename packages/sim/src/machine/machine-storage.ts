@@ -1,5 +1,6 @@
 import type { Clock, StoreId } from "@holdfast/base";
 import {
+  DiskSpaceMonitor,
   type Engine,
   type Files,
   LogLostError,
@@ -9,6 +10,7 @@ import {
   type Rebuild,
 } from "@holdfast/storage";
 import type { Dice } from "../dice.ts";
+import { RESERVE_BYTES } from "../plan/limits-plan.ts";
 import type { MachineDisk } from "./machine-disk.ts";
 
 /** What outlasts the processes of a machine. No fault damages the identity of its store. */
@@ -46,12 +48,21 @@ export function bootStorage(
         store.rebuild = undefined;
       },
     }),
-    openStore: (directory, logger) => {
+    openStore: async (directory, logger) => {
       const at = (path: string): string => (directory === "" ? path : `${directory}/${path}`);
-      return openUnlimitedStore(
+      const disk = await openUnlimitedStore(
         { files: filesAt(boot.files, at), segmentBytes, clock, logger },
         async (name) => withSlowScans(await boot.openEngine(at(name)), clock, dice),
       );
+      const { volumeBytes } = store.disk;
+      if (volumeBytes === 0) return disk;
+      const space = new DiskSpaceMonitor({
+        ...{ files: boot.files, path: "data", log: disk.log, clock, logger, volumeBytes },
+        reserveBytes: RESERVE_BYTES,
+        reservedSpace: { bytes: 0, make: () => undefined },
+      });
+      await space.start();
+      return { ...disk, space, close: () => space.stop().then(() => disk.close()) };
     },
     replaceDefault: async ({ why, committed, isIntact }) => {
       for (const name of store.disk.list("")) if (name !== "keyspaces") store.disk.remove(name);

@@ -44,6 +44,8 @@ export interface Machine extends MachineStore {
   readonly region: string | undefined;
   readonly dice: Dice;
   readonly clock: LocalClock;
+  /** By how much its wall clock is wrong. */
+  wallClockOffsetMs: number;
   /** Whether its disk was wiped while it was a member. */
   wiped: boolean;
   /** The feature level of its build. */
@@ -99,6 +101,7 @@ export function newMachine(
     clock: clockOf(dice, plan.clockDrift),
     disk,
     storeId: newStoreId(dice.random),
+    wallClockOffsetMs: 0,
     wiped: false,
     readsLevel: NEWEST_LEVEL,
     readBefore: NEWEST_LEVEL,
@@ -199,7 +202,7 @@ export class Process {
         forceNewCluster: machine.forcesNewCluster,
         rejoin: machine.rejoins,
       },
-      wallClock: () => WALL_CLOCK_START + Math.floor(time.now()),
+      wallClock: () => WALL_CLOCK_START + machine.wallClockOffsetMs + Math.floor(time.now()),
       replicaOptions: parts.options,
       serviceOptions: {
         slowRequestMs: Number.POSITIVE_INFINITY,

@@ -1,6 +1,7 @@
 import { BACKUP_MUTANTS } from "./backup-mutants.ts";
 import { BANK_MUTANTS } from "./bank-mutants.ts";
 import { KEYSPACE_MUTANTS } from "./keyspace-mutants.ts";
+import { LIMIT_MUTANTS } from "./limit-mutants.ts";
 import type { Mutant } from "./mutant.ts";
 import { OPERATOR_MUTANTS } from "./operator-mutants.ts";
 
@@ -565,4 +566,5 @@ export const MUTANTS: readonly Mutant[] = [
   ...BANK_MUTANTS,
   ...KEYSPACE_MUTANTS,
   ...OPERATOR_MUTANTS,
+  ...LIMIT_MUTANTS,
 ];

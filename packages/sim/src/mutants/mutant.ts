@@ -20,6 +20,8 @@ export interface Mutant {
   readonly focus?: PlanFocus;
   /** Whether its runs have named keyspaces. */
   readonly hasKeyspaces?: boolean;
+  /** Whether its runs have small memory budgets and small disks. */
+  readonly hasLimits?: boolean;
   /** Whether it is detected so quickly that each run of the slow tests can check it. */
   readonly quick?: boolean;
 }

@@ -90,6 +90,10 @@ export interface Plan {
   readonly zones: number;
   /** What an operator does, in this order and separated by spaces. Empty in other runs. */
   readonly procedures: string;
+  /** The memory of the smallest machine for one write, in bytes. 0 in runs without limits. */
+  readonly writeBytes: number;
+  /** The size of each disk. 0 in runs without limits. */
+  readonly diskBytes: number;
   /** Nodes that are not members at the start. */
   readonly spares: number;
   readonly raft: RaftOptions;
@@ -199,6 +203,8 @@ export function drawPlan(dice: Dice, faultsMs: Millis): Plan {
     keyspaces: 0,
     procedures: "",
     zones: 0,
+    writeBytes: 0,
+    diskBytes: 0,
     addsFormats,
     faults: allFaults,
     workload,

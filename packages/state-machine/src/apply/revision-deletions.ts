@@ -1,12 +1,15 @@
 import { type ByteString, pause, type Steps } from "@holdfast/base";
 import type { DeleteRangeOperation } from "@holdfast/protocol/commands";
+import { deletionBytes, ITEM_BYTES } from "../limits/revision-memory.ts";
+import { scanCurrent } from "../read/current-rows.ts";
+import { PAGE_ROWS } from "../read/range-plan.ts";
 import { countKeys } from "../read/versions-at.ts";
 import { isEmptyRange, type KeyRange, keyRange } from "../rows/row-layout.ts";
 import type { RevisionWriter } from "./revision-writer.ts";
 
 /**
- * Whether a transaction would delete more keys than one revision may, in all chosen branches
- * together.
+ * Whether a transaction would delete more than one revision may, in all chosen branches together:
+ * by the number of keys, or by their memory (decision 81).
  *
  * Counts the keys as they were before the transaction. A key in several ranges counts once, because
  * only the first deletion finds it. Keys that the transaction itself puts are not counted, because
@@ -16,9 +19,10 @@ export function* exceedsDeletionLimit(
   operations: readonly DeleteRangeOperation[],
   writer: RevisionWriter,
 ): Steps<boolean> {
+  const ranges = mergeRanges(operations.map(keyRange));
   let left = writer.deletionsMax;
-  for (const range of mergeRanges(operations.map(keyRange))) {
-    if (writer.isLoaded(range.from) && range.to === `${range.from}\0`) {
+  for (const range of ranges) {
+    if (writer.isLoaded(range.from) && isOneKey(range)) {
       // The record of a single key was prefetched.
       left -= writer.find(range.from) === undefined ? 0 : 1;
     } else {
@@ -27,7 +31,30 @@ export function* exceedsDeletionLimit(
     if (left < 0) return true;
     if (writer.work.spend()) yield* pause();
   }
-  return false;
+  const count = writer.deletionsMax - left;
+  // A client must be able to delete any key.
+  if (count <= 1) return false;
+  if (count * ITEM_BYTES > writer.limits.revisionBytes) return true;
+  return !writer.limits.allows(yield* bytesOfRanges(ranges, writer));
+}
+
+/** Stops above the limit. Single keys do not count, because the limit of the request covers them. */
+function* bytesOfRanges(ranges: readonly KeyRange[], writer: RevisionWriter): Steps<number> {
+  const scan = { limit: PAGE_ROWS, reverse: false, withValues: false };
+  let bytes = 0;
+  for (const range of ranges) {
+    let rest = isOneKey(range) ? undefined : range;
+    while (rest !== undefined && bytes <= writer.limits.revisionBytes) {
+      const page = yield* scanCurrent(writer, rest, scan);
+      for (const { key } of page.rows) bytes += deletionBytes(key);
+      rest = page.rest;
+    }
+  }
+  return bytes;
+}
+
+function isOneKey({ from, to }: KeyRange): boolean {
+  return to === `${from}\0`;
 }
 
 /** Merges ranges that overlap and drops empty ones. */

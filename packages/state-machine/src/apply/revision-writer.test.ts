@@ -3,6 +3,7 @@ import { plain, put } from "@holdfast/protocol/samples";
 import { expect, test } from "vitest";
 import { TestStore } from "../../test/test-store.ts";
 import { LeaseTable } from "../leases/lease-table.ts";
+import { LimitsTable } from "../limits/limits-table.ts";
 import { RevisionWriter } from "./revision-writer.ts";
 
 /** The key `a` exists, and its value is only in a block. */
@@ -10,8 +11,9 @@ function writerWith(loaded: readonly string[]) {
   const store = TestStore.withSession({ inlineBytesMax: 0 });
   store.do(put("a", "value"));
   const { rows, machine } = store;
-  const leases = new LeaseTable(rows, machine.layout);
-  const writer = new RevisionWriter(rows, { ...machine.point, layout: machine.layout, leases });
+  const limits = new LimitsTable(rows, machine.layout);
+  const leases = new LeaseTable(rows, machine.layout, limits);
+  const writer = new RevisionWriter(rows, { ...machine.point, layout: machine.layout, leases, limits });
   rows.drive(writer.begin(loaded));
   rows.drive(writer.fetch());
   return { rows, writer };

@@ -19,6 +19,8 @@ import {
 } from "@holdfast/protocol/commands";
 import type { KeyIndex } from "../key-index/key-index.ts";
 import type { LeaseTable } from "../leases/lease-table.ts";
+import type { LimitsTable } from "../limits/limits-table.ts";
+import { deletionBytes, VALUE_COPIES } from "../limits/revision-memory.ts";
 import { compareSteps } from "../read/compare-steps.ts";
 import { type FetchedRecords, fetchedRecord, fetchRecords } from "../read/current-rows.ts";
 import { loadPair } from "../read/load-events.ts";
@@ -36,7 +38,6 @@ import { blockKey, currentKey, type EventReference, type RowLayout } from "../ro
 import type { StateMachineOptions } from "../state-machine-options.ts";
 import { HistoryWriter } from "./history-writer.ts";
 import { type AppliedEvent, UnpublishedChanges } from "./publication.ts";
-import { RevisionMemory } from "./revision-memory.ts";
 import { WorkMeter } from "./work-meter.ts";
 
 type RevisionLimits = Pick<
@@ -46,7 +47,6 @@ type RevisionLimits = Pick<
   | "earlierBytesMax"
   | "revisionDeletionsMax"
   | "partDeletions"
-  | "heldBytesMax"
 >;
 
 /**
@@ -83,7 +83,7 @@ export class RevisionWriter implements RowSource {
   readonly budget: ResultBudget;
   /** Keys that one revision may delete. Callers check this limit before they write. */
   readonly deletionsMax: number;
-  readonly memory: RevisionMemory;
+  readonly limits: LimitsTable;
   readonly #partDeletions: number;
   readonly #rows: RowWriter;
   readonly #history: HistoryWriter;
@@ -97,7 +97,9 @@ export class RevisionWriter implements RowSource {
   /** Keys deleted since the last part became durable. */
   #deletions = 0;
   /** The size of the stored values that puts have copied in this part of the entry. */
-  copiedBytes = 0;
+  #copiedBytes = 0;
+  /** The memory of the keys that this part of the entry has deleted. */
+  #deletedBytes = 0;
   /** The compacted revision as the running operation sees it. */
   compactRevision: Revision;
   /** The approximate size of all rows written so far, see {@link rowBytesOf}. */
@@ -108,6 +110,7 @@ export class RevisionWriter implements RowSource {
     start: RevisionLimits & {
       readonly layout: RowLayout;
       readonly leases: LeaseTable;
+      readonly limits: LimitsTable;
       readonly keyIndex: KeyIndex;
       readonly revision: Revision;
       readonly compactRevision: Revision;
@@ -117,9 +120,9 @@ export class RevisionWriter implements RowSource {
     this.#history = new HistoryWriter(rows, start.layout, start.earlierBytesMax);
     this.leases = start.leases;
     this.keyIndex = start.keyIndex;
-    this.budget = new ResultBudget(start.resultBytesMax);
+    this.budget = new ResultBudget(start.resultBytesMax, () => this.limits.revisionBytes / VALUE_COPIES);
     this.deletionsMax = start.revisionDeletionsMax ?? REVISION_DELETIONS_MAX;
-    this.memory = new RevisionMemory(start.heldBytesMax);
+    this.limits = start.limits;
     this.#partDeletions = start.partDeletions ?? PART_DELETIONS;
     this.#inlineBytesMax = start.inlineBytesMax ?? INLINE_VALUE_BYTES;
     this.layout = start.layout;
@@ -143,7 +146,7 @@ export class RevisionWriter implements RowSource {
 
   /** False if a full part has not ended, because this entry cannot have parts (decision 10). */
   get mayCopy(): boolean {
-    return this.copiedBytes < PART_COPIED_BYTES;
+    return this.#copiedBytes < PART_COPIED_BYTES;
   }
 
   isLoaded(key: ByteString): boolean {
@@ -191,8 +194,7 @@ export class RevisionWriter implements RowSource {
 
   /** Writes a new version of a loaded key. */
   put(key: ByteString, next: NewVersion): void {
-    this.copiedBytes += next.copiedBytes;
-    this.memory.copied(next.copiedBytes);
+    this.#copiedBytes += next.copiedBytes;
     this.#put(key, fetchedRecord(this.#fetched, key), next);
   }
 
@@ -292,16 +294,24 @@ export class RevisionWriter implements RowSource {
     this.#sub = 0;
     this.#history.endRevision();
     this.budget.reset();
-    this.memory.reset();
+    this.leases.endOperation();
     return this.#unpublishedBytes >= UNPUBLISHED_BYTES_TARGET;
   }
 
   /** Returns true once when the changes so far should become durable before the next operation. */
   takePartEnd(): boolean {
-    if (this.#deletions < this.#partDeletions && this.copiedBytes < PART_COPIED_BYTES) return false;
-    this.copiedBytes = 0;
+    const bytes = this.#deletedBytes + VALUE_COPIES * this.#copiedBytes;
+    const isFull =
+      this.#deletions >= this.#partDeletions || !this.mayCopy || bytes > this.limits.revisionBytes / 4;
+    if (isFull) this.beginPart();
+    return isFull;
+  }
+
+  /** Call this at the start of each entry. */
+  beginPart(): void {
+    this.#copiedBytes = 0;
+    this.#deletedBytes = 0;
     this.#deletions = 0;
-    return true;
   }
 
   /** Writes the open block. Call it before its revisions are published. */
@@ -325,7 +335,7 @@ export class RevisionWriter implements RowSource {
 
   #remove(key: ByteString, previous: CurrentRecord | undefined, lease: bigint): void {
     this.#deletions++;
-    this.memory.deleted();
+    this.#deletedBytes += deletionBytes(key);
     const revision = this.#lastRevision + 1;
     const at = { key: fromByteString(key), modRevision: revision, sub: this.#sub++ };
     const event: AppliedEvent = { ...tombstone(at), before: this.#fetched.get(key) };

@@ -32,7 +32,7 @@ import {
 } from "@holdfast/protocol/commands";
 import type { LeaseTable } from "../leases/lease-table.ts";
 import { accessOf, needsNoUser } from "../operation-table.ts";
-import { attachmentBounds, keyOfAttachment } from "../rows/lease-row.ts";
+import { attachedPage } from "../rows/lease-row.ts";
 import { type KeyRange, keyRange, type RowLayout } from "../rows/row-layout.ts";
 import { type Access, KeySet, type Read } from "./access.ts";
 
@@ -342,15 +342,10 @@ export class AuthTable {
   /** A key that is attached to the lease but not in the set; `undefined` if there is none. */
   *#foreignKey(lease: bigint, keys: KeySet): Steps<ByteString | undefined> {
     if (keys.isEverything) return undefined;
-    let { from, to } = attachmentBounds(this.#layout, lease);
-    while (true) {
-      const rows = yield* needScan({ from, to, limit: PAGE_ROWS, keysOnly: true });
-      for (const row of rows) {
-        const key = keyOfAttachment(this.#layout, row.key);
-        if (!keys.covers({ from: key, to: `${key}\0` })) return key;
-      }
-      if (rows.length < PAGE_ROWS) return undefined;
-      from = `${rows.at(-1)?.key}\0`;
+    for (let page = yield* attachedPage(this.#layout, lease); ; ) {
+      const foreign = page.keys.find((key) => !keys.covers({ from: key, to: `${key}\0` }));
+      if (foreign !== undefined || !page.more) return foreign;
+      page = yield* attachedPage(this.#layout, lease, page);
       yield* pause();
     }
   }

@@ -68,8 +68,6 @@ export class GarbageCollection {
   }
 }
 
-/** `current` and `history` rows read in one part. */
-const HISTORY_ROWS = 1000;
 /** `garbage` rows read in one part. */
 const GARBAGE_ROWS = 1000;
 /** Limit for the blocks read in one part, in bytes. */
@@ -131,9 +129,8 @@ export function* collectionPart(
 
 function* historyPart(state: CollectionState, layout: RowLayout): Steps<CollectionPart> {
   const { target, collected, resume: from } = state;
-  const rows = yield* needScan({ from, to: layout.historyEnd, limit: HISTORY_ROWS });
-  const bounds = { compactRevision: target, collected, limit: HISTORY_ROWS };
-  const { events, rowKeys, resume } = historyGarbage(layout, rows, bounds);
+  const bounds = { compactRevision: target, collected };
+  const { events, rowKeys, resume } = yield* historyGarbage(layout, from, bounds);
   return {
     from: state,
     to:

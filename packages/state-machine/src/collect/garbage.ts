@@ -1,4 +1,4 @@
-import { type ByteString, type Revision, type Row, toByteString } from "@holdfast/base";
+import { type ByteString, isFullScan, needScan, type Revision, type Row, type Steps, toByteString } from "@holdfast/base";
 import { type BlockEvent, BlockTable, readBlockEvent } from "../rows/block.ts";
 import { decodeCurrent } from "../rows/current-row.ts";
 import { decodeEarlierVersions } from "../rows/earlier-versions.ts";
@@ -6,12 +6,15 @@ import { decodeHistory } from "../rows/history-row.ts";
 import {
   type BlockId,
   type EventReference,
+  KEY_SCAN_BYTES,
   partsOfHistory,
   type RowLayout,
 } from "../rows/row-layout.ts";
 
 /** A page ends early after about this many dead events, because one row may list many. */
 const PAGE_EVENTS_MAX = 2000;
+/** `current` and `history` rows in one page. */
+const HISTORY_ROWS = 1000;
 
 /** The garbage of one page. */
 export interface HistoryGarbage {
@@ -34,18 +37,22 @@ interface Compactions {
  * Of a key's versions up to that revision, only the last one stays. If that is a deletion, it stays
  * only if it is at exactly that revision, for watches that start there.
  *
- * `rows` are sorted, start at the first row or at `resume` of the previous page, and were read with
- * `limit`.
+ * @param from `layout.currentPrefix`, or `resume` of the previous page
  */
-export function historyGarbage(
+export function* historyGarbage(
   layout: RowLayout,
-  rows: readonly Row[],
-  bounds: Compactions & { readonly limit: number },
-): HistoryGarbage {
+  from: ByteString,
+  bounds: Compactions,
+): Steps<HistoryGarbage> {
+  const scan = { from, to: layout.historyEnd, limit: HISTORY_ROWS, bytesMax: KEY_SCAN_BYTES };
+  let rows = yield* needScan(scan);
+  const mayHaveMore = isFullScan(scan, rows);
+  // The next page starts with the last row of this one.
+  if (mayHaveMore && rows.length === 1) rows = yield* needScan({ from, to: scan.to, limit: 2 });
   const garbage: HistoryGarbage = { events: [], rowKeys: [], resume: undefined };
   for (const [at, row] of rows.entries()) {
     // The next row decides whether the version of a `history` row is dead.
-    const needsNextPage = at === bounds.limit - 1;
+    const needsNextPage = mayHaveMore && at > 0 && at === rows.length - 1;
     if (needsNextPage || garbage.events.length >= PAGE_EVENTS_MAX) {
       garbage.resume = row.key;
       break;

@@ -1,5 +1,5 @@
 import { type ByteString, needScan, type Revision, type Steps } from "@holdfast/base";
-import { historyGarbage } from "../collect/garbage.ts";
+import { type HistoryGarbage, historyGarbage } from "../collect/garbage.ts";
 import { sortSteps } from "../read/sort-steps.ts";
 import type { CollectionState } from "../rows/collection-row.ts";
 import { garbageKey, type RowLayout } from "../rows/row-layout.ts";
@@ -56,11 +56,9 @@ function* addGarbageRows(layout: RowLayout, from: ByteString, into: SmallestKeys
 function* addDeadHistory(layout: RowLayout, progress: Progress, into: SmallestKeys): Steps<void> {
   let from = firstUnmarkedRow(layout, progress);
   while (from !== undefined) {
-    const rows = yield* needScan({ from, to: layout.historyEnd, limit: PAGE_ROWS });
-    const { events, resume } = historyGarbage(layout, rows, {
+    const { events, resume }: HistoryGarbage = yield* historyGarbage(layout, from, {
       compactRevision: progress.compactRevision,
       collected: progress.collection.collected,
-      limit: PAGE_ROWS,
     });
     for (const event of events) into.add(garbageKey(layout, event));
     yield* into.shrink();

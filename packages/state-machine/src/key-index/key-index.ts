@@ -1,5 +1,6 @@
 import {
   type ByteString,
+  isFullScan,
   needScan,
   type Revision,
   type Row,
@@ -215,7 +216,8 @@ export class KeyIndex {
     const rows = new PackedRows();
     into.rows = rows;
     for (let { from, to } = currentBounds(this.#layout, range); ; ) {
-      const read = yield* needScan({ from, to, limit: LOAD_SCAN_ROWS });
+      const scan = { from, to, limit: LOAD_SCAN_ROWS, bytesMax: PAGE_BYTES_MAX };
+      const read = yield* needScan(scan);
       for (const row of read) {
         const key = keyOfCurrent(this.#layout, row.key);
         // A page that is slightly too large loads as a whole, so that the table splits it in the
@@ -224,7 +226,7 @@ export class KeyIndex {
         if (isFull) return { last: rows.keyAt(rows.size - 1), next: key };
         into.set(key, row.value);
       }
-      if (read.length < LOAD_SCAN_ROWS) return undefined;
+      if (!isFullScan(scan, read)) return undefined;
       from = `${read.at(-1)?.key}\0`;
     }
   }

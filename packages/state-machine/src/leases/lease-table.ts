@@ -8,33 +8,34 @@ import {
   type RowWriter,
   type Steps,
 } from "@holdfast/base";
-import { REVISION_DELETIONS_MAX } from "@holdfast/protocol/commands";
+import { isClaimId, type Operation, REVISION_DELETIONS_MAX } from "@holdfast/protocol/commands";
 import type { WorkMeter } from "../apply/work-meter.ts";
+import type { LimitsTable } from "../limits/limits-table.ts";
+import { ITEM_BYTES, longKeyBytes } from "../limits/revision-memory.ts";
 import type { ResponseBudget } from "../read/response-budget.ts";
 import {
   ATTACHED,
-  attachmentBounds,
+  type AttachedKeys,
+  attachedPage,
   attachmentKey,
   decodeLease,
   encodeLease,
   idOfLease,
-  keyOfAttachment,
   type LeaseRecord,
   leaseKey,
 } from "../rows/lease-row.ts";
 import { RowEncoder } from "../rows/row-encoder.ts";
 import type { RowLayout } from "../rows/row-layout.ts";
+import { isClaim, RESERVED_CLAIMS_MAX } from "./claims.ts";
 import { LeaseChecks } from "./lease-checks.ts";
 
-/** Maximum number of leases. A constant, because it must be the same on every member. */
+/** Maximum number of leases, however much memory the members have. */
 export const LEASES_MAX = 100_000;
 
 /** Keys of one shared lease. No other write is applied while a member deletes them. */
 export const SHARED_KEYS_MAX = 10_000;
-/**
- * With this many leases, a shared lease takes far more keys, so that leases remain for other uses.
- */
-const MANY_LEASES: number = LEASES_MAX / 4;
+/** From this share of the leases on, a shared lease takes far more keys, so that leases remain. */
+const MANY_LEASES = 1 / 4;
 /** Far from the small ids that people choose. */
 const FIRST_SHARED_ID: bigint = 2n ** 52n;
 
@@ -74,6 +75,10 @@ export class LeaseTable {
   readonly #leases = new Map<bigint, MutableLease>();
   /** The open shared lease of each {@link ttlClass}. */
   readonly #open = new Map<number, MutableLease>();
+  readonly #limits: LimitsTable;
+  /** The shared leases that have lost their last key in the running operation. */
+  readonly #emptied = new Set<MutableLease>();
+  #claims = 0;
   #entry: LogIndex = 0;
   /** All keys of some leases. Members may know those of different leases: a start loads none. */
   readonly #knownKeys = new Map<bigint, readonly ByteString[]>();
@@ -86,13 +91,26 @@ export class LeaseTable {
   readonly checks: LeaseChecks = new LeaseChecks();
   #observer: LeaseObserver | undefined;
 
-  constructor(rows: RowWriter, layout: RowLayout) {
+  constructor(rows: RowWriter, layout: RowLayout, limits: LimitsTable) {
+    this.#limits = limits;
     this.#rows = rows;
     this.#layout = layout;
   }
 
   get count(): number {
     return this.#leases.size;
+  }
+
+  /** From this number of leases on, the state machine creates no further ones, except for claims. */
+  get countMax(): number {
+    return Math.min(LEASES_MAX, this.#limits.items);
+  }
+
+  /** Whether an operation belongs to a claim for which the reserve has room. */
+  isReserved(operation: Operation): boolean {
+    if (this.#limits.current === undefined || !isClaim(operation)) return false;
+    if (operation.kind !== "put") return this.#claims < RESERVED_CLAIMS_MAX;
+    return (this.#leases.get(operation.lease)?.keys ?? 0) === 0;
   }
 
   find(id: bigint): Lease | undefined {
@@ -125,6 +143,7 @@ export class LeaseTable {
       for (const { key, value } of rows) {
         const lease = { id: idOfLease(this.#layout, key), ...decodeLease(value) };
         this.#leases.set(lease.id, lease);
+        if (isClaimId(lease.id)) this.#claims++;
         if (lease.isOpen) this.#open.set(ttlClass(lease.ttlSeconds), lease);
       }
       grown?.();
@@ -138,15 +157,9 @@ export class LeaseTable {
     this.#entry = index;
   }
 
-  /** The lease that {@link share} would probably use; `undefined` if it would create one. */
-  sharedFor(ttlSeconds: number): Lease | undefined {
-    const lease = this.#open.get(ttlClass(ttlSeconds));
-    return this.#hasRoom(lease) ? lease : undefined;
-  }
-
   /** Whether {@link share} stays within the limit of leases. */
   canShare(ttlSeconds: number): boolean {
-    return this.count < LEASES_MAX || this.sharedFor(ttlSeconds) !== undefined;
+    return this.count < this.countMax || this.#hasRoom(this.#open.get(ttlClass(ttlSeconds)));
   }
 
   /**
@@ -162,6 +175,7 @@ export class LeaseTable {
       let id = FIRST_SHARED_ID + BigInt(revision);
       while (this.#leases.has(id)) id++;
       lease = { id, ttlSeconds: 0, remainingSeconds: 0, renewedIndex: 0, keys: 0, isOpen: true };
+      if (this.#limits.current !== undefined) lease.isShared = true;
       this.#leases.set(id, lease);
       this.#open.set(ttlClass(ttlSeconds), lease);
       this.counts.granted++;
@@ -184,6 +198,7 @@ export class LeaseTable {
     const lease = { id, ttlSeconds, remainingSeconds: ttlSeconds, renewedIndex: index, keys: 0 };
     this.#leases.set(id, lease);
     this.#changed.add(lease);
+    if (isClaimId(id)) this.#claims++;
     this.counts.granted++;
     this.#observer?.begun(lease);
   }
@@ -191,7 +206,7 @@ export class LeaseTable {
   /** Restarts the time to live of a lease and returns it; 0 if the lease does not exist. */
   renew(id: bigint, index: LogIndex): number {
     const lease = this.#leases.get(id);
-    if (lease === undefined) return 0;
+    if (lease === undefined || this.isEnding(lease)) return 0;
     this.counts.renewed++;
     // A lease that a client renews must not depend on a wall clock.
     if (lease.writtenAtMs !== undefined) delete lease.writtenAtMs;
@@ -213,12 +228,48 @@ export class LeaseTable {
     this.#observer?.checkpointed(lease);
   }
 
+  /**
+   * Records that an expired lease has lost only a part of its keys. It takes no keys and no renewal
+   * any more, and the leader ends it again at once.
+   */
+  continueEnd(id: bigint): void {
+    const lease = this.#leases.get(id);
+    if (lease === undefined) return;
+    if (lease.isOpen) this.#close(lease);
+    lease.ttlSeconds = 0;
+    this.#restart(lease, this.#entry);
+  }
+
+  /** See {@link continueEnd}. */
+  isEnding({ ttlSeconds }: Lease): boolean {
+    return ttlSeconds === 0 && this.#limits.current !== undefined;
+  }
+
+  /** Marks the shared leases of earlier versions, which only their dates reveal. */
+  *markShared(work: WorkMeter): Steps<void> {
+    for (const lease of this.#leases.values()) {
+      if (work.spend()) yield* pause();
+      if (lease.writtenAtMs === undefined && !lease.isOpen) continue;
+      lease.isShared = true;
+      if (lease.keys === 0) this.end(lease.id);
+      else this.#changed.add(lease);
+    }
+  }
+
+  /** Ends the shared leases without keys. Until now, the operation could attach keys to them. */
+  endOperation(): void {
+    if (this.#emptied.size === 0) return;
+    for (const { id, keys } of this.#emptied) if (keys === 0) this.end(id);
+    this.#emptied.clear();
+  }
+
   /** Removes a lease that has no more keys. */
   end(id: bigint): void {
     const lease = this.#leases.get(id);
     if (lease === undefined) return;
     if (lease.isOpen) this.#close(lease);
     this.#leases.delete(id);
+    if (isClaimId(id)) this.#claims--;
     this.#knownKeys.delete(id);
     this.#changed.delete(lease);
     this.checks.ended(id);
@@ -261,11 +312,15 @@ export class LeaseTable {
   /** After an outage, a put must not renew the keys from before it. */
   #isOutdated({ ttlSeconds, writtenAtMs }: Lease, nowMs: number | undefined): boolean {
     if (writtenAtMs === undefined || nowMs === undefined) return false;
-    return this.count < MANY_LEASES && nowMs - writtenAtMs > openMs(ttlSeconds);
+    return !this.#hasMany && nowMs - writtenAtMs > openMs(ttlSeconds);
+  }
+
+  get #hasMany(): boolean {
+    return this.count >= MANY_LEASES * this.countMax;
   }
 
   #hasRoom(shared: Lease | undefined): boolean {
-    const keysMax = this.count < MANY_LEASES ? SHARED_KEYS_MAX : REVISION_DELETIONS_MAX;
+    const keysMax = this.#hasMany ? REVISION_DELETIONS_MAX : SHARED_KEYS_MAX;
     return shared !== undefined && shared.keys < keysMax;
   }
 
@@ -279,6 +334,9 @@ export class LeaseTable {
     const lease = this.#leases.get(id);
     if (lease === undefined) return;
     lease.keys += by;
+    if (lease.keys === 0 && lease.isShared) this.#emptied.add(lease);
+    const bytesOfKey = this.#limits.current === undefined ? 0 : longKeyBytes(key);
+    if (bytesOfKey > 0) lease.longKeyBytes = Math.max(0, (lease.longKeyBytes ?? 0) + by * bytesOfKey);
     this.#changed.add(lease);
     const before = this.#knownKeys.get(id) ?? [];
     if (before.length + by !== lease.keys) return;
@@ -287,6 +345,11 @@ export class LeaseTable {
     if (bytes <= KNOWN_KEYS_BYTES_MAX) this.#knownKeys.set(id, known);
     else this.#knownKeys.delete(id);
   }
+}
+
+/** The memory for the end of a lease in one revision, in bytes. */
+export function endBytes({ keys, longKeyBytes = 0 }: Lease): number {
+  return keys * ITEM_BYTES + longKeyBytes;
 }
 
 /** How long a shared lease takes keys, in ms. It must be the same on every member (decision 60). */
@@ -312,17 +375,14 @@ export function* attachedKeysSteps(
   budget: ResponseBudget,
 ): Steps<readonly Uint8Array[]> {
   const keys: Uint8Array[] = [];
-  let { from, to } = attachmentBounds(layout, id);
-  while (true) {
-    const rows = yield* needScan({ from, to, limit: PAGE_ROWS, keysOnly: true });
-    for (const row of rows) {
-      const key = fromByteString(keyOfAttachment(layout, row.key));
+  for (let page: AttachedKeys | undefined; page?.more !== false; ) {
+    if (page !== undefined) yield* pause();
+    page = yield* attachedPage(layout, id, page);
+    for (const key of page.keys) {
       budget.spendPair(key.length, 0);
-      keys.push(key);
+      keys.push(fromByteString(key));
     }
     budget.check();
-    if (rows.length < PAGE_ROWS) return keys;
-    from = `${rows.at(-1)?.key}\0`;
-    yield* pause();
   }
+  return keys;
 }

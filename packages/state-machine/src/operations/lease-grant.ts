@@ -1,4 +1,3 @@
-import { LEASES_MAX } from "../leases/lease-table.ts";
 import { none, type OperationRules } from "../operation-rules.ts";
 
 export const LEASE_GRANT: OperationRules<"lease-grant"> = {
@@ -6,10 +5,13 @@ export const LEASE_GRANT: OperationRules<"lease-grant"> = {
   access: none,
   needsNoUser: () => false,
   refusedBy: () => ["corrupt", "nospace"],
-  apply({ id, ttlSeconds }, { writer, entry }) {
-    if (writer.leases.find(id) !== undefined) return writer.failed({ reason: "lease-exists" });
-    if (writer.leases.count >= LEASES_MAX) return writer.failed({ reason: "too-many-leases" });
-    writer.leases.grant(id, ttlSeconds, entry.index);
+  apply(grant, { writer, entry }) {
+    const { id, ttlSeconds } = grant;
+    const { leases } = writer;
+    if (leases.find(id) !== undefined) return writer.failed({ reason: "lease-exists" });
+    if (leases.count >= leases.countMax && !leases.isReserved(grant))
+      return writer.failed({ reason: "too-many-leases" });
+    leases.grant(id, ttlSeconds, entry.index);
     return { kind: "lease-grant", revision: writer.revision };
   },
 };

@@ -1,18 +1,21 @@
-import { needScan, pause, type Steps } from "@holdfast/base";
+import { type ByteString, pause, type Steps } from "@holdfast/base";
 import type { RevisionWriter } from "../apply/revision-writer.ts";
 import type { Lease } from "../leases/lease-table.ts";
+import { deletionBytes } from "../limits/revision-memory.ts";
 import { none, type OperationRules } from "../operation-rules.ts";
-import { attachmentBounds, keyOfAttachment } from "../rows/lease-row.ts";
+import { type AttachedKeys, attachedPage } from "../rows/lease-row.ts";
 
-/** Rows read by one scan. */
-const PAGE_ROWS = 500;
 /**
  * For the {@link WorkMeter}: 4 units for the deletion, 1 for the row that attaches the key to the
  * lease.
  */
 const UNITS_PER_KEY = 5;
 
-/** Ends a lease and deletes its keys in one revision, in key order. */
+/**
+ * Ends a lease and deletes its keys in one revision, in key order. A lease can be too large for that
+ * if it is shared, or if the limits have fallen. Nobody can refuse its expiry, so each one then
+ * deletes a part of the keys (decision 81).
+ */
 export const LEASE_REVOKE: OperationRules<"lease-revoke"> = {
   keys: none,
   access: ({ id }, access) => access.writtenLeases.push(id),
@@ -26,30 +29,40 @@ export const LEASE_REVOKE: OperationRules<"lease-revoke"> = {
     if (expiry !== undefined && (isRenewed || expiry.term !== entry.term)) {
       return writer.failed({ reason: "expiry-overtaken" });
     }
-    const deleted = yield* deleteAttached(lease, writer);
-    writer.leases.end(id);
-    return { kind: "lease-revoke", revision: writer.revision, deleted };
+    const { count, isAll, first } = yield* keysThatFit(lease, writer);
+    if (!isAll && expiry === undefined) return writer.failed({ reason: "too-many-deletions" });
+    let page = first;
+    for (let left = count; left > 0; left -= page.keys.length) {
+      if (left < count) page = yield* attachedPage(writer.layout, id, page);
+      yield* deleteKeys(page.keys.slice(0, left), id, writer);
+    }
+    if (isAll) writer.leases.end(id);
+    else writer.leases.continueEnd(id);
+    return { kind: "lease-revoke", revision: writer.revision, deleted: count };
   },
 };
 
-function* deleteAttached(lease: Lease, writer: RevisionWriter): Steps<number> {
-  const { id } = lease;
-  const known = writer.leases.knownKeys(lease);
-  if (known !== undefined) {
-    for (const key of known) writer.removeAttached(key, id);
-    if (writer.work.spend(UNITS_PER_KEY * known.length)) yield* pause();
-    return known.length;
-  }
-  let { from, to } = attachmentBounds(writer.layout, id);
-  let deleted = 0;
-  while (true) {
-    const rows = yield* needScan({ from, to, limit: PAGE_ROWS, keysOnly: true });
-    for (const row of rows) {
-      writer.removeAttached(keyOfAttachment(writer.layout, row.key), id);
-      if (writer.work.spend(UNITS_PER_KEY)) yield* pause();
+/** Counts the first keys of a lease that one revision may delete. One key always fits. */
+function* keysThatFit(
+  lease: Lease,
+  { leases, limits, layout }: RevisionWriter,
+): Steps<{ readonly count: number; readonly isAll: boolean; readonly first: AttachedKeys }> {
+  const keys = leases.knownKeys(lease);
+  const first = keys === undefined ? yield* attachedPage(layout, lease.id) : { keys, more: false };
+  let [count, bytes] = [0, 0];
+  for (let page = first; ; page = yield* attachedPage(layout, lease.id, page)) {
+    for (const key of page.keys) {
+      bytes += deletionBytes(key);
+      if (count > 0 && !limits.allows(bytes)) return { count, isAll: false, first };
+      count++;
     }
-    deleted += rows.length;
-    if (rows.length < PAGE_ROWS) return deleted;
-    from = `${rows.at(-1)?.key}\0`;
+    if (!page.more) return { count, isAll: true, first };
+  }
+}
+
+function* deleteKeys(keys: readonly ByteString[], id: bigint, writer: RevisionWriter): Steps<void> {
+  for (const key of keys) {
+    writer.removeAttached(key, id);
+    if (writer.work.spend(UNITS_PER_KEY)) yield* pause();
   }
 }

@@ -8,6 +8,8 @@ import {
 } from "@holdfast/protocol/commands";
 import type { RevisionWriter } from "../apply/revision-writer.ts";
 import { rangeOfKey } from "../auth/access.ts";
+import { endBytes } from "../leases/lease-table.ts";
+import { deletionBytes, VALUE_COPIES } from "../limits/revision-memory.ts";
 import type { OperationRules } from "../operation-rules.ts";
 
 export const PUT: OperationRules<"put"> = {
@@ -31,9 +33,17 @@ export const PUT: OperationRules<"put"> = {
   },
 };
 
-/** Why a put in a transaction fails, checked on the state before the transaction. */
-export function putFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | undefined {
-  return keyFailure(put, writer) ?? leaseFailure(put, writer);
+/**
+ * Why a put in a transaction fails, checked on the state before the transaction.
+ *
+ * @param attached what the earlier puts add to {@link endBytes} of each lease; the check updates it
+ */
+export function putFailure(
+  put: PutOperation,
+  writer: RevisionWriter,
+  attached: Map<bigint, number>,
+): ApplyFailure | undefined {
+  return keyFailure(put, writer) ?? leaseFailure(put, writer, attached);
 }
 
 /** Why a put cannot add its amount to the key's value. */
@@ -60,7 +70,7 @@ export function* copyFailure(
   let bytes = 0;
   for (const put of puts) {
     bytes += (yield* writer.read(toByteString(put.key)))?.value.length ?? 0;
-    if (bytes > REVISION_COPIED_BYTES_MAX) return tooMany;
+    if (bytes > REVISION_COPIED_BYTES_MAX || !writer.limits.allows(VALUE_COPIES * bytes)) return tooMany;
   }
   return undefined;
 }
@@ -109,19 +119,26 @@ function keyFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | u
 }
 
 /**
- * Returns why the key cannot be attached to the lease. A lease has a maximum number of keys,
- * because one revision must be able to delete them all. Keys that the running transaction has
- * attached are not counted yet, so it can exceed the maximum a little.
+ * Returns why the key cannot be attached to the lease. A lease has a maximum size, because one
+ * revision must be able to delete all its keys.
  */
-function leaseFailure(put: PutOperation, writer: RevisionWriter): ApplyFailure | undefined {
+function leaseFailure(
+  put: PutOperation,
+  writer: RevisionWriter,
+  attached?: Map<bigint, number>,
+): ApplyFailure | undefined {
   if (put.ttlSeconds !== undefined && !writer.leases.canShare(put.ttlSeconds)) {
     const keepsLease = put.amount !== undefined && writer.find(toByteString(put.key)) !== undefined;
     if (!keepsLease) return { reason: "too-many-leases" };
   }
   if (put.lease === 0n) return undefined;
   const lease = writer.leases.find(put.lease);
-  if (lease === undefined) return { reason: "lease-not-found" };
-  if (lease.keys < writer.deletionsMax) return undefined;
-  const attachedTo = writer.find(toByteString(put.key))?.lease;
-  return attachedTo === put.lease ? undefined : { reason: "lease-full" };
+  if (lease === undefined || writer.leases.isEnding(lease)) return { reason: "lease-not-found" };
+  if (writer.find(toByteString(put.key))?.lease === put.lease) return undefined;
+  const before = attached?.get(put.lease) ?? 0;
+  const added = before + deletionBytes(put.key);
+  attached?.set(put.lease, added);
+  const isFirstKey = lease.keys === 0 && before === 0;
+  const fits = isFirstKey || endBytes(lease) + added <= writer.limits.revisionBytes;
+  return fits && lease.keys < writer.deletionsMax ? undefined : { reason: "lease-full" };
 }

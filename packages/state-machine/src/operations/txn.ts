@@ -85,8 +85,9 @@ function* applyTxn(txn: TxnOperation, writer: RevisionWriter): Steps<TxnResult |
   const copies = operations.filter(
     (one): one is PutOperation => one.kind === "put" && one.ignoreValue,
   );
+  const attached = new Map<bigint, number>();
   const failure =
-    failureOf(operations, (operation) => putFailureOf(operation, writer)) ??
+    failureOf(operations, (one) => (one.kind === "put" ? putFailure(one, writer, attached) : undefined)) ??
     failureOf(operations, (operation) => rangeFailureOf(operation, writer)) ??
     (copies.length > 0 ? yield* copyFailure(copies, writer) : undefined);
   if (failure !== undefined) return writer.failed(failure);
@@ -125,13 +126,6 @@ function failureOf(
     if (failure !== undefined) return failure;
   }
   return undefined;
-}
-
-function putFailureOf(
-  operation: DecidedOperation,
-  writer: RevisionWriter,
-): ApplyFailure | undefined {
-  return operation.kind === "put" ? putFailure(operation, writer) : undefined;
 }
 
 function rangeFailureOf(operation: DecidedOperation, point: Revisions): ApplyFailure | undefined {

@@ -1,6 +1,7 @@
 import {
   assert,
   type ByteString,
+  isFullScan,
   needRows,
   needScan,
   pause,
@@ -14,6 +15,7 @@ import {
   currentBounds,
   currentKey,
   isEmptyRange,
+  KEY_SCAN_BYTES,
   type KeyRange,
   keyOfCurrent,
 } from "../rows/row-layout.ts";
@@ -43,11 +45,13 @@ export function* scanCurrent(
   const { layout, keyIndex, revision } = source;
   const { limit, reverse } = scan;
   let rows = keyIndex.scan(range, revision, scan);
+  let last = rows?.[limit - 1];
   if (rows === undefined) {
-    const stored = yield* needScan({ ...currentBounds(layout, range), limit, reverse });
+    const page = { ...currentBounds(layout, range), limit, reverse, bytesMax: KEY_SCAN_BYTES };
+    const stored = yield* needScan(page);
     rows = stored.map(({ key, value }) => ({ key: keyOfCurrent(layout, key), value }));
+    if (isFullScan(page, stored)) last = rows.at(-1);
   } else yield* pauseIfDue();
-  const last = rows[limit - 1];
   return { rows, rest: last && rangeAfter(range, last.key, reverse) };
 }
 

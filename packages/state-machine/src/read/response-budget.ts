@@ -104,22 +104,31 @@ export class ResponseBudget {
 
 /**
  * The budget for the result of a write. Sessions store small results, so all members must drop the
- * same ones. The search therefore counts only against {@link REPLY_BYTES_MAX}, and never against
- * the member's own limit.
+ * same ones. The search therefore counts only against replicated limits, and never against the
+ * member's own.
  */
 export class ResultBudget extends ResponseBudget {
-  readonly #search = new ResponseBudget();
+  readonly #searchBytesMax: () => number;
+  #search: ResponseBudget | undefined;
+
+  /** @param searchBytesMax Returns the current limit for the search. All members must agree. */
+  constructor(bytesMax: number | undefined, searchBytesMax: () => number) {
+    super(bytesMax);
+    this.#searchBytesMax = searchBytesMax;
+  }
 
   override get search(): ResponseBudget {
+    this.#search ??= new ResponseBudget(Math.min(REPLY_BYTES_MAX, this.#searchBytesMax()));
     return this.#search;
   }
 
   override get isExceeded(): boolean {
-    return super.isExceeded || this.spent + this.#search.spent > REPLY_BYTES_MAX;
+    const { spent = 0, isExceeded = false } = this.#search ?? {};
+    return super.isExceeded || isExceeded || this.spent + spent > REPLY_BYTES_MAX;
   }
 
   override reset(): void {
     super.reset();
-    this.#search.reset();
+    this.#search = undefined;
   }
 }

@@ -1,4 +1,5 @@
 import { compareBytes, emptyBytes, pause, type Steps } from "@holdfast/base";
+import { KEY_SCAN_BYTES } from "../rows/row-layout.ts";
 import type { FoundKey, RangePlan } from "./range-plan.ts";
 
 /** Items sorted or merged between two pauses, in about a millisecond. */
@@ -49,7 +50,7 @@ function* mergeSteps<Item>(
   return merged;
 }
 
-/** Fewer found keys are not worth reducing. */
+/** Fewer found keys are not worth reducing, unless they are long. */
 const WORTH_CUTTING = 8_000;
 const NO_BYTES: Uint8Array = emptyBytes();
 
@@ -78,7 +79,9 @@ export function* keepFirst(found: FoundKey[], plan: RangePlan): Steps<void> {
   // With a finite `take` the keys are already selected by key order. Values may not be loaded yet.
   if (limit === 0 || take !== Number.POSITIVE_INFINITY || sort?.target === "value") return;
   const order = orderOf(plan);
-  if (order === undefined || found.length < Math.max(WORTH_CUTTING, 2 * limit)) return;
+  if (order === undefined || found.length < 2 * limit) return;
+  const keyBytes = found.reduce((sum, { key }) => sum + key.length, 0);
+  if (found.length < WORTH_CUTTING && keyBytes < KEY_SCAN_BYTES) return;
   const first = (yield* sortSteps(found, order)).slice(0, limit + 1);
   found.length = 0;
   for (const one of first) found.push(one);

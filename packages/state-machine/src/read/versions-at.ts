@@ -1,4 +1,4 @@
-import { type ByteString, needScan, pauseIfDue, type Revision, type Steps } from "@holdfast/base";
+import { type ByteString, isFullScan, needScan, pauseIfDue, type Revision, type Steps } from "@holdfast/base";
 import type { KeyScan } from "../key-index/key-index.ts";
 import { type CurrentRecord, decodeCurrent } from "../rows/current-row.ts";
 import { earlierVersionAt } from "../rows/earlier-versions.ts";
@@ -8,6 +8,7 @@ import {
   historyBounds,
   historyKey,
   isEmptyRange,
+  KEY_SCAN_BYTES,
   type KeyRange,
   partsOfHistory,
   type RowLayout,
@@ -130,13 +131,14 @@ function* readHistory(
   const { reverse } = scan;
   const history = new HistoryBuilder(scan);
   for (let { from, to } = historyBounds(layout, range); ; ) {
-    const rows = yield* needScan({ from, to, limit: PAGE_ROWS, reverse });
+    const page = { from, to, limit: PAGE_ROWS, reverse, bytesMax: KEY_SCAN_BYTES };
+    const rows = yield* needScan(page);
     for (const row of rows) {
       const parts = partsOfHistory(layout, row.key);
       if (!history.add(parts.key, inHistory(row.value, parts.revision, revision))) return history;
     }
-    const last = rows[PAGE_ROWS - 1];
-    if (last === undefined) return history;
+    const last = rows.at(-1);
+    if (last === undefined || !isFullScan(page, rows)) return history;
     if (reverse) to = last.key;
     else from = `${last.key}\0`;
   }
@@ -151,6 +153,7 @@ class HistoryBuilder implements History {
   last: ByteString | undefined;
   readonly #scan: KeyScan;
   #key: ByteString | undefined;
+  #keyBytes = 0;
 
   constructor(scan: KeyScan) {
     this.#scan = scan;
@@ -159,9 +162,12 @@ class HistoryBuilder implements History {
   /** Returns false if the row is beyond the limit. */
   add(key: ByteString, found: Found): boolean {
     if (found === undefined || (key === this.#key && this.#scan.reverse)) return true;
-    if (key !== this.#key && this.versions.size >= this.#scan.limit) {
-      this.last = this.#key;
-      return false;
+    if (key !== this.#key) {
+      if (this.versions.size >= this.#scan.limit || this.#keyBytes >= KEY_SCAN_BYTES) {
+        this.last = this.#key;
+        return false;
+      }
+      this.#keyBytes += key.length;
     }
     this.#key = key;
     if (found === DELETED) this.versions.delete(key);

@@ -1,7 +1,7 @@
-import type { ByteString, LogIndex } from "@holdfast/base";
+import { type ByteString, isFullScan, type LogIndex, needScan, type Steps } from "@holdfast/base";
 import { RowDecoder } from "./row-decoder.ts";
 import type { RowEncoder } from "./row-encoder.ts";
-import type { RowLayout } from "./row-layout.ts";
+import { KEY_SCAN_BYTES, type RowLayout } from "./row-layout.ts";
 
 /** A replicated lease. The keys attached to it have their own rows. */
 export interface LeaseRecord {
@@ -23,16 +23,23 @@ export interface LeaseRecord {
   readonly isOpen?: true;
   /** When the last key of a shared lease was written, in ms since 1970 (decision 76). */
   readonly writtenAtMs?: number;
+  /** Set for a shared lease while the state has limits. It then ends with its last key. */
+  readonly isShared?: true;
+  /** The sum of `longKeyBytes` of the keys that were attached while the state had limits. */
+  readonly longKeyBytes?: number;
 }
 
 /** The value of an `attachment` row. Its data is in the key. */
 export const ATTACHED: Uint8Array = Uint8Array.of(1);
 
 const VERSION = 1;
-const BYTES_MAX = 2 + 5 * 8;
+const BYTES_MAX = 2 + 6 * 8;
 const OPEN = 1;
 const DATED = 2;
+const SHARED = 4;
+const LONG_KEYS = 8;
 const ID_BYTES = 8;
+const ATTACHMENT_ROWS = 500;
 
 export function encodeLease(encoder: RowEncoder, lease: LeaseRecord): Uint8Array {
   encoder
@@ -42,9 +49,15 @@ export function encodeLease(encoder: RowEncoder, lease: LeaseRecord): Uint8Array
     .varint(lease.remainingSeconds)
     .varint(lease.renewedIndex)
     .varint(lease.keys);
-  const flags = lease.isOpen ? OPEN : 0;
-  if (lease.writtenAtMs !== undefined) encoder.byte(flags | DATED).varint(lease.writtenAtMs);
-  else if (flags !== 0) encoder.byte(flags);
+  const { isOpen, writtenAtMs, isShared, longKeyBytes } = lease;
+  const flags =
+    (isOpen ? OPEN : 0) |
+    (writtenAtMs === undefined ? 0 : DATED) |
+    (isShared ? SHARED : 0) |
+    (longKeyBytes ? LONG_KEYS : 0);
+  if (flags !== 0) encoder.byte(flags);
+  if (writtenAtMs !== undefined) encoder.varint(writtenAtMs);
+  if (longKeyBytes) encoder.varint(longKeyBytes);
   return encoder.finish();
 }
 
@@ -63,6 +76,8 @@ export function decodeLease(row: Uint8Array): LeaseRecord {
     ...lease,
     ...((flags & OPEN) !== 0 && { isOpen: true }),
     ...((flags & DATED) !== 0 && { writtenAtMs: decoder.varint() }),
+    ...((flags & SHARED) !== 0 && { isShared: true }),
+    ...((flags & LONG_KEYS) !== 0 && { longKeyBytes: decoder.varint() }),
   };
 }
 
@@ -83,22 +98,28 @@ export function attachmentKey(layout: RowLayout, id: bigint, key: ByteString): B
   return layout.attachmentPrefix + idKey(id) + key;
 }
 
-/** The user's key in an `attachment` row. */
-export function keyOfAttachment(layout: RowLayout, rowKey: ByteString): ByteString {
-  return rowKey.slice(layout.attachmentPrefix.length + ID_BYTES);
+/** Some keys of a lease, in order, and whether it may have more. */
+export interface AttachedKeys {
+  readonly keys: readonly ByteString[];
+  readonly more: boolean;
 }
 
-/** The bounds of the `attachment` rows of one lease. */
-export function attachmentBounds(
+/** Reads the first keys of a lease, or those after an earlier page. */
+export function* attachedPage(
   layout: RowLayout,
   id: bigint,
-): { readonly from: ByteString; readonly to: ByteString } {
+  before?: AttachedKeys,
+): Steps<AttachedKeys> {
   const next = BigInt.asUintN(64, id) + 1n;
-  const isLast = next >> 64n !== 0n;
-  return {
-    from: layout.attachmentPrefix + idKey(id),
-    to: isLast ? layout.attachmentEnd : layout.attachmentPrefix + idKey(next),
+  const last = before?.keys.at(-1);
+  const scan = {
+    from: attachmentKey(layout, id, last === undefined ? "" : `${last}\0`),
+    to: next >> 64n === 0n ? layout.attachmentPrefix + idKey(next) : layout.attachmentEnd,
+    ...{ limit: ATTACHMENT_ROWS, bytesMax: KEY_SCAN_BYTES, keysOnly: true },
   };
+  const rows = yield* needScan(scan);
+  const keys = rows.map(({ key }) => key.slice(layout.attachmentPrefix.length + ID_BYTES));
+  return { keys, more: isFullScan(scan, rows) };
 }
 
 /** Eight bytes in two's complement, big-endian. */

@@ -8,7 +8,7 @@ import type { RowLayout } from "./row-layout.ts";
  * Converts a row of a backup into a row of the new cluster; `undefined` if the new cluster must not
  * have it.
  *
- * Sessions and alarms end with the old cluster. `bumpRevision` is added to the revision, and unless
+ * Sessions, alarms and limits end with the old cluster. `bumpRevision` is added to the revision, and unless
  * it is 0, all earlier revisions are compacted. If the old cluster wrote fewer revisions than that
  * after the backup, clients that watched it get an error instead of missing changes.
  * `secret` replaces the key that signs tokens.
@@ -24,6 +24,7 @@ export function restoredRow(
   const { key, value } = row;
   if (key >= layout.sessionPrefix && key < layout.answersEnd) return undefined;
   if (key >= layout.alarmPrefix && key < layout.alarmEnd) return undefined;
+  if (key === layout.limitsKey) return undefined;
   if (secret !== undefined && key.startsWith(layout.authPrefix))
     return withSecret(row, layout, secret);
   if (key !== layout.metaKey || bumpRevision === 0) return row;

@@ -24,6 +24,8 @@ export interface RowLayout {
   /** Users, roles, and one row for whether authentication is on. */
   readonly authPrefix: ByteString;
   readonly authEnd: ByteString;
+  /** The single row with the replicated limits. */
+  readonly limitsKey: ByteString;
   /** The counts of the key index. */
   readonly pagePrefix: ByteString;
   readonly pageEnd: ByteString;
@@ -54,6 +56,9 @@ export interface EventReference extends BlockId {
   readonly ordinal: number;
 }
 
+/** A scan of rows with keys of users ends at this size. One key may be as large as a request. */
+export const KEY_SCAN_BYTES: number = 512 * 1024;
+
 const META = 0x01;
 const SESSION = 0x02;
 const ANSWERS = 0x03;
@@ -62,6 +67,7 @@ const LEASE = 0x05;
 const ATTACHMENT = 0x06;
 const ALARM = 0x07;
 const AUTH = 0x08;
+const LIMITS = 0x09;
 const PAGE = 0x0f;
 const CURRENT = 0x10;
 const HISTORY = 0x20;
@@ -94,6 +100,7 @@ export function rowLayout(group: GroupId): RowLayout {
     alarmEnd: prefix(ALARM + 1),
     authPrefix: prefix(AUTH),
     authEnd: prefix(AUTH + 1),
+    limitsKey: prefix(LIMITS),
     pagePrefix: prefix(PAGE),
     pageEnd: prefix(PAGE + 1),
     currentPrefix: prefix(CURRENT),

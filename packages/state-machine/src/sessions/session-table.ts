@@ -15,6 +15,7 @@ import type {
 } from "@holdfast/protocol/commands";
 import { NOBODY } from "../auth/access.ts";
 import type { Auth } from "../auth/auth-table.ts";
+import type { LimitsTable } from "../limits/limits-table.ts";
 import { RowEncoder } from "../rows/row-encoder.ts";
 import {
   answersKey,
@@ -27,10 +28,7 @@ import { decodeSessionHead, encodeSessionHead } from "../rows/session-row.ts";
 import { AnsweredRuns } from "./answered-runs.ts";
 import { isNodeSession } from "./node-session-id.ts";
 
-/**
- * Maximum number of sessions (decision 29). A constant, because it must be the same on every
- * member.
- */
+/** Maximum number of sessions, however much memory the members have (decision 29). */
 export const SESSIONS_MAX = 100_000;
 /** Additional sessions for nodes. Nodes need theirs to expire the sessions of clients. */
 export const NODES_SESSIONS_MAX = 1_024;
@@ -60,11 +58,13 @@ export class SessionTable {
   readonly #layout: RowLayout;
   readonly #rows: RowWriter;
   readonly #auth: Auth;
+  readonly #limits: LimitsTable;
   readonly #encoder = new RowEncoder();
   #sessions = new Map<ByteString, Session>();
   #endedUpTo: LogIndex = 0;
 
-  constructor(rows: RowWriter, layout: RowLayout, auth: Auth) {
+  constructor(rows: RowWriter, layout: RowLayout, auth: Auth, limits: LimitsTable) {
+    this.#limits = limits;
     this.#auth = auth;
     this.#rows = rows;
     this.#layout = layout;
@@ -77,6 +77,11 @@ export class SessionTable {
 
   get count(): number {
     return this.#sessions.size;
+  }
+
+  /** From this number of sessions on, no client can open another one. */
+  get countMax(): number {
+    return Math.min(SESSIONS_MAX, this.#limits.items);
   }
 
   has(id: ByteString): boolean {
@@ -157,7 +162,7 @@ export class SessionTable {
     // session again.
     if (appliedIndex !== undefined && appliedIndex < this.#endedUpTo) return "session-expired";
     const isOfNode = batch.firstSequence === NODES_OPENING_SEQUENCE;
-    const max = SESSIONS_MAX + (isOfNode ? NODES_SESSIONS_MAX : 0);
+    const max = this.countMax + (isOfNode ? NODES_SESSIONS_MAX : 0);
     if (this.#sessions.size >= max) return "too-many-sessions";
     const answered = new AnsweredRuns();
     const { ackedBelow, user: owner = NOBODY } = batch;

@@ -8,7 +8,6 @@ import type {
 } from "@holdfast/protocol/commands";
 import { bytes, del, put, range, sessionId, txn } from "@holdfast/protocol/samples";
 import { describe, expect, test } from "vitest";
-import { MemoryDemand } from "../../src/apply/memory-demand.ts";
 import { newNodeSessionId } from "../../src/sessions/node-session-id.ts";
 import { TestStore } from "../test-store.ts";
 
@@ -349,12 +348,4 @@ describe("the owner of a session", () => {
 
     expect(before - store.machine.sessionCount).toBe(ended);
   });
-});
-
-test("the check for memory measures no data that the user may not access", () => {
-  const { machine, rows } = secured();
-  const excessFor = (user: string) =>
-    rows.drive(new MemoryDemand([as(user, del("a", "z"))], machine, 0).excess(machine.point, 0));
-
-  expect(["root", "alice"].map(excessFor)).toEqual(["deletions", undefined]);
 });

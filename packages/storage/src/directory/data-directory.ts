@@ -51,7 +51,7 @@ export const RESTORING = "restoring";
  * wal/           the log
  * state.N/       the applied state; the log has the current N
  * keyspaces/     the replicas of named keyspaces, if there are any (decision 70)
- * ballast        the reserved disk space (decision 9)
+ * ballast        the reserved disk space (decision 16)
  * revision-times the age of the history (decision 15)
  * events.json    what happened in the cluster, for `holdfast events`
  * damaged/       the damaged store, while the node is rebuilt (decision 21)

@@ -1,3 +1,4 @@
+import { statfs } from "node:fs/promises";
 import { join } from "node:path";
 import {
   type Clock,
@@ -27,7 +28,7 @@ import type { NodePlace } from "./store-identity.ts";
 
 export interface DirectoryStorageParts {
   readonly place: NodePlace;
-  /** The free space below which the replicas refuse writes. */
+  /** The free space that puts must leave. */
   readonly reserveBytes: number;
   readonly clock: Clock;
   readonly random: Random;
@@ -35,6 +36,10 @@ export interface DirectoryStorageParts {
   readonly faults?: InjectedDiskFaults | undefined;
   /** The factor for the caches and buffers of LevelDB. Default: 1. */
   readonly memoryScale?: number;
+}
+
+interface Volume {
+  readonly volumeBytes: number | undefined;
 }
 
 const MIB = 1024 * 1024;
@@ -53,7 +58,7 @@ export class DirectoryStorage implements NodeStorage {
   readonly path: string;
   readonly files: Files;
   readonly space: DiskSpaceMonitor;
-  readonly #parts: DirectoryStorageParts;
+  readonly #parts: DirectoryStorageParts & Volume;
   readonly #shared: SharedDisk;
   readonly #release: () => Promise<void>;
   #directory: DataDirectory | DamagedStoreError;
@@ -72,8 +77,9 @@ export class DirectoryStorage implements NodeStorage {
     try {
       directory = await lock(parts);
       const files = faults?.wrap(nodeFiles(place.path)) ?? nodeFiles(place.path);
+      const volume = await statfs(place.path).catch(() => undefined);
       const storage = new DirectoryStorage(
-        parts,
+        { ...parts, volumeBytes: volume && volume.blocks * volume.bsize },
         { directory, release },
         files,
         await openSharedDisk(files, logger),
@@ -88,7 +94,7 @@ export class DirectoryStorage implements NodeStorage {
   }
 
   private constructor(
-    parts: DirectoryStorageParts,
+    parts: DirectoryStorageParts & Volume,
     {
       directory,
       release,
@@ -107,6 +113,7 @@ export class DirectoryStorage implements NodeStorage {
       path: this.path,
       reservedSpace: shared.reservedSpace,
       reserveBytes: parts.reserveBytes,
+      volumeBytes: parts.volumeBytes,
       clock: parts.clock,
       // The monitor of each store follows this one, and logs the changes.
       logger: silentLogger,
@@ -123,12 +130,12 @@ export class DirectoryStorage implements NodeStorage {
   }
 
   async openStore(directory: string, logger: Logger): Promise<StoreDisk> {
-    const { reserveBytes, clock, faults } = this.#parts;
+    const { reserveBytes, volumeBytes, clock, faults } = this.#parts;
     const path = join(this.path, directory);
     const sizes = scaled(directory === "" ? LEVEL_SIZES : KEYSPACE_SIZES, this.#parts.memoryScale);
     this.#checkWriter();
     const disk = await StoreDisk.open(
-      { path, reserveBytes, clock, logger, faults, sizes, checkWriter: () => this.#checkWriter() },
+      { path, reserveBytes, volumeBytes, clock, logger, faults, sizes, checkWriter: () => this.#checkWriter() },
       this.#shared,
     );
     disk.space.follow(this.space);

@@ -10,6 +10,7 @@ import { type LevelEngineOptions, openLevelEngine } from "../level/level-engine.
 import { LevelJobs } from "../level/level-jobs.ts";
 import type { ReplicaDisk } from "../node-storage.ts";
 import { StateDirectories } from "../snapshot/state-directories.ts";
+import { FIRST_SEGMENT_BYTES } from "../wal/segment-files.ts";
 import type { WalRecovered } from "../wal/wal-records.ts";
 import { WriteAheadLog } from "../wal/write-ahead-log.ts";
 
@@ -24,6 +25,7 @@ export interface StoreDiskParts {
   /** The directory of the store. */
   readonly path: string;
   readonly reserveBytes: number;
+  readonly volumeBytes?: number | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly faults?: InjectedDiskFaults | undefined;
@@ -33,6 +35,8 @@ export interface StoreDiskParts {
   readonly sizes?: StoreSizes | undefined;
 }
 
+/** The share of the free space at the start that one segment of the log may take. */
+const SEGMENT_SHARE = 1 / 128;
 const THREAD_POOL_DEFAULT = 4;
 /** Threads of libuv's pool that the applied state's LevelDB leaves free for the log. */
 const LOG_THREADS = 2;
@@ -90,7 +94,8 @@ export class StoreDisk implements ReplicaDisk {
     const checked = nodeFiles(path, parts.checkWriter);
     const files = faults?.wrap(checked) ?? checked;
     const shared = ofNode ?? (await openSharedDisk(files, logger));
-    const wal = { ...sizes, files, directory: "wal", reserveBytes, logger, clock };
+    const usualSegmentBytes = segmentBytesFor(await files.freeBytes());
+    const wal = { ...sizes, files, directory: "wal", usualSegmentBytes, reserveBytes, logger, clock };
     const { log, recovered } = await WriteAheadLog.open(wal);
     logger.info({ durability: files.durability, directory: path }, "log opened");
     return new StoreDisk(parts, files, shared, { log, recovered });
@@ -139,6 +144,11 @@ export class StoreDisk implements ReplicaDisk {
   #at(directory: string): string {
     return join(this.#parts.path, directory);
   }
+}
+
+/** A log keeps up to four segments even if it is empty, so they must be small on a small disk. */
+function segmentBytesFor(freeBytes: number = Number.POSITIVE_INFINITY): number {
+  return Math.max(FIRST_SEGMENT_BYTES, 2 ** Math.floor(Math.log2(freeBytes * SEGMENT_SHARE)));
 }
 
 /**

@@ -6,7 +6,7 @@ import { DiskSpaceMonitor, RESERVED_SPACE_DELAY_MS, SPACE_CHECK_MS } from "./dis
 const RESERVE = 1_000;
 
 /** A disk with adjustable free space, and a log that records messages. */
-async function watched() {
+async function watched(volumeBytes?: number) {
   const disk = { free: 5_000 as number | undefined };
   const log = {
     diskFullReason: undefined as string | undefined,
@@ -31,6 +31,7 @@ async function watched() {
     clock,
     logger,
     reserveBytes: RESERVE,
+    volumeBytes,
   });
   await space.start();
   const look = async (): Promise<void> => {
@@ -60,8 +61,8 @@ test("a full disk is logged once, with the path, the free space, the reserve and
   for (let times = 0; times < 3; times++) await look();
 
   expect(space.diskFullReason).toBe(
-    "data/n1 is nearly full: 0.0 MiB are free, and 0.0 MiB are needed (limits.diskReserveBytes). " +
-      "Reads continue, but writes are refused: free disk space",
+    "data/n1 is nearly full: 0.0 MiB are free, and 0.0 MiB are needed (limits.diskReserveBytes and a margin). " +
+      "Reads and deletions continue: delete keys, or free disk space",
   );
   expect({ changes, lines }).toEqual({
     changes: 1,
@@ -111,4 +112,17 @@ test("if the system does not report the free space, only the log decides", async
     reserveBytes: RESERVE,
     diskFullReason: undefined,
   });
+});
+
+test("puts stop a margin above the reserve, and those of a small keyspace later", async () => {
+  const { disk, space, look } = await watched(8_000);
+  expect([space.roomBytes, space.usedShare]).toEqual([2_000, 0.6]);
+  disk.free = 2_900;
+  await look();
+  expect([space.roomBytes, space.usedShare]).toEqual([0, 1]);
+
+  space.isSmallKeyspace = true;
+  await look();
+
+  expect([space.diskFullReason, space.roomBytes]).toEqual([undefined, 900]);
 });

@@ -12,18 +12,21 @@ export interface DiskSpaceMonitorParts {
   readonly logger: Logger;
   /** @default DISK_RESERVE_BYTES */
   readonly reserveBytes?: number;
+  /** The size of the volume. Default: unknown, so the monitor adds no margin to the reserve. */
+  readonly volumeBytes?: number | undefined;
 }
 
 /** The result of the last check. */
 export interface DiskSpaceStatus {
   /** `undefined` if the system does not report it. */
   readonly freeBytes: number | undefined;
+  /** The free space below which the disk counts as full, with the margin. */
   readonly reserveBytes: number;
-  /** Why the member refuses writes, and what to do; `undefined` if it accepts them. */
+  /** Why the member refuses puts, and what to do; `undefined` if it accepts them. */
   readonly diskFullReason: string | undefined;
 }
 
-/** The free disk space below which a member refuses writes. */
+/** The free disk space that puts must leave. */
 export const DISK_RESERVE_BYTES: number = 64 * 1024 * 1024;
 /** The interval between two checks of the disk, in ms. */
 export const SPACE_CHECK_MS: Millis = 250;
@@ -37,15 +40,23 @@ export const RESERVED_SPACE_DELAY_MS: Millis = 5_000;
  */
 const AFTER_FULL_FACTOR = 1.25;
 const MIB = 1024 * 1024;
+/**
+ * Puts stop this much above the reserve, but at most a quarter of the volume. The margin takes the
+ * writes that are under way, and the new tables of a compaction.
+ */
+const MARGIN_BYTES_MAX = 96 * MIB;
+/** The used share of a larger volume counts as if it had this size, so warnings begin at 1 GiB. */
+const WARNED_BYTES_MAX = 5 * 1024 * MIB;
 
 /**
- * Refuses writes before the disk is full (decision 9): if the free space is below the reserve, or
- * if the log has no next segment when half of the current one is used. Creates the reserved
+ * Reports a full disk while there is still room to delete (decision 16): if the free space is below
+ * the reserve and its margin, or if the log has no next segment when half of the current one is used. Creates the reserved
  * space when there is enough free space.
  */
 export class DiskSpaceMonitor {
+  /** A smaller keyspace may use half of the margin, so it outlasts the one that fills the disk. */
+  isSmallKeyspace = false;
   readonly #parts: DiskSpaceMonitorParts;
-  readonly #reserveBytes: number;
   readonly #since: Millis;
   readonly #listeners: (() => void)[] = [];
   readonly #followers = new Set<DiskSpaceMonitor>();
@@ -58,7 +69,6 @@ export class DiskSpaceMonitor {
   constructor(parts: DiskSpaceMonitorParts) {
     this.#parts = parts;
     this.#since = parts.clock.now();
-    this.#reserveBytes = parts.reserveBytes ?? DISK_RESERVE_BYTES;
   }
 
   /** Resolves after the first check. Further checks follow until {@link stop}. */
@@ -98,6 +108,25 @@ export class DiskSpaceMonitor {
     return this.#diskFullReason ?? this.#explain(this.#parts.log?.diskFullReason);
   }
 
+  /** The space that is left for puts, in bytes. Infinite if the system does not report it. */
+  get roomBytes(): number {
+    if (this.diskFullReason !== undefined) return 0;
+    return Math.max(0, (this.#freeBytes ?? Number.POSITIVE_INFINITY) - this.#reserveBytes);
+  }
+
+  /** From 0 to 1, which means that the disk counts as full. */
+  get usedShare(): number {
+    const { volumeBytes = Number.POSITIVE_INFINITY } = this.#parts;
+    const usable = Math.max(1, Math.min(volumeBytes - this.#reserveBytes, WARNED_BYTES_MAX));
+    return Math.max(0, 1 - this.roomBytes / usable);
+  }
+
+  get #reserveBytes(): number {
+    const { reserveBytes = DISK_RESERVE_BYTES, volumeBytes = 0 } = this.#parts;
+    const margin = Math.min(MARGIN_BYTES_MAX, volumeBytes / 4);
+    return reserveBytes + Math.floor(this.isSmallKeyspace ? margin / 2 : margin);
+  }
+
   /** Registers a listener for each change between full and not full. */
   onChange(listener: () => void): void {
     this.#listeners.push(listener);
@@ -127,7 +156,7 @@ export class DiskSpaceMonitor {
 
   #reasonOf(free: number | undefined, needed: number): string | undefined {
     if (free === undefined || free >= needed) return this.#parts.log?.diskFullReason;
-    return `${mebibytes(free)} are free, and ${mebibytes(needed)} are needed (limits.diskReserveBytes)`;
+    return `${mebibytes(free)} are free, and ${mebibytes(needed)} are needed (limits.diskReserveBytes and a margin)`;
   }
 
   #update(reason: string | undefined): void {
@@ -141,20 +170,20 @@ export class DiskSpaceMonitor {
       freeBytes: this.#freeBytes,
       reserveBytes: this.#reserveBytes,
     };
-    if (reason === undefined) logger.info(fields, "there is disk space again: writes are accepted");
+    if (reason === undefined) logger.info(fields, "there is disk space again");
     else logger.warn({ ...fields, why: reason }, NEARLY_FULL);
     for (const listener of this.#listeners) listener();
   }
 
   #explain(reason: string | undefined): string | undefined {
     if (reason === undefined) return undefined;
-    return `${this.#parts.path} is nearly full: ${reason}. Reads continue, but writes are refused: free disk space`;
+    return `${this.#parts.path} is nearly full: ${reason}. Reads and deletions continue: delete keys, or free disk space`;
   }
 }
 
 /** Log messages are constant; the fields have the details. */
 const NEARLY_FULL =
-  "the disk is nearly full: this member refuses writes until disk space is freed; a leader transfers its leadership to a member with disk space";
+  "the disk is nearly full: a leader transfers its leadership to a member with disk space; if no majority has space, puts stop";
 
 function mebibytes(bytes: number): string {
   return `${(bytes / MIB).toFixed(1)} MiB`;

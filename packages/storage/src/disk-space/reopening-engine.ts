@@ -61,7 +61,7 @@ export const REOPENING_LIMITS: ReopeningLimits = Object.freeze({
 /**
  * An engine that survives a full disk. After a batch that failed for lack of space LevelDB writes
  * nothing reliably until it is reopened, and opening needs space too. This engine deletes the
- * reserved space, reopens LevelDB, and writes the batch again (decision 9).
+ * reserved space, reopens LevelDB, and writes the batch again (decision 16).
  *
  * States: open → waiting for space, still readable → reopening, when reads wait → open. The number
  * of attempts is limited.

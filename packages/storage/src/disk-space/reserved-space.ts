@@ -25,7 +25,7 @@ const MAKE_PAUSE_CALLS = 256;
 
 /**
  * Reserved disk space: a file that is deleted when the disk is full, so that LevelDB can open again
- * (decision 9).
+ * (decision 16).
  */
 export class ReservedSpace {
   readonly bytes: number;

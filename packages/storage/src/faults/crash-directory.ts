@@ -27,6 +27,13 @@ export class CrashDirectory {
     return this.#seen.get(name);
   }
 
+  /** The size of all files and rows below it. */
+  get size(): number {
+    let bytes = this.rows?.size ?? 0;
+    for (const item of this.#seen.values()) bytes += item.size;
+    return bytes;
+  }
+
   /** Finds the item at a path with `/` between names; "" is this directory. */
   at(path: string): Item | undefined {
     let item: Item | undefined = this;

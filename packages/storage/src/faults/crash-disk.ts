@@ -84,6 +84,10 @@ export class CrashDisk {
     return this.#operations;
   }
 
+  get usedBytes(): number {
+    return this.#root.size;
+  }
+
   /** Whether the process of the last {@link boot} is running. */
   get isUp(): boolean {
     return this.#isUp;

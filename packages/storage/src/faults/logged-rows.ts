@@ -15,6 +15,13 @@ interface BatchLog {
 export class LoggedRows {
   readonly #tables = new Map<ByteString, Uint8Array>();
   #logs: BatchLog[] = [{ batches: [], synced: 0 }];
+  #size: number | undefined;
+
+  /** The size of the keys and values of all rows. */
+  get size(): number {
+    this.#size ??= [...this.rows()].reduce((sum, [key, { length }]) => sum + key.length + length, 0);
+    return this.#size;
+  }
 
   /** All rows as a process reads them when it opens the engine. */
   rows(): ReadonlyMap<ByteString, Uint8Array> {
@@ -26,6 +33,7 @@ export class LoggedRows {
   append(changes: Iterable<RowChange>): void {
     const batch = Array.from(changes, ({ key, value }) => ({ key, value: value?.slice() }));
     this.#current().batches.push(batch);
+    this.#size = undefined;
   }
 
   sync(): void {

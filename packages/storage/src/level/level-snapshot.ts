@@ -253,7 +253,7 @@ export class LevelSnapshot implements EngineSnapshot {
         const row = this.#toRow(stored, keysOnly);
         if (isAfterRange(row.key)) return this.#unlessFailed(iterator, rows);
         if (row.key === to) continue;
-        bytes += row.value.length;
+        bytes += row.key.length + row.value.length;
         if (rows.push(row) >= limit || bytes >= bytesMax) return this.#unlessFailed(iterator, rows);
       }
       if (step.length === 0) return rows;

@@ -90,7 +90,7 @@ export class MemoryEngine implements Engine {
       const value = this.#rows.at(cursor.key, sequence)?.value;
       if (value === undefined) continue;
       rows.push({ key: cursor.key, value: keysOnly ? emptyBytes() : value });
-      if (!keysOnly) bytes += value.length;
+      bytes += cursor.key.length + (keysOnly ? 0 : value.length);
     }
     return rows;
   }

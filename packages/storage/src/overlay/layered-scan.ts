@@ -1,4 +1,4 @@
-import { type ByteString, emptyBytes, isFullScan, type Row, type RowScan } from "@holdfast/base";
+import { type ByteString, emptyBytes, isFullScan, type Row, type RowScan, scannedBytes } from "@holdfast/base";
 import type { KeyCursor } from "../sorted-keys.ts";
 import { findInMemory, type Layers, rowKeyOf } from "./generation.ts";
 
@@ -18,7 +18,7 @@ interface Step {
   readonly from: ByteString;
   readonly to: ByteString;
   readonly limit: number;
-  /** The size of the values that the scan may still return. */
+  /** The size of the rows that the scan may still return. */
   readonly bytesMax: number;
   readonly reverse: boolean;
   readonly keysOnly: boolean;
@@ -50,10 +50,7 @@ export async function layeredScan(
       continue;
     }
     const stepRows = Math.min(STEP_ROWS_MAX, Math.max(limit - rows.length, ahead));
-    const bytesMax = rows.reduce(
-      (left, { value }) => left - value.length,
-      scan.bytesMax ?? Infinity,
-    );
+    const bytesMax = (scan.bytesMax ?? Infinity) - scannedBytes(rows);
     const ofEngine = { from, to, limit: stepRows, bytesMax, reverse, keysOnly };
     const engineRows = await layers.engine.scan(ofEngine);
     check();
@@ -88,7 +85,7 @@ function mergeStep(layers: Layers, step: Step, rows: Row[]): ByteString | undefi
     const row = visibleRow(layers, key, { engineRow, keysOnly: step.keysOnly });
     if (row === undefined) continue;
     rows.push(row);
-    bytes += row.value.length;
+    bytes += key.length + row.value.length;
   }
   return undefined;
 }

@@ -19,6 +19,7 @@ export interface SegmentFilesOptions {
   readonly files: Files;
   readonly directory: string;
   readonly segmentBytes: number;
+  readonly usualSegmentBytes?: number | undefined;
   /** The free space that must remain when a spare is created in advance. */
   readonly reserveBytes: number;
   readonly logger: Logger;
@@ -66,6 +67,8 @@ const MIB = 1024 * 1024;
  * marker as the new one, `take` first fills the file with zeros (decision 14).
  */
 export class SegmentFiles {
+  /** The size of spares. */
+  readonly usualBytes: number;
   readonly #options: SegmentFilesOptions;
   readonly #spares: Spare[] = [];
   #work: Promise<void> = Promise.resolve();
@@ -79,6 +82,7 @@ export class SegmentFiles {
 
   constructor(options: SegmentFilesOptions) {
     this.#options = options;
+    this.usualBytes = Math.min(options.segmentBytes, options.usualSegmentBytes ?? Infinity);
     this.#mayWait = options.clock !== undefined;
   }
 
@@ -137,8 +141,8 @@ export class SegmentFiles {
     this.background(async () => {
       try {
         if (this.#spares.length > 0) return;
-        await this.#checkFree(this.#options.reserveBytes);
-        if (this.#mayCreateSpare) await this.#createSpare(this.#options.segmentBytes);
+        await this.#checkFree(this.usualBytes, this.#options.reserveBytes);
+        if (this.#mayCreateSpare) await this.#createSpare(this.usualBytes);
       } catch (failure) {
         this.#prepareCallsToSkip = PREPARE_PAUSE_CALLS;
         this.#reportShortage(failure);
@@ -160,13 +164,17 @@ export class SegmentFiles {
     this.#stopPause();
   }
 
-  /** Returns a file for the segment `number`. Uses a spare, or waits until one can be created. */
-  async take(number: number): Promise<Segment> {
+  /**
+   * Returns a file of at least `bytesMin` for the segment `number`. Uses a spare, or waits until one
+   * can be created.
+   */
+  async take(number: number, bytesMin = 0): Promise<Segment> {
     const { files, directory, segmentBytes } = this.#options;
-    await this.#waitForSpare(
-      number === 1 ? Math.min(FIRST_SEGMENT_BYTES, segmentBytes) : segmentBytes,
+    const usual = Math.min(number === 1 ? FIRST_SEGMENT_BYTES : Infinity, this.usualBytes);
+    await this.#waitForSpare(bytesMin <= usual ? usual : segmentBytes);
+    const fitting = this.#spares.findIndex(
+      (one) => one.size >= bytesMin && !hasSameMarker(one, number),
     );
-    const fitting = this.#spares.findIndex((one) => !hasSameMarker(one, number));
     const [spare] = this.#spares.splice(Math.max(0, fitting), 1);
     assert(spare !== undefined, "there must be a spare segment");
     const { size } = spare;
@@ -180,9 +188,9 @@ export class SegmentFiles {
 
   /** Turns a segment that is no longer needed into a spare, or removes it if there are enough. */
   async retire(segment: Segment): Promise<void> {
-    const { files, directory, segmentBytes } = this.#options;
+    const { files, directory } = this.#options;
     const path = `${directory}/spare-${hex(segment.number)}.wal`;
-    const keep = this.#spares.length < SPARES_MAX && segment.size === segmentBytes;
+    const keep = this.#spares.length < SPARES_MAX && segment.size === this.usualBytes;
     // There may be sectors of an earlier segment after the tail, but a spare may contain sectors of
     // only one segment.
     if (keep) await writeZeros(segment.file, { from: segment.tail, to: segment.size });
@@ -190,7 +198,7 @@ export class SegmentFiles {
     else await files.unlink(segment.path);
     await files.syncDirectory(directory);
     await segment.file.close();
-    if (keep) this.#addSpare({ path, segmentNumber: segment.number, size: segmentBytes });
+    if (keep) this.#addSpare({ path, segmentNumber: segment.number, size: segment.size });
   }
 
   /** Removes a segment whose first frame was never durable. */
@@ -217,11 +225,11 @@ export class SegmentFiles {
   }
 
   async #keepOrRemove(spare: Omit<Spare, "size">): Promise<void> {
-    const { files, segmentBytes } = this.#options;
+    const { files } = this.#options;
     const file = await files.open(spare.path, { create: false, durableWrites: false });
     const size = await file.size();
     await file.close();
-    const usable = size === segmentBytes && this.#spares.length < SPARES_MAX;
+    const usable = size === this.usualBytes && this.#spares.length < SPARES_MAX;
     if (usable) this.#spares.push({ ...spare, size });
     else await files.unlink(spare.path);
   }
@@ -236,7 +244,7 @@ export class SegmentFiles {
       this.#work = making.catch(() => undefined);
       try {
         await making;
-        if (this.#spares.length > 0) return;
+        if (this.#spares.some(({ size }) => size >= bytes)) return;
       } catch (failure) {
         const isNoRoom = failure instanceof DiskFullError || failure instanceof TooLittleFreeError;
         if (!isNoRoom || !this.#mayWait) throw failure;
@@ -247,9 +255,11 @@ export class SegmentFiles {
   }
 
   async #createSpareIfNone(bytes: number): Promise<void> {
+    if (bytes > this.usualBytes)
+      for (const { path } of this.#spares.splice(0)) await this.#options.files.unlink(path);
     if (this.#spares.length > 0) return;
     if (!this.#mayWait) return this.#createSpare(bytes);
-    await this.#checkFree(0);
+    await this.#checkFree(bytes, 0);
     if (this.#mayCreateSpare) await this.#createSpare(bytes);
   }
 
@@ -270,9 +280,8 @@ export class SegmentFiles {
   }
 
   /** Throws if a segment does not fit. This check is cheaper than a failed attempt. */
-  async #checkFree(reserveBytes: number): Promise<void> {
-    const { files, segmentBytes } = this.#options;
-    const free = await files.freeBytes();
+  async #checkFree(segmentBytes: number, reserveBytes: number): Promise<void> {
+    const free = await this.#options.files.freeBytes();
     if (free === undefined || free - segmentBytes >= reserveBytes) return;
     throw new TooLittleFreeError({ free, segmentBytes, reserveBytes });
   }

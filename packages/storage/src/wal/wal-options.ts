@@ -15,6 +15,12 @@ export interface WriteAheadLogOptions {
    */
   readonly segmentBytes?: number;
   /**
+   * A smaller size for segments on a small disk. Only a write that needs more gets `segmentBytes`.
+   *
+   * @default segmentBytes
+   */
+  readonly usualSegmentBytes?: number | undefined;
+  /**
    * Maximum size of a frame that contains several writes of an append. A larger single write gets
    * its own frame.
    *
@@ -39,7 +45,7 @@ export interface WriteAheadLogOptions {
 export interface WalStats {
   readonly frames: number;
   readonly segments: number;
-  /** Whether the next segment exists already. If not, a full disk can stop the log (decision 9). */
+  /** Whether the next segment exists already. If not, a full disk can stop the log (decision 16). */
   readonly spareReady: boolean;
   /** The size of the log's index in memory: places of frames, not of single entries. */
   readonly places: number;

@@ -107,7 +107,7 @@ export class WriteAheadLog {
   }
 
   sizeBytes(): number {
-    let bytes = this.#files.spares * this.#options.segmentBytes;
+    let bytes = this.#files.spares * this.segmentBytes;
     for (const segment of this.#segments) bytes += segment.size;
     return bytes;
   }
@@ -143,9 +143,9 @@ export class WriteAheadLog {
     };
   }
 
-  /** The size of a segment. A single write must fit into it. */
+  /** The usual size of a segment. A single write should fit into it. */
   get segmentBytes(): number {
-    return this.#options.segmentBytes;
+    return this.#files.usualBytes;
   }
 
   /**
@@ -230,7 +230,7 @@ export class WriteAheadLog {
   /** The size of a segment's first frame, with room for a larger membership in the same append. */
   #segmentFrameBytes(): number {
     return (
-      frameBytes(encodedSegmentRecordSize(this.#segmentRecord(this.segmentBytes))) + SECTOR_BYTES
+      frameBytes(encodedSegmentRecordSize(this.#segmentRecord(this.#options.segmentBytes))) + SECTOR_BYTES
     );
   }
 
@@ -239,9 +239,7 @@ export class WriteAheadLog {
     const staged = this.#stage(frame.writes);
     const fits = (segment: Segment): boolean => segment.tail + size <= segment.size;
     let segment = this.#segments.at(-1);
-    if (segment === undefined || !fits(segment)) segment = await this.#beginSegment();
-    // The first segment is small.
-    if (segment.number === 1 && !fits(segment)) segment = await this.#beginSegment();
+    if (segment === undefined || !fits(segment)) segment = await this.#beginSegment(size);
     assert(fits(segment), "a frame fits into its segment");
     const offset = segment.tail;
     await this.#writeFrame(segment, "writes", frame.bytes, (out) => {
@@ -271,9 +269,9 @@ export class WriteAheadLog {
     return { groups, steps };
   }
 
-  async #beginSegment(): Promise<Segment> {
+  async #beginSegment(frameSize: number): Promise<Segment> {
     const number = (this.#segments.at(-1)?.number ?? 0) + 1;
-    const segment = await this.#files.take(number);
+    const segment = await this.#files.take(number, this.#segmentFrameBytes() + frameSize);
     const record = this.#segmentRecord(segment.size);
     await this.#writeFrame(segment, "segment", encodedSegmentRecordSize(record), (out) => {
       encodeSegmentRecord(out, record);

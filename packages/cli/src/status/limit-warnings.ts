@@ -1,0 +1,53 @@
+import type { NodeUp } from "@holdfast/client";
+
+/** A limit of which a node reports 80 % or more. */
+export interface LimitWarning {
+  readonly limit: string;
+  /** Such as `the keyspace shop uses 85 % of its leases`. */
+  readonly text: string;
+  /** What the keyspace refuses because of it, such as `the keyspace shop refuses new leases`. */
+  readonly refusal: string | undefined;
+  /** What an operator can do. */
+  readonly next: string;
+}
+
+const MORE_MEMORY = "or give all members more memory: docs/reference/limits.md#memory";
+/** For each limit: what is used, what is refused in the end, and the remedy. */
+const LIMITS: Readonly<Record<string, readonly [string, string | undefined, string]>> = {
+  quota: ["its quota", undefined, "delete keys, or raise the quota"],
+  disk: ["the disk", undefined, "delete keys, or free disk space"],
+  leases: ["its leases", "new leases", `revoke leases, ${MORE_MEMORY}`],
+  "lease-keys": ["the keys that one lease may have", undefined, `use several leases, ${MORE_MEMORY}`],
+  sessions: ["its sessions", "new SDK clients", `close each client after its use, ${MORE_MEMORY}`],
+  watches: ["its watches", "new watches on a node", `cancel watches, ${MORE_MEMORY}`],
+};
+/** A node whose clock differs from the majority by this much is named, in seconds. */
+const CLOCK_SECONDS_MAX = 10;
+
+/** Leaves out the disk for all keyspaces but the one that has the least room on it. */
+export function limitWarnings({ description }: NodeUp): readonly LimitWarning[] {
+  const all = (description?.limits ?? []).toSorted((a, b) => b.share - a.share);
+  const disk = all.find(({ limit }) => limit === "disk");
+  return all
+    .filter((one) => one.limit !== "disk" || one === disk)
+    .map(({ keyspace, limit, share }) => {
+      const [used, refused, next] = LIMITS[limit] ?? [limit, undefined, "docs/reference/limits.md"];
+      const percent = `${Math.floor(100 * share)} %`;
+      const who = `the keyspace ${keyspace}`;
+      return {
+        limit,
+        text: limit === "disk" ? `the disk is ${percent} full` : `${who} uses ${percent} of ${used}`,
+        refusal: share >= 1 && refused !== undefined ? `${who} refuses ${refused}` : undefined,
+        next,
+      };
+    });
+}
+
+/** Such as `30.0 days ahead of the majority`; `undefined` if the clock of the node is about right. */
+export function clockProblem({ description }: NodeUp): string | undefined {
+  const offset = description?.clockOffsetSeconds ?? 0;
+  const seconds = Math.abs(offset);
+  if (seconds < CLOCK_SECONDS_MAX) return undefined;
+  const time = seconds < 86_400 ? `${Math.round(seconds)} s` : `${(seconds / 86_400).toFixed(1)} days`;
+  return `${time} ${offset > 0 ? "ahead of" : "behind"} the majority`;
+}

@@ -1,0 +1,24 @@
+import { REVISION_DELETIONS_MAX } from "@holdfast/protocol/commands";
+import { endBytes, type StateMachine } from "@holdfast/state-machine";
+
+/** The limits whose use a node reports (docs/reference/limits.md#warnings). */
+export type LimitName = "quota" | "disk" | "leases" | "lease-keys" | "sessions" | "watches";
+
+/** The used share of each limit. From 1 on, the limit refuses requests. */
+export type LimitUsage = Readonly<Partial<Record<LimitName, number>>>;
+
+/** The use of the replicated limits. `lease-keys` is that of the largest lease of a client. */
+export function stateUsage(machine: StateMachine): LimitUsage {
+  const { leases, sessionCount, sessionsMax, limits } = machine;
+  const { revisionBytes = Number.POSITIVE_INFINITY } = limits ?? {};
+  let largest = 0;
+  for (const lease of leases.all()) {
+    if (lease.isShared || lease.keys < 2) continue;
+    largest = Math.max(largest, endBytes(lease) / revisionBytes, lease.keys / REVISION_DELETIONS_MAX);
+  }
+  return {
+    leases: leases.count / leases.countMax,
+    "lease-keys": largest,
+    sessions: sessionCount / sessionsMax,
+  };
+}

@@ -1,0 +1,102 @@
+import type { Cancel, MemberId, Millis } from "@holdfast/base";
+import type { KeyspaceLimits } from "@holdfast/protocol/commands";
+import { z } from "zod";
+import type { CoreLoop } from "../consensus/core-loop.ts";
+import type { MemberContext } from "../member-context.ts";
+import type { PeerPresence } from "./peer-presence.ts";
+import type { PeerRequests } from "./peer-requests.ts";
+import { COUNT, type PeerRequest } from "./request-declaration.ts";
+
+interface ReportBody extends KeyspaceLimits {
+  /** In ms since 1970. */
+  readonly wallMs: number;
+}
+
+/** Asks a member for its wall clock, and for the limits that its memory allows. */
+export const MEMBER_REPORT: PeerRequest<undefined, ReportBody> = {
+  name: "member-report",
+  request: z.undefined(),
+  response: z.object({ wallMs: COUNT, revisionBytes: COUNT, items: COUNT }),
+  repeatMs: 500,
+};
+
+/** The member has read its clock between the two times, which are on this node's monotonic clock. */
+export interface MemberReport extends ReportBody {
+  readonly askedAt: Millis;
+  readonly receivedAt: Millis;
+}
+
+export interface MemberReportsParts extends MemberContext {
+  readonly core: Pick<CoreLoop, "status">;
+  readonly requests: PeerRequests;
+  readonly presence: Pick<PeerPresence, "isConnected">;
+  ownLimits(): KeyspaceLimits;
+  /** Called after each new report. */
+  received(): void;
+}
+
+/** The interval at which a member asks all others, in ms. */
+const ASK_MS: Millis = 10_000;
+const TIMEOUT_MS: Millis = 5_000;
+
+/** The latest reports of the connected members, so that no member decides alone (decision 81). */
+export class MemberReports {
+  readonly #parts: MemberReportsParts;
+  readonly #reports = new Map<MemberId, MemberReport>();
+  /** The members that a request waits for, and whether another request must follow. */
+  readonly #asked = new Map<MemberId, boolean>();
+  #cancel: Cancel | undefined;
+
+  constructor(parts: MemberReportsParts) {
+    this.#parts = parts;
+    parts.requests.handle(MEMBER_REPORT, (_, { from }) => {
+      // The sender did not serve requests yet when it connected.
+      if (!this.#reports.has(from) && !this.#asked.has(from)) this.ask(from);
+      return { ...parts.ownLimits(), wallMs: Math.max(0, Math.round(parts.wallClock())) };
+    });
+  }
+
+  start(): void {
+    this.#cancel = this.#parts.clock.timer(ASK_MS, () => this.start());
+    this.askAll();
+  }
+
+  stop(): void {
+    this.#cancel?.();
+    this.#cancel = undefined;
+  }
+
+  of(member: MemberId): MemberReport | undefined {
+    return this.#reports.get(member);
+  }
+
+  /** The next process of that member may have another budget and another clock. */
+  disconnected(member: MemberId): void {
+    this.#reports.delete(member);
+  }
+
+  askAll(): void {
+    for (const { id } of this.#parts.core.status().membership.profiles) this.ask(id);
+  }
+
+  ask(member: MemberId): void {
+    const { presence, clock, requests, received } = this.#parts;
+    if (this.#cancel === undefined || !presence.isConnected(member)) return;
+    const isWaiting = this.#asked.has(member);
+    this.#asked.set(member, isWaiting);
+    if (isWaiting) return;
+    const askedAt = clock.now();
+    void requests
+      .request(member, MEMBER_REPORT, undefined, TIMEOUT_MS)
+      // Version 0.2.0 does not serve the request.
+      .catch(() => undefined)
+      .then((body) => {
+        const isRepeated = this.#asked.get(member);
+        this.#asked.delete(member);
+        if (body === undefined) this.#reports.delete(member);
+        else this.#reports.set(member, { ...body, askedAt, receivedAt: clock.now() });
+        if (isRepeated) this.ask(member);
+        if (this.#cancel !== undefined) received();
+      });
+  }
+}

@@ -1,0 +1,167 @@
+import type { Millis } from "@holdfast/base";
+import { ITEM_BYTES } from "@holdfast/state-machine";
+import { connectClient } from "../clients/workload.ts";
+import { describeNodes, leaderOf } from "../cluster-status.ts";
+import type { Dice } from "../dice.ts";
+import { KeyspaceOperator } from "../faults/keyspace-operator.ts";
+import type { Machine } from "../machine/machine.ts";
+import { ProcessTime } from "../machine/process-time.ts";
+import { memoryOf } from "../plan/limits-plan.ts";
+import { Retries } from "../retries.ts";
+import type { SimulatedCluster } from "../simulated-cluster.ts";
+import { ensure, Violation } from "../violation.ts";
+import { GreedyClient } from "./greedy-client.ts";
+
+const DAY_MS = 86_400_000;
+/** Within this time, the members have exchanged their reports, in ms. */
+const REPORTS_MS: Millis = 12_000;
+/** The deletions take this many times as long as a cluster may need to settle. */
+const CLEAN_UP_FACTOR = 4;
+const LASTING = { prefix: "lasting/", ttlSeconds: 7 * 86_400, everyMs: 4_000 };
+
+/**
+ * Runs with small memory budgets, small disks and a wrong wall clock (decision 81). That no member
+ * stops is an invariant of all runs.
+ */
+export class LimitPhases {
+  readonly #cluster: SimulatedCluster;
+  readonly #dice: Dice;
+  readonly #patienceMs: Millis;
+  #clients: readonly GreedyClient[] = [];
+  /** The acknowledged keys whose time to live outlasts the run. */
+  readonly #lasting: string[] = [];
+  #isActive = false;
+
+  /** @param patienceMs The time limit for one group to settle. */
+  constructor(cluster: SimulatedCluster, patienceMs: Millis) {
+    this.#cluster = cluster;
+    this.#dice = cluster.stream("limits");
+    this.#patienceMs = patienceMs;
+  }
+
+  async createKeyspaces(): Promise<void> {
+    const cluster = this.#cluster;
+    const { keyspaces } = cluster;
+    if (keyspaces !== undefined) {
+      const operator = new KeyspaceOperator(cluster, keyspaces);
+      const create = async (name: string): Promise<void> => {
+        if (keyspaces.present.some(({ keyspace }) => keyspace.name === name)) return;
+        await operator.request((on, call) => on.create({ name, replicas: 3 }, call));
+      };
+      await this.#succeed("liveness", operator.names.map((name) => [name, () => create(name)]));
+      await cluster.run(REPORTS_MS + this.#patienceMs / 10);
+    }
+    const named = (keyspaces?.present ?? []).map(({ keyspace }) => keyspace);
+    this.#clients = [undefined, ...named].map(
+      (keyspace) => new GreedyClient(cluster.clients.workload, this.#dice, keyspace),
+    );
+  }
+
+  start(): void {
+    const { machines, plan, marks } = this.#cluster;
+    const dice = this.#dice;
+    this.#isActive = true;
+    for (const client of this.#clients) client.start();
+    this.#every(1_000, () => this.#checkShares());
+    if (dice.chance(0.5)) this.#every(8_000, () => this.#takeSpace());
+    // A lone node cannot know that its clock is wrong.
+    if (plan.nodes === 1) return;
+    this.#writeLastingKeys();
+    const wrong = dice.pick(machines) as Machine;
+    this.#every(5_000, () => {
+      wrong.wallClockOffsetMs = dice.pick([-30, 0, 30, 30]) * DAY_MS;
+      marks.hit("wall clock jumped");
+    });
+    this.#every(500, () => {
+      if (leaderOf(machines)?.wallClockOffsetMs) marks.hit("leader with a wrong clock");
+    });
+  }
+
+  /** The other programs free their space. The wall clock stays wrong. */
+  stop(): void {
+    this.#isActive = false;
+    for (const client of this.#clients) client.stop();
+    for (const { disk } of this.#cluster.machines) disk.foreignBytes = 0;
+  }
+
+  /** The clients must be able to delete their data, and then to write again (I61). */
+  async requireWayBack(): Promise<void> {
+    const each = (what: string, act: (client: GreedyClient) => Promise<void>) =>
+      this.#clients.map((client) => [`${what} in ${client.name}`, () => act(client)] as const);
+    await this.#succeed("I61", each("the deletion", (client) => client.cleanUp()), CLEAN_UP_FACTOR);
+    await this.#succeed("I61", each("a put", (client) => client.put(0, 0n)));
+    await this.#succeed("I61", each("a lease", (client) => client.grant(3_600)));
+  }
+
+  /** One wrong clock ends no key early (I63). */
+  async requireLastingKeys(): Promise<void> {
+    const client = this.#connect();
+    const read = async (): Promise<void> => {
+      const { entries } = await client.range({ prefix: LASTING.prefix });
+      const lost = this.#lasting.filter((key) => entries.every((entry) => entry.key !== key));
+      ensure(lost.length === 0, "I63", () => `${lost.join(", ")} had days to live`);
+    };
+    await this.#succeed("liveness", [["a read of the SDK", read]]);
+  }
+
+  /** The leases of all keyspaces fit into the memory of each node (I62). */
+  #checkShares(): void {
+    const { machines, plan } = this.#cluster;
+    for (const { name, slot, process } of machines) {
+      const replicas = process?.node?.replicas.all ?? [];
+      const leases = replicas.reduce((sum, { replica }) => sum + replica.leases.counts().leases, 0);
+      const max = (memoryOf(slot, plan).writeBytesMax ?? 0) / ITEM_BYTES;
+      if (leases > max)
+        this.#cluster.fail(new Violation("I62", `${name} holds ${leases} leases, above ${max}`));
+    }
+  }
+
+  /** Another program fills one disk or all of them, or frees its space. */
+  #takeSpace(): void {
+    const { machines, plan, marks } = this.#cluster;
+    const dice = this.#dice;
+    const bytes = dice.pick([0, 0.5, 1]) * plan.diskBytes;
+    if (bytes > 0) marks.hit("disk filled by another program");
+    for (const { disk } of dice.chance(0.5) ? machines : [dice.pick(machines) as Machine])
+      disk.foreignBytes = bytes;
+  }
+
+  #writeLastingKeys(): void {
+    const client = this.#connect();
+    let count = 0;
+    this.#every(LASTING.everyMs, () => {
+      const key = `${LASTING.prefix}${count++}`;
+      client.put(key, "", { ttlSeconds: LASTING.ttlSeconds }).then(
+        () => this.#lasting.push(key),
+        () => undefined,
+      );
+    });
+  }
+
+  #connect() {
+    const { clients, timeline } = this.#cluster;
+    return connectClient(clients.workload, this.#dice, new ProcessTime(timeline), 10_000);
+  }
+
+  #every(meanMs: Millis, act: () => void): void {
+    this.#cluster.timeline.after(this.#dice.exponential(meanMs), () => {
+      if (!this.#isActive) return;
+      act();
+      this.#every(meanMs, act);
+    });
+  }
+
+  async #succeed(
+    invariant: string,
+    requests: readonly (readonly [name: string, request: () => Promise<unknown>])[],
+    factor = 2,
+  ): Promise<void> {
+    const cluster = this.#cluster;
+    const retries = new Retries(cluster.timeline, (failure) => cluster.fail(failure));
+    for (const [name, request] of requests) retries.add(name, request);
+    await cluster.run(factor * this.#patienceMs, () => retries.open.length === 0);
+    ensure(retries.open.length === 0, invariant, () => {
+      return `not done: ${retries.open.join(", ")}; ${describeNodes(cluster.machines)}`;
+    });
+  }
+}

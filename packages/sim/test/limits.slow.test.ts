@@ -1,0 +1,14 @@
+import { expect, test } from "vitest";
+import { countRun, missedSituations, noFigures, runSeed, violationReport } from "../src/index.ts";
+import { settle } from "./settle.ts";
+
+test("runs with small budgets, small disks and a wrong clock reach all limits, and return from them", async () => {
+  const figures = noFigures();
+  for (let seed = 1; seed <= 6; seed++) {
+    const run = await runSeed({ seed, hasLimits: true, faultsMs: 20_000, settle });
+    expect(run.violation, violationReport(run)).toBeUndefined();
+    countRun(figures, run);
+  }
+
+  expect(missedSituations(figures)).toEqual([]);
+});
