@@ -44,7 +44,7 @@ test("the keys with a prefix are restored as new writes, and other keys stay", a
 
   const restored = await run(...restore, "-o", "json");
 
-  expect(JSON.parse(restored.stdout)).toEqual({ created: 1, replaced: 1, equal: 1, leased: 1 });
+  expect(JSON.parse(restored.stdout)).toEqual({ created: 1, replaced: 1, equal: 1, leased: 1, expired: 0 });
   const { entries } = await store.range({ prefix: "" });
   expect(entries.map((entry) => [entry.key, entry.text()])).toEqual([
     ["cart/changed", "old"],
@@ -59,6 +59,26 @@ test("the keys with a prefix are restored as new writes, and other keys stay", a
     stdout: "keys created: 3, replaced: 0, already equal: 0; 1 with a lease left out\n",
   });
   expect((await store.get("copy/deleted"))?.text()).toBe(LARGE);
+});
+
+test("a key with a time to live is restored with the rest of that time", async () => {
+  const directory = await temporaryDirectory();
+  onTestFinished(() => directory.remove());
+  const file = join(directory.path, "saved.db");
+  const run = (...args: readonly string[]) =>
+    holdfast(["--endpoints", cluster().endpoints.join(","), "snapshot", ...args]);
+  await using store = await connect(cluster().endpoints);
+  await store.put("visit/long", "1", { ttlSeconds: 600 });
+  await store.put("visit/short", "1", { ttlSeconds: 1 });
+  await run("save", file);
+  await store.delete("visit/long");
+  await expect.poll(() => store.get("visit/short"), { timeout: 10_000 }).toBeUndefined();
+
+  await run("restore", file, "--prefix", "visit/");
+
+  const { entries } = await store.range({ prefix: "visit/" });
+  expect(entries.map(({ key }) => key)).toEqual(["visit/long"]);
+  expect(entries[0]?.lease).toBeGreaterThan(0n);
 });
 
 test("options that exclude each other are refused", async () => {

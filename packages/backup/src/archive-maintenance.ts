@@ -5,8 +5,10 @@ import { encodeBlock } from "./archive/archive-blocks.ts";
 import { type ArchiveObject, damageMarkOf, nameOf, WHOLE_LOG } from "./archive/archive-objects.ts";
 import { writeRecord } from "./archive/archive-records.ts";
 import { checkedBlocks, markDamaged } from "./archive/check-objects.ts";
+import { markName } from "./archive/clock-marks.ts";
 import type { FailedUploads } from "./archive/failed-uploads.ts";
 import type { History } from "./archive/history.ts";
+import type { CaughtUp, SnapshotAges } from "./archive/snapshot-ages.ts";
 import { testTarget } from "./archive/test-target.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { backupBytes } from "./snapshot-file/backup-bytes.ts";
@@ -37,6 +39,9 @@ export class ArchiveMaintenance {
   readonly #host: BackupHost;
   readonly #settings: () => BackupSettings;
   readonly #uploads: FailedUploads;
+  readonly #ages: SnapshotAges;
+  readonly #startedAt: Millis;
+  #saveAgesAt: Millis = 0;
   /** The problems of the last run. */
   #problems: readonly string[] = [];
   #retryMs: Millis = 0;
@@ -50,8 +55,10 @@ export class ArchiveMaintenance {
     replica: Replica,
     host: BackupHost,
     settings: () => BackupSettings,
-    uploads: FailedUploads,
+    { uploads, ages }: { readonly uploads: FailedUploads; readonly ages: SnapshotAges },
   ) {
+    this.#ages = ages;
+    this.#startedAt = host.clock.now();
     this.#uploads = uploads;
     this.#replica = replica;
     this.#host = host;
@@ -81,15 +88,22 @@ export class ArchiveMaintenance {
    * @param hasGap whether the history cannot restore the last archived entry
    * @param saved is called after a run with a snapshot
    */
-  startDue(history: History, hasGap: boolean, saved: () => void): void {
+  startDue(
+    history: History,
+    { hasGap, caughtUp }: { readonly hasGap: boolean; readonly caughtUp?: CaughtUp | undefined },
+    saved: () => void,
+  ): void {
     const { clock, wallTime } = this.#host;
+    this.#ages.add(history);
     if (clock.now() < this.#retryAt) return;
     const { snapshotEveryMs, drillEveryMs } = this.#settings();
     const snapshot = history.intact.all("snapshots").at(-1);
     const hash = history.intact.all("hashes").at(-1);
-    // The clock may have been set back.
+    // A jump of the clock costs one more hash.
     const ageOf = ({ time }: ArchiveObject): number => Math.abs(wallTime() - time);
-    const needsSnapshot = snapshot === undefined || hasGap || ageOf(snapshot) >= snapshotEveryMs;
+    const needsSnapshot =
+      snapshot === undefined || hasGap || (this.#ages.ofNewest(history) ?? 0) >= snapshotEveryMs;
+    const mergeEveryMs = Math.min(MERGE_EVERY_MS, snapshotEveryMs / 2);
     const jobs: Job[] = [];
     if (needsSnapshot) {
       jobs.push(["the backup has no new snapshot", () => this.#saveSnapshot(history)]);
@@ -101,13 +115,18 @@ export class ArchiveMaintenance {
       jobs.push(["the backup has no new hash for its drills", () => this.#recordHash(history)]);
     }
     if (clock.now() >= this.#mergeAt || this.isFailing) {
-      this.#mergeAt = clock.now() + Math.min(MERGE_EVERY_MS, snapshotEveryMs / 2);
+      this.#mergeAt = clock.now() + mergeEveryMs;
       jobs.push(["the backup keeps its small objects", () => this.#merge(history)]);
       jobs.push(["the backup keeps expired objects", () => this.#expire(history)]);
     }
     // The backup counts a snapshot only after its run, so that run stays short.
     if (!this.#isTargetTested && !needsSnapshot)
       jobs.push(["the target of the backup has failed its test", () => this.#testTarget(history)]);
+    if (clock.now() >= this.#saveAgesAt && !needsSnapshot) {
+      // The pauses double, so that the time of leaders that end soon counts too.
+      this.#saveAgesAt = clock.now() + Math.min(mergeEveryMs, clock.now() - this.#startedAt);
+      jobs.push(["the backup keeps its snapshots longer", () => this.#ages.save(history, caughtUp)]);
+    }
     this.#running = this.#run(jobs).then(() => {
       this.#running = undefined;
       if (needsSnapshot) saved();
@@ -187,8 +206,11 @@ export class ArchiveMaintenance {
     }
   }
 
-  #expire(history: History): Promise<void> {
-    return this.#remove(history.expired(this.#host.wallTime() - this.#settings().retentionMs));
+  async #expire(history: History): Promise<void> {
+    const { retentionMs } = this.#settings();
+    const { objects, marks } = history.expired((each) => this.#ages.of(each), retentionMs);
+    await this.#remove(objects);
+    for (const mark of marks) await this.#host.store.remove(markName(history.id, mark));
   }
 
   /** One damaged part would make the whole merged object unusable. */

@@ -1,9 +1,10 @@
-import { hexId, type LogIndex, type Millis, messageOf, type Term } from "@holdfast/base";
+import { hexId, type LogIndex, type Millis, messageOf, type Revision, type Term } from "@holdfast/base";
 import type { ArchivePoint, Replica } from "@holdfast/replica";
 import { LogCompactedError } from "@holdfast/storage";
 import { encodeBlock } from "./archive/archive-blocks.ts";
 import { directoryOf, FIRST_HISTORY, hex32, nameOf, objectsOf } from "./archive/archive-objects.ts";
 import { writeRecord } from "./archive/archive-records.ts";
+import { JUMP_MS_MIN, markName, marksOf } from "./archive/clock-marks.ts";
 import { FailedUploads } from "./archive/failed-uploads.ts";
 import { History, type Origin } from "./archive/history.ts";
 import {
@@ -12,6 +13,7 @@ import {
   readHistory,
   readOwnHistories,
 } from "./archive/read-histories.ts";
+import { type CaughtUp, SnapshotAges } from "./archive/snapshot-ages.ts";
 import { ArchiveMaintenance } from "./archive-maintenance.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { compareHistory, findOwnHistory, hasOtherEntries } from "./compare-history.ts";
@@ -32,16 +34,33 @@ export const CHECK_MS_MIN = 3_000;
 const CHECK_MS_MAX = 300_000;
 const CHECK_MS_PER_OBJECT = 10;
 
+/** One reading of the wall clock. */
+interface WallReading {
+  /** In ms since 1970. */
+  readonly time: number;
+  /** Its difference from the monotonic clock, in ms. Only a jump changes it quickly. */
+  readonly offsetMs: number;
+}
+
 /** What the leader of one term knows of its history. */
 interface Progress {
   readonly term: Term;
   readonly origin: Origin;
   readonly maintenance: ArchiveMaintenance;
   readonly uploads: FailedUploads;
+  readonly ages: SnapshotAges;
+  /** The number of the last clock mark that any leader may have written. */
+  marks: number;
+  /** Whether the last mark stands for the clock of this leader. */
+  isMarked: boolean;
+  /** That of the last reading that this leader has used. */
+  offsetMs: number | undefined;
+  /** When a leader last had no entries to archive, by the clock of the last mark. */
+  caughtUp: CaughtUp | undefined;
   /** As the last check found it, without damaged objects. */
   history: History;
   /** The last entry that the leader has archived or skipped, and the rolling hash after it. */
-  archived: { readonly last: LogIndex; readonly hash: number };
+  archived: { readonly last: LogIndex; readonly revision: Revision; readonly hash: number };
   /**
    * The backup is whole if the last check could restore at least this entry, because all later ones
    * were written since.
@@ -72,8 +91,8 @@ export class ArchiveWriter {
   #progress: Progress | undefined;
   /** When the backup could last restore everything that was applied, or this node did not lead. */
   #restorableAt: Millis = 0;
-  /** When this node last had no entries to archive, in ms since 1970. */
-  #caughtUpAt = 0;
+  /** When this node last had no entries to archive. */
+  #caughtUpAt: WallReading = { time: 0, offsetMs: 0 };
 
   constructor(replica: Replica, host: BackupHost, settings: () => BackupSettings) {
     this.#replica = replica;
@@ -121,13 +140,13 @@ export class ArchiveWriter {
   }
 
   /**
-   * The age of the newest snapshot, or of the history if it has none; 0 if this node does not lead.
+   * For how long leaders have run since the newest snapshot. Without one it equals the lag.
    */
   get snapshotAgeSeconds(): number {
     if (this.#progress === undefined || !this.#leaderPoint()) return this.lagSeconds;
-    const { history, origin } = this.#progress;
-    const { time } = history.all("snapshots").at(-1) ?? origin;
-    return Math.max(0, this.#host.wallTime() - time) / 1000;
+    const { history, ages } = this.#progress;
+    const ageMs = ages.ofNewest(history);
+    return ageMs === undefined ? this.lagSeconds : ageMs / 1000;
   }
 
   /** Whether this node leads, and its last attempt at some part of the backup failed. */
@@ -149,7 +168,12 @@ export class ArchiveWriter {
     this.#leaveHistory();
     this.#failing.clear();
     this.#restorableAt = this.#host.clock.now();
-    this.#caughtUpAt = this.#host.wallTime();
+    this.#caughtUpAt = this.#readClock();
+  }
+
+  #readClock(): WallReading {
+    const time = this.#host.wallTime();
+    return { time, offsetMs: time - this.#host.clock.now() };
   }
 
   #leaveHistory(): void {
@@ -175,35 +199,64 @@ export class ArchiveWriter {
   }
 
   async #append(): Promise<void> {
-    const point = this.#leaderPoint();
-    if (point === undefined) return this.#reset();
-    const startedAt = this.#host.clock.now();
-    const time = this.#host.wallTime();
-    if (this.#progress?.term !== point.term) {
+    const first = this.#leaderPoint();
+    if (first === undefined) return this.#reset();
+    if (this.#progress?.term !== first.term) {
       this.#leaveHistory();
-      this.#progress = await this.#resume(point);
+      this.#progress = await this.#resume(first);
       const { history, maintenance } = this.#progress;
       // Nothing before the first snapshot can be restored, so it does not wait for the check.
       if (history.newest === undefined)
-        maintenance.startDue(history, true, () => this.#checks.runSoon());
+        maintenance.startDue(history, { hasGap: true }, () => this.#checks.runSoon());
       this.#checks.runSoon();
     }
     const progress = this.#progress;
-    if (point.index > progress.archived.last) await this.#write(progress, point, time);
-    this.#caughtUpAt = time;
+    // The former leader may have dated entries while this one listed the history.
+    const point = this.#leaderPoint();
+    if (point?.term !== progress.term) return;
+    const startedAt = this.#host.clock.now();
+    const reading = this.#readClock();
+    await this.#markClock(progress, reading);
+    if (point.index > progress.archived.last) await this.#write(progress, point, reading);
+    this.#caughtUpAt = reading;
+    progress.caughtUp = { number: progress.marks, last: point.index, time: reading.time };
     if (progress.restorable >= progress.needed) {
       this.#restorableAt = Math.max(this.#restorableAt, Math.min(startedAt, progress.checkedUntil));
     }
   }
 
-  async #write(progress: Progress, point: ArchivePoint, time: number): Promise<void> {
+  /** Writes a mark before a new clock dates any entry. */
+  async #markClock(progress: Progress, { time, offsetMs }: WallReading): Promise<void> {
+    const { store, logger } = this.#host;
+    const stepMs = Math.round(offsetMs - (progress.offsetMs ?? offsetMs));
+    const jumpMs = Math.abs(stepMs) > JUMP_MS_MIN ? stepMs : 0;
+    if (!progress.isMarked || jumpMs !== 0) {
+      const { last, revision } = progress.archived;
+      const { caughtUp, marks } = progress;
+      const until = caughtUp?.number === marks && caughtUp.last === last ? caughtUp.time : 0;
+      const mark = { number: ++progress.marks, last, revision, until, time, jumpMs };
+      // A write that fails may still arrive, so the next reading needs a mark in any case.
+      progress.isMarked = false;
+      await writeRecord(store, markName(progress.history.id, mark), {});
+      progress.isMarked = true;
+      if (jumpMs !== 0)
+        logger.warn(
+          { event: "backup", jumpMs, revision },
+          "the wall clock has jumped: a restore to a time near the jump may need --revision",
+        );
+    }
+    progress.offsetMs = offsetMs;
+  }
+
+  async #write(progress: Progress, point: ArchivePoint, reading: WallReading): Promise<void> {
+    const { time } = reading;
     const { store, logger } = this.#host;
     const { index: last, revision, hash } = point;
     const first = progress.archived.last + 1;
     const start = { history: progress.history.id, first, hashBefore: progress.archived.hash };
     try {
       const name = nameOf({ ...start, kind: "recent", last, revision, hash, time });
-      await store.write(name, this.#blocks(first, point, time));
+      await store.write(name, this.#blocks(first, point, reading));
       progress.uploads.succeeded(name);
     } catch (failure) {
       if (!(failure instanceof LogCompactedError)) throw failure;
@@ -214,18 +267,19 @@ export class ArchiveWriter {
       progress.needed = last;
       this.#checks.runSoon();
     }
-    progress.archived = { last, hash };
+    progress.archived = { last, revision, hash };
   }
 
   async *#blocks(
     first: LogIndex,
     { index, term, revision }: ArchivePoint,
-    time: number,
+    { time, offsetMs }: WallReading,
   ): AsyncGenerator<Uint8Array> {
+    const hasJumped = Math.abs(offsetMs - this.#caughtUpAt.offsetMs) > JUMP_MS_MIN;
     for (let next = first; next <= index; ) {
       const entries = await this.#replica.entries(next, index);
       // This leader does not know when an earlier one committed its entries.
-      const since = entries[0]?.term === term ? this.#caughtUpAt : 0;
+      const since = entries[0]?.term === term && !hasJumped ? this.#caughtUpAt.time : 0;
       yield encodeBlock({ since, time, revision, entries });
       next += entries.length;
     }
@@ -238,16 +292,22 @@ export class ArchiveWriter {
     const earlier = await readOwnHistories(host.store, cluster);
     const history =
       (await findOwnHistory(earlier, this.#replica, host)) ?? (await this.#begin(cluster, earlier));
-    const archived = history.newest ?? { last: point.index, hash: point.hash };
-    const uploads = new FailedUploads(host);
+    const archived = history.newest ?? { ...point, last: point.index };
+    const ages = await SnapshotAges.read(host, history);
+    const uploads = new FailedUploads(host, ages);
     return {
       term: point.term,
       uploads,
+      ages,
+      marks: history.marks.reduce((highest, { number }) => Math.max(highest, number), 0),
+      offsetMs: undefined,
+      isMarked: false,
+      caughtUp: ages.former,
       origin: history.origin ?? {
         clusterName: this.#settings().clusterName,
         time: history.beganAt,
       },
-      maintenance: new ArchiveMaintenance(this.#replica, host, this.#settings, uploads),
+      maintenance: new ArchiveMaintenance(this.#replica, host, this.#settings, { uploads, ages }),
       history: history.intact,
       archived,
       needed: archived.last,
@@ -321,10 +381,8 @@ export class ArchiveWriter {
     if (this.#progress !== progress) return;
     if (isDifferent) return this.#leaveHistory();
     this.#noteCheck(progress, history.intact, archived.last);
-    if (isIdle)
-      maintenance.startDue(history, progress.restorable < progress.needed, () =>
-        this.#checks.runSoon(),
-      );
+    const due = { hasGap: progress.restorable < progress.needed, caughtUp: progress.caughtUp };
+    if (isIdle) maintenance.startDue(history, due, () => this.#checks.runSoon());
   }
 
   async #list(progress: Progress, archived: LogIndex): Promise<History> {
@@ -332,10 +390,10 @@ export class ArchiveWriter {
     const { id } = progress.history;
     const names = await store.list(directoryOf(id));
     if (!names.includes(originName(id))) await writeRecord(store, originName(id), progress.origin);
-    const history = new History(id, objectsOf(names));
+    const history = new History(id, objectsOf(names), undefined, marksOf(names));
     // One list may lack objects that exist.
     const isWhole =
-      restorableEnd(history) >= archived && !this.#hasShrunk(progress.history, history);
+      restorableEnd(history) >= archived && !this.#hasShrunk(progress, history);
     return isWhole ? history : readHistory(store, id);
   }
 
@@ -346,7 +404,7 @@ export class ArchiveWriter {
     const hadGap = progress.checkedUntil === 0 && restorable > 0 && !progress.history.isComplete;
     if (
       ((wasWhole || hadGap) && restorable < archived) ||
-      this.#hasShrunk(progress.history, history)
+      this.#hasShrunk(progress, history)
     ) {
       logger.error(
         { event: "backup", why: `it has ${history.describe()}` },
@@ -363,9 +421,9 @@ export class ArchiveWriter {
   }
 
   /** Whether a state that has not expired could be restored before, and cannot now. */
-  #hasShrunk(before: History, now: History): boolean {
-    const since = this.#host.wallTime() - this.#settings().retentionMs;
-    const expiredUpTo = now.all("snapshots").findLast(({ time }) => time <= since)?.last ?? 0;
+  #hasShrunk({ history: before, ages }: Progress, now: History): boolean {
+    const { retentionMs } = this.#settings();
+    const expiredUpTo = now.oldestNeeded((each) => ages.of(each), retentionMs)?.last ?? 0;
     const ranges = now.ranges();
     return before.ranges().some(({ from, to }) => {
       const first = Math.max(from.last, expiredUpTo);

@@ -26,6 +26,8 @@ export interface BackupHost {
 export interface BackupSettings {
   /** The cluster's name in its file. */
   readonly clusterName: string;
+  /** The URL of the target, for messages. */
+  readonly target: string;
   /** The id of the history or cluster from which this cluster was restored. */
   readonly restoredFrom: string | undefined;
   /** Whether an earlier process of this node has used the same target. Default: unknown. */

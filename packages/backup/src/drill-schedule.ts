@@ -32,13 +32,14 @@ export class DrillSchedule {
   readonly #task: RepeatedTask;
   readonly #stop = new AbortController();
   /**
-   * The time of the last drill that passed, or else of the beginning of the backup. All times are
-   * in ms since 1970.
+   * The time of the last drill that passed, or else of the beginning of the backup, in ms since
+   * 1970.
    */
   #provenAt: number;
-  #failedAt = 0;
-  #alertedAt = 0;
-  #retryAt = 0;
+  /** The drills of this node that have failed since one passed. Damage counts twice. */
+  #failures = 0;
+  /** This node begins no drill before then, on its monotonic clock. */
+  #nextAt: Millis = 0;
 
   constructor(replica: Replica, host: BackupHost, settings: () => BackupSettings) {
     this.#replica = replica;
@@ -50,7 +51,7 @@ export class DrillSchedule {
         // The leader reports an unusable target as an event, and the age of the last drill grows.
         host.logger.warn({ why: messageOf(failure) }, "this node cannot read the backup");
       });
-      if (this.#failedAt > this.#provenAt && !this.isFailing) return SECOND_DRILL_MS;
+      if (this.#failures === 1) return SECOND_DRILL_MS;
       return Math.min(DRILL_CHECK_MS, settings().drillEveryMs);
     });
   }
@@ -66,7 +67,7 @@ export class DrillSchedule {
 
   /** The time since the last drill that passed, or since the backup began. */
   get ageSeconds(): number {
-    return Math.max(0, this.#host.wallTime() - this.#provenAt) / 1000;
+    return Math.abs(this.#host.wallTime() - this.#provenAt) / 1000;
   }
 
   /**
@@ -74,7 +75,7 @@ export class DrillSchedule {
    * and none has passed since.
    */
   get isFailing(): boolean {
-    return this.#alertedAt > this.#provenAt;
+    return this.#failures > 1;
   }
 
   async #check(): Promise<void> {
@@ -87,16 +88,19 @@ export class DrillSchedule {
     const history = own ?? histories.at(-1);
     if (history === undefined) return;
     const drill = history.all("drills").at(-1);
+    if (drill !== undefined && drill.time !== this.#provenAt) this.#failures = 0;
     this.#provenAt = drill?.time ?? history.beganAt;
     const everyMs = drill === undefined ? 0 : this.#settings().drillEveryMs;
-    const dueAt = this.#provenAt + everyMs + rankOf(this.#replica.status()) * NEXT_NODE_MS;
+    // A date in the future must not put off the drills until then.
+    const ageMs = Math.abs(host.wallTime() - this.#provenAt);
+    const isDue = ageMs >= everyMs + rankOf(this.#replica.status()) * NEXT_NODE_MS;
     // The leader reports and closes a gap at the end.
-    if (own?.isComplete && host.wallTime() >= Math.max(dueAt, this.#retryAt))
-      await this.#drill(own);
+    if (own?.isComplete && isDue && host.clock.now() >= this.#nextAt) await this.#drill(own);
   }
 
   async #drill(history: History): Promise<void> {
-    const { logger, wallTime } = this.#host;
+    const { logger, wallTime, clock } = this.#host;
+    const { drillEveryMs } = this.#settings();
     const { signal } = this.#stop;
     try {
       const passed = await runDrill(this.#host, {
@@ -106,6 +110,9 @@ export class DrillSchedule {
         hashAt: (revision) => this.#hashAt(revision),
       });
       this.#provenAt = wallTime();
+      this.#failures = 0;
+      // Nodes whose clocks differ would take turns without a pause.
+      this.#nextAt = clock.now() + drillEveryMs;
       logger.info(
         { ...passed },
         "the backup was restored for a test, and has the data of the cluster",
@@ -114,11 +121,8 @@ export class DrillSchedule {
       if (signal.aborted) return;
       const isDamage = failure instanceof DrillFailedError || failure instanceof BackupDamagedError;
       // One failure may be a short outage, so the next check repeats the drill.
-      if (isDamage || this.#failedAt > this.#provenAt) {
-        this.#alertedAt = wallTime();
-        this.#retryAt = wallTime() + Math.min(DRILL_RETRY_MS, this.#settings().drillEveryMs);
-      }
-      this.#failedAt = wallTime();
+      this.#failures += isDamage ? 2 : 1;
+      if (this.isFailing) this.#nextAt = clock.now() + Math.min(DRILL_RETRY_MS, drillEveryMs);
       logger.error({ event: "backup", why: messageOf(failure) }, "the test of the backup failed");
     }
   }

@@ -12,6 +12,7 @@ export {
   listHistories,
   namedHistories,
 } from "./archive/choose-history.ts";
+export { marksOf } from "./archive/clock-marks.ts";
 export { History, NotRestorableError, type RestorePoint } from "./archive/history.ts";
 export {
   type ArchivedSettings,

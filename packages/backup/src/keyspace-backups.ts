@@ -1,8 +1,9 @@
-import { type ClusterId, hexId, type Logger, SECOND_LEVEL } from "@holdfast/base";
+import { type ClusterId, hexId, type Logger, type Revision, SECOND_LEVEL } from "@holdfast/base";
 import { decodeCatalogue, type Keyspace, SETTINGS } from "@holdfast/keyspaces";
 import type { Replica } from "@holdfast/replica";
 import { writeInventory } from "./archive/archived-inventory.ts";
 import { keyspaceStore, writeSettings } from "./archive/keyspace-archive.ts";
+import { readOwnHistories } from "./archive/read-histories.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { type BackupHealth, ContinuousBackup } from "./continuous-backup.ts";
 import { inventoryOf } from "./inventory.ts";
@@ -79,6 +80,29 @@ export class KeyspaceBackups {
         return backup.stop();
       },
     };
+  }
+
+  /**
+   * Returns the highest revision that the target can restore of a keyspace, if there is any.
+   *
+   * @param name `undefined` for `default`
+   * @throws BackupTargetError
+   */
+  async newest(
+    name: string | undefined,
+    id: ClusterId,
+  ): Promise<
+    { readonly target: string; readonly history: string; readonly revision: Revision } | undefined
+  > {
+    const { store } = this.#host;
+    const histories = await readOwnHistories(
+      name === undefined ? store : keyspaceStore(store, name),
+      hexId(id),
+    );
+    const [end] = histories
+      .flatMap((history) => history.intact.ranges().at(-1)?.to ?? [])
+      .sort((a, b) => b.revision - a.revision);
+    return end && { target: this.#settings().target, history: end.history, revision: end.revision };
   }
 
   /** Also records which keyspaces the cluster has. */

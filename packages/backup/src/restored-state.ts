@@ -3,6 +3,7 @@ import { ReplayedState } from "@holdfast/replica";
 import type { Engine } from "@holdfast/storage";
 import { type ArchiveBlock, damaged, decodeBlocks, hashEntries } from "./archive/archive-blocks.ts";
 import { type ArchiveObject, isoTime, nameOf } from "./archive/archive-objects.ts";
+import { JUMP_MS_MIN } from "./archive/clock-marks.ts";
 import { type History, NotRestorableError, type RestorePoint } from "./archive/history.ts";
 import { readHistory } from "./archive/read-histories.ts";
 import type { BackupHost } from "./backup-host.ts";
@@ -140,6 +141,8 @@ class Replay {
   #time = 0;
   /** At this time the leader had applied no later entry than the state. */
   #currentAt = 0;
+  /** In a restore to a time, the state has this entry whatever its date is. */
+  #certain: LogIndex = 0;
 
   constructor(host: BackupHost, request: StateRequest, state: ReplayedState) {
     this.#host = host;
@@ -153,11 +156,12 @@ class Replay {
     const state = this.#state;
     const { history, point, checkpoint } = this.#request;
     this.#time = snapshot.time;
+    const { before, after } = history.placeOf(point) ?? {};
     // A snapshot lacks the entries that were applied while it was being opened.
-    const before = history.all("log", "recent").findLast(({ last }) => last <= snapshot.last);
-    this.#currentAt = before?.time ?? history.beganAt;
+    this.#currentAt = before?.isFirst ? 0 : (before?.time ?? Math.min(history.beganAt, snapshot.time));
+    this.#certain = before?.last ?? 0;
     if (checkpoint?.index === state.applied) await checkpoint.reached(state);
-    this.#end = history.endOf(snapshot).last;
+    this.#end = Math.min(history.endOf(snapshot).last, after?.last ?? Number.POSITIVE_INFINITY);
     let listed = history;
     for (let lists = 1; !(await this.#applyObjects(listed)); lists++) {
       if (lists === LISTS_MAX)
@@ -209,7 +213,7 @@ class Replay {
       // The rest of the object is read all the same: only the hash at its end shows that it
       // continues this state.
       if (!this.#isDone)
-        await this.#applyBlock({
+        await this.#applyBlock(object, {
           ...block,
           entries: entries.filter(({ index }) => index <= this.#end),
         });
@@ -225,13 +229,20 @@ class Replay {
     );
   }
 
-  async #applyBlock(block: ArchiveBlock): Promise<void> {
+  async #applyBlock(object: ArchiveObject, block: ArchiveBlock): Promise<void> {
     const state = this.#state;
     const { point, checkpoint } = this.#request;
-    if (point.time !== undefined && block.time > point.time)
-      return this.#endBefore(block, point.time);
+    if (point.time !== undefined && (block.entries.at(-1)?.index ?? 0) > this.#certain) {
+      // Versions up to 0.2.0 merged the blocks of different clocks.
+      if (block.time < this.#currentAt - JUMP_MS_MIN || block.time > object.time + JUMP_MS_MIN) {
+        throw this.#refusal(
+          `has dates of a wrong clock near ${isoTime(point.time)}: use --revision, from ${state.point.revision} to ${object.revision}`,
+        );
+      }
+      if (block.time > point.time) return this.#endBefore(block, point.time);
+      this.#currentAt = block.time;
+    }
     this.#time = block.time;
-    this.#currentAt = block.time;
     const hasCheckpoint = block.entries.some(({ index }) => index === checkpoint?.index);
     if (block.revision < this.#revision && !hasCheckpoint) return state.apply(block.entries);
     for (const entry of block.entries) {

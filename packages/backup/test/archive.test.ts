@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
+import { encodeBlock } from "../src/archive/archive-blocks.ts";
 import { nameOf } from "../src/archive/archive-objects.ts";
 import { History } from "../src/archive/history.ts";
-import { HISTORY, objectFor, revisionAt, stateAfter, TestArchive } from "./archive-fixture.ts";
+import { entriesOf, HISTORY, objectFor, revisionAt, stateAfter, TestArchive } from "./archive-fixture.ts";
 
 const REFUSED = { code: "NOT_RESTORABLE" };
 
@@ -156,10 +157,25 @@ test("data that no state since the retention time needs is expired", () => {
     objectFor("recent", 7, 9),
   ]);
 
-  expect(history.expired(2)).toEqual([]);
-  expect(history.expired(8).map(({ kind, last }) => `${kind} ${last}`)).toEqual([
+  const expiredAt = (now: number) => history.expired(({ time }) => now + 100 - time, 100).objects;
+
+  expect(expiredAt(2)).toEqual([]);
+  expect(expiredAt(8).map(({ kind, last }) => `${kind} ${last}`)).toEqual([
     "snapshots 3",
     "recent 6",
   ]);
-  expect(history.expired(50)).not.toContain(whileIdle);
+  expect(expiredAt(50)).not.toContain(whileIdle);
+});
+
+test.each([-1e9, 1e9])("a merged object without clock marks hides no jump by %i ms", async (ms) => {
+  const start = 2e9;
+  const archive = await TestArchive.create();
+  await archive.snapshot(3);
+  await archive.log(4, 4, { kind: "log", time: start });
+  const blocks = [start + ms, start + 60_000].map((time, at) =>
+    encodeBlock({ since: time, time, revision: revisionAt(5 + at), entries: entriesOf(5 + at, 5 + at) }),
+  );
+  await archive.store.write(nameOf({ ...objectFor("log", 5, 6), time: start + 60_000 }), blocks);
+
+  await expect(archive.restore({ time: start + 1_000 })).rejects.toThrow("dates of a wrong clock");
 });

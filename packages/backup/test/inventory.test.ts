@@ -4,12 +4,14 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { CLUSTER_MAGIC, encodeIndex } from "@holdfast/protocol/snapshot-index";
 import { expect, onTestFinished, test } from "vitest";
+import { nameOf } from "../src/archive/archive-objects.ts";
 import { writeRecord } from "../src/archive/archive-records.ts";
 import { readInventory, writeInventory } from "../src/archive/archived-inventory.ts";
 import { History } from "../src/archive/history.ts";
 import { inventoryOf } from "../src/inventory.ts";
 import { decodeIndex } from "../src/snapshot-file/cluster-snapshot.ts";
 import { openBackupStore } from "../src/store/open-backup-store.ts";
+import { objectFor } from "./archive-fixture.ts";
 
 const SHOP = {
   name: "shop",
@@ -47,6 +49,17 @@ test("a leader with a slow clock still writes the last inventory", async () => {
   await writeInventory(store, "a", DROPPED, { time: 15, version: 2 });
 
   expect(await readInventory(store, PROD, 99)).toEqual(DROPPED);
+});
+
+test("a keyspace whose creation has a date in the future is not left out", async () => {
+  const store = await emptyStore();
+  await writeInventory(store, "a", inventoryOf({ keyspaces: [] }), { time: 10, version: 1 });
+  await writeInventory(store, "a", WITH_SHOP, { time: 1e9, version: 2 });
+  const snapshot = { ...objectFor("snapshots", 1, 2), history: "b.0", time: 30 };
+  await store.write(`keyspaces/shop/${nameOf(snapshot)}`, []);
+
+  expect(await readInventory(store, PROD, 29)).toEqual({ keyspaces: [], absent: [] });
+  expect(await readInventory(store, PROD, 50)).toEqual(WITH_SHOP);
 });
 
 test("without an inventory, a restore takes no dropped, later or foreign keyspace", async () => {

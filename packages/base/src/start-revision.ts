@@ -17,6 +17,9 @@ const MARGIN = 1_000_000_000;
 /** Some days of the clock, in revisions. */
 const SPREAD = 100_000_000_000;
 
+/** The year 2183. A clock that is further ahead would use up the revisions below 2^53 for good. */
+const BY_CLOCK_MAX = 1_000_000_000_000_000;
+
 /**
  * Returns the revision at which a restored or recovered keyspace starts. It grows with the wall
  * clock faster than a cluster writes, so it is above all revisions of clusters that were restored
@@ -27,10 +30,10 @@ const SPREAD = 100_000_000_000;
  */
 export function startRevision(highest: Revision, now: number): Revision {
   const byClock = (now - EPOCH) * REVISIONS_PER_MS;
-  if (byClock > highest) return byClock;
+  if (byClock > highest && byClock < BY_CLOCK_MAX) return byClock;
   // This clock or that of an earlier restore is wrong. It still keeps two restores of this backup
   // apart.
-  return highest + MARGIN + ((now * REVISIONS_PER_MS) % SPREAD);
+  return highest + MARGIN + ((now % (SPREAD / REVISIONS_PER_MS)) * REVISIONS_PER_MS);
 }
 
 /** A short burst of writes may exceed the average rate by this many revisions. */

@@ -19,7 +19,7 @@ export function memberCalls(node: Node, time: { aheadMs: number }): MemberCalls 
       // This records the revision from before the step.
       await replica.removeExpired();
       time.aheadMs += ms;
-      await replica.removeExpired();
+      await replica.removeExpired(ms);
     },
   };
 }

@@ -95,7 +95,7 @@ async function archiveAt(target: string, logger: Logger, memory: MemoryBudget) {
     throw invalidArgument(
       `${target} has no continuous backup: compare restoreFrom with backup.target, and name a snapshot file without file://`,
     );
-  const history = chooseHistory(histories, undefined, undefined);
+  const history = chooseHistory(histories);
   return {
     history: history.id,
     highestRevision: Math.max(...histories.map(({ newest }) => newest?.revision ?? 0)),

@@ -16,7 +16,7 @@ const NEW = "new";
 const STORE_NAME = /^([0-9a-f]{1,16})-([0-9a-f]{32})(?:\.(temporary|prepared|damaged|kept))?$/;
 
 /** A small file that the node replaces as a whole. */
-export type RecordName = "catalogue" | "generation" | "superseded";
+export type RecordName = "catalogue" | "generation" | "superseded" | "forced" | `left-out-${string}`;
 
 /** The directory of a replica. Its name is its identity. */
 export interface Store {
@@ -44,6 +44,8 @@ export function pathOf({ keyspace, storeId, state }: Store): string {
  *                      a line break, and JSON
  * generation           the last recovery or restore, in the same form (decision 73)
  * superseded           the generation that has replaced this node, in the same form
+ * forced               the last start had `--force-new-cluster`, in the same form (decision 82)
+ * left-out-KEYSPACE    a recovery has left out the damaged store of a keyspace or of `default`
  * KEYSPACE-STORE/      a store, with wal/ and state.N/ as in the node's own directory
  * KEYSPACE-STORE/new/  exists until the store is a member. Without it, an empty log means lost data
  * ```
@@ -142,6 +144,11 @@ export class KeyspaceFiles {
     await file.writeAt(0, fromByteString(withChecksum(text))).finally(() => file.close());
     await this.#files.rename(path, `${ROOT}/${name}`);
     await this.#files.syncDirectory(ROOT);
+  }
+
+  async erase(name: RecordName): Promise<void> {
+    await this.#files.unlink(`${ROOT}/${name}`);
+    await this.syncNames();
   }
 
   async #makeRoot(): Promise<void> {

@@ -70,7 +70,7 @@ export class DefaultKeyspace extends HostedKeyspace {
     { system, catalogue, keyspaces, replicas, named }: DefaultKeyspaceParts,
     parts: NodeParts,
   ) {
-    super(parts.clock, parts);
+    super("default", parts.clock, parts);
     this.#system = system;
     this.#catalogue = catalogue;
     this.#keyspaces = keyspaces;
@@ -132,8 +132,7 @@ export class DefaultKeyspace extends HostedKeyspace {
     this.#waitFor(obstacle, why);
     if (obstacle !== undefined || this.isStopped) return false;
     try {
-      const isIntact = damage instanceof StateDivergedError || this.isLeftOut;
-      this.isLeftOut = false;
+      const isIntact = damage instanceof StateDivergedError || (await this.isLeftOut());
       await storage.replaceDefault({ why, committed: this.#committed, isIntact });
       await this.#system.generation.save();
     } catch (failure) {

@@ -1,5 +1,5 @@
 import { type Clock, damageIn, FIRST_GROUP, type Millis, messageOf } from "@holdfast/base";
-import { type KeyspaceHost, RepeatedStep, type SurveyedReplica } from "@holdfast/keyspaces";
+import { KeyspaceFiles, type KeyspaceHost, RepeatedStep, type SurveyedReplica } from "@holdfast/keyspaces";
 import { LastCopyError } from "@holdfast/raft";
 import {
   type ForcedQuorum,
@@ -31,13 +31,13 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
   /** Why the current store does not run. */
   protected failure: { readonly cause: unknown } | undefined;
   protected isStopped = false;
-  /**
-   * Whether a recovery has left out the damaged store, which may then have the only copy of writes.
-   */
-  protected isLeftOut = false;
   protected readonly steps: RepeatedStep;
   readonly #clock: Clock;
   readonly #host: KeyspaceHost;
+  readonly #files: KeyspaceFiles;
+  /** Exists while the damaged store is one that a recovery has left out. */
+  readonly #leftOut: `left-out-${string}`;
+  #leavingOut: Promise<void> | undefined;
   /** Set until the next step has forced the replica. */
   #forced: ForcedQuorum | undefined;
   /** Whether the group has removed the last replica that ran. */
@@ -48,7 +48,10 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
   #retryMs: Millis = 0;
   #closing: Promise<readonly unknown[]> = Promise.resolve([]);
 
-  constructor(clock: Clock, host: KeyspaceHost) {
+  /** @param id `default`, or the id of a named keyspace in hexadecimal digits */
+  constructor(id: string, clock: Clock, host: KeyspaceHost) {
+    this.#files = new KeyspaceFiles(host.storage.files);
+    this.#leftOut = `left-out-${id}`;
     this.#host = host;
     this.#clock = clock;
     this.steps = new RepeatedStep(clock, () => this.#step());
@@ -91,7 +94,7 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
     const hasStore = this.open !== undefined || (await this.hasStore());
     const { open, failure } = this;
     if (failure !== undefined) {
-      this.isLeftOut ||= isConfirmed && this.isDamaged;
+      if (isConfirmed && this.isDamaged) await this.#leaveOut();
       return { [this.isDamaged ? "damage" : "delay"]: messageOf(failure.cause) };
     }
     const member = this.#forced ? undefined : open?.survey(this.#host.membershipCodec);
@@ -120,6 +123,28 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
     const [failures] = await Promise.all([this.close(), this.steps.stop()]);
     await this.close();
     return wasRunning ? failures : [];
+  }
+
+  /**
+   * Whether a recovery has left out the damaged store, which may then have the only copy of writes.
+   */
+  protected async isLeftOut(): Promise<boolean> {
+    return this.#leavingOut !== undefined || (await this.#files.read(this.#leftOut)) !== undefined;
+  }
+
+  /** A disk that fails must not block the recovery. This process then still knows. */
+  #leaveOut(): Promise<void> {
+    this.#leavingOut ??= this.#files.write(this.#leftOut, "").catch(() => undefined);
+    return this.#leavingOut;
+  }
+
+  async #replaceDamaged(): Promise<void> {
+    if (!(await this.setAside(this.failure?.cause))) return;
+    this.failure = undefined;
+    if (!(await this.isLeftOut())) return;
+    await this.#leavingOut;
+    this.#leavingOut = undefined;
+    await this.#files.erase(this.#leftOut);
   }
 
   /** For how long the replica has failed again and again, in ms. */
@@ -198,7 +223,7 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
     try {
       if (this.#forced !== undefined) await this.#force(this.#forced);
       if (this.open?.replica.status().role === "stopped") await this.close();
-      if (this.isDamaged && (await this.setAside(this.failure?.cause))) this.failure = undefined;
+      if (this.isDamaged) await this.#replaceDamaged();
       const isUnfinished = await this.tidy();
       const isDue = this.#clock.now() >= this.#failedAt + this.#retryMs;
       if (this.open === undefined && isDue && !this.isDamaged && !this.isStopped) {

@@ -72,7 +72,7 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
   #undeleted: StoreId | undefined;
 
   constructor(id: ClusterId, hosting: Hosting, host: KeyspaceHost) {
-    super(hosting.clock, host);
+    super(hexId(id), hosting.clock, host);
     this.#id = id;
     this.#hosting = hosting;
     this.#host = host;
@@ -127,8 +127,7 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
     const isFirst = stores.every(({ state }) => state !== "kept");
     const mayBeRight =
       cause instanceof LastCopyError || (damageIn(cause) instanceof StateDivergedError && isFirst);
-    const state = mayBeRight || this.isLeftOut ? "kept" : "damaged";
-    this.isLeftOut = false;
+    const state = mayBeRight || (await this.isLeftOut()) ? "kept" : "damaged";
     await this.#files.setState(store, state);
     this.#logger.warn(
       { event: "rebuild", kept: pathOf({ ...store, state }) },

@@ -29,6 +29,7 @@ import type { NodeParts } from "./node-parts.ts";
 import { type NodeStatus, statusOf } from "./node-status.ts";
 import { peerEvents } from "./peer-events.ts";
 import { Readiness } from "./readiness.ts";
+import { recordForcedStart } from "./recovery/forced-start.ts";
 import { Recovery } from "./recovery/recovery.ts";
 import { Router } from "./router.ts";
 
@@ -129,6 +130,7 @@ export class Node {
     const finishRecovery = joining.forceNewCluster
       ? await this.recovery.beginAlone(membership)
       : undefined;
+    await recordForcedStart(this.#system, this.#parts);
     await listen?.();
     await Promise.all([
       // Other nodes may have continued without this one, and its keyspaces might still have a

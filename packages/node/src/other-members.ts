@@ -1,3 +1,5 @@
+import type { Millis } from "@holdfast/base";
+import type { MemberProfile } from "@holdfast/raft";
 import type { FormerMember, KeyspaceHost, SystemGroup } from "@holdfast/keyspaces";
 import { isReserved, majority, type PeerIdentity, rebuildMajority } from "@holdfast/replica";
 
@@ -18,11 +20,18 @@ export interface OtherMembers {
   readonly isAddedAgain: boolean;
 }
 
-/** Sends `Hello` to the other nodes, which also tells them the problem of this one. */
-export async function askOtherMembers(
+/**
+ * Sends `Hello` to the nodes of the cluster file and of all memberships. Returns the other members
+ * that respond.
+ *
+ * @param known members besides those that the replica knows
+ */
+export async function reachMembers(
   system: SystemGroup,
-  { self, nodes, storage }: KeyspaceHost,
-): Promise<OtherMembers> {
+  { self, nodes }: KeyspaceHost,
+  timeoutMs: Millis,
+  known: readonly MemberProfile[] = [],
+): Promise<{ readonly configured: PeerIdentity[]; readonly later: PeerIdentity[] }> {
   const ask = async (
     places: readonly { readonly name: string; readonly peerAddress: string }[],
   ) => {
@@ -31,14 +40,29 @@ export async function askOtherMembers(
       .map(({ peerAddress }) => peerAddress);
     const answers = await Promise.all(
       [...new Set(others)].map((address) =>
-        system.network.hello(address, HELLO_TIMEOUT_MS).catch(() => []),
+        system.network.hello(address, timeoutMs).catch(() => []),
       ),
     );
     return answers
       .flat()
       .filter(({ name, clusterId }) => name !== self.name && clusterId !== undefined);
   };
-  const configured = await ask(nodes);
+  const configured = await ask([...nodes, ...known]);
+  // The cluster file lacks the members that have joined since it was written.
+  const later = [system.identity(), ...configured]
+    .flatMap(({ membership }) => membership?.profiles ?? [])
+    .filter((one) => !isReserved(one))
+    .filter((one) => [...nodes, ...known].every(({ name }) => name !== one.name));
+  return { configured, later: await ask(later) };
+}
+
+/** Sends `Hello` to the other nodes, which also tells them the problem of this one. */
+export async function askOtherMembers(
+  system: SystemGroup,
+  host: KeyspaceHost,
+): Promise<OtherMembers> {
+  const { nodes, storage } = host;
+  const { configured, later } = await reachMembers(system, host, HELLO_TIMEOUT_MS);
   const own = system.identity();
   const { clusterId } = configured[0] ?? own;
   if (configured.some((member) => member.clusterId !== clusterId)) {
@@ -49,14 +73,7 @@ export async function askOtherMembers(
       isAddedAgain: false,
     };
   }
-  // The cluster file lacks the members that have joined since it was written.
-  const later = [own, ...configured]
-    .flatMap(({ membership }) => membership?.profiles ?? [])
-    .filter((one) => !isReserved(one) && nodes.every(({ name }) => name !== one.name));
-  const members = [
-    ...configured,
-    ...(await ask(later)).filter((one) => one.clusterId === clusterId),
-  ];
+  const members = [...configured, ...later.filter((one) => one.clusterId === clusterId)];
   const { needed, found } = rebuildMajority(members) ?? {
     needed: majority(nodes.length),
     found: 0,

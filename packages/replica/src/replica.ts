@@ -305,10 +305,14 @@ export class Replica implements ReplicaApi {
     counts: () => this.#serving()?.leases.counts() ?? NO_LEASES,
   };
 
-  /** Removes the keys and the history whose time is over by the wall clock (decision 76). */
-  async removeExpired(): Promise<void> {
+  /**
+   * Removes the keys and the history whose time is over (decision 76).
+   *
+   * @param skippedMs how far a test has just advanced the time
+   */
+  async removeExpired(skippedMs = 0): Promise<void> {
     await this.#serving()?.leases.untilExpired();
-    await this.#maintenance?.compaction.followWallClock();
+    await this.#maintenance?.compaction.compactIfDue(skippedMs);
   }
 
   get auth(): Auth | undefined {

@@ -55,6 +55,8 @@ export const SITUATIONS = [
   "backup objects merged",
   "backup objects expired",
   "backup unhealthy",
+  "clock of a backup jumped",
+  "time restored after a jump",
   "backup restored",
   "restore inside an entry",
   "restore refused",
@@ -106,6 +108,7 @@ export const OPERATOR_SITUATIONS = [
   "recovery interrupted",
   "lost nodes accepted a write",
   "forced start refused",
+  "forced start beside a quorum",
   "cluster restored beside old nodes",
 ] as const;
 

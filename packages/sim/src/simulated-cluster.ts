@@ -258,7 +258,7 @@ export class SimulatedCluster {
         if (process.replica) this.keyspaces?.controller.received(process.replica, messages);
       },
       sends: (messages) => this.#sends(machine, messages),
-      backupsOf: (time) => this.backups?.create(this.backups.first, time),
+      backupsOf: (time) => this.backups?.create(this.backups.first, machine, time),
       snapshotReceived: (keyspace) =>
         this.marks.hit(
           keyspace === DEFAULT_KEYSPACE ? "snapshot received" : "snapshot of a keyspace",

@@ -41,3 +41,4 @@ export { isNodeSession, newNodeSessionId } from "./sessions/node-session-id.ts";
 export { SESSIONS_MAX } from "./sessions/session-table.ts";
 export { StateMachine } from "./state-machine.ts";
 export type { StateMachineOptions } from "./state-machine-options.ts";
+export { FIRST_SHARED_ID } from "./leases/lease-table.ts";

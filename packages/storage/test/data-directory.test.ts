@@ -1,4 +1,4 @@
-import { chmod, mkdir, mkdtemp, rm, stat, symlink, writeFile } from "node:fs/promises";
+import { chmod, mkdir, mkdtemp, rm, stat, statfs, truncate, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type ClusterId, damageIn, SeededRandom, silentLogger } from "@holdfast/base";
@@ -116,7 +116,7 @@ test("a store that is damaged during a rebuild does not replace the first damage
   expect((await stat(join(place.path, "damaged", "wal", "1"))).size).toBe(3);
 });
 
-test("an intact store that differs from the other members is kept after the rebuild, until the next one", async () => {
+test("an intact store that differs from the other members is kept after the rebuild, and after the next one", async () => {
   const place = await freshPlace();
   await liveStore(place);
   await replaceStore(place, true);
@@ -131,6 +131,19 @@ test("an intact store that differs from the other members is kept after the rebu
   await replaceStore(place);
 
   expect((await stat(join(place.path, "damaged", "wal", "1"))).size).toBe(8);
+  expect((await stat(join(place.path, "kept", "wal", "1"))).size).toBe(3);
+});
+
+test("without space for two stores, the node keeps one that may be the last copy", async () => {
+  const place = await freshPlace();
+  await liveStore(place);
+  // A file with a hole uses no space.
+  const { bavail, bsize } = await statfs(place.path);
+  await truncate(join(place.path, "wal", "1"), 2 * bavail * bsize);
+
+  await replaceStore(place, true);
+
+  expect((await stat(join(place.path, "damaged", "wal", "1"))).size).toBe(2 * bavail * bsize);
 });
 
 test("a store without an identity is damaged and can be replaced", async () => {

@@ -74,7 +74,7 @@ test("kubeadm's manifests grow a cluster with TLS to three members, and a remove
   expect(await members.start(manifest(2)).exited).toBe(0);
 });
 
-test("a forced cluster keeps its data, ignores the former majority, and grows again", {
+test("a forced cluster needs a lost quorum, keeps its data, and grows again", {
   tags: "release",
 }, async () => {
   const [members, at] = [await EtcdMembers.open(), await addresses()];
@@ -95,6 +95,9 @@ test("a forced cluster keeps its data, ignores the former majority, and grows ag
   await Promise.all(majority.map(ready));
   await ctl(1, "put key of-the-others");
 
+  await logged(start(0, "--force-new-cluster"), "has a quorum, because m1, m2 responded");
+  await Promise.all(majority.map((member) => member[Symbol.asyncDispose]()));
+
   const forced = start(0, "--force-new-cluster");
   await ready(forced);
   await ctl(0, "put key2 after");
@@ -102,7 +105,6 @@ test("a forced cluster keeps its data, ignores the former majority, and grows ag
   forced.signal("SIGKILL");
   await forced.exited;
   await ready(start(0));
-  await Promise.all(majority.map((member) => member[Symbol.asyncDispose]()));
   await ctl(0, `member add m1 --peer-urls http://${at(1, "peer")}`);
   await ready(start(1, `${cluster(0, 1)} --initial-cluster-state existing --data-dir new`));
 

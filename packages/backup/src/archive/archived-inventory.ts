@@ -43,8 +43,46 @@ export async function readInventory(
   history: History,
   time: number,
 ): Promise<Inventory> {
-  const record = (await listRecords(store, history.cluster)).findLast((each) => each.time <= time);
-  return (record && (await readRecord(store, record.name))) ?? inferInventory(store, history, time);
+  const records = await listRecords(store, history.cluster);
+  const record = records.findLast((each) => each.time <= time);
+  const dated =
+    (record && (await readRecord(store, record.name))) ??
+    (await inferInventory(store, history, time));
+  const missed = await missedKeyspaces(store, records, dated, time);
+  return {
+    keyspaces: [...dated.keyspaces, ...missed],
+    absent: dated.absent.filter(({ name }) => missed.every((each) => each.name !== name)),
+  };
+}
+
+/**
+ * A wrong clock dates a creation too late, or a drop too early. So a keyspace also counts if its
+ * own backup has dates on both sides of the time, or an earlier one and the keyspace still exists.
+ */
+async function missedKeyspaces(
+  store: BackupStore,
+  records: readonly { readonly name: string; readonly time: number }[],
+  dated: Inventory,
+  time: number,
+): Promise<Inventory["keyspaces"]> {
+  if (!Number.isFinite(time)) return [];
+  const at = records.findLastIndex((each) => each.time <= time);
+  const missed = new Map<string, Inventory["keyspaces"][number]>();
+  const seen = new Set(dated.keyspaces.map(({ id }) => id));
+  // The last record comes first, because its keyspaces still exist.
+  for (const record of new Set([records.at(-1), records[at + 1], records[at - 1]])) {
+    const { keyspaces = [] } = (record && (await readRecord(store, record.name))) ?? {};
+    for (const keyspace of keyspaces.filter(({ id }) => !seen.has(id))) {
+      const { id, name } = keyspace;
+      seen.add(id);
+      const histories = await readHistories(keyspaceStore(store, name), id);
+      const dates = histories.flatMap(({ objects }) => objects.map((each) => each.time));
+      const hasLasted = record === records.at(-1) || dates.some((each) => each > time);
+      const isFree = dated.keyspaces.every((each) => each.name !== name);
+      if (isFree && hasLasted && dates.some((each) => each <= time)) missed.set(name, keyspace);
+    }
+  }
+  return [...missed.values()];
 }
 
 async function listRecords(

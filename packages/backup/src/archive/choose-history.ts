@@ -1,5 +1,5 @@
 import { HoldfastError } from "@holdfast/base";
-import { type History, NotRestorableError } from "./history.ts";
+import { type History, NotRestorableError, type RestorePoint } from "./history.ts";
 
 /** The request means no history of the target, or several. The message lists them. */
 export class ClusterNotChosenError extends HoldfastError {
@@ -12,20 +12,20 @@ export class ClusterNotChosenError extends HoldfastError {
  * replaced all others, such as by a restore.
  *
  * @param wanted the id of a history, or the id or name of a cluster. Default: any.
- * @param time The wanted moment, in ms since 1970. It may be before the cluster began its last
- * history.
+ * @param point Its time may be before the cluster began its last history.
  * @throws ClusterNotChosenError, NotRestorableError if there are no histories
  */
 export function chooseHistory(
   histories: readonly History[],
   wanted?: string,
-  time: number = Number.POSITIVE_INFINITY,
+  { time = Number.POSITIVE_INFINITY, now = Number.POSITIVE_INFINITY }: RestorePoint = {},
 ): History {
   if (histories.length === 0) throw new NotRestorableError("the target has no backup");
   const all = namedHistories(histories, wanted);
-  const earlier = all.filter(
-    ({ origin, beganAt }) => origin?.follows === undefined || beganAt <= time,
-  );
+  // The clock may have been ahead when a history began.
+  const hasBegun = ({ beganAt, objects }: History): boolean =>
+    beganAt <= time || beganAt > now || objects.some((each) => each.time <= time);
+  const earlier = all.filter((each) => each.origin?.follows === undefined || hasBegun(each));
   const named = earlier.length > 0 ? earlier : all;
   const chosen = named.find((each) => named.every((other) => descends(each, other, histories)));
   if (chosen !== undefined) return chosen;

@@ -5,6 +5,7 @@ import { BackupObjectMissingError } from "../store/backup-store.ts";
 import { type ArchiveObject, damageMarkOf, nameOf } from "./archive-objects.ts";
 import { checkObject } from "./check-objects.ts";
 import { History } from "./history.ts";
+import type { SnapshotAges } from "./snapshot-ages.ts";
 
 /** A new leader may have to read the small objects of several minutes. */
 const READS_AT_ONCE = 16;
@@ -16,10 +17,12 @@ const READS_AT_ONCE = 16;
  */
 export class FailedUploads {
   readonly #host: BackupHost;
+  readonly #ages: SnapshotAges;
   /** The names of the doubtful objects that this leader has written or read to their end. */
   #whole = new Set<string>();
 
-  constructor(host: BackupHost) {
+  constructor(host: BackupHost, ages: SnapshotAges) {
+    this.#ages = ages;
     this.#host = host;
   }
 
@@ -29,7 +32,7 @@ export class FailedUploads {
 
   /** Returns the history without the snapshots whose upload may still run. */
   withoutRunning(history: History): History {
-    const running = doubtfulSnapshots(history).filter((each) => !this.#whole.has(nameOf(each)));
+    const running = doubtfulSnapshots(history, this.#ages).filter((each) => !this.#whole.has(nameOf(each)));
     return without(history, running);
   }
 
@@ -38,7 +41,7 @@ export class FailedUploads {
    * uploaded nothing but entries after `archived` since before the list.
    */
   async remove(history: History, archived: LogIndex): Promise<History> {
-    const doubtful = [...doubtfulSnapshots(history), ...doubtfulEntries(history, archived)];
+    const doubtful = [...doubtfulSnapshots(history, this.#ages), ...doubtfulEntries(history, archived)];
     this.#whole = new Set(doubtful.map(nameOf).filter((name) => this.#whole.has(name)));
     const removed: ArchiveObject[] = [];
     const unread = doubtful.filter((each) => !this.#whole.has(nameOf(each)));
@@ -71,10 +74,12 @@ export class FailedUploads {
   }
 }
 
-/** A leader records a hash only after it has checked the snapshots. */
-function doubtfulSnapshots(history: History): readonly ArchiveObject[] {
-  const hash = history.all("hashes").at(-1) ?? { last: 0, time: 0 };
-  return history.all("snapshots").filter(({ last, time }) => last > hash.last || time > hash.time);
+/** A leader records a hash or an age only after it has checked the snapshots. */
+function doubtfulSnapshots(history: History, ages: SnapshotAges): readonly ArchiveObject[] {
+  const hashed = history.all("hashes").at(-1)?.last ?? 0;
+  return history
+    .all("snapshots")
+    .filter((each) => each.last > hashed || (each.last === hashed && !ages.has(each)));
 }
 
 /** A leader removes the parts of a merged object only after its upload. */
@@ -89,5 +94,5 @@ function doubtfulEntries(history: History, archived: LogIndex): readonly Archive
 function without(history: History, objects: readonly ArchiveObject[]): History {
   if (objects.length === 0) return history;
   const kept = history.objects.filter((each) => !objects.includes(each));
-  return new History(history.id, kept, history.origin);
+  return new History(history.id, kept, history.origin, history.marks);
 }

@@ -1,5 +1,7 @@
-import { HoldfastError, type LogIndex, type Revision } from "@holdfast/base";
+import { HoldfastError, type LogIndex, type Millis, type Revision } from "@holdfast/base";
 import { type ArchiveKind, type ArchiveObject, isoTime } from "./archive-objects.ts";
+import { type ClockMark, JUMP_MS_MIN } from "./clock-marks.ts";
+import { locateTime, type Place } from "./locate-time.ts";
 
 /** How a history began. */
 export interface Origin {
@@ -20,6 +22,11 @@ export interface RestorePoint {
   readonly revision?: Revision | undefined;
   /** In ms since 1970. */
   readonly time?: number | undefined;
+  /**
+   * The time on the restoring machine, in ms since 1970. Later dates in the backup show a wrong
+   * clock. Default: unknown.
+   */
+  readonly now?: number | undefined;
 }
 
 /** All states from that of a snapshot to the end of another object can be restored. */
@@ -27,6 +34,9 @@ export interface RestorableRange {
   readonly from: ArchiveObject;
   readonly to: ArchiveObject;
 }
+
+/** Returns the age of a snapshot, in ms. */
+type AgeOf = (snapshot: ArchiveObject) => Millis;
 
 /** The backup cannot restore what was asked for. */
 export class NotRestorableError extends HoldfastError {
@@ -46,10 +56,18 @@ export class History {
   readonly origin: Origin | undefined;
   /** By their last entry, then by their time. */
   readonly objects: readonly ArchiveObject[];
+  /** In the order of the log. */
+  readonly marks: readonly ClockMark[];
   /** The parts of the log between its gaps, oldest first. */
   readonly #chains: readonly (readonly ArchiveObject[])[];
 
-  constructor(id: string, objects: readonly ArchiveObject[], origin?: Origin) {
+  constructor(
+    id: string,
+    objects: readonly ArchiveObject[],
+    origin?: Origin,
+    marks: readonly ClockMark[] = [],
+  ) {
+    this.marks = marks;
     this.id = id;
     this.origin = origin;
     this.objects = objects.toSorted((a, b) => a.last - b.last || a.time - b.time);
@@ -76,7 +94,7 @@ export class History {
     const objects = this.objects.filter(({ isDamaged }) => !isDamaged);
     return objects.length === this.objects.length
       ? this
-      : new History(this.id, objects, this.origin);
+      : new History(this.id, objects, this.origin, this.marks);
   }
 
   /** The name of the cluster, and from which history it was restored. */
@@ -136,13 +154,30 @@ export class History {
   }
 
   /**
+   * Returns where the time of `point` lies in the log; `undefined` if it has no time.
+   *
+   * @throws NotRestorableError if a clock has jumped, so that the dates do not tell
+   */
+  placeOf({ time, now = Number.POSITIVE_INFINITY }: RestorePoint): Place | undefined {
+    if (time === undefined) return undefined;
+    const place = locateTime(this.#chains.flat(), this.marks, { time, now });
+    if (typeof place !== "string") return place;
+    throw new NotRestorableError(
+      `the backup of cluster ${this.id} cannot tell its state of ${isoTime(time)}: ${place}. Use --revision for each keyspace; with --prefix '' --dry-run it shows the keys that differ. The backup has ${this.describe()}`,
+    );
+  }
+
+  /**
    * Returns the snapshots from which `point` can be restored, the best one first.
    *
    * @throws NotRestorableError if there is none
    */
   snapshotsFor(point: RestorePoint): readonly ArchiveObject[] {
     const { newest } = this;
-    const usable = this.all("snapshots").filter((each) => this.#reaches(each, point, newest));
+    const place = this.placeOf(point);
+    const usable = this.all("snapshots").filter((each) =>
+      this.#reaches(each, point, place, newest),
+    );
     // A snapshot of the wanted revision may have later changes of leases and users, which create no
     // revision.
     const isLate = ({ revision }: ArchiveObject): boolean => revision === point.revision;
@@ -151,27 +186,54 @@ export class History {
     throw new NotRestorableError(`the backup of cluster ${this.id} ${this.#lacks(point)}`);
   }
 
-  /** Returns lists of recent objects that can be merged: each object continues the one before. */
+  /**
+   * Returns lists of recent objects that can be merged: each object continues the one before, and
+   * one clock has dated them. The name of a merged object keeps only the last date.
+   */
   recentRuns(): readonly (readonly ArchiveObject[])[] {
+    const marked = new Set(this.marks.map(({ last }) => last));
+    const continues = (before: ArchiveObject, next: ArchiveObject): boolean =>
+      endKey(before) === startKey(next) &&
+      !marked.has(before.last) &&
+      next.time >= before.time - JUMP_MS_MIN;
     const runs: ArchiveObject[][] = [];
     for (const object of this.#chains.flat().filter(({ kind }) => kind === "recent")) {
       const before = runs.at(-1)?.at(-1);
-      if (before !== undefined && endKey(before) === startKey(object)) runs.at(-1)?.push(object);
+      if (before !== undefined && continues(before, object)) runs.at(-1)?.push(object);
       else runs.push([object]);
     }
-    return runs.filter(({ length }) => length > 1);
+    // Each new leader reads all recent objects, so a single one does not stay either.
+    return runs.filter((run) => run.length > 1 || marked.has(run[0]?.last ?? 0));
   }
 
   /**
-   * Returns the objects that no state since `time` needs. Snapshots come first, so that their
-   * removal leaves no gap.
+   * Returns the last snapshot in the log that is at least `retentionMs` old; `undefined` if there
+   * is none. No state of the retention time needs anything before it.
    */
-  expired(time: number): readonly ArchiveObject[] {
-    const snapshots = this.all("snapshots");
-    const oldest = snapshots.findLast((snapshot) => snapshot.time <= time && !snapshot.isDamaged);
-    if (oldest === undefined) return [];
+  oldestNeeded(ageOf: AgeOf, retentionMs: Millis): ArchiveObject | undefined {
+    return this.all("snapshots")
+      .filter((snapshot) => ageOf(snapshot) >= retentionMs && !snapshot.isDamaged)
+      .sort((a, b) => a.last - b.last || ageOf(b) - ageOf(a))
+      .at(-1);
+  }
+
+  /**
+   * Returns what precedes {@link oldestNeeded}. Snapshots come first, so that their removal leaves
+   * no gap.
+   */
+  expired(
+    ageOf: AgeOf,
+    retentionMs: Millis,
+  ): { readonly objects: readonly ArchiveObject[]; readonly marks: readonly ClockMark[] } {
+    const oldest = this.oldestNeeded(ageOf, retentionMs);
+    if (oldest === undefined) return { objects: [], marks: [] };
+    const snapshots = this.all("snapshots").filter(
+      (each) => each !== oldest && each.last <= oldest.last && ageOf(each) >= retentionMs,
+    );
     const entries = this.all("log", "recent").filter(({ last }) => last <= oldest.last);
-    return [...snapshots.slice(0, snapshots.indexOf(oldest)), ...entries];
+    // The last of these marks names the clock of the oldest snapshot.
+    const marks = this.marks.filter(({ last }) => last < oldest.last).slice(0, -1);
+    return { objects: [...snapshots, ...entries], marks };
   }
 
   #chainAfter(index: LogIndex): readonly ArchiveObject[] {
@@ -181,15 +243,16 @@ export class History {
 
   #reaches(
     snapshot: ArchiveObject,
-    point: RestorePoint,
+    { revision, time = Number.POSITIVE_INFINITY }: RestorePoint,
+    place: Place | undefined,
     newest: ArchiveObject | undefined,
   ): boolean {
-    const { revision, time = Number.POSITIVE_INFINITY } = point;
     const end = this.endOf(snapshot);
     if (revision !== undefined) return snapshot.revision <= revision && revision <= end.revision;
+    if (place !== undefined && !precedes(snapshot, time, place)) return false;
     const isNewest = end.last === newest?.last && end.hash === newest.hash;
     // The entries in a gap may have been committed at any time after the last object before it.
-    return snapshot.time <= time && (time <= end.time || isNewest);
+    return time === end.time || (place?.after ? end.last >= place.after.last : isNewest);
   }
 
   #lacks({ revision, time }: RestorePoint): string {
@@ -199,6 +262,18 @@ export class History {
     if (time !== undefined) return `does not have the state of ${isoTime(time)}; it ${has}`;
     return `lacks entries before its newest revision ${this.newest?.revision}; for --revision it ${has}`;
   }
+}
+
+/**
+ * Whether a snapshot has no change after `time`. Its place in the log decides. Its own date counts
+ * only between the two readings around that time, and only if it agrees with them.
+ */
+function precedes(snapshot: ArchiveObject, time: number, { before, after }: Place): boolean {
+  const { last = 0, revision = 0, time: since = 0 } = before ?? {};
+  // A snapshot may have a part of the next entry (decision 10).
+  if (snapshot.last <= last && snapshot.revision <= revision) return true;
+  const isBetween = snapshot.last <= (after?.last ?? snapshot.last);
+  return isBetween && snapshot.time >= since - JUMP_MS_MIN && snapshot.time <= time;
 }
 
 /**

@@ -2,6 +2,7 @@ import { BackupDamagedError } from "../snapshot-file/backup-format.ts";
 import { BackupObjectMissingError, type BackupStore } from "../store/backup-store.ts";
 import { directoryOf, earlierHistoriesOf, historyOf, objectsOf } from "./archive-objects.ts";
 import { decodeRecord } from "./archive-records.ts";
+import { marksOf } from "./clock-marks.ts";
 import { History, type Origin } from "./history.ts";
 
 export function originName(history: string): string {
@@ -23,7 +24,8 @@ export async function readHistories(store: BackupStore, prefix = ""): Promise<re
     const own = objects.filter(({ history }) => history === id);
     if (own.length === 0 && earlier.includes(id)) continue;
     const origin = await readOrigin(store, id);
-    if (own.length > 0 || origin !== undefined) histories.push(new History(id, own, origin));
+    const marks = marksOf(names.filter((name) => name.startsWith(directoryOf(id))));
+    if (own.length > 0 || origin !== undefined) histories.push(new History(id, own, origin, marks));
   }
   return histories.sort((a, b) => a.beganAt - b.beganAt);
 }

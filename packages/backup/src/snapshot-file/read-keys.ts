@@ -5,16 +5,22 @@ import {
   type Row,
   toByteString,
 } from "@holdfast/base";
-import { type BlockEvent, exportedRow, rowLayout } from "@holdfast/state-machine";
+import { type BlockEvent, exportedRow, FIRST_SHARED_ID, rowLayout } from "@holdfast/state-machine";
 import { readSnapshot } from "../etcd-file/read-snapshot.ts";
 import type { BackupListener } from "./read-backup.ts";
+
+/** The latest entry of a key. */
+export interface FoundKey extends BlockEvent {
+  /** Set if the key was written with a time to live. Version 0.1.0 recorded no date. */
+  readonly lifetime?: { readonly ttlSeconds: number; readonly writtenAtMs?: number | undefined };
+}
 
 export interface KeysListener extends Pick<BackupListener, "progress" | "keyspace"> {
   /**
    * Receives entries in the order of their last changes. The next ones are read after the promise
    * resolves.
    */
-  found(entries: readonly BlockEvent[]): Promise<void>;
+  found(entries: readonly FoundKey[]): Promise<void>;
 }
 
 /**
@@ -31,12 +37,21 @@ export async function readKeys(
   const layout = rowLayout(FIRST_GROUP);
   const start = toByteString(prefix);
   const revisions = new Map<ByteString, Revision>();
+  const leases = new Map<bigint, NonNullable<FoundKey["lifetime"]>>();
+  const withLifetime = (event: BlockEvent): FoundKey => {
+    const lifetime = leases.get(event.lease);
+    // The id of a shared lease follows from the revision of its first key (decision 60).
+    const first = event.lease - FIRST_SHARED_ID;
+    const isShared = lifetime?.writtenAtMs !== undefined || (first >= 0 && first <= event.modRevision);
+    return lifetime && isShared ? { ...event, lifetime } : event;
+  };
   const reportHalf = (half: number) => (bytes: number, ofBytes: number) =>
     progress?.(half * ofBytes + bytes, 2 * ofBytes);
   const collect = async (rows: readonly Row[]): Promise<void> => {
     for (const row of rows) {
-      if (row.key < layout.currentPrefix || row.key >= layout.currentEnd) continue;
+      if (row.key >= layout.blockPrefix && row.key < layout.blockEnd) continue;
       const exported = exportedRow(row, layout);
+      if (exported?.kind === "lease") leases.set(exported.id, exported);
       if (exported?.kind !== "current" || !exported.key.startsWith(start)) continue;
       revisions.set(exported.key, exported.modRevision);
     }
@@ -49,7 +64,7 @@ export async function readKeys(
       const latest = exported.events.filter(
         ({ key, modRevision }) => revisions.get(toByteString(key)) === modRevision,
       );
-      if (latest.length > 0) await found(latest);
+      if (latest.length > 0) await found(latest.map(withLifetime));
     }
   };
   await readSnapshot(file, { keyspace, rows: collect, progress: reportHalf(0) });

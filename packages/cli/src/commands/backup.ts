@@ -29,15 +29,16 @@ export async function backupStatus(
   const shown = lastWrittenFirst(namedHistories(histories, options.cluster));
   const [latest, ...others] = shown;
   const named = options.keyspaceFrom === undefined ? await keyspaceBackups(store, latest) : [];
-  const ofKeyspaces = named.map(({ name, history }) => ({
+  const ofKeyspaces = named.map(({ name, histories: [history, ...earlier] }) => ({
     keyspace: name,
     restorable: [],
     ...(history && historyJson(history)),
+    ...(earlier.length > 0 && { others: earlier.map(historyJson) }),
   }));
   const texts = [
     ...shown.map((each) => historyText(each, options.keyspace)),
-    ...named.map(({ name, history }) =>
-      history ? historyText(history, name) : `keyspace ${name} has no backup`,
+    ...named.flatMap(({ name, histories: own }) =>
+      own.length > 0 ? own.map((each) => historyText(each, name)) : `keyspace ${name} has no backup`,
     ),
   ];
   const text =
@@ -58,26 +59,32 @@ export async function backupStatus(
       `add --keyspace for the other backups in the target: ${unshown.join(", ")}\n`,
     );
   if (latest === undefined || latest.intact.ranges().length === 0) return EXIT.notFound;
-  const isComplete = latest.isComplete && named.every(({ history }) => history?.isComplete);
+  const isComplete = latest.isComplete && named.every((each) => each.histories[0]?.isComplete);
   return isComplete ? EXIT.ok : EXIT.conflict;
 }
 
-/** Finds the last history of each named keyspace that a cluster had at the end of its backup. */
+/**
+ * Finds the histories of each named keyspace that a cluster had at the end of its backup, the last
+ * one first.
+ */
 async function keyspaceBackups(store: BackupStore, cluster: History | undefined) {
   if (cluster === undefined) return [];
   const { keyspaceStore, readHistories, readInventory } = await import("@holdfast/backup");
   const { keyspaces } = await readInventory(store, cluster, Number.POSITIVE_INFINITY);
   return Promise.all(
     keyspaces.map(async ({ name, id }) => {
-      const [history] = lastWrittenFirst(await readHistories(keyspaceStore(store, name), id));
-      return { name, id, history };
+      const histories = lastWrittenFirst(await readHistories(keyspaceStore(store, name), id));
+      return { name, id, histories };
     }),
   );
 }
 
 function lastWrittenFirst(histories: readonly History[]): readonly History[] {
   const writtenAt = ({ newest, beganAt }: History): number => newest?.time ?? beganAt;
-  return histories.toSorted((a, b) => writtenAt(b) - writtenAt(a));
+  // The dates may be wrong, but a history that another one follows has ended.
+  const hasEnded = ({ id }: History): number =>
+    Number(histories.some(({ origin }) => origin?.follows === id));
+  return histories.toSorted((a, b) => hasEnded(a) - hasEnded(b) || writtenAt(b) - writtenAt(a));
 }
 
 function historyJson(history: History): object {

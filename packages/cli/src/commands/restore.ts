@@ -358,13 +358,14 @@ async function restoreKeys(
 }
 
 function summary(
-  { created, replaced, equal, leased }: RestoredKeys,
+  { created, replaced, equal, leased, expired }: RestoredKeys,
   { prefix, isDryRun }: { readonly prefix: string; readonly isDryRun: boolean },
 ): string {
-  if (created + replaced + equal + leased === 0) {
+  if (created + replaced + equal + leased + expired === 0) {
     return `no key starts with ${prefix} in this snapshot; nothing to restore\n`;
   }
   const would = isDryRun ? "would be " : "";
   const left = leased === 0 ? "" : `; ${leased} with a lease left out`;
-  return `keys ${would}created: ${created}, ${would}replaced: ${replaced}, already equal: ${equal}${left}\n`;
+  const ended = expired === 0 ? "" : `; ${expired} left out whose time to live has ended`;
+  return `keys ${would}created: ${created}, ${would}replaced: ${replaced}, already equal: ${equal}${left}${ended}\n`;
 }

@@ -15,6 +15,8 @@ export interface CopiedChange {
   readonly revision: number;
   readonly value: Uint8Array | undefined;
   readonly lease: bigint;
+  /** Only without a lease. */
+  readonly ttlSeconds?: number | undefined;
 }
 
 /** Writes changes of different keys in as few transactions as possible. */
@@ -41,10 +43,10 @@ export async function writeTransaction(
   target: Holdfast,
   changes: readonly CopiedChange[],
 ): Promise<number | undefined> {
-  const then = changes.map(({ key, value, lease }) =>
+  const then = changes.map(({ key, value, lease, ttlSeconds }) =>
     value === undefined
       ? ({ kind: "delete", keys: key } as const)
-      : ({ kind: "put", key, value, lease } as const),
+      : ({ kind: "put", key, value, ...(ttlSeconds ? { ttlSeconds } : { lease }) } as const),
   );
   try {
     return (await target.txn({ then })).revision;

@@ -23,7 +23,7 @@ export function restorePoint({ revision, at }: PointOptions, now: number): Resto
     return { revision: wholeNumber("--revision", revision, 1, Number.MAX_SAFE_INTEGER) };
   if (at === undefined) return {};
   const time = timeOf(at);
-  if (time <= now) return { time };
+  if (time <= now) return { time, now };
   throw new UsageError(
     `--at ${at} is in the future, because it is now ${new Date(now).toISOString()}: check the time zone, or omit --at for the newest state`,
   );

@@ -28,30 +28,37 @@ export interface RestoredKeys {
   /** Keys that already have the value of the snapshot. */
   readonly equal: number;
   /**
-   * Keys that had a lease in the snapshot. They are left out, because their owners have lost them.
+   * Keys that had a lease of a client. They are left out, because their owners have lost them.
    */
   readonly leased: number;
+  /** Keys whose time to live has ended. They are left out. */
+  readonly expired: number;
 }
 
 /**
  * Writes the keys with a prefix in a snapshot to a running cluster, unless they have the same
- * values. Deletes no keys.
+ * values. Deletes no keys. A key with a time to live gets the rest of that time.
  */
 export async function restorePrefix(request: PrefixRestore): Promise<RestoredKeys> {
   const { store, file, prefix, into, isDryRun, progress, restored } = request;
   const oldPrefix = Buffer.from(prefix);
   const newPrefix = Buffer.from(into);
-  const counts = { created: 0, replaced: 0, equal: 0, leased: 0 };
+  const counts = { created: 0, replaced: 0, equal: 0, leased: 0, expired: 0 };
   await readKeys(file, oldPrefix, {
     keyspace: request.keyspace,
     progress,
     found: async (entries) => {
-      const lasting = entries.filter(({ lease }) => lease === 0n);
-      counts.leased += entries.length - lasting.length;
-      const wanted = lasting.map(({ key, value, modRevision: revision }) => {
+      const unowned = entries.filter(({ lease, lifetime }) => lease === 0n || lifetime);
+      counts.leased += entries.length - unowned.length;
+      const now = Date.now();
+      const wanted = unowned.flatMap(({ key, value, modRevision: revision, lifetime }) => {
+        const ageSeconds = Math.floor(Math.max(0, now - (lifetime?.writtenAtMs ?? now)) / 1000);
+        const ttlSeconds = lifetime && lifetime.ttlSeconds - ageSeconds;
+        if (ttlSeconds !== undefined && ttlSeconds <= 0) return [];
         const newKey = Buffer.concat([newPrefix, key.subarray(oldPrefix.length)]);
-        return { key: newKey, value, revision, lease: 0n };
+        return { key: newKey, value, revision, lease: 0n, ttlSeconds };
       });
+      counts.expired += unowned.length - wanted.length;
       const present = await Promise.all(wanted.map(({ key }) => store.get(key)));
       const changes = wanted.flatMap((change, at) => {
         const entry = present[at];

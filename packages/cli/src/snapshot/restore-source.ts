@@ -82,7 +82,7 @@ export async function findArchivedState(
       `the target also has data of an earlier build (${earlier.join(", ")}), which needs that build and holdfast import. This build can restore:\n${listHistories(histories)}`,
     );
   }
-  const history = chooseHistory(histories, options.cluster, point.time);
+  const history = chooseHistory(histories, options.cluster, point);
   const others = listHistories(histories.filter((each) => each !== history));
   try {
     history.snapshotsFor(point);

@@ -4,6 +4,7 @@ import {
   fromByteString,
   HoldfastError,
   type Millis,
+  messageOf,
   type Revision,
   startRevision,
 } from "@holdfast/base";
@@ -20,6 +21,7 @@ import {
 import type { MemberProfile, Membership } from "@holdfast/raft";
 import { isReserved, otherAddressesOf } from "@holdfast/replica";
 import type { NodeParts } from "../node-parts.ts";
+import { checkForcedStart } from "./forced-start.ts";
 import {
   checkAllAnswered,
   type Findings,
@@ -33,6 +35,8 @@ import {
 
 /** A recovery gives up after this time, in ms. The operator can repeat it. */
 const RECOVERY_MS_MAX = 120_000;
+/** How long a plan waits for the list of the continuous backup, in ms. */
+const BACKUP_MS: Millis = 10_000;
 /** The pause between two surveys, in ms. */
 const ROUND_MS: Millis = 100;
 /** A forced `default` gets at least this many voters, if enough nodes have survived. */
@@ -84,7 +88,14 @@ export class Recovery {
    * @throws RecoveryError
    */
   async plan(lost: readonly string[]): Promise<RecoveryPlan> {
-    return planOf(await this.#examine(lost), lost);
+    const findings = await this.#examine(lost);
+    const keyspaces = await Promise.all(
+      findings.keyspaces.map(async (one) => ({
+        ...one,
+        problems: [...one.problems, ...(await this.#compareWithBackup(one))],
+      })),
+    );
+    return planOf({ ...findings, keyspaces }, lost);
   }
 
   /**
@@ -103,12 +114,12 @@ export class Recovery {
   }
 
   /**
-   * For `--force-new-cluster`: declares all other members lost, without asking them. Call this
-   * before the node connects, and the returned function after it has opened its stores.
+   * For `--force-new-cluster`: declares all other members lost. Call this before the node connects, and the returned function after it has opened its stores.
    *
-   * @throws RecoveryError if this node lacks data
+   * @throws RecoveryError if this node lacks data, or the cluster does not need it
    */
-  async beginAlone({ profiles }: Membership): Promise<() => Promise<unknown>> {
+  async beginAlone(membership: Membership): Promise<() => Promise<unknown>> {
+    const { profiles } = membership;
     const { catalogue, named, system } = this.#parts;
     const { self, storage } = this.#host;
     const { storeId, rebuild } = storage.identity();
@@ -130,6 +141,7 @@ export class Recovery {
         `--force-new-cluster would lose keyspaces that ${self.name} does not have: ${places.join(", ")}. Start all surviving nodes without this flag, and run holdfast recover --lost NAMES`,
       );
     }
+    if (others.length > 0) await checkForcedStart(system, this.#host, membership);
     const lost = others.map(({ name }) => name);
     const findings = { nodes: [self.name], stores: [storeId], members: profiles, keyspaces: [] };
     const generation = await this.#begin(findings, lost, "");
@@ -155,6 +167,31 @@ export class Recovery {
     }
     if (plan.isComplete) return plan;
     return this.#finish(await this.#begin(findings, lost, planId), findings, lost);
+  }
+
+  /** Returns a note if the continuous backup has writes that a forced keyspace would lose. */
+  async #compareWithBackup({ name, id, action, survivors }: FoundKeyspace): Promise<string[]> {
+    const { backups, clock } = this.#host;
+    const cluster = id ?? this.#parts.system.identity().clusterId;
+    if (backups === undefined || cluster === undefined || !["force", "wait"].includes(action))
+      return [];
+    const unknown = (why: string): string[] => [
+      `the backup may have later writes, but this node cannot read it (${why}): see holdfast backup status`,
+    ];
+    const comparing = backups.newest(id === undefined ? undefined : name, cluster).then(
+      (newest) => {
+        if (newest === undefined || newest.revision <= revisionOf(survivors)) return [];
+        const { target, history, revision } = newest;
+        return [
+          `the backup has later writes, up to revision ${revision}. After the recovery, this shows the keys that differ, and without --dry-run it writes them: holdfast snapshot restore '${target}' --keyspace ${name} --cluster ${history} --revision ${revision} --prefix '' --dry-run`,
+        ];
+      },
+      (failure: unknown) => unknown(messageOf(failure)),
+    );
+    return new Promise((resolve) => {
+      const cancel = clock.timer(BACKUP_MS, () => resolve(unknown("the target does not respond")));
+      void comparing.then(resolve).finally(cancel);
+    });
   }
 
   /** Surveys the cluster, and checks what the operator has said about it. */

@@ -62,11 +62,11 @@ export class AutoCompaction {
     await this.#fileWork;
   }
 
-  /** Counts the time that the wall clock has gained, and compacts at once if that is due. */
-  async followWallClock(): Promise<void> {
+  /** Counts the time that a test has skipped, in ms, and compacts at once if that is due. */
+  async compactIfDue(skippedMs: Millis = 0): Promise<void> {
     await this.#fileWork;
     if (this.#isStopped) return;
-    this.#history?.followWallClock();
+    this.#history?.skip(skippedMs);
     this.#succeededAt = Number.NEGATIVE_INFINITY;
     await this.#check();
   }
@@ -102,7 +102,7 @@ export class AutoCompaction {
     this.#history.record(this.#state.machine.revision);
     this.#fileWork ??= this.#file.read().then((saved) => this.#history?.restore(saved));
     this.#fileWork = this.#fileWork
-      .then(() => this.#file.write(this.#history?.records ?? []))
+      .then(() => this.#file.write(this.#history?.dated() ?? []))
       .catch((failure: unknown) =>
         this.#context.logger.debug(
           { why: messageOf(failure) },
@@ -148,7 +148,8 @@ const RECORDS_PER_COMPACTION = 10;
 /** The maximum number of records. Periods above 100 hours have fewer records per hour. */
 export const RECORDS_MAX = 1000;
 
-interface RevisionRecord extends RevisionTime {
+interface RevisionRecord {
+  readonly revision: Revision;
   /** On the monotonic clock. */
   readonly at: Millis;
 }
@@ -183,22 +184,33 @@ export class RevisionHistory {
     return this.#records;
   }
 
-  /** Adds the records of an earlier run. */
+  /** Dates all records by one reading of the wall clock, so that their distances stay true. */
+  dated(): readonly RevisionTime[] {
+    const offsetMs = this.#wallClock() - this.#clock.now();
+    return this.#records.map(({ at, revision }) => ({ wallMs: at + offsetMs, revision }));
+  }
+
+  /**
+   * Adds the records of an earlier run. The wall clock may have jumped since, so the time without a
+   * process counts as at most one interval of the records.
+   */
   restore(saved: readonly RevisionTime[]): void {
-    const at = this.#records[0]?.at ?? this.#clock.now();
-    this.#records.unshift(...saved.map((one) => ({ ...one, at })));
-    this.followWallClock();
+    let at = this.#records[0]?.at ?? this.#clock.now();
+    let next = this.#wallClock() - (this.#clock.now() - at);
+    let stepMsMax = this.recordEveryMs;
+    for (const { wallMs, revision } of saved.toSorted((a, b) => a.revision - b.revision).reverse()) {
+      at -= Math.min(stepMsMax, Math.max(0, next - wallMs));
+      this.#records.unshift({ at, revision });
+      next = wallMs;
+      // Files of version 0.2.0 may have a jump between two records.
+      stepMsMax = 2 * this.recordEveryMs;
+    }
     this.#thinOut();
   }
 
-  /** Makes each record at least as old as the wall clock says. */
-  followWallClock(): void {
-    const [now, wallNow] = [this.#clock.now(), this.#wallClock()];
-    this.#records = this.#records.map(({ at, wallMs, revision }) => ({
-      at: Math.min(at, now - (wallNow - wallMs)),
-      wallMs: Math.min(wallMs, wallNow),
-      revision,
-    }));
+  /** Makes each record older by `ms`. */
+  skip(ms: Millis): void {
+    this.#records = this.#records.map(({ at, revision }) => ({ at: at - ms, revision }));
   }
 
   /** Each start adds a record, and a program may start every second. */
@@ -210,7 +222,7 @@ export class RevisionHistory {
 
   record(revision: Revision): void {
     const now = this.#clock.now();
-    this.#records.push({ at: now, wallMs: this.#wallClock(), revision });
+    this.#records.push({ at: now, revision });
     this.#thinOut();
     const old = this.#records.findLastIndex(({ at }) => now - at >= this.#retentionMs);
     if (old > 0) this.#records.splice(0, old);

@@ -1,11 +1,14 @@
-import { assert, FIRST_GROUP, type Revision, type Term } from "@holdfast/base";
-import { type AlarmOperation, encodeBatch, type Operation } from "@holdfast/protocol/commands";
+import { assert, FIRST_GROUP, type LogIndex, type Revision, type Term } from "@holdfast/base";
+import { type Alarm, type AlarmOperation, decodeBatch, encodeBatch, type Operation } from "@holdfast/protocol/commands";
 import { type MemberProfile, type Membership, NO_MEMBERSHIP } from "@holdfast/raft";
 import { newNodeSessionId } from "@holdfast/state-machine";
 import type { ReplicaStatus } from "../replica-api.ts";
 import type { ReplicaParts } from "../replica-options.ts";
 import { isReserved } from "./plan-change.ts";
 import { loggedMemberships } from "./removal.ts";
+
+/** A forced replica reads this much of its log at a time, in bytes. */
+const READ_BYTES = 1024 * 1024;
 
 /** How a group continues without its lost quorum. */
 export interface ForcedQuorum {
@@ -29,7 +32,7 @@ export interface ForcedQuorum {
  */
 export async function forceQuorum(
   forced: ForcedQuorum,
-  { memberId, alarms }: ReplicaStatus,
+  { memberId, alarms, applied }: ReplicaStatus,
   { log, membershipCodec, random }: Pick<ReplicaParts, "log" | "membershipCodec" | "random">,
 ): Promise<void> {
   const outline = log.outline(FIRST_GROUP);
@@ -39,7 +42,7 @@ export async function forceQuorum(
     .findLast((one) => one.id === memberId && !isReserved(one));
   assert(own !== undefined, "only a member can be forced");
   const membership = forcedMembership(memberships.at(-1) ?? NO_MEMBERSHIP, own, forced);
-  const operations = revisionJump(forced.revision, alarms);
+  const operations = revisionJump(forced.revision, alarms, await loggedAlarms(log, applied));
   const batch = { session: newNodeSessionId(random), firstSequence: 0, ackedBelow: 0, operations };
   const term = Math.max(forced.term, outline.head.hardState.term + 1);
   const index = outline.lastIndex + 1;
@@ -78,14 +81,37 @@ function forcedMembership(
   };
 }
 
+/** Returns the changes of alarms in the entries after `applied`, which the replica will apply. */
+async function loggedAlarms(
+  log: ReplicaParts["log"],
+  applied: LogIndex,
+): Promise<readonly AlarmOperation[]> {
+  const { head, lastIndex } = log.outline(FIRST_GROUP);
+  const changes: AlarmOperation[] = [];
+  for (let next = Math.max(applied, head.compacted.index) + 1; next <= lastIndex; ) {
+    const entries = await log.read(FIRST_GROUP, next, lastIndex, READ_BYTES);
+    for (const { payload } of entries.filter(({ kind }) => kind === "commands"))
+      changes.push(...decodeBatch(payload).operations.filter((one) => one.kind === "alarm"));
+    next += entries.length;
+  }
+  return changes;
+}
+
 /** The compaction makes each watch start again, because its client may have seen lost writes. */
-function revisionJump(revision: Revision, alarms: ReplicaStatus["alarms"]): readonly Operation[] {
+function revisionJump(
+  revision: Revision,
+  applied: readonly Alarm[],
+  logged: readonly AlarmOperation[],
+): readonly Operation[] {
   const user = "root";
-  // This alarm would refuse both operations.
+  // This alarm would refuse both operations. The log does not show whether a change is refused, so
+  // an alarm stays in case of doubt.
+  const raised = logged.filter(({ action }) => action === "activate" || action === "leader-raise");
+  const members = [...applied, ...raised.map(({ alarm }) => alarm)]
+    .filter(({ kind }) => kind === "corrupt")
+    .map((alarm) => [alarm.member, alarm] as const);
   const corruption = (action: AlarmOperation["action"]): readonly Operation[] =>
-    alarms
-      .filter(({ kind }) => kind === "corrupt")
-      .map((alarm) => ({ kind: "alarm", action, alarm, user }));
+    [...new Map(members).values()].map((alarm) => ({ kind: "alarm", action, alarm, user }));
   return [
     { kind: "session-open" },
     ...corruption("deactivate"),

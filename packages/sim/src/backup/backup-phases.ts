@@ -163,11 +163,12 @@ export class BackupPhases {
    */
   async #work(): Promise<void> {
     const dice = this.#dice;
-    const { target } = this.#backups;
+    const { target, clocks } = this.#backups;
     if (dice.chance(0.3)) target.refuse("everything", dice.logarithmic(1_000, 20_000));
     for (let left = dice.between(3, 30); left > 0; left--) {
       await this.#run.run(dice.logarithmic(20, 2_000));
       for (const cluster of this.#running) {
+        clocks.disturb([cluster.machine], 0.05);
         cluster.write();
         if (!dice.chance(0.05)) continue;
         cluster.stop();

@@ -130,7 +130,7 @@ export class LoneCluster {
         readBytesMax: plan.readBytesMax,
       }),
       failed: (failure) => run.fail(failure),
-      backupsOf: (time) => run.backups?.create(this, time),
+      backupsOf: (time) => run.backups?.create(this, machine, time),
       opened: (open, time) => {
         const { replica } = open;
         replica.onRevisions(() => {

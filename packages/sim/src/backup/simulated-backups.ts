@@ -6,16 +6,18 @@ import { MemoryEngine } from "@holdfast/storage";
 import type { Dice } from "../dice.ts";
 import { BackupChecker, wallTimeAt } from "../invariants/backup-checker.ts";
 import { restoredKey } from "../keyspaces/restored-store.ts";
+import type { Machine } from "../machine/machine.ts";
 import { ProcessTime } from "../machine/process-time.ts";
 import type { Marks } from "../marks.ts";
 import type { BackupPlan } from "../plan/backup-plan.ts";
 import type { Timeline } from "../timeline.ts";
 import { SimulatedTarget } from "./simulated-target.ts";
 import { StateRecord } from "./state-record.ts";
+import { WallClocks } from "./wall-clocks.ts";
 
 /** The run in which backups take place. */
 interface Run {
-  readonly plan: { readonly backup: BackupPlan };
+  readonly plan: { readonly backup: BackupPlan; readonly clockDrift: number };
   readonly timeline: Timeline;
   readonly marks: Marks;
   stream(name: string): Dice;
@@ -38,6 +40,7 @@ interface BackedUpKeyspace {
 export class SimulatedBackups {
   readonly target: SimulatedTarget;
   readonly checker: BackupChecker;
+  readonly clocks: WallClocks;
   /** The cluster on which the run's clients work. */
   readonly first: BackedUpCluster = { record: new StateRecord() };
   readonly #run: Run;
@@ -49,18 +52,22 @@ export class SimulatedBackups {
     const { plan, timeline, marks } = run;
     this.#run = run;
     this.target = new SimulatedTarget(timeline, run.stream("backup target"), plan.backup);
+    this.clocks = new WallClocks(run);
     const operator = this.#host(new ProcessTime(timeline), undefined);
-    this.checker = new BackupChecker(operator, marks, plan.backup);
+    this.checker = new BackupChecker(operator, marks, plan, this.clocks);
   }
 
   /** Creates the backups of a process. */
-  create(cluster: BackedUpCluster, time: ProcessTime): KeyspaceBackups {
+  create(cluster: BackedUpCluster, machine: Machine, time: ProcessTime): KeyspaceBackups {
     const settings = {
       ...this.#run.plan.backup,
       clusterName: "simulated",
+      target: "file:///backups",
       restoredFrom: cluster.restoredFrom,
     };
-    return new KeyspaceBackups(this.#host(time, cluster), () => settings);
+    const host = this.#host(time, cluster);
+    const wallTime = (): number => host.wallTime() + this.clocks.offsetOf(machine);
+    return new KeyspaceBackups({ ...host, wallTime }, () => settings);
   }
 
   /** Records the states of a replica. */
@@ -83,7 +90,7 @@ export class SimulatedBackups {
     // Keyspaces of one name share their part of the target.
     const checker =
       this.#checkers.get(name) ??
-      new BackupChecker({ ...host, store: keyspaceStore(host.store, name) }, marks, plan.backup);
+      new BackupChecker({ ...host, store: keyspaceStore(host.store, name) }, marks, plan, this.clocks);
     this.#checkers.set(name, checker);
     const record = new StateRecord();
     if (isRestoring) record.imported(restoredKey(id));
@@ -112,8 +119,13 @@ export class SimulatedBackups {
         if (violation !== undefined) run.fail(violation);
       },
     });
+    const write: typeof store.write = (path, content) => {
+      const { name, checker } = ownerOf(path);
+      checker.sent(name);
+      return store.write(path, content);
+    };
     return {
-      store,
+      store: { ...store, write },
       logger: silentLogger,
       clock: time,
       eventLoop: time,

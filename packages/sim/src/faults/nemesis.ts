@@ -143,9 +143,10 @@ export class Nemesis {
     target.refuse(outage, forMs);
   }
 
-  async #restoreMeanwhile({ checker }: SimulatedBackups): Promise<void> {
+  async #restoreMeanwhile({ checker, clocks }: SimulatedBackups): Promise<void> {
     while (this.#active) {
       await this.#cluster.timeline.pause(RESTORE_EVERY_MS);
+      clocks.disturb(this.#cluster.machines, 0.5);
       await checker.restoreAny();
     }
   }

@@ -4,6 +4,7 @@ import {
   BackupTargetError,
   History,
   historyOf,
+  marksOf,
   objectOf,
   type RestorePoint,
   readHistories,
@@ -24,6 +25,7 @@ import {
 import type { ReplayedState, Replica } from "@holdfast/replica";
 import { hashKvSteps, rowLayout } from "@holdfast/state-machine";
 import type { StateRecord } from "../backup/state-record.ts";
+import type { WallClocks } from "../backup/wall-clocks.ts";
 import type { Marks } from "../marks.ts";
 import type { BackupPlan } from "../plan/backup-plan.ts";
 import { ensure, Violation } from "../violation.ts";
@@ -55,29 +57,42 @@ export function wallTimeAt(simulated: Millis): number {
   return START + Math.floor(simulated);
 }
 
+interface CheckedPlan {
+  readonly backup: BackupPlan;
+  readonly clockDrift: number;
+}
+
 /**
  * Restores backups as an operator does, and compares the results with what the clusters really had
- * (I31 to I33).
+ * (I31 to I33, I57).
  */
 export class BackupChecker {
   /** The machine of the operator. */
   readonly host: BackupHost;
   readonly #marks: Marks;
-  readonly #plan: BackupPlan;
+  readonly #plan: CheckedPlan;
+  readonly #clocks: WallClocks;
+  /** The names of all clock marks that a leader has sent, and none has removed. */
+  readonly #clockMarks = new Set<string>();
   /**
    * The clusters that have written to each history. A cluster that went back in time counts as
    * another one.
    */
   readonly #writers = new Map<string | undefined, Set<StateRecord>>();
-  /** All objects that the target has ever had. */
-  readonly #stored: ArchiveObject[] = [];
+  /** All objects that the target has ever had, and the true time of their arrival. */
+  readonly #stored: (ArchiveObject & { readonly storedAt: number })[] = [];
   /** The names of all failed uploads, and whether the target still has only their remains. */
   readonly #torn = new Map<string, boolean>();
 
-  constructor(host: BackupHost, marks: Marks, plan: BackupPlan) {
+  constructor(host: BackupHost, marks: Marks, plan: CheckedPlan, clocks: WallClocks) {
+    this.#clocks = clocks;
     this.host = host;
     this.#marks = marks;
     this.#plan = plan;
+  }
+
+  sent(name: string): void {
+    if (marksOf([name]).length > 0) this.#clockMarks.add(name);
   }
 
   torn(name: string): void {
@@ -90,7 +105,7 @@ export class BackupChecker {
     if (writer !== undefined)
       this.#writers.set(history, (this.#writers.get(history) ?? new Set()).add(writer));
     const object = objectOf(name);
-    if (object !== undefined) this.#stored.push(object);
+    if (object !== undefined) this.#stored.push({ ...object, storedAt: this.host.wallTime() });
   }
 
   /**
@@ -98,6 +113,7 @@ export class BackupChecker {
    * (I33).
    */
   removalProblem(name: string): Violation | undefined {
+    this.#clockMarks.delete(name);
     if (this.#torn.get(name)) return undefined;
     const object = objectOf(name);
     if (object === undefined || object.kind === "hashes" || object.kind === "drills")
@@ -108,12 +124,13 @@ export class BackupChecker {
     const isMerged =
       object.kind === "recent" &&
       later.some(({ kind, first }) => kind === "log" && first <= object.first);
-    const since = this.host.wallTime() - this.#plan.retentionMs;
+    const { backup, clockDrift } = this.#plan;
+    const since = this.host.wallTime() + 1 - backup.retentionMs / (1 + clockDrift);
     const isExpired = later.some(
-      ({ kind, last, time }) =>
+      ({ kind, last, time, storedAt }) =>
         kind === "snapshots" &&
-        time <= since &&
-        (object.kind !== kind || last > object.last || time > object.time),
+        storedAt <= since &&
+        (object.kind !== kind || last > object.last || time !== object.time),
     );
     if (!isMerged && !isExpired)
       return new Violation("I33", `a node removes ${name}, which is still needed`);
@@ -131,10 +148,12 @@ export class BackupChecker {
         history.objects[0]?.revision ?? 1,
         (history.newest?.revision ?? 1) + 1,
       );
-      const time = history.beganAt + below(random, wallTime() - history.beganAt + 1);
+      const now = wallTime();
+      const first = this.#stored.find((each) => each.history === history.id)?.storedAt ?? now;
+      const time = first + below(random, now - first + 1);
       await this.restore(
         history,
-        [{ revision }, { revision }, { time }, { time }, {}][below(random, 5)] ?? {},
+        [{ revision }, { revision }, { time, now }, { time, now }, {}][below(random, 5)] ?? {},
       );
     } catch (failure) {
       ensureRefusal(failure);
@@ -159,13 +178,15 @@ export class BackupChecker {
         point.revision ?? (point.time === undefined ? history.newest?.revision : revision);
       const writers = this.#writersOf(history);
       const problems: (string | undefined)[] = [];
-      for (const writer of writers) {
-        problems.push(
-          (await writer.differenceOf(state)) ?? timeProblem(writer, history, revision, point),
-        );
-      }
+      for (const writer of writers) problems.push(await writer.differenceOf(state));
       const equal = writers.filter((_, at) => problems[at] === undefined);
       ensure(equal.length > 0, "I31", () => `${what}, but ${problems.join("; or ")}`);
+      if (point.time !== undefined && this.#canKnowTimes(history)) {
+        const wanted = { time: point.time, errorMs: this.#clocks.smallErrorMs };
+        const late = equal.map((writer) => timeProblem(writer, history, revision, wanted));
+        ensure(late.includes(undefined), "I57", () => `${what}, but ${late.join("; or ")}`);
+        if (this.#clocks.hasJumped) this.#marks.hit("time restored after a jump");
+      }
       // Two copies of a cluster may each have a newest state in one history, until one of them
       // notices the other.
       ensure(
@@ -189,6 +210,18 @@ export class BackupChecker {
     });
   }
 
+  /** False if the target has lost the mark of a jump, or if every date is behind. */
+  #canKnowTimes(history: History): boolean {
+    if (!this.#clocks.hasJumped) return true;
+    const sent = marksOf([...this.#clockMarks].filter((name) => historyOf(name) === history.id));
+    const listed = new Set(history.marks.map((mark) => JSON.stringify(mark)));
+    const dates = [...history.marks, ...history.all("log", "recent")];
+    return (
+      sent.every((mark) => listed.has(JSON.stringify(mark))) &&
+      dates.some(({ time }) => time >= START)
+    );
+  }
+
   #writersOf({ objects }: History): readonly StateRecord[] {
     return [...new Set(objects.flatMap(({ history }) => [...(this.#writers.get(history) ?? [])]))];
   }
@@ -202,7 +235,8 @@ export class BackupChecker {
     const history = draw(histories);
     const other = draw(histories.filter(({ cluster }) => cluster === history?.cluster));
     if (history === undefined || other === undefined || other === history) return history;
-    return new History(history.id, [...history.all("log", "recent"), ...other.all("snapshots")]);
+    const objects = [...history.all("log", "recent"), ...other.all("snapshots")];
+    return new History(history.id, objects, undefined, history.marks);
   }
 
   /**
@@ -246,17 +280,19 @@ export class BackupChecker {
   }
 }
 
-/** A restore to a time has no later change, and lacks no archived change that is much older. */
+/**
+ * A restore to a time has no later change, and lacks no archived change that is much older. The
+ * time is the true one, whatever the clocks of the nodes have shown (I57).
+ */
 function timeProblem(
   record: StateRecord,
   history: History,
   revision: Revision,
-  { time }: RestorePoint,
+  { time, errorMs }: { readonly time: number; readonly errorMs: Millis },
 ): string | undefined {
-  if (time === undefined) return undefined;
   const createdAt = wallTimeAt(record.at(revision)?.firstAt ?? 0);
-  if (createdAt > time) return `it was created ${createdAt - time} ms later`;
+  if (createdAt > time + errorMs) return `it was created ${createdAt - time} ms later`;
   const next = revision < (history.newest?.revision ?? 0) ? record.at(revision + 1) : undefined;
   const lateMs = next === undefined ? 0 : time - wallTimeAt(next.lastAt);
-  return lateMs > TIME_ERROR_MS_MAX ? `the next one was created ${lateMs} ms earlier` : undefined;
+  return lateMs > TIME_ERROR_MS_MAX + errorMs ? `the next one was created ${lateMs} ms earlier` : undefined;
 }

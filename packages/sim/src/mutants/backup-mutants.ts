@@ -62,16 +62,16 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
   {
     name: "backup-restore-ends-silently-at-a-gap",
     file: "backup/dist/archive/history.js",
-    code: "(time <= end.time || isNewest)",
+    code: "(place?.after ? end.last >= place.after.last : isNewest)",
     instead: "true",
-    seenBy: ["I31"],
+    seenBy: ["I31", "I57"],
   },
   {
     name: "backup-restore-guesses-the-times-of-an-outage",
     file: "backup/dist/restored-state.js",
     code: "time - since <= UNKNOWN_MS_MAX",
     instead: "true",
-    seenBy: ["I31"],
+    seenBy: ["I57"],
     seeds: 200,
     focus: {
       ...DISASTERS,
@@ -136,10 +136,27 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
   {
     name: "backup-retention-keeps-only-the-newest-snapshot",
     file: "backup/dist/archive/history.js",
-    code: "snapshot.time <= time && !snapshot.isDamaged",
-    instead: "true",
+    code: "const oldest = this.oldestNeeded(ageOf, retentionMs);",
+    instead: "retentionMs = 0; const oldest = this.oldestNeeded(ageOf, retentionMs);",
     seenBy: ["I33"],
     focus: SHORT_LIVED,
+  },
+  {
+    name: "backup-retention-trusts-the-wall-clock",
+    file: "backup/dist/archive-maintenance.js",
+    code: "this.#ages.of(each)",
+    instead: "this.#host.wallTime() - each.time",
+    seenBy: ["I33"],
+    focus: SHORT_LIVED,
+  },
+  {
+    name: "backup-restore-trusts-the-date-of-a-snapshot",
+    file: "backup/dist/archive/history.js",
+    code: "!precedes(snapshot, time, place)",
+    instead: "snapshot.time > time",
+    seenBy: ["I57"],
+    seeds: 200,
+    focus: { ...DISASTERS, backup: { ...LONG_LIVED.backup, snapshotEveryMs: 8_000, lossProbability: 0 } },
   },
 ];
 

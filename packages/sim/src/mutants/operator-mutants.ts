@@ -20,6 +20,14 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
     focus: { procedures: "recover" },
   },
   {
+    name: "operator-forces-a-member-of-a-living-quorum",
+    file: "node/dist/recovery/forced-start.js",
+    code: "living.length > 0",
+    instead: "false",
+    seenBy: ["I58"],
+    focus: { procedures: "recover" },
+  },
+  {
     name: "operator-restores-and-old-nodes-continue",
     file: "keyspaces/dist/recovery/generation.js",
     code: "return next.restoredFrom === cluster;",

@@ -21,6 +21,7 @@ const RECOVERY_MS = 15_000;
 export async function recover(operated: OperatedCluster): Promise<void> {
   const { cluster, dice, members: before } = operated;
   const { timeline, marks } = cluster;
+  if (dice.chance(0.3)) await forgetFlag(operated);
   const voting = before.filter(({ region }) => region !== operated.standbyRegion);
   const lost =
     voting.length < before.length && dice.chance(0.5)
@@ -104,22 +105,45 @@ export async function restore(operated: OperatedCluster): Promise<void> {
   cluster.marks.hit("cluster restored beside old nodes");
 }
 
+/** A member of a healthy cluster starts with `--force-new-cluster`, and must refuse it (I58). */
+async function forgetFlag(operated: OperatedCluster): Promise<void> {
+  const { cluster, members, ledgers } = operated;
+  operated.stopFaults();
+  for (const member of members) await operated.untilReady(member);
+  const machine = members.find((one) => storesOn(one).length >= ledgers.length - 1);
+  if (machine !== undefined && members.length > 2) {
+    await requireRefusal(operated, machine, "I58", "its cluster has a quorum");
+    cluster.marks.hit("forced start beside a quorum");
+    await operated.untilReady(machine);
+  }
+  operated.startFaults();
+}
+
 /** A survivor that lacks a keyspace must not declare the other survivors lost (I54). */
 async function tryForcedStart(operated: OperatedCluster): Promise<void> {
   const { cluster, members, ledgers, dice } = operated;
   const machine = members.find((one) => storesOn(one).length < ledgers.length - 1);
   if (machine === undefined || dice.chance(0.5)) return;
-  cluster.crash(machine, { powerLost: false, reason: "--force-new-cluster" });
+  await requireRefusal(operated, machine, "I54", "it lacks a keyspace");
+  cluster.marks.hit("forced start refused");
+}
+
+async function requireRefusal(
+  operated: OperatedCluster,
+  machine: Machine,
+  invariant: string,
+  although: string,
+): Promise<void> {
+  operated.cluster.crash(machine, { powerLost: false, reason: "--force-new-cluster" });
   machine.forcesNewCluster = true;
   await operated.until("the forced start is refused", async () => {
     ensure(
       !machine.process?.replica?.isServing || !machine.forcesNewCluster,
-      "I54",
-      () => `${machine.name} forces a cluster, although it lacks a keyspace`,
+      invariant,
+      () => `${machine.name} forces a cluster, although ${although}`,
     );
     return machine.forcesNewCluster ? "it starts" : undefined;
   });
-  cluster.marks.hit("forced start refused");
 }
 
 /** Repeats the command on any survivor. Returns the keyspaces that may have lost writes. */

@@ -37,7 +37,7 @@ export const SHARED_KEYS_MAX = 10_000;
 /** From this share of the leases on, a shared lease takes far more keys, so that leases remain. */
 const MANY_LEASES = 1 / 4;
 /** Far from the small ids that people choose. */
-const FIRST_SHARED_ID: bigint = 2n ** 52n;
+export const FIRST_SHARED_ID: bigint = 2n ** 52n;
 
 const OPEN_MS_MIN = 200;
 const PAGE_ROWS = 1000;

@@ -6,7 +6,7 @@ import { blockOf, keyOfCurrent, type RowLayout } from "./row-layout.ts";
 
 /** The data of a row that another store can import. */
 export type ExportedRow =
-  | { readonly kind: "lease"; readonly id: bigint; readonly ttlSeconds: number }
+  | { readonly kind: "lease"; readonly id: bigint; readonly ttlSeconds: number; readonly writtenAtMs?: number | undefined }
   /** A key that exists, and the revision of the event with its value. */
   | { readonly kind: "current"; readonly key: ByteString; readonly modRevision: Revision }
   /** Changes in the order of their revisions, some of which may be compacted already. */
@@ -20,7 +20,8 @@ export type ExportedRow =
  */
 export function exportedRow({ key, value }: Row, layout: RowLayout): ExportedRow | undefined {
   if (key >= layout.leasePrefix && key < layout.leaseEnd) {
-    return { kind: "lease", id: idOfLease(layout, key), ttlSeconds: decodeLease(value).ttlSeconds };
+    const { ttlSeconds, writtenAtMs } = decodeLease(value);
+    return { kind: "lease", id: idOfLease(layout, key), ttlSeconds, writtenAtMs };
   }
   if (key >= layout.currentPrefix && key < layout.currentEnd) {
     const { modRevision } = decodeCurrent(value);

@@ -11,6 +11,8 @@ import { newStoreId, readIdentity, type StoreIdentity, writeIdentity } from "./s
 
 /** The subdirectory with the damaged store, until the new store votes. */
 export const DAMAGED = "damaged";
+/** The first store that the node has kept after a rebuild, once it needs `damaged/` again. */
+const KEPT = "kept";
 const STORE = "store";
 /** The parts of a store, except its identity. */
 const STORE_PARTS = /^(wal|state\.\d+)$/;
@@ -21,8 +23,8 @@ export interface StoreDamage {
   /** The last entry that the store knew to be committed; 0 if that is unknown. */
   readonly committed: LogIndex;
   /**
-   * Whether the store is intact and only differs from the other members. Then it may be the correct
-   * one.
+   * Whether the store may have data that the other members lack: it only differs from them, or a
+   * recovery has left it out. The node never removes it for space.
    */
   readonly isIntact: boolean;
 }
@@ -32,9 +34,9 @@ export interface StoreDamage {
  * new identity before the move, so that the node cannot start as the former member after a crash in
  * between. The directory must not be open.
  *
- * The node keeps one damaged store. It removes a store that was itself being rebuilt, because that
- * has never voted. It also removes a store if there is no disk space for both: the caller has
- * checked that a majority of the other members has all committed entries.
+ * It removes a store that was itself being rebuilt, because that has never voted. It also removes a
+ * store if there is no disk space for both, unless it may be the last copy: the caller has checked
+ * that a majority of the other members has all committed entries.
  */
 export async function replaceDamagedStore(
   place: NodePlace,
@@ -54,8 +56,9 @@ export async function replaceDamagedStore(
       former === undefined
         ? (await files.list(DAMAGED)).includes("wal")
         : former.rebuild !== undefined;
-    if (!wasRebuilding && former !== undefined) await files.removeDirectory(DAMAGED);
-    const isMoved = !wasRebuilding && (await hasSpaceForBoth(path, files));
+    if (!wasRebuilding && former !== undefined) await clearDamaged(files);
+    const hasSpace = await hasSpaceForBoth(path, files);
+    const isMoved = !wasRebuilding && (isIntact || hasSpace);
     const known = Math.max(committed, former?.rebuild?.committed ?? 0);
     const isKept = isIntact || former?.rebuild?.isKept === true;
     const rebuild = { why, committed: known, isKept, isReady: false };
@@ -68,9 +71,22 @@ export async function replaceDamagedStore(
       { event: "rebuild", why, kept },
       "the node has replaced its damaged store: the other members rebuild it",
     );
+    if (isMoved && !hasSpace) {
+      logger.error(
+        { event: "rebuild", kept },
+        "the former store may have the last copy of some writes, and the disk has no space for a second store: add space, or move the former store to another disk",
+      );
+    }
   } finally {
     await store.close();
   }
+}
+
+/** A store that is still in `damaged/` after its rebuild may be the last copy of some writes. */
+async function clearDamaged(files: Files): Promise<void> {
+  const isFirst = (await files.list(KEPT)).length === 0;
+  if (isFirst && (await files.list(DAMAGED)).includes("wal")) await files.rename(DAMAGED, KEPT);
+  else await files.removeDirectory(DAMAGED);
 }
 
 /**

@@ -1,0 +1,67 @@
+import type { Millis } from "@holdfast/base";
+import { encodeGeneration, KeyspaceFiles, type SystemGroup } from "@holdfast/keyspaces";
+import { type Membership, quorumValue } from "@holdfast/raft";
+import { isReserved } from "@holdfast/replica";
+import type { NodeParts } from "../node-parts.ts";
+import { reachMembers } from "../other-members.ts";
+import { RecoveryError } from "./survivors.ts";
+
+/** How long a forced start waits for each of two rounds of responses from the members, in ms. */
+const FORCE_ASK_MS: Millis = 5_000;
+
+/**
+ * Checks that `--force-new-cluster` is needed and meant (decision 82).
+ *
+ * @param membership the last one in the log of this node
+ * @throws RecoveryError
+ */
+export async function checkForcedStart(
+  system: SystemGroup,
+  host: NodeParts,
+  membership: Membership,
+): Promise<void> {
+  const { name } = host.self;
+  const { storeId } = host.storage.identity();
+  const { clusterId } = system.identity();
+  const members = membership.profiles.filter((one) => !isReserved(one));
+  const { configured, later } = await reachMembers(system, host, FORCE_ASK_MS, members);
+  const running = [...configured, ...later].filter((one) => one.clusterId === clusterId);
+  const stores = [storeId, ...running.map((one) => one.storeId)];
+  const hasQuorum = (known: Membership | undefined): boolean => {
+    const runs = (id: number): number =>
+      Number(known?.profiles.some((one) => one.id === id && stores.includes(one.storeId)));
+    return known !== undefined && quorumValue(known, runs) === 1;
+  };
+  const living = running.filter((one) => hasQuorum(one.membership));
+  if (living.length > 0) {
+    const names = [...new Set(running.map((one) => one.name))].sort().join(", ");
+    throw refusal(
+      `the cluster of ${name} has a quorum, because ${names} responded. The flag would stop them and lose their writes. Start ${name} without it`,
+    );
+  }
+  const { generation } = system;
+  if (generation.successor !== undefined) {
+    throw refusal(
+      `the cluster was recovered or restored without ${name}. See docs/guides/recover.md#nodes-that-return`,
+    );
+  }
+  const hasGrown = members.some((one) => one.name !== name && !generation.isLost(one));
+  if (hasGrown && (await new KeyspaceFiles(host.storage.files).read("forced"))) {
+    throw refusal(
+      `the last start of ${name} had this flag too, and the cluster has new members since. Remove the flag. If they are lost too, start ${name} once without it, then with it`,
+    );
+  }
+}
+
+/** Records whether this start has forced the cluster. A flag that stays must not do so again. */
+export async function recordForcedStart(system: SystemGroup, host: NodeParts): Promise<void> {
+  const { current } = system.generation;
+  if (current === undefined) return;
+  const files = new KeyspaceFiles(host.storage.files);
+  if (host.joining.forceNewCluster) await files.write("forced", encodeGeneration(current));
+  else if (await files.read("forced")) await files.erase("forced");
+}
+
+function refusal(why: string): RecoveryError {
+  return new RecoveryError("NOT_RECOVERABLE", `--force-new-cluster has changed nothing: ${why}`);
+}

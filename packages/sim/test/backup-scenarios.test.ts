@@ -1,0 +1,129 @@
+import { type History, readHistories, withRestoredState } from "@holdfast/backup";
+import { expect, test } from "vitest";
+import type { SimulatedBackups } from "../src/backup/simulated-backups.ts";
+import type { Machine } from "../src/machine/machine.ts";
+import { Scenario } from "./scenario.ts";
+
+const HOUR_MS = 3_600_000;
+const MONTH_MS = 720 * HOUR_MS;
+const BACKUP = {
+  ...{ isOn: true, snapshotEveryMs: 10_000, retentionMs: HOUR_MS, drillEveryMs: HOUR_MS },
+  ...{ latencyMs: 1, faultProbability: 0, lossProbability: 0, disasters: 0 },
+};
+
+/** A cluster with a backup, and the true times of its revisions. */
+async function start(nodes: number, changes: Partial<typeof BACKUP> = {}) {
+  const scenario = await Scenario.start({ nodes, backup: { ...BACKUP, ...changes } });
+  const { checker, clocks } = scenario.backups as SimulatedBackups;
+  const { host } = checker;
+  const client = scenario.connect();
+  const history = async () => (await scenario.call(readHistories(host.store)))[0] as History;
+  await scenario.run(1_000);
+  return {
+    scenario,
+    clocks,
+    history,
+    /** Returns the revision, and a time between it and the next one. */
+    async write() {
+      const { revision } = await scenario.call(client.put("key", "value"));
+      await scenario.run(1_000);
+      const time = host.wallTime();
+      await scenario.run(4_000);
+      return { revision, time };
+    },
+    /** Returns the revision, or the message of the refusal. */
+    async restore(time: number) {
+      const request = { history: await history(), point: { time, now: host.wallTime() } };
+      return scenario
+        .call(withRestoredState(host, request, async ({ state }) => state.point.revision))
+        .catch((failure: Error) => failure.message);
+    },
+    async restart(machine: Machine, change: () => void) {
+      scenario.turnOff(machine, false);
+      change();
+      scenario.start(machine);
+      await scenario.untilSettled();
+    },
+  };
+}
+
+test.for([-MONTH_MS, MONTH_MS])(
+  "a start with a clock that is off by %i ms leaves the times before and after it restorable",
+  async (ms) => {
+    const { scenario, clocks, write, restore, restart } = await start(1);
+    const machine = scenario.leader;
+    const good = await write();
+    await write();
+    await restart(machine, () => clocks.jump(machine, ms));
+    const during = await write();
+    await write();
+    await write();
+    await restart(machine, () => clocks.jump(machine, 0));
+    const later = await write();
+    await write();
+
+    expect(await restore(good.time)).toBe(good.revision);
+    expect(await restore(during.time)).toContain("Use --revision");
+    expect(await restore(later.time)).toBe(later.revision);
+  },
+);
+
+const CASES = [-2 * HOUR_MS, -12_000, 12_000, 2 * HOUR_MS].flatMap((ms) =>
+  (["a running node", "a starting node", "one leader of three"] as const).map(
+    (who) => [who, ms] as const,
+  ),
+);
+
+test.for(CASES)("if the clock of %s is off by %i ms, a restore is right or refused", async ([who, ms]) => {
+  const { scenario, clocks, write, restore, restart } = await start(who.includes("three") ? 3 : 1);
+  const first = scenario.leader;
+  const setClock = async (errorMs: number) => {
+    if (who === "a running node") return clocks.jump(first, errorMs);
+    if (who === "a starting node") return restart(first, () => clocks.jump(first, errorMs));
+    const next = errorMs === 0 ? first : scenario.followers[0];
+    clocks.jump(next, errorMs);
+    const id = next.process?.replica?.status().memberId;
+    await scenario.operate((replica, call) => replica.transferLeadership(id, call));
+  };
+  const writes = [await write(), await write()];
+  const check = async () => {
+    for (const { revision, time } of writes)
+      expect(await restore(time)).toBeOneOf([revision, expect.stringContaining("Use --revision")]);
+  };
+
+  await setClock(ms);
+  for (let left = 4; left > 0; left--) writes.push(await write());
+  await check();
+  await setClock(0);
+  for (let left = 3; left > 0; left--) writes.push(await write());
+  await check();
+});
+
+test("snapshots expire by the time that leaders have run, also if each one ends soon", async () => {
+  const { scenario, write, history, restart } = await start(1, { retentionMs: 20_000 });
+  const { revision } = await write();
+
+  for (let left = 10; left > 0; left--) {
+    await restart(scenario.leader, () => undefined);
+    await write();
+    await write();
+  }
+
+  expect((await history()).ranges()[0]?.from.revision).toBeGreaterThan(revision);
+});
+
+test("the plan of a recovery names the later writes of the backup", async () => {
+  const { scenario, write } = await start(3);
+  const [survivor, other] = scenario.followers;
+  const lost = [scenario.leader, other];
+  scenario.turnOff(survivor, false);
+  const { revision } = await write();
+  for (const machine of lost) scenario.turnOff(machine, false);
+  scenario.start(survivor);
+  await scenario.run(3_000);
+
+  const planning = survivor.process?.node?.recovery.plan(lost.map(({ name }) => name));
+  const plan = await scenario.call(Promise.resolve(planning));
+
+  expect(plan?.keyspaces[0]?.problems.join()).toContain(`--revision ${revision} --prefix '' --dry-run`);
+});
