@@ -44,7 +44,13 @@ test("the keys with a prefix are restored as new writes, and other keys stay", a
 
   const restored = await run(...restore, "-o", "json");
 
-  expect(JSON.parse(restored.stdout)).toEqual({ created: 1, replaced: 1, equal: 1, leased: 1, expired: 0 });
+  expect(JSON.parse(restored.stdout)).toEqual({
+    created: 1,
+    replaced: 1,
+    equal: 1,
+    leased: 1,
+    expired: 0,
+  });
   const { entries } = await store.range({ prefix: "" });
   expect(entries.map((entry) => [entry.key, entry.text()])).toEqual([
     ["cart/changed", "old"],

@@ -125,7 +125,10 @@ export class ArchiveMaintenance {
     if (clock.now() >= this.#saveAgesAt && !needsSnapshot) {
       // The pauses double, so that the time of leaders that end soon counts too.
       this.#saveAgesAt = clock.now() + Math.min(mergeEveryMs, clock.now() - this.#startedAt);
-      jobs.push(["the backup keeps its snapshots longer", () => this.#ages.save(history, caughtUp)]);
+      jobs.push([
+        "the backup keeps its snapshots longer",
+        () => this.#ages.save(history, caughtUp),
+      ]);
     }
     this.#running = this.#run(jobs).then(() => {
       this.#running = undefined;

@@ -1,4 +1,11 @@
-import { hexId, type LogIndex, type Millis, messageOf, type Revision, type Term } from "@holdfast/base";
+import {
+  hexId,
+  type LogIndex,
+  type Millis,
+  messageOf,
+  type Revision,
+  type Term,
+} from "@holdfast/base";
 import type { ArchivePoint, Replica } from "@holdfast/replica";
 import { LogCompactedError } from "@holdfast/storage";
 import { encodeBlock } from "./archive/archive-blocks.ts";
@@ -392,8 +399,7 @@ export class ArchiveWriter {
     if (!names.includes(originName(id))) await writeRecord(store, originName(id), progress.origin);
     const history = new History(id, objectsOf(names), undefined, marksOf(names));
     // One list may lack objects that exist.
-    const isWhole =
-      restorableEnd(history) >= archived && !this.#hasShrunk(progress, history);
+    const isWhole = restorableEnd(history) >= archived && !this.#hasShrunk(progress, history);
     return isWhole ? history : readHistory(store, id);
   }
 
@@ -402,10 +408,7 @@ export class ArchiveWriter {
     const restorable = restorableEnd(history);
     const wasWhole = progress.restorable >= progress.needed;
     const hadGap = progress.checkedUntil === 0 && restorable > 0 && !progress.history.isComplete;
-    if (
-      ((wasWhole || hadGap) && restorable < archived) ||
-      this.#hasShrunk(progress, history)
-    ) {
+    if (((wasWhole || hadGap) && restorable < archived) || this.#hasShrunk(progress, history)) {
       logger.error(
         { event: "backup", why: `it has ${history.describe()}` },
         "the backup has lost objects, or has damaged ones",

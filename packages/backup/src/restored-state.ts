@@ -158,7 +158,9 @@ class Replay {
     this.#time = snapshot.time;
     const { before, after } = history.placeOf(point) ?? {};
     // A snapshot lacks the entries that were applied while it was being opened.
-    this.#currentAt = before?.isFirst ? 0 : (before?.time ?? Math.min(history.beganAt, snapshot.time));
+    this.#currentAt = before?.isFirst
+      ? 0
+      : (before?.time ?? Math.min(history.beganAt, snapshot.time));
     this.#certain = before?.last ?? 0;
     if (checkpoint?.index === state.applied) await checkpoint.reached(state);
     this.#end = Math.min(history.endOf(snapshot).last, after?.last ?? Number.POSITIVE_INFINITY);

@@ -2,7 +2,14 @@ import { expect, test } from "vitest";
 import { encodeBlock } from "../src/archive/archive-blocks.ts";
 import { nameOf } from "../src/archive/archive-objects.ts";
 import { History } from "../src/archive/history.ts";
-import { entriesOf, HISTORY, objectFor, revisionAt, stateAfter, TestArchive } from "./archive-fixture.ts";
+import {
+  entriesOf,
+  HISTORY,
+  objectFor,
+  revisionAt,
+  stateAfter,
+  TestArchive,
+} from "./archive-fixture.ts";
 
 const REFUSED = { code: "NOT_RESTORABLE" };
 
@@ -173,7 +180,12 @@ test.each([-1e9, 1e9])("a merged object without clock marks hides no jump by %i 
   await archive.snapshot(3);
   await archive.log(4, 4, { kind: "log", time: start });
   const blocks = [start + ms, start + 60_000].map((time, at) =>
-    encodeBlock({ since: time, time, revision: revisionAt(5 + at), entries: entriesOf(5 + at, 5 + at) }),
+    encodeBlock({
+      since: time,
+      time,
+      revision: revisionAt(5 + at),
+      entries: entriesOf(5 + at, 5 + at),
+    }),
   );
   await archive.store.write(nameOf({ ...objectFor("log", 5, 6), time: start + 60_000 }), blocks);
 

@@ -15,3 +15,7 @@ test.each([
     expect(startRevision(highest, now + 1_000) - startRevision(highest, now)).toBe(200_000);
   },
 );
+
+test("a clock that is thousands of years ahead does not use up the revisions", () => {
+  expect(startRevision(7, Date.UTC(9999, 0))).toBeLessThan(1e12);
+});

@@ -33,7 +33,7 @@ export function startRevision(highest: Revision, now: number): Revision {
   if (byClock > highest && byClock < BY_CLOCK_MAX) return byClock;
   // This clock or that of an earlier restore is wrong. It still keeps two restores of this backup
   // apart.
-  return highest + MARGIN + ((now % (SPREAD / REVISIONS_PER_MS)) * REVISIONS_PER_MS);
+  return highest + MARGIN + (now % (SPREAD / REVISIONS_PER_MS)) * REVISIONS_PER_MS;
 }
 
 /** A short burst of writes may exceed the average rate by this many revisions. */

@@ -16,7 +16,12 @@ const NEW = "new";
 const STORE_NAME = /^([0-9a-f]{1,16})-([0-9a-f]{32})(?:\.(temporary|prepared|damaged|kept))?$/;
 
 /** A small file that the node replaces as a whole. */
-export type RecordName = "catalogue" | "generation" | "superseded" | "forced" | `left-out-${string}`;
+export type RecordName =
+  | "catalogue"
+  | "generation"
+  | "superseded"
+  | "forced"
+  | `left-out-${string}`;
 
 /** The directory of a replica. Its name is its identity. */
 export interface Store {

@@ -1,5 +1,10 @@
 import { type Clock, damageIn, FIRST_GROUP, type Millis, messageOf } from "@holdfast/base";
-import { KeyspaceFiles, type KeyspaceHost, RepeatedStep, type SurveyedReplica } from "@holdfast/keyspaces";
+import {
+  KeyspaceFiles,
+  type KeyspaceHost,
+  RepeatedStep,
+  type SurveyedReplica,
+} from "@holdfast/keyspaces";
 import { LastCopyError } from "@holdfast/raft";
 import {
   type ForcedQuorum,

@@ -1,6 +1,6 @@
 import type { Millis } from "@holdfast/base";
-import type { MemberProfile } from "@holdfast/raft";
 import type { FormerMember, KeyspaceHost, SystemGroup } from "@holdfast/keyspaces";
+import type { MemberProfile } from "@holdfast/raft";
 import { isReserved, majority, type PeerIdentity, rebuildMajority } from "@holdfast/replica";
 
 const HELLO_TIMEOUT_MS = 1_000;

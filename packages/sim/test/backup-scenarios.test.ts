@@ -74,30 +74,38 @@ const CASES = [-2 * HOUR_MS, -12_000, 12_000, 2 * HOUR_MS].flatMap((ms) =>
   ),
 );
 
-test.for(CASES)("if the clock of %s is off by %i ms, a restore is right or refused", async ([who, ms]) => {
-  const { scenario, clocks, write, restore, restart } = await start(who.includes("three") ? 3 : 1);
-  const first = scenario.leader;
-  const setClock = async (errorMs: number) => {
-    if (who === "a running node") return clocks.jump(first, errorMs);
-    if (who === "a starting node") return restart(first, () => clocks.jump(first, errorMs));
-    const next = errorMs === 0 ? first : scenario.followers[0];
-    clocks.jump(next, errorMs);
-    const id = next.process?.replica?.status().memberId;
-    await scenario.operate((replica, call) => replica.transferLeadership(id, call));
-  };
-  const writes = [await write(), await write()];
-  const check = async () => {
-    for (const { revision, time } of writes)
-      expect(await restore(time)).toBeOneOf([revision, expect.stringContaining("Use --revision")]);
-  };
+test.for(CASES)(
+  "if the clock of %s is off by %i ms, a restore is right or refused",
+  async ([who, ms]) => {
+    const { scenario, clocks, write, restore, restart } = await start(
+      who.includes("three") ? 3 : 1,
+    );
+    const first = scenario.leader;
+    const setClock = async (errorMs: number) => {
+      if (who === "a running node") return clocks.jump(first, errorMs);
+      if (who === "a starting node") return restart(first, () => clocks.jump(first, errorMs));
+      const next = errorMs === 0 ? first : scenario.followers[0];
+      clocks.jump(next, errorMs);
+      const id = next.process?.replica?.status().memberId;
+      await scenario.operate((replica, call) => replica.transferLeadership(id, call));
+    };
+    const writes = [await write(), await write()];
+    const check = async () => {
+      for (const { revision, time } of writes)
+        expect(await restore(time)).toBeOneOf([
+          revision,
+          expect.stringContaining("Use --revision"),
+        ]);
+    };
 
-  await setClock(ms);
-  for (let left = 4; left > 0; left--) writes.push(await write());
-  await check();
-  await setClock(0);
-  for (let left = 3; left > 0; left--) writes.push(await write());
-  await check();
-});
+    await setClock(ms);
+    for (let left = 4; left > 0; left--) writes.push(await write());
+    await check();
+    await setClock(0);
+    for (let left = 3; left > 0; left--) writes.push(await write());
+    await check();
+  },
+);
 
 test("snapshots expire by the time that leaders have run, also if each one ends soon", async () => {
   const { scenario, write, history, restart } = await start(1, { retentionMs: 20_000 });
@@ -110,6 +118,18 @@ test("snapshots expire by the time that leaders have run, also if each one ends 
   }
 
   expect((await history()).ranges()[0]?.from.revision).toBeGreaterThan(revision);
+});
+
+test("a drill with a date in the future does not put off the next one", async () => {
+  const { scenario, clocks, history } = await start(1, { drillEveryMs: 10_000 });
+  const drilledAt = async () => (await history()).all("drills").at(-1)?.time ?? 0;
+  clocks.jump(scenario.leader, MONTH_MS, 30_000);
+  await scenario.run(29_000);
+  const ahead = await drilledAt();
+
+  await scenario.run(40_000);
+
+  expect(await drilledAt()).toBeLessThan(ahead - MONTH_MS / 2);
 });
 
 test("the plan of a recovery names the later writes of the backup", async () => {
@@ -125,5 +145,7 @@ test("the plan of a recovery names the later writes of the backup", async () => 
   const planning = survivor.process?.node?.recovery.plan(lost.map(({ name }) => name));
   const plan = await scenario.call(Promise.resolve(planning));
 
-  expect(plan?.keyspaces[0]?.problems.join()).toContain(`--revision ${revision} --prefix '' --dry-run`);
+  expect(plan?.keyspaces[0]?.problems.join()).toContain(
+    `--revision ${revision} --prefix '' --dry-run`,
+  );
 });

@@ -13,13 +13,16 @@ async function force(scenario: Scenario, machine: Machine): Promise<boolean> {
   return machine.forcesNewCluster;
 }
 
-test.for([0, 1])("a member refuses to force a cluster in which %i other nodes are down", async (down) => {
-  const scenario = await Scenario.start();
-  const [machine, other] = scenario.followers;
-  if (down > 0) scenario.turnOff(other, false);
+test.for([0, 1])(
+  "a member refuses to force a cluster in which %i other nodes are down",
+  async (down) => {
+    const scenario = await Scenario.start();
+    const [machine, other] = scenario.followers;
+    if (down > 0) scenario.turnOff(other, false);
 
-  expect(await force(scenario, machine)).toBe(false);
-});
+    expect(await force(scenario, machine)).toBe(false);
+  },
+);
 
 test("a flag that stays does not force the cluster again after it has grown", async () => {
   const scenario = await Scenario.start();
@@ -46,10 +49,15 @@ test("a recovery raises the revision if the log ends with an alarm that is not a
   const { replica, time } = leader.process ?? {};
   const alarm = { kind: "corrupt", member: 7n } as const;
   // The first proposal of a node opens its session, which needs the quorum.
-  await scenario.operate((one, call) => one.propose({ kind: "alarm", action: "deactivate", alarm }, call));
+  await scenario.operate((one, call) =>
+    one.propose({ kind: "alarm", action: "deactivate", alarm }, call),
+  );
   for (const machine of followers) scenario.pause(machine, 60_000);
   replica
-    ?.propose({ kind: "alarm", action: "activate", alarm }, { deadline: (time?.now() ?? 0) + 1_000 })
+    ?.propose(
+      { kind: "alarm", action: "activate", alarm },
+      { deadline: (time?.now() ?? 0) + 1_000 },
+    )
     .catch(() => undefined);
   await scenario.run(200);
   for (const machine of machines) scenario.turnOff(machine, false);
@@ -60,4 +68,26 @@ test("a recovery raises the revision if the log ends with an alarm that is not a
 
   expect(statusOf(leader)?.revision).toBeGreaterThan(1e9);
   expect(statusOf(leader)?.alarms).toEqual([alarm]);
+});
+
+test("a damaged store that a recovery has left out is kept, also after a restart", async () => {
+  const scenario = await Scenario.start();
+  const { leader: lost, machines } = scenario;
+  const [damaged, survivor] = scenario.followers;
+  scenario.turnOff(lost, false);
+  scenario.damage(damaged, "the log disappears", (disk) => disk.remove("wal"));
+  await scenario.run(20_000);
+  const { recovery } = survivor.process?.node ?? {};
+  const plan = await scenario.call(Promise.resolve(recovery?.plan([lost.name])));
+  recovery?.run([lost.name], plan?.id ?? "").catch(() => undefined);
+  await scenario.until(() => survivor.process?.replica?.status().role === "stopped");
+  scenario.turnOff(damaged, false);
+  await scenario.until(() => leaderOf(machines) === survivor);
+  scenario.turnOff(survivor, false);
+  expect(damaged.rebuild).toBeUndefined();
+
+  for (const machine of [survivor, damaged]) scenario.start(machine);
+  await scenario.until(() => damaged.rebuild !== undefined);
+
+  expect(damaged.rebuild).toMatchObject({ isKept: true });
 });

@@ -10,6 +10,7 @@ export { KEY_INDEX_LIMITS, type KeyIndexLimits } from "./key-index/key-index-lim
 export {
   attachedKeysSteps,
   endBytes,
+  FIRST_SHARED_ID,
   LEASES_MAX,
   type Lease,
   type LeaseObserver,
@@ -41,4 +42,3 @@ export { isNodeSession, newNodeSessionId } from "./sessions/node-session-id.ts";
 export { SESSIONS_MAX } from "./sessions/session-table.ts";
 export { StateMachine } from "./state-machine.ts";
 export type { StateMachineOptions } from "./state-machine-options.ts";
-export { FIRST_SHARED_ID } from "./leases/lease-table.ts";

@@ -1,4 +1,14 @@
-import { chmod, mkdir, mkdtemp, rm, stat, statfs, truncate, symlink, writeFile } from "node:fs/promises";
+import {
+  chmod,
+  mkdir,
+  mkdtemp,
+  rm,
+  stat,
+  statfs,
+  symlink,
+  truncate,
+  writeFile,
+} from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type ClusterId, damageIn, SeededRandom, silentLogger } from "@holdfast/base";

@@ -32,7 +32,9 @@ export class FailedUploads {
 
   /** Returns the history without the snapshots whose upload may still run. */
   withoutRunning(history: History): History {
-    const running = doubtfulSnapshots(history, this.#ages).filter((each) => !this.#whole.has(nameOf(each)));
+    const running = doubtfulSnapshots(history, this.#ages).filter(
+      (each) => !this.#whole.has(nameOf(each)),
+    );
     return without(history, running);
   }
 
@@ -41,7 +43,10 @@ export class FailedUploads {
    * uploaded nothing but entries after `archived` since before the list.
    */
   async remove(history: History, archived: LogIndex): Promise<History> {
-    const doubtful = [...doubtfulSnapshots(history, this.#ages), ...doubtfulEntries(history, archived)];
+    const doubtful = [
+      ...doubtfulSnapshots(history, this.#ages),
+      ...doubtfulEntries(history, archived),
+    ];
     this.#whole = new Set(doubtful.map(nameOf).filter((name) => this.#whole.has(name)));
     const removed: ArchiveObject[] = [];
     const unread = doubtful.filter((each) => !this.#whole.has(nameOf(each)));

@@ -74,7 +74,9 @@ export class SnapshotAges {
     const now = this.#clock.now();
     const keys = new Set(history.all("snapshots").map(keyOf));
     this.#born = new Map([...this.#born].filter(([key]) => keys.has(key)));
-    const ages = Object.fromEntries([...this.#born].map(([key, at]) => [key, Math.floor(now - at)]));
+    const ages = Object.fromEntries(
+      [...this.#born].map(([key, at]) => [key, Math.floor(now - at)]),
+    );
     // Two leaders may use the same number.
     const name = `${this.#prefix}${String(++this.#number).padStart(16, "0")}-${hex32(random.uint32())}.v1`;
     await writeRecord(store, name, { ages, caughtUp });

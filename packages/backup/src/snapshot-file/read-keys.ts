@@ -42,7 +42,8 @@ export async function readKeys(
     const lifetime = leases.get(event.lease);
     // The id of a shared lease follows from the revision of its first key (decision 60).
     const first = event.lease - FIRST_SHARED_ID;
-    const isShared = lifetime?.writtenAtMs !== undefined || (first >= 0 && first <= event.modRevision);
+    const isShared =
+      lifetime?.writtenAtMs !== undefined || (first >= 0 && first <= event.modRevision);
     return lifetime && isShared ? { ...event, lifetime } : event;
   };
   const reportHalf = (half: number) => (bytes: number, ofBytes: number) =>

@@ -38,7 +38,9 @@ export async function backupStatus(
   const texts = [
     ...shown.map((each) => historyText(each, options.keyspace)),
     ...named.flatMap(({ name, histories: own }) =>
-      own.length > 0 ? own.map((each) => historyText(each, name)) : `keyspace ${name} has no backup`,
+      own.length > 0
+        ? own.map((each) => historyText(each, name))
+        : `keyspace ${name} has no backup`,
     ),
   ];
   const text =

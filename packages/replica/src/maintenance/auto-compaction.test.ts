@@ -175,19 +175,22 @@ test("a program that runs for a moment each minute compacts the history of an ho
   expect((await new RevisionTimes(files).read()).length).toBeLessThan(30);
 });
 
-test.each([720, -720])("a start with a clock that is off by %i hours compacts nothing", async (off) => {
-  const files = new MemoryFiles();
-  const rule = { mode: "periodic", retentionMs: HOUR } as const;
-  const first = new Fixture(rule, files, 1000 * HOUR);
-  await first.minutes(30);
-  await first.compaction.stop();
+test.each([720, -720])(
+  "a start with a clock that is off by %i hours compacts nothing",
+  async (off) => {
+    const files = new MemoryFiles();
+    const rule = { mode: "periodic", retentionMs: HOUR } as const;
+    const first = new Fixture(rule, files, 1000 * HOUR);
+    await first.minutes(30);
+    await first.compaction.stop();
 
-  for (const hours of [1000.5 + off, 1000.5]) {
-    const run = new Fixture(rule, files, hours * HOUR);
-    run.revision = first.revision;
-    await run.compaction.compactIfDue();
-    await run.compaction.stop();
+    for (const hours of [1000.5 + off, 1000.5]) {
+      const run = new Fixture(rule, files, hours * HOUR);
+      run.revision = first.revision;
+      await run.compaction.compactIfDue();
+      await run.compaction.stop();
 
-    expect(run.compacted).toEqual([]);
-  }
-});
+      expect(run.compacted).toEqual([]);
+    }
+  },
+);

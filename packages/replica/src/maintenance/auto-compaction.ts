@@ -198,7 +198,9 @@ export class RevisionHistory {
     let at = this.#records[0]?.at ?? this.#clock.now();
     let next = this.#wallClock() - (this.#clock.now() - at);
     let stepMsMax = this.recordEveryMs;
-    for (const { wallMs, revision } of saved.toSorted((a, b) => a.revision - b.revision).reverse()) {
+    for (const { wallMs, revision } of saved
+      .toSorted((a, b) => a.revision - b.revision)
+      .reverse()) {
       at -= Math.min(stepMsMax, Math.max(0, next - wallMs));
       this.#records.unshift({ at, revision });
       next = wallMs;

@@ -1,5 +1,11 @@
 import { assert, FIRST_GROUP, type LogIndex, type Revision, type Term } from "@holdfast/base";
-import { type Alarm, type AlarmOperation, decodeBatch, encodeBatch, type Operation } from "@holdfast/protocol/commands";
+import {
+  type Alarm,
+  type AlarmOperation,
+  decodeBatch,
+  encodeBatch,
+  type Operation,
+} from "@holdfast/protocol/commands";
 import { type MemberProfile, type Membership, NO_MEMBERSHIP } from "@holdfast/raft";
 import { newNodeSessionId } from "@holdfast/state-machine";
 import type { ReplicaStatus } from "../replica-api.ts";

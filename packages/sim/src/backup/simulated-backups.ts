@@ -90,7 +90,12 @@ export class SimulatedBackups {
     // Keyspaces of one name share their part of the target.
     const checker =
       this.#checkers.get(name) ??
-      new BackupChecker({ ...host, store: keyspaceStore(host.store, name) }, marks, plan, this.clocks);
+      new BackupChecker(
+        { ...host, store: keyspaceStore(host.store, name) },
+        marks,
+        plan,
+        this.clocks,
+      );
     this.#checkers.set(name, checker);
     const record = new StateRecord();
     if (isRestoring) record.imported(restoredKey(id));

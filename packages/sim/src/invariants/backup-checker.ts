@@ -294,5 +294,7 @@ function timeProblem(
   if (createdAt > time + errorMs) return `it was created ${createdAt - time} ms later`;
   const next = revision < (history.newest?.revision ?? 0) ? record.at(revision + 1) : undefined;
   const lateMs = next === undefined ? 0 : time - wallTimeAt(next.lastAt);
-  return lateMs > TIME_ERROR_MS_MAX + errorMs ? `the next one was created ${lateMs} ms earlier` : undefined;
+  return lateMs > TIME_ERROR_MS_MAX + errorMs
+    ? `the next one was created ${lateMs} ms earlier`
+    : undefined;
 }

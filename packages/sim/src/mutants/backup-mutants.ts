@@ -156,7 +156,10 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
     instead: "snapshot.time > time",
     seenBy: ["I57"],
     seeds: 200,
-    focus: { ...DISASTERS, backup: { ...LONG_LIVED.backup, snapshotEveryMs: 8_000, lossProbability: 0 } },
+    focus: {
+      ...DISASTERS,
+      backup: { ...LONG_LIVED.backup, snapshotEveryMs: 8_000, lossProbability: 0 },
+    },
   },
 ];
 

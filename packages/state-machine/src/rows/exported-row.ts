@@ -6,7 +6,12 @@ import { blockOf, keyOfCurrent, type RowLayout } from "./row-layout.ts";
 
 /** The data of a row that another store can import. */
 export type ExportedRow =
-  | { readonly kind: "lease"; readonly id: bigint; readonly ttlSeconds: number; readonly writtenAtMs?: number | undefined }
+  | {
+      readonly kind: "lease";
+      readonly id: bigint;
+      readonly ttlSeconds: number;
+      readonly writtenAtMs?: number | undefined;
+    }
   /** A key that exists, and the revision of the event with its value. */
   | { readonly kind: "current"; readonly key: ByteString; readonly modRevision: Revision }
   /** Changes in the order of their revisions, some of which may be compacted already. */
