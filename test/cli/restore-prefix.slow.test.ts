@@ -80,8 +80,10 @@ test("a key with a time to live is restored with the rest of that time", async (
   await store.delete("visit/long");
   await expect.poll(() => store.get("visit/short"), { timeout: 10_000 }).toBeUndefined();
 
+  const shown = await run("restore", file, "--prefix", "", "--dry-run");
   await run("restore", file, "--prefix", "visit/");
 
+  expect(shown.stdout).toContain("created\tvisit/long");
   const { entries } = await store.range({ prefix: "visit/" });
   expect(entries.map(({ key }) => key)).toEqual(["visit/long"]);
   expect(entries[0]?.lease).toBeGreaterThan(0n);

@@ -235,12 +235,7 @@ class Replay {
     const state = this.#state;
     const { point, checkpoint } = this.#request;
     if (point.time !== undefined && (block.entries.at(-1)?.index ?? 0) > this.#certain) {
-      // Versions up to 0.2.0 merged the blocks of different clocks.
-      if (block.time < this.#currentAt - JUMP_MS_MIN || block.time > object.time + JUMP_MS_MIN) {
-        throw this.#refusal(
-          `has dates of a wrong clock near ${isoTime(point.time)}: use --revision, from ${state.point.revision} to ${object.revision}`,
-        );
-      }
+      this.#checkDate(object, block, point.time);
       if (block.time > point.time) return this.#endBefore(block, point.time);
       this.#currentAt = block.time;
     }
@@ -252,6 +247,16 @@ class Replay {
       if (checkpoint?.index === entry.index && !state.isCut) await checkpoint.reached(state);
       if (this.#isDone) return;
     }
+  }
+
+  /** Versions up to 0.2.0 merged the blocks of different clocks, and a name shows only the last. */
+  #checkDate(object: ArchiveObject, block: ArchiveBlock, time: number): void {
+    const isInOrder =
+      block.time >= this.#currentAt - JUMP_MS_MIN && block.time <= object.time + JUMP_MS_MIN;
+    if (isInOrder) return;
+    throw this.#refusal(
+      `has dates of a wrong clock near ${isoTime(time)}: use --revision, from ${this.#state.point.revision} to ${object.revision}`,
+    );
   }
 
   /**

@@ -7,7 +7,7 @@ import { reachMembers } from "../other-members.ts";
 import { RecoveryError } from "./survivors.ts";
 
 /** How long a forced start waits for each of two rounds of responses from the members, in ms. */
-const FORCE_ASK_MS: Millis = 5_000;
+const FORCE_ASK_MS_MAX: Millis = 5_000;
 
 /**
  * Checks that `--force-new-cluster` is needed and meant (decision 82).
@@ -24,7 +24,7 @@ export async function checkForcedStart(
   const { storeId } = host.storage.identity();
   const { clusterId } = system.identity();
   const members = membership.profiles.filter((one) => !isReserved(one));
-  const { configured, later } = await reachMembers(system, host, FORCE_ASK_MS, members);
+  const { configured, later } = await reachMembers(system, host, FORCE_ASK_MS_MAX, members);
   const running = [...configured, ...later].filter((one) => one.clusterId === clusterId);
   const stores = [storeId, ...running.map((one) => one.storeId)];
   const hasQuorum = (known: Membership | undefined): boolean => {

@@ -36,7 +36,7 @@ import {
 /** A recovery gives up after this time, in ms. The operator can repeat it. */
 const RECOVERY_MS_MAX = 120_000;
 /** How long a plan waits for the list of the continuous backup, in ms. */
-const BACKUP_MS: Millis = 10_000;
+const BACKUP_MS_MAX: Millis = 10_000;
 /** The pause between two surveys, in ms. */
 const ROUND_MS: Millis = 100;
 /** A forced `default` gets at least this many voters, if enough nodes have survived. */
@@ -114,7 +114,8 @@ export class Recovery {
   }
 
   /**
-   * For `--force-new-cluster`: declares all other members lost. Call this before the node connects, and the returned function after it has opened its stores.
+   * For `--force-new-cluster`: declares all other members lost. Call this before the node connects,
+   * and the returned function after it has opened its stores.
    *
    * @throws RecoveryError if this node lacks data, or the cluster does not need it
    */
@@ -189,7 +190,9 @@ export class Recovery {
       (failure: unknown) => unknown(messageOf(failure)),
     );
     return new Promise((resolve) => {
-      const cancel = clock.timer(BACKUP_MS, () => resolve(unknown("the target does not respond")));
+      const cancel = clock.timer(BACKUP_MS_MAX, () =>
+        resolve(unknown("the target does not respond")),
+      );
       void comparing.then(resolve).finally(cancel);
     });
   }
