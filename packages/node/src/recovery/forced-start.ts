@@ -1,4 +1,3 @@
-import type { Millis } from "@holdfast/base";
 import { encodeGeneration, KeyspaceFiles, type SystemGroup } from "@holdfast/keyspaces";
 import { type Membership, quorumValue } from "@holdfast/raft";
 import { isReserved } from "@holdfast/replica";
@@ -7,7 +6,7 @@ import { reachMembers } from "../other-members.ts";
 import { RecoveryError } from "./survivors.ts";
 
 /** How long a forced start waits for each of two rounds of responses from the members, in ms. */
-const FORCE_ASK_MS_MAX: Millis = 5_000;
+const FORCE_ASK_MS_MAX = 5_000;
 
 /**
  * Checks that `--force-new-cluster` is needed and meant (decision 82).

@@ -36,7 +36,7 @@ import {
 /** A recovery gives up after this time, in ms. The operator can repeat it. */
 const RECOVERY_MS_MAX = 120_000;
 /** How long a plan waits for the list of the continuous backup, in ms. */
-const BACKUP_MS_MAX: Millis = 10_000;
+const BACKUP_MS_MAX = 10_000;
 /** The pause between two surveys, in ms. */
 const ROUND_MS: Millis = 100;
 /** A forced `default` gets at least this many voters, if enough nodes have survived. */
