@@ -14,11 +14,12 @@ let limits = 0;
 for (const line of readFileSync(join(root, PAGE), "utf8").split("\n")) {
   const [, name = "", value = ""] = line.split("|").map((cell) => cell.trim());
   const path = /^\*\*`(.+)`\*\*$/.exec(name)?.[1];
-  if (path !== undefined) {
+  if (line.startsWith("#")) file = undefined;
+  else if (path !== undefined) {
     file = path;
     source = existsSync(join(root, path)) ? readFileSync(join(root, path), "utf8") : "";
     if (source === "") complaints.push(`${path} does not exist`);
-  } else if (/^`\w+`$/.test(name)) {
+  } else if (file !== undefined && /^`\w+`$/.test(name)) {
     limits += 1;
     check(name.slice(1, -1), value);
   }

@@ -119,7 +119,8 @@ test("a node that fills its volume stops puts early, and continues by itself aft
   await using disk = await SmallDisk.mount(join(directory.path, "n1"), 400 * MIB);
   await using cluster = await startCluster({ nodes: 1, directory: directory.path });
   await using client = await cluster.connect({ callTimeoutMs: 30_000 });
-  const status = async () => (await holdfast(["status", `--endpoints=${cluster.endpoints}`])).stdout;
+  const status = async () =>
+    (await holdfast(["status", `--endpoints=${cluster.endpoints}`])).stdout;
   const value = randomBytes(500_000);
   const fill = async (): Promise<never> => {
     for (let at = 0; ; at++) await client.put(`large/${at}`, value);

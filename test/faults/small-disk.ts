@@ -22,7 +22,9 @@ export class SmallDisk implements AsyncDisposable {
     return new SmallDisk(path);
   }
 
-  /** Mounts ext4 from a file beside `path`. Unlike tmpfs, it does not count as memory of a cgroup. */
+  /**
+   * Mounts ext4 from a file beside `path`. Unlike tmpfs, it does not count as memory of a cgroup.
+   */
   static async mountImage(path: string, bytes: number): Promise<SmallDisk> {
     await mkdir(path, { recursive: true });
     run("mkfs.ext4", "-q", "-m", "0", `${path}.img`, `${bytes / MIB}M`);

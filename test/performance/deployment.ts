@@ -7,8 +7,8 @@ import https from "node:https";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { promisify } from "node:util";
-import { type ConnectOptions, connect, type Holdfast } from "@holdfast/client";
 import { createAuthority, issueCertificate } from "@holdfast/certificates/create";
+import { type ConnectOptions, connect, type Holdfast } from "@holdfast/client";
 import {
   type Cluster,
   eventually,
@@ -19,8 +19,8 @@ import {
 } from "@holdfast/testkit";
 import { startEtcd } from "../etcd/etcd-cluster.ts";
 import { etcdTool } from "../etcd/etcd-tools.ts";
-import { type GoProgram, THIS_CHECKOUT } from "./load-process.ts";
 import { SmallDisk } from "../faults/small-disk.ts";
+import { type GoProgram, THIS_CHECKOUT } from "./load-process.ts";
 import { MemoryGroup } from "./memory-group.ts";
 
 const READY_WITHIN_MS = 600_000;

@@ -1,10 +1,11 @@
 import { randomBytes, randomInt } from "node:crypto";
+import { setTimeout } from "node:timers/promises";
 import { codeOf } from "@holdfast/base";
 import type { Holdfast } from "@holdfast/client";
 
 const FOLDERS = 4;
 const KEY_BYTES = [10, 10, 200, 2_000, 2_000, 50_000, 1_000_000];
-const VALUE_BYTES = [0, 100, 5_000, 100_000, 1_000_000];
+const VALUE_BYTES = [20_000, 100_000, 1_000_000];
 /** The keys and values that one burst of puts has in flight, in bytes. */
 const BURST_BYTES = 2_000_000;
 const BURST_PUTS_MAX = 3_000;
@@ -40,14 +41,22 @@ export class ExtremeClient {
     const sorted = { sortBy: pick(["mod", "value"] as const), limit: pick([0, 5]) };
     const requests: Readonly<Record<string, () => Promise<unknown>>> = {
       "long keys": () => this.#burst(pick(KEY_BYTES), 0, () => ({})),
-      "large values": () => this.#burst(10, pick(VALUE_BYTES), () => ({})),
+      "large values": async () => {
+        const bytes = pick(VALUE_BYTES);
+        for (let bursts = 0; bursts < 10; bursts++) await this.#burst(10, bytes, () => ({}));
+      },
       "times to live": () =>
-        this.#burst(pick([10, 2_000]), 10, () => ({ ttlSeconds: Math.ceil((90 * DAY_SECONDS) ** Math.random()) })),
+        this.#burst(pick([10, 2_000]), 10, () => ({
+          ttlSeconds: Math.ceil((90 * DAY_SECONDS) ** Math.random()),
+        })),
       "full lease": () => this.#fillLease(),
-      "many leases": () => Promise.all(Array.from({ length: 500 }, () => this.#grant(pick([5, 600])))),
+      "many leases": () =>
+        Promise.all(Array.from({ length: 500 }, () => this.#grant(pick([5, 600])))),
       deletion: () => store.delete({ prefix }, { previous: pick([false, true]) }),
-      "deletion in steps": () => store.delete({ prefix: `${prefix}${randomInt(10)}` }, { atomic: false }),
-      range: () => store.range({ prefix }, pick([{}, { keysOnly: true }, { countOnly: true }, sorted])),
+      "deletion in steps": () =>
+        store.delete({ prefix: `${prefix}${randomInt(10)}` }, { atomic: false }),
+      range: () =>
+        store.range({ prefix }, pick([{}, { keysOnly: true }, { countOnly: true }, sorted])),
       "sorting write": () =>
         store.txn({
           then: [
@@ -55,10 +64,16 @@ export class ExtremeClient {
             { kind: "delete", keys: "none" },
           ],
         }),
-      lock: () => store.withLock("cleanup", async () => undefined, { signal: AbortSignal.timeout(10_000) }),
+      lock: () =>
+        store.withLock("cleanup", async () => undefined, { signal: AbortSignal.timeout(10_000) }),
     };
     const [name, request] = pick(Object.entries(requests));
-    const code = await request().then(() => "OK", (failure: unknown) => codeOf(failure) ?? Promise.reject(failure));
+    const code = await request().then(
+      () => "OK",
+      (failure: unknown) => codeOf(failure) ?? Promise.reject(failure),
+    );
+    // A refusal can come at once, and a client that spins takes the CPU from the nodes.
+    if (code === "NO_QUORUM") await setTimeout(500);
     this.outcomes.set(`${name}: ${code}`, (this.outcomes.get(`${name}: ${code}`) ?? 0) + 1);
   }
 

@@ -54,22 +54,40 @@ test("small nodes on small volumes outlast valid requests of extreme shapes, and
   );
   await Promise.all([...loops, repeat(disturb)]);
   const deleting = { within: 300_000, what: "the deletion of all data" };
-  await Promise.all(clients.map((client) => eventually(() => client.cleanUp().then(() => true), deleting)));
+  await Promise.all(
+    clients.map((client) => eventually(() => client.cleanUp().then(() => true), deleting)),
+  );
   const deletedAt = performance.now();
   const writing = { within: 60_000, what: "a put" };
-  await Promise.all([store, ...keyspaces].map((one) => eventually(() => one.put("after", "1"), writing)));
+  await Promise.all(
+    [store, ...keyspaces].map((one) => eventually(() => one.put("after", "1"), writing)),
+  );
 
   const outcomes = new Map<string, number>();
   for (const [name, count] of clients.flatMap((client) => [...client.outcomes]))
     outcomes.set(name, (outcomes.get(name) ?? 0) + count);
-  reportFigure("seconds until all keyspaces accept writes", (performance.now() - deletedAt) / 1000, { below: 60 });
+  reportFigure(
+    "seconds until all keyspaces accept writes",
+    (performance.now() - deletedAt) / 1000,
+    { below: 60 },
+  );
   reportFigure("MiB of the largest node", cluster.takePeakMiB(), { below: 256 });
-  await context.annotate([...outcomes].map((pair) => pair.join(" × ")).sort().join("\n"));
-  const isHealthy = async () => String((await cluster.holdfast("status")).stdout).includes("HEALTHY");
+  await context.annotate(
+    [...outcomes]
+      .map((pair) => pair.join(" × "))
+      .sort()
+      .join("\n"),
+  );
+  const isHealthy = async () =>
+    String((await cluster.holdfast("status")).stdout).includes("HEALTHY");
   await eventually(isHealthy, { within: 120_000, what: "the return of all replicas" });
   await cluster.checkRunning("the deletion");
   for (const node of cluster.nodes) expect(await node.logs()).not.toContain("replica stopped");
   expect([...outcomes.keys()]).toEqual(
-    expect.arrayContaining(["deletion: TOO_MANY_KEYS", "full lease: TOO_MANY_KEYS", "large values: NO_SPACE"]),
+    expect.arrayContaining([
+      "deletion: TOO_MANY_KEYS",
+      "full lease: TOO_MANY_KEYS",
+      "large values: NO_SPACE",
+    ]),
   );
 });

@@ -192,7 +192,8 @@ test("a restore refuses a deletion in the backup that needs more than its memory
     holdfast(["snapshot", "restore", target, `--config=${at("cluster.yaml")}`, ...flags], {
       enter: container.prefix,
     });
-  const refusal = "the restore has the memory for writes of 48 MiB, but an earlier one needs 49 MiB";
+  const refusal =
+    "the restore has the memory for writes of 48 MiB, but an earlier one needs 49 MiB";
   const embedded = { data: at("embedded"), restoreFrom: target, timeoutMs };
 
   expect(await restore()).toMatchObject({ code: 1, stderr: expect.stringContaining(refusal) });

@@ -68,7 +68,6 @@ export { RenewedMap, RenewedSet } from "./renewed-collections.ts";
 export {
   commitPart,
   isFullScan,
-  scannedBytes,
   needRows,
   needScan,
   pause,
@@ -79,6 +78,7 @@ export {
   type RowScan,
   type RowWriter,
   type Steps,
+  scannedBytes,
 } from "./rows.ts";
 export { type ClusterSafety, clusterSafety, type KeyspaceCopies, lastCopies } from "./safety.ts";
 export { Semaphore } from "./semaphore.ts";

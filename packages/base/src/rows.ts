@@ -14,7 +14,9 @@ export interface RowScan {
   readonly to: ByteString;
   /** Maximum number of rows. See {@link isFullScan}. */
   readonly limit: number;
-  /** The scan also ends with the row at which keys and values reach this size. Default: no limit. */
+  /**
+   * The scan also ends with the row at which keys and values reach this size. Default: no limit.
+   */
   readonly bytesMax?: number;
   /** Reads in descending order. */
   readonly reverse?: boolean;

@@ -31,8 +31,8 @@ export interface RaftTimings {
 /** Limits that apply to every node. */
 export interface ClusterLimits {
   /**
-   * Free disk space that puts must leave on a node, in bytes. The node adds a margin of up to 96 MiB
-   * (decision 16).
+   * Free disk space that puts must leave on a node, in bytes. The node adds a margin of up to 96
+   * MiB (decision 16).
    *
    * @default 67108864 (64 MiB)
    */

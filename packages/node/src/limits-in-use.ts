@@ -12,7 +12,11 @@ export interface LimitInUse {
 /** Operators get a warning from this share of a limit on. */
 export const WARNING_SHARE = 0.8;
 
-export function limitsInUse({ keyspace, replica, watches }: KeyspaceServices): readonly LimitInUse[] {
+export function limitsInUse({
+  keyspace,
+  replica,
+  watches,
+}: KeyspaceServices): readonly LimitInUse[] {
   const name = keyspace?.().name ?? DEFAULT_KEYSPACE;
   return Object.entries({ ...replica.usage(), watches: watches.hub.usedShare }).map(
     ([limit, share]) => ({ keyspace: name, limit: limit as LimitName, share }),

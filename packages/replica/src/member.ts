@@ -33,6 +33,7 @@ import type { ConfiguredNode, PeerNetwork } from "./ports/peer-network.ts";
 import { NodeSession } from "./propose/node-session.ts";
 import { Proposer } from "./propose/proposer.ts";
 import { PhaseTimes } from "./propose/request-phases.ts";
+import type { ArchivePoint } from "./replica-api.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
 import { Snapshots } from "./snapshot/snapshots.ts";
 
@@ -138,8 +139,7 @@ export class Member {
     this.#phases = new PhaseTimes(clock);
     const carryOut = (effects: Effects): void => this.#carryOut(effects);
     this.core = new CoreLoop(context, raft, carryOut);
-    const phases = this.#phases;
-    const shared = { ...parts, ...context, core: this.core, phases };
+    const shared = { ...parts, ...context, core: this.core, phases: this.#phases };
     const levels = new MemberLevels(options.levels, this.core, parts.presence);
     this.#network = levels.guard(parts.network);
     const connected = { ...shared, levels, network: this.#network };
@@ -168,17 +168,10 @@ export class Member {
       chunksMax: options.snapshotChunksMax,
       openEngine: (directory) => parts.openStagingEngine(directory),
     });
-    const slowDisk = new SlowDiskWatch(context, this.core, this.admin);
     this.#logWriter = new LogWriter({
       stalls: new StallWatch(context.clock, context.logger, context.options.raft.diskStallMs),
       ...shared,
-      observe: {
-        logWritten: (seconds) => {
-          parts.observe.logWritten(seconds);
-          phases.logWritten(seconds * 1000);
-          slowDisk.written(seconds * 1000);
-        },
-      },
+      observe: this.#logObserver(),
       directoryOf: (meta) => this.#snapshots.directoryOf(meta),
       installed: (meta) => this.#snapshotInstalled(meta),
     });
@@ -208,9 +201,13 @@ export class Member {
     return this.ownMembership.isAddedAt(this.state.applied);
   }
 
-  /** See {@link import("./replica-api.ts").ArchivePoint}. */
-  get settled(): SettledEntry | undefined {
-    return this.#settled;
+  /** `undefined` until this member has applied an entry of the current term. */
+  archivePoint(): ArchivePoint | undefined {
+    const { term, isLeader } = this.core;
+    const settled = this.#settled;
+    return settled?.term === term
+      ? { clusterId: this.#parts.clusterId, isLeader, ...settled }
+      : undefined;
   }
 
   get memory(): ReplicaMemory {
@@ -405,6 +402,17 @@ export class Member {
     this.#peers.changed(indexed);
     this.admin.clusterVersion.check();
     this.#limits.check();
+  }
+
+  #logObserver(): Pick<DiskObserver, "logWritten"> {
+    const slowDisk = new SlowDiskWatch(this.context, this.core, this.admin);
+    return {
+      logWritten: (seconds) => {
+        this.#parts.observe.logWritten(seconds);
+        this.#phases.logWritten(seconds * 1000);
+        slowDisk.written(seconds * 1000);
+      },
+    };
   }
 
   #setLeader(leader: MemberId | undefined): void {

@@ -1,10 +1,4 @@
-import {
-  type Cancel,
-  type Clock,
-  type MemoryUser,
-  RateLimiter,
-  Semaphore,
-} from "@holdfast/base";
+import { type Cancel, type Clock, type MemoryUser, RateLimiter, Semaphore } from "@holdfast/base";
 import { ChunkPool } from "@holdfast/storage";
 import type { Slices } from "./apply/slices.ts";
 import { TABLE_CHECK_BYTES_PER_SECOND } from "./maintenance/table-check.ts";

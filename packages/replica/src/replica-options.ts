@@ -156,7 +156,8 @@ export interface ReplicaOptions {
    */
   readonly writeBytesMax: number;
   /**
-   * The same for the smallest possible node. A leader assumes it of a member that has never reported.
+   * The same for the smallest possible node. A leader assumes it of a member that has never
+   * reported.
    *
    * @default 16 MiB
    */

@@ -7,6 +7,15 @@ import type { PeerIdentity } from "./ports/peer-network.ts";
 import type { ReplicaRole, ReplicaStatus } from "./replica-api.ts";
 import type { ReplicaParts } from "./replica-options.ts";
 
+const NOTHING_APPLIED = {
+  applied: 0,
+  revision: 1,
+  compactRevision: -1,
+  sessions: 0,
+  alarms: [],
+  hasLeaderAlarm: false,
+} as const;
+
 /** The parts of the status that Replica itself knows. */
 interface KnownStatus
   extends Pick<
@@ -52,7 +61,7 @@ export function replicaStatus(
     compactRevision: applied.compactRevision,
     sessions: applied.sessions,
     alarms: applied.alarms,
-    hasLeaderAlarm: applied.alarms.length > 0 && member?.state.machine.alarms.automatic().length !== 0,
+    hasLeaderAlarm: applied.hasLeaderAlarm,
     stateBytes: known.stateBytes,
     liveBytes: known.liveBytes,
     notServingReason: known.notServingReason,
@@ -78,13 +87,13 @@ export function roleOf({
 
 function appliedStatus(
   member: Member | undefined,
-): Pick<ReplicaStatus, "applied" | "revision" | "compactRevision" | "sessions" | "alarms"> {
-  if (member === undefined) {
-    return { applied: 0, revision: 1, compactRevision: -1, sessions: 0, alarms: [] };
-  }
+): Required<Pick<ReplicaStatus, keyof typeof NOTHING_APPLIED>> {
+  if (member === undefined) return NOTHING_APPLIED;
   const { applied, machine } = member.state;
   const { revision, compactRevision, sessionCount: sessions, alarms } = machine;
-  return { applied, revision, compactRevision, sessions, alarms: alarms.all() };
+  const all = alarms.all();
+  const hasLeaderAlarm = all.length > 0 && alarms.automatic().length > 0;
+  return { applied, revision, compactRevision, sessions, alarms: all, hasLeaderAlarm };
 }
 
 /**

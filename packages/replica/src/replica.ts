@@ -32,7 +32,6 @@ import { NodePlaces } from "./peers/node-places.ts";
 import { PeerPresence } from "./peers/peer-presence.ts";
 import { PeerRequests } from "./peers/peer-requests.ts";
 import type { PeerEvents, PeerIdentity, PeerNetwork } from "./ports/peer-network.ts";
-
 import {
   type ArchivePoint,
   NO_LEASES,
@@ -329,10 +328,13 @@ export class Replica implements ReplicaApi {
   }
 
   usage(): LimitUsage {
-    const { options, diskSpace } = this.#parts;
-    const quota = quotaShare(this.#stateSize?.bytes ?? 0, options.quotaBytes);
+    const quota = quotaShare(this.#stateSize?.bytes ?? 0, this.#parts.options.quotaBytes);
     const machine = this.#serving()?.state.machine;
-    return { quota, disk: diskSpace.usedShare ?? 0, ...(machine && stateUsage(machine)) };
+    return {
+      quota,
+      disk: this.#parts.diskSpace.usedShare ?? 0,
+      ...(machine && stateUsage(machine)),
+    };
   }
 
   get clusterClock(): ReplicaApi["clusterClock"] {
@@ -346,18 +348,9 @@ export class Replica implements ReplicaApi {
     return member.state.openBackup(call.deadline);
   }
 
-  /**
-   * For an archive of the log; `undefined` until this member has applied an entry of the current
-   * term.
-   */
+  /** For an archive of the log; see {@link Member.archivePoint}. */
   archivePoint(): ArchivePoint | undefined {
-    const member = this.#serving();
-    const { clusterId } = this.#parts.log.head(FIRST_GROUP);
-    if (member === undefined || clusterId === undefined) return undefined;
-    const { settled, core } = member;
-    return settled?.term === core.term
-      ? { clusterId, isLeader: core.isLeader, ...settled }
-      : undefined;
+    return this.#serving()?.archivePoint();
   }
 
   /**
@@ -537,12 +530,7 @@ export class Replica implements ReplicaApi {
       removed: () => this.#removed(),
       changed: () => this.#notifyChange(),
     });
-    this.#maintenance = new Maintenance(
-      member,
-      this.budgets,
-      () => this.#stateSize,
-      this.#parts,
-    );
+    this.#maintenance = new Maintenance(member, this.budgets, () => this.#stateSize, this.#parts);
     return [
       this.#maintenance,
       this.#membershipWatch,

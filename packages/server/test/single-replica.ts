@@ -155,6 +155,16 @@ export class SingleReplica implements ReplicaApi {
   }
 
   /** Runs the garbage collection at once. */
+  readonly clusterClock = undefined;
+
+  usage(): ReturnType<ReplicaApi["usage"]> {
+    return {};
+  }
+
+  defragment(): Promise<void> {
+    return this.untilCollected();
+  }
+
   async untilCollected(): Promise<void> {
     while (true) {
       const part = this.#rows.run(this.#machine.planCollection());

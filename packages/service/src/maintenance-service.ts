@@ -142,7 +142,8 @@ export class MaintenanceService {
 
   /** Why an alarm makes the cluster refuse puts; `undefined` if none does. */
   putsRefusedReason(): string | undefined {
-    const { alarms, hasLeaderAlarm, membership, stateBytes, quotaBytes } = this.#headers.replicaStatus();
+    const { alarms, hasLeaderAlarm, membership, stateBytes, quotaBytes } =
+      this.#headers.replicaStatus();
     const kinds = new Set(alarms.map(({ kind }) => kind));
     const refusal = alarmFailure(kinds, PUT);
     if (refusal === undefined) return undefined;

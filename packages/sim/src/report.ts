@@ -61,7 +61,12 @@ export function missedSituations(figures: RunFigures): readonly string[] {
   return situationsOf(figures).filter((situation) => figures.marks[situation] === undefined);
 }
 
-function situationsOf({ runs, keyspaceRuns, operatorRuns, limitRuns }: RunFigures): readonly string[] {
+function situationsOf({
+  runs,
+  keyspaceRuns,
+  operatorRuns,
+  limitRuns,
+}: RunFigures): readonly string[] {
   return [
     ...(runs === 0 || runs > keyspaceRuns + operatorRuns + limitRuns ? SITUATIONS : []),
     ...(keyspaceRuns > 0 ? KEYSPACE_SITUATIONS : []),

@@ -64,7 +64,11 @@ export interface RunResult {
 export function planOf(
   seed: number,
   faultsMs: Millis = FAULTS_MS_DEFAULT,
-  { hasKeyspaces, hasOperator, hasLimits }: Pick<RunSettings, "hasKeyspaces" | "hasOperator" | "hasLimits"> = {},
+  {
+    hasKeyspaces,
+    hasOperator,
+    hasLimits,
+  }: Pick<RunSettings, "hasKeyspaces" | "hasOperator" | "hasLimits"> = {},
 ): Plan {
   const dice = new RandomStreams(seed).stream("plan");
   const plan = drawPlan(dice, faultsMs);

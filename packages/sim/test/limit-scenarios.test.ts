@@ -114,24 +114,27 @@ test("on full disks a client takes a lock and deletes, and then puts continue", 
   await cluster.call(client.put("after", ""));
 });
 
-test.each([30, -30])("a node whose clock is %i days off ends no key early, and knows it", async (days) => {
-  const cluster = await Scenario.start();
-  const [wrong, other] = cluster.followers;
-  wrong.wallClockOffsetMs = days * DAY_MS;
-  await cluster.run(11_000);
-  // Each node receives some of the puts.
-  for (let at = 0; at < 9; at++)
-    await cluster.call(cluster.connect().put(`p/${at}`, "", { ttlSeconds: (7 + at) * 86_400 }));
+test.each([30, -30])(
+  "a node whose clock is %i days off ends no key early, and knows it",
+  async (days) => {
+    const cluster = await Scenario.start();
+    const [wrong, other] = cluster.followers;
+    wrong.wallClockOffsetMs = days * DAY_MS;
+    await cluster.run(11_000);
+    // Each node receives some of the puts.
+    for (let at = 0; at < 9; at++)
+      await cluster.call(cluster.connect().put(`p/${at}`, "", { ttlSeconds: (7 + at) * 86_400 }));
 
-  for (const next of [wrong, other]) {
-    await lead(cluster, next);
-    await cluster.run(10_000);
-  }
+    for (const next of [wrong, other]) {
+      await lead(cluster, next);
+      await cluster.run(10_000);
+    }
 
-  expect(await countOf(cluster, "p/")).toBe(9);
-  const offsets = [wrong, other].map(({ process }) => process?.replica?.clusterClock?.offsetMs());
-  expect(offsets.map((ms = 0) => Math.round(ms / DAY_MS) + 0)).toEqual([days, 0]);
-});
+    expect(await countOf(cluster, "p/")).toBe(9);
+    const offsets = [wrong, other].map(({ process }) => process?.replica?.clusterClock?.offsetMs());
+    expect(offsets.map((ms = 0) => Math.round(ms / DAY_MS) + 0)).toEqual([days, 0]);
+  },
+);
 
 test("the time to live runs while all nodes are off", async () => {
   const cluster = await Scenario.start();

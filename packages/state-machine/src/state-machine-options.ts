@@ -42,9 +42,9 @@ export interface StateMachineOptions {
    */
   readonly revisionDeletionsMax?: number;
   /**
-   * The most memory that this process can find for one revision, and for the leases and sessions, in
-   * bytes. The replicated limits keep a member far below it. If older data needs more, the machine
-   * throws `TooLittleMemoryError` before the kernel ends the process.
+   * The most memory that this process can find for one revision, and for the leases and sessions,
+   * in bytes. The replicated limits keep a member far below it. If older data needs more, the
+   * machine throws `TooLittleMemoryError` before the kernel ends the process.
    *
    * @default Infinity
    */

@@ -10,7 +10,13 @@ import {
   type Steps,
   type Term,
 } from "@holdfast/base";
-import { type ApplyFailure, isPlainPut, type KeyspaceLimits, type Operation, type OperationResult } from "@holdfast/protocol/commands";
+import {
+  type ApplyFailure,
+  isPlainPut,
+  type KeyspaceLimits,
+  type Operation,
+  type OperationResult,
+} from "@holdfast/protocol/commands";
 import { AlarmTable } from "./alarms/alarm-table.ts";
 import {
   type AppliedEntry,
@@ -447,7 +453,9 @@ export class StateMachine {
 
   #alarmRefusal(operation: Operation): ApplyFailure | undefined {
     const refusal = this.#alarms.refusal(operation);
-    return refusal?.reason === "no-space" && this.#leases.isReserved(operation) ? undefined : refusal;
+    return refusal?.reason === "no-space" && this.#leases.isReserved(operation)
+      ? undefined
+      : refusal;
   }
 
   #endOperation(
@@ -511,7 +519,12 @@ export class StateMachine {
   #revisionWriter(): RevisionWriter {
     const { revision, compactRevision } = this.#meta;
     const start = { layout: this.layout, leases: this.#leases, keyIndex: this.keyIndex, revision };
-    return new RevisionWriter(this.#rows, { ...this.#options, ...start, limits: this.#limits, compactRevision });
+    return new RevisionWriter(this.#rows, {
+      ...this.#options,
+      ...start,
+      limits: this.#limits,
+      compactRevision,
+    });
   }
 }
 

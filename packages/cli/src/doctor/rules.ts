@@ -34,7 +34,10 @@ export function findingsOf(observation: Observation): readonly Finding[] {
 const VERDICTS: Readonly<Record<string, readonly [code: string, next: string]>> = {
   "NO QUORUM": ["no-quorum", "start the nodes that are down: docs/guides/recover.md#lost-quorum"],
   "NO LEADER": ["no-leader", "run the command again; holdfast events shows the elections"],
-  "NO SPACE": ["disks-full", "delete keys, or free disk space on these nodes: docs/guides/recover.md#alarms"],
+  "NO SPACE": [
+    "disks-full",
+    "delete keys, or free disk space on these nodes: docs/guides/recover.md#alarms",
+  ],
   UNREACHABLE: ["unreachable", "check --endpoints, the network, and that the nodes are running"],
 };
 

@@ -342,7 +342,9 @@ test("a follower with a full disk does not count as working", () => {
     /^DEGRADED: can lose no node \(critical: n1, n3\); 2 of 3 .*; 127.0.0.1:2 has a full disk$/,
   );
   expect(two).toMatchObject({ state: "bad", acceptsWrites: false });
-  expect(two.sentence).toMatch(/^NO SPACE: .* on 127.0.0.1:2 or 127.0.0.1:3; reads and deletions still work$/);
+  expect(two.sentence).toMatch(
+    /^NO SPACE: .* on 127.0.0.1:2 or 127.0.0.1:3; reads and deletions still work$/,
+  );
 });
 
 test("a follower that does not catch up does not count as working", () => {
@@ -415,7 +417,11 @@ test("the verdict names the keyspace with the worst health, and counts the other
 });
 
 test.each([
-  [{ limits: [{ keyspace: "shop", limit: "leases", share: 0.85 }] }, /^HEALTHY/, "uses 85 % of its leases"],
+  [
+    { limits: [{ keyspace: "shop", limit: "leases", share: 0.85 }] },
+    /^HEALTHY/,
+    "uses 85 % of its leases",
+  ],
   [
     { limits: [{ keyspace: "shop", limit: "leases", share: 1 }] },
     /^DEGRADED: .*; the keyspace shop refuses new leases$/,

@@ -13,8 +13,8 @@ import { clockProblem, limitWarnings } from "./limit-warnings.ts";
 /** Whether a cluster is healthy. */
 export interface Verdict {
   /**
-   * `good`: all voters work, also those of named keyspaces; `degraded`: some do not, or a keyspace refuses some writes; `bad`: the
-   * cluster or a keyspace accepts no writes, or no node responds.
+   * `good`: all voters work, also those of named keyspaces; `degraded`: some do not, or a keyspace
+   * refuses some writes; `bad`: the cluster or a keyspace accepts no writes, or no node responds.
    */
   readonly state: "good" | "degraded" | "bad";
   readonly sentence: string;
@@ -327,7 +327,10 @@ function problemsOf(answering: readonly NodeUp[], behind: ReadonlySet<number>): 
 function refusalsOf(answering: readonly NodeUp[], placement: Placement | undefined): string {
   const alarms = (placement?.keyspaces ?? [])
     .filter(({ alarms }) => alarms.length > 0)
-    .map(({ name, alarms }) => `the keyspace ${name} refuses ${alarms.includes("CORRUPT") ? "writes" : "puts"}`);
+    .map(
+      ({ name, alarms }) =>
+        `the keyspace ${name} refuses ${alarms.includes("CORRUPT") ? "writes" : "puts"}`,
+    );
   const limits = answering.flatMap(limitWarnings).flatMap(({ refusal }) => refusal ?? []);
   const clocks = answering.flatMap((node) => {
     const problem = clockProblem(node);

@@ -17,7 +17,11 @@ const LIMITS: Readonly<Record<string, readonly [string, string | undefined, stri
   quota: ["its quota", undefined, "delete keys, or raise the quota"],
   disk: ["the disk", undefined, "delete keys, or free disk space"],
   leases: ["its leases", "new leases", `revoke leases, ${MORE_MEMORY}`],
-  "lease-keys": ["the keys that one lease may have", undefined, `use several leases, ${MORE_MEMORY}`],
+  "lease-keys": [
+    "the keys that one lease may have",
+    undefined,
+    `use several leases, ${MORE_MEMORY}`,
+  ],
   sessions: ["its sessions", "new SDK clients", `close each client after its use, ${MORE_MEMORY}`],
   watches: ["its watches", "new watches on a node", `cancel watches, ${MORE_MEMORY}`],
 };
@@ -36,18 +40,22 @@ export function limitWarnings({ description }: NodeUp): readonly LimitWarning[] 
       const who = `the keyspace ${keyspace}`;
       return {
         limit,
-        text: limit === "disk" ? `the disk is ${percent} full` : `${who} uses ${percent} of ${used}`,
+        text:
+          limit === "disk" ? `the disk is ${percent} full` : `${who} uses ${percent} of ${used}`,
         refusal: share >= 1 && refused !== undefined ? `${who} refuses ${refused}` : undefined,
         next,
       };
     });
 }
 
-/** Such as `30.0 days ahead of the majority`; `undefined` if the clock of the node is about right. */
+/**
+ * Such as `30.0 days ahead of the majority`; `undefined` if the clock of the node is about right.
+ */
 export function clockProblem({ description }: NodeUp): string | undefined {
   const offset = description?.clockOffsetSeconds ?? 0;
   const seconds = Math.abs(offset);
   if (seconds < CLOCK_SECONDS_MAX) return undefined;
-  const time = seconds < 86_400 ? `${Math.round(seconds)} s` : `${(seconds / 86_400).toFixed(1)} days`;
+  const time =
+    seconds < 86_400 ? `${Math.round(seconds)} s` : `${(seconds / 86_400).toFixed(1)} days`;
   return `${time} ${offset > 0 ? "ahead of" : "behind"} the majority`;
 }

@@ -47,8 +47,8 @@ export interface NodeDescription {
   /** The memory that the node may use, in bytes. 0 or absent if it does not say. */
   readonly memoryBudgetBytes?: number;
   /**
-   * The limits of which a replica on the node uses 80 % or more, such as `leases`. From a `share` of
-   * 1 on, the limit refuses requests.
+   * The limits of which a replica on the node uses 80 % or more, such as `leases`. From a `share`
+   * of 1 on, the limit refuses requests.
    */
   readonly limits?: readonly {
     readonly keyspace: string;

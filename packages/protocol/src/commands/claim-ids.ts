@@ -4,7 +4,9 @@ import type { Random } from "@holdfast/base";
 const CLAIM_MARK = 0x486n;
 const MARK_SHIFT = 52n;
 
-/** Returns a new id for the lease of a claim. The bit after the mark is 0, unlike in a local claim. */
+/**
+ * Returns a new id for the lease of a claim. The bit after the mark is 0, unlike in a local claim.
+ */
 export function claimId(random: Random): bigint {
   const high = BigInt(random.uint32() & 0x7_ffff);
   return (CLAIM_MARK << MARK_SHIFT) | (high << 32n) | BigInt(random.uint32());

@@ -1,10 +1,6 @@
 import type { Revision } from "@holdfast/base";
 import type { ApplyFailure } from "./failure.ts";
-import {
-  AUTH_NAMES_MAX,
-  LEASE_IDS_MAX,
-  PERMISSIONS_MAX,
-} from "./validate/operation-limits.ts";
+import { AUTH_NAMES_MAX, LEASE_IDS_MAX, PERMISSIONS_MAX } from "./validate/operation-limits.ts";
 
 /** The gRPC status code, as in etcd. */
 export type RefusalCode =
@@ -137,7 +133,10 @@ const FAILURES: Readonly<Record<ApplyFailure["reason"], readonly [RefusalCode, s
     "holdfast: the puts with ignore_value would copy too many bytes: use several requests",
   ],
   "lease-exists": ["FAILED_PRECONDITION", "etcdserver: lease already exists"],
-  "too-many-leases": ["RESOURCE_EXHAUSTED", "holdfast: too many leases in this keyspace: revoke some, or give the members more memory"],
+  "too-many-leases": [
+    "RESOURCE_EXHAUSTED",
+    "holdfast: too many leases in this keyspace: revoke some, or give the members more memory",
+  ],
   "lease-full": [
     "RESOURCE_EXHAUSTED",
     "holdfast: the lease has as many keys as one revision can delete: use another lease",

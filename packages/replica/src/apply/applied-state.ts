@@ -163,7 +163,11 @@ export class AppliedState {
     });
     store.onDurable((index) => {
       observe.stateWritten(store.stats().lastFlushMs / 1000);
-      core.enqueue({ kind: "state-durable", index, isDiskTight: isDiskTight(parts.diskSpace ?? {}) });
+      core.enqueue({
+        kind: "state-durable",
+        index,
+        isDiskTight: isDiskTight(parts.diskSpace ?? {}),
+      });
     });
     store.onFailure(fail);
   }

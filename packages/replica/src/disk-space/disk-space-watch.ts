@@ -118,7 +118,9 @@ export class DiskSpaceWatch {
     for (const [id, { hasSpace }] of this.#reports) {
       if (hasSpace || this.#hasSpace(id) !== false || !this.#isVoter(id)) continue;
       const others = this.#otherVoters();
-      const able = others.filter((one) => presence.isConnected(one) && this.#hasSpace(one) !== false);
+      const able = others.filter(
+        (one) => presence.isConnected(one) && this.#hasSpace(one) !== false,
+      );
       return 1 + able.length < majority(1 + others.length) ? id : undefined;
     }
     return undefined;

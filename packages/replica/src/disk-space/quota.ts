@@ -154,10 +154,10 @@ const PAUSE_PER_COMPACTION = 20;
 const PROPOSAL_MS = 10_000;
 
 /**
- * Keeps the state within its quota and its disk (decision 16). Every member warns its operator, and frees the
- * disk space of deleted rows before the quota is reached. The leader compacts history. If that is
- * not enough, it raises the alarm NOSPACE, which stops puts, and ends it when there is space
- * again.
+ * Keeps the state within its quota and its disk (decision 16). Every member warns its operator, and
+ * frees the disk space of deleted rows before the quota is reached. The leader compacts history. If
+ * that is not enough, it raises the alarm NOSPACE, which stops puts, and ends it when there is
+ * space again.
  */
 export class QuotaWatch {
   readonly #parts: QuotaWatchParts;
@@ -173,7 +173,9 @@ export class QuotaWatch {
   #heldUntil: Promise<void> | undefined;
   /** The last compaction of the engine, until it has ended. */
   #compacting: Promise<void> | undefined;
-  /** Whether the state has reached its quota, and has not fallen below {@link CLEAR_BELOW} since. */
+  /**
+   * Whether the state has reached its quota, and has not fallen below {@link CLEAR_BELOW} since.
+   */
   #isOverQuota = false;
   /** The end and the duration of the last compaction of the engine. */
   #engineCompacted = { at: Number.NEGATIVE_INFINITY, tookMs: 0 };
@@ -268,7 +270,11 @@ export class QuotaWatch {
       : undefined;
   }
 
-  #alarmOperation(action: "raise" | "clear", member: Alarm["member"], why?: string): AlarmOperation {
+  #alarmOperation(
+    action: "raise" | "clear",
+    member: Alarm["member"],
+    why?: string,
+  ): AlarmOperation {
     const { options, logger } = this.#parts;
     const { quotaBytes } = options;
     const figures = { event: "alarm", stateBytes: this.#bytes, quotaBytes };
@@ -279,7 +285,9 @@ export class QuotaWatch {
 
   #isAllFreed(): boolean {
     const { compactRevision, collected } = this.#parts.state.machine;
-    return collected >= compactRevision && this.#freedUpTo >= collected && this.#heldUntil === undefined;
+    return (
+      collected >= compactRevision && this.#freedUpTo >= collected && this.#heldUntil === undefined
+    );
   }
 
   #freeSpaceIfDue(): void {

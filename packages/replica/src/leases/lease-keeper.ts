@@ -200,7 +200,7 @@ export class LeaseKeeper implements LeaseObserver {
   }
 
   async #takeOver(term: Term, now: Millis): Promise<void> {
-    const { eventLoop, electionTimeoutMs } = this.#context;
+    const { eventLoop } = this.#context;
     const { machine } = this.#state;
     const { leases } = machine;
     this.#term = term;
@@ -212,17 +212,20 @@ export class LeaseKeeper implements LeaseObserver {
         await eventLoop.next();
         if (this.#term !== term) return;
       }
-      const { id, ttlSeconds, remainingSeconds } = lease;
       // Skip leases that were renewed or ended meanwhile.
-      if (this.#deadlines.has(id) || leases.find(id) !== lease) continue;
-      this.#deadlines.set(id, now + remainingSeconds * 1000 + electionTimeoutMs);
-      // A put that has waited for this leader has an old date, but its time begins now.
-      if (lease.writtenAtMs !== undefined && !this.#isInherited(lease)) this.begun(lease);
-      if (lease.isOpen) this.#checkpoints.set(id, now);
-      else if (isLong(ttlSeconds)) this.#checkpoints.set(id, now + CHECKPOINT_MS);
+      if (!this.#deadlines.has(lease.id) && leases.find(lease.id) === lease) this.#keep(lease, now);
     }
     this.#isTakingOver = false;
     this.#awaitsClocks = true;
+  }
+
+  #keep(lease: Lease, now: Millis): void {
+    const { id, ttlSeconds, remainingSeconds } = lease;
+    this.#deadlines.set(id, now + remainingSeconds * 1000 + this.#context.electionTimeoutMs);
+    // A put that has waited for this leader has an old date, but its time begins now.
+    if (lease.writtenAtMs !== undefined && !this.#isInherited(lease)) this.begun(lease);
+    if (lease.isOpen) this.#checkpoints.set(id, now);
+    else if (isLong(ttlSeconds)) this.#checkpoints.set(id, now + CHECKPOINT_MS);
   }
 
   #isInherited({ renewedIndex }: Lease): boolean {

@@ -14,7 +14,11 @@ export function stateUsage(machine: StateMachine): LimitUsage {
   let largest = 0;
   for (const lease of leases.all()) {
     if (lease.isShared || lease.keys < 2) continue;
-    largest = Math.max(largest, endBytes(lease) / revisionBytes, lease.keys / REVISION_DELETIONS_MAX);
+    largest = Math.max(
+      largest,
+      endBytes(lease) / revisionBytes,
+      lease.keys / REVISION_DELETIONS_MAX,
+    );
   }
   return {
     leases: leases.count / leases.countMax,

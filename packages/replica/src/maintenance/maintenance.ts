@@ -23,7 +23,16 @@ export class Maintenance {
     { directories: { revisionTimes }, diskSpace }: Pick<ReplicaParts, "directories" | "diskSpace">,
   ) {
     this.compaction = new AutoCompaction(context, core, state, session, revisionTimes);
-    this.quota = new QuotaWatch({ ...context, core, state, session, size, diskSpace, disks, budgets });
+    this.quota = new QuotaWatch({
+      ...context,
+      core,
+      state,
+      session,
+      size,
+      diskSpace,
+      disks,
+      budgets,
+    });
     this.#tasks = [
       new TableCheck(context, () => state.files.engine, budgets.tableChecks),
       new SessionExpiry(context, core, state, session),

@@ -20,7 +20,9 @@ export const MEMBER_REPORT: PeerRequest<undefined, ReportBody> = {
   repeatMs: 500,
 };
 
-/** The member has read its clock between the two times, which are on this node's monotonic clock. */
+/**
+ * The member has read its clock between the two times, which are on this node's monotonic clock.
+ */
 export interface MemberReport extends ReportBody {
   readonly askedAt: Millis;
   readonly receivedAt: Millis;

@@ -9,7 +9,9 @@ export interface DiskSpace {
   readonly roomBytes?: number;
   /** From 0 to 1, which means that there is no room. Default: 0. */
   readonly usedShare?: number;
-  /** The replica sets it if it is smaller than the average one of its node. It then gets more room. */
+  /**
+   * The replica sets it if it is smaller than the average one of its node. It then gets more room.
+   */
   isSmallKeyspace?: boolean;
   /** Calls `listener` when the disk becomes nearly full, and when there is enough space again. */
   onChange(listener: () => void): void;

@@ -76,7 +76,8 @@ export interface RequestFailure {
 }
 
 /**
- * Why a leader refused a batch: it no longer leads, has too much to do, or the disks are nearly full.
+ * Why a leader refused a batch: it no longer leads, has too much to do, or the disks are nearly
+ * full.
  */
 export type ForwardRefusal = "not-leader" | "overloaded" | "no-space";
 

@@ -130,7 +130,9 @@ export class Proposer {
     return this.#parts.core.leader !== undefined;
   }
 
-  /** The error for an operation that needs space, while this member leads and the disks are full. */
+  /**
+   * The error for an operation that needs space, while this member leads and the disks are full.
+   */
   diskFullErrorOf(operation: Operation): NoSpaceError | undefined {
     const isRefused = this.#parts.diskSpace.proposalPolicy === "refuse" && needsSpace(operation);
     return isRefused ? this.#diskFullError : undefined;

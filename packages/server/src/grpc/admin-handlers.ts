@@ -20,11 +20,12 @@ import { unaryCall } from "./unary-call.ts";
  * holdfast.v1.Admin: etcd's Cluster service with all that Holdfast knows about a member, leadership
  * transfers, the node's build, and its stop.
  */
-export function adminHandlers(services: ClientServices): AdminHandlers & UntypedServiceImplementation {
-  const { cluster, headers, maintenance, ledger, logger, load, keyspace, replica } = services;
-  const { node, certificates, stopNode, clusterFile, memory } = services.edge;
-  // The users of a named keyspace learn nothing about the others.
-  const keyspaces = keyspace === undefined ? node.keyspaces : undefined;
+export function adminHandlers(
+  services: ClientServices,
+): AdminHandlers & UntypedServiceImplementation {
+  const { cluster, ledger, logger, load } = services;
+  const { node, certificates, stopNode, clusterFile } = services.edge;
+  const keyspaces = visibleKeyspaces(services);
   const method = (name: string): MethodCalls =>
     ledger.method({ service: "holdfast.v1.Admin", method: name, type: "unary" });
   const wireMembers = (members: readonly ClusterMember[]): WireAdminMember[] =>
@@ -69,26 +70,7 @@ export function adminHandlers(services: ClientServices): AdminHandlers & Untyped
       failed: detailedStatus,
       // An operator may restart the node right after a change of its files.
       serve: () => certificates.refresh(),
-      encode: () => ({
-        ...BUILD,
-        puts_refused: maintenance.putsRefusedReason() ?? "",
-        degradation_level: maintenance.degradationLevel(),
-        boot_id: headers.replicaStatus().bootId,
-        warnings: [...certificates.warnings(), ...nameProblems()],
-        restart_problems: [...certificates.refusals()],
-        keyspace: keyspace?.().name ?? "",
-        limits: (keyspace === undefined ? node.replicas.all : [{ services }])
-          .flatMap((open) => limitsInUse(open.services))
-          .filter(({ share }) => share >= WARNING_SHARE),
-        clock_offset_seconds: (replica.clusterClock?.offsetMs() ?? 0) / 1000,
-        ...(keyspace === undefined && {
-          standby_lag_seconds: standbyLagSeconds(node),
-          memory_used_bytes: memory.usedBytes(),
-          memory_budget_bytes: memory.bytes,
-        }),
-        has_keyspaces:
-          keyspaces !== undefined && keyspaces.list().length + keyspaces.absent.length > 0,
-      }),
+      encode: () => describeNode(services),
     }),
     DescribeLoad: unaryCall({
       calls: method("DescribeLoad"),
@@ -112,6 +94,36 @@ export function adminHandlers(services: ClientServices): AdminHandlers & Untyped
       serve: clusterFile,
       encode: (text) => ({ text }),
     }),
+  };
+}
+
+/** The users of a named keyspace learn nothing about the others. */
+function visibleKeyspaces({ keyspace, edge }: ClientServices) {
+  return keyspace === undefined ? edge.node.keyspaces : undefined;
+}
+
+function describeNode(services: ClientServices) {
+  const { headers, maintenance, keyspace, replica } = services;
+  const { node, certificates, memory } = services.edge;
+  const keyspaces = visibleKeyspaces(services);
+  return {
+    ...BUILD,
+    puts_refused: maintenance.putsRefusedReason() ?? "",
+    degradation_level: maintenance.degradationLevel(),
+    boot_id: headers.replicaStatus().bootId,
+    warnings: [...certificates.warnings(), ...nameProblems()],
+    restart_problems: [...certificates.refusals()],
+    keyspace: keyspace?.().name ?? "",
+    limits: (keyspace === undefined ? node.replicas.all : [{ services }])
+      .flatMap((open) => limitsInUse(open.services))
+      .filter(({ share }) => share >= WARNING_SHARE),
+    clock_offset_seconds: (replica.clusterClock?.offsetMs() ?? 0) / 1000,
+    ...(keyspace === undefined && {
+      standby_lag_seconds: standbyLagSeconds(node),
+      memory_used_bytes: memory.usedBytes(),
+      memory_budget_bytes: memory.bytes,
+    }),
+    has_keyspaces: keyspaces !== undefined && keyspaces.list().length + keyspaces.absent.length > 0,
   };
 }
 

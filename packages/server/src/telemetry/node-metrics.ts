@@ -461,10 +461,8 @@ export class NodeMetrics {
       "Free space below which the node has no room for puts: limits.diskReserveBytes and a margin.",
       () => space.status.reserveBytes,
     );
-    this.#gauge(
-      "holdfast_disk_short",
-      "1 while the disk of the node has no room for puts.",
-      () => Number((space.status.diskFullReason ?? read().diskFullReason) !== undefined),
+    this.#gauge("holdfast_disk_short", "1 while the disk of the node has no room for puts.", () =>
+      Number((space.status.diskFullReason ?? read().diskFullReason) !== undefined),
     );
   }
 

@@ -91,8 +91,8 @@ export class WatchHub {
   }
 
   /**
-   * A keyspace can always get an equal part of the node's memory for watches, and more while half of
-   * it is unused (decision 81).
+   * A keyspace can always get an equal part of the node's memory for watches, and more while half
+   * of it is unused (decision 81).
    */
   get #memoryShare(): number {
     const { nodeBytesMax } = this.#limits;

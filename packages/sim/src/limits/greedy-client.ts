@@ -78,13 +78,17 @@ export class GreedyClient {
   async grant(ttlSeconds: number): Promise<void> {
     const id = ++this.#lastId;
     this.#mayExist.add(id);
-    const reason = await this.#write((_, lease, context) => lease.grant({ id, ttlSeconds }, context));
+    const reason = await this.#write((_, lease, context) =>
+      lease.grant({ id, ttlSeconds }, context),
+    );
     if (reason === undefined) return void this.#granted.push(id);
     this.#mayExist.delete(id);
     throw new CallLostError(reason, "not-applied");
   }
 
-  /** Deletes all its keys, in steps that shrink to the limit, and all its leases. May be repeated. */
+  /**
+   * Deletes all its keys, in steps that shrink to the limit, and all its leases. May be repeated.
+   */
   async cleanUp(): Promise<void> {
     const range = { ...pointQuery(fromByteString(PREFIX)), rangeEnd: fromByteString("greedy0") };
     for (let limit = 64; ; ) {
@@ -138,7 +142,8 @@ export class GreedyClient {
     timeline.after(this.#dice.exponential(meanMs), () => {
       if (this.#isStopped) return;
       act().catch((failure: unknown) => {
-        if (failure instanceof HoldfastError && failure.code !== "VIOLATION") this.#mark(failure.code);
+        if (failure instanceof HoldfastError && failure.code !== "VIOLATION")
+          this.#mark(failure.code);
         else failed(failure);
       });
       this.#every(meanMs, act);

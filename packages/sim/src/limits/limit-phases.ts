@@ -48,7 +48,10 @@ export class LimitPhases {
         if (keyspaces.present.some(({ keyspace }) => keyspace.name === name)) return;
         await operator.request((on, call) => on.create({ name, replicas: 3 }, call));
       };
-      await this.#succeed("liveness", operator.names.map((name) => [name, () => create(name)]));
+      await this.#succeed(
+        "liveness",
+        operator.names.map((name) => [name, () => create(name)]),
+      );
       await cluster.run(REPORTS_MS + this.#patienceMs / 10);
     }
     const named = (keyspaces?.present ?? []).map(({ keyspace }) => keyspace);
@@ -88,9 +91,19 @@ export class LimitPhases {
   async requireWayBack(): Promise<void> {
     const each = (what: string, act: (client: GreedyClient) => Promise<void>) =>
       this.#clients.map((client) => [`${what} in ${client.name}`, () => act(client)] as const);
-    await this.#succeed("I61", each("the deletion", (client) => client.cleanUp()), CLEAN_UP_FACTOR);
-    await this.#succeed("I61", each("a put", (client) => client.put(0, 0n)));
-    await this.#succeed("I61", each("a lease", (client) => client.grant(3_600)));
+    await this.#succeed(
+      "I61",
+      each("the deletion", (client) => client.cleanUp()),
+      CLEAN_UP_FACTOR,
+    );
+    await this.#succeed(
+      "I61",
+      each("a put", (client) => client.put(0, 0n)),
+    );
+    await this.#succeed(
+      "I61",
+      each("a lease", (client) => client.grant(3_600)),
+    );
   }
 
   /** One wrong clock ends no key early (I63). */

@@ -38,7 +38,9 @@ export function* exceedsDeletionLimit(
   return !writer.limits.allows(yield* bytesOfRanges(ranges, writer));
 }
 
-/** Stops above the limit. Single keys do not count, because the limit of the request covers them. */
+/**
+ * Stops above the limit. Single keys do not count, because the limit of the request covers them.
+ */
 function* bytesOfRanges(ranges: readonly KeyRange[], writer: RevisionWriter): Steps<number> {
   const scan = { limit: PAGE_ROWS, reverse: false, withValues: false };
   let bytes = 0;

@@ -13,7 +13,12 @@ function writerWith(loaded: readonly string[]) {
   const { rows, machine } = store;
   const limits = new LimitsTable(rows, machine.layout);
   const leases = new LeaseTable(rows, machine.layout, limits);
-  const writer = new RevisionWriter(rows, { ...machine.point, layout: machine.layout, leases, limits });
+  const writer = new RevisionWriter(rows, {
+    ...machine.point,
+    layout: machine.layout,
+    leases,
+    limits,
+  });
   rows.drive(writer.begin(loaded));
   rows.drive(writer.fetch());
   return { rows, writer };

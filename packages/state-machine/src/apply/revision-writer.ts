@@ -42,11 +42,7 @@ import { WorkMeter } from "./work-meter.ts";
 
 type RevisionLimits = Pick<
   StateMachineOptions,
-  | "resultBytesMax"
-  | "inlineBytesMax"
-  | "earlierBytesMax"
-  | "revisionDeletionsMax"
-  | "partDeletions"
+  "resultBytesMax" | "inlineBytesMax" | "earlierBytesMax" | "revisionDeletionsMax" | "partDeletions"
 >;
 
 /**
@@ -120,7 +116,10 @@ export class RevisionWriter implements RowSource {
     this.#history = new HistoryWriter(rows, start.layout, start.earlierBytesMax);
     this.leases = start.leases;
     this.keyIndex = start.keyIndex;
-    this.budget = new ResultBudget(start.resultBytesMax, () => this.limits.revisionBytes / VALUE_COPIES);
+    this.budget = new ResultBudget(
+      start.resultBytesMax,
+      () => this.limits.revisionBytes / VALUE_COPIES,
+    );
     this.deletionsMax = start.revisionDeletionsMax ?? REVISION_DELETIONS_MAX;
     this.limits = start.limits;
     this.#partDeletions = start.partDeletions ?? PART_DELETIONS;
@@ -302,7 +301,9 @@ export class RevisionWriter implements RowSource {
   takePartEnd(): boolean {
     const bytes = this.#deletedBytes + VALUE_COPIES * this.#copiedBytes;
     const isFull =
-      this.#deletions >= this.#partDeletions || !this.mayCopy || bytes > this.limits.revisionBytes / 4;
+      this.#deletions >= this.#partDeletions ||
+      !this.mayCopy ||
+      bytes > this.limits.revisionBytes / 4;
     if (isFull) this.beginPart();
     return isFull;
   }

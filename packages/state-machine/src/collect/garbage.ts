@@ -1,4 +1,12 @@
-import { type ByteString, isFullScan, needScan, type Revision, type Row, type Steps, toByteString } from "@holdfast/base";
+import {
+  type ByteString,
+  isFullScan,
+  needScan,
+  type Revision,
+  type Row,
+  type Steps,
+  toByteString,
+} from "@holdfast/base";
 import { type BlockEvent, BlockTable, readBlockEvent } from "../rows/block.ts";
 import { decodeCurrent } from "../rows/current-row.ts";
 import { decodeEarlierVersions } from "../rows/earlier-versions.ts";

@@ -193,8 +193,8 @@ const PAGE_ROWS = 1000;
 
 /**
  * Hashes all replicated state: {@link hashKvSteps} at the latest revision, then the sessions with
- * their results, the leases with their keys, the alarms, the users and roles, and the limits. Members that
- * applied the same entries have equal hashes.
+ * their results, the leases with their keys, the alarms, the users and roles, and the limits.
+ * Members that applied the same entries have equal hashes.
  */
 export function* hashStateSteps(
   point: StatePoint,

@@ -101,7 +101,9 @@ export class LeaseTable {
     return this.#leases.size;
   }
 
-  /** From this number of leases on, the state machine creates no further ones, except for claims. */
+  /**
+   * From this number of leases on, the state machine creates no further ones, except for claims.
+   */
   get countMax(): number {
     return Math.min(LEASES_MAX, this.#limits.items);
   }
@@ -336,7 +338,8 @@ export class LeaseTable {
     lease.keys += by;
     if (lease.keys === 0 && lease.isShared) this.#emptied.add(lease);
     const bytesOfKey = this.#limits.current === undefined ? 0 : longKeyBytes(key);
-    if (bytesOfKey > 0) lease.longKeyBytes = Math.max(0, (lease.longKeyBytes ?? 0) + by * bytesOfKey);
+    if (bytesOfKey > 0)
+      lease.longKeyBytes = Math.max(0, (lease.longKeyBytes ?? 0) + by * bytesOfKey);
     this.#changed.add(lease);
     const before = this.#knownKeys.get(id) ?? [];
     if (before.length + by !== lease.keys) return;

@@ -51,7 +51,9 @@ export class LimitsTable {
     if (bytes > this.revisionBytes) return false;
     if (bytes <= this.#heldBytesMax) return true;
     const [has, needs] = [Math.floor(this.#heldBytesMax / MIB), Math.ceil(bytes / MIB)];
-    throw TooLittleMemoryError.beyond(`writes of ${has} MiB, but an earlier one needs ${needs} MiB`);
+    throw TooLittleMemoryError.beyond(
+      `writes of ${has} MiB, but an earlier one needs ${needs} MiB`,
+    );
   }
 
   /** @throws TooLittleMemoryError if this process cannot hold this many leases and sessions */

@@ -70,7 +70,8 @@ export function* copyFailure(
   let bytes = 0;
   for (const put of puts) {
     bytes += (yield* writer.read(toByteString(put.key)))?.value.length ?? 0;
-    if (bytes > REVISION_COPIED_BYTES_MAX || !writer.limits.allows(VALUE_COPIES * bytes)) return tooMany;
+    if (bytes > REVISION_COPIED_BYTES_MAX || !writer.limits.allows(VALUE_COPIES * bytes))
+      return tooMany;
   }
   return undefined;
 }

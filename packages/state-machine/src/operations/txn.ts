@@ -87,7 +87,9 @@ function* applyTxn(txn: TxnOperation, writer: RevisionWriter): Steps<TxnResult |
   );
   const attached = new Map<bigint, number>();
   const failure =
-    failureOf(operations, (one) => (one.kind === "put" ? putFailure(one, writer, attached) : undefined)) ??
+    failureOf(operations, (one) =>
+      one.kind === "put" ? putFailure(one, writer, attached) : undefined,
+    ) ??
     failureOf(operations, (operation) => rangeFailureOf(operation, writer)) ??
     (copies.length > 0 ? yield* copyFailure(copies, writer) : undefined);
   if (failure !== undefined) return writer.failed(failure);

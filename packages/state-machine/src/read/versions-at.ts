@@ -1,4 +1,11 @@
-import { type ByteString, isFullScan, needScan, pauseIfDue, type Revision, type Steps } from "@holdfast/base";
+import {
+  type ByteString,
+  isFullScan,
+  needScan,
+  pauseIfDue,
+  type Revision,
+  type Steps,
+} from "@holdfast/base";
 import type { KeyScan } from "../key-index/key-index.ts";
 import { type CurrentRecord, decodeCurrent } from "../rows/current-row.ts";
 import { earlierVersionAt } from "../rows/earlier-versions.ts";

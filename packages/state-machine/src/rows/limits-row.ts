@@ -6,7 +6,12 @@ const VERSION = 1;
 const BYTES_MAX = 1 + 2 * 8;
 
 export function encodeLimits({ revisionBytes, items }: KeyspaceLimits): Uint8Array {
-  return new RowEncoder().begin(BYTES_MAX).byte(VERSION).varint(revisionBytes).varint(items).finish();
+  return new RowEncoder()
+    .begin(BYTES_MAX)
+    .byte(VERSION)
+    .varint(revisionBytes)
+    .varint(items)
+    .finish();
 }
 
 /** @throws DamagedRowError on bytes that {@link encodeLimits} never makes */

@@ -8,9 +8,9 @@ import type { RowLayout } from "./row-layout.ts";
  * Converts a row of a backup into a row of the new cluster; `undefined` if the new cluster must not
  * have it.
  *
- * Sessions, alarms and limits end with the old cluster. `bumpRevision` is added to the revision, and unless
- * it is 0, all earlier revisions are compacted. If the old cluster wrote fewer revisions than that
- * after the backup, clients that watched it get an error instead of missing changes.
+ * Sessions, alarms and limits end with the old cluster. `bumpRevision` is added to the revision,
+ * and unless it is 0, all earlier revisions are compacted. If the old cluster wrote fewer revisions
+ * than that after the backup, clients that watched it get an error instead of missing changes.
  * `secret` replaces the key that signs tokens.
  */
 export function restoredRow(

@@ -66,7 +66,11 @@ test("the limits outlast a restart, and their row never changes", () => {
 
 test("a transaction copies no more than half of the limit", () => {
   const store = limited([put("a", "v".repeat(1_600)), put("b", "v".repeat(1_600)), put("c", "v")]);
-  const copy = (...keys: string[]) => txn([], keys.map((key) => put(key, "", { ignoreValue: true })));
+  const copy = (...keys: string[]) =>
+    txn(
+      [],
+      keys.map((key) => put(key, "", { ignoreValue: true })),
+    );
 
   expect(store.do(copy("a", "b"))).toMatchObject({ kind: "txn" });
   expect(store.do(copy("a", "b", "c"))).toMatchObject(refused("too-many-copies"));
@@ -74,7 +78,13 @@ test("a transaction copies no more than half of the limit", () => {
 
 test("a write that would sort more than half of the limit is applied without a result", () => {
   const store = limited([put("a", "v".repeat(2_000)), put("b", "v".repeat(2_000))]);
-  const sorted = range({ from: "a", to: "c", sortTarget: "value", sortOrder: "ascend", keysOnly: true });
+  const sorted = range({
+    from: "a",
+    to: "c",
+    sortTarget: "value",
+    sortOrder: "ascend",
+    keysOnly: true,
+  });
 
   expect(store.do(txn([], [put("z"), sorted]))).toMatchObject({ kind: "answer-gone", revision: 4 });
 });
@@ -155,7 +165,9 @@ test("leases and sessions stop at the limit", () => {
 test("claims have a reserve beyond the limit of leases and the alarm", () => {
   const store = limited([1n, 2n, 3n, 4n].map(grant));
   const random = new SeededRandom(1);
-  const [lease = 0n, ...others] = Array.from({ length: RESERVED_CLAIMS_MAX + 1 }, () => claimId(random));
+  const [lease = 0n, ...others] = Array.from({ length: RESERVED_CLAIMS_MAX + 1 }, () =>
+    claimId(random),
+  );
   store.do(NOSPACE);
 
   const results = store.send([
@@ -176,7 +188,9 @@ test("keys that are larger than a scan are counted, deleted and collected", () =
   expect(keysIn(store)).toMatchObject({ count: 4 });
 
   expect(store.do(del("k", "l"))).toMatchObject({ deleted: 4 });
-  expect(store.range({ from: "k", to: "l", countOnly: true, revision: 5 })).toMatchObject({ count: 4 });
+  expect(store.range({ from: "k", to: "l", countOnly: true, revision: 5 })).toMatchObject({
+    count: 4,
+  });
   store.do(put("last"));
   store.do({ kind: "compact", revision: store.machine.revision });
   store.collect();

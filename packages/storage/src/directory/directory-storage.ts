@@ -135,7 +135,16 @@ export class DirectoryStorage implements NodeStorage {
     const sizes = scaled(directory === "" ? LEVEL_SIZES : KEYSPACE_SIZES, this.#parts.memoryScale);
     this.#checkWriter();
     const disk = await StoreDisk.open(
-      { path, reserveBytes, volumeBytes, clock, logger, faults, sizes, checkWriter: () => this.#checkWriter() },
+      {
+        path,
+        reserveBytes,
+        volumeBytes,
+        clock,
+        logger,
+        faults,
+        sizes,
+        checkWriter: () => this.#checkWriter(),
+      },
       this.#shared,
     );
     disk.space.follow(this.space);

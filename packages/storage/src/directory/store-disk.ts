@@ -95,7 +95,15 @@ export class StoreDisk implements ReplicaDisk {
     const files = faults?.wrap(checked) ?? checked;
     const shared = ofNode ?? (await openSharedDisk(files, logger));
     const usualSegmentBytes = segmentBytesFor(await files.freeBytes());
-    const wal = { ...sizes, files, directory: "wal", usualSegmentBytes, reserveBytes, logger, clock };
+    const wal = {
+      ...sizes,
+      files,
+      directory: "wal",
+      usualSegmentBytes,
+      reserveBytes,
+      logger,
+      clock,
+    };
     const { log, recovered } = await WriteAheadLog.open(wal);
     logger.info({ durability: files.durability, directory: path }, "log opened");
     return new StoreDisk(parts, files, shared, { log, recovered });

@@ -50,8 +50,8 @@ const WARNED_BYTES_MAX = 5 * 1024 * MIB;
 
 /**
  * Reports a full disk while there is still room to delete (decision 16): if the free space is below
- * the reserve and its margin, or if the log has no next segment when half of the current one is used. Creates the reserved
- * space when there is enough free space.
+ * the reserve and its margin, or if the log has no next segment when half of the current one is
+ * used. Creates the reserved space when there is enough free space.
  */
 export class DiskSpaceMonitor {
   /** A smaller keyspace may use half of the margin, so it outlasts the one that fills the disk. */

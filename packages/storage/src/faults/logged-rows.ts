@@ -19,7 +19,10 @@ export class LoggedRows {
 
   /** The size of the keys and values of all rows. */
   get size(): number {
-    this.#size ??= [...this.rows()].reduce((sum, [key, { length }]) => sum + key.length + length, 0);
+    this.#size ??= [...this.rows()].reduce(
+      (sum, [key, { length }]) => sum + key.length + length,
+      0,
+    );
     return this.#size;
   }
 

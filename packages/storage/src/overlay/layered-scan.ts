@@ -1,4 +1,11 @@
-import { type ByteString, emptyBytes, isFullScan, type Row, type RowScan, scannedBytes } from "@holdfast/base";
+import {
+  type ByteString,
+  emptyBytes,
+  isFullScan,
+  type Row,
+  type RowScan,
+  scannedBytes,
+} from "@holdfast/base";
 import type { KeyCursor } from "../sorted-keys.ts";
 import { findInMemory, type Layers, rowKeyOf } from "./generation.ts";
 

@@ -165,8 +165,8 @@ export class SegmentFiles {
   }
 
   /**
-   * Returns a file of at least `bytesMin` for the segment `number`. Uses a spare, or waits until one
-   * can be created.
+   * Returns a file of at least `bytesMin` for the segment `number`. Uses a spare, or waits until
+   * one can be created.
    */
   async take(number: number, bytesMin = 0): Promise<Segment> {
     const { files, directory, segmentBytes } = this.#options;

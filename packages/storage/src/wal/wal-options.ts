@@ -45,7 +45,9 @@ export interface WriteAheadLogOptions {
 export interface WalStats {
   readonly frames: number;
   readonly segments: number;
-  /** Whether the next segment exists already. If not, a full disk can stop the log (decision 16). */
+  /**
+   * Whether the next segment exists already. If not, a full disk can stop the log (decision 16).
+   */
   readonly spareReady: boolean;
   /** The size of the log's index in memory: places of frames, not of single entries. */
   readonly places: number;

@@ -230,7 +230,8 @@ export class WriteAheadLog {
   /** The size of a segment's first frame, with room for a larger membership in the same append. */
   #segmentFrameBytes(): number {
     return (
-      frameBytes(encodedSegmentRecordSize(this.#segmentRecord(this.#options.segmentBytes))) + SECTOR_BYTES
+      frameBytes(encodedSegmentRecordSize(this.#segmentRecord(this.#options.segmentBytes))) +
+      SECTOR_BYTES
     );
   }
 

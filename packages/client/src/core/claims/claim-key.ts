@@ -1,7 +1,9 @@
 import { type Random, toByteString } from "@holdfast/protocol/runtime";
 
 const SLASH = 0x2f;
-/** The 27 high bits of the ids from {@link localClaimId}. They begin with the mark of all claims. */
+/**
+ * The 27 high bits of the ids from {@link localClaimId}. They begin with the mark of all claims.
+ */
 const LOCAL_MARK = 0x486_f6c6n;
 const RANDOM_BITS = 36n;
 
