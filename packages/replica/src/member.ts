@@ -33,8 +33,9 @@ import type { ConfiguredNode, PeerNetwork } from "./ports/peer-network.ts";
 import { NodeSession } from "./propose/node-session.ts";
 import { Proposer } from "./propose/proposer.ts";
 import { PhaseTimes } from "./propose/request-phases.ts";
-import type { ArchivePoint } from "./replica-api.ts";
+import type { ArchivePoint, ReplicaCall } from "./replica-api.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
+import type { BackupSnapshot } from "./snapshot/backup-snapshots.ts";
 import { Snapshots } from "./snapshot/snapshots.ts";
 
 /**
@@ -208,6 +209,11 @@ export class Member {
     return settled?.term === term
       ? { clusterId: this.#parts.clusterId, isLeader, ...settled }
       : undefined;
+  }
+
+  async openBackup(call: ReplicaCall): Promise<BackupSnapshot> {
+    if (!this.hasJoined) await this.readIndex.wait(call);
+    return this.state.openBackup(call.deadline);
   }
 
   get memory(): ReplicaMemory {

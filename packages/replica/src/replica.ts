@@ -341,11 +341,8 @@ export class Replica implements ReplicaApi {
     return this.#serving()?.clusterClock;
   }
 
-  async openBackup(call: ReplicaCall): Promise<BackupSnapshot> {
-    const member = this.#serving();
-    if (member === undefined) return this.#notServing();
-    if (!member.hasJoined) await member.readIndex.wait(call);
-    return member.state.openBackup(call.deadline);
+  openBackup(call: ReplicaCall): Promise<BackupSnapshot> {
+    return this.#serving()?.openBackup(call) ?? this.#notServing();
   }
 
   /** For an archive of the log; see {@link Member.archivePoint}. */

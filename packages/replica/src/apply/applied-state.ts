@@ -163,11 +163,8 @@ export class AppliedState {
     });
     store.onDurable((index) => {
       observe.stateWritten(store.stats().lastFlushMs / 1000);
-      core.enqueue({
-        kind: "state-durable",
-        index,
-        isDiskTight: isDiskTight(parts.diskSpace ?? {}),
-      });
+      const isTight = isDiskTight(parts.diskSpace ?? {});
+      core.enqueue({ kind: "state-durable", index, isDiskTight: isTight });
     });
     store.onFailure(fail);
   }

@@ -73,7 +73,7 @@ test("a full disk is logged once, with the path, the free space, the reserve and
   await look();
   expect({ changes, last: lines.at(-1) }).toEqual({
     changes: 2,
-    last: "info there is disk space again: writes are accepted",
+    last: "info there is disk space again",
   });
 });
 

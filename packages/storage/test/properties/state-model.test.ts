@@ -182,9 +182,11 @@ function scanned(
   const keys = [...model.keys()].filter((one) => one >= from && one < to).sort();
   if (reverse === true) keys.reverse();
   const values = keys.map((one) => (keysOnly === true ? "" : model.get(one)));
+  const bytesBefore = (at: number) =>
+    [...keys.slice(0, at), ...values.slice(0, at)].join("").length;
   return keys
     .map((one, at) => `${one}=${values[at]}`)
-    .filter((_, at) => at < limit && values.slice(0, at).join("").length < bytesMax);
+    .filter((_, at) => at < limit && bytesBefore(at) < bytesMax);
 }
 
 function shown(
