@@ -73,7 +73,7 @@ export class ExtremeClient {
       (failure: unknown) => codeOf(failure) ?? Promise.reject(failure),
     );
     // A refusal can come at once, and a client that spins takes the CPU from the nodes.
-    if (code === "NO_QUORUM") await setTimeout(500);
+    if (code !== "OK") await setTimeout(500);
     this.outcomes.set(`${name}: ${code}`, (this.outcomes.get(`${name}: ${code}`) ?? 0) + 1);
   }
 
