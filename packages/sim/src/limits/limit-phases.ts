@@ -17,7 +17,8 @@ const DAY_MS = 86_400_000;
 const REPORTS_MS: Millis = 12_000;
 /** The deletions take this many times as long as a cluster may need to settle. */
 const CLEAN_UP_FACTOR = 4;
-const LASTING = { prefix: "lasting/", ttlSeconds: 7 * 86_400, everyMs: 4_000 };
+/** Keys with the same time to live share a lease, and a right date would hide a wrong one. */
+const LASTING = { prefix: "lasting/", days: [4, 8, 16], everyMs: 8_000 };
 
 /**
  * Runs with small memory budgets, small disks and a wrong wall clock (decision 81). That no member
@@ -69,12 +70,14 @@ export class LimitPhases {
     if (dice.chance(0.5)) this.#every(8_000, () => this.#takeSpace());
     // A lone node cannot know that its clock is wrong.
     if (plan.nodes === 1) return;
-    this.#writeLastingKeys();
+    for (const days of LASTING.days) this.#writeLastingKeys(days);
     const wrong = dice.pick(machines) as Machine;
-    this.#every(5_000, () => {
-      wrong.wallClockOffsetMs = dice.pick([-30, 0, 30, 30]) * DAY_MS;
+    const jump = (): void => {
+      wrong.wallClockOffsetMs = dice.pick([-30, -30, 0, 30, 30]) * DAY_MS;
       marks.hit("wall clock jumped");
-    });
+    };
+    jump();
+    this.#every(5_000, jump);
     this.#every(500, () => {
       if (leaderOf(machines)?.wallClockOffsetMs) marks.hit("leader with a wrong clock");
     });
@@ -139,12 +142,12 @@ export class LimitPhases {
       disk.foreignBytes = bytes;
   }
 
-  #writeLastingKeys(): void {
+  #writeLastingKeys(days: number): void {
     const client = this.#connect();
     let count = 0;
     this.#every(LASTING.everyMs, () => {
-      const key = `${LASTING.prefix}${count++}`;
-      client.put(key, "", { ttlSeconds: LASTING.ttlSeconds }).then(
+      const key = `${LASTING.prefix}${days}/${count++}`;
+      client.put(key, "", { ttlSeconds: (days * DAY_MS) / 1000 }).then(
         () => this.#lasting.push(key),
         () => undefined,
       );
