@@ -181,6 +181,7 @@ export class QuotaWatch {
   #engineCompacted = { at: Number.NEGATIVE_INFINITY, tookMs: 0 };
   #historyCompactedAt: Millis = Number.NEGATIVE_INFINITY;
   #isProposing = false;
+  #isStopped = false;
   #cancel: Cancel = () => undefined;
 
   constructor(parts: QuotaWatchParts) {
@@ -195,6 +196,7 @@ export class QuotaWatch {
   }
 
   stop(): void {
+    this.#isStopped = true;
     this.#cancel();
   }
 
@@ -294,10 +296,11 @@ export class QuotaWatch {
     const { state, logger } = this.#parts;
     const isDone = state.machine.collected <= this.#freedUpTo;
     if (isDone || this.#compacting !== undefined || this.#isEngineResting()) return;
-    // The next check tries again. The engine may be closing.
-    this.#compactEngine().catch((failure: unknown) =>
-      logger.warn({ why: messageOf(failure) }, "could not free the disk space of deleted rows"),
-    );
+    // The next check tries again.
+    this.#compactEngine().catch((failure: unknown) => {
+      if (this.#isStopped) return;
+      logger.warn({ why: messageOf(failure) }, "could not free the disk space of deleted rows");
+    });
   }
 
   #compactEngine(): Promise<void> {
