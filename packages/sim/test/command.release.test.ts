@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from "vitest";
 
 const COMMAND_PATH = fileURLToPath(new URL("../dist/command/main.js", import.meta.url));
 /** A simulated violation within a few seconds. */
-const FAILING = ["--seed", "16", "--mutant", "a-new-leader-expires-all-leases"];
+const FAILING = ["--seed", "4", "--mutant", "a-new-leader-expires-all-leases"];
 
 function sim(...args: readonly string[]) {
   const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND_PATH, ...args], {

@@ -17,7 +17,13 @@ export function memoryOf(slot: number, { writeBytes, nodes }: Plan): Partial<Rep
   if (writeBytes === 0) return {};
   const factor = nodes === 1 ? 1 : (MEMORY_FACTORS[slot % MEMORY_FACTORS.length] ?? 1);
   const writeBytesMax = factor * writeBytes;
-  return { writeBytesMin: writeBytes, writeBytesMax, heldBytesMax: 3 * writeBytesMax };
+  return {
+    writeBytesMin: writeBytes,
+    writeBytesMax,
+    heldBytesMax: 3 * writeBytesMax,
+    // Like a real entry, it must fit into a segment.
+    entryBytesMax: SEGMENT_BYTES / 2,
+  };
 }
 
 /** Gives a plan small and unequal memory budgets, and small disks. Its members do not change. */
