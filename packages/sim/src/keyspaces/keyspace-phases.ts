@@ -1,4 +1,4 @@
-import { codeOf, type Millis, messageOf } from "@holdfast/base";
+import { type Millis, messageOf } from "@holdfast/base";
 import type { OpenReplica } from "@holdfast/node";
 import {
   QUIET_MS as BACKUP_QUIET_MS,
@@ -167,10 +167,6 @@ export class KeyspacePhases {
     ])();
   }
 
-  get #hasShortLog(): boolean {
-    return this.#cluster.plan.raft.retainBytesMax < SHORT_LOG.bytes;
-  }
-
   /** All nodes together must keep the rate limit of a keyspace (I49). */
   async #requireRateLimit(tenant: Present): Promise<void> {
     const { timeline, marks } = this.#cluster;
@@ -207,10 +203,8 @@ export class KeyspacePhases {
         ),
       );
     });
-    // With a log of a few KiB, even these writers must wait for the new member (decision 11).
-    const failed = failures.filter((one) => !this.#hasShortLog || codeOf(one) !== "OVERLOADED");
-    ensure(failed.length === 0, "I50", () => {
-      return `a write failed while ${keyspace.name} left ${leaving.name}: ${messageOf(failed[0])}`;
+    ensure(failures.length === 0, "I50", () => {
+      return `a write failed while ${keyspace.name} left ${leaving.name}: ${messageOf(failures[0])}`;
     });
     this.#cluster.marks.hit("replica moved under load");
     await this.requirePlacement();
@@ -248,9 +242,8 @@ export class KeyspacePhases {
   ) {
     const cluster = this.#cluster;
     const counts = { written: 0, failures: [] as unknown[] };
-    let end = this.#hasShortLog
-      ? cluster.timeline.now + SHORT_LOG.loadMs
-      : Number.POSITIVE_INFINITY;
+    const isShort = cluster.plan.raft.retainBytesMax < SHORT_LOG.bytes;
+    let end = isShort ? cluster.timeline.now + SHORT_LOG.loadMs : Number.POSITIVE_INFINITY;
     const loops = machines.map(async (machine, writer) => {
       while (cluster.timeline.now < end) {
         await clients.callers.putUnique(writer, CALL_MS, machine).then(
