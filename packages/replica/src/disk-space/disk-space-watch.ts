@@ -93,7 +93,7 @@ export class DiskSpaceWatch {
     return this.#parts.diskSpace.diskFullReason;
   }
 
-  /** While this leader refuses puts: a voter whose disk is a reason. */
+  /** A voter whose full disk makes this leader refuse puts. */
   get fullVoter(): MemberId | undefined {
     if (this.proposalPolicy !== "refuse") return undefined;
     return this.diskFullReason === undefined ? this.#fullFollower() : this.#parts.self;

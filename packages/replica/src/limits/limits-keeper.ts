@@ -16,7 +16,7 @@ export interface LimitsKeeperParts extends MemberContext {
   readonly budgets: { readonly shares: number };
 }
 
-/** All replicas of a node together may use the memory of this many largest writes at once. */
+/** The number of writes of the maximum size that all replicas of a node may apply at once. */
 const LARGEST_WRITES = 2;
 const PROPOSAL_MS: Millis = 10_000;
 const RETRY_MS: Millis = 500;

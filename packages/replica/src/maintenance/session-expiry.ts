@@ -19,7 +19,7 @@ export const EXPIRE_MAX = 256;
 const CHECK_MS_MAX = 10_000;
 /**
  * From this share of the limit on, a session ends if it was idle since the last check. Vanished
- * clients must not keep others out for an hour, and a living one opens another session.
+ * clients must not keep others out for an hour, and a live client opens another session.
  */
 const CROWDED_SHARE = 0.9;
 const PROPOSAL_MS = 10_000;

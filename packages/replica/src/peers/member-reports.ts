@@ -45,7 +45,7 @@ const TIMEOUT_MS: Millis = 5_000;
 export class MemberReports {
   readonly #parts: MemberReportsParts;
   readonly #reports = new Map<MemberId, MemberReport>();
-  /** The members that a request waits for, and whether another request must follow. */
+  /** The members that have not answered yet, and whether this node must ask each one again. */
   readonly #asked = new Map<MemberId, boolean>();
   #cancel: Cancel | undefined;
 

@@ -50,7 +50,7 @@ function* mergeSteps<Item>(
   return merged;
 }
 
-/** Fewer found keys are not worth reducing, unless they are long. */
+/** The search reduces its results only from this many keys on, or if the keys are long. */
 const WORTH_CUTTING = 8_000;
 const NO_BYTES: Uint8Array = emptyBytes();
 

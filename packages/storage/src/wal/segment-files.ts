@@ -67,7 +67,7 @@ const MIB = 1024 * 1024;
  * marker as the new one, `take` first fills the file with zeros (decision 14).
  */
 export class SegmentFiles {
-  /** The size of spares. */
+  /** The size of a spare segment, in bytes. */
   readonly usualBytes: number;
   readonly #options: SegmentFilesOptions;
   readonly #spares: Spare[] = [];
