@@ -42,3 +42,9 @@ test("a light writer is not refused while a member with a tiny log installs its 
 
   expect(run.violation, violationReport(run)).toBeUndefined();
 });
+
+test("a client on a slow link renews the lease of its lock in time", async () => {
+  const run = await runSeed({ seed: 1798825704034, settle });
+
+  expect(run.violation, violationReport(run)).toBeUndefined();
+});

@@ -61,7 +61,7 @@ export class Lease implements AsyncDisposable {
   readonly #ports: LeasePorts;
   readonly #lost = new AbortController();
   /** The time until which the lease cannot expire. */
-  #livesUntil: Millis;
+  #livesUntil: Millis = 0;
   #cancelRenewal: Cancel | undefined;
   #cancelEnd: Cancel | undefined;
   #isOver = false;
@@ -76,9 +76,7 @@ export class Lease implements AsyncDisposable {
     this.id = granted.id;
     this.ttlSeconds = granted.ttlSeconds;
     this.#ports = ports;
-    this.#livesUntil = granted.requestedAt + this.#ttlMs;
-    this.#expectEnd();
-    this.#renewAfter(this.#ttlMs / RENEWALS_PER_TTL);
+    this.#extendFrom(granted.requestedAt);
   }
 
   /** Aborted when the lease may have ended, and by `revoke` and `abandon`; `reason` says why. */
@@ -142,6 +140,16 @@ export class Lease implements AsyncDisposable {
     return this.ttlSeconds * 1000;
   }
 
+  /** Call this when the cluster has answered the grant or renewal that was sent at `askedAt`. */
+  #extendFrom(askedAt: Millis): void {
+    const tookMs = this.#ports.clock.now() - askedAt;
+    this.#livesUntil = askedAt + this.#ttlMs;
+    this.#expectEnd();
+    // On a slow link, the next renewal starts early enough to take twice as long as this request.
+    const latestMs = Math.max(0, this.#ttlMs - tookMs - 2 * tookMs);
+    this.#renewAfter(Math.min(this.#ttlMs / RENEWALS_PER_TTL, latestMs));
+  }
+
   #renewAfter(delayMs: Millis): void {
     this.#cancelRenewal = this.#ports.clock.timer(delayMs, () => void this.#renew());
   }
@@ -159,9 +167,7 @@ export class Lease implements AsyncDisposable {
       if (result.kind === "failed") return this.#renewAfter(RETRY_MS);
       const ttlSeconds = result.kind === "lease-renew" ? (result.ttls[0] ?? 0) : 0;
       if (ttlSeconds <= 0) return this.#end("the cluster has ended the lease");
-      this.#livesUntil = askedAt + this.#ttlMs;
-      this.#expectEnd();
-      this.#renewAfter(this.#ttlMs / RENEWALS_PER_TTL);
+      this.#extendFrom(askedAt);
     } catch (failure) {
       if (!(failure instanceof RequestError)) throw failure;
       if (!this.#isOver) this.#renewAfter(RETRY_MS);

@@ -8,6 +8,7 @@ import {
   objectOf,
   type RestorePoint,
   readHistories,
+  readHistory,
   runDrill,
   SkippedRevisionError,
   TIME_ERROR_MS_MAX,
@@ -250,8 +251,11 @@ export class BackupChecker {
   ): Promise<void> {
     const histories = await readHistories(this.host.store, hexId(replica.status().clusterId ?? 0));
     const problems: string[] = [];
-    for (const history of histories.toReversed()) {
+    for (const listed of histories.toReversed()) {
       try {
+        // The drill of another history can take longer than the retention.
+        const history =
+          problems.length === 0 ? listed : await readHistory(this.host.store, listed.id);
         if ((await this.restore(history, {})).includes(record))
           return await this.#drill(history, replica, revision);
         problems.push(`${history.id} has the data of another cluster`);
