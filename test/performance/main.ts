@@ -1,6 +1,7 @@
 import { measureEmbedded } from "./embedded.ts";
 import { measureGrowth } from "./growth.ts";
 import { measureIdleKeyspaces, measureIsolation, measureScaling } from "./keyspaces.ts";
+import { measureLargeData } from "./large-data.ts";
 import { measureCore, measureHostileClients, measureLimits } from "./limits.ts";
 import { checkNumbers, type Given, OPTIONS, parse, UsageError } from "./options.ts";
 import { measureOverload } from "./overload/measure-overload.ts";
@@ -26,6 +27,12 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     ],
     baseline: baselineOf,
     run: measureStore,
+  },
+  data: {
+    about: "large values, restarts and disk space, against a checkout of 0.2.0 and etcd",
+    options: ["vs", "only", "rounds", "seconds", "without-etcd"],
+    baseline: baselineOf,
+    run: measureLargeData,
   },
   growth: {
     about: "how the cost grows with values, keys, watchers and nodes",

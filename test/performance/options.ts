@@ -28,6 +28,7 @@ export const OPTIONS = {
   clients: { type: "string", value: "N", help: "the number of clients (default 200)" },
   node: { type: "string", value: "FILE", help: "the Node.js that runs the nodes" },
   seed: { type: "string", value: "N", help: "repeats the random choices of an earlier run" },
+  "without-etcd": { type: "boolean", help: "measures only the two checkouts" },
   "without-auth": { type: "boolean", help: "leaves authentication off" },
   help: { type: "boolean", help: "prints this text" },
 } as const;

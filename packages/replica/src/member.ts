@@ -16,6 +16,7 @@ import { SlowDiskWatch } from "./disk-space/slow-disk-watch.ts";
 import { StallWatch } from "./disk-space/stall-watch.ts";
 import { MemberLeases } from "./leases/member-leases.ts";
 import { MemberLevels } from "./levels/member-levels.ts";
+import { separateValues } from "./levels/value-separation.ts";
 import { LimitsKeeper, limitsOf } from "./limits/limits-keeper.ts";
 import type { MemberContext } from "./member-context.ts";
 import { MembershipAdmin } from "./membership/membership-admin.ts";
@@ -106,6 +107,8 @@ export class Member {
   readonly #parts: MemberParts;
   readonly #reports: MemberReports;
   readonly #limits: LimitsKeeper;
+  /** The last engine that was allowed to use value files. */
+  #separating: Engine | undefined;
   readonly #network: PeerNetwork;
   readonly #logReader: LogReader;
   readonly #logWriter: LogWriter;
@@ -447,9 +450,16 @@ export class Member {
     this.readIndex.appliedTo(index);
     this.#peers.appliedTo(index);
     this.#limits.advanced(applied.term);
+    if (this.#separating !== this.state.files.engine) this.#separateValues(index);
     if (!this.ownMembership.isRemovedAt(index)) return;
     this.admin.removed();
     this.#parts.removed();
+  }
+
+  #separateValues(applied: LogIndex): void {
+    const { engine } = this.state.files;
+    const { membership, membershipIndex } = this.core.status();
+    if (membershipIndex <= applied && separateValues(engine, membership)) this.#separating = engine;
   }
 
   /** The log now continues from the snapshot. */

@@ -105,7 +105,8 @@ const EVENTS_SHOWN = 60;
 /** The command that repeats a run. */
 export function replayOf({ seed, plan }: RunResult): string {
   const faults = plan.faultsMs === FAULTS_MS_DEFAULT ? "" : ` --faults-ms ${plan.faultsMs}`;
-  return `npm run sim -- --seed ${seed}${flagOf(plan)}${faults}`;
+  const values = plan.values === undefined ? "" : " --values";
+  return `npm run sim -- --seed ${seed}${flagOf(plan)}${values}${faults}`;
 }
 
 /** Describes a violation, with the last events and the command that repeats the run. */

@@ -6,6 +6,7 @@ import { withKeyspaces } from "./plan/keyspace-plan.ts";
 import { withLimits } from "./plan/limits-plan.ts";
 import { withOperator } from "./plan/operator-plan.ts";
 import { drawPlan, type Plan } from "./plan/plan.ts";
+import { withValueFiles } from "./plan/values-plan.ts";
 import type { Settle } from "./settling.ts";
 import { type RecordedFault, SimulatedCluster } from "./simulated-cluster.ts";
 import { type FoundViolation, foundViolation } from "./violation.ts";
@@ -29,6 +30,8 @@ export interface RunSettings {
   readonly hasOperator?: boolean | undefined;
   /** Whether the machines have little memory and small disks, which clients use up. */
   readonly hasLimits?: boolean | undefined;
+  /** Whether the states keep values in value files. It combines with the other settings. */
+  readonly hasValueFiles?: boolean | undefined;
   /** Changes the plan of the seed. */
   readonly adjust?: ((plan: Plan) => Plan) | undefined;
   /** Receives each event as text. */
@@ -64,17 +67,15 @@ export interface RunResult {
 export function planOf(
   seed: number,
   faultsMs: Millis = FAULTS_MS_DEFAULT,
-  {
-    hasKeyspaces,
-    hasOperator,
-    hasLimits,
-  }: Pick<RunSettings, "hasKeyspaces" | "hasOperator" | "hasLimits"> = {},
+  kind: Pick<RunSettings, "hasKeyspaces" | "hasOperator" | "hasLimits" | "hasValueFiles"> = {},
 ): Plan {
-  const dice = new RandomStreams(seed).stream("plan");
-  const plan = drawPlan(dice, faultsMs);
-  if (hasLimits) return withLimits(plan, dice);
-  if (hasOperator) return withOperator(plan, dice);
-  return hasKeyspaces ? withKeyspaces(plan, dice) : plan;
+  const streams = new RandomStreams(seed);
+  const dice = streams.stream("plan");
+  const drawn = drawPlan(dice, faultsMs);
+  const plan = kind.hasValueFiles ? withValueFiles(drawn, streams.stream("values")) : drawn;
+  if (kind.hasLimits) return withLimits(plan, dice);
+  if (kind.hasOperator) return withOperator(plan, dice);
+  return kind.hasKeyspaces ? withKeyspaces(plan, dice) : plan;
 }
 
 /** Simulates one cluster. The seed and the settings determine the whole run. */

@@ -23,6 +23,12 @@ export interface Engine extends EngineReads {
    * it keeps. Calls do not overlap, and none follows a failed one.
    */
   writeDurably(changes: Iterable<RowChange>): Promise<void>;
+  /**
+   * Allows value files for the large rows with this prefix (decision 84). Versions before 0.3.0
+   * cannot read the state afterwards. The keys of these rows have at most 255 bytes, and none of
+   * their earlier values begins with the byte 255. Absent if the engine has no value files.
+   */
+  separateValues?(prefix: ByteString): void;
   /** Takes a snapshot of all rows synchronously. It keeps deleted rows on disk: close it soon. */
   snapshot(): EngineSnapshot;
   /** The approximate size on disk. */
@@ -47,7 +53,7 @@ export interface Engine extends EngineReads {
    */
   readonly isReopening?: boolean;
   /**
-   * The total time that synchronous reads have spent in calls that can wait for the disk, in ms.
+   * The total time that synchronous reads have waited for the disk, in ms.
    * Absent if all their time counts.
    */
   readonly waitedMs?: number | undefined;

@@ -66,6 +66,8 @@ export {
   TooManyViewsError,
   ViewExpiredError,
 } from "./storage-errors.ts";
+export { ValueEngine } from "./values/value-engine.ts";
+export { VALUE_LIMITS, type ValueLimits } from "./values/value-options.ts";
 export {
   LogCompactedError,
   LogDamagedError,

@@ -13,13 +13,13 @@ export class DirectoryLockedError extends HoldfastError {
   }
 }
 
-/** LevelDB's files are damaged. The member must be rebuilt from the others. */
+/** LevelDB's files or the value files are damaged. The member must be rebuilt from the others. */
 export class StateDamagedError extends DamagedStoreError {
   readonly code = "STATE_DAMAGED";
   readonly outcome = "not-applied";
 
   constructor(directory: string, options: { readonly cause: unknown }) {
-    super(`${directory} has damaged LevelDB files: ${innermostMessage(options.cause)}`, options);
+    super(`${directory} has damaged files: ${innermostMessage(options.cause)}`, options);
   }
 }
 

@@ -40,6 +40,7 @@ export class WatchedFiles implements Files {
       name: file.name,
       size: () => file.size(),
       readAt: (offset, length) => file.readAt(offset, length),
+      readAtSync: (offset, length) => file.readAtSync(offset, length),
       async writeAt(offset, bytes) {
         before({ kind: "write", path, offset, bytes });
         await file.writeAt(offset, bytes);

@@ -18,6 +18,7 @@ import {
   type StateDirectories,
 } from "@holdfast/storage";
 import type { CoreLoop } from "../consensus/core-loop.ts";
+import { separateValues } from "../levels/value-separation.ts";
 import type { SnapshotObserver } from "../ports/observers.ts";
 import type { SnapshotAnswer } from "../ports/peer-messages.ts";
 import type { PeerNetwork, SnapshotSource } from "../ports/peer-network.ts";
@@ -242,6 +243,7 @@ class Transfer {
     const { openEngine, network, directories, eventLoop } = this.#parts;
     const engine = await openEngine(directory);
     try {
+      separateValues(engine, this.wanted.meta.membership);
       this.#source = network.snapshotSource(this.wanted.from);
       // Each batch costs a sync, so it is as large as the memory allows.
       const batchBytes = Math.max(

@@ -56,6 +56,7 @@ export class DiskFaults {
       name: file.name,
       size: () => file.size(),
       readAt: (offset, length) => file.readAt(offset, length),
+      readAtSync: (offset, length) => file.readAtSync(offset, length),
       writeAt: async (offset, bytes) => {
         await write();
         // A full disk still accepts writes to space that the file has.

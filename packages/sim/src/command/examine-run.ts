@@ -29,6 +29,7 @@ export interface Examination {
   readonly hasKeyspaces: boolean;
   readonly hasOperator: boolean;
   readonly hasLimits: boolean;
+  readonly hasValueFiles: boolean;
   readonly isVerbose: boolean;
   /** The file for the plan of a simpler run. */
   readonly shrink: string | undefined;
@@ -72,6 +73,7 @@ function runFirst({
   hasKeyspaces,
   hasOperator,
   hasLimits,
+  hasValueFiles,
   isVerbose,
 }: Examination) {
   const settings = { settle, listener: isVerbose ? print : undefined };
@@ -86,6 +88,7 @@ function runFirst({
     seed: seed ?? 0,
     hasKeyspaces: hasKeyspaces || planted?.hasKeyspaces,
     hasLimits: hasLimits || planted?.hasLimits,
+    hasValueFiles: hasValueFiles || planted?.hasValueFiles,
     hasOperator: hasOperator || focus?.procedures !== undefined,
     faultsMs: faultsMs ?? (mutant === undefined ? undefined : MUTANT_FAULTS_MS),
     adjust: focus && ((drawn: Plan) => focused(drawn, focus)),

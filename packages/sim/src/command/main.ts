@@ -29,6 +29,7 @@ one run:
   --keyspaces            clusters with named keyspaces. Default: a fifth of new seeds, and no seed that you name
   --operator             an operator replaces disks, scales and recovers. Default: each seventh new seed
   --limits               little memory, small disks and a wrong clock. Default: each sixth new seed
+  --values               tiny value files, also with the options above. Default: half of the new seeds
   --faults-ms <ms>       how long faults occur, in simulated time. Default: 40000, with a mutant 20000
 
 planted bugs:
@@ -51,6 +52,7 @@ const OPTIONS = {
   keyspaces: { type: "boolean" },
   operator: { type: "boolean" },
   limits: { type: "boolean" },
+  values: { type: "boolean" },
   jobs: { type: "string" },
   seed: { type: "string" },
   verbose: { type: "boolean" },
@@ -97,6 +99,7 @@ function runOne(values: Values): Promise<boolean> {
     hasKeyspaces: values.keyspaces === true,
     hasOperator: values.operator === true,
     hasLimits: values.limits === true,
+    hasValueFiles: values.values === true,
     shrinkSeconds: wholeNumber("--shrink-seconds", values["shrink-seconds"] ?? "120", 0, 86_400),
     ...{ plan, mutant, isVerbose: verbose, shrink },
   });
@@ -117,7 +120,7 @@ function runMany(values: Values, jobs: number | undefined): Promise<boolean> {
   });
 }
 
-function kindsOf({ keyspaces, operator, limits, backups, seeds }: Values) {
+function kindsOf({ keyspaces, operator, limits, values, backups, seeds }: Values) {
   const chosen = [keyspaces, operator, limits, backups].filter(Boolean).length;
   if (chosen > 1)
     throw new UsageError("use only one of --keyspaces, --operator, --limits and --backups");
@@ -130,6 +133,7 @@ function kindsOf({ keyspaces, operator, limits, backups, seeds }: Values) {
     keyspacesEvery: every(keyspaces, KEYSPACES_EVERY),
     operatorEvery: every(operator, OPERATOR_EVERY),
     limitsEvery: every(limits, LIMITS_EVERY),
+    valueFilesShare: values ? 1 : Number(isMixed) / 2,
   };
 }
 

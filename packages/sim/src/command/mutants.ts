@@ -69,7 +69,7 @@ export async function detectInProcess({ name }: Mutant): Promise<HuntResult> {
  * JSON, and always returns true.
  */
 export async function detectMutant(name: string): Promise<boolean> {
-  const { seeds, focus, hasKeyspaces, hasLimits } = mutantNamed(name);
+  const { seeds, focus, hasKeyspaces, hasLimits, hasValueFiles } = mutantNamed(name);
   const adjust = focus && ((drawn: Plan) => focused(drawn, focus));
   let result: HuntResult = { name, seenBy: undefined, message: undefined, seeds };
   for (let seed = 1; seed <= seeds; seed++) {
@@ -78,6 +78,7 @@ export async function detectMutant(name: string): Promise<boolean> {
       faultsMs: MUTANT_FAULTS_MS,
       hasKeyspaces,
       hasLimits,
+      hasValueFiles,
       hasOperator: focus?.procedures !== undefined,
       adjust,
       settle,

@@ -28,6 +28,8 @@ export interface SeedRange {
   readonly operatorEvery: number | undefined;
   /** The same for runs with limits. */
   readonly limitsEvery: number | undefined;
+  /** The share of the seeds that run with value files, from 0 to 1. */
+  readonly valueFilesShare: number;
 }
 
 /** What a worker process sends. */
@@ -84,6 +86,7 @@ export async function runWorker(json: string): Promise<boolean> {
     keyspacesEvery,
     operatorEvery,
     limitsEvery,
+    valueFilesShare,
   }: WorkerRange = JSON.parse(json);
   process.once("disconnect", () => process.exit());
   const send = (message: WorkerMessage): void => void process.send?.(message);
@@ -95,7 +98,10 @@ export async function runWorker(json: string): Promise<boolean> {
     const [hasKeyspaces, hasOperator, hasLimits] = [keyspacesEvery, operatorEvery, limitsEvery].map(
       (every) => every !== undefined && seed % every === 0,
     );
-    const run = await runSeed({ seed, hasOperator, hasLimits, faultsMs, hasKeyspaces, settle });
+    // A prime, so that each of the other kinds of runs has both.
+    const hasValueFiles = (seed % 13) / 13 < valueFilesShare;
+    const kind = { hasOperator, hasLimits, hasKeyspaces, hasValueFiles };
+    const run = await runSeed({ ...kind, seed, faultsMs, settle });
     countRun(figures, run);
     if (run.violation !== undefined) send({ kind: "violation", text: violationReport(run) });
     if (performance.now() - reportedAt < REPORT_MS) continue;

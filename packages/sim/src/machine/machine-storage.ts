@@ -1,4 +1,4 @@
-import type { Clock, StoreId } from "@holdfast/base";
+import { type Clock, type EventLoop, type Logger, Semaphore, type StoreId } from "@holdfast/base";
 import {
   DiskSpaceMonitor,
   type Engine,
@@ -8,9 +8,11 @@ import {
   newStoreId,
   openUnlimitedStore,
   type Rebuild,
+  ValueEngine,
 } from "@holdfast/storage";
 import type { Dice } from "../dice.ts";
 import { RESERVE_BYTES } from "../plan/limits-plan.ts";
+import type { Plan } from "../plan/plan.ts";
 import type { MachineDisk } from "./machine-disk.ts";
 
 /** What outlasts the processes of a machine. No fault damages the identity of its store. */
@@ -25,11 +27,18 @@ export interface MachineStore {
 /** Returns the storage for a new process of a machine. */
 export function bootStorage(
   store: MachineStore,
-  clock: Clock,
+  clock: Clock & EventLoop,
   dice: Dice,
-  segmentBytes: number,
+  { segmentBytes, values: limits }: Pick<Plan, "segmentBytes" | "values">,
 ): NodeStorage {
   const boot = store.disk.boot();
+  const openEngine = async (directory: string, logger: Logger): Promise<Engine> => {
+    const rows = withSlowScans(await boot.openEngine(directory), clock, dice);
+    if (limits === undefined) return rows;
+    const place = { files: boot.files, directory, path: directory };
+    const gate = new Semaphore(2);
+    return ValueEngine.open(rows, { ...place, clock, eventLoop: clock, logger, gate, limits });
+  };
   return {
     path: "data",
     files: boot.files,
@@ -52,7 +61,7 @@ export function bootStorage(
       const at = (path: string): string => (directory === "" ? path : `${directory}/${path}`);
       const disk = await openUnlimitedStore(
         { files: filesAt(boot.files, at), segmentBytes, clock, logger },
-        async (name) => withSlowScans(await boot.openEngine(at(name)), clock, dice),
+        (name) => openEngine(at(name), logger),
       );
       const { volumeBytes } = store.disk;
       if (volumeBytes === 0) return disk;

@@ -182,9 +182,9 @@ export class Process {
   constructor(parts: ProcessParts) {
     const { machine, nodes, logger } = parts;
     const { name, peerAddress, clientAddress, zone, region, dice } = machine;
-    const { segmentBytes, underWayMax, watchLimits, closeDelayMs } = parts.plan;
+    const { underWayMax, watchLimits, closeDelayMs } = parts.plan;
     const time = new ProcessTime(parts.timeline, machine.clock);
-    const storage = bootStorage(machine, time, dice, segmentBytes);
+    const storage = bootStorage(machine, time, dice, parts.plan);
     const isStandby = nodes.find((node) => node.name === name)?.isStandby;
     this.#parts = parts;
     this.time = time;

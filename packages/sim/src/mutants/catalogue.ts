@@ -4,6 +4,7 @@ import { KEYSPACE_MUTANTS } from "./keyspace-mutants.ts";
 import { LIMIT_MUTANTS } from "./limit-mutants.ts";
 import type { Mutant } from "./mutant.ts";
 import { OPERATOR_MUTANTS } from "./operator-mutants.ts";
+import { VALUE_MUTANTS } from "./value-mutants.ts";
 
 /** Clusters whose nodes often change their addresses. */
 const MOVING: Mutant["focus"] = { nodes: 3, faults: { move: 5_000 } };
@@ -567,4 +568,5 @@ export const MUTANTS: readonly Mutant[] = [
   ...KEYSPACE_MUTANTS,
   ...OPERATOR_MUTANTS,
   ...LIMIT_MUTANTS,
+  ...VALUE_MUTANTS,
 ];

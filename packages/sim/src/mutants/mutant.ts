@@ -22,6 +22,8 @@ export interface Mutant {
   readonly hasKeyspaces?: boolean;
   /** Whether its runs have small memory budgets and small disks. */
   readonly hasLimits?: boolean;
+  /** Whether its runs have value files. */
+  readonly hasValueFiles?: boolean;
   /** Whether it is detected so quickly that each run of the slow tests can check it. */
   readonly quick?: boolean;
 }

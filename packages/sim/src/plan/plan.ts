@@ -2,6 +2,7 @@ import { type FeatureLevel, type Millis, NEWEST_LEVEL } from "@holdfast/base";
 import { type RaftOptions, resolveRaftOptions } from "@holdfast/raft";
 import type { BuildLevels } from "@holdfast/replica";
 import { ADMISSION_LIMITS, SESSION_LIMITS, type WatchLimits } from "@holdfast/service";
+import type { ValueLimits } from "@holdfast/storage";
 import { STATE_LIMITS } from "@holdfast/storage";
 import type { Dice } from "../dice.ts";
 import { type BackupPlan, drawBackup } from "./backup-plan.ts";
@@ -103,6 +104,8 @@ export interface Plan {
   /** The time from the end of a client to the end of its session. */
   readonly closeDelayMs: Millis;
   readonly segmentBytes: number;
+  /** Absent if the states have no value files. */
+  readonly values?: ValueLimits;
   /** The time from applying an entry to writing its rows. A crash loses these rows. */
   readonly flushDelayMs: Millis;
   readonly watchLimits: Pick<

@@ -1,8 +1,10 @@
 import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import type { Clock, GroupId, Logger } from "@holdfast/base";
 import { DiskSpaceMonitor } from "../disk-space/disk-space-monitor.ts";
 import { ReopeningEngine } from "../disk-space/reopening-engine.ts";
 import { ReservedSpace } from "../disk-space/reserved-space.ts";
+import { DiskWaits } from "../disk-waits.ts";
 import type { Engine } from "../engine.ts";
 import { nodeFiles } from "../files/node-files.ts";
 import type { Files } from "../files.ts";
@@ -10,6 +12,8 @@ import { type LevelEngineOptions, openLevelEngine } from "../level/level-engine.
 import { LevelJobs } from "../level/level-jobs.ts";
 import type { ReplicaDisk } from "../node-storage.ts";
 import { StateDirectories } from "../snapshot/state-directories.ts";
+import { ValueEngine } from "../values/value-engine.ts";
+import { VALUE_LIMITS } from "../values/value-options.ts";
 import { FIRST_SEGMENT_BYTES } from "../wal/segment-files.ts";
 import type { WalRecovered } from "../wal/wal-records.ts";
 import { WriteAheadLog } from "../wal/write-ahead-log.ts";
@@ -119,7 +123,7 @@ export class StoreDisk implements ReplicaDisk {
     const path = this.#at(directory);
     const { jobs, reservedSpace } = this.#shared;
     return ReopeningEngine.open({
-      open: () => openLevelEngine(path, { ...sizes, jobs, beforeWrite }),
+      open: () => this.#openState(directory, { ...sizes, jobs, beforeWrite }),
       path,
       reservedSpace,
       freeBytes: () => this.#files.freeBytes(),
@@ -134,7 +138,7 @@ export class StoreDisk implements ReplicaDisk {
    */
   openStagingEngine(directory: string): Promise<Engine> {
     const { faults } = this.#parts;
-    return openLevelEngine(this.#at(directory), {
+    return this.#openState(directory, {
       beforeWrite: faults && (() => faults.beforeGrowth()),
       ...this.#parts.sizes,
       jobs: this.#shared.stagingJobs,
@@ -147,6 +151,21 @@ export class StoreDisk implements ReplicaDisk {
     await this.space.stop();
     await this.#shared.reservedSpace.idle();
     await this.log.close();
+  }
+
+  async #openState(
+    directory: string,
+    options: LevelEngineOptions & { readonly jobs: LevelJobs },
+  ): Promise<Engine> {
+    const { clock, logger } = this.#parts;
+    const path = this.#at(directory);
+    return ValueEngine.open(await openLevelEngine(path, options), {
+      ...{ files: this.#files, directory, path, clock, logger },
+      eventLoop: { next: () => setImmediate() },
+      gate: options.jobs.createGate(options.jobsLeftFree),
+      waits: new DiskWaits(),
+      limits: VALUE_LIMITS,
+    });
   }
 
   #at(directory: string): string {

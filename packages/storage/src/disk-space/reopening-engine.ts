@@ -74,6 +74,7 @@ export class ReopeningEngine implements Engine {
   #reopening: Reopening | undefined;
   /** The failure of the last batch. No other batch is written until the engine is reopened. */
   #diskFullReason: DiskFullError | undefined;
+  #separatedPrefix: ByteString | undefined;
   #isStopping = false;
   #stopPause: () => void = () => undefined;
 
@@ -104,6 +105,11 @@ export class ReopeningEngine implements Engine {
 
   get waitedMs(): number | undefined {
     return this.#inner.waitedMs;
+  }
+
+  separateValues(prefix: ByteString): void {
+    this.#separatedPrefix = prefix;
+    this.#inner.separateValues?.(prefix);
   }
 
   getSync(key: ByteString): Uint8Array | undefined {
@@ -200,6 +206,7 @@ export class ReopeningEngine implements Engine {
     for (const snapshot of this.#snapshots) snapshot.invalidate();
     await this.#inner.close();
     this.#inner = await this.#parts.open();
+    if (this.#separatedPrefix !== undefined) this.#inner.separateValues?.(this.#separatedPrefix);
     this.#diskFullReason = undefined;
     for (const snapshot of this.#snapshots) snapshot.take(this.#inner);
     this.#reopening.end();

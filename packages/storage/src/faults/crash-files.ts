@@ -84,6 +84,7 @@ function openFile(
     name: path,
     size: async () => use().size,
     readAt: async (offset, length) => use().read(offset, length),
+    readAtSync: (offset, length) => use().read(offset, length),
     writeAt: async (offset, bytes) =>
       change(() => {
         const number = content.write(offset, bytes);

@@ -96,12 +96,24 @@ class NodeFile implements StoreFile {
   }
 
   async readAt(offset: number, length: number): Promise<Uint8Array> {
-    const bytes = new Uint8Array(length);
+    const bytes = unfilledBytes(length);
     let filled = 0;
     while (filled < length) {
       const read = await this.#readOnce(bytes, filled, offset + filled);
       if (read === 0) break;
       filled += read;
+    }
+    return bytes.subarray(0, filled);
+  }
+
+  readAtSync(offset: number, length: number): Uint8Array {
+    const bytes = unfilledBytes(length);
+    let filled = 0;
+    try {
+      for (let read = 1; filled < length && read > 0; filled += read)
+        read = fs.readSync(this.#descriptor, bytes, filled, length - filled, offset + filled);
+    } catch (cause) {
+      fail(cause as NodeJS.ErrnoException, this.name);
     }
     return bytes.subarray(0, filled);
   }
@@ -155,6 +167,11 @@ class NodeFile implements StoreFile {
       start((cause) => (cause ? reject(toStorageError(cause, this.name)) : resolve()));
     });
   }
+}
+
+/** A plain array, because `slice` of a `Buffer` makes no copy. */
+function unfilledBytes(length: number): Uint8Array {
+  return new Uint8Array(Buffer.allocUnsafeSlow(length).buffer);
 }
 
 async function syncDirectory(path: string): Promise<void> {

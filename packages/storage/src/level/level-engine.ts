@@ -204,7 +204,7 @@ class LevelEngine implements Engine {
   }
 
   get waitedMs(): number {
-    return this.#parts.tables.files.waitedMs;
+    return this.#parts.tables.files.waits.waitedMs;
   }
 
   /**

@@ -37,7 +37,7 @@ export function readRow(
     const found = tables.get(keyBytes);
     const stored =
       found === ASK_LEVELDB
-        ? tables.files.timed(() => database.getSync(keyBytes, { snapshot }))
+        ? tables.files.waits.timed(() => database.getSync(keyBytes, { snapshot }))
         : found;
     return stored && fromStored(keyBytes, stored);
   } catch (failure) {

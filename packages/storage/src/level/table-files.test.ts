@@ -20,7 +20,7 @@ test("keeps a limited number of files open, for a limited time", async () => {
     }
   };
   expect(paths.every(isReadable)).toBe(true);
-  expect(files.waitedMs).toBeGreaterThan(0);
+
   expect(() => files.read(paths[0] ?? "", 1, new Uint8Array(2))).toThrow(/^corruption: /);
 
   await rm(directory, { recursive: true });

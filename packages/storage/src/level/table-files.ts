@@ -1,4 +1,5 @@
 import { close, closeSync, openSync, readSync } from "node:fs";
+import { DiskWaits } from "../disk-waits.ts";
 
 /** Maximum number of open tables in a process. Further ones are opened for each read. */
 export const OPEN_TABLES_MAX = 256;
@@ -15,8 +16,7 @@ export const OPEN_TABLE_MS = 1_000;
 export class TableFiles {
   /** The limit of open files applies to the process, so all instances share this count. */
   static #openInProcess = 0;
-  /** The total duration of the calls that could wait for the disk, in ms. */
-  waitedMs = 0;
+  readonly waits: DiskWaits = new DiskWaits();
   readonly #open = new Map<string, number>();
   #timer: NodeJS.Timeout | undefined;
 
@@ -27,7 +27,7 @@ export class TableFiles {
    * system's error.
    */
   read(path: string, offset: number, bytes: Uint8Array): void {
-    const count = this.timed(() => {
+    const count = this.waits.timed(() => {
       const file = this.#open.get(path) ?? this.#openFile(path);
       try {
         return readSync(file, bytes, 0, bytes.length, offset);
@@ -38,14 +38,6 @@ export class TableFiles {
     if (count < bytes.length) {
       throw new Error(`corruption: ${path} ends inside the block at offset ${offset}`);
     }
-  }
-
-  /** Adds the duration of a call to {@link waitedMs}. */
-  timed<Result>(call: () => Result): Result {
-    const start = performance.now();
-    const result = call();
-    this.waitedMs += performance.now() - start;
-    return result;
   }
 
   closeAll(): void {

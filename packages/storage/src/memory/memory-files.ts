@@ -170,6 +170,10 @@ class MemoryFile implements StoreFile {
   }
 
   async readAt(offset: number, length: number): Promise<Uint8Array> {
+    return this.readAtSync(offset, length);
+  }
+
+  readAtSync(offset: number, length: number): Uint8Array {
     return this.#opened().read(offset, length);
   }
 

@@ -72,15 +72,23 @@ export class RecentRows {
    * Until the batch is durable, the caller must find its rows elsewhere.
    */
   adding(changes: Iterable<StoredChange>): Iterable<RowChange> {
-    return { [Symbol.iterator]: () => this.#addEach(changes) };
+    const pass = { isComplete: false };
+    return {
+      [Symbol.iterator]: () =>
+        pass.isComplete ? changes[Symbol.iterator]() : this.#addEach(changes, pass),
+    };
   }
 
-  *#addEach(changes: Iterable<StoredChange>): IterableIterator<RowChange> {
+  *#addEach(
+    changes: Iterable<StoredChange>,
+    pass: { isComplete: boolean },
+  ): IterableIterator<RowChange> {
     const key = new RowKey();
     for (const change of changes) {
       this.add(change.readKey(key), change.value);
       yield change;
     }
+    pass.isComplete = true;
   }
 
   #set(key: RowKey, value: Uint8Array | undefined): void {

@@ -7,8 +7,10 @@ import { ReopeningEngine } from "../../src/disk-space/reopening-engine.ts";
 import type { Engine } from "../../src/engine.ts";
 import { openLevelEngine } from "../../src/level/level-engine.ts";
 import { MemoryEngine } from "../../src/memory/memory-engine.ts";
+import { MemoryFiles } from "../../src/memory/memory-files.ts";
 import { FullDisk } from "../full-disk.ts";
 import { ManualClock } from "../manual-time.ts";
+import { openValues } from "../values/value-fixture.ts";
 import { ENGINE_PROPERTIES } from "./engine-properties.ts";
 
 const implementations: Record<string, () => Promise<Engine>> = {
@@ -25,6 +27,8 @@ const implementations: Record<string, () => Promise<Engine>> = {
     });
   },
   LevelDB: () => openLevel(),
+  "value files": async () =>
+    (await openValues(new MemoryEngine(), new MemoryFiles(), {}, "")).engine,
 };
 
 async function openLevel(): Promise<Engine> {

@@ -43,6 +43,16 @@ export const FILES_PROPERTIES: readonly FilesProperty[] = [
     },
   },
   {
+    name: "reads synchronously, and fewer bytes at the end of a file",
+    holds: async (files) => {
+      const file = await files.open("file", DURABLE);
+      await file.writeAt(0, bytes(1, 2, 3, 4));
+      const [whole, short] = [file.readAtSync(1, 2), file.readAtSync(3, 5)];
+      await file.close();
+      return same(whole, bytes(2, 3)) && same(short, bytes(4));
+    },
+  },
+  {
     name: "fills a gap before a write with zeros",
     holds: async (files) => {
       const file = await files.open("file", DURABLE);

@@ -11,19 +11,22 @@ const (
 	// putsPerTransaction is less than etcd's default limit of 128 operations.
 	putsPerTransaction   = 100
 	transactionsInFlight = 16
+	// transactionBytes is less than the limit of a request.
+	transactionBytes = 512 * 1024
 )
 
 // fill sends the put of each number below `keys` once.
 func (run *load) fill(connected []*clientv3.Client, keys int, putOf func(int) clientv3.Op) {
 	var next atomic.Int64
+	puts := min(putsPerTransaction, max(1, transactionBytes/max(1, len(putOf(0).ValueBytes()))))
 	for worker := range transactionsInFlight {
 		run.running.Go(func() {
 			for {
-				from := int(next.Add(putsPerTransaction)) - putsPerTransaction
+				from := int(next.Add(int64(puts))) - puts
 				if from >= keys {
 					return
 				}
-				run.putAll(connected[worker%len(connected)], from, min(from+putsPerTransaction, keys), putOf)
+				run.putAll(connected[worker%len(connected)], from, min(from+puts, keys), putOf)
 			}
 		})
 	}

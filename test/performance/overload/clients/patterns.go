@@ -16,6 +16,8 @@ const (
 	copiedKeys  = 64
 	largeBytes  = 1_000_000
 	mediumBytes = 64 * 1024
+	// rewrittenRevisions is the history that rewriteObject keeps, and the distance between its compactions.
+	rewrittenRevisions = 1000
 )
 
 // patterns are the ways in which programs such as Kubernetes' API server use a store. Each call counts as one request. Those
@@ -34,7 +36,9 @@ var patterns = map[string]func(ctx context.Context, client *clientv3.Client, key
 		_, err := client.Do(ctx, sortedKeys(clientv3.SortByValue, clientv3.WithLimit(1)))
 		return err
 	},
-	"copy": copyLargeValues,
+	"copy":      copyLargeValues,
+	"rewrite":   rewriteObject,
+	"getobject": getObject,
 	"medium": func(ctx context.Context, client *clientv3.Client, _ int) error {
 		_, err := client.Put(ctx, fmt.Sprintf("medium/%d", rand.IntN(1000)), randomBytes(mediumBytes))
 		return err
@@ -100,6 +104,24 @@ func copyLargeValues(_ context.Context, client *clientv3.Client, _ int) error {
 func sortedKeys(target clientv3.SortTarget, options ...clientv3.OpOption) clientv3.Op {
 	options = append(options, clientv3.WithPrefix(), clientv3.WithKeysOnly(), clientv3.WithSort(target, clientv3.SortDescend))
 	return clientv3.OpGet("load/", options...)
+}
+
+// rewriteObject replaces an object, and compacts the history now and then.
+func rewriteObject(ctx context.Context, client *clientv3.Client, keys int) error {
+	put, err := client.Put(ctx, objectKey(rand.IntN(keys)), objectValue())
+	if err != nil || put.Header.Revision%rewrittenRevisions != 0 {
+		return err
+	}
+	_, err = client.Compact(ctx, put.Header.Revision-rewrittenRevisions+1)
+	return err
+}
+
+func getObject(ctx context.Context, client *clientv3.Client, keys int) error {
+	found, err := client.Get(ctx, objectKey(rand.IntN(keys)))
+	if err != nil {
+		return err
+	}
+	return expectKeys(len(found.Kvs), 1)
 }
 
 func updateObject(ctx context.Context, client *clientv3.Client, keys int) error {

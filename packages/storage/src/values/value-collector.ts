@@ -1,0 +1,193 @@
+import { type Cancel, damageIn, messageOf, type Row, Semaphore } from "@holdfast/base";
+import type { CompactionResult, Engine } from "../engine.ts";
+import { type FileUse, totalOf } from "./file-list.ts";
+import type { ValueFiles } from "./value-files.ts";
+import type { ValueParts } from "./value-options.ts";
+import { decodePointer, isPointer } from "./value-pointer.ts";
+import { RECORD_HEADER_BYTES, recordBytesAt, ValueRecord } from "./value-record.ts";
+import type { ValueWriter } from "./value-writer.ts";
+
+/** The garbage that may stay in value files and in LevelDB, as a share of the rest. */
+const GARBAGE_SHARE = { values: 1 / 3, rows: 1 / 4 } as const;
+/** A file with this share of live values is not worth its copy. */
+const FULL_FILE_SHARE = 31 / 32;
+/** LevelDB is at rest if it gets less than this share of `garbageBytes` during the delay. */
+const RESTING_SHARE = 1 / 8;
+/** Copying pauses while readers keep more than this many files' worth of retired bytes. */
+const HELD_FILES_MAX = 2;
+/** One step looks up the rows of at most this many records. */
+const STEP_RECORDS_MAX = 256;
+
+/** A record, and its position in its file. */
+type Placed = readonly [offset: number, record: ValueRecord];
+
+/**
+ * Returns the disk space of deleted rows, without further writes (decision 84). It copies the live
+ * values of the emptiest files to the last one, and the writer retires the emptied files. It also
+ * lets LevelDB compact after large deletions.
+ */
+export class ValueCollector {
+  readonly #rows: Engine;
+  readonly #files: ValueFiles;
+  readonly #writer: ValueWriter;
+  readonly #parts: ValueParts;
+  readonly #turns = new Semaphore(1);
+  /** Set from the start of the delay until the end of the collection. */
+  #cancel: Cancel | undefined;
+  /** The size of LevelDB at the last check. */
+  #rowsBytes = 0;
+  #isStopped = false;
+
+  constructor(rows: Engine, files: ValueFiles, writer: ValueWriter, parts: ValueParts) {
+    this.#rows = rows;
+    this.#files = files;
+    this.#writer = writer;
+    this.#parts = parts;
+  }
+
+  /** Call this after each batch. */
+  check(): void {
+    if (this.#cancel !== undefined || this.#isStopped || this.#writer.failure !== undefined) return;
+    if (!this.#hasDeadValues() && !this.#hasDeadRows()) return;
+    const { clock, limits } = this.#parts;
+    const deletedBefore = this.#deletedBytes;
+    this.#cancel = clock.timer(limits.collectionDelayMs, async () => {
+      await this.#collect(deletedBefore).catch((failure: unknown) => this.#failed(failure));
+      this.#cancel = undefined;
+      this.check();
+    });
+  }
+
+  /** Frees all that is worth its copy now. See {@link Engine.compact}. */
+  async compact(onStart?: () => void): Promise<CompactionResult> {
+    const last = [...this.#listed.keys()].at(-1) ?? 0;
+    // The copies also leave garbage in LevelDB, but a full disk needs the first space soon.
+    const { heldUntil } = await this.#compactRows(onStart);
+    await this.#copyWhile(() => true, last);
+    if (!this.#files.isHeld) await this.#files.removed();
+    if (heldUntil === undefined && !this.#files.isHeld) return { heldUntil };
+    return { heldUntil: Promise.all([heldUntil, this.#files.removed()]).then(() => undefined) };
+  }
+
+  /** Resolves when the current step has ended. */
+  stop(): Promise<void> {
+    this.#isStopped = true;
+    this.#cancel?.();
+    return this.#turns.run(async () => undefined);
+  }
+
+  get #listed(): ReadonlyMap<number, FileUse> {
+    return this.#writer.list?.files ?? new Map();
+  }
+
+  get #deletedBytes(): number {
+    return this.#writer.list?.deletedBytes ?? 0;
+  }
+
+  #hasDeadValues(): boolean {
+    const liveBytes = totalOf(this.#listed, "liveBytes");
+    const allowed = GARBAGE_SHARE.values * liveBytes + this.#parts.limits.garbageBytes;
+    return totalOf(this.#listed, "bytes") - liveBytes > allowed;
+  }
+
+  #hasDeadRows(): boolean {
+    const allowed = Math.max(this.#parts.limits.garbageBytes, GARBAGE_SHARE.rows * this.#rowsBytes);
+    return this.#deletedBytes > allowed;
+  }
+
+  async #collect(deletedBefore: number): Promise<void> {
+    const restingBytes = RESTING_SHARE * this.#parts.limits.garbageBytes;
+    const isResting = this.#deletedBytes - deletedBefore < restingBytes;
+    await this.#copyWhile(() => this.#hasDeadValues());
+    if (!isResting || this.#isStopped) return;
+    this.#rowsBytes = await this.#rows.approximateBytes();
+    if (!this.#hasDeadRows()) return;
+    const { heldUntil } = await this.#compactRows();
+    // LevelDB removes the tables of closed snapshots only at its next compaction.
+    heldUntil
+      ?.then(() => (this.#isStopped ? undefined : this.#rows.compact?.()))
+      .catch((failure: unknown) => this.#failed(failure));
+  }
+
+  async #compactRows(onStart?: () => void): Promise<CompactionResult> {
+    const deletedBytes = this.#deletedBytes;
+    const result = await this.#rows.compact?.(onStart);
+    this.#rowsBytes = 0;
+    if (deletedBytes > 0) await this.#writer.forgetDeleted(deletedBytes);
+    return result ?? { heldUntil: undefined };
+  }
+
+  /** Empties the files up to number `last`, those with the lowest share of live values first. */
+  #copyWhile(isDue: () => boolean, last: number = Number.POSITIVE_INFINITY): Promise<void> {
+    return this.#turns.run(async () => {
+      while (!this.#isStopped && isDue()) {
+        const [emptiest] = [...this.#listed]
+          .filter(([number, use]) => number <= last && use.liveBytes < FULL_FILE_SHARE * use.bytes)
+          .sort(([, a], [, b]) => a.liveBytes / a.bytes - b.liveBytes / b.bytes);
+        if (emptiest === undefined || !(await this.#mayCopy(emptiest[1]))) return;
+        await this.#empty(emptiest[0]);
+      }
+    });
+  }
+
+  async #mayCopy({ bytes, liveBytes }: FileUse): Promise<boolean> {
+    const { files, limits } = this.#parts;
+    if (!this.#files.isHeld) await this.#files.removed();
+    // A copy frees nothing while readers keep its source.
+    if (this.#files.retiredBytes > HELD_FILES_MAX * Math.max(bytes, limits.fileBytes)) return false;
+    const freeBytes = await files.freeBytes();
+    return freeBytes === undefined || freeBytes >= liveBytes + limits.stepBytes;
+  }
+
+  async #empty(file: number): Promise<void> {
+    await this.#writer.seal(file);
+    for (let offset = 0; !this.#isStopped; ) {
+      const use = this.#listed.get(file);
+      if (use === undefined) return;
+      if (offset >= use.bytes) throw this.#files.damage(file, "has fewer pointers than values");
+      const release = this.#files.hold();
+      const step = await this.#readStep(file, offset, use.bytes).finally(release);
+      // Only now, because a batch may have deleted or replaced a row during the read.
+      await this.#writer.write(() => this.#liveRows(file, step.records));
+      offset = step.end;
+    }
+  }
+
+  async #readStep(file: number, from: number, fileBytes: number) {
+    const read = (length: number) =>
+      this.#files.read(file, from, Math.min(length, fileBytes - from));
+    let bytes = await read(Math.max(RECORD_HEADER_BYTES, this.#parts.limits.stepBytes));
+    if (recordBytesAt(bytes, 0) > bytes.length) bytes = await read(recordBytesAt(bytes, 0));
+    const records: Placed[] = [];
+    let at = 0;
+    do {
+      const record = bytes.subarray(at, at + recordBytesAt(bytes, at));
+      const offset = from + at;
+      records.push([offset, this.#files.verified({ file, offset }, () => new ValueRecord(record))]);
+      at += record.length;
+    } while (
+      records.length < STEP_RECORDS_MAX &&
+      at + Math.max(RECORD_HEADER_BYTES, recordBytesAt(bytes, at)) <= bytes.length
+    );
+    return { records, end: from + at };
+  }
+
+  #liveRows(file: number, records: readonly Placed[]): readonly Row[] {
+    return records.flatMap(([offset, record]) =>
+      record.keys().flatMap((key) => {
+        const stored = this.#rows.getSync(key);
+        const pointer = stored && isPointer(stored) ? decodePointer(stored) : undefined;
+        if (pointer?.file !== file || pointer.offset !== offset) return [];
+        return [{ key, value: this.#files.verified(pointer, () => record.valueAt(pointer)) }];
+      }),
+    );
+  }
+
+  /** The next batch or verification reports damage. After other failures, it tries again. */
+  #failed(failure: unknown): void {
+    if (this.#isStopped) return;
+    if (damageIn(failure) !== undefined) this.#writer.failure ??= failure;
+    const fields = { path: this.#parts.path, why: messageOf(failure) };
+    this.#parts.logger.warn(fields, "could not free the disk space of deleted rows");
+  }
+}

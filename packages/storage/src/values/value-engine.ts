@@ -1,0 +1,113 @@
+import { assert, type ByteString, damageIn, type Row, type RowScan } from "@holdfast/base";
+import type { CompactionResult, Engine, EngineSnapshot, RowChange } from "../engine.ts";
+import { toStorageError } from "../level/level-errors.ts";
+import { decodeFileList, FILE_LIST_KEY, type FileList, totalOf } from "./file-list.ts";
+import { ValueCollector } from "./value-collector.ts";
+import { ValueFiles } from "./value-files.ts";
+import type { ValueParts } from "./value-options.ts";
+import { POINTER_BYTES } from "./value-pointer.ts";
+import { ValueReads, ValueSnapshot } from "./value-reads.ts";
+import { ValueWriter } from "./value-writer.ts";
+
+/**
+ * Keeps large values in append-only files, and their pointers in another engine, so that its
+ * compactions do not copy them (decision 84). Callers cannot tell where a value lies.
+ */
+export class ValueEngine implements Engine {
+  readonly #rows: Engine;
+  readonly #files: ValueFiles;
+  readonly #writer: ValueWriter;
+  readonly #collector: ValueCollector;
+  readonly #reads: ValueReads;
+  readonly #waits: ValueParts["waits"];
+
+  private constructor(
+    rows: Engine,
+    files: ValueFiles,
+    list: FileList | undefined,
+    parts: ValueParts,
+  ) {
+    this.#rows = rows;
+    this.#files = files;
+    this.#waits = parts.waits;
+    this.#writer = new ValueWriter(rows, files, list, parts);
+    this.#reads = new ValueReads(rows, files, this.#writer);
+    this.#collector = new ValueCollector(rows, files, this.#writer, parts);
+    this.#collector.check();
+  }
+
+  /**
+   * Reads no value. The new engine closes `rows`, also if this rejects.
+   *
+   * @throws {StateDamagedError} if a value file is missing or too short.
+   */
+  static async open(rows: Engine, parts: ValueParts): Promise<ValueEngine> {
+    assert(parts.limits.valueBytesMin >= POINTER_BYTES, "a pointer is smaller than its value");
+    try {
+      const row = rows.getSync(FILE_LIST_KEY);
+      const list = row && decodeFileList(row);
+      const files = await ValueFiles.open(parts, list?.files ?? new Map());
+      return new ValueEngine(rows, files, list, parts);
+    } catch (failure) {
+      await rows.close();
+      throw damageIn(failure) ?? toStorageError(failure, parts.path);
+    }
+  }
+
+  get waitedMs(): number | undefined {
+    const { waitedMs } = this.#rows;
+    return waitedMs === undefined ? undefined : waitedMs + (this.#waits?.waitedMs ?? 0);
+  }
+
+  separateValues(prefix: ByteString): void {
+    this.#writer.list ??= { prefix, deletedBytes: 0, files: new Map() };
+  }
+
+  async writeDurably(changes: Iterable<RowChange>): Promise<void> {
+    await this.#writer.write(() => changes);
+    this.#collector.check();
+  }
+
+  getSync(key: ByteString): Uint8Array | undefined {
+    return this.#reads.getSync(key);
+  }
+
+  getMany(keys: readonly ByteString[]): Promise<readonly (Uint8Array | undefined)[]> {
+    return this.#reads.getMany(keys).finally(this.#files.hold());
+  }
+
+  scan(scan: RowScan): Promise<readonly Row[]> {
+    return this.#reads.scan(scan).finally(this.#files.hold());
+  }
+
+  snapshot(): EngineSnapshot {
+    return new ValueSnapshot(this.#rows.snapshot(), this.#files, this.#writer);
+  }
+
+  async approximateBytes(): Promise<number> {
+    const rowsBytes = await this.#rows.approximateBytes();
+    const listed = this.#writer.list?.files ?? new Map();
+    return rowsBytes + totalOf(listed, "bytes") + this.#files.retiredBytes;
+  }
+
+  compact(onStart?: () => void): Promise<CompactionResult> {
+    return this.#collector.compact(onStart);
+  }
+
+  /** Values need no pass of their own: each read verifies them, and the periodic hash reads all. */
+  async verify(pace: (bytes: number) => Promise<void>): Promise<void> {
+    if (damageIn(this.#writer.failure) !== undefined) throw this.#writer.failure;
+    await this.#rows.verify?.(pace);
+  }
+
+  async close(): Promise<void> {
+    await this.#collector.stop();
+    await this.#writer.idle();
+    try {
+      await this.#files.close();
+    } finally {
+      // It has the lock of the directory, so it closes last.
+      await this.#rows.close();
+    }
+  }
+}

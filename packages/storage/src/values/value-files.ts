@@ -1,0 +1,241 @@
+import { messageOf } from "@holdfast/base";
+import type { StoreFile } from "../files.ts";
+import { StateDamagedError } from "../storage-errors.ts";
+import type { FileList } from "./file-list.ts";
+import type { ValueParts } from "./value-options.ts";
+import type { ValuePointer } from "./value-pointer.ts";
+import { ValueRecord } from "./value-record.ts";
+
+const NAME = /^\d+\.values$/;
+/** Records that follow each other are read together, up to this size. */
+const JOINED_READ_BYTES_MAX = 256 * 1024;
+
+/** The records of some pointers, which one read fetches. */
+interface Run {
+  readonly file: number;
+  readonly from: number;
+  to: number;
+  readonly pointers: ValuePointer[];
+}
+
+/** The open value files of a state. Each read verifies its record (decision 84). */
+export class ValueFiles {
+  readonly #parts: ValueParts;
+  readonly #open = new Map<number, StoreFile>();
+  /** The end of each reader, and the function that causes it. */
+  readonly #readers = new Map<Promise<void>, () => void>();
+  /** The sizes of the files that stay only for readers, by the end of their removal. */
+  readonly #retired = new Map<Promise<void>, number>();
+  readonly #calls = new Set<Promise<unknown>>();
+  #held = 0;
+  #lastNumber = 0;
+  #isClosed = false;
+
+  private constructor(parts: ValueParts) {
+    this.#parts = parts;
+  }
+
+  /**
+   * Opens the listed files, and removes what a crash has left beside and after them.
+   *
+   * @throws {StateDamagedError} if a file is missing or too short.
+   */
+  static async open(parts: ValueParts, listed: FileList["files"]): Promise<ValueFiles> {
+    const files = new ValueFiles(parts);
+    try {
+      await files.#recover(listed);
+      return files;
+    } catch (failure) {
+      await files.close();
+      throw failure;
+    }
+  }
+
+  get retiredBytes(): number {
+    let total = 0;
+    for (const bytes of this.#retired.values()) total += bytes;
+    return total;
+  }
+
+  /** Whether a retired file still waits for a reader. */
+  get isHeld(): boolean {
+    return this.#held > 0;
+  }
+
+  /** Resolves when the files that are retired now have left the disk. */
+  async removed(): Promise<void> {
+    await Promise.all(this.#retired.keys());
+  }
+
+  /** Keeps the current files on disk until the returned function is called. */
+  hold(): () => void {
+    let end = (): void => undefined;
+    const reader = new Promise<void>((resolve) => {
+      end = resolve;
+    });
+    this.#readers.set(reader, end);
+    return () => {
+      this.#readers.delete(reader);
+      end();
+    };
+  }
+
+  /** Creates an empty file with a durable name, and returns its number. */
+  async create(): Promise<number> {
+    const { files, directory } = this.#parts;
+    const number = ++this.#lastNumber;
+    const options = { create: true, durableWrites: false };
+    await this.#call(async () => {
+      this.#open.set(number, await files.open(this.#pathOf(number), options));
+      await files.syncDirectory(directory);
+    });
+    return number;
+  }
+
+  write(number: number, offset: number, bytes: Uint8Array): Promise<void> {
+    return this.#call(() => this.#file(number).writeAt(offset, bytes));
+  }
+
+  sync(number: number): Promise<void> {
+    return this.#call(() => this.#file(number).sync());
+  }
+
+  /** Removes a file once the current readers have ended. No durable row may point to it. */
+  retire(number: number, bytes: number): void {
+    const held = Math.min(1, this.#readers.size);
+    this.#held += held;
+    const removed = Promise.all(this.#readers.keys())
+      .then(() => {
+        this.#held -= held;
+        return this.#call(() => this.#remove(number));
+      })
+      .catch((failure: unknown) => {
+        if (this.#isClosed) return;
+        const fields = { file: this.#pathOf(number), why: messageOf(failure) };
+        this.#parts.logger.warn(fields, "a value file was not removed; the next start removes it");
+      })
+      .finally(() => this.#retired.delete(removed));
+    this.#retired.set(removed, bytes);
+  }
+
+  /** @throws {StateDamagedError} */
+  valueSync(pointer: ValuePointer): Uint8Array {
+    const read = () => this.#file(pointer.file).readAtSync(pointer.offset, pointer.recordBytes);
+    const bytes = this.#parts.waits?.timed(read) ?? read();
+    return this.verified(pointer, () => new ValueRecord(bytes).valueAt(pointer));
+  }
+
+  /** @throws {StateDamagedError} */
+  async values(pointers: readonly ValuePointer[]): Promise<Uint8Array[]> {
+    return (await Promise.all(runsOf(pointers).map((run) => this.#readRun(run)))).flat();
+  }
+
+  read(number: number, offset: number, length: number): Promise<Uint8Array> {
+    return this.#call(() => this.#file(number).readAt(offset, length));
+  }
+
+  /** Runs `decode`, and reports its errors about the format as damage at this place. */
+  verified<Result>(place: Pick<ValuePointer, "file" | "offset">, decode: () => Result): Result {
+    try {
+      return decode();
+    } catch (failure) {
+      const found = /^corruption: (.*)/.exec(messageOf(failure))?.[1];
+      if (found === undefined) throw failure;
+      throw this.damage(place.file, `is damaged at offset ${place.offset}: ${found}`);
+    }
+  }
+
+  damage(number: number, found: string): StateDamagedError {
+    const cause = new Error(`${nameOf(number)} ${found}`);
+    return new StateDamagedError(this.#parts.path, { cause });
+  }
+
+  /** Waits for running calls, because the system gives a closed descriptor to the next file. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    // Nobody closes the snapshots of an engine that was reopened.
+    for (const end of this.#readers.values()) end();
+    await Promise.allSettled(this.#calls);
+    await Promise.all(Array.from(this.#open.values(), (file) => file.close()));
+  }
+
+  async #recover(listed: FileList["files"]): Promise<void> {
+    const { files, directory } = this.#parts;
+    const names = new Set((await files.list(directory)).filter((name) => NAME.test(name)));
+    for (const [number, { bytes }] of listed) {
+      if (!names.delete(nameOf(number))) throw this.damage(number, "is missing");
+      const file = await files.open(this.#pathOf(number), { create: false, durableWrites: false });
+      this.#open.set(number, file);
+      this.#lastNumber = number;
+      const size = await file.size();
+      if (size < bytes) throw this.damage(number, `has only ${size} of its ${bytes} bytes`);
+      if (size > bytes) await file.truncate(bytes);
+    }
+    for (const name of names) await files.unlink(`${directory}/${name}`);
+  }
+
+  async #readRun({ file, from, to, pointers }: Run): Promise<Uint8Array[]> {
+    const bytes = await this.read(file, from, to - from);
+    let record: ValueRecord | undefined;
+    return pointers.map((pointer, at) =>
+      this.verified(pointer, () => {
+        const start = pointer.offset - from;
+        if (record === undefined || pointer.offset !== pointers[at - 1]?.offset)
+          record = new ValueRecord(bytes.subarray(start, start + pointer.recordBytes));
+        return record.valueAt(pointer);
+      }),
+    );
+  }
+
+  async #remove(number: number): Promise<void> {
+    const file = this.#file(number);
+    this.#open.delete(number);
+    await file.close();
+    await this.#parts.files.unlink(this.#pathOf(number));
+  }
+
+  async #call<Result>(job: () => Promise<Result>): Promise<Result> {
+    this.#checkOpen();
+    const call = this.#parts.gate.run(job);
+    this.#calls.add(call);
+    try {
+      return await call;
+    } finally {
+      this.#calls.delete(call);
+    }
+  }
+
+  #file(number: number): StoreFile {
+    this.#checkOpen();
+    const file = this.#open.get(number);
+    if (file === undefined) throw this.damage(number, "is missing");
+    return file;
+  }
+
+  #checkOpen(): void {
+    if (this.#isClosed) throw new Error("the engine is closed");
+  }
+
+  #pathOf(number: number): string {
+    return `${this.#parts.directory}/${nameOf(number)}`;
+  }
+}
+
+function nameOf(number: number): string {
+  return `${String(number).padStart(6, "0")}.values`;
+}
+
+function runsOf(pointers: readonly ValuePointer[]): readonly Run[] {
+  const runs: Run[] = [];
+  for (const pointer of pointers) {
+    const { file, offset } = pointer;
+    const to = offset + pointer.recordBytes;
+    const run = runs.at(-1);
+    const follows = run?.file === file && offset >= run.from && offset <= run.to;
+    if (follows && to - run.from <= JOINED_READ_BYTES_MAX) {
+      run.to = Math.max(run.to, to);
+      run.pointers.push(pointer);
+    } else runs.push({ file, from: offset, to, pointers: [pointer] });
+  }
+  return runs;
+}
