@@ -50,6 +50,8 @@ const STAGING_CACHE_BYTES = 1024 * 1024;
 /** These sizes cannot change while a store is open. */
 export interface StoreSizes extends LevelEngineOptions {
   readonly segmentBytes?: number;
+  /** How many jobs of the thread pool a state leaves to those of other stores. Default: 0. */
+  readonly jobsLeftFree?: number;
 }
 
 /** What all stores of a node share. */
@@ -155,14 +157,15 @@ export class StoreDisk implements ReplicaDisk {
 
   async #openState(
     directory: string,
-    options: LevelEngineOptions & { readonly jobs: LevelJobs },
+    options: StoreSizes & { readonly jobs: LevelJobs },
   ): Promise<Engine> {
     const { clock, logger } = this.#parts;
     const path = this.#at(directory);
-    return ValueEngine.open(await openLevelEngine(path, options), {
+    const gate = options.jobs.createGate(options.jobsLeftFree);
+    return ValueEngine.open(await openLevelEngine(path, { ...options, gate }), {
       ...{ files: this.#files, directory, path, clock, logger },
       eventLoop: { next: () => setImmediate() },
-      gate: options.jobs.createGate(options.jobsLeftFree),
+      gate,
       waits: new DiskWaits(),
       limits: VALUE_LIMITS,
     });

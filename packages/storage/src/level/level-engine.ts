@@ -44,8 +44,8 @@ export interface LevelEngineOptions {
   readonly indexBytesMax?: number;
   /** Default: two jobs for this engine alone, which suits Node's default pool of four threads. */
   readonly jobs?: LevelJobs;
-  /** How many of `jobs` the reads and writes of this engine leave to other engines. Default: 0. */
-  readonly jobsLeftFree?: number;
+  /** The entrance to `jobs` for the reads and writes of this engine. Default: it admits all. */
+  readonly gate?: LevelParts["gate"];
   /**
    * Awaited before each batch. If it rejects, the batch fails as if the disk had reported this. For
    * injected faults.
@@ -114,8 +114,7 @@ export async function openLevelEngine(
     if ((await database.get(PLACEHOLDER)) === undefined) {
       await database.put(PLACEHOLDER, PLACEHOLDER, { sync: true });
     }
-    const { jobs = new LevelJobs(JOBS_MAX) } = options;
-    const gate = jobs.createGate(options.jobsLeftFree);
+    const { jobs = new LevelJobs(JOBS_MAX), gate = jobs.createGate() } = options;
     const tables = await TableReader.open(directory, options.indexBytesMax);
     return new LevelEngine({ database, directory, gate, tables }, jobs, options);
   } catch (failure) {

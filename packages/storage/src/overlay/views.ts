@@ -130,7 +130,7 @@ export class OpenViews {
 
   constructor(options: OpenViewsOptions) {
     this.#options = options;
-    this.#snapshots = new EngineSnapshots(options.engine, options.logger);
+    this.#snapshots = new EngineSnapshots(options);
   }
 
   get size(): number {
@@ -255,8 +255,15 @@ function pin(generations: readonly Generation[]): void {
 /** A snapshot of the engine that several views share. */
 export interface SharedSnapshot {
   readonly snapshot: EngineSnapshot;
+  readonly takenAt: Millis;
   users: number;
 }
+
+/**
+ * Later views get a new snapshot after this time, in ms. Otherwise overlapping views of a state
+ * without writes would keep its deleted rows on disk for ever.
+ */
+const SHARED_MS: Millis = 1_000;
 
 /**
  * Shares one snapshot of the engine among all views that open between two flushes: they capture the
@@ -265,16 +272,20 @@ export interface SharedSnapshot {
 export class EngineSnapshots {
   readonly #engine: Engine;
   readonly #logger: Logger;
+  readonly #clock: Clock;
   #current: SharedSnapshot | undefined;
 
-  constructor(engine: Engine, logger: Logger) {
+  constructor({ engine, logger, clock }: Pick<OpenViewsOptions, "engine" | "logger" | "clock">) {
+    this.#clock = clock;
     this.#engine = engine;
     this.#logger = logger;
   }
 
   acquire(): SharedSnapshot {
-    if (this.#current?.snapshot.isInvalid === true) this.#current = undefined;
-    this.#current ??= { snapshot: this.#engine.snapshot(), users: 0 };
+    const now = this.#clock.now();
+    const isOld = now - (this.#current?.takenAt ?? now) > SHARED_MS;
+    if (isOld || this.#current?.snapshot.isInvalid === true) this.#current = undefined;
+    this.#current ??= { snapshot: this.#engine.snapshot(), takenAt: now, users: 0 };
     this.#current.users++;
     return this.#current;
   }

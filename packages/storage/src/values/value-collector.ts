@@ -160,13 +160,17 @@ export class ValueCollector {
     if (recordBytesAt(bytes, 0) > bytes.length) bytes = await read(recordBytesAt(bytes, 0));
     const records: Placed[] = [];
     let at = 0;
+    let bodyBytes = 0;
     do {
-      const record = bytes.subarray(at, at + recordBytesAt(bytes, at));
+      const stored = bytes.subarray(at, at + recordBytesAt(bytes, at));
       const offset = from + at;
-      records.push([offset, this.#files.verified({ file, offset }, () => new ValueRecord(record))]);
-      at += record.length;
+      const record = this.#files.verified({ file, offset }, () => new ValueRecord(stored));
+      records.push([offset, record]);
+      bodyBytes += record.bodyBytes;
+      at += stored.length;
     } while (
       records.length < STEP_RECORDS_MAX &&
+      bodyBytes < this.#parts.limits.stepBytes &&
       at + Math.max(RECORD_HEADER_BYTES, recordBytesAt(bytes, at)) <= bytes.length
     );
     return { records, end: from + at };

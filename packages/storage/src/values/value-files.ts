@@ -57,6 +57,11 @@ export class ValueFiles {
     return total;
   }
 
+  /** No file has a higher number. */
+  get lastNumber(): number {
+    return this.#lastNumber;
+  }
+
   /** Whether a retired file still waits for a reader. */
   get isHeld(): boolean {
     return this.#held > 0;
@@ -116,6 +121,11 @@ export class ValueFiles {
       })
       .finally(() => this.#retired.delete(removed));
     this.#retired.set(removed, bytes);
+  }
+
+  /** Removes the files that a failed batch has created. */
+  discardAfter(last: number): void {
+    for (const number of this.#open.keys()) if (number > last) this.retire(number, 0);
   }
 
   /** @throws {StateDamagedError} */

@@ -1,6 +1,6 @@
 // The records of a value file; see docs/reference/formats/state.md.
 import { type ByteString, crc32c, type Row, toByteString } from "@holdfast/base";
-import { unsnappy } from "../level/snappy.ts";
+import { unsnappy, unsnappyLength } from "../level/snappy.ts";
 import { snappyBytesMax, snappyInto } from "./snappy-compress.ts";
 import { uint32At, type ValuePointer } from "./value-pointer.ts";
 
@@ -103,6 +103,12 @@ export class ValueRecord {
     if (!isComplete || uint32At(bytes, 0) !== crc32c(bytes, AT.recordBytes, bytes.length))
       throw new Error("corruption: a record does not match its checksum");
     this.#bytes = bytes;
+  }
+
+  /** The size of all its values. */
+  get bodyBytes(): number {
+    const stored = this.#bytes.subarray(uint32At(this.#bytes, AT.bodyAt));
+    return this.#bytes[AT.isCompressed] === 0 ? stored.length : unsnappyLength(stored);
   }
 
   keys(): ByteString[] {

@@ -39,7 +39,7 @@ type Separable = Map<ByteString, Uint8Array | undefined>;
 export class ValueWriter {
   /** As of the last durable batch; `undefined` while the state has the format of version 0.2.0. */
   list: FileList | undefined;
-  /** No batch follows a failure, because the durable list is unknown then. */
+  /** No batch follows damage, or a failed batch of the rows: the durable list is unknown then. */
   failure: unknown;
   readonly #rows: Engine;
   readonly #files: ValueFiles;
@@ -58,7 +58,7 @@ export class ValueWriter {
   /** Calls `changes` when the earlier batches are durable. No other batch comes in between. */
   write(changes: () => Iterable<RowChange>): Promise<void> {
     return this.#inTurn(() =>
-      this.list ? this.#separate(changes(), this.list) : this.#rows.writeDurably(changes()),
+      this.list ? this.#separate(changes(), this.list) : this.#commit(changes()),
     );
   }
 
@@ -77,7 +77,7 @@ export class ValueWriter {
     return this.#inTurn(async () => {
       if (this.list === undefined) return;
       const list = { ...this.list, deletedBytes: Math.max(0, this.list.deletedBytes - bytes) };
-      await this.#rows.writeDurably([{ key: FILE_LIST_KEY, value: encodeFileList(list) }]);
+      await this.#commit([{ key: FILE_LIST_KEY, value: encodeFileList(list) }]);
       this.list = list;
     });
   }
@@ -85,13 +85,17 @@ export class ValueWriter {
   #inTurn(write: () => Promise<void>): Promise<void> {
     return this.#turns.run(async () => {
       if (this.failure !== undefined) throw this.failure;
-      try {
-        await write();
-      } catch (failure) {
-        this.failure = failure;
-        throw failure;
-      }
+      await write();
     });
+  }
+
+  async #commit(changes: Iterable<RowChange>): Promise<void> {
+    try {
+      await this.#rows.writeDurably(changes);
+    } catch (failure) {
+      this.failure = failure;
+      throw failure;
+    }
   }
 
   async #separate(changes: Iterable<RowChange>, before: FileList): Promise<void> {
@@ -110,14 +114,18 @@ export class ValueWriter {
     const files = new Map(before.files);
     const replacedBytes = await this.#release(separable, files);
     const large = this.#largeOf(separable);
-    await this.#append(large, files, separable);
+    const lastBefore = this.#files.lastNumber;
+    await this.#append(large, files, separable).catch((failure: unknown) => {
+      this.#files.discardAfter(lastBefore);
+      throw failure;
+    });
     const emptied = [...files].filter(([, { liveBytes }]) => liveBytes === 0);
     for (const [number] of emptied) files.delete(number);
     // A small value is also in the row of its key.
     const list = { ...before, files, deletedBytes: deletedBytes + 2 * replacedBytes };
     const isChanged = large.length > 0 || replacedBytes > 0;
     if (isChanged) separable.set(FILE_LIST_KEY, encodeFileList(list));
-    await this.#rows.writeDurably(isChanged ? replacing(changes, prefix, separable) : changes);
+    await this.#commit(isChanged ? replacing(changes, prefix, separable) : changes);
     this.list = list;
     for (const [number, { bytes }] of emptied) this.#files.retire(number, bytes);
   }

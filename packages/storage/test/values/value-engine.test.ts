@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fromByteString, type Row, SeededRandom, toByteString } from "@holdfast/base";
+import { fromByteString, type Row, SeededRandom, silentLogger, toByteString } from "@holdfast/base";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { CrashDisk } from "../../src/faults/index.ts";
 import {
@@ -12,6 +12,7 @@ import {
   openLevelEngine,
   type RowChange,
   StateDamagedError,
+  StateStore,
   VALUE_LIMITS,
 } from "../../src/index.ts";
 import {
@@ -181,6 +182,39 @@ describe("space returns without further writes", () => {
     expect(await valueBytesIn(store.files)).toBeLessThan(store.atRest + 3 * SMALL_LIMITS.fileBytes);
   });
 
+  test("while views overlap", async () => {
+    const store = await startSpread();
+    await store.engine.writeDurably(store.deletions);
+    const state = StateStore.open({ ...store, logger: silentLogger });
+    let view = state.view();
+
+    for (let left = 20; left > 0; left--) {
+      const next = state.view();
+      view.close();
+      view = next;
+      await rest(store);
+    }
+
+    expect(await valueBytesIn(store.files)).toBeLessThan(store.atRest);
+  });
+
+  test("after another program has filled the disk during a copy", async () => {
+    const store = await startSpread();
+    await store.engine.writeDurably(store.deletions);
+    store.files.capacityBytes = await valueBytesIn(store.files);
+    store.files.freeBytes = async () => MIB;
+    const names = store.files.paths();
+    await expect(store.engine.compact()).rejects.toThrow("no space is left");
+    await rest(store);
+    expect(store.files.paths()).toEqual(names);
+
+    store.files.capacityBytes = undefined;
+    await rest(store);
+
+    expect(await valueBytesIn(store.files)).toBeLessThan(store.atRest);
+    await expectRows(store.engine, store.kept);
+  });
+
   test("from LevelDB, which has the small values", async () => {
     const { engine, clock } = await openReal();
     const rows = rowsOf(20_000, 500);
@@ -208,6 +242,19 @@ test("a requested compaction frees all garbage, or names the snapshot that keeps
 
   expect(await engine.compact()).toEqual({ heldUntil: undefined });
   expect(await valueBytesIn(files)).toBeLessThan(26_000);
+});
+
+test("a step of a collection limits the size of its values before their compression", async () => {
+  const inner = new MemoryEngine();
+  const { engine } = await openValues(inner, new MemoryFiles());
+  const rows = rowsOf(20, 0).map(({ key }) => ({ key, value: new Uint8Array(5_000) }));
+  await engine.writeDurably(rows);
+  await engine.writeDurably(deletionsOf(rows.slice(10)));
+  const batches = vi.spyOn(inner, "writeDurably");
+
+  await engine.compact();
+
+  expect(batches.mock.calls.length).toBeGreaterThanOrEqual(10);
 });
 
 test("the wait for a snapshot ends when the engine closes", async () => {
