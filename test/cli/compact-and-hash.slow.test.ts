@@ -1,3 +1,4 @@
+import { randomBytes } from "node:crypto";
 import { eventually } from "@holdfast/testkit";
 import { expect, test } from "vitest";
 import { type CommandResult, holdfast } from "../support/run-command.ts";
@@ -40,7 +41,9 @@ test("compact --physical waits for the disk space, and -o json has etcd's header
 
 test("after a compaction, deleted data no longer counts as in use, although the files still have it", async () => {
   await using client = await cluster().connect();
-  const value = "x".repeat(1_000_000);
+  const value = randomBytes(1_000_000);
+  // A value file without any live value would leave the disk at once.
+  await client.put("kept", value.subarray(0, 2_000));
   for (let count = 0; count < 4; count++) await client.put("large", value);
   await client.delete("large");
   const [node] = cluster().nodes;

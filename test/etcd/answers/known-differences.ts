@@ -38,7 +38,7 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
     where: "Status: version, sizes, indices, terms, leader",
     etcd: "3.7.4, size of bbolt's file",
-    holdfast: "3.7.4, size of LevelDB's files",
+    holdfast: "3.7.4, size of the state's files",
     why: "They describe a process.",
     fields: [
       "Status.version",

@@ -1,5 +1,6 @@
-import { randomUUID } from "node:crypto";
-import { NEWEST_LEVEL } from "@holdfast/base";
+import { randomBytes, randomUUID } from "node:crypto";
+import { NEWEST_LEVEL, THIRD_LEVEL } from "@holdfast/base";
+import { filesOf } from "@holdfast/chaos";
 import { connectAdmin } from "@holdfast/client";
 import { type Cluster, eventually, type NodeProcess, startCluster } from "@holdfast/testkit";
 import { Etcd3 } from "etcd3";
@@ -46,6 +47,7 @@ test.for(process.env["TESTS"] === "release" ? UPGRADES : UPGRADES.slice(0, 1))(
     await restartWith(cluster, second, COMMAND_PATH);
     await commitTransactions(cluster);
     await changeMembers(cluster);
+    if (release.level < THIRD_LEVEL) expect(await hasValueFiles(first)).toBe(false);
     await restartWith(cluster, third, COMMAND_PATH);
     await load.writes.untilMore(20);
 
@@ -53,6 +55,7 @@ test.for(process.env["TESTS"] === "release" ? UPGRADES : UPGRADES.slice(0, 1))(
     if (raisesLevel) await first.untilLogged(`"clusterVersion":${NEWEST_LEVEL}`);
     await commitTransactions(cluster);
     await changeMembers(cluster);
+    await eventually(() => hasValueFiles(first), { what: "a value file" });
     expect(cluster.nodes.every((node) => node.isRunning)).toBe(true);
     expect(load.sdkFailures).toEqual([]);
     await watched.untilAllReceived();
@@ -87,16 +90,18 @@ async function restartWith(cluster: Cluster, node: NodeProcess, build: string): 
 /** Commits a transaction on each node, and reads its writes on the next node. */
 async function commitTransactions({ nodes }: Cluster): Promise<void> {
   for (const [at, node] of nodes.entries()) {
-    const value = randomUUID();
+    const key = `transactions/${randomUUID()}`;
+    // Large enough for a value file.
+    const value = randomBytes(4_096).toString("hex");
     const writer = new Etcd3({ hosts: `http://${node.client}` });
     const reader = new Etcd3({ hosts: `http://${nodes[(at + 1) % nodes.length]?.client}` });
     try {
       const { succeeded } = await writer
-        .if(`transactions/${value}`, "Create", "==", 0)
-        .then(writer.put(`transactions/${value}`).value(value), writer.put("last").value(value))
+        .if(key, "Create", "==", 0)
+        .then(writer.put(key).value(value), writer.put("last").value(value))
         .commit();
       expect(succeeded).toBe(true);
-      expect(await reader.get(`transactions/${value}`).string()).toBe(value);
+      expect(await reader.get(key).string()).toBe(value);
       expect(await reader.get("last").string()).toBe(value);
     } finally {
       writer.close();
@@ -111,6 +116,10 @@ async function changeMembers(cluster: Cluster): Promise<void> {
   const member = { name: "n9", peerAddress: "127.0.0.1:1", clientAddress: "", learner: true };
   const { id } = await admin.change({ kind: "add", ...member }, CALL);
   await admin.change({ kind: "remove", id }, CALL);
+}
+
+async function hasValueFiles(node: NodeProcess): Promise<boolean> {
+  return (await filesOf(node)).some((path) => path.endsWith(".values"));
 }
 
 async function errorsIn(cluster: Cluster): Promise<readonly string[]> {
