@@ -53,6 +53,13 @@ test("a deletion in steps works in a full store", () =>
     expect(await texts(client)).toEqual(["n/q=kept"]);
   }));
 
+test("a deletion in steps deletes keys that are too long to be the bounds of one request", () =>
+  running(async ({ client }) => {
+    for (const name of ["p/a", "p/b"]) await client.put(name.padEnd(800 * 1024, "x"), "");
+
+    expect((await client.delete({ prefix: "p/" }, { atomic: false })).deleted).toBe(2);
+  }));
+
 test("a deletion in steps ends although a writer is faster", () =>
   running(async ({ client }) => {
     let written = 0;

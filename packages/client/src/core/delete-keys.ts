@@ -55,7 +55,10 @@ export async function deleteInSteps(
       rest = { from: step.to, to: rest.to };
       limit = Math.min(keysAfterPage(page.kvs), Math.ceil(limit * STEP_GROWTH));
     } catch (failure) {
-      if (limit === 1 || !hasCode(failure, "TOO_MANY_KEYS", "ANSWER_TOO_LARGE"))
+      if (
+        limit === 1 ||
+        !hasCode(failure, "TOO_MANY_KEYS", "ANSWER_TOO_LARGE", "REQUEST_TOO_LARGE")
+      )
         throw interrupted(failure, deleted);
       limit = Math.ceil(limit / 2);
     }

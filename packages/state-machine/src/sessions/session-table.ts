@@ -162,7 +162,8 @@ export class SessionTable {
     // session again.
     if (appliedIndex !== undefined && appliedIndex < this.#endedUpTo) return "session-expired";
     const isOfNode = batch.firstSequence === NODES_OPENING_SEQUENCE;
-    const max = this.countMax + (isOfNode ? NODES_SESSIONS_MAX : 0);
+    // The replicated limit can fall below the number of sessions, and only a node can end them.
+    const max = isOfNode ? SESSIONS_MAX + NODES_SESSIONS_MAX : this.countMax;
     if (this.#sessions.size >= max) return "too-many-sessions";
     const answered = new AnsweredRuns();
     const { ackedBelow, user: owner = NOBODY } = batch;

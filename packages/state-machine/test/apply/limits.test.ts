@@ -4,6 +4,7 @@ import { del, put, range, sessionId, txn } from "@holdfast/protocol/samples";
 import { describe, expect, test } from "vitest";
 import { RESERVED_CLAIMS_MAX } from "../../src/leases/claims.ts";
 import { ITEM_BYTES } from "../../src/limits/revision-memory.ts";
+import { NODES_SESSIONS_MAX } from "../../src/sessions/session-table.ts";
 import { TestStore } from "../test-store.ts";
 
 const KEYS_MAX = 10;
@@ -160,6 +161,19 @@ test("leases and sessions stop at the limit", () => {
     { kind: "session-open" },
     refused("too-many-sessions"),
   ]);
+});
+
+test("a node can open its session after the limit has fallen far below the number of sessions", () => {
+  const store = TestStore.withSession();
+  const open = (id: number, firstSequence: number) => {
+    const session = new Uint8Array(Uint32Array.of(id, 0, 0, 1).buffer);
+    return store.send([{ kind: "session-open" }], { session, firstSequence })[0];
+  };
+  for (let id = 1; id <= NODES_SESSIONS_MAX + 10; id++) open(id, 1);
+  store.do(LIMITS);
+
+  expect(open(1e6, 1)).toMatchObject(refused("too-many-sessions"));
+  expect(open(1e6, 0)).toMatchObject({ kind: "session-open" });
 });
 
 test("claims have a reserve beyond the limit of leases and the alarm", () => {

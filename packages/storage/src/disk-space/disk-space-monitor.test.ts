@@ -53,6 +53,19 @@ test("a disk below the reserve is full until a quarter more than the reserve is 
   expect(short).toEqual([false, true, true, true, false]);
 });
 
+test("a disk that cannot get that much has space again after it has kept its reserve for a while", async () => {
+  const { disk, space, look } = await watched();
+  disk.free = RESERVE - 1;
+  await look();
+  disk.free = RESERVE;
+
+  for (let ms = 0; ms < 30_000; ms += SPACE_CHECK_MS) await look();
+  expect(space.diskFullReason).toBeDefined();
+  await look();
+
+  expect(space.diskFullReason).toBeUndefined();
+});
+
 test("a full disk is logged once, with the path, the free space, the reserve and what to do", async () => {
   const { disk, space, lines, look } = await watched();
   let changes = 0;

@@ -39,6 +39,8 @@ export const RESERVED_SPACE_DELAY_MS: Millis = 5_000;
  * the member would alternate between refusing and accepting writes.
  */
 const AFTER_FULL_FACTOR = 1.25;
+/** A disk may never get that much. Writes also resume when it has had its reserve for this long. */
+const AFTER_FULL_MS: Millis = 30_000;
 const MIB = 1024 * 1024;
 /**
  * Puts stop this much above the reserve, but at most a quarter of the volume. The margin takes the
@@ -61,6 +63,7 @@ export class DiskSpaceMonitor {
   readonly #listeners: (() => void)[] = [];
   readonly #followers = new Set<DiskSpaceMonitor>();
   #freeBytes: number | undefined;
+  #belowReserveAt: Millis = Number.NEGATIVE_INFINITY;
   #diskFullReason: string | undefined;
   #cancel: Cancel = () => undefined;
   #checking: Promise<void> = Promise.resolve();
@@ -149,8 +152,11 @@ export class DiskSpaceMonitor {
     const { log } = this.#parts;
     this.#freeBytes = free;
     if (log?.diskFullReason !== undefined) log.prepareAgain();
-    const needed =
-      this.#reserveBytes * (this.#diskFullReason === undefined ? 1 : AFTER_FULL_FACTOR);
+    const now = this.#parts.clock.now();
+    if (free !== undefined && free < this.#reserveBytes) this.#belowReserveAt = now;
+    const wasJustFull =
+      this.#diskFullReason !== undefined && now - this.#belowReserveAt <= AFTER_FULL_MS;
+    const needed = this.#reserveBytes * (wasJustFull ? AFTER_FULL_FACTOR : 1);
     this.#update(this.#reasonOf(free, needed));
   }
 
