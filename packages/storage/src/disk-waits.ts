@@ -1,6 +1,6 @@
 import type { Millis } from "@holdfast/base";
 
-/** Only a call of this duration is worth the question whether it has used the disk, in ms. */
+/** A shorter read never counts as a wait for the disk, in ms. */
 const NOTABLE_MS: Millis = 0.5;
 
 /**

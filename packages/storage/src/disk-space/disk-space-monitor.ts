@@ -39,7 +39,7 @@ export const RESERVED_SPACE_DELAY_MS: Millis = 5_000;
  * the member would alternate between refusing and accepting writes.
  */
 const AFTER_FULL_FACTOR = 1.25;
-/** A disk may never get that much. Writes also resume when it has had its reserve for this long. */
+/** Writes also resume when the reserve has been free for this long, in ms. */
 const AFTER_FULL_MS: Millis = 30_000;
 const MIB = 1024 * 1024;
 /**

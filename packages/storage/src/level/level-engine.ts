@@ -44,7 +44,7 @@ export interface LevelEngineOptions {
   readonly indexBytesMax?: number;
   /** Default: two jobs for this engine alone, which suits Node's default pool of four threads. */
   readonly jobs?: LevelJobs;
-  /** The entrance to `jobs` for the reads and writes of this engine. Default: it admits all. */
+  /** Limits how many of `jobs` the reads and writes of this engine use. Default: all. */
   readonly gate?: Pick<Semaphore, "run">;
   /**
    * Awaited before each batch. If it rejects, the batch fails as if the disk had reported this. For

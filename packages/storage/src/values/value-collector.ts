@@ -58,10 +58,10 @@ export class ValueCollector {
     });
   }
 
-  /** Frees all that is worth its copy now. See {@link Engine.compact}. */
+  /** Compacts LevelDB and collects the value files now. See {@link Engine.compact}. */
   async compact(onStart?: () => void): Promise<CompactionResult> {
     const last = [...this.#listed.keys()].at(-1) ?? 0;
-    // The copies also leave garbage in LevelDB, but a full disk needs the first space soon.
+    // LevelDB compacts first, because the copies may need the space that it frees.
     const { heldUntil } = await this.#compactRows(onStart);
     await this.#copyWhile(() => true, last);
     if (!this.#files.isHeld) await this.#files.removed();
@@ -147,7 +147,7 @@ export class ValueCollector {
       if (offset >= use.bytes) throw this.#files.damage(file, "has fewer pointers than values");
       const release = this.#files.hold();
       const step = await this.#readStep(file, offset, use.bytes).finally(release);
-      // Only now, because a batch may have deleted or replaced a row during the read.
+      // Looks up the rows in the turn of the write: an earlier batch may have replaced them.
       await this.#writer.write(() => this.#liveRows(file, step.records));
       offset = step.end;
     }
@@ -187,7 +187,7 @@ export class ValueCollector {
     );
   }
 
-  /** The next batch or verification reports damage. After other failures, it tries again. */
+  /** The next batch or verification reports damage. The collector retries after other failures. */
   #failed(failure: unknown): void {
     if (this.#isStopped) return;
     if (damageIn(failure) !== undefined) this.#writer.failure ??= failure;

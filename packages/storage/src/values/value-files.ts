@@ -22,7 +22,7 @@ interface Run {
 export class ValueFiles {
   readonly #parts: ValueParts;
   readonly #open = new Map<number, StoreFile>();
-  /** The end of each reader, and the function that causes it. */
+  /** For each reader, a promise of its end and the function that resolves that promise. */
   readonly #readers = new Map<Promise<void>, () => void>();
   /** The sizes of the files that stay only for readers, by the end of their removal. */
   readonly #retired = new Map<Promise<void>, number>();

@@ -17,7 +17,7 @@ import {
   rowsByRecord,
 } from "./value-record.ts";
 
-/** Each file stays open, so the files of a large state are larger: this part of all of them. */
+/** A file may grow to the size of all files divided by this, because each file stays open. */
 const FILES_PER_STATE = 256;
 /** Offsets have 32 bits. */
 const FILE_BYTES_MAX = 1024 ** 3;
@@ -39,7 +39,7 @@ type Separable = Map<ByteString, Uint8Array | undefined>;
 export class ValueWriter {
   /** As of the last durable batch; `undefined` while the state has the format of version 0.2.0. */
   list: FileList | undefined;
-  /** No batch follows damage, or a failed batch of the rows: the durable list is unknown then. */
+  /** Damage, or a failed batch of LevelDB. The writer then refuses all further batches. */
   failure: unknown;
   readonly #rows: Engine;
   readonly #files: ValueFiles;
