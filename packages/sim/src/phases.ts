@@ -210,6 +210,7 @@ async function requireServiceByMajority(
   finalRequests.start(
     members.filter((machine) => !stopped.includes(machine)),
     sdkClients.clients,
+    cluster.plan.network.distanceMs,
   );
   await cluster.run(patience(cluster) + FAILOVER_MS, () => finalRequests.open.length === 0);
   ensure(finalRequests.open.length === 0, "liveness", () => {

@@ -13,6 +13,11 @@ export type KnownClients = ReadonlyMap<string, Holdfast>;
 
 const CALL_MS = 5_000;
 const TTL_SECONDS = 2;
+/**
+ * A client can trust a lease only if the grant and the first renewal both end within its time to
+ * live. Through a follower, each takes four delays between members. Two more allow for the rest.
+ */
+const LOCK_DELAYS = 10;
 /** `LeaseClients` counts its lease ids up from 1, so they stay below this one. */
 const FIRST_LEASE = 1_000_000n;
 
@@ -38,7 +43,8 @@ export class FinalRequests {
     return this.#retries.open;
   }
 
-  start(nodes: readonly Machine[], known: KnownClients): void {
+  /** @param distanceMs The longest delay between two members, in one direction. */
+  start(nodes: readonly Machine[], known: KnownClients, distanceMs = 0): void {
     for (const node of nodes) {
       this.#retries.add(`a put to ${node.name}`, () => this.#put(node));
       this.#retries.add(`a lease from ${node.name}`, () => this.#grantAndRevoke(node));
@@ -53,7 +59,8 @@ export class FinalRequests {
     this.#retries.add("a put by a new client", () => newClient.put(keyOf("new"), "v"));
     this.#retries.add("a read by a new client", () => newClient.get(keyOf("new")));
     this.#retries.add("a lock by a new client", async () => {
-      const lock = await newClient.lock(keyOf("lock"), { ttlSeconds: TTL_SECONDS });
+      const ttlSeconds = Math.max(TTL_SECONDS, Math.ceil((LOCK_DELAYS * distanceMs) / 1000));
+      const lock = await newClient.lock(keyOf("lock"), { ttlSeconds });
       await lock.release();
     });
     this.#retries.add("a watch by a new client", () => watchOwnPut(newClient));
