@@ -2,20 +2,32 @@ import type { Clock } from "@holdfast/base";
 import { expect, test } from "vitest";
 import { SlowReadDetector } from "./slow-read-detector.ts";
 
-test("reads use the thread pool when more than one in a hundred takes a millisecond", () => {
+test.each([
+  { ms: 1, tolerated: 256 },
+  { ms: 8, tolerated: 32 },
+  { ms: 5_000, tolerated: 10 },
+])("reads use the thread pool after more than $tolerated waits of $ms ms", ({ ms, tolerated }) => {
   const { detector, read } = newDetector();
 
-  for (let at = 0; at < 10; at++) read(1);
+  for (let at = 0; at < tolerated; at++) read(ms);
   expect(detector.readsNeedThreadPool).toBe(false);
-  read(1);
+  read(ms);
   expect(detector.readsNeedThreadPool).toBe(true);
+});
+
+test("reads stay on the event loop if one in twenty waits 2 ms for the disk", () => {
+  const { detector, read } = newDetector();
+
+  for (let at = 0; at < 5_000; at++) read(at % 20 === 0 ? 2 : 0.005);
+
+  expect(detector.readsNeedThreadPool).toBe(false);
 });
 
 test("old slow reads do not count", () => {
   const { detector, read } = newDetector();
 
   for (let round = 0; round < 5; round++) {
-    for (let at = 0; at < 10; at++) read(3);
+    for (let at = 0; at < 10; at++) read(25);
     for (let at = 0; at < 1_024; at++) read(0.005);
   }
 
@@ -24,7 +36,7 @@ test("old slow reads do not count", () => {
 
 test("while reads are slow, one is measured every 50 ms", () => {
   const { detector, read, wait } = newDetector();
-  for (let at = 0; at < 11; at++) read(5);
+  for (let at = 0; at < 11; at++) read(25);
 
   expect(detector.readsNeedThreadPool).toBe(true);
   wait(50);
@@ -36,7 +48,7 @@ test("while reads are slow, one is measured every 50 ms", () => {
 
 test("reads return to the event loop after enough fast ones in a row", () => {
   const { detector, read, wait } = newDetector();
-  for (let at = 0; at < 11; at++) read(5);
+  for (let at = 0; at < 11; at++) read(25);
 
   for (let at = 0; at < 31; at++) read(0.005);
   read(5);
@@ -45,7 +57,7 @@ test("reads return to the event loop after enough fast ones in a row", () => {
   read(0.005);
   wait(0);
   expect(detector.readsNeedThreadPool).toBe(false);
-  for (let at = 0; at < 10; at++) read(5);
+  for (let at = 0; at < 10; at++) read(25);
   expect(detector.readsNeedThreadPool).toBe(false);
 });
 
@@ -77,6 +89,6 @@ test("only the time in which the engine could wait for the disk counts, if it re
 
   for (let at = 0; at < 100; at++) read(0.25);
   expect(detector.readsNeedThreadPool).toBe(false);
-  for (let at = 0; at < 11; at++) read(1);
+  for (let at = 0; at < 11; at++) read(25);
   expect(detector.readsNeedThreadPool).toBe(true);
 });

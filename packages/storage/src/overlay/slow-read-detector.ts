@@ -3,25 +3,31 @@ import type { Engine } from "../engine.ts";
 
 /** A point read of the engine is slow if it takes at least this long, in ms (decision 4). */
 export const SLOW_READ_MS: Millis = 1;
-/** The window over which the 99th percentile is measured: one of a hundred reads may be slow. */
 const WINDOW_READS = 1_024;
-const SLOW_READS_MAX: number = Math.floor(WINDOW_READS / 100);
+/**
+ * The time that the slow reads of a window may take together, in ms. The thread pool costs about as
+ * much for all reads of the window.
+ */
+const WINDOW_WAIT_MS = 256;
+/** One read counts at most this long, in ms, so that a single stall changes nothing. */
+const COUNTED_MS = 25;
 /** The interval, in ms, at which one read is tried on the event loop while reads are slow. */
 const PROBE_EVERY_MS: Millis = 50;
 /** After this many fast measured reads in a row, all reads are synchronous again. */
 const FAST_PROBES_MIN = 32;
 
 /**
- * Measures how long synchronous reads of the engine block the event loop. If their 99th percentile
- * exceeds a millisecond, reads should use the thread pool. They return to the event loop after
+ * Measures how long synchronous reads of the engine block the event loop. If their waits cost more
+ * than the thread pool would, reads should use the thread pool. They return to the event loop after
  * {@link FAST_PROBES_MIN} fast reads, so that the choice does not alternate.
  */
 export class SlowReadDetector {
   readonly #clock: Clock;
   readonly #engine: Pick<Engine, "waitedMs">;
-  readonly #wasSlow: Uint8Array = new Uint8Array(WINDOW_READS);
+  /** The wait of each read of the window, in whole ms. */
+  readonly #waits: Uint8Array = new Uint8Array(WINDOW_READS);
   #at = 0;
-  #slowReads = 0;
+  #windowMs = 0;
   #isSlow = false;
   #quickProbes = 0;
   #nextProbeAt: Millis = 0;
@@ -43,7 +49,7 @@ export class SlowReadDetector {
   measure<Result>(read: () => Result): Result {
     const start = this.#waitedMs();
     const result = read();
-    this.#record(this.#waitedMs() - start >= SLOW_READ_MS);
+    this.#record(this.#waitedMs() - start);
     return result;
   }
 
@@ -55,17 +61,19 @@ export class SlowReadDetector {
     return this.#engine.waitedMs ?? this.#clock.now();
   }
 
-  #record(slow: boolean): void {
+  #record(waitedMs: Millis): void {
+    const slow = waitedMs >= SLOW_READ_MS;
     if (this.#isSlow) {
       this.#nextProbeAt = this.#clock.now() + PROBE_EVERY_MS;
       this.#quickProbes = slow ? 0 : this.#quickProbes + 1;
       if (this.#quickProbes >= FAST_PROBES_MIN) this.#reset();
       return;
     }
-    this.#slowReads += (slow ? 1 : 0) - (this.#wasSlow[this.#at] ?? 0);
-    this.#wasSlow[this.#at] = slow ? 1 : 0;
+    const countedMs = slow ? Math.min(Math.round(waitedMs), COUNTED_MS) : 0;
+    this.#windowMs += countedMs - (this.#waits[this.#at] ?? 0);
+    this.#waits[this.#at] = countedMs;
     this.#at = (this.#at + 1) % WINDOW_READS;
-    if (this.#slowReads > SLOW_READS_MAX) {
+    if (this.#windowMs > WINDOW_WAIT_MS) {
       this.#isSlow = true;
       this.#nextProbeAt = this.#clock.now() + PROBE_EVERY_MS;
     }
@@ -74,7 +82,7 @@ export class SlowReadDetector {
   #reset(): void {
     this.#isSlow = false;
     this.#quickProbes = 0;
-    this.#slowReads = 0;
-    this.#wasSlow.fill(0);
+    this.#windowMs = 0;
+    this.#waits.fill(0);
   }
 }
