@@ -5,47 +5,59 @@ import { resolve } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { promisify } from "node:util";
 import { buildEtcdTools } from "../etcd/etcd-tools.ts";
-import { Deployment } from "./deployment.ts";
-import { type GoProgram, goProgram, type LoadProcess, THIS_CHECKOUT } from "./load-process.ts";
+import type { Figures } from "./cases.ts";
+import { type Conditions, Deployment } from "./deployment.ts";
+import { type GoProgram, goProgram, THIS_CHECKOUT } from "./load-process.ts";
 import { WARM_UP } from "./measure.ts";
 import { type Given, UsageError } from "./options.ts";
-import { type Row, report, show } from "./report.ts";
+import { median, type Row, report, show } from "./report.ts";
 import { WARM_UP_SECONDS } from "./store.ts";
+import { type Side, TURNS_ELECTION_TIMEOUT_MS, takeTurns } from "./take-turns.ts";
 
 const KIB = 1024;
 const REWRITTEN_BYTES = 16 * KIB;
 /** The time that a store gets to return the space of deleted data, in ms. */
 const REST_MS = 60_000;
+/** The median of this many restarts counts. */
+const RESTARTS = 3;
 
-interface Run {
+interface Store extends Side {
   readonly cluster: Deployment;
-  readonly clients: LoadProcess;
-  readonly seconds: number;
 }
+
+/** Of the baseline, and of this checkout. */
+type Both<Value> = readonly [Value, Value];
 
 /** Cases that share a cluster. */
 interface Trial {
   /** The objects that the cluster gets first. */
   readonly objects?: { readonly keys: number; readonly objectBytes: number };
-  readonly memoryMiB?: number;
+  readonly conditions?: Partial<Conditions>;
   /** Whether etcd can do this without an operator, and within the memory. */
   readonly suitsEtcd: boolean;
   /** The targets are ratios to version 0.2.0. */
   readonly rows: readonly Pick<Row, "title" | "target">[];
-  /** Returns one figure for each row. */
-  measure(run: Run): Promise<readonly number[]>;
+  /** Returns the figures of each row. */
+  measure(stores: Both<Store>, seconds: number): Promise<readonly Both<number>[]>;
 }
+
+const IN_TURNS = { flags: [`--election-timeout=${TURNS_ELECTION_TIMEOUT_MS}`] };
 
 const TRIALS: Readonly<Record<string, Trial>> = {
   puts: {
+    conditions: IN_TURNS,
     suitsEtcd: true,
     rows: [
       { title: "puts/s of 1 MB, 4 in flight", target: { atLeast: 1.7 } },
       { title: "puts/s of 64 KiB, 16 in flight", target: { atLeast: 1.7 } },
     ],
-    measure: async (run) => [await warmRateOf(run, "large:4"), await warmRateOf(run, "medium:16")],
+    measure: async (stores, seconds) => [
+      await warmRates(stores, "large:4", seconds),
+      await warmRates(stores, "medium:16", seconds),
+    ],
   },
   rewrites: {
+    conditions: IN_TURNS,
     objects: { keys: 1_000, objectBytes: REWRITTEN_BYTES },
     suitsEtcd: true,
     rows: [
@@ -55,15 +67,19 @@ const TRIALS: Readonly<Record<string, Trial>> = {
       },
       { title: "bytes that a member writes for each byte of those", target: { atMost: 0.65 } },
     ],
-    measure: async (run) => {
-      await rateOf(run, "rewrite:16");
-      const before = await writtenBytes(run.cluster);
-      const rate = await rateOf(run, "rewrite:16");
-      const written = (await writtenBytes(run.cluster)) - before;
-      return [rate, written / (rate * run.seconds * REWRITTEN_BYTES)];
+    measure: async (stores, seconds) => {
+      await rates(stores, "rewrite:16", seconds);
+      const before = await each(stores, writesOf);
+      const rewrites = await rates(stores, "rewrite:16", seconds);
+      const written = await each(stores, async (store, at) => {
+        const { bytes, revision } = await writesOf(store);
+        return (bytes - before[at].bytes) / ((revision - before[at].revision) * REWRITTEN_BYTES);
+      });
+      return [rewrites, written];
     },
   },
   gets: {
+    conditions: IN_TURNS,
     objects: { keys: 50_000, objectBytes: 2 * KIB },
     suitsEtcd: true,
     rows: [
@@ -72,14 +88,14 @@ const TRIALS: Readonly<Record<string, Trial>> = {
         target: { atLeast: 1.7 },
       },
     ],
-    measure: async (run) => [await warmRateOf(run, "getobject:128")],
+    measure: async (stores, seconds) => [await warmRates(stores, "getobject:128", seconds)],
   },
   disk: {
-    objects: { keys: 12_000, objectBytes: 64 * KIB },
+    objects: { keys: 14_400, objectBytes: 64 * KIB },
     suitsEtcd: true,
     rows: [
       {
-        title: "seconds from the start after `kill -9` to ready, with 750 MiB",
+        title: "seconds from the start after `kill -9` to ready, with 900 MiB",
         target: { atMost: 0.5 },
       },
       {
@@ -87,14 +103,10 @@ const TRIALS: Readonly<Record<string, Trial>> = {
         target: { atMost: 0.3 },
       },
     ],
-    measure: async ({ cluster }) => {
-      const readyMs = await cluster.restart();
-      const { stdout } = await cluster.etcdctl("del", "", "--from-key", "-w", "json");
-      // The last deletions stay in the history until a later revision is compacted.
-      await cluster.etcdctl("put", "last", "");
-      await cluster.etcdctl("compact", String(JSON.parse(String(stdout)).header.revision + 1));
-      await setTimeout(REST_MS);
-      return [readyMs / 1000, await diskMiB(cluster)];
+    measure: async (stores) => {
+      const ready = await restartSeconds(stores);
+      const sizes = await Promise.all([mibAfterDeletion(stores[0]), mibAfterDeletion(stores[1])]);
+      return [ready, sizes];
     },
   },
   emptied: {
@@ -103,16 +115,19 @@ const TRIALS: Readonly<Record<string, Trial>> = {
     rows: [
       { title: "seconds until an emptied member with 200 MiB answers", target: { atMost: 0.6 } },
     ],
-    measure: async ({ cluster }) => [
-      (await cluster.restart({ emptied: true, path: "/readyz/linearizable_read" })) / 1000,
+    measure: async (stores) => [
+      await restartSeconds(stores, { emptied: true, path: "/readyz/linearizable_read" }),
     ],
   },
   list: {
     objects: { keys: 500_000, objectBytes: 2 * KIB },
-    memoryMiB: 256,
+    conditions: { memoryMiB: 256 },
     suitsEtcd: false,
     rows: [{ title: "keys/s of a list of 1 GiB, in cgroups of 256 MiB", target: { atLeast: 5 } }],
-    measure: async (run) => [await rateOf({ ...run, seconds: 0 }, "list:1")],
+    measure: async ([theirs, ours]) => [
+      // Version 0.2.0 needs a quarter of an hour for all keys, so it lists a fifth of them.
+      [rateOf(await theirs.clients.run("grouplist:1")), rateOf(await ours.clients.run("list:1"))],
+    ],
   },
 };
 
@@ -126,69 +141,104 @@ export async function measureLargeData(given: Given): Promise<readonly Row[]> {
   await using program = await goProgram();
   const rows = { etcd: [] as Row[], checkout: [] as Row[] };
   for (const trial of only.map((name) => TRIALS[name] as Trial)) {
-    const hasEtcd = trial.suitsEtcd && given["without-etcd"] !== true;
-    const stores = [THIS_CHECKOUT, resolve(vs), ...(hasEtcd ? ["etcd"] : [])];
-    const figures = await measureRounds(trial, stores, program, given);
-    for (const [at, row] of trial.rows.entries()) {
-      const [measured = [], checkout = [], etcd] = figures.map((all) =>
-        all.map((round) => round[at] as number),
-      );
-      rows.checkout.push({ ...row, measured, against: checkout });
-      if (etcd !== undefined) rows.etcd.push({ title: row.title, measured, against: etcd });
-    }
+    rows.checkout.push(...(await measureRounds(trial, resolve(vs), program, given)));
+    if (!trial.suitsEtcd || given["without-etcd"]) continue;
+    for (const row of await measureRounds(trial, "etcd", program, given))
+      rows.etcd.push({ ...row, target: undefined });
   }
   if (rows.etcd.length > 0) show(report(rows.etcd, "etcd").table);
   return rows.checkout;
 }
 
-/** For each store, the figures of each round. */
 async function measureRounds(
   trial: Trial,
-  stores: readonly string[],
+  baseline: string,
   program: GoProgram,
   { rounds, seconds }: Given,
-) {
-  const figures = stores.map(() => [] as (readonly number[])[]);
-  for (let round = 0; round < Number(rounds ?? 1); round++)
-    for (const [at, store] of stores.entries())
-      figures[at]?.push(await measureTrial(trial, store, program, Number(seconds ?? 10)));
+): Promise<readonly Row[]> {
+  const figures: (readonly Both<number>[])[] = [];
+  while (figures.length < Number(rounds ?? 1))
+    figures.push(await measureTrial(trial, baseline, program, Number(seconds ?? 10)));
+  return trial.rows.map((row, at) => ({
+    ...row,
+    against: figures.map((round) => round[at]?.[0] as number),
+    measured: figures.map((round) => round[at]?.[1] as number),
+  }));
+}
+
+async function measureTrial(trial: Trial, baseline: string, program: GoProgram, seconds: number) {
+  const { objects } = trial;
+  const conditions = { nodes: 3, tls: true, ...trial.conditions };
+  await using theirs = await Deployment.start(baseline, conditions, program);
+  await using ours = await Deployment.start(THIS_CHECKOUT, conditions, program);
+  using theirClients = program.connect(theirs, { ...objects, isRandom: true });
+  using ourClients = program.connect(ours, { ...objects, isRandom: true });
+  const stores = [
+    { cluster: theirs, nodes: theirs.nodes, clients: theirClients },
+    { cluster: ours, nodes: ours.nodes, clients: ourClients },
+  ] as const;
+  for (const { clients } of stores) {
+    rateOf(await clients.run(WARM_UP, WARM_UP_SECONDS));
+    if (objects !== undefined) rateOf(await clients.run(`objects:${objects.keys}`));
+  }
+  const figures = await trial.measure(stores, seconds);
+  for (const { cluster } of stores) await cluster.checkRunning(trial.rows[0]?.title ?? "");
   return figures;
 }
 
-async function measureTrial(trial: Trial, store: string, program: GoProgram, seconds: number) {
-  const { objects, memoryMiB } = trial;
-  await using cluster = await Deployment.start(store, { nodes: 3, tls: true, memoryMiB }, program);
-  using clients = program.connect(cluster, { ...objects, isRandom: true });
-  const run = { cluster, clients, seconds };
-  await rateOf({ ...run, seconds: WARM_UP_SECONDS }, WARM_UP);
-  if (objects !== undefined) await rateOf(run, `objects:${objects.keys}`);
-  const figures = await trial.measure(run);
-  await cluster.checkRunning(trial.rows[0]?.title ?? "");
-  return figures;
+async function each<Value>(
+  stores: Both<Store>,
+  measure: (store: Store, at: 0 | 1) => Promise<Value>,
+): Promise<Both<Value>> {
+  return [await measure(stores[0], 0), await measure(stores[1], 1)];
 }
 
-async function rateOf({ clients, seconds }: Run, load: string): Promise<number> {
-  const { answered, failed } = await clients.run(load, seconds);
-  if (failed > 0) throw new Error(`${failed} requests of ${load} failed`);
+function rateOf({ answered = 0, failed }: Figures): number {
+  if (failed > 0) throw new Error(`${failed} requests failed`);
   return answered;
 }
 
-/** The first warm-up does not run the code of this load. */
-async function warmRateOf(run: Run, load: string): Promise<number> {
-  await rateOf({ ...run, seconds: WARM_UP_SECONDS }, load);
-  return rateOf(run, load);
+async function rates(stores: Both<Store>, load: string, seconds: number): Promise<Both<number>> {
+  const { baseline, candidate } = await takeTurns(stores, load, seconds);
+  return [rateOf(baseline), rateOf(candidate)];
 }
 
-/** The average of the members. Linux only. */
-async function writtenBytes({ nodes }: Deployment): Promise<number> {
+/** The first warm-up does not run the code of this load. */
+async function warmRates(stores: Both<Store>, load: string, seconds: number) {
+  await rates(stores, load, WARM_UP_SECONDS);
+  return rates(stores, load, seconds);
+}
+
+async function restartSeconds(
+  stores: Both<Store>,
+  options?: Parameters<Deployment["restart"]>[0],
+): Promise<Both<number>> {
+  const times: Both<number>[] = [];
+  while (times.length < RESTARTS)
+    times.push(await each(stores, ({ cluster }) => cluster.restart(options)));
+  return each(stores, async (_, at) => median(times.map((ms) => ms[at])) / 1000);
+}
+
+/** The revision, and the bytes that the average member has written. Linux only. */
+async function writesOf({ cluster, nodes }: Store) {
   let bytes = 0;
   for (const { pid } of nodes)
     bytes += Number(/^write_bytes: (\d+)/m.exec(await readFile(`/proc/${pid}/io`, "utf8"))?.[1]);
-  return bytes / nodes.length;
+  return { bytes: bytes / nodes.length, revision: await revisionAfter(cluster, "get", "none") };
+}
+
+async function revisionAfter(cluster: Deployment, ...command: readonly string[]): Promise<number> {
+  const { stdout } = await cluster.etcdctl(...command, "-w", "json");
+  return JSON.parse(String(stdout)).header.revision;
 }
 
 /** The average of the members, with their logs and their reserved space. */
-async function diskMiB({ nodes }: Deployment): Promise<number> {
-  const { stdout } = await promisify(execFile)("du", ["-smc", ...nodes.map(({ data }) => data)]);
-  return Number(/(\d+)\s+total/.exec(stdout)?.[1]) / nodes.length;
+async function mibAfterDeletion({ cluster }: Store): Promise<number> {
+  await cluster.etcdctl("del", "", "--from-key");
+  // The last deletions stay in the history until a later revision is compacted.
+  await cluster.etcdctl("compact", String(await revisionAfter(cluster, "put", "last", "")));
+  await setTimeout(REST_MS);
+  const directories = cluster.nodes.map(({ data }) => data);
+  const { stdout } = await promisify(execFile)("du", ["-smc", ...directories]);
+  return Number(/(\d+)\s+total/.exec(stdout)?.[1]) / directories.length;
 }

@@ -2,7 +2,9 @@ package main
 
 import (
 	"context"
+	"strings"
 	"sync/atomic"
+	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
@@ -13,6 +15,7 @@ const (
 	transactionsInFlight = 16
 	// transactionBytes is less than the limit of a request.
 	transactionBytes = 512 * 1024
+	refusalPause     = 100 * time.Millisecond
 )
 
 // fill sends the put of each number below `keys` once.
@@ -39,7 +42,13 @@ func (run *load) putAll(client *clientv3.Client, from, to int, putOf func(int) c
 		puts = append(puts, putOf(number))
 	}
 	run.measure(func(ctx context.Context) error {
-		_, err := client.Txn(ctx).Then(puts...).Commit()
-		return err
+		// A small node refuses writes while it is behind. The deadline ends the attempts.
+		for {
+			_, err := client.Txn(ctx).Then(puts...).Commit()
+			if err == nil || !strings.Contains(err.Error(), "too many requests") {
+				return err
+			}
+			time.Sleep(refusalPause)
+		}
 	})
 }
