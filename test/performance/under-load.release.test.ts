@@ -36,7 +36,7 @@ const TIMERS_MIN = 200;
 const RESIDENT_MIB = {
   overlay: 64,
   recentRows: 32,
-  freeChunksAndSlabs: 49,
+  freeChunks: 32,
   logEntries: 16,
   levelDbCacheWriteBuffersAndBatch: 96,
   /** The young generation, and three times the live objects. */

@@ -1,7 +1,7 @@
 import { type ClusterId, FIRST_GROUP, type GroupId, type Outcome } from "@holdfast/base";
 import { ENTRY_OVERHEAD_BYTES, entryBytes } from "@holdfast/raft";
 import type { ForwardRefusal, PeerMessage, RequestFailure } from "@holdfast/replica";
-import { packPeerData, packVersionedPeerData, unpackPeerData } from "./codec/peer-data.ts";
+import { packPeerData, packPeerDataInParts, unpackPeerData } from "./codec/peer-data.ts";
 import {
   bytesAt,
   countAt,
@@ -44,8 +44,13 @@ export interface PeerFrame {
  * (docs/reference/formats/peer-messages.md).
  */
 export function encodePeerFrame(frame: PeerFrame): Uint8Array {
+  return Buffer.concat(encodePeerFrameInParts(frame));
+}
+
+/** Like {@link encodePeerFrame}, without a copy of large entries and batches. */
+export function encodePeerFrameInParts(frame: PeerFrame): readonly Uint8Array[] {
   const fields = [frame.groupId, frame.messages.map(fieldsOfMessage)];
-  return packVersionedPeerData(PEER_FORMAT_VERSION, fields);
+  return packPeerDataInParts(PEER_FORMAT_VERSION, fields);
 }
 
 /**

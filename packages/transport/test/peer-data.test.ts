@@ -1,6 +1,11 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { packPeerData, packVersionedPeerData, unpackPeerData } from "../src/codec/peer-data.ts";
+import {
+  packPeerData,
+  packPeerDataInParts,
+  packVersionedPeerData,
+  unpackPeerData,
+} from "../src/codec/peer-data.ts";
 import { MalformedPeerDataError } from "../src/codec/peer-fields.ts";
 
 /** Where a number or a length needs the next larger form. */
@@ -90,4 +95,16 @@ test("encoded data does not change when other data is encoded", () => {
   packPeerData([3, 4, 5]);
 
   expect([unpackPeerData(plain), unpackPeerData(versioned, 1)]).toEqual([[1], [2]]);
+});
+
+test("large byte strings are parts of their own, and the joined parts have the same value", () => {
+  const [first, second] = [Buffer.alloc(65_536, "a"), Buffer.alloc(70_001, "b")];
+  const many = [...Array.from({ length: 300 }, (_, at) => at), second];
+  const value = [1, [[2, first, "three"], undefined, null, many], { four: 4 }, Buffer.of(5)];
+
+  const parts = packPeerDataInParts(7, value);
+
+  expect([parts.includes(first), parts.includes(second)]).toEqual([true, true]);
+  expect(Buffer.concat(parts)[0]).toBe(7);
+  expect(unpackPeerData(Buffer.concat(parts), 1)).toEqual(value);
 });

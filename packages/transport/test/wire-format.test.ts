@@ -57,7 +57,7 @@ test("the bytes of the calls between nodes never change", async () => {
   const samples = {
     identity: Buffer.concat(encodeWireFrame({ identity: encodeIdentity(IDENTITY) })),
     "keyspace-message": Buffer.concat(
-      encodeWireFrame({ messages: encodePeerFrame({ groupId: 1, messages: [message] }) }),
+      encodeWireFrame({ messages: [encodePeerFrame({ groupId: 1, messages: [message] })] }),
     ),
     "snapshot-request": fetch?.requestSerialize(encodeSnapshotRequest(request, IDENTITY)),
     "snapshot-chunk": fetch?.responseSerialize(encodeSnapshotChunk(chunk)),

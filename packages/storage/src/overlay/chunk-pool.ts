@@ -16,29 +16,19 @@ export class Chunk {
 
 /** Maximum memory of the free chunks of a node. The garbage collector frees the others. */
 export const FREE_CHUNKS_BYTES_MAX: number = 32 * 1024 * 1024;
-/**
- * The size of a slab, which holds several large values. Four values of 256 KiB fit with their keys.
- */
-export const SLAB_BYTES: number = 1088 * 1024;
-/** Maximum number of free slabs of a node. */
-export const FREE_SLABS_MAX = 16;
 
 /**
- * Keeps the chunks and slabs of old tables for new ones. V8 runs a full garbage collection for
+ * Keeps the chunks of old tables for new ones. V8 runs a full garbage collection for
  * every 64 MiB of buffers that have reached its old generation, which was about once a second under
  * load (decision 49).
  */
 export class ChunkPool {
   readonly #free: Chunk[] = [];
-  readonly #freeSlabs: Uint8Array[] = [];
   readonly #chunkBytesMax: number;
-  /** Slabs waste too much of a small overlay. */
-  readonly hasSlabs: boolean;
 
   /** @param overlayBytesMax A small overlay needs less free memory. */
   constructor(overlayBytesMax: number = Number.POSITIVE_INFINITY) {
     this.#chunkBytesMax = Math.min(FREE_CHUNKS_BYTES_MAX, overlayBytesMax / 2);
-    this.hasSlabs = overlayBytesMax >= 2 * FREE_SLABS_MAX * SLAB_BYTES;
   }
 
   /** Returns a chunk with at least this many words, and with arbitrary contents. */
@@ -51,15 +41,5 @@ export class ChunkPool {
   give(chunk: Chunk): void {
     const hasRoom = 4 * CHUNK_WORDS * this.#free.length < this.#chunkBytesMax;
     if (hasRoom && chunk.words.length === CHUNK_WORDS) this.#free.push(chunk);
-  }
-
-  /** Returns a slab with arbitrary contents. */
-  takeSlab(): Uint8Array {
-    return this.#freeSlabs.pop() ?? new Uint8Array(SLAB_BYTES);
-  }
-
-  /** Nothing may read the slab or a view of it afterwards. */
-  giveSlab(slab: Uint8Array): void {
-    if (this.#freeSlabs.length < FREE_SLABS_MAX) this.#freeSlabs.push(slab);
   }
 }

@@ -3,7 +3,6 @@ import type { RowChange } from "../engine.ts";
 import type { RowWrite } from "../row-version.ts";
 import { type KeyCursor, SortedKeys } from "../sorted-keys.ts";
 import type { ChunkPool } from "./chunk-pool.ts";
-import { LargeValues } from "./large-values.ts";
 import type { RowKey } from "./row-key.ts";
 import { NO_RECORD, type RecordId, RowTable } from "./row-table.ts";
 
@@ -65,7 +64,8 @@ export class GenerationRows {
   readonly #table: RowTable;
   /** The newest version of each row, in the order of their first writes. */
   readonly #records: RecordId[] = [];
-  readonly #large: LargeValues;
+  readonly #large = new Map<RecordId, Uint8Array>();
+  #largeBytes = 0;
   readonly #sorted = new SortedKeys();
   /** Rows by their numbers. */
   #unsorted: number[] = [];
@@ -82,7 +82,6 @@ export class GenerationRows {
 
   constructor(pool: ChunkPool, before?: GenerationRows) {
     this.#table = new RowTable(pool);
-    this.#large = new LargeValues(pool);
     this.#sorting = before === undefined ? 0 : Math.max(0, before.#sorting - 1);
   }
 
@@ -93,7 +92,7 @@ export class GenerationRows {
 
   /** The approximate memory. */
   get bytes(): number {
-    return this.#table.bytes + this.#large.bytes + ROW_BYTES * this.#records.length;
+    return this.#table.bytes + this.#largeBytes + ROW_BYTES * this.#records.length;
   }
 
   /** The value that a reader at `sequence` sees. */
@@ -121,7 +120,10 @@ export class GenerationRows {
     table.setField(record, PREVIOUS, previous);
     table.setField(record, ROW, row);
     this.#records[row] = record;
-    if (isLarge) this.#large.set(record, value);
+    if (isLarge) {
+      this.#large.set(record, value);
+      this.#largeBytes += value.length;
+    }
     if (!isNew) this.#replacing.push(record);
     else if (this.#sorting === 0 || this.#unsorted.length < UNSORTED_KEYS_MAX)
       this.#unsorted.push(row);
@@ -131,7 +133,7 @@ export class GenerationRows {
   /** Call this when nothing reads the rows any more. */
   release(): void {
     this.#table.release();
-    this.#large.release();
+    this.#large.clear();
   }
 
   /**
@@ -173,7 +175,7 @@ export class GenerationRows {
   *newestVersions(): IterableIterator<StoredChange> {
     const table = this.#table;
     for (const record of this.#records) {
-      yield new StoredChange(table, record, table.valueView(record) ?? this.#large.view(record));
+      yield new StoredChange(table, record, table.valueView(record) ?? this.#large.get(record));
     }
   }
 
@@ -194,7 +196,10 @@ export class GenerationRows {
       const older = table.field(newer, PREVIOUS);
       if (readers.readsBetween(this.#sequenceOf(older), this.#sequenceOf(newer))) continue;
       table.setField(newer, PREVIOUS, table.field(older, PREVIOUS));
-      if (table.isWithoutValue(older)) this.#large.delete(older);
+      if (table.isWithoutValue(older)) {
+        this.#largeBytes -= this.#large.get(older)?.length ?? 0;
+        this.#large.delete(older);
+      }
       table.free(older);
     }
     if (2 * this.#checked <= this.#replacing.length) return;

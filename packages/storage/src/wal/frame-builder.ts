@@ -1,5 +1,5 @@
 import { FRAME_HEADER_BYTES, type FrameHeader, frameBytes, sealFrame } from "./frame.ts";
-import { SectorWriter } from "./sectors.ts";
+import { PayloadWriter } from "./sectors.ts";
 import { encodedWriteSize } from "./wal-codec.ts";
 import { LogWriteTooLargeError } from "./wal-errors.ts";
 import type { WalWrite } from "./wal-records.ts";
@@ -17,11 +17,11 @@ export class FrameBuilder {
 
   build(
     header: Omit<FrameHeader, "crc" | "version">,
-    fill: (out: SectorWriter) => void,
+    fill: (out: PayloadWriter) => void,
   ): { readonly bytes: Uint8Array; readonly crc: number } {
     const size = frameBytes(header.payloadBytes);
     const bytes = this.#bufferOf(size);
-    const out = new SectorWriter(bytes, FRAME_HEADER_BYTES);
+    const out = new PayloadWriter(bytes, FRAME_HEADER_BYTES);
     fill(out);
     bytes.fill(0, out.at);
     return { bytes, crc: sealFrame(bytes, header) };

@@ -46,13 +46,12 @@ export function frameBytes(payloadBytes: number): number {
 }
 
 /**
- * Adds the header, the markers and both checksums to a frame that contains its payload. Returns the
- * CRC.
+ * Adds the header and both checksums to a frame, and inserts the markers. Returns the CRC.
+ *
+ * @param frame Has its payload in one piece after the header, and then zeros.
  */
 export function sealFrame(frame: Uint8Array, header: Omit<FrameHeader, "crc" | "version">): number {
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
-  const marker = markerOf(header.segmentNumber);
-  for (let at = 0; at < frame.length; at += SECTOR_BYTES) frame[at] = marker;
   frame[AT.version] = FRAME_VERSION;
   frame[AT.kind] = KINDS.indexOf(header.kind) + 1;
   frame[3] = 0;
@@ -61,7 +60,16 @@ export function sealFrame(frame: Uint8Array, header: Omit<FrameHeader, "crc" | "
   setUint53(view, AT.sequence, header.sequence);
   view.setUint32(AT.payloadBytes, header.payloadBytes, true);
   view.setUint32(AT.previousCrc, header.previousCrc, true);
-  const crc = frameCrc(frame);
+  const sectors = frame.length / SECTOR_BYTES;
+  const ofHeader = crc32cOfView(view, AT.version, AT.crc, 0);
+  const crc = crc32c(frame, FRAME_HEADER_BYTES, 1 + sectors * SECTOR_ROOM, ofHeader);
+  const marker = markerOf(header.segmentNumber);
+  for (let sector = sectors - 1; sector > 0; sector--) {
+    const from = 1 + sector * SECTOR_ROOM;
+    frame.copyWithin(from + sector, from, from + SECTOR_ROOM);
+    frame[sector * SECTOR_BYTES] = marker;
+  }
+  frame[0] = marker;
   view.setUint32(AT.crc, crc, true);
   view.setUint32(AT.headerCrc, crc32c(frame, AT.version, AT.headerCrc), true);
   return crc;

@@ -20,8 +20,8 @@ export function sameMarker(segments: { readonly one: number; readonly other: num
   return markerOf(segments.one) === markerOf(segments.other);
 }
 
-/** Writes little-endian values into a frame and skips the marker of each sector. */
-export class SectorWriter {
+/** Writes little-endian values into a frame, before its sectors get their markers. */
+export class PayloadWriter {
   readonly #bytes: Uint8Array;
   #at: number;
 
@@ -35,7 +35,6 @@ export class SectorWriter {
   }
 
   u8(value: number): void {
-    if (this.#at % SECTOR_BYTES === 0) this.#at++;
     this.#bytes[this.#at++] = value;
   }
 
@@ -57,27 +56,15 @@ export class SectorWriter {
   }
 
   block(block: Uint8Array): void {
-    if (block.length === 0) return;
-    if (this.#at % SECTOR_BYTES === 0) this.#at++;
-    // Copies the block at once, and then makes room for the markers from its end on. A view of each
-    // sector would cost more.
-    const start = this.#at;
-    this.#bytes.set(block, start);
-    const first = SECTOR_BYTES - (start % SECTOR_BYTES);
-    const markers = Math.max(0, Math.ceil((block.length - first) / SECTOR_ROOM));
-    for (let shift = markers, end = start + block.length; shift > 0; shift--) {
-      const from = start + first + (shift - 1) * SECTOR_ROOM;
-      this.#bytes.copyWithin(from + shift, from, end);
-      end = from;
-    }
-    this.#at += block.length + markers;
+    this.#bytes.set(block, this.#at);
+    this.#at += block.length;
   }
 }
 
 /** A payload ends too early or has an invalid value. Only used inside this package. */
 export class InvalidPayloadError extends Error {}
 
-/** Reads what {@link SectorWriter} wrote: at most `length` bytes without markers. */
+/** Reads what {@link PayloadWriter} wrote: at most `length` bytes without markers. */
 export class SectorReader {
   readonly #bytes: Uint8Array;
   #at: number;

@@ -8,7 +8,7 @@ import {
   type Term,
   toByteString,
 } from "@holdfast/base";
-import { InvalidPayloadError, type SectorReader, type SectorWriter } from "./sectors.ts";
+import { InvalidPayloadError, type PayloadWriter, type SectorReader } from "./sectors.ts";
 import type { WalEntry, WalGroupHead, WalHardState, WalWrite } from "./wal-records.ts";
 
 /** The state of a group at the start of a segment. */
@@ -48,7 +48,7 @@ export function encodedWriteSize(write: WalWrite): number {
   return bytes;
 }
 
-export function encodeWrite(out: SectorWriter, write: WalWrite): void {
+export function encodeWrite(out: PayloadWriter, write: WalWrite): void {
   const { initialize, reset, hardState, entries = [], compact } = write;
   const first = entries[0];
   out.u32(write.group);
@@ -104,7 +104,7 @@ export function encodedSegmentRecordSize(record: SegmentRecord): number {
   return bytes;
 }
 
-export function encodeSegmentRecord(out: SectorWriter, record: SegmentRecord): void {
+export function encodeSegmentRecord(out: PayloadWriter, record: SegmentRecord): void {
   out.u64(record.segmentBytes);
   out.u32(record.groups.length);
   for (const { head, lastIndex, lastTerm } of record.groups) {
@@ -140,7 +140,7 @@ function getSegmentGroup(input: SectorReader): SegmentGroup {
   };
 }
 
-function putEntry(out: SectorWriter, entry: WalEntry): void {
+function putEntry(out: PayloadWriter, entry: WalEntry): void {
   out.u8(ENTRY_KINDS.indexOf(entry.kind) + 1);
   out.u64(entry.term);
   putBlock(out, entry.payload);
@@ -164,7 +164,7 @@ function getEntries(input: SectorReader, wants: (entry: WalEntry) => boolean): W
   return entries;
 }
 
-function putHardState(out: SectorWriter, hardState: WalHardState): void {
+function putHardState(out: PayloadWriter, hardState: WalHardState): void {
   out.u64(hardState.term);
   out.u64(hardState.vote ?? 0);
   out.u64(hardState.commit);
@@ -177,7 +177,7 @@ function getHardState(input: SectorReader): WalHardState {
 }
 
 function putCompacted(
-  out: SectorWriter,
+  out: PayloadWriter,
   compacted: { readonly index: LogIndex; readonly term: Term; readonly membership: Uint8Array },
 ): void {
   out.u64(compacted.index);
@@ -193,7 +193,7 @@ function getCompacted(input: SectorReader): {
   return { index: input.u64(), term: input.u64(), membership: getBlock(input) };
 }
 
-function putBlock(out: SectorWriter, block: Uint8Array): void {
+function putBlock(out: PayloadWriter, block: Uint8Array): void {
   out.u32(block.length);
   out.block(block);
 }
@@ -203,7 +203,7 @@ function getBlock(input: SectorReader): Uint8Array {
 }
 
 /** For the names of directories, which are ASCII. */
-function putText(out: SectorWriter, text: string): void {
+function putText(out: PayloadWriter, text: string): void {
   out.u16(text.length);
   out.block(fromByteString(text));
 }

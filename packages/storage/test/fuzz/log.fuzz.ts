@@ -105,16 +105,22 @@ function reseal(random: Random, files: MemoryFiles): void {
   const frame = bytes.subarray(at, at + frameBytes(header.payloadBytes));
   const payload = frame.slice(FRAME_HEADER_BYTES);
   frame.set(mutateBytes(random, [payload]).subarray(0, payload.length), FRAME_HEADER_BYTES);
-  sealFrame(frame, header);
+  sealFrame(withoutMarkers(frame), header);
   // Each later frame contains the checksum of the one before.
   let previousCrc = readFrameHeader(frame)?.crc ?? 0;
   for (const behind of frames.filter((place) => place > at)) {
     const next = readFrameHeader(bytes.subarray(behind));
     if (next === undefined) break;
     const sealed = bytes.subarray(behind, behind + frameBytes(next.payloadBytes));
-    previousCrc = sealFrame(sealed, { ...next, previousCrc });
+    previousCrc = sealFrame(withoutMarkers(sealed), { ...next, previousCrc });
   }
   files.replace(path, bytes);
+}
+
+/** Joins the payload of a sealed frame, in place. */
+function withoutMarkers(frame: Uint8Array): Uint8Array {
+  frame.set(frame.filter((_, at) => at === 0 || at % SECTOR !== 0));
+  return frame;
 }
 
 function framesIn(bytes: Uint8Array): readonly number[] {

@@ -7,13 +7,18 @@ import { MalformedPeerDataError } from "./peer-fields.ts";
  */
 const DEPTH_MAX = 16;
 const LIMITS = { depthMax: DEPTH_MAX, allowsObjects: true };
+/** For fewer bytes, two copies cost less than further parts. */
+const LARGE_BYTES = 64 * 1024;
+/** Formats of MessagePack that a length of four bytes follows. */
+const BIN_32 = 0xc6;
+const ARRAY_32 = 0xdd;
 
 const packr = new Packr({ useRecords: false, variableMapSize: true });
 
 /**
  * Encodes data for peers as MessagePack. The result is a copy, because msgpackr reuses its buffer.
  */
-export function packPeerData(value: readonly unknown[]): Uint8Array {
+export function packPeerData(value: unknown): Uint8Array {
   return Buffer.from(packr.pack(value, RESET_BUFFER_MODE));
 }
 
@@ -22,6 +27,29 @@ export function packVersionedPeerData(version: number, value: readonly unknown[]
   const bytes = Buffer.from(packr.pack(value, RESET_BUFFER_MODE | RESERVE_START_SPACE | 1));
   bytes[0] = version;
   return bytes;
+}
+
+/**
+ * Like {@link packVersionedPeerData}, but in parts. Each large byte string in the arrays
+ * is a part itself, and is not copied.
+ */
+export function packPeerDataInParts(version: number, value: readonly unknown[]): Uint8Array[] {
+  if (!hasLargeBytes(value)) return [packVersionedPeerData(version, value)];
+  return [Uint8Array.of(version), ...partsOf(value)];
+}
+
+function hasLargeBytes(value: unknown): value is Uint8Array | readonly unknown[] {
+  if (typeof value !== "object") return false;
+  if (Array.isArray(value)) return value.some(hasLargeBytes);
+  return value instanceof Uint8Array && value.length >= LARGE_BYTES;
+}
+
+function partsOf(value: unknown): readonly Uint8Array[] {
+  if (!hasLargeBytes(value)) return [packPeerData(value)];
+  const { length } = value;
+  const long = [length >>> 24, length >>> 16, length >>> 8, length];
+  if (value instanceof Uint8Array) return [Uint8Array.of(BIN_32, ...long), value];
+  return [Uint8Array.of(ARRAY_32, ...long), ...value.flatMap(partsOf)];
 }
 
 /**

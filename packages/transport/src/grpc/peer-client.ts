@@ -12,6 +12,7 @@ import type { PeerLimits } from "../peer-limits.ts";
 import {
   encodeWireFrame,
   PEER_SERVICE,
+  type SentFrame,
   type WireFrame,
   type WireIdentity,
   type WireSnapshotChunk,
@@ -70,7 +71,7 @@ export class PeerClient {
     return this.#ask("FetchSnapshot", request, timeoutMs);
   }
 
-  exchange(events: CallEvents<WireFrame>): OpenCall<WireFrame> {
+  exchange(events: CallEvents<WireFrame>): OpenCall<SentFrame> {
     return this.#open("Exchange", events, encodeWireFrame);
   }
 

@@ -6,7 +6,7 @@ import type { PeerLimits } from "../peer-limits.ts";
 import type { PeerCounters } from "../peer-stats.ts";
 import { decodeIdentity } from "./identity-codec.ts";
 import { PeerClient } from "./peer-client.ts";
-import type { WireFrame, WireIdentity } from "./peer-wire.ts";
+import type { SentFrame, WireIdentity } from "./peer-wire.ts";
 import { StreamWriter } from "./stream-writer.ts";
 import type { Dial } from "./tcp-probe.ts";
 
@@ -67,7 +67,7 @@ export class PeerConnection {
   readonly #parts: PeerConnectionParts;
   readonly #events: PeerConnectionEvents;
   readonly #client: PeerClient;
-  readonly #streams = new Map<StreamName, OpenCall<WireFrame>>();
+  readonly #streams = new Map<StreamName, OpenCall<SentFrame>>();
   readonly #writers = new Map<StreamName, StreamWriter>();
   #bootId: BootId | undefined;
   #openStreams = 0;

@@ -16,7 +16,11 @@ test.each([0, 1, 127, 128, 16_383, 16_384, 2 ** 21 - 1, 2 ** 21])(
     const messages = Buffer.alloc(length, "abc");
     const expected = GENERATED.requestSerialize({ messages });
 
-    expect(Buffer.concat(encodeWireFrame({ messages })).equals(expected)).toBe(true);
+    expect(
+      Buffer.concat(
+        encodeWireFrame({ messages: [messages.subarray(0, 1), messages.subarray(1)] }),
+      ).equals(expected),
+    ).toBe(true);
     expect(messages.equals(decode(expected).messages as Uint8Array)).toBe(true);
   },
 );

@@ -13,14 +13,14 @@ export const PEER_SERVICE: ServiceDefinition = {
 };
 
 /** Encodes a frame in parts. The generated code would copy the messages. */
-export function encodeWireFrame(frame: WireFrame): readonly Uint8Array[] {
+export function encodeWireFrame(frame: SentFrame): readonly Uint8Array[] {
+  if ("identity" in frame) return [EXCHANGE.requestSerialize(frame)];
   const { messages } = frame;
-  if (messages === undefined || messages === null) return [EXCHANGE.requestSerialize(frame)];
   const head = [MESSAGES_KEY];
-  let length = messages.length;
+  let length = messages.reduce((sum, part) => sum + part.length, 0);
   for (; length >= 0x80; length >>>= 7) head.push((length & 0x7f) | 0x80);
   head.push(length);
-  return [new Uint8Array(head), messages];
+  return [new Uint8Array(head), ...messages];
 }
 
 /** Decodes a frame that has only `messages`, as nearly all have, without the generated code. */
@@ -65,6 +65,11 @@ export interface WireFrame {
   readonly identity?: WireIdentity | null;
   readonly messages?: Uint8Array | null;
 }
+
+/** A {@link WireFrame} whose messages are still in parts. */
+export type SentFrame =
+  | { readonly identity: WireIdentity }
+  | { readonly messages: readonly Uint8Array[] };
 
 export interface WireSnapshotRequest {
   readonly cluster_id: string;

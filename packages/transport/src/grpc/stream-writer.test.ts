@@ -89,7 +89,7 @@ function writerOf(given: Partial<PeerLimits>): {
 } {
   const frames: Written[] = [];
   const writer = new StreamWriter(
-    (frame, taken) => frames.push({ frame, taken }),
+    (parts, taken) => frames.push({ frame: Buffer.concat(parts), taken }),
     newPeerCounters(),
     silentLogger,
     resolvePeerLimits(given),

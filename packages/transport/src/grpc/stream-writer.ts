@@ -1,6 +1,6 @@
 import { FIRST_GROUP, type Logger } from "@holdfast/base";
 import type { PeerMessage } from "@holdfast/replica";
-import { encodePeerFrame, peerMessageBytes } from "../peer-codec.ts";
+import { encodePeerFrameInParts, peerMessageBytes } from "../peer-codec.ts";
 import { FRAME_OVERHEAD_BYTES, type PeerLimits } from "../peer-limits.ts";
 import type { PeerCounters } from "../peer-stats.ts";
 
@@ -14,7 +14,7 @@ import type { PeerCounters } from "../peer-stats.ts";
  * messages wait in the queue.
  */
 export class StreamWriter {
-  readonly #write: (frame: Uint8Array, taken: () => void) => void;
+  readonly #write: (frame: readonly Uint8Array[], taken: () => void) => void;
   readonly #counters: PeerCounters;
   readonly #logger: Logger;
   readonly #limits: PeerLimits;
@@ -25,11 +25,11 @@ export class StreamWriter {
   #closed = false;
 
   /**
-   * @param write Writes a frame to the stream and calls `taken` when the socket has accepted it,
-   * possibly at once.
+   * @param write Writes the parts of a frame to the stream and calls `taken` when the socket has
+   * accepted it, possibly at once.
    */
   constructor(
-    write: (frame: Uint8Array, taken: () => void) => void,
+    write: (frame: readonly Uint8Array[], taken: () => void) => void,
     counters: PeerCounters,
     logger: Logger,
     limits: PeerLimits,
@@ -85,14 +85,15 @@ export class StreamWriter {
 
   #writeFrame(): void {
     const messages = this.#takeFrame();
-    const frame = encodePeerFrame({ groupId: FIRST_GROUP, messages });
+    const frame = encodePeerFrameInParts({ groupId: FIRST_GROUP, messages });
+    const bytes = frame.reduce((sum, part) => sum + part.length, 0);
     this.#counters.messagesSent += messages.length;
-    this.#counters.bytesSent += frame.length;
+    this.#counters.bytesSent += bytes;
     this.#framesInFlight += 1;
-    this.#bytesInFlight += frame.length;
+    this.#bytesInFlight += bytes;
     this.#write(frame, () => {
       this.#framesInFlight -= 1;
-      this.#bytesInFlight -= frame.length;
+      this.#bytesInFlight -= bytes;
       this.flush();
     });
   }
