@@ -48,3 +48,9 @@ test("a client on a slow link renews the lease of its lock in time", async () =>
 
   expect(run.violation, violationReport(run)).toBeUndefined();
 });
+
+test("a new client gets a lock although each write takes more than a second", async () => {
+  const run = await runSeed({ seed: 1798825703649, settle });
+
+  expect(run.violation, violationReport(run)).toBeUndefined();
+});
