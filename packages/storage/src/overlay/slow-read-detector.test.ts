@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { SlowReadDetector } from "./slow-read-detector.ts";
 
 test.each([
-  { ms: 1, tolerated: 256 },
-  { ms: 8, tolerated: 32 },
+  { ms: 1, tolerated: 64 },
+  { ms: 4, tolerated: 16 },
   { ms: 5_000, tolerated: 10 },
 ])("reads use the thread pool after more than $tolerated waits of $ms ms", ({ ms, tolerated }) => {
   const { detector, read } = newDetector();

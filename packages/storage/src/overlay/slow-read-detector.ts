@@ -3,14 +3,14 @@ import type { Engine } from "../engine.ts";
 
 /** A point read of the engine is slow if it takes at least this long, in ms (decision 4). */
 export const SLOW_READ_MS: Millis = 1;
-const WINDOW_READS = 1_024;
+const WINDOW_READS = 256;
 /**
  * The time that the slow reads of a window may take together, in ms. The thread pool costs about as
  * much for all reads of the window.
  */
-const WINDOW_WAIT_MS = 256;
+const WINDOW_WAIT_MS = 64;
 /** One read counts at most this long, in ms, so that a single stall changes nothing. */
-const COUNTED_MS = 25;
+const COUNTED_MS = 6;
 /** The interval, in ms, at which one read is tried on the event loop while reads are slow. */
 const PROBE_EVERY_MS: Millis = 50;
 /** After this many fast measured reads in a row, all reads are synchronous again. */
