@@ -1,5 +1,4 @@
-import { LevelBytes } from "./level-bytes.ts";
-import { KEY_TRAILER_BYTES } from "./level-manifest.ts";
+import { KEY_TRAILER_BYTES, LevelBytes } from "./level-bytes.ts";
 import { type BlockPlace, entriesEnd, placeIn, RESTART_BYTES } from "./level-table.ts";
 
 /** A search reads at most this many entries, one after the other. */

@@ -1,3 +1,6 @@
+/** LevelDB appends a sequence number and a type to each key. */
+export const KEY_TRAILER_BYTES = 8;
+
 /**
  * Reads the numbers and strings of LevelDB's file formats. Every method throws at the end of the
  * bytes.
@@ -13,6 +16,10 @@ export class LevelBytes {
 
   get at(): number {
     return this.#at;
+  }
+
+  get left(): number {
+    return this.#bytes.length - this.#at;
   }
 
   get isAtEnd(): boolean {

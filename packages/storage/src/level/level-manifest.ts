@@ -1,32 +1,13 @@
 import { open, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type ByteString, codeOf, toByteString } from "@holdfast/base";
-import { LevelBytes } from "./level-bytes.ts";
+import { codeOf } from "@holdfast/base";
 import { BLOCK_BYTES, HEADER_BYTES, recordsOf } from "./level-logs.ts";
+import { type ManifestTable, VersionEdit } from "./version-edit.ts";
 
-/** A table that LevelDB uses. It is complete and never changes. */
-export interface ManifestTable {
-  readonly number: number;
-  readonly level: number;
-  readonly bytes: number;
-  /** Its first and its last key. */
-  readonly smallest: ByteString;
-  readonly largest: ByteString;
-}
-
-/** LevelDB appends a sequence number and a type to each key. */
-export const KEY_TRAILER_BYTES = 8;
-
-// The fields of a version edit (LevelDB's version_edit.cc).
-const COMPARATOR = 1;
-const LOG_NUMBER = 2;
-const NEXT_FILE_NUMBER = 3;
-const LAST_SEQUENCE = 4;
-const COMPACT_POINTER = 5;
-const DELETED_FILE = 6;
-const NEW_FILE = 7;
-const PREVIOUS_LOG_NUMBER = 9;
-
+/** The size of one read. A manifest grows with each compaction until LevelDB opens again. */
+const STEP_BYTES = 4 * BLOCK_BYTES;
+/** The record types of a complete edit and of an edit's last part. */
+const ENDS_EDIT: ReadonlySet<number> = new Set([1, 4]);
 const CURRENT = /^(MANIFEST-\d+)\n$/;
 
 /**
@@ -40,9 +21,9 @@ export class LevelManifest {
   readonly tables: Map<number, ManifestTable> = new Map();
   /** The oldest log with rows that are in no table; 0 if there was none yet. */
   log = 0;
-  readonly #path: string;
   /** The end of the last complete edit. */
-  #end = 0;
+  end = 0;
+  readonly #path: string;
 
   private constructor(path: string) {
     this.#path = path;
@@ -67,34 +48,39 @@ export class LevelManifest {
   }
 
   /**
-   * Reads the edits that LevelDB has appended since the last call, and returns whether there were
-   * any. LevelDB begins a new manifest only when it opens. Calls do not overlap.
+   * Reads the edits that LevelDB has appended since the last call. LevelDB begins a new manifest
+   * only when it opens. Calls do not overlap.
    */
-  async update(): Promise<boolean> {
-    const before = this.#end;
-    const start = before - (before % BLOCK_BYTES);
-    const bytes = await readFrom(this.#path, start);
-    let parts: Uint8Array[] = [];
-    for (const { at, end, type, isGood } of recordsOf(bytes)) {
-      if (start + at < before) continue;
-      if (!isGood) break;
-      parts.push(bytes.subarray(at + HEADER_BYTES, end));
-      const isComplete = type === 1 || type === 4;
-      if (!isComplete) continue;
-      this.log = applyEdit(new LevelBytes(Buffer.concat(parts)), this.tables) ?? this.log;
-      this.#end = start + end;
-      parts = [];
+  async update(): Promise<void> {
+    let edit = new VersionEdit();
+    for await (const { bytes, type, end } of recordsFrom(this.#path, this.end)) {
+      edit.push(bytes, ENDS_EDIT.has(type));
+      if (!ENDS_EDIT.has(type)) continue;
+      for (const number of edit.deleted) this.tables.delete(number);
+      for (const table of edit.added) this.tables.set(table.number, table);
+      this.log = edit.log ?? this.log;
+      this.end = end;
+      edit = new VersionEdit();
     }
-    return this.#end > before;
   }
 }
 
-async function readFrom(path: string, start: number): Promise<Uint8Array> {
+/** Ends before the first damaged record. The bytes of a record are valid until the next one. */
+async function* recordsFrom(path: string, from: number) {
   const file = await open(path, "r");
   try {
-    const bytes = new Uint8Array(Math.max(0, (await file.stat()).size - start));
-    const { bytesRead } = await file.read(bytes, 0, bytes.length, start);
-    return bytes.subarray(0, bytesRead);
+    const { size } = await file.stat();
+    const start = from - (from % BLOCK_BYTES);
+    const step = new Uint8Array(Math.max(0, Math.min(STEP_BYTES, size - start)));
+    for (let offset = start; offset < size; offset += STEP_BYTES) {
+      const { bytesRead } = await file.read(step, 0, step.length, offset);
+      for (const { at, end, type, isGood } of recordsOf(step.subarray(0, bytesRead))) {
+        if (offset + at < from) continue;
+        if (!isGood) return;
+        yield { bytes: step.subarray(at + HEADER_BYTES, end), type, end: offset + end };
+      }
+      if (bytesRead < STEP_BYTES) return;
+    }
   } finally {
     await file.close();
   }
@@ -105,47 +91,4 @@ async function textIfThere(path: string): Promise<string | undefined> {
     if (codeOf(failure) === "ENOENT") return undefined;
     throw failure;
   });
-}
-
-/** Returns the edit's log number, if it has one. */
-function applyEdit(edit: LevelBytes, tables: Map<number, ManifestTable>): number | undefined {
-  let log: number | undefined;
-  while (!edit.isAtEnd) {
-    const field = edit.varint();
-    switch (field) {
-      case COMPARATOR:
-        edit.string();
-        break;
-      case LOG_NUMBER:
-        log = edit.varint();
-        break;
-      case NEXT_FILE_NUMBER:
-      case LAST_SEQUENCE:
-      case PREVIOUS_LOG_NUMBER:
-        edit.varint();
-        break;
-      case COMPACT_POINTER:
-        edit.varint();
-        edit.string();
-        break;
-      case DELETED_FILE:
-        edit.varint();
-        tables.delete(edit.varint());
-        break;
-      case NEW_FILE: {
-        const level = edit.varint();
-        const number = edit.varint();
-        const bytes = edit.varint();
-        tables.set(number, { number, level, bytes, smallest: keyIn(edit), largest: keyIn(edit) });
-        break;
-      }
-      default:
-        throw new Error(`corruption: a manifest has an unknown field ${field}`);
-    }
-  }
-  return log;
-}
-
-function keyIn(edit: LevelBytes): ByteString {
-  return toByteString(edit.string().subarray(0, -KEY_TRAILER_BYTES));
 }

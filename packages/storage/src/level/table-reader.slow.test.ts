@@ -1,5 +1,5 @@
 import { closeSync, openSync, writeSync } from "node:fs";
-import { mkdtemp, rename, rm } from "node:fs/promises";
+import { mkdtemp, readdir, rename, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { below, SeededRandom } from "@holdfast/base";
@@ -9,6 +9,7 @@ import { fileName } from "./level-files.ts";
 import { LevelManifest } from "./level-manifest.ts";
 import { ASK_LEVELDB, OWN_BLOCK_BYTES_MAX } from "./table-index.ts";
 import { TableReader } from "./table-reader.ts";
+import { TABLE_KEY_BYTES_MAX } from "./version-edit.ts";
 
 type Changes = readonly (readonly [key: Buffer, value: Buffer | undefined])[];
 
@@ -187,5 +188,43 @@ test("reports a damaged block, but reads it only for keys that pass the table's 
   const reader = await TableReader.open(directory);
 
   expect(() => reader.get(KEY)).toThrow(/^corruption: .* a block's checksum does not match/);
+  expect(reader.get(Buffer.from("other"))).toBeUndefined();
+});
+
+/** A short key between long ones, many of which differ only in their last bytes. */
+async function withLongKeys() {
+  const { directory, database, compact } = await opened({ compression: false });
+  const keys = Array.from({ length: 60 }, (_, at) =>
+    Buffer.from(`${at % 2 === 0 ? "a" : "z"}${"-".repeat(200_000 + 997 * at)}${at}`),
+  );
+  for (const key of [KEY, ...keys]) await database.put(key, VALUE);
+  await compact();
+  await database.close();
+  return { directory, keys };
+}
+
+test("reads a manifest with long keys in little memory", async () => {
+  const { directory } = await withLongKeys();
+  const names = await readdir(directory);
+  const manifest = join(directory, names.find((name) => name.startsWith("MANIFEST")) ?? "");
+  expect((await stat(manifest)).size).toBeGreaterThan(20e6);
+  const before = process.memoryUsage().arrayBuffers;
+
+  const tables = [...((await LevelManifest.read(directory))?.tables.values() ?? [])];
+
+  expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(5e6);
+  expect(Math.max(...tables.map(({ largest }) => largest.length))).toBe(TABLE_KEY_BYTES_MAX);
+  expect(tables.map(({ number }) => fileName(number, "ldb")).sort()).toEqual(
+    names.filter((name) => name.endsWith(".ldb")).sort(),
+  );
+});
+
+test("leaves long keys to LevelDB, and finds the table of a short key between them", async () => {
+  const { directory, keys } = await withLongKeys();
+
+  const reader = await TableReader.open(directory);
+
+  for (const key of keys) expect(reader.get(key)).toBe(ASK_LEVELDB);
+  expect(reader.get(KEY)).toBeDefined();
   expect(reader.get(Buffer.from("other"))).toBeUndefined();
 });

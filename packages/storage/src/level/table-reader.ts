@@ -2,9 +2,10 @@ import { join } from "node:path";
 import { assert, type ByteString, codeOf, Semaphore, toByteString } from "@holdfast/base";
 import { bloomHash } from "./level-bloom.ts";
 import { currentLog, fileName } from "./level-files.ts";
-import { LevelManifest, type ManifestTable } from "./level-manifest.ts";
+import { LevelManifest } from "./level-manifest.ts";
 import { TableFiles } from "./table-files.ts";
 import { ASK_LEVELDB, TableIndex, type TableRow } from "./table-index.ts";
+import { type ManifestTable, TABLE_KEY_BYTES_MAX } from "./version-edit.ts";
 
 /**
  * Maximum memory for the indexes and filters of tables. LevelDB reads the rows of further tables.
@@ -36,6 +37,8 @@ export class TableReader {
   #older = new KeyFilter();
   /** No key of `#older` was written to a later log. */
   #olderLog = 0;
+  /** The end of the edits that `#levels` contains. */
+  #usedEnd = 0;
 
   private constructor(directory: string, manifest: LevelManifest, indexBytesMax: number) {
     this.#directory = directory;
@@ -87,6 +90,7 @@ export class TableReader {
    * @throws {Error} with a message that begins with "corruption".
    */
   get(key: Uint8Array): Exclude<TableRow, null> {
+    if (key.length >= TABLE_KEY_BYTES_MAX) return ASK_LEVELDB;
     const hash = bloomHash(key);
     if (this.#newer.mayContain(hash) || this.#older.mayContain(hash)) return ASK_LEVELDB;
     try {
@@ -118,12 +122,18 @@ export class TableReader {
 
   #update(): Promise<void> {
     return this.#updates.run(async () => {
-      if (await this.#manifest.update()) this.#useManifest();
+      try {
+        await this.#manifest.update();
+      } finally {
+        // A read that fails may follow edits that were applied.
+        if (this.#usedEnd < this.#manifest.end) this.#useManifest();
+      }
     });
   }
 
   #useManifest(): void {
-    const { tables } = this.#manifest;
+    const { tables, end } = this.#manifest;
+    this.#usedEnd = end;
     const levels: ManifestTable[][] = [];
     let last: ManifestTable | undefined;
     for (const table of [...tables.values()].sort(inOrderOfReads)) {
