@@ -58,7 +58,8 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
     code: "group.isSettledOn(keyspace.nodes) ? [keyspace] : []",
     instead: "[keyspace]",
     seenBy: ["I44"],
-    focus: only({ drain: 700, diskStall: 1_000, leaderShare: 0 }),
+    // After a pause, several moves are due at once.
+    focus: only({ drain: 500, pauseHealing: 3_000 }),
   },
   {
     name: "keyspaces-add-a-voter-without-removing-one",
