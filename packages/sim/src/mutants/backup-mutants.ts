@@ -114,7 +114,7 @@ const BUGS: readonly (Omit<Mutant, "seeds"> & { readonly seeds?: number })[] = [
     file: "backup/dist/compare-history.js",
     code: "const { newest } = history;",
     instead: 'return "prefix"; const { newest } = history;',
-    seenBy: ["I32", "liveness"],
+    seenBy: ["I32", "I33", "liveness"],
     focus: LONG_LIVED,
   },
   {

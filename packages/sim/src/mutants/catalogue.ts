@@ -539,6 +539,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
     // The writes of other clients would first show that the members' revisions differ.
     focus: {
       ...USERS,
+      standbys: 0,
       workload: { ...USERS?.workload, clients: 0, etcdClients: 0, watchClients: 0 },
     },
     quick: true,

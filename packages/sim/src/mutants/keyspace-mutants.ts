@@ -42,7 +42,12 @@ const BUGS: readonly Omit<Mutant, "seeds">[] = [
     code: "3 * missing > nodes.length",
     instead: "false",
     seenBy: ["I42"],
-    focus: { ...only({ absence: 2_000, drain: 500, leaderShare: 0 }, 5_000), standbys: 5 },
+    // Beside five standbys, the limit of learners would refuse a spare.
+    focus: {
+      ...only({ absence: 2_000, drain: 500, leaderShare: 0 }, 5_000),
+      standbys: 5,
+      spares: 0,
+    },
   },
   {
     name: "keyspaces-move-without-all-reports",

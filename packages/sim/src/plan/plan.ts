@@ -315,6 +315,7 @@ export interface PlanFocus {
   readonly procedures?: string;
   readonly nodes?: number;
   readonly standbys?: number;
+  readonly spares?: number;
   readonly deadAfterMs?: Millis;
   readonly hasLeaderZone?: boolean;
   readonly underWayMax?: number;
@@ -333,6 +334,7 @@ export function focused(plan: Plan, focus: PlanFocus): Plan {
   const changed = {
     ...plan,
     ...{ nodes, standbys, deadAfterMs, hasLeaderZone, underWayMax, sessionIdleMs },
+    spares: focus.spares ?? plan.spares,
     procedures: focus.procedures ?? plan.procedures,
     faults: { ...plan.faults, ...faults },
     workload: { ...plan.workload, ...workload },
