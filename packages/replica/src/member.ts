@@ -77,6 +77,8 @@ export interface MemberParts extends RecoveryParts {
   openStagingEngine(directory: string): Promise<Engine>;
   /** Returns the size of the active state on disk. */
   stateBytes(): number;
+  /** Called after each batch of the engine. */
+  flushed(): void;
   changed(transition: Transition): void;
   /** Called when this member has applied a membership that does not contain it. */
   removed(): void;

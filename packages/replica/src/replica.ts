@@ -13,7 +13,7 @@ import type { Auth, PublishedRevisions } from "@holdfast/state-machine";
 import type { Engine, WalRecovered } from "@holdfast/storage";
 import { permittedSteps, untilUsersKnown } from "./apply/permitted-steps.ts";
 import { Bootstrap, type JoinedCluster } from "./bootstrap.ts";
-import { quotaShare, StateSize } from "./disk-space/quota.ts";
+import { longKeyShare, quotaShare, StateSize } from "./disk-space/quota.ts";
 import type { HealingView } from "./healing/review-healing.ts";
 import { type LimitUsage, stateUsage } from "./limits/limit-usage.ts";
 import { Maintenance } from "./maintenance/maintenance.ts";
@@ -332,6 +332,7 @@ export class Replica implements ReplicaApi {
     const machine = this.#serving()?.state.machine;
     return {
       quota,
+      "long-keys": longKeyShare(this.#stateSize?.longKeyBytes ?? 0, machine?.limits),
       disk: this.#parts.diskSpace.usedShare ?? 0,
       ...(machine && stateUsage(machine)),
     };
@@ -491,6 +492,7 @@ export class Replica implements ReplicaApi {
       clusterId,
       openEngine: (directory) => this.#openEngine(directory),
       stateBytes: () => this.#stateSize?.bytes ?? 0,
+      flushed: () => this.#maintenance?.quota.flushed(),
       changed: (transition) => this.#changed(transition),
       published: (revisions) => this.#published(revisions),
       removed: () => this.#removed(),

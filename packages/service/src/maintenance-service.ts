@@ -30,7 +30,10 @@ export const ETCD_CLUSTER_VERSION = "3.7.0";
 
 const FULL = "the data have reached limits.quotaBytes; delete keys, or raise the quota";
 const DISKS_FULL = "no majority of the voters has disk space; delete keys, or free disk space";
+const LONG_KEYS = "very long keys have used up their memory; delete them, or give the smallest member more";
 const RAISED = "a client raised it; `holdfast alarm disarm` ends it";
+/** The tables of members differ, so a follower may measure less than the leader. */
+const LONG_KEYS_FROM = 0.5;
 const CORRUPT =
   "the data of the members differ; `holdfast hash` compares them, see docs/guides/recover.md#alarms";
 /** An arbitrary put: an alarm refuses either all puts or none. */
@@ -155,7 +158,8 @@ export class MaintenanceService {
         return profile?.name || `member ${hexId(member)}`;
       });
     const isNearQuota = quotaWarning(stateBytes, quotaBytes) !== undefined;
-    const belowQuota = hasLeaderAlarm ? DISKS_FULL : RAISED;
+    const hasLongKeys = (this.#replica.usage()["long-keys"] ?? 0) >= LONG_KEYS_FROM;
+    const belowQuota = !hasLeaderAlarm ? RAISED : hasLongKeys ? LONG_KEYS : DISKS_FULL;
     const remedy = kind === "corrupt" ? CORRUPT : isNearQuota ? FULL : belowQuota;
     return `alarm ${kind.toUpperCase()} of ${names.join(", ")}: ${remedy}`;
   }

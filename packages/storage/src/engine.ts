@@ -34,6 +34,11 @@ export interface Engine extends EngineReads {
   /** The approximate size on disk. */
   approximateBytes(): Promise<number>;
   /**
+   * The memory that the engine needs because keys are long, as of the last batch or
+   * {@link approximateBytes}. Deleted rows count until a compaction. Absent if it needs none.
+   */
+  readonly longKeyBytes?: number | undefined;
+  /**
    * Frees the disk space of deleted rows in the background. Absent if the engine frees it by
    * itself.
    *

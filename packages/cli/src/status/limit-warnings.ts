@@ -16,6 +16,7 @@ const MORE_MEMORY = "or give all members more memory: docs/reference/limits.md#m
 const LIMITS: Readonly<Record<string, readonly [string, string | undefined, string]>> = {
   quota: ["its quota", undefined, "delete keys, or raise the quota"],
   disk: ["the disk", undefined, "delete keys, or free disk space"],
+  "long-keys": ["its memory for long keys", undefined, `delete very long keys, ${MORE_MEMORY}`],
   leases: ["its leases", "new leases", `revoke leases, ${MORE_MEMORY}`],
   "lease-keys": [
     "the keys that one lease may have",

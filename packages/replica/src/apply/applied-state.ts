@@ -113,6 +113,8 @@ export interface AppliedStateParts {
   readonly proposer: Pick<Proposer, "applied">;
   /** See {@link import("./applier.ts").ApplierParts.advanced}. */
   advanced(index: LogIndex): void;
+  /** Called after each batch of the engine. */
+  flushed?(): void;
   fail(failure: unknown): void;
 }
 
@@ -165,6 +167,7 @@ export class AppliedState {
       observe.stateWritten(store.stats().lastFlushMs / 1000);
       const isTight = isDiskTight(parts.diskSpace ?? {});
       core.enqueue({ kind: "state-durable", index, isDiskTight: isTight });
+      parts.flushed?.();
     });
     store.onFailure(fail);
   }

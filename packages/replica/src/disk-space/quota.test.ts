@@ -14,6 +14,7 @@ class Fixture {
   readonly warned: string[] = [];
   bytes = 0;
   liveBytes = 0;
+  longKeyBytes = 0;
   isLeader = true;
   fullVoter: MemberId | undefined;
   readonly diskSpace = { diskFullReason: undefined, roomBytes: Number.POSITIVE_INFINITY };
@@ -56,7 +57,7 @@ class Fixture {
       all: () => [...this.automatic, ...this.byClients],
       automatic: () => this.automatic,
     };
-    return { ...this.revisions, alarms };
+    return { ...this.revisions, alarms, limits: undefined };
   }
 
   async compact(onStart?: () => void) {

@@ -23,6 +23,17 @@ export function quotaShare(stateBytes: number, quotaBytes: number): number {
   return quotaBytes < 0 ? 0 : stateBytes / quotaBytes;
 }
 
+/** Even the smallest node has this much memory for the long keys of a keyspace. */
+const LONG_KEY_BYTES_MIN = 12 * 1024 * 1024;
+/** Long keys get this share of the memory for one revision. Their deletion takes as much again. */
+const LONG_KEY_SHARE = 1 / 4;
+
+/** The used share of the memory for long keys on the smallest member; 0 while that is unknown. */
+export function longKeyShare(longKeyBytes: number, limits: StateMachine["limits"]): number {
+  if (limits === undefined) return 0;
+  return longKeyBytes / Math.max(LONG_KEY_BYTES_MIN, LONG_KEY_SHARE * limits.revisionBytes);
+}
+
 /** The highest warning level that `share` has reached; 0 if none. */
 function warningLevel(share: number): number {
   return WARNING_LEVELS.find((level) => share >= level) ?? 0;
@@ -64,6 +75,10 @@ export class StateSize {
 
   get bytes(): number {
     return this.#bytes;
+  }
+
+  get longKeyBytes(): number {
+    return this.#engine.longKeyBytes ?? 0;
   }
 
   /**
@@ -123,12 +138,12 @@ export interface QuotaWatchParts {
   readonly budgets: { readonly meanStateBytes: number };
   readonly state: {
     readonly files: { readonly store: Pick<StateStore, "whenDurable"> };
-    readonly machine: Pick<StateMachine, "revision" | "compactRevision" | "collected"> & {
+    readonly machine: Pick<StateMachine, "revision" | "compactRevision" | "collected" | "limits"> & {
       readonly alarms: Pick<StateMachine["alarms"], "all" | "automatic">;
     };
   };
   /** Returns the size of the active state; `undefined` before it is open. */
-  size(): Pick<StateSize, "bytes" | "compact"> | undefined;
+  size(): Pick<StateSize, "bytes" | "longKeyBytes" | "compact"> | undefined;
 }
 
 export const QUOTA_CHECK_MS: Millis = 500;
@@ -154,10 +169,10 @@ const PAUSE_PER_COMPACTION = 20;
 const PROPOSAL_MS = 10_000;
 
 /**
- * Keeps the state within its quota and its disk (decision 16). Every member warns its operator, and
- * frees the disk space of deleted rows before the quota is reached. The leader compacts history. If
- * that is not enough, it raises the alarm NOSPACE, which stops puts, and ends it when there is
- * space again.
+ * Keeps the state within its quota, its disk and the memory for long keys (decision 16).
+ * Every member warns its operator, and frees the disk space of deleted rows before a limit is
+ * reached. The leader compacts history. If that is not enough, it raises the alarm NOSPACE, which
+ * stops puts, and ends it when there is space again.
  */
 export class QuotaWatch {
   readonly #parts: QuotaWatchParts;
@@ -200,6 +215,15 @@ export class QuotaWatch {
     this.#cancel();
   }
 
+  /** Call this after each batch of the engine. Long keys can fill the memory between two checks. */
+  flushed(): void {
+    const { self, core } = this.#parts;
+    if (this.#longKeyShare < FULL || !core.isLeader || this.#isFull || this.#isProposing) return;
+    this.#isOverQuota = true;
+    const why = "the memory for long keys is used up";
+    void this.#propose(this.#alarmOperation("raise", BigInt(self), why));
+  }
+
   /** Frees the disk space of all history that is collected, and resolves when it is free. */
   async freeSpace(): Promise<void> {
     await this.#compacting?.catch(() => undefined);
@@ -214,16 +238,22 @@ export class QuotaWatch {
     return this.#parts.size()?.bytes ?? 0;
   }
 
+  get #longKeyShare(): number {
+    return longKeyShare(this.#parts.size()?.longKeyBytes ?? 0, this.#parts.state.machine.limits);
+  }
+
   #check(): void {
+    this.flushed();
     const { options, core, state, diskSpace, budgets } = this.#parts;
     const bytes = this.#bytes;
-    const share = quotaShare(bytes, options.quotaBytes);
+    const usedQuota = quotaShare(bytes, options.quotaBytes);
+    const share = Math.max(usedQuota, this.#longKeyShare);
     this.#isOverQuota = share >= (this.#isOverQuota ? CLEAR_BELOW : FULL);
     diskSpace.isSmallKeyspace = bytes < budgets.meanStateBytes;
     const { roomBytes = Number.POSITIVE_INFINITY } = diskSpace;
     // The state can grow to its quota, or until the disk has no room.
     const diskShare = roomBytes === 0 ? FULL : bytes / (bytes + roomBytes);
-    this.#warn(share);
+    this.#warn(usedQuota);
     if (Math.max(share, diskShare) >= COMPACT_ENGINE_FROM || this.#isFull) this.#freeSpaceIfDue();
     if (core.isLeader && !this.#isProposing) {
       // If only the leader's disk is full, another voter takes over, and the history stays.

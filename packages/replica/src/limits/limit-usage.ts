@@ -2,7 +2,7 @@ import { REVISION_DELETIONS_MAX } from "@holdfast/protocol/commands";
 import { endBytes, type StateMachine } from "@holdfast/state-machine";
 
 /** The limits whose use a node reports (docs/reference/limits.md#warnings). */
-export type LimitName = "quota" | "disk" | "leases" | "lease-keys" | "sessions" | "watches";
+export type LimitName = "quota" | "disk" | "long-keys" | "leases" | "lease-keys" | "sessions" | "watches";
 
 /** The used share of each limit. From 1 on, the limit refuses requests. */
 export type LimitUsage = Readonly<Partial<Record<LimitName, number>>>;

@@ -103,6 +103,10 @@ export class ReopeningEngine implements Engine {
     return this.#reopening !== undefined;
   }
 
+  get longKeyBytes(): number | undefined {
+    return this.#inner.longKeyBytes;
+  }
+
   get waitedMs(): number | undefined {
     return this.#inner.waitedMs;
   }

@@ -202,6 +202,10 @@ class LevelEngine implements Engine {
     return snapshot;
   }
 
+  get longKeyBytes(): number {
+    return this.#parts.tables.keyMemory.bytes;
+  }
+
   get waitedMs(): number {
     return this.#parts.tables.files.waits.waitedMs;
   }
@@ -215,6 +219,7 @@ class LevelEngine implements Engine {
     const database = this.#parts.database as unknown as {
       approximateSize(from: Buffer, to: Buffer): Promise<number>;
     };
+    await gate.run(() => this.#parts.tables.update());
     const tables = gate.run(() => database.approximateSize(Buffer.alloc(0), LAST_KEY));
     return (await tables) + (await gate.run(() => otherBytes(directory)));
   }

@@ -5,6 +5,7 @@ import { currentLog, fileName } from "./level-files.ts";
 import { LevelManifest } from "./level-manifest.ts";
 import { TableFiles } from "./table-files.ts";
 import { ASK_LEVELDB, TableIndex, type TableRow } from "./table-index.ts";
+import { TableKeyMemory } from "./table-key-memory.ts";
 import { type ManifestTable, TABLE_KEY_BYTES_MAX } from "./version-edit.ts";
 
 /**
@@ -22,6 +23,7 @@ export const INDEX_BYTES_MAX: number = 128 * 1024 * 1024;
  */
 export class TableReader {
   readonly files: TableFiles = new TableFiles();
+  readonly keyMemory: TableKeyMemory;
   readonly #directory: string;
   readonly #manifest: LevelManifest;
   readonly #indexBytesMax: number;
@@ -42,6 +44,7 @@ export class TableReader {
 
   private constructor(directory: string, manifest: LevelManifest, indexBytesMax: number) {
     this.#directory = directory;
+    this.keyMemory = new TableKeyMemory(directory, this.files);
     this.#manifest = manifest;
     this.#indexBytesMax = indexBytesMax;
     this.#useManifest();
@@ -71,7 +74,7 @@ export class TableReader {
    */
   async written(): Promise<void> {
     try {
-      await this.#update();
+      await this.update();
       if (this.#manifest.log <= this.#olderLog) return;
       this.#olderLog = await currentLog(this.#directory);
     } catch (failure) {
@@ -104,7 +107,7 @@ export class TableReader {
     } catch (failure) {
       if (codeOf(failure) === "") throw failure;
       // Usually a compaction has removed the table. LevelDB's own read reports a lasting failure.
-      if (this.#updates.isIdle) this.#update().catch(() => undefined);
+      if (this.#updates.isIdle) this.update().catch(() => undefined);
       return ASK_LEVELDB;
     }
   }
@@ -120,7 +123,8 @@ export class TableReader {
     return index.find(key, hash);
   }
 
-  #update(): Promise<void> {
+  /** Follows the compactions that LevelDB has finished. */
+  update(): Promise<void> {
     return this.#updates.run(async () => {
       try {
         await this.#manifest.update();
@@ -134,6 +138,7 @@ export class TableReader {
   #useManifest(): void {
     const { tables, end } = this.#manifest;
     this.#usedEnd = end;
+    this.keyMemory.update(tables.values());
     const levels: ManifestTable[][] = [];
     let last: ManifestTable | undefined;
     for (const table of [...tables.values()].sort(inOrderOfReads)) {

@@ -17,6 +17,8 @@ export interface ManifestTable {
   /** Its first and its last key, up to {@link TABLE_KEY_BYTES_MAX}. */
   readonly smallest: ByteString;
   readonly largest: ByteString;
+  /** The whole length of both keys. */
+  readonly boundaryBytes: number;
 }
 
 // The fields of a version edit (LevelDB's version_edit.cc).
@@ -86,20 +88,22 @@ export class VersionEdit {
         this.deleted.push(input.varint());
         break;
       case NEW_FILE:
-        this.added.push({
-          level: input.varint(),
-          number: input.varint(),
-          bytes: input.varint(),
-          smallest: yield* this.#key(),
-          largest: yield* this.#key(),
-        });
+        this.added.push(yield* this.#table());
         break;
       default:
         throw new Error(`corruption: a manifest has an unknown field ${field}`);
     }
   }
 
-  *#key(): Generator<void, ByteString> {
+  *#table(): Generator<void, ManifestTable> {
+    const input = this.#input;
+    const [level, number, bytes] = [input.varint(), input.varint(), input.varint()];
+    const [first, last] = [yield* this.#key(), yield* this.#key()];
+    const boundaryBytes = first.length + last.length;
+    return { level, number, bytes, smallest: first.key, largest: last.key, boundaryBytes };
+  }
+
+  *#key(): Generator<void, { readonly key: ByteString; readonly length: number }> {
     yield* this.#fill();
     const length = this.#input.varint();
     const kept = Math.max(0, Math.min(length - KEY_TRAILER_BYTES, TABLE_KEY_BYTES_MAX));
@@ -110,7 +114,7 @@ export class VersionEdit {
       yield;
     }
     this.#input.skip(skipped);
-    return key;
+    return { key, length };
   }
 
   /** Waits for further records until the input has {@link AHEAD_BYTES}. */

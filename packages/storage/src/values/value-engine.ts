@@ -54,6 +54,10 @@ export class ValueEngine implements Engine {
     }
   }
 
+  get longKeyBytes(): number | undefined {
+    return this.#rows.longKeyBytes;
+  }
+
   get waitedMs(): number | undefined {
     const { waitedMs } = this.#rows;
     return waitedMs === undefined ? undefined : waitedMs + (this.#waits?.waitedMs ?? 0);
