@@ -1,4 +1,5 @@
 import { measureEmbedded } from "./embedded.ts";
+import { measureEveryday } from "./everyday.ts";
 import { measureGrowth } from "./growth.ts";
 import { measureIdleKeyspaces, measureIsolation, measureScaling } from "./keyspaces.ts";
 import { measureLargeData } from "./large-data.ts";
@@ -27,6 +28,12 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     ],
     baseline: baselineOf,
     run: measureStore,
+  },
+  everyday: {
+    about: "the cost of an idle cluster and of 60 requests a second, against etcd or 0.2.0",
+    options: ["vs", "rounds", "seconds"],
+    baseline: baselineOf,
+    run: measureEveryday,
   },
   data: {
     about: "large values, restarts and disk space, against a checkout of 0.2.0 and etcd",

@@ -347,7 +347,7 @@ export async function cpuMs({
 }
 
 /** The average of the nodes. Linux only. */
-async function residentMiB({ nodes }: Pick<Side, "nodes">): Promise<number> {
+export async function residentMiB({ nodes }: Pick<Side, "nodes">): Promise<number> {
   const sizes = await Promise.all(
     nodes.map(async ({ pid }) => {
       const status = await readFile(`/proc/${pid}/status`, "utf8");

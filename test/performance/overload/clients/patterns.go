@@ -38,6 +38,7 @@ var patterns = map[string]func(ctx context.Context, client *clientv3.Client, key
 	},
 	"copy":      copyLargeValues,
 	"rewrite":   rewriteObject,
+	"everyday":  putObject,
 	"getobject": getObject,
 	"medium": func(ctx context.Context, client *clientv3.Client, _ int) error {
 		_, err := client.Put(ctx, fmt.Sprintf("medium/%d", rand.IntN(1000)), randomBytes(mediumBytes))
