@@ -5,6 +5,7 @@ import { LevelManifest } from "@holdfast/storage";
 import { eventually, type NodeProcess } from "@holdfast/testkit";
 import { beforeAll, expect, test } from "vitest";
 import { untilVoter } from "../operations/operator.ts";
+import { holdfast } from "../support/run-command.ts";
 import { sharedCluster, untilAllCaughtUp } from "../support/shared-cluster.ts";
 import { KnownKeys } from "./known-keys.ts";
 
@@ -63,7 +64,10 @@ test.for(IS_RELEASE ? CASES : CASES.slice(0, 1))(
 
       // Continue only when this node votes again: two of three nodes must always run.
       await untilVoter(cluster(), node);
+      // A node finds a damaged value only when it reads it, and the hash reads all.
+      await holdfast(["hash", `--endpoints=${cluster().endpoints}`]);
       await answersCorrectly(node);
+      await untilVoter(cluster(), node);
       expect(known.wrong, `after ${path} of ${node.id} was damaged`).toEqual([]);
       if (path === undefined || !IS_RELEASE) break;
     }
