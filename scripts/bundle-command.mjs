@@ -9,7 +9,6 @@ import { bundlerCheck } from "./bundler-check.mjs";
 import { findCommit } from "./find-commit.mjs";
 import { CONSOLE_PACKAGES, licencesOf, packagesOf } from "./licences-of.mjs";
 import { root } from "./source-files.mjs";
-import { withStableSpreads } from "./stable-spreads.mjs";
 
 const at = (path) => fileURLToPath(new URL(`../packages/holdfast/${path}`, import.meta.url));
 const DIRECTORY = at("bundle");
@@ -122,9 +121,7 @@ const bundled = [...packagesOf(output), ...JSON.parse(readFileSync(CONSOLE_PACKA
 writeFileSync(join(DIRECTORY, "THIRD-PARTY-LICENSES.txt"), licencesOf(bundled));
 for (const { fileName, moduleIds } of output) {
   const path = join(DIRECTORY, fileName);
-  const code = withStableSpreads(
-    withHiddenBinaries(escapeNonAscii(readFileSync(path, "utf8"), path)),
-  );
+  const code = withHiddenBinaries(escapeNonAscii(readFileSync(path, "utf8"), path));
   writeFileSync(path, runsInFailover(moduleIds) ? COMPILE_AT_LOAD + code : code);
 }
 // The package consists of ES modules, the bundle of CommonJS modules.

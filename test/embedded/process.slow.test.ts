@@ -51,6 +51,17 @@ test.for(["memory", "listen", "data", "config"] as const)(
   },
 );
 
+test.for([false, true])(
+  "a store with little memory changes V8's flags only with tuneMemory: %s",
+  async (tuneMemory) => {
+    const options = { config: { limits: { memoryBytes: 256 * 1024 * 1024 } }, tuneMemory };
+
+    const { before, during } = JSON.parse(await runProgram(OBSERVER, JSON.stringify(options)));
+
+    expect(String(during.settings) !== String(before.settings)).toBe(tuneMemory);
+  },
+);
+
 test("a store in memory loads neither LevelDB nor gRPC, which would double the time of its start", async () => {
   const code = `import { open } from "holdfast";
     await (await open()).close();

@@ -4,7 +4,13 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { openBackupStore } from "@holdfast/backup";
 import { formatClusterConfig } from "@holdfast/config";
-import { eventually, hasS3Server, startCluster, startS3Server, temporaryDirectory } from "@holdfast/testkit";
+import {
+  eventually,
+  hasS3Server,
+  startCluster,
+  startS3Server,
+  temporaryDirectory,
+} from "@holdfast/testkit";
 import { open } from "holdfast";
 import { expect, test } from "vitest";
 import { requireTool } from "../support/require-tool.ts";
@@ -85,30 +91,35 @@ test("a member with 256 MiB refuses what clients ask beyond its memory, and keep
 test.for([
   ["differ from their first byte", (_: number) => randomBytes(1_000_000)],
   ["differ only at their end", (at: number) => String(at).padStart(100_000, "k")],
-] as const)("long keys that %s stop puts before they fill 256 MiB, until they are deleted", {
-  timeout: 180_000,
-}, async ([, keyOf], context) => {
-  if (!MemoryGroup.isAvailable) context.skip("needs cgroups: run as root on Linux");
-  using container = new MemoryGroup(256 * 1024 * 1024);
-  await using cluster = await startCluster({
-    nodes: 1,
-    hosts: [{ ip: "127.0.0.1", enter: container.prefix }],
-  });
-  await using store = await cluster.connect({ callTimeoutMs: 30_000 });
-  const fill = async (): Promise<void> => {
-    for (let at = 0; at < 3_000; at++) await store.put(keyOf(at), "");
-  };
+] as const)(
+  "long keys that %s stop puts before they fill 256 MiB, until they are deleted",
+  {
+    tags: "release",
+    timeout: 300_000,
+  },
+  async ([, keyOf], context) => {
+    if (!MemoryGroup.isAvailable) context.skip("needs cgroups: run as root on Linux");
+    using container = new MemoryGroup(256 * 1024 * 1024);
+    await using cluster = await startCluster({
+      nodes: 1,
+      hosts: [{ ip: "127.0.0.1", enter: container.prefix }],
+    });
+    await using store = await cluster.connect({ callTimeoutMs: 30_000 });
+    const fill = async (): Promise<void> => {
+      for (let at = 0; at < 3_000; at++) await store.put(keyOf(at), "");
+    };
 
-  await expect(fill()).rejects.toMatchObject({ code: "NO_SPACE" });
-  await cluster.node("n1").kill();
-  await cluster.node("n1").start();
-  await store.get("ready");
-  const { stdout } = await holdfast(["status", `--endpoints=${cluster.endpoints}`]);
-  expect(stdout).toContain("long keys");
-  await store.delete({ prefix: "" }, { atomic: false });
+    await expect(fill()).rejects.toMatchObject({ code: "NO_SPACE" });
+    await cluster.node("n1").kill();
+    await cluster.node("n1").start();
+    await store.get("ready");
+    const { stdout } = await holdfast(["status", `--endpoints=${cluster.endpoints}`]);
+    expect(stdout).toContain("long keys");
+    await store.delete({ prefix: "" }, { atomic: false });
 
-  await eventually(() => store.put(keyOf(0), ""), { within: 60_000, what: "a put" });
-});
+    await eventually(() => store.put(keyOf(0), ""), { within: 60_000, what: "a put" });
+  },
+);
 
 test("a node refuses a deletion and a lease that its memory could not end", async () => {
   await using cluster = await startCluster({

@@ -1,4 +1,4 @@
-import type { Clock, Millis } from "@holdfast/base";
+import { backoffMs, type Clock, type Millis } from "@holdfast/base";
 import { CallAbortedError, OverloadedError } from "@holdfast/replica";
 import type { LogInCaller } from "./passwords.ts";
 
@@ -106,7 +106,7 @@ export class FailedLogins {
     this.#attempts.set(key, { count, at: now });
     const [oldest] = this.#attempts.keys();
     if (this.#attempts.size > REMEMBERED_MAX && oldest !== undefined) this.#attempts.delete(oldest);
-    return count <= free ? 0 : Math.min(DELAY_MS_MAX, FIRST_DELAY_MS * 2 ** (count - free - 1));
+    return count <= free ? 0 : backoffMs(count - free - 1, FIRST_DELAY_MS, DELAY_MS_MAX);
   }
 }
 

@@ -3,6 +3,7 @@ import {
   type LogIndex,
   type Millis,
   messageOf,
+  RepeatedTask,
   type Revision,
   type Term,
 } from "@holdfast/base";
@@ -24,7 +25,6 @@ import { type CaughtUp, SnapshotAges } from "./archive/snapshot-ages.ts";
 import { ArchiveMaintenance } from "./archive-maintenance.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { compareHistory, findOwnHistory, hasOtherEntries } from "./compare-history.ts";
-import { RepeatedTask } from "./repeated-task.ts";
 
 /**
  * The pause between two objects with recent entries, in ms. With the write itself, less than a
@@ -120,9 +120,9 @@ export class ArchiveWriter {
     // revisions too.
     this.#replica.onRevisions(() => {
       if (this.#progress === undefined && !this.isFailing && this.#leaderPoint())
-        this.#appends.runSoon();
+        void this.#appends.runNow();
     });
-    this.#appends.runSoon();
+    void this.#appends.runNow();
   }
 
   /**
@@ -214,8 +214,8 @@ export class ArchiveWriter {
       const { history, maintenance } = this.#progress;
       // Nothing before the first snapshot can be restored, so it does not wait for the check.
       if (history.newest === undefined)
-        maintenance.startDue(history, { hasGap: true }, () => this.#checks.runSoon());
-      this.#checks.runSoon();
+        maintenance.startDue(history, { hasGap: true }, () => void this.#checks.runNow());
+      void this.#checks.runNow();
     }
     const progress = this.#progress;
     // The former leader may have dated entries while this one listed the history.
@@ -272,7 +272,7 @@ export class ArchiveWriter {
         "the log no longer has all entries for the backup: it continues with a new snapshot",
       );
       progress.needed = last;
-      this.#checks.runSoon();
+      void this.#checks.runNow();
     }
     progress.archived = { last, revision, hash };
   }
@@ -389,7 +389,7 @@ export class ArchiveWriter {
     if (isDifferent) return this.#leaveHistory();
     this.#noteCheck(progress, history.intact, archived.last);
     const due = { hasGap: progress.restorable < progress.needed, caughtUp: progress.caughtUp };
-    if (isIdle) maintenance.startDue(history, due, () => this.#checks.runSoon());
+    if (isIdle) maintenance.startDue(history, due, () => void this.#checks.runNow());
   }
 
   async #list(progress: Progress, archived: LogIndex): Promise<History> {

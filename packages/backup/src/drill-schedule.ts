@@ -1,4 +1,11 @@
-import { FIRST_GROUP, hexId, type Millis, messageOf, type Revision } from "@holdfast/base";
+import {
+  FIRST_GROUP,
+  hexId,
+  type Millis,
+  messageOf,
+  RepeatedTask,
+  type Revision,
+} from "@holdfast/base";
 import type { HashKv } from "@holdfast/protocol/commands";
 import type { Replica, ReplicaStatus } from "@holdfast/replica";
 import { hashKvSteps, rowLayout } from "@holdfast/state-machine";
@@ -7,7 +14,6 @@ import { readOwnHistories } from "./archive/read-histories.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { findOwnHistory } from "./compare-history.ts";
 import { DrillFailedError, runDrill } from "./drill.ts";
-import { RepeatedTask } from "./repeated-task.ts";
 import { BackupDamagedError } from "./snapshot-file/backup-format.ts";
 
 /** The interval at which each node checks whether a drill is due, in ms. */
@@ -57,7 +63,7 @@ export class DrillSchedule {
   }
 
   start(): void {
-    this.#task.runSoon();
+    void this.#task.runNow();
   }
 
   stop(): Promise<void> {

@@ -1,4 +1,11 @@
-import { type ClusterId, hexId, type Logger, type Revision, SECOND_LEVEL } from "@holdfast/base";
+import {
+  type ClusterId,
+  hexId,
+  type Logger,
+  RepeatedTask,
+  type Revision,
+  SECOND_LEVEL,
+} from "@holdfast/base";
 import { decodeCatalogue, type Keyspace, SETTINGS } from "@holdfast/keyspaces";
 import type { Replica } from "@holdfast/replica";
 import { writeInventory } from "./archive/archived-inventory.ts";
@@ -7,7 +14,6 @@ import { readOwnHistories } from "./archive/read-histories.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
 import { type BackupHealth, ContinuousBackup } from "./continuous-backup.ts";
 import { inventoryOf } from "./inventory.ts";
-import { RepeatedTask } from "./repeated-task.ts";
 import type { BackupStore } from "./store/backup-store.ts";
 
 /**
@@ -71,7 +77,7 @@ export class KeyspaceBackups {
     return {
       start: () => {
         backup.start();
-        saving.runSoon();
+        void saving.runNow();
       },
       health: () => backup.health(),
       stop: ({ isDropped }) => {
@@ -138,7 +144,7 @@ export class KeyspaceBackups {
     return {
       start: () => {
         backup.start();
-        saving.runSoon();
+        void saving.runNow();
       },
       health: () => {
         const health = backup.health();

@@ -13,7 +13,6 @@ export const TEMPORARY_ENGINE: Parameters<typeof openLevelEngine>[1] = {
   cacheSize: MIB,
   openFilesMax: 100,
   writeBufferSize: 2 * MIB,
-  reusedBatchBytesMax: 4 * MIB,
   indexBytesMax: 4 * MIB,
 };
 

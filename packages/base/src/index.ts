@@ -1,5 +1,6 @@
 export type { AbortSignalLike } from "./abort.ts";
 export { assert, assertNever, InvariantViolation } from "./assert.ts";
+export { backoffMs } from "./backoff.ts";
 export { BUILD, buildName, ETCD_VERSION } from "./build.ts";
 export {
   type ByteString,
@@ -65,6 +66,7 @@ export { type Priority, priorityOf } from "./priority.ts";
 export { below, type Random, randomBytes, randomWireId, SeededRandom } from "./random.ts";
 export { RateLimiter } from "./rate-limiter.ts";
 export { RenewedMap, RenewedSet } from "./renewed-collections.ts";
+export { endOfPause, RepeatedTask, TICK_MS } from "./repeated-task.ts";
 export {
   commitPart,
   isFullScan,

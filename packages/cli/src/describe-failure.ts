@@ -62,7 +62,7 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
     "check the address; if the source uses TLS, --source-cacert names the file with its CA",
   OVERLOADED: "try again in a moment",
   NO_SPACE:
-    "reads and deletions still work: delete keys; holdfast status shows whether the disks are full or the quota is reached",
+    "reads and deletions still work: delete keys; holdfast status names the limit that is reached",
   CORRUPT: "holdfast alarm list shows the member: rebuild it, then run holdfast alarm disarm",
   CHANGE_IN_PROGRESS: "holdfast member list shows the change in progress; try again when it ends",
   MEMBER_NAME_TAKEN: "choose another name, or remove that member first",

@@ -7,6 +7,8 @@ const EXIT_MS = 500;
 // Makes all new files readable by this user only, because they may contain keys and values. LevelDB
 // has no option for that.
 process.umask(0o077);
+// The SDK for S3 would warn on standard error of the end of its support for Node.js 20.
+process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] ??= "true";
 
 // Ignores write errors: if the reader of a pipe exits, such as `head` or the supervisor, a node
 // must still close its files.

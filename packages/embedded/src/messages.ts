@@ -14,6 +14,7 @@ import type { LoneOptions } from "@holdfast/server/lone";
 export type ClusterPlan = ResolvedNodeConfig & {
   readonly enableFaults: boolean;
   readonly mustJoin: boolean;
+  readonly tuneMemory?: boolean;
 };
 export type NodePlan = LoneOptions | ClusterPlan;
 

@@ -66,6 +66,14 @@ export interface MemberOptions {
    * @default false: fails with `DIRECTORY_IN_USE`
    */
   readonly waitForDirectory?: boolean;
+  /**
+   * Lets a member with less than about 1 GiB start garbage collections and change glibc's
+   * allocator. Both affect the whole process. Without them, large writes can take 30 to 60 MiB
+   * more (decision 44).
+   *
+   * @default false
+   */
+  readonly tuneMemory?: boolean;
   /** Receives the member's log. Default: no log. */
   readonly logger?: MemberLogger;
   /**
@@ -103,6 +111,7 @@ const MEMBER_FIELDS = {
   ),
   restoreFrom: NAME,
   waitForDirectory: BOOLEAN,
+  tuneMemory: BOOLEAN,
   node: NAME,
   logger: rule("a logger of pino", (value) =>
     LEVELS.every((level) => typeof Object(value)[level] === "function"),

@@ -48,7 +48,7 @@ const STOP_WAIT_MS = 500;
  */
 export async function open(options: OpenOptions = {}): Promise<EmbeddedStore> {
   checkOpenOptions(options);
-  const { data, listen, config, signal: given, timeoutMs = OPEN_MS } = options;
+  const { data, listen, config, tuneMemory, signal: given, timeoutMs = OPEN_MS } = options;
   const clock = new SystemClock();
   const late = new AbortController();
   const signal = given === undefined ? late.signal : AbortSignal.any([given, late.signal]);
@@ -63,7 +63,7 @@ export async function open(options: OpenOptions = {}): Promise<EmbeddedStore> {
       config === undefined
         ? { data: data && resolve(data), listen }
         : await (await import("./read-config.ts")).readConfig(config, options);
-    shared = await SharedMember.use(plan, options, signal);
+    shared = await SharedMember.use(tuneMemory ? { ...plan, tuneMemory } : plan, options, signal);
     await within(clock, Number.POSITIVE_INFINITY, Promise.allSettled([shared.ready]), signal);
     signal.throwIfAborted();
     const member = await shared.ready;

@@ -176,7 +176,12 @@ function runHere(plan: MemberPlan): MessagePort {
 
 function runInThread(plan: MemberPlan): Worker {
   // The application's flags and preloaded modules are not meant for this thread.
-  const env = { ...process.env, NODE_OPTIONS: "" };
+  const env = {
+    ...process.env,
+    NODE_OPTIONS: "",
+    // The SDK for S3 would warn on standard error of the end of its support for Node.js 20.
+    AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: "true",
+  };
   return new Worker(new URL(THREAD, import.meta.url), { workerData: plan, execArgv: [], env });
 }
 

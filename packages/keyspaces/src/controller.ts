@@ -3,6 +3,7 @@ import {
   type MemberId,
   type Millis,
   messageOf,
+  RepeatedTask,
   SECOND_LEVEL,
 } from "@holdfast/base";
 import {
@@ -24,7 +25,6 @@ import { CHANGE_GROUP } from "./group-requests.ts";
 import type { KeyspaceHost } from "./keyspace-host.ts";
 import type { KnownCatalogue } from "./known-catalogue.ts";
 import type { NodeLinks } from "./node-links.ts";
-import { RepeatedStep } from "./repeated-step.ts";
 import { type Move, type PlacementView, reviewPlacement } from "./review-placement.ts";
 import type { SystemGroup } from "./system-group.ts";
 
@@ -46,7 +46,7 @@ export class Controller {
   readonly #catalogue: KnownCatalogue;
   readonly #links: NodeLinks;
   readonly #host: KeyspaceHost;
-  readonly #steps: RepeatedStep;
+  readonly #steps: RepeatedTask;
   /** The last transfer of each leadership, and the pause after it. */
   readonly #transfers = new Map<
     ClusterId,
@@ -61,7 +61,7 @@ export class Controller {
     this.#catalogue = catalogue;
     this.#links = links;
     this.#host = host;
-    this.#steps = new RepeatedStep(host.clock, () => this.#step());
+    this.#steps = new RepeatedTask(host.clock, () => this.#step());
     for (const declared of [CHANGE_CATALOGUE, RELEASE_NAME])
       links.requests.handle(declared, (request, { deadline }) => this.#serve(request, deadline));
   }

@@ -47,7 +47,6 @@ export {
   type SurveyedMember,
   type SurveyedReplica,
 } from "./recovery/recovery-requests.ts";
-export { RepeatedStep } from "./repeated-step.ts";
 export {
   isChanging,
   memberReport,

@@ -1,11 +1,10 @@
-import { type Millis, messageOf } from "@holdfast/base";
+import { type Millis, messageOf, RepeatedTask } from "@holdfast/base";
 import { NoLeaderError, type ReplicaCall } from "@holdfast/replica";
 import { type Catalogue, decodeCatalogue, NO_CATALOGUE } from "./catalogue.ts";
 import { type CatalogueRequest, declarationOf } from "./change-catalogue.ts";
 import { KeyspaceFiles } from "./keyspace-files.ts";
 import type { KeyspaceHost } from "./keyspace-host.ts";
 import type { NodeLinks } from "./node-links.ts";
-import { RepeatedStep } from "./repeated-step.ts";
 import type { SystemGroup } from "./system-group.ts";
 
 /** The interval at which a node checks whether a change in its log is committed, in ms. */
@@ -24,8 +23,8 @@ export class KnownCatalogue {
   readonly #host: KeyspaceHost;
   readonly #listeners: (() => void)[] = [];
   readonly #files: KeyspaceFiles;
-  readonly #following: RepeatedStep;
-  readonly #saving: RepeatedStep;
+  readonly #following: RepeatedTask;
+  readonly #saving: RepeatedTask;
   /** The last committed text in this node's log. */
   #text: string | undefined;
 
@@ -34,10 +33,10 @@ export class KnownCatalogue {
     this.#host = host;
     this.#links = links;
     this.#files = new KeyspaceFiles(host.storage.files);
-    this.#following = new RepeatedStep(host.clock, () =>
+    this.#following = new RepeatedTask(host.clock, () =>
       this.follow() ? undefined : COMMIT_CHECK_MS,
     );
-    this.#saving = new RepeatedStep(host.clock, () => this.#save());
+    this.#saving = new RepeatedTask(host.clock, () => this.#save());
   }
 
   onChange(listener: () => void): void {

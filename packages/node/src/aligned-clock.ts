@@ -34,7 +34,8 @@ export class AlignedClock implements Clock {
   timer(delayMs: number, fire: () => void): Cancel {
     if (delayMs < ALIGNED_MS_MIN) return this.#clock.timer(delayMs, fire);
     const now = this.now();
-    const at = Math.ceil((now + delayMs) / this.#stepMs) * this.#stepMs;
+    // A caller that aims at a step has read the clock a moment earlier.
+    const at = Math.ceil(Math.floor(now + delayMs) / this.#stepMs) * this.#stepMs;
     const step = this.#steps.get(at) ?? {
       timers: new Set(),
       cancel: this.#clock.timer(at - now, () => this.#fire(at)),

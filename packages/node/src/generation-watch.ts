@@ -1,10 +1,9 @@
-import { type ClusterId, hexId, type Millis } from "@holdfast/base";
+import { type ClusterId, hexId, type Millis, RepeatedTask } from "@holdfast/base";
 import {
   decodeGeneration,
   type Generation,
   type KnownCatalogue,
   type NodeLinks,
-  RepeatedStep,
   replaces,
   type SystemGroup,
 } from "@holdfast/keyspaces";
@@ -34,7 +33,7 @@ export class GenerationWatch {
   readonly #links: NodeLinks;
   readonly #catalogue: KnownCatalogue;
   readonly #parts: NodeParts;
-  readonly #steps: RepeatedStep;
+  readonly #steps: RepeatedTask;
   #isAsking = false;
 
   constructor(system: SystemGroup, links: NodeLinks, catalogue: KnownCatalogue, parts: NodeParts) {
@@ -42,7 +41,7 @@ export class GenerationWatch {
     this.#links = links;
     this.#catalogue = catalogue;
     this.#parts = parts;
-    this.#steps = new RepeatedStep(parts.clock, async () => {
+    this.#steps = new RepeatedTask(parts.clock, async () => {
       await this.ask(system.membership);
       this.#isAsking = this.#disconnected(system.membership).length > 0;
       return this.#isAsking ? ASK_MS : undefined;
@@ -51,7 +50,7 @@ export class GenerationWatch {
       if (this.#isAsking || this.#disconnected(system.membership).length === 0) return;
       this.#isAsking = true;
       // Most connections return sooner, and a failover needs the time.
-      this.#steps.wakeAfter(ASK_MS);
+      this.#steps.wake(ASK_MS);
     });
   }
 

@@ -1,10 +1,13 @@
-import { type Clock, damageIn, FIRST_GROUP, type Millis, messageOf } from "@holdfast/base";
 import {
-  KeyspaceFiles,
-  type KeyspaceHost,
-  RepeatedStep,
-  type SurveyedReplica,
-} from "@holdfast/keyspaces";
+  backoffMs,
+  type Clock,
+  damageIn,
+  FIRST_GROUP,
+  type Millis,
+  messageOf,
+  RepeatedTask,
+} from "@holdfast/base";
+import { KeyspaceFiles, type KeyspaceHost, type SurveyedReplica } from "@holdfast/keyspaces";
 import { LastCopyError } from "@holdfast/raft";
 import {
   type ForcedQuorum,
@@ -36,7 +39,7 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
   /** Why the current store does not run. */
   protected failure: { readonly cause: unknown } | undefined;
   protected isStopped = false;
-  protected readonly steps: RepeatedStep;
+  protected readonly steps: RepeatedTask;
   readonly #clock: Clock;
   readonly #host: KeyspaceHost;
   readonly #files: KeyspaceFiles;
@@ -50,6 +53,7 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
   /** The first of the failures since the replica last worked. */
   #failingSince: Millis | undefined;
   #failedAt: Millis = Number.NEGATIVE_INFINITY;
+  #retries = 0;
   #retryMs: Millis = 0;
   #closing: Promise<readonly unknown[]> = Promise.resolve([]);
 
@@ -59,7 +63,7 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
     this.#leftOut = `left-out-${id}`;
     this.#host = host;
     this.#clock = clock;
-    this.steps = new RepeatedStep(clock, () => this.#step());
+    this.steps = new RepeatedTask(clock, () => this.#step());
   }
 
   /** Returns the current options for the replica. */
@@ -247,8 +251,8 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
     const now = this.#clock.now();
     const sinceMs = now - this.#failedAt;
     if (sinceMs < this.#retryMs) return;
-    this.#retryMs =
-      sinceMs > 2 * RETRY_MS_MAX ? CHECK_MS : Math.min(2 * this.#retryMs, RETRY_MS_MAX);
+    if (sinceMs > 2 * RETRY_MS_MAX) this.#retries = 0;
+    this.#retryMs = backoffMs(this.#retries++, CHECK_MS, RETRY_MS_MAX);
     this.#failedAt = now;
   }
 }

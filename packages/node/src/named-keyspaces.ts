@@ -1,4 +1,10 @@
-import { type Clock, type ClusterId, type Millis, TooLittleMemoryError } from "@holdfast/base";
+import {
+  type Clock,
+  type ClusterId,
+  type Millis,
+  RepeatedTask,
+  TooLittleMemoryError,
+} from "@holdfast/base";
 import {
   CHANGE_GROUP,
   changeGroup,
@@ -14,7 +20,6 @@ import {
   type NodeLinks,
   pathOf,
   REPORT_MS,
-  RepeatedStep,
   type SystemGroup,
 } from "@holdfast/keyspaces";
 import { NoLeaderError } from "@holdfast/replica";
@@ -42,7 +47,7 @@ export class NamedKeyspaces implements Hosting {
   readonly #hosted = new Map<ClusterId, NamedKeyspace>();
   /** The keyspaces that have the memory for a replica. */
   readonly #admitted = new Set<ClusterId>();
-  readonly #reporting: RepeatedStep;
+  readonly #reporting: RepeatedTask;
   #sequence = 0;
   #isStarted = false;
   #isStopping = false;
@@ -57,7 +62,7 @@ export class NamedKeyspaces implements Hosting {
     this.replicas = replicas;
     this.clock = new AlignedClock(host.clock, replicas.options.raft.electionTimeoutMs);
     this.#host = host;
-    this.#reporting = new RepeatedStep(host.clock, () => this.#report());
+    this.#reporting = new RepeatedTask(host.clock, () => this.#report());
     replicas.budgets.plannedReplicas = () =>
       1 + catalogue.current.keyspaces.filter((one) => isPlacedOn(one, host.self.name)).length;
     catalogue.onChange(() => this.review());

@@ -1,4 +1,4 @@
-import { type MemberId, type Millis, SECOND_LEVEL } from "@holdfast/base";
+import { type MemberId, type Millis, RepeatedTask, SECOND_LEVEL } from "@holdfast/base";
 import {
   DEFAULT_KEYSPACE,
   isChanging,
@@ -7,7 +7,6 @@ import {
   type Keyspaces,
   type KnownCatalogue,
   type NodeLinks,
-  RepeatedStep,
   START_PROGRESS,
   type SystemGroup,
 } from "@holdfast/keyspaces";
@@ -38,8 +37,8 @@ interface ReadinessParts {
 export class Readiness {
   readonly #parts: ReadinessParts;
   readonly #host: KeyspaceHost;
-  readonly #reviews: RepeatedStep;
-  readonly #announcements: RepeatedStep;
+  readonly #reviews: RepeatedTask;
+  readonly #announcements: RepeatedTask;
   readonly #caughtUp = new WeakSet<Replica>();
   readonly #reads = new Map<Replica, Promise<unknown>>();
   /** The sequence number that each connected node has received. */
@@ -55,8 +54,8 @@ export class Readiness {
     this.#parts = parts;
     this.#host = host;
     this.#loggedAt = host.clock.now();
-    this.#reviews = new RepeatedStep(host.clock, () => (this.#review() ? undefined : REVIEW_MS));
-    this.#announcements = new RepeatedStep(host.clock, () => this.#announce());
+    this.#reviews = new RepeatedTask(host.clock, () => (this.#review() ? undefined : REVIEW_MS));
+    this.#announcements = new RepeatedTask(host.clock, () => this.#announce());
     links.onConnected((peer) => {
       this.#announced.delete(peer);
       this.#announcements.wake();

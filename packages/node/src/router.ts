@@ -1,4 +1,4 @@
-import type { ClusterId } from "@holdfast/base";
+import { backoffMs, type ClusterId } from "@holdfast/base";
 import {
   DEFAULT_KEYSPACE,
   isPlacedOn,
@@ -220,8 +220,8 @@ export class Router {
     const deadline = replicas.default.services.calls.deadline(
       isBrief ? Math.min(timeoutMs, replicas.options.raft.electionTimeoutMs) : timeoutMs,
     );
-    let pauseMs = PAUSE_MS.first;
-    while (!call.isCancelled()) {
+    for (let retries = 0; !call.isCancelled(); retries++) {
+      const pauseMs = backoffMs(retries, PAUSE_MS.first, PAUSE_MS.max);
       if (name !== DEFAULT_KEYSPACE && keyspaces.find(name)?.id !== id) throw droppedError(name);
       const attempt = await this.#offer(keyspace, call);
       if (attempt !== "ended") this.#routes.delete(name);
@@ -229,7 +229,6 @@ export class Router {
       // The client gets the reason before its own deadline.
       if (this.#isDraining || clock.now() + pauseMs >= deadline) throw this.#unserved(name);
       await new Promise<void>((resume) => clock.timer(pauseMs, resume));
-      pauseMs = Math.min(2 * pauseMs, PAUSE_MS.max);
     }
     return "ended";
   }

@@ -4,6 +4,7 @@ export {
   type AbortSignalLike,
   assert,
   type ByteString,
+  backoffMs,
   below,
   type Cancel,
   type Clock,

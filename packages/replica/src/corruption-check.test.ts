@@ -11,6 +11,7 @@ import {
   HASHES,
   ROLLING_EVERY_MS,
   type StateHashes,
+  UNCHANGED_EVERY_MS,
 } from "./corruption-check.ts";
 import type { PeerRequests } from "./peers/peer-requests.ts";
 
@@ -56,6 +57,8 @@ class Fixture {
   readonly time = this.#net.time;
   readonly rolling = new Map<MemberId, number>();
   readonly members = new Map<MemberId, PeerRequests>();
+  readonly checks: readonly CorruptionCheck[];
+  revision = 50;
   readonly failed: MemberId[] = [];
   readonly hashTurns = new Semaphore(1);
   /** No member collects garbage. */
@@ -79,7 +82,8 @@ class Fixture {
     this.#net.carry = (arrive, to) => {
       if (this.losses-- <= 0 && to !== this.away) arrive();
     };
-    for (const id of ids(count)) this.#member(id, ids(count)).start();
+    this.checks = ids(count).map((id) => this.#member(id, ids(count)));
+    for (const check of this.checks) check.start();
   }
 
   get requestedRevisions(): readonly number[] {
@@ -90,6 +94,7 @@ class Fixture {
     const requests = this.#net.start(self);
     this.members.set(self, requests);
     this.rolling.set(self, 7);
+    const revision = () => this.revision;
     return new CorruptionCheck({
       self,
       clock: this.time,
@@ -106,14 +111,16 @@ class Fixture {
       state: {
         machine: {
           applied: { index: 100, term: 1 },
-          revision: 50,
+          get revision() {
+            return revision();
+          },
           collected: -1,
           point: this.point,
           layout: rowLayout(FIRST_GROUP),
           rollingHashAt: () => this.rolling.get(self),
           alarms: this.#table,
         },
-        read: () => Promise.reject(new Error("no disk")),
+        read: () => Promise.resolve({ hash: 1, compactRevision: -1 } as never),
       },
       fail: () => this.failed.push(self),
     });
@@ -173,6 +180,22 @@ describe("the leader", () => {
     expect(perMember).toBeGreaterThanOrEqual(KV_EVERY_MS / (ROLLING_EVERY_MS + CHECK_MS));
     expect(requestedRevisions.filter((revision) => revision === 50)).toHaveLength(2);
     expect(alarms).toEqual([]);
+  });
+
+  test.for<[string, (fixture: Fixture) => unknown]>([
+    ["a write", (fixture) => fixture.revision++],
+    ["the restart of a member", ({ checks }) => checks[0]?.peerConnected()],
+    ["a day", ({ time }) => time.stall(UNCHANGED_EVERY_MS)],
+  ])("requests the hash of the disk again only after %s", async ([, change]) => {
+    const fixture = new Fixture(2);
+    const hashes = () => fixture.requestedRevisions.filter((revision) => revision > 0).length;
+    await fixture.time.advance(3 * KV_EVERY_MS);
+    expect(hashes()).toBe(1);
+
+    change(fixture);
+    await fixture.time.advance(3 * KV_EVERY_MS);
+
+    expect(hashes()).toBe(2);
   });
 
   test("tells a member after two comparisons that it differs; the member stops serving and raises no alarm", async () => {

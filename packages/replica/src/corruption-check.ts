@@ -1,5 +1,4 @@
 import {
-  type Cancel,
   type Clock,
   DamagedStoreError,
   damageIn,
@@ -10,6 +9,7 @@ import {
   type Millis,
   messageOf,
   type Random,
+  RepeatedTask,
   type Revision,
   randomWireId,
   type Semaphore,
@@ -59,6 +59,8 @@ export interface CorruptionCheckParts {
 export const CHECK_MS = 1_000;
 /** The interval of comparisons of the rolling hash, in ms. */
 export const ROLLING_EVERY_MS = 5_000;
+/** Members hash unchanged data only this often, in ms. That also verifies their value files. */
+export const UNCHANGED_EVERY_MS = 86_400_000;
 /** The time that members have to compute their hashes, in ms. */
 const ANSWERS_MS = 60_000;
 const PROPOSAL_MS = 10_000;
@@ -117,11 +119,18 @@ export class CorruptionCheck {
   #kvAt: Millis;
   /** The members that differed in the previous round, as text. */
   #suspectedMembers = "";
+  /** The last comparison in which all members knew the hash of their disks, and agreed. */
+  #agreed: { readonly revision: Revision; readonly at: Millis } | undefined;
+  #connectedAt: Millis = Number.NEGATIVE_INFINITY;
   #isReading = false;
-  #cancel: Cancel = () => undefined;
+  readonly #task: RepeatedTask;
 
   constructor(parts: CorruptionCheckParts) {
     this.#parts = parts;
+    this.#task = new RepeatedTask(parts.clock, () => {
+      this.#check();
+      return CHECK_MS;
+    });
     const now = parts.clock.now();
     this.#rollingAt = now;
     this.#kvAt = now;
@@ -131,12 +140,17 @@ export class CorruptionCheck {
 
   start(): void {
     if (this.#parts.options.hashCheckMs <= 0) return;
-    this.#cancel = this.#parts.clock.timer(CHECK_MS, () => this.start());
-    this.#check();
+    void this.#task.runNow();
+  }
+
+  /** The peer may have restarted with other data. */
+  peerConnected(): void {
+    this.#agreed = undefined;
+    this.#connectedAt = this.#parts.clock.now();
   }
 
   stop(): void {
-    this.#cancel();
+    void this.#task.stop();
     this.#round = undefined;
   }
 
@@ -167,7 +181,10 @@ export class CorruptionCheck {
   #startIfDue(): void {
     const { clock, options } = this.#parts;
     const now = clock.now();
-    const isKvDue = now - this.#kvAt >= options.hashCheckMs;
+    const agreed = this.#agreed;
+    const isKnown =
+      agreed?.revision === this.#previous.revision && now - agreed.at < UNCHANGED_EVERY_MS;
+    const isKvDue = !isKnown && now - this.#kvAt >= options.hashCheckMs;
     if (!isKvDue && now - this.#rollingAt < ROLLING_EVERY_MS) return;
     this.#rollingAt = now;
     if (isKvDue) this.#kvAt = now;
@@ -196,7 +213,7 @@ export class CorruptionCheck {
     if (this.#round === round) this.#compare(round, new Map(answers));
   }
 
-  #compare({ id }: Round, answers: ReadonlyMap<MemberId, StateHashes>): void {
+  #compare({ id, revision }: Round, answers: ReadonlyMap<MemberId, StateHashes>): void {
     const { self, logger, core, requests } = this.#parts;
     this.#round = undefined;
     const { voters } = core.status().membership;
@@ -204,6 +221,9 @@ export class CorruptionCheck {
     const text = differing.join(" ");
     const isConfirmed = text !== "" && text === this.#suspectedMembers;
     this.#suspectedMembers = text;
+    const isComplete = comparableKvHashes(answers).length === answers.size;
+    if (text === "" && isComplete && this.#connectedAt < this.#kvAt)
+      this.#agreed = { revision, at: this.#kvAt };
     if (text === "") return;
     const figures = {
       members: differing.map(hexId),

@@ -2,7 +2,7 @@ export { permittedSteps, untilUsersKnown } from "./apply/permitted-steps.ts";
 export { ReplayedState } from "./apply/replayed-state.ts";
 export { foundingMembership } from "./bootstrap.ts";
 export { StateDivergedError } from "./corruption-check.ts";
-export { quotaWarning } from "./disk-space/quota.ts";
+export { quotaWarning } from "./disk-space/state-size.ts";
 export { type HealingView, isStandby, seconds, stableMs } from "./healing/review-healing.ts";
 export { LeaderMonitor } from "./leader-monitor.ts";
 export type { LimitName, LimitUsage } from "./limits/limit-usage.ts";

@@ -1,4 +1,12 @@
-import type { Clock, EventLoop, Logger, MemberId, Millis, Random } from "@holdfast/base";
+import {
+  type Clock,
+  type EventLoop,
+  type Logger,
+  type MemberId,
+  type Millis,
+  type Random,
+  TICK_MS,
+} from "@holdfast/base";
 import type { ReplicaOptions } from "./replica-options.ts";
 
 /**
@@ -22,3 +30,8 @@ export interface MemberContext {
 
 /** The interval at which a member checks the deadlines of requests, in ms. */
 export const SWEEP_MS: Millis = 100;
+
+/** The time until the first check of a request. Most end before it, so it needs no own timer. */
+export function firstSweepMs(clock: Clock, deadline: Millis): Millis {
+  return deadline - clock.now() > TICK_MS ? TICK_MS : SWEEP_MS;
+}

@@ -289,6 +289,7 @@ export class Member {
     this.admin.healing.peerChanged(peer);
     this.admin.clusterVersion.check();
     this.#reports.ask(peer);
+    this.#corruptionCheck.peerConnected();
   }
 
   peerDisconnected(peer: MemberId): void {

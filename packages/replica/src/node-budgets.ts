@@ -1,4 +1,4 @@
-import { type Cancel, type Clock, type MemoryUser, RateLimiter, Semaphore } from "@holdfast/base";
+import { type Clock, type MemoryUser, RateLimiter, RepeatedTask, Semaphore } from "@holdfast/base";
 import { ChunkPool } from "@holdfast/storage";
 import type { Slices } from "./apply/slices.ts";
 import { TABLE_CHECK_BYTES_PER_SECOND } from "./maintenance/table-check.ts";
@@ -46,20 +46,19 @@ export class NodeBudgets {
   readonly hashTurns: Semaphore = new Semaphore(1);
   /** Returns the number of replicas that the node should run, also those that are not open yet. */
   plannedReplicas: () => number = () => 0;
-  readonly #clock: Clock;
   readonly #options: ReplicaOptions;
   readonly #replicas = new Set<CountedReplica>();
-  #cancel: Cancel | undefined;
+  readonly #task: RepeatedTask;
 
   /** @param options The node may change this object while it runs. */
   constructor(clock: Clock, options: ReplicaOptions) {
-    this.#clock = clock;
     this.#options = options;
     this.chunks = new ChunkPool(options.state.overlayBytesMax);
     this.snapshotRate = new SnapshotRate(clock, options);
     this.snapshots = new RateLimiter(clock, () => this.snapshotRate.bytesPerSecond());
     this.backups = new RateLimiter(clock, () => this.snapshotRate.bytesPerSecond());
     this.tableChecks = new RateLimiter(clock, TABLE_CHECK_BYTES_PER_SECOND);
+    this.#task = new RepeatedTask(clock, () => this.#divide());
   }
 
   get replicaCount(): number {
@@ -92,11 +91,11 @@ export class NodeBudgets {
   }
 
   #changed(): void {
-    this.#divide();
+    void this.#task.runNow();
     for (const replica of this.#replicas) replica.shareChanged();
   }
 
-  #divide(): void {
+  #divide(): number | undefined {
     const replicas = Array.from(this.#replicas, ({ memory }) => memory);
     for (const [kind, budgetOf] of Object.entries(MEMORY_BUDGETS)) {
       const users = replicas.map((memory) => memory[kind as keyof ReplicaMemory]);
@@ -106,8 +105,7 @@ export class NodeBudgets {
       );
       for (const user of users) user.limitMemory(bytesMax);
     }
-    this.#cancel?.();
-    this.#cancel = this.isShared ? this.#clock.timer(DIVIDE_MS, () => this.#divide()) : undefined;
+    return this.isShared ? DIVIDE_MS : undefined;
   }
 }
 

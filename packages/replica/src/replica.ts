@@ -13,9 +13,9 @@ import type { Auth, PublishedRevisions } from "@holdfast/state-machine";
 import type { Engine, WalRecovered } from "@holdfast/storage";
 import { permittedSteps, untilUsersKnown } from "./apply/permitted-steps.ts";
 import { Bootstrap, type JoinedCluster } from "./bootstrap.ts";
-import { longKeyShare, quotaShare, StateSize } from "./disk-space/quota.ts";
+import { StateSize } from "./disk-space/state-size.ts";
 import type { HealingView } from "./healing/review-healing.ts";
-import { type LimitUsage, stateUsage } from "./limits/limit-usage.ts";
+import { type LimitUsage, usageOf } from "./limits/limit-usage.ts";
 import { Maintenance } from "./maintenance/maintenance.ts";
 import { Member } from "./member.ts";
 import { AddressAnnouncement } from "./membership/address-announcement.ts";
@@ -328,14 +328,7 @@ export class Replica implements ReplicaApi {
   }
 
   usage(): LimitUsage {
-    const quota = quotaShare(this.#stateSize?.bytes ?? 0, this.#parts.options.quotaBytes);
-    const machine = this.#serving()?.state.machine;
-    return {
-      quota,
-      "long-keys": longKeyShare(this.#stateSize?.longKeyBytes ?? 0, machine?.limits),
-      disk: this.#parts.diskSpace.usedShare ?? 0,
-      ...(machine && stateUsage(machine)),
-    };
+    return usageOf(this.#parts, this.#stateSize, this.#serving()?.state.machine);
   }
 
   get clusterClock(): ReplicaApi["clusterClock"] {
@@ -492,7 +485,10 @@ export class Replica implements ReplicaApi {
       clusterId,
       openEngine: (directory) => this.#openEngine(directory),
       stateBytes: () => this.#stateSize?.bytes ?? 0,
-      flushed: () => this.#maintenance?.quota.flushed(),
+      flushed: () => {
+        this.#stateSize?.changed();
+        this.#maintenance?.quota.flushed();
+      },
       changed: (transition) => this.#changed(transition),
       published: (revisions) => this.#published(revisions),
       removed: () => this.#removed(),
@@ -564,6 +560,7 @@ export class Replica implements ReplicaApi {
 
   #changed(transition: Transition): void {
     this.#transitionLog.log(transition);
+    if (transition.kind === "role") this.#membershipWatch?.roleChanged();
     if (transition.kind !== "malformed") this.#notifyChange();
   }
 

@@ -84,5 +84,5 @@ export class ManualTime implements Clock, EventLoop {
 }
 
 async function microtasks(): Promise<void> {
-  for (let round = 0; round < 20; round++) await Promise.resolve();
+  for (let round = 0; round < 30; round++) await Promise.resolve();
 }

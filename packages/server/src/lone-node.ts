@@ -14,10 +14,10 @@ import { MemoryPeerHub } from "@holdfast/transport/memory";
 import { EventLog } from "./events/event-log.ts";
 import { EventLogger } from "./events/event-logger.ts";
 import { ENCODING_BYTES_MAX, WriteAnswers } from "./grpc/write-answers.ts";
-import { GarbageLimit } from "./memory/garbage-limit.ts";
 import { replicaOptions, serviceOptions } from "./node-options.ts";
 import { Resources } from "./resources.ts";
 import type { NodeEnd, RunningNode } from "./run-node.ts";
+import { GarbageLimit } from "./runtime/garbage-limit.ts";
 
 export interface LoneOptions {
   /** The node's directory. Default: the node keeps everything in memory. */
@@ -28,6 +28,8 @@ export interface LoneOptions {
   readonly settings?: ClusterConfig | undefined;
   /** Returns the time in ms since 1970. Default: `Date.now`. */
   readonly wallClock?: () => number;
+  /** Whether the application allows the {@link GarbageLimit}. */
+  readonly tuneMemory?: boolean | undefined;
 }
 
 /** The owner must also call `stop` after `stopped` has resolved. */
@@ -89,7 +91,7 @@ export async function runLoneNode(options: LoneOptions, output: Logger): Promise
 }
 
 async function startNode(
-  { data, listen, settings = LONE_CONFIG, wallClock = Date.now }: LoneOptions,
+  { data, listen, settings = LONE_CONFIG, wallClock = Date.now, tuneMemory }: LoneOptions,
   {
     logger,
     events,
@@ -101,7 +103,7 @@ async function startNode(
   const memory = new MemoryBudget(settings.limits.memoryBytes, true);
   // No budget can limit a store that keeps all its data in memory.
   if (data !== undefined) memory.check(settings);
-  resources.add(await GarbageLimit.start(memory));
+  if (tuneMemory) resources.add(await GarbageLimit.start(memory));
   const { storage, backups } = await openStorage(
     data,
     settings,

@@ -16,12 +16,12 @@ import type { EventLog } from "./events/event-log.ts";
 import { DiskFaults } from "./faults/disk-faults.ts";
 import { FaultService, type NodeSupervisor } from "./faults/fault-service.ts";
 import { ENCODING_BYTES_MAX, WriteAnswers } from "./grpc/write-answers.ts";
-import { GarbageLimit } from "./memory/garbage-limit.ts";
 import { nodeBackups } from "./node-backups.ts";
 import { NodeCertificates } from "./node-certificates.ts";
 import { replicaOptions, serviceOptions } from "./node-options.ts";
 import { type ConnectionLimits, connectionLimits, openFilesLimit } from "./open-files.ts";
 import { Resources } from "./resources.ts";
+import { GarbageLimit } from "./runtime/garbage-limit.ts";
 import { ReplicaMetrics } from "./telemetry/replica-metrics.ts";
 import type { RequestTraces } from "./telemetry/request-traces.ts";
 
@@ -36,6 +36,8 @@ export interface StartOptions extends Joining {
   readonly waitsForQuorum?: boolean;
   /** Whether the node shares its process with an application. */
   readonly isEmbedded?: boolean;
+  /** Whether the application allows the {@link GarbageLimit}. */
+  readonly tuneMemory?: boolean | undefined;
   /** What the node logs about its settings. */
   readonly warnings?: readonly string[];
   /** The file descriptors for the log. Default: standard output. */
@@ -218,7 +220,7 @@ async function openMachine(
   const config = settings();
   const memory = new MemoryBudget(config.limits.memoryBytes, start.isEmbedded);
   memory.check(config);
-  resources.add(await GarbageLimit.start(memory));
+  if (!start.isEmbedded || start.tuneMemory) resources.add(await GarbageLimit.start(memory));
   const clock = new SystemClock();
   const random = new SystemRandom();
   const diskFaults = start.enableFaults ? new DiskFaults(clock) : undefined;

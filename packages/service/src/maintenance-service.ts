@@ -30,7 +30,8 @@ export const ETCD_CLUSTER_VERSION = "3.7.0";
 
 const FULL = "the data have reached limits.quotaBytes; delete keys, or raise the quota";
 const DISKS_FULL = "no majority of the voters has disk space; delete keys, or free disk space";
-const LONG_KEYS = "very long keys have used up their memory; delete them, or give the smallest member more";
+const LONG_KEYS =
+  "very long keys have used up their memory; delete them, or give the smallest member more";
 const RAISED = "a client raised it; `holdfast alarm disarm` ends it";
 /** The tables of members differ, so a follower may measure less than the leader. */
 const LONG_KEYS_FROM = 0.5;

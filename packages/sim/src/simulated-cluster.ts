@@ -580,7 +580,13 @@ function peerHub(
   const time = new ProcessTime(timeline);
   return new MemoryPeerHub(time, time, {
     encode: true,
-    carry: (from, to, arrive) => network.carry(slotOf(from), slotOf(to), { arrive }),
+    carry: (from, to, arrive, messages = []) => {
+      for (const one of messages) {
+        const { kind } = one.kind === "raft" ? one.message : one;
+        network.peerMessages.set(kind, (network.peerMessages.get(kind) ?? 0) + 1);
+      }
+      network.carry(slotOf(from), slotOf(to), { arrive });
+    },
     isCut: (a, b) => network.isCut(slotOf(a), slotOf(b)) || network.isCut(slotOf(b), slotOf(a)),
   });
 }

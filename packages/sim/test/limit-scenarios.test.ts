@@ -105,7 +105,9 @@ test("on full disks a client takes a lock and deletes, and then puts continue", 
     }
   };
   await expect(fill()).rejects.toMatchObject({ code: "NO_SPACE" });
-  const hasAlarm = () => cluster.leader.process?.replica?.status().alarms.length === 1;
+  // The member that has space first may take over the leadership.
+  const hasAlarm = () =>
+    cluster.machines.some(({ process }) => process?.replica?.status().alarms.length === 1);
   await cluster.until(hasAlarm);
 
   await cluster.call(client.withLock("cleanup", () => client.delete({ prefix: "p/" })));

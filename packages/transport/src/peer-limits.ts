@@ -87,7 +87,7 @@ export interface PeerLimits {
    * Time between two pings of an idle connection, in ms. Pings detect a broken link, so that the
    * peer is dialled again soon after the link recovers.
    *
-   * @default 500
+   * @default 1000
    */
   readonly pingMs: number;
   /**
@@ -138,7 +138,7 @@ const DEFAULTS: PeerLimits = {
   redialMsMax: 400,
   steadyMs: 1_000,
   firstContactMs: 10_000,
-  pingMs: 500,
+  pingMs: 1_000,
   pingTimeoutMs: 1_500,
   idleMs: 30_000,
   connectionsMax: 256,

@@ -196,8 +196,6 @@ export class S3BackupStore implements BackupStore {
 
   /** Loads the SDK with the first request, because most nodes have no target in S3. */
   #open(): Promise<Sdk & { readonly client: S3Client }> {
-    // The SDK would warn on standard error of the end of its support for Node.js 20.
-    process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] ??= "true";
     this.#opened ??= import("@aws-sdk/client-s3").then((sdk) => {
       return { ...sdk, client: new sdk.S3Client(this.#config) };
     });

@@ -7,7 +7,6 @@ import { EXIT } from "../exit-codes.ts";
 import { watchStopSignals } from "../stop-signals.ts";
 import type { NodeMessage } from "../up/supervised-node.ts";
 import { watchForStalls } from "./stall-watch.ts";
-import { keepBytecode, letHeapGrow, optimizeEarlier } from "./v8-flags.ts";
 
 /** How long the node may take to stop before the process exits anyway, in ms. */
 const STOP_MS_MAX = 10_000;
@@ -86,7 +85,9 @@ export async function serveNode(
 
   try {
     // Loaded here, because client commands start faster without the server.
-    const { runNode } = await import("@holdfast/server");
+    const { keepBytecode, letHeapGrow, optimizeEarlier, runNode } = await import(
+      "@holdfast/server"
+    );
     keepBytecode();
     const { config, node, logLevel } = resolved;
     const running = await runNode({

@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from "node:child_process";
+import { backoffMs } from "@holdfast/base";
 import type { NodeConfig, ProcessFault } from "@holdfast/config";
 import type { NodeLog } from "./node-log.ts";
 
@@ -207,6 +208,6 @@ export class RestartBackoff {
     if (ranForMs >= RESET_AFTER_MS) this.#failures = 0;
     const failures = this.#failures++;
     if (failures === 0) return 0;
-    return Math.min(MAX_DELAY_MS, FIRST_DELAY_MS * 2 ** (failures - 1));
+    return backoffMs(failures - 1, FIRST_DELAY_MS, MAX_DELAY_MS);
   }
 }

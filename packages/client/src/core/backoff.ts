@@ -1,6 +1,6 @@
 import type { Clock, Millis, Random } from "@holdfast/protocol/runtime";
 import { abortedError, isOutage, isTemporary, type RequestError } from "./request-error.ts";
-import { backoffMs } from "./retry-budget.ts";
+import { jitteredBackoffMs } from "./retry-budget.ts";
 import { within } from "./waiting.ts";
 
 const PAUSE_MS_MIN = 100;
@@ -43,7 +43,7 @@ export class Backoff {
       warn?.(`${this.#call} keeps trying after ${failure.code}: ${failure.message}`);
     }
     const limits = { backoffMs: { min: PAUSE_MS_MIN, max: PAUSE_MS_MAX } };
-    await within(clock, backoffMs(limits, random, this.#failures), undefined, signal);
+    await within(clock, jitteredBackoffMs(limits, random, this.#failures), undefined, signal);
     this.#attemptAt = clock.now();
   }
 

@@ -1,6 +1,6 @@
 import type { Clock, Millis, Random } from "@holdfast/protocol/runtime";
 import type { BreakerState } from "./resilience.ts";
-import { backoffMs } from "./retry-budget.ts";
+import { jitteredBackoffMs } from "./retry-budget.ts";
 
 /** What the client knows about one node. */
 interface NodeRecord {
@@ -37,7 +37,7 @@ export class NodeHealth {
   /** Call this when the node was unreachable or did not reply. */
   failed(address: string): void {
     const failures = (this.#records.get(address)?.failures ?? 0) + 1;
-    const avoidedUntil = this.#clock.now() + backoffMs(AVOIDED, this.#random, failures);
+    const avoidedUntil = this.#clock.now() + jitteredBackoffMs(AVOIDED, this.#random, failures);
     this.#records.set(address, { failures, avoidedUntil });
   }
 

@@ -213,7 +213,7 @@ const REFUSALS = {
   ),
   "no-space": refused(
     "NO_SPACE",
-    "the store is full and accepts only deletions; delete keys, free disk space, or raise limits.quotaBytes (quotaBytes of a keyspace)",
+    "the store is full and accepts only deletions; delete keys, free disk space, or raise limits.quotaBytes (quotaBytes of a keyspace); holdfast status names the limit",
   ),
   corrupt: refused(
     "CORRUPT",

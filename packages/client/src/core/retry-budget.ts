@@ -1,4 +1,4 @@
-import { below, type Clock, type Millis, type Random } from "@holdfast/protocol/runtime";
+import { backoffMs, below, type Clock, type Millis, type Random } from "@holdfast/protocol/runtime";
 import type { ClientLimits } from "./client-limits.ts";
 
 /**
@@ -42,7 +42,7 @@ export class RetryBudget {
   pauseMs(round: number): Millis {
     const now = this.#clock.now();
     this.#failingSince ??= now;
-    const pauseMs = backoffMs(this.#limits, this.#random, round);
+    const pauseMs = jitteredBackoffMs(this.#limits, this.#random, round);
     const [first, last] = [this.#repliesAt[0], this.#repliesAt[REPLIES_PER_RETRY]];
     const isLong = now - this.#failingSince >= this.#limits.outageMs;
     if (!isLong || first === undefined || last === undefined) return pauseMs;
@@ -54,12 +54,12 @@ export class RetryBudget {
  * The pause before retry `round`, counted from 1, in ms. It doubles up to a maximum; half of it is
  * random.
  */
-export function backoffMs(
+export function jitteredBackoffMs(
   { backoffMs: { min, max } }: Pick<ClientLimits, "backoffMs">,
   random: Random,
   round: number,
 ): number {
-  return jittered(Math.min(max, min * 2 ** Math.min(round - 1, 16)), random);
+  return jittered(backoffMs(round - 1, min, max), random);
 }
 
 function jittered(fullMs: Millis, random: Random): Millis {

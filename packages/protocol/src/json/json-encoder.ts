@@ -28,7 +28,7 @@ export class TooManyMessagesError extends Error {}
 
 /**
  * Encodes JSON as a protobuf message in steps. The library converts each message without the
- * messages and lists inside it, and this class appends those.
+ * messages, lists and long bytes inside it, and this class appends those.
  */
 export class JsonEncoder {
   readonly #parts: Uint8Array[] = [];
@@ -58,14 +58,14 @@ export class JsonEncoder {
     const nested: [DescField, JsonValue][] = [];
     // Not the keys of the JSON, which may have very many unknown ones.
     for (const [name, field] of namesOf(message)) {
-      const value = json[name];
-      if (value === undefined) continue;
+      const given = json[name];
+      if (given === undefined) continue;
+      const value =
+        typeof given === "string" && isLong(given) ? yield* this.#simplified(field, given) : given;
       const empty = emptyFormOf(field, value);
       if (empty !== undefined) nested.push([field, value]);
       // With the empty form, the library still finds a field or a oneof that is set twice.
       own[name] = empty ?? value;
-      if (typeof value === "string" && isLong(value))
-        own[name] = yield* this.#simplified(field, value);
     }
     const converted = fromJson(message, own, FROM_JSON);
     for (const [field] of nested) clearField(converted, field);
@@ -76,6 +76,7 @@ export class JsonEncoder {
   }
 
   *#field(field: DescField, value: JsonValue, depth: number): Generator<void, void> {
+    if (typeof value === "string") return this.#base64(field, value);
     const items = Array.isArray(value) ? value : [value];
     if (field.message === undefined) return yield* this.#scalars(field, items);
     this.#messagesLeft -= items.length;
@@ -92,6 +93,15 @@ export class JsonEncoder {
       this.#parts[at] = head;
       this.#bytes += head.length;
     }
+  }
+
+  /** Before Node.js 25, the library decodes each character in JavaScript. */
+  #base64({ number }: DescField, text: string): void {
+    const bytes = Buffer.from(text, "base64");
+    this.#add(
+      new BinaryWriter().tag(number, WireType.LengthDelimited).uint32(bytes.length).finish(),
+    );
+    this.#add(bytes);
   }
 
   *#scalars({ parent, name }: DescField, items: JsonValue[]): Generator<void, void> {
@@ -113,8 +123,7 @@ export class JsonEncoder {
       return isLong(digits) ? `${digits.slice(0, NUMBER_LENGTH_MAX)}…` : digits || "0";
     }
     if (scalar !== ScalarType.BYTES) return text;
-    // The library decodes base64 with white space character by character. `base64` writes lines by
-    // default.
+    // The command `base64` writes lines by default.
     let plain = "";
     for (let at = 0; at < text.length; at += TEXT_PART_LENGTH) {
       const part = text.slice(at, at + TEXT_PART_LENGTH);
@@ -148,8 +157,16 @@ function isLong(text: string): boolean {
   return text.length > NUMBER_LENGTH_MAX;
 }
 
-/** Returns an empty list or message if the value is a list or a message, as the field requires. */
-function emptyFormOf({ fieldKind }: DescField, value: JsonValue): JsonValue | undefined {
+/** A Buffer would ignore other characters, and a single leftover one at the end. */
+function isLongBase64(value: JsonValue): boolean {
+  if (typeof value !== "string" || !isLong(value)) return false;
+  const rest = value.length % 4;
+  return (value.endsWith("=") ? rest === 0 : rest !== 1) && /^[\w+/-]*={0,2}$/.test(value);
+}
+
+/** Returns an empty value if this one is a list, a message or long bytes, as the field requires. */
+function emptyFormOf({ fieldKind, scalar }: DescField, value: JsonValue): JsonValue | undefined {
+  if (fieldKind === "scalar" && scalar === ScalarType.BYTES && isLongBase64(value)) return "";
   if (fieldKind === "list" && Array.isArray(value)) return [];
   return fieldKind === "message" && isObject(value) ? {} : undefined;
 }

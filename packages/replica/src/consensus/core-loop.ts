@@ -1,14 +1,19 @@
 import {
-  type Cancel,
   type LogIndex,
   type MemberId,
   type MemoryUser,
+  type Millis,
   RenewedMap,
+  RepeatedTask,
   type Term,
+  TICK_MS,
 } from "@holdfast/base";
 import type { Effects, Input, Outcome, Raft, RaftStatus, Token } from "@holdfast/raft";
 import type { MemberContext } from "../member-context.ts";
 import { GroupCommit } from "./group-commit.ts";
+
+/** An idle leader sends at least this many heartbeats in an election timeout. */
+const IDLE_HEARTBEATS_MIN = 4;
 
 /**
  * Drives the consensus core: passes it all inputs of an event-loop iteration, then has its effects
@@ -29,13 +34,14 @@ export class CoreLoop {
   #inputs: Input[] = [];
   #isScheduled = false;
   #isStopped = false;
-  #cancelTimer: Cancel = () => undefined;
-  #timerAt = Number.POSITIVE_INFINITY;
+  readonly #timer: RepeatedTask;
+  #writtenAt: Millis = Number.NEGATIVE_INFINITY;
 
   /** @param carryOut Carries out the effects of one event-loop iteration: `Member.#carryOut`. */
   constructor(context: MemberContext, raft: Raft, carryOut: (effects: Effects) => void) {
     this.#context = context;
     this.#raft = raft;
+    this.#timer = new RepeatedTask(context.clock, () => void this.enqueue({ kind: "tick" }));
     this.#carryOut = carryOut;
   }
 
@@ -94,7 +100,7 @@ export class CoreLoop {
 
   stop(): void {
     this.#isStopped = true;
-    this.#cancelTimer();
+    void this.#timer.stop();
     this.#inputs = [];
     this.#requests.clear();
   }
@@ -113,25 +119,23 @@ export class CoreLoop {
       if (now >= this.#raft.nextDeadline()) this.#raft.step(now, { kind: "tick" });
       const effects = this.#raft.takeEffects();
       if (effects !== undefined) this.#carryOut(effects);
-      this.#setTimer();
+      if (effects?.persist !== undefined) this.#writtenAt = now;
+      // An earlier timer stays: one needless tick costs less than a new timer per message.
+      this.#timer.wakeAt(Math.min(this.#nextTick(now), this.#group.deadline));
     } catch (failure) {
       this.stop();
       fail(failure);
     }
   }
 
-  /**
-   * Leaves an earlier timer as it is: one needless tick costs less than a new timer per message.
-   */
-  #setTimer(): void {
-    const { clock } = this.#context;
-    const at = Math.min(this.#raft.nextDeadline(), this.#group.deadline);
-    if (this.#timerAt <= at) return;
-    this.#cancelTimer();
-    this.#timerAt = at;
-    this.#cancelTimer = clock.timer(Math.max(0, at - clock.now()), () => {
-      this.#timerAt = Number.POSITIVE_INFINITY;
-      this.enqueue({ kind: "tick" });
-    });
+  /** An idle leader sends its heartbeat when the process wakes for other work (decision 85). */
+  #nextTick(now: Millis): Millis {
+    const { heartbeatMs, electionTimeoutMs } = this.#context.options.raft;
+    const at = this.#raft.nextDeadline();
+    const isIdle = now - this.#writtenAt > electionTimeoutMs && !this.#raft.hasEntriesUnderWay;
+    if (!this.isLeader || !isIdle) return at;
+    const shared = Math.ceil(at / TICK_MS) * TICK_MS;
+    const gapMs = Math.floor(heartbeatMs + shared - at);
+    return gapMs <= Math.min(TICK_MS, electionTimeoutMs / IDLE_HEARTBEATS_MIN) ? shared : at;
   }
 }

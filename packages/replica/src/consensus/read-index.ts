@@ -1,8 +1,7 @@
-import { type Cancel, type HoldfastError, type LogIndex, RenewedSet } from "@holdfast/base";
+import { type HoldfastError, type LogIndex, RenewedSet, RepeatedTask } from "@holdfast/base";
 import type { Outcome } from "@holdfast/raft";
 import type { ActiveState } from "../apply/applied-state.ts";
-import type { MemberContext } from "../member-context.ts";
-import { SWEEP_MS } from "../member-context.ts";
+import { firstSweepMs, type MemberContext, SWEEP_MS } from "../member-context.ts";
 import type { ReplicaCall } from "../replica-api.ts";
 import {
   CallAbortedError,
@@ -34,7 +33,7 @@ export class ReadIndex {
   /** Readers that are not yet included in a request to the core. */
   #unsent: Reader[] = [];
   #isScheduled = false;
-  #cancelSweep: Cancel | undefined;
+  readonly #sweeps: RepeatedTask;
 
   constructor(
     context: MemberContext,
@@ -42,6 +41,10 @@ export class ReadIndex {
     state: Pick<ActiveState, "applied">,
   ) {
     this.#context = context;
+    this.#sweeps = new RepeatedTask(context.clock, () => {
+      this.#sweep();
+      return this.#open.size > 0 ? SWEEP_MS : undefined;
+    });
     this.#core = core;
     this.#state = state;
   }
@@ -63,6 +66,7 @@ export class ReadIndex {
       const reader: Reader = { call, abort: () => this.#abort(reader), resolve, reject };
       call.signal?.addEventListener("abort", reader.abort);
       this.#open.add(reader);
+      this.#sweeps.wake(firstSweepMs(this.#context.clock, call.deadline));
       this.#unsent.push(reader);
       this.#schedule();
     });
@@ -83,8 +87,7 @@ export class ReadIndex {
   }
 
   failAll(failure: HoldfastError): void {
-    this.#cancelSweep?.();
-    this.#cancelSweep = undefined;
+    this.#sweeps.cancel();
     for (const reader of this.#open) this.#settle(reader, failure);
   }
 
@@ -98,7 +101,6 @@ export class ReadIndex {
   }
 
   #request(): void {
-    this.#startSweeping();
     if (this.#core.leader === undefined) return;
     const readers = this.#stillOpen(this.#unsent);
     this.#unsent = [];
@@ -112,7 +114,7 @@ export class ReadIndex {
   #received(outcome: Outcome, readers: readonly Reader[]): void {
     if (outcome.kind !== "read-ready") {
       this.#unsent.push(...readers);
-      this.#startSweeping();
+      if (readers.length > 0) this.#sweeps.wake(SWEEP_MS);
       return;
     }
     const { index } = outcome;
@@ -135,14 +137,6 @@ export class ReadIndex {
     return readers.filter((reader) => this.#open.has(reader));
   }
 
-  #startSweeping(): void {
-    if (this.#cancelSweep !== undefined || this.#open.size === 0) return;
-    this.#cancelSweep = this.#context.clock.timer(SWEEP_MS, () => {
-      this.#cancelSweep = undefined;
-      this.#sweep();
-    });
-  }
-
   #sweep(): void {
     const now = this.#context.clock.now();
     for (const reader of this.#open) {
@@ -150,7 +144,6 @@ export class ReadIndex {
     }
     this.#unsent = this.#stillOpen(this.#unsent);
     if (this.#unsent.length > 0) this.#request();
-    this.#startSweeping();
   }
 
   #timedOut(): HoldfastError {

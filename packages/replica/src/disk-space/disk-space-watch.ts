@@ -1,4 +1,11 @@
-import type { Cancel, Clock, Logger, MemberId, Millis } from "@holdfast/base";
+import {
+  type Clock,
+  type Logger,
+  type MemberId,
+  type Millis,
+  RepeatedTask,
+  THIRD_LEVEL,
+} from "@holdfast/base";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MembershipAdmin } from "../membership/membership-admin.ts";
 import { majority } from "../membership/plan-change.ts";
@@ -25,8 +32,8 @@ export interface DiskSpaceWatchParts {
 }
 
 /**
- * The interval at which followers report their disk space to the leader, in ms. They report changes
- * at once.
+ * The interval at which followers report a full disk to the leader, in ms. They report changes at
+ * once.
  */
 export const REPORT_EVERY_MS: Millis = 500;
 /** The time after which a report is outdated, in ms. */
@@ -58,29 +65,32 @@ export class DiskSpaceWatch {
   /** Since when this member leads with a full disk. */
   #fullSince: Millis | undefined;
   #isTransferring = false;
-  #cancel: Cancel = () => undefined;
-  #isStopped = false;
+  readonly #task: RepeatedTask;
 
   constructor(parts: DiskSpaceWatchParts) {
     this.#parts = parts;
-    parts.diskSpace.onChange(() => this.#check());
+    this.#task = new RepeatedTask(parts.clock, () => {
+      this.#check();
+      return this.diskFullReason === undefined && this.#reportsOnlyFullDisks
+        ? undefined
+        : REPORT_EVERY_MS;
+    });
+    parts.diskSpace.onChange(() => void this.#task.runNow());
   }
 
   start(): void {
-    this.#check();
-    this.#cancel = this.#parts.clock.timer(REPORT_EVERY_MS, () => this.start());
+    void this.#task.runNow();
   }
 
   stop(): void {
-    this.#isStopped = true;
-    this.#cancel();
+    void this.#task.stop();
   }
 
   leaderChanged(): void {
     this.#reports.clear();
     this.#triedAt.clear();
     this.#fullSince = undefined;
-    this.#check();
+    void this.#task.runNow();
   }
 
   /** Call this when a follower reports whether its disk has space. */
@@ -126,6 +136,11 @@ export class DiskSpaceWatch {
     return undefined;
   }
 
+  /** Whether only a full disk is reported again. Leaders before version 0.3.0 need all reports. */
+  get #reportsOnlyFullDisks(): boolean {
+    return this.#parts.core.status().membership.clusterVersion >= THIRD_LEVEL;
+  }
+
   get #isLeader(): boolean {
     return this.#parts.core.leader === this.#parts.self;
   }
@@ -137,7 +152,6 @@ export class DiskSpaceWatch {
 
   #check(): void {
     const { self, clock, core, network } = this.#parts;
-    if (this.#isStopped) return;
     const { leader } = core;
     const hasSpace = this.diskFullReason === undefined;
     if (leader !== self) {
@@ -187,11 +201,13 @@ export class DiskSpaceWatch {
     );
   }
 
-  /** Returns `undefined` if there is no recent report. */
+  /** Returns `undefined` if the leader cannot know it. */
   #hasSpace(id: MemberId): boolean | undefined {
     const report = this.#reports.get(id);
     if (report === undefined || this.#parts.clock.now() - report.at > REPORT_VALID_MS) {
-      return undefined;
+      const { peers } = this.#parts.core.status();
+      const isLive = peers.some((peer) => peer.id === id && peer.isLive);
+      return this.#reportsOnlyFullDisks && isLive ? true : undefined;
     }
     return report.hasSpace;
   }

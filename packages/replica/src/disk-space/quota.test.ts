@@ -2,8 +2,10 @@ import { type MemberId, silentLogger } from "@holdfast/base";
 import type { Alarm, AlarmOperation, CompactOperation } from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { ManualTime } from "../../test/manual-time.ts";
-import { QUOTA_CHECK_MS, QuotaWatch, quotaWarning } from "./quota.ts";
+import { QUOTA_CHECK_MS, QuotaWatch } from "./quota.ts";
+import { quotaWarning } from "./state-size.ts";
 
+const MIB = 1024 * 1024;
 const QUOTA = 1000;
 const SELF = 7 as MemberId;
 
@@ -57,7 +59,7 @@ class Fixture {
       all: () => [...this.automatic, ...this.byClients],
       automatic: () => this.automatic,
     };
-    return { ...this.revisions, alarms, limits: undefined };
+    return { ...this.revisions, alarms, limits: { revisionBytes: 160 * MIB, items: 1 } };
   }
 
   async compact(onStart?: () => void) {
@@ -152,6 +154,21 @@ describe("near the quota", () => {
     expect(quotaWarning(799, QUOTA)).toBeUndefined();
     expect(quotaWarning(5000, -1)).toBeUndefined();
   });
+});
+
+test("long keys raise the alarm without waiting for a check, until their memory is free", async () => {
+  const fixture = new Fixture();
+  const alarmsAt = (mib: number): number => {
+    fixture.longKeyBytes = mib * MIB;
+    fixture.watch.flushed();
+    return fixture.automatic.length;
+  };
+
+  expect([9, 10, 9].map(alarmsAt)).toEqual([0, 1, 1]);
+  await fixture.checks(5);
+  expect(alarmsAt(8)).toBe(1);
+  await fixture.checks(2);
+  expect(fixture.automatic).toEqual([]);
 });
 
 describe("a full state", () => {

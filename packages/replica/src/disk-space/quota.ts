@@ -1,130 +1,27 @@
 import {
-  type Cancel,
   type Clock,
   type Logger,
   type MemberId,
   type Millis,
   messageOf,
+  RepeatedTask,
   type Revision,
 } from "@holdfast/base";
 import type { Alarm, AlarmOperation, CompactOperation } from "@holdfast/protocol/commands";
 import type { StateMachine } from "@holdfast/state-machine";
-import type { CompactionResult, Engine, StateStore } from "@holdfast/storage";
+import type { StateStore } from "@holdfast/storage";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { DiskSpace } from "../ports/disk-space.ts";
 import type { NodeSession } from "../propose/node-session.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
 import type { DiskSpaceWatch } from "./disk-space-watch.ts";
-
-/** The shares of the quota at which members log a warning. */
-const WARNING_LEVELS: readonly number[] = [0.9, 0.8];
-
-export function quotaShare(stateBytes: number, quotaBytes: number): number {
-  return quotaBytes < 0 ? 0 : stateBytes / quotaBytes;
-}
-
-/** Even the smallest node has this much memory for the long keys of a keyspace. */
-const LONG_KEY_BYTES_MIN = 12 * 1024 * 1024;
-/** Long keys get this share of the memory for one revision. Their deletion takes as much again. */
-const LONG_KEY_SHARE = 1 / 4;
-
-/** The used share of the memory for long keys on the smallest member; 0 while that is unknown. */
-export function longKeyShare(longKeyBytes: number, limits: StateMachine["limits"]): number {
-  if (limits === undefined) return 0;
-  return longKeyBytes / Math.max(LONG_KEY_BYTES_MIN, LONG_KEY_SHARE * limits.revisionBytes);
-}
-
-/** The highest warning level that `share` has reached; 0 if none. */
-function warningLevel(share: number): number {
-  return WARNING_LEVELS.find((level) => share >= level) ?? 0;
-}
-
-/** A warning for operators; `undefined` while less than 80 % of the quota is used. */
-export function quotaWarning(stateBytes: number, quotaBytes: number): string | undefined {
-  const share = quotaShare(stateBytes, quotaBytes);
-  if (warningLevel(share) === 0) return undefined;
-  const percent = Math.floor(100 * share);
-  return `the state takes ${percent}% of its quota of ${quotaBytes} bytes: delete keys, or raise limits.quotaBytes`;
-}
-
-/** The shortest and the longest interval of measurements, in ms. */
-const MEASURE_MS_MIN: Millis = 250;
-const MEASURE_MS_MAX: Millis = 5_000;
-/**
- * The fastest possible growth of a state, in bytes per ms. The next measurement must take place
- * before the state can reach its quota.
- */
-const GROWTH_PER_MS = 64 * 1024;
-
-/** Measures the approximate size of a state on disk, more often when less of the quota is left. */
-export class StateSize {
-  readonly #engine: Engine;
-  readonly #clock: Clock;
-  readonly #options: Pick<ReplicaOptions, "quotaBytes">;
-  #bytes = 0;
-  /** The first measurement. */
-  #openedBytes: number | undefined;
-  #isStopped = false;
-  #cancel: Cancel = () => undefined;
-
-  constructor(engine: Engine, clock: Clock, options: Pick<ReplicaOptions, "quotaBytes">) {
-    this.#engine = engine;
-    this.#clock = clock;
-    this.#options = options;
-  }
-
-  get bytes(): number {
-    return this.#bytes;
-  }
-
-  get longKeyBytes(): number {
-    return this.#engine.longKeyBytes ?? 0;
-  }
-
-  /**
-   * The approximate size of the live rows, which have grown by `grownBytes` since the start. Rows
-   * that had been deleted before count until the engine has removed them.
-   */
-  liveBytes(grownBytes: number): number {
-    return Math.max(0, Math.min(this.#bytes, (this.#openedBytes ?? 0) + grownBytes));
-  }
-
-  /** Starts regular measurements. Resolves after the first one. */
-  async start(): Promise<void> {
-    await this.#measure();
-    if (this.#isStopped) return;
-    this.#cancel = this.#clock.timer(this.#intervalMs(), () => void this.start());
-  }
-
-  stop(): void {
-    this.#isStopped = true;
-    this.#cancel();
-  }
-
-  /** Frees the disk space of deleted rows, then measures again. */
-  async compact(onStart?: () => void): Promise<CompactionResult> {
-    const result = await this.#engine.compact?.(onStart);
-    await this.#measure();
-    return result ?? { heldUntil: undefined };
-  }
-
-  #intervalMs(): Millis {
-    const { quotaBytes } = this.#options;
-    if (quotaBytes < 0) return MEASURE_MS_MAX;
-    const untilFullMs = (quotaBytes - this.#bytes) / GROWTH_PER_MS;
-    return Math.min(MEASURE_MS_MAX, Math.max(MEASURE_MS_MIN, untilFullMs));
-  }
-
-  /**
-   * Keeps the last size if the measurement fails, for example because the engine is being closed.
-   */
-  async #measure(): Promise<void> {
-    const bytes = await this.#engine.approximateBytes().catch(() => undefined);
-    if (bytes === undefined) return;
-    this.#bytes = bytes;
-    this.#openedBytes ??= bytes;
-  }
-}
+import {
+  longKeyShare,
+  quotaShare,
+  quotaWarning,
+  type StateSize,
+  warningLevel,
+} from "./state-size.ts";
 
 export interface QuotaWatchParts {
   readonly self: MemberId;
@@ -138,7 +35,10 @@ export interface QuotaWatchParts {
   readonly budgets: { readonly meanStateBytes: number };
   readonly state: {
     readonly files: { readonly store: Pick<StateStore, "whenDurable"> };
-    readonly machine: Pick<StateMachine, "revision" | "compactRevision" | "collected" | "limits"> & {
+    readonly machine: Pick<
+      StateMachine,
+      "revision" | "compactRevision" | "collected" | "limits"
+    > & {
       readonly alarms: Pick<StateMachine["alarms"], "all" | "automatic">;
     };
   };
@@ -197,22 +97,23 @@ export class QuotaWatch {
   #historyCompactedAt: Millis = Number.NEGATIVE_INFINITY;
   #isProposing = false;
   #isStopped = false;
-  #cancel: Cancel = () => undefined;
+  readonly #task: RepeatedTask;
 
   constructor(parts: QuotaWatchParts) {
     this.#parts = parts;
+    this.#task = new RepeatedTask(parts.clock, () => {
+      this.#check();
+      return QUOTA_CHECK_MS;
+    });
   }
 
   start(): void {
-    this.#cancel = this.#parts.clock.timer(QUOTA_CHECK_MS, () => {
-      this.#check();
-      this.start();
-    });
+    this.#task.wake(QUOTA_CHECK_MS);
   }
 
   stop(): void {
     this.#isStopped = true;
-    this.#cancel();
+    void this.#task.stop();
   }
 
   /** Call this after each batch of the engine. Long keys can fill the memory between two checks. */

@@ -1,4 +1,4 @@
-import type { Cancel, Clock, Logger, Millis } from "@holdfast/base";
+import { type Clock, type Logger, type Millis, RepeatedTask } from "@holdfast/base";
 
 /** Reports a write to the log that does not end. No metric shows a write before its end. */
 export class StallWatch {
@@ -8,17 +8,18 @@ export class StallWatch {
   #since: Millis | undefined;
   #isReported = false;
   /** One timer serves many writes. */
-  #cancel: Cancel | undefined;
+  readonly #task: RepeatedTask;
 
   constructor(clock: Clock, logger: Logger, stallMs: Millis) {
     this.#clock = clock;
+    this.#task = new RepeatedTask(clock, () => this.#check());
     this.#logger = logger;
     this.#stallMs = stallMs;
   }
 
   begun(now: Millis): void {
     this.#since = now;
-    this.#cancel ??= this.#clock.timer(this.#stallMs, () => this.#check());
+    this.#task.wake(this.#stallMs);
   }
 
   ended(): void {
@@ -28,12 +29,11 @@ export class StallWatch {
   }
 
   stop(): void {
-    this.#cancel?.();
+    void this.#task.stop();
   }
 
-  #check(): void {
-    this.#cancel = undefined;
-    if (this.#since === undefined) return;
+  #check(): Millis | undefined {
+    if (this.#since === undefined) return undefined;
     const ms = Math.ceil(this.#clock.now() - this.#since);
     this.#isReported = ms >= this.#stallMs;
     if (this.#isReported)
@@ -41,6 +41,6 @@ export class StallWatch {
         { event: "disk", ms },
         "the disk has stalled: a write to the log does not end",
       );
-    else this.#cancel = this.#clock.timer(this.#stallMs - ms, () => this.#check());
+    return this.#isReported ? undefined : this.#stallMs - ms;
   }
 }

@@ -1,4 +1,4 @@
-import { type Cancel, type MemberId, type Millis, messageOf } from "@holdfast/base";
+import { type MemberId, type Millis, messageOf, RepeatedTask } from "@holdfast/base";
 import type { RaftStatus } from "@holdfast/raft";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
@@ -40,7 +40,7 @@ export class Healing {
   #checkedAt: Millis = 0;
   #replacedAt: Millis | undefined;
   #isProposing = false;
-  #cancel: Cancel | undefined;
+  readonly #task: RepeatedTask;
 
   constructor(
     context: MemberContext,
@@ -50,6 +50,10 @@ export class Healing {
     places: NodePlaces,
   ) {
     this.#context = context;
+    this.#task = new RepeatedTask(context.clock, () => {
+      this.#check();
+      return CHECK_MS;
+    });
     this.#core = core;
     this.#presence = presence;
     this.#changes = changes;
@@ -69,7 +73,7 @@ export class Healing {
     if (leader !== undefined) this.#leaderZone.leaderChanged(leader, this.#context.clock.now());
     if (leader !== this.#context.self) return;
     this.#checkedAt = this.#context.clock.now();
-    this.#check();
+    void this.#task.runNow();
   }
 
   /**
@@ -101,16 +105,14 @@ export class Healing {
   }
 
   stop(): void {
-    this.#cancel?.();
-    this.#cancel = undefined;
+    this.#task.cancel();
   }
 
   #check(): void {
-    this.#cancel = this.#context.clock.timer(CHECK_MS, () => this.#check());
     const status = this.#core.status();
     if (status.role !== "leader") return;
     this.#observe(status);
-    if (this.#isProposing) return;
+    if (this.#isProposing || status.peers.length === 0) return;
     const view = this.#view(status);
     const { replacement } = reviewHealing(status.membership, view);
     if (replacement !== undefined) this.#replace(status, replacement);

@@ -1,14 +1,37 @@
 import { REVISION_DELETIONS_MAX } from "@holdfast/protocol/commands";
 import { endBytes, type StateMachine } from "@holdfast/state-machine";
+import { longKeyShare, quotaShare, type StateSize } from "../disk-space/state-size.ts";
+import type { ReplicaParts } from "../replica-options.ts";
 
 /** The limits whose use a node reports (docs/reference/limits.md#warnings). */
-export type LimitName = "quota" | "disk" | "long-keys" | "leases" | "lease-keys" | "sessions" | "watches";
+export type LimitName =
+  | "quota"
+  | "disk"
+  | "long-keys"
+  | "leases"
+  | "lease-keys"
+  | "sessions"
+  | "watches";
 
 /** The used share of each limit. From 1 on, the limit refuses requests. */
 export type LimitUsage = Readonly<Partial<Record<LimitName, number>>>;
 
+/** `size` and `machine` are `undefined` while the replica has no state. */
+export function usageOf(
+  { options, diskSpace }: Pick<ReplicaParts, "options" | "diskSpace">,
+  size: StateSize | undefined,
+  machine: StateMachine | undefined,
+): LimitUsage {
+  return {
+    quota: quotaShare(size?.bytes ?? 0, options.quotaBytes),
+    "long-keys": longKeyShare(size?.longKeyBytes ?? 0, machine?.limits),
+    disk: diskSpace.usedShare ?? 0,
+    ...(machine && stateUsage(machine)),
+  };
+}
+
 /** The use of the replicated limits. `lease-keys` is that of the largest lease of a client. */
-export function stateUsage(machine: StateMachine): LimitUsage {
+function stateUsage(machine: StateMachine): LimitUsage {
   const { leases, sessionCount, sessionsMax, limits } = machine;
   const { revisionBytes = Number.POSITIVE_INFINITY } = limits ?? {};
   let largest = 0;

@@ -1,4 +1,5 @@
-import { QuotaWatch, type StateSize } from "../disk-space/quota.ts";
+import { QuotaWatch } from "../disk-space/quota.ts";
+import type { StateSize } from "../disk-space/state-size.ts";
 import type { Member } from "../member.ts";
 import type { NodeBudgets } from "../node-budgets.ts";
 import type { ReplicaParts } from "../replica-options.ts";

@@ -1,5 +1,10 @@
-import type { Cancel, LogIndex, Millis } from "@holdfast/base";
-import { fromByteString, messageOf } from "@holdfast/base";
+import {
+  fromByteString,
+  type LogIndex,
+  type Millis,
+  messageOf,
+  RepeatedTask,
+} from "@holdfast/base";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { MemberContext } from "../member-context.ts";
@@ -37,7 +42,7 @@ export class SessionExpiry {
   readonly #session: Pick<NodeSession, "propose">;
   #marks: Mark[] = [];
   #isExpiring = false;
-  #cancel: Cancel = () => undefined;
+  readonly #task: RepeatedTask;
   #isStopped = false;
 
   constructor(
@@ -47,22 +52,26 @@ export class SessionExpiry {
     session: Pick<NodeSession, "propose">,
   ) {
     this.#context = context;
+    this.#task = new RepeatedTask(context.clock, () => {
+      this.#check();
+      return this.#intervalMs;
+    });
     this.#core = core;
     this.#state = state;
     this.#session = session;
   }
 
+  get #intervalMs(): number {
+    return Math.min(this.#context.options.sessionIdleMs / MARKS, CHECK_MS_MAX);
+  }
+
   start(): void {
-    const { clock, options } = this.#context;
-    this.#cancel = clock.timer(Math.min(options.sessionIdleMs / MARKS, CHECK_MS_MAX), () => {
-      this.#check();
-      this.start();
-    });
+    this.#task.wake(this.#intervalMs);
   }
 
   stop(): void {
     this.#isStopped = true;
-    this.#cancel();
+    void this.#task.stop();
   }
 
   #check(): void {

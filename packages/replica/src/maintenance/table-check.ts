@@ -1,4 +1,4 @@
-import { type Cancel, damageIn, type Millis, messageOf, type RateLimiter } from "@holdfast/base";
+import { damageIn, type Millis, messageOf, type RateLimiter, RepeatedTask } from "@holdfast/base";
 import type { Engine } from "@holdfast/storage";
 import type { MemberContext } from "../member-context.ts";
 
@@ -18,24 +18,27 @@ export class TableCheck {
   readonly #context: MemberContext;
   readonly #engine: () => Pick<Engine, "verify">;
   readonly #rate: RateLimiter;
-  #cancel: Cancel = () => undefined;
+  readonly #task: RepeatedTask;
   #isStopped = false;
 
   /** @param engine Returns the engine of the active state. */
   constructor(context: MemberContext, engine: () => Pick<Engine, "verify">, rate: RateLimiter) {
     this.#rate = rate;
     this.#context = context;
+    this.#task = new RepeatedTask(context.clock, () =>
+      this.#check().then(() => TABLE_CHECK_REST_MS),
+    );
     this.#engine = engine;
   }
 
   start(): void {
-    this.#cancel = this.#context.clock.timer(TABLE_CHECK_REST_MS, () => void this.#check());
+    this.#task.wake(TABLE_CHECK_REST_MS);
   }
 
   /** The current check ends at its next step. */
   stop(): void {
     this.#isStopped = true;
-    this.#cancel();
+    void this.#task.stop();
   }
 
   async #check(): Promise<void> {
@@ -45,15 +48,10 @@ export class TableCheck {
       await engine.verify?.((bytes) => this.#pace(bytes));
     } catch (failure) {
       // Ignore failures of a state that was replaced meanwhile, because its files are removed.
-      if (this.#isStopped || engine !== this.#engine()) return this.#restart();
+      if (this.#isStopped || engine !== this.#engine()) return;
       if (damageIn(failure) !== undefined) return fail(failure);
       logger.warn({ why: messageOf(failure) }, "could not verify the tables of the state");
     }
-    this.#restart();
-  }
-
-  #restart(): void {
-    if (!this.#isStopped) this.start();
   }
 
   #pace(bytes: number): Promise<void> {

@@ -1,4 +1,5 @@
 import {
+  backoffMs,
   type Cancel,
   type Clock,
   HoldfastError,
@@ -39,13 +40,12 @@ const PAUSE_MS_MAX: Millis = 60_000;
  */
 export class AddressAnnouncement {
   readonly #parts: AddressAnnouncementParts;
-  #pauseMs: Millis;
+  #retries = 0;
   #isStopped = false;
   #cancel: Cancel = () => undefined;
 
   constructor(parts: AddressAnnouncementParts) {
     this.#parts = parts;
-    this.#pauseMs = parts.pauseMs;
   }
 
   start(): void {
@@ -88,11 +88,11 @@ export class AddressAnnouncement {
   #startLater(failure?: HoldfastError): void {
     if (this.#isStopped) return;
     const { clock, logger } = this.#parts;
+    const pauseMs = backoffMs(this.#retries++, this.#parts.pauseMs, PAUSE_MS_MAX);
     if (failure !== undefined && !failure.retryable) {
-      const fields = { reason: failure.message, againInMs: this.#pauseMs };
+      const fields = { reason: failure.message, againInMs: pauseMs };
       logger.warn(fields, "the addresses of this node are not recorded yet");
     }
-    this.#cancel = clock.timer(this.#pauseMs, () => this.start());
-    this.#pauseMs = Math.min(this.#pauseMs * 2, PAUSE_MS_MAX);
+    this.#cancel = clock.timer(pauseMs, () => this.start());
   }
 }

@@ -1,11 +1,11 @@
 import {
-  type Cancel,
   type Clock,
   type ClusterId,
   hexId,
   type Logger,
   type MemberId,
   type Millis,
+  RepeatedTask,
 } from "@holdfast/base";
 import type { Membership } from "@holdfast/raft";
 import type { CoreLoop } from "../consensus/core-loop.ts";
@@ -51,7 +51,7 @@ interface Answer extends PeerIdentity {
  */
 export class MembershipWatch {
   readonly #parts: MembershipWatchParts;
-  #cancel: Cancel = () => undefined;
+  readonly #task: RepeatedTask;
   #isStopped = false;
   /** Whether a member of this cluster has answered, or was the leader, since the start. */
   #hasReachedCluster = false;
@@ -62,6 +62,13 @@ export class MembershipWatch {
 
   constructor(parts: MembershipWatchParts) {
     this.#parts = parts;
+    this.#task = new RepeatedTask(parts.clock, async () => {
+      await this.#review();
+      this.#settle();
+      return parts.core.leader === undefined || !this.#hasReachedCluster
+        ? parts.everyMs
+        : undefined;
+    });
     this.settled = new Promise((resolve) => {
       this.#settle = resolve;
     });
@@ -73,16 +80,17 @@ export class MembershipWatch {
   }
 
   start(): void {
-    void this.#review().then(() => {
-      this.#settle();
-      if (this.#isStopped) return;
-      this.#cancel = this.#parts.clock.timer(this.#parts.everyMs, () => this.start());
-    });
+    void this.#task.runNow();
+  }
+
+  /** Call this after each change of the role or the leader. */
+  roleChanged(): void {
+    this.#task.wake(this.#parts.everyMs);
   }
 
   stop(): void {
     this.#isStopped = true;
-    this.#cancel();
+    void this.#task.stop();
     this.#settle();
   }
 

@@ -1,4 +1,4 @@
-import type { Cancel, MemberId, Millis } from "@holdfast/base";
+import { type MemberId, type Millis, RepeatedTask } from "@holdfast/base";
 import type { KeyspaceLimits } from "@holdfast/protocol/commands";
 import { z } from "zod";
 import type { CoreLoop } from "../consensus/core-loop.ts";
@@ -47,10 +47,15 @@ export class MemberReports {
   readonly #reports = new Map<MemberId, MemberReport>();
   /** The members that have not answered yet, and whether this node must ask each one again. */
   readonly #asked = new Map<MemberId, boolean>();
-  #cancel: Cancel | undefined;
+  readonly #task: RepeatedTask;
+  #isRunning = false;
 
   constructor(parts: MemberReportsParts) {
     this.#parts = parts;
+    this.#task = new RepeatedTask(parts.clock, () => {
+      this.askAll();
+      return ASK_MS;
+    });
     parts.requests.handle(MEMBER_REPORT, (_, { from }) => {
       // The sender did not serve requests yet when it connected.
       if (!this.#reports.has(from) && !this.#asked.has(from)) this.ask(from);
@@ -59,13 +64,13 @@ export class MemberReports {
   }
 
   start(): void {
-    this.#cancel = this.#parts.clock.timer(ASK_MS, () => this.start());
-    this.askAll();
+    this.#isRunning = true;
+    void this.#task.runNow();
   }
 
   stop(): void {
-    this.#cancel?.();
-    this.#cancel = undefined;
+    this.#isRunning = false;
+    void this.#task.stop();
   }
 
   of(member: MemberId): MemberReport | undefined {
@@ -83,7 +88,7 @@ export class MemberReports {
 
   ask(member: MemberId): void {
     const { presence, clock, requests, received } = this.#parts;
-    if (this.#cancel === undefined || !presence.isConnected(member)) return;
+    if (!this.#isRunning || !presence.isConnected(member)) return;
     const isWaiting = this.#asked.has(member);
     this.#asked.set(member, isWaiting);
     if (isWaiting) return;
@@ -98,7 +103,7 @@ export class MemberReports {
         if (body === undefined) this.#reports.delete(member);
         else this.#reports.set(member, { ...body, askedAt, receivedAt: clock.now() });
         if (isRepeated) this.ask(member);
-        if (this.#cancel !== undefined) received();
+        if (this.#isRunning) received();
       });
   }
 }

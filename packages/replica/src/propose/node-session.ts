@@ -4,6 +4,7 @@ import {
   type HoldfastError,
   type Random,
   RenewedSet,
+  RepeatedTask,
   toByteString,
 } from "@holdfast/base";
 import {
@@ -16,8 +17,7 @@ import {
 import { newNodeSessionId } from "@holdfast/state-machine";
 import type { ActiveState } from "../apply/applied-state.ts";
 import type { MemberLevels } from "../levels/member-levels.ts";
-import type { MemberContext } from "../member-context.ts";
-import { SWEEP_MS } from "../member-context.ts";
+import { firstSweepMs, type MemberContext, SWEEP_MS } from "../member-context.ts";
 import type { ReplicaCall } from "../replica-api.ts";
 import {
   CallAbortedError,
@@ -85,7 +85,7 @@ export class NodeSession {
   #waiting = new RenewedSet<Caller>();
   #session: Session;
   #isScheduled = false;
-  #cancelSweep: Cancel | undefined;
+  readonly #sweeps: RepeatedTask;
   #cancelWait: Cancel | undefined;
 
   constructor(
@@ -95,6 +95,10 @@ export class NodeSession {
     levels: Pick<MemberLevels, "refusal">,
   ) {
     this.#context = context;
+    this.#sweeps = new RepeatedTask(context.clock, () => {
+      this.#sweep();
+      return this.#open.size > 0 ? SWEEP_MS : undefined;
+    });
     this.#proposer = proposer;
     this.#state = state;
     this.#levels = levels;
@@ -112,6 +116,7 @@ export class NodeSession {
       const caller: Caller = { operation, bytes, call, abort, resolve, reject, batch: undefined };
       call.signal?.addEventListener("abort", abort);
       this.#open.add(caller);
+      this.#sweeps.wake(firstSweepMs(this.#context.clock, call.deadline));
       this.openBytes += bytes;
       this.#waiting.add(caller);
       this.#schedule();
@@ -126,8 +131,7 @@ export class NodeSession {
   failAll(failure: HoldfastError): void {
     this.#cancelWait?.();
     this.#cancelWait = undefined;
-    this.#cancelSweep?.();
-    this.#cancelSweep = undefined;
+    this.#sweeps.cancel();
     for (const caller of this.#open) this.#reject(caller, failure);
   }
 
@@ -167,7 +171,6 @@ export class NodeSession {
   }
 
   #flush(batchesMax: number = BATCHES_IN_FLIGHT_MAX): void {
-    this.#startSweeping();
     if (this.#waiting.size === 0 || !this.#proposer.hasLeader) return;
     if (this.#session.state === "new") this.#openSession(this.#session);
     if (this.#session.state !== "open") return;
@@ -283,6 +286,7 @@ export class NodeSession {
         if (failure instanceof NoSpaceError) return this.#openFailed(session, failure);
         // The next sweep tries again, because an overloaded leader would refuse an immediate
         // attempt.
+        if (this.#open.size > 0) this.#sweeps.wake(SWEEP_MS);
         this.#replace(session);
       },
     });
@@ -341,14 +345,6 @@ export class NodeSession {
     if (this.#session === session) this.#session = newSession(this.#context.random);
   }
 
-  #startSweeping(): void {
-    if (this.#cancelSweep !== undefined || this.#open.size === 0) return;
-    this.#cancelSweep = this.#context.clock.timer(SWEEP_MS, () => {
-      this.#cancelSweep = undefined;
-      this.#sweep();
-    });
-  }
-
   #sweep(): void {
     const { clock } = this.#context;
     const now = clock.now();
@@ -356,7 +352,7 @@ export class NodeSession {
       if (caller.call.deadline <= now)
         this.#reject(caller, timedOut(caller, this.#proposer.hasLeader));
     }
-    this.#schedule();
+    if (this.#waiting.size > 0) this.#schedule();
   }
 
   #abort(caller: Caller): void {

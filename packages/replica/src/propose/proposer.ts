@@ -1,12 +1,12 @@
 import {
   type ByteString,
-  type Cancel,
   type Clock,
   type HoldfastError,
   type LogIndex,
   type MemberId,
   type Millis,
   RenewedMap,
+  RepeatedTask,
   type Term,
   toByteString,
 } from "@holdfast/base";
@@ -16,7 +16,7 @@ import { needsSpace, onlyNeedsSpace } from "@holdfast/state-machine";
 import type { CoreLoop } from "../consensus/core-loop.ts";
 import type { DiskSpaceWatch, ProposalPolicy } from "../disk-space/disk-space-watch.ts";
 import type { MemberLevels } from "../levels/member-levels.ts";
-import { SWEEP_MS } from "../member-context.ts";
+import { firstSweepMs, SWEEP_MS } from "../member-context.ts";
 import type { ForwardRefusal } from "../ports/peer-messages.ts";
 import type { PeerNetwork } from "../ports/peer-network.ts";
 import type { ReplicaCall, SessionBatch } from "../replica-api.ts";
@@ -112,10 +112,14 @@ export class Proposer {
   readonly #pending = new RenewedMap<string, PendingBatch>();
   #operations = 0;
   #bytes = 0;
-  #cancelSweep: Cancel | undefined;
+  readonly #sweeps: RepeatedTask;
 
   constructor(parts: ProposerParts) {
     this.#parts = parts;
+    this.#sweeps = new RepeatedTask(parts.clock, () => {
+      this.#sweep();
+      return this.#pending.size > 0 ? SWEEP_MS : undefined;
+    });
   }
 
   get pendingOperations(): number {
@@ -212,7 +216,7 @@ export class Proposer {
     this.#operations += batch.count;
     this.#bytes += batch.bytes.length;
     this.#send(key, batch);
-    this.#startSweeping();
+    this.#sweeps.wake(firstSweepMs(this.#parts.clock, batch.deadline));
   }
 
   /** Call this when this member has applied a batch of any session. */
@@ -252,8 +256,7 @@ export class Proposer {
   }
 
   failAll(failure: HoldfastError): void {
-    this.#cancelSweep?.();
-    this.#cancelSweep = undefined;
+    this.#sweeps.cancel();
     for (const [key, batch] of this.#pending) {
       this.#remove(key, batch);
       batch.fail(failure);
@@ -360,15 +363,6 @@ export class Proposer {
     if (batch.timesRefused < batch.timesSent) return;
     this.#remove(key, batch);
     batch.fail(failure);
-  }
-
-  #startSweeping(): void {
-    if (this.#cancelSweep !== undefined || this.#pending.size === 0) return;
-    this.#cancelSweep = this.#parts.clock.timer(SWEEP_MS, () => {
-      this.#cancelSweep = undefined;
-      this.#sweep();
-      this.#startSweeping();
-    });
   }
 
   #sweep(): void {

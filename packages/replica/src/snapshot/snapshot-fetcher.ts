@@ -1,4 +1,5 @@
 import {
+  backoffMs,
   type Cancel,
   type Clock,
   type EventLoop,
@@ -310,7 +311,7 @@ class Transfer {
     const { from, term, epoch, meta } = this.wanted;
     const request = { from: self, to: from, term, epoch, last: meta.last, sequence };
     const until = clock.now() + PATIENCE_MS;
-    for (let pauseMs = RETRY_MS; ; pauseMs = Math.min(2 * pauseMs, RETRY_MS_MAX)) {
+    for (let retries = 0; ; retries++) {
       this.#checkGivenUp();
       let answer: SnapshotAnswer | undefined;
       let failed = "";
@@ -324,7 +325,7 @@ class Transfer {
       if (answer?.kind === "gone")
         throw new TransferGivenUp(`the leader refused: ${answer.reason}`);
       if (clock.now() >= until) throw new TransferGivenUp(`the leader does not respond: ${failed}`);
-      await this.#pause(pauseMs);
+      await this.#pause(backoffMs(retries, RETRY_MS, RETRY_MS_MAX));
     }
   }
 

@@ -6,7 +6,6 @@ import { encodeTooManyParts, MESSAGES_MAX } from "../grpc/bounded-requests.ts";
 import { KEYSPACE_HEADER } from "../keyspaces/routed-call.ts";
 import { decodeInSteps } from "../requests/decode-in-steps.ts";
 import { SLICES } from "../requests/shared-slices.ts";
-import { withFastBase64 } from "./fast-base64.ts";
 import { SHORT_JSON_LENGTH_MAX } from "./json-sequence.ts";
 
 /**
@@ -34,7 +33,7 @@ export type GatewayCodec = (method: MethodDefinition<object, object>) => MethodC
  * the same message from both protocols.
  */
 export async function gatewayCodec(): Promise<GatewayCodec> {
-  const { jsonMethods, registryOf } = await withFastBase64(() => import("@holdfast/protocol/json"));
+  const { jsonMethods, registryOf } = await import("@holdfast/protocol/json");
   const methods = jsonMethods(registryOf(CLIENT_DEFINITION));
   return (method) => {
     const json = methods.get(method.path) as JsonMethod;

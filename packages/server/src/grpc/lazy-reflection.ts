@@ -12,10 +12,7 @@ const METHOD = "ServerReflectionInfo";
 /** A request contains a name, or a name and a number. */
 const REQUEST_BYTES_MAX = 4_096;
 
-/**
- * Adds server reflection. It loads with the first request, because the gateway must load the
- * protobuf library first (`withFastBase64`).
- */
+/** Adds server reflection. It loads with the first request, because most nodes never get one. */
 export function addLazyReflection(methods: ServedMethods, logger: Logger): void {
   let loading: Promise<Reflection> | undefined;
   const serve = (call: StreamCall): void => {

@@ -8,7 +8,7 @@ import {
   WORK_BYTES,
 } from "@holdfast/grpc-server";
 import { InvalidHeaderError, metadataOf } from "../gateway/gateway-codec.ts";
-import { parseInPieces, stopParsing } from "./parser-input.ts";
+import { parseInPieces, stopParsing } from "../runtime/parser-input.ts";
 
 /**
  * Pipelined requests of a connection that may wait. The node answers the next one with 429, and

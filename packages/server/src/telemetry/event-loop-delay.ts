@@ -1,5 +1,5 @@
 import { createHistogram, performance } from "node:perf_hooks";
-import type { Logger } from "@holdfast/base";
+import { endOfPause, type Logger, TICK_MS } from "@holdfast/base";
 
 /** Delays of the event loop, in seconds. */
 export interface DelayWindow {
@@ -9,9 +9,9 @@ export interface DelayWindow {
 }
 
 /** The time between two samples while the process works, and while it is idle, in ms. */
-const SAMPLE_MS = { busy: 10, idle: 250 };
+const SAMPLE_MS = { busy: 10, idle: TICK_MS };
 /** The process is idle if it has used a smaller share of a core in the last `SAMPLE_MS.idle`. */
-const BUSY_SHARE = 0.1;
+const BUSY_SHARE = 0.3;
 const MICROS = 1e6;
 
 /**
@@ -35,8 +35,10 @@ class Sampler {
   }
 
   #wait(): void {
-    const due = performance.now() + this.#intervalMs;
-    this.#timer = setTimeout(() => this.#sample(due), this.#intervalMs).unref();
+    const now = performance.now();
+    // An idle process wakes just after each tick anyway.
+    const delayMs = Math.ceil(endOfPause(now, this.#intervalMs) - now) + 1;
+    this.#timer = setTimeout(() => this.#sample(now + delayMs), delayMs).unref();
   }
 
   #sample(due: number): void {

@@ -1,4 +1,4 @@
-import { type Cancel, type Clock, type Millis, mainAddress } from "@holdfast/base";
+import { type Clock, type Millis, mainAddress, RepeatedTask } from "@holdfast/base";
 import { isReserved, type ReplicaApi } from "@holdfast/replica";
 import type { Admission } from "../admission/admission.ts";
 import type { AddressesOf } from "../cluster-service.ts";
@@ -27,10 +27,15 @@ export class MembershipPoller {
   readonly #parts: MembershipPollerParts;
   #last = "";
   #leaderEndpoint = "";
-  #cancel: Cancel | undefined;
+  readonly #task: RepeatedTask;
+  #isRunning = false;
 
   constructor(parts: MembershipPollerParts) {
     this.#parts = parts;
+    this.#task = new RepeatedTask(parts.clock, () => {
+      this.poll();
+      return this.#isRunning ? POLL_MS : undefined;
+    });
   }
 
   members(): SessionMembers {
@@ -50,25 +55,19 @@ export class MembershipPoller {
   }
 
   start(): void {
-    if (this.#cancel !== undefined) return;
+    if (this.#isRunning) return;
     this.#last = this.#summary(this.members());
-    this.#pollLater();
+    this.#isRunning = true;
+    this.#task.wake(POLL_MS);
   }
 
   stop(): void {
-    this.#cancel?.();
-    this.#cancel = undefined;
-  }
-
-  #pollLater(): void {
-    this.#cancel = this.#parts.clock.timer(POLL_MS, () => {
-      this.#pollLater();
-      this.poll();
-    });
+    this.#isRunning = false;
+    this.#task.cancel();
   }
 
   poll(): void {
-    if (this.#cancel === undefined) return;
+    if (!this.#isRunning) return;
     const members = this.members();
     const summary = this.#summary(members);
     if (summary !== this.#last) this.#parts.changed(members);

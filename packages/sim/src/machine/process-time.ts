@@ -10,6 +10,8 @@ const ITERATION_MS = 0.02;
  * inputs and timers wait. After its end nothing runs.
  */
 export class ProcessTime implements Clock, EventLoop {
+  /** The timers that have fired. Each one wakes a real process. */
+  firedTimers = 0;
   readonly #timeline: Timeline;
   readonly #clock: LocalClock;
   #inputs: (() => void)[] = [];
@@ -40,6 +42,7 @@ export class ProcessTime implements Clock, EventLoop {
     const once = (): void => {
       if (isOver || this.#hasEnded) return;
       isOver = true;
+      this.firedTimers++;
       fire();
     };
     const at = this.#clock.simulatedTimeOf(this.now() + Math.max(0, delayMs));

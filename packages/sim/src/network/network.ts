@@ -37,6 +37,8 @@ export class Network {
   readonly #links: readonly Link[];
   /** Whether messages are lost or slow at random. Cut links stay cut. */
   faulty = true;
+  /** The messages that members have sent to each other, by their kind. */
+  readonly peerMessages: Map<string, number> = new Map();
 
   /** @param linkChanges Called with each time at which a link is cut or works again. */
   constructor(

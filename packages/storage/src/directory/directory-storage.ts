@@ -48,7 +48,6 @@ const KEYSPACE_SIZES = {
   segmentBytes: 16 * MIB,
   cacheSize: 2 * MIB,
   writeBufferSize: 4 * MIB,
-  reusedBatchBytesMax: 2 * MIB,
   indexBytesMax: 16 * MIB,
   jobsLeftFree: 1,
 };
@@ -180,11 +179,10 @@ export class DirectoryStorage implements NodeStorage {
 }
 
 function scaled(sizes: typeof LEVEL_SIZES, scale = 1): StoreSizes {
-  const { cacheSize, writeBufferSize, indexBytesMax, reusedBatchBytesMax } = sizes;
+  const { cacheSize, writeBufferSize, indexBytesMax } = sizes;
   return {
     ...sizes,
     openFilesMax: Math.floor(scale * OPEN_FILES_MAX),
-    reusedBatchBytesMax: Math.floor(scale * reusedBatchBytesMax),
     cacheSize: Math.floor(scale * cacheSize),
     writeBufferSize: Math.floor(scale * writeBufferSize),
     indexBytesMax: Math.floor(Math.max(scale ** 2, scale / 4) * indexBytesMax),

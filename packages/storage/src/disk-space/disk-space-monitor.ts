@@ -1,4 +1,4 @@
-import type { Cancel, Clock, Logger, Millis } from "@holdfast/base";
+import { type Cancel, type Clock, type Logger, type Millis, RepeatedTask } from "@holdfast/base";
 import type { Files } from "../files.ts";
 
 export interface DiskSpaceMonitorParts {
@@ -65,21 +65,19 @@ export class DiskSpaceMonitor {
   #freeBytes: number | undefined;
   #belowReserveAt: Millis = Number.NEGATIVE_INFINITY;
   #diskFullReason: string | undefined;
-  #cancel: Cancel = () => undefined;
-  #checking: Promise<void> = Promise.resolve();
+  #unfollow: Cancel = () => undefined;
+  readonly #task: RepeatedTask;
   #stopped = false;
 
   constructor(parts: DiskSpaceMonitorParts) {
     this.#parts = parts;
+    this.#task = new RepeatedTask(parts.clock, () => this.#check().then(() => SPACE_CHECK_MS));
     this.#since = parts.clock.now();
   }
 
   /** Resolves after the first check. Further checks follow until {@link stop}. */
   async start(): Promise<void> {
-    this.#checking = this.#check();
-    await this.#checking;
-    if (this.#stopped) return;
-    this.#cancel = this.#parts.clock.timer(SPACE_CHECK_MS, () => void this.start());
+    await this.#task.runNow();
   }
 
   /**
@@ -88,14 +86,14 @@ export class DiskSpaceMonitor {
    */
   follow(other: DiskSpaceMonitor): void {
     other.#followers.add(this);
-    this.#cancel = () => other.#followers.delete(this);
+    this.#unfollow = () => other.#followers.delete(this);
     this.#measured(other.#freeBytes);
   }
 
   async stop(): Promise<void> {
     this.#stopped = true;
-    this.#cancel();
-    await this.#checking;
+    this.#unfollow();
+    await this.#task.stop();
   }
 
   get status(): DiskSpaceStatus {

@@ -12,6 +12,14 @@ import { explainIfUnusable } from "./files-unusable.ts";
 const WRITE_THROUGH = process.platform === "linux" ? fs.constants.O_DSYNC : 0;
 
 /**
+ * ext4, XFS, tmpfs and overlayfs, whose free space Linux has in memory. The thread pool would cost
+ * two wake-ups for each check. Other file systems need it, because their server may hang.
+ */
+const LOCAL_FILE_SYSTEMS: ReadonlySet<number> = new Set([
+  0xef53, 0x58465342, 0x01021994, 0x794c7630,
+]);
+
+/**
  * The real file system below `rootDirectory`.
  *
  * Reads and writes use the callbacks of `node:fs`, which are measurably faster than its promises.
@@ -21,6 +29,7 @@ const WRITE_THROUGH = process.platform === "linux" ? fs.constants.O_DSYNC : 0;
  */
 export function nodeFiles(rootDirectory: string, checkWriter?: () => void): Files {
   const at = (path: string): string => join(rootDirectory, path);
+  let isLocal = false;
   return {
     durability:
       WRITE_THROUGH === 0
@@ -37,8 +46,15 @@ export function nodeFiles(rootDirectory: string, checkWriter?: () => void): File
     removeDirectory: (directory) => rm(at(directory), { recursive: true, force: true }),
     syncDirectory: (directory) => syncDirectory(at(directory)),
     freeBytes: async () => {
-      const space = await statfs(rootDirectory).catch(() => undefined);
-      return space === undefined ? undefined : space.bavail * space.bsize;
+      try {
+        const { type, bavail, bsize } = isLocal
+          ? fs.statfsSync(rootDirectory)
+          : await statfs(rootDirectory);
+        isLocal = LOCAL_FILE_SYSTEMS.has(type);
+        return bavail * bsize;
+      } catch {
+        return undefined;
+      }
     },
   };
 }

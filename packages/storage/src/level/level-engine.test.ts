@@ -177,7 +177,5 @@ test("a batch does not repeat the rows of earlier ones, and fails when the engin
 
   await engine.close();
 
-  await expect(engine.writeDurably([{ key: "b", value: undefined }])).rejects.toThrow(
-    "the engine is closed",
-  );
+  await expect(engine.writeDurably([{ key: "b", value: undefined }])).rejects.toThrow("not open");
 });

@@ -4,7 +4,6 @@ import { setTimeout } from "node:timers/promises";
 import { type ByteString, type Row, type RowScan, Semaphore } from "@holdfast/base";
 import { Level } from "level";
 import type { CompactionResult, Engine, EngineSnapshot, RowChange } from "../engine.ts";
-import { LevelBatch, REUSED_BATCH_BYTES_MAX } from "./level-batch.ts";
 import { toOpeningError, toStorageError } from "./level-errors.ts";
 import { checkLevelFiles, checkLevelTablesInUse, currentLog } from "./level-files.ts";
 import { LevelJobs } from "./level-jobs.ts";
@@ -36,8 +35,6 @@ export interface LevelEngineOptions {
    * @default true
    */
   readonly compression?: boolean;
-  /** @default REUSED_BATCH_BYTES_MAX */
-  readonly reusedBatchBytesMax?: number;
   /** LevelDB keeps the index of each open table in memory. Default: 1000. */
   readonly openFilesMax?: number;
   /** @default INDEX_BYTES_MAX */
@@ -55,12 +52,11 @@ export interface LevelEngineOptions {
 
 const MIB = 1024 * 1024;
 export const LEVEL_SIZES: Readonly<
-  Record<"cacheSize" | "writeBufferSize" | "indexBytesMax" | "reusedBatchBytesMax", number>
+  Record<"cacheSize" | "writeBufferSize" | "indexBytesMax", number>
 > = {
   cacheSize: 32 * MIB,
   writeBufferSize: 16 * MIB,
   indexBytesMax: INDEX_BYTES_MAX,
-  reusedBatchBytesMax: REUSED_BATCH_BYTES_MAX,
 };
 export const OPEN_FILES_MAX = 1_000;
 const JOBS_MAX = 2;
@@ -129,7 +125,6 @@ class LevelEngine implements Engine {
   /** The failure of a batch; no other batch is written after it. */
   #failure: unknown;
   readonly #snapshots = new Set<LevelSnapshot>();
-  readonly #batch: LevelBatch;
   /**
    * A batch and a compaction can both end LevelDB's memory table. They take turns: see
    * {@link #pinSnapshots}.
@@ -139,14 +134,9 @@ class LevelEngine implements Engine {
   #batches = 0;
   readonly #beforeWrite: LevelEngineOptions["beforeWrite"];
 
-  constructor(
-    parts: LevelParts,
-    jobs: LevelJobs,
-    { beforeWrite, reusedBatchBytesMax }: LevelEngineOptions,
-  ) {
+  constructor(parts: LevelParts, jobs: LevelJobs, { beforeWrite }: LevelEngineOptions) {
     this.#jobs = jobs;
     this.#parts = parts;
-    this.#batch = new LevelBatch(parts.database, reusedBatchBytesMax);
     this.#beforeWrite = beforeWrite;
   }
 
@@ -156,24 +146,25 @@ class LevelEngine implements Engine {
    */
   async writeDurably(changes: Iterable<RowChange>): Promise<void> {
     if (this.#failure !== undefined) throw this.#failure;
-    const { directory, gate, tables } = this.#parts;
-    const batch = this.#batch;
+    const { database, directory, gate, tables } = this.#parts;
     try {
       await this.#beforeWrite?.();
+      // After a failure, closing the database also closes the batch.
+      const batch = database.batch();
       let left = BATCH_SLICE_ROWS;
       for (const change of changes) {
         const { value } = change;
         const keyBytes = change.keyBytes ?? toBuffer(change.key);
         tables.willWrite(keyBytes);
-        if (value === undefined) batch.delete(keyBytes);
-        else batch.put(keyBytes, toStored(keyBytes, value, STORED));
+        if (value === undefined) batch.del(keyBytes as Buffer);
+        else batch.put(keyBytes as Buffer, toStored(keyBytes, value, STORED));
         if (--left > 0) continue;
         await new Promise(setImmediate);
         left = BATCH_SLICE_ROWS;
       }
       await this.#turns.run(async () => {
         await this.#pinSnapshots();
-        await gate.run(() => batch.writeDurably());
+        await gate.run(() => batch.write({ sync: true }));
         this.#batches++;
       });
       await gate.run(() => tables.written());

@@ -12,7 +12,7 @@ export const SNAPPY = 1;
 /** A block ends with its restart points and their count. */
 export const RESTART_BYTES = 4;
 /** This much is read and verified in one event-loop iteration. */
-const STEP_BYTES = 256 * 1024;
+const STEP_BYTES = 512 * 1024;
 
 export interface BlockPlace {
   readonly offset: number;
@@ -42,6 +42,7 @@ class TableCheck {
   readonly #path: string;
   readonly #file: FileHandle;
   readonly #pace: TablePace;
+  #size = 0;
 
   constructor(path: string, file: FileHandle, pace: TablePace) {
     this.#path = path;
@@ -50,8 +51,8 @@ class TableCheck {
   }
 
   async run(): Promise<void> {
-    const { size } = await this.#file.stat();
-    const footerAt = size - FOOTER_BYTES;
+    this.#size = (await this.#file.stat()).size;
+    const footerAt = this.#size - FOOTER_BYTES;
     if (footerAt < 0) throw this.#damage(0, "the table is too short");
     const footer = await this.#read(footerAt, FOOTER_BYTES);
     const { metaIndex, index } = readFooter(this.#path, footer, footerAt);
@@ -92,8 +93,8 @@ class TableCheck {
 
   async #read(offset: number, length: number): Promise<Uint8Array> {
     if (length < 0) throw this.#damage(offset, "a block has a negative length");
-    const { size } = await this.#file.stat();
-    if (offset + length > size) throw this.#damage(offset, "a block ends after the table's end");
+    if (offset + length > this.#size)
+      throw this.#damage(offset, "a block ends after the table's end");
     const bytes = Buffer.allocUnsafe(length);
     for (let filled = 0; filled < length; ) {
       const { bytesRead } = await this.#file.read(bytes, filled, length - filled, offset + filled);

@@ -1,4 +1,4 @@
-import { assert, type Clock, type Logger, messageOf } from "@holdfast/base";
+import { assert, backoffMs, type Clock, type Logger, messageOf } from "@holdfast/base";
 import type { Files, StoreFile } from "../files.ts";
 import { DiskFullError } from "../storage-errors.ts";
 import { SECTOR_BYTES, sameMarker } from "./sectors.ts";
@@ -77,7 +77,7 @@ export class SegmentFiles {
   #diskFullReason: string | undefined;
   #mayWait: boolean;
   #tryAgainAt = 0;
-  #tryPauseMs = ROOM_RETRY_MS;
+  #retries = 0;
   #stopPause: () => void = () => undefined;
 
   constructor(options: SegmentFilesOptions) {
@@ -299,7 +299,7 @@ export class SegmentFiles {
     this.#spares.push(spare);
     this.#diskFullReason = undefined;
     this.#tryAgainAt = 0;
-    this.#tryPauseMs = ROOM_RETRY_MS;
+    this.#retries = 0;
   }
 
   /** Writes a file of zeros, which is not sparse, and renames it when it is durable. */
@@ -324,8 +324,9 @@ export class SegmentFiles {
         await file.sync();
       }
     } catch (failure) {
-      this.#tryAgainAt = (this.#options.clock?.now() ?? 0) + this.#tryPauseMs;
-      this.#tryPauseMs = Math.min(2 * this.#tryPauseMs, TRY_PAUSE_MS_MAX);
+      this.#tryAgainAt =
+        (this.#options.clock?.now() ?? 0) +
+        backoffMs(this.#retries++, ROOM_RETRY_MS, TRY_PAUSE_MS_MAX);
       // An incomplete spare would use space that the applied state needs.
       await file.close().then(() => files.unlink(unfinished));
       throw failure;

@@ -67,3 +67,29 @@ test("LevelDB frees the space of deleted rows when no snapshot needs them", asyn
     await rm(directory, { recursive: true });
   }
 });
+
+test.for([
+  ["random long keys", 30, () => toByteString(randomBytes(500_000)), true],
+  ["long keys with a common start", 100, (at: number) => `${at}`.padStart(50_000, "k"), true],
+  ["ordinary keys", 50_000, (at: number) => `${at}`.padStart(200, "k"), false],
+] as const)(
+  "the engine knows the memory for %s until they are gone",
+  async ([, count, keyOf, isCounted]) => {
+    const directory = await mkdtemp(join(tmpdir(), "compact-"));
+    const engine = await openLevelEngine(directory);
+    const keys = Array.from({ length: count }, (_, at) => keyOf(at));
+    const memoryWith = async (value: Uint8Array | undefined) => {
+      await engine.writeDurably(keys.map((key) => ({ key, value })));
+      await engine.compact?.();
+      await engine.approximateBytes();
+      return engine.longKeyBytes ?? 0;
+    };
+    try {
+      expect((await memoryWith(Uint8Array.of(1))) > 400_000).toBe(isCounted);
+      expect(await memoryWith(undefined)).toBe(0);
+    } finally {
+      await engine.close();
+      await rm(directory, { recursive: true });
+    }
+  },
+);

@@ -11,9 +11,9 @@ import { type Mutant, storageWith } from "../power-cut/mutants.ts";
  * binding. The simulated disk shows the consequences.
  */
 const UNSYNCED: Mutant = {
-  file: "packages/storage/src/level/level-batch.ts",
-  line: "batch._write({ sync: true })",
-  instead: "batch._write({ sync: false })",
+  file: "packages/storage/src/level/level-engine.ts",
+  line: "batch.write({ sync: true })",
+  instead: "batch.write({ sync: false })",
 };
 
 /** Whether each batch was passed to LevelDB with `sync`, for every way to write one. */

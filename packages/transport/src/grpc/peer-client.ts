@@ -1,7 +1,7 @@
 import { Socket } from "node:net";
 import { TLSSocket } from "node:tls";
 import { type MethodDefinition, status } from "@grpc/grpc-js";
-import type { Cancel, Clock, Millis } from "@holdfast/base";
+import { type Cancel, type Clock, type Millis, RepeatedTask } from "@holdfast/base";
 import {
   type CallEvents,
   type CallStatus,
@@ -37,12 +37,18 @@ export class PeerClient {
   readonly #connection: OutgoingConnection;
   readonly #clock: Clock;
   readonly #limits: PeerLimits;
+  readonly #pings: RepeatedTask;
   #cancelTimer: Cancel = () => undefined;
 
   /** @param connect Opens the connection instead of `net.connect`. */
   constructor(address: string, clock: Clock, limits: PeerLimits, connect?: Dial) {
     this.#clock = clock;
     this.#limits = limits;
+    this.#pings = new RepeatedTask(clock, () => {
+      this.#expectAnswer();
+      this.#connection.ping(() => this.#pingLater());
+      return undefined;
+    });
     const socket = connect?.(address) ?? dialTcp(address);
     if (socket instanceof Socket) socket.setNoDelay(true);
     this.#connection = new OutgoingConnection(socket, {
@@ -53,7 +59,10 @@ export class PeerClient {
     socket.once(socket instanceof TLSSocket ? "secureConnect" : "connect", () => {
       if (!socket.destroyed) this.#pingLater();
     });
-    socket.once("close", () => this.#cancelTimer());
+    socket.once("close", () => {
+      this.#cancelTimer();
+      void this.#pings.stop();
+    });
     this.#expectAnswer();
   }
 
@@ -136,10 +145,7 @@ export class PeerClient {
    */
   #pingLater(): void {
     this.#cancelTimer();
-    this.#cancelTimer = this.#clock.timer(this.#limits.pingMs, () => {
-      this.#expectAnswer();
-      this.#connection.ping(() => this.#pingLater());
-    });
+    this.#pings.wake(this.#limits.pingMs);
   }
 
   #expectAnswer(): void {

@@ -1,5 +1,6 @@
 import {
   type BootId,
+  backoffMs,
   type Clock,
   hexId,
   type Logger,
@@ -56,8 +57,8 @@ export class PeerLink {
   #probing = false;
   readonly #redial: RedialTimer;
   #connectedAt = 0;
-  /** Time before a slow attempt is checked with a TCP probe again, in ms. */
-  #probeAfterMs = 0;
+  /** The number of TCP probes that have checked the current attempt. */
+  #probes = 0;
   #closed = false;
   /** The peer's last known process, whichever side dialled. */
   #bootId: BootId | undefined;
@@ -261,7 +262,7 @@ export class PeerLink {
       },
     );
     this.#connection = connection;
-    this.#probeAfterMs = limits.redialMs;
+    this.#probes = 0;
     connection.open();
     this.#probeIfSlow(connection);
   }
@@ -274,8 +275,7 @@ export class PeerLink {
   #probeIfSlow(connection: PeerConnection): void {
     if (this.#connected) return;
     const { clock, limits } = this.#parts;
-    const waitMs = this.#probeAfterMs;
-    this.#probeAfterMs = Math.min(2 * waitMs, limits.redialMsMax);
+    const waitMs = backoffMs(this.#probes++, limits.redialMs, limits.redialMsMax);
     clock.timer(waitMs, () => {
       const undecided = this.#connection === connection && !this.#connected;
       if (undecided && !this.#closed) this.#probe();

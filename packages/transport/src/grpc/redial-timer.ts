@@ -1,4 +1,4 @@
-import { below, type Cancel, type Clock, type Random } from "@holdfast/base";
+import { backoffMs, below, type Cancel, type Clock, type Random } from "@holdfast/base";
 import type { PeerLimits } from "../peer-limits.ts";
 
 /** Number of dials before the pauses grow. */
@@ -66,8 +66,8 @@ export class RedialTimer {
   #nextPause(): number {
     // A process that is being killed may still accept one more dial.
     if (this.#dials === 0) return Math.ceil(this.#limits.redialMs / 10);
-    const doublings = Math.min(Math.max(0, this.#dials - QUICK_DIALS), 10);
-    const pause = Math.min(this.#limits.redialMs * 2 ** doublings, this.#limits.redialMsMax);
+    const { redialMs, redialMsMax } = this.#limits;
+    const pause = backoffMs(this.#dials - QUICK_DIALS, redialMs, redialMsMax);
     return pause + below(this.#random, Math.ceil(pause / 5));
   }
 }

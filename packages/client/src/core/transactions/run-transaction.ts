@@ -1,5 +1,5 @@
 import type { OperationResult, TxnOperation } from "@holdfast/protocol/commands";
-import { below } from "@holdfast/protocol/runtime";
+import { backoffMs, below } from "@holdfast/protocol/runtime";
 import { CALL_FIELDS, type CallOptions } from "../call-options.ts";
 import { type Fields, POSITIVE } from "../fields.ts";
 import { txnAnswer } from "../operation-answer.ts";
@@ -69,7 +69,7 @@ export async function runTransaction<Result>(
       if (turn === undefined) {
         turn = turns.take(attempt.uses(prefix));
         await deadline.wait(Number.POSITIVE_INFINITY, turn.begun);
-      } else await deadline.wait(below(ports.random, Math.min(PAUSE_MS_MAX, 2 ** attempts)));
+      } else await deadline.wait(below(ports.random, backoffMs(attempts, 1, PAUSE_MS_MAX)));
     }
   } finally {
     turn?.end();

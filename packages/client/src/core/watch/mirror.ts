@@ -24,7 +24,7 @@ import {
 } from "../key-selector.ts";
 import type { PrefixedKeys } from "../prefixed-keys.ts";
 import { hasCode, invalidArgument, RequestError, refused } from "../request-error.ts";
-import { backoffMs } from "../retry-budget.ts";
+import { jitteredBackoffMs } from "../retry-budget.ts";
 import { Snapshot } from "../snapshot.ts";
 import { Deadline, within } from "../waiting.ts";
 import { Change, type Watch } from "./watch.ts";
@@ -219,7 +219,7 @@ export class Mirror implements Iterable<[string, Entry]>, AsyncDisposable {
       wake = resolve;
     });
     this.#waiting.add(wake);
-    const pauseMs = backoffMs(PROGRESS_MS, this.#keys.connection.ports.random, round);
+    const pauseMs = jitteredBackoffMs(PROGRESS_MS, this.#keys.connection.ports.random, round);
     await deadline.wait(pauseMs, woken).finally(() => this.#waiting.delete(wake));
   }
 

@@ -1,6 +1,6 @@
 import { cachedDataVersionTag, setFlagsFromString } from "node:v8";
 import { expect, test } from "vitest";
-import { optimizeEarlier } from "../src/serve/v8-flags.ts";
+import { optimizeEarlier } from "./v8-flags.ts";
 
 test("Node.js 20 gets its default budget back when the node has applied entries 5,000 times", () => {
   // The tag includes a hash of all flags that differ from their defaults.

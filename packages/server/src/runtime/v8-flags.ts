@@ -1,5 +1,5 @@
 import { setFlagsFromString } from "node:v8";
-import type { RunningNode } from "@holdfast/server";
+import type { RunningNode } from "../run-node.ts";
 
 /**
  * Growth of the heap until the next full garbage collection, in per cent of its size after the last
