@@ -120,7 +120,9 @@ export class CorruptionCheck {
   /** The members that differed in the previous round, as text. */
   #suspectedMembers = "";
   /** The last comparison in which all members knew the hash of their disks, and agreed. */
-  #agreed: { readonly revision: Revision; readonly at: Millis } | undefined;
+  #agreed:
+    | { readonly revision: Revision; readonly collected: Revision; readonly at: Millis }
+    | undefined;
   #connectedAt: Millis = Number.NEGATIVE_INFINITY;
   #isReading = false;
   readonly #task: RepeatedTask;
@@ -179,11 +181,13 @@ export class CorruptionCheck {
   }
 
   #startIfDue(): void {
-    const { clock, options } = this.#parts;
+    const { clock, options, state } = this.#parts;
     const now = clock.now();
     const agreed = this.#agreed;
     const isKnown =
-      agreed?.revision === this.#previous.revision && now - agreed.at < UNCHANGED_EVERY_MS;
+      agreed?.revision === this.#previous.revision &&
+      agreed.collected === state.machine.collected &&
+      now - agreed.at < UNCHANGED_EVERY_MS;
     const isKvDue = !isKnown && now - this.#kvAt >= options.hashCheckMs;
     if (!isKvDue && now - this.#rollingAt < ROLLING_EVERY_MS) return;
     this.#rollingAt = now;
@@ -223,7 +227,7 @@ export class CorruptionCheck {
     this.#suspectedMembers = text;
     const isComplete = comparableKvHashes(answers).length === answers.size;
     if (text === "" && isComplete && this.#connectedAt < this.#kvAt)
-      this.#agreed = { revision, at: this.#kvAt };
+      this.#agreed = { revision, collected: this.#parts.state.machine.collected, at: this.#kvAt };
     if (text === "") return;
     const figures = {
       members: differing.map(hexId),

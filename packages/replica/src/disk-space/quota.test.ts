@@ -59,7 +59,7 @@ class Fixture {
       all: () => [...this.automatic, ...this.byClients],
       automatic: () => this.automatic,
     };
-    return { ...this.revisions, alarms, limits: { revisionBytes: 160 * MIB, items: 1 } };
+    return { ...this.revisions, alarms, limits: { revisionBytes: 60 * MIB, items: 1 } };
   }
 
   async compact(onStart?: () => void) {
