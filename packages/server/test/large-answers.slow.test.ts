@@ -35,18 +35,14 @@ test("a JSON response with large values is complete", async () => {
   for (const { value } of kvs) expect(Buffer.from(value, "base64").equals(VALUE)).toBe(true);
 });
 
-// Runs in this file, because files that share modules may have loaded the library without the
-// Buffer.
-test("a Buffer decodes the largest JSON value, unless Node.js has its own function for that", async () => {
-  const hasNativeDecoder = "setFromBase64" in Uint8Array.prototype;
+test("a Buffer decodes the largest JSON value", async () => {
   const { kv, url } = await openEdge();
   const value = VALUE.toString("base64");
-  const write = vi.spyOn(Buffer.prototype, "write");
-  onTestFinished(() => write.mockRestore());
+  const from = vi.spyOn(Buffer, "from");
+  onTestFinished(() => from.mockRestore());
 
   await fetch(`${url}/v3/kv/put`, { method: "POST", body: JSON.stringify({ key: "YQ==", value }) });
 
-  expect(write.mock.calls.some(([written]) => written === value)).toBe(!hasNativeDecoder);
-  expect(hasNativeDecoder).toBe(process.versions.node >= "25");
+  expect(from.mock.calls.some(([text]) => text === value)).toBe(true);
   expect(VALUE.equals((await kv("Range", { key: bytes("a") })).kvs[0].value)).toBe(true);
 });

@@ -44,7 +44,12 @@ test.each<[string, JsonValue]>([
   ["MemberAddRequest", { peerURLs: ["a", ZEROS] }],
   ["PutRequest", { value: "YWJj\r\n".repeat(30) }],
   ["PutRequest", { value: "YQ== ".repeat(30) }],
-  ["PutRequest", { value: `${ZEROS}*` }],
+  ...["*", "Y", "YQ", "YQ=", "YQ==", "YWI=", "Y=", "-_+/"].map((end): [string, JsonValue] => [
+    "PutRequest",
+    { value: ZEROS + end },
+  ]),
+  ["Compare", { value: ZEROS }],
+  ["Compare", { value: ZEROS, version: 1 }],
   ["PutRequest", { lease: `7${" ".repeat(200)}x` }],
   ...[ZEROS, `-${ZEROS}7`, `0x${ZEROS}f`, `${ZEROS}x1`, `1${ZEROS}`, `${" ".repeat(200)}7 `].map(
     (lease): [string, JsonValue] => ["PutRequest", { lease }],
