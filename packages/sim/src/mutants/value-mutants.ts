@@ -20,6 +20,7 @@ export const VALUE_MUTANTS: readonly Mutant[] = BUGS.map((bug) => ({
   ...bug,
   from: "decision 84",
   hasValueFiles: true,
-  seenBy: ["stop"],
+  // If a power cut damages a majority, the cluster waits for an operator.
+  seenBy: ["stop", "liveness"],
   seeds: 10,
 }));
