@@ -32,7 +32,7 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
   everyday: {
     about: "the cost of an idle cluster and of 60 requests a second, against etcd or 0.2.0",
     options: ["vs", "rounds", "seconds"],
-    baseline: baselineOf,
+    baseline: ({ vs = "etcd" }) => vs,
     run: measureEveryday,
   },
   data: {
