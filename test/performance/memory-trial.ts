@@ -16,7 +16,8 @@ const LOADS = [
   "mutex:16",
   "watch:1000",
   "renew:1024",
-  "expire:10000",
+  // Each of the 11 keyspaces has about 2,400 leases in 256 MiB, and the renewals keep theirs.
+  "expire:1000",
   "medium:16",
   "large:4",
   "medium:256",
