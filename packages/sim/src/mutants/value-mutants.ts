@@ -1,7 +1,7 @@
 import type { Mutant } from "./mutant.ts";
 
 /** `packages/storage/test/values` has further ones, which need more steps than a run takes. */
-const BUGS: readonly Pick<Mutant, "name" | "file" | "code" | "instead">[] = [
+const BUGS: readonly Pick<Mutant, "name" | "file" | "code" | "instead" | "focus">[] = [
   {
     name: "values-a-pointer-is-durable-before-its-value",
     file: "storage/dist/values/value-writer.js",
@@ -13,6 +13,8 @@ const BUGS: readonly Pick<Mutant, "name" | "file" | "code" | "instead">[] = [
     file: "storage/dist/values/value-files.js",
     code: "await files.syncDirectory(directory);",
     instead: "",
+    // The last power cut damages a majority, so a single node must lose its power before it.
+    focus: { faults: { powerShare: 1 } },
   },
 ];
 
@@ -20,7 +22,6 @@ export const VALUE_MUTANTS: readonly Mutant[] = BUGS.map((bug) => ({
   ...bug,
   from: "decision 84",
   hasValueFiles: true,
-  // If a power cut damages a majority, the cluster waits for an operator.
-  seenBy: ["stop", "liveness"],
+  seenBy: ["stop"],
   seeds: 10,
 }));
