@@ -8,6 +8,7 @@ import { hashJson } from "../output/etcd-json.ts";
 import { table } from "../output/table.ts";
 import { askCluster } from "../status/ask-cluster.ts";
 import { type Terminal, write } from "../terminal.ts";
+import { findTunnels } from "../tunnels.ts";
 import { foreignAddresses, memberAddresses, throwIfKeyspaceRefused } from "../with-client.ts";
 
 const HEAD: readonly string[] = ["ENDPOINT", "HASH", "REVISION", "COMPACT REVISION", "PROBLEMS"];
@@ -23,10 +24,11 @@ export async function hash(terminal: Terminal, options: GivenGlobals): Promise<n
   const given = endpointsOf(options, terminal);
   const endpoints = (await memberAddresses(given, timeoutMs)) ?? given;
   const foreign = await foreignAddresses(given, endpoints);
+  const reachable = await findTunnels(given);
   const compare = async (addresses: readonly string[], keyspace?: string, all?: Placement) => {
     const call = { timeoutMs, keyspace, placement: all };
     const latest = await Promise.all(
-      addresses.map((endpoint) => {
+      [...new Set(addresses.map(reachable))].map((endpoint) => {
         const reason = foreign.get(endpoint);
         return reason === undefined
           ? hashOf(endpoint, 0, call)
@@ -36,12 +38,15 @@ export async function hash(terminal: Terminal, options: GivenGlobals): Promise<n
     const common = commonRevision(latest);
     return Promise.all(latest.map((answer) => atRevision(answer, common, call)));
   };
-  const [answers, { placement, placementFailure, known }] = await Promise.all([
-    compare(endpoints),
-    askCluster(given, timeoutMs),
-  ]);
+  const { placement, placementFailure, known, nodes } = await askCluster(given, timeoutMs);
   if (placementFailure !== undefined) throw placementFailure;
-  const compared: Compared[] = [{ answers }];
+  // A member counts once, also if a given address is another one of it.
+  const advertised = endpoints.map((address) => {
+    const node = nodes.find(({ endpoint }) => endpoint === address);
+    const member = known?.members.find(({ id }) => node?.kind === "up" && id === node.memberId);
+    return member && !foreign.has(member.clientAddress) ? member.clientAddress || address : address;
+  });
+  const compared: Compared[] = [{ answers: await compare(advertised) }];
   const safety = clusterSafety(placement?.keyspaces ?? []);
   for (const { name, members } of placement?.keyspaces ?? []) {
     const isComplete = (node: string): boolean => !safety.of(node).unfinished.includes(name);

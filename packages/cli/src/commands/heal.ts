@@ -1,6 +1,7 @@
 import { EXIT } from "../exit-codes.ts";
-import type { GivenGlobals } from "../global-options.ts";
+import { endpointsOf, type GivenGlobals } from "../global-options.ts";
 import { type Terminal, write } from "../terminal.ts";
+import { findTunnels } from "../tunnels.ts";
 import { foreignAddresses, leaderAt, withAdmin } from "../with-client.ts";
 
 /** Prints the leader's decisions about the voters and standbys. */
@@ -9,7 +10,8 @@ export async function healExplain(terminal: Terminal, options: GivenGlobals): Pr
     const members = await admin.members(call);
     const leader = await leaderAt(admin, call);
     const replied = admin.endpoint ?? "";
-    const address = members.find(({ id }) => id === leader)?.clientAddress ?? replied;
+    const reachable = await findTunnels(endpointsOf(options, terminal));
+    const address = reachable(members.find(({ id }) => id === leader)?.clientAddress ?? replied);
     const foreign = await foreignAddresses([replied], [address]);
     const { AdminEndpoint } = await import("@holdfast/client");
     // If the node that replied is not the leader, it says so.

@@ -83,9 +83,10 @@ function planRestarts(view: ClusterView, done: ReadonlySet<number>): Plan {
   }));
   const missing = members.find(({ member, node }) => node === undefined && votes(member));
   if (missing !== undefined) {
-    throw new NodesNotReadyError(
-      `the voter ${missing.name} does not respond${reasonsOfSilence(view)}`,
-    );
+    const problem = missing.member.isConnected
+      ? "works, but cannot be reached from here"
+      : "does not respond";
+    throw new NodesNotReadyError(`the voter ${missing.name} ${problem}${reasonsOfSilence(view)}`);
   }
   const left = members.filter(({ member }) => !done.has(member.id));
   return {

@@ -8,6 +8,7 @@ import { type NodeRates, type OperationRates, ratesOf, sumOfKeys } from "../stat
 import { byteCount } from "../status/status-row.ts";
 import { listenForStopSignal } from "../stop-signals.ts";
 import { type Terminal, write } from "../terminal.ts";
+import { findTunnels } from "../tunnels.ts";
 import { foreignAddresses, throwIfKeyspaceRefused } from "../with-client.ts";
 
 export interface TopOptions extends GivenGlobals {
@@ -82,6 +83,7 @@ class Nodes implements Disposable {
   readonly #before = new Map<string, NodeLoad>();
   /** Why addresses are not measured. */
   #foreign: ReadonlyMap<string, string> = new Map();
+  #reachable: ((address: string) => string) | undefined;
 
   constructor(given: readonly string[], timeoutMs: number) {
     this.#given = given;
@@ -106,7 +108,9 @@ class Nodes implements Disposable {
     const lists = this.#given.map(async (address) => (await this.#node(address)).members(call));
     const members = await Promise.any(lists).catch(() => []);
     const known = members.filter(({ isStarted }) => isStarted);
-    return known.length === 0 ? this.#given : known.map(({ clientAddress }) => clientAddress);
+    if (known.length === 0) return this.#given;
+    this.#reachable ??= await findTunnels(this.#given);
+    return known.map(({ clientAddress }) => clientAddress).map(this.#reachable);
   }
 
   async #measure(endpoint: string): Promise<Measured> {

@@ -87,8 +87,8 @@ function nodesDown({ view }: Observation): readonly Finding[] {
       return [{ code: "no-member", severity: "warning", problem, cause, next }];
     }
     if (member?.isConnected === true) {
-      const problem = `${shown} works, but clients cannot reach it from here`;
-      const next = `check the network; if its address is wrong: holdfast member update ${shown} --client HOST:PORT`;
+      const problem = `${shown} works, but this command cannot reach it`;
+      const next = `behind a tunnel, give --endpoints one for each node; otherwise check the network; if its address is wrong: holdfast member update ${shown} --client HOST:PORT`;
       return [{ code: "client-address", severity: "warning", problem, cause, next }];
     }
     const { diskNeededBy } = safetyOf(view).of(shown);
