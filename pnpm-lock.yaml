@@ -471,6 +471,21 @@ importers:
         specifier: 'catalog:'
         version: 1.6.32
 
+  packages/controller:
+    dependencies:
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../base
+      '@holdfast/certificates':
+        specifier: workspace:*
+        version: link:../certificates
+      '@holdfast/client':
+        specifier: workspace:*
+        version: link:../client
+      '@holdfast/config':
+        specifier: workspace:*
+        version: link:../config
+
   packages/embedded:
     dependencies:
       '@holdfast/backup':

@@ -96,6 +96,7 @@ const MAY_IMPORT = {
     "console",
   ],
   embedded: ["base", "storage", "service", "node", "config", "backup", "client", "server"],
+  controller: ["base", "certificates", "config", "client"],
   testkit: ["base", "config", "client"],
   chaos: ["base", "checker", "config", "client", "testkit"],
   cli: ["base", "certificates", "backup", "config", "client", "server", "storage", "chaos"],

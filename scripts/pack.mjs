@@ -1,6 +1,6 @@
 // pack.mjs [DIRECTORY]
-// Writes the packages for npm, `holdfast` and `@holdfast/client`, and the Helm chart into a
-// directory. The same commit gives the same bytes.
+// Writes the packages for npm, `holdfast` and `@holdfast/client`, the Helm chart and its controller
+// into a directory. The same commit gives the same bytes.
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -93,6 +93,20 @@ async function writeClient(directory) {
   };
 }
 
+/** Fills `directory` with the chart's controller, which only the container image installs. */
+async function writeController(directory) {
+  const input = join(root, "packages/controller/dist/main.js");
+  // All of these are optional.
+  const external = ["@node-rs/crc32", "koffi", "msgpackr-extract"];
+  const build = await rolldown({ cwd: root, input, platform: "node", external });
+  const banner = "#!/usr/bin/env node";
+  const { output } = await build.write({ dir: directory, format: "cjs", banner });
+  await build.close();
+  writeFileSync(join(directory, "THIRD-PARTY-LICENSES.txt"), licencesOf(packagesOf(output)));
+  const { version, description } = read("packages/controller/package.json");
+  return { name: "holdfast-controller", version, description, bin: "main.js" };
+}
+
 /**
  * Fills `directory` with the chart. Helm reads an archive of npm too, so the build needs no Helm.
  */
@@ -154,7 +168,7 @@ const target = resolve(process.argv[2] ?? join(root, "packed"));
 const work = mkdtempSync(join(tmpdir(), "holdfast-pack-"));
 mkdirSync(target, { recursive: true });
 try {
-  for (const write of [writeCommand, writeClient, writeChart]) {
+  for (const write of [writeCommand, writeClient, writeController, writeChart]) {
     const directory = join(work, write.name);
     mkdirSync(directory);
     const manifest = { ...(await write(directory)), license, engines };

@@ -44,14 +44,14 @@ type Group = NonNullable<TestProjectInlineConfiguration["test"]> & { include: st
  */
 const GROUPS: readonly Group[] = [
   {
-    // scripts/test-deployment.sh gives these tests their namespaces and the image.
+    // scripts/with-image.sh and scripts/test-chart.sh give these tests their surroundings.
     name: "deploy",
     include: ["test/deploy/*.test.ts"],
     maxWorkers: 1,
     isolate: true,
     testTimeout: 1_200_000,
     hookTimeout: 600_000,
-    expect: { poll: { timeout: 300_000, interval: 500 } },
+    expect: { poll: { timeout: 300_000, interval: 1000 } },
     sequence: { groupOrder: 5 },
   },
   {

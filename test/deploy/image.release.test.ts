@@ -7,6 +7,9 @@ import { openBrowser, openConsole } from "../operations/open-browser.ts";
 import { holdfast } from "../support/run-command.ts";
 import { ROOT, run, VERSION, WITHIN_MS } from "./tools.ts";
 
+if (process.env["CONTAINERS_STORAGE_CONF"] === undefined)
+  throw new Error("these tests need their own network: run npm run test:release -- image");
+
 const FILES = `${ROOT}cluster-configs/container`;
 const PATIENT = { timeoutMs: WITHIN_MS, callTimeoutMs: WITHIN_MS };
 

@@ -1,110 +1,161 @@
+import { randomUUID } from "node:crypto";
+import { readFile } from "node:fs/promises";
 import {
   createAuthority,
   type IssuedCertificate,
   issueCertificate,
 } from "@holdfast/certificates/create";
-import { UniqueWrites } from "@holdfast/chaos";
-import { connect, type Holdfast } from "@holdfast/client";
-import { expect, onTestFailed, onTestFinished } from "vitest";
-import type { Api, Resource } from "./control-plane.ts";
-import type { RunningPod } from "./running-pod.ts";
-import { ROOT, run, VERSION, WITHIN_MS } from "./tools.ts";
+import { expect, onTestFinished } from "vitest";
+import { ROOT, run, runWithInput, show, VERSION, WITHIN_MS } from "./tools.ts";
+
+// KUBECONFIG may lead to a cluster in production.
+const { TEST_KUBECONFIG } = process.env;
+if (!TEST_KUBECONFIG)
+  throw new Error("these tests need TEST_KUBECONFIG: see test/README.md#the-chart");
+process.env["KUBECONFIG"] = TEST_KUBECONFIG;
 
 export const CHART: string = `${ROOT}packed/holdfast-chart-${VERSION}.tgz`;
+export const VALUES =
+  "image.repository=localhost/holdfast,image.tag=first,resources.requests.cpu=20m";
+export const NODES = "--selector app.kubernetes.io/component=node";
+export const CONTROLLERS = "--selector app.kubernetes.io/component=controller";
 const PASSWORD = "root-secret";
 const notAfter = new Date(Date.now() + 365 * 86_400_000);
 
+/** The results of one client of `writer.mjs`. */
+interface Load {
+  readonly keyspace: string;
+  readonly acknowledged: number;
+  readonly failed: readonly string[];
+  readonly longestGapMs: number;
+  readonly revision: number;
+}
+
 /** The release `holdfast` in a namespace of its own, with the clients that write to it. */
 export class Release {
-  /** Takes paths below the namespace. */
-  readonly api: Api;
-  readonly host: string;
-  readonly loads: Map<string, UniqueWrites> = new Map();
-  readonly #namespace: string;
-  readonly #pods: ReadonlyMap<string, RunningPod>;
-  readonly #values: Record<string, unknown> = {};
+  readonly namespace: string;
   #authority: IssuedCertificate | undefined;
+  #isSecure = false;
+  #hasWriter = false;
 
-  /** Creates the namespace. The end of the test removes the release. */
-  static async prepare(
-    api: Api,
-    pods: ReadonlyMap<string, RunningPod>,
-    name: string,
-  ): Promise<Release> {
-    await api("POST", "namespaces", {
-      metadata: { name, labels: { "pod-security.kubernetes.io/enforce": "restricted" } },
-    });
-    const release = new Release(api, pods, name);
-    onTestFailed(() => {
-      for (const { pod, log } of release.pods)
-        process.stderr.write(`\n${pod.metadata.name}:\n${log.slice(-3_000)}`);
-    });
-    onTestFinished(async () => {
-      await release.stopWriting();
-      await release.uninstall();
+  /** Creates the namespace, and deletes it at the end of the test. */
+  static async prepare(name: string): Promise<Release> {
+    const release = new Release(`${name}-${randomUUID().slice(0, 4)}`);
+    const labels = { "pod-security.kubernetes.io/enforce": "restricted" };
+    await release.apply({ kind: "Namespace", metadata: { name: release.namespace, labels } });
+    onTestFinished(async ({ task }) => {
+      if (task.result?.state === "fail")
+        show(`${await release.kubectl("get pods")}\n${await release.events()}`);
+      await run(`kubectl delete namespace --wait=false ${release.namespace}`);
     }, WITHIN_MS);
     return release;
   }
 
-  private constructor(api: Api, pods: ReadonlyMap<string, RunningPod>, namespace: string) {
-    this.api = (method, path, body) => api(method, `namespaces/${namespace}/${path}`, body);
-    this.host = `holdfast.${namespace}.svc.cluster.local`;
-    this.#namespace = namespace;
-    this.#pods = pods;
-  }
-
-  /** All pods that have run. */
-  get pods(): readonly RunningPod[] {
-    return [...this.#pods.values()].filter(({ pod }) => pod.metadata.namespace === this.#namespace);
-  }
-
-  /** The latest pod of a node. */
-  node(ordinal: number): RunningPod {
-    return this.pods.findLast(
-      ({ pod }) => pod.metadata.name === `holdfast-${ordinal}`,
-    ) as RunningPod;
+  private constructor(namespace: string) {
+    this.namespace = namespace;
   }
 
   helm(line: string, ...more: string[]): Promise<string> {
-    return run(`helm ${line} --namespace ${this.#namespace} --timeout ${WITHIN_MS}ms`, ...more);
+    return run(`helm --namespace ${this.namespace} ${line}`, ...more);
   }
 
-  /** Installs or upgrades the release, with these values and the earlier ones. */
-  async apply(values: object = {}): Promise<void> {
-    const flags = Object.entries({ ...this.#values, ...values }).map(
-      ([name, value]) => `--set-json=${name}=${JSON.stringify(value)}`,
-    );
-    await this.helm("upgrade --install --wait --wait-for-jobs holdfast", CHART, ...flags);
-    Object.assign(this.#values, values);
+  kubectl(line: string, ...more: string[]): Promise<string> {
+    return run(`kubectl --namespace ${this.namespace} ${line}`, ...more);
+  }
+
+  /** Returns a JSONPath of some objects. */
+  get(objects: string, path: string): Promise<string> {
+    return this.kubectl(`get ${objects}`, `--output=jsonpath=${path}`);
+  }
+
+  /** Takes YAML, or one object. */
+  apply(objects: object | string): Promise<string> {
+    const input =
+      typeof objects === "string" ? objects : JSON.stringify({ apiVersion: "v1", ...objects });
+    return runWithInput(input, `kubectl --namespace ${this.namespace} apply --filename -`);
+  }
+
+  /** Runs the command in the first pod. */
+  holdfast(line: string): Promise<string> {
+    const user = this.#isSecure ? `--user root:${PASSWORD}` : "";
+    return this.kubectl(`exec holdfast-0 -c holdfast -- holdfast ${line} --timeout 30000 ${user}`);
+  }
+
+  install(values = "", flags = "--wait", chart: string = CHART): Promise<string> {
+    return this.helm(`install holdfast --set ${VALUES},${values} ${flags}`, chart);
+  }
+
+  /** The upgrade of the guide, with Helm's default timeout. */
+  async upgrade(values = "", flags = "--wait"): Promise<void> {
+    const since = performance.now();
+    await this.helm(`upgrade holdfast --reset-then-reuse-values --set=${values} ${flags}`, CHART);
+    show(`upgrade ${values} ${flags}: ${Math.round((performance.now() - since) / 1000)} s`);
   }
 
   async uninstall(): Promise<void> {
-    await this.helm("uninstall --ignore-not-found holdfast");
-    await expect
-      .poll(
-        async () =>
-          (await this.api("GET", "pods?labelSelector=app.kubernetes.io/component=node")).items
-            .length,
-      )
-      .toBe(0);
+    await this.helm("uninstall holdfast");
+    await expect.poll(() => this.pods()).toEqual([]);
   }
 
-  /** Lets the next {@link apply} turn on TLS for clients, and authentication. */
-  async secure(): Promise<void> {
-    for (const name of ["tls", "root"])
-      await this.api("POST", "secrets", { metadata: { name }, stringData: { password: PASSWORD } });
-    await this.renewCertificate("first");
-    Object.assign(this.#values, {
-      "tls.client.secretName": "tls",
-      "rootPassword.secretName": "root",
-    });
+  /** What the controller does or waits for. */
+  progress(): Promise<string> {
+    return this.get("statefulset holdfast", "{.status.conditions[0].message}");
   }
 
-  async renewCertificate(name: string): Promise<void> {
+  events(): Promise<string> {
+    return this.get(
+      "events --field-selector source=holdfast-controller --sort-by .metadata.resourceVersion",
+      '{range .items[*]}{.lastTimestamp} {.message}{"\\n"}{end}',
+    );
+  }
+
+  /** The uids of the nodes' pods. */
+  async pods(): Promise<readonly string[]> {
+    return (await this.get(`pods ${NODES}`, "{.items[*].metadata.uid}")).match(/\S+/g) ?? [];
+  }
+
+  /** The uids of the volume claims. */
+  async claims(): Promise<readonly string[]> {
+    return (await this.get("pvc", "{.items[*].metadata.uid}")).match(/\S+/g) ?? [];
+  }
+
+  /** Expects this number of ready pods of the declared template, and as many voters. */
+  async expectState(nodes: number, tag: string): Promise<void> {
+    const revision = await this.get("statefulset holdfast", "{.status.updateRevision}");
+    const pods = await this.get(
+      `pods ${NODES}`,
+      '{range .items[*]}{.metadata.labels.controller-revision-hash} {.spec.containers[0].image} {.status.containerStatuses[0].ready}{.metadata.deletionTimestamp}{"\\n"}{end}',
+    );
+    expect(pods.split("\n")).toEqual(
+      Array(nodes).fill(`${revision} localhost/holdfast:${tag} true`),
+    );
+    const { members } = JSON.parse(await this.holdfast("member list -o json"));
+    expect(members.map(({ isLearner = false }) => isLearner)).toEqual(Array(nodes).fill(false));
+  }
+
+  async untilState(nodes: number, tag: string): Promise<void> {
+    await expect.poll(() => this.expectState(nodes, tag).then(() => true)).toBe(true);
+    await expect.poll(() => this.progress()).toContain("as declared");
+  }
+
+  /** Creates the secrets for the clients' TLS and for root. Returns the values that name them. */
+  async secure(): Promise<string> {
+    const stringData = { password: PASSWORD };
+    await this.apply({ kind: "Secret", metadata: { name: "root" }, stringData });
+    await this.issueCertificate("first");
+    this.#isSecure = true;
+    return "tls.client.secretName=tls,rootPassword.secretName=root";
+  }
+
+  /** Writes the secret `tls`. */
+  async issueCertificate(name: string): Promise<void> {
     this.#authority ??= await createAuthority({ name: "ca", notAfter });
-    const hosts = [this.host, this.host.replace("holdfast", "*.holdfast-nodes")];
+    const domain = `${this.namespace}.svc.cluster.local`;
+    const hosts = ["localhost", "holdfast", `holdfast.${domain}`, `*.holdfast-nodes.${domain}`];
     const { certificate, key } = await issueCertificate(this.#authority, { name, hosts, notAfter });
-    await this.api("PATCH", "secrets/tls", {
+    await this.apply({
+      kind: "Secret",
+      metadata: { name: "tls" },
       stringData: { "tls.crt": certificate, "tls.key": key, "ca.crt": this.#authority.certificate },
     });
   }
@@ -114,65 +165,96 @@ export class Release {
     ordinals: readonly number[],
     { withVolume = false }: { withVolume?: boolean } = {},
   ): Promise<void> {
-    const former = ordinals.map((ordinal) => this.node(ordinal));
-    for (const ordinal of ordinals) {
-      if (withVolume) await this.api("DELETE", `persistentvolumeclaims/data-holdfast-${ordinal}`);
-      await this.api("DELETE", `pods/holdfast-${ordinal}`);
-    }
-    const isReplaced = (node: RunningPod) =>
-      !former.includes(node) && node.pod.status.conditions?.[0].status === "True";
-    await expect.poll(() => ordinals.every((ordinal) => isReplaced(this.node(ordinal)))).toBe(true);
+    const names = ordinals.map((ordinal) => `holdfast-${ordinal}`);
+    for (const name of withVolume ? names : [])
+      await this.kubectl(`delete pvc data-${name} --wait=false`);
+    await this.kubectl("delete pods", ...names);
+    await this.#untilReady(names);
   }
 
-  connect(
-    options: { keyspace?: string; password?: string; callTimeoutMs?: number } = {},
-  ): Promise<Holdfast> {
-    return connect(`${this.host}:2379`, { ...this.#access, ...options });
+  /** Starts a pod that listens on port 8080, with the secret `tls` in /tls. Returns its address. */
+  async startPod(name: string, container: object): Promise<string> {
+    const own = {
+      name,
+      securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ["ALL"] } },
+      resources: { requests: { cpu: "10m" }, limits: { cpu: 1 } },
+      readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 1 },
+      volumeMounts: [
+        { name: "tls", mountPath: "/tls" },
+        { name: "data", mountPath: "/buckets/backups" },
+      ],
+    };
+    const seccompProfile = { type: "RuntimeDefault" };
+    const spec = {
+      terminationGracePeriodSeconds: 1,
+      securityContext: { runAsNonRoot: true, runAsUser: 1000, seccompProfile },
+      containers: [{ ...own, ...container }],
+      volumes: [
+        { name: "tls", secret: { secretName: "tls", optional: true } },
+        { name: "data", emptyDir: {} },
+      ],
+    };
+    await expect.poll(() => this.kubectl("get serviceaccount default")).toBeDefined();
+    await this.apply({ kind: "Pod", metadata: { name }, spec });
+    await this.#untilReady([name]);
+    return `${await this.get(`pod ${name}`, "{.status.podIP}")}:8080`;
   }
 
   /** Creates the keyspaces if needed, and writes to them until the test ends. */
   async write(...keyspaces: string[]): Promise<void> {
-    await using client = await this.connect({ callTimeoutMs: WITHIN_MS });
-    for (const keyspace of keyspaces) {
-      if (keyspace !== "default") await client.keyspaces.create(keyspace);
-      const load = new UniqueWrites("load/", { perSecond: 5 });
-      this.loads.set(keyspace, load);
-      await load.addSdk({ endpoints: [`${this.host}:2379`] }, 1, { keyspace, ...this.#access });
-      await expect.poll(() => load.acknowledged.length).toBeGreaterThan(2);
+    if (!this.#hasWriter) {
+      const program = await readFile(new URL("writer.mjs", import.meta.url), "utf8");
+      const env = [
+        { name: "HOLDFAST_CACERT", value: "/tls/ca.crt" },
+        { name: "HOLDFAST_USER", value: "root" },
+        { name: "HOLDFAST_PASSWORD", value: PASSWORD },
+      ];
+      await this.startPod("writer", {
+        image: "localhost/holdfast:first",
+        command: ["node", "--input-type=module", "--eval", program],
+        env: this.#isSecure ? env : [],
+      });
+      this.#hasWriter = true;
+    }
+    for (const keyspace of keyspaces) await this.#askWriter(`write/${keyspace}`);
+    await this.untilMoreWrites(keyspaces);
+  }
+
+  async untilMoreWrites(keyspaces: readonly string[] = ["default", "shop"]): Promise<void> {
+    for (const name of keyspaces) {
+      const count = async () =>
+        (await this.#askWriter("report")).find(({ keyspace }) => keyspace === name)?.acknowledged;
+      await expect.poll(count).toBeGreaterThan((await count()) ?? 0);
     }
   }
 
-  async untilMoreWrites(): Promise<void> {
-    for (const { acknowledged } of this.loads.values())
-      await expect.poll(() => acknowledged.length).toBeGreaterThan(acknowledged.length + 2);
+  stopWriting(): Promise<readonly Load[]> {
+    return this.#askWriter("stop");
   }
 
-  async stopWriting(): Promise<void> {
-    await Promise.all([...this.loads.values()].map((load) => load.stop()));
+  async expectNoFailedCall(): Promise<void> {
+    await this.untilMoreWrites();
+    expect((await this.#askWriter("report")).flatMap(({ failed }) => failed)).toEqual([]);
   }
 
-  /** Stops the clients. Expects all acknowledged writes, and the success of `helm test`. */
+  /** Stops the clients, and expects all acknowledged writes. */
   async expectAllWrites(): Promise<void> {
-    await this.stopWriting();
-    for (const [keyspace, load] of this.loads) {
-      await using client = await this.connect({ keyspace });
-      expect(await load.lost(client)).toEqual([]);
-      process.stdout.write(
-        `${this.#namespace}, ${keyspace}: ${load.acknowledged.length} writes acknowledged, ${load.failed.length} failed\n`,
+    for (const { keyspace, acknowledged, failed, longestGapMs } of await this.stopWriting())
+      show(
+        `${this.namespace}, ${keyspace}: ${acknowledged} writes, ${failed.length} failed, longest gap ${longestGapMs} ms`,
       );
-    }
-    await this.helm("test holdfast");
+    expect(await this.#askWriter("lost")).toEqual([]);
   }
 
-  /** The names of the volume claims with their uids. */
-  async claims(): Promise<readonly string[]> {
-    return (await this.api("GET", "persistentvolumeclaims")).items.map(
-      ({ metadata }: Resource) => `${metadata.name} ${metadata.uid}`,
-    );
+  async #askWriter(path: string): Promise<readonly Load[]> {
+    const pod = `/api/v1/namespaces/${this.namespace}/pods/writer:8080`;
+    return JSON.parse(await run(`kubectl get --raw ${pod}/proxy/${path}`));
   }
 
-  get #access() {
-    const ca = this.#authority?.certificate;
-    return { timeoutMs: WITHIN_MS, ...(ca && { tls: { ca }, user: "root", password: PASSWORD }) };
+  async #untilReady(pods: readonly string[]): Promise<void> {
+    for (const name of pods)
+      await expect
+        .poll(() => this.get(`pod ${name}`, "{.status.containerStatuses[0].ready}"))
+        .toBe("true");
   }
 }

@@ -2,9 +2,6 @@ import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
-if (process.env["CONTAINERS_STORAGE_CONF"] === undefined)
-  throw new Error("these tests need their own network: run npm run test:release -- image chart");
-
 export const ROOT: string = fileURLToPath(new URL("../../", import.meta.url));
 export const VERSION: string = JSON.parse(
   readFileSync(`${ROOT}packages/holdfast/package.json`, "utf8"),
@@ -18,11 +15,26 @@ export const WITHIN_MS = 300_000;
  * @param line The program and its first arguments, separated by white space.
  */
 export function run(line: string, ...more: readonly string[]): Promise<string> {
+  return runWithInput("", line, ...more);
+}
+
+/** Like {@link run}, with a text as the standard input. */
+export function runWithInput(
+  input: string,
+  line: string,
+  ...more: readonly string[]
+): Promise<string> {
   const [program = "", ...args] = line.trim().split(/\s+/);
   return new Promise((resolve, reject) => {
     execFile(program, [...args, ...more], { maxBuffer: 2 ** 26 }, (failure, stdout, stderr) => {
       if (failure === null) resolve(stdout.trim());
-      else reject(new Error(`${program} ${args[0]} has failed\n${stdout}${stderr}`));
-    });
+      else reject(new Error(`${line} has failed\n${stdout}${stderr}`));
+    })
+      .stdin?.on("error", () => undefined)
+      .end(input);
   });
+}
+
+export function show(line: string): void {
+  process.stdout.write(`${line}\n`);
 }

@@ -71,7 +71,7 @@ let packages: readonly string[];
 beforeAll(async () => {
   packed = await temporaryDirectory();
   archives = await pack(packed.path);
-  packages = archives.filter((path) => !basename(path).includes("chart"));
+  packages = archives.filter((path) => !/chart|controller/.test(basename(path)));
   project = join(packed.path, "project");
   await install(project, packages);
 }, 5 * MINUTES);
@@ -83,7 +83,7 @@ test("packing twice gives the same bytes", { timeout: 3 * MINUTES }, async () =>
 
   const second = await pack(again.path);
 
-  expect(archives).toHaveLength(3);
+  expect(archives).toHaveLength(4);
   for (const [at, path] of archives.entries()) {
     expect((await readFile(path)).equals(await readFile(second[at] ?? ""))).toBe(true);
   }

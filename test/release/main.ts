@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { installTools } from "../support/install-tools.ts";
-import { git, PARTS, type Part, ROOT, releaseFiles } from "./parts.ts";
+import { git, PARTS, type Part, ROOT, releaseFiles, VITEST } from "./parts.ts";
 import { chooseSample } from "./sample.ts";
 
 const USAGE = `npm run test:release -- [PART...]   runs these parts; default: all, which takes hours
@@ -17,7 +17,6 @@ const PART_MINUTES_MAX = 30;
 const SAMPLE_SECONDS_MAX = 100;
 /** CI does not know the last commit that it has checked. So it counts these commits as changes. */
 const RECENT_SECONDS = 6 * 3600;
-const VITEST = "node_modules/.bin/vitest run --config test/vitest.config.ts";
 
 /** Runs `npm run test:release`. Resolves with the exit status. */
 export async function main(args: readonly string[]): Promise<number> {
@@ -62,9 +61,15 @@ async function runSample(): Promise<boolean> {
   const sample = chooseSample(candidates, { changedPaths, seed, secondsMax: SAMPLE_SECONDS_MAX });
   const files = sample.map(({ file }) => file);
   show(`the sample of the release run:\n  ${files.join("\n  ")}`);
-  return runWithTools(
+  const hasPassed = await runWithTools(
     sample.map(({ part }) => part),
     `${VITEST} ${files.join(" ")}`,
+  );
+  const whole = PARTS.filter(
+    ({ command, watches }) => command && changedPaths.some((path) => watches?.test(path)),
+  );
+  return (
+    (whole.length === 0 || (run("node scripts/pack.mjs") && (await runParts(whole)))) && hasPassed
   );
 }
 

@@ -10,7 +10,7 @@ export interface Part {
   readonly files?: RegExp;
   /** Parts of the paths of slow files that it runs too, because it has other tools than CI. */
   readonly repeats?: readonly string[];
-  /** Runs in place of Vitest. CI takes no sample of such a part. */
+  /** Runs in place of Vitest. CI runs all of such a part if it watches a changed path. */
   readonly command?: string;
   /** Names in `support/tools.ts`. */
   readonly tools?: readonly string[];
@@ -21,11 +21,12 @@ export interface Part {
 }
 
 export const ROOT: string = fileURLToPath(new URL("../..", import.meta.url));
+export const VITEST = "node_modules/.bin/vitest run --config test/vitest.config.ts";
 
 const ETCD = ["etcd", "etcdctl"];
 const KERNEL = ["netns", "iptables", "faketime"];
-const CONTAINERS = ["podman", "helm", "kube-apiserver", "kube-controller-manager"];
-const DEPLOYMENT = [...CONTAINERS, "etcdctl", "promtool", "chromium", "rclone"];
+const KUBERNETES = ["podman", "netns", "iptables"];
+const CHART = [...KUBERNETES, "promtool", "rclone", "holdfast-0.2.0"];
 const SUITES = { tools: ["pinned-etcd", "netns", "curl"] };
 const CLUSTER = /^packages\/(raft|replica|node|keyspaces|transport)\//;
 
@@ -80,14 +81,27 @@ export const PARTS: readonly Part[] = [
   {
     name: "image",
     files: /deploy\/image/,
-    command: "bash scripts/test-deployment.sh image",
-    tools: DEPLOYMENT,
+    command: `bash scripts/with-image.sh ${VITEST} deploy/image`,
+    tools: ["podman", "netns", "iptables", "etcdctl", "chromium"],
   },
   {
     name: "chart",
+    files: /deploy\/chart-install/,
+    command: "bash scripts/test-chart.sh chart-install",
+    tools: KUBERNETES,
+    watches: /^cluster-configs\/helm\/|^packages\/controller\//,
+  },
+  {
+    name: "chart-changes",
+    files: /deploy\/chart-changes/,
+    command: "bash scripts/test-chart.sh chart-changes",
+    tools: CHART,
+  },
+  {
+    name: "chart-faults",
     files: /^test\/deploy\//,
-    command: "bash scripts/test-deployment.sh chart",
-    tools: DEPLOYMENT,
+    command: "bash scripts/test-chart.sh chart-losses chart-random chart-values",
+    tools: CHART,
   },
   {
     name: "kubernetes",

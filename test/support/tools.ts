@@ -75,9 +75,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   weed: conda("weed", "seaweedfs", "version"),
   garage: conda("garage"),
   rclone: conda("rclone"),
-  helm: conda("helm", "kubernetes-helm", "version"),
   "kube-apiserver": conda("kube-apiserver", "kubernetes-server"),
-  "kube-controller-manager": conda("kube-controller-manager", "kubernetes-server"),
   kine: {
     probe: ["kine", "--version"],
     build: () =>

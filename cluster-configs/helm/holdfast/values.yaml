@@ -1,17 +1,19 @@
 # docs/guides/helm.md explains these values.
 
-# 1, 3, 5 or 7. Change it with `helm upgrade`, not with `kubectl scale`.
+# 1, 3, 5 or 7. The controller undoes `kubectl scale`.
 nodes: 3
 
 image:
   repository: holdfast
   tag: "" # default: the version of the chart
+  pullPolicy: IfNotPresent
   pullSecrets: []
 
 storage:
   size: 10Gi
   className: "" # default: the default storage class
 
+# Of each node, and of its restore.
 resources:
   requests: { cpu: 500m, memory: 512Mi }
   limits: { memory: 2Gi }
@@ -22,7 +24,7 @@ tls:
     secretName: ""
     issuerRef: {} # or an issuer of cert-manager: { name: my-ca, kind: ClusterIssuer }
   peer:
-    secretName: "" # default: the chart creates a CA and a certificate, and keeps them
+    secretName: "" # default: the controller creates a CA and a certificate
 
 # Turns authentication on.
 rootPassword:
@@ -48,15 +50,49 @@ networkPolicy:
   enabled: true
   clients: [{ podSelector: {} }] # who may use the client port: all pods of this namespace
 
-# Allows an upgrade that restarts the pods while some are not ready. Writes may stop meanwhile.
-restartWhileDegraded: false
-
 # The zone of each node, in order. Default: the pod's label topology.kubernetes.io/zone.
 zones: []
+
+# For the pods of the nodes.
+affinity: {}
+topologySpreadConstraints: [] # default: over zones and machines
+podAnnotations: {}
+extraEnv: []
+serviceAccountName: ""
+
+# For all pods. The defaults meet the Pod Security level `restricted`.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 1000
+  runAsGroup: 1000
+  fsGroup: 1000
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: { type: RuntimeDefault }
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: { drop: [ALL] }
+podLabels: {}
+priorityClassName: ""
 nodeSelector: {}
 tolerations: []
-podAnnotations: {}
-serviceAccountName: ""
+
+controller:
+  resources:
+    requests: { cpu: 20m, memory: 128Mi }
+    limits: { memory: 256Mi }
+  affinity: {}
+  podAnnotations: {}
+  extraEnv: []
+
+# The pod of `helm test`.
+tests:
+  resources:
+    requests: { cpu: 20m, memory: 128Mi }
+    limits: { memory: 256Mi }
+
+# For all objects.
+commonLabels: {}
 clusterDomain: cluster.local
 
 # Further fields of the cluster file, such as { limits: { quotaBytes: 4294967296 } }.

@@ -21,7 +21,7 @@ export {
 } from "./grpc/etcd-endpoint.ts";
 /** @internal */
 export { fetchSnapshots } from "./grpc/fetch-snapshots.ts";
-export type { GrpcKeyspaces, Placement } from "./grpc/grpc-keyspaces.ts";
+export { GrpcKeyspaces, type Placement } from "./grpc/grpc-keyspaces.ts";
 /** @internal */
 export { findScope, inKeyspace, isRefusal, type Scope } from "./grpc/keyspace-scope.ts";
 export { NodeAccess } from "./grpc/node-access.ts";

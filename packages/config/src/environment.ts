@@ -15,6 +15,7 @@ export const NODE_VARIABLES = {
 
 /** Variables for settings of the whole cluster, and for the log level. */
 export const CLUSTER_VARIABLES = {
+  clusterSize: "HOLDFAST_CLUSTER_SIZE",
   heartbeatMs: "HOLDFAST_HEARTBEAT_MS",
   electionTimeoutMs: "HOLDFAST_ELECTION_TIMEOUT_MS",
   quotaBytes: "HOLDFAST_QUOTA_BYTES",
@@ -28,6 +29,7 @@ const OTHER_VARIABLES = [
   "HOLDFAST_CACERT",
   "HOLDFAST_CERT",
   "HOLDFAST_COMMIT",
+  "HOLDFAST_DNS_REWRITE",
   "HOLDFAST_ENABLE_FAULTS",
   "HOLDFAST_ENDPOINTS",
   "HOLDFAST_ETCD_TOOLS",

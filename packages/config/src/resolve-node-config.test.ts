@@ -152,3 +152,11 @@ test.each(["HOLDFAST", "HOLDFAST_CLIENT"])(
     expect(() => resolve({ env: { [`${service}_PORT`]: "2379" } })).toThrow("nothing reads");
   },
 );
+
+test("a cluster size leaves out the later nodes, except the node itself", () => {
+  const env = { HOLDFAST_CLUSTER_SIZE: "1" };
+
+  expect(resolve({ env }).config.nodes).toHaveLength(1);
+  expect(resolve({ env }, "n2").config.nodes).toHaveLength(2);
+  expect(() => resolve({ flags: { clusterSize: "0" } })).toThrow("at least 1");
+});

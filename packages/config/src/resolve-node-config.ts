@@ -1,4 +1,4 @@
-import type { z } from "zod";
+import { z } from "zod";
 import { checkClusterConfig, formatPath } from "./check-cluster-config.ts";
 import {
   CLUSTER_LIMITS,
@@ -42,6 +42,7 @@ export interface NodeFlags {
   readonly listenPeer?: string | undefined;
   readonly data?: string | undefined;
   readonly zone?: string | undefined;
+  readonly clusterSize?: string | undefined;
   readonly heartbeatMs?: string | undefined;
   readonly electionTimeoutMs?: string | undefined;
   readonly quotaBytes?: string | undefined;
@@ -85,6 +86,8 @@ export function resolveNodeConfig(given: {
     config.raft.electionTimeoutMs;
   const quotaBytes = resolveQuota(config, flags, env);
 
+  const sizeSchema = z.int("a number of nodes").min(1, "at least 1");
+  const size = override(flags, env, "clusterSize", sizeSchema, wholeNumber) ?? config.nodes.length;
   const listen = resolveListen(inFile, { client, peer }, (field) =>
     override(flags, env, field, field === "listenPeer" ? listenPeerSchema : listenSchema),
   );
@@ -94,7 +97,12 @@ export function resolveNodeConfig(given: {
     raft: Object.freeze({ ...config.raft, heartbeatMs, electionTimeoutMs }),
     limits: Object.freeze({ ...config.limits, quotaBytes }),
     compaction: resolveCompaction(config.compaction, flags, env),
-    nodes: Object.freeze(config.nodes.map((one) => (one.id === nodeId ? node : one))),
+    nodes: Object.freeze(
+      config.nodes.flatMap((one, at) => {
+        if (one.id === nodeId) return node;
+        return at < size ? one : [];
+      }),
+    ),
   });
   checkRules(resolved);
   return Object.freeze({ config: resolved, node, logLevel: resolveLogLevel(config, flags, env) });

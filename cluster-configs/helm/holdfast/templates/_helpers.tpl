@@ -15,14 +15,40 @@
 {{- list $name $long (print $long ".svc") (print $long ".svc." .Values.clusterDomain) | toJson }}
 {{- end }}
 
-{{- define "holdfast.labels" -}}
+{{- define "holdfast.selector" -}}
 app.kubernetes.io/name: holdfast
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
-{{- define "holdfast.nodeLabels" -}}
-{{ include "holdfast.labels" . }}
+{{- define "holdfast.nodeSelector" -}}
+{{ include "holdfast.selector" . }}
 app.kubernetes.io/component: node
+{{- end }}
+
+{{- define "holdfast.labels" -}}
+{{ merge (include "holdfast.selector" . | fromYaml) (.Values.commonLabels | default dict) | toYaml }}
+{{- end }}
+
+{{/* Takes a list of the chart's context and the component. */}}
+{{- define "holdfast.podLabels" -}}
+{{- $top := first . }}
+{{- merge (dict "app.kubernetes.io/component" (last .)) (include "holdfast.labels" $top | fromYaml) ($top.Values.podLabels | default dict) | toJson }}
+{{- end }}
+
+{{/* The annotations of an object that outlives the release, as the volumes do. */}}
+{{- define "holdfast.kept" -}}
+{ helm.sh/resource-policy: keep, argocd.argoproj.io/sync-options: "Prune=false,Delete=false" }
+{{- end }}
+
+{{/* The names of all nodes that the cluster can have, as a JSON list. A node that leaves is no longer among `nodes`. */}}
+{{- define "holdfast.nodeNames" -}}
+{{- $names := list }}
+{{- range until 7 }}{{ $names = append $names (printf "%s-%d" (include "holdfast.name" $) .) }}{{ end }}
+{{- toJson $names }}
+{{- end }}
+
+{{- define "holdfast.peerSecret" -}}
+{{ .Values.tls.peer.secretName | default (print (include "holdfast.name" .) "-peers") }}
 {{- end }}
 
 {{/* The secret of the client port; empty without TLS. */}}
@@ -30,21 +56,25 @@ app.kubernetes.io/component: node
 {{ if .Values.tls.client.issuerRef }}{{ include "holdfast.name" . }}-client{{ else }}{{ .Values.tls.client.secretName }}{{ end }}
 {{- end }}
 
-{{/* The cluster file without its nodes and certificates. */}}
-{{- define "holdfast.settings" -}}
+{{/* A node uses only the first HOLDFAST_CLUSTER_SIZE nodes of this file, so a new size restarts no pod. */}}
+{{- define "holdfast.clusterFile" -}}
 {{- $settings := deepCopy .Values.config }}
 {{- $hosts := concat (include "holdfast.serviceNames" . | fromJsonArray) (dig "http" "allowedHosts" list $settings) }}
 {{- $own := dict "cluster" (print (include "holdfast.name" .) "." .Release.Namespace) "http" (dict "allowedHosts" $hosts) }}
 {{- with .Values.backup.target }}{{ $_ := set $own "backup" (dict "target" .) }}{{ end }}
 {{- mergeOverwrite $settings $own | toYaml }}
-{{- end }}
-
-{{/* The cluster file without its certificates. */}}
-{{- define "holdfast.clusterFile" -}}
-{{ include "holdfast.settings" . }}
+tls:
+  peer:
+    certFile: /tls/peer/tls.crt
+    keyFile: /tls/peer/tls.key
+    trustedCaFile: /tls/peer/ca.crt
+    {{- /* The CA of an own secret may sign other certificates too. */}}
+    allowedNames: ["host:{{ include "holdfast.name" . }}-0.{{ include "holdfast.domain" . }}"]
+  {{- if include "holdfast.clientSecret" . }}
+  client: { certFile: /tls/client/tls.crt, keyFile: /tls/client/tls.key }
+  {{- end }}
 nodes:
-{{- range $at := until (int .Values.nodes) }}
-{{- $id := printf "%s-%d" (include "holdfast.name" $) $at }}
+{{- range $at, $id := include "holdfast.nodeNames" . | fromJsonArray }}
   - id: {{ $id }}
     client: {{ $id }}.{{ include "holdfast.domain" $ }}:2379
     peer: {{ $id }}.{{ include "holdfast.domain" $ }}:2380
@@ -56,47 +86,40 @@ nodes:
 {{- end }}
 {{- end }}
 
-{{/* What all pods have in common. With "holdfast.container", they meet the Pod Security level "restricted". */}}
+{{/* What all pods have in common. */}}
 {{- define "holdfast.pod" -}}
-automountServiceAccountToken: false
 enableServiceLinks: false
-securityContext:
-  runAsNonRoot: true
-  runAsUser: 1000
-  runAsGroup: 1000
-  fsGroup: 1000
-  fsGroupChangePolicy: OnRootMismatch
-  seccompProfile: { type: RuntimeDefault }
+securityContext: {{ toJson .Values.podSecurityContext }}
 {{- with .Values.image.pullSecrets }}
 imagePullSecrets:
   {{- range . }}
   - name: {{ quote . }}
   {{- end }}
 {{- end }}
-nodeSelector: {{ toJson .Values.nodeSelector }}
-tolerations: {{ toJson .Values.tolerations }}
+{{- range $field, $value := pick .Values "nodeSelector" "tolerations" "priorityClassName" }}
+{{- if $value }}
+{{ $field }}: {{ toJson $value }}
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{- define "holdfast.container" -}}
 image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
+imagePullPolicy: {{ .Values.image.pullPolicy | default "IfNotPresent" }}
 terminationMessagePolicy: FallbackToLogsOnError
-securityContext:
-  allowPrivilegeEscalation: false
-  readOnlyRootFilesystem: true
-  capabilities: { drop: [ALL] }
+securityContext: {{ toJson .Values.securityContext }}
 {{- end }}
 
-{{/* The variables with which the command reaches the cluster. The service has no pods while none is ready. */}}
+{{/* The variables with which a program reaches the nodes. */}}
 {{- define "holdfast.access" -}}
-{{- $endpoints := list }}
-{{- range .pods }}{{ $endpoints = append $endpoints (printf "%s.%s:2379" . (include "holdfast.domain" $.top)) }}{{ end -}}
-- { name: HOLDFAST_ENDPOINTS, value: {{ join "," $endpoints | quote }} }
-{{- if include "holdfast.clientSecret" .top }}
+- name: HOLDFAST_DNS_REWRITE
+  value: {{ include "holdfast.domain" . }}={{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}.
+{{- if include "holdfast.clientSecret" . }}
 - { name: HOLDFAST_CACERT, value: /tls/client/ca.crt }
 {{- end }}
 {{- end }}
 
-{{/* Changes with the values that restart the pods. */}}
-{{- define "holdfast.restartChecksum" -}}
-{{ omit .Values "nodes" "monitoring" "networkPolicy" "storage" "restartWhileDegraded" | toJson | print .Chart.Version | sha256sum }}
+{{/* Differs for each state that the values can declare. */}}
+{{- define "holdfast.declaration" -}}
+{{ print .Values.nodes (toJson .Values.rootPassword) (include "holdfast.statefulSet" .) | sha256sum | trunc 16 | quote }}
 {{- end }}

@@ -1,24 +1,12 @@
 {{- $name := include "holdfast.name" . }}
 {{- $nodes := print "*." (include "holdfast.domain" .) }}
-{{- if not .Values.tls.peer.secretName }}
-# The key of the CA is not stored, so nobody can create another certificate of a peer.
+# The controller fills this secret. It stays, because pods mount it until the controller has replaced them.
 apiVersion: v1
 kind: Secret
-type: kubernetes.io/tls
 metadata:
-  name: {{ $name }}-peer
+  name: {{ $name }}-peers
   labels: {{- include "holdfast.labels" . | nindent 4 }}
-data:
-  {{- with lookup "v1" "Secret" .Release.Namespace (print $name "-peer") }}
-  {{- toYaml .data | nindent 2 }}
-  {{- else }}
-  {{- $ca := genCA (print $name " peers") 3650 }}
-  {{- $issued := genSignedCert $name nil (list $nodes) 3650 $ca }}
-  ca.crt: {{ b64enc $ca.Cert }}
-  tls.crt: {{ b64enc $issued.Cert }}
-  tls.key: {{ b64enc $issued.Key }}
-  {{- end }}
-{{- end }}
+  annotations: {{ include "holdfast.kept" . }}
 {{- with .Values.tls.client.issuerRef }}
 ---
 apiVersion: cert-manager.io/v1

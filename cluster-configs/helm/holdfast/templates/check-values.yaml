@@ -19,11 +19,3 @@
 {{- fail "backup.secretName needs backup.target or restore.from; without a target there is no backup" }}
 {{- end }}
 {{- end }}
-{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "holdfast.name" .) }}
-{{- $restarts := ne (dig "metadata" "annotations" "checksum/values" "" .) (include "holdfast.restartChecksum" $) }}
-{{- $ready := dig "status" "readyReplicas" 0 . | int }}
-{{- /* Kubernetes restarts the last pod even if another one is down. */}}
-{{- if and $restarts (gt $ready 0) (lt $ready (int .spec.replicas)) (not $.Values.restartWhileDegraded) }}
-{{- fail (printf "only %d of %d pods are ready, so a restart could take the quorum: wait for the others, or set restartWhileDegraded=true if this upgrade repairs them" $ready (int .spec.replicas)) }}
-{{- end }}
-{{- end }}

@@ -8,7 +8,7 @@ kind: ServiceMonitor
 metadata: { name: {{ $name }}, labels: {{ toJson $labels }} }
 spec:
   selector:
-    matchLabels: {{- include "holdfast.nodeLabels" . | nindent 6 }}
+    matchLabels: {{- include "holdfast.nodeSelector" . | nindent 6 }}
   endpoints:
     - port: metrics
       relabelings:

@@ -6,7 +6,7 @@ metadata:
   name: {{ $name }}
   labels: {{- include "holdfast.labels" . | nindent 4 }}
 spec:
-  selector: {{- include "holdfast.nodeLabels" . | nindent 4 }}
+  selector: {{- include "holdfast.nodeSelector" . | nindent 4 }}
   ports: [{ name: client, port: 2379 }]
 ---
 # The names of the pods. The nodes must find each other before they are ready.
@@ -14,12 +14,25 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}-nodes
-  labels: {{- include "holdfast.nodeLabels" . | nindent 4 }}
+  labels: {{ merge (include "holdfast.nodeSelector" . | fromYaml) (include "holdfast.labels" . | fromYaml) | toJson }}
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
-  selector: {{- include "holdfast.nodeLabels" . | nindent 4 }}
+  selector: {{- include "holdfast.nodeSelector" . | nindent 4 }}
   ports: [{ name: client, port: 2379 }, { name: peer, port: 2380 }, { name: metrics, port: 2381 }]
+{{- range include "holdfast.nodeNames" . | fromJsonArray }}
+---
+# A fixed address for one node. DNS caches keep the former address of its pod for 30 s.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ . }}
+  labels: {{- include "holdfast.labels" $ | nindent 4 }}
+spec:
+  publishNotReadyAddresses: true
+  selector: { statefulset.kubernetes.io/pod-name: {{ . }} }
+  ports: [{ name: client, port: 2379 }, { name: peer, port: 2380 }]
+{{- end }}
 {{- if .Values.networkPolicy.enabled }}
 ---
 apiVersion: networking.k8s.io/v1
@@ -29,13 +42,13 @@ metadata:
   labels: {{- include "holdfast.labels" . | nindent 4 }}
 spec:
   podSelector:
-    matchLabels: {{- include "holdfast.nodeLabels" . | nindent 6 }}
+    matchLabels: {{- include "holdfast.nodeSelector" . | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
     - ports: [{ port: 2379 }, { port: 2380 }]
       from:
         - podSelector:
-            matchLabels: {{- include "holdfast.labels" . | nindent 14 }}
+            matchLabels: {{- include "holdfast.selector" . | nindent 14 }}
     - ports: [{ port: 2379 }]
       from: {{ toJson .Values.networkPolicy.clients }}
     - ports: [{ port: 2381 }]

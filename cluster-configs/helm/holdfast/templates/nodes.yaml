@@ -5,10 +5,16 @@ env:
   - { name: TMPDIR, value: /tmp }
   - name: POD_NAME
     valueFrom: { fieldRef: { fieldPath: metadata.name } }
-  {{- include "holdfast.access" (dict "top" . "pods" (list "$(POD_NAME)")) | nindent 2 }}
+  - name: HOLDFAST_CLUSTER_SIZE
+    valueFrom: { configMapKeyRef: { name: {{ include "holdfast.name" . }}-state, key: size } }
+  - { name: HOLDFAST_ENDPOINTS, value: "$(POD_NAME).{{ include "holdfast.domain" . }}:2379" }
+  {{- include "holdfast.access" . | nindent 2 }}
   {{- if not .Values.zones }}
   - name: HOLDFAST_ZONE
     valueFrom: { fieldRef: { fieldPath: "metadata.labels['topology.kubernetes.io/zone']" } }
+  {{- end }}
+  {{- range .Values.extraEnv }}
+  - {{ toJson . }}
   {{- end }}
 {{- with .Values.backup.secretName }}
 envFrom: [{ secretRef: { name: {{ quote . }} } }]
@@ -16,59 +22,34 @@ envFrom: [{ secretRef: { name: {{ quote . }} } }]
 volumeMounts:
   - { name: data, mountPath: /data }
   - { name: tmp, mountPath: /tmp }
-  - { name: config, mountPath: /config, readOnly: true }
+  - { name: settings, mountPath: /config, readOnly: true }
   - { name: peer, mountPath: /tls/peer, readOnly: true }
   {{- if include "holdfast.clientSecret" . }}
   - { name: client, mountPath: /tls/client, readOnly: true }
   {{- end }}
 {{- end }}
-{{- $name := include "holdfast.name" . }}
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: {{ $name }}
-  labels: {{- include "holdfast.labels" . | nindent 4 }}
-data:
-  cluster.yaml: |
-    {{- include "holdfast.clusterFile" . | nindent 4 }}
-    tls:
-      peer:
-        certFile: /tls/peer/tls.crt
-        keyFile: /tls/peer/tls.key
-        trustedCaFile: /tls/peer/ca.crt
-        # The CA of an own secret may sign other certificates too.
-        allowedNames: ["host:{{ $name }}-0.{{ include "holdfast.domain" . }}"]
-      {{- if include "holdfast.clientSecret" . }}
-      client: { certFile: /tls/client/tls.crt, keyFile: /tls/client/tls.key }
-      {{- end }}
----
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  name: {{ $name }}
-  labels: {{- include "holdfast.labels" . | nindent 4 }}
-  annotations: { checksum/values: {{ include "holdfast.restartChecksum" . | quote }} }
-spec:
-  serviceName: {{ $name }}-nodes
-  replicas: {{ .Values.nodes }}
-  # No node is ready before a majority runs. An upgrade still restarts one pod at a time.
+
+{{- define "holdfast.statefulSet" }}
+  {{- include "holdfast.addNewDefaults" . }}
+  serviceName: {{ include "holdfast.name" . }}-nodes
+  # No node is ready before a majority runs.
   podManagementPolicy: Parallel
-  # DNS servers commonly keep the old address of a pod for 30 s.
-  minReadySeconds: 35
   persistentVolumeClaimRetentionPolicy: { whenDeleted: Retain, whenScaled: Retain }
   selector:
-    matchLabels: {{- include "holdfast.nodeLabels" . | nindent 6 }}
+    matchLabels: {{- include "holdfast.nodeSelector" . | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "holdfast.nodeLabels" . | nindent 8 }}
-      # New settings restart the pods. A new number of nodes does not.
-      {{- $checksum := print (include "holdfast.settings" .) .Values.zones | sha256sum }}
-      annotations: {{ merge (dict "checksum/settings" $checksum) .Values.podAnnotations | toJson }}
+      labels: {{ include "holdfast.podLabels" (list . "node") }}
+      annotations: {{- merge (dict "holdfast/cluster-file" (include "holdfast.clusterFile" .)) .Values.podAnnotations | toYaml | nindent 8 }}
     spec:
       {{- include "holdfast.pod" . | nindent 6 }}
-      {{- with .Values.serviceAccountName }}
-      serviceAccountName: {{ quote . }}
+      automountServiceAccountToken: false
+      {{- range $field, $value := pick .Values "serviceAccountName" "affinity" "topologySpreadConstraints" }}
+      {{- if $value }}
+      {{ $field }}: {{ toJson $value }}
       {{- end }}
+      {{- end }}
+      {{- if not .Values.topologySpreadConstraints }}
       topologySpreadConstraints:
         {{- range $key, $otherwise := dict "topology.kubernetes.io/zone" "ScheduleAnyway" "kubernetes.io/hostname" "DoNotSchedule" }}
         - topologyKey: {{ $key }}
@@ -76,8 +57,9 @@ spec:
           whenUnsatisfiable: {{ $otherwise }}
           nodeTaintsPolicy: Honor
           labelSelector:
-            matchLabels: {{- include "holdfast.nodeLabels" $ | nindent 14 }}
+            matchLabels: {{- include "holdfast.nodeSelector" $ | nindent 14 }}
         {{- end }}
+      {{- end }}
       {{- with .Values.restore }}
       {{- if .from }}
       initContainers:
@@ -117,9 +99,15 @@ spec:
           lifecycle: { preStop: { sleep: { seconds: 3 } } }
       volumes:
         - { name: tmp, emptyDir: {} }
-        - { name: config, configMap: { name: {{ $name }} } }
+        - name: settings
+          downwardAPI:
+            items: [{ path: cluster.yaml, fieldRef: { fieldPath: "metadata.annotations['holdfast/cluster-file']" } }]
         - name: peer
-          secret: { secretName: {{ .Values.tls.peer.secretName | default (print $name "-peer") | quote }}, defaultMode: 0440 }
+          secret:
+            secretName: {{ include "holdfast.peerSecret" . | quote }}
+            defaultMode: 0440
+            # With this list, the pod waits until the controller has filled the secret.
+            items: [{ key: ca.crt, path: ca.crt }, { key: tls.crt, path: tls.crt }, { key: tls.key, path: tls.key }]
         {{- with include "holdfast.clientSecret" . }}
         - name: client
           secret: { secretName: {{ quote . }}, defaultMode: 0440 }
@@ -132,6 +120,24 @@ spec:
         {{- with .Values.storage.className }}
         storageClassName: {{ quote . }}
         {{- end }}
+{{- end }}
+
+{{- $name := include "holdfast.name" . }}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ $name }}
+  labels: {{- include "holdfast.labels" . | nindent 4 }}
+  annotations:
+    holdfast/nodes: "{{ .Values.nodes }}"
+    holdfast/declaration: {{ include "holdfast.declaration" . }}
+    {{- if include "holdfast.formerFields" . }}
+    holdfast/has-replicas: "true"
+    {{- end }}
+spec:
+  # The controller sets the number of pods, and replaces them.
+  {{- include "holdfast.formerFields" . | default "updateStrategy: { type: OnDelete }" | nindent 2 }}
+  {{- include "holdfast.statefulSet" . }}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -142,4 +148,4 @@ spec:
   # Also with five nodes, because a keyspace may have only three replicas.
   maxUnavailable: 1
   selector:
-    matchLabels: {{- include "holdfast.nodeLabels" . | nindent 6 }}
+    matchLabels: {{- include "holdfast.nodeSelector" . | nindent 6 }}

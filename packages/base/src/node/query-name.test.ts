@@ -1,7 +1,7 @@
 import { isIP } from "node:net";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { inHostsFile, searchedNames } from "./query-name.ts";
+import { inHostsFile, rewrittenName, searchedNames } from "./query-name.ts";
 
 test("the hosts file has aliases, comments and several addresses for a name", () => {
   const text = "10.0.0.1\ta DB\r\n# 10.0.0.2 db\n10.0.0.3 b # db\nnonsense db\n::1 db\n::2 db2";
@@ -48,4 +48,12 @@ test("no text gives an invalid address, or a search without the name itself", ()
       expect(searchedNames(text, "db").filter((name) => !name.startsWith("db."))).toEqual(["db"]);
     }),
   );
+});
+
+test.each([
+  ["Nodes.svc=svc.", "n1.nodes.svc", "n1.svc."],
+  ["nodes.svc=svc.", "other-nodes.svc", undefined],
+  ["", "n1.", undefined],
+])("the rule %j rewrites %s to %s", (rule, name, expected) => {
+  expect(rewrittenName(rule, name)).toBe(expected);
 });

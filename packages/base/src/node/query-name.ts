@@ -34,9 +34,21 @@ export async function queryName(name: string): Promise<readonly LookupAddress[]>
   if (process.platform !== "linux") return lookup(name, { all: true });
   const listed = inHostsFile(await textOf("/etc/hosts"), name);
   if (listed.length > 0) return listed;
+  const rewritten = rewrittenName(process.env["HOLDFAST_DNS_REWRITE"] ?? "", name);
+  const preferred = rewritten === undefined ? [] : await searchDns(rewritten);
+  if (preferred.length > 0) return preferred;
   const isLocal = LOCAL_NAME.test(name) || name === hostname();
   const found = isLocal ? [] : await searchDns(name);
   return found.length > 0 ? found : systemLookups.run(() => lookup(name, { all: true }));
+}
+
+/**
+ * Returns the name to ask DNS for first, by a rule `DOMAIN=OTHER_DOMAIN`; `undefined` if the rule
+ * does not apply. On Kubernetes it leads from a pod to a service, whose address no cache outdates.
+ */
+export function rewrittenName(rule: string, name: string): string | undefined {
+  const [from, to] = rule.toLowerCase().split("=");
+  return from && to && name.endsWith(`.${from}`) ? name.slice(0, -from.length) + to : undefined;
 }
 
 /** Returns the addresses that a text in the format hosts(5) has for a name in lower case. */

@@ -66,27 +66,10 @@ export function authEnable(
     throw new UsageError(
       "--add-root needs the password of root: add --user root, or set HOLDFAST_USER and HOLDFAST_PASSWORD",
     );
-  return withAuth(terminal, options, (auth, call) =>
-    enable(auth, call, addRoot ? password : undefined),
-  );
-}
-
-async function enable(auth: AuthEndpoint, call: Call, password?: string): Promise<string> {
-  const { enabled } = await auth.status(call);
-  let hasRoot = !enabled && (await auth.users(call)).includes(ROOT);
-  if (!enabled && password !== undefined) {
-    // Anybody could have created this user while authentication was off.
-    await (hasRoot
-      ? auth.changePassword(ROOT, password, call)
-      : auth.addUser(ROOT, password, call));
-    hasRoot = true;
-  }
-  if (hasRoot && !(await auth.rolesOf(ROOT, call)).includes(ROOT)) {
-    if (!(await auth.roles(call)).includes(ROOT)) await auth.addRole(ROOT, call);
-    await auth.grantRole(ROOT, ROOT, call);
-  }
-  await auth.enable(call);
-  return "authentication is on";
+  return withAuth(terminal, options, async (auth, call) => {
+    await auth.enableWithRoot(addRoot ? password : undefined, call);
+    return "authentication is on";
+  });
 }
 
 /** Adds a user. As in etcdctl, the argument may be `NAME:PASSWORD`. */

@@ -74,6 +74,7 @@ async function isNeeded(
   const resolved = resolveNodeConfig({
     config: await loadClusterConfig(config),
     nodeId: firstStart,
+    env: terminal.env,
   });
   const reason = (await isEmptyDirectory(resolved.node.data))
     ? await awaitFounding(resolved, (reasons) => write(terminal.err, `waiting: ${reasons}\n`))

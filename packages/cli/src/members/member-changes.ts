@@ -14,11 +14,12 @@ import {
   type MemberStep,
   nextMemberStep,
   planMembers,
+  takeMemberStep,
   type WantedNode,
 } from "@holdfast/client/core";
 import { UsageError } from "../usage-error.ts";
 import { foreignAddresses } from "../with-client.ts";
-import { findMember, nameOf } from "./find-member.ts";
+import { nameOf } from "./find-member.ts";
 import { NODES_WAIT_MS, NodesNotReadyError } from "./safe-to-stop.ts";
 
 const POLL_MS = 250;
@@ -135,7 +136,10 @@ export class MemberChanges implements Disposable {
         `the cluster has changed, and the plan lacks the step "${text}": repeat the command for a new plan`,
       );
     }
-    await this.#take(next, state.members);
+    const keyspaces = this.#keyspacesAt(this.#admin);
+    if (next.kind === "remove") await this.#addEndpoints(state.members);
+    const clients = { admin: this.#admin, keyspaces };
+    await takeMemberStep(next, state, clients, { timeoutMs: this.#timeoutMs });
     return { line: `${next.kind === "drain" ? "begun" : "done"}: ${text}`, isCopying: false };
   }
 
@@ -144,25 +148,6 @@ export class MemberChanges implements Disposable {
     const members = await admin.members({ timeoutMs: this.#timeoutMs });
     const placement = await this.#keyspacesAt(admin).placement();
     return { ...placement, members: members.map((each) => ({ ...each, name: nameOf(each) })) };
-  }
-
-  async #take(step: MemberStep, members: readonly ClusterMember[]): Promise<unknown> {
-    if (step.kind === "remove") await this.#addEndpoints(members);
-    const admin = this.#admin;
-    const call = { timeoutMs: this.#timeoutMs };
-    const idOf = (name: string): number => findMember(members, name).id;
-    switch (step.kind) {
-      case "add":
-        return await admin.change({ ...step, learner: true }, call);
-      case "set-voters":
-        return await admin.change({ kind: "set-voters", ids: step.names.map(idOf) }, call);
-      case "remove":
-        return await admin.change({ kind: "remove", id: idOf(step.name) }, call);
-      default:
-        return this.#keyspacesAt(admin).drain(step.name, {
-          undo: step.kind === "undrain",
-        });
-    }
   }
 
   /** The plan may remove all nodes whose addresses the operator has given. */

@@ -170,6 +170,7 @@ function addServe({ program, terminal, action }: Context): void {
     .option("--listen-peer <address>", "address to listen on for the other nodes")
     .option("--data <directory>", "data directory, instead of the one in the file")
     .option("--zone <name>", "zone, instead of the one in the file")
+    .option("--cluster-size <n>", "use only this node and the first n nodes of the file")
     .option("--heartbeat-ms <n>", "instead of the value in the file; must be the same on all nodes")
     .option(
       "--election-timeout-ms <n>",

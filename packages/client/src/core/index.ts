@@ -24,6 +24,7 @@ export {
   type MemberStep,
   nextMemberStep,
   planMembers,
+  takeMemberStep,
   type WantedNode,
 } from "./member-plan.ts";
 export type { Namespace } from "./namespace.ts";

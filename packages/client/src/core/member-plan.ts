@@ -1,6 +1,6 @@
 import { clusterSafety, LEARNERS_MAX } from "@holdfast/protocol/runtime";
-import type { ClusterMember } from "./cluster-admin.ts";
-import type { KeyspaceDescription } from "./keyspaces.ts";
+import type { AdminNode, ClusterMember } from "./cluster-admin.ts";
+import type { KeyspaceDescription, Keyspaces } from "./keyspaces.ts";
 import { RequestError, refused } from "./request-error.ts";
 
 /** A node of a cluster file. */
@@ -99,6 +99,33 @@ export function nextMemberStep(
   const [step] = planMembers(wanted, state);
   const reason = step === undefined ? whyUnfinished(wanted, state) : whyUnsafe(step, state);
   return reason === undefined ? (step ?? { kind: "done" }) : { kind: "wait", reason };
+}
+
+/**
+ * Sends the request of a step that {@link nextMemberStep} has returned for this state.
+ *
+ * @throws RequestError with the leader's refusal
+ */
+export function takeMemberStep(
+  step: MemberStep,
+  { members }: MemberState,
+  {
+    admin,
+    keyspaces,
+  }: { readonly admin: Pick<AdminNode, "change">; readonly keyspaces: Keyspaces },
+  call: { readonly timeoutMs: number },
+): Promise<unknown> {
+  const idOf = (node: string): number => members.find(({ name }) => name === node)?.id ?? 0;
+  switch (step.kind) {
+    case "add":
+      return admin.change({ ...step, learner: true }, call);
+    case "set-voters":
+      return admin.change({ kind: "set-voters", ids: step.names.map(idOf) }, call);
+    case "remove":
+      return admin.change({ kind: "remove", id: idOf(step.name) }, call);
+    default:
+      return keyspaces.drain(step.name, { undo: step.kind === "undrain" });
+  }
 }
 
 /** Describes a step for operators. */

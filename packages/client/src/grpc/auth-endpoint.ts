@@ -72,6 +72,27 @@ export class AuthEndpoint {
     await this.#ask("AuthEnable", {}, call);
   }
 
+  /**
+   * Gives the user `root` the role `root`, and turns authentication on. With a password, it first
+   * adds that user, unless authentication is on already. A caller may repeat it after any failure.
+   */
+  async enableWithRoot(password: string | undefined, call: EndpointCall): Promise<void> {
+    const { enabled } = await this.status(call);
+    let hasRoot = !enabled && (await this.users(call)).includes("root");
+    if (!enabled && password !== undefined) {
+      // Anybody could have created this user while authentication was off.
+      await (hasRoot
+        ? this.changePassword("root", password, call)
+        : this.addUser("root", password, call));
+      hasRoot = true;
+    }
+    if (hasRoot && !(await this.rolesOf("root", call)).includes("root")) {
+      if (!(await this.roles(call)).includes("root")) await this.addRole("root", call);
+      await this.grantRole("root", "root", call);
+    }
+    await this.enable(call);
+  }
+
   async disable(call: EndpointCall): Promise<void> {
     await this.#ask("AuthDisable", {}, call);
   }

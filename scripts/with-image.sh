@@ -1,25 +1,21 @@
 #!/usr/bin/env bash
-# test-deployment.sh [ARGUMENTS OF VITEST]
-# Builds the image from packed/, and runs the tests of the image and the chart. Needs root, but no
+# with-image.sh COMMAND...
+# Builds the image from packed/, and runs a command whose podman has it. Needs root, but no
 # registry. All processes, mounts, bridges and firewall rules end with the namespaces of this script.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 if [ $$ -ne 1 ]; then
-  for tool in podman podman-compose helm kube-apiserver kube-controller-manager etcdctl promtool chromium rclone; do
-    command -v $tool >/dev/null || { echo "$tool is missing: run npm run install:tools -- --help" >&2; exit 1; }
-  done
+  command -v podman >/dev/null || { echo "podman is missing: run npm run install:tools -- podman" >&2; exit 1; }
   work=$(mktemp -d)
   trap 'rm -rf "$work"' EXIT
   chmod 755 "$work"
-  TMPDIR=$work unshare --net --pid --fork --kill-child --mount-proc bash scripts/test-deployment.sh "$@"
+  TMPDIR=$work unshare --net --pid --fork --kill-child --mount-proc bash scripts/with-image.sh "$@"
   exit
 fi
 
 ip link set lo up
-# The tests answer the names of pods at this address.
-ip address add 10.89.255.53/32 dev lo
-echo "nameserver 10.89.255.53" >"$TMPDIR/resolv.conf"
+echo "nameserver 127.0.0.1" >"$TMPDIR/resolv.conf"
 mount -t tmpfs tmpfs /run
 mount -t tmpfs tmpfs /dev/shm
 resolver=$(readlink -m /etc/resolv.conf)
@@ -60,7 +56,7 @@ ln -s /npm/bin/npm-cli.js "$base/usr/bin/npm"
 tar -C "$base" -cf "$base.tar" .
 podman import --quiet --change 'ENV PATH=/usr/local/bin:/usr/bin' --change 'ENV npm_config_offline=true' "$base.tar" base
 podman build --quiet --format docker --network none --pull-never --layers=false --build-arg BASE=localhost/base \
-  --tag "holdfast:$(node -p 'require("./packages/holdfast/package.json").version')" \
+  --tag holdfast:latest --tag "holdfast:$(node -p 'require("./packages/holdfast/package.json").version')" \
   --file cluster-configs/container/Containerfile packed
 
-TESTS=release node_modules/.bin/vitest run --config test/vitest.config.ts --project deploy "$@"
+"$@"

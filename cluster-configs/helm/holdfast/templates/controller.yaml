@@ -1,0 +1,99 @@
+{{- include "holdfast.addNewDefaults" . }}
+{{- $name := include "holdfast.name" . }}
+{{- $metadata := dict "name" (print $name "-controller") "labels" (include "holdfast.labels" . | fromYaml) | toJson }}
+# The controller records here how many nodes may have data.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $name }}-state
+  labels: {{- include "holdfast.labels" . | nindent 4 }}
+  annotations: {{ include "holdfast.kept" . }}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {{ $metadata }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {{ $metadata }}
+rules:
+  - apiGroups: [apps]
+    resources: [statefulsets]
+    resourceNames: [{{ $name }}]
+    verbs: [get{{ if include "holdfast.formerFields" . | contains "RollingUpdate" }}, patch{{ end }}]
+  - { apiGroups: [apps], resources: [statefulsets/scale, statefulsets/status], resourceNames: [{{ $name }}], verbs: [patch] }
+  - { apiGroups: [""], resources: [pods], verbs: [list] }
+  - { apiGroups: [""], resources: [pods], resourceNames: {{ include "holdfast.nodeNames" . }}, verbs: [delete] }
+  - { apiGroups: [""], resources: [pods/eviction], resourceNames: {{ include "holdfast.nodeNames" . }}, verbs: [create] }
+  - { apiGroups: [""], resources: [configmaps], resourceNames: [{{ $name }}-state], verbs: [get, patch] }
+  - { apiGroups: [""], resources: [secrets], resourceNames: [{{ $name }}-peers], verbs: [get, patch] }
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: [{{ .Values.tls.peer.secretName | default (print $name "-peer") | quote }}]
+    verbs: [get]
+  - { apiGroups: [""], resources: [events], verbs: [create] }
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {{ $metadata }}
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }}-controller }
+subjects: [{ kind: ServiceAccount, name: {{ $name }}-controller, namespace: {{ quote .Release.Namespace }} }]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {{ $metadata }}
+spec:
+  # The former controller stays until the new one is ready, in case Kubernetes refuses the StatefulSet.
+  strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }
+  # A restore may take hours.
+  progressDeadlineSeconds: 86400
+  revisionHistoryLimit: 1
+  selector:
+    matchLabels:
+      {{- include "holdfast.selector" . | nindent 6 }}
+      app.kubernetes.io/component: controller
+  template:
+    metadata:
+      labels: {{ include "holdfast.podLabels" (list . "controller") }}
+      annotations:
+        holdfast/declaration: {{ include "holdfast.declaration" . }}
+        {{- range $key, $value := .Values.controller.podAnnotations }}
+        {{ quote $key }}: {{ quote $value }}
+        {{- end }}
+    spec:
+      {{- include "holdfast.pod" . | nindent 6 }}
+      serviceAccountName: {{ $name }}-controller
+      {{- with .Values.controller.affinity }}
+      affinity: {{ toJson . }}
+      {{- end }}
+      containers:
+        - name: controller
+          {{- include "holdfast.container" . | nindent 10 }}
+          command: [holdfast-controller, {{ $name }}, {{ include "holdfast.declaration" . }}]
+          resources: {{ toJson .Values.controller.resources }}
+          env:
+            - { name: GRPC_VERBOSITY, value: NONE }
+            {{- include "holdfast.access" . | nindent 12 }}
+            {{- range .Values.controller.extraEnv }}
+            - {{ toJson . }}
+            {{- end }}
+          # The controller is ready while the cluster is as declared, so `helm --wait` waits for that.
+          readinessProbe: { httpGet: { port: 2382 }, periodSeconds: 1, failureThreshold: 1 }
+          {{- $secrets := list }}
+          {{- with include "holdfast.clientSecret" . }}
+          {{- $secrets = append $secrets (dict "volume" "client" "name" . "key" "ca.crt" "path" "/tls/client/ca.crt") }}
+          {{- end }}
+          {{- with .Values.rootPassword.secretName }}
+          {{- $secrets = append $secrets (dict "volume" "root" "name" . "key" $.Values.rootPassword.key "path" "/root-password/password") }}
+          {{- end }}
+      {{- with $secrets }}
+          volumeMounts:
+            {{- range . }}
+            - { name: {{ .volume }}, mountPath: {{ dir .path }}, readOnly: true }
+            {{- end }}
+      volumes:
+        {{- range . }}
+        - name: {{ .volume }}
+          secret: { secretName: {{ quote .name }}, items: [{ key: {{ quote .key }}, path: {{ base .path }} }] }
+        {{- end }}
+      {{- end }}

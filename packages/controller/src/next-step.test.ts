@@ -1,0 +1,96 @@
+import type { MemberState } from "@holdfast/client/core";
+import { expect, test } from "vitest";
+import { LEADERLESS_MS_MAX, nextStep, type Observation, type ObservedPod } from "./next-step.ts";
+
+const NAMES = [..."abcdefg"];
+const OUTDATED = { isOutdated: true };
+const DOWN = { phase: "down", node: "silent" } as const;
+const EMPTY = { phase: "running", node: "uninitialized" } as const;
+
+/** A working cluster that `c` leads, with one pod for each argument. */
+function observed(
+  ...pods: readonly Partial<ObservedPod>[]
+): Observation & { cluster: MemberState } {
+  const size = pods.length;
+  const names = NAMES.slice(0, size);
+  const voter = { isStarted: true, isLearner: false, becomesVoter: false, isConnected: true };
+  const ready = { phase: "ready", node: "confirmed", isOutdated: false } as const;
+  return {
+    nodes: NAMES.map((id) => ({ id, peer: id, role: "voter" })),
+    declaredSize: size,
+    size,
+    replicas: size,
+    isFounded: true,
+    lacksAuthentication: false,
+    leaderlessMs: 0,
+    pods: names.map((name, at) => ({ ...ready, name, isLeader: name === "c", ...pods[at] })),
+    cluster: {
+      members: names.map((name, id) => ({ ...voter, id, name, peerAddress: name })),
+      keyspaces: [],
+      drainedNodes: [],
+    },
+  };
+}
+
+const waits = (reason: string) => ({ kind: "wait", reason: expect.stringContaining(reason) });
+
+test.each<[string, readonly Partial<ObservedPod>[], object]>([
+  ["nothing to do", [{}, {}, {}], { kind: "done" }],
+  ["the leader last", [OUTDATED, {}, OUTDATED], { kind: "evict-pod", name: "a" }],
+  ["a single node", [OUTDATED], { kind: "evict-pod", name: "a" }],
+  [
+    "a broken pod first",
+    [{ ...OUTDATED, ...DOWN }, OUTDATED, {}],
+    { kind: "delete-pod", name: "a" },
+  ],
+  ["no second pod after a bad one", [DOWN, OUTDATED, {}, {}, {}], waits("a is not ready")],
+  ["one at a time", [{ phase: "terminating" }, OUTDATED, {}], waits("a stops")],
+  ["an outdated probe", [{ node: "silent" }, OUTDATED, {}], waits("a is not ready")],
+  ["a full disk", [{ problem: "NOSPACE" }, OUTDATED, {}], waits("NOSPACE")],
+  ["a needed pod that is not ready", [DOWN, { ...OUTDATED, phase: "running" }, {}], waits("b is")],
+  ["a restore", [{ ...OUTDATED, ...DOWN, phase: "initializing" }, {}, {}], waits("initializing")],
+  ["a pod that could not return", [{ ...OUTDATED, restartProblem: "no key" }], waits("no key")],
+])("the replacement of pods: %s", (_name, pods, step) => {
+  expect(nextStep(observed(...pods))).toEqual(step);
+});
+
+test("a pod stays while a named keyspace needs it", () => {
+  const seen = observed(OUTDATED, {}, {});
+  const nodes = NAMES.slice(0, 3);
+  const replica = { role: "follower", zone: undefined, problem: undefined } as const;
+  const members = nodes.map((node) => ({ ...replica, node, isBehind: node === "b" }));
+  const keyspaces = [{ name: "shop", replicas: 3, quorum: 2, nodes, members }];
+
+  expect(nextStep({ ...seen, cluster: { ...seen.cluster, keyspaces } })).toEqual(
+    waits("writes to shop would stop without a"),
+  );
+});
+
+test("a running pod gets new settings only after a long time without a leader", () => {
+  const pod = { ...OUTDATED, phase: "running", node: "unconfirmed" } as const;
+  const seen = { ...observed(pod, DOWN, DOWN), cluster: undefined };
+
+  expect(nextStep(seen)).toEqual(waits("no quorum"));
+  expect(nextStep({ ...seen, leaderlessMs: LEADERLESS_MS_MAX }).kind).toBe("delete-pod");
+});
+
+test.each<[string, Partial<Observation>, object]>([
+  ["pods come before members", { declaredSize: 5 }, { size: 5, replicas: 5 }],
+  ["members leave before pods", { declaredSize: 1 }, { kind: "set-voters" }],
+  ["pods without members stop", { size: 5, replicas: 5 }, { size: 3, replicas: 3 }],
+  ["only a quorum allows fewer pods", { declaredSize: 1, cluster: undefined }, { kind: "wait" }],
+  [
+    "kubectl scale is undone",
+    { declaredSize: 1, replicas: 1, cluster: undefined },
+    { replicas: 3 },
+  ],
+])("the size: %s", (_name, changes, step) => {
+  expect(nextStep({ ...observed({}, {}, {}), ...changes })).toMatchObject(step);
+});
+
+test("an empty node founds a smaller cluster only if there never was one", () => {
+  const seen = { ...observed(EMPTY, DOWN, DOWN), cluster: undefined, declaredSize: 1 };
+
+  expect(nextStep(seen).kind).toBe("wait");
+  expect(nextStep({ ...seen, isFounded: false })).toEqual({ kind: "resize", size: 1, replicas: 0 });
+});

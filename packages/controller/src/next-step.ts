@@ -1,0 +1,173 @@
+import { clusterSafety, type KeyspaceCopies, type Millis } from "@holdfast/base";
+import {
+  type MemberState,
+  type MemberStep,
+  nextMemberStep,
+  planMembers,
+  type WantedNode,
+} from "@holdfast/client/core";
+import type { phaseOf } from "./kubernetes-objects.ts";
+
+/** After this long without a leader, new settings may be the repair, in ms. */
+export const LEADERLESS_MS_MAX: number = 30_000;
+
+/** A pod, and what its node has responded. */
+export interface ObservedPod {
+  readonly name: string;
+  readonly phase: ReturnType<typeof phaseOf>;
+  /** Whether the StatefulSet has another template. */
+  readonly isOutdated: boolean;
+  /** `confirmed`: the node has just made a linearizable read. */
+  readonly node: "silent" | "uninitialized" | "unconfirmed" | "confirmed";
+  readonly isLeader: boolean;
+  /** Why the cluster cannot count on it, if known. */
+  readonly problem?: string | undefined;
+  /** Why its node would not work after a restart. */
+  readonly restartProblem?: string | undefined;
+}
+
+/** The declared and the actual state. */
+export interface Observation {
+  /** All nodes that the cluster can have, in the order of their pods. */
+  readonly nodes: readonly WantedNode[];
+  readonly declaredSize: number;
+  /** The number of nodes that may have data. */
+  readonly size: number;
+  readonly replicas: number;
+  /** Whether a controller has ever seen a member. */
+  readonly isFounded: boolean;
+  readonly pods: readonly ObservedPod[];
+  /** `undefined` unless a quorum has confirmed it. */
+  readonly cluster: MemberState | undefined;
+  readonly lacksAuthentication: boolean;
+  /** For how long no pod has been ready or the leader. */
+  readonly leaderlessMs: Millis;
+}
+
+export type Step =
+  | MemberStep
+  | { readonly kind: "resize"; readonly size: number; readonly replicas: number }
+  | { readonly kind: "enable-authentication" }
+  | { readonly kind: "delete-pod" | "evict-pod"; readonly name: string }
+  | { readonly kind: "wait"; readonly reason: string }
+  | { readonly kind: "done" };
+
+/**
+ * Returns the next safe step towards the declared state.
+ *
+ * @throws RequestError if `planMembers` refuses the declared size
+ */
+export function nextStep(seen: Observation): Step {
+  const { cluster, pods } = seen;
+  const repair = resize(seen) ?? replaceBrokenPod(seen);
+  if (repair !== undefined) return repair;
+  if (cluster === undefined) return wait("no quorum responds", ...podProblems(seen));
+  if (seen.lacksAuthentication) return { kind: "enable-authentication" };
+  // The leader still counts on a node that is about to stop.
+  const stopping = pods.find(({ phase }) => phase === "terminating");
+  if (stopping !== undefined) return wait(`${stopping.name} stops`);
+
+  const wanted = seen.nodes.slice(0, seen.declaredSize);
+  const step = nextMemberStep(wanted, cluster);
+  if (step.kind !== "wait" && step.kind !== "done") return step;
+  const problems = podProblems(seen);
+  if (problems.length > 0) return wait(...problems);
+  return planMembers(wanted, cluster).length > 0 ? step : (replaceReadyPod(seen, cluster) ?? step);
+}
+
+function resize(seen: Observation): Step | undefined {
+  const { nodes, declaredSize, cluster, pods } = seen;
+  // The running nodes wait for the former number, so all must start again.
+  if (declaredSize < seen.size && cannotBeFounded(seen))
+    return { kind: "resize", size: declaredSize, replicas: 0 };
+  if (!seen.isFounded && seen.replicas === 0 && pods.length > 0) return wait("the pods stop");
+  const needed =
+    cluster === undefined
+      ? seen.size
+      : 1 + nodes.findLastIndex(({ id }) => cluster.members.some(({ name }) => name === id));
+  const size = Math.max(declaredSize, needed);
+  if (size === seen.size && size === seen.replicas) return undefined;
+  return { kind: "resize", size, replicas: size };
+}
+
+function cannotBeFounded({ isFounded, pods, size }: Observation): boolean {
+  const started = pods.filter(({ phase }) => phase !== "down");
+  return (
+    !isFounded &&
+    started.length > 0 &&
+    started.length < size &&
+    started.every(({ node }) => node === "uninitialized")
+  );
+}
+
+/** An initializing pod stays, because it may be restoring a backup. */
+function replaceBrokenPod({ pods, cluster, leaderlessMs }: Observation): Step | undefined {
+  const outdated = pods.filter(({ isOutdated }) => isOutdated);
+  const canStop = ({ name, node }: ObservedPod): boolean => {
+    if (node === "uninitialized") return true;
+    if (cluster === undefined) return leaderlessMs >= LEADERLESS_MS_MAX;
+    return keyspacesThatNeed(name, cluster, pods).length === 0;
+  };
+  const pod =
+    outdated.find(({ phase, node }) => phase === "down" && node === "silent") ??
+    outdated.find((one) => one.phase === "running" && canStop(one));
+  return pod && { kind: "delete-pod", name: pod.name };
+}
+
+function replaceReadyPod({ pods }: Observation, cluster: MemberState): Step | undefined {
+  const outdated = pods.filter(({ isOutdated }) => isOutdated);
+  // Each transfer of the leadership delays writes.
+  const pod = outdated.findLast(({ isLeader }) => !isLeader) ?? outdated[0];
+  if (pod === undefined) return undefined;
+  const { name, restartProblem } = pod;
+  if (restartProblem) return wait(`${name} would not work after a restart: ${restartProblem}`);
+  const needing = keyspacesThatNeed(name, cluster, pods);
+  if (needing.length === 0) return { kind: "evict-pod", name };
+  return wait(`writes to ${needing.join(", ")} would stop without ${name}`);
+}
+
+function keyspacesThatNeed(
+  node: string,
+  { members, keyspaces }: MemberState,
+  pods: readonly ObservedPod[],
+): readonly string[] {
+  const working = pods.filter(works).map(({ name }) => name);
+  // During a joint change, each half needs its own majority.
+  const halves = ["old", "new"].map((otherHalf): KeyspaceCopies => {
+    const voters = members.filter(({ isLearner, becomesVoter, jointHalf }) =>
+      jointHalf === undefined ? !isLearner && !becomesVoter : jointHalf !== otherHalf,
+    );
+    return {
+      name: "default",
+      quorum: Math.floor(voters.length / 2) + 1,
+      members: voters.map(({ name, isConnected }) => ({
+        node: name,
+        role: isConnected ? "follower" : "unreachable",
+      })),
+    };
+  });
+  const replicated = [...halves, ...keyspaces]
+    // A keyspace with one replica can never spare it, so it pauses during an upgrade.
+    .filter((keyspace) => keyspace.members.length > 1)
+    .map((keyspace) => ({
+      ...keyspace,
+      members: keyspace.members.filter((one) => one.node === node || working.includes(one.node)),
+    }));
+  return [...new Set(clusterSafety(replicated).of(node).processNeededBy)];
+}
+
+function works({ phase, node, problem }: ObservedPod): boolean {
+  return phase === "ready" && node === "confirmed" && problem === undefined;
+}
+
+function podProblems({ nodes, size, pods }: Observation): readonly string[] {
+  return nodes.slice(0, size).flatMap(({ id }) => {
+    const pod = pods.find(({ name }) => name === id);
+    if (pod === undefined) return `${id} has no pod`;
+    return works(pod) ? [] : `${id} is not ready (${pod.problem ?? pod.phase})`;
+  });
+}
+
+function wait(...reasons: readonly string[]): Step {
+  return { kind: "wait", reason: reasons.join("; ") };
+}

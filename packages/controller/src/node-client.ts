@@ -1,0 +1,67 @@
+import { messageOf } from "@holdfast/base";
+import {
+  AdminEndpoint,
+  AuthEndpoint,
+  type ClusterMember,
+  EtcdEndpoint,
+  GrpcKeyspaces,
+  NodeAccess,
+} from "@holdfast/client";
+import type { ObservedPod } from "./next-step.ts";
+
+/** The timeout of a request to a node, in ms. */
+const REQUEST_MS = 2_000;
+export const CALL: { readonly timeoutMs: number } = { timeoutMs: REQUEST_MS };
+
+export interface NodeReport extends Omit<ObservedPod, "name" | "phase" | "isOutdated"> {
+  /** What a quorum has confirmed. */
+  readonly confirmed?: { readonly clusterId: number; readonly members: readonly ClusterMember[] };
+}
+
+/** The connections to one node. They stay open, because each new client would log in again. */
+export class NodeClient implements Disposable {
+  readonly admin: AdminEndpoint;
+  readonly auth: AuthEndpoint;
+  readonly keyspaces: GrpcKeyspaces;
+  readonly #etcd: EtcdEndpoint;
+
+  /** Without `ca` the client uses no TLS, and without `password` it does not log in as root. */
+  constructor(address: string, ca: string | undefined, password: string | undefined) {
+    const tls = ca !== undefined && { ca };
+    const access = new NodeAccess({ tls, keyspace: false, user: password && "root", password });
+    this.admin = new AdminEndpoint(address, access);
+    this.auth = new AuthEndpoint(address, access);
+    this.keyspaces = new GrpcKeyspaces({ addresses: () => [address] }, REQUEST_MS, access);
+    this.#etcd = new EtcdEndpoint(address, access);
+  }
+
+  /** Never rejects. */
+  async report(): Promise<NodeReport> {
+    const status = await this.#etcd
+      .status(CALL)
+      .catch((failure: unknown) => ({ kind: "down", reason: messageOf(failure) }) as const);
+    if (status.kind === "down") return { node: "silent", isLeader: false, problem: status.reason };
+    const { isLeader, memberId, clusterId, errors } = status;
+    if (memberId === 0) return { node: "uninitialized", isLeader, problem: "it has not joined" };
+    try {
+      const [members, { restartProblems }] = await Promise.all([
+        this.admin.members(CALL),
+        this.admin.describe(CALL),
+      ]);
+      return {
+        node: "confirmed",
+        isLeader,
+        // A node with a full disk cannot stand in for one that restarts.
+        problem: errors.find((error) => error.startsWith("NOSPACE")),
+        restartProblem: restartProblems[0],
+        confirmed: { clusterId, members },
+      };
+    } catch (failure) {
+      return { node: "unconfirmed", isLeader, problem: messageOf(failure) };
+    }
+  }
+
+  [Symbol.dispose](): void {
+    for (const endpoint of [this.admin, this.auth, this.#etcd]) endpoint.close();
+  }
+}

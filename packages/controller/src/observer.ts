@@ -1,0 +1,128 @@
+import { readFile } from "node:fs/promises";
+import type { NodeConfig } from "@holdfast/config";
+import { kubernetes } from "./kubernetes-api.ts";
+import {
+  type DataObject,
+  type Pod,
+  phaseOf,
+  type StatefulSet,
+  secretOf,
+  whyDown,
+} from "./kubernetes-objects.ts";
+import type { Observation } from "./next-step.ts";
+import { CALL, NodeClient } from "./node-client.ts";
+
+/** The chart mounts these files from the declared secrets. */
+const CLIENT_CA = "/tls/client/ca.crt";
+const ROOT_PASSWORD = "/root-password/password";
+
+/** The objects of a release at one time. */
+export interface Release {
+  readonly set: StatefulSet;
+  readonly pods: readonly Pod[];
+  /** The nodes of the declared cluster file. */
+  readonly nodes: readonly NodeConfig[];
+}
+
+export interface Observed {
+  readonly seen: Observation;
+  /** The config map `NAME-state`. */
+  readonly state: DataObject;
+  /** The node that has confirmed `seen.cluster`. */
+  readonly client: NodeClient | undefined;
+  readonly password: string | undefined;
+}
+
+/** Asks all nodes for their state. */
+export class Observer {
+  /** By address and credentials. */
+  readonly #clients = new Map<string, NodeClient>();
+  #servedAt = performance.now();
+
+  /** Call this when the controller skips a round. */
+  pause(): void {
+    this.#servedAt = performance.now();
+  }
+
+  /** @throws Error if the API server fails, or the nodes belong to several clusters */
+  async observe(release: Release): Promise<Observed> {
+    const { set, nodes } = release;
+    const declaredSize = Number(set.metadata.annotations?.["holdfast/nodes"]);
+    if (nodes[declaredSize - 1] === undefined)
+      throw new Error(`the annotation holdfast/nodes must be a number from 1 to ${nodes.length}`);
+    const password = await readFile(ROOT_PASSWORD, "utf8").catch(() => undefined);
+    const before = await readState(set, declaredSize);
+    const pods = await this.#askPods(release, before, password);
+    const hasMember = pods.some(({ node }) => node === "confirmed" || node === "unconfirmed");
+    const state = await updateState(before, hasMember ? { founded: "true" } : {});
+    if (new Set(pods.flatMap(({ confirmed }) => confirmed?.clusterId ?? [])).size > 1)
+      throw new Error("the pods belong to different clusters: check their volumes");
+    if (pods.some(({ phase, isLeader }) => phase === "ready" || isLeader)) this.pause();
+    const working = pods.filter(({ confirmed }) => confirmed);
+    const { client, confirmed } = working.find(({ isLeader }) => isLeader) ?? working[0] ?? {};
+    const seen: Observation = {
+      nodes,
+      declaredSize,
+      size: Number(state.data?.["size"]),
+      replicas: set.spec.replicas,
+      isFounded: state.data?.["founded"] === "true",
+      pods,
+      cluster: client && confirmed && { ...confirmed, ...(await client.keyspaces.placement()) },
+      lacksAuthentication: Boolean(password && client && !(await client.auth.status(CALL)).enabled),
+      leaderlessMs: performance.now() - this.#servedAt,
+    };
+    return { seen, state, client, password };
+  }
+
+  async #askPods({ set, pods, nodes }: Release, state: DataObject, password: string | undefined) {
+    const unused = new Set(this.#clients.keys());
+    const asked = pods.map(async (pod) => {
+      const { name, uid, labels } = pod.metadata;
+      const address = nodes.find(({ id }) => id === name)?.client ?? "";
+      const secret = secretOf(pod, "client");
+      const ca = secret && (state.data?.[`ca.${secret}`] ?? "");
+      const key = JSON.stringify([uid, ca, password]);
+      const client = this.#clients.get(key) ?? new NodeClient(address, ca, password);
+      this.#clients.set(key, client);
+      unused.delete(key);
+      const phase = phaseOf(pod);
+      const report = await client.report();
+      const isOutdated = labels?.["controller-revision-hash"] !== set.status.updateRevision;
+      const problem = phase === "running" || phase === "ready" ? report.problem : whyDown(pod);
+      // Other secrets may be the repair of invalid certificates.
+      const keepsSecrets = (["client", "peer"] as const).every(
+        (port) => secretOf(pod, port) === secretOf(set.spec.template, port),
+      );
+      const restartProblem = keepsSecrets ? report.restartProblem : undefined;
+      return { ...report, name, phase, isOutdated, problem, restartProblem, client };
+    });
+    for (const key of unused) {
+      this.#clients.get(key)?.[Symbol.dispose]();
+      this.#clients.delete(key);
+    }
+    return await Promise.all(asked);
+  }
+}
+
+/** Also records the clients' CA: the next controller needs it for the pods that it replaces. */
+async function readState(set: StatefulSet, declaredSize: number): Promise<DataObject> {
+  const state = await kubernetes<DataObject>("get", `configmaps/${set.metadata.name}-state`);
+  const { replicas, template } = set.spec;
+  const secret = secretOf(template, "client");
+  return updateState(state, {
+    size: String(Math.max(replicas, declaredSize)),
+    founded: String(replicas > 1),
+    ...state.data,
+    ...(secret && { [`ca.${secret}`]: await readFile(CLIENT_CA, "utf8") }),
+  });
+}
+
+/** @throws KubernetesError if the config map has changed since it was read */
+export async function updateState(
+  state: DataObject,
+  data: Readonly<Record<string, string>>,
+): Promise<DataObject> {
+  if (Object.entries(data).every(([key, value]) => state.data?.[key] === value)) return state;
+  const { name, resourceVersion } = state.metadata;
+  return await kubernetes("merge", `configmaps/${name}`, { metadata: { resourceVersion }, data });
+}

@@ -1,0 +1,47 @@
+import { connect } from "node:http2";
+import { lookUpName } from "@holdfast/base/node";
+import { createAuthority, issueCertificate } from "@holdfast/certificates/create";
+import { KubernetesError, kubernetes } from "./kubernetes-api.ts";
+import type { DataObject } from "./kubernetes-objects.ts";
+import { CALL } from "./node-client.ts";
+
+const VALID_MS = 3650 * 86_400_000;
+
+/**
+ * Gives the empty secret `NAME-peers` a certificate for `hosts`: that of chart 0.2.0, or a new one.
+ * The key of the CA is not stored, so nobody can create another certificate of a peer.
+ */
+export async function fillPeerSecret(name: string, hosts: readonly string[]): Promise<void> {
+  const path = `secrets/${name}-peers`;
+  const { metadata, data } = await kubernetes<DataObject>("get", path);
+  if (data !== undefined) return;
+  const content = await kubernetes<DataObject>("get", `secrets/${name}-peer`).then(
+    (former) => ({ data: former.data }),
+    async (failure: unknown) => {
+      if (!(failure instanceof KubernetesError && failure.status === 404)) throw failure;
+      const notAfter = new Date(Date.now() + VALID_MS);
+      const ca = await createAuthority({ name: `${name} peers`, notAfter });
+      const { certificate, key } = await issueCertificate(ca, { name, hosts, notAfter });
+      return { stringData: { "ca.crt": ca.certificate, "tls.crt": certificate, "tls.key": key } };
+    },
+  );
+  const { resourceVersion } = metadata;
+  await kubernetes("merge", path, { metadata: { resourceVersion }, ...content });
+}
+
+/** Returns why a node with this secret could not connect to the peer port at `address`. */
+export async function whyNoPeer(secret: string, address: string): Promise<string | undefined> {
+  const { data = {} } = await kubernetes<DataObject>("get", `secrets/${secret}`);
+  const [ca, cert, key] = ["ca.crt", "tls.crt", "tls.key"].map((file) =>
+    Buffer.from(data[file] ?? "", "base64"),
+  );
+  const tls = { ca, cert, key, allowPartialTrustChain: true };
+  const session = connect(`https://${address}`, { ...tls, lookup: lookUpName });
+  return new Promise<string | undefined>((resolve) => {
+    // In TLS 1.3, the handshake ends before the server has checked the client's certificate.
+    session.on("remoteSettings", () => resolve(undefined));
+    session.on("error", ({ message }) => resolve(message));
+    session.on("close", () => resolve("the node refuses the certificate"));
+    setTimeout(resolve, CALL.timeoutMs, "no response");
+  }).finally(() => session.destroy());
+}

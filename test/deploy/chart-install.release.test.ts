@@ -1,0 +1,28 @@
+import { expect, test } from "vitest";
+import { CHART, Release } from "./release.ts";
+import { run } from "./tools.ts";
+
+test.each([
+  ["nodes=2", "must be one of 1, 3, 5, 7"],
+  ["replicas=3", "'replicas' not allowed"],
+  ["backup.target=file:///backup", "s3://"],
+  ["zones={a,b}", "zones has 2 entries for 3 nodes"],
+  ["restore.cluster=a", "need restore.from"],
+  ["tls.client.secretName=a,tls.client.issuerRef.name=b", "set only one of"],
+])("Helm refuses %s", async (value, reason) => {
+  await expect(run(`helm template holdfast --set ${value}`, CHART)).rejects.toThrow(reason);
+});
+
+test("a release is installed, tested and upgraded, and no call fails", async () => {
+  const release = await Release.prepare("install");
+  await release.install();
+  await release.write("default", "shop");
+
+  await release.upgrade("image.tag=second");
+
+  await release.expectState(3, "second");
+  expect(await release.helm("test holdfast --logs")).toMatch(/HEALTHY.*AGREE/s);
+  await release.expectNoFailedCall();
+  await release.expectAllWrites();
+  expect((await release.events()).match(/replace the pod/g)).toHaveLength(3);
+});
