@@ -69,3 +69,11 @@ export async function kubernetes<Reply>(
   const reason = received.startsWith("{") ? JSON.parse(received).message : received;
   throw new KubernetesError(response.statusCode, `Kubernetes refuses ${verb} ${path}: ${reason}`);
 }
+
+/** Returns `undefined` if the object does not exist. */
+export function findObject<Found>(path: string): Promise<Found | undefined> {
+  return kubernetes<Found>("get", path).catch((failure: unknown) => {
+    if (failure instanceof KubernetesError && failure.status === 404) return undefined;
+    throw failure;
+  });
+}

@@ -44,6 +44,16 @@ test.each<[string, readonly Partial<ObservedPod>[], object]>([
     { kind: "delete-pod", name: "a" },
   ],
   ["no second pod after a bad one", [DOWN, OUTDATED, {}, {}, {}], waits("a is not ready")],
+  [
+    "no failed template for a pod that restarts",
+    [DOWN, { ...OUTDATED, ...DOWN }, OUTDATED],
+    waits("a is"),
+  ],
+  [
+    "a ready pod that clients cannot use",
+    [{ ...OUTDATED, node: "silent" }, {}, {}],
+    { kind: "evict-pod", name: "a" },
+  ],
   ["one at a time", [{ phase: "terminating" }, OUTDATED, {}], waits("a stops")],
   ["an outdated probe", [{ node: "silent" }, OUTDATED, {}], waits("a is not ready")],
   ["a full disk", [{ problem: "NOSPACE" }, OUTDATED, {}], waits("NOSPACE")],
@@ -68,7 +78,7 @@ test("a pod stays while a named keyspace needs it", () => {
 
 test("a running pod gets new settings only after a long time without a leader", () => {
   const pod = { ...OUTDATED, phase: "running", node: "unconfirmed" } as const;
-  const seen = { ...observed(pod, DOWN, DOWN), cluster: undefined };
+  const seen = { ...observed(pod, pod, pod), cluster: undefined };
 
   expect(nextStep(seen)).toEqual(waits("no quorum"));
   expect(nextStep({ ...seen, leaderlessMs: LEADERLESS_MS_MAX }).kind).toBe("delete-pod");
@@ -93,4 +103,19 @@ test("an empty node founds a smaller cluster only if there never was one", () =>
 
   expect(nextStep(seen).kind).toBe("wait");
   expect(nextStep({ ...seen, isFounded: false })).toEqual({ kind: "resize", size: 1, replicas: 0 });
+});
+
+test("the votes do not move to a node with a full disk", () => {
+  const seen = observed({ problem: "NOSPACE" }, {}, {});
+
+  expect(nextStep({ ...seen, declaredSize: 1 })).toEqual(waits("NOSPACE"));
+});
+
+test("a member leaves although its pod stays on a dead machine", () => {
+  const seen = observed({}, {}, {}, {}, { phase: "terminating", node: "silent" });
+  const members = seen.cluster.members.map((one) => ({ ...one, isConnected: one.name !== "e" }));
+
+  expect(nextStep({ ...seen, declaredSize: 3, cluster: { ...seen.cluster, members } }).kind).toBe(
+    "set-voters",
+  );
 });

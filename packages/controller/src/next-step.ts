@@ -64,15 +64,35 @@ export function nextStep(seen: Observation): Step {
   if (cluster === undefined) return wait("no quorum responds", ...podProblems(seen));
   if (seen.lacksAuthentication) return { kind: "enable-authentication" };
   // The leader still counts on a node that is about to stop.
-  const stopping = pods.find(({ phase }) => phase === "terminating");
+  const stopping = pods.find(
+    ({ name, phase }) =>
+      phase === "terminating" &&
+      cluster.members.some((one) => one.name === name && one.isConnected),
+  );
   if (stopping !== undefined) return wait(`${stopping.name} stops`);
 
   const wanted = seen.nodes.slice(0, seen.declaredSize);
   const step = nextMemberStep(wanted, cluster);
-  if (step.kind !== "wait" && step.kind !== "done") return step;
   const problems = podProblems(seen);
+  if (step.kind === "set-voters" && !areFewerVotersSafe(step.names, cluster, pods))
+    return wait(...problems);
+  if (step.kind !== "wait" && step.kind !== "done") return step;
   if (problems.length > 0) return wait(...problems);
   return planMembers(wanted, cluster).length > 0 ? step : (replaceReadyPod(seen, cluster) ?? step);
+}
+
+/** The leader checks only that the remaining voters are connected. */
+function areFewerVotersSafe(
+  names: readonly string[],
+  { members }: MemberState,
+  pods: readonly ObservedPod[],
+): boolean {
+  const voters = members.flatMap(({ name, isLearner }) => (isLearner ? [] : name));
+  const remaining = voters.filter((name) => names.includes(name));
+  return (
+    remaining.length === voters.length ||
+    remaining.every((name) => pods.some((pod) => pod.name === name && works(pod)))
+  );
 }
 
 function resize(seen: Observation): Step | undefined {
@@ -96,22 +116,27 @@ function cannotBeFounded({ isFounded, pods, size }: Observation): boolean {
     !isFounded &&
     started.length > 0 &&
     started.length < size &&
-    started.every(({ node }) => node === "uninitialized")
+    // A restore waits for all nodes too.
+    started.every(({ node, phase }) => node === "uninitialized" || phase === "initializing")
   );
 }
 
 /** An initializing pod stays, because it may be restoring a backup. */
-function replaceBrokenPod({ pods, cluster, leaderlessMs }: Observation): Step | undefined {
+function replaceBrokenPod({ pods, cluster, leaderlessMs, size }: Observation): Step | undefined {
+  const updated = pods.filter(({ isOutdated, phase }) => !isOutdated && phase !== "initializing");
+  // The template may be broken, while a pod with the former one may only be restarting.
+  if (updated.length > 0 && updated.every(({ node }) => node === "silent")) return undefined;
+  const isReplacing = pods.filter(({ phase }) => phase !== "terminating").length < size;
   const outdated = pods.filter(({ isOutdated }) => isOutdated);
   const canStop = ({ name, node }: ObservedPod): boolean => {
     if (node === "uninitialized") return true;
-    if (cluster === undefined) return leaderlessMs >= LEADERLESS_MS_MAX;
+    if (cluster === undefined) return leaderlessMs >= LEADERLESS_MS_MAX && !isReplacing;
     return keyspacesThatNeed(name, cluster, pods).length === 0;
   };
   const pod =
     outdated.find(({ phase, node }) => phase === "down" && node === "silent") ??
-    outdated.find((one) => one.phase === "running" && canStop(one));
-  return pod && { kind: "delete-pod", name: pod.name };
+    outdated.find((one) => ["running", "ready"].includes(one.phase) && !works(one) && canStop(one));
+  return pod && { kind: pod.phase === "ready" ? "evict-pod" : "delete-pod", name: pod.name };
 }
 
 function replaceReadyPod({ pods }: Observation, cluster: MemberState): Step | undefined {

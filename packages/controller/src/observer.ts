@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import type { NodeConfig } from "@holdfast/config";
-import { kubernetes } from "./kubernetes-api.ts";
+import { findObject, kubernetes } from "./kubernetes-api.ts";
 import {
   type DataObject,
   type Pod,
@@ -51,7 +51,7 @@ export class Observer {
     if (nodes[declaredSize - 1] === undefined)
       throw new Error(`the annotation holdfast/nodes must be a number from 1 to ${nodes.length}`);
     const password = await readFile(ROOT_PASSWORD, "utf8").catch(() => undefined);
-    const before = await readState(set, declaredSize);
+    const before = await readState(release, declaredSize);
     const pods = await this.#askPods(release, before, password);
     const hasMember = pods.some(({ node }) => node === "confirmed" || node === "unconfirmed");
     const state = await updateState(before, hasMember ? { founded: "true" } : {});
@@ -105,16 +105,25 @@ export class Observer {
 }
 
 /** Also records the clients' CA: the next controller needs it for the pods that it replaces. */
-async function readState(set: StatefulSet, declaredSize: number): Promise<DataObject> {
+async function readState({ set, nodes }: Release, declaredSize: number): Promise<DataObject> {
   const state = await kubernetes<DataObject>("get", `configmaps/${set.metadata.name}-state`);
   const { replicas, template } = set.spec;
   const secret = secretOf(template, "client");
+  // Volumes may have outlived the config map.
+  const found = state.data === undefined && replicas <= 1 ? await sizeOfClaims(nodes) : replicas;
   return updateState(state, {
-    size: String(Math.max(replicas, declaredSize)),
-    founded: String(replicas > 1),
+    size: String(Math.max(found, declaredSize)),
+    founded: String(found > 1),
     ...state.data,
     ...(secret && { [`ca.${secret}`]: await readFile(CLIENT_CA, "utf8") }),
   });
+}
+
+async function sizeOfClaims(nodes: readonly NodeConfig[]): Promise<number> {
+  const claims = await Promise.all(
+    nodes.map(({ id }) => findObject(`persistentvolumeclaims/data-${id}`)),
+  );
+  return 1 + claims.findLastIndex(Boolean);
 }
 
 /** @throws KubernetesError if the config map has changed since it was read */

@@ -1,7 +1,7 @@
 import { connect } from "node:http2";
 import { lookUpName } from "@holdfast/base/node";
 import { createAuthority, issueCertificate } from "@holdfast/certificates/create";
-import { KubernetesError, kubernetes } from "./kubernetes-api.ts";
+import { findObject, kubernetes } from "./kubernetes-api.ts";
 import type { DataObject } from "./kubernetes-objects.ts";
 import { CALL } from "./node-client.ts";
 
@@ -15,18 +15,17 @@ export async function fillPeerSecret(name: string, hosts: readonly string[]): Pr
   const path = `secrets/${name}-peers`;
   const { metadata, data } = await kubernetes<DataObject>("get", path);
   if (data !== undefined) return;
-  const content = await kubernetes<DataObject>("get", `secrets/${name}-peer`).then(
-    (former) => ({ data: former.data }),
-    async (failure: unknown) => {
-      if (!(failure instanceof KubernetesError && failure.status === 404)) throw failure;
-      const notAfter = new Date(Date.now() + VALID_MS);
-      const ca = await createAuthority({ name: `${name} peers`, notAfter });
-      const { certificate, key } = await issueCertificate(ca, { name, hosts, notAfter });
-      return { stringData: { "ca.crt": ca.certificate, "tls.crt": certificate, "tls.key": key } };
-    },
-  );
+  const former = await findObject<DataObject>(`secrets/${name}-peer`);
+  const content = former ? { data: former.data } : { stringData: await createFiles(name, hosts) };
   const { resourceVersion } = metadata;
   await kubernetes("merge", path, { metadata: { resourceVersion }, ...content });
+}
+
+async function createFiles(name: string, hosts: readonly string[]): Promise<object> {
+  const notAfter = new Date(Date.now() + VALID_MS);
+  const ca = await createAuthority({ name: `${name} peers`, notAfter });
+  const { certificate, key } = await issueCertificate(ca, { name, hosts, notAfter });
+  return { "ca.crt": ca.certificate, "tls.crt": certificate, "tls.key": key };
 }
 
 /** Returns why a node with this secret could not connect to the peer port at `address`. */

@@ -25,6 +25,10 @@ rules:
   - { apiGroups: [""], resources: [pods], verbs: [list] }
   - { apiGroups: [""], resources: [pods], resourceNames: {{ include "holdfast.nodeNames" . }}, verbs: [delete] }
   - { apiGroups: [""], resources: [pods/eviction], resourceNames: {{ include "holdfast.nodeNames" . }}, verbs: [create] }
+  - apiGroups: [""]
+    resources: [persistentvolumeclaims]
+    resourceNames: [data-{{ include "holdfast.nodeNames" . | fromJsonArray | join ", data-" }}]
+    verbs: [get]
   - { apiGroups: [""], resources: [configmaps], resourceNames: [{{ $name }}-state], verbs: [get, patch] }
   - { apiGroups: [""], resources: [secrets], resourceNames: [{{ $name }}-peers], verbs: [get, patch] }
   - apiGroups: [""]
@@ -43,6 +47,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: {{ $metadata }}
 spec:
+  replicas: 1
   # The former controller stays until the new one is ready, in case Kubernetes refuses the StatefulSet.
   strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }
   # A restore may take hours.
