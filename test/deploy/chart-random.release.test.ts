@@ -6,7 +6,7 @@ import { runWithInput, show } from "./tools.ts";
 const SEED = Number(process.env["HOLDFAST_SEED"] ?? 1);
 const STEPS = 25;
 /** A pod needs longer to return, so a lost quorum shows as a longer gap between two writes. */
-const GAP_MS_MAX = 4_000;
+const GAP_MS_MAX = 3_000;
 
 test(`${STEPS} overlapping steps end in the last declared state; seed ${SEED}`, async () => {
   const random = new SeededRandom(SEED);

@@ -75,7 +75,7 @@ export class Observer {
   }
 
   async #askPods({ set, pods, nodes }: Release, state: DataObject, password: string | undefined) {
-    const unused = new Set(this.#clients.keys());
+    const kept = new Set<string>();
     const asked = pods.map(async (pod) => {
       const { name, uid, labels } = pod.metadata;
       const address = nodes.find(({ id }) => id === name)?.client ?? "";
@@ -84,9 +84,11 @@ export class Observer {
       const key = JSON.stringify([uid, ca, password]);
       const client = this.#clients.get(key) ?? new NodeClient(address, ca, password);
       this.#clients.set(key, client);
-      unused.delete(key);
       const phase = phaseOf(pod);
       const report = await client.report();
+      // A dial to the address of a former pod would hang for minutes: grpc-js has no timeout for
+      // it.
+      if (report.node !== "silent") kept.add(key);
       const isOutdated = labels?.["controller-revision-hash"] !== set.status.updateRevision;
       const problem = phase === "running" || phase === "ready" ? report.problem : whyDown(pod);
       // Other secrets may be the repair of invalid certificates.
@@ -96,11 +98,13 @@ export class Observer {
       const restartProblem = keepsSecrets ? report.restartProblem : undefined;
       return { ...report, name, phase, isOutdated, problem, restartProblem, client };
     });
-    for (const key of unused) {
-      this.#clients.get(key)?.[Symbol.dispose]();
+    const observed = await Promise.all(asked);
+    for (const [key, client] of this.#clients) {
+      if (kept.has(key)) continue;
+      client[Symbol.dispose]();
       this.#clients.delete(key);
     }
-    return await Promise.all(asked);
+    return observed;
   }
 }
 
