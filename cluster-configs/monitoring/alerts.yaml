@@ -207,7 +207,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Keyspace {{ $labels.keyspace }} lacks replicas, and the cluster has not replaced them."
-          next: "`holdfast heal explain` says why: docs/guides/monitor.md#alerts-of-keyspaces."
+          next: "`holdfast cluster heal explain` says why: docs/guides/monitor.md#alerts-of-keyspaces."
 
       - alert: HoldfastStandbyLags
         expr: holdfast_standby_lag_seconds{job="holdfast"} > 10

@@ -90,7 +90,7 @@ test("healing-paused", { timeout: TEST_MS }, async () => {
         const { code } = await holdfast([...endpoints(), "heal", action]);
         return code === 0;
       },
-      { within: WITHIN_MS, what: `holdfast heal ${action}` },
+      { within: WITHIN_MS, what: `holdfast cluster heal ${action}` },
     );
   await heal("pause");
 

@@ -68,7 +68,7 @@ async function untilArchived(): Promise<void> {
 }
 
 test("the cluster's root saves and drills all keyspaces", SLOW, async () => {
-  const instead = { "holdfast rolling-restart": untilArchived };
+  const instead = { "holdfast cluster rolling-restart": untilArchived };
 
   const drill = await follow("backup.md", "Continuous backup", { blocks: [1], instead });
   const saved = await follow("backup.md", "Snapshot files");

@@ -215,7 +215,9 @@ test(
     await post("user/grant", { user: "root", role: "root" });
     await post("enable", {});
 
-    expect((await node.restore()).stderr).toMatch(/an earlier build \(abc.0\).*holdfast import/);
+    expect((await node.restore()).stderr).toMatch(
+      /an earlier build \(abc.0\).*holdfast cluster import/,
+    );
     expect((await node.run("backup", "drill", node.target)).stderr).toContain("log in with --user");
   },
 );

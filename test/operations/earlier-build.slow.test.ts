@@ -28,7 +28,7 @@ test.each([
 
   const { code, stdout, stderr } = await holdfast(command.split(" ").map(filled));
 
-  expect(stdout + stderr).toMatch(/EARLIER_BUILD.*holdfast import/);
+  expect(stdout + stderr).toMatch(/EARLIER_BUILD.*holdfast cluster import/);
   expect(code).toBeGreaterThan(0);
   expect(await filesIn(root.path)).toEqual(before);
 });

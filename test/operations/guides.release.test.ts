@@ -139,7 +139,7 @@ describe("three nodes", { timeout: 180_000 }, () => {
 
     await guided.follow("members.md", "Add a machine", {
       replace: { n4: node.id, "10.0.0.4:2379": node.client, "10.0.0.4:2380": node.peer },
-      instead: { "holdfast join": joinUntilVoter },
+      instead: { "holdfast member join": joinUntilVoter },
     });
 
     expect(await voterNames(cluster)).toContain(node.id);

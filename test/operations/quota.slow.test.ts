@@ -86,7 +86,7 @@ test("a full store refuses puts, accepts deletions, and then accepts puts again"
   expect(await succeeds("put", "key", "value")).toBe("OK\n");
 }, 60_000);
 
-test("holdfast alarm lists and disarms alarms, with the names of their members", async () => {
+test("holdfast cluster alarm lists and disarms alarms, with the names of their members", async () => {
   const [address = ""] = cluster().endpoints;
   const status = await cluster().nodes[0]?.status();
   const id = status?.kind === "up" ? status.memberId : 0;

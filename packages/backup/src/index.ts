@@ -30,7 +30,7 @@ export type { Inventory } from "./inventory.ts";
 export { type KeyspaceBackup, KeyspaceBackups } from "./keyspace-backups.ts";
 export { derivedRandom } from "./restore/derived-random.ts";
 export { KeyspaceRestorer } from "./restore/keyspace-restorer.ts";
-export { restoreCluster } from "./restore/restore-cluster.ts";
+export { checkRestore, restoreCluster } from "./restore/restore-cluster.ts";
 export { isEmptyDirectory } from "./restore/staged-directory.ts";
 export {
   type RestoredState,

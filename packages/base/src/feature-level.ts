@@ -37,7 +37,7 @@ export class EarlierBuildError extends HoldfastError {
     super(
       `${what} is from an earlier build of Holdfast, whose formats this build cannot read. ` +
         `To move the data, ${firstStep}, start a new cluster with empty directories and other ports, ` +
-        "and copy the keys with holdfast import etcd://HOST:PORT",
+        "and copy the keys with holdfast cluster import etcd://HOST:PORT",
     );
   }
 }

@@ -3,8 +3,8 @@
  * above, except those of slow requests.
  *
  * The field `event` names a kind of event, such as `election`. Nodes keep the lines that have it,
- * for `holdfast events`. They should be few, and their messages must make sense without the lines
- * before.
+ * for `holdfast cluster events`. They should be few, and their messages must make sense without the
+ * lines before.
  */
 export type LogFields = Readonly<Record<string, unknown>>;
 

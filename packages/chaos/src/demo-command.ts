@@ -13,8 +13,8 @@ const DEMOS: Readonly<Record<string, Practice["run"]>> = {
 };
 
 /**
- * `holdfast demo`: runs one demo and prints what happens. Returns the exit status: 1 if its result
- * was wrong or too slow.
+ * `holdfast chaos demo`: runs one demo and prints what happens. Returns the exit status: 1 if its
+ * result was wrong or too slow.
  */
 export async function demoCommand(name: string): Promise<number> {
   const startedAt = performance.now();

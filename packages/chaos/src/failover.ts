@@ -42,9 +42,9 @@ const LOST_KEYS_PRINTED = 20;
 const HEADER = "round  killed  new leader  accepted by  ms to the next accepted write";
 
 /**
- * `holdfast bench failover`: starts a cluster, kills its leader repeatedly during writes, and
- * measures the time until the next successful write. Then it checks that no acknowledged write is
- * lost.
+ * `holdfast cluster bench failover`: starts a cluster, kills its leader repeatedly during writes,
+ * and measures the time until the next successful write. Then it checks that no acknowledged write
+ * is lost.
  *
  * Returns the exit status: 0, 1 after a lost write, or 130 after an interruption.
  */

@@ -16,7 +16,7 @@ export interface PutLoadOptions {
 const KEYS = 10_000;
 
 /**
- * `holdfast bench put`: writes as fast as one SDK client can, and prints rate and latency.
+ * `holdfast cluster bench put`: writes as fast as one SDK client can, and prints rate and latency.
  *
  * Returns whether a write succeeded.
  */

@@ -2,7 +2,7 @@ import { HoldfastError, messageOf } from "@holdfast/base";
 import { withPathsOfPages } from "./locations.ts";
 
 const ONLY_COPY =
-  "no other member can rebuild this node: back up its directory, then restore the latest snapshot of the cluster with holdfast snapshot restore";
+  "no other member can rebuild this node: back up its directory, then restore the latest snapshot of the cluster with holdfast backup restore-cluster";
 
 const NEXT_STEPS: Readonly<Record<string, string>> = {
   DAMAGED_STATE: ONLY_COPY, // A row of the state machine.
@@ -15,7 +15,7 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   CONFIG_INVALID:
     "correct the configuration; docs/reference/configuration.md describes every field",
   CERTIFICATE:
-    "the user that runs this command must be able to read the files; holdfast cert creates missing ones: docs/guides/tls.md#certificates",
+    "the user that runs this command must be able to read the files; holdfast cluster cert creates missing ones: docs/guides/tls.md#certificates",
   PORT_TAKEN:
     "end that process, or choose other ports in a cluster file of your own: holdfast up FILE",
   DIRECTORY_IN_USE: "end that process, or choose another directory for this node",
@@ -40,13 +40,13 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   DRILL_FAILED:
     "save a snapshot with holdfast snapshot save, and begin a new backup with another backup.target",
   NOT_A_SNAPSHOT:
-    "name a file that holdfast snapshot save wrote; a continuous backup, such as file:///PATH, is for holdfast snapshot restore and holdfast backup",
+    "name a file that holdfast snapshot save wrote; a continuous backup, such as file:///PATH, is for holdfast backup",
   CLUSTER_NOT_CHOSEN: "repeat the command with one of these options",
   NOT_RESTORABLE: "holdfast backup status TARGET shows what can be restored",
   BACKUP_TARGET_UNUSABLE:
     "check the target: its directory must be mounted, or its bucket must exist and accept the credentials",
   DIRECTORY_NOT_EMPTY:
-    "choose a new or empty directory: holdfast snapshot restore never overwrites data",
+    "choose a new or empty directory: holdfast backup restore-cluster never overwrites data",
   KEYS_EXIST:
     "import another --prefix, or delete these keys first: holdfast del PREFIX --prefix; an import that was interrupted leaves some",
   KEYS_DIFFER:
@@ -63,7 +63,8 @@ const NEXT_STEPS: Readonly<Record<string, string>> = {
   OVERLOADED: "try again in a moment",
   NO_SPACE:
     "reads and deletions still work: delete keys; holdfast status names the limit that is reached",
-  CORRUPT: "holdfast alarm list shows the member: rebuild it, then run holdfast alarm disarm",
+  CORRUPT:
+    "holdfast cluster alarm list shows the member: rebuild it, then run holdfast cluster alarm disarm",
   CHANGE_IN_PROGRESS: "holdfast member list shows the change in progress; try again when it ends",
   MEMBER_NAME_TAKEN: "choose another name, or remove that member first",
   PEER_ADDRESS_TAKEN: "choose another address, or remove that member first",

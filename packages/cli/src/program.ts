@@ -14,14 +14,10 @@ import { addIncidentCommands } from "./program/incident-commands.ts";
 import { addKeyCommands } from "./program/key-commands.ts";
 import { addKeyspaceCommands, useKeyspace } from "./program/keyspace-commands.ts";
 import { addMemberCommands } from "./program/member-commands.ts";
+import { overview } from "./program/overview.ts";
 import { addResilienceCommands } from "./program/resilience-commands.ts";
 import { addSnapshotCommands } from "./program/snapshot-commands.ts";
 import { type Terminal, write } from "./terminal.ts";
-
-const EXIT_STATUSES = `
-Exit status:
-  0 success   1 wrong usage or configuration   2 not found   3 refused in the current state   4 cluster unavailable
-`;
 
 /** Commands that run nodes. Their logs include messages of the gRPC library. */
 const NODE_COMMANDS: ReadonlySet<string> = new Set(["join", "serve", "up"]);
@@ -42,19 +38,15 @@ export function makeProgram(terminal: Terminal, finish: (exitCode: number) => vo
       outputError: (text, write) => write(text.replace(/^error: /, "error USAGE: ")),
     })
     .showHelpAfterError("  next: run holdfast --help, or holdfast COMMAND --help")
-    .option(
-      "--endpoints <list>",
-      "client addresses of the nodes, separated by commas (HOLDFAST_ENDPOINTS; default: three local nodes)",
-    )
-    .option("--keyspace <name>", "use this keyspace instead of default (HOLDFAST_KEYSPACE)")
-    .addOption(new Option("-o, --output <format>", "output format").choices(OUTPUT_FORMATS))
+    .option("--endpoints <list>", "HOST:PORT,… (HOLDFAST_ENDPOINTS; default: those of up)")
+    .option("--keyspace <name>", "a keyspace instead of default (HOLDFAST_KEYSPACE)")
+    .addOption(new Option("-o, --output <format>", "simple, table or json").choices(OUTPUT_FORMATS))
     .option("--timeout <ms>", "timeout for requests to the cluster (default: 5000)")
-    .option("--user <name>", "log in as this user; NAME:PASSWORD is possible too (HOLDFAST_USER)")
+    .option("--user <name>", "log in as NAME or NAME:PASSWORD (HOLDFAST_USER)")
     .option("--password <text>", "its password (HOLDFAST_PASSWORD; default: ask for it)")
-    .option("--cacert <file>", "connect with TLS, and trust the CAs in this file (HOLDFAST_CACERT)")
+    .option("--cacert <file>", "use TLS, and trust these CAs (HOLDFAST_CACERT)")
     .option("--cert <file>", "the client's certificate (HOLDFAST_CERT)")
     .option("--key <file>", "the key of the client's certificate (HOLDFAST_KEY)")
-    .addHelpText("after", EXIT_STATUSES)
     .hook("preAction", async (_program, command) => {
       // A shell runs this command at its start, where it must not ask for a password.
       if (command.name() === "completion") return;
@@ -66,6 +58,8 @@ export function makeProgram(terminal: Terminal, finish: (exitCode: number) => vo
     });
   const context: Context = {
     program,
+    cluster: program.command("cluster").description("inspect, maintain or recover the cluster"),
+    member: program.command("member").description("list or change the members"),
     terminal,
     // Commander adds the options of the command and the command itself to the arguments.
     action:
@@ -81,9 +75,9 @@ export function makeProgram(terminal: Terminal, finish: (exitCode: number) => vo
 
   addKeyCommands(context);
   addCoordinationCommands(context);
+  addMemberCommands(context);
   addClusterCommands(context);
   addIncidentCommands(context);
-  addMemberCommands(context);
   addKeyspaceCommands(context);
   addAuthCommands(context);
   addSnapshotCommands(context);
@@ -91,11 +85,11 @@ export function makeProgram(terminal: Terminal, finish: (exitCode: number) => vo
   addResilienceCommands(context);
   addMeasuringCommands(context);
   addCompletionCommand(context);
-  return program;
+  // Last, because a new subcommand inherits the help of its parent.
+  return program.configureHelp({ formatHelp: overview });
 }
 
 function addCompletionCommand({ program, action }: Context): void {
-  program.commandsGroup("Shell:");
   program
     .command("completion")
     .description("print a script that completes commands and options")
@@ -117,9 +111,8 @@ function addCompletionCommand({ program, action }: Context): void {
     );
 }
 
-function addMeasuringCommands({ program, action }: Context): void {
-  program.commandsGroup("Measuring:");
-  const bench = program.command("bench").description("run a benchmark on this machine");
+function addMeasuringCommands({ cluster, action }: Context): void {
+  const bench = cluster.command("bench").description("run a benchmark on this machine");
   bench
     .command("failover")
     .description("kill the leader, and measure the time until the next successful write")
@@ -127,7 +120,7 @@ function addMeasuringCommands({ program, action }: Context): void {
     .addHelpText(
       "after",
       examples([
-        "holdfast bench failover --rounds 20",
+        "holdfast cluster bench failover --rounds 20",
         "prints each round, then the median, p99 and lost writes",
       ]),
     )

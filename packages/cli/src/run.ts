@@ -1,6 +1,7 @@
 import { CommanderError } from "commander";
 import { describeFailure } from "./describe-failure.ts";
 import { EXIT, exitCodeOf } from "./exit-codes.ts";
+import { withPresentSpelling } from "./program/former-spellings.ts";
 import { makeProgram } from "./program.ts";
 import { type Terminal, write } from "./terminal.ts";
 
@@ -21,8 +22,9 @@ export async function run(given: readonly string[], terminal: Terminal): Promise
     : makeProgram(terminal, (code) => {
         exitCode = code;
       });
+  const args = isEtcdutl ? given.slice(1) : withPresentSpelling(program, given);
   try {
-    await program.parseAsync(given.slice(isEtcdutl ? 1 : 0), { from: "user" });
+    await program.parseAsync(args, { from: "user" });
     return exitCode;
   } catch (failure) {
     if (failure instanceof CommanderError) return failure.exitCode === 0 ? EXIT.ok : EXIT.usage;

@@ -5,7 +5,9 @@ import { join } from "node:path";
 import { PassThrough, Readable } from "node:stream";
 import picocolors from "picocolors";
 import { expect, onTestFinished, test } from "vitest";
+import { makeProgram } from "../src/program.ts";
 import { run } from "../src/run.ts";
+import { processTerminal } from "../src/terminal.ts";
 import { listen } from "./ports.ts";
 
 interface Printed {
@@ -49,19 +51,36 @@ function temporaryFile(name: string, text: string): string {
   return join(directory, name);
 }
 
-test("help groups the commands, and each command shows examples", async () => {
+test("the help lists all commands on one screen, and each command shows examples", async () => {
   const all = await holdfast(["--help"]);
   const one = await holdfast(["get", "--help"]);
 
   expect(all.exitCode).toBe(0);
   expect(all.out).toMatch(
-    /Keys:\n {2}get .*Cluster:\n {2}status .*Members:\n {2}member .*Measuring:\n {2}bench /s,
+    /^Usage.*\n.*\n\nStart here:\n {2}up .*\n {2}put .*\n {2}get .*\n {2}status /,
   );
+  expect(all.out).toMatch(/^(.{0,80}\n){1,45}$/);
+  const program = makeProgram(processTerminal(), () => undefined);
+  for (const command of program.commands.filter((each) => each.name() !== "etcd"))
+    expect(all.out).toMatch(new RegExp(`^ {2}(\\w+, )*${command.name()}\\b`, "m"));
   expect(one.out).toMatch(/Examples:\n {2}holdfast get greeting\n/);
   expect(one.out).not.toContain("--endpoints <list>");
 });
 
 test.each([
+  ["hash --help", "cluster hash"],
+  ["--user top -o json drain --help", "member drain"],
+  ["help demo", "chaos demo"],
+  ["get hash --help", "get"],
+  ["snapshot restore --help", "snapshot restore"],
+])("%s shows the help of %s", async (line, command) => {
+  expect((await holdfast(line.split(" "))).out).toContain(`Usage: holdfast ${command} `);
+});
+
+test.each([
+  { given: ["put", "k", "v", "--ttl", "0"], says: "--ttl expects a whole number from 1" },
+  { given: ["put", "k", "v", "--ttl", "1", "--lease", "1"], says: "cannot be used with" },
+  { given: ["backup", "restore-keyspace", "a.db"], says: "name the new keyspace" },
   { given: ["nonsense"], says: "error USAGE: unknown command 'nonsense'" },
   { given: ["get"], says: "error USAGE: missing required argument 'key'" },
   { given: ["put", "k"], says: "error USAGE: missing required argument 'value'" },

@@ -60,7 +60,7 @@ export async function restoreDirectory(
 
 function keyspacesError(from: string): Error {
   return invalidArgument(
-    `${from} is from a cluster with named keyspaces, which need three nodes: restore it with holdfast snapshot restore`,
+    `${from} is from a cluster with named keyspaces, which need three nodes: restore it with holdfast backup restore-cluster`,
   );
 }
 

@@ -192,7 +192,7 @@ function withoutLost(
       "KEYSPACE_EXISTS",
       holder.report === undefined
         ? `${holder.name} has not reported whether it has a replica of "${lost.name}": try again`
-        : `${holder.name} still runs a replica of "${lost.name}": use holdfast recover if it lacks a quorum, or drop it to discard its data`,
+        : `${holder.name} still runs a replica of "${lost.name}": use holdfast cluster recover if it lacks a quorum, or drop it to discard its data`,
     );
   }
   // Such a replica might return, and serve beside the restored keyspace.
@@ -202,7 +202,7 @@ function withoutLost(
   if (unknown !== undefined) {
     throw new KeyspaceError(
       "KEYSPACE_EXISTS",
-      `${unknown.name} is unreachable, and may have a replica of "${lost.name}": start it, or run holdfast recover --lost ${unknown.name}`,
+      `${unknown.name} is unreachable, and may have a replica of "${lost.name}": start it, or run holdfast cluster recover --lost ${unknown.name}`,
     );
   }
   return {

@@ -214,7 +214,7 @@ export class Keyspaces {
     const isLost = membership.profiles.some((one) => one.name === node && generation.isLost(one));
     const { diskNeededBy } = this.safety().of(node);
     if (isLost || diskNeededBy.length === 0) return undefined;
-    return `without ${node}, these keyspaces have no quorum: ${diskNeededBy.join(", ")}. Start their other nodes, or drain ${node}. If nodes are lost for good, run holdfast recover`;
+    return `without ${node}, these keyspaces have no quorum: ${diskNeededBy.join(", ")}. Start their other nodes, or drain ${node}. If nodes are lost for good, run holdfast cluster recover`;
   }
 
   /** Calls `listener` when a restore on this node may have left a store on its disk. */

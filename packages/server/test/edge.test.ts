@@ -136,7 +136,7 @@ test("a node reports which alarm makes the cluster refuse puts, and how to end i
   expect(await refused()).toBe("");
   await alarm("ACTIVATE");
   expect(await refused()).toBe(
-    "alarm NOSPACE of n1: a client raised it; `holdfast alarm disarm` ends it",
+    "alarm NOSPACE of n1: a client raised it; `holdfast cluster alarm disarm` ends it",
   );
   await alarm("DEACTIVATE");
   expect(await refused()).toBe("");

@@ -32,11 +32,11 @@ const FULL = "the data have reached limits.quotaBytes; delete keys, or raise the
 const DISKS_FULL = "no majority of the voters has disk space; delete keys, or free disk space";
 const LONG_KEYS =
   "very long keys have used up their memory; delete them, or give the smallest member more";
-const RAISED = "a client raised it; `holdfast alarm disarm` ends it";
+const RAISED = "a client raised it; `holdfast cluster alarm disarm` ends it";
 /** The tables of members differ, so a follower may measure less than the leader. */
 const LONG_KEYS_FROM = 0.5;
 const CORRUPT =
-  "the data of the members differ; `holdfast hash` compares them, see docs/guides/recover.md#alarms";
+  "the data of the members differ; `holdfast cluster hash` compares them, see docs/guides/recover.md#alarms";
 /** An arbitrary put: an alarm refuses either all puts or none. */
 const PUT: Operation = {
   kind: "put",

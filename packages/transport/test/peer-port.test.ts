@@ -35,7 +35,7 @@ test.each<{
   {
     who: "an earlier build",
     changeIdentity: (wire) => ({ ...wire, protocol: 0 }),
-    reason: /is from an earlier build .* holdfast import/,
+    reason: /is from an earlier build .* holdfast cluster import/,
   },
   {
     who: "another protocol",

@@ -42,7 +42,7 @@ test("a mistake ends the process with one line, and leaves etcd's directory unto
   await expectEnd(
     members.start(`--data-dir old --auto-tls ${urlFlags("https://127.0.0.1:0")}`),
     1,
-    "holdfast snapshot restore",
+    "holdfast backup restore-cluster",
   );
 
   expect(await stat(old)).toMatchObject({ mode, ctimeMs });

@@ -66,8 +66,8 @@ volumeMounts:
         - name: restore
           {{- include "holdfast.nodeContainer" $ | nindent 10 }}
           args:
-            - snapshot
-            - restore
+            - backup
+            - restore-cluster
             - {{ quote .from }}
             - --config=/config/cluster.yaml
             - --first-start=$(POD_NAME)

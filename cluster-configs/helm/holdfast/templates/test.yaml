@@ -5,7 +5,7 @@ restartPolicy: Never
 containers:
   - name: test
     {{- include "holdfast.container" . | nindent 4 }}
-    command: [sh, -c, "holdfast status --timeout 30000{{ if gt (int .Values.nodes) 1 }} && holdfast hash --timeout 30000{{ end }}"]
+    command: [sh, -c, "holdfast status --timeout 30000{{ if gt (int .Values.nodes) 1 }} && holdfast cluster hash --timeout 30000{{ end }}"]
     resources: {{ toJson .Values.tests.resources }}
     env:
       - { name: HOLDFAST_ENDPOINTS, value: "{{ include "holdfast.serviceNames" . | fromJsonArray | last }}:2379" }

@@ -76,6 +76,16 @@ export async function restoreCluster(request: RestoreRequest): Promise<RestoredC
   }
 }
 
+/**
+ * Makes the checks of {@link restoreCluster} that need no data, and creates nothing.
+ *
+ * @throws DirectoryNotEmptyError, KeyspaceError
+ */
+export async function checkRestore(request: KeyspacesRequest): Promise<void> {
+  for (const { data } of request.config.nodes) await new StagedDirectory(data).checkIsEmpty();
+  placeKeyspaces(request);
+}
+
 async function restoreInto(
   nodes: readonly NodeRestorer[],
   directories: ReadonlyMap<string, string>,

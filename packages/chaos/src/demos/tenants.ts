@@ -56,8 +56,8 @@ export async function tenants(print: (line: string) => void): Promise<Shown> {
 }
 
 /**
- * Runs `holdfast bench put` in a process of its own, which does not slow this one down. Returns its
- * writes per second.
+ * Runs `holdfast cluster bench put` in a process of its own, which does not slow this one down.
+ * Returns its writes per second.
  */
 async function flood({ endpoints, nodes }: Cluster, keyspace: string): Promise<number> {
   const load = [`--seconds=${MEASURED_SECONDS}`, `--in-flight=${FLOOD_IN_FLIGHT}`];

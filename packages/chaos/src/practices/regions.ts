@@ -35,7 +35,7 @@ export async function showRegions(print: (line: string) => void): Promise<Shown>
   const lostAt = performance.now();
   await Promise.all(east.map((node) => node.kill()));
   const stopped = writes.stop();
-  print("holdfast recover --lost n1,n2,n3");
+  print("holdfast cluster recover --lost n1,n2,n3");
   const endpoints = west.map(({ client }) => client).join(",");
   await holdfast(
     cluster.node("n4"),

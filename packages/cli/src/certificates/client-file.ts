@@ -16,7 +16,7 @@ export function clientCaFile({ certFile, trustedCaFile }: ClientTls): string {
   return trustedCaFile ?? join(dirname(certFile), "ca.crt");
 }
 
-/** Where `holdfast cert` creates the certificate of a client. */
+/** Where `holdfast cluster cert` creates the certificate of a client. */
 export function clientFile(tls: ClientTls, name: string): CertificateFile {
   const directory = dirname(clientCaFile(tls));
   return { certFile: join(directory, `${name}.crt`), keyFile: join(directory, `${name}.key`) };

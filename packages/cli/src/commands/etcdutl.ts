@@ -6,13 +6,13 @@ import { GivenFlags, translateFlags } from "@holdfast/config/etcd";
 import CliTable from "cli-table3";
 import { Command, Option } from "commander";
 import { wholeNumber } from "../global-options.ts";
+import { BUMP_MAX } from "../restore/restore-options.ts";
 import { onDisk } from "../snapshot/local-file.ts";
 import { absentText, planRestore } from "../snapshot/restore-plan.ts";
 import { isTarget } from "../snapshot/restore-source.ts";
 import { lackedKeyspaces } from "../snapshot/summary-text.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
-import { BUMP_MAX } from "./restore.ts";
 import { checkFile } from "./snapshot.ts";
 
 const FORMATS = ["simple", "table", "json", "fields"] as const;
@@ -99,7 +99,7 @@ async function restore(terminal: Terminal, file: string, flags: RestoreFlags): P
     throw new UsageError("--bump-revision and --mark-compacted need each other: set both");
   if (isTarget(file))
     throw new UsageError(
-      `${file} is no snapshot file: holdfast snapshot restore reads a continuous backup`,
+      `${file} is no snapshot file: holdfast backup restore-cluster reads a continuous backup`,
     );
   const { config, node } = clusterOf(flags);
   const members = config.nodes.map(({ id, peer }) => [id, peer]);

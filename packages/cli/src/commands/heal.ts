@@ -40,7 +40,7 @@ async function setHealing(
     admin.change({ kind: "set-healing", paused }, call),
   );
   const text = paused
-    ? "healing is paused: no voter is replaced until holdfast heal resume"
+    ? "healing is paused: no voter is replaced until holdfast cluster heal resume"
     : "healing is resumed: standbys replace voters that are disconnected for too long";
   await write(terminal.out, `${options.output === "json" ? JSON.stringify({ paused }) : text}\n`);
   return EXIT.ok;

@@ -17,7 +17,7 @@ export interface LeaseKeepAliveOptions extends GivenGlobals {
 }
 
 /** etcd's limit, in seconds. */
-const TTL_SECONDS_MAX = 9_000_000_000;
+export const TTL_SECONDS_MAX = 9_000_000_000;
 /** The number of renewals within the time to live. */
 const RENEWALS_PER_TTL = 3;
 

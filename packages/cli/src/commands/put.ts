@@ -1,17 +1,18 @@
 import { EXIT } from "../exit-codes.ts";
-import type { GivenGlobals } from "../global-options.ts";
+import { type GivenGlobals, wholeNumber } from "../global-options.ts";
 import { entryLines } from "../output/entries.ts";
 import { putJson } from "../output/etcd-json.ts";
 import { readAll, type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { withStore } from "../with-client.ts";
-import { leaseId } from "./lease.ts";
+import { leaseId, TTL_SECONDS_MAX } from "./lease.ts";
 
 /** etcd's size limit of a request, in bytes. Nodes refuse larger ones. */
 const VALUE_BYTES_MAX = 1536 * 1024;
 
 export interface PutOptions extends GivenGlobals {
   readonly prevKv?: boolean | undefined;
+  readonly ttl?: string | undefined;
   readonly lease?: string | undefined;
 }
 
@@ -25,12 +26,14 @@ export async function put(
   if (key === "") throw new UsageError("a key must not be empty");
   const bytes = value === "-" ? await readAll(terminal.input, VALUE_BYTES_MAX) : value;
   const previous = options.prevKv ?? false;
+  const { ttl, lease } = options;
+  const lifetime =
+    ttl === undefined
+      ? { lease: lease === undefined ? 0n : leaseId(lease) }
+      : { ttlSeconds: wholeNumber("--ttl", ttl, 1, TTL_SECONDS_MAX) };
 
   const answer = await withStore(terminal, options, (store) =>
-    store.put(key, bytes, {
-      previous,
-      lease: options.lease === undefined ? 0n : leaseId(options.lease),
-    }),
+    store.put(key, bytes, { previous, ...lifetime }),
   );
 
   const replaced = answer.previous === undefined ? [] : [answer.previous];

@@ -77,7 +77,7 @@ function planText(
 function resultText({ survivors, keyspaces }: Plan): string {
   const restores = keyspaces
     .filter(({ action }) => action === "restore")
-    .map(({ name }) => `  holdfast snapshot restore BACKUP --keyspace ${name} --replace\n`);
+    .map(({ name }) => `  holdfast backup restore-keyspace BACKUP --keyspace ${name} --replace\n`);
   const working = keyspaces.filter(({ action }) => action === "keep").map(({ name }) => name);
   return `recovered on ${survivors.join(", ")}; these keyspaces accept writes: ${working.join(", ")}\nnext, add nodes${restores.length > 0 ? " and restore the other keyspaces" : ""}:\n  holdfast member apply FILE\n${restores.join("")}`;
 }

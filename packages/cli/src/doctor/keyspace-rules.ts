@@ -39,7 +39,7 @@ function replicas({ name, health, members }: KeyspaceDescription): Finding | und
     severity: health === "unavailable" ? "error" : "warning",
     problem: `the keyspace ${name} ${what[health]}`,
     cause: states.join("; "),
-    next: "start the members that are down; holdfast heal explain shows what the cluster does by itself; if they are lost for good: docs/guides/recover.md#lost-quorum",
+    next: "start the members that are down; holdfast cluster heal explain shows what the cluster does by itself; if they are lost for good: docs/guides/recover.md#lost-quorum",
   };
 }
 

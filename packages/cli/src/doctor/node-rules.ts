@@ -191,7 +191,8 @@ function backupOf(
   const about = keyspace === undefined ? "" : `keyspace ${keyspace}: `;
   const gauge = (part: string): number =>
     Math.round(after.get(`holdfast_backup_${part}${label}`) ?? 0);
-  const next = "holdfast events --since 1h says why: docs/guides/backup.md#continuous-backup";
+  const next =
+    "holdfast cluster events --since 1h says why: docs/guides/backup.md#continuous-backup";
   const found = (problem: string, cause: string): readonly Finding[] => [
     { code: "backup", severity: "error", problem: about + problem, cause, next },
   ];

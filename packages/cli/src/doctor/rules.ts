@@ -33,7 +33,7 @@ export function findingsOf(observation: Observation): readonly Finding[] {
 
 const VERDICTS: Readonly<Record<string, readonly [code: string, next: string]>> = {
   "NO QUORUM": ["no-quorum", "start the nodes that are down: docs/guides/recover.md#lost-quorum"],
-  "NO LEADER": ["no-leader", "run the command again; holdfast events shows the elections"],
+  "NO LEADER": ["no-leader", "run the command again; holdfast cluster events shows the elections"],
   "NO SPACE": [
     "disks-full",
     "delete keys, or free disk space on these nodes: docs/guides/recover.md#alarms",
@@ -188,7 +188,7 @@ function layout({ view }: Observation): readonly Finding[] {
     severity: "warning",
     problem: "the cluster tolerates less than it could",
     cause: warning,
-    next: "holdfast tolerance shows what can fail; docs/guides/members.md#add-a-machine",
+    next: "holdfast cluster tolerance shows what can fail; docs/guides/members.md#add-a-machine",
   }));
 }
 
@@ -200,7 +200,7 @@ function healingPaused({ healing }: Observation): readonly Finding[] {
       severity: "warning",
       problem: "healing is paused",
       cause: "an operator paused it, so that no standby replaces a dead voter",
-      next: "holdfast heal resume",
+      next: "holdfast cluster heal resume",
     },
   ];
 }
@@ -238,7 +238,7 @@ function incidents({ events, now }: Observation): readonly Finding[] {
             severity: "warning",
             problem: `the leader changed ${leaders.length} times in 15 minutes`,
             cause: since(15, "election").at(-1)?.text ?? "operators transferred the leadership",
-            next: "holdfast events --since 15m shows why each election began",
+            next: "holdfast cluster events --since 15m shows why each election began",
           },
         ];
   // The last one of each node.
@@ -257,7 +257,7 @@ function incidents({ events, now }: Observation): readonly Finding[] {
       cause: `${time}: ${text}`,
       next:
         kind === "stall"
-          ? "look for other processes on the machine, and for swapping; holdfast events shows the effect"
+          ? "look for other processes on the machine, and for swapping; holdfast cluster events shows the effect"
           : "look for the reason in its log, and for the OOM killer in that of the system",
     }),
   );
@@ -294,7 +294,7 @@ function quota({ nodes }: Observation): readonly Finding[] {
       severity: "warning",
       problem: "the quota is nearly used up",
       cause: shares.join(", "),
-      next: "holdfast compact, delete keys, or raise limits.quotaBytes: docs/guides/recover.md#alarms",
+      next: "holdfast cluster compact, delete keys, or raise limits.quotaBytes: docs/guides/recover.md#alarms",
     },
   ];
 }

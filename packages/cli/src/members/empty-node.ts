@@ -21,7 +21,7 @@ export async function emptyNode(
       failure instanceof HoldfastError &&
       ["TOO_FEW_NODES", "TOO_MANY_REPLICAS"].includes(failure.code)
     )
-      failure.message += `\nfor a restart, the replicas can stay: holdfast drain ${name} --keep-replicas`;
+      failure.message += `\nfor a restart, the replicas can stay: holdfast member drain ${name} --keep-replicas`;
     throw failure;
   });
   let fewest = Number.POSITIVE_INFINITY;
@@ -41,12 +41,12 @@ export async function emptyNode(
     fewest = Math.min(fewest, left.length);
     if (performance.now() - progressAt >= NODES_WAIT_MS) {
       throw new NodesNotReadyError(
-        `${line}\nnone has moved for ${NODES_WAIT_MS / 1000} s, and holdfast heal explain says why; the drain continues until holdfast drain ${name} --undo`,
+        `${line}\nnone has moved for ${NODES_WAIT_MS / 1000} s, and holdfast cluster heal explain says why; the drain continues until holdfast member drain ${name} --undo`,
       );
     }
     await pause(POLL_MS);
   }
   await show(
-    `${name} has no replicas of named keyspaces, and takes none until holdfast drain ${name} --undo`,
+    `${name} has no replicas of named keyspaces, and takes none until holdfast member drain ${name} --undo`,
   );
 }

@@ -13,7 +13,6 @@ import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
 /** Adds the commands for users and roles, with etcdctl's names. */
 export function addAuthCommands(context: Context): void {
-  context.program.commandsGroup("Users:");
   addSwitches(context);
   addUserCommands(context);
   addRoleCommands(context);

@@ -1,12 +1,13 @@
 import { backupDrill, backupStatus } from "../commands/backup.ts";
 import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
+import { addRestoreCommands } from "./restore-commands.ts";
 
-export function addBackupCommands({ program, action }: Context): void {
-  program.commandsGroup("Cluster:");
+export function addBackupCommands(context: Context): void {
+  const { program, action } = context;
   const backup = program
     .command("backup")
-    .description("inspect or test the continuous backup that the cluster file sets up")
-    .usage("status|drill TARGET [OPTIONS]");
+    .description("restore from a snapshot file or a continuous backup, or check that backup");
+  addRestoreCommands(backup, context);
   backup
     .command("status <target>")
     .description("show which states can be restored, and how old the newest one is")
@@ -16,7 +17,7 @@ export function addBackupCommands({ program, action }: Context): void {
       examples(
         ["holdfast backup status file:///mnt/backups/holdfast", "as in backup.target of the file"],
         [
-          "holdfast snapshot restore file:///mnt/backups/holdfast --config cluster.yaml",
+          "holdfast backup restore-cluster file:///mnt/backups/holdfast --config cluster.yaml",
           "restores the newest state",
         ],
       ),

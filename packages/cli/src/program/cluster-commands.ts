@@ -21,7 +21,6 @@ import {
 
 /** Adds the commands that run, check and maintain a cluster. */
 export function addClusterCommands(context: Context): void {
-  context.program.commandsGroup("Cluster:");
   addStatus(context);
   addTolerance(context);
   addTop(context);
@@ -53,16 +52,16 @@ function addStatus({ program, action }: Context): void {
     .action(action(status));
 }
 
-function addTolerance({ program, action }: Context): void {
-  program
+function addTolerance({ cluster, action }: Context): void {
+  cluster
     .command("tolerance")
     .description("show which nodes and zones can fail now, and which nodes are critical")
     .addHelpText(
       "after",
       examples(
-        ["holdfast tolerance", "also warns of a layout that tolerates less than it could"],
+        ["holdfast cluster tolerance", "also warns of a layout that tolerates less than it could"],
         [
-          "holdfast tolerance -o json",
+          "holdfast cluster tolerance -o json",
           "for scripts; exit status 4 if the cluster accepts no writes",
         ],
       ),
@@ -71,8 +70,8 @@ function addTolerance({ program, action }: Context): void {
     .action(action(tolerance));
 }
 
-function addTop({ program, action }: Context): void {
-  program
+function addTop({ cluster, action }: Context): void {
+  cluster
     .command("top")
     .description("show what the nodes do now, and the keys that clients request most")
     .option("--once", "measure one interval, print it and end; the default without a terminal")
@@ -80,43 +79,46 @@ function addTop({ program, action }: Context): void {
     .addHelpText(
       "after",
       examples(
-        ["holdfast top", "shows the rates of the last 2 seconds until Ctrl-C"],
-        ["holdfast top --once --interval 10", "the averages of the next 10 seconds"],
-        ["holdfast top -o json", "for scripts: one measurement"],
+        ["holdfast cluster top", "shows the rates of the last 2 seconds until Ctrl-C"],
+        ["holdfast cluster top --once --interval 10", "the averages of the next 10 seconds"],
+        ["holdfast cluster top -o json", "for scripts: one measurement"],
       ),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(top));
 }
 
-function addHash({ program, action }: Context): void {
-  program
+function addHash({ cluster, action }: Context): void {
+  cluster
     .command("hash")
     .description("compare the data of all nodes by hashes")
     .addHelpText(
       "after",
       examples(
         [
-          "holdfast hash",
+          "holdfast cluster hash",
           "the first line says whether the nodes have the same data; exit status 3 if not",
         ],
-        ["holdfast hash -o json", "the hash of each node, with etcd's field names"],
+        ["holdfast cluster hash -o json", "the hash of each node, with etcd's field names"],
       ),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(hash));
 }
 
-function addCompact({ program, action }: Context): void {
-  program
+function addCompact({ cluster, action }: Context): void {
+  cluster
     .command("compact <rev>")
     .description("remove the history before revision REV on all nodes; the latest values stay")
     .option("--physical", "wait until one node has freed the disk space")
     .addHelpText(
       "after",
       examples(
-        ["holdfast compact 1000", "later reads of revisions before 1000 fail"],
-        ["holdfast compact 1000 --physical --timeout 60000", "also wait for the disk space"],
+        ["holdfast cluster compact 1000", "later reads of revisions before 1000 fail"],
+        [
+          "holdfast cluster compact 1000 --physical --timeout 60000",
+          "also wait for the disk space",
+        ],
       ),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
@@ -210,7 +212,7 @@ function addServe({ program, terminal, action }: Context): void {
 
 function addEtcd({ program }: Context): void {
   program
-    .command("etcd")
+    .command("etcd", { hidden: true })
     .description("run one node with etcd's flags; holdfast etcd --help lists them")
     .allowUnknownOption()
     .allowExcessArguments()
@@ -218,8 +220,8 @@ function addEtcd({ program }: Context): void {
     .action(() => program.error("error: etcd must be the first argument"));
 }
 
-function addJoin({ program, action }: Context): void {
-  program
+function addJoin({ member, action }: Context): void {
+  member
     .command("join <address>")
     .description("add this machine to the cluster of the node at ADDRESS, and run its node")
     .requiredOption("--name <id>", "name of the new node, unique in the cluster")
@@ -236,7 +238,7 @@ function addJoin({ program, action }: Context): void {
     .addHelpText(
       "after",
       examples([
-        "holdfast join 10.0.0.1:2379 --name n4 --client 10.0.0.4:2379 --peer 10.0.0.4:2380",
+        "holdfast member join 10.0.0.1:2379 --name n4 --client 10.0.0.4:2379 --peer 10.0.0.4:2380",
         "after a restart of the machine, the same command starts the node again",
       ]),
     )
@@ -248,8 +250,8 @@ function addJoin({ program, action }: Context): void {
     );
 }
 
-function addCert({ program, action }: Context): void {
-  program
+function addCert({ cluster, action }: Context): void {
+  cluster
     .command("cert <file>")
     .description("create the certificates that a cluster file names and that do not exist")
     .option("--client <names...>", "also create certificates for these clients")
@@ -257,7 +259,7 @@ function addCert({ program, action }: Context): void {
     .addHelpText(
       "after",
       examples([
-        "holdfast cert cluster-configs/secure-three-nodes.yaml --client alice",
+        "holdfast cluster cert cluster-configs/secure-three-nodes.yaml --client alice",
         "alice.crt and alice.key are next to the CA; copy no key of a CA (ca.key, peer-ca.key) to a node",
       ]),
     )
@@ -270,7 +272,7 @@ function addCert({ program, action }: Context): void {
 }
 
 function addAlarm(context: Context): void {
-  const alarm = context.program
+  const alarm = context.cluster
     .command("alarm")
     .description("list or end the alarms that make the cluster refuse writes")
     .usage("list|disarm [OPTIONS]");
@@ -284,7 +286,10 @@ function addAlarmList({ action }: Context, alarm: Command): void {
     .description(
       "list the alarms: NOSPACE (quota or disk is full), CORRUPT (members have different data)",
     )
-    .addHelpText("after", examples(["holdfast alarm list -o json", "with etcd's field names"]))
+    .addHelpText(
+      "after",
+      examples(["holdfast cluster alarm list -o json", "with etcd's field names"]),
+    )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(alarmList));
 }
@@ -297,7 +302,10 @@ function addAlarmDisarm({ action }: Context, alarm: Command): void {
     )
     .addHelpText(
       "after",
-      examples(["holdfast alarm disarm", "after the rebuild of a member with different data"]),
+      examples([
+        "holdfast cluster alarm disarm",
+        "after the rebuild of a member with different data",
+      ]),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(alarmDisarm));

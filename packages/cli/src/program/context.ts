@@ -5,6 +5,9 @@ import type { Terminal } from "../terminal.ts";
 /** The parameters of the functions that add commands. */
 export interface Context {
   readonly program: Command;
+  /** The parents of `holdfast cluster …` and `holdfast member …`. */
+  readonly cluster: Command;
+  readonly member: Command;
   readonly terminal: Terminal;
   /**
    * Makes a commander action of `run`, which gets the arguments and all options, and resolves with

@@ -4,7 +4,6 @@ import { lock } from "../commands/lock.ts";
 import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
 export function addCoordinationCommands(context: Context): void {
-  context.program.commandsGroup("Leases, locks, elections:");
   addLease(context);
   addLock(context);
   addElect(context);

@@ -5,14 +5,13 @@ import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
 /** Adds the commands that explain and end incidents. */
 export function addIncidentCommands(context: Context): void {
-  context.program.commandsGroup("Incidents:");
   addDoctor(context);
   addEvents(context);
   addRecover(context);
 }
 
-function addRecover({ program, action }: Context): void {
-  program
+function addRecover({ cluster, action }: Context): void {
+  cluster
     .command("recover")
     .description("continue all keyspaces on the surviving nodes, after a quorum is lost for good")
     .option("--lost <names>", "the nodes that will not return, with commas (default: none)")
@@ -21,8 +20,11 @@ function addRecover({ program, action }: Context): void {
     .addHelpText(
       "after",
       examples(
-        ["holdfast recover --lost n1,n2", "prints the plan, and asks before it changes anything"],
-        ["holdfast recover --lost n1,n2 --yes", "can be repeated after an interruption"],
+        [
+          "holdfast cluster recover --lost n1,n2",
+          "prints the plan, and asks before it changes anything",
+        ],
+        ["holdfast cluster recover --lost n1,n2 --yes", "can be repeated after an interruption"],
       ),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
@@ -47,8 +49,8 @@ function addDoctor({ program, action }: Context): void {
     .action(action(doctor));
 }
 
-function addEvents({ program, action }: Context): void {
-  program
+function addEvents({ cluster, action }: Context): void {
+  cluster
     .command("events")
     .description("show what happened in the cluster: elections, full disks, alarms, restarts")
     .option("--since <time>", "only events of the last 30m, 2h or 7d, or since a date")
@@ -58,8 +60,14 @@ function addEvents({ program, action }: Context): void {
     .addHelpText(
       "after",
       examples(
-        ["holdfast events --since 2h", "any node shows the events of all nodes, also of dead ones"],
-        ["holdfast events --node n2 --follow", "the events of n2 so far, then each new one"],
+        [
+          "holdfast cluster events --since 2h",
+          "any node shows the events of all nodes, also of dead ones",
+        ],
+        [
+          "holdfast cluster events --node n2 --follow",
+          "the events of n2 so far, then each new one",
+        ],
       ),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)

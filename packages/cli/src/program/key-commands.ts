@@ -1,3 +1,4 @@
+import { Option } from "commander";
 import { del } from "../commands/del.ts";
 import { get } from "../commands/get.ts";
 import { put } from "../commands/put.ts";
@@ -7,7 +8,6 @@ import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
 /** Adds the commands that read and write keys. */
 export function addKeyCommands(context: Context): void {
-  context.program.commandsGroup("Keys:");
   addGet(context);
   addPut(context);
   addDel(context);
@@ -51,10 +51,12 @@ function addPut({ program, action }: Context): void {
     .description("write a key; with the value - read the value from standard input")
     .option("--prev-kv", "print the previous value")
     .option("--lease <id>", "delete the key when this lease ends")
+    .addOption(new Option("--ttl <seconds>", "delete the key after this time").conflicts("lease"))
     .addHelpText(
       "after",
       examples(
         ["holdfast put greeting hello", "prints OK when a majority has written it to disk"],
+        ["holdfast put session abc --ttl 60", "the key expires after a minute"],
         ["holdfast put logo - < logo.png", "a value from a file"],
         ["holdfast put offset -- -5", "a value that starts with a dash"],
       ),

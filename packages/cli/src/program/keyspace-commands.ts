@@ -14,12 +14,16 @@ import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
 /**
  * The commands that act on one keyspace, with their subcommands. All others refuse `--keyspace`.
  */
-const ON_A_KEYSPACE: ReadonlySet<string> = new Set([
-  ...["get", "put", "del", "txn", "watch", "lease", "lock", "elect", "import", "bench put"],
-  ...["status", "tolerance", "doctor", "top", "hash", "compact", "alarm"],
-  ...["member list", "move-leader", "auth", "user", "role", "snapshot save"],
-  ...["snapshot restore", "snapshot export", "backup"],
-]);
+const ON_A_KEYSPACE: readonly string[] = [
+  ...["get", "put", "del", "txn", "watch", "lease", "lock", "elect", "status", "doctor"],
+  ...["cluster import", "cluster bench put", "cluster tolerance", "cluster top", "cluster hash"],
+  ...["cluster compact", "cluster alarm", "member list", "member move-leader", "auth", "user"],
+  ...["role", "snapshot save", "snapshot restore", "snapshot export", "backup"],
+];
+
+function pathOf(command: Command): string {
+  return command.parent?.parent ? `${pathOf(command.parent)} ${command.name()}` : command.name();
+}
 
 /**
  * Passes the chosen keyspace to the options of `command`, and to all clients in this process.
@@ -27,15 +31,15 @@ const ON_A_KEYSPACE: ReadonlySet<string> = new Set([
  * @throws UsageError if the command would ignore it
  */
 export function useKeyspace(program: Command, command: Command, { env }: Terminal): void {
-  const group = (command.parent === program ? command : command.parent)?.name() ?? "";
-  const path = command.parent === program ? group : `${group} ${command.name()}`;
+  const path = pathOf(command);
+  const isUnder = (parent: string): boolean => `${path} `.startsWith(`${parent} `);
   const option: string | undefined = program.getOptionValue("keyspace");
   // The argument of these commands overrides the variable.
-  const name = option ?? (group === "keyspace" ? undefined : env["HOLDFAST_KEYSPACE"] || undefined);
+  const name = option ?? (isUnder("keyspace") ? undefined : env["HOLDFAST_KEYSPACE"] || undefined);
   if (name === undefined) return;
   if (name === "")
     throw new UsageError("--keyspace is empty: give the name of a keyspace, or default");
-  if (name !== "default" && !ON_A_KEYSPACE.has(group) && !ON_A_KEYSPACE.has(path)) {
+  if (name !== "default" && !ON_A_KEYSPACE.some(isUnder)) {
     const next =
       option === undefined
         ? "unset HOLDFAST_KEYSPACE, or add --keyspace default"
@@ -49,7 +53,6 @@ export function useKeyspace(program: Command, command: Command, { env }: Termina
 
 /** Adds the commands that manage keyspaces. */
 export function addKeyspaceCommands({ program, action }: Context): void {
-  program.commandsGroup("Keyspaces:");
   const keyspace = program
     .command("keyspace")
     .description("manage separate stores on the same nodes")

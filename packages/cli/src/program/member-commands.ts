@@ -1,4 +1,4 @@
-import { type Command, Option } from "commander";
+import { Option } from "commander";
 import { drain } from "../commands/drain.ts";
 import { healExplain, healPause, healResume } from "../commands/heal.ts";
 import {
@@ -15,24 +15,19 @@ import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
 /** Adds the commands that show and change the membership, and move the leader. */
 export function addMemberCommands(context: Context): void {
-  context.program.commandsGroup("Members:");
-  const member = context.program
-    .command("member")
-    .description("list or change the members")
-    .usage("list|apply|add|remove|promote|update [ARGUMENTS] [OPTIONS]");
-  addList(context, member);
-  addApply(context, member);
-  addAdd(context, member);
-  addRemove(context, member);
-  addPromote(context, member);
-  addUpdate(context, member);
+  addList(context);
+  addApply(context);
+  addAdd(context);
+  addRemove(context);
+  addPromote(context);
+  addUpdate(context);
   addMoveLeader(context);
   addDrain(context);
   addRollingRestart(context);
   addHeal(context);
 }
 
-function addList({ action }: Context, member: Command): void {
+function addList({ member, action }: Context): void {
   member
     .command("list")
     .description("list the members with their addresses and roles")
@@ -48,7 +43,7 @@ function addList({ action }: Context, member: Command): void {
     .action(action(memberList));
 }
 
-function addApply({ action }: Context, member: Command): void {
+function addApply({ member, action }: Context): void {
   member
     .command("apply <file>")
     .description("bring the members and their roles to those of a cluster file, in safe steps")
@@ -66,7 +61,7 @@ function addApply({ action }: Context, member: Command): void {
     .action(action(memberApply));
 }
 
-function addAdd({ action }: Context, member: Command): void {
+function addAdd({ member, action }: Context): void {
   member
     .command("add <name>")
     .description("add a node; it becomes a voter after it has received all data")
@@ -87,7 +82,7 @@ function addAdd({ action }: Context, member: Command): void {
     .action(action(memberAdd));
 }
 
-function addRemove({ action }: Context, member: Command): void {
+function addRemove({ member, action }: Context): void {
   member
     .command("remove <member>")
     .description("remove a member by its name or id; it may be the leader")
@@ -102,7 +97,7 @@ function addRemove({ action }: Context, member: Command): void {
     .action(action(memberRemove));
 }
 
-function addPromote({ action }: Context, member: Command): void {
+function addPromote({ member, action }: Context): void {
   member
     .command("promote <member>")
     .description("make a learner a voter, by its name or id")
@@ -114,7 +109,7 @@ function addPromote({ action }: Context, member: Command): void {
     .action(action(memberPromote));
 }
 
-function addUpdate({ action }: Context, member: Command): void {
+function addUpdate({ member, action }: Context): void {
   member
     .command("update <member>")
     .description("change the addresses of a member, by its name or id")
@@ -131,8 +126,8 @@ function addUpdate({ action }: Context, member: Command): void {
     .action(action(memberUpdate));
 }
 
-function addMoveLeader({ program, action }: Context): void {
-  program
+function addMoveLeader({ member, action }: Context): void {
+  member
     .command("move-leader [member]")
     .description(
       "transfer leadership to a member, by its name or id (default: the one with the longest log)",
@@ -140,16 +135,16 @@ function addMoveLeader({ program, action }: Context): void {
     .addHelpText(
       "after",
       examples(
-        ["holdfast move-leader", "before you shut down the leader's machine"],
-        ["holdfast move-leader n3", "to this member; succeeds if it already leads"],
+        ["holdfast member move-leader", "before you shut down the leader's machine"],
+        ["holdfast member move-leader n3", "to this member; succeeds if it already leads"],
       ),
     )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(moveLeader));
 }
 
-function addDrain({ program, action }: Context): void {
-  program
+function addDrain({ member, action }: Context): void {
+  member
     .command("drain <member>")
     .description(
       "prepare a node for shutdown: check that the cluster keeps its quorum without it, then move its leadership",
@@ -168,7 +163,7 @@ function addDrain({ program, action }: Context): void {
     .addHelpText(
       "after",
       examples([
-        "holdfast drain n2",
+        "holdfast member drain n2",
         "ends with: n2 is safe to stop; exit status 3 if writes would stop without it",
       ]),
     )
@@ -176,15 +171,15 @@ function addDrain({ program, action }: Context): void {
     .action(action(drain));
 }
 
-function addRollingRestart({ program, action }: Context): void {
-  program
+function addRollingRestart({ cluster, action }: Context): void {
+  cluster
     .command("rolling-restart")
     .description("restart all nodes one after the other, without failed requests")
     .option("--force", "restart critical nodes too, and those with invalid certificate files")
     .addHelpText(
       "after",
       examples([
-        "holdfast rolling-restart",
+        "holdfast cluster rolling-restart",
         "after an upgrade; needs a supervisor that starts each node again, such as systemd or holdfast up",
       ]),
     )
@@ -192,8 +187,8 @@ function addRollingRestart({ program, action }: Context): void {
     .action(action(rollingRestart));
 }
 
-function addHeal({ program, action }: Context): void {
-  const heal = program
+function addHeal({ cluster, action }: Context): void {
+  const heal = cluster
     .command("heal")
     .description("explain, pause or resume the replacement of failed voters by standbys")
     .usage("explain|pause|resume [OPTIONS]");
@@ -205,7 +200,7 @@ function addHeal({ program, action }: Context): void {
     .addHelpText(
       "after",
       examples([
-        "holdfast heal explain",
+        "holdfast cluster heal explain",
         "for example: n3 is not replaced: disconnected for 42 s of 60 s",
       ]),
     )
@@ -214,13 +209,16 @@ function addHeal({ program, action }: Context): void {
   heal
     .command("pause")
     .description("replace no voter until healing is resumed, for example during maintenance")
-    .addHelpText("after", examples(["holdfast heal pause", "also applies to later leaders"]))
+    .addHelpText(
+      "after",
+      examples(["holdfast cluster heal pause", "also applies to later leaders"]),
+    )
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(healPause));
   heal
     .command("resume")
     .description("replace failed voters again")
-    .addHelpText("after", examples(["holdfast heal resume", "after the maintenance"]))
+    .addHelpText("after", examples(["holdfast cluster heal resume", "after the maintenance"]))
     .addHelpText("after", GLOBAL_OPTIONS_HELP)
     .action(action(healResume));
 }

@@ -5,7 +5,6 @@ import { type Context, examples } from "./context.ts";
 /** Adds `resilience`, `demo` and `chaos`. */
 export function addResilienceCommands(context: Context): void {
   const { program, action } = context;
-  program.commandsGroup("Resilience:");
   program
     .command("resilience")
     .description("break a local cluster in many ways, and check that it keeps working")
@@ -22,18 +21,6 @@ export function addResilienceCommands(context: Context): void {
       ),
     )
     .action(action(resilience));
-  program
-    .command("demo")
-    .description("run an application on a local cluster whose nodes fail")
-    .addArgument(
-      new Argument("<name>", "the application").choices([
-        "flash-sale",
-        "ledger",
-        "tenants",
-        "sessions",
-      ]),
-    )
-    .action(action(demo));
   addChaosCommands(context);
 }
 
@@ -66,4 +53,16 @@ function addChaosCommands({ program, action }: Context): void {
       ),
     )
     .action(action(chaosRun));
+  chaos
+    .command("demo")
+    .description("run an application on a local cluster whose nodes fail")
+    .addArgument(
+      new Argument("<name>", "the application").choices([
+        "flash-sale",
+        "ledger",
+        "tenants",
+        "sessions",
+      ]),
+    )
+    .action(action(demo));
 }

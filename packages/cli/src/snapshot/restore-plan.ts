@@ -85,7 +85,7 @@ export function absentText(
   { at }: SourceOptions,
 ): string {
   if (plan.absent === undefined && unnamed > 0) {
-    return `\nwarning: the snapshot lacks ${unnamed} of the cluster's keyspaces, and does not know their bound users. These users would get default, so keep them away until you have run for each keyspace:\n  holdfast snapshot restore FILE --keyspace NAME --users LIST\n`;
+    return `\nwarning: the snapshot lacks ${unnamed} of the cluster's keyspaces, and does not know their bound users. These users would get default, so keep them away until you have run for each keyspace:\n  holdfast backup restore-keyspace FILE --keyspace NAME --users LIST\n`;
   }
   const lines = (plan.absent ?? []).map(({ name, id, reason, problem }) => {
     if (reason === "dropped") return `the keyspace ${name} had been dropped, and stays absent\n`;
@@ -93,7 +93,7 @@ export function absentText(
     const time = at === undefined || problem !== undefined ? "" : ` --at '${at}'`;
     const source = plan.archived ? `'${from}' --cluster ${cluster}${time}` : "FILE";
     const why = problem === undefined ? "" : `: ${problem}`;
-    return `warning: the new cluster lacks the keyspace ${name}, and refuses its users${why}\nstart the cluster, then run:\n  holdfast snapshot restore ${source} --keyspace ${name}\n`;
+    return `warning: the new cluster lacks the keyspace ${name}, and refuses its users${why}\nstart the cluster, then run:\n  holdfast backup restore-keyspace ${source} --keyspace ${name}\n`;
   });
   return lines.map((line) => `\n${line}`).join("");
 }

@@ -221,9 +221,9 @@ export class Holdfast extends Namespace implements AsyncDisposable {
   }
 
   /**
-   * Saves a snapshot to a file, for `open({ restoreFrom })` or `holdfast snapshot restore`. It has
-   * all keyspaces, unless this client is that of one. With authentication, this needs the role
-   * `root`. An older file stays until the new one is complete, checked and durable.
+   * Saves a snapshot to a file, for `open({ restoreFrom })` or `holdfast backup restore-cluster`.
+   * It has all keyspaces, unless this client is that of one. With authentication, this needs the
+   * role `root`. An older file stays until the new one is complete, checked and durable.
    *
    * @throws RequestError `FILE_UNUSABLE`; `UNAVAILABLE` if no node can send one of the keyspaces
    */

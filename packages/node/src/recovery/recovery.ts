@@ -139,7 +139,7 @@ export class Recovery {
       const places = elsewhere.map(({ name, nodes }) => `${name} (on ${nodes.join(", ")})`);
       throw new RecoveryError(
         "NOT_RECOVERABLE",
-        `--force-new-cluster would lose keyspaces that ${self.name} does not have: ${places.join(", ")}. Start all surviving nodes without this flag, and run holdfast recover --lost NAMES`,
+        `--force-new-cluster would lose keyspaces that ${self.name} does not have: ${places.join(", ")}. Start all surviving nodes without this flag, and run holdfast cluster recover --lost NAMES`,
       );
     }
     if (others.length > 0) await checkForcedStart(system, this.#host, membership);
@@ -184,7 +184,7 @@ export class Recovery {
         if (newest === undefined || newest.revision <= revisionOf(survivors)) return [];
         const { target, history, revision } = newest;
         return [
-          `the backup has later writes, up to revision ${revision}. After the recovery, this shows the keys that differ, and without --dry-run it writes them: holdfast snapshot restore '${target}' --keyspace ${name} --cluster ${history} --revision ${revision} --prefix '' --dry-run`,
+          `the backup has later writes, up to revision ${revision}. After the recovery, this shows the keys that differ, and without --dry-run it writes them: holdfast backup restore-keys '${target}' --keyspace ${name} --cluster ${history} --revision ${revision} --prefix '' --dry-run`,
         ];
       },
       (failure: unknown) => unknown(messageOf(failure)),

@@ -177,7 +177,7 @@ async function answerAlarm(
 
 /**
  * Sends the file that `snapshot save` of any etcd client writes, and that
- * `holdfast snapshot restore` reads. As in etcd, the responses have no header.
+ * `holdfast backup restore-cluster` reads. As in etcd, the responses have no header.
  */
 function snapshotCall({
   keyspace,

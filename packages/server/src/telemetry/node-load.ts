@@ -5,7 +5,7 @@ import type { MetricSources } from "./metric-sources.ts";
 
 const MICROS = 1e6;
 
-/** Describes how busy this node is, for `holdfast top`. */
+/** Describes how busy this node is, for `holdfast cluster top`. */
 export class NodeLoad {
   readonly #sources: LoadSources;
   /**

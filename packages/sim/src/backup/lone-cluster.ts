@@ -74,8 +74,8 @@ export class LoneCluster {
   }
 
   /**
-   * Fills the empty disk with the rows of a restored state, as `holdfast snapshot restore` fills a
-   * directory.
+   * Fills the empty disk with the rows of a restored state, as `holdfast backup restore-cluster`
+   * fills a directory.
    */
   async fill(
     rows: readonly Row[],

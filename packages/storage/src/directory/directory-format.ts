@@ -51,7 +51,7 @@ export async function checkDirectoryFormat(path: string): Promise<void> {
   if (hasEtcd) {
     throw new EtcdDirectoryError(
       `${path} contains data of etcd, and was left untouched. To move the data, run etcdctl snapshot save against etcd, ` +
-        "then holdfast snapshot restore or holdfast-etcdutl snapshot restore into an empty directory",
+        "then holdfast backup restore-cluster or holdfast-etcdutl snapshot restore into an empty directory",
     );
   }
   if (names.includes(FORMAT_FILE)) return;

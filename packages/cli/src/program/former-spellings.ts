@@ -1,0 +1,33 @@
+import type { Command } from "commander";
+
+/** The commands that had no parent in version 0.2.0, by their present one. */
+const MOVED: Readonly<Record<string, readonly string[]>> = {
+  cluster: [
+    "alarm",
+    "bench",
+    "cert",
+    "compact",
+    "events",
+    "hash",
+    "heal",
+    "import",
+    "recover",
+    "rolling-restart",
+    "tolerance",
+    "top",
+  ],
+  member: ["drain", "join", "move-leader"],
+  chaos: ["demo"],
+};
+
+/** Inserts the parent of a moved command, so that `hash` runs `cluster hash`. */
+export function withPresentSpelling(program: Command, args: readonly string[]): readonly string[] {
+  const takesValue = (flag?: string): boolean =>
+    program.options.some(
+      ({ long, short, required }) => required && [long, short].includes(flag ?? ""),
+    );
+  const at = args.findIndex((arg, index) => !arg.startsWith("-") && !takesValue(args[index - 1]));
+  const name = args[args[at] === "help" ? at + 1 : at] ?? "";
+  const parent = Object.keys(MOVED).find((noun) => MOVED[noun]?.includes(name));
+  return parent === undefined ? args : args.toSpliced(at, 0, parent);
+}

@@ -1,0 +1,52 @@
+import type { Command } from "commander";
+
+/** All commands without a parent. A new command belongs under one of these nouns. */
+const SECTIONS = {
+  "Start here": {
+    up: "run a cluster of three nodes on this machine",
+    "put KEY VALUE": "write a key",
+    "get KEY": "read a key or a range",
+    status: "show how the cluster is",
+    doctor: "say why it is unhealthy, and what to do",
+  },
+  Data: {
+    "del KEY": "delete a key or a range",
+    "watch KEY": "print the changes of a key or a range",
+    txn: "run a transaction",
+    lease: "grant, renew or revoke leases",
+    "lock NAME": "hold a lock while a command runs",
+    "elect NAME": "campaign in an election, or watch it",
+    keyspace: "manage separate stores on the same nodes",
+  },
+  Operation: {
+    serve: "run one node of a cluster file",
+    cluster: "events, load, alarms, restarts, recovery, import",
+    member: "list, add, drain or remove nodes",
+    snapshot: "save all data to a file, or check a file",
+    backup: "check a backup; restore keys, a keyspace or a cluster",
+    "auth, user, role": "turn authentication on; manage users and permissions",
+    resilience: "run and break the 24 practices of fault tolerance",
+    chaos: "run one scenario of faults",
+    "completion SHELL": "print a script that completes commands",
+  },
+};
+
+const TERM_WIDTH = 22;
+
+/** Returns the text of `holdfast --help`. It fits one screen of 45 lines and 80 columns. */
+export function overview(program: Command): string {
+  const options = Object.fromEntries(program.options.map((one) => [one.flags, one.description]));
+  const sections = Object.entries({ ...SECTIONS, Options: options }).flatMap(([title, rows]) => [
+    "",
+    `${title}:`,
+    ...Object.entries(rows).map(([term, text]) => `  ${term.padEnd(TERM_WIDTH)} ${text}`),
+  ]);
+  return [
+    `Usage: holdfast ${program.usage()}`,
+    program.description(),
+    ...sections,
+    "",
+    "holdfast COMMAND --help has details and examples. Exit status: 1 wrong usage,",
+    "2 not found, 3 refused in the current state, 4 cluster unavailable.\n",
+  ].join("\n");
+}

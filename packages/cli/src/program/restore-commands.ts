@@ -1,0 +1,133 @@
+import { type Command, Option } from "commander";
+import type { RestoreOptions } from "../restore/restore-options.ts";
+import type { Terminal } from "../terminal.ts";
+import { UsageError } from "../usage-error.ts";
+import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
+import { addSettings } from "./keyspace-commands.ts";
+
+type Restore = (terminal: Terminal, from: string, options: RestoreOptions) => Promise<number>;
+
+// Loaded on use, because the other commands start faster without the storage engine.
+const keys: Restore = async (...given) =>
+  (await import("../restore/restore-keys.ts")).restoreKeys(...given);
+const keyspace: Restore = async (...given) =>
+  (await import("../restore/restore-keyspace.ts")).restoreKeyspace(...given);
+const cluster: Restore = async (...given) =>
+  (await import("../restore/restore-nodes.ts")).restoreNodes(...given);
+
+/** Adds the three commands that restore from a snapshot file or a continuous backup. */
+export function addRestoreCommands(backup: Command, { action }: Context): void {
+  const add = (name: string, run: Restore, ...shown: [string, string][]): Command =>
+    addSourceOptions(backup.command(name))
+      .addHelpText("after", examples(...shown) + GLOBAL_OPTIONS_HELP)
+      .action(action(run));
+  add("restore-keys", keys, [
+    "holdfast backup restore-keys backup.db --prefix cart/ --dry-run",
+    "shows which keys it would create or replace; it never deletes a key",
+  ])
+    .description("write some keys back to the running cluster")
+    .requiredOption("--prefix <prefix>", "the keys that start with PREFIX")
+    .option("--into <prefix>", "replace PREFIX in the written keys");
+  const ofKeyspace = add(
+    "restore-keyspace",
+    keyspace,
+    ["holdfast backup restore-keyspace backup.db --keyspace shop", "after shop was dropped"],
+    ["holdfast backup restore-keyspace backup.db --keyspace shop --into old", "a copy beside shop"],
+  )
+    .description("create a keyspace in the running cluster")
+    .option("--into <name>", "the name of the new keyspace (default: that of --keyspace)")
+    .option("--replace", "replace a keyspace that has lost all its replicas");
+  addSettings(addNewStoreOptions(ofKeyspace));
+  const ofCluster = add(
+    "restore-cluster",
+    cluster,
+    [
+      "holdfast backup restore-cluster backup.db --config cluster.yaml",
+      "then move each directory to its machine; a snapshot of etcd works too",
+    ],
+    [
+      "holdfast backup restore-cluster file:///mnt/backups/holdfast --config cluster.yaml --at 2026-12-24T15:00:00Z",
+      "without --at and --revision: the newest state",
+    ],
+  )
+    .description("create the data directories of a new cluster")
+    .requiredOption(
+      "--config <file>",
+      "its cluster file; all directories are created on this machine",
+    )
+    .addOption(
+      new Option(
+        "--first-start <id>",
+        "before each start of this node: restore only if the cluster is new",
+      ).conflicts("dryRun"),
+    );
+  addNewStoreOptions(ofCluster);
+}
+
+/** Adds `snapshot restore` of version 0.2.0, whose options choose one of the three commands. */
+export function addFormerRestore(snapshot: Command, { action }: Context): void {
+  const command = snapshot
+    .command("restore", { hidden: true })
+    .description("see holdfast backup --help");
+  for (const flags of [
+    "--config <file>",
+    "--first-start <id>",
+    "--prefix <prefix>",
+    "--into <name>",
+    "--replace",
+  ])
+    command.option(flags);
+  const restore: Restore = (terminal, from, options) => chosenBy(options)(terminal, from, options);
+  addSettings(addNewStoreOptions(addSourceOptions(command))).action(action(restore));
+}
+
+function chosenBy(options: RestoreOptions): Restore {
+  const { config, prefix, into } = options;
+  if (options.firstStart !== undefined && config === undefined)
+    throw new UsageError("--first-start needs --config");
+  if ((config ?? prefix) === undefined && (into ?? options.keyspace) !== undefined) return keyspace;
+  if ((config === undefined) === (prefix === undefined)) {
+    throw new UsageError(
+      "give --config for a new cluster, or --prefix for the running cluster, or --keyspace for a new keyspace in it",
+    );
+  }
+  refuseOtherOptions(options);
+  return config === undefined ? keys : cluster;
+}
+
+function refuseOtherOptions(options: RestoreOptions): void {
+  const { config, prefix, into, quota, leaderZone, rateLimit, users, replicas } = options;
+  if (options.replace === true)
+    throw new UsageError("--replace is for one keyspace: omit it, or --config and --prefix");
+  if ((quota ?? leaderZone ?? rateLimit ?? users) !== undefined || (replicas && !config))
+    throw new UsageError("only a new keyspace takes settings: omit them, or --config and --prefix");
+  if (prefix !== undefined && options.bumpRevision !== undefined)
+    throw new UsageError("--bump-revision needs --config");
+  if (config !== undefined && into !== undefined) throw new UsageError("--into needs --prefix");
+}
+
+function addSourceOptions(command: Command): Command {
+  return command
+    .argument("<from>", "a file of holdfast snapshot save, or the target of a continuous backup")
+    .option("--dry-run", "read and check the data, and change nothing")
+    .option("--revision <n>", "from a continuous backup: the state at this revision")
+    .option("--at <time>", "from a continuous backup: the state at this time, with its time zone")
+    .option(
+      "--cluster <id>",
+      "from a continuous backup: the id or name of the cluster, if the target has several",
+    );
+}
+
+function addNewStoreOptions(command: Command): Command {
+  return command
+    .option(
+      "--bump-revision <n>",
+      "add this number to the snapshot's revision, and compact all revisions below the sum; safe only if no client has seen a later one (default: start at a revision that grows with the clock; 0 for a snapshot of etcd)",
+    )
+    .addOption(
+      new Option(
+        "--replicas <n>",
+        "nodes of a named keyspace (default: as in the backup, or 3)",
+      ).choices(["3", "5"]),
+    );
+}

@@ -1,0 +1,48 @@
+import { EXIT } from "../exit-codes.ts";
+import { printable } from "../output/printable.ts";
+import type { RestoredKeys } from "../snapshot/restore-prefix.ts";
+import { restorePrefix } from "../snapshot/restore-prefix.ts";
+import { chooseInFile, findArchivedState } from "../snapshot/restore-source.ts";
+import { type Terminal, write } from "../terminal.ts";
+import { withStore } from "../with-client.ts";
+import type { RestoreOptions } from "./restore-options.ts";
+import { StateReader } from "./state-reader.ts";
+
+/** Writes the keys with a prefix to the running cluster. */
+export async function restoreKeys(
+  terminal: Terminal,
+  from: string,
+  options: RestoreOptions,
+): Promise<number> {
+  const { prefix = "", into = prefix, dryRun: isDryRun = false, output } = options;
+  const { keyspace } = await chooseInFile(from, options);
+  const archived = await findArchivedState(terminal, from, options);
+  const reader = new StateReader(terminal, from, { archived, keyspace });
+  const restored = async (key: Uint8Array, as: string): Promise<void> => {
+    if (isDryRun && output !== "json") await write(terminal.out, `${as}\t${printable(key)}\n`);
+  };
+  const keys = await reader.withFile((file, listener) =>
+    withStore(terminal, options, (store) =>
+      restorePrefix({ ...listener, store, file, prefix, into, isDryRun, restored }),
+    ),
+  );
+  const text =
+    output === "json"
+      ? `${JSON.stringify({ ...keys, restored: reader.source })}\n`
+      : reader.sourceLine + summary(keys, { prefix, isDryRun });
+  await write(terminal.out, text);
+  return EXIT.ok;
+}
+
+function summary(
+  { created, replaced, equal, leased, expired }: RestoredKeys,
+  { prefix, isDryRun }: { readonly prefix: string; readonly isDryRun: boolean },
+): string {
+  if (created + replaced + equal + leased + expired === 0) {
+    return `no key starts with ${prefix} in this snapshot; nothing to restore\n`;
+  }
+  const would = isDryRun ? "would be " : "";
+  const left = leased === 0 ? "" : `; ${leased} with a lease left out`;
+  const ended = expired === 0 ? "" : `; ${expired} left out whose time to live has ended`;
+  return `keys ${would}created: ${created}, ${would}replaced: ${replaced}, already equal: ${equal}${left}${ended}\n`;
+}

@@ -1,0 +1,32 @@
+import { isEtcdSnapshot } from "@holdfast/backup";
+import { type SettingsOptions, settingsOf } from "../commands/keyspace.ts";
+import { wholeNumber } from "../global-options.ts";
+import type { SourceOptions } from "../snapshot/restore-source.ts";
+
+/** Keeps the revisions of several restores in a row below 2^53. */
+export const BUMP_MAX = 1_000_000_000_000_000;
+
+export interface RestoreOptions extends SettingsOptions, SourceOptions {
+  readonly bumpRevision?: string | undefined;
+  readonly prefix?: string | undefined;
+  readonly into?: string | undefined;
+  readonly dryRun?: boolean | undefined;
+  readonly replace?: boolean | undefined;
+  readonly firstStart?: string | undefined;
+}
+
+/** Returns what to add to the restored revision; `undefined` if the clock decides. */
+export async function bumpOf(
+  from: string,
+  { bumpRevision }: RestoreOptions,
+): Promise<number | undefined> {
+  if (bumpRevision !== undefined) return wholeNumber("--bump-revision", bumpRevision, 0, BUMP_MAX);
+  // After a move from etcd, watches must resume at their revisions.
+  return (await isEtcdSnapshot(from)) ? 0 : undefined;
+}
+
+/** Returns only those settings of a keyspace that the command line has. */
+export function givenSettings(options: RestoreOptions): object {
+  const all = { ...settingsOf(options), replicas: options.replicas && Number(options.replicas) };
+  return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== undefined));
+}

@@ -1,0 +1,133 @@
+import { writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import {
+  type BackupSummary,
+  decodeBackup,
+  type RowListener,
+  readSnapshot,
+  withDirectory,
+  withSnapshotContent,
+} from "@holdfast/backup";
+import { progressBar } from "../snapshot/progress-bar.ts";
+import type { PlannedState } from "../snapshot/restore-plan.ts";
+import { countOf } from "../status/cluster-verdict.ts";
+import { type Terminal, write } from "../terminal.ts";
+import type { RestoreOptions } from "./restore-options.ts";
+
+/** Which state of a continuous backup was restored. */
+export interface Source {
+  readonly history: string;
+  readonly keyspace: string | undefined;
+  readonly name: string | undefined;
+  /** In UTC. */
+  readonly time: string;
+}
+
+/**
+ * Reads the state of one keyspace, from a snapshot file or a continuous backup. All restores do.
+ */
+export class StateReader {
+  /** Set after a read of a continuous backup. */
+  source: Source | undefined;
+  readonly state: PlannedState;
+  readonly #terminal: Terminal;
+  readonly #from: string;
+
+  constructor(terminal: Terminal, from: string, state: PlannedState) {
+    this.#terminal = terminal;
+    this.#from = from;
+    this.state = state;
+  }
+
+  /** Names {@link source} for people; empty without one. */
+  get sourceLine(): string {
+    const { source } = this;
+    if (source === undefined) return "";
+    const keyspace = source.keyspace === undefined ? "" : `keyspace ${source.keyspace}, `;
+    return `read the state of ${source.time} from the backup of ${keyspace}cluster ${source.history} (${source.name ?? "name unknown"})\n`;
+  }
+
+  /** Describes the restore of this state into `store`, such as `keyspace shop`. */
+  describe(
+    store: string,
+    revision: number,
+    restored: Pick<BackupSummary, "revision" | "keys">,
+  ): string {
+    return `${this.sourceLine}restored revision ${restored.revision}; ${countOf(restored.keys, "key")}; ${store} starts at revision ${revision}`;
+  }
+
+  /** Checks all rows, and passes them on. Temporary files go below `parent`. */
+  readRows(rows: RowListener, parent: string): Promise<BackupSummary> {
+    return (
+      this.#readArchive(parent, (content) => decodeBackup(this.#from, content, rows)) ??
+      this.#withProgress((listener) => readSnapshot(this.#from, { ...listener, rows }, { parent }))
+    );
+  }
+
+  /** Calls `use` with the bytes of a snapshot file, which it must check. */
+  withContent<Result>(
+    use: (content: AsyncIterable<Uint8Array>) => Promise<Result>,
+  ): Promise<Result> {
+    return (
+      this.#readArchive(tmpdir(), use) ??
+      this.#withProgress((listener) => withSnapshotContent(this.#from, listener, use))
+    );
+  }
+
+  /** Calls `use` with the path of a snapshot file. */
+  withFile<Result>(
+    use: (path: string, listener: FileListener) => Promise<Result>,
+  ): Promise<Result> {
+    const read = (path: string) => this.#withProgress((listener) => use(path, listener));
+    if (this.state.archived === undefined) return read(this.#from);
+    return withDirectory(tmpdir(), async (directory) => {
+      const path = join(directory, "restored.db");
+      await this.#readArchive(directory, (content) => writeFile(path, content));
+      return read(path);
+    });
+  }
+
+  #readArchive<Result>(
+    parent: string,
+    use: (content: AsyncIterable<Uint8Array>) => Promise<Result>,
+  ): Promise<Result> | undefined {
+    const { archived } = this.state;
+    return archived?.read(parent, (content, time) => {
+      const { history, keyspace } = archived;
+      const name = history.origin?.clusterName;
+      this.source = { history: history.id, keyspace, name, time: new Date(time).toISOString() };
+      return use(content);
+    });
+  }
+
+  #withProgress<Result>(read: (listener: FileListener) => Promise<Result>): Promise<Result> {
+    const bar = progressBar(this.#terminal, "reading");
+    const { keyspace } = this.state;
+    return read({ keyspace, progress: (...at) => bar.update(...at) }).finally(() => bar.stop());
+  }
+}
+
+interface FileListener {
+  readonly keyspace: string | undefined;
+  progress(bytes: number, ofBytes: number): void;
+}
+
+/**
+ * Checks every byte of some states, by the names of their new keyspaces, and prints their sizes.
+ */
+export async function showDryRun(
+  terminal: Terminal,
+  readers: ReadonlyMap<string, StateReader>,
+  { output }: RestoreOptions,
+): Promise<void> {
+  const keyspaces = [];
+  let text = "";
+  for (const [keyspace, reader] of readers) {
+    const { revision, keys } = await reader.readRows(async () => undefined, tmpdir());
+    keyspaces.push({ keyspace, restored: { revision, keys, ...reader.source } });
+    text += `${reader.sourceLine}would restore revision ${revision} with ${countOf(keys, "key")} as the keyspace ${keyspace}\n`;
+  }
+  const json = JSON.stringify({ keyspaces, applied: false });
+  await write(terminal.out, output === "json" ? `${json}\n` : `${text}nothing was changed\n`);
+}
