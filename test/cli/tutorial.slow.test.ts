@@ -6,7 +6,13 @@ import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { freePorts, type TemporaryDirectory, temporaryDirectory } from "@holdfast/testkit";
+import {
+  eventually,
+  freePorts,
+  startCluster,
+  type TemporaryDirectory,
+  temporaryDirectory,
+} from "@holdfast/testkit";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { etcdTool } from "../etcd/etcd-tools.ts";
 import { requireTool } from "../support/require-tool.ts";
@@ -70,11 +76,13 @@ describe.each(Object.entries(PAGES))("%s", (_path, page) => {
 
   test.for(steps)("$command", async ({ command, text }, context) => {
     const [program, argument = ""] = command.split(" ");
-    if (program === "etcdctl") requireTool("etcdctl", context);
+    if (program === "etcdctl" || program === "grpcurl") requireTool(program, context);
 
-    if (program === "save") {
-      const runsIt = (step: Step) =>
-        step.command === `node ${argument}` || step.text.includes(`app: "${argument}"`);
+    if (command === "save app.mjs") {
+      await writeFile(join(directory.path, argument), text);
+      await expectTakeOver(join(directory.path, argument));
+    } else if (program === "save") {
+      const runsIt = (step: Step) => step.command === `node ${argument}`;
       expect(steps.some(runsIt), `a step that runs ${argument}`).toBe(true);
       await writeFile(join(directory.path, argument), withFreePorts(text));
     } else if (command === "npm start") {
@@ -106,11 +114,22 @@ describe.each(Object.entries(PAGES))("%s", (_path, page) => {
   }
 });
 
+/** Runs three instances of an application, and kills the one that runs the job. */
+async function expectTakeOver(app: string): Promise<void> {
+  await using cluster = await startCluster({ nodes: 3, app });
+  await using store = await cluster.connect();
+  const runner = async () => (await store.leader("job"))?.text();
+  const first = await eventually(runner);
+  await cluster.kill(first);
+  await eventually(async () => ![first, undefined].includes(await runner()));
+}
+
 /** Returns the steps of all code blocks of a page. Throws for a block that this test cannot run. */
 function stepsOf(page: string): Step[] {
   return [...page.matchAll(/```(\w*)\n(.*?)```/gs)].flatMap(([block, language, text = ""]) => {
     const file = /^\/\/ (\w+\.mjs)\n/.exec(text)?.[1];
     if (file !== undefined) return [{ command: `save ${file}`, text }];
+    if (language === "text") return [];
     if (language === "sh") {
       const lines = text.trim().split("\n");
       return lines.map((line) => ({ command: line.replace(/ +#.*/, ""), text: "…" }));
