@@ -26,6 +26,7 @@ const LEAVE_MS = 60_000;
 export class RunningMember extends EventEmitter<MemberEvents> implements EmbeddedMember {
   readonly transports: LocalTransports = new LocalTransports((message) => this.#post(message));
   status: NodeStatus = {
+    state: "starting",
     role: "uninitialized",
     leader: undefined,
     term: 0,
@@ -151,6 +152,7 @@ export class RunningMember extends EventEmitter<MemberEvents> implements Embedde
     this.transports.fail(reason);
     this.#setStatus({
       ...this.status,
+      state: failure === undefined ? "stopped" : "failed",
       role: "stopped",
       leader: undefined,
       notServingReason: reason.message,

@@ -79,7 +79,7 @@ export class SharedMember {
 
   get waitsFor(): string {
     const { status, waitsFor } = this.#member ?? {};
-    const ofNode = status?.notServingReason === "starting" ? undefined : status?.notServingReason;
+    const ofNode = status?.state === "starting" ? undefined : status?.notServingReason;
     return this.#membership?.waitsFor ?? ofNode ?? waitsFor ?? "it starts";
   }
 

@@ -29,6 +29,7 @@ export {
   decodeGeneration,
   encodeGeneration,
   type Generation,
+  isRestore,
   replaces,
   restoredGeneration,
 } from "./recovery/generation.ts";

@@ -8,12 +8,7 @@ import {
 } from "@holdfast/base";
 import type { Keyspaces, KnownCatalogue, SystemGroup } from "@holdfast/keyspaces";
 import { LastCopyError } from "@holdfast/raft";
-import {
-  BuildTooOldError,
-  REMOVED_REASON,
-  type ReplicaOptions,
-  StateDivergedError,
-} from "@holdfast/replica";
+import { BuildTooOldError, type ReplicaOptions, StateDivergedError } from "@holdfast/replica";
 import { LogVersionError, memoryStorage, type NodeStorage } from "@holdfast/storage";
 import { finishRebuild } from "./finish-rebuild.ts";
 import { HostedKeyspace } from "./hosted-keyspace.ts";
@@ -80,7 +75,7 @@ export class DefaultKeyspace extends HostedKeyspace {
   }
 
   get isRemoved(): boolean {
-    return this.#system.replica.status().notServingReason === REMOVED_REASON;
+    return this.#system.replica.status().state === "removed";
   }
 
   /** Calls `listener` when the status, {@link waitReason} or {@link fatal} may have changed. */

@@ -2,6 +2,7 @@ import { type ClusterId, hexId, type Millis, RepeatedTask } from "@holdfast/base
 import {
   decodeGeneration,
   type Generation,
+  isRestore,
   type KnownCatalogue,
   type NodeLinks,
   replaces,
@@ -151,7 +152,7 @@ export class GenerationWatch {
   }: PeerIdentity): Generation | undefined {
     const theirs = decodeGeneration(generation);
     const isOtherRestore =
-      theirs?.by === "" && clusterId !== undefined && clusterId !== this.#cluster;
+      theirs && isRestore(theirs) && clusterId !== undefined && clusterId !== this.#cluster;
     return isOtherRestore && !membershipConfirmed ? undefined : theirs;
   }
 
@@ -175,9 +176,10 @@ export class GenerationWatch {
     return [this.#system.identity().storeId, this.#system.replica.identity().storeId];
   }
 
-  #isSurvivor({ cluster, by, survivors }: Generation): boolean {
+  #isSurvivor(generation: Generation): boolean {
+    const { cluster, survivors } = generation;
     // A restored cluster has had no earlier generation, so this node has only lost its file.
-    if (by === "") return cluster === this.#cluster;
+    if (isRestore(generation)) return cluster === this.#cluster;
     return survivors.some((store) => this.#stores.includes(store));
   }
 

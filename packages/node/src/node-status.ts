@@ -1,8 +1,13 @@
 import { hexId } from "@holdfast/base";
-import type { ReplicaStatus } from "@holdfast/replica";
+import type { ReplicaState, ReplicaStatus } from "@holdfast/replica";
 
 /** The state of a node, for the program that runs it. */
 export interface NodeStatus {
+  /**
+   * That of its replica of `default`; `superseded` if a recovery has continued without the node,
+   * and `damaged` while it waits for a rebuild.
+   */
+  readonly state: ReplicaState | "superseded" | "damaged";
   /** Such as `leader`, `follower` or `stopped`. */
   readonly role: string;
   /** The name of the known leader. */
@@ -13,6 +18,7 @@ export interface NodeStatus {
 }
 
 export function statusOf({
+  state,
   role,
   leader,
   term,
@@ -21,6 +27,7 @@ export function statusOf({
 }: ReplicaStatus): NodeStatus {
   const name = membership.profiles.find(({ id }) => id === leader)?.name;
   return {
+    state,
     role,
     leader: name ?? (leader === undefined ? undefined : hexId(leader)),
     term,

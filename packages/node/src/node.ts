@@ -160,11 +160,9 @@ export class Node {
   onStatus(listener: (status: NodeStatus) => void): void {
     const report = (): void => {
       const status = statusOf(this.#system.replica.status());
-      listener({
-        ...status,
-        notServingReason:
-          this.supersededReason ?? this.#default.waitReason ?? status.notServingReason,
-      });
+      const notServingReason = this.supersededReason ?? this.#default.waitReason;
+      const state = this.supersededReason === undefined ? "damaged" : "superseded";
+      listener(notServingReason === undefined ? status : { ...status, state, notServingReason });
     };
     this.#default.onChange(report);
     report();

@@ -5,13 +5,14 @@ export { StateDivergedError } from "./corruption-check.ts";
 export { quotaWarning } from "./disk-space/state-size.ts";
 export { type HealingView, isStandby, seconds, stableMs } from "./healing/review-healing.ts";
 export { LeaderMonitor } from "./leader-monitor.ts";
+export type { ReplicaState } from "./life-cycle.ts";
 export type { LimitName, LimitUsage } from "./limits/limit-usage.ts";
 export { isCritical } from "./membership/critical-node.ts";
 export { type ForcedQuorum, forceQuorum } from "./membership/force-quorum.ts";
 export type { MembershipRequest } from "./membership/leader-request.ts";
 export { isReserved, majority, NO_PEER_ADDRESS } from "./membership/plan-change.ts";
 export { rebuildMajority } from "./membership/rebuild-majority.ts";
-export { loggedMemberships, REMOVED_REASON } from "./membership/removal.ts";
+export { loggedMemberships } from "./membership/removal.ts";
 export { NodeBudgets } from "./node-budgets.ts";
 export { PeerRequests } from "./peers/peer-requests.ts";
 export {

@@ -14,6 +14,7 @@ import type { Alarm, Operation, OperationResult, UserName } from "@holdfast/prot
 import type { Membership } from "@holdfast/raft";
 import type { Auth, PublishedRevisions, Read, StatePoint } from "@holdfast/state-machine";
 import type { ClusterClock } from "./cluster-clock.ts";
+import type { ReplicaState } from "./life-cycle.ts";
 import type { LimitUsage } from "./limits/limit-usage.ts";
 import type { MembershipRequest } from "./membership/leader-request.ts";
 import type { RequestPhases } from "./propose/request-phases.ts";
@@ -257,6 +258,7 @@ export interface ReplicaStatus {
   readonly liveBytes: number;
   /** The maximum of `stateBytes`. Negative for no limit. */
   readonly quotaBytes: number;
+  readonly state: ReplicaState;
   /** Why the replica does not serve, for operators; `undefined` if it does. */
   readonly notServingReason: string | undefined;
   /**

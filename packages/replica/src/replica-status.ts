@@ -1,6 +1,7 @@
 import { FIRST_GROUP } from "@holdfast/base";
 import { isVoter, NO_MEMBERSHIP, type RaftStatus } from "@holdfast/raft";
 import { isStandby } from "./healing/review-healing.ts";
+import type { LifeCycle } from "./life-cycle.ts";
 import type { Member } from "./member.ts";
 import { findMemberId, loggedMemberships } from "./membership/removal.ts";
 import type { PeerIdentity } from "./ports/peer-network.ts";
@@ -22,7 +23,7 @@ interface KnownStatus
     ReplicaStatus,
     "stateBytes" | "liveBytes" | "notServingReason" | "lacksQuorum" | "peerProblems"
   > {
-  readonly isStopped: boolean;
+  readonly life: LifeCycle;
   /** Whether the node has the data of another cluster than the other nodes. */
   readonly isForeign: boolean;
 }
@@ -37,13 +38,15 @@ export function replicaStatus(
   member: Member | undefined,
   known: KnownStatus,
 ): ReplicaStatus {
-  const { isStopped, isForeign } = known;
+  const { life, isForeign } = known;
+  const isStopped = life.hasEnded;
   const raft = member?.core.status();
   const applied = appliedStatus(member);
   const role = raft === undefined ? "uninitialized" : roleOf(raft);
   const isNewVoter =
     role === "learner" && raft !== undefined && !isStandby(raft.membership, raft.id);
   return {
+    state: life.state,
     role: isStopped ? "stopped" : role,
     name: self.name,
     storeId: self.storeId,

@@ -15,6 +15,7 @@ import { permittedSteps, untilUsersKnown } from "./apply/permitted-steps.ts";
 import { Bootstrap, type JoinedCluster } from "./bootstrap.ts";
 import { StateSize } from "./disk-space/state-size.ts";
 import type { HealingView } from "./healing/review-healing.ts";
+import { LifeCycle, type ReplicaEnd } from "./life-cycle.ts";
 import { type LimitUsage, usageOf } from "./limits/limit-usage.ts";
 import { Maintenance } from "./maintenance/maintenance.ts";
 import { Member } from "./member.ts";
@@ -91,11 +92,9 @@ export class Replica implements ReplicaApi {
   #maintenance: Maintenance | undefined;
   #membershipWatch: MembershipWatch | undefined;
   #stateSize: StateSize | undefined;
-  #notServingReason: string | undefined = "starting";
+  readonly #life = new LifeCycle();
   /** Called when this replica has become a member, or has stopped. */
   #startWaiters: (() => void)[] = [];
-  /** Why this replica has stopped. */
-  #stopReason: string | undefined;
   #opening: Promise<void> = Promise.resolve();
   #closing: Promise<void> | undefined;
 
@@ -163,8 +162,7 @@ export class Replica implements ReplicaApi {
    */
   adjust(changes: AdjustableOptions): void {
     Object.assign(this.#parts.options, changes);
-    if (this.#stopReason === undefined)
-      this.#maintenance?.compaction.changeRule(changes.compaction);
+    if (!this.#life.hasEnded) this.#maintenance?.compaction.changeRule(changes.compaction);
   }
 
   identity(): PeerIdentity {
@@ -206,7 +204,7 @@ export class Replica implements ReplicaApi {
 
   /** Resolves when everything is closed. May be called repeatedly. Clients get the first reason. */
   stop(reason = "the node is stopping"): Promise<void> {
-    this.#end(reason, { flush: true });
+    this.#end("stopped", reason);
     return this.#closing ?? Promise.resolve();
   }
 
@@ -248,7 +246,7 @@ export class Replica implements ReplicaApi {
 
   async untilStarted({ deadline }: ReplicaCall): Promise<void> {
     const isInitialized = this.#parts.recovered?.head.clusterId !== undefined;
-    if (isInitialized && this.#member === undefined && this.#stopReason === undefined) {
+    if (isInitialized && this.#member === undefined && !this.#life.hasEnded) {
       const { clock } = this.#parts;
       await new Promise<void>((resolve) => {
         const cancel = clock.timer(Math.max(0, deadline - clock.now()), () => resolve());
@@ -363,7 +361,7 @@ export class Replica implements ReplicaApi {
     const isMember = raft !== undefined && raft.membership.profiles.length > 0;
     const { electionTimeoutMs } = this.#parts.options.raft;
     return replicaStatus(this.#parts, member, {
-      isStopped: this.#stopReason !== undefined,
+      life: this.#life,
       stateBytes: this.#stateSize?.bytes ?? 0,
       liveBytes: this.#stateSize?.liveBytes(member?.state.machine.grownBytes ?? 0) ?? 0,
       notServingReason: this.#whyNotServing(isMember ? raft.leader : undefined),
@@ -425,9 +423,8 @@ export class Replica implements ReplicaApi {
   }
 
   #whyNotServing(leader: MemberId | undefined): string | undefined {
-    if (this.#stopReason !== undefined) return this.#stopReason;
+    if (this.#life.hasEnded || this.#member === undefined) return this.#life.reason;
     if (this.#foreignReason !== undefined) return this.#foreignReason;
-    if (this.#member === undefined) return this.#notServingReason;
     if (leader !== undefined) return undefined;
     return this.#presence.explainNoLeader(this.#member.id, this.#member.core.status().membership);
   }
@@ -440,12 +437,12 @@ export class Replica implements ReplicaApi {
       network,
       isRebuilt: rebuildReason !== undefined,
       waiting: (reason) => {
-        this.#notServingReason = reason;
+        this.#life.waitForCluster(reason);
         this.#notifyChange();
       },
     });
     const joined = await this.#bootstrap.run();
-    if (joined === undefined || this.#stopReason !== undefined) return;
+    if (joined === undefined || this.#life.hasEnded) return;
     this.#opening = this.#initialize(joined);
     await this.#opening;
   }
@@ -455,7 +452,7 @@ export class Replica implements ReplicaApi {
     const { log, membershipCodec } = this.#parts;
     const encoded = membershipCodec.encode(membership);
     await log.append([{ group: FIRST_GROUP, initialize: { clusterId, membership: encoded } }]);
-    if (this.#stopReason !== undefined) return;
+    if (this.#life.hasEnded) return;
     const head = log.head(FIRST_GROUP);
     await this.#open({ head, lastIndex: 0, termRuns: [], memberships: [], torn: undefined });
   }
@@ -494,16 +491,16 @@ export class Replica implements ReplicaApi {
       removed: () => this.#removed(),
       fail: (failure) => this.#fail(failure),
     });
-    if (this.#stopReason !== undefined) return member.stop({ flush: false });
+    if (this.#life.hasEnded) return member.stop({ flush: false });
     this.#member = member;
+    this.#life.run();
     member.admin.changes.refusalToRemove = (node) => this.refusalToRemove?.(node);
     this.#transitionLog.startsWith(member.core.status().membership);
     this.#published({ ...member.state.machine.point, events: undefined, isAuthChanged: true });
-    this.#notServingReason = undefined;
     this.#tasks = this.#createTasks(member, { clusterId, network });
     member.start();
     // The member may have found out that it was removed.
-    if (this.#stopReason === undefined) for (const task of this.#tasks) task.start();
+    if (!this.#life.hasEnded) for (const task of this.#tasks) task.start();
     this.#notifyStarted();
     this.#notifyChange();
   }
@@ -544,7 +541,7 @@ export class Replica implements ReplicaApi {
     const { clock, options } = this.#parts;
     const engine = await this.#parts.openEngine(directory);
     this.#stateSize?.stop();
-    if (this.#stopReason !== undefined) return engine;
+    if (this.#life.hasEnded) return engine;
     this.#stateSize = new StateSize(engine, clock, options);
     await this.#stateSize.start();
     return engine;
@@ -570,10 +567,10 @@ export class Replica implements ReplicaApi {
   }
 
   #fail(failure: unknown): void {
-    if (this.#stopReason !== undefined) return;
+    if (this.#life.hasEnded) return;
     const fields = { event: "failure", failure: messageOf(failure) };
     this.#parts.logger.error(fields, "replica stopped");
-    this.#end(`stopped by a failure: ${messageOf(failure)}`, { flush: false });
+    this.#end("failed", `stopped by a failure: ${messageOf(failure)}`);
     for (const listener of this.#failureListeners) listener(failure);
     this.#notifyChange();
   }
@@ -581,21 +578,21 @@ export class Replica implements ReplicaApi {
   #removed(): void {
     const { logger, self, isMovable } = this.#parts;
     if (!isMovable) logger.warn({ event: "member", name: self.name }, REMOVED_REASON);
-    const reason = isMovable ? "the replica has moved to another node" : REMOVED_REASON;
-    this.#end(reason, { flush: true });
+    if (isMovable) this.#end("moved", "the replica has moved to another node");
+    else this.#end("removed", REMOVED_REASON);
     this.#notifyChange();
   }
 
-  #end(reason: string, options: { readonly flush: boolean }): void {
-    if (this.#stopReason !== undefined) return;
-    this.#stopReason = reason;
+  #end(state: ReplicaEnd, reason: string): void {
+    if (this.#life.hasEnded) return;
+    this.#life.end(state, reason);
     this.#notifyStarted();
     this.#bootstrap?.stop();
     this.#stateSize?.stop();
     for (const task of this.#tasks) task.stop();
     this.requests.stop();
     this.#member?.failAll(new ReplicaStoppedError(reason, "unknown"));
-    this.#closing = this.#close(options);
+    this.#closing = this.#close({ flush: state !== "failed" });
     // The caller of `stop` gets the failure. If nobody calls `stop`, it was logged where it
     // occurred.
     this.#closing.catch(() => undefined);
@@ -612,16 +609,14 @@ export class Replica implements ReplicaApi {
   }
 
   #serving(): Member | undefined {
-    const isOutOfService = this.#stopReason !== undefined || this.#foreignReason !== undefined;
+    const isOutOfService = this.#life.hasEnded || this.#foreignReason !== undefined;
     return isOutOfService ? undefined : this.#member;
   }
 
   #notServing(): Promise<never> {
-    if (this.#stopReason !== undefined)
-      return Promise.reject(new ReplicaStoppedError(this.#stopReason, "not-applied"));
-    if (this.#foreignReason !== undefined)
-      return Promise.reject(new WrongClusterError(this.#foreignReason));
     const reason = this.#whyNotServing(undefined) ?? "it is starting";
+    if (this.#life.hasEnded) return Promise.reject(new ReplicaStoppedError(reason, "not-applied"));
+    if (this.#foreignReason !== undefined) return Promise.reject(new WrongClusterError(reason));
     return Promise.reject(new NoLeaderError(`this node does not serve yet: ${reason}`));
   }
 }

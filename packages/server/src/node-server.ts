@@ -4,7 +4,7 @@ import { addressOf, type Logger } from "@holdfast/base";
 import { MemoryBudget, SystemClock, SystemEventLoop, SystemRandom } from "@holdfast/base/node";
 import { type ClusterConfig, isLoopbackAddress, type NodeConfig } from "@holdfast/config";
 import { type Joining, Node } from "@holdfast/node";
-import { type ConfiguredNode, REMOVED_REASON } from "@holdfast/replica";
+import type { ConfiguredNode } from "@holdfast/replica";
 import { DirectoryStorage } from "@holdfast/storage";
 import { GrpcPeerNetwork, MEMBERSHIP_CODEC } from "@holdfast/transport";
 import { ClientEdge, type ClientEdgeOptions } from "./client-edge.ts";
@@ -141,9 +141,7 @@ export class NodeServer {
     );
     new EventExchange(events, node.links);
     // A removed node still responds to requests, with an error. But a watch would wait forever.
-    node.onStatus(
-      ({ notServingReason }) => notServingReason === REMOVED_REASON && edge.endStreams(),
-    );
+    node.onStatus(({ state }) => state === "removed" && edge.endStreams());
     this.node = node;
     this.memory = machine.memory;
     this.#network = network;

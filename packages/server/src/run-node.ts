@@ -2,7 +2,7 @@ import { BUILD, buildName, ETCD_VERSION, type Logger, messageOf } from "@holdfas
 import type { MemoryBudget } from "@holdfast/base/node";
 import type { ResolvedNodeConfig } from "@holdfast/config";
 import type { Node, NodeStatus } from "@holdfast/node";
-import { REMOVED_REASON, type Replica } from "@holdfast/replica";
+import type { Replica } from "@holdfast/replica";
 import { EventLog } from "./events/event-log.ts";
 import { EventLogger } from "./events/event-logger.ts";
 import type { NodeSupervisor } from "./faults/fault-service.ts";
@@ -141,7 +141,7 @@ class NodeRun implements RunningNode {
       });
     });
     this.removed = new Promise((resolve) => {
-      node.onStatus(({ notServingReason }) => notServingReason === REMOVED_REASON && resolve());
+      node.onStatus(({ state }) => state === "removed" && resolve());
     });
     void node.failed.then((failure) => this.#failed(failure));
   }

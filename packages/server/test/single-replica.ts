@@ -269,6 +269,7 @@ export class SingleReplica implements ReplicaApi {
       stateBytes: 4096,
       liveBytes: 4096,
       quotaBytes: this.quotaBytes,
+      state: "running",
       notServingReason: undefined,
       peerProblems: [],
       lacksQuorum: this.lacksQuorum && !this.#leads,

@@ -11,7 +11,6 @@ import type {
 import {
   type BackupSnapshot,
   quotaWarning,
-  REMOVED_REASON,
   type ReplicaApi,
   type ReplicaStatus,
   ReplicaStoppedError,
@@ -135,8 +134,8 @@ export class MaintenanceService {
    * @throws ReplicaStoppedError if the replica has stopped, but is still a member
    */
   checkRunning(): void {
-    const { role, notServingReason = "" } = this.#replica.status();
-    if (role === "stopped" && notServingReason !== REMOVED_REASON)
+    const { role, state, notServingReason = "" } = this.#replica.status();
+    if (role === "stopped" && state !== "removed")
       throw new ReplicaStoppedError(notServingReason, "not-applied");
   }
 

@@ -29,9 +29,7 @@ export function hasEmptyStore({ process }: Machine): boolean {
 /** Whether the machine's replica has stopped because the cluster has removed this member. */
 export function knowsItsRemoval(machine: Machine): boolean {
   const status = statusOf(machine);
-  return (
-    status?.role === "stopped" && /was removed from its cluster/.test(status.notServingReason ?? "")
-  );
+  return status?.state === "removed";
 }
 
 /**

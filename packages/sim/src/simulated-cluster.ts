@@ -5,7 +5,6 @@ import {
   BuildTooOldError,
   type ConfiguredNode,
   type PeerMessage,
-  REMOVED_REASON,
   type Replica,
   type ReplicaStatus,
   resolveReplicaOptions,
@@ -480,10 +479,7 @@ export class SimulatedCluster {
       files: this.keyspaces?.watch(machine, storage.files) ?? storage.files,
       replaceDefault: async (damage) => {
         if (machine.process === undefined || machine.lives !== lives) return;
-        if (
-          machine.rejoins &&
-          machine.process.replica?.status().notServingReason === REMOVED_REASON
-        ) {
+        if (machine.rejoins && machine.process.replica?.status().state === "removed") {
           this.marks.hit("removed node joined again");
           return storage.replaceDefault(damage);
         }

@@ -58,6 +58,11 @@ export function restoredGeneration(cluster: ClusterId, source: number, at: numbe
   return { cluster, at, by: "", restoredFrom, survivors: [], lost: [], abandoned: [], plan: "" };
 }
 
+/** Whether a restore has begun the generation, and not a recovery. */
+export function isRestore({ by }: Generation): boolean {
+  return by === "";
+}
+
 /** Whether `next` takes the place of the generation `former` of `cluster`. */
 export function replaces(
   next: Generation,
