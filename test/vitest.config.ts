@@ -79,7 +79,7 @@ const GROUPS: readonly Group[] = [
     // These tests measure times, or rebuild nodes many times.
     name: "alone",
     include: [
-      "packages/server/test/large-answers.*test.ts",
+      "packages/server/test/limits/large-answers.*test.ts",
       "test/failover/{all-killed,one-node-killed}.*test.ts",
       "test/faults/{chaos-*,flipped-bytes,full-disk,partitions,slow-requests}.*test.ts",
       "test/operations/recover.*test.ts",

@@ -11,8 +11,8 @@ import type { History } from "./archive/history.ts";
 import type { CaughtUp, SnapshotAges } from "./archive/snapshot-ages.ts";
 import { testTarget } from "./archive/test-target.ts";
 import type { BackupHost, BackupSettings } from "./backup-host.ts";
-import { backupBytes } from "./snapshot-file/backup-bytes.ts";
-import { BackupDamagedError } from "./snapshot-file/backup-format.ts";
+import { snapshotFileBytes } from "./snapshot-file/snapshot-bytes.ts";
+import { SnapshotDamagedError } from "./snapshot-file/snapshot-format.ts";
 import { BackupTargetError, unlessRemoved } from "./store/backup-store.ts";
 
 /**
@@ -161,13 +161,15 @@ export class ArchiveMaintenance {
   async #saveSnapshot({ id: history }: History): Promise<void> {
     const { clock, logger, wallTime } = this.#host;
     const { clusterId = 0, memberId = 0 } = this.#replica.responder();
-    const snapshot = await this.#replica.openBackup({ deadline: clock.now() + SNAPSHOT_OPEN_MS });
+    const snapshot = await this.#replica.openClientSnapshot({
+      deadline: clock.now() + SNAPSHOT_OPEN_MS,
+    });
     try {
       // After the state was frozen, so that it has no later changes.
       const time = wallTime();
       const { appliedIndex: last, revision, rollingHash: hash } = snapshot;
       const name = nameOf({ history, kind: "snapshots", ...WHOLE_LOG, last, revision, hash, time });
-      await this.#writeAndConfirm(name, backupBytes(snapshot, { clusterId, memberId }));
+      await this.#writeAndConfirm(name, snapshotFileBytes(snapshot, { clusterId, memberId }));
       logger.info({ name, revision }, "snapshot saved to the backup");
     } finally {
       await snapshot.close();
@@ -224,7 +226,7 @@ export class ArchiveMaintenance {
         for await (const block of checkedBlocks(object, store.read(nameOf(object))))
           yield encodeBlock(block);
       } catch (failure) {
-        if (failure instanceof BackupDamagedError) await markDamaged(store, object, failure);
+        if (failure instanceof SnapshotDamagedError) await markDamaged(store, object, failure);
         throw failure;
       }
     }

@@ -58,7 +58,7 @@ const COMPARE_AGAIN_MS = 1_000;
  * - the one whose hash the leader has recorded, which also covers leases, sessions, users and
  *   roles.
  *
- * @throws BackupDamagedError with the name of the object, DrillFailedError, NotRestorableError,
+ * @throws SnapshotDamagedError with the name of the object, DrillFailedError, NotRestorableError,
  * BackupTargetError
  */
 export async function runDrill(host: BackupHost, request: DrillRequest): Promise<PassedDrill> {

@@ -40,22 +40,22 @@ export {
   withRestoredState,
 } from "./restored-state.ts";
 export { RowBatches } from "./row-batches.ts";
-export { backupParts } from "./snapshot-file/backup-bytes.ts";
-export { BackupDamagedError } from "./snapshot-file/backup-format.ts";
 export {
   partOf,
   readIndex,
   type SnapshotIndex,
 } from "./snapshot-file/cluster-snapshot.ts";
+export { readKeys } from "./snapshot-file/read-keys.ts";
 export {
-  type BackupSummary,
-  decodeBackup,
+  decodeSnapshotFile,
   hasOtherKeyspaces,
   isSnapshotFile,
   type RowListener,
-  readBackup,
-} from "./snapshot-file/read-backup.ts";
-export { readKeys } from "./snapshot-file/read-keys.ts";
+  readSnapshotFile,
+  type SnapshotSummary,
+} from "./snapshot-file/read-snapshot-file.ts";
+export { snapshotFileParts } from "./snapshot-file/snapshot-bytes.ts";
+export { SnapshotDamagedError } from "./snapshot-file/snapshot-format.ts";
 export {
   BackupObjectMissingError,
   type BackupStore,

@@ -6,7 +6,7 @@ import {
   type KeyspaceSettings,
   SETTINGS,
 } from "@holdfast/keyspaces";
-import { BackupDamagedError } from "./snapshot-file/backup-format.ts";
+import { SnapshotDamagedError } from "./snapshot-file/snapshot-format.ts";
 
 /** The maximum size of a record with an inventory, in bytes. */
 export const INVENTORY_BYTES_MAX: number = 1024 * 1024;
@@ -28,7 +28,7 @@ export function inventoryOf(catalogue: {
   };
 }
 
-/** @throws BackupDamagedError with `name` */
+/** @throws SnapshotDamagedError with `name` */
 export function inventoryIn(name: string, record: Readonly<Record<string, unknown>>): Inventory {
   try {
     const keyspaces = (record["keyspaces"] as readonly { readonly id: unknown }[]).map((each) => ({
@@ -39,6 +39,6 @@ export function inventoryIn(name: string, record: Readonly<Record<string, unknow
     for (const settings of [...keyspaces, ...absent]) checkSettings(settings);
     return { keyspaces, absent };
   } catch (cause) {
-    throw new BackupDamagedError(`${name}: its list of keyspaces is damaged`, { cause });
+    throw new SnapshotDamagedError(`${name}: its list of keyspaces is damaged`, { cause });
   }
 }

@@ -8,9 +8,9 @@ import { type History, NotRestorableError, type RestorePoint } from "./archive/h
 import { readHistory } from "./archive/read-histories.ts";
 import type { BackupHost } from "./backup-host.ts";
 import { RowBatches } from "./row-batches.ts";
-import { backupBytes } from "./snapshot-file/backup-bytes.ts";
-import { BackupDamagedError } from "./snapshot-file/backup-format.ts";
-import { decodeBackup } from "./snapshot-file/read-backup.ts";
+import { decodeSnapshotFile } from "./snapshot-file/read-snapshot-file.ts";
+import { snapshotFileBytes } from "./snapshot-file/snapshot-bytes.ts";
+import { SnapshotDamagedError } from "./snapshot-file/snapshot-format.ts";
 import { BackupObjectMissingError } from "./store/backup-store.ts";
 
 export interface StateRequest {
@@ -58,7 +58,7 @@ const UNKNOWN_MS_MAX = 3_000;
  * `use` with the result. The state of a revision is that directly after the operation that created
  * the revision.
  *
- * @throws BackupDamagedError with the name of the object, NotRestorableError, BackupTargetError,
+ * @throws SnapshotDamagedError with the name of the object, NotRestorableError, BackupTargetError,
  * TooLittleMemoryError
  */
 export async function withRestoredState<Result>(
@@ -81,7 +81,7 @@ export async function withRestoredState<Result>(
       });
     } catch (failure) {
       const isUnusable =
-        failure instanceof BackupDamagedError || failure instanceof BackupObjectMissingError;
+        failure instanceof SnapshotDamagedError || failure instanceof BackupObjectMissingError;
       const mayUseAnother = isLoaded ? failure instanceof OtherHistoryError : isUnusable;
       if (!mayUseAnother || at === snapshots.length - 1) throw failure;
       host.logger.warn(
@@ -97,9 +97,9 @@ export async function* snapshotFileOf(
   state: ReplayedState,
   { cluster }: Pick<History, "cluster">,
 ): AsyncGenerator<Uint8Array> {
-  const snapshot = await state.openBackup();
+  const snapshot = await state.openClientSnapshot();
   try {
-    yield* backupBytes(snapshot, { clusterId: Number.parseInt(cluster, 16), memberId: 0 });
+    yield* snapshotFileBytes(snapshot, { clusterId: Number.parseInt(cluster, 16), memberId: 0 });
   } finally {
     await snapshot.close();
   }
@@ -113,10 +113,14 @@ async function loadSnapshot(
 ): Promise<ReplayedState> {
   const name = nameOf(snapshot);
   const batches = new RowBatches(engine);
-  const { revision, appliedIndex } = await decodeBackup(name, host.store.read(name), (rows) => {
-    signal?.throwIfAborted();
-    return batches.write(rows);
-  });
+  const { revision, appliedIndex } = await decodeSnapshotFile(
+    name,
+    host.store.read(name),
+    (rows) => {
+      signal?.throwIfAborted();
+      return batches.write(rows);
+    },
+  );
   if (revision !== snapshot.revision || appliedIndex !== snapshot.last) throw damaged(name);
   await batches.flush();
   return ReplayedState.open(engine, host);
@@ -191,8 +195,8 @@ class Replay {
         if (object.last > this.#read.index) await this.#applyObject(object);
       } catch (failure) {
         if (failure instanceof BackupObjectMissingError) return false;
-        if (!(failure instanceof BackupDamagedError)) throw failure;
-        throw new BackupDamagedError(
+        if (!(failure instanceof SnapshotDamagedError)) throw failure;
+        throw new SnapshotDamagedError(
           `${failure.message}; --revision ${revision} is the last state before it`,
           { cause: failure },
         );
@@ -226,7 +230,7 @@ class Replay {
     const { revision } = this.#state.point;
     const isWhole = this.#state.applied === object.last && !this.#state.isCut;
     if (!isWhole || revision === object.revision) return;
-    throw new BackupDamagedError(
+    throw new SnapshotDamagedError(
       `the entries of ${name} lead to revision ${revision}, not to the revision in its name`,
     );
   }

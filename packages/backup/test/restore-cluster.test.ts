@@ -9,7 +9,7 @@ import { DataDirectory } from "@holdfast/storage";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { restoreCluster } from "../src/restore/restore-cluster.ts";
 import { DirectoryNotEmptyError } from "../src/restore/staged-directory.ts";
-import { readBackup } from "../src/snapshot-file/read-backup.ts";
+import { readSnapshotFile } from "../src/snapshot-file/read-snapshot-file.ts";
 
 /** A snapshot of format version 1, at revision 6. */
 const GOLDEN = new URL("golden/snapshot-1.hex", import.meta.url);
@@ -34,7 +34,7 @@ function restore(places: readonly string[], reading: () => void = () => undefine
   );
   const text = ["cluster: restored", "nodes:", ...nodes].join("\n");
   return restoreCluster({
-    read: (rows) => readBackup(at("backup.db"), { rows, progress: reading }),
+    read: (rows) => readSnapshotFile(at("backup.db"), { rows, progress: reading }),
     config: parseClusterConfig(text, "cluster.yaml"),
     startAfter: (revision) => revision,
     random: new SystemRandom(),

@@ -1,6 +1,6 @@
 import { BUILD, buildName } from "@holdfast/base";
 import { Argument, Command, Option } from "commander";
-import { benchFailover, benchPut } from "./commands/bench.ts";
+import { benchFailover, benchPut } from "./commands/cluster/bench.ts";
 import type { Shell } from "./commands/completion.ts";
 import { EXIT } from "./exit-codes.ts";
 import { OUTPUT_FORMATS, useAccessOptions } from "./global-options.ts";

@@ -1,5 +1,5 @@
-import type { Namespace } from "./core/namespace.ts";
-import type { Lifetime } from "./core/operations.ts";
+import type { Namespace } from "./core/keys/namespace.ts";
+import type { Lifetime } from "./core/keys/operations.ts";
 
 /**
  * The keys of one name. Slashes are escaped, so that the name `a` contains neither `ab` nor `a/b`.

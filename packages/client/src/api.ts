@@ -22,7 +22,13 @@ export type {
   NodeDown,
   NodeUp,
   StatusSource,
-} from "./core/cluster-status.ts";
+} from "./core/cluster/cluster-status.ts";
+export type {
+  KeyspaceCall,
+  KeyspaceDescription,
+  KeyspaceSettings,
+  Keyspaces,
+} from "./core/cluster/keyspaces.ts";
 export { Collection } from "./core/collections/collection.ts";
 export { CollectionMirror } from "./core/collections/collection-mirror.ts";
 export { type CollectionChange, CollectionWatch } from "./core/collections/collection-watch.ts";
@@ -32,18 +38,11 @@ export {
   InvalidValueError,
 } from "./core/collections/record-format.ts";
 export { TransactionCollection, type Update } from "./core/collections/transaction-collection.ts";
-export { Entry } from "./core/entry.ts";
 export type { ErrorCode } from "./core/error-codes.ts";
 export { Holdfast, type KeyspaceOptions } from "./core/holdfast.ts";
-export type { BytesLike, KeySelector } from "./core/key-selector.ts";
-export type {
-  KeyspaceCall,
-  KeyspaceDescription,
-  KeyspaceSettings,
-  Keyspaces,
-} from "./core/keyspaces.ts";
-export { Lease, type LeaseOptions } from "./core/lease.ts";
-export { type Holder, type LeadOptions, Namespace } from "./core/namespace.ts";
+export { Entry } from "./core/keys/entry.ts";
+export type { BytesLike, KeySelector } from "./core/keys/key-selector.ts";
+export { type Holder, type LeadOptions, Namespace } from "./core/keys/namespace.ts";
 export type {
   AddAnswer,
   CompactAnswer,
@@ -52,7 +51,7 @@ export type {
   RangeAnswer,
   TxnAnswer,
   TxnBranchAnswer,
-} from "./core/operation-answer.ts";
+} from "./core/keys/operation-answer.ts";
 export type {
   AddSettings,
   Comparison,
@@ -61,10 +60,11 @@ export type {
   RangeSelection,
   TxnRequest,
   TxnRequestOperation,
-} from "./core/operations.ts";
-export type { Page, PageOptions } from "./core/page.ts";
+} from "./core/keys/operations.ts";
+export type { Page, PageOptions } from "./core/keys/page.ts";
+export { Lease, type LeaseOptions } from "./core/lease.ts";
 export { RequestError } from "./core/request-error.ts";
-export type { BreakerState, NodeResilience, Resilience } from "./core/resilience.ts";
+export type { BreakerState, NodeResilience, Resilience } from "./core/resilience/resilience.ts";
 export type { TransactionOptions } from "./core/transactions/run-transaction.ts";
 export { Transaction } from "./core/transactions/transaction.ts";
 export { Mirror, type MirrorOptions } from "./core/watch/mirror.ts";

@@ -1,5 +1,5 @@
 import { SpanKind, SpanStatusCode, TraceFlags, trace } from "@opentelemetry/api";
-import type { CallSpan } from "./core/connection.ts";
+import type { CallSpan } from "./core/session/connection.ts";
 
 const tracer = trace.getTracer("@holdfast/client");
 

@@ -1,8 +1,8 @@
 import { SystemClock } from "@holdfast/protocol/runtime";
-import { parseAddresses } from "./core/address-book.ts";
 import { CLIENT_LIMITS } from "./core/client-limits.ts";
-import { ClusterAdmin } from "./core/cluster-admin.ts";
+import { ClusterAdmin } from "./core/cluster/cluster-admin.ts";
 import { checkFields } from "./core/fields.ts";
+import { parseAddresses } from "./core/session/address-book.ts";
 import { AdminEndpoint } from "./grpc/admin-endpoint.ts";
 import { GrpcKeyspaces } from "./grpc/grpc-keyspaces.ts";
 import { ACCESS_FIELDS, type AccessOptions, NodeAccess } from "./grpc/node-access.ts";

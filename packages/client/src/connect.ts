@@ -1,11 +1,11 @@
 import { SystemClock, SystemRandom } from "@holdfast/protocol/runtime";
-import { AddressBook, parseAddresses } from "./core/address-book.ts";
 import { CLIENT_LIMITS, toLimits } from "./core/client-limits.ts";
 import { checkFields } from "./core/fields.ts";
 import type { Holdfast, KeyspaceOptions } from "./core/holdfast.ts";
-import type { KeySelector } from "./core/key-selector.ts";
+import type { KeySelector } from "./core/keys/key-selector.ts";
 import { closedError, invalidArgument } from "./core/request-error.ts";
-import type { SessionClient } from "./core/session-client.ts";
+import { AddressBook, parseAddresses } from "./core/session/address-book.ts";
+import type { SessionClient } from "./core/session/session-client.ts";
 import { WATCH_FIELDS, Watch, type WatchOptions } from "./core/watch/watch.ts";
 import { GrpcKeyspaces, type KeyspaceNodes } from "./grpc/grpc-keyspaces.ts";
 import { GrpcSessionTransport } from "./grpc/grpc-session-transport.ts";

@@ -1,14 +1,14 @@
 export * from "./api.ts";
 export { connect, watchNodes } from "./connect.ts";
 export { connectAdmin, connectKeyspaces } from "./connect-admin.ts";
-export type { CallTerms } from "./core/call.ts";
 export type {
   ClusterMember,
   MembershipChange,
   MembershipChanged,
-} from "./core/cluster-admin.ts";
-export { type AdminCall, ClusterAdmin } from "./core/cluster-admin.ts";
-export type { FrequentKey, NodeLoad, OperationCounts } from "./core/node-load.ts";
+} from "./core/cluster/cluster-admin.ts";
+export { type AdminCall, ClusterAdmin } from "./core/cluster/cluster-admin.ts";
+export type { FrequentKey, NodeLoad, OperationCounts } from "./core/cluster/node-load.ts";
+export type { CallTerms } from "./core/session/call.ts";
 export { AdminEndpoint } from "./grpc/admin-endpoint.ts";
 export { AuthEndpoint, type PermissionType, type RolePermission } from "./grpc/auth-endpoint.ts";
 export type { EndpointAlarm, EndpointLease } from "./grpc/etcd-endpoint.ts";

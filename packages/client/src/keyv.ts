@@ -1,5 +1,5 @@
 import { folderOf, lifetimeOf } from "./adapter-keys.ts";
-import type { Namespace } from "./core/namespace.ts";
+import type { Namespace } from "./core/keys/namespace.ts";
 
 /**
  * A store for Keyv 5 and 6, below the prefix `keyv/`. Give each Keyv its own instance. It does not

@@ -7,12 +7,12 @@ import {
 import { startCallSpan } from "./call-spans.ts";
 import { CALL_FIELDS } from "./core/call-options.ts";
 import { type ClientLimits, toLimits } from "./core/client-limits.ts";
-import type { StatusSource } from "./core/cluster-status.ts";
+import type { StatusSource } from "./core/cluster/cluster-status.ts";
 import { type Fields, RECORD, TEXT } from "./core/fields.ts";
 import { Holdfast, type KeyspacePorts } from "./core/holdfast.ts";
-import { SessionClient } from "./core/session-client.ts";
-import type { KeyspaceRoute } from "./core/session-link.ts";
-import type { SessionTransport } from "./core/session-transport.ts";
+import { SessionClient } from "./core/session/session-client.ts";
+import type { KeyspaceRoute } from "./core/session/session-link.ts";
+import type { SessionTransport } from "./core/session/session-transport.ts";
 import type { WatchTransport } from "./core/watch/watch-transport.ts";
 import { HOLDERS } from "./holder-context.ts";
 

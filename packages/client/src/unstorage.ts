@@ -1,6 +1,6 @@
 import { folderOf, lifetimeOf } from "./adapter-keys.ts";
 import { checkFields, type Fields, rule, TEXT } from "./core/fields.ts";
-import type { Namespace } from "./core/namespace.ts";
+import type { Namespace } from "./core/keys/namespace.ts";
 import type { Mirror } from "./core/watch/mirror.ts";
 
 export interface HoldfastDriverOptions {

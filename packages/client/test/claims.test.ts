@@ -2,7 +2,7 @@ import { SeededRandom } from "@holdfast/base";
 import { expect, test } from "vitest";
 import { CLIENT_LIMITS } from "../src/core/client-limits.ts";
 import { Holdfast } from "../src/core/holdfast.ts";
-import { toQuery } from "../src/core/operations.ts";
+import { toQuery } from "../src/core/keys/operations.ts";
 import type {
   OpenWatch,
   WatchListener,

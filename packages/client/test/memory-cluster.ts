@@ -14,7 +14,7 @@ import type {
   SessionStream,
   SessionStreamHandlers,
   SessionTransport,
-} from "../src/core/session-transport.ts";
+} from "../src/core/session/session-transport.ts";
 import { MemoryMachine } from "./memory-machine.ts";
 
 /** How a node handles requests. */

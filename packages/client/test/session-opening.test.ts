@@ -3,7 +3,7 @@ import { decodeBatch } from "@holdfast/protocol/commands";
 import { describe, expect, test } from "vitest";
 import { CLIENT_LIMITS } from "../src/core/client-limits.ts";
 import { Holdfast } from "../src/core/holdfast.ts";
-import { SessionClient } from "../src/core/session-client.ts";
+import { SessionClient } from "../src/core/session/session-client.ts";
 import {
   type ClientFixture,
   connected,

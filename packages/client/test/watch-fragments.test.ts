@@ -1,8 +1,8 @@
 import { SeededRandom } from "@holdfast/base";
 import { SystemClock } from "@holdfast/base/node";
 import { expect, onTestFinished, test } from "vitest";
-import { AddressBook } from "../src/core/address-book.ts";
 import { CLIENT_LIMITS } from "../src/core/client-limits.ts";
+import { AddressBook } from "../src/core/session/address-book.ts";
 import { Watch } from "../src/core/watch/watch.ts";
 import { GrpcWatchTransport } from "../src/grpc/grpc-watch-transport.ts";
 import { NodeAccess } from "../src/grpc/node-access.ts";

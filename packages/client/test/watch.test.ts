@@ -1,7 +1,7 @@
 import { type Revision, SeededRandom } from "@holdfast/base";
 import { expect, test } from "vitest";
-import { AddressBook } from "../src/core/address-book.ts";
 import { CLIENT_LIMITS } from "../src/core/client-limits.ts";
+import { AddressBook } from "../src/core/session/address-book.ts";
 import { Watch } from "../src/core/watch/watch.ts";
 import type { WatchListener, WatchTransport } from "../src/core/watch/watch-transport.ts";
 import { ManualClock } from "./manual-time.ts";

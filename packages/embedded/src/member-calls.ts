@@ -28,15 +28,15 @@ async function* snapshotOf(
   { maintenance, headers }: KeyspaceServices,
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
-  const { backupParts } = await import("@holdfast/backup");
-  const backup = await maintenance.openBackup({
+  const { snapshotFileParts } = await import("@holdfast/backup");
+  const backup = await maintenance.openClientSnapshot({
     timeoutMs: Number.POSITIVE_INFINITY,
     requireLeader: false,
     identity: OWNER,
   });
   try {
     const { clusterId, memberId } = headers.at(backup.revision);
-    for await (const { blob } of backupParts(backup, { clusterId, memberId })) {
+    for await (const { blob } of snapshotFileParts(backup, { clusterId, memberId })) {
       signal.throwIfAborted();
       yield blob;
     }

@@ -1,6 +1,6 @@
 import {
   chooseHistory,
-  decodeBackup,
+  decodeSnapshotFile,
   openBackupStore,
   type RowListener,
   readHistories,
@@ -23,7 +23,7 @@ import type { NodePlan } from "./messages.ts";
 /**
  * Fills the empty directory of a store's only member from a file or a continuous backup.
  *
- * @throws DirectoryNotEmptyError, BackupDamagedError, TooLittleMemoryError
+ * @throws DirectoryNotEmptyError, SnapshotDamagedError, TooLittleMemoryError
  */
 export async function restoreDirectory(
   node: NodePlan,
@@ -105,7 +105,7 @@ async function archiveAt(target: string, logger: Logger, memory: MemoryBudget) {
       withRestoredState(
         systemHost(store, logger, { parent, memory }),
         { history, point: {} },
-        ({ state }) => decodeBackup(target, snapshotFileOf(state, history), rows),
+        ({ state }) => decodeSnapshotFile(target, snapshotFileOf(state, history), rows),
       ),
   };
 }

@@ -2,7 +2,7 @@ import { EventEmitter } from "node:events";
 import { Duplex } from "node:stream";
 import { type Metadata, status } from "@grpc/grpc-js";
 import { excerpt } from "./client-text.ts";
-import type { ConnectionBudget } from "./connection-budget.ts";
+import type { ConnectionBudget } from "./limits/connection-budget.ts";
 
 /** Maximum length of the text of a status. It may repeat a part of the request. */
 const DETAILS_CHARACTERS_MAX = 2_048;

@@ -1,11 +1,22 @@
 import type { Metadata, StatusObject } from "@grpc/grpc-js";
 import { type ClientStream, ForeignStream } from "./client-stream.ts";
-import { ConnectionBudget, WORK_BYTES } from "./connection-budget.ts";
 import type { ConnectionOptions, ConnectionParts } from "./connection-options.ts";
 import { CONNECTION_DEFAULTS } from "./connection-options.ts";
 import { type ClientSocket, describeConnection } from "./describe-connection.ts";
-import { checkLength, checkOnConnection, checkPriority, goawayCodeOf } from "./frame-checks.ts";
-import { FrameOutput } from "./frame-output.ts";
+import {
+  encodeResponse,
+  encodeStatus,
+  encodeUnimplemented,
+  GrpcStream,
+  type StreamConnection,
+} from "./grpc-stream.ts";
+import {
+  checkLength,
+  checkOnConnection,
+  checkPriority,
+  goawayCodeOf,
+} from "./http2/frame-checks.ts";
+import { FrameOutput } from "./http2/frame-output.ts";
 import {
   ACK,
   CONTINUATION,
@@ -37,26 +48,20 @@ import {
   WINDOW_BYTES_MAX,
   WINDOW_UPDATE,
   withoutPadding,
-} from "./frames.ts";
-import {
-  encodeResponse,
-  encodeStatus,
-  encodeUnimplemented,
-  GrpcStream,
-  type StreamConnection,
-} from "./grpc-stream.ts";
-import { HeaderFrames, type StreamHeaders } from "./header-frames.ts";
+} from "./http2/frames.ts";
+import { HeaderFrames, type StreamHeaders } from "./http2/header-frames.ts";
+import { PingAnswers } from "./http2/ping-answers.ts";
+import { encodeSettings, readStreamWindow, SETTINGS_ACK } from "./http2/settings.ts";
+import { StoppedStreams } from "./http2/stopped-streams.ts";
+import { ConnectionBudget, WORK_BYTES } from "./limits/connection-budget.ts";
+import { OpenHeaders } from "./limits/open-headers.ts";
+import { RateCounter } from "./limits/rate-counter.ts";
+import { ReadPause } from "./limits/read-pause.ts";
+import { RequestWindows } from "./limits/request-windows.ts";
+import { UnservedRequests } from "./limits/unserved-requests.ts";
 import { PREFIX_BYTES } from "./message-reader.ts";
-import { OpenHeaders } from "./open-headers.ts";
-import { PingAnswers } from "./ping-answers.ts";
-import { RateCounter } from "./rate-counter.ts";
-import { ReadPause } from "./read-pause.ts";
 import { RequestReader } from "./request-reader.ts";
-import { RequestWindows } from "./request-windows.ts";
 import { ResponseData } from "./response-data.ts";
-import { encodeSettings, readStreamWindow, SETTINGS_ACK } from "./settings.ts";
-import { StoppedStreams } from "./stopped-streams.ts";
-import { UnservedRequests } from "./unserved-requests.ts";
 
 /**
  * A SETTINGS frame counts as this many control frames, because it may change the windows of all

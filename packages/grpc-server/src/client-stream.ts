@@ -5,8 +5,8 @@ import {
   encodeFrame,
   encodeHeaderFrames,
   INITIAL_WINDOW_BYTES,
-} from "./frames.ts";
-import { encodeHeaders } from "./header-blocks.ts";
+} from "./http2/frames.ts";
+import { encodeHeaders } from "./http2/header-blocks.ts";
 
 /** What an open stream needs in memory without its headers and messages, in bytes. */
 const STREAM_OVERHEAD_BYTES = 1_024;

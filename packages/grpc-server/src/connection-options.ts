@@ -1,10 +1,10 @@
 import { type Metadata, type StatusObject, status } from "@grpc/grpc-js";
-import type { ByteTurns } from "./byte-turns.ts";
 import type { CallConnection } from "./calls.ts";
-import type { SharedBudget } from "./connection-budget.ts";
-import { INITIAL_WINDOW_BYTES } from "./frames.ts";
-import type { LargeRequests } from "./large-requests.ts";
-import type { MemoryLimit } from "./memory-limit.ts";
+import { INITIAL_WINDOW_BYTES } from "./http2/frames.ts";
+import type { SharedBudget } from "./limits/connection-budget.ts";
+import type { LargeRequests } from "./limits/large-requests.ts";
+import type { MemoryLimit } from "./limits/memory-limit.ts";
+import type { TransferBudget } from "./limits/transfer-budget.ts";
 import type { ServedMethods } from "./served-methods.ts";
 
 /** Refuses calls as soon as their headers arrive, before the server reads the requests. */
@@ -37,8 +37,8 @@ export interface SharedLimits extends SharedBudget {
   /** Responses that the clients have not read. */
   readonly responses: MemoryLimit;
   /** Large requests that are read, and messages that are decompressed. */
-  readonly reads: ByteTurns;
-  readonly writes: ByteTurns;
+  readonly reads: TransferBudget;
+  readonly writes: TransferBudget;
   /** Default: no request waits for memory. */
   readonly large?: LargeRequests | undefined;
 }

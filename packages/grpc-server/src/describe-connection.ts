@@ -2,7 +2,7 @@ import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { TLSSocket } from "node:tls";
 import type { CallConnection } from "./calls.ts";
-import { ConnectionBudget } from "./connection-budget.ts";
+import { ConnectionBudget } from "./limits/connection-budget.ts";
 
 /** The parts of a TCP socket that a connection uses. */
 export type ClientSocket = Duplex &

@@ -11,7 +11,6 @@ import {
 } from "./calls.ts";
 import { ClientStream, type StreamOutput } from "./client-stream.ts";
 import { excerpt } from "./client-text.ts";
-import { WORK_BYTES } from "./connection-budget.ts";
 import type { SharedLimits } from "./connection-options.ts";
 import {
   DATA,
@@ -21,9 +20,10 @@ import {
   FRAME_HEADER_BYTES,
   HEADERS,
   writeFrameHeader,
-} from "./frames.ts";
-import { encodeHeaders, type HeaderList } from "./header-blocks.ts";
-import type { LargeRequests } from "./large-requests.ts";
+} from "./http2/frames.ts";
+import { encodeHeaders, type HeaderList } from "./http2/header-blocks.ts";
+import { WORK_BYTES } from "./limits/connection-budget.ts";
+import type { LargeRequests } from "./limits/large-requests.ts";
 import { MessageError, MessageReader, PREFIX_BYTES } from "./message-reader.ts";
 import type { RequestHeaders } from "./request-reader.ts";
 import type { ServedMethod } from "./served-methods.ts";

@@ -1,4 +1,3 @@
-export { ByteTurns } from "./byte-turns.ts";
 export {
   type CallConnection,
   type CallStatus,
@@ -11,7 +10,6 @@ export {
 } from "./calls.ts";
 export { ClientConnection } from "./client-connection.ts";
 export { excerpt, isMetadata } from "./client-text.ts";
-export { ConnectionBudget, WORK_BYTES } from "./connection-budget.ts";
 export {
   CONNECTION_DEFAULTS,
   type ConnectionOptions,
@@ -24,16 +22,18 @@ export {
 export { type ClientSocket, describeConnection } from "./describe-connection.ts";
 export { GrpcServer, type GrpcServerOptions } from "./grpc-server.ts";
 export { encodeMessage } from "./grpc-stream.ts";
-export { LargeRequests } from "./large-requests.ts";
-export { MemoryLimit } from "./memory-limit.ts";
+export { ConnectionBudget, WORK_BYTES } from "./limits/connection-budget.ts";
+export { LargeRequests } from "./limits/large-requests.ts";
+export { MemoryLimit } from "./limits/memory-limit.ts";
+export { TransferBudget } from "./limits/transfer-budget.ts";
 export { MessageError, MessageReader, PREFIX_BYTES } from "./message-reader.ts";
-export type { CallEvents } from "./outgoing-call.ts";
+export type { CallEvents } from "./outgoing/outgoing-call.ts";
 export {
   type OpenCall,
   OutgoingConnection,
   type OutgoingOptions,
   type RelayedCall,
-} from "./outgoing-connection.ts";
+} from "./outgoing/outgoing-connection.ts";
 export {
   ALLOW_ALL,
   type Authorization,

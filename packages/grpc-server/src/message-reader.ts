@@ -1,8 +1,8 @@
 import { gunzipSync, inflateSync } from "node:zlib";
 import { status } from "@grpc/grpc-js";
-import type { ByteTurns } from "./byte-turns.ts";
 import type { CallStatus } from "./calls.ts";
 import { excerpt } from "./client-text.ts";
+import type { TransferBudget } from "./limits/transfer-budget.ts";
 
 /** Before each message, gRPC sends a compression flag (1 byte) and the length (4 bytes). */
 export const PREFIX_BYTES = 5;
@@ -33,7 +33,7 @@ type Take = (message: Buffer, wasCompressed: boolean) => void;
 export class MessageReader {
   readonly #encoding: string;
   readonly bytesMax: number;
-  readonly #turns: ByteTurns | undefined;
+  readonly #turns: TransferBudget | undefined;
   /**
    * The first part of an incomplete message, with its prefix. A copy, so that the received chunk
    * can be freed.
@@ -51,7 +51,7 @@ export class MessageReader {
    * @param encoding the call's `grpc-encoding`
    * @param turns limits the bytes that are decompressed in one event-loop iteration
    */
-  constructor(encoding: string, bytesMax: number, turns?: ByteTurns) {
+  constructor(encoding: string, bytesMax: number, turns?: TransferBudget) {
     this.#turns = turns;
     this.#encoding = encoding;
     this.bytesMax = bytesMax;

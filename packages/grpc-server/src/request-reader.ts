@@ -1,7 +1,7 @@
 import { Metadata } from "@grpc/grpc-js";
 import { isMetadata } from "./client-text.ts";
-import type { ConnectionBudget } from "./connection-budget.ts";
-import type { HeaderField } from "./header-blocks.ts";
+import type { HeaderField } from "./http2/header-blocks.ts";
+import type { ConnectionBudget } from "./limits/connection-budget.ts";
 
 /** The headers of a request that the server uses. */
 export interface RequestHeaders {

@@ -2,8 +2,8 @@ import { Duplex } from "node:stream";
 import { expect, test } from "vitest";
 import type { ClientStream } from "./client-stream.ts";
 import type { ClientSocket } from "./describe-connection.ts";
-import { FrameOutput } from "./frame-output.ts";
-import { FRAME_BYTES_MAX, FRAME_HEADER_BYTES } from "./frames.ts";
+import { FrameOutput } from "./http2/frame-output.ts";
+import { FRAME_BYTES_MAX, FRAME_HEADER_BYTES } from "./http2/frames.ts";
 import { ResponseData } from "./response-data.ts";
 
 test("each write to the socket has six frames of a large response", async () => {

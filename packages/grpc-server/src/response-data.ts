@@ -1,8 +1,8 @@
-import type { ByteTurns } from "./byte-turns.ts";
 import type { ClientStream } from "./client-stream.ts";
-import type { FrameOutput } from "./frame-output.ts";
-import { FRAME_BYTES_MAX, INITIAL_WINDOW_BYTES, WINDOW_BYTES_MAX } from "./frames.ts";
-import type { MemoryAccount } from "./memory-limit.ts";
+import type { FrameOutput } from "./http2/frame-output.ts";
+import { FRAME_BYTES_MAX, INITIAL_WINDOW_BYTES, WINDOW_BYTES_MAX } from "./http2/frames.ts";
+import type { MemoryAccount } from "./limits/memory-limit.ts";
+import type { TransferBudget } from "./limits/transfer-budget.ts";
 
 /** Data that waits for the client's windows. */
 interface WaitingData {
@@ -21,7 +21,7 @@ interface Sending {
 /** The part of a connection in the limits of its server. */
 interface Shares {
   readonly memory: MemoryAccount | undefined;
-  readonly writes: ByteTurns | undefined;
+  readonly writes: TransferBudget | undefined;
   /** Called when it is the connection's turn to write again. */
   readonly resume: () => void;
 }

@@ -15,9 +15,9 @@ import {
   PING,
   SETTINGS,
   WINDOW_UPDATE,
-} from "../src/frames.ts";
-import { PING_ANSWER_MS } from "../src/ping-answers.ts";
-import { REFUSED_PAUSE_MS } from "../src/read-pause.ts";
+} from "../src/http2/frames.ts";
+import { PING_ANSWER_MS } from "../src/http2/ping-answers.ts";
+import { REFUSED_PAUSE_MS } from "../src/limits/read-pause.ts";
 import { HOST, KV, MESSAGE_BYTES_MAX, openServer, request, withPrefix } from "./http2-server.ts";
 import { data, headers, RawClient } from "./raw-client.ts";
 

@@ -18,8 +18,8 @@ import {
   STREAM_CLOSED,
   WINDOW_BYTES_MAX,
   WINDOW_UPDATE,
-} from "../src/frames.ts";
-import { encodeHeaders } from "../src/header-blocks.ts";
+} from "../src/http2/frames.ts";
+import { encodeHeaders } from "../src/http2/header-blocks.ts";
 import { KV, MESSAGE_BYTES_MAX, openServer, withPrefix } from "./http2-server.ts";
 import { data, decodeHeaders, headers, RawClient } from "./raw-client.ts";
 

@@ -2,10 +2,10 @@ import { gzipSync } from "node:zlib";
 import { type ServiceDefinition, status, type UntypedServiceImplementation } from "@grpc/grpc-js";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { expect, onTestFinished, test } from "vitest";
-import { ByteTurns } from "../src/byte-turns.ts";
 import type { StreamCall } from "../src/calls.ts";
-import { END_STREAM, type Frame, HEADERS } from "../src/frames.ts";
-import { MemoryLimit } from "../src/memory-limit.ts";
+import { END_STREAM, type Frame, HEADERS } from "../src/http2/frames.ts";
+import { MemoryLimit } from "../src/limits/memory-limit.ts";
+import { TransferBudget } from "../src/limits/transfer-budget.ts";
 import { KV, openServer, withPrefix } from "./http2-server.ts";
 import { data, decodeHeaders, headers, RawClient } from "./raw-client.ts";
 
@@ -22,10 +22,10 @@ async function openRecorder({ memoryBytes = 1e9, isPaused = false } = {}) {
     requests: new MemoryLimit(memoryBytes),
     anonymous: new MemoryLimit(Number.POSITIVE_INFINITY),
     users: new MemoryLimit(Number.POSITIVE_INFINITY),
-    turns: new ByteTurns(1),
+    turns: new TransferBudget(1),
     responses: new MemoryLimit(1e9),
-    reads: new ByteTurns(TURN_BYTES),
-    writes: new ByteTurns(TURN_BYTES),
+    reads: new TransferBudget(TURN_BYTES),
+    writes: new TransferBudget(TURN_BYTES),
   };
   const { server, port, encode } = await openServer({ shared });
   let iteration = 0;

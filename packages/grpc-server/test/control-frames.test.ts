@@ -11,7 +11,7 @@ import {
   PRIORITY,
   RST_STREAM,
   SETTINGS,
-} from "../src/frames.ts";
+} from "../src/http2/frames.ts";
 import { KV, openServer } from "./http2-server.ts";
 import { data, headers, RawClient } from "./raw-client.ts";
 

@@ -13,7 +13,7 @@ import {
   PREFACE,
   SETTINGS,
   WINDOW_UPDATE,
-} from "../src/frames.ts";
+} from "../src/http2/frames.ts";
 import { PREFIX_BYTES } from "../src/message-reader.ts";
 import { ServedMethods } from "../src/served-methods.ts";
 import { withPrefix } from "./http2-server.ts";

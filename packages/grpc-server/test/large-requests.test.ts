@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { ByteTurns } from "../src/byte-turns.ts";
-import { encodeNumberFrame, RST_STREAM, WINDOW_UPDATE } from "../src/frames.ts";
-import { LargeRequests } from "../src/large-requests.ts";
-import { MemoryLimit } from "../src/memory-limit.ts";
+import { encodeNumberFrame, RST_STREAM, WINDOW_UPDATE } from "../src/http2/frames.ts";
+import { LargeRequests } from "../src/limits/large-requests.ts";
+import { MemoryLimit } from "../src/limits/memory-limit.ts";
+import { TransferBudget } from "../src/limits/transfer-budget.ts";
 import { KV, openServer, withPrefix } from "./http2-server.ts";
 import { data, headers, RawClient } from "./raw-client.ts";
 
@@ -15,7 +15,7 @@ const LARGE = withPrefix(
 
 /** Connects to a server that has the memory for one large request. */
 async function connected() {
-  const [memory, turns] = [() => new MemoryLimit(Infinity), () => new ByteTurns(Infinity)];
+  const [memory, turns] = [() => new MemoryLimit(Infinity), () => new TransferBudget(Infinity)];
   const shared = {
     anonymous: memory(),
     users: memory(),

@@ -5,6 +5,7 @@ import { Duplex } from "node:stream";
 import { status } from "@grpc/grpc-js";
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { CallStatus } from "../src/calls.ts";
+import { encodeMessage } from "../src/grpc-stream.ts";
 import {
   ACK,
   DATA,
@@ -25,10 +26,9 @@ import {
   REFUSED_STREAM,
   RST_STREAM,
   WINDOW_UPDATE,
-} from "../src/frames.ts";
-import { encodeMessage } from "../src/grpc-stream.ts";
-import { OutgoingConnection, UNSENT_ANSWERS_MAX } from "../src/outgoing-connection.ts";
-import { encodeClientSettings } from "../src/settings.ts";
+} from "../src/http2/frames.ts";
+import { encodeClientSettings } from "../src/http2/settings.ts";
+import { OutgoingConnection, UNSENT_ANSWERS_MAX } from "../src/outgoing/outgoing-connection.ts";
 
 const MIB = 1024 * 1024;
 const OPTIONS = { authority: "server:1", streamWindowBytes: 50_000, messageBytesMax: 2 * MIB };

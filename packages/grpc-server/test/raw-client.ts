@@ -11,8 +11,8 @@ import {
   PING,
   PREFACE,
   SETTINGS,
-} from "../src/frames.ts";
-import { encodeHeaders, HeaderDecoder } from "../src/header-blocks.ts";
+} from "../src/http2/frames.ts";
+import { encodeHeaders, HeaderDecoder } from "../src/http2/header-blocks.ts";
 import { HOST } from "./http2-server.ts";
 
 /** An HTTP/2 client that sends the frames that a test wants, whether they are allowed or not. */

@@ -141,7 +141,7 @@ export class DefaultKeyspace extends HostedKeyspace {
     return true;
   }
 
-  protected async tidy(): Promise<boolean> {
+  protected async deleteUnusedStores(): Promise<boolean> {
     const { storage, logger } = this.#parts;
     if (this.isRemoved) return this.#parts.joining.rejoin === true && !(await this.#rejoin());
     if (this.#system.isAbsent && !this.isDamaged) await this.#askOthers();

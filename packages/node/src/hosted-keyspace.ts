@@ -71,7 +71,7 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
   /** Sets a damaged store aside if the other replicas prove a quorum. Returns whether it did. */
   protected abstract setAside(cause: unknown): Promise<boolean>;
   /** Deletes the stores that are no longer needed. Returns whether it must look again later. */
-  protected abstract tidy(): Promise<boolean>;
+  protected abstract deleteUnusedStores(): Promise<boolean>;
   /** Opens the log of the current store. Returns `undefined` if no store should run now. */
   protected abstract openStore(): Promise<OpenReplica<Network> | undefined>;
   /** Called after each failure. `isNew` is false if it only repeats the last one. */
@@ -233,7 +233,7 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
       if (this.#forced !== undefined) await this.#force(this.#forced);
       if (this.open?.replica.status().role === "stopped") await this.close();
       if (this.isDamaged) await this.#replaceDamaged();
-      const isUnfinished = await this.tidy();
+      const isUnfinished = await this.deleteUnusedStores();
       const isDue = this.#clock.now() >= this.#failedAt + this.#retryMs;
       if (this.open === undefined && isDue && !this.isDamaged && !this.isStopped) {
         this.open = await this.openStore();

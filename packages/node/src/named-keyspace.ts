@@ -136,8 +136,8 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
     return true;
   }
 
-  protected async tidy(): Promise<boolean> {
-    for (const store of await this.#stores()) await this.#tidyStore(store);
+  protected async deleteUnusedStores(): Promise<boolean> {
+    for (const store of await this.#stores()) await this.#deleteIfUnused(store);
     const states = (await this.#stores()).map(({ state }) => state);
     // The store of a replaced keyspace stays, but must not run.
     const mayRun = states.includes(undefined) && this.#keyspace !== undefined;
@@ -247,7 +247,7 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
     return (await this.#files.stores()).filter(({ keyspace }) => keyspace === this.#id);
   }
 
-  async #tidyStore(store: Store): Promise<void> {
+  async #deleteIfUnused(store: Store): Promise<void> {
     if (store.state === "prepared" && this.#keyspace !== undefined) {
       await this.#files.setState(store, undefined);
     } else if (await this.#isUnneeded(store)) {

@@ -73,4 +73,4 @@ export {
   type ReplicaParts,
   resolveReplicaOptions,
 } from "./replica-options.ts";
-export type { BackupSnapshot } from "./snapshot/backup-snapshots.ts";
+export type { ClientSnapshot } from "./snapshot/client-snapshots.ts";

@@ -36,7 +36,7 @@ import { Proposer } from "./propose/proposer.ts";
 import { PhaseTimes } from "./propose/request-phases.ts";
 import type { ArchivePoint, ReplicaCall } from "./replica-api.ts";
 import type { ReplicaOptions } from "./replica-options.ts";
-import type { BackupSnapshot } from "./snapshot/backup-snapshots.ts";
+import type { ClientSnapshot } from "./snapshot/client-snapshots.ts";
 import { Snapshots } from "./snapshot/snapshots.ts";
 
 /**
@@ -216,9 +216,9 @@ export class Member {
       : undefined;
   }
 
-  async openBackup(call: ReplicaCall): Promise<BackupSnapshot> {
+  async openClientSnapshot(call: ReplicaCall): Promise<ClientSnapshot> {
     if (!this.hasJoined) await this.readIndex.wait(call);
-    return this.state.openBackup(call.deadline);
+    return this.state.openClientSnapshot(call.deadline);
   }
 
   get memory(): ReplicaMemory {

@@ -18,7 +18,7 @@ import type { ReplicaState } from "./life-cycle.ts";
 import type { LimitUsage } from "./limits/limit-usage.ts";
 import type { MembershipRequest } from "./membership/leader-request.ts";
 import type { RequestPhases } from "./propose/request-phases.ts";
-import type { BackupSnapshot } from "./snapshot/backup-snapshots.ts";
+import type { ClientSnapshot } from "./snapshot/client-snapshots.ts";
 
 /** Where the replica notes how long a request took. */
 export interface RequestProgress {
@@ -181,7 +181,7 @@ export interface ReplicaApi {
    *
    * @throws {OverloadedError} if too many are open.
    */
-  openBackup(call: ReplicaCall): Promise<BackupSnapshot>;
+  openClientSnapshot(call: ReplicaCall): Promise<ClientSnapshot>;
   /**
    * Returns the hash of all entries up to `index`; `undefined` if this node does not know it
    * (decision 17).

@@ -54,7 +54,7 @@ import {
 } from "./replica-errors.ts";
 import type { AdjustableOptions, ReplicaParts } from "./replica-options.ts";
 import { replicaIdentity, replicaStatus } from "./replica-status.ts";
-import type { BackupSnapshot } from "./snapshot/backup-snapshots.ts";
+import type { ClientSnapshot } from "./snapshot/client-snapshots.ts";
 import { TransitionLog } from "./transition-log.ts";
 
 interface Task {
@@ -333,8 +333,8 @@ export class Replica implements ReplicaApi {
     return this.#serving()?.clusterClock;
   }
 
-  openBackup(call: ReplicaCall): Promise<BackupSnapshot> {
-    return this.#serving()?.openBackup(call) ?? this.#notServing();
+  openClientSnapshot(call: ReplicaCall): Promise<ClientSnapshot> {
+    return this.#serving()?.openClientSnapshot(call) ?? this.#notServing();
   }
 
   /** For an archive of the log; see {@link Member.archivePoint}. */

@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Client } from "@grpc/grpc-js";
-import { BackupDamagedError, backupParts, readBackup } from "@holdfast/backup";
+import { readSnapshotFile, SnapshotDamagedError, snapshotFileParts } from "@holdfast/backup";
 import { crc32c, FIRST_GROUP, type Row } from "@holdfast/base";
 import { SystemEventLoop } from "@holdfast/base/node";
 import { rowLayout } from "@holdfast/state-machine";
@@ -72,7 +72,7 @@ test("the parts are a file that etcd's clients accept, and reading it returns al
   expect(remaining.slice(-2)).toEqual([0, 0]);
   expect(remaining.slice(0, -2)).not.toContain(0);
   expect(parts[0]).toMatchObject({ header: null, version: "3.7.0" });
-  expect(await readBackup(await fileOf(file))).toMatchObject({
+  expect(await readSnapshotFile(await fileOf(file))).toMatchObject({
     clusterId: Number.MAX_SAFE_INTEGER,
     memberId: MEMBER,
     revision: 6,
@@ -100,7 +100,7 @@ test("a snapshot file of format version 1 can still be read", async () => {
   const golden = await goldenFile();
   const rows: Row[] = [];
 
-  const summary = await readBackup(await fileOf(golden), {
+  const summary = await readSnapshotFile(await fileOf(golden), {
     rows: async (given) => {
       rows.push(...given);
     },
@@ -115,7 +115,7 @@ test("a snapshot file of format version 1 can still be read", async () => {
 test("the same rows give the same file", async () => {
   const golden = await goldenFile();
   const engine = new MemoryEngine();
-  const head = await readBackup(await fileOf(golden), {
+  const head = await readSnapshotFile(await fileOf(golden), {
     rows: (rows) => engine.writeDurably(rows),
   });
   const reader = new SnapshotReader({
@@ -131,7 +131,7 @@ test("the same rows give the same file", async () => {
   };
 
   const parts: Uint8Array[] = [];
-  for await (const { blob } of backupParts(frozen, head)) parts.push(blob);
+  for await (const { blob } of snapshotFileParts(frozen, head)) parts.push(blob);
 
   expect(Buffer.concat(parts)).toEqual(golden);
 });
@@ -142,8 +142,8 @@ test("a file with one flipped bit is refused, wherever it is", async () => {
   for (let at = 0; at < whole.length; at += 11) {
     const damaged = Buffer.from(whole);
     damaged[at] = (damaged[at] ?? 0) ^ 0x10;
-    await expect(readBackup(await fileOf(damaged)), `byte ${at}`).rejects.toBeInstanceOf(
-      BackupDamagedError,
+    await expect(readSnapshotFile(await fileOf(damaged)), `byte ${at}`).rejects.toBeInstanceOf(
+      SnapshotDamagedError,
     );
   }
 });
@@ -153,7 +153,9 @@ test("an incomplete file is refused, whatever its length", async () => {
 
   for (let length = 0; length < whole.length; length += 32) {
     const cut = await fileOf(whole.subarray(0, length));
-    await expect(readBackup(cut), `${length} bytes`).rejects.toBeInstanceOf(BackupDamagedError);
+    await expect(readSnapshotFile(cut), `${length} bytes`).rejects.toBeInstanceOf(
+      SnapshotDamagedError,
+    );
   }
 });
 
@@ -162,8 +164,8 @@ test("a file of a newer version and a missing file are refused with the reason",
   golden[8] = 2;
   golden.writeUInt32BE(crc32c(golden, 0, 508), 508);
 
-  await expect(readBackup(await fileOf(golden))).rejects.toThrow(
+  await expect(readSnapshotFile(await fileOf(golden))).rejects.toThrow(
     "it has format version 2, and this build reads version 1",
   );
-  await expect(readBackup(join(directory, "none"))).rejects.toThrow("cannot be read");
+  await expect(readSnapshotFile(join(directory, "none"))).rejects.toThrow("cannot be read");
 });

@@ -1,7 +1,7 @@
 import type { Steps } from "@holdfast/base";
 import { OverloadedError, type ReadCall, type ReadPoint } from "@holdfast/replica";
 import { SingleReplica } from "./single-replica.ts";
-import { eventLoop } from "./watch-fixture.ts";
+import { eventLoop } from "./watch/watch-fixture.ts";
 
 /**
  * Refuses reads above a number of concurrent ones and above a total number. Each read takes one

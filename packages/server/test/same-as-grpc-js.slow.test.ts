@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { RECEIVE_BYTES_MAX } from "../src/client-port/shared-limits.ts";
 import { type Observation, type ObservedNode, openObservedNode } from "./observed-node.ts";
 import { bytes } from "./open-edge.ts";
-import { commands, OPEN, put, queries, SESSION } from "./session-call.ts";
+import { commands, OPEN, put, queries, SESSION } from "./session/session-call.ts";
 
 type Scenario = (node: ObservedNode) => Promise<unknown>;
 

@@ -9,7 +9,7 @@ import {
 import { SystemClock, SystemEventLoop } from "@holdfast/base/node";
 import { encodeBatch, type Operation, type OperationResult } from "@holdfast/protocol/commands";
 import {
-  type BackupSnapshot,
+  type ClientSnapshot,
   NoLeaderError,
   permittedSteps,
   type ReadCall,
@@ -193,7 +193,7 @@ export class SingleReplica implements ReplicaApi {
     }),
   };
 
-  async openBackup(): Promise<BackupSnapshot> {
+  async openClientSnapshot(): Promise<ClientSnapshot> {
     const snapshot = await this.#rows.frozen();
     const reader = new SnapshotReader({ snapshot, eventLoop: new SystemEventLoop() });
     return {

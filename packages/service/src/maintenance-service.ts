@@ -9,7 +9,7 @@ import type {
   ReadRefusal,
 } from "@holdfast/protocol/commands";
 import {
-  type BackupSnapshot,
+  type ClientSnapshot,
   quotaWarning,
   type ReplicaApi,
   type ReplicaStatus,
@@ -119,8 +119,8 @@ export class MaintenanceService {
   }
 
   /** Opens a snapshot for a backup. The caller closes it. */
-  async openBackup(context: CallContext): Promise<BackupSnapshot> {
-    const backup = await this.#replica.openBackup(this.#calls.call(context));
+  async openClientSnapshot(context: CallContext): Promise<ClientSnapshot> {
+    const backup = await this.#replica.openClientSnapshot(this.#calls.call(context));
     // The snapshot may be of a newer state than the one on which the call was permitted.
     const problem = rootProblem(this.#replica.auth, context.identity);
     if (problem === undefined || context.identity?.isClusterRoot) return backup;

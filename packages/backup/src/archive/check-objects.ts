@@ -1,5 +1,5 @@
-import { BackupDamagedError } from "../snapshot-file/backup-format.ts";
-import { decodeBackup } from "../snapshot-file/read-backup.ts";
+import { decodeSnapshotFile } from "../snapshot-file/read-snapshot-file.ts";
+import { SnapshotDamagedError } from "../snapshot-file/snapshot-format.ts";
 import { type BackupStore, unlessRemoved } from "../store/backup-store.ts";
 import { type ArchiveBlock, damaged, decodeBlocks, hashEntries } from "./archive-blocks.ts";
 import { type ArchiveObject, damageMarkOf, nameOf } from "./archive-objects.ts";
@@ -10,7 +10,7 @@ import type { History } from "./history.ts";
  * Checks every byte of a history, and returns its size. Marks the damaged objects, and removes the
  * marks of repaired ones.
  *
- * @throws BackupDamagedError with the name of the first damaged object
+ * @throws SnapshotDamagedError with the name of the first damaged object
  */
 export async function checkObjects(
   history: History,
@@ -25,13 +25,13 @@ export async function checkObjects(
       yield piece;
     }
   };
-  let damage: BackupDamagedError | undefined;
+  let damage: SnapshotDamagedError | undefined;
   for (const object of history.objects) {
     try {
       await unlessRemoved(checkObject(object, read(nameOf(object))));
       if (object.isDamaged) await store.remove(damageMarkOf(object));
     } catch (failure) {
-      if (!(failure instanceof BackupDamagedError)) throw failure;
+      if (!(failure instanceof SnapshotDamagedError)) throw failure;
       await markDamaged(store, object, failure);
       damage ??= failure;
     }
@@ -47,7 +47,7 @@ export async function checkObjects(
 export function markDamaged(
   store: BackupStore,
   object: ArchiveObject,
-  { message }: BackupDamagedError,
+  { message }: SnapshotDamagedError,
 ): Promise<void> {
   return writeRecord(store, damageMarkOf(object), { message }).catch(() => undefined);
 }
@@ -55,7 +55,7 @@ export function markDamaged(
 /**
  * Decodes an object of the log, and checks that it has exactly the entries in its name.
  *
- * @throws BackupDamagedError
+ * @throws SnapshotDamagedError
  */
 export async function* checkedBlocks(
   object: ArchiveObject,
@@ -69,13 +69,13 @@ export async function* checkedBlocks(
   if (hash !== object.hash) throw damaged(nameOf(object));
 }
 
-/** @throws BackupDamagedError */
+/** @throws SnapshotDamagedError */
 export async function checkObject(
   object: ArchiveObject,
   content: AsyncIterable<Uint8Array>,
 ): Promise<void> {
   const { kind } = object;
-  if (kind === "snapshots") await decodeBackup(nameOf(object), content);
+  if (kind === "snapshots") await decodeSnapshotFile(nameOf(object), content);
   else if (kind === "hashes" || kind === "drills") await decodeRecord(nameOf(object), content);
   else for await (const _ of checkedBlocks(object, content));
 }

@@ -1,4 +1,4 @@
-import { BackupDamagedError } from "../snapshot-file/backup-format.ts";
+import { SnapshotDamagedError } from "../snapshot-file/snapshot-format.ts";
 import {
   BRANCH,
   ELEMENT_BYTES,
@@ -32,7 +32,7 @@ export function looksLikeBolt(source: BoltSource): boolean {
 }
 
 /**
- * Reads the buckets of a database of bbolt. All methods throw {@link BackupDamagedError} for a
+ * Reads the buckets of a database of bbolt. All methods throw {@link SnapshotDamagedError} for a
  * malformed file.
  */
 export class BoltReader {
@@ -127,7 +127,7 @@ function slice(page: Buffer, from: number, bytes: number): Buffer {
   return page.subarray(from, from + bytes);
 }
 
-/** @throws BackupDamagedError with `problem`, unless the condition holds */
+/** @throws SnapshotDamagedError with `problem`, unless the condition holds */
 export function checkIntact(condition: boolean, problem: string): asserts condition {
-  if (!condition) throw new BackupDamagedError(problem);
+  if (!condition) throw new SnapshotDamagedError(problem);
 }

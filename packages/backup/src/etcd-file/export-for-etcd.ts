@@ -3,10 +3,10 @@ import { FIRST_GROUP, type Revision, type Row } from "@holdfast/base";
 import { encodeStoredEvent, encodeStoredLease } from "@holdfast/protocol";
 import { type BlockEvent, exportedRow, rowLayout } from "@holdfast/state-machine";
 import {
-  type BackupListener,
-  type BackupSummary,
-  readBackup,
-} from "../snapshot-file/read-backup.ts";
+  readSnapshotFile,
+  type SnapshotListener,
+  type SnapshotSummary,
+} from "../snapshot-file/read-snapshot-file.ts";
 import { BoltFile } from "./bolt-file.ts";
 
 /** The suffix of the file until it is complete. */
@@ -19,13 +19,13 @@ const TOMBSTONE = "t";
  * not compacted. Users and roles are left out, because etcd cannot check the hashes of their
  * passwords. Returns a summary with the size of the new file.
  *
- * @throws BackupDamagedError
+ * @throws SnapshotDamagedError
  */
 export async function exportForEtcd(
   source: string,
   target: string,
-  listener: Omit<BackupListener, "rows"> = {},
-): Promise<BackupSummary> {
+  listener: Omit<SnapshotListener, "rows"> = {},
+): Promise<SnapshotSummary> {
   const unfinished = `${target}${UNFINISHED}`;
   await rm(unfinished, { force: true });
   const file = await open(unfinished, "wx+", 0o600);
@@ -46,8 +46,8 @@ export async function exportForEtcd(
 async function writeDatabase(
   source: string,
   file: FileHandle,
-  listener: BackupListener,
-): Promise<BackupSummary> {
+  listener: SnapshotListener,
+): Promise<SnapshotSummary> {
   const database = new BoltFile(file);
   const layout = rowLayout(FIRST_GROUP);
   // All leases come before the first event.
@@ -65,7 +65,7 @@ async function writeDatabase(
       }
     }
   };
-  const summary = await readBackup(source, { ...listener, rows });
+  const summary = await readSnapshotFile(source, { ...listener, rows });
   await events.end();
   const leaseBucket = database.bucket("lease");
   for (const [key, value] of leases) await leaseBucket.add(key, value);

@@ -7,15 +7,15 @@ import { MemoryBudget, SystemClock, SystemEventLoop } from "@holdfast/base/node"
 import { ReplayedState } from "@holdfast/replica";
 import { type Engine, openLevelEngine } from "@holdfast/storage";
 import { snapshotFileOf } from "../restored-state.ts";
-import { BackupDamagedError, BLOCK_BYTES, HASH_BYTES } from "../snapshot-file/backup-format.ts";
 import {
-  type BackupListener,
-  type BackupSummary,
   contentOf,
-  decodeBackup,
+  decodeSnapshotFile,
   type RowListener,
-  readBackup,
-} from "../snapshot-file/read-backup.ts";
+  readSnapshotFile,
+  type SnapshotListener,
+  type SnapshotSummary,
+} from "../snapshot-file/read-snapshot-file.ts";
+import { BLOCK_BYTES, HASH_BYTES, SnapshotDamagedError } from "../snapshot-file/snapshot-format.ts";
 import { type RestoreSpace, TEMPORARY_ENGINE, withDirectory } from "../system-host.ts";
 import { BoltReader, type BoltSource, checkIntact, looksLikeBolt } from "./bolt-reader.ts";
 import { importedParts } from "./etcd-database.ts";
@@ -28,18 +28,18 @@ export function isEtcdSnapshot(path: string): Promise<boolean> {
 }
 
 /**
- * Like {@link readBackup}, but also converts a snapshot of etcd. Its summary has no ids, and the
- * start of the file's hash as `crc`.
+ * Like {@link readSnapshotFile}, but also converts a snapshot of etcd. Its summary has no ids, and
+ * the start of the file's hash as `crc`.
  *
  * @param space for the converted state
- * @throws SnapshotUnsupportedError, and the errors of {@link readBackup}
+ * @throws SnapshotUnsupportedError, and the errors of {@link readSnapshotFile}
  */
 export async function readSnapshot(
   path: string,
-  listener: BackupListener,
+  listener: SnapshotListener,
   { parent = tmpdir(), memory }: RestoreSpace = {},
-): Promise<BackupSummary> {
-  if (!(await isEtcdSnapshot(path))) return readBackup(path, listener);
+): Promise<SnapshotSummary> {
+  if (!(await isEtcdSnapshot(path))) return readSnapshotFile(path, listener);
   return withFile(path, listener.progress, async (file) => {
     const crc = checkedHash(file).readUInt32BE();
     const summary = await withDirectory(parent, async (directory) =>
@@ -52,8 +52,8 @@ export async function readSnapshot(
     );
     return { ...summary, crc, fileBytes: file.size };
   }).catch((cause: unknown) => {
-    if (!(cause instanceof BackupDamagedError)) throw cause;
-    throw new BackupDamagedError(`${path}: ${cause.message}`, { cause });
+    if (!(cause instanceof SnapshotDamagedError)) throw cause;
+    throw new SnapshotDamagedError(`${path}: ${cause.message}`, { cause });
   });
 }
 
@@ -65,7 +65,7 @@ export async function readSnapshot(
  */
 export async function withSnapshotContent<Result>(
   path: string,
-  listener: Pick<BackupListener, "progress" | "keyspace">,
+  listener: Pick<SnapshotListener, "progress" | "keyspace">,
   use: (content: AsyncIterable<Uint8Array>) => Promise<Result>,
 ): Promise<Result> {
   if (!(await isEtcdSnapshot(path))) return use(contentOf(path, listener));
@@ -86,11 +86,11 @@ export function convertDatabase(
   engine: Engine,
   listener?: RowListener,
   memory?: MemoryBudget,
-): Promise<BackupSummary> {
+): Promise<SnapshotSummary> {
   return withConverted(
     database,
     engine,
-    (content) => decodeBackup("its converted state", content, listener),
+    (content) => decodeSnapshotFile("its converted state", content, listener),
     memory,
   );
 }
@@ -139,7 +139,7 @@ function checkedHash(file: BoltSource): Buffer {
  */
 async function withFile<Result>(
   path: string,
-  progress: BackupListener["progress"],
+  progress: SnapshotListener["progress"],
   use: (file: BoltSource) => Promise<Result>,
 ): Promise<Result> {
   const file = await open(path);

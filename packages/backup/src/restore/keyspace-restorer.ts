@@ -5,7 +5,7 @@ import type { KeyspaceSettings, Keyspaces } from "@holdfast/keyspaces";
 import { OverloadedError } from "@holdfast/replica";
 import { encodeMembership } from "@holdfast/transport";
 import type { KeyspaceBackups } from "../keyspace-backups.ts";
-import { decodeBackup, type RowListener } from "../snapshot-file/read-backup.ts";
+import { decodeSnapshotFile, type RowListener } from "../snapshot-file/read-snapshot-file.ts";
 import {
   ReplicaRestorer,
   type RestoredGroup,
@@ -61,7 +61,7 @@ export class KeyspaceRestorer {
    * Resolves when all replicas have the data. The keyspace enters the catalogue only after the last
    * byte was checked.
    *
-   * @throws BackupDamagedError, KeyspaceError, OverloadedError, and the errors of `content`
+   * @throws SnapshotDamagedError, KeyspaceError, OverloadedError, and the errors of `content`
    */
   async restore(request: KeyspaceRestore): Promise<RestoredRows> {
     let restored: RestoredRows | undefined;
@@ -92,7 +92,7 @@ export class KeyspaceRestorer {
   ): Promise<RestoredRows> {
     const replica = await ReplicaRestorer.open(join(this.#path, directory), this.#logger);
     try {
-      const read = (rows: RowListener) => decodeBackup("the snapshot", content, rows);
+      const read = (rows: RowListener) => decodeSnapshotFile("the snapshot", content, rows);
       // The source may still run. With its secret, the root of the copy could sign tokens for it.
       const restored = await restoreRows([replica], read, startAfter, randomBytes(SECRET_BYTES));
       await replica.initialize(group, restored.snapshot);

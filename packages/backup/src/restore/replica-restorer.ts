@@ -3,8 +3,8 @@ import { SystemClock } from "@holdfast/base/node";
 import { restoredRow, rowLayout } from "@holdfast/state-machine";
 import { type Engine, StoreDisk } from "@holdfast/storage";
 import { RowBatches } from "../row-batches.ts";
-import type { BackupHead } from "../snapshot-file/backup-format.ts";
-import type { BackupSummary, RowListener } from "../snapshot-file/read-backup.ts";
+import type { RowListener, SnapshotSummary } from "../snapshot-file/read-snapshot-file.ts";
+import type { SnapshotFileHead } from "../snapshot-file/snapshot-format.ts";
 
 /** The Raft group that a restore founds. */
 export interface RestoredGroup {
@@ -18,7 +18,7 @@ export interface RestoredRows {
   readonly revision: Revision;
   readonly compactRevision: Revision;
   /** What was restored. */
-  readonly snapshot: BackupSummary;
+  readonly snapshot: SnapshotSummary;
 }
 
 /** Creates the log and the applied state of a replica from a snapshot. */
@@ -56,7 +56,10 @@ export class ReplicaRestorer {
    * Makes the replica a member of the new group after all rows are written. Its log starts after
    * the snapshot.
    */
-  async initialize({ clusterId, membership }: RestoredGroup, snapshot: BackupHead): Promise<void> {
+  async initialize(
+    { clusterId, membership }: RestoredGroup,
+    snapshot: SnapshotFileHead,
+  ): Promise<void> {
     await this.#batches.flush();
     const { appliedIndex: index, appliedTerm: term } = snapshot;
     await this.#disk.log.append([
@@ -82,7 +85,7 @@ export class ReplicaRestorer {
  */
 export async function restoreRows(
   replicas: readonly ReplicaRestorer[],
-  read: (listener: RowListener) => Promise<BackupSummary>,
+  read: (listener: RowListener) => Promise<SnapshotSummary>,
   startAfter: (restored: Revision) => Revision,
   secret?: Uint8Array,
 ): Promise<RestoredRows> {

@@ -27,7 +27,7 @@ import {
 } from "@holdfast/keyspaces";
 import { newStoreId, nodeFiles } from "@holdfast/storage";
 import { encodeMembership } from "@holdfast/transport";
-import type { BackupSummary, RowListener } from "../snapshot-file/read-backup.ts";
+import type { RowListener, SnapshotSummary } from "../snapshot-file/read-snapshot-file.ts";
 import { SECRET_BYTES } from "./keyspace-restorer.ts";
 import { ReplicaRestorer, type RestoredRows, restoreRows } from "./replica-restorer.ts";
 
@@ -37,7 +37,7 @@ export interface RestoreSource {
    * Passes the rows of the snapshot to `listener`. May keep temporary files in `directory`
    * meanwhile.
    */
-  read(listener: RowListener, directory: string): Promise<BackupSummary>;
+  read(listener: RowListener, directory: string): Promise<SnapshotSummary>;
   /**
    * Returns the first revision of the new keyspace. If it is above the restored one, the history is
    * compacted up to there. Otherwise clients may see a revision again with different changes.
@@ -115,7 +115,7 @@ export function placeKeyspaces({
 }
 
 /** Stands for the keyspaces of which a snapshot of `default` knows only the number. */
-export function unnamedKeyspaces({ otherKeyspaces }: BackupSummary): readonly AbsentKeyspace[] {
+export function unnamedKeyspaces({ otherKeyspaces }: SnapshotSummary): readonly AbsentKeyspace[] {
   return Array.from({ length: Math.min(otherKeyspaces, ABSENT_MAX) }, (_, at) => ({
     name: `unnamed-${at + 1}`,
     replicas: 3,

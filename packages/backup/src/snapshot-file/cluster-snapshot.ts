@@ -4,7 +4,7 @@ import { CLUSTER_MAGIC, LENGTH_BYTES } from "@holdfast/protocol/snapshot-index";
 import { decodeRecord } from "../archive/archive-records.ts";
 import { NotRestorableError } from "../archive/history.ts";
 import { INVENTORY_BYTES_MAX, type Inventory, inventoryIn } from "../inventory.ts";
-import { BackupDamagedError } from "./backup-format.ts";
+import { SnapshotDamagedError } from "./snapshot-format.ts";
 
 export interface SnapshotIndex extends Inventory {
   /** The snapshots in the order of the file. There is at least one. */
@@ -14,7 +14,7 @@ export interface SnapshotIndex extends Inventory {
 /**
  * Returns `undefined` for all other paths than those of a file with an index.
  *
- * @throws BackupDamagedError
+ * @throws SnapshotDamagedError
  */
 export async function readIndex(path: string): Promise<SnapshotIndex | undefined> {
   const file = await open(path).catch(() => undefined);
@@ -33,14 +33,14 @@ export async function readIndex(path: string): Promise<SnapshotIndex | undefined
 
 /**
  * @param end the last bytes of the file
- * @throws BackupDamagedError with `name`
+ * @throws SnapshotDamagedError with `name`
  */
 export async function decodeIndex(
   name: string,
   end: Buffer,
   fileBytes: number,
 ): Promise<SnapshotIndex> {
-  const damaged = new BackupDamagedError(`${name}: it is incomplete, or its index is damaged`);
+  const damaged = new SnapshotDamagedError(`${name}: it is incomplete, or its index is damaged`);
   if (end.length < LENGTH_BYTES) throw damaged;
   const indexBytes = end.readUInt32BE(end.length - LENGTH_BYTES) + LENGTH_BYTES;
   const content = [end.subarray(-indexBytes, -LENGTH_BYTES)];

@@ -7,7 +7,7 @@ import {
 } from "@holdfast/base";
 import { type BlockEvent, exportedRow, FIRST_SHARED_ID, rowLayout } from "@holdfast/state-machine";
 import { readSnapshot } from "../etcd-file/read-snapshot.ts";
-import type { BackupListener } from "./read-backup.ts";
+import type { SnapshotListener } from "./read-snapshot-file.ts";
 
 /** The latest entry of a key. */
 export interface FoundKey extends BlockEvent {
@@ -15,7 +15,7 @@ export interface FoundKey extends BlockEvent {
   readonly lifetime?: { readonly ttlSeconds: number; readonly writtenAtMs?: number | undefined };
 }
 
-export interface KeysListener extends Pick<BackupListener, "progress" | "keyspace"> {
+export interface KeysListener extends Pick<SnapshotListener, "progress" | "keyspace"> {
   /**
    * Receives entries in the order of their last changes. The next ones are read after the promise
    * resolves.
@@ -27,7 +27,7 @@ export interface KeysListener extends Pick<BackupListener, "progress" | "keyspac
  * Reads the latest entries of all keys with a prefix from a snapshot file. Checks the whole file
  * first, so `found` receives no damaged entries.
  *
- * @throws BackupDamagedError
+ * @throws SnapshotDamagedError
  */
 export async function readKeys(
   file: string,

@@ -8,10 +8,10 @@ import { decodeBlocks, encodeBlock } from "../../src/archive/archive-blocks.ts";
 import { hex32, nameOf, objectOf } from "../../src/archive/archive-objects.ts";
 import { decodeRecord } from "../../src/archive/archive-records.ts";
 import { History } from "../../src/archive/history.ts";
-import { backupBytes } from "../../src/snapshot-file/backup-bytes.ts";
-import { BackupDamagedError } from "../../src/snapshot-file/backup-format.ts";
 import { decodeIndex } from "../../src/snapshot-file/cluster-snapshot.ts";
-import { decodeBackup } from "../../src/snapshot-file/read-backup.ts";
+import { decodeSnapshotFile } from "../../src/snapshot-file/read-snapshot-file.ts";
+import { snapshotFileBytes } from "../../src/snapshot-file/snapshot-bytes.ts";
+import { SnapshotDamagedError } from "../../src/snapshot-file/snapshot-format.ts";
 import { ETCD_FILE_TARGET } from "./etcd-file.fuzz.ts";
 
 const ENTRY = { index: 4, term: 1, kind: "commands", payload: Uint8Array.of(1, 2, 3) } as const;
@@ -27,7 +27,8 @@ const INDEX = JSON.stringify({
 function isAccepted(decoding: Promise<unknown>): Promise<boolean> {
   return decoding.then(
     () => true,
-    (failure: unknown) => (failure instanceof BackupDamagedError ? false : Promise.reject(failure)),
+    (failure: unknown) =>
+      failure instanceof SnapshotDamagedError ? false : Promise.reject(failure),
   );
 }
 
@@ -52,7 +53,7 @@ async function snapshotFile(valueBytes: number): Promise<Buffer> {
   };
   const snapshot = { ...facts, next: () => reader.next(), close: () => reader.close() };
   return Buffer.concat(
-    await Readable.from(backupBytes(snapshot, { clusterId: 1, memberId: 1 })).toArray(),
+    await Readable.from(snapshotFileBytes(snapshot, { clusterId: 1, memberId: 1 })).toArray(),
   );
 }
 
@@ -97,7 +98,7 @@ export const BACKUP_TARGETS: readonly FuzzTarget[] = [
       const whole = await snapshotFile(below(random, 2_000));
       for (const file of [whole, mutateBytes(random, [whole])]) {
         const isRead = await isAccepted(
-          decodeBackup("name", inPieces(file, 1 + below(random, 1_500))),
+          decodeSnapshotFile("name", inPieces(file, 1 + below(random, 1_500))),
         );
         assert(isRead === whole.equals(file), "exactly the undamaged file is accepted");
       }

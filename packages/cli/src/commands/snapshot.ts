@@ -116,7 +116,7 @@ export async function snapshotExport(
       `the export would overwrite the snapshot ${written}: choose another name for the new file`,
     );
   }
-  const { chooseInFile } = await import("../snapshot/restore-source.ts");
+  const { chooseInFile } = await import("../restore/restore-source.ts");
   const { keyspace } = await chooseInFile(file, options);
   const bar = progressBar(terminal, "converting");
   try {

@@ -1,13 +1,13 @@
 import type { Command } from "commander";
-import { alarmDisarm, alarmList } from "../commands/alarm.ts";
-import type { cert } from "../commands/cert.ts";
-import { compact } from "../commands/compact.ts";
-import { hash } from "../commands/hash.ts";
-import type { join } from "../commands/join.ts";
+import { alarmDisarm, alarmList } from "../commands/cluster/alarm.ts";
+import type { cert } from "../commands/cluster/cert.ts";
+import { compact } from "../commands/cluster/compact.ts";
+import { hash } from "../commands/cluster/hash.ts";
+import { tolerance } from "../commands/cluster/tolerance.ts";
+import { top } from "../commands/cluster/top.ts";
+import type { join } from "../commands/member/join.ts";
 import type { serve } from "../commands/serve.ts";
 import { status } from "../commands/status.ts";
-import { tolerance } from "../commands/tolerance.ts";
-import { top } from "../commands/top.ts";
 import type { up } from "../commands/up.ts";
 import { reportFatal } from "../serve/report-fatal.ts";
 import { UsageError } from "../usage-error.ts";
@@ -244,7 +244,7 @@ function addJoin({ member, action }: Context): void {
     )
     .action(
       action(async (...given: Parameters<typeof join>) => {
-        const commands = await import("../commands/join.ts");
+        const commands = await import("../commands/member/join.ts");
         return commands.join(...given);
       }),
     );
@@ -265,7 +265,7 @@ function addCert({ cluster, action }: Context): void {
     )
     .action(
       action(async (...given: Parameters<typeof cert>) => {
-        const commands = await import("../commands/cert.ts");
+        const commands = await import("../commands/cluster/cert.ts");
         return commands.cert(...given);
       }),
     );

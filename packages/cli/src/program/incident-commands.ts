@@ -1,6 +1,6 @@
+import { events } from "../commands/cluster/events.ts";
+import { recover } from "../commands/cluster/recover.ts";
 import { doctor } from "../commands/doctor.ts";
-import { events } from "../commands/events.ts";
-import { recover } from "../commands/recover.ts";
 import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
 /** Adds the commands that explain and end incidents. */

@@ -1,16 +1,16 @@
 import { Option } from "commander";
-import { drain } from "../commands/drain.ts";
-import { healExplain, healPause, healResume } from "../commands/heal.ts";
+import { healExplain, healPause, healResume } from "../commands/cluster/heal.ts";
+import { rollingRestart } from "../commands/cluster/rolling-restart.ts";
+import { drain } from "../commands/member/drain.ts";
 import {
   memberAdd,
   memberList,
   memberPromote,
   memberRemove,
   memberUpdate,
-} from "../commands/member.ts";
-import { memberApply } from "../commands/member-apply.ts";
-import { moveLeader } from "../commands/move-leader.ts";
-import { rollingRestart } from "../commands/rolling-restart.ts";
+} from "../commands/member/member.ts";
+import { memberApply } from "../commands/member/member-apply.ts";
+import { moveLeader } from "../commands/member/move-leader.ts";
 import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
 
 /** Adds the commands that show and change the membership, and move the leader. */

@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { importFrom } from "../commands/import.ts";
+import { importFrom } from "../commands/cluster/import.ts";
 import { snapshotExport, snapshotSave, snapshotStatus } from "../commands/snapshot.ts";
 import { type Context, examples, GLOBAL_OPTIONS_HELP } from "./context.ts";
 import { addFormerRestore } from "./restore-commands.ts";

@@ -1,11 +1,11 @@
 import { EXIT } from "../exit-codes.ts";
 import { printable } from "../output/printable.ts";
-import type { RestoredKeys } from "../snapshot/restore-prefix.ts";
-import { restorePrefix } from "../snapshot/restore-prefix.ts";
-import { chooseInFile, findArchivedState } from "../snapshot/restore-source.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { withStore } from "../with-client.ts";
 import type { RestoreOptions } from "./restore-options.ts";
+import type { RestoredKeys } from "./restore-prefix.ts";
+import { restorePrefix } from "./restore-prefix.ts";
+import { chooseInFile, findArchivedState } from "./restore-source.ts";
 import { StateReader } from "./state-reader.ts";
 
 /** Writes the keys with a prefix to the running cluster. */

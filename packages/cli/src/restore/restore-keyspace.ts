@@ -3,11 +3,11 @@ import { hexId } from "@holdfast/base";
 import { type KeyspaceDescription, RequestError } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, timeoutOf } from "../global-options.ts";
-import { chooseInFile, findArchivedState, isTarget } from "../snapshot/restore-source.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { keyspacesAt } from "../with-client.ts";
 import { bumpOf, givenSettings, type RestoreOptions } from "./restore-options.ts";
+import { chooseInFile, findArchivedState, isTarget } from "./restore-source.ts";
 import { StateReader, showDryRun } from "./state-reader.ts";
 
 /** Creates a keyspace in the running cluster. */

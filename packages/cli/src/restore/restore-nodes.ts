@@ -1,9 +1,9 @@
 import type { RowListener } from "@holdfast/backup";
 import {
-  type BackupSummary,
   checkRestore,
   isEmptyDirectory,
   restoreCluster,
+  type SnapshotSummary,
   startRevision,
 } from "@holdfast/backup";
 import { hexId } from "@holdfast/base";
@@ -12,11 +12,11 @@ import { loadClusterConfig, resolveNodeConfig } from "@holdfast/config";
 import { awaitFounding, pinoLogger } from "@holdfast/server";
 import { EXIT } from "../exit-codes.ts";
 import { table } from "../output/table.ts";
-import type { PlannedState } from "../snapshot/restore-plan.ts";
-import { absentText, planRestore } from "../snapshot/restore-plan.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { bumpOf, givenSettings, type RestoreOptions } from "./restore-options.ts";
+import type { PlannedState } from "./restore-plan.ts";
+import { absentText, planRestore } from "./restore-plan.ts";
 import { StateReader, showDryRun } from "./state-reader.ts";
 
 /** Creates the data directories of a new cluster. */
@@ -132,7 +132,7 @@ function resultText(
     const rows = nodes.map(({ id, data }) => [id, data]);
     return `${lines.join("\n")}; the directories of its nodes are ready\n\n${table(terminal, ["NODE", "DATA"], rows)}`;
   }
-  const restoredOf = (name: string, read: BackupSummary) => ({
+  const restoredOf = (name: string, read: SnapshotSummary) => ({
     revision: read.revision,
     keys: read.keys,
     ...readers.get(name)?.source,

@@ -1,7 +1,7 @@
 import { isEtcdSnapshot } from "@holdfast/backup";
 import { type SettingsOptions, settingsOf } from "../commands/keyspace.ts";
 import { wholeNumber } from "../global-options.ts";
-import type { SourceOptions } from "../snapshot/restore-source.ts";
+import type { SourceOptions } from "./restore-source.ts";
 
 /** Keeps the revisions of several restores in a row below 2^53. */
 export const BUMP_MAX = 1_000_000_000_000_000;

@@ -2,18 +2,18 @@ import { writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import {
-  type BackupSummary,
-  decodeBackup,
+  decodeSnapshotFile,
   type RowListener,
   readSnapshot,
+  type SnapshotSummary,
   withDirectory,
   withSnapshotContent,
 } from "@holdfast/backup";
 import { progressBar } from "../snapshot/progress-bar.ts";
-import type { PlannedState } from "../snapshot/restore-plan.ts";
 import { countOf } from "../status/cluster-verdict.ts";
 import { type Terminal, write } from "../terminal.ts";
 import type { RestoreOptions } from "./restore-options.ts";
+import type { PlannedState } from "./restore-plan.ts";
 
 /** Which state of a continuous backup was restored. */
 export interface Source {
@@ -52,15 +52,15 @@ export class StateReader {
   describe(
     store: string,
     revision: number,
-    restored: Pick<BackupSummary, "revision" | "keys">,
+    restored: Pick<SnapshotSummary, "revision" | "keys">,
   ): string {
     return `${this.sourceLine}restored revision ${restored.revision}; ${countOf(restored.keys, "key")}; ${store} starts at revision ${revision}`;
   }
 
   /** Checks all rows, and passes them on. Temporary files go below `parent`. */
-  readRows(rows: RowListener, parent: string): Promise<BackupSummary> {
+  readRows(rows: RowListener, parent: string): Promise<SnapshotSummary> {
     return (
-      this.#readArchive(parent, (content) => decodeBackup(this.#from, content, rows)) ??
+      this.#readArchive(parent, (content) => decodeSnapshotFile(this.#from, content, rows)) ??
       this.#withProgress((listener) => readSnapshot(this.#from, { ...listener, rows }, { parent }))
     );
   }

@@ -1,4 +1,4 @@
-import type { BackupSummary, SnapshotIndex } from "@holdfast/backup";
+import type { SnapshotIndex, SnapshotSummary } from "@holdfast/backup";
 import { hexId } from "@holdfast/base";
 import type { OutputFormat } from "../global-options.ts";
 import { table } from "../output/table.ts";
@@ -20,14 +20,14 @@ const HEAD: readonly string[] = [
  */
 export function summaryText(
   terminal: Terminal,
-  summary: BackupSummary & { readonly file: string },
+  summary: SnapshotSummary & { readonly file: string },
   output: OutputFormat | undefined,
 ): string {
   if (output === "json") return `${JSON.stringify(jsonOf(summary))}\n`;
   return table(terminal, ["FILE", ...HEAD], [[summary.file, ...rowOf(summary)]]);
 }
 
-type Snapshot = BackupSummary & { readonly keyspace: string | undefined };
+type Snapshot = SnapshotSummary & { readonly keyspace: string | undefined };
 
 /** The content of a file with one or more snapshots. */
 export interface CheckedFile {
@@ -61,7 +61,7 @@ export function lackedKeyspaces({ index, snapshots }: CheckedFile): string | und
   return `${countOf(count, "named keyspace")}${names.length === 0 ? "" : ` (${names.join(", ")})`}`;
 }
 
-function jsonOf(summary: BackupSummary): object {
+function jsonOf(summary: SnapshotSummary): object {
   return {
     hash: summary.crc,
     revision: summary.revision,
@@ -75,7 +75,7 @@ function jsonOf(summary: BackupSummary): object {
   };
 }
 
-function rowOf(summary: BackupSummary): readonly string[] {
+function rowOf(summary: SnapshotSummary): readonly string[] {
   const { crc, revision, compactRevision, keys, fileBytes, clusterId, memberId } = summary;
   return [
     crc.toString(16).padStart(8, "0"),

@@ -183,7 +183,7 @@ export class Supervisor {
     this.#show(`${id} has ${what} as process ${member.node.pid} in ${tookMs} ms`);
   }
 
-  #onStatus(id: string, member: Member, status: NodeStatus): void {
+  #onStatus(id: string, member: Member, status: Omit<NodeStatus, "state">): void {
     member.role = status.role;
     member.knowsLeader = status.leader !== undefined;
     member.notServingReason = status.notServingReason;

@@ -1,5 +1,4 @@
 import type { Priority } from "@holdfast/protocol/runtime";
-import { TIMEOUT } from "./call.ts";
 import { BOOLEAN, COUNT, type Fields, oneOf, SIGNAL } from "./fields.ts";
 import {
   ADD_SETTINGS_FIELDS,
@@ -8,7 +7,8 @@ import {
   type PutSettings,
   type RangeSelection,
   SELECTION_FIELDS,
-} from "./operations.ts";
+} from "./keys/operations.ts";
+import { TIMEOUT } from "./session/call.ts";
 
 /** Options of every call. */
 export interface CallOptions {

@@ -1,22 +1,25 @@
 import type { Priority } from "@holdfast/protocol/runtime";
 import type { LogInOptions } from "../grpc/log-in.ts";
 import type { AccessOptions } from "../grpc/node-access.ts";
-import { same, TIMEOUT } from "./call.ts";
 import { CALL_FIELDS, type CallOptions } from "./call-options.ts";
-import type { EndpointStatus, StatusSource } from "./cluster-status.ts";
-import { Connection, type HoldfastOptions } from "./connection.ts";
+import type { EndpointStatus, StatusSource } from "./cluster/cluster-status.ts";
+import {
+  checkKeyspaceName,
+  type Keyspaces,
+  NO_KEYSPACES,
+  noClusterError,
+} from "./cluster/keyspaces.ts";
 import { checkFields, SIGNAL } from "./fields.ts";
-import { checkKeyspaceName, type Keyspaces, NO_KEYSPACES, noClusterError } from "./keyspaces.ts";
-import { toLeaseId, toRevoke } from "./lease.ts";
-import { Namespace } from "./namespace.ts";
+import { Namespace } from "./keys/namespace.ts";
 import {
   type CompactAnswer,
   compactAnswer,
   failureError,
   resultError,
-} from "./operation-answer.ts";
-import { toCompact, toRaiseRevision } from "./operations.ts";
-import { PrefixedKeys } from "./prefixed-keys.ts";
+} from "./keys/operation-answer.ts";
+import { toCompact, toRaiseRevision } from "./keys/operations.ts";
+import { PrefixedKeys } from "./keys/prefixed-keys.ts";
+import { toLeaseId, toRevoke } from "./lease.ts";
 import { recognizeCopies } from "./recognize-copies.ts";
 import {
   abortedError,
@@ -25,8 +28,10 @@ import {
   RequestError,
   refused,
 } from "./request-error.ts";
-import type { Resilience } from "./resilience.ts";
-import type { SessionClient } from "./session-client.ts";
+import type { Resilience } from "./resilience/resilience.ts";
+import { same, TIMEOUT } from "./session/call.ts";
+import { Connection, type HoldfastOptions } from "./session/connection.ts";
+import type { SessionClient } from "./session/session-client.ts";
 
 /**
  * What the client of a keyspace does not inherit. Any of `user`, `password` and `token` replaces

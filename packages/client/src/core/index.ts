@@ -7,17 +7,11 @@ export {
   startClient,
   type Transports,
 } from "../start-client.ts";
-export { AddressBook } from "./address-book.ts";
-export { TIMEOUT_MS_MAX } from "./call.ts";
 export { isLocalClaimId } from "./claims/claim-key.ts";
 export type { Lock } from "./claims/lock.ts";
 export { CLIENT_LIMITS, type ClientLimits } from "./client-limits.ts";
-export type { ClusterMember } from "./cluster-admin.ts";
-export { Entry } from "./entry.ts";
-export type { ErrorCode } from "./error-codes.ts";
-export { BOOLEAN, checkFields, isRecord, rule } from "./fields.ts";
-export { Holdfast } from "./holdfast.ts";
-export type { KeyspaceDescription } from "./keyspaces.ts";
+export type { ClusterMember } from "./cluster/cluster-admin.ts";
+export type { KeyspaceDescription } from "./cluster/keyspaces.ts";
 export {
   describeStep,
   type MemberState,
@@ -26,11 +20,17 @@ export {
   planMembers,
   takeMemberStep,
   type WantedNode,
-} from "./member-plan.ts";
-export type { Namespace } from "./namespace.ts";
-export type { TxnRequestOperation } from "./operations.ts";
+} from "./cluster/member-plan.ts";
+export type { ErrorCode } from "./error-codes.ts";
+export { BOOLEAN, checkFields, isRecord, rule } from "./fields.ts";
+export { Holdfast } from "./holdfast.ts";
+export { Entry } from "./keys/entry.ts";
+export type { Namespace } from "./keys/namespace.ts";
+export type { TxnRequestOperation } from "./keys/operations.ts";
 export { abortedError, invalidArgument, RequestError } from "./request-error.ts";
-export { SessionClient } from "./session-client.ts";
+export { AddressBook } from "./session/address-book.ts";
+export { TIMEOUT_MS_MAX } from "./session/call.ts";
+export { SessionClient } from "./session/session-client.ts";
 export type {
   RequestFrame,
   SessionFrame,
@@ -39,7 +39,7 @@ export type {
   SessionStreamHandlers,
   SessionTransport,
   StartFrame,
-} from "./session-transport.ts";
+} from "./session/session-transport.ts";
 export type { Transaction } from "./transactions/transaction.ts";
 export { within } from "./waiting.ts";
 export type { Mirror } from "./watch/mirror.ts";

@@ -4,10 +4,10 @@ import {
   type OperationResult,
 } from "@holdfast/protocol/commands";
 import type { Cancel, Clock, Millis } from "@holdfast/protocol/runtime";
-import { TIMEOUT, TIMEOUT_MS_MAX } from "./call.ts";
 import { BIGINT, checkFields, type Fields, INTEGER, SIGNAL } from "./fields.ts";
-import { failureError } from "./operation-answer.ts";
+import { failureError } from "./keys/operation-answer.ts";
 import { invalidArgument, RequestError } from "./request-error.ts";
+import { TIMEOUT, TIMEOUT_MS_MAX } from "./session/call.ts";
 
 export interface LeaseOptions {
   /**

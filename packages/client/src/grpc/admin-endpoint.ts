@@ -19,10 +19,10 @@ import type {
   ClusterMember,
   MembershipChange,
   MembershipChanged,
-} from "../core/cluster-admin.ts";
-import type { NodeDescription } from "../core/cluster-status.ts";
+} from "../core/cluster/cluster-admin.ts";
+import type { NodeDescription } from "../core/cluster/cluster-status.ts";
+import type { FrequentKey, NodeLoad } from "../core/cluster/node-load.ts";
 import type { ErrorCode } from "../core/error-codes.ts";
-import type { FrequentKey, NodeLoad } from "../core/node-load.ts";
 import { RequestError } from "../core/request-error.ts";
 import type { EndpointCall } from "./etcd-endpoint.ts";
 import { failureReason, wasNeverSent } from "./failure-reason.ts";

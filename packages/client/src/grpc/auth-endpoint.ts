@@ -1,6 +1,6 @@
 import type { ServiceError } from "@grpc/grpc-js";
 import { endLater } from "@holdfast/protocol";
-import { type KeySelector, toKeyRange } from "../core/key-selector.ts";
+import { type KeySelector, toKeyRange } from "../core/keys/key-selector.ts";
 import { type EndpointCall, requestErrorOf } from "./etcd-endpoint.ts";
 import { loadEtcdProtocol } from "./etcd-protocol.ts";
 import { NodeAccess } from "./node-access.ts";

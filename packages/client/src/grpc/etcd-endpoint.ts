@@ -2,18 +2,18 @@ import { Metadata, type ServiceError } from "@grpc/grpc-js";
 import { type EtcdProtocol, endLater } from "@holdfast/protocol";
 import type { Outcome, Priority } from "@holdfast/protocol/runtime";
 import { CALL_FIELDS } from "../core/call-options.ts";
-import type { EndpointStatus } from "../core/cluster-status.ts";
-import { Entry } from "../core/entry.ts";
+import type { EndpointStatus } from "../core/cluster/cluster-status.ts";
 import type { ErrorCode } from "../core/error-codes.ts";
 import { checkFields } from "../core/fields.ts";
+import { Entry } from "../core/keys/entry.ts";
 import {
   type BytesLike,
   type KeySelector,
   toBytes,
   toKey,
   toKeyRange,
-} from "../core/key-selector.ts";
-import type { RangeAnswer } from "../core/operation-answer.ts";
+} from "../core/keys/key-selector.ts";
+import type { RangeAnswer } from "../core/keys/operation-answer.ts";
 import { RequestError } from "../core/request-error.ts";
 import { decodeKeyValue, loadEtcdProtocol, type WireKeyValue } from "./etcd-protocol.ts";
 import { failureReason } from "./failure-reason.ts";

@@ -1,6 +1,6 @@
 import { hexId } from "@holdfast/protocol/runtime";
 import { CLUSTER_MAGIC, encodeIndex } from "@holdfast/protocol/snapshot-index";
-import type { KeyspaceSettings } from "../core/keyspaces.ts";
+import type { KeyspaceSettings } from "../core/cluster/keyspaces.ts";
 import { RequestError } from "../core/request-error.ts";
 import type { SnapshotWriter } from "../snapshot-writer.ts";
 import { EtcdEndpoint } from "./etcd-endpoint.ts";

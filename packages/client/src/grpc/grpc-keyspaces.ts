@@ -10,17 +10,17 @@ import {
   type WireRecoveryPlan,
 } from "@holdfast/protocol";
 import { SystemClock } from "@holdfast/protocol/runtime";
-import { TIMEOUT } from "../core/call.ts";
-import { combinedError, retryTransient } from "../core/cluster-admin.ts";
-import { BOOLEAN, COUNT, checkFields, type Fields, rule, TEXT } from "../core/fields.ts";
+import { combinedError, retryTransient } from "../core/cluster/cluster-admin.ts";
 import {
   checkKeyspaceName,
   type KeyspaceCall,
   type KeyspaceDescription,
   type KeyspaceSettings,
   type Keyspaces,
-} from "../core/keyspaces.ts";
+} from "../core/cluster/keyspaces.ts";
+import { BOOLEAN, COUNT, checkFields, type Fields, rule, TEXT } from "../core/fields.ts";
 import { hasCode, invalidArgument, RequestError } from "../core/request-error.ts";
+import { TIMEOUT } from "../core/session/call.ts";
 import { adminErrorOf } from "./admin-endpoint.ts";
 import type { NodeAccess } from "./node-access.ts";
 import { type RestoredKeyspace, sendSnapshot } from "./send-snapshot.ts";

@@ -10,7 +10,7 @@ import type {
   SessionStream,
   SessionStreamHandlers,
   SessionTransport,
-} from "../core/session-transport.ts";
+} from "../core/session/session-transport.ts";
 import { failureReason } from "./failure-reason.ts";
 import { keyspaceError } from "./keyspace-metadata.ts";
 import type { LogIn } from "./log-in.ts";

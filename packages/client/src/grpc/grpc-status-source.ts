@@ -1,4 +1,4 @@
-import type { EndpointStatus, StatusSource } from "../core/cluster-status.ts";
+import type { EndpointStatus, StatusSource } from "../core/cluster/cluster-status.ts";
 import { RequestError, refused } from "../core/request-error.ts";
 import { saveFile } from "../snapshot-writer.ts";
 import { CALL_TIMEOUT_MS, type ClientOptions } from "../start-client.ts";

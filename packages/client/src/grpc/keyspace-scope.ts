@@ -1,4 +1,4 @@
-import { combinedError } from "../core/cluster-admin.ts";
+import { combinedError } from "../core/cluster/cluster-admin.ts";
 import { hasCode } from "../core/request-error.ts";
 import { AdminEndpoint } from "./admin-endpoint.ts";
 import { GrpcKeyspaces, type Placement } from "./grpc-keyspaces.ts";

@@ -10,9 +10,9 @@ import {
 } from "@grpc/grpc-js";
 import { endLater } from "@holdfast/protocol";
 import { messageOf } from "@holdfast/protocol/runtime";
-import { TIMEOUT_MS_MAX } from "../core/call.ts";
 import type { ErrorCode } from "../core/error-codes.ts";
 import { invalidArgument, RequestError } from "../core/request-error.ts";
+import { TIMEOUT_MS_MAX } from "../core/session/call.ts";
 import { clientArguments } from "./client-arguments.ts";
 import { loadEtcdProtocol } from "./etcd-protocol.ts";
 import { choosing, KEYSPACE_HEADER } from "./keyspace-metadata.ts";

@@ -7,8 +7,8 @@ import {
 } from "node:tls";
 import { type ChannelCredentials, type ClientOptions, credentials } from "@grpc/grpc-js";
 import { messageOf } from "@holdfast/protocol/runtime";
+import { checkKeyspaceName } from "../core/cluster/keyspaces.ts";
 import { BYTES, checkFields, type Fields, isRecord, rule, TEXT } from "../core/fields.ts";
-import { checkKeyspaceName } from "../core/keyspaces.ts";
 import { invalidArgument } from "../core/request-error.ts";
 import { ipAddressOf } from "./channel-options.ts";
 import { clientArguments } from "./client-arguments.ts";

@@ -1,5 +1,5 @@
-import { otherClusterReason } from "../core/cluster-identity.ts";
-import type { EndpointStatus } from "../core/cluster-status.ts";
+import type { EndpointStatus } from "../core/cluster/cluster-status.ts";
+import { otherClusterReason } from "../core/session/cluster-identity.ts";
 import { GrpcStatusSource } from "./grpc-status-source.ts";
 import { NodeAccess } from "./node-access.ts";
 

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { CLIENT_LIMITS } from "../../src/core/client-limits.ts";
 import { Holdfast } from "../../src/core/holdfast.ts";
 import type { RequestError } from "../../src/core/request-error.ts";
-import { SessionClient } from "../../src/core/session-client.ts";
+import { SessionClient } from "../../src/core/session/session-client.ts";
 import { ManualTime } from "../manual-time.ts";
 import { MemoryCluster } from "../memory-cluster.ts";
 

@@ -4,7 +4,7 @@ import {
   HEADER_LIST_BYTES_MAX,
   HeaderBlockError,
   HeaderDecoder,
-} from "../../src/header-blocks.ts";
+} from "../../src/http2/header-blocks.ts";
 
 /** Requests of RFC 7541 (appendix C.4), and one without Huffman codes. */
 const EXAMPLES: readonly Uint8Array[] = [

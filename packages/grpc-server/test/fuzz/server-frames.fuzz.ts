@@ -1,5 +1,6 @@
 import { Duplex } from "node:stream";
 import { type FuzzTarget, mutateBytes } from "@holdfast/base/fuzz";
+import { encodeMessage } from "../../src/grpc-stream.ts";
 import {
   DATA,
   END_STREAM,
@@ -11,11 +12,10 @@ import {
   PING,
   RST_STREAM,
   WINDOW_UPDATE,
-} from "../../src/frames.ts";
-import { encodeMessage } from "../../src/grpc-stream.ts";
-import { encodeHeaders } from "../../src/header-blocks.ts";
-import { OutgoingConnection } from "../../src/outgoing-connection.ts";
-import { encodeClientSettings } from "../../src/settings.ts";
+} from "../../src/http2/frames.ts";
+import { encodeHeaders } from "../../src/http2/header-blocks.ts";
+import { encodeClientSettings } from "../../src/http2/settings.ts";
+import { OutgoingConnection } from "../../src/outgoing/outgoing-connection.ts";
 
 const RESPONSE: readonly Buffer[] = [
   encodeClientSettings(100),

@@ -32,7 +32,7 @@ import { type DiskSpace, isDiskTight } from "../ports/disk-space.ts";
 import type { DiskObserver } from "../ports/observers.ts";
 import type { Proposer } from "../propose/proposer.ts";
 import type { ReplicaOptions } from "../replica-options.ts";
-import { type BackupSnapshot, BackupSnapshots } from "../snapshot/backup-snapshots.ts";
+import { type ClientSnapshot, ClientSnapshots } from "../snapshot/client-snapshots.ts";
 import { Applier } from "./applier.ts";
 import { GarbageCollector } from "./garbage-collector.ts";
 import { PageLoader } from "./page-loader.ts";
@@ -128,7 +128,7 @@ export class AppliedState {
   readonly collector: GarbageCollector;
   readonly #reader: Reader;
   readonly #pages: PageLoader;
-  readonly #backups: BackupSnapshots;
+  readonly #backups: ClientSnapshots;
   readonly #logger: Logger;
   readonly #fail: (failure: unknown) => void;
 
@@ -155,7 +155,7 @@ export class AppliedState {
       logger,
       fail,
     });
-    this.#backups = new BackupSnapshots({
+    this.#backups = new ClientSnapshots({
       ...files,
       clock,
       eventLoop,
@@ -193,8 +193,8 @@ export class AppliedState {
     return Promise.reject(failure);
   }
 
-  /** See {@link BackupSnapshots.open}. */
-  openBackup(deadline: Millis): Promise<BackupSnapshot> {
+  /** See {@link ClientSnapshots.open}. */
+  openClientSnapshot(deadline: Millis): Promise<ClientSnapshot> {
     return this.#backups.open(deadline);
   }
 
@@ -317,9 +317,9 @@ export class ActiveState {
     return this.#withCurrent(({ collector }) => collector.untilCollected(revision, deadline));
   }
 
-  /** See {@link AppliedState.openBackup}. */
-  async openBackup(deadline: Millis): Promise<BackupSnapshot> {
-    return this.#withCurrent((state) => state.openBackup(deadline));
+  /** See {@link AppliedState.openClientSnapshot}. */
+  async openClientSnapshot(deadline: Millis): Promise<ClientSnapshot> {
+    return this.#withCurrent((state) => state.openClientSnapshot(deadline));
   }
 
   /**

@@ -52,7 +52,7 @@ test("a replay refuses a snapshot with too many leases", async () => {
   const ample = await open(engine, 2 * ITEMS_MAX);
   await replay(ample, grants);
   // A snapshot makes the state durable.
-  await ample.openBackup();
+  await ample.openClientSnapshot();
 
   await expect(open(engine, ITEMS_MAX)).rejects.toThrow("the restore has the memory for 20 leases");
 });

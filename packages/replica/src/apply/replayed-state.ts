@@ -20,7 +20,7 @@ import {
 import { type Engine, STATE_LIMITS } from "@holdfast/storage";
 import { NodeBudgets } from "../node-budgets.ts";
 import { resolveReplicaOptions } from "../replica-options.ts";
-import type { BackupSnapshot } from "../snapshot/backup-snapshots.ts";
+import type { ClientSnapshot } from "../snapshot/client-snapshots.ts";
 import { AppliedState, openState } from "./applied-state.ts";
 
 /** How long the state may take to become durable, in ms. */
@@ -185,8 +185,8 @@ export class ReplayedState {
   }
 
   /** Opens a snapshot of the whole state. */
-  openBackup(): Promise<BackupSnapshot> {
-    return this.#state.openBackup(this.#clock.now() + FLUSH_MS_MAX);
+  openClientSnapshot(): Promise<ClientSnapshot> {
+    return this.#state.openClientSnapshot(this.#clock.now() + FLUSH_MS_MAX);
   }
 
   close(): Promise<void> {

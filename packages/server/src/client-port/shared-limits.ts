@@ -1,5 +1,10 @@
 import { MemoryBudget } from "@holdfast/base/node";
-import { ByteTurns, LargeRequests, MemoryLimit, type SharedLimits } from "@holdfast/grpc-server";
+import {
+  LargeRequests,
+  MemoryLimit,
+  type SharedLimits,
+  TransferBudget,
+} from "@holdfast/grpc-server";
 
 /**
  * The default size limit of a gRPC message, in bytes: etcd's limit of a request, 1.5 MiB, and 512
@@ -36,12 +41,12 @@ export function createSharedLimits(memory: MemoryBudget = new MemoryBudget()): S
   return {
     anonymous: new MemoryLimit(memory.part(1 / 16, ANONYMOUS_BYTES_MAX)),
     users: new MemoryLimit(memory.part(1 / 2, USERS_BYTES_MAX)),
-    turns: new ByteTurns(TRANSFERRED_BYTES_MAX),
+    turns: new TransferBudget(TRANSFERRED_BYTES_MAX),
     requests: new MemoryLimit(memory.part(1 / 4, INCOMPLETE_BYTES_MAX)),
     responses: new MemoryLimit(memory.part(1 / 4, UNREAD_BYTES_MAX)),
     large:
       memory.scale < 1 ? new LargeRequests(memory.part(1 / 64, INCOMPLETE_BYTES_MAX)) : undefined,
-    reads: new ByteTurns(TRANSFERRED_BYTES_MAX),
-    writes: new ByteTurns(TRANSFERRED_BYTES_MAX),
+    reads: new TransferBudget(TRANSFERRED_BYTES_MAX),
+    writes: new TransferBudget(TRANSFERRED_BYTES_MAX),
   };
 }

@@ -3,21 +3,21 @@ import { authorization, logIns } from "@holdfast/auth";
 import { type Authorization, ServedMethods } from "@holdfast/grpc-server";
 import { CLIENT_DEFINITION, withCommonKvMessages } from "@holdfast/protocol";
 import type { ClientServices } from "../client-services.ts";
-import { adminHandlers } from "./admin-handlers.ts";
-import { authHandlers } from "./auth-handlers.ts";
 import { BoundedRequests, TXN_PATH } from "./bounded-requests.ts";
-import { clusterHandlers } from "./cluster-handlers.ts";
-import { electionHandlers, lockHandlers } from "./concurrency-handlers.ts";
 import { acceptEncoded } from "./encode-in-slices.ts";
-import { keyspaceHandlers } from "./keyspace-handlers.ts";
-import { kvHandlers } from "./kv-handlers.ts";
+import { adminHandlers } from "./handlers/admin-handlers.ts";
+import { authHandlers } from "./handlers/auth-handlers.ts";
+import { clusterHandlers } from "./handlers/cluster-handlers.ts";
+import { electionHandlers, lockHandlers } from "./handlers/concurrency-handlers.ts";
+import { keyspaceHandlers } from "./handlers/keyspace-handlers.ts";
+import { kvHandlers } from "./handlers/kv-handlers.ts";
+import { LARGE_LEASE_RESPONSES, leaseHandlers } from "./handlers/lease-handlers.ts";
+import { maintenanceHandlers } from "./handlers/maintenance-handlers.ts";
+import { sessionHandlers, withoutLargeCopies } from "./handlers/session-handlers.ts";
+import { watchHandlers } from "./handlers/watch-handlers.ts";
 import { LARGE_KV_RESPONSES } from "./large-kv-responses.ts";
 import { addLazyReflection } from "./lazy-reflection.ts";
-import { LARGE_LEASE_RESPONSES, leaseHandlers } from "./lease-handlers.ts";
 import { decodingLongTransactions } from "./long-transactions.ts";
-import { maintenanceHandlers } from "./maintenance-handlers.ts";
-import { sessionHandlers, withoutLargeCopies } from "./session-handlers.ts";
-import { watchHandlers } from "./watch-handlers.ts";
 
 /**
  * Creates the gRPC services of one keyspace. `restrict` may refuse more calls than its permissions

@@ -6,7 +6,7 @@ import { status } from "@grpc/grpc-js";
 import { eventually } from "@holdfast/testkit";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type Answer, bytes, openEdge } from "../open-edge.ts";
-import { commands, OPEN, put, resultsOf, SESSION } from "../session-call.ts";
+import { commands, OPEN, put, resultsOf, SESSION } from "../session/session-call.ts";
 import { choose, clientAt, patiently, startFourNodes, type TestClient } from "./four-nodes.ts";
 
 const cluster = await startFourNodes();

@@ -17,7 +17,7 @@ import {
 } from "@holdfast/service";
 import { rangeSteps } from "@holdfast/state-machine";
 import { SingleReplica } from "../single-replica.ts";
-import { WatchClient, watch } from "../watch-fixture.ts";
+import { WatchClient, watch } from "../watch/watch-fixture.ts";
 
 // Each mutant compiles all imports of this file again, so it avoids the helpers that import the
 // server.

@@ -2,13 +2,13 @@ import type { AbortSignalLike, Millis, Priority } from "@holdfast/base";
 import { CallAbortedError, OverloadedError, type RequestProgress } from "@holdfast/replica";
 import { ADMISSION_LIMITS, type AdmissionLimits } from "./admission-limits.ts";
 import { ConcurrencyLimit, type ConcurrencyLimitPorts } from "./concurrency-limit.ts";
-import type { KeyspaceShare } from "./keyspace-share.ts";
 import {
+  FairQueue,
   type RequestTerms,
   type WaitingClient,
-  WaitingLine,
   type WaitingRequest,
-} from "./waiting-line.ts";
+} from "./fair-queue.ts";
+import type { KeyspaceShare } from "./keyspace-share.ts";
 
 /** The client of a request. It gets a fair share of the node, and may cancel the request. */
 export interface Caller extends RequestProgress {
@@ -77,7 +77,7 @@ export class Admission {
   readonly #ports: ConcurrencyLimitPorts;
   readonly #limits: AdmissionLimits;
   readonly #concurrency: ConcurrencyLimit;
-  readonly #line: WaitingLine;
+  readonly #queue: FairQueue;
   readonly #share: KeyspaceShare | undefined;
   /**
    * Admits batches of only lease renewals, which must not queue behind requests that wait for the
@@ -103,7 +103,7 @@ export class Admission {
     this.#ports = ports;
     this.#limits = limits;
     this.#concurrency = new ConcurrencyLimit(ports, limits);
-    this.#line = new WaitingLine(share?.node.waiting);
+    this.#queue = new FairQueue(share?.node.waiting);
   }
 
   /** See {@link KeyspaceShare.inFlightMax}. */
@@ -113,7 +113,7 @@ export class Admission {
 
   /** Returns the number of requests with this priority that wait. */
   waiting(priority: Priority): number {
-    return this.#line.requestsWith(priority) + (this.#renewals?.waiting(priority) ?? 0);
+    return this.#queue.requestsWith(priority) + (this.#renewals?.waiting(priority) ?? 0);
   }
 
   /**
@@ -129,7 +129,7 @@ export class Admission {
   /** Returns whether the node must refuse another request of the client now. */
   refuses(name: string, priority: Priority): boolean {
     if (this.#startsNow(priority)) return false;
-    const client = this.#line.client(name, priority);
+    const client = this.#queue.client(name, priority);
     if (this.#hasPlaceFor(client, 0)) return false;
     this.#noteRefusal(client);
     return true;
@@ -155,13 +155,13 @@ export class Admission {
       const start = (): void => {
         this.#start(work, asker, terms).then(resolve, reject);
       };
-      this.#enqueue(this.#line.client(client, priority), { ...terms, signal, start, reject });
+      this.#enqueue(this.#queue.client(client, priority), { ...terms, signal, start, reject });
     });
   }
 
   /** Returns whether a new request need not wait. */
   #startsNow(priority: Priority): boolean {
-    const next = this.#line.nextPriority;
+    const next = this.#queue.nextPriority;
     const isNext = next === undefined || (priority === "critical" && next !== "critical");
     return isNext && this.#canServe(priority) && !this.#share?.isUsedUp;
   }
@@ -181,7 +181,7 @@ export class Admission {
   }
 
   get #canServeBurst(): boolean {
-    const { requests, bytes, nextPriority } = this.#line;
+    const { requests, bytes, nextPriority } = this.#queue;
     if (nextPriority !== "normal" || bytes > requests * SMALL_BYTES) return false;
     return (
       this.#underWay < Math.min(this.#burstUnderWay, BURST_UNDER_WAY, this.#limits.underWayMax) &&
@@ -218,24 +218,24 @@ export class Admission {
       request.reject(this.#rateError(client.priority) ?? TOO_MANY_WAIT);
       return;
     }
-    if (this.#line.requests === 0) this.#misses = 0;
-    const bytesMax = Math.max(this.#waitingBytesMax(request.bytes), this.#line.bytes);
-    this.#line.add(client, request);
+    if (this.#queue.requests === 0) this.#misses = 0;
+    const bytesMax = Math.max(this.#waitingBytesMax(request.bytes), this.#queue.bytes);
+    this.#queue.add(client, request);
     // Refuses at most one request, because only one was added. If the maximum has fallen, the
     // others keep their places.
-    if (this.#line.requests > this.#waitingMax(client.priority)) this.#refuseLast();
-    while (this.#line.bytes > bytesMax) this.#refuseLast();
+    if (this.#queue.requests > this.#waitingMax(client.priority)) this.#refuseLast();
+    while (this.#queue.bytes > bytesMax) this.#refuseLast();
   }
 
   #refuseLast(): void {
-    const last = this.#line.takeLast();
+    const last = this.#queue.takeLast();
     if (last === undefined) return;
     this.#refusedAt.set(last.priority, this.#ports.clock.now());
     last.request.reject(this.#rateError(last.priority) ?? OTHERS_WENT_FIRST);
   }
 
   #noteRefusal(client: WaitingClient): void {
-    this.#line.refused(client);
+    this.#queue.refused(client);
     this.#refusedAt.set(client.priority, this.#ports.clock.now());
   }
 
@@ -264,7 +264,7 @@ export class Admission {
     const { waitingBytesMax } = this.#limits;
     const equalPart = waitingBytesMax / (this.#share?.node.replicaCount() || 1);
     return Math.max(
-      waitingBytesMax - this.#line.bytesOfOthers,
+      waitingBytesMax - this.#queue.bytesOfOthers,
       equalPart,
       Math.min(requestBytes, waitingBytesMax),
     );
@@ -282,7 +282,7 @@ export class Admission {
    * Counts a request whose turn came too late. A few such requests may just have short deadlines.
    */
   #noteMiss(priority: Priority): void {
-    const isLong = this.#line.requests > this.#concurrency.servedWithin(this.#limits.waitMs);
+    const isLong = this.#queue.requests > this.#concurrency.servedWithin(this.#limits.waitMs);
     if (isLong && ++this.#misses > MISSES_MAX)
       this.#refusedAt.set(priority, this.#ports.clock.now());
   }
@@ -292,24 +292,24 @@ export class Admission {
    * request that would be served later.
    */
   #hasPlaceFor(client: WaitingClient, bytes: number): boolean {
-    const line = this.#line;
+    const queue = this.#queue;
     const max = this.#waitingMax(client.priority);
-    const clients = line.clients + (client.waiting.length === 0 ? 1 : 0);
+    const clients = queue.clients + (client.waiting.length === 0 ? 1 : 0);
     const isFair =
-      line.requests < max &&
-      line.bytes + bytes <= this.#waitingBytesMax(bytes) &&
+      queue.requests < max &&
+      queue.bytes + bytes <= this.#waitingBytesMax(bytes) &&
       client.waiting.length <= max / clients;
-    return isFair || line.mayReplaceLast(client);
+    return isFair || queue.mayReplaceLast(client);
   }
 
   readonly #retry = (): void => this.#startNext(this.#ports.clock.now());
 
   #startNext(now: Millis): void {
-    while (this.#canServe(this.#line.nextPriority) || this.#canServeBurst) {
-      if (this.#line.requests > 0 && this.#share?.isUsedUp)
+    while (this.#canServe(this.#queue.nextPriority) || this.#canServeBurst) {
+      if (this.#queue.requests > 0 && this.#share?.isUsedUp)
         return this.#share.retryLater(this.#retry);
-      const priority = this.#line.nextPriority ?? "normal";
-      const next = this.#line.takeFirst();
+      const priority = this.#queue.nextPriority ?? "normal";
+      const next = this.#queue.takeFirst();
       if (next === undefined) return;
       if (next.signal.aborted) {
         next.reject(new CallAbortedError("the caller gave up before its turn", "not-applied"));

@@ -1,6 +1,6 @@
 import type { Clock, EventLoop, Millis } from "@holdfast/base";
+import type { RequestTerms } from "./fair-queue.ts";
 import type { RateLimit } from "./rate-limit.ts";
-import type { RequestTerms } from "./waiting-line.ts";
 
 /**
  * The operations that a keyspace may start in one event-loop iteration, if its node has other

@@ -1,6 +1,6 @@
 import {
   chooseHistory,
-  decodeBackup,
+  decodeSnapshotFile,
   type History,
   readHistories,
   snapshotFileOf,
@@ -140,7 +140,7 @@ export class BackupPhases {
     let applied = 0;
     const [record] = await this.#backups.checker.restore(history, { revision }, async (state) => {
       const rows: Row[] = [];
-      const head = await decodeBackup(
+      const head = await decodeSnapshotFile(
         "the state",
         snapshotFileOf(state, history),
         async (read) => void rows.push(...read),

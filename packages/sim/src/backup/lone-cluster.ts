@@ -1,4 +1,4 @@
-import type { BackupSummary } from "@holdfast/backup";
+import type { SnapshotSummary } from "@holdfast/backup";
 import {
   type ClusterId,
   emptyBytes,
@@ -79,7 +79,7 @@ export class LoneCluster {
    */
   async fill(
     rows: readonly Row[],
-    { appliedIndex: index, appliedTerm: term }: BackupSummary,
+    { appliedIndex: index, appliedTerm: term }: SnapshotSummary,
   ): Promise<void> {
     const { machine } = this;
     const { files, openEngine } = machine.disk.boot();

@@ -32,7 +32,7 @@ export async function writeRestoredStore(
     });
     await state.import({ events: [{ kind: "put", ...restoredKey(clusterId) }] });
     // A snapshot makes the state durable.
-    const { appliedIndex: index, appliedTerm: term } = await state.openBackup();
+    const { appliedIndex: index, appliedTerm: term } = await state.openClientSnapshot();
     await state.close();
     const membership = membershipCodec.encode(cluster.membership);
     await disk.log.append([

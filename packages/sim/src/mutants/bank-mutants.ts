@@ -65,7 +65,7 @@ export const BANK_MUTANTS: readonly Mutant[] = [
   },
   {
     name: "a-transaction-reads-several-revisions",
-    file: "client/dist/core/snapshot.js",
+    file: "client/dist/core/keys/snapshot.js",
     code: "{ ...query, revision }",
     instead: "query",
     seenBy: ["I36"],

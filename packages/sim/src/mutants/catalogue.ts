@@ -163,7 +163,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "the-client-repeats-a-write-in-a-new-session",
     from: "Jepsen, jetcd 0.8.2",
-    file: "client/dist/core/request-dispatcher.js",
+    file: "client/dist/core/session/request-dispatcher.js",
     code: "for (const batch of this.#writes.batches()) {\n            batch.isUncertain ||= batch.awaitsReply;",
     instead:
       "for (const batch of [...this.#writes.batches()]) {\n            if (!batch.isOpening) { this.#writes.split(batch); continue; }",
@@ -174,7 +174,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "the-client-reports-a-sent-write-as-not-applied",
     from: "Jepsen, unknown outcomes",
-    file: "client/dist/core/write-window.js",
+    file: "client/dist/core/session/write-window.js",
     code: 'this.awaitsReply || this.isUncertain ? "unknown"',
     instead: 'this.awaitsReply ? "unknown"',
     seenBy: ["I18", "I14"],
@@ -183,7 +183,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "without-a-quorum-sent-writes-count-as-not-applied",
     from: "decision 39",
-    file: "client/dist/core/session-client.js",
+    file: "client/dist/core/session/session-client.js",
     code: "new RequestError({ ...detailsOf(error), outcome })",
     instead: "new RequestError({ ...detailsOf(error), outcome: 'not-applied' })",
     seenBy: ["I18", "I14"],
@@ -225,7 +225,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
   {
     name: "priorities-do-not-protect-waiting-requests",
     from: "decision 22",
-    file: "service/dist/admission/waiting-line.js",
+    file: "service/dist/admission/fair-queue.js",
     code: "if (turn + waiting.length >= latest)",
     instead: "if (at === -1)",
     seenBy: ["I27"],

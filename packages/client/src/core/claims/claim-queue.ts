@@ -1,8 +1,8 @@
 import { fromByteString, toByteString } from "@holdfast/protocol/runtime";
 import type { RangeOptions } from "../call-options.ts";
-import type { Entry } from "../entry.ts";
-import { type BytesLike, type KeySelector, toBytes } from "../key-selector.ts";
-import type { RangeAnswer } from "../operation-answer.ts";
+import type { Entry } from "../keys/entry.ts";
+import { type BytesLike, type KeySelector, toBytes } from "../keys/key-selector.ts";
+import type { RangeAnswer } from "../keys/operation-answer.ts";
 import { isClaimKey } from "./claim-key.ts";
 
 /** Keys in one read of {@link ClaimQueue.list}. */

@@ -1,9 +1,9 @@
-import type { Backoff } from "../backoff.ts";
-import { TIMEOUT_MS_MAX } from "../call.ts";
 import type { CallOptions } from "../call-options.ts";
-import type { Entry } from "../entry.ts";
-import type { BytesLike } from "../key-selector.ts";
+import type { Entry } from "../keys/entry.ts";
+import type { BytesLike } from "../keys/key-selector.ts";
 import { hasCode, RequestError } from "../request-error.ts";
+import type { Backoff } from "../resilience/backoff.ts";
+import { TIMEOUT_MS_MAX } from "../session/call.ts";
 import type { Claim, ClaimClient } from "./claim.ts";
 import type { ClaimQueue } from "./claim-queue.ts";
 import { HeldClaim } from "./lock.ts";

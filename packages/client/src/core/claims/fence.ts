@@ -5,10 +5,10 @@ import type {
   TxnBranchOperation,
 } from "@holdfast/protocol/commands";
 import { type ByteString, toByteString } from "@holdfast/protocol/runtime";
-import { textOf } from "../entry.ts";
-import type { KeyPrefix } from "../key-prefix.ts";
-import { contains, spanOf } from "../key-selector.ts";
-import { revisionCheck, toTxn } from "../operations.ts";
+import { textOf } from "../keys/entry.ts";
+import type { KeyPrefix } from "../keys/key-prefix.ts";
+import { contains, spanOf } from "../keys/key-selector.ts";
+import { revisionCheck, toTxn } from "../keys/operations.ts";
 import { invalidArgument, RequestError, refused } from "../request-error.ts";
 import { CLAIM_LOST, CLAIM_RECOVERED, type Claim, guardOf } from "./claim.ts";
 

@@ -1,5 +1,5 @@
 import type { Revision } from "@holdfast/protocol/runtime";
-import type { Comparison } from "../operations.ts";
+import type { Comparison } from "../keys/operations.ts";
 import { type Claim, guardOf } from "./claim.ts";
 
 /** The first claim of a queue: the common part of {@link Lock} and `Leadership`. */

@@ -1,6 +1,6 @@
-import { Backoff } from "../backoff.ts";
-import type { PrefixedKeys } from "../prefixed-keys.ts";
+import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
 import { hasCode, isTemporary, RequestError } from "../request-error.ts";
+import { Backoff } from "../resilience/backoff.ts";
 import type { Claim, ClaimOptions, LockOptions } from "./claim.ts";
 import type { Fence } from "./fence.ts";
 

@@ -4,11 +4,11 @@ import {
   type ListOptions,
   type ListSettings,
 } from "../call-options.ts";
-import type { Entry } from "../entry.ts";
 import { checkFields } from "../fields.ts";
-import type { KeySelector } from "../key-selector.ts";
-import { LIFETIME_FIELDS, type Lifetime } from "../operations.ts";
-import { type Page, type PageOptions, readPage } from "../page.ts";
+import type { Entry } from "../keys/entry.ts";
+import type { KeySelector } from "../keys/key-selector.ts";
+import { LIFETIME_FIELDS, type Lifetime } from "../keys/operations.ts";
+import { type Page, type PageOptions, readPage } from "../keys/page.ts";
 import { TRANSACTION_FIELDS, type TransactionOptions } from "../transactions/run-transaction.ts";
 import type { Transaction } from "../transactions/transaction.ts";
 import type { Mirror, MirrorOptions } from "../watch/mirror.ts";

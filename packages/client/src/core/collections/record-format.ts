@@ -1,7 +1,7 @@
 import type { StandardSchemaV1 } from "@standard-schema/spec";
 import { isClaimKey } from "../claims/claim-key.ts";
-import type { Entry } from "../entry.ts";
 import { checkFields, FUNCTION } from "../fields.ts";
+import type { Entry } from "../keys/entry.ts";
 import { recognizeCopies } from "../recognize-copies.ts";
 import { invalidArgument, RequestError, refused } from "../request-error.ts";
 import { jsonOf, storedJson } from "./stored-json.ts";

@@ -4,10 +4,10 @@ import {
   LIST_SETTINGS_FIELDS,
   type ListSettings,
 } from "../call-options.ts";
-import type { Entry } from "../entry.ts";
 import { checkFields } from "../fields.ts";
-import type { KeySelector } from "../key-selector.ts";
-import { LIFETIME_FIELDS, type Lifetime } from "../operations.ts";
+import type { Entry } from "../keys/entry.ts";
+import type { KeySelector } from "../keys/key-selector.ts";
+import { LIFETIME_FIELDS, type Lifetime } from "../keys/operations.ts";
 import { invalidArgument } from "../request-error.ts";
 import type { OpenCalls } from "../transactions/open-calls.ts";
 import type { CollectionEntry, RecordFormat } from "./record-format.ts";

@@ -6,9 +6,9 @@ import {
   toByteString,
 } from "@holdfast/protocol/runtime";
 import type { ListSettings } from "../call-options.ts";
-import { Entry } from "../entry.ts";
-import { contains, divide, type KeySpan, rangeOf } from "../key-selector.ts";
-import type { Snapshot } from "../snapshot.ts";
+import { Entry } from "../keys/entry.ts";
+import { contains, divide, type KeySpan, rangeOf } from "../keys/key-selector.ts";
+import type { Snapshot } from "../keys/snapshot.ts";
 import { OpenCalls } from "./open-calls.ts";
 import { WriteSet } from "./write-set.ts";
 

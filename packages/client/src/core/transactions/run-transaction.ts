@@ -2,11 +2,11 @@ import type { OperationResult, TxnOperation } from "@holdfast/protocol/commands"
 import { backoffMs, below } from "@holdfast/protocol/runtime";
 import { CALL_FIELDS, type CallOptions } from "../call-options.ts";
 import { type Fields, POSITIVE } from "../fields.ts";
-import { txnAnswer } from "../operation-answer.ts";
-import { revisionCheck } from "../operations.ts";
-import type { PrefixedKeys } from "../prefixed-keys.ts";
+import { txnAnswer } from "../keys/operation-answer.ts";
+import { revisionCheck } from "../keys/operations.ts";
+import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
+import { Snapshot } from "../keys/snapshot.ts";
 import { detailsOf, hasCode, RequestError, refused } from "../request-error.ts";
-import { Snapshot } from "../snapshot.ts";
 import { Deadline } from "../waiting.ts";
 import { Attempt } from "./attempt.ts";
 import type { Turn } from "./retry-turns.ts";

@@ -3,9 +3,15 @@ import type { StandardSchemaV1 } from "@standard-schema/spec";
 import { LIST_SETTINGS_FIELDS, type ListSettings } from "../call-options.ts";
 import { type CollectionOptions, RecordFormat } from "../collections/record-format.ts";
 import { TransactionCollection } from "../collections/transaction-collection.ts";
-import type { Entry } from "../entry.ts";
 import { checkFields } from "../fields.ts";
-import { type BytesLike, type KeySelector, spanOf, toKey, toKeyRange } from "../key-selector.ts";
+import type { Entry } from "../keys/entry.ts";
+import {
+  type BytesLike,
+  type KeySelector,
+  spanOf,
+  toKey,
+  toKeyRange,
+} from "../keys/key-selector.ts";
 import {
   ADD_SETTINGS_FIELDS,
   type AddSettings,
@@ -15,7 +21,7 @@ import {
   SELECTION_FIELDS,
   toAdd,
   toPut,
-} from "../operations.ts";
+} from "../keys/operations.ts";
 import { invalidArgument } from "../request-error.ts";
 import type { Attempt } from "./attempt.ts";
 

@@ -5,8 +5,8 @@ import {
   type TxnBranchOperation,
 } from "@holdfast/protocol/commands";
 import { type ByteString, emptyBytes, toByteString } from "@holdfast/protocol/runtime";
-import { contains, type KeySpan, rangeOf, toBytes } from "../key-selector.ts";
-import { failureError } from "../operation-answer.ts";
+import { contains, type KeySpan, rangeOf, toBytes } from "../keys/key-selector.ts";
+import { failureError } from "../keys/operation-answer.ts";
 
 interface Put extends PutOperation {
   /** The addition before this put with `keepLease`. It creates the key if that is missing. */

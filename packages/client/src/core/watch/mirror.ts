@@ -7,12 +7,10 @@ import {
   type Revision,
   toByteString,
 } from "@holdfast/protocol/runtime";
-import { Backoff } from "../backoff.ts";
-import { same, TIMEOUT } from "../call.ts";
 import { CALL_FIELDS, type CallOptions } from "../call-options.ts";
 import { isClaimKey } from "../claims/claim-key.ts";
-import { Entry } from "../entry.ts";
 import { checkFields, type Fields, POSITIVE } from "../fields.ts";
+import { Entry } from "../keys/entry.ts";
 import {
   type BytesLike,
   type KeyRange,
@@ -21,11 +19,13 @@ import {
   spanOf,
   toBytes,
   toKeyRange,
-} from "../key-selector.ts";
-import type { PrefixedKeys } from "../prefixed-keys.ts";
+} from "../keys/key-selector.ts";
+import type { PrefixedKeys } from "../keys/prefixed-keys.ts";
+import { Snapshot } from "../keys/snapshot.ts";
 import { hasCode, invalidArgument, RequestError, refused } from "../request-error.ts";
-import { jitteredBackoffMs } from "../retry-budget.ts";
-import { Snapshot } from "../snapshot.ts";
+import { Backoff } from "../resilience/backoff.ts";
+import { jitteredBackoffMs } from "../resilience/retry-budget.ts";
+import { same, TIMEOUT } from "../session/call.ts";
 import { Deadline, within } from "../waiting.ts";
 import { Change, type Watch } from "./watch.ts";
 import type { ReportedChange } from "./watch-transport.ts";

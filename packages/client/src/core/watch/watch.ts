@@ -1,15 +1,15 @@
 import type { Revision } from "@holdfast/protocol/runtime";
-import type { AddressBook } from "../address-book.ts";
-import { Backoff, type BackoffPorts } from "../backoff.ts";
 import type { ClientLimits } from "../client-limits.ts";
-import { clusterChangedError } from "../cluster-identity.ts";
-import { Entry, logAsJson, readable, textOf } from "../entry.ts";
 import { BOOLEAN, COUNT, type Fields, oneOf, SIGNAL } from "../fields.ts";
-import { type KeySelector, toKeyRange } from "../key-selector.ts";
+import { Entry, logAsJson, readable, textOf } from "../keys/entry.ts";
+import { type KeySelector, toKeyRange } from "../keys/key-selector.ts";
 import { recognizeCopies } from "../recognize-copies.ts";
 import { abortedError, closedError, isTemporary, RequestError } from "../request-error.ts";
-import { RetryBudget } from "../retry-budget.ts";
-import { RetryTimer } from "../retry-timer.ts";
+import { Backoff, type BackoffPorts } from "../resilience/backoff.ts";
+import { RetryBudget } from "../resilience/retry-budget.ts";
+import { RetryTimer } from "../resilience/retry-timer.ts";
+import type { AddressBook } from "../session/address-book.ts";
+import { clusterChangedError } from "../session/cluster-identity.ts";
 import type { OpenWatch, ReportedChange, WatchRequest, WatchTransport } from "./watch-transport.ts";
 
 /** A put or a deletion of one key. */

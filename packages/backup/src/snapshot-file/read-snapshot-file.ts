@@ -1,0 +1,262 @@
+import { createHash, type Hash } from "node:crypto";
+import { type FileHandle, open } from "node:fs/promises";
+import {
+  crc32c,
+  EarlierBuildError,
+  FIRST_GROUP,
+  messageOf,
+  type Revision,
+  type Row,
+} from "@holdfast/base";
+import { decodeMeta, rowLayout } from "@holdfast/state-machine";
+import { RowStreamDecoder, SNAPSHOT_LIMITS, SnapshotCorruptError } from "@holdfast/storage";
+import { partOf, readIndex } from "./cluster-snapshot.ts";
+import {
+  BLOCK_BYTES,
+  decodeEnd,
+  decodeHead,
+  HASH_BYTES,
+  isEarlierHead,
+  looksLikeSnapshot,
+  NotASnapshotError,
+  paddingBytes,
+  SNAPSHOT_FILE_VERSION,
+  SnapshotDamagedError,
+  type SnapshotFileHead,
+} from "./snapshot-format.ts";
+
+/** The content of a snapshot file. */
+export interface SnapshotSummary extends SnapshotFileHead {
+  /** Number of keys, without deleted ones. */
+  readonly keys: number;
+  /** Whether the state has users or roles, or had some. */
+  readonly hasAuth: boolean;
+  readonly rows: number;
+  /** Size of the file. */
+  readonly fileBytes: number;
+  /** CRC-32C of the rows. */
+  readonly crc: number;
+}
+
+/** Receives the rows, ordered by key. The next rows are read after the promise resolves. */
+export type RowListener = (rows: readonly Row[], head: SnapshotFileHead) => Promise<void>;
+
+export interface SnapshotListener {
+  readonly rows?: RowListener;
+  /** Chooses the snapshot in a file that has several. Default: the first one. */
+  readonly keyspace?: string | undefined;
+  /** Reports how much of the file has been read. */
+  progress?(bytes: number, ofBytes: number): void;
+}
+
+/** Bytes that are read and decoded in one event-loop iteration. */
+const READ_BYTES = 64 * 1024;
+
+/** The last block and the hash. */
+const END_BYTES: number = BLOCK_BYTES + HASH_BYTES;
+
+/**
+ * Reads and checks a snapshot file. `listener` receives rows before the check is complete, so they
+ * may still turn out to be damaged.
+ *
+ * @throws SnapshotDamagedError, NotASnapshotError, EarlierBuildError
+ */
+export function readSnapshotFile(
+  path: string,
+  listener: SnapshotListener = {},
+): Promise<SnapshotSummary> {
+  return decodeSnapshotFile(path, contentOf(path, listener), listener.rows);
+}
+
+/**
+ * Like {@link readSnapshotFile}, for the content of a file in pieces of any size.
+ *
+ * @throws SnapshotDamagedError with `name`
+ */
+export function decodeSnapshotFile(
+  name: string,
+  content: AsyncIterable<Uint8Array>,
+  listener?: RowListener,
+): Promise<SnapshotSummary> {
+  return new SnapshotFileDecoder(name, listener).decode(content);
+}
+
+/**
+ * Yields the bytes of a snapshot file, unchecked.
+ *
+ * @throws NotASnapshotError
+ */
+export async function* contentOf(
+  path: string,
+  { progress, keyspace }: SnapshotListener,
+): AsyncGenerator<Uint8Array> {
+  if (path.includes("://")) throw new NotASnapshotError(`${path} is a URL, not the path of a file`);
+  const file = await open(path).catch((cause: unknown) => {
+    throw new NotASnapshotError(`${path} cannot be read: ${messageOf(cause)}`, { cause });
+  });
+  try {
+    const found = await file.stat();
+    if (!found.isFile()) throw new NotASnapshotError(`${path} is not a file`);
+    const index = await readIndex(path);
+    const { start = 0, bytes: size = found.size } = index ? partOf(index, keyspace) : {};
+    if (
+      index === undefined &&
+      !looksLikeSnapshot(await readAt(file, 0), await readAt(file, Math.max(0, size - END_BYTES)))
+    ) {
+      throw new NotASnapshotError(`${path} is not a snapshot file of Holdfast`);
+    }
+    for (let at = 0; at < size; ) {
+      const piece = (await readAt(file, start + at)).subarray(0, size - at);
+      if (piece.length === 0) break;
+      progress?.(at, size);
+      at += piece.length;
+      yield piece;
+    }
+    progress?.(size, size);
+  } finally {
+    await file.close();
+  }
+}
+
+/** Whether a file begins with a snapshot of `default`, from a cluster with named keyspaces. */
+export async function hasOtherKeyspaces(path: string): Promise<boolean> {
+  if (!(await isSnapshotFile(path))) return false;
+  for await (const piece of contentOf(path, {})) {
+    const head = decodeHead(Buffer.from(piece.subarray(0, BLOCK_BYTES)));
+    return typeof head === "object" && head.otherKeyspaces > 0;
+  }
+  return false;
+}
+
+/** Whether a file exists and is a snapshot, even a damaged one. */
+export async function isSnapshotFile(path: string): Promise<boolean> {
+  try {
+    for await (const _ of contentOf(path, {})) return true;
+  } catch (failure) {
+    if (failure instanceof SnapshotDamagedError) return true;
+    if (!(failure instanceof NotASnapshotError)) throw failure;
+  }
+  return false;
+}
+
+async function readAt(file: FileHandle, position: number): Promise<Buffer> {
+  const { buffer, bytesRead } = await file.read({ buffer: Buffer.alloc(READ_BYTES), position });
+  return buffer.subarray(0, bytesRead);
+}
+
+class SnapshotFileDecoder {
+  readonly #name: string;
+  readonly #listener: RowListener | undefined;
+  readonly #hash: Hash = createHash("sha256");
+  readonly #layout = rowLayout(FIRST_GROUP);
+  readonly #decoder = new RowStreamDecoder(SNAPSHOT_LIMITS.rowBytesMax);
+  /** What was received and not taken yet. */
+  #rest: Buffer = Buffer.alloc(0);
+  #rowBytes = 0;
+  #crc = 0;
+  #rows = 0;
+  #keys = 0;
+  #hasAuth = false;
+
+  constructor(name: string, listener: RowListener | undefined) {
+    this.#name = name;
+    this.#listener = listener;
+  }
+
+  async decode(content: AsyncIterable<Uint8Array>): Promise<SnapshotSummary> {
+    let head: SnapshotFileHead | undefined;
+    let fileBytes = 0;
+    for await (const piece of content) {
+      fileBytes += piece.length;
+      this.#rest = Buffer.concat([this.#rest, piece]);
+      if (fileBytes < BLOCK_BYTES) continue;
+      head ??= this.#headOf(this.#take(BLOCK_BYTES));
+      // Only the last block tells where the rows end and their padding begins.
+      await this.#takeRows(this.#rest.length - END_BYTES - BLOCK_BYTES, head);
+    }
+    if (
+      head === undefined ||
+      this.#rest.length < END_BYTES ||
+      fileBytes % BLOCK_BYTES !== HASH_BYTES
+    ) {
+      throw this.#damaged(`it has ${fileBytes} bytes: it is incomplete`);
+    }
+    const end = decodeEnd(this.#rest.subarray(-END_BYTES, -HASH_BYTES));
+    if (
+      end === undefined ||
+      BLOCK_BYTES + end.bytes + paddingBytes(end.bytes) + END_BYTES !== fileBytes
+    ) {
+      throw this.#damaged("its last block is damaged");
+    }
+    await this.#takeRows(end.bytes - this.#rowBytes, head);
+    const { rows, crc } = end;
+    if (!this.#decoder.isBetweenRows || this.#rows !== rows || this.#crc !== crc)
+      throw this.#damaged("its rows are damaged");
+    this.#take(this.#rest.length - HASH_BYTES);
+    if (!this.#rest.equals(this.#hash.digest())) throw this.#damaged("its hash is wrong");
+    return { ...head, keys: this.#keys, hasAuth: this.#hasAuth, rows, crc, fileBytes };
+  }
+
+  #headOf(bytes: Buffer): SnapshotFileHead {
+    if (isEarlierHead(bytes)) {
+      throw new EarlierBuildError(`the snapshot ${this.#name}`, "restore it with that build");
+    }
+    const head = decodeHead(bytes);
+    if (head === undefined) throw this.#damaged("its first block is not that of a snapshot");
+    if (typeof head !== "number") return head;
+    throw this.#damaged(
+      `it has format version ${head}, and this build reads version ${SNAPSHOT_FILE_VERSION}: use the newer build that wrote it`,
+    );
+  }
+
+  async #takeRows(bytes: number, head: SnapshotFileHead): Promise<void> {
+    if (bytes <= 0) return;
+    const piece = this.#take(bytes);
+    this.#rowBytes += bytes;
+    this.#crc = crc32c(piece, 0, bytes, this.#crc);
+    const rows = this.#decoded(piece);
+    this.#countAndCheck(rows, head);
+    await this.#listener?.(rows, head);
+  }
+
+  #decoded(piece: Buffer): readonly Row[] {
+    try {
+      return this.#decoder.push(piece);
+    } catch (failure) {
+      if (!(failure instanceof SnapshotCorruptError)) throw failure;
+      throw this.#damaged("its rows cannot be read", failure);
+    }
+  }
+
+  #countAndCheck(rows: readonly Row[], head: SnapshotFileHead): void {
+    const { metaKey, currentPrefix, currentEnd, authPrefix, authEnd } = this.#layout;
+    this.#rows += rows.length;
+    for (const { key, value } of rows) {
+      if (key >= currentPrefix && key < currentEnd) this.#keys++;
+      if (key >= authPrefix && key < authEnd) this.#hasAuth = true;
+      if (key === metaKey && this.#revisionIn(value) !== head.revision) {
+        throw this.#damaged("its first block belongs to another state");
+      }
+    }
+  }
+
+  #revisionIn(meta: Uint8Array): Revision {
+    try {
+      return decodeMeta(meta).revision;
+    } catch (failure) {
+      throw this.#damaged(messageOf(failure), failure);
+    }
+  }
+
+  /** Takes the next bytes and adds them to the hash. */
+  #take(bytes: number): Buffer {
+    const taken = this.#rest.subarray(0, bytes);
+    this.#rest = this.#rest.subarray(bytes);
+    this.#hash.update(taken);
+    return taken;
+  }
+
+  #damaged(found: string, cause?: unknown): SnapshotDamagedError {
+    return new SnapshotDamagedError(`${this.#name}: ${found}`, { cause });
+  }
+}

@@ -1,0 +1,155 @@
+import { clusterSafety, messageOf } from "@holdfast/base";
+import type { Placement } from "@holdfast/client";
+import { EXIT } from "../../exit-codes.ts";
+import { endpointsOf, type GivenGlobals, timeoutOf } from "../../global-options.ts";
+import { type HashAnswer, type HashVerdict, hashVerdict } from "../../hash/hash-verdict.ts";
+import { replicaAddresses } from "../../hash/replica-addresses.ts";
+import { hashJson } from "../../output/etcd-json.ts";
+import { table } from "../../output/table.ts";
+import { askCluster } from "../../status/ask-cluster.ts";
+import { type Terminal, write } from "../../terminal.ts";
+import { findTunnels } from "../../tunnels.ts";
+import { foreignAddresses, memberAddresses, throwIfKeyspaceRefused } from "../../with-client.ts";
+
+const HEAD: readonly string[] = ["ENDPOINT", "HASH", "REVISION", "COMPACT REVISION", "PROBLEMS"];
+
+/**
+ * Compares the replicas of all keyspaces, or of the chosen one. Each node hashes its data up to the
+ * newest revision that all of them have.
+ *
+ * @returns the exit status: 3 if two nodes differ, 4 if not all nodes could be compared
+ */
+export async function hash(terminal: Terminal, options: GivenGlobals): Promise<number> {
+  const timeoutMs = timeoutOf(options);
+  const given = endpointsOf(options, terminal);
+  const endpoints = (await memberAddresses(given, timeoutMs)) ?? given;
+  const foreign = await foreignAddresses(given, endpoints);
+  const reachable = await findTunnels(given);
+  const compare = async (addresses: readonly string[], keyspace?: string, all?: Placement) => {
+    const call = { timeoutMs, keyspace, placement: all };
+    const latest = await Promise.all(
+      [...new Set(addresses.map(reachable))].map((endpoint) => {
+        const reason = foreign.get(endpoint);
+        return reason === undefined
+          ? hashOf(endpoint, 0, call)
+          : { kind: "down" as const, endpoint, reason };
+      }),
+    );
+    const common = commonRevision(latest);
+    return Promise.all(latest.map((answer) => atRevision(answer, common, call)));
+  };
+  const { placement, placementFailure, known, nodes } = await askCluster(given, timeoutMs);
+  if (placementFailure !== undefined) throw placementFailure;
+  // A member counts once, also if a given address is another one of it.
+  const advertised = endpoints.map((address) => {
+    const node = nodes.find(({ endpoint }) => endpoint === address);
+    const member = known?.members.find(({ id }) => node?.kind === "up" && id === node.memberId);
+    return member && !foreign.has(member.clientAddress) ? member.clientAddress || address : address;
+  });
+  const compared: Compared[] = [{ answers: await compare(advertised) }];
+  const safety = clusterSafety(placement?.keyspaces ?? []);
+  for (const { name, members } of placement?.keyspaces ?? []) {
+    const isComplete = (node: string): boolean => !safety.of(node).unfinished.includes(name);
+    const replicas = replicaAddresses(members, known?.members, isComplete);
+    const complete = replicas.filter((one) => typeof one === "string");
+    const missing = replicas.filter((one) => typeof one !== "string");
+    const hashes = await compare(complete, name, placement);
+    compared.push({ keyspace: name, answers: [...hashes, ...missing] });
+  }
+  const json = compared.flatMap(({ keyspace, answers: all }) =>
+    all.map((answer) => ({ ...hashJson(answer), keyspace })),
+  );
+  await write(
+    terminal.out,
+    options.output === "json" ? `${JSON.stringify(json)}\n` : formatted(terminal, compared),
+  );
+  return { agree: EXIT.ok, unclear: EXIT.unavailable, differ: EXIT.conflict }[
+    worstOf(compared).state
+  ];
+}
+
+interface Compared {
+  /** Absent for the keyspace that the options have chosen. */
+  readonly keyspace?: string;
+  readonly answers: readonly HashAnswer[];
+}
+
+interface HashCall {
+  readonly timeoutMs: number;
+  readonly keyspace: string | undefined;
+  readonly placement: Placement | undefined;
+}
+
+function worstOf(compared: readonly Compared[]): HashVerdict {
+  const verdicts = compared.map(({ keyspace = "default", answers }) => {
+    const { state, sentence } = hashVerdict(answers);
+    return {
+      state,
+      sentence: compared.length > 1 ? `${sentence} (keyspace ${keyspace})` : sentence,
+    };
+  });
+  const [worst] = ["differ", "unclear"].flatMap((bad) =>
+    verdicts.filter(({ state }) => state === bad),
+  );
+  const all = `AGREE: the replicas of each of the ${compared.length} keyspaces have the same data`;
+  return (
+    worst ??
+    (compared.length > 1 ? { state: "agree", sentence: all } : (verdicts[0] as HashVerdict))
+  );
+}
+
+function formatted(terminal: Terminal, compared: readonly Compared[]): string {
+  const { green, yellow, red } = terminal.colours;
+  const { state, sentence } = worstOf(compared);
+  const shown = (cells: readonly string[]) => cells.slice(compared.length > 1 ? 0 : 1);
+  const rows = compared.flatMap(({ keyspace = "default", answers }) =>
+    answers.map((answer) => shown([keyspace, ...row(answer)])),
+  );
+  const colour = { agree: green, unclear: yellow, differ: red }[state];
+  return `${colour(sentence)}\n\n${table(terminal, shown(["KEYSPACE", ...HEAD]), rows)}`;
+}
+
+function commonRevision(answers: readonly HashAnswer[]): number {
+  return Math.min(
+    ...answers.map((answer) => (answer.kind === "up" ? answer.revision : Number.POSITIVE_INFINITY)),
+  );
+}
+
+/** Returns `answer` if it has the hash at `revision`; otherwise requests that hash. */
+function atRevision(
+  answer: HashAnswer,
+  revision: number,
+  call: HashCall,
+): HashAnswer | Promise<HashAnswer> {
+  if (answer.kind === "down" || answer.revision === revision) return answer;
+  return hashOf(answer.endpoint, revision, call);
+}
+
+async function hashOf(
+  endpoint: string,
+  revision: number,
+  { timeoutMs, keyspace, placement }: HashCall,
+): Promise<HashAnswer> {
+  const { EtcdEndpoint } = await import("@holdfast/client");
+  const { inKeyspace } = await import("@holdfast/client");
+  try {
+    const scope = { chosen: undefined, placement };
+    const answer = await inKeyspace(keyspace, scope, endpoint, async (access) => {
+      using node = new EtcdEndpoint(endpoint, access);
+      return await node.hashKv(revision, { timeoutMs });
+    });
+    return { kind: "up", endpoint, ...answer };
+  } catch (failure) {
+    throwIfKeyspaceRefused(failure);
+    return { kind: "down", endpoint, reason: messageOf(failure) };
+  }
+}
+
+function row(answer: HashAnswer): readonly string[] {
+  if (answer.kind === "down") {
+    return [answer.endpoint, "-", "-", "-", answer.reason.split("\n")[0] ?? ""];
+  }
+  const { endpoint, revision, compactRevision } = answer;
+  const compacted = compactRevision < 0 ? "-" : String(compactRevision);
+  return [endpoint, answer.hash.toString(16).padStart(8, "0"), String(revision), compacted, ""];
+}

@@ -1,0 +1,47 @@
+import { EXIT } from "../../exit-codes.ts";
+import { endpointsOf, type GivenGlobals } from "../../global-options.ts";
+import { type Terminal, write } from "../../terminal.ts";
+import { findTunnels } from "../../tunnels.ts";
+import { foreignAddresses, leaderAt, withAdmin } from "../../with-client.ts";
+
+/** Prints the leader's decisions about the voters and standbys. */
+export async function healExplain(terminal: Terminal, options: GivenGlobals): Promise<number> {
+  const decisions = await withAdmin(terminal, options, async (admin, call) => {
+    const members = await admin.members(call);
+    const leader = await leaderAt(admin, call);
+    const replied = admin.endpoint ?? "";
+    const reachable = await findTunnels(endpointsOf(options, terminal));
+    const address = reachable(members.find(({ id }) => id === leader)?.clientAddress ?? replied);
+    const foreign = await foreignAddresses([replied], [address]);
+    const { AdminEndpoint } = await import("@holdfast/client");
+    // If the node that replied is not the leader, it says so.
+    using node = new AdminEndpoint(foreign.has(address) ? replied : address);
+    return await node.explainHealing(call);
+  });
+  const text = options.output === "json" ? JSON.stringify({ decisions }) : decisions.join("\n");
+  await write(terminal.out, `${text}\n`);
+  return EXIT.ok;
+}
+
+export function healPause(terminal: Terminal, options: GivenGlobals): Promise<number> {
+  return setHealing(terminal, options, true);
+}
+
+export function healResume(terminal: Terminal, options: GivenGlobals): Promise<number> {
+  return setHealing(terminal, options, false);
+}
+
+async function setHealing(
+  terminal: Terminal,
+  options: GivenGlobals,
+  paused: boolean,
+): Promise<number> {
+  await withAdmin(terminal, options, (admin, call) =>
+    admin.change({ kind: "set-healing", paused }, call),
+  );
+  const text = paused
+    ? "healing is paused: no voter is replaced until holdfast cluster heal resume"
+    : "healing is resumed: standbys replace voters that are disconnected for too long";
+  await write(terminal.out, `${options.output === "json" ? JSON.stringify({ paused }) : text}\n`);
+  return EXIT.ok;
+}

@@ -1,0 +1,57 @@
+import { EXIT } from "../../exit-codes.ts";
+import { endpointsOf, type GivenGlobals, timeoutOf } from "../../global-options.ts";
+import { askCluster } from "../../status/ask-cluster.ts";
+import {
+  clusterTolerance,
+  clusterVerdict,
+  countOf,
+  lossesOf,
+  safetyOf,
+  withKeyspaces,
+} from "../../status/cluster-verdict.ts";
+import {
+  keyspaceSection,
+  keyspaceTolerance,
+  toleranceTable,
+} from "../../status/keyspace-status.ts";
+import { type Terminal, write } from "../../terminal.ts";
+
+/**
+ * Prints what may fail before writes stop.
+ *
+ * @returns the exit status: 4 if a keyspace accepts no writes
+ */
+export async function tolerance(terminal: Terminal, options: GivenGlobals): Promise<number> {
+  const view = await askCluster(endpointsOf(options, terminal), timeoutOf(options));
+  const { sentence, acceptsWrites, state } = clusterVerdict(view);
+  const found = withKeyspaces(clusterTolerance(view), view.placement);
+  const safety = safetyOf(view);
+  const neededDisks = safety.nodes.filter((node) => safety.of(node).diskNeededBy.length > 0);
+  const { colours } = terminal;
+  const listed = (names: readonly string[]): string => names.join(", ") || "none";
+  const rows = [
+    ["can lose now", lossesOf({ ...found, criticalNodes: [] })],
+    ...(found.standbys.length === 0
+      ? []
+      : [["after healing", `${countOf(found.nodesAfterHealing, "node")}, one after the other`]]),
+    ["standby nodes", listed(found.standbys)],
+    ["critical nodes", listed(found.criticalNodes)],
+  ];
+  const lines =
+    state !== "bad"
+      ? rows.map(([what = "", value = ""]) => `${colours.dim(what.padEnd(15))} ${value}`)
+      : [colours.red(sentence), `keep the directories of ${listed(neededDisks)}`];
+  const warnings = found.warnings.map((warning) => colours.yellow(`warning: ${warning}`));
+  const keyspaces = view.placement?.keyspaces.map((keyspace) => ({
+    name: keyspace.name,
+    ...keyspaceTolerance(keyspace),
+  }));
+  const text =
+    options.output === "json"
+      ? JSON.stringify({ acceptsWrites, verdict: sentence, ...found, neededDisks, keyspaces })
+      : [...lines, ...warnings, keyspaceSection(terminal, view, toleranceTable)]
+          .join("\n")
+          .trimEnd();
+  await write(terminal.out, `${text}\n`);
+  return state === "bad" ? EXIT.unavailable : EXIT.ok;
+}

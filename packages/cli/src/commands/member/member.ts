@@ -1,0 +1,175 @@
+import { assert } from "@holdfast/base";
+import type { ClusterMember, MembershipChange } from "@holdfast/client";
+import { isWildcardHost, parseAddress } from "@holdfast/config/address";
+import { EXIT } from "../../exit-codes.ts";
+import type { GivenGlobals } from "../../global-options.ts";
+import { findMember, nameOf } from "../../members/find-member.ts";
+import { memberJson, membersJson, memberTable } from "../../members/show-members.ts";
+import { type Terminal, write } from "../../terminal.ts";
+import { UsageError } from "../../usage-error.ts";
+import { leaderAt, withAdmin } from "../../with-client.ts";
+
+export interface MemberListOptions extends GivenGlobals {
+  readonly serializable?: boolean | undefined;
+}
+
+export interface MemberAddOptions extends GivenGlobals {
+  readonly peer: string;
+  readonly client?: string | undefined;
+  readonly learner?: boolean | undefined;
+}
+
+export interface MemberUpdateOptions extends GivenGlobals {
+  readonly peer?: string | undefined;
+  readonly client?: string | undefined;
+}
+
+/** Prints the members. */
+export async function memberList(terminal: Terminal, options: MemberListOptions): Promise<number> {
+  const { members, leader } = await withAdmin(terminal, options, async (admin, call) => {
+    const serializable = options.serializable ?? false;
+    const found = await admin.members({ ...call, serializable });
+    return { members: found, leader: await leaderAt(admin, call) };
+  });
+  const text =
+    options.output === "json"
+      ? `${JSON.stringify(membersJson(members, leader))}\n`
+      : memberTable(terminal, members, leader);
+  await write(terminal.out, text);
+  return EXIT.ok;
+}
+
+/** Adds a member. Its node may be started before or after. */
+export function memberAdd(
+  terminal: Terminal,
+  name: string,
+  options: MemberAddOptions,
+): Promise<number> {
+  if (!NODE_NAME.test(name)) {
+    throw new UsageError(
+      `NAME must be the node's \`id\` in the cluster file: 1 to 253 letters, digits, - _ or ., not ${JSON.stringify(name)}`,
+    );
+  }
+  const peerAddress = addressOf("--peer", options.peer);
+  const clientAddress = optionalAddress("--client", options.client);
+  const { learner = false } = options;
+  return changeMembers(terminal, options, {
+    plan: () => ({ kind: "add", name, peerAddress, clientAddress, learner }),
+    describe: (member) => ({
+      done: learner
+        ? `${name} is added as a learner: it receives all data and does not vote`
+        : `${name} is added: it votes after its node has joined and caught up`,
+      next: joiningHint(member),
+    }),
+  });
+}
+
+export function memberRemove(
+  terminal: Terminal,
+  given: string,
+  options: GivenGlobals,
+): Promise<number> {
+  return changeMembers(terminal, options, {
+    plan: (members) => ({ kind: "remove", id: findMember(members, given).id }),
+    describe: (member) => ({
+      done: `${nameOf(member)} is removed`,
+      next: member.isStarted
+        ? "stop its node, and remove its directory and the cluster file that join may have written beside it"
+        : undefined,
+    }),
+  });
+}
+
+/** Makes a learner a voter. */
+export function memberPromote(
+  terminal: Terminal,
+  given: string,
+  options: GivenGlobals,
+): Promise<number> {
+  return changeMembers(terminal, options, {
+    plan: (members) => ({ kind: "promote", id: findMember(members, given).id }),
+    describe: (member) => ({ done: `${nameOf(member)} votes now` }),
+  });
+}
+
+/** Changes the addresses of a member. */
+export function memberUpdate(
+  terminal: Terminal,
+  given: string,
+  options: MemberUpdateOptions,
+): Promise<number> {
+  const peerAddress = optionalAddress("--peer", options.peer);
+  const clientAddress = optionalAddress("--client", options.client);
+  if (peerAddress === undefined && clientAddress === undefined) {
+    throw new UsageError("nothing to update: give --peer, --client or both");
+  }
+  return changeMembers(terminal, options, {
+    plan: (members) => {
+      const { id } = findMember(members, given);
+      return { kind: "update", id, peerAddress, clientAddress };
+    },
+    describe: (member) => ({
+      done: `${nameOf(member)} is updated`,
+      next: "write the address into the cluster file and restart the node, so that it listens there",
+    }),
+  });
+}
+
+/** The form of a node's name, which is its `id` in the cluster file. */
+const NODE_NAME = /^[A-Za-z0-9._-]{1,253}$/;
+
+function optionalAddress(option: string, given: string | undefined): string | undefined {
+  return given === undefined ? undefined : addressOf(option, given);
+}
+
+/** @throws UsageError for an address to which nothing can connect */
+function addressOf(option: string, given: string): string {
+  const address = parseAddress(given);
+  if (address !== undefined && !isWildcardHost(address.host)) return given;
+  throw new UsageError(
+    `${option} expects host:port to which others can connect, such as 10.0.0.4:2380, found "${given}"`,
+  );
+}
+
+/** A membership change and the text for its result. */
+interface ChangeCommand {
+  /** Returns the change for the current members. Throws if the member does not exist. */
+  plan(members: readonly ClusterMember[]): MembershipChange;
+  /** Returns what has changed, and the next step for the operator. */
+  describe(member: ClusterMember): { readonly done: string; readonly next?: string | undefined };
+}
+
+/** Changes the membership and prints the result. */
+async function changeMembers(
+  terminal: Terminal,
+  options: GivenGlobals,
+  { plan, describe }: ChangeCommand,
+): Promise<number> {
+  const { member, members, leader } = await withAdmin(terminal, options, async (admin, call) => {
+    const before = await admin.members(call);
+    const changed = await admin.change(plan(before), call);
+    // A removed member is only in the earlier list.
+    const found = [...changed.members, ...before].find(({ id }) => id === changed.id);
+    assert(found !== undefined, "the changed member must be in one of the lists");
+    return { member: found, members: changed.members, leader: await leaderAt(admin, call) };
+  });
+  if (options.output === "json") {
+    const json = { member: memberJson(member), ...membersJson(members, leader) };
+    await write(terminal.out, `${JSON.stringify(json)}\n`);
+    return EXIT.ok;
+  }
+  const { done, next } = describe(member);
+  const rest = next === undefined ? "" : `\nnext: ${next}\n`;
+  await write(terminal.out, `${done}\n\n${memberTable(terminal, members, leader)}${rest}`);
+  return EXIT.ok;
+}
+
+/** Explains how to start the node of a new member. The lines can be copied. */
+function joiningHint({ name, peerAddress, clientAddress }: ClusterMember): string {
+  const client = clientAddress === "" ? "HOST:PORT" : clientAddress;
+  return [
+    "start its node, with a cluster file that has the other nodes and this one:",
+    `  - { id: ${name}, client: "${client}", peer: "${peerAddress}", data: .data/${name} }`,
+    `  holdfast serve --config FILE --node ${name}`,
+  ].join("\n");
+}

@@ -1,0 +1,162 @@
+import { existsSync, statSync } from "node:fs";
+import {
+  ClusterNotChosenError,
+  chooseHistory,
+  type History,
+  type Inventory,
+  listHistories,
+  NotRestorableError,
+  partOf,
+  readIndex,
+  readInventory,
+  readSettings,
+  type SnapshotIndex,
+  snapshotFileOf,
+  systemHost,
+  withRestoredState,
+} from "@holdfast/backup";
+import { type Logger, messageOf, type Revision, silentLogger } from "@holdfast/base";
+import { noBackupAt, readTarget } from "../snapshot/backup-target.ts";
+import type { Terminal } from "../terminal.ts";
+import { UsageError } from "../usage-error.ts";
+import { type PointOptions, restorePoint } from "./restore-point.ts";
+
+export interface SourceOptions extends PointOptions {
+  readonly cluster?: string | undefined;
+  readonly keyspace?: string | undefined;
+  /** Where the user chose the keyspace, also if it is `default`. */
+  readonly keyspaceFrom?: "option" | "environment" | undefined;
+  /**
+   * The file of a new cluster, which begins with `default` unless the user chooses another
+   * keyspace.
+   */
+  readonly config?: string | undefined;
+}
+
+export type Settings = Omit<Inventory["keyspaces"][number], "id">;
+
+/** The state of a continuous backup that a command line names. */
+export interface ArchivedState {
+  readonly history: History;
+  /** `undefined` if the target has only `default`. */
+  readonly keyspace: string | undefined;
+  /** Those of a named keyspace, unless the backup has lost them. */
+  readonly settings: Settings | undefined;
+  /** In the backup of `default`: lists the named keyspaces of that time. */
+  inventory(): Promise<Inventory>;
+  /** The highest revision of any cluster in the target. */
+  readonly highestRevision: Revision;
+  /**
+   * Restores the state below `directory`, and calls `use` with the content of its snapshot file and
+   * with its time, in ms since 1970.
+   */
+  read<Result>(
+    directory: string,
+    use: (content: AsyncIterable<Uint8Array>, time: number) => Promise<Result>,
+  ): Promise<Result>;
+}
+
+/**
+ * Returns `undefined` if `from` is the path of a snapshot file, which has only one state.
+ *
+ * @throws UsageError, ClusterNotChosenError, NotRestorableError, BackupTargetError
+ */
+export async function findArchivedState(
+  terminal: Terminal,
+  from: string,
+  options: SourceOptions,
+): Promise<ArchivedState | undefined> {
+  const point = restorePoint(options, Date.now());
+  if (!isTarget(from)) {
+    if ((options.revision ?? options.at ?? options.cluster) === undefined) return undefined;
+    throw new UsageError(
+      `--revision, --at and --cluster need a continuous backup, such as file:///var/backups/holdfast, not the path ${from}`,
+    );
+  }
+  const { store, histories, earlier, keyspaces } = await readTarget(from, options);
+  const keyspace = sourceKeyspace(from, keyspaces, options);
+  if (histories.length === 0) throw new NotRestorableError(noBackupAt(from, options.keyspace));
+  // The operator may mean the earlier data, and must not get other data instead.
+  if (earlier.length > 0 && options.cluster === undefined) {
+    throw new ClusterNotChosenError(
+      `the target also has data of an earlier build (${earlier.join(", ")}), which needs that build and holdfast cluster import. This build can restore:\n${listHistories(histories)}`,
+    );
+  }
+  const history = chooseHistory(histories, options.cluster, point);
+  const others = listHistories(histories.filter((each) => each !== history));
+  try {
+    history.snapshotsFor(point);
+  } catch (failure) {
+    if (others === "") throw failure;
+    throw new NotRestorableError(`${messageOf(failure)}\nthe target also has:\n${others}`);
+  }
+  if (
+    others !== "" &&
+    options.cluster === undefined &&
+    endOf(history, histories) === Number.POSITIVE_INFINITY
+  )
+    terminal.err.write(`cluster ${history.id} has replaced these backups:\n${others}\n`);
+  const logger: Logger = {
+    ...silentLogger,
+    warn: ({ why }, message) => terminal.err.write(`warning: ${message}: ${why}\n`),
+  };
+  return {
+    history,
+    keyspace,
+    settings:
+      options.keyspace === undefined ? undefined : await readSettings(store, history.cluster),
+    inventory: () => readInventory(store, history, point.time ?? endOf(history, histories)),
+    highestRevision: Math.max(...histories.map(({ newest }) => newest?.revision ?? 0)),
+    read: (directory, use) =>
+      withRestoredState(
+        systemHost(store, logger, { parent: directory }),
+        { history, point },
+        ({ state, time }) => use(snapshotFileOf(state, history), time),
+      ),
+  };
+}
+
+/** Whether an argument means a continuous backup. */
+export function isTarget(from: string): boolean {
+  return from.includes("://") || (existsSync(from) && statSync(from).isDirectory());
+}
+
+/** A history ends when its cluster begins another one. */
+function endOf({ cluster, beganAt }: History, histories: readonly History[]): number {
+  const next = histories.find((each) => each.cluster === cluster && each.beganAt > beganAt);
+  return next?.beganAt ?? Number.POSITIVE_INFINITY;
+}
+
+/**
+ * Chooses a snapshot of a file. Returns no fields unless `from` is a file with an index.
+ *
+ * @throws UsageError, NotRestorableError, SnapshotDamagedError
+ */
+export async function chooseInFile(
+  from: string,
+  options: SourceOptions,
+): Promise<{
+  readonly index?: SnapshotIndex;
+  readonly keyspace?: string;
+  readonly settings?: Settings | undefined;
+}> {
+  const index = await readIndex(from);
+  if (index === undefined) return {};
+  const others = index.parts.slice(1).map((part) => part.keyspace);
+  const { keyspace } = partOf(index, sourceKeyspace(from, others, options));
+  return { index, keyspace, settings: index.keyspaces.find(({ name }) => name === keyspace) };
+}
+
+/** @throws UsageError if the user must choose one of the keyspaces of the target */
+function sourceKeyspace(
+  from: string,
+  keyspaces: readonly string[],
+  options: SourceOptions,
+): string | undefined {
+  if (keyspaces.length > 0 && (options.keyspaceFrom ?? options.config) === undefined) {
+    throw new UsageError(
+      `${from} has backups of named keyspaces: choose the source with --keyspace (default, ${keyspaces.join(", ")})`,
+    );
+  }
+  return options.keyspace ?? (keyspaces.length > 0 ? "default" : undefined);
+}

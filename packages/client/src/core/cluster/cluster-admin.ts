@@ -1,0 +1,312 @@
+import type { Clock, Millis } from "@holdfast/protocol/runtime";
+import {
+  ARRAY,
+  BOOLEAN,
+  COUNT,
+  checkFields,
+  checkKind,
+  type Fields,
+  type FieldsByKind,
+  TEXT,
+} from "../fields.ts";
+import { detailsOf, invalidArgument, RequestError, timeoutError } from "../request-error.ts";
+import { TIMEOUT } from "../session/call.ts";
+
+/** A member of a cluster. Ids are those of `holdfast status`. */
+export interface ClusterMember {
+  readonly id: number;
+  /** Empty until the node joins, unless the name was given when the member was added. */
+  readonly name: string;
+  /** `host:port` for the other nodes. */
+  readonly peerAddress: string;
+  /**
+   * `host:port` for clients; empty until the node joins, unless it was given when the member was
+   * added.
+   */
+  readonly clientAddress: string;
+  /** Whether its node has joined. */
+  readonly isStarted: boolean;
+  /** Does not vote until it replaces a failed voter, or an operator promotes it. */
+  readonly isLearner: boolean;
+  /** Becomes a voter automatically when it has caught up. */
+  readonly becomesVoter: boolean;
+  /**
+   * Set if a node joined again with a new data directory: the id of its old member, which this one
+   * will replace.
+   */
+  readonly replaces: number | undefined;
+  /** Whether the replying node is connected to the member's node. */
+  readonly isConnected: boolean;
+  /** The member's zone in the cluster file, or empty. */
+  readonly zone: string;
+  /** The member's region in the cluster file, if it has one. */
+  readonly region?: string | undefined;
+  /** Whether it must never vote. False if the replying node was never connected to it. */
+  readonly isReadReplica?: boolean | undefined;
+  /**
+   * Set during a joint change if the member votes in only one half: with the new or the old voters.
+   */
+  readonly jointHalf?: "new" | "old" | undefined;
+  /** The addresses as URLs; `undefined` without an address. */
+  readonly peerUrl?: string | undefined;
+  readonly clientUrl?: string | undefined;
+}
+
+/** A change of the membership. Addresses are `host:port`. */
+export type MembershipChange =
+  | {
+      readonly kind: "add";
+      /** Unique among the members. */
+      readonly name: string;
+      readonly peerAddress: string;
+      /** Default: the node reports it when it joins. */
+      readonly clientAddress?: string | undefined;
+      /** Keeps the member a learner. Otherwise it becomes a voter automatically. */
+      readonly learner?: boolean | undefined;
+    }
+  | { readonly kind: "remove"; readonly id: number }
+  | { readonly kind: "promote"; readonly id: number }
+  | {
+      readonly kind: "update";
+      readonly id: number;
+      /** Default: unchanged. */
+      readonly peerAddress?: string | undefined;
+      /** Default: unchanged. */
+      readonly clientAddress?: string | undefined;
+    }
+  /** Gives exactly these members a vote, in one change. The others become learners. */
+  | { readonly kind: "set-voters"; readonly ids: readonly number[] }
+  /** Pauses or resumes the replacement of failed voters. */
+  | { readonly kind: "set-healing"; readonly paused: boolean };
+
+/** A committed change. */
+export interface MembershipChanged {
+  /** The member that was added, changed or removed; any voter if the change concerns no member. */
+  readonly id: number;
+  /** All members after the change. */
+  readonly members: readonly ClusterMember[];
+}
+
+/** A connection to one node for administration. */
+export interface AdminNode {
+  readonly address: string;
+  members(call: {
+    readonly timeoutMs: number;
+    readonly serializable?: boolean;
+  }): Promise<readonly ClusterMember[]>;
+  change(
+    change: MembershipChange,
+    call: { readonly timeoutMs: number },
+  ): Promise<MembershipChanged>;
+  moveLeader(target: number | undefined, call: { readonly timeoutMs: number }): Promise<number>;
+  close(): void;
+}
+
+export interface AdminCall {
+  /** The timeout of the whole call, including retries on other nodes, in ms. */
+  readonly timeoutMs: number;
+}
+
+const CALL_FIELDS: Fields<AdminCall> = { timeoutMs: TIMEOUT };
+const CHANGE_FIELDS: FieldsByKind<MembershipChange> = {
+  add: { kind: TEXT, name: TEXT, peerAddress: TEXT, clientAddress: TEXT, learner: BOOLEAN },
+  remove: { kind: TEXT, id: COUNT },
+  promote: { kind: TEXT, id: COUNT },
+  update: { kind: TEXT, id: COUNT, peerAddress: TEXT, clientAddress: TEXT },
+  "set-voters": { kind: TEXT, ids: ARRAY },
+  "set-healing": { kind: TEXT, paused: BOOLEAN },
+};
+
+/** Temporary errors, such as those during an election. */
+const TRANSIENT_ERRORS: ReadonlySet<string> = new Set([
+  "NO_LEADER",
+  "LEADER_CHANGED",
+  "STOPPED",
+  "UNAVAILABLE",
+  "WRONG_CLUSTER",
+]);
+/** The pause between two rounds over the nodes, in ms. */
+const ROUND_MS = 100;
+
+/**
+ * Administers a cluster through any of the given nodes that replies.
+ *
+ * Retries a request until the timeout if the error is temporary and the request was certainly not
+ * applied. Never repeats one that may have been applied: the error's `outcome` is then `unknown`.
+ */
+export class ClusterAdmin implements Disposable {
+  readonly #nodes: readonly AdminNode[];
+  readonly #clock: Clock;
+  /** The node that replied last. */
+  #lastResponding: AdminNode | undefined;
+
+  constructor(nodes: readonly AdminNode[], { clock }: { readonly clock: Clock }) {
+    this.#nodes = nodes;
+    this.#clock = clock;
+  }
+
+  /** The address of the node that replied last; `undefined` before the first reply. */
+  get endpoint(): string | undefined {
+    return this.#lastResponding?.address;
+  }
+
+  /**
+   * Returns all members. With `serializable` any node replies, and the list may be old. Otherwise
+   * there must be a leader.
+   *
+   * @throws RequestError with the messages of all nodes, if none returned the list.
+   */
+  async members(
+    call: AdminCall & { readonly serializable?: boolean },
+  ): Promise<readonly ClusterMember[]> {
+    checkFields("the options of members", call, { serializable: BOOLEAN, ...CALL_FIELDS });
+    const { serializable = false } = call;
+    return this.#retry(call, (leftMs) => this.#list({ timeoutMs: leftMs(), serializable }));
+  }
+
+  /**
+   * Resolves when the change is committed.
+   *
+   * @throws RequestError with the leader's refusal.
+   */
+  async change(change: MembershipChange, call: AdminCall): Promise<MembershipChanged> {
+    checkKind("a change of the membership", change, CHANGE_FIELDS);
+    checkFields("the options of change", call, CALL_FIELDS);
+    if (change.kind === "set-voters" && !change.ids?.every(COUNT.accepts))
+      throw invalidArgument("set-voters needs `ids`, the ids of members");
+    if (change.kind === "set-healing" && change.paused === undefined)
+      throw invalidArgument("set-healing needs `paused`");
+    return this.#retry(call, async (leftMs) =>
+      (await this.#respondingNode(leftMs())).change(change, { timeoutMs: leftMs() }),
+    );
+  }
+
+  /**
+   * Transfers the leadership to `target`, or to the voter with the longest log. Resolves with the
+   * new leader's id.
+   *
+   * @throws RequestError
+   */
+  async moveLeader(target: number | undefined, call: AdminCall): Promise<number> {
+    checkFields("the options of moveLeader", call, CALL_FIELDS);
+    if (target !== undefined && !COUNT.accepts(target))
+      throw invalidArgument("the target of moveLeader must be the id of a member, or undefined");
+    return this.#retry(call, async (leftMs) =>
+      (await this.#respondingNode(leftMs())).moveLeader(target, { timeoutMs: leftMs() }),
+    );
+  }
+
+  close(): void {
+    for (const node of this.#nodes) node.close();
+  }
+
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
+  /** Returns a node that has replied. It forwards requests to the leader. */
+  async #respondingNode(timeoutMs: number): Promise<AdminNode> {
+    if (this.#lastResponding === undefined) await this.#list({ timeoutMs, serializable: false });
+    const node = this.#lastResponding ?? this.#nodes[0];
+    if (node === undefined) throw invalidArgument("no address given");
+    return node;
+  }
+
+  /**
+   * Asks all nodes at once and uses the first reply, because a connection to a dead node may hang.
+   */
+  async #list(call: Parameters<AdminNode["members"]>[0]): Promise<readonly ClusterMember[]> {
+    const asked = this.#nodes.map(async (node) => ({ node, members: await membersOf(node, call) }));
+    try {
+      const { node, members } = await Promise.any(asked);
+      this.#lastResponding = node;
+      return members;
+    } catch (failure) {
+      throw failure instanceof AggregateError ? combinedError(failure.errors) : failure;
+    }
+  }
+
+  #retry<Answer>(
+    { timeoutMs }: AdminCall,
+    attempt: (leftMs: () => number) => Promise<Answer>,
+  ): Promise<Answer> {
+    if (timeoutMs === undefined) throw invalidArgument("the call needs timeoutMs");
+    return retryTransient(this.#clock, timeoutMs, attempt, () => {
+      this.#lastResponding = undefined;
+    });
+  }
+}
+
+/**
+ * Repeats `attempt` until the timeout while it fails with a temporary error and was certainly not
+ * applied.
+ */
+export async function retryTransient<Answer>(
+  clock: Clock,
+  timeoutMs: Millis,
+  attempt: (leftMs: () => number) => Promise<Answer>,
+  beforeRetry?: () => void,
+): Promise<Answer> {
+  const deadline = clock.now() + timeoutMs;
+  const leftMs = (): number => Math.max(1, deadline - clock.now());
+  let reason: RequestError | undefined;
+  do {
+    if (reason !== undefined) await new Promise<void>((resume) => clock.timer(ROUND_MS, resume));
+    try {
+      return await attempt(leftMs);
+    } catch (failure) {
+      if (!(failure instanceof RequestError)) throw failure;
+      // The last attempt may have too little time to learn the reason again.
+      if (failure.code === "TIMEOUT" && reason !== undefined)
+        throw timeoutError(timeoutMs, failure.outcome, reason);
+      if (!isTransient(failure)) throw failure;
+      reason = failure;
+      beforeRetry?.();
+    }
+  } while (leftMs() > ROUND_MS);
+  throw timeoutError(timeoutMs, reason.outcome, reason);
+}
+
+function isTransient({ code, outcome, retryable }: RequestError): boolean {
+  return outcome === "not-applied" && retryable && TRANSIENT_ERRORS.has(code);
+}
+
+/** Asks one node for the members. The error names the node. */
+async function membersOf(
+  node: AdminNode,
+  call: Parameters<AdminNode["members"]>[0],
+): Promise<readonly ClusterMember[]> {
+  const members = await node.members(call).catch((failure: unknown) => {
+    if (!(failure instanceof RequestError)) throw failure;
+    throw withAddress(node.address, failure);
+  });
+  if (members.length > 0) return members;
+  const details = { code: "NO_LEADER", outcome: "not-applied", retryable: true } as const;
+  throw new RequestError({
+    ...details,
+    message: `${node.address}: the node has not joined a cluster yet`,
+  });
+}
+
+function withAddress(address: string, failure: RequestError): RequestError {
+  const { message } = failure;
+  if (message.startsWith(address)) return failure;
+  return new RequestError({ ...detailsOf(failure), message: `${address}: ${message}` });
+}
+
+/**
+ * Combines the errors of all nodes. A list request changes nothing, so the outcome is
+ * `not-applied`.
+ */
+export function combinedError(failures: readonly unknown[]): unknown {
+  const known = failures.filter((failure) => failure instanceof RequestError);
+  // The error of a node that replied says more than that of an unreachable one. A timeout means
+  // that the call's time is over.
+  const first =
+    known.find(({ code }) => code !== "UNAVAILABLE" && code !== "TIMEOUT") ??
+    known.find(({ code }) => code === "TIMEOUT") ??
+    known[0];
+  if (first === undefined) return failures[0] ?? invalidArgument("no address given");
+  const message = [...new Set(known.map((failure) => failure.message))].join("; ");
+  return new RequestError({ ...detailsOf(first), message, outcome: "not-applied" });
+}

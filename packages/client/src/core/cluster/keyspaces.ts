@@ -1,0 +1,127 @@
+import { keyspaceNameProblem } from "@holdfast/protocol/runtime";
+import type { ErrorCode } from "../error-codes.ts";
+import { RequestError, refused } from "../request-error.ts";
+
+/** The settings of a keyspace that can change. In an update, 0, `""` and `[]` clear a setting. */
+export interface KeyspaceSettings {
+  /** The maximum size on each node's disk. Default: `limits.quotaBytes` of the cluster file. */
+  readonly quotaBytes?: number | undefined;
+  /** The zone in which the leader should be. Default: any. */
+  readonly leaderZone?: string | undefined;
+  /** The rate limit. Default: none. */
+  readonly requestsPerSecond?: number | undefined;
+  /** The users who get this keyspace without choosing it. A user can be bound to only one. */
+  readonly users?: readonly string[] | undefined;
+}
+
+/** A keyspace as one node sees it. The figures may be two seconds old. */
+export interface KeyspaceDescription extends KeyspaceSettings {
+  readonly name: string;
+  /** A name that is created again gets another id. */
+  readonly id: number;
+  readonly replicas: number;
+  /** `degraded`: a voter is missing. `unavailable`: there is no leader. */
+  readonly health: "creating" | "healthy" | "moving" | "degraded" | "unavailable";
+  /** The name of the leader's node. */
+  readonly leader: string | undefined;
+  readonly revision: number;
+  readonly stateBytes: number;
+  /** Such as `NOSPACE`. */
+  readonly alarms: readonly string[];
+  /** The number of voters that a write needs. */
+  readonly quorum: number;
+  /** The names of the nodes that should have a voter. */
+  readonly nodes: readonly string[];
+  /** The nodes in another region that should have a replica without a vote. */
+  readonly standbys?: readonly string[];
+  /** The nodes that have or should have a replica. */
+  readonly members: readonly {
+    readonly node: string;
+    readonly zone: string | undefined;
+    readonly role:
+      | "leader"
+      | "follower"
+      | "standby"
+      | "learner"
+      | "joining"
+      | "failed"
+      | "unreachable";
+    /** Why the replica does not run. */
+    readonly problem: string | undefined;
+    /** Whether the replica has not caught up since its node started. */
+    readonly isBehind?: boolean;
+  }[];
+}
+
+export interface KeyspaceCall {
+  /** The timeout in ms. Default: the client's `callTimeoutMs`, and at least 30 s for `create`. */
+  readonly timeoutMs?: number | undefined;
+}
+
+/**
+ * Manages the named keyspaces of a cluster. With authentication, this needs the role `root` of the
+ * keyspace `default`. Changes need a quorum of `default`. The client never repeats a change that
+ * may have been applied: the error's `outcome` is then `unknown`.
+ */
+export interface Keyspaces {
+  /**
+   * Resolves when the new keyspace has a leader. `name` has 1 to 63 lowercase letters, digits, `-`
+   * and `_`. `replicas` is 3, the default, or 5.
+   *
+   * @throws RequestError `INVALID_KEYSPACE`, `KEYSPACE_EXISTS`, `TOO_FEW_NODES`,
+   * `TOO_MANY_REPLICAS`
+   */
+  create(
+    name: string,
+    options?: KeyspaceSettings & KeyspaceCall & { readonly replicas?: number | undefined },
+  ): Promise<KeyspaceDescription>;
+  /**
+   * Lists the keyspaces by name, without `default`. While `default` has no quorum, the list may be
+   * old.
+   */
+  list(options?: KeyspaceCall): Promise<readonly KeyspaceDescription[]>;
+  /** @throws RequestError `KEYSPACE_NOT_FOUND` */
+  describe(name: string, options?: KeyspaceCall): Promise<KeyspaceDescription>;
+  /**
+   * Changes the given settings, and keeps the others.
+   *
+   * @throws RequestError `KEYSPACE_NOT_FOUND`, `INVALID_KEYSPACE`
+   */
+  update(name: string, settings: KeyspaceSettings & KeyspaceCall): Promise<KeyspaceDescription>;
+  /**
+   * Deletes a keyspace with all its data.
+   *
+   * @throws RequestError `KEYSPACE_NOT_FOUND`
+   */
+  drop(name: string, options?: KeyspaceCall): Promise<void>;
+  /**
+   * Lets the cluster move all replicas of named keyspaces away from a node, and resolves before
+   * they have moved. With `undo`, the node takes replicas again.
+   *
+   * @throws RequestError `MEMBER_NOT_FOUND`; `TOO_FEW_NODES` or `TOO_MANY_REPLICAS` if the others
+   * lack room
+   */
+  drain(node: string, options?: KeyspaceCall & { readonly undo?: boolean }): Promise<void>;
+}
+
+/** @throws RequestError `INVALID_KEYSPACE` */
+export function checkKeyspaceName(name: string): void {
+  const problem = keyspaceNameProblem(name);
+  if (problem !== undefined) throw new RequestError(refused("INVALID_KEYSPACE", problem));
+}
+
+/** The keyspaces of a store without a cluster. */
+export const NO_KEYSPACES: Keyspaces = {
+  create: () => Promise.reject(noClusterError("TOO_FEW_NODES")),
+  list: () => Promise.resolve([]),
+  describe: () => Promise.reject(noClusterError("KEYSPACE_NOT_FOUND")),
+  update: () => Promise.reject(noClusterError("KEYSPACE_NOT_FOUND")),
+  drop: () => Promise.reject(noClusterError("KEYSPACE_NOT_FOUND")),
+  drain: () => Promise.reject(noClusterError("TOO_FEW_NODES")),
+};
+
+export function noClusterError(code: ErrorCode): RequestError {
+  const message =
+    "named keyspaces need 3 nodes, but this store has no cluster: open it with a cluster file, or use namespace()";
+  return new RequestError(refused(code, message));
+}

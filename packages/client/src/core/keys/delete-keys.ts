@@ -1,0 +1,91 @@
+import { type KeyValue, pointQuery } from "@holdfast/protocol/commands";
+import { type Revision, toByteString } from "@holdfast/protocol/runtime";
+import type { DeleteOptions } from "../call-options.ts";
+import { detailsOf, hasCode, invalidArgument, RequestError } from "../request-error.ts";
+import { same } from "../session/call.ts";
+import { type KeySelector, type KeySpan, rangeOf, selectorOf, spanOf } from "./key-selector.ts";
+import { type DeleteAnswer, deleteAnswer, failureError } from "./operation-answer.ts";
+import { toDelete } from "./operations.ts";
+import type { PrefixedKeys } from "./prefixed-keys.ts";
+import { FIRST_PAGE_KEYS, keysAfterPage } from "./snapshot.ts";
+
+/** The growth of a step after a success. After a refusal, the step has half as many keys. */
+const STEP_GROWTH = 1.25;
+
+export async function deleteAtOnce(
+  keys: PrefixedKeys,
+  selector: KeySelector,
+  options: DeleteOptions,
+): Promise<DeleteAnswer> {
+  try {
+    return await keys.write(toDelete(selector, options.previous ?? false), options, deleteAnswer);
+  } catch (failure) {
+    // The message of an older node does not name the option.
+    const isTooLarge = hasCode(failure, "TOO_MANY_KEYS");
+    throw isTooLarge ? failureError({ reason: "too-many-deletions" }) : failure;
+  }
+}
+
+/**
+ * Deletes at least the keys that exist at the start. It only reads and deletes, so it works in a
+ * full store. Its reads name no revision, so a compaction does not stop it.
+ */
+export async function deleteInSteps(
+  keys: PrefixedKeys,
+  selector: KeySelector,
+  options: DeleteOptions,
+): Promise<DeleteAnswer> {
+  if (options.previous === true)
+    throw invalidArgument("a deletion in steps cannot return the entries; list them before it");
+  const whole = toDelete(selector, false);
+  keys.fence?.checkDeletions(keys.prefix?.operation(whole) ?? whole);
+  let rest = spanOf(whole);
+  let [deleted, revision, startRevision, limit] = [0, 0, 0, FIRST_PAGE_KEYS];
+  while (rest.from < rest.to) {
+    try {
+      const page = await keys.read(oldKeys(rest, startRevision, limit), options, same);
+      startRevision ||= page.revision;
+      revision ||= page.revision;
+      if (page.kvs.length === 0) break;
+      const step = spanOfPage(page.kvs);
+      const answer = await deleteAtOnce(keys, selectorOf(rangeOf(step)), options);
+      deleted += answer.deleted;
+      revision = answer.revision;
+      if (!page.more) break;
+      rest = { from: step.to, to: rest.to };
+      limit = Math.min(keysAfterPage(page.kvs), Math.ceil(limit * STEP_GROWTH));
+    } catch (failure) {
+      if (
+        limit === 1 ||
+        !hasCode(failure, "TOO_MANY_KEYS", "ANSWER_TOO_LARGE", "REQUEST_TOO_LARGE")
+      )
+        throw interrupted(failure, deleted);
+      limit = Math.ceil(limit / 2);
+    }
+  }
+  return { kind: "delete", revision, deleted, previous: [] };
+}
+
+/** Each step passes a key from before the start, so no writer can prolong the deletion. */
+function oldKeys(span: KeySpan, maxCreateRevision: Revision, limit: number) {
+  const { key, rangeEnd } = rangeOf(span);
+  return {
+    ...pointQuery(key),
+    rangeEnd,
+    maxCreateRevision,
+    limit,
+    keysOnly: true,
+    skipsCount: true,
+  };
+}
+
+function spanOfPage(kvs: readonly KeyValue[]): KeySpan {
+  const [first, last] = [kvs[0], kvs.at(-1)] as [KeyValue, KeyValue];
+  return { from: toByteString(first.key), to: `${toByteString(last.key)}\0` };
+}
+
+function interrupted(failure: unknown, deleted: number): unknown {
+  if (deleted === 0 || !(failure instanceof RequestError)) return failure;
+  const message = `the deletion stopped after ${deleted} keys, and a repetition deletes the others: ${failure.message}`;
+  return new RequestError({ ...detailsOf(failure), message, outcome: "unknown", cause: failure });
+}

@@ -1,0 +1,184 @@
+import {
+  type ByteString,
+  compareBytes,
+  emptyBytes,
+  fromByteString,
+  toByteString,
+} from "@holdfast/protocol/runtime";
+import { BYTES, checkFields, type Fields, isBytes, isRecord, type Rule, rule } from "../fields.ts";
+import { invalidArgument } from "../request-error.ts";
+
+/**
+ * Text is encoded as UTF-8. The client copies bytes, so the caller may reuse them as soon as a
+ * method returns.
+ */
+export type BytesLike = string | Uint8Array;
+
+/**
+ * One key, all keys with a prefix (`""`: all keys), or the keys from `from` up to but not including
+ * `to` (absent: no upper limit).
+ */
+export type KeySelector =
+  | BytesLike
+  | { readonly prefix: BytesLike; readonly from?: never; readonly to?: never }
+  | { readonly from: BytesLike; readonly to?: BytesLike; readonly prefix?: never };
+
+type RangeSelector = Exclude<KeySelector, BytesLike>;
+const SELECTOR_FIELDS: Fields<RangeSelector> = { prefix: BYTES, from: BYTES, to: BYTES };
+
+export const SELECTOR: Rule = rule(
+  "a key or a range of keys",
+  (value) => BYTES.accepts(value) || isRecord(value),
+);
+
+/** A selector in etcd's form. */
+export interface KeyRange {
+  readonly key: Uint8Array;
+  /** Empty: one key. One zero byte: no upper limit. */
+  readonly rangeEnd: Uint8Array;
+}
+
+const encoder = new TextEncoder();
+/**
+ * Short keys and values share a buffer, because an allocation for each would cost more than filling
+ * it.
+ */
+const SLAB_BYTES = 32 * 1024;
+const SLAB_ITEM_MAX = 1024;
+const UTF8_BYTES_MAX = 3;
+let slab: Uint8Array = new Uint8Array(0);
+let slabUsed = 0;
+const ZERO_BYTE: Uint8Array = new Uint8Array(1);
+
+/**
+ * Returns bytes that share no memory with `given`.
+ *
+ * @throws RequestError `INVALID_ARGUMENT` for anything else, such as a number.
+ */
+export function toBytes(given: BytesLike): Uint8Array {
+  if (typeof given === "string") return encode(given);
+  if (isBytes(given)) return copy(given);
+  throw invalidArgument(`keys and values are text or a Uint8Array, got ${typeof given}`);
+}
+
+function encode(text: string): Uint8Array {
+  if (text.length > SLAB_ITEM_MAX) return encoder.encode(text);
+  const start = reserve(text.length * UTF8_BYTES_MAX);
+  slabUsed += encoder.encodeInto(text, slab.subarray(start)).written;
+  return slab.subarray(start, slabUsed);
+}
+
+function copy(bytes: Uint8Array): Uint8Array {
+  // Not `slice`, which shares the memory of a `Buffer`.
+  if (bytes.length > SLAB_ITEM_MAX) return new Uint8Array(bytes);
+  const start = reserve(bytes.length);
+  slab.set(bytes, start);
+  slabUsed += bytes.length;
+  return slab.subarray(start, slabUsed);
+}
+
+/** Returns the position in the slab from which this many bytes are free. */
+function reserve(bytes: number): number {
+  if (slabUsed + bytes > slab.length) {
+    slab = new Uint8Array(SLAB_BYTES);
+    slabUsed = 0;
+  }
+  return slabUsed;
+}
+
+/** @throws RequestError `INVALID_ARGUMENT` for an empty key. */
+export function toKey(given: BytesLike): Uint8Array {
+  const key = toBytes(given);
+  if (key.length === 0) throw invalidArgument("a key must not be empty");
+  return key;
+}
+
+/**
+ * @throws RequestError `INVALID_ARGUMENT` for an empty key, an empty range, and unknown or
+ * contradicting fields.
+ */
+export function toKeyRange(selector: KeySelector): KeyRange {
+  if (!isRange(selector)) return { key: toKey(selector), rangeEnd: emptyBytes() };
+  checkFields("a range of keys", selector, SELECTOR_FIELDS);
+  const { prefix, from, to } = selector;
+  if (prefix !== undefined) {
+    if (from === undefined && to === undefined) return prefixRange(toBytes(prefix));
+    throw invalidArgument(
+      "a range with `prefix` cannot have `from` or `to`; select a part of a prefix with `from` and `to` alone",
+    );
+  }
+  if (from === undefined) throw invalidArgument("a range of keys needs `prefix` or `from`");
+  // A missing variable must not extend a deletion to all later keys.
+  if (to === undefined && "to" in selector)
+    throw invalidArgument(
+      "`to` in a range of keys is undefined; give a key, or omit the field for no upper limit",
+    );
+  const key = firstKey(toBytes(from));
+  if (to === undefined) return { key, rangeEnd: ZERO_BYTE };
+  const rangeEnd = toBytes(to);
+  if (compareBytes(rangeEnd, key) <= 0)
+    throw invalidArgument("a range's `to` must be above its `from`");
+  return { key, rangeEnd };
+}
+
+/** The inverse of {@link toKeyRange}. */
+export function selectorOf({ key, rangeEnd }: KeyRange): KeySelector {
+  if (rangeEnd.length === 0) return key;
+  return compareBytes(rangeEnd, ZERO_BYTE) === 0 ? { from: key } : { from: key, to: rangeEnd };
+}
+
+function isRange(selector: KeySelector): selector is RangeSelector {
+  return isRecord(selector);
+}
+
+export function prefixRange(prefix: Uint8Array): KeyRange {
+  for (let last = prefix.length - 1; last >= 0; last--) {
+    const byte = prefix[last] ?? 0;
+    if (byte === 0xff) continue;
+    const rangeEnd = prefix.slice(0, last + 1);
+    rangeEnd[last] = byte + 1;
+    return { key: prefix, rangeEnd };
+  }
+  return { key: firstKey(prefix), rangeEnd: ZERO_BYTE };
+}
+
+/** In etcd's form the lowest possible key means "from the beginning". */
+function firstKey(key: Uint8Array): Uint8Array {
+  return key.length === 0 ? ZERO_BYTE : key;
+}
+
+/** The keys from `from` up to but not including `to`, in a form that is easy to compare. */
+export interface KeySpan {
+  readonly from: ByteString;
+  readonly to: ByteString;
+}
+
+/** Above all keys, because it is not a byte. */
+const NO_END = "\u0100";
+
+export function spanOf({ key, rangeEnd }: KeyRange): KeySpan {
+  const [from, to] = [toByteString(key), toByteString(rangeEnd)];
+  if (to === "") return { from, to: `${from}\0` };
+  return { from, to: to === "\0" ? NO_END : to };
+}
+
+/** The span must not be empty. */
+export function rangeOf({ from, to }: KeySpan): KeyRange {
+  const key = fromByteString(from);
+  if (to === `${from}\0`) return { key, rangeEnd: emptyBytes() };
+  return { key, rangeEnd: to === NO_END ? ZERO_BYTE : fromByteString(to) };
+}
+
+export function contains({ from, to }: KeySpan, key: ByteString): boolean {
+  return from <= key && key < to;
+}
+
+/** Divides a span into the part that a list has passed when it yields `key`, and the rest. */
+export function divide(
+  { from, to }: KeySpan,
+  key: ByteString,
+  reverse: boolean,
+): { readonly passed: KeySpan; readonly rest: KeySpan } {
+  if (reverse) return { passed: { from: key, to }, rest: { from, to: key } };
+  return { passed: { from, to: `${key}\0` }, rest: { from: `${key}\0`, to } };
+}

@@ -1,0 +1,478 @@
+import type { KeyValue } from "@holdfast/protocol/commands";
+import { type Revision, toByteString } from "@holdfast/protocol/runtime";
+import type { StandardSchemaV1 } from "@standard-schema/spec";
+import {
+  ADD_FIELDS,
+  type AddOptions,
+  CALL_FIELDS,
+  type CallOptions,
+  DELETE_FIELDS,
+  type DeleteOptions,
+  GET_FIELDS,
+  type GetOptions,
+  LIST_FIELDS,
+  type ListOptions,
+  PUT_FIELDS,
+  type PutOptions,
+  RANGE_FIELDS,
+  type RangeOptions,
+} from "../call-options.ts";
+import {
+  CLAIM_FIELDS,
+  type Claim,
+  type ClaimOptions,
+  claim,
+  confirmClaim,
+  LOCK_FIELDS,
+  type LockOptions,
+} from "../claims/claim.ts";
+import { ClaimQueue } from "../claims/claim-queue.ts";
+import { Leadership, leaderOf, observeLeaders } from "../claims/election.ts";
+import type { Fence } from "../claims/fence.ts";
+import { Lock } from "../claims/lock.ts";
+import {
+  type ClaimedWork,
+  limitWait,
+  runAlone,
+  runAsLeader,
+  runWithLock,
+} from "../claims/run-with-claim.ts";
+import { Collection } from "../collections/collection.ts";
+import { type CollectionOptions, RecordFormat } from "../collections/record-format.ts";
+import { BYTES, checkFields, SIGNAL } from "../fields.ts";
+import { LEASE_FIELDS, type Lease, type LeaseOptions, toTtlSeconds } from "../lease.ts";
+import { hasCode, invalidArgument } from "../request-error.ts";
+import { Backoff } from "../resilience/backoff.ts";
+import { same } from "../session/call.ts";
+import { NO_OPTIONS } from "../session/connection.ts";
+import {
+  runTransaction,
+  TRANSACTION_FIELDS,
+  type TransactionOptions,
+} from "../transactions/run-transaction.ts";
+import type { Transaction } from "../transactions/transaction.ts";
+import { MIRROR_FIELDS, Mirror, type MirrorOptions } from "../watch/mirror.ts";
+import { WATCH_FIELDS, type Watch, type WatchOptions } from "../watch/watch.ts";
+import { deleteAtOnce, deleteInSteps } from "./delete-keys.ts";
+import { Entry } from "./entry.ts";
+import {
+  type BytesLike,
+  type KeySelector,
+  spanOf,
+  toBytes,
+  toKey,
+  toKeyRange,
+} from "./key-selector.ts";
+import {
+  type AddAnswer,
+  addAnswer,
+  type DeleteAnswer,
+  entryOf,
+  type PutAnswer,
+  putAnswer,
+  putAnswerWithPrevious,
+  type RangeAnswer,
+  rangeAnswer,
+  type TxnAnswer,
+  txnAnswer,
+} from "./operation-answer.ts";
+import { type TxnRequest, toAdd, toPointQuery, toPut, toQuery, toTxn } from "./operations.ts";
+import { type Page, type PageOptions, readPage } from "./page.ts";
+import type { PrefixedKeys } from "./prefixed-keys.ts";
+import { Snapshot } from "./snapshot.ts";
+import { readTimeToLive } from "./time-to-live.ts";
+
+/** What the function of {@link Namespace.withLock} or {@link Namespace.lead} gets. */
+export interface Holder {
+  /**
+   * Fires when the function must stop: at the loss of its claim, at `close`, or at the caller's
+   * signal.
+   */
+  readonly signal: AbortSignal;
+  /** The keys of the caller. Once the claim has ended, each write fails with `LEASE_LOST`. */
+  readonly store: Namespace;
+  /** A fencing token for other systems: each holder has a higher one than the holder before it. */
+  readonly token: Revision;
+}
+
+export interface LeadOptions extends ClaimOptions {
+  /** What {@link Namespace.leader} returns while this caller leads. Default: empty. */
+  readonly value?: BytesLike;
+}
+
+/**
+ * The calls on keys. A client is the namespace of all keys, and {@link namespace} returns one for
+ * the keys below a prefix.
+ */
+export class Namespace {
+  readonly #keys: PrefixedKeys;
+
+  constructor(keys: PrefixedKeys) {
+    this.#keys = keys;
+  }
+
+  /** Reads one key. */
+  get(key: BytesLike, options: GetOptions = NO_OPTIONS): Promise<Entry | undefined> {
+    return startCall(() => {
+      if (options !== NO_OPTIONS) checkFields("the options of get", options, GET_FIELDS);
+      const { revision } = options;
+      const query = revision === undefined ? toPointQuery(key) : toQuery(toKey(key), { revision });
+      return this.#keys.read(query, options, entryOf);
+    });
+  }
+
+  /**
+   * Reads several keys at one revision. The whole result arrives in one message: use {@link list}
+   * for large ranges.
+   */
+  async range(keys: KeySelector, options: RangeOptions = {}): Promise<RangeAnswer> {
+    checkFields("the options of range", options, RANGE_FIELDS);
+    return this.#keys.read(toQuery(keys, options), options, rangeAnswer);
+  }
+
+  /**
+   * Reads any number of keys at one revision, page by page, in the order of their bytes. The
+   * iteration fails with `COMPACTED` if the cluster compacts that revision before the last page.
+   *
+   * ```ts
+   * for await (const entry of client.list({ prefix: "users/" })) console.log(entry.key);
+   * ```
+   */
+  list(keys: KeySelector, options: ListOptions = {}): AsyncGenerator<Entry, void> {
+    checkFields("the options of list", options, LIST_FIELDS);
+    const given = { ...options };
+    const snapshot = new Snapshot(this.#keys, () => given, given.revision);
+    return entriesOf(snapshot.pages(spanOf(toKeyRange(keys)), given));
+  }
+
+  /**
+   * Reads one page of keys. Its cursor may go to a browser: it outlives compactions, and cannot
+   * lead outside `keys`. It shows the last key of the page. Each page has the latest data.
+   *
+   * @throws RequestError `INVALID_ARGUMENT` for a cursor of other keys
+   */
+  page(keys: KeySelector, options: PageOptions = {}): Promise<Page<Entry>> {
+    return readPage<Entry>(this, keys, options, same);
+  }
+
+  /**
+   * Returns the whole seconds until the cluster deletes a key; `undefined` if the key is missing,
+   * or has neither a time to live nor a lease.
+   */
+  async timeToLive(key: BytesLike, options: CallOptions = {}): Promise<number | undefined> {
+    checkFields("the options of timeToLive", options, CALL_FIELDS);
+    return readTimeToLive(this.#keys, toPointQuery(key), options);
+  }
+
+  /**
+   * Gives a key a new time to live from now on, and keeps its value. Watches see a put. Returns
+   * false if the key is missing.
+   */
+  async expire(
+    key: BytesLike,
+    options: CallOptions & { readonly ttlSeconds: number },
+  ): Promise<boolean> {
+    checkFields("the options of expire", options, ADD_FIELDS);
+    const put = toPut(key, "", { ttlSeconds: toTtlSeconds(options.ttlSeconds) });
+    return this.#keys.write({ ...put, ignoreValue: true }, options, putAnswer).then(
+      () => true,
+      (failure: unknown) => (hasCode(failure, "KEY_NOT_FOUND") ? false : Promise.reject(failure)),
+    );
+  }
+
+  /** Writes one key. */
+  put(key: BytesLike, value: BytesLike, options: PutOptions = NO_OPTIONS): Promise<PutAnswer> {
+    return startCall(() => {
+      if (options !== NO_OPTIONS) checkFields("the options of put", options, PUT_FIELDS);
+      const operation = toPut(key, value, options);
+      const toAnswer = operation.prevKv ? putAnswerWithPrevious : putAnswer;
+      return this.#keys.write(operation, options, toAnswer);
+    });
+  }
+
+  /**
+   * Adds a whole number, which may be negative, to a key's value, exactly once. The value is a
+   * decimal integer as text, and a missing key counts as 0.
+   *
+   * @throws RequestError `NOT_AN_INTEGER` for any other value; `OVERFLOW` beyond ±(2^53 - 1). The
+   * key is unchanged.
+   */
+  async add(key: BytesLike, amount: number, options: AddOptions = NO_OPTIONS): Promise<AddAnswer> {
+    checkFields("the options of add", options, ADD_FIELDS);
+    return this.#keys.write(toAdd(key, amount, options), options, addAnswer);
+  }
+
+  /**
+   * Deletes one key, or all selected keys.
+   *
+   * @throws RequestError `TOO_MANY_KEYS` if one revision cannot delete them all; see the option
+   * `atomic`
+   */
+  async delete(keys: KeySelector, options: DeleteOptions = {}): Promise<DeleteAnswer> {
+    checkFields("the options of delete", options, DELETE_FIELDS);
+    return (options.atomic === false ? deleteInSteps : deleteAtOnce)(this.#keys, keys, options);
+  }
+
+  /** Evaluates comparisons and then runs one of two lists of operations, atomically. */
+  async txn(request: TxnRequest, options: CallOptions = {}): Promise<TxnAnswer> {
+    checkFields("the options of txn", options, CALL_FIELDS);
+    const operation = toTxn(request);
+    return this.#keys.write(operation, options, txnAnswer);
+  }
+
+  /**
+   * Runs a function as a serializable transaction, and returns its result. If another write changes
+   * what the function has read, the function runs again, so it should have no other effects. If it
+   * throws, nothing is written.
+   *
+   * ```ts
+   * await client.transaction(async (tx) => {
+   *   if ((await tx.get("seats/12")) === undefined) tx.put("seats/12", "ann");
+   * });
+   * ```
+   *
+   * @throws RequestError `CONFLICT` after `attemptsMax` runs, or earlier if faster writers leave
+   * the function no chance. After the outcome `unknown`, the
+   * writes of the last run take effect either once or never.
+   */
+  async transaction<Result>(
+    run: (tx: Transaction) => Result | Promise<Result>,
+    options: TransactionOptions = {},
+  ): Promise<Result> {
+    checkFields("the options of transaction", options, TRANSACTION_FIELDS);
+    if (typeof run !== "function")
+      throw invalidArgument("transaction needs a function; txn takes comparisons and operations");
+    return runTransaction(this.#keys, run, options);
+  }
+
+  /**
+   * Watches one key or several. The watch continues on another node if its node fails. Without
+   * `from`, it reports every write that this client starts after this call, and no write that ended
+   * before it.
+   *
+   * ```ts
+   * for await (const change of client.watch({ prefix: "carts/" }, { from: revision + 1 })) {
+   *   console.log(change.kind, change.key, change.entry?.text());
+   * }
+   * ```
+   */
+  watch(keys: KeySelector, options: WatchOptions = {}): Watch {
+    checkFields("the options of watch", options, WATCH_FIELDS);
+    return this.#keys.watch(keys, options);
+  }
+
+  /**
+   * Copies keys into memory, and keeps the copy current until it or the client is closed.
+   *
+   * ```ts
+   * await using flags = await client.mirror({ prefix: "flags/" });
+   * if (flags.get("flags/dark-mode")?.text() === "on") console.log("dark");
+   * ```
+   *
+   * @throws RequestError `MIRROR_TOO_LARGE`
+   */
+  async mirror(keys: KeySelector, options: MirrorOptions = {}): Promise<Mirror> {
+    checkFields("the options of mirror", options, MIRROR_FIELDS);
+    return Mirror.open(this.#keys, keys, options);
+  }
+
+  /**
+   * Returns the keys below a prefix, which its calls add to all keys and remove from all results.
+   * End the prefix with a separator: the namespace `a` contains the namespace `ab`. A namespace
+   * shares the connection of its client, and has no call that could reach another key.
+   */
+  namespace(prefix: BytesLike): Namespace {
+    const bytes = toBytes(prefix);
+    if (bytes.length === 0) throw invalidArgument("the prefix of a namespace must not be empty");
+    return new Namespace(this.#keys.below(bytes));
+  }
+
+  /**
+   * Returns the keys below a prefix as JSON values. A Standard Schema, if there is one, checks them
+   * at each read and write.
+   */
+  collection<Input = unknown, Output = Input>(
+    prefix: string,
+    schema?: StandardSchemaV1<Input, Output>,
+    options?: CollectionOptions,
+  ): Collection<Input, Output> {
+    return new Collection(this, new RecordFormat(prefix, schema, options));
+  }
+
+  /**
+   * Grants a lease and renews it until it is revoked or the client is closed.
+   *
+   * ```ts
+   * await using lease = await client.lease({ ttlSeconds: 5 });
+   * await client.put("workers/1", "here", { lease: lease.id });
+   * ```
+   */
+  async lease(options: LeaseOptions = {}): Promise<Lease> {
+    checkFields("the options of lease", options, LEASE_FIELDS);
+    return this.#keys.connection.grant(options, "abandon");
+  }
+
+  /**
+   * Waits for a lock, in the order of the callers, and holds it until it is released. A lease
+   * protects the lock: if this process dies, the next caller gets it.
+   *
+   * ```ts
+   * await using lock = await client.lock("settle");
+   * await client.txn({ compare: [lock.guard], then: [...] });
+   * ```
+   */
+  async lock(name: BytesLike, options: LockOptions = {}): Promise<Lock> {
+    checkFields("the options of lock", options, LOCK_FIELDS);
+    return new Lock(await limitWait(this.#keys, options, (own) => this.#claim(name, "", own)));
+  }
+
+  /**
+   * Like {@link lock}, but returns `undefined` if another caller holds the lock or waits for it.
+   */
+  async tryLock(name: BytesLike, options: ClaimOptions = {}): Promise<Lock | undefined> {
+    checkFields("the options of tryLock", options, CLAIM_FIELDS);
+    const [own, { ttlSeconds: _, ...call }] = [toBytes(name), options];
+    // A refused caller then writes nothing, and is in nobody's way.
+    if ((await this.leader(own, call)) !== undefined) return undefined;
+    return this.#claim(own, "", { ...options, isTry: true }).then(
+      (held) => new Lock(held),
+      (failure: unknown) => (hasCode(failure, "LOCK_HELD") ? undefined : Promise.reject(failure)),
+    );
+  }
+
+  /**
+   * Waits for a lock, runs a function once, releases the lock, and returns the function's result.
+   * The cluster refuses writes through the function's `store` once the lock is lost.
+   *
+   * ```ts
+   * await client.withLock("settle", ({ store }) => store.put("settled", "yes"));
+   * ```
+   *
+   * @throws RequestError `LEASE_LOST` if the lock ended before the function did; `TIMEOUT` after
+   * `waitMs`; `INVALID_ARGUMENT` inside a function that holds the same lock
+   */
+  async withLock<Result>(
+    name: BytesLike,
+    run: (holder: Holder) => Result | Promise<Result>,
+    options: LockOptions = {},
+  ): Promise<Result> {
+    checkFields("the options of withLock", options, LOCK_FIELDS);
+    return runWithLock(this.#work(name, run, options));
+  }
+
+  /**
+   * Runs a function while this caller leads an election, with fenced writes as in {@link withLock}.
+   * After a loss, an outage or a refusal that can end, such as `NO_SPACE`, it waits for the
+   * function to end, campaigns, and runs it again.
+   *
+   * It ends with the function's result or error if the function ends by itself. It resolves with
+   * `undefined` after the option `signal` or `close`, when the function has ended.
+   */
+  async lead<Result>(
+    name: BytesLike,
+    run: (holder: Holder) => Result | Promise<Result>,
+    options: LeadOptions = {},
+  ): Promise<Result | undefined> {
+    checkFields("the options of lead", options, { value: BYTES, ...CLAIM_FIELDS });
+    const work = this.#work(name, run, options);
+    const { connection } = this.#keys;
+    const election = this.#wholeName(name);
+    return runAsLeader({
+      ...work,
+      run: (fenced, signal, held) =>
+        runAlone(run, `${connection.clusterId} ${election}`, async () => {
+          signal.throwIfAborted();
+          return work.run(fenced, signal, held);
+        }),
+    });
+  }
+
+  #work<Result>(
+    name: BytesLike,
+    run: (holder: Holder) => Result | Promise<Result>,
+    { value = "", ...options }: LeadOptions & LockOptions,
+  ): ClaimedWork<Result> {
+    if (typeof run !== "function")
+      throw invalidArgument("withLock and lead need a name, then a function, then the options");
+    const [ownName, ownValue] = [toBytes(name), toBytes(value)];
+    return {
+      keys: this.#keys,
+      options,
+      claim: (own) => this.#claim(ownName, ownValue, own),
+      confirm: (held) => confirmClaim(this, held, {}),
+      run: (fenced, signal, { revision: token }) =>
+        run({ signal, store: new Namespace(fenced), token }),
+    };
+  }
+
+  /**
+   * Waits until this client leads an election, in the order of the callers. The leader's entry then
+   * has `value`.
+   */
+  async campaign(
+    name: BytesLike,
+    value: BytesLike,
+    options: LockOptions = {},
+  ): Promise<Leadership> {
+    checkFields("the options of campaign", options, LOCK_FIELDS);
+    const held = await limitWait(this.#keys, options, (own) => this.#claim(name, value, own));
+    return new Leadership(held, this);
+  }
+
+  #wholeName(name: BytesLike): string {
+    return (this.#keys.prefix?.text ?? "") + toByteString(toBytes(name));
+  }
+
+  async #claim(
+    name: BytesLike,
+    value: BytesLike,
+    options: ClaimOptions & { readonly isTry?: boolean },
+  ): Promise<Claim> {
+    const { connection, fence } = this.#keys;
+    const enclosing = [fence ?? [], connection.holders?.current() ?? []].flat();
+    const isOwn = (held: Fence): boolean =>
+      !held.lost.aborted && held.holds(connection.clusterId, this.#wholeName(name));
+    if (options.isTry !== true && enclosing.some(isOwn))
+      throw invalidArgument(
+        "this call runs inside a function that holds the same lock, so it would wait for itself; pass the function's store to the inner code, and take the lock only once",
+      );
+    const grant = (asked: LeaseOptions) => connection.grant(asked, "revoke");
+    const request = { name, value, grant, outerLost: fence?.lost, ...options };
+    return claim(this, connection.ports, request);
+  }
+
+  /** Returns the entry of an election's leader; `undefined` if nobody leads. */
+  async leader(name: BytesLike, options: CallOptions = {}): Promise<Entry | undefined> {
+    checkFields("the options of leader", options, CALL_FIELDS);
+    return (await leaderOf(this, new ClaimQueue(name), options)).entry;
+  }
+
+  /**
+   * Yields the entry of an election's leader, and again after each change; `undefined` if nobody
+   * leads.
+   */
+  observe(
+    name: BytesLike,
+    options: { readonly signal?: AbortSignal } = {},
+  ): AsyncGenerator<Entry | undefined> {
+    checkFields("the options of observe", options, { signal: SIGNAL });
+    const backoff = new Backoff(this.#keys.connection.ports, "observe");
+    return observeLeaders(this, new ClaimQueue(name), backoff, options.signal);
+  }
+}
+
+async function* entriesOf(pages: AsyncIterable<readonly KeyValue[]>): AsyncGenerator<Entry, void> {
+  for await (const page of pages) for (const kv of page) yield new Entry(kv);
+}
+
+/**
+ * Starts a call without an `async` function, whose promise would cost as much as the rest of the
+ * call.
+ */
+function startCall<Result>(start: () => Promise<Result>): Promise<Result> {
+  try {
+    return start();
+  } catch (error) {
+    return Promise.reject(error);
+  }
+}

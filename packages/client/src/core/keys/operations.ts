@@ -1,0 +1,339 @@
+import {
+  type CompactOperation,
+  type Compare,
+  type CompareResult,
+  type DeleteRangeOperation,
+  type Operation,
+  type PointQuery,
+  type PutOperation,
+  pointQuery,
+  RAISED_REVISION_MAX,
+  type RangeQuery,
+  type TxnBranchOperation,
+  type TxnOperation,
+  validateOperation,
+} from "@holdfast/protocol/commands";
+import { emptyBytes } from "@holdfast/protocol/runtime";
+import {
+  ARRAY,
+  BIGINT,
+  BOOLEAN,
+  BYTES,
+  COUNT,
+  checkFields,
+  checkKind,
+  type Fields,
+  type FieldsByKind,
+  INTEGER,
+  oneOf,
+  TEXT,
+} from "../fields.ts";
+import { toLeaseId, toTtlSeconds } from "../lease.ts";
+import { invalidArgument } from "../request-error.ts";
+import {
+  type BytesLike,
+  type KeySelector,
+  SELECTOR,
+  toBytes,
+  toKey,
+  toKeyRange,
+} from "./key-selector.ts";
+
+/** Options of a range read. */
+export interface RangeSelection {
+  /** Maximum number of entries; 0 or absent: no limit. */
+  readonly limit?: number;
+  /** Reads at this revision. Default: the latest. */
+  readonly revision?: number;
+  /** @default "ascend" by key */
+  readonly order?: "ascend" | "descend";
+  /** @default "key" */
+  readonly sortBy?: "key" | "version" | "create" | "mod" | "value";
+  /** Returns keys without values. */
+  readonly keysOnly?: boolean;
+  /** Returns only the count. */
+  readonly countOnly?: boolean;
+  readonly minModRevision?: number;
+  readonly maxModRevision?: number;
+  readonly minCreateRevision?: number;
+  readonly maxCreateRevision?: number;
+}
+
+/** How long a key lives. Without any field it lives until it is deleted. */
+export type Lifetime = {
+  /** Attaches the key to this lease, which must exist. */
+  readonly lease?: bigint;
+  /** Keeps the key's lease or time to live. The key must exist. Excludes `lease`. */
+  readonly keepLease?: boolean;
+  /**
+   * Deletes the key this many whole seconds after this write: never earlier, and normally at most 5
+   * % plus a second later. The next put replaces the time. Excludes `lease` and `keepLease`.
+   */
+  readonly ttlSeconds?: number;
+} & (
+  | { readonly lease?: never; readonly keepLease?: false }
+  | { readonly lease?: never; readonly ttlSeconds?: never }
+  | { readonly keepLease?: false; readonly ttlSeconds?: never }
+);
+
+export type PutSettings = Lifetime & {
+  /** Returns the replaced entry. */
+  readonly previous?: boolean;
+};
+
+export interface AddSettings {
+  /**
+   * The time to live, in whole seconds, if the addition creates the key. A key that exists keeps
+   * its time.
+   */
+  readonly ttlSeconds?: number;
+}
+
+/** What a comparison can check. */
+interface Operands {
+  readonly value: BytesLike;
+  /** 0: the key does not exist. */
+  readonly version: number;
+  readonly createRevision: number;
+  readonly modRevision: number;
+  readonly lease: bigint;
+}
+
+/**
+ * A condition of a transaction on a key's value, version, revisions or lease. It needs at least one
+ * of them. With several, each must match, and each counts as one comparison towards the limit of a
+ * transaction.
+ */
+export type Comparison = {
+  /** If this selects a range, every key in it must match. */
+  readonly key: KeySelector;
+  /** @default "equal" */
+  readonly is?: CompareResult;
+} & Partial<Operands> &
+  { [Name in keyof Operands]: Pick<Operands, Name> }[keyof Operands];
+
+export type TxnRequestOperation =
+  | ({ readonly kind: "put"; readonly key: BytesLike; readonly value: BytesLike } & PutSettings)
+  | ({ readonly kind: "add"; readonly key: BytesLike; readonly amount: number } & AddSettings)
+  | { readonly kind: "delete"; readonly keys: KeySelector; readonly previous?: boolean }
+  | { readonly kind: "get"; readonly key: BytesLike }
+  | ({ readonly kind: "range"; readonly keys: KeySelector } & RangeSelection)
+  | ({ readonly kind: "txn" } & TxnRequest);
+
+/** Runs `then` if all comparisons match, otherwise `else`; atomically and at one revision. */
+export interface TxnRequest {
+  readonly compare?: readonly Comparison[];
+  readonly then?: readonly TxnRequestOperation[];
+  readonly else?: readonly TxnRequestOperation[];
+}
+
+export const SELECTION_FIELDS: Fields<RangeSelection> = {
+  limit: COUNT,
+  revision: COUNT,
+  order: oneOf("ascend", "descend"),
+  sortBy: oneOf("key", "version", "create", "mod", "value"),
+  keysOnly: BOOLEAN,
+  countOnly: BOOLEAN,
+  minModRevision: COUNT,
+  maxModRevision: COUNT,
+  minCreateRevision: COUNT,
+  maxCreateRevision: COUNT,
+};
+export const LIFETIME_FIELDS: Fields<Lifetime> = {
+  lease: BIGINT,
+  keepLease: BOOLEAN,
+  ttlSeconds: INTEGER,
+};
+export const PUT_SETTINGS_FIELDS: Fields<PutSettings> = { ...LIFETIME_FIELDS, previous: BOOLEAN };
+export const ADD_SETTINGS_FIELDS: Fields<AddSettings> = { ttlSeconds: INTEGER };
+const OPERAND_FIELDS: Fields<Operands> = {
+  value: BYTES,
+  version: INTEGER,
+  createRevision: INTEGER,
+  modRevision: INTEGER,
+  lease: BIGINT,
+};
+const OPERANDS = Object.keys(OPERAND_FIELDS) as readonly (keyof Operands)[];
+const COMPARISON_FIELDS: Fields<Comparison> = {
+  key: SELECTOR,
+  is: oneOf("equal", "not-equal", "greater", "less"),
+  ...OPERAND_FIELDS,
+};
+const TXN_FIELDS: Fields<TxnRequest> = { compare: ARRAY, then: ARRAY, else: ARRAY };
+const OPERATION_FIELDS: FieldsByKind<TxnRequestOperation> = {
+  put: { kind: TEXT, key: BYTES, value: BYTES, ...PUT_SETTINGS_FIELDS },
+  add: { kind: TEXT, key: BYTES, amount: INTEGER, ...ADD_SETTINGS_FIELDS },
+  delete: { kind: TEXT, keys: SELECTOR, previous: BOOLEAN },
+  get: { kind: TEXT, key: BYTES },
+  range: { kind: TEXT, keys: SELECTOR, ...SELECTION_FIELDS },
+  txn: { kind: TEXT, ...TXN_FIELDS },
+};
+
+/** Nodes can configure these limits, so the client does not check them. */
+const NODE_DECIDES = {
+  txnOperationsMax: Number.MAX_SAFE_INTEGER,
+  batchOperationsMax: Number.MAX_SAFE_INTEGER,
+  requestBytesMax: Number.MAX_SAFE_INTEGER,
+} as const;
+/** Maximum nesting of transactions. */
+const TXN_DEPTH_MAX = 8;
+
+/** @throws RequestError `INVALID_ARGUMENT` */
+export function toPut(key: BytesLike, value: BytesLike, settings: PutSettings): PutOperation {
+  if (settings.keepLease === true && settings.lease !== undefined)
+    throw invalidArgument("a put cannot have both `lease` and `keepLease`");
+  const put: PutOperation = {
+    kind: "put",
+    key: toKey(key),
+    value: toBytes(value),
+    lease: toLeaseId(settings.lease ?? 0n),
+    prevKv: settings.previous ?? false,
+    ignoreValue: false,
+    ignoreLease: settings.keepLease ?? false,
+  };
+  if (settings.ttlSeconds === undefined) return put;
+  if (put.ignoreLease || settings.lease !== undefined)
+    throw invalidArgument("a put with `ttlSeconds` cannot have `lease` or `keepLease`");
+  return { ...put, ttlSeconds: toTtlSeconds(settings.ttlSeconds) };
+}
+
+/** @throws RequestError `INVALID_ARGUMENT` */
+export function toAdd(key: BytesLike, amount: number, settings: AddSettings): PutOperation {
+  if (!Number.isSafeInteger(amount))
+    throw invalidArgument(
+      "the amount to add must be a whole number within ±(2^53 - 1), of the type number",
+    );
+  // The format has no -0.
+  return { ...toPut(key, "", settings), amount: amount + 0 };
+}
+
+/** @throws RequestError `INVALID_ARGUMENT` */
+export function toDelete(keys: KeySelector, previous: boolean): DeleteRangeOperation {
+  return { kind: "delete-range", ...toKeyRange(keys), prevKv: previous };
+}
+
+/** @throws RequestError `INVALID_ARGUMENT` */
+export function toRaiseRevision(revision: number): Operation {
+  if (Number.isInteger(revision) && revision >= 0 && revision <= RAISED_REVISION_MAX) {
+    return { kind: "raise-revision", revision };
+  }
+  throw invalidArgument(
+    `the revision must be a whole number from 0 to ${RAISED_REVISION_MAX}, got ${revision}`,
+  );
+}
+
+/** @throws RequestError `INVALID_ARGUMENT` */
+export function toCompact(revision: number): CompactOperation {
+  if (Number.isSafeInteger(revision) && revision >= 0) return { kind: "compact", revision };
+  throw invalidArgument(`a revision is a whole number of at least 0, got ${revision}`);
+}
+
+/** @throws RequestError `INVALID_ARGUMENT` */
+export function toPointQuery(key: BytesLike): PointQuery | RangeQuery {
+  // An ASCII text has the same code units as its bytes, so it needs no conversion.
+  return typeof key === "string" && isAscii(key) ? key : pointQuery(toKey(key));
+}
+
+function isAscii(text: string): boolean {
+  for (let at = 0; at < text.length; at++) if (text.charCodeAt(at) > 0x7f) return false;
+  return text !== "";
+}
+
+/** @throws RequestError `INVALID_ARGUMENT` */
+export function toQuery(keys: KeySelector, selection: RangeSelection): RangeQuery {
+  const { order, sortBy } = selection;
+  const isSorted = order !== undefined || sortBy !== undefined;
+  return {
+    ...pointQuery(emptyBytes()),
+    ...toKeyRange(keys),
+    limit: selection.limit ?? 0,
+    revision: selection.revision ?? 0,
+    minModRevision: selection.minModRevision ?? 0,
+    maxModRevision: selection.maxModRevision ?? 0,
+    minCreateRevision: selection.minCreateRevision ?? 0,
+    maxCreateRevision: selection.maxCreateRevision ?? 0,
+    sortOrder: isSorted ? (order ?? "ascend") : "none",
+    sortTarget: sortBy ?? "key",
+    keysOnly: selection.keysOnly ?? false,
+    countOnly: selection.countOnly ?? false,
+  };
+}
+
+/**
+ * Returns a read without a result. It makes its transaction fail with `COMPACTED` if the store no
+ * longer has `revision`, as after a recovery (decision 83). The user must be allowed to read `key`.
+ */
+export function revisionCheck(key: Uint8Array, revision: number): TxnBranchOperation {
+  const query = { ...pointQuery(key), revision, countOnly: true, skipsCount: true };
+  return { kind: "range", query };
+}
+
+/** @throws RequestError `INVALID_ARGUMENT`, also if a branch changes one key twice. */
+export function toTxn(request: TxnRequest): TxnOperation {
+  checkFields("a transaction", request, TXN_FIELDS);
+  const txn = toNestedTxn(request, 1);
+  const refusal = validateOperation(txn, NODE_DECIDES);
+  if (refusal !== undefined) throw invalidArgument(refusal.message);
+  return txn;
+}
+
+function toNestedTxn(request: TxnRequest, depth: number): TxnOperation {
+  if (depth > TXN_DEPTH_MAX)
+    throw invalidArgument(`transactions nest at most ${TXN_DEPTH_MAX} deep`);
+  return {
+    kind: "txn",
+    compares: (request.compare ?? []).flatMap(toCompares),
+    success: Array.from(request.then ?? [], (operation) => toBranchOperation(operation, depth)),
+    failure: Array.from(request.else ?? [], (operation) => toBranchOperation(operation, depth)),
+  };
+}
+
+function toBranchOperation(operation: TxnRequestOperation, depth: number): TxnBranchOperation {
+  checkKind("an operation of a transaction", operation, OPERATION_FIELDS);
+  switch (operation.kind) {
+    case "put":
+      return toPut(operation.key, operation.value, operation);
+    case "add":
+      return toAdd(operation.key, operation.amount, operation);
+    case "delete":
+      return toDelete(operation.keys, operation.previous ?? false);
+    case "get":
+      return { kind: "range", query: pointQuery(toKey(operation.key)) };
+    case "range":
+      return { kind: "range", query: toQuery(operation.keys, operation) };
+    case "txn":
+      return toNestedTxn(operation, depth + 1);
+  }
+}
+
+function toCompares(comparison: Comparison): readonly Compare[] {
+  checkFields("a comparison", comparison, COMPARISON_FIELDS);
+  // Without this, `modRevision: entry?.modRevision` would drop the condition for a missing key.
+  const unset = OPERANDS.find((name) => name in comparison && comparison[name] === undefined);
+  if (unset !== undefined)
+    throw invalidArgument(
+      `${unset} in a comparison is undefined; \`version: 0\` matches a missing key`,
+    );
+  const {
+    key,
+    is: result = "equal",
+    value,
+    version,
+    createRevision,
+    modRevision,
+    lease,
+  } = comparison;
+  const range = toKeyRange(key);
+  const compares: Compare[] = [];
+  const add = (target: Exclude<Compare["target"], "value">, operand: bigint): void => {
+    compares.push({ target, operand, result, ...range });
+  };
+  if (value !== undefined)
+    compares.push({ target: "value", operand: toBytes(value), result, ...range });
+  if (version !== undefined) add("version", BigInt(version));
+  if (createRevision !== undefined) add("create", BigInt(createRevision));
+  if (modRevision !== undefined) add("mod", BigInt(modRevision));
+  if (lease !== undefined) add("lease", toLeaseId(lease));
+  if (compares.length > 0) return compares;
+  throw invalidArgument(`a comparison needs at least one of ${OPERANDS.join(", ")}`);
+}

@@ -1,0 +1,99 @@
+import { type ByteString, toByteString } from "@holdfast/protocol/runtime";
+import { CALL_FIELDS, type CallOptions, type ListOptions } from "../call-options.ts";
+import { BOOLEAN, checkFields, type Fields, POSITIVE, rule } from "../fields.ts";
+import { invalidArgument } from "../request-error.ts";
+import type { Entry } from "./entry.ts";
+import {
+  contains,
+  divide,
+  type KeySelector,
+  type KeySpan,
+  rangeOf,
+  selectorOf,
+  spanOf,
+  toKeyRange,
+} from "./key-selector.ts";
+
+export interface PageOptions extends CallOptions {
+  /**
+   * The number of entries, from 1 to 10,000.
+   *
+   * @default 100
+   */
+  readonly limit?: number;
+  /** That of the page before. With `undefined`, `null` or `""`: the first page. */
+  readonly cursor?: string | null | undefined;
+  /**
+   * Begins with the highest key.
+   *
+   * @default false
+   */
+  readonly reverse?: boolean;
+}
+
+export interface Page<Item> {
+  readonly entries: readonly Item[];
+  /** Leads to the next page; `undefined` on the last one. It needs no escaping in a URL. */
+  readonly cursor: string | undefined;
+}
+
+const PAGE_ENTRIES = 100;
+const PAGE_ENTRIES_MAX = 10_000;
+
+const PAGE_FIELDS: Fields<PageOptions> = {
+  limit: rule(
+    `a whole number from 1 to ${PAGE_ENTRIES_MAX}`,
+    (value) => POSITIVE.accepts(value) && (value as number) <= PAGE_ENTRIES_MAX,
+  ),
+  cursor: rule("text", (value) => value === null || typeof value === "string"),
+  reverse: BOOLEAN,
+  ...CALL_FIELDS,
+};
+
+/** @param itemOf returns `undefined` for a key that does not count */
+export async function readPage<Item>(
+  store: { list(keys: KeySelector, options: ListOptions): AsyncIterable<Entry> },
+  keys: KeySelector,
+  options: PageOptions,
+  itemOf: (entry: Entry) => Item | Promise<Item | undefined>,
+): Promise<Page<Item>> {
+  checkFields("the options of page", options, PAGE_FIELDS);
+  const { limit = PAGE_ENTRIES, cursor, reverse = false, ...call } = options;
+  const span = spanOf(toKeyRange(keys));
+  const entries: Item[] = [];
+  let last = cursor ? keyIn(span, cursor) : undefined;
+  let isComplete = false;
+  while (!isComplete) {
+    const rest = last === undefined ? span : divide(span, last, reverse).rest;
+    if (rest.from >= rest.to) break;
+    // One more key shows whether another page follows.
+    let left = limit + 1;
+    for await (const entry of store.list(selectorOf(rangeOf(rest)), {
+      ...call,
+      reverse,
+      limit: left,
+    })) {
+      if (entries.length === limit) return { entries, cursor: cursorOf(last as ByteString) };
+      last = toByteString(entry.keyBytes);
+      left--;
+      entries.push(...[await itemOf(entry)].filter((item) => item !== undefined));
+    }
+    isComplete = left > 0;
+  }
+  return { entries, cursor: undefined };
+}
+
+/** A cursor is a key in base64url. It names no revision, so it outlives compactions. */
+function cursorOf(key: ByteString): string {
+  return btoa(key).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+}
+
+function keyIn(span: KeySpan, cursor: string): ByteString {
+  if (/^[\w-]+$/.test(cursor) && cursor.length % 4 !== 1) {
+    const key = atob(cursor.replaceAll("-", "+").replaceAll("_", "/"));
+    if (contains(span, key)) return key;
+  }
+  throw invalidArgument(
+    "the cursor is not from a page of these keys; begin again without a cursor",
+  );
+}

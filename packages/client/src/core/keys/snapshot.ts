@@ -1,0 +1,114 @@
+import {
+  type KeyValue,
+  pointQuery,
+  type RangeQuery,
+  type RangeResult,
+} from "@holdfast/protocol/commands";
+import { type Revision, toByteString } from "@holdfast/protocol/runtime";
+import type { CallOptions, ListOptions } from "../call-options.ts";
+import { hasCode, RequestError, refused } from "../request-error.ts";
+import { same } from "../session/call.ts";
+import { divide, type KeySpan, rangeOf } from "./key-selector.ts";
+import type { PrefixedKeys } from "./prefixed-keys.ts";
+
+/**
+ * Keys of the first page. With the default limits, this many of the largest values fit into one
+ * response.
+ */
+export const FIRST_PAGE_KEYS = 32;
+const PAGE_KEYS_MAX = 2000;
+/** The size that a page should have, judged by the page before it. */
+const PAGE_BYTES: number = 1024 * 1024;
+
+/** Reads that all see one revision of one cluster. */
+export class Snapshot {
+  readonly #keys: PrefixedKeys;
+  readonly #options: () => CallOptions;
+  #clusterChange: RequestError | undefined;
+  #revision: Revision;
+  #compaction: RequestError | undefined;
+
+  /**
+   * @param options returns the options of the next read
+   * @param revision 0: that of the first response
+   */
+  constructor(keys: PrefixedKeys, options: () => CallOptions, revision: Revision = 0) {
+    this.#keys = keys;
+    this.#options = options;
+    this.#revision = revision;
+    this.#clusterChange = keys.connection.lastClusterChange;
+  }
+
+  get revision(): Revision {
+    return this.#revision;
+  }
+
+  /** Why the revision is gone: `COMPACTED` or `CLUSTER_CHANGED`. */
+  get loss(): RequestError | undefined {
+    if (this.#revision === 0) return undefined;
+    const { lastClusterChange } = this.#keys.connection;
+    return lastClusterChange === this.#clusterChange ? this.#compaction : lastClusterChange;
+  }
+
+  async read(query: RangeQuery): Promise<RangeResult> {
+    const revision = this.#revision;
+    const range = await this.#keys
+      .read({ ...query, revision }, this.#options(), same)
+      .catch((failure: unknown) => {
+        if (hasCode(failure, "COMPACTED")) this.#compaction = compactedError(revision, failure);
+        throw this.loss ?? failure;
+      });
+    if (this.loss !== undefined) throw this.loss;
+    this.#revision ||= range.revision;
+    this.#clusterChange = this.#keys.connection.lastClusterChange;
+    // A concurrent read may have chosen another revision meanwhile.
+    return revision > 0 || range.revision === this.#revision ? range : this.read(query);
+  }
+
+  async *pages(
+    span: KeySpan,
+    { reverse = false, limit = 0, keysOnly = false }: ListOptions,
+  ): AsyncGenerator<readonly KeyValue[], void> {
+    const settings = {
+      sortOrder: reverse ? "descend" : "none",
+      keysOnly,
+      skipsCount: true,
+    } as const;
+    let left = limit || Number.POSITIVE_INFINITY;
+    let pageKeys = FIRST_PAGE_KEYS;
+    let rest = span;
+    while (left > 0) {
+      const { key, rangeEnd } = rangeOf(rest);
+      const query = { ...pointQuery(key), rangeEnd, ...settings };
+      const { kvs, more } = await this.#page(query, Math.min(left, pageKeys));
+      const last = kvs.at(-1);
+      if (last === undefined) return;
+      // Before the `yield`, because the caller may change the bytes.
+      rest = divide(rest, toByteString(last.key), reverse).rest;
+      yield kvs;
+      if (!more) return;
+      left -= kvs.length;
+      pageKeys = keysAfterPage(kvs);
+    }
+  }
+
+  async #page(query: RangeQuery, limit: number): Promise<RangeResult> {
+    try {
+      return await this.read({ ...query, limit });
+    } catch (failure) {
+      if (limit === 1 || !hasCode(failure, "ANSWER_TOO_LARGE")) throw failure;
+      return this.#page(query, Math.ceil(limit / FIRST_PAGE_KEYS));
+    }
+  }
+}
+
+/** The number of keys for the page after this one, which must not be empty. */
+export function keysAfterPage(kvs: readonly KeyValue[]): number {
+  const bytes = kvs.reduce((sum, kv) => sum + kv.key.length + kv.value.length, 0);
+  return Math.min(PAGE_KEYS_MAX, Math.ceil((PAGE_BYTES * kvs.length) / bytes));
+}
+
+function compactedError(revision: Revision, cause: unknown): RequestError {
+  const message = `the cluster compacted revision ${revision} before all keys were read; start again, or let the cluster keep more history`;
+  return new RequestError({ ...refused("COMPACTED", message), cause });
+}

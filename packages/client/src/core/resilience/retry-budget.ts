@@ -1,0 +1,67 @@
+import { backoffMs, below, type Clock, type Millis, type Random } from "@holdfast/protocol/runtime";
+import type { ClientLimits } from "../client-limits.ts";
+
+/**
+ * In a long outage a client makes one retry in the time in which it normally gets this many
+ * replies.
+ */
+const REPLIES_PER_RETRY = 5;
+
+/** The longest pause between two retries, in ms. */
+const PAUSE_MS_MAX = 5000;
+
+/**
+ * Limits the retries of a client to a share of its normal load. Otherwise many clients that each
+ * send little would overload the nodes after a long outage: all would retry within one pause, which
+ * is shorter than their usual time between requests.
+ *
+ * The limit applies after `outageMs`, so that it delays no client during an election.
+ */
+export class RetryBudget {
+  readonly #clock: Clock;
+  readonly #random: Random;
+  readonly #limits: Pick<ClientLimits, "backoffMs" | "outageMs">;
+  /** The times of the latest replies, oldest first. */
+  readonly #repliesAt: Millis[] = [];
+  #failingSince: Millis | undefined;
+
+  constructor(clock: Clock, random: Random, limits: Pick<ClientLimits, "backoffMs" | "outageMs">) {
+    this.#clock = clock;
+    this.#random = random;
+    this.#limits = limits;
+  }
+
+  /** Call this when a node has served a request. */
+  succeeded(): void {
+    this.#failingSince = undefined;
+    this.#repliesAt.push(this.#clock.now());
+    if (this.#repliesAt.length > REPLIES_PER_RETRY + 1) this.#repliesAt.shift();
+  }
+
+  /** Returns the pause before retry `round`, counted from 1. */
+  pauseMs(round: number): Millis {
+    const now = this.#clock.now();
+    this.#failingSince ??= now;
+    const pauseMs = jitteredBackoffMs(this.#limits, this.#random, round);
+    const [first, last] = [this.#repliesAt[0], this.#repliesAt[REPLIES_PER_RETRY]];
+    const isLong = now - this.#failingSince >= this.#limits.outageMs;
+    if (!isLong || first === undefined || last === undefined) return pauseMs;
+    return Math.max(pauseMs, jittered(Math.min(PAUSE_MS_MAX, last - first), this.#random));
+  }
+}
+
+/**
+ * The pause before retry `round`, counted from 1, in ms. It doubles up to a maximum; half of it is
+ * random.
+ */
+export function jitteredBackoffMs(
+  { backoffMs: { min, max } }: Pick<ClientLimits, "backoffMs">,
+  random: Random,
+  round: number,
+): number {
+  return jittered(backoffMs(round - 1, min, max), random);
+}
+
+function jittered(fullMs: Millis, random: Random): Millis {
+  return fullMs / 2 + below(random, Math.max(1, Math.ceil(fullMs / 2)));
+}

@@ -1,0 +1,249 @@
+import {
+  claimId,
+  type Operation,
+  type OperationResult,
+  type PointQuery,
+  type RangeQuery,
+} from "@holdfast/protocol/commands";
+import { type Priority, randomWireId } from "@holdfast/protocol/runtime";
+import type { CallOptions, ReadOptions } from "../call-options.ts";
+import { localClaimId } from "../claims/claim-key.ts";
+import type { HolderContext } from "../claims/fence.ts";
+import type { ClientLimits } from "../client-limits.ts";
+import type { StatusSource } from "../cluster/cluster-status.ts";
+import type { KeyPrefix } from "../keys/key-prefix.ts";
+import type { KeySelector } from "../keys/key-selector.ts";
+import { resultError } from "../keys/operation-answer.ts";
+import {
+  LEASE_TTL_SECONDS,
+  Lease,
+  type LeaseOptions,
+  toLeaseId,
+  toRevoke,
+  toTtlSeconds,
+} from "../lease.ts";
+import type { RequestError } from "../request-error.ts";
+import { closedError, invalidArgument } from "../request-error.ts";
+import type { BackoffPorts } from "../resilience/backoff.ts";
+import { ReadBalancer } from "../resilience/read-balancer.ts";
+import { RetryTurns } from "../transactions/retry-turns.ts";
+import type { ChangeSink } from "../watch/watch.ts";
+import { Watch, type WatchOptions, type WatchPorts } from "../watch/watch.ts";
+import { AddressBook } from "./address-book.ts";
+import { type CallTerms, same } from "./call.ts";
+import type { ReadAnswer } from "./read-queue.ts";
+import type { SessionClient } from "./session-client.ts";
+
+/** The span of one call. */
+export interface CallSpan {
+  /** See {@link CallTerms.traceParent}. */
+  readonly traceParent: string;
+  /** Ends the span when the call has ended. Returns the same promise. */
+  endWith<Result>(call: Promise<Result>): Promise<Result>;
+}
+
+export interface HoldfastOptions {
+  /** Whether this process runs the only member of the store. */
+  readonly isLocal?: boolean | undefined;
+  /** The default timeout of calls, in ms. */
+  readonly timeoutMs: number;
+  /**
+   * The default priority of calls.
+   *
+   * @default "normal"
+   */
+  readonly priority?: Priority | undefined;
+  /** The client's zone. Serializable reads then use the nodes in this zone, if there are any. */
+  readonly zone?: string | undefined;
+  /** Without it the client can neither watch nor wait for a lock or an election. */
+  readonly watching?: { readonly ports: WatchPorts; readonly limits: ClientLimits } | undefined;
+  /**
+   * Begins the span of a call; returns `undefined` if the caller belongs to no sampled trace.
+   *
+   * @default no call has a span
+   */
+  readonly startSpan?: ((operation: string) => CallSpan | undefined) | undefined;
+  /** Without it, a lock inside itself is detected only on the `store` of the function. */
+  readonly holders?: HolderContext | undefined;
+}
+
+export const NO_OPTIONS: Readonly<Record<never, never>> = Object.freeze({});
+
+/**
+ * What a client and all its namespaces share: the session, and everything that must end with it.
+ */
+export class Connection {
+  readonly ports: BackoffPorts;
+  readonly reads: ReadBalancer;
+  readonly turns: RetryTurns;
+  readonly holders: HolderContext | undefined;
+  readonly mirrors: Set<{ close(): void }> = new Set();
+  /**
+   * The error of the latest move to another cluster. Revisions from before it mean nothing after
+   * it.
+   */
+  lastClusterChange: RequestError | undefined;
+  readonly #session: SessionClient;
+  readonly #nodes: StatusSource;
+  readonly #isLocal: boolean;
+  readonly timeoutMs: number;
+  readonly #priority: Priority;
+  /** The terms of calls without options. */
+  readonly #defaultTerms: CallTerms;
+  readonly #watching: HoldfastOptions["watching"];
+  readonly #startSpan: HoldfastOptions["startSpan"];
+  readonly #watches = new Set<Watch>();
+  /** With what {@link close} does to each. */
+  readonly #leases = new Map<Lease, "abandon" | "revoke">();
+  #isClosed = false;
+
+  constructor(session: SessionClient, nodes: StatusSource, options: HoldfastOptions) {
+    this.#nodes = nodes;
+    this.holders = options.holders;
+    this.#isLocal = options.isLocal ?? false;
+    this.#session = session;
+    this.turns = new RetryTurns(session.ports.clock);
+    this.timeoutMs = options.timeoutMs;
+    this.#priority = options.priority ?? "normal";
+    this.#defaultTerms = this.#terms({});
+    this.#watching = options.watching;
+    this.#startSpan = options.startSpan;
+    this.ports = session.ports;
+    this.reads = new ReadBalancer(session, options.zone ?? "");
+    session.onClusterChanged = (error) => {
+      this.lastClusterChange = error;
+      this.reads.reset();
+      for (const watch of [...this.#watches]) watch.fail(error);
+      for (const lease of [...this.#leases.keys()]) lease.abandon(error.message);
+    };
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  /** Each keyspace has its own. */
+  get clusterId(): number {
+    return this.#session.cluster.id;
+  }
+
+  /** Returns `undefined` if the lease has ended, or if the client is changing its node. */
+  async leaseSeconds(id: bigint): Promise<number | undefined> {
+    const { address, limits } = this.#session;
+    if (this.#nodes.leaseSeconds === undefined)
+      throw invalidArgument("this client has no transport for the time of leases");
+    return address === undefined
+      ? undefined
+      : this.#nodes.leaseSeconds(address, id, limits.stallMs);
+  }
+
+  write<Result>(
+    operation: Operation,
+    options: CallOptions,
+    toResult: (result: OperationResult) => Result,
+  ): Promise<Result> {
+    const terms = this.#terms(options);
+    const span = this.#startSpan?.(operation.kind);
+    if (span === undefined) return this.#session.write(operation, terms, toResult);
+    const { traceParent } = span;
+    return span.endWith(this.#session.write(operation, { ...terms, traceParent }, toResult));
+  }
+
+  read<Result>(
+    query: PointQuery | RangeQuery,
+    options: ReadOptions,
+    toResult: (answer: ReadAnswer) => Result,
+  ): Promise<Result> {
+    const reads = options.serializable === true ? this.reads : this.#session;
+    const terms = this.#terms(options);
+    const span = this.#startSpan?.("range");
+    if (span === undefined) return reads.read(query, terms, toResult);
+    const { traceParent } = span;
+    return span.endWith(reads.read(query, { ...terms, traceParent }, toResult));
+  }
+
+  watch(
+    keys: KeySelector,
+    options: WatchOptions,
+    prefix: KeyPrefix | undefined,
+    sink?: ChangeSink,
+  ): Watch {
+    if (this.#watching === undefined)
+      throw invalidArgument("this client has no transport for watches");
+    if (this.#isClosed) throw closedError("not-applied");
+    this.#session.wake();
+    const { ports, limits } = this.#watching;
+    const addresses = new AddressBook(this.#session.addresses, {
+      max: limits.addressesMax,
+      start: ports.random.uint32(),
+    });
+    const transport = prefix?.watches(ports.transport) ?? ports.transport;
+    const watch = new Watch({ ...ports, transport, warn: this.ports.warn }, keys, {
+      options,
+      addresses,
+      limits,
+      sink,
+      knownAddresses: () => this.#session.addresses,
+      preferredAddresses: () => this.#session.replicaAddresses,
+      acceptsCluster: (address, id) => this.#session.cluster.check(address, id) === undefined,
+      revisionNow: (key, signal) => this.#session.revisionNow(prefix?.key(key) ?? key, signal),
+      closed: (ended) => void this.#watches.delete(ended),
+    });
+    this.#watches.add(watch);
+    return watch;
+  }
+
+  async grant(options: LeaseOptions, atClose: "abandon" | "revoke"): Promise<Lease> {
+    const { clock, random } = this.ports;
+    const newClaimId = this.#isLocal ? localClaimId : claimId;
+    const ttlSeconds = toTtlSeconds(options.ttlSeconds ?? LEASE_TTL_SECONDS);
+    const id = toLeaseId(
+      options.id ?? (atClose === "revoke" ? newClaimId(random) : BigInt(randomWireId(random))),
+    );
+    const requestedAt = clock.now();
+    const { signal } = options;
+    const terms = signal === undefined ? {} : { signal };
+    const granted = await this.write({ kind: "lease-grant", id, ttlSeconds }, terms, same);
+    if (granted.kind !== "lease-grant") throw resultError(granted, "lease-grant");
+    // The client was closed while the reply was on its way: nobody would stop the renewals.
+    if (this.#isClosed) throw closedError("applied");
+    const session = this.#session;
+    const lease: Lease = new Lease(
+      { id, ttlSeconds, requestedAt },
+      {
+        clock,
+        // Renewals continue after the trace in which the lease was granted, so they have no spans.
+        write: (operation, timeoutMs) =>
+          session.write(operation, this.#terms({ timeoutMs, priority: "critical" }), same),
+        closed: (ended) => void this.#leases.delete(ended),
+      },
+    );
+    this.#leases.set(lease, atClose);
+    return lease;
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    const claims = [...this.#leases].filter(([, atClose]) => atClose === "revoke");
+    // The session sends at the end of the event-loop iteration, so the `lost` signals fire first.
+    const closed = this.#session.close(claims.map(([{ id }]) => toRevoke(id)));
+    for (const mirror of [...this.mirrors]) mirror.close();
+    for (const watch of [...this.#watches]) watch.close();
+    for (const lease of [...this.#leases.keys()]) lease.abandon("the client was closed");
+    this.#watching?.ports.transport.close();
+    this.reads.close();
+    this.#nodes.close?.();
+    await closed;
+  }
+
+  #terms(options: CallOptions): CallTerms {
+    if (options === NO_OPTIONS) return this.#defaultTerms;
+    const { signal, timeoutMs, priority = this.#priority } = options;
+    return {
+      signal,
+      timeoutMs: timeoutMs ?? this.timeoutMs,
+      needsQuorum: timeoutMs === undefined,
+      priority,
+    };
+  }
+}

@@ -1,0 +1,528 @@
+import {
+  decodeRangeResults,
+  decodeResults,
+  isReadRefusal,
+  type OperationResult,
+} from "@holdfast/protocol/commands";
+import { emptyBytes, type Revision, randomBytes } from "@holdfast/protocol/runtime";
+import type { ClientLimits } from "../client-limits.ts";
+import { failureError } from "../keys/operation-answer.ts";
+import {
+  detailsOf,
+  malformedAnswerError,
+  RequestError,
+  type RequestErrorDetails,
+  readRefusedError,
+  sessionExpiredError,
+  withKnownCode,
+  withRemedy,
+} from "../request-error.ts";
+import type { RetryBudget } from "../resilience/retry-budget.ts";
+import { RetryTimer } from "../resilience/retry-timer.ts";
+import { StallDetector } from "../resilience/stall-detector.ts";
+import { highestPriority, latestDeadline } from "./call.ts";
+import type { ReadCall, ReadGroup, ReadQueue } from "./read-queue.ts";
+import type { SessionLink, SessionPorts } from "./session-link.ts";
+import type {
+  FailureReply,
+  ReadResultsReply,
+  ResultsReply,
+  SessionReply,
+  StartedReply,
+} from "./session-transport.ts";
+import type { WriteBatch, WriteCall, WriteWindow } from "./write-window.ts";
+
+export const SESSION_ID_BYTES = 16;
+
+interface DispatcherParts {
+  readonly budget: RetryBudget;
+  readonly link: SessionLink;
+  readonly writes: WriteWindow;
+  readonly reads: ReadQueue;
+  /** Called when a node has answered a request that needs a quorum. */
+  quorumAnswered(): void;
+}
+
+/**
+ * The minimum timeout of the request that opens a session, in ms. Later writes may need the session
+ * too.
+ */
+const OPENING_MS_MIN = 1000;
+
+/** The codes of refusals that only concern the node that sent them. */
+const ONLY_THIS_NODE: ReadonlySet<string> = new Set(["NO_LEADER", "STOPPED", "WRONG_CLUSTER"]);
+
+/** The client sends this many reads immediately, not at the end of the event-loop iteration. */
+const READS_AT_ONCE = 512;
+
+/**
+ * The spans that one batch or group of queries names for the node. Further calls have only the span
+ * of the client.
+ */
+const TRACES_MAX = 64;
+const NO_TRACES: readonly string[] = [];
+const NO_CALLS: readonly (WriteCall | ReadCall)[] = [];
+
+/**
+ * Sends the queued calls, repeats what was lost or refused, and settles the calls with the replies.
+ *
+ * 1. A batch that may have been applied is repeated only as the same bytes, so that the cluster
+ *    recognises the copy.
+ * 2. After `SESSION_EXPIRED` nothing of that session is repeated (decision 29).
+ */
+export class RequestDispatcher {
+  readonly #ports: SessionPorts;
+  readonly #limits: ClientLimits;
+  readonly #link: SessionLink;
+  readonly #writes: WriteWindow;
+  readonly #reads: ReadQueue;
+  readonly #quorumAnswered: () => void;
+  readonly #stall: StallDetector;
+  readonly #retry: RetryTimer;
+  #lastRefusal: RequestError | undefined;
+  #latestRevision: Revision = 0;
+  /** When the cluster last applied a batch of this session. */
+  #sessionUsedAt = 0;
+  #isSendScheduled = false;
+  #isStopped = false;
+
+  constructor(ports: SessionPorts, limits: ClientLimits, parts: DispatcherParts) {
+    this.#ports = ports;
+    this.#limits = limits;
+    this.#link = parts.link;
+    this.#writes = parts.writes;
+    this.#reads = parts.reads;
+    this.#quorumAnswered = () => parts.quorumAnswered();
+    this.#stall = new StallDetector(ports.clock, limits.stallMs, {
+      awaitsReply: () => this.awaitsReply,
+      writeBytes: () => this.#writes.inFlightBytes,
+      firstDeadline: () => this.#firstDeadline(),
+      nodeCount: () => this.#link.addresses.length,
+      stalled: (ms) => this.#link.stalled(ms),
+    });
+    this.#retry = new RetryTimer(ports.clock, parts.budget, () => {
+      this.#resend();
+      if (this.#link.isReady) this.#sendQueued();
+    });
+  }
+
+  /**
+   * Why a node last refused a request that the client repeats; `undefined` once a node has sent
+   * results.
+   */
+  get lastRefusal(): RequestError | undefined {
+    return this.#lastRefusal;
+  }
+
+  /** The latest revision in any result. */
+  get latestRevision(): Revision {
+    return this.#latestRevision;
+  }
+
+  /** Whether a request was sent and the node has not replied. */
+  get awaitsReply(): boolean {
+    for (const batch of this.#writes.batches()) if (batch.awaitsReply) return true;
+    for (const group of this.#reads.groups()) if (group.awaitsReply) return true;
+    return false;
+  }
+
+  /**
+   * Sends at the end of this event-loop iteration, so that its calls share one message. Many reads
+   * are sent earlier, so that the node answers them while the application makes further calls.
+   */
+  scheduleSend(): void {
+    if (!this.#link.isReady) return;
+    if (this.#reads.waitingCount >= READS_AT_ONCE) {
+      const group = this.#reads.take("linearizable");
+      if (group !== undefined) this.#sendFrame(undefined, group);
+    }
+    if (this.#isSendScheduled) return;
+    this.#isSendScheduled = true;
+    this.#ports.eventLoop.defer(() => {
+      this.#isSendScheduled = false;
+      this.#send();
+    });
+  }
+
+  /** Call this when a node has accepted the stream. */
+  started(reply: StartedReply): void {
+    this.#adoptLimits(reply);
+    this.#resend();
+    this.#send();
+  }
+
+  /** Call this when the stream is lost, and with it the requests without a reply. */
+  disconnected(): void {
+    this.#stall.stop();
+    this.#retry.stop();
+    for (const batch of this.#writes.batches()) {
+      batch.isUncertain ||= batch.awaitsReply;
+      batch.awaitsReply = false;
+    }
+    for (const group of this.#reads.groups()) group.awaitsReply = false;
+    this.#writes.dropIdleOpening();
+  }
+
+  received(reply: SessionReply): void {
+    if (reply.kind === "started") return this.#adoptLimits(reply);
+    this.#stall.received();
+    switch (reply.kind) {
+      case "results":
+        this.#settleWrites(reply);
+        break;
+      case "read-results":
+        this.#settleReads(reply);
+        break;
+      case "failure":
+        this.#refused(reply);
+        break;
+    }
+  }
+
+  /** Starts a new session in another cluster. The caller has ended all writes. */
+  clusterChanged(): void {
+    this.#latestRevision = 0;
+    this.#lastRefusal = undefined;
+    this.#sessionExpired();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#stall.stop();
+    this.#retry.stop();
+  }
+
+  #firstDeadline(): number {
+    let first = Number.POSITIVE_INFINITY;
+    for (const { calls } of [...this.#writes.batches(), ...this.#reads.groups()]) {
+      for (const { settled, deadline } of calls) if (!settled) first = Math.min(first, deadline);
+    }
+    return first;
+  }
+
+  #adoptLimits(reply: StartedReply): void {
+    this.#writes.allow(reply);
+    this.#reads.inFlightMax = reply.inFlightMax || Number.POSITIVE_INFINITY;
+  }
+
+  #send(): void {
+    if (this.#isStopped || !this.#link.isReady) return;
+    if (this.#needsNewSession()) this.#renewSession();
+    else this.#sendQueued();
+  }
+
+  #sendQueued(): void {
+    for (;;) {
+      const batch = this.#writes.take();
+      const group = this.#reads.take("linearizable");
+      if (batch === undefined && group === undefined) break;
+      if (batch === undefined || group === undefined || this.#fitInOneFrame(batch, group)) {
+        this.#sendFrame(batch, group);
+        continue;
+      }
+      this.#sendFrame(batch, undefined);
+      this.#sendFrame(undefined, group);
+    }
+    for (;;) {
+      const group = this.#reads.take("serializable");
+      if (group === undefined) break;
+      this.#sendFrame(undefined, group);
+    }
+  }
+
+  #fitInOneFrame({ bytes: commands }: WriteBatch, { bytes: queries }: ReadGroup): boolean {
+    return commands.length + queries.length <= this.#limits.batchBytesMax;
+  }
+
+  /** Repeats the requests in flight that no node is working on. */
+  #resend(): void {
+    if (!this.#link.isReady) return;
+    for (const batch of this.#writes.batches()) {
+      if (!batch.awaitsReply) this.#sendFrame(batch, undefined);
+    }
+    for (const group of this.#reads.groups()) {
+      if (!group.awaitsReply) this.#sendFrame(undefined, group);
+    }
+  }
+
+  #sendFrame(batch: WriteBatch | undefined, group: ReadGroup | undefined): void {
+    const calls = callsOf(batch, group);
+    if (batch !== undefined) batch.awaitsReply = true;
+    if (batch?.isOpening === true) this.#writes.openingSent();
+    const now = this.#ports.clock.now();
+    if (group !== undefined) {
+      group.awaitsReply = true;
+      group.sentAt = now;
+    }
+    this.#link.send({
+      kind: "request",
+      commands: batch?.bytes ?? emptyBytes(),
+      readId: group?.readId ?? 0,
+      queries: group?.bytes ?? emptyBytes(),
+      timeoutMs: Math.max(1, Math.ceil(latestDeadline(calls) - now), this.#openingMs(batch)),
+      serializable: group?.serializable ?? false,
+      // All queued writes wait for the opening of the session.
+      priority: highestPriority(batch?.isOpening === true ? this.#writes.calls() : calls),
+      commandTraces: tracesOf(batch),
+      queryTraces: tracesOf(group),
+    });
+    this.#stall.sent();
+  }
+
+  /**
+   * The timeout for opening a session: until the last queued write gives up. 0 for other batches.
+   */
+  #openingMs(batch: WriteBatch | undefined): number {
+    if (batch?.isOpening !== true) return 0;
+    const waitMs = this.#writes.latestDeadline - this.#ports.clock.now();
+    return Math.max(OPENING_MS_MIN, Math.ceil(waitMs));
+  }
+
+  #settleWrites(reply: ResultsReply): void {
+    const batch = this.#writes.find(reply.firstSequence);
+    if (batch === undefined) return;
+    const results = decodeExactly(() => decodeResults(reply.results), batch.operations);
+    if (results instanceof RequestError) {
+      this.#failBatch(batch, results);
+      this.#sendMore();
+      return;
+    }
+    this.#sessionUsedAt = this.#ports.clock.now();
+    this.#quorumAnswered();
+    if (batch.isOpening) {
+      this.#settleOpening(batch, results[0]);
+      return;
+    }
+    let isExpired = false;
+    let needsUser = false;
+    this.#writes.remove(batch);
+    let position = 0;
+    for (const result of results) {
+      const call = batch.calls[position++];
+      const reason = result.kind === "failed" ? result.failure.reason : undefined;
+      if (reason === "session-expired") {
+        isExpired = true;
+        call?.fail(sessionExpiredError("unknown"));
+      } else if (reason === "user-missing" && call !== undefined) {
+        needsUser = true;
+        this.#writes.requeue(call);
+      } else {
+        this.#saw(result);
+        call?.answer(result);
+      }
+    }
+    if (isExpired) this.#sessionExpired();
+    // The client logs in for the next stream.
+    else if (needsUser) this.#link.move("authentication was enabled after the stream was opened");
+    else this.#resultsReceived();
+  }
+
+  #settleOpening(opening: WriteBatch, result: OperationResult | undefined): void {
+    if (result?.kind === "session-open") this.#writes.opened(opening);
+    else if (result?.kind === "failed" && result.failure.reason === "session-expired") {
+      // The opening reached a node that was far behind. The session has no writes yet, so a new one
+      // can replace it.
+      this.#writes.remove(opening);
+      return this.#renewSession();
+    } else if (result?.kind === "failed") this.#failBatch(opening, failureError(result.failure));
+    else
+      this.#failBatch(
+        opening,
+        malformedAnswerError("an unexpected result for opening a session", result),
+      );
+    this.#resultsReceived();
+  }
+
+  #settleReads(reply: ReadResultsReply): void {
+    const group = this.#reads.find(reply.readId);
+    if (group === undefined) return;
+    const results = decodeExactly(() => decodeRangeResults(reply.results), group.calls.length);
+    if (results instanceof RequestError) {
+      this.#failGroup(group, detailsOf(results));
+      this.#sendMore();
+      return;
+    }
+    this.#reads.remove(group);
+    if (!group.serializable) this.#quorumAnswered();
+    // The node may have read its state at any time since the request was sent.
+    const sinceMs = Math.ceil(this.#ports.clock.now() - group.sentAt);
+    const stateAgeMs = reply.ageMs === 0 ? undefined : reply.ageMs + sinceMs;
+    let position = 0;
+    for (const result of results) {
+      const call = group.calls[position++];
+      if (isReadRefusal(result)) {
+        call?.fail(readRefusedError(result));
+        continue;
+      }
+      this.#saw(result);
+      call?.answer(stateAgeMs === undefined ? result : { ...result, stateAgeMs });
+    }
+    this.#resultsReceived();
+  }
+
+  #saw({ revision }: { readonly revision: Revision }): void {
+    if (revision > this.#latestRevision) this.#latestRevision = revision;
+  }
+
+  #resultsReceived(): void {
+    this.#lastRefusal = undefined;
+    this.#retry.succeeded();
+    this.#link.confirm();
+    this.#sendMore();
+  }
+
+  /** A settled request may have made room in the windows. */
+  #sendMore(): void {
+    if (this.#writes.hasWaiting || this.#reads.waitingCount > 0) this.scheduleSend();
+  }
+
+  #refused(reply: FailureReply): void {
+    if (reply.code === "SESSION_EXPIRED") {
+      this.#sessionExpired();
+      return;
+    }
+    const batch = reply.firstSequence === 0 ? undefined : this.#writes.find(reply.firstSequence);
+    const group = reply.readId === 0 ? undefined : this.#reads.find(reply.readId);
+    if (batch !== undefined) this.#batchRefused(batch, reply);
+    if (group !== undefined) this.#groupRefused(group, reply);
+    if (batch === undefined && group === undefined) return;
+    if (!reply.retryable) {
+      this.#sendMore();
+      return;
+    }
+    this.#lastRefusal = new RequestError(withKnownCode(reply));
+    if (reply.code === "NO_QUORUM") {
+      this.#link.withoutQuorum(this.#lastRefusal);
+      this.#retry.schedule();
+      return;
+    }
+    if (ONLY_THIS_NODE.has(reply.code) && this.#link.addresses.length > 1)
+      this.#link.move(reply.message);
+    else this.#retry.schedule();
+  }
+
+  #batchRefused(batch: WriteBatch, reply: FailureReply): void {
+    batch.awaitsReply = false;
+    if (reply.code === "PERMISSION_DENIED") {
+      // The client's token or certificate now names another user, who needs a session of its own.
+      if (batch.isOpening || !batch.isUncertain) this.#writes.split(batch);
+      this.#sessionExpired();
+      return;
+    }
+    const mayConcernOneOperation = !reply.retryable || reply.code === "CLUSTER_VERSION";
+    if (
+      mayConcernOneOperation &&
+      batch.calls.length > 1 &&
+      reply.outcome === "not-applied" &&
+      !batch.isUncertain
+    ) {
+      this.#writes.split(batch);
+      return;
+    }
+    if (reply.retryable) {
+      batch.isUncertain ||= reply.outcome !== "not-applied";
+      this.#writes.dropIdleOpening();
+      return;
+    }
+    const isKnown = reply.outcome === "applied" || !batch.isUncertain;
+    this.#failBatch(
+      batch,
+      new RequestError({ ...withKnownCode(reply), outcome: isKnown ? reply.outcome : "unknown" }),
+    );
+  }
+
+  #groupRefused(group: ReadGroup, reply: FailureReply): void {
+    group.awaitsReply = false;
+    if (reply.retryable) return;
+    if (group.calls.length === 1) {
+      this.#failGroup(group, withKnownCode(reply));
+      return;
+    }
+    for (const single of this.#reads.split(group)) this.#sendFrame(undefined, single);
+  }
+
+  /**
+   * Fails the calls of a batch. If it is the session's opening, fails the queued writes, which were
+   * never sent.
+   */
+  #failBatch(batch: WriteBatch, error: RequestError): void {
+    if (batch.isOpening) {
+      const notApplied = new RequestError({ ...detailsOf(error), outcome: "not-applied" });
+      failAll(this.#writes.refused(batch), notApplied);
+      return;
+    }
+    this.#writes.remove(batch);
+    failAll(batch.calls, error);
+  }
+
+  #failGroup(group: ReadGroup, details: RequestErrorDetails): void {
+    this.#reads.remove(group);
+    const message = withRemedy(details.code, details.message);
+    failAll(group.calls, new RequestError({ ...details, message, outcome: "not-applied" }));
+  }
+
+  #sessionExpired(): void {
+    for (const batch of [...this.#writes.batches()]) {
+      this.#failBatch(batch, sessionExpiredError("unknown"));
+    }
+    this.#renewSession();
+  }
+
+  /**
+   * True if the cluster refused to open the session, or may have expired it because it was idle for
+   * too long. The next write would fail in this session, but not in a new one.
+   */
+  #needsNewSession(): boolean {
+    const { hasWaiting, isRefused, isOpen, batchCount } = this.#writes;
+    if (!hasWaiting) return false;
+    if (isRefused) return true;
+    const idleMs = this.#ports.clock.now() - this.#sessionUsedAt;
+    return isOpen && batchCount === 0 && idleMs > this.#limits.sessionIdleMs;
+  }
+
+  #renewSession(): void {
+    const endSession = this.#writes.mayEndSession;
+    this.#writes.renew(randomBytes(this.#ports.random, SESSION_ID_BYTES));
+    this.#link.restart({ endSession });
+  }
+}
+
+/**
+ * Decodes results; returns an error if the bytes are malformed or the number of results is not
+ * `expected`.
+ */
+function decodeExactly<Result>(
+  decode: () => readonly Result[],
+  expected: number,
+): readonly Result[] | RequestError {
+  try {
+    const results = decode();
+    if (results.length === expected) return results;
+    return malformedAnswerError(`${results.length} results instead of ${expected}`, undefined);
+  } catch (cause) {
+    return malformedAnswerError("results that cannot be decoded", cause);
+  }
+}
+
+function callsOf(
+  batch: WriteBatch | undefined,
+  group: ReadGroup | undefined,
+): readonly (WriteCall | ReadCall)[] {
+  if (batch === undefined || group === undefined) return batch?.calls ?? group?.calls ?? [];
+  return [...batch.calls, ...group.calls];
+}
+
+/** Returns the first {@link TRACES_MAX} spans of calls. Most calls have none. */
+function tracesOf(sent: WriteBatch | ReadGroup | undefined): readonly string[] {
+  let traces = NO_TRACES;
+  for (const { terms } of sent?.calls ?? NO_CALLS) {
+    if (terms.traceParent === undefined) continue;
+    traces = [...traces, terms.traceParent];
+    if (traces.length === TRACES_MAX) break;
+  }
+  return traces;
+}
+
+function failAll(calls: readonly (WriteCall | ReadCall)[], error: RequestError): void {
+  for (const call of calls) call.fail(error);
+}

@@ -1,0 +1,646 @@
+import {
+  below,
+  type Cancel,
+  type Clock,
+  type EventLoop,
+  type Millis,
+  type Random,
+} from "@holdfast/protocol/runtime";
+import type { ClientLimits } from "../client-limits.ts";
+import { detailsOf, RequestError, withKnownCode } from "../request-error.ts";
+import type { NodeHealth } from "../resilience/node-health.ts";
+import type { RetryBudget } from "../resilience/retry-budget.ts";
+import { AddressBook } from "./address-book.ts";
+import type { ClusterIdentity } from "./cluster-identity.ts";
+import type {
+  FailureReply,
+  RequestFrame,
+  SessionReply,
+  SessionStream,
+  SessionTransport,
+  StartedReply,
+  StartFrame,
+} from "./session-transport.ts";
+
+export interface SessionPorts {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly transport: SessionTransport;
+  readonly eventLoop: EventLoop;
+}
+
+/** A member of the cluster, as the connected node reported it. */
+export interface SessionMember {
+  readonly address: string;
+  /** Its zone in the cluster file, or empty text. */
+  readonly zone: string;
+}
+
+/** How the link calls its owner. */
+export interface LinkEvents {
+  /** The first frame of each new stream. */
+  startFrame(): StartFrame;
+  /** Called when a node has accepted the stream, so that requests may be sent. */
+  started(reply: StartedReply): void;
+  received(reply: SessionReply): void;
+  /** Called when the stream is lost. The requests without a reply may be lost too. */
+  disconnected(): void;
+  /** Called when each known node has refused the client with an error that is not retryable. */
+  refusedByAll(error: RequestError): void;
+  /**
+   * Called when, within the last seconds, a node said that there is no quorum, and all others said
+   * so too or were unreachable.
+   */
+  noQuorum(error: RequestError): void;
+  /**
+   * Called when a given address has answered for another cluster, and no other address is usable.
+   * The owner must restart or close the link. Without this function the link refuses the node.
+   */
+  readonly clusterChanged: ((address: string, clusterId: number) => void) | undefined;
+  /**
+   * Called when the keyspace does not exist. The link connects again only after
+   * {@link SessionLink.wake}.
+   */
+  keyspaceMissing(error: RequestError): void;
+  /** Whether all requests have a reply. */
+  isIdle(): boolean;
+}
+
+/** For a client that has chosen a keyspace. Nodes without a replica forward its requests. */
+export interface KeyspaceRoute {
+  /**
+   * A working node of the right cluster. It leads to the keyspace when all known nodes are gone.
+   */
+  entry(): string | undefined;
+}
+
+/** One attempt to connect, and its stream. A reply of an earlier attempt is ignored. */
+interface Attempt {
+  readonly address: string;
+  stream: SessionStream | undefined;
+  startedAt: Millis | undefined;
+  degradationLevel: number | undefined;
+  cancelOpening: Cancel;
+}
+
+/**
+ * Keeps one stream to one node, and connects to another node when it breaks.
+ *
+ * - The first round over all addresses has no pauses. Each further round has longer ones.
+ * - A reply, or a stream that lasted {@link STEADY_MS}, resets the pauses.
+ * - The home node is the leader, because every other node forwards writes to it. Until a node names
+ *   the leader, it is the first node of the client. A client returns to it later.
+ * - A node of another cluster gets no request.
+ * - If every address refuses with an error that is not retryable, and no reply came in between, all
+ *   calls fail, because a retry would fail too.
+ */
+export class SessionLink {
+  readonly #ports: SessionPorts;
+  readonly #limits: ClientLimits;
+  readonly #events: LinkEvents;
+  readonly #book: AddressBook;
+  readonly #health: NodeHealth;
+  readonly #budget: RetryBudget;
+  readonly #cluster: ClusterIdentity;
+  readonly #route: KeyspaceRoute | undefined;
+  /** Addresses at which no stream could be started, since the last accepted stream. */
+  readonly #notStarted = new Set<string>();
+  /** What the node reported last. */
+  #members: readonly SessionMember[] = [];
+  #attempt: Attempt | undefined;
+  #cancelPause: Cancel | undefined;
+  #failedAttempts = 0;
+  /** Addresses that refused with an error that is not retryable, since the last reply. */
+  readonly #refusedBy = new Set<string>();
+  readonly #failureByAddress = new Map<string, RequestError>();
+  /** Nodes that were unreachable or said that there is no quorum, and when. */
+  readonly #unavailable = new Map<
+    string,
+    { readonly at: Millis; readonly refusal?: RequestError }
+  >();
+  /**
+   * The leader. If unknown, the first node of this client, or its successor after it left the
+   * cluster.
+   */
+  #home: string;
+  /**
+   * A stream to the home node, or to a node that may have a quorum, while the current one stays in
+   * use. `reply` is set once the node has accepted it.
+   */
+  #secondStream: { readonly attempt: Attempt; reply: StartedReply | undefined } | undefined;
+  #cancelHomeTimer: Cancel = noop;
+  #isClosed = false;
+  /** Set while the link makes no attempts, because the keyspace does not exist. */
+  #isSuspended = false;
+  /** Resolves the promise of {@link endSession}. */
+  #sessionEnded: () => void = noop;
+
+  constructor(
+    ports: SessionPorts,
+    addresses: readonly string[],
+    limits: ClientLimits,
+    {
+      health,
+      budget,
+      cluster,
+      route,
+      ...events
+    }: LinkEvents & {
+      readonly health: NodeHealth;
+      readonly budget: RetryBudget;
+      readonly cluster: ClusterIdentity;
+      readonly route?: KeyspaceRoute | undefined;
+    },
+  ) {
+    this.#ports = ports;
+    this.#health = health;
+    this.#budget = budget;
+    this.#cluster = cluster;
+    this.#limits = limits;
+    this.#events = events;
+    const start = below(ports.random, addresses.length);
+    this.#book = new AddressBook(addresses, { max: limits.addressesMax, start });
+    this.#route = route;
+    this.#chooseEntry();
+    this.#home = this.#book.current;
+  }
+
+  get isReady(): boolean {
+    return this.#attempt?.startedAt !== undefined;
+  }
+
+  get addresses(): readonly string[] {
+    return this.#book.all;
+  }
+
+  get members(): readonly SessionMember[] {
+    return this.#members;
+  }
+
+  /** The address of the connected node. */
+  get address(): string | undefined {
+    return this.isReady ? this.#attempt?.address : undefined;
+  }
+
+  /** What the connected node refuses. */
+  get degradationLevel(): number | undefined {
+    return this.#attempt?.degradationLevel;
+  }
+
+  /**
+   * Why no node could be reached: the last failure of each address since the last accepted stream.
+   */
+  get lastFailure(): RequestError | undefined {
+    const last = [...this.#failureByAddress.values()].at(-1);
+    if (last === undefined || this.#failureByAddress.size === 1) return last;
+    const dropped = [...this.#failureByAddress.keys()].filter(
+      (one) => !this.#book.all.includes(one),
+    );
+    const failures = [...this.#book.all, ...dropped].map(
+      (address) => this.#failureByAddress.get(address)?.message,
+    );
+    const message = failures.filter((failure) => failure !== undefined).join("; ");
+    return new RequestError({ ...detailsOf(last), message });
+  }
+
+  /** Connects, and reconnects until {@link close}. */
+  open(): void {
+    const attempt = newAttempt(this.#book.current);
+    this.#attempt = attempt;
+    this.#connect(attempt, {
+      received: (reply) => {
+        if (this.#attempt === attempt) this.#received(attempt, reply);
+      },
+      failed: (why) => this.#lose(attempt, why),
+    });
+  }
+
+  /** Call this for each new call: its keyspace may have been created meanwhile. */
+  wake(): void {
+    if (!this.#isSuspended || this.#isClosed) return;
+    this.#isSuspended = false;
+    this.#chooseEntry();
+    this.open();
+  }
+
+  #chooseEntry(): void {
+    const entry = this.#route?.entry();
+    if (entry === undefined) return;
+    this.updateAddresses();
+    this.#book.choose(entry);
+  }
+
+  /** Whether an address certainly leads to the user's cluster. An advertised one may not. */
+  isTrusted(address: string): boolean {
+    return this.#book.isGiven(address) || address === this.#route?.entry();
+  }
+
+  #connect(
+    attempt: Attempt,
+    events: { received(reply: SessionReply): void; failed(why: RequestError): void },
+  ): void {
+    const { address } = attempt;
+    const { openMs } = this.#limits;
+    const failed = (reason: string, cause?: unknown): void => {
+      this.#health.failed(address);
+      events.failed(unavailable(address, reason, cause));
+    };
+    attempt.cancelOpening = this.#ports.clock.timer(openMs, () =>
+      failed(`the node did not respond within ${openMs} ms`),
+    );
+    attempt.stream = this.#ports.transport.open(address, {
+      received: (reply) => events.received(reply),
+      ended: failed,
+    });
+    attempt.stream.send(this.#events.startFrame());
+  }
+
+  send(frame: RequestFrame): void {
+    this.#attempt?.stream?.send(frame);
+  }
+
+  /** Closes the stream and connects to the next node. */
+  move(why: string): void {
+    const attempt = this.#attempt;
+    if (attempt !== undefined) this.#lose(attempt, unavailable(attempt.address, why));
+  }
+
+  /** Leaves a node that keeps its connection open but does not reply. */
+  stalled(silentMs: Millis): void {
+    if (this.#attempt !== undefined) this.#health.failed(this.#attempt.address);
+    this.move(`no response for ${silentMs} ms`);
+  }
+
+  /**
+   * Call this when the node has no quorum. Connects to another node, which may have one, unless
+   * every node was tried recently. Until that node accepts the stream, the current one stays in
+   * use: it may get its quorum back first.
+   */
+  withoutQuorum(refusal: RequestError): void {
+    const attempt = this.#attempt;
+    if (attempt === undefined) return;
+    this.#noteUnavailable(attempt.address, refusal);
+    const next = this.#book.all.find((address) => !this.#isUnavailable(address));
+    if (next === undefined || this.#secondStream !== undefined) return;
+    this.#cancelReturnHome();
+    // The requests in flight may wait in vain on this node.
+    this.#openSecond(next, { waitsForReplies: false });
+  }
+
+  /** Also reports the loss of the quorum, if no known node is available. */
+  #noteUnavailable(address: string, refusal?: RequestError): void {
+    const at = this.#ports.clock.now();
+    this.#unavailable.set(address, refusal === undefined ? { at } : { at, refusal });
+    const why = [...this.#unavailable.values()].findLast(
+      (one) => one.refusal !== undefined,
+    )?.refusal;
+    if (why !== undefined && this.#book.all.every((one) => this.#isUnavailable(one)))
+      this.#events.noQuorum(why);
+  }
+
+  #isUnavailable(address: string): boolean {
+    const { at } = this.#unavailable.get(address) ?? {};
+    return at !== undefined && at > this.#ports.clock.now() - UNAVAILABLE_MS;
+  }
+
+  /**
+   * Opens a new stream to the same node, for another session. With `endSession` the node ends the
+   * old session.
+   */
+  restart({ endSession }: { readonly endSession: boolean }): void {
+    const attempt = this.#attempt;
+    if (attempt === undefined || this.#isClosed) return;
+    if (endSession && this.isReady) this.#endAndForget(attempt);
+    else this.#drop(attempt);
+    this.#events.disconnected();
+    this.open();
+  }
+
+  /** The node closes the stream when it has ended the session. */
+  #endAndForget({ stream }: Attempt): void {
+    this.#cancelReturnHome();
+    stream?.send({ kind: "end" });
+    this.#ports.clock.timer(END_SESSION_MS, () => stream?.close());
+    this.#attempt = undefined;
+  }
+
+  /** Call this when the node has replied to a request. */
+  confirm(): void {
+    this.#failedAttempts = 0;
+    this.#refusedBy.clear();
+    this.#switchIfIdle();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#cancelReturnHome();
+    this.#cancelPause?.();
+    if (this.#attempt !== undefined) this.#drop(this.#attempt);
+    this.#sessionEnded();
+  }
+
+  /**
+   * Ends the session on the node, if there is a connection, and closes the link. Resolves when the
+   * node has done so, or after `waitMs`.
+   */
+  endSession(waitMs: Millis): Promise<void> {
+    const stream = this.isReady ? this.#attempt?.stream : undefined;
+    if (stream === undefined) {
+      this.close();
+      return Promise.resolve();
+    }
+    this.#isClosed = true;
+    this.#cancelReturnHome();
+    stream.send({ kind: "end" });
+    return new Promise((resolve) => {
+      const cancel = this.#ports.clock.timer(waitMs, () => this.close());
+      this.#sessionEnded = () => {
+        cancel();
+        resolve();
+      };
+    });
+  }
+
+  #received(attempt: Attempt, reply: SessionReply): void {
+    if (this.#isClosed) return;
+    if (reply.kind === "started") {
+      const refusal = this.#cluster.check(attempt.address, reply.clusterId);
+      if (refusal === undefined) this.#started(attempt, reply);
+      else this.#metOtherCluster(attempt, reply.clusterId, refusal);
+    } else if (isStreamFailure(reply) && reply.code !== "SESSION_EXPIRED") {
+      this.#refused(attempt, reply);
+    } else {
+      this.#events.received(reply);
+    }
+  }
+
+  #started(attempt: Attempt, reply: StartedReply): void {
+    // A keyspace's client leaves its first node at once, and also one that only forwards to the
+    // replicas.
+    const isDetour =
+      this.#route !== undefined &&
+      (this.#members.length === 0 || !reply.endpoints.includes(attempt.address));
+    const toLeaderMs = isDetour ? AT_ONCE_MS : TO_LEADER_MS;
+    const hasNewLeader = this.#learn(reply) || isDetour;
+    this.#health.keepOnly(this.#book.all);
+    attempt.degradationLevel = reply.degradationLevel;
+    // Nodes send `started` again when the members, the leader, the degradation level or the rate
+    // limit have changed.
+    if (attempt.startedAt !== undefined) {
+      this.#events.received(reply);
+      if (hasNewLeader) this.#scheduleReturn(toLeaderMs);
+      return;
+    }
+    attempt.cancelOpening();
+    attempt.startedAt = this.#ports.clock.now();
+    this.#health.succeeded(attempt.address);
+    this.#failureByAddress.clear();
+    this.#notStarted.clear();
+    this.#unavailable.delete(attempt.address);
+    this.#scheduleReturn(hasNewLeader ? toLeaderMs : RETURN_HOME_MS);
+    this.#events.started(reply);
+  }
+
+  /**
+   * All other addresses come first, so that one wrong address does not take the client from a
+   * cluster that works.
+   */
+  #metOtherCluster(attempt: Attempt, clusterId: number, refusal: string): void {
+    const { address } = attempt;
+    const { clusterChanged } = this.#events;
+    const mayIntroduce = clusterId !== 0 && !this.isReady && this.isTrusted(address);
+    if (clusterChanged !== undefined && mayIntroduce && this.#isLast(address)) {
+      this.#notStarted.clear();
+      this.#unavailable.clear();
+      clusterChanged(address, clusterId);
+    } else {
+      this.#health.failed(address);
+      this.#lose(attempt, unavailable(address, refusal));
+    }
+  }
+
+  #isLast(address: string): boolean {
+    return this.#book.all.every((other) => other === address || this.#notStarted.has(other));
+  }
+
+  /**
+   * Makes the addresses of the members known, except those at which another cluster has answered.
+   */
+  updateAddresses(): void {
+    const advertised = this.#members.map(({ address }) => address);
+    const entry = this.#route?.entry();
+    if (entry !== undefined) advertised.push(entry);
+    this.#book.learn(
+      advertised,
+      (address) => address !== entry && this.#cluster.isDropped(address),
+    );
+  }
+
+  /** Returns whether the node named another leader than before. */
+  #learn({ endpoints, zones, leaderEndpoint }: StartedReply): boolean {
+    const reported = endpoints.map((address, at) => ({ address, zone: zones[at] ?? "" }));
+    // A node that has not joined a cluster knows no members.
+    if (endpoints.length > 0) this.#members = reported;
+    this.updateAddresses();
+    if (leaderEndpoint === this.#home || !this.#book.all.includes(leaderEndpoint)) return false;
+    this.#home = leaderEndpoint;
+    return true;
+  }
+
+  #refused(attempt: Attempt, reply: FailureReply): void {
+    const error = new RequestError({
+      ...withKnownCode(reply),
+      message: `${attempt.address}: ${reply.message}`,
+      outcome: "not-applied",
+    });
+    if (reply.code === "KEYSPACE_NOT_FOUND" && this.#knowsKeyspaces(attempt.address))
+      return this.#suspend(
+        attempt,
+        new RequestError({ ...withKnownCode(reply), outcome: "not-applied" }),
+      );
+    if (reply.retryable) this.#refusedBy.delete(attempt.address);
+    else this.#refusedBy.add(attempt.address);
+    this.#lose(attempt, error);
+    if (this.#book.all.every((address) => this.#refusedBy.has(address))) {
+      this.#refusedBy.clear();
+      this.#events.refusedByAll(error);
+    }
+  }
+
+  /**
+   * A node of another cluster lacks the keyspace too, and must not end a session that works
+   * elsewhere.
+   */
+  #knowsKeyspaces(address: string): boolean {
+    return (
+      this.isReady || (this.isTrusted(address) && (this.#cluster.id === 0 || this.#isLast(address)))
+    );
+  }
+
+  #suspend(attempt: Attempt, why: RequestError): void {
+    this.#drop(attempt);
+    this.#isSuspended = true;
+    this.#members = [];
+    this.#failedAttempts = 0;
+    this.#notStarted.clear();
+    this.#refusedBy.clear();
+    this.#unavailable.clear();
+    this.#failureByAddress.clear();
+    this.#book.forget();
+    this.#events.disconnected();
+    this.#events.keyspaceMissing(why);
+  }
+
+  #lose(attempt: Attempt, why: RequestError): void {
+    if (this.#attempt !== attempt) return;
+    if (this.#isClosed) return this.close();
+    this.#failureByAddress.delete(attempt.address);
+    this.#failureByAddress.set(attempt.address, why);
+    const { startedAt } = attempt;
+    if (startedAt !== undefined && this.#ports.clock.now() - startedAt >= STEADY_MS)
+      this.#failedAttempts = 0;
+    this.#drop(attempt);
+    if (startedAt === undefined) this.#notStarted.add(attempt.address);
+    this.updateAddresses();
+    this.#book.advance((address) => this.#health.breaker(address) === "open");
+    this.#failedAttempts += 1;
+    this.#events.disconnected();
+    this.#cancelPause = this.#ports.clock.timer(this.#pauseMs(), () => {
+      this.#cancelPause = undefined;
+      this.open();
+    });
+    if (startedAt === undefined) this.#noteUnavailable(attempt.address);
+  }
+
+  /** The delay is random, so that the clients of a node that failed do not all return at once. */
+  #scheduleReturn({ min, max }: ClientLimits["backoffMs"] = RETURN_HOME_MS): void {
+    this.#cancelReturnHome();
+    const { current, all } = this.#book;
+    if (!all.includes(this.#home)) this.#home = current;
+    if (this.#home === current) return;
+    const delayMs = min + below(this.#ports.random, max - min);
+    this.#cancelHomeTimer = this.#ports.clock.timer(delayMs, () =>
+      this.#openSecond(this.#home, { waitsForReplies: true }),
+    );
+  }
+
+  #openSecond(address: string, { waitsForReplies }: { readonly waitsForReplies: boolean }): void {
+    const attempt = newAttempt(address);
+    const secondStream = { attempt, reply: undefined as StartedReply | undefined };
+    this.#secondStream = secondStream;
+    this.#connect(attempt, {
+      received: (reply) => {
+        if (this.#attempt === attempt) this.#received(attempt, reply);
+        else if (this.#secondStream !== secondStream) return;
+        else if (reply.kind !== "started") this.#secondFailed(address);
+        else if (this.#cluster.check(address, reply.clusterId) !== undefined)
+          this.#secondFailed(address);
+        else {
+          attempt.cancelOpening();
+          this.#cancelHomeTimer();
+          this.#cancelHomeTimer = this.#ports.clock.timer(IDLE_WAIT_MS, () =>
+            this.#switchToSecond(),
+          );
+          secondStream.reply = reply;
+          if (waitsForReplies) this.#switchIfIdle();
+          else this.#switchToSecond();
+        }
+      },
+      failed: (why) => {
+        if (this.#secondStream === secondStream) this.#secondFailed(address);
+        else this.#lose(attempt, why);
+      },
+    });
+  }
+
+  #secondFailed(address: string): void {
+    this.#scheduleReturn();
+    this.#noteUnavailable(address);
+  }
+
+  /** Switches when no reply is outstanding, so that no request is sent twice. */
+  #switchIfIdle(): void {
+    if (this.#secondStream?.reply !== undefined && this.#events.isIdle()) this.#switchToSecond();
+  }
+
+  /** Switches to the second stream. The requests in flight are sent again there. */
+  #switchToSecond(): void {
+    const { attempt, reply } = this.#secondStream ?? {};
+    if (attempt === undefined || reply === undefined) return;
+    this.#secondStream = undefined;
+    if (this.#attempt !== undefined) this.#drop(this.#attempt);
+    this.#events.disconnected();
+    this.#book.choose(attempt.address);
+    this.#attempt = attempt;
+    this.#received(attempt, reply);
+  }
+
+  #cancelReturnHome(): void {
+    this.#cancelHomeTimer();
+    this.#secondStream?.attempt.cancelOpening();
+    this.#secondStream?.attempt.stream?.close();
+    this.#secondStream = undefined;
+  }
+
+  #drop(attempt: Attempt): void {
+    this.#cancelReturnHome();
+    attempt.cancelOpening();
+    attempt.stream?.close();
+    this.#attempt = undefined;
+  }
+
+  #pauseMs(): number {
+    const rounds = Math.floor(this.#failedAttempts / this.#book.size);
+    return rounds === 0 ? 0 : this.#budget.pauseMs(rounds);
+  }
+}
+
+/** How long the client waits for a node to end a session, in ms. */
+export const END_SESSION_MS = 1000;
+
+/** A stream that lasted this long counts as a success. */
+const STEADY_MS = 5000;
+
+/** How long a node counts as unavailable after it was unreachable or had no quorum, in ms. */
+const UNAVAILABLE_MS = 5000;
+
+/** The delay before a client returns to its home node, in ms. */
+const RETURN_HOME_MS = { min: 30_000, max: 60_000 } as const;
+
+/**
+ * The delay before a client moves to a new leader, in ms. It is random, so that not all clients
+ * arrive at once.
+ */
+const TO_LEADER_MS = { min: 1000, max: 10_000 } as const;
+const AT_ONCE_MS = { min: 0, max: 1 } as const;
+
+/** After this time, in ms, a returning client switches even if replies are outstanding. */
+const IDLE_WAIT_MS = 1000;
+
+function newAttempt(address: string): Attempt {
+  return {
+    address,
+    stream: undefined,
+    startedAt: undefined,
+    degradationLevel: undefined,
+    cancelOpening: noop,
+  };
+}
+
+function isStreamFailure(reply: SessionReply): reply is FailureReply {
+  return reply.kind === "failure" && reply.firstSequence === 0 && reply.readId === 0;
+}
+
+function unavailable(address: string, reason: string, cause?: unknown): RequestError {
+  return new RequestError({
+    code: "UNAVAILABLE",
+    message: `${address}: ${reason}`,
+    outcome: "not-applied",
+    retryable: true,
+    cause,
+  });
+}
+
+function noop(): void {
+  // Nothing to cancel or to resolve yet.
+}

@@ -1,0 +1,397 @@
+import { encodeBatch, type Operation, type OperationResult } from "@holdfast/protocol/commands";
+import {
+  assert,
+  type Millis,
+  messageOf,
+  type Outcome,
+  RenewedMap,
+  RenewedSet,
+} from "@holdfast/protocol/runtime";
+import type { ClientLimits } from "../client-limits.ts";
+import { invalidArgument, overloadedError, type RequestError } from "../request-error.ts";
+import { Call, latestDeadline } from "./call.ts";
+
+export class WriteCall extends Call<"write", Operation, OperationResult> {
+  /** Set while the call is in flight. */
+  batch: WriteBatch | undefined;
+  /** The number of the last barrier that began before the call. */
+  barrier = 0;
+}
+
+/** The sequence of the operation that opens the session. */
+const OPENING_SEQUENCE = 1;
+const NO_CALLS: readonly WriteCall[] = Object.freeze([]);
+
+/**
+ * Operations that were encoded together. Every copy that is sent has the same bytes.
+ *
+ * The batch that opens the session has no calls: no caller asked for it, but all queued writes need
+ * it.
+ */
+export class WriteBatch {
+  readonly firstSequence: number;
+  readonly bytes: Uint8Array;
+  readonly calls: readonly WriteCall[];
+  /** The number of calls that are not settled yet. */
+  openCallCount: number;
+  /** A node has a copy and has not replied. */
+  awaitsReply = false;
+  /** A copy was lost or its outcome is unknown, so that the operations may have been applied. */
+  isUncertain = false;
+
+  constructor(firstSequence: number, bytes: Uint8Array, calls: readonly WriteCall[]) {
+    this.firstSequence = firstSequence;
+    this.bytes = bytes;
+    this.calls = calls;
+    this.openCallCount = calls.length;
+  }
+
+  get isOpening(): boolean {
+    return this.firstSequence === OPENING_SEQUENCE;
+  }
+
+  /** The number of its sequences, and of the results in its reply. */
+  get operations(): number {
+    return this.isOpening ? 1 : this.calls.length;
+  }
+
+  /** The outcome for a caller that gives up now. */
+  get outcome(): Outcome {
+    return this.awaitsReply || this.isUncertain ? "unknown" : "not-applied";
+  }
+}
+
+/**
+ * The writes of one session: the queued ones, and those in flight with their sequences (decision
+ * 29).
+ *
+ * 1. An operation gets its sequence when it is encoded, and keeps it if it may have been applied.
+ * 2. Sequence 1 opens the session. The window creates that batch when the first write is queued,
+ *    and no other batch before its reply. If all queued writes give up and no node has a copy, the
+ *    window drops the batch. It creates the same bytes again for the next write, so that a late
+ *    copy opens no second session.
+ * 3. A batch is in flight until its reply arrives or all its callers have given up.
+ * 4. `ackedBelow` is the lowest sequence in flight. The cluster refuses late copies of abandoned
+ *    batches below it.
+ */
+export class WriteWindow {
+  readonly #limits: ClientLimits;
+  readonly #waiting = new RenewedSet<WriteCall>();
+  readonly #batches = new RenewedMap<number, WriteBatch>();
+  /**
+   * Queued calls that must be sent in a batch of their own, because a batch with them was refused
+   * or could not be encoded.
+   */
+  readonly #alone = new Set<WriteCall>();
+  /** The queued renewals of leases. */
+  readonly #renewals = new Set<WriteCall>();
+  /** The numbers of the barriers that have not ended, in rising order. */
+  readonly #barriers = new Set<number>();
+  #lastBarrier = 0;
+  #session: Uint8Array;
+  #isOpen = false;
+  #openingsSent = 0;
+  #isRefused = false;
+  #nextSequence = OPENING_SEQUENCE;
+  #waitingBytes = 0;
+  #inFlightBytes = 0;
+  #window: number;
+  /** A smaller window for all calls except renewals; 0 unless the keyspace has a rate limit. */
+  #inFlightMax = 0;
+  #batchBytesMax: number;
+
+  constructor(session: Uint8Array, limits: ClientLimits) {
+    this.#session = session;
+    this.#limits = limits;
+    this.#window = limits.window;
+    this.#batchBytesMax = limits.batchBytesMax;
+  }
+
+  get session(): Uint8Array {
+    return this.#session;
+  }
+
+  get hasWaiting(): boolean {
+    return this.#waiting.size > 0;
+  }
+
+  get inFlightBytes(): number {
+    return this.#inFlightBytes;
+  }
+
+  /** The number of batches in flight. */
+  get batchCount(): number {
+    return this.#batches.size;
+  }
+
+  /** The cluster has confirmed that it knows the session. */
+  get isOpen(): boolean {
+    return this.#isOpen;
+  }
+
+  /**
+   * Whether the client may end the session on the cluster. It must not if a second copy of the
+   * opening was sent: that copy may still be on its way, and would open the session again. Such a
+   * session expires when it has been idle for too long.
+   */
+  get mayEndSession(): boolean {
+    return this.#isOpen && this.#openingsSent === 1;
+  }
+
+  /** Call this when a copy of the session's opening has been sent. */
+  openingSent(): void {
+    this.#openingsSent++;
+  }
+
+  /** The cluster refused to open the session, so that the next write needs a new one. */
+  get isRefused(): boolean {
+    return this.#isRefused;
+  }
+
+  /** The latest deadline of the queued writes; 0 if there are none. */
+  get latestDeadline(): Millis {
+    return latestDeadline(this.#waiting);
+  }
+
+  /** Adopts the limits of a node; 0 means that the node sets none. */
+  allow(allowed: {
+    readonly window: number;
+    readonly requestBytesMax: number;
+    readonly inFlightMax?: number;
+  }): void {
+    this.#inFlightMax = allowed.inFlightMax ?? 0;
+    const { window, batchBytesMax } = this.#limits;
+    this.#window = allowed.window > 0 ? Math.min(window, allowed.window) : window;
+    this.#batchBytesMax =
+      allowed.requestBytesMax > 0
+        ? Math.min(batchBytesMax, allowed.requestBytesMax)
+        : batchBytesMax;
+  }
+
+  /**
+   * Keeps all later calls in the queue until the returned function is called. Earlier calls
+   * continue.
+   */
+  beginBarrier(): () => void {
+    const barrier = ++this.#lastBarrier;
+    this.#barriers.add(barrier);
+    return () => void this.#barriers.delete(barrier);
+  }
+
+  /** Queues a call, or returns the reason for refusing it. */
+  add(call: WriteCall): RequestError | undefined {
+    const { queueOperationsMax, queueBytesMax } = this.#limits;
+    if (this.#waiting.size >= queueOperationsMax) {
+      return overloadedError(`${queueOperationsMax} writes are already queued`);
+    }
+    if (this.#waitingBytes + call.bytes > queueBytesMax) {
+      return overloadedError(`${queueBytesMax} bytes of writes are already queued`);
+    }
+    call.barrier = this.#lastBarrier;
+    this.#queue(call);
+    return undefined;
+  }
+
+  /** Encodes the next batch if the window has room for it. The batch is in flight from then on. */
+  take(): WriteBatch | undefined {
+    if (!this.#isOpen) return this.#takeOpening();
+    for (;;) {
+      const calls = this.#takeNextCalls();
+      if (calls.length === 0) return undefined;
+      const batch = this.#encode(calls);
+      if (batch !== undefined) return batch;
+    }
+  }
+
+  /** Batches in flight, oldest first. */
+  batches(): Iterable<WriteBatch> {
+    return this.#batches.values();
+  }
+
+  find(firstSequence: number): WriteBatch | undefined {
+    return this.#batches.get(firstSequence);
+  }
+
+  /** Removes a batch. The caller settles its calls. */
+  remove(batch: WriteBatch): void {
+    if (!this.#batches.delete(batch.firstSequence)) return;
+    this.#inFlightBytes -= batch.bytes.length;
+    for (const call of batch.calls) call.batch = undefined;
+  }
+
+  /** Call this when the cluster has opened the session. */
+  opened(opening: WriteBatch): void {
+    this.remove(opening);
+    this.#isOpen = true;
+  }
+
+  /** Drops the session's opening if no node has a copy and no write is queued. */
+  dropIdleOpening(): void {
+    const opening = this.#batches.get(OPENING_SEQUENCE);
+    if (opening !== undefined && !opening.awaitsReply && !this.hasWaiting) this.#forget(opening);
+  }
+
+  /** Call this when the cluster has refused to open the session, and fail the returned calls. */
+  refused(opening: WriteBatch): readonly WriteCall[] {
+    this.#forget(opening);
+    this.#isRefused = true;
+    const calls = [...this.#waiting];
+    for (const call of calls) this.#unqueue(call);
+    return calls;
+  }
+
+  /** Queues an open call again of which nothing was applied. */
+  requeue(call: WriteCall): void {
+    if (call.settled) return;
+    this.#queue(call);
+  }
+
+  /**
+   * Call this when a batch was refused because of one operation, and nothing of it was applied.
+   * Queues each call again, to be sent alone, so that only the invalid operation fails.
+   */
+  split(batch: WriteBatch): void {
+    this.#requeue(batch);
+    for (const call of batch.calls) if (this.#waiting.has(call)) this.#alone.add(call);
+  }
+
+  /**
+   * Encodes a batch. If that fails, queues each call again, to be sent alone; fails a call that is
+   * alone already.
+   */
+  #encode(calls: readonly WriteCall[]): WriteBatch | undefined {
+    const operations = calls.map((call) => call.request);
+    try {
+      const batch = this.#launch(calls, operations);
+      for (const call of calls) call.batch = batch;
+      return batch;
+    } catch (failure) {
+      for (const call of calls) {
+        if (calls.length === 1) call.fail(invalidArgument(messageOf(failure)));
+        else this.#queueAlone(call);
+      }
+      return undefined;
+    }
+  }
+
+  #queueAlone(call: WriteCall): void {
+    this.requeue(call);
+    this.#alone.add(call);
+  }
+
+  /**
+   * Removes a call whose caller gives up, and returns its outcome. The rest of its batch continues.
+   */
+  abandon(call: WriteCall): Outcome {
+    const { batch } = call;
+    if (batch === undefined) {
+      this.#unqueue(call);
+      this.dropIdleOpening();
+      return "not-applied";
+    }
+    const { outcome } = batch;
+    call.batch = undefined;
+    batch.openCallCount -= 1;
+    if (batch.openCallCount === 0) this.remove(batch);
+    // The other calls need new bytes, without the operation that is reported as not applied.
+    else if (outcome === "not-applied") this.#requeue(batch, call);
+    return outcome;
+  }
+
+  /** All open calls, those in flight first. */
+  *calls(): Generator<WriteCall> {
+    for (const batch of this.#batches.values()) {
+      for (const call of batch.calls) if (call.batch === batch) yield call;
+    }
+    yield* this.#waiting;
+  }
+
+  /** Starts a new session. No batch may be in flight. */
+  renew(session: Uint8Array): void {
+    assert(this.#batches.size === 0, "a session is replaced only with nothing in flight");
+    this.#session = session;
+    this.#isOpen = false;
+    this.#openingsSent = 0;
+    this.#isRefused = false;
+    this.#nextSequence = OPENING_SEQUENCE;
+  }
+
+  #ackedBelow(): number {
+    for (const [firstSequence] of this.#batches) return firstSequence;
+    return this.#nextSequence;
+  }
+
+  #takeOpening(): WriteBatch | undefined {
+    if (!this.hasWaiting || this.#isRefused || this.#batches.size > 0) return undefined;
+    return this.#launch(NO_CALLS, [{ kind: "session-open" }]);
+  }
+
+  #launch(calls: readonly WriteCall[], operations: readonly Operation[]): WriteBatch {
+    const firstSequence = this.#nextSequence;
+    const ackedBelow = this.#ackedBelow();
+    const bytes = encodeBatch({ session: this.#session, firstSequence, ackedBelow, operations });
+    const batch = new WriteBatch(firstSequence, bytes, calls);
+    this.#nextSequence += batch.operations;
+    this.#inFlightBytes += bytes.length;
+    this.#batches.set(firstSequence, batch);
+    return batch;
+  }
+
+  /** Removes the opening, so that it can be created again. */
+  #forget(opening: WriteBatch): void {
+    this.remove(opening);
+    this.#nextSequence = OPENING_SEQUENCE;
+  }
+
+  #queue(call: WriteCall): void {
+    this.#waiting.add(call);
+    this.#waitingBytes += call.bytes;
+    if (call.request.kind === "lease-renew") this.#renewals.add(call);
+  }
+
+  /** Renewals overtake the calls that wait for a rate limit, because their leases would expire. */
+  #takeNextCalls(): readonly WriteCall[] {
+    if (this.#inFlightMax === 0) return this.#takeCalls(this.#waiting, this.#window);
+    const renewals = this.#takeCalls(this.#renewals, this.#window);
+    if (renewals.length > 0) return renewals;
+    return this.#takeCalls(this.#waiting, Math.min(this.#inFlightMax, this.#window / 2));
+  }
+
+  #takeCalls(queued: Iterable<WriteCall>, window: number): readonly WriteCall[] {
+    const { batchOperationsMax } = this.#limits;
+    const room = Math.min(batchOperationsMax, window - (this.#nextSequence - this.#ackedBelow()));
+    const [firstBarrier = this.#lastBarrier + 1] = this.#barriers;
+    const calls: WriteCall[] = [];
+    let bytes = 0;
+    for (const call of queued) {
+      if (calls.length >= room || call.barrier >= firstBarrier) break;
+      const isFirst = calls.length === 0;
+      if (!isFirst && bytes + call.bytes > this.#batchBytesMax) break;
+      if (!this.#fitsInFlight(call, bytes)) break;
+      const isAlone = this.#alone.has(call);
+      if (isAlone && !isFirst) break;
+      this.#unqueue(call);
+      calls.push(call);
+      bytes += call.bytes;
+      if (isAlone) break;
+    }
+    return calls;
+  }
+
+  #fitsInFlight(call: WriteCall, batchBytes: number): boolean {
+    const inFlight = this.#inFlightBytes + batchBytes;
+    return inFlight === 0 || inFlight + call.bytes <= this.#limits.inFlightBytesMax;
+  }
+
+  /** Removes a batch of which nothing was applied, and queues its calls again, except `without`. */
+  #requeue(batch: WriteBatch, without?: WriteCall): void {
+    this.remove(batch);
+    for (const call of batch.calls) if (call !== without) this.requeue(call);
+  }
+
+  #unqueue(call: WriteCall): void {
+    if (call.request.kind === "lease-renew") this.#renewals.delete(call);
+    if (this.#waiting.delete(call)) this.#waitingBytes -= call.bytes;
+    this.#alone.delete(call);
+  }
+}

@@ -1,0 +1,73 @@
+import type { ClientStream } from "../client-stream.ts";
+import type { ConnectionParts } from "../connection-options.ts";
+import type { ConnectionBudget } from "./connection-budget.ts";
+import type { MemoryAccount } from "./memory-limit.ts";
+
+/**
+ * Maximum size of the incomplete requests of a connection, in bytes. The server refuses calls that
+ * exceed it.
+ */
+const UNSERVED_BYTES_MAX = 128 * 1024 * 1024;
+/**
+ * A connection whose incomplete requests are smaller never waits for its turn to be read, in bytes.
+ */
+const SMALL_BYTES = 32 * 1024;
+
+/**
+ * Counts and limits the requests of a connection that are incomplete, or that wait before their
+ * handler runs.
+ */
+export class UnservedRequests {
+  readonly #streams: () => Iterable<ClientStream>;
+  readonly #parts: ConnectionParts;
+  readonly #memory: MemoryAccount;
+  readonly #budget: ConnectionBudget;
+  #bytes = 0;
+
+  constructor(
+    streams: () => Iterable<ClientStream>,
+    parts: ConnectionParts,
+    budget: ConnectionBudget,
+  ) {
+    this.#budget = budget;
+    this.#streams = streams;
+    this.#parts = parts;
+    this.#memory = budget.open(parts.shared?.requests.open(() => this.#refuseAll()));
+  }
+
+  /** Call this when a stream has received data, or its handler has run. */
+  count(stream: ClientStream, bytes: number = stream.unservedBytes): void {
+    if (bytes === stream.countedBytes) return;
+    const exceedsBudget = bytes > stream.countedBytes && this.#budget.isFull;
+    this.#bytes += bytes - stream.countedBytes;
+    stream.countedBytes = bytes;
+    if (exceedsBudget || (this.#bytes > UNSERVED_BYTES_MAX && bytes > 0)) this.#refuse(stream);
+    else this.#memory.set(this.#bytes);
+  }
+
+  /**
+   * Counts a chunk. Returns whether the server must stop reading the connection until it calls
+   * `resume`.
+   */
+  mustWait(chunk: Buffer, resume: () => void): boolean {
+    const reads = this.#parts.shared?.reads;
+    if (this.#bytes < SMALL_BYTES || reads === undefined) return false;
+    reads.add(chunk.length);
+    if (reads.isUsedUp) reads.wait(resume);
+    return reads.isUsedUp;
+  }
+
+  #refuse(stream: ClientStream): void {
+    this.count(stream, 0);
+    stream.refuse(this.#parts.overload.status);
+  }
+
+  #refuseAll(): void {
+    const unserved = [...this.#streams()].filter((stream) => stream.countedBytes > 0);
+    // All at once, because a part of them may still exceed the shared limit.
+    for (const stream of unserved) stream.countedBytes = 0;
+    this.#bytes = 0;
+    this.#memory.set(0);
+    for (const stream of unserved) this.#refuse(stream);
+  }
+}

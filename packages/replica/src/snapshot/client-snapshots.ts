@@ -1,0 +1,217 @@
+import {
+  type Cancel,
+  type Clock,
+  damageIn,
+  type EventLoop,
+  type LogIndex,
+  type Millis,
+  type RateLimiter,
+  type Revision,
+} from "@holdfast/base";
+import type { StateMeta } from "@holdfast/state-machine";
+import {
+  type Engine,
+  type EngineSnapshot,
+  SNAPSHOT_LIMITS,
+  type SnapshotChunk,
+  SnapshotReader,
+  type StateStore,
+} from "@holdfast/storage";
+import { OverloadedError, ReplicaStoppedError, RequestTimedOutError } from "../replica-errors.ts";
+import { readMeta } from "./state-meta.ts";
+
+/**
+ * The maximum number of open snapshots. Each keeps LevelDB from freeing the space of overwritten
+ * rows.
+ */
+export const CLIENT_SNAPSHOTS_MAX = 2;
+/** The time after which a snapshot is closed if nobody reads from it, in ms. */
+export const CLIENT_IDLE_MS = 60_000;
+/** The interval at which a new snapshot checks whether everything applied is durable, in ms. */
+const CHECK_EVERY_MS = 20;
+
+/** A snapshot of the applied state that a client saves outside of the cluster. */
+export interface ClientSnapshot {
+  readonly appliedIndex: LogIndex;
+  readonly appliedTerm: number;
+  readonly revision: Revision;
+  /** -1 if there was no compaction. */
+  readonly compactRevision: Revision;
+  /** The hash of the entries up to `appliedIndex` (decision 17). */
+  readonly rollingHash: number;
+  /** The approximate size on this disk. */
+  readonly approximateBytes: number;
+  /**
+   * Returns the next chunk. Calls must not overlap, and none may follow the last chunk.
+   *
+   * @throws {ReplicaStoppedError} if this member no longer uses the state.
+   * @throws {RequestTimedOutError} if the snapshot was closed because nobody read from it.
+   */
+  next(): Promise<SnapshotChunk>;
+  /** Releases disk space. May be repeated. */
+  close(): Promise<void>;
+}
+
+export interface ClientSnapshotsParts {
+  readonly clock: Clock;
+  readonly eventLoop: EventLoop;
+  readonly engine: Engine;
+  readonly store: StateStore;
+  /** The maximum speed of all snapshots together, so that other clients are not slowed down. */
+  readonly pace: RateLimiter;
+  applied(): LogIndex;
+  /** Called when the state is damaged. */
+  fail(failure: unknown): void;
+}
+
+/** Opens snapshots of one applied state for clients. */
+export class ClientSnapshots {
+  readonly #parts: ClientSnapshotsParts;
+  readonly #open = new Set<OpenSnapshot>();
+  readonly #opening = new Set<Promise<ClientSnapshot>>();
+  #isStopped = false;
+
+  constructor(parts: ClientSnapshotsParts) {
+    this.#parts = parts;
+  }
+
+  /** The snapshot contains at least everything that is applied at the time of the call. */
+  async open(deadline: Millis): Promise<ClientSnapshot> {
+    if (this.#open.size + this.#opening.size >= CLIENT_SNAPSHOTS_MAX) {
+      throw new OverloadedError(`${CLIENT_SNAPSHOTS_MAX} snapshots are being saved already`);
+    }
+    const opening = this.#openOne(deadline);
+    this.#opening.add(opening);
+    try {
+      return await opening;
+    } finally {
+      this.#opening.delete(opening);
+    }
+  }
+
+  /** Resolves when all snapshots are closed. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    await Promise.allSettled(this.#opening);
+    await Promise.all([...this.#open].map((snapshot) => snapshot.close()));
+  }
+
+  async #openOne(deadline: Millis): Promise<ClientSnapshot> {
+    const { snapshot, meta } = await this.#takeSnapshot(deadline);
+    const approximateBytes = await this.#parts.engine.approximateBytes();
+    const parts = { ...this.#parts, snapshot, meta, approximateBytes };
+    const open = new OpenSnapshot(parts, () => this.#open.delete(open));
+    this.#open.add(open);
+    return open;
+  }
+
+  /**
+   * Waits until the engine has everything that is applied. The store keeps applied rows in memory
+   * at first.
+   */
+  async #takeSnapshot(
+    deadline: Millis,
+  ): Promise<{ readonly snapshot: EngineSnapshot; readonly meta: StateMeta }> {
+    const { clock, engine, store, applied } = this.#parts;
+    const wanted = Math.max(applied(), 1);
+    while (!this.#isStopped) {
+      await store.flush();
+      if (engine.isReopening !== true && !this.#isStopped) {
+        const snapshot = engine.snapshot();
+        const meta = readMeta(snapshot);
+        if (meta !== undefined && meta.appliedIndex >= wanted) return { snapshot, meta };
+        await snapshot.close();
+      }
+      if (clock.now() >= deadline) {
+        throw new RequestTimedOutError("the applied state did not become durable", "not-applied");
+      }
+      await new Promise<void>((resume) => clock.timer(CHECK_EVERY_MS, resume));
+    }
+    throw stateClosed();
+  }
+}
+
+interface OpenSnapshotParts extends ClientSnapshotsParts {
+  readonly pace: RateLimiter;
+  readonly snapshot: EngineSnapshot;
+  readonly meta: StateMeta;
+  readonly approximateBytes: number;
+}
+
+class OpenSnapshot implements ClientSnapshot {
+  readonly appliedIndex: LogIndex;
+  readonly appliedTerm: number;
+  readonly revision: Revision;
+  readonly compactRevision: Revision;
+  readonly rollingHash: number;
+  readonly approximateBytes: number;
+  readonly #parts: OpenSnapshotParts;
+  readonly #reader: SnapshotReader;
+  readonly #closed: () => void;
+  #reading: Promise<unknown> = Promise.resolve();
+  #closing: Promise<void> | undefined;
+  #isIdle = false;
+  #cancelIdle: Cancel = () => undefined;
+
+  constructor(parts: OpenSnapshotParts, closed: () => void) {
+    const { appliedIndex, appliedTerm, revision, compactRevision } = parts.meta;
+    this.appliedIndex = appliedIndex;
+    this.appliedTerm = appliedTerm;
+    this.revision = revision;
+    this.compactRevision = compactRevision;
+    this.rollingHash = parts.meta.rollingHash;
+    this.approximateBytes = parts.approximateBytes;
+    this.#parts = parts;
+    this.#closed = closed;
+    this.#reader = new SnapshotReader(parts);
+    this.#startIdleTimer();
+  }
+
+  async next(): Promise<SnapshotChunk> {
+    this.#cancelIdle();
+    await this.#parts.pace.pass(SNAPSHOT_LIMITS.chunkBytes);
+    if (this.#closing !== undefined) throw this.#isIdle ? idle() : stateClosed();
+    const reading = this.#reader.next();
+    this.#reading = reading.catch((failure: unknown) => {
+      if (damageIn(failure) !== undefined) this.#parts.fail(failure);
+    });
+    const chunk = await reading;
+    this.#startIdleTimer();
+    return chunk;
+  }
+
+  close(): Promise<void> {
+    this.#closing ??= this.#close();
+    return this.#closing;
+  }
+
+  async #close(): Promise<void> {
+    this.#cancelIdle();
+    await this.#reading;
+    await this.#reader.close();
+    await this.#parts.snapshot.close();
+    this.#closed();
+  }
+
+  #startIdleTimer(): void {
+    if (this.#closing !== undefined) return;
+    this.#cancelIdle = this.#parts.clock.timer(CLIENT_IDLE_MS, () => {
+      this.#isIdle = true;
+      void this.close();
+    });
+  }
+}
+
+function stateClosed(): ReplicaStoppedError {
+  return new ReplicaStoppedError(
+    "the node closed the state while a snapshot of it was being saved",
+    "not-applied",
+  );
+}
+
+function idle(): RequestTimedOutError {
+  return new RequestTimedOutError(
+    `the snapshot was closed, because nobody read from it for ${CLIENT_IDLE_MS} ms`,
+    "not-applied",
+  );
+}
