@@ -85,3 +85,15 @@ test("a deletion in steps shrinks them to the limit that the refusal of an atomi
     });
     expect((await client.delete({ prefix: "p/" }, { atomic: false })).deleted).toBe(100);
   }));
+
+test("a repeated call times out with its own refusal, although another call has succeeded", () =>
+  running(async ({ client, cluster, time }) => {
+    await client.put("k", "1");
+    cluster.set({ kind: "refuses-requests", code: "NO_QUORUM", retryable: true });
+    time.clock.timer(999, () => void client.get("k", { serializable: true }));
+
+    await expect(client.put("k", "2", { timeoutMs: 1000 })).rejects.toMatchObject({
+      code: "TIMEOUT",
+      cause: { code: "NO_QUORUM" },
+    });
+  }));

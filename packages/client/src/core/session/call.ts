@@ -50,6 +50,8 @@ export class Call<Kind extends string, Request, Answer> {
   readonly deadline: Millis;
   /** Fulfilled with what `toResult` returns. */
   readonly promise: Promise<unknown>;
+  /** The last refusal after which the client has repeated the call. */
+  refusal: RequestError | undefined;
   readonly #toResult: (answer: Answer) => unknown;
   #resolve: (result: unknown) => void = ignore;
   #reject: (error: unknown) => void = ignore;

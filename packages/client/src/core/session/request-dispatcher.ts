@@ -390,7 +390,12 @@ export class RequestDispatcher {
       this.#sendMore();
       return;
     }
+    this.#repeatLater([...(batch?.calls ?? []), ...(group?.calls ?? [])], reply);
+  }
+
+  #repeatLater(calls: readonly (ReadCall | WriteCall)[], reply: FailureReply): void {
     this.#lastRefusal = new RequestError(withKnownCode(reply));
+    for (const call of calls) call.refusal = this.#lastRefusal;
     if (reply.code === "NO_QUORUM") {
       this.#link.withoutQuorum(this.#lastRefusal);
       this.#retry.schedule();

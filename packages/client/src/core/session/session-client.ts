@@ -431,7 +431,9 @@ export class SessionClient {
     const lastFailure =
       this.#dispatcher.lastRefusal ?? (this.#link.isReady ? undefined : this.#link.lastFailure);
     for (const call of expired) {
-      this.#end(call, (outcome) => timeoutError(call.terms.timeoutMs, outcome, lastFailure));
+      this.#end(call, (outcome) =>
+        timeoutError(call.terms.timeoutMs, outcome, lastFailure ?? call.refusal),
+      );
     }
     if (expired.length > 0) {
       this.#unanswered(expired, lastFailure ?? NO_REPLY);
