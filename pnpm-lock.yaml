@@ -386,6 +386,9 @@ importers:
       '@holdfast/config':
         specifier: workspace:*
         version: link:../config
+      '@holdfast/health':
+        specifier: workspace:*
+        version: link:../health
       '@holdfast/server':
         specifier: workspace:*
         version: link:../server
@@ -457,6 +460,9 @@ importers:
       '@holdfast/client':
         specifier: workspace:*
         version: link:../client
+      '@holdfast/health':
+        specifier: workspace:*
+        version: link:../health
       '@holdfast/raft':
         specifier: workspace:*
         version: link:../raft
@@ -528,6 +534,15 @@ importers:
       '@holdfast/protocol':
         specifier: workspace:*
         version: link:../protocol
+
+  packages/health:
+    dependencies:
+      '@holdfast/base':
+        specifier: workspace:*
+        version: link:../base
+      '@holdfast/client':
+        specifier: workspace:*
+        version: link:../client
 
   packages/holdfast:
     dependencies:

@@ -76,7 +76,8 @@ const MAY_IMPORT = {
     "backup",
     "client",
   ],
-  console: ["base", "raft", "client"],
+  health: ["base", "client"],
+  console: ["base", "raft", "client", "health"],
   server: [
     "node",
     "base",
@@ -99,7 +100,17 @@ const MAY_IMPORT = {
   controller: ["base", "certificates", "config", "client"],
   testkit: ["base", "config", "client"],
   chaos: ["base", "checker", "config", "client", "testkit"],
-  cli: ["base", "certificates", "backup", "config", "client", "server", "storage", "chaos"],
+  cli: [
+    "base",
+    "certificates",
+    "backup",
+    "config",
+    "client",
+    "server",
+    "storage",
+    "health",
+    "chaos",
+  ],
   holdfast: ["client", "embedded", "testkit"],
 };
 

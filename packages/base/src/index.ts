@@ -14,6 +14,7 @@ export {
   toHex,
 } from "./bytes.ts";
 export type { Cancel, Clock, EventLoop } from "./clock.ts";
+export { countOf } from "./count-of.ts";
 export { accelerateCrc32c, crc32c, crc32cOfView } from "./crc32c.ts";
 export {
   addressList,

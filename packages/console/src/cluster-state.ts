@@ -1,9 +1,11 @@
+import type { EndpointStatus } from "@holdfast/client";
+import { type Tolerance, toleranceMembers, votesNow } from "@holdfast/client/tolerance";
 import {
-  faultTolerance,
-  type Tolerance,
-  toleranceMembers,
-  votesNow,
-} from "@holdfast/client/tolerance";
+  type ClusterView,
+  type Condition,
+  clusterVerdict,
+  clusterTolerance as toleranceOf,
+} from "@holdfast/health";
 import { alternatives, countOf, duration } from "./format.ts";
 import { CONDITIONS, conditionOf, keyspacesSummary } from "./keyspace-state.ts";
 import type { LoadSample, NodeReport, ReportedKeyspace, ReportedMember } from "./node-report.ts";
@@ -111,53 +113,94 @@ function isCutOff({ isUp, member, report }: SeenNode): boolean {
   return isUp && report?.leaderId === 0 && member?.isConnected === false;
 }
 
-export function clusterTolerance(cluster: ClusterState): Tolerance {
-  const members = cluster.nodes.flatMap(({ member }) => member ?? []);
-  const working = cluster.nodes.filter(isWorking);
-  const counted = new Set(
-    working.filter((node) => !isBehind(node)).map(({ member }) => member?.id),
+/** Converts the reports to the form in which the command gets them. */
+function viewOf(cluster: ClusterState): ClusterView {
+  const members = cluster.nodes.flatMap((node) =>
+    node.member ? { ...node.member, isConnected: isWorking(node) } : [],
   );
-  const tolerance = () => faultTolerance(toleranceMembers(members, ({ id }) => counted.has(id)));
-  // A majority has all committed entries, even if it applies them late.
-  for (const { member } of working.filter(isBehind)) {
-    if (tolerance().missing > 0) counted.add(member?.id);
-  }
-  return tolerance();
+  const keyspaces = keyspacesOf(cluster).map((one) => {
+    // Nodes of version 0.1.0 report no quorum.
+    return { id: 0, replicas: one.nodes.length, quorum: (one.nodes.length >> 1) + 1, ...one };
+  });
+  return {
+    nodes: cluster.nodes.map(statusOf),
+    known: { members, isConfirmed: false },
+    behind: new Set(cluster.nodes.filter(isBehind).flatMap(({ member }) => member?.id ?? [])),
+    placement: { keyspaces, drainedNodes: [] },
+  };
 }
 
+function statusOf(node: SeenNode): EndpointStatus {
+  const { name: endpoint, isUp, report } = node;
+  if (!isUp || report === undefined || report.role === "stopped" || isCutOff(node))
+    return { kind: "down", endpoint, reason: "it takes no part" };
+  const { role, term, lastIndex, applied, putsRefused } = report;
+  return {
+    ...report,
+    kind: "up",
+    endpoint,
+    clusterId: 0,
+    isLeader: report.leaderId === report.memberId,
+    isLearner: role === "learner",
+    raftTerm: term,
+    raftIndex: lastIndex,
+    raftAppliedIndex: applied,
+    description: {
+      ...report,
+      putsRefusedReason: putsRefused,
+      commit: "unknown",
+      bootId: "",
+      restartProblems: [],
+    },
+  };
+}
+
+export function clusterTolerance(cluster: ClusterState): Tolerance {
+  return toleranceOf(viewOf(cluster));
+}
+
+/** Words the verdict of `holdfast status` for the overview. */
 export function summaryOf(cluster: ClusterState): Summary {
   const report = bestReport(cluster);
-  if (report === undefined) {
+  if (report === undefined)
     return bad("No node responds.", "The state of the cluster is unknown. This page keeps trying.");
-  }
-  if (report.members.length === 0) {
+  if (report.members.length === 0)
     return bad("This node has joined no cluster yet.", report.errors.join("; "));
-  }
+  const { condition } = clusterVerdict(viewOf(cluster));
   const tolerance = clusterTolerance(cluster);
   const leader = leaderOf(cluster);
-  if (tolerance.missing > 0) {
+  if (condition === "NO QUORUM" || condition === "UNREACHABLE") {
     const missing = countOf(tolerance.missing, "more node");
     return bad(
       `No quorum. Writes wait until ${missing} ${tolerance.missing === 1 ? "works" : "work"}.`,
       `${alternatives(tolerance.failedNodes).replace(" or ", " and ")} failed. Reads of old data still work.`,
     );
   }
-  if (leader === undefined) {
+  if (condition === "NO LEADER" || leader === undefined)
     return bad("No leader.", "The nodes are electing one. Requests wait until then.");
-  }
-  if (report.putsRefused !== "") {
+  if (condition === "NO PUTS")
     return bad("The cluster refuses writes.", "An alarm is active. Reads still work.");
-  }
+  if (condition === "NO SPACE")
+    return bad("The cluster refuses writes.", "Disks are full. Reads and deletions still work.");
+  return servingSummary(cluster, condition, leader, tolerance);
+}
+
+function servingSummary(
+  cluster: ClusterState,
+  condition: Condition,
+  leader: SeenNode,
+  tolerance: Tolerance,
+): Summary {
   const keyspaces = keyspacesSummary(keyspacesOf(cluster));
-  if (keyspaces.state === "bad") return bad("Not all keyspaces take writes.", keyspaces.sentence);
+  if (condition === "KEYSPACE DOWN" || keyspaces.state === "bad")
+    return bad("Not all keyspaces take writes.", keyspaces.sentence);
   const isWhole = tolerance.failedNodes.length === 0;
-  if (isWhole && keyspaces.state === "warning") {
+  if (isWhole && condition === "DEGRADED")
     return {
       state: "warning",
       sentence: "Degraded. A replica is missing.",
       detail: keyspaces.sentence,
     };
-  }
   const spare = Math.min(tolerance.nodes, keyspaces.spareNodes);
   const none = isWhole ? "No node" : "No other node";
   const some = countOf(spare, isWhole ? "node" : "more node");

@@ -1,10 +1,9 @@
 import type { ArchiveObject, BackupStore, History } from "@holdfast/backup";
-import { codeOf, HoldfastError, hexId, silentLogger } from "@holdfast/base";
+import { codeOf, countOf, HoldfastError, hexId, silentLogger } from "@holdfast/base";
 import type { EndpointHash, NodeAccess, NodeUp, Scope } from "@holdfast/client";
 import { EXIT, exitCodeOf } from "../exit-codes.ts";
 import { endpointsOf, timeoutOf } from "../global-options.ts";
 import type { ScopeOptions } from "../snapshot/keyspace-access.ts";
-import { countOf } from "../status/cluster-verdict.ts";
 import { type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 

@@ -1,3 +1,4 @@
+import { countOf } from "@holdfast/base";
 import type { Finding } from "../doctor/observation.ts";
 import { observe } from "../doctor/observe.ts";
 import { findingsOf } from "../doctor/rules.ts";
@@ -5,7 +6,6 @@ import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GivenGlobals, timeoutOf } from "../global-options.ts";
 import { withPathsOfPages } from "../locations.ts";
 import { printable } from "../output/printable.ts";
-import { countOf } from "../status/cluster-verdict.ts";
 import { type Terminal, write } from "../terminal.ts";
 
 export interface DoctorOptions extends GivenGlobals {

@@ -1,9 +1,9 @@
+import { clusterVerdict, type Verdict } from "@holdfast/health";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GivenGlobals, timeoutOf } from "../global-options.ts";
 import { statusJson } from "../output/etcd-json.ts";
 import { table } from "../output/table.ts";
 import { askCluster } from "../status/ask-cluster.ts";
-import { clusterVerdict, type Verdict } from "../status/cluster-verdict.ts";
 import { keyspaceSection } from "../status/keyspace-status.ts";
 import { STATUS_HEAD, statusRow } from "../status/status-row.ts";
 import { type Terminal, write } from "../terminal.ts";

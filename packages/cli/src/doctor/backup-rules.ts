@@ -1,4 +1,4 @@
-import { notRestored } from "../status/absent-keyspaces.ts";
+import { notRestored } from "@holdfast/health";
 import type { Finding, Observation } from "./observation.ts";
 
 /** A job may save `default` this much later than another keyspace, in seconds. */

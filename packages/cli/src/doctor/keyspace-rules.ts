@@ -1,6 +1,6 @@
 import { clusterSafety, lastCopies, messageOf } from "@holdfast/base";
 import type { KeyspaceDescription } from "@holdfast/client";
-import type { ClusterView } from "../status/cluster-verdict.ts";
+import type { ClusterView } from "@holdfast/health";
 import { keyspaceTolerance } from "../status/keyspace-status.ts";
 import { byteCount } from "../status/status-row.ts";
 import type { Finding } from "./observation.ts";

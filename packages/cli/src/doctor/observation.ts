@@ -1,6 +1,6 @@
 import type { NodeUp } from "@holdfast/client";
+import type { ClusterView } from "@holdfast/health";
 import type { ClusterEvent } from "../request-events.ts";
-import type { ClusterView } from "../status/cluster-verdict.ts";
 
 /** The metrics of a node by name and labels. */
 export type Metrics = ReadonlyMap<string, number>;

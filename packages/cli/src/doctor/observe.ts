@@ -1,7 +1,7 @@
 import type { EndpointStatus, NodeUp } from "@holdfast/client";
+import type { KnownMembers } from "@holdfast/health";
 import { type ClusterEvent, requestEvents } from "../request-events.ts";
 import { askCluster } from "../status/ask-cluster.ts";
-import type { KnownMembers } from "../status/cluster-verdict.ts";
 import type { Metrics, NodeObservation, Observation } from "./observation.ts";
 
 /** How long the nodes are observed, in ms. */

@@ -1,8 +1,13 @@
 import { buildName } from "@holdfast/base";
 import type { ClusterMember } from "@holdfast/client";
+import {
+  type Condition,
+  clusterTolerance,
+  clusterVerdict,
+  limitWarnings,
+  safetyOf,
+} from "@holdfast/health";
 import { isOfNamedKeyspace } from "../status/ask-cluster.ts";
-import { clusterTolerance, clusterVerdict, safetyOf } from "../status/cluster-verdict.ts";
-import { limitWarnings } from "../status/limit-warnings.ts";
 import { byteCount } from "../status/status-row.ts";
 import { backupFindings } from "./backup-rules.ts";
 import { keyspaceFindings } from "./keyspace-rules.ts";
@@ -31,7 +36,7 @@ export function findingsOf(observation: Observation): readonly Finding[] {
   return found.sort((a, b) => a.severity.localeCompare(b.severity));
 }
 
-const VERDICTS: Readonly<Record<string, readonly [code: string, next: string]>> = {
+const VERDICTS: Partial<Record<Condition, readonly [code: string, next: string]>> = {
   "NO QUORUM": ["no-quorum", "start the nodes that are down: docs/guides/recover.md#lost-quorum"],
   "NO LEADER": ["no-leader", "run the command again; holdfast cluster events shows the elections"],
   "NO SPACE": [
@@ -42,12 +47,12 @@ const VERDICTS: Readonly<Record<string, readonly [code: string, next: string]>> 
 };
 
 function writesRefused({ view }: Observation): readonly Finding[] {
-  const { acceptsWrites, sentence } = clusterVerdict(view);
+  const { acceptsWrites, condition, sentence } = clusterVerdict(view);
   if (acceptsWrites) return [];
-  const [word = "", cause = ""] = sentence.split(/: (.*)/s);
+  const cause = sentence.slice(`${condition}: `.length);
   // The alarm has a finding of its own.
-  if (word === "NO PUTS") return [];
-  const [code, next] = VERDICTS[word] ?? ["writes-refused", "docs/guides/monitor.md"];
+  if (condition === "NO PUTS") return [];
+  const [code, next] = VERDICTS[condition] ?? ["writes-refused", "docs/guides/monitor.md"];
   return [{ code, severity: "error", problem: "the cluster accepts no writes", cause, next }];
 }
 

@@ -1,7 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises";
-import { HoldfastError } from "@holdfast/base";
+import { countOf, HoldfastError } from "@holdfast/base";
 import type { Keyspaces } from "@holdfast/client";
-import { countOf } from "../status/cluster-verdict.ts";
 import { NODES_WAIT_MS, NodesNotReadyError } from "./safe-to-stop.ts";
 
 const POLL_MS = 250;

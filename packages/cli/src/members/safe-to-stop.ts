@@ -1,7 +1,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { HoldfastError, type Outcome } from "@holdfast/base";
 import type { NodeUp } from "@holdfast/client";
-import { type ClusterView, clusterTolerance, safetyOf } from "../status/cluster-verdict.ts";
+import { type ClusterView, clusterTolerance, safetyOf } from "@holdfast/health";
 import { nameOf } from "./find-member.ts";
 
 /** How long a command waits for nodes that start or catch up, in ms. */

@@ -9,8 +9,8 @@ import {
   withDirectory,
   withSnapshotContent,
 } from "@holdfast/backup";
+import { countOf } from "@holdfast/base";
 import { progressBar } from "../snapshot/progress-bar.ts";
-import { countOf } from "../status/cluster-verdict.ts";
 import { type Terminal, write } from "../terminal.ts";
 import type { RestoreOptions } from "./restore-options.ts";
 import type { PlannedState } from "./restore-plan.ts";

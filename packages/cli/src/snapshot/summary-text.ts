@@ -1,8 +1,7 @@
 import type { SnapshotIndex, SnapshotSummary } from "@holdfast/backup";
-import { hexId } from "@holdfast/base";
+import { countOf, hexId } from "@holdfast/base";
 import type { OutputFormat } from "../global-options.ts";
 import { table } from "../output/table.ts";
-import { countOf } from "../status/cluster-verdict.ts";
 import type { Terminal } from "../terminal.ts";
 
 const HEAD: readonly string[] = [

@@ -1,11 +1,6 @@
 import type { Placement } from "@holdfast/client";
 import { printable } from "../output/printable.ts";
 
-/** Returns the names of the keyspaces that the restore of the cluster has left out. */
-export function notRestored(placement: Placement | undefined): readonly string[] {
-  return placement?.absent?.flatMap(({ name, reason }) => (reason === "dropped" ? [] : name)) ?? [];
-}
-
 /** Returns one line for each absent keyspace. */
 export function absentLines({ absent = [] }: Placement): string {
   const lines = absent.map(({ name, reason, users = [] }) => {

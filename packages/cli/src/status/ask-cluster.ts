@@ -1,7 +1,7 @@
 import { codeOf } from "@holdfast/base";
 import type { EndpointStatus } from "@holdfast/client";
+import type { ClusterView, KnownMembers } from "@holdfast/health";
 import { keyspacesAt, throwIfKeyspaceRefused } from "../with-client.ts";
-import type { ClusterView, KnownMembers } from "./cluster-verdict.ts";
 import { membersBehind } from "./members-behind.ts";
 
 /** The longest timeout of a request for the confirmed list of the members, in ms. */

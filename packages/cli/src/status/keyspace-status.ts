@@ -1,10 +1,10 @@
 import { clusterSafety, messageOf } from "@holdfast/base";
 import type { KeyspaceDescription } from "@holdfast/client";
 import { faultTolerance, type Tolerance } from "@holdfast/client/tolerance";
+import { type ClusterView, lossesOf } from "@holdfast/health";
 import { table } from "../output/table.ts";
 import type { Terminal } from "../terminal.ts";
 import { absentLines } from "./absent-keyspaces.ts";
-import { type ClusterView, lossesOf } from "./cluster-verdict.ts";
 import { byteCount } from "./status-row.ts";
 
 /** Returns what may fail before a named keyspace loses its quorum. */

@@ -1,7 +1,6 @@
 import { buildName, hexId } from "@holdfast/base";
 import type { ClusterMember, EndpointStatus, NodeUp } from "@holdfast/client";
-import { isUninitialized, type KnownMembers } from "./cluster-verdict.ts";
-import { clockProblem, limitWarnings } from "./limit-warnings.ts";
+import { clockProblem, isUninitialized, type KnownMembers, limitWarnings } from "@holdfast/health";
 
 export const STATUS_HEAD: readonly string[] = [
   "ENDPOINT",

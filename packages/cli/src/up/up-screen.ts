@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
+import { countOf } from "@holdfast/base";
 import { faultTolerance } from "@holdfast/client/tolerance";
 import type { ClusterConfig } from "@holdfast/config";
 import { clientCaFile, clientFile } from "../certificates/client-file.ts";
 import { DEFAULT_ENDPOINTS } from "../global-options.ts";
 import { table } from "../output/table.ts";
-import { countOf } from "../status/cluster-verdict.ts";
 import type { Terminal } from "../terminal.ts";
 import { logPath, type NodeRow } from "./supervisor.ts";
 

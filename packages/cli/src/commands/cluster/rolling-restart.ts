@@ -1,11 +1,11 @@
 import { clusterSafety } from "@holdfast/base";
 import type { ClusterMember, NodeUp } from "@holdfast/client";
+import type { ClusterView } from "@holdfast/health";
 import { EXIT } from "../../exit-codes.ts";
 import { endpointsOf, type GivenGlobals, timeoutOf } from "../../global-options.ts";
 import { nameOf } from "../../members/find-member.ts";
 import { NodesNotReadyError, untilReady, untilSafeToStop } from "../../members/safe-to-stop.ts";
 import { ask, askCluster } from "../../status/ask-cluster.ts";
-import type { ClusterView } from "../../status/cluster-verdict.ts";
 import { type Terminal, write } from "../../terminal.ts";
 
 export interface RollingRestartOptions extends GivenGlobals {

@@ -1,14 +1,14 @@
-import { EXIT } from "../../exit-codes.ts";
-import { endpointsOf, type GivenGlobals, timeoutOf } from "../../global-options.ts";
-import { askCluster } from "../../status/ask-cluster.ts";
+import { countOf } from "@holdfast/base";
 import {
   clusterTolerance,
   clusterVerdict,
-  countOf,
   lossesOf,
   safetyOf,
   withKeyspaces,
-} from "../../status/cluster-verdict.ts";
+} from "@holdfast/health";
+import { EXIT } from "../../exit-codes.ts";
+import { endpointsOf, type GivenGlobals, timeoutOf } from "../../global-options.ts";
+import { askCluster } from "../../status/ask-cluster.ts";
 import {
   keyspaceSection,
   keyspaceTolerance,

@@ -1,4 +1,4 @@
-import { type ClusterSafety, clusterSafety, lastCopies } from "@holdfast/base";
+import { type ClusterSafety, clusterSafety, countOf, lastCopies } from "@holdfast/base";
 import type { ClusterMember, EndpointStatus, NodeUp, Placement } from "@holdfast/client";
 import {
   faultTolerance,
@@ -7,11 +7,22 @@ import {
   toleranceMembers,
   votesNow,
 } from "@holdfast/client/tolerance";
-import { notRestored } from "./absent-keyspaces.ts";
 import { clockProblem, limitWarnings } from "./limit-warnings.ts";
+
+export type Condition =
+  | "HEALTHY"
+  | "DEGRADED"
+  | "KEYSPACE DOWN"
+  | "NO PUTS"
+  | "NO SPACE"
+  | "NO LEADER"
+  | "NO QUORUM"
+  | "UNREACHABLE";
 
 /** Whether a cluster is healthy. */
 export interface Verdict {
+  /** The sentence begins with it. */
+  readonly condition: Condition;
   /**
    * `good`: all voters work, also those of named keyspaces; `degraded`: some do not, or a keyspace
    * refuses some writes; `bad`: the cluster or a keyspace accepts no writes, or no node responds.
@@ -76,15 +87,16 @@ export function clusterVerdict({ nodes, known, behind = NONE, placement }: Clust
 
   if (!hasQuorum) {
     return bad(
-      `NO QUORUM: ${workingOfTotal} ${takePart}; writes stop until ${missingNodes(tolerance)} back${problemsOf(answering, behind)}`,
+      "NO QUORUM",
+      `${workingOfTotal} ${takePart}; writes stop until ${missingNodes(tolerance)} back${problemsOf(answering, behind)}`,
     );
   }
   const leader = leaderOf(answering);
   const leaderAddress = leader?.endpoint ?? addressOfLeader(answering, known);
   if (leaderAddress === undefined)
-    return bad(`NO LEADER: ${workingOfTotal} ${takePart}; writes wait for an election`);
-  const refusal = refusalReason(answering, leader, tolerance);
-  if (refusal !== undefined) return bad(refusal);
+    return bad("NO LEADER", `${workingOfTotal} ${takePart}; writes wait for an election`);
+  const refusal = refusalOfPuts(answering, leader, tolerance);
+  if (refusal !== undefined) return refusal;
   const isWhole = working === total;
   const named = clusterSafety(servingKeyspaces(placement));
   if (named.withoutQuorum.length > 0) return keyspacesDown(named, missingOf(voters, answering));
@@ -96,8 +108,10 @@ export function clusterVerdict({ nodes, known, behind = NONE, placement }: Clust
     refusalsOf(answering, placement);
   const isHealthy = isWhole && keyspaces === "";
   const term = Math.max(...answering.map(({ raftTerm }) => raftTerm));
-  const sentence = `${isHealthy ? "HEALTHY" : "DEGRADED"}: can lose ${lossesOf({ ...withKeyspaces(tolerance, placement), ...(isHealthy && { criticalNodes: [] }) })}; ${workingOfTotal} ${takePart}, leader ${leaderAddress}, term ${leader?.raftTerm ?? term}`;
+  const condition = isHealthy ? "HEALTHY" : "DEGRADED";
+  const sentence = `${condition}: can lose ${lossesOf({ ...withKeyspaces(tolerance, placement), ...(isHealthy && { criticalNodes: [] }) })}; ${workingOfTotal} ${takePart}, leader ${leaderAddress}, term ${leader?.raftTerm ?? term}`;
   return {
+    condition,
     state: isHealthy ? "good" : "degraded",
     sentence: `${sentence}${missingOf(voters, answering)}${problemsOf(answering, behind)}${outOfReach(answering, known)}${keyspaces}`,
     acceptsWrites: true,
@@ -155,7 +169,7 @@ function missingNodes({ missing }: Tolerance): string {
 function keyspacesDown(safety: ClusterSafety, missing: string): Verdict {
   const facts = [`no quorum in ${safety.withoutQuorum.join(", ")}`, ...lastCopies(safety)];
   const sentence = `KEYSPACE DOWN: ${facts.join("; ")}${missing}; the other keyspaces accept writes`;
-  return { state: "bad", sentence, acceptsWrites: true };
+  return { condition: "KEYSPACE DOWN", state: "bad", sentence, acceptsWrites: true };
 }
 
 /** Formats what can fail, such as `any 1 node, or zone a, b or c`. */
@@ -179,20 +193,23 @@ function alternatives(names: readonly string[]): string {
   return names.length < 2 ? last : `${names.slice(0, -1).join(", ")} or ${last}`;
 }
 
-/** Returns the reason if a cluster with a quorum and a leader refuses writes. */
-function refusalReason(
+/** Returns a verdict if a cluster with a quorum and a leader refuses writes. */
+function refusalOfPuts(
   answering: readonly NodeUp[],
   leader: NodeUp | undefined,
   { missing }: Tolerance,
-): string | undefined {
+): Verdict | undefined {
   // A leader with a full disk stays the leader only if no other voter with free space can take
   // over.
   if (missing > 0 || (leader !== undefined && isFull(leader))) {
     const full = fullVoters(answering).map(({ endpoint }) => endpoint);
-    return `NO SPACE: puts are refused until keys are deleted, or disk space is freed on ${full.join(" or ")}; reads and deletions still work`;
+    return bad(
+      "NO SPACE",
+      `puts are refused until keys are deleted, or disk space is freed on ${full.join(" or ")}; reads and deletions still work`,
+    );
   }
   const refusing = latestFirst(answering).find(({ description }) => description?.putsRefusedReason);
-  return refusing && `NO PUTS: ${refusing.description?.putsRefusedReason}; reads still work`;
+  return refusing && bad("NO PUTS", `${refusing.description?.putsRefusedReason}; reads still work`);
 }
 
 /** Returns whether a node has not joined the cluster yet. */
@@ -363,18 +380,19 @@ function impairedKeyspaces(placement: Placement | undefined): string {
 
 function unreachable(count: number): Verdict {
   const nodes = count === 1 ? "the node did not respond" : `none of the ${count} nodes responded`;
-  return bad(`UNREACHABLE: ${nodes}; the state of the cluster is unknown`);
+  return bad("UNREACHABLE", `${nodes}; the state of the cluster is unknown`);
 }
 
 function notFormed(responding: number, count: number): Verdict {
   const respond = responding === 1 ? "responds" : "respond";
   return bad(
-    `NO QUORUM: ${responding} of ${countOf(count, "node")} ${respond}, and none has joined a cluster yet; a new cluster needs all nodes of its file`,
+    "NO QUORUM",
+    `${responding} of ${countOf(count, "node")} ${respond}, and none has joined a cluster yet; a new cluster needs all nodes of its file`,
   );
 }
 
-function bad(sentence: string): Verdict {
-  return { state: "bad", sentence, acceptsWrites: false };
+function bad(condition: Condition, reason: string): Verdict {
+  return { condition, state: "bad", sentence: `${condition}: ${reason}`, acceptsWrites: false };
 }
 
 /** Removes duplicates: a node may have been requested with two addresses. */
@@ -401,6 +419,7 @@ function latestFirst(nodes: readonly NodeUp[]): readonly NodeUp[] {
   return nodes.toSorted((a, b) => b.raftTerm - a.raftTerm);
 }
 
-export function countOf(count: number, what: string): string {
-  return `${count} ${what}${count === 1 ? "" : "s"}`;
+/** Returns the names of the keyspaces that the restore of the cluster has left out. */
+export function notRestored(placement: Placement | undefined): readonly string[] {
+  return placement?.absent?.flatMap(({ name, reason }) => (reason === "dropped" ? [] : name)) ?? [];
 }

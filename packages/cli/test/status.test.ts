@@ -1,7 +1,7 @@
 import type { ClusterMember, EndpointStatus, KeyspaceDescription, NodeUp } from "@holdfast/client";
+import { clusterTolerance, clusterVerdict, type KnownMembers } from "@holdfast/health";
 import { expect, test } from "vitest";
-import { clusterTolerance, clusterVerdict, type KnownMembers } from "./cluster-verdict.ts";
-import { byteCount, statusRow } from "./status-row.ts";
+import { byteCount, statusRow } from "../src/status/status-row.ts";
 
 function up(memberId: number, given: Partial<NodeUp> = {}): NodeUp {
   return {
@@ -153,6 +153,7 @@ test("members that only this process cannot reach do not change the verdict", ()
   const nodes = [down(1), up(2), down(3)];
 
   expect(clusterVerdict({ nodes, known: members })).toEqual({
+    condition: "HEALTHY",
     state: "good",
     sentence:
       "HEALTHY: can lose any 1 node; 3 of 3 nodes take part, leader 127.0.0.1:1, term 2; n1, n3 cannot be reached from here",
@@ -297,6 +298,7 @@ test("a leader with a full disk means that the cluster refuses writes", () => {
   });
 
   expect(verdict).toEqual({
+    condition: "NO SPACE",
     state: "bad",
     sentence:
       "NO SPACE: puts are refused until keys are deleted, or disk space is freed on 127.0.0.1:1 or 127.0.0.1:2; reads and deletions still work",
@@ -319,6 +321,7 @@ test("a cluster with an alarm that refuses puts is not healthy", () => {
   const verdict = clusterVerdict({ nodes: [up(1), up(2, { description }), up(3)] });
 
   expect(verdict).toEqual({
+    condition: "NO PUTS",
     state: "bad",
     sentence: `NO PUTS: ${putsRefusedReason}; reads still work`,
     acceptsWrites: false,
