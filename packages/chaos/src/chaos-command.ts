@@ -1,12 +1,14 @@
 import { readdir, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
-import { count, describeBudget, hasPassed } from "./practice.ts";
+import { ConfigError } from "@holdfast/config";
+import { count, describeBudget, type Practice, runPractice } from "./practice.ts";
+import { PRACTICES } from "./practices.ts";
 import { resultPage } from "./report/result-page.ts";
 import { runOnRunningCluster, runScenario } from "./run-scenario.ts";
 import { readScenario, type Scenario, scenarioPath } from "./scenario.ts";
 
 export interface ChaosOptions {
-  /** The name of a scenario that comes with Holdfast, or the path of a file. */
+  /** The name of a scenario or a practice that comes with Holdfast, or the path of a file. */
   readonly scenario: string;
   readonly dryRun: boolean;
   /** Runs on the nodes of this cluster. Default: on a new cluster on this machine. */
@@ -17,6 +19,8 @@ export interface ChaosOptions {
   readonly page: string;
 }
 
+const NAME_WIDTH = 23;
+
 /** `holdfast chaos list`: prints the scenarios that come with Holdfast. */
 export async function chaosList(): Promise<number> {
   const files = (await readdir(dirname(scenarioPath("any")))).filter((name) =>
@@ -25,37 +29,55 @@ export async function chaosList(): Promise<number> {
   for (const file of files.sort()) {
     const name = file.slice(0, -".yaml".length);
     const { what } = await readScenario(scenarioPath(name));
-    print(`${name.padEnd(20)}${what}`);
+    print(`${name.padEnd(NAME_WIDTH)}${what}`);
   }
+  print("\nThe practices of holdfast resilience:");
+  for (const { id, name } of PRACTICES) print(`${id.padEnd(NAME_WIDTH)}${name}`);
   return 0;
 }
 
 /** `holdfast chaos run`: returns the exit status, 1 if a check or a budget fails. */
 export async function chaosRun(options: ChaosOptions): Promise<number> {
   const { scenario: name, dryRun, page } = options;
-  const isPath = name.includes("/") || name.endsWith(".yaml");
-  const scenario = await readScenario(isPath ? name : scenarioPath(name));
-  const where = options.endpoints?.join(", ") ?? `${scenario.nodes} new nodes`;
-  print(`${scenario.what}: ${where}, ${scenario.writesPerSecond} writes per second`);
-  if (dryRun) {
-    printSteps(scenario);
-    return 0;
-  }
-  const startedAt = performance.now();
-  const { endpoints, nodesMax } = options;
-  const shown =
-    endpoints === undefined
-      ? await runScenario(scenario, print)
-      : await runOnRunningCluster(scenario, { endpoints, nodesMax }, print);
-  const verdict = hasPassed(shown) ? "PASS" : "FAIL";
-  print(shown.found);
-  for (const budget of shown.budgets) print(describeBudget(budget));
-  const seconds = Math.round((performance.now() - startedAt) / 1000);
-  const line = { id: name, practice: name, verdict, seconds, shown, failure: undefined } as const;
+  const practice = findPractice(options) ?? (await readPractice(options));
+  if (dryRun) return 0;
+  const line = await runPractice(practice, print);
+  print(line.failure ?? line.shown?.found ?? "");
+  for (const budget of line.shown?.budgets ?? []) print(describeBudget(budget));
   const command = `npx --no holdfast chaos run ${name}`;
-  await writeFile(page, resultPage({ title: scenario.what, command, lines: [line] }));
-  print(`${verdict}\nchart: ${page}`);
-  return verdict === "PASS" ? 0 : 1;
+  await writeFile(page, resultPage({ title: practice.name, command, lines: [line] }));
+  print(`${line.verdict}\nchart: ${page}`);
+  return line.verdict === "PASS" ? 0 : 1;
+}
+
+/** Returns the practice with that name, if there is one, and says what it does. */
+function findPractice({ scenario: found, endpoints }: ChaosOptions): Practice | undefined {
+  const practice = PRACTICES.find(({ id }) => id === found);
+  if (practice === undefined) return undefined;
+  const expected = "a scenario file, because a practice starts its own cluster";
+  if (endpoints)
+    throw new ConfigError("--endpoints", [{ path: "", line: undefined, expected, found }]);
+  print(`${practice.name}: new nodes`);
+  return practice;
+}
+
+/** Reads a scenario file, and says what it does. */
+async function readPractice({
+  scenario: id,
+  dryRun,
+  endpoints,
+  nodesMax,
+}: ChaosOptions): Promise<Practice> {
+  const isPath = id.includes("/") || id.endsWith(".yaml");
+  const scenario = await readScenario(isPath ? id : scenarioPath(id));
+  const where = endpoints?.join(", ") ?? `${scenario.nodes} new nodes`;
+  print(`${scenario.what}: ${where}, ${scenario.writesPerSecond} writes per second`);
+  if (dryRun) printSteps(scenario);
+  const run = () =>
+    endpoints === undefined
+      ? runScenario(scenario, print)
+      : runOnRunningCluster(scenario, { endpoints, nodesMax }, print);
+  return { id, name: scenario.what, run };
 }
 
 function printSteps({ steps, repeat }: Scenario): void {

@@ -1,5 +1,4 @@
 export { chaosList, chaosRun } from "./chaos-command.ts";
-export { demoCommand } from "./demo-command.ts";
 export { failoverCommand } from "./failover.ts";
 export { filesOf, flipBytes, kindOf } from "./faults/flip-bytes.ts";
 export { KeyWorkload } from "./load/key-workload.ts";

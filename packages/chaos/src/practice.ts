@@ -1,3 +1,5 @@
+import { messageOf } from "@holdfast/base";
+import { ConfigError } from "@holdfast/config";
 import type { Outcome } from "./outcome.ts";
 
 /** A practice of fault tolerance or resilience, with the run that shows it. */
@@ -44,8 +46,30 @@ export interface PracticeLine {
   readonly failure: string | undefined;
 }
 
+/**
+ * Runs a practice or a scenario, and judges it. `print` receives each step.
+ *
+ * @throws ConfigError if a scenario does not suit its cluster. Other failures give `FAIL`.
+ */
+export async function runPractice(
+  { id, name, run }: Practice,
+  print: (line: string) => void,
+): Promise<PracticeLine> {
+  const startedAt = performance.now();
+  const seconds = (): number => Math.round((performance.now() - startedAt) / 1000);
+  const line = { id, practice: name, shown: undefined, failure: undefined };
+  try {
+    const shown = await run(print);
+    const verdict = hasPassed(shown) ? "PASS" : "FAIL";
+    return { ...line, verdict, seconds: seconds(), shown };
+  } catch (failure) {
+    if (failure instanceof ConfigError) throw failure;
+    return { ...line, verdict: "FAIL", seconds: seconds(), failure: messageOf(failure) };
+  }
+}
+
 /** Whether the result was correct and within every budget. */
-export function hasPassed({ isCorrect, budgets }: Shown): boolean {
+function hasPassed({ isCorrect, budgets }: Shown): boolean {
   return (
     isCorrect &&
     budgets.every((budget) => {

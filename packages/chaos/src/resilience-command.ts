@@ -1,15 +1,14 @@
 import { writeFile } from "node:fs/promises";
-import { messageOf } from "@holdfast/base";
 import { ConfigError } from "@holdfast/config";
 import {
   count,
   describeBudget,
-  hasPassed,
   type Practice,
   type PracticeLine,
+  runPractice,
   type Verdict,
 } from "./practice.ts";
-import { CHAPTERS } from "./practices.ts";
+import { CHAPTERS, PRACTICES } from "./practices.ts";
 import { resultPage } from "./report/result-page.ts";
 
 export interface ResilienceOptions {
@@ -62,29 +61,11 @@ export async function resilienceCommand(options: ResilienceOptions): Promise<num
 }
 
 function choose(only: string | undefined): readonly Practice[] {
-  const all = CHAPTERS.flatMap(({ practices }) => practices);
-  if (only === undefined) return all;
-  const found = all.filter(({ id }) => id === only);
+  if (only === undefined) return PRACTICES;
+  const found = PRACTICES.filter(({ id }) => id === only);
   if (found.length > 0) return found;
-  const expected = `one of ${all.map(({ id }) => id).join(", ")}`;
+  const expected = `one of ${PRACTICES.map(({ id }) => id).join(", ")}`;
   throw new ConfigError("--only", [{ path: "", line: undefined, expected, found: only }]);
-}
-
-async function runPractice(
-  { id, name, run }: Practice,
-  print: (line: string) => void,
-): Promise<PracticeLine> {
-  const startedAt = performance.now();
-  const seconds = (): number => Math.round((performance.now() - startedAt) / 1000);
-  const line = { id, practice: name, shown: undefined, failure: undefined };
-  print("starting a cluster");
-  try {
-    const shown = await run(print);
-    const verdict = hasPassed(shown) ? "PASS" : "FAIL";
-    return { ...line, verdict, seconds: seconds(), shown };
-  } catch (failure) {
-    return { ...line, verdict: "FAIL", seconds: seconds(), failure: messageOf(failure) };
-  }
 }
 
 function formatLine({ practice, verdict, seconds, shown, failure }: PracticeLine): string {

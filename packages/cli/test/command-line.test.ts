@@ -70,7 +70,8 @@ test("the help lists all commands on one screen, and each command shows examples
 test.each([
   ["hash --help", "cluster hash"],
   ["--user top -o json drain --help", "member drain"],
-  ["help demo", "chaos demo"],
+  ["help top", "cluster top"],
+  ["demo --help", "chaos run"],
   ["get hash --help", "get"],
   ["snapshot restore --help", "snapshot restore"],
 ])("%s shows the help of %s", async (line, command) => {

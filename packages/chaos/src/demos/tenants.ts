@@ -64,6 +64,7 @@ async function flood({ endpoints, nodes }: Cluster, keyspace: string): Promise<n
   const target = [`--endpoints=${endpoints.join(",")}`, `--keyspace=${keyspace}`];
   const { stdout } = await promisify(execFile)(process.execPath, [
     nodes[0]?.command ?? "",
+    "cluster",
     "bench",
     "put",
     ...load,

@@ -57,9 +57,3 @@ export async function chaosList(): Promise<number> {
   const chaos = await import("@holdfast/chaos");
   return chaos.chaosList();
 }
-
-/** Runs one of the demos. */
-export async function demo(_terminal: Terminal, name: string): Promise<number> {
-  const { demoCommand } = await import("@holdfast/chaos");
-  return withNodes(() => demoCommand(name));
-}

@@ -17,7 +17,6 @@ const MOVED: Readonly<Record<string, readonly string[]>> = {
     "top",
   ],
   member: ["drain", "join", "move-leader"],
-  chaos: ["demo"],
 };
 
 /** Inserts the parent of a moved command, so that `hash` runs `cluster hash`. */
@@ -28,6 +27,7 @@ export function withPresentSpelling(program: Command, args: readonly string[]): 
     );
   const at = args.findIndex((arg, index) => !arg.startsWith("-") && !takesValue(args[index - 1]));
   const name = args[args[at] === "help" ? at + 1 : at] ?? "";
+  if (args[at] === "demo") return args.toSpliced(at, 1, "chaos", "run");
   const parent = Object.keys(MOVED).find((noun) => MOVED[noun]?.includes(name));
   return parent === undefined ? args : args.toSpliced(at, 0, parent);
 }

@@ -1,8 +1,7 @@
-import { Argument } from "commander";
-import { chaosList, chaosRun, demo, resilience } from "../commands/chaos.ts";
+import { chaosList, chaosRun, resilience } from "../commands/chaos.ts";
 import { type Context, examples } from "./context.ts";
 
-/** Adds `resilience`, `demo` and `chaos`. */
+/** Adds `resilience` and `chaos`. */
 export function addResilienceCommands(context: Context): void {
   const { program, action } = context;
   program
@@ -53,16 +52,4 @@ function addChaosCommands({ program, action }: Context): void {
       ),
     )
     .action(action(chaosRun));
-  chaos
-    .command("demo")
-    .description("run an application on a local cluster whose nodes fail")
-    .addArgument(
-      new Argument("<name>", "the application").choices([
-        "flash-sale",
-        "ledger",
-        "tenants",
-        "sessions",
-      ]),
-    )
-    .action(action(demo));
 }
