@@ -79,7 +79,7 @@ const CREDIT_SHARE = 1 / 4;
 const NOTHING: Buffer = Buffer.alloc(0);
 
 /**
- * The client's side of an HTTP/2 connection to a gRPC server (RFC 9113, decision 47).
+ * The client's side of an HTTP/2 connection to a gRPC server (RFC 9113, decision 36).
  *
  * It writes each request to the socket at once. It has no timers and does not reconnect: when the
  * socket closes, all calls end with UNAVAILABLE.

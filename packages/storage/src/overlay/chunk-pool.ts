@@ -20,7 +20,7 @@ export const FREE_CHUNKS_BYTES_MAX: number = 32 * 1024 * 1024;
 /**
  * Keeps the chunks of old tables for new ones. V8 runs a full garbage collection for
  * every 64 MiB of buffers that have reached its old generation, which was about once a second under
- * load (decision 49).
+ * load (decision 46).
  */
 export class ChunkPool {
   readonly #free: Chunk[] = [];

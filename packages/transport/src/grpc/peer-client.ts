@@ -32,7 +32,7 @@ export class PeerCallError extends Error {
   }
 }
 
-/** Calls the `Peer` service of another node over one HTTP/2 connection (decision 47). */
+/** Calls the `Peer` service of another node over one HTTP/2 connection (decision 36). */
 export class PeerClient {
   readonly #connection: OutgoingConnection;
   readonly #clock: Clock;
