@@ -14,9 +14,8 @@ if [ "${2:-}" = --all ]; then
   "${build[@]}" --tag holdfast:broken "$context"
 
   cp "$(command -v rclone)" "$context"
-  ldd "$context/rclone" | grep -o '/[^ ]*' | xargs -r cp --parents --target-directory "$context" || true
-  tar -C "$context" -cf "$context.tar" .
-  podman import --quiet "$context.tar" rclone:test
+  printf 'FROM base\nCOPY rclone /' >"$context/Containerfile"
+  "${build[@]}" --tag rclone:test "$context"
 
   former=${XDG_CACHE_HOME:-$HOME/.cache}/holdfast/holdfast-0.2.0
   [ -e "$former/packed/holdfast-chart-0.2.0.tgz" ] || node "$former/scripts/pack.mjs"

@@ -52,7 +52,7 @@ let copies = new Chunk(COPIES_WORDS);
 let copiesUsed = 0;
 
 /**
- * A hash table of rows that is stored in a few large buffers (decisions 46 and 49). It holds no
+ * A hash table of rows that is stored in a few large buffers (decision 46). It holds no
  * object for a row, so the garbage collector has no work with it. The table uses its memory again,
  * so readers get copies of values.
  */
