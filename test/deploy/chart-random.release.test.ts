@@ -25,8 +25,13 @@ test(`${STEPS} overlapping steps end in the last declared state; seed ${SEED}`, 
   });
 
   await release.upgrade("nodes=5", "");
+  const unused: typeof steps = [];
   for (let count = 0; count < STEPS; count++) {
-    const [name, take] = oneOf(steps);
+    // Each seed takes each kind of step.
+    if (unused.length === 0) unused.push(...steps);
+    const step = oneOf(unused);
+    unused.splice(unused.indexOf(step), 1);
+    const [name, take] = step;
     show(`${new Date().toISOString()} ${name}`);
     await take();
     // The next step meets the controller at another point.
