@@ -42,7 +42,8 @@ export async function chaosRun(options: ChaosOptions): Promise<number> {
   const practice = findPractice(options) ?? (await readPractice(options));
   if (dryRun) return 0;
   const line = await runPractice(practice, print);
-  print(line.failure ?? line.shown?.found ?? "");
+  if (PRACTICES.includes(practice)) print(line.shown?.did ?? "");
+  print(line.shown?.found ?? "");
   for (const budget of line.shown?.budgets ?? []) print(describeBudget(budget));
   const command = `npx --no holdfast chaos run ${name}`;
   await writeFile(page, resultPage({ title: practice.name, command, lines: [line] }));

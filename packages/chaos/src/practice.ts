@@ -1,5 +1,3 @@
-import { messageOf } from "@holdfast/base";
-import { ConfigError } from "@holdfast/config";
 import type { Outcome } from "./outcome.ts";
 
 /** A practice of fault tolerance or resilience, with the run that shows it. */
@@ -48,24 +46,17 @@ export interface PracticeLine {
 
 /**
  * Runs a practice or a scenario, and judges it. `print` receives each step.
- *
- * @throws ConfigError if a scenario does not suit its cluster. Other failures give `FAIL`.
+ * Rejects if the run itself fails.
  */
 export async function runPractice(
   { id, name, run }: Practice,
   print: (line: string) => void,
 ): Promise<PracticeLine> {
   const startedAt = performance.now();
-  const seconds = (): number => Math.round((performance.now() - startedAt) / 1000);
-  const line = { id, practice: name, shown: undefined, failure: undefined };
-  try {
-    const shown = await run(print);
-    const verdict = hasPassed(shown) ? "PASS" : "FAIL";
-    return { ...line, verdict, seconds: seconds(), shown };
-  } catch (failure) {
-    if (failure instanceof ConfigError) throw failure;
-    return { ...line, verdict: "FAIL", seconds: seconds(), failure: messageOf(failure) };
-  }
+  const shown = await run(print);
+  const seconds = Math.round((performance.now() - startedAt) / 1000);
+  const verdict = hasPassed(shown) ? "PASS" : "FAIL";
+  return { id, practice: name, verdict, seconds, shown, failure: undefined };
 }
 
 /** Whether the result was correct and within every budget. */

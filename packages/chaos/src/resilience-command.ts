@@ -1,4 +1,5 @@
 import { writeFile } from "node:fs/promises";
+import { messageOf } from "@holdfast/base";
 import { ConfigError } from "@holdfast/config";
 import {
   count,
@@ -41,7 +42,7 @@ export async function resilienceCommand(options: ResilienceOptions): Promise<num
     if (shown.length === 0) continue;
     print(`\n${title}\n`);
     for (const practice of shown) {
-      const line = await runPractice(practice, (step) => {
+      const line = await tryPractice(practice, (step) => {
         if (options.isInteractive) print(`\r\u001b[K  ... ${practice.name}: ${step.trim()}`);
       });
       if (options.isInteractive) print("\r\u001b[K");
@@ -66,6 +67,20 @@ function choose(only: string | undefined): readonly Practice[] {
   if (found.length > 0) return found;
   const expected = `one of ${PRACTICES.map(({ id }) => id).join(", ")}`;
   throw new ConfigError("--only", [{ path: "", line: undefined, expected, found: only }]);
+}
+
+/** A run that fails does not keep the later practices from running. */
+function tryPractice(practice: Practice, print: (line: string) => void): Promise<PracticeLine> {
+  const startedAt = performance.now();
+  print("starting a cluster");
+  return runPractice(practice, print).catch((failure: unknown) => ({
+    id: practice.id,
+    practice: practice.name,
+    verdict: "FAIL",
+    seconds: Math.round((performance.now() - startedAt) / 1000),
+    shown: undefined,
+    failure: messageOf(failure),
+  }));
 }
 
 function formatLine({ practice, verdict, seconds, shown, failure }: PracticeLine): string {

@@ -198,7 +198,7 @@ function servingSummary(
   if (isWhole && condition === "DEGRADED")
     return {
       state: "warning",
-      sentence: "Degraded. A replica is missing.",
+      sentence: `Degraded. A replica ${keyspaces.state === "good" ? "catches up" : "is missing"}.`,
       detail: keyspaces.sentence,
     };
   const spare = Math.min(tolerance.nodes, keyspaces.spareNodes);

@@ -4,8 +4,8 @@ import type { ReplicaState, ReplicaStatus } from "@holdfast/replica";
 /** The state of a node, for the program that runs it. */
 export interface NodeStatus {
   /**
-   * That of its replica of `default`; `superseded` if a recovery has continued without the node,
-   * and `damaged` while it waits for a rebuild.
+   * `starting`, `joining` or `running`; `damaged` while it waits for a rebuild; at its end
+   * `stopped`, `failed`, `removed`, or `superseded` if a recovery has continued without it.
    */
   readonly state: ReplicaState | "superseded" | "damaged";
   /** Such as `leader`, `follower` or `stopped`. */

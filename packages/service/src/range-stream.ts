@@ -11,7 +11,7 @@ import {
 } from "@holdfast/state-machine";
 import type { ReadContext, ReplicaCalls } from "./call-context.ts";
 
-/** The limits of one chunk of a streamed range (docs/reference/limits.md). */
+/** The limits of one chunk of a streamed range. */
 export const RANGE_STREAM_LIMITS: {
   readonly firstPairs: number;
   readonly pairsMax: number;

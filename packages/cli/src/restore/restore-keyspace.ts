@@ -71,7 +71,8 @@ function checkIsFree(
   existing: KeyspaceDescription | undefined,
   options: RestoreOptions,
 ): void {
-  if (name === "default" || (existing && (options.replace !== true || existing.leader))) {
+  const mayHaveCopy = existing?.members.some(({ role }) => role !== "joining" && role !== "failed");
+  if (name === "default" || (existing && (options.replace !== true || mayHaveCopy))) {
     const message = `the keyspace ${name} exists: drop it, or choose another name with --into`;
     throw new RequestError({
       code: "KEYSPACE_EXISTS",

@@ -54,8 +54,8 @@ export async function restoreNodes(
   };
   if (options.dryRun === true) {
     await checkRestore(request);
-    await showDryRun(terminal, readers, options);
-    await write(terminal.err, absentText(from, plan, 0, options));
+    const [ofDefault] = await showDryRun(terminal, readers, options);
+    await write(terminal.err, absentText(from, plan, ofDefault?.otherKeyspaces ?? 0, options));
   } else {
     const cluster = await restoreCluster(request);
     const nodes = config.nodes.flatMap(({ id, data }) =>

@@ -120,14 +120,18 @@ export async function showDryRun(
   terminal: Terminal,
   readers: ReadonlyMap<string, StateReader>,
   { output }: RestoreOptions,
-): Promise<void> {
+): Promise<readonly SnapshotSummary[]> {
+  const summaries = [];
   const keyspaces = [];
   let text = "";
   for (const [keyspace, reader] of readers) {
-    const { revision, keys } = await reader.readRows(async () => undefined, tmpdir());
+    const summary = await reader.readRows(async () => undefined, tmpdir());
+    const { revision, keys } = summary;
+    summaries.push(summary);
     keyspaces.push({ keyspace, restored: { revision, keys, ...reader.source } });
     text += `${reader.sourceLine}would restore revision ${revision} with ${countOf(keys, "key")} as the keyspace ${keyspace}\n`;
   }
   const json = JSON.stringify({ keyspaces, applied: false });
   await write(terminal.out, output === "json" ? `${json}\n` : `${text}nothing was changed\n`);
+  return summaries;
 }

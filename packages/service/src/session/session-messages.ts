@@ -111,7 +111,7 @@ export interface SessionSink {
   ended(byClient: boolean): void;
 }
 
-/** The limits of a node and of its session streams (docs/reference/limits.md). */
+/** The limits of a node and of its session streams. */
 export interface SessionLimits {
   /**
    * The maximum number of unanswered requests of one stream. At this limit, the node stops reading

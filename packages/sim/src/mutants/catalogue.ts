@@ -236,7 +236,7 @@ const NODE_MUTANTS: readonly Mutant[] = [
     name: "critical-requests-find-no-place",
     from: "decision 22",
     file: "service/dist/admission/admission.js",
-    code: "return isFair || line.mayReplaceLast(client);",
+    code: "return isFair || queue.mayReplaceLast(client);",
     instead: "return isFair;",
     seenBy: ["I27"],
     seeds: 60,
