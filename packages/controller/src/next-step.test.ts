@@ -88,6 +88,11 @@ test.each<[string, Partial<Observation>, object]>([
   ["pods come before members", { declaredSize: 5 }, { size: 5, replicas: 5 }],
   ["members leave before pods", { declaredSize: 1 }, { kind: "set-voters" }],
   ["pods without members stop", { size: 5, replicas: 5 }, { size: 3, replicas: 3 }],
+  [
+    "a change ends after the last pod",
+    { pods: observed({}, {}, {}, { phase: "terminating" }).pods },
+    waits("d stops"),
+  ],
   ["only a quorum allows fewer pods", { declaredSize: 1, cluster: undefined }, { kind: "wait" }],
   [
     "kubectl scale is undone",

@@ -78,7 +78,17 @@ export function nextStep(seen: Observation): Step {
     return wait(...problems);
   if (step.kind !== "wait" && step.kind !== "done") return step;
   if (problems.length > 0) return wait(...problems);
-  return planMembers(wanted, cluster).length > 0 ? step : (replaceReadyPod(seen, cluster) ?? step);
+  if (planMembers(wanted, cluster).length > 0) return step;
+  return replaceReadyPod(seen, cluster) ?? waitForSurplusPod(wanted, pods) ?? step;
+}
+
+/** The service may send clients to the pod of a removed member until that pod has stopped. */
+function waitForSurplusPod(
+  wanted: readonly WantedNode[],
+  pods: readonly ObservedPod[],
+): Step | undefined {
+  const surplus = pods.find(({ name }) => wanted.every(({ id }) => id !== name));
+  return surplus && wait(`${surplus.name} stops`);
 }
 
 /** The leader checks only that the remaining voters are connected. */
