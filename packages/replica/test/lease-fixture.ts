@@ -25,6 +25,8 @@ export class LeaseFixture {
   /** The term that the member leads; `undefined` if it is not the leader. */
   ledTerm: number | undefined = 1;
   held = false;
+  /** Whether a majority has reported its wall clocks. */
+  hasClocks = true;
   readonly proposed: Operation[] = [];
   #sequence = 1;
   #release: (() => void)[] = [];
@@ -33,7 +35,7 @@ export class LeaseFixture {
     this.keeper = new LeaseKeeper(
       {
         ...testContext({ clock: this.time, eventLoop: this.time, electionTimeoutMs: ELECTION_MS }),
-        clusterClock: { earliest: () => this.time.now() },
+        clusterClock: { earliest: () => (this.hasClocks ? this.time.now() : undefined) },
       },
       this,
       this,

@@ -263,6 +263,19 @@ describe("a key with a time to live", () => {
     expect(fixture.has(lease)).toBe(false);
   });
 
+  test("has no known time while a new leader waits for clocks, for an election timeout", async () => {
+    const fixture = await keeping();
+    const lease = put(fixture, fixture.time.now());
+    await fixture.time.advance(10_000);
+    fixture.hasClocks = false;
+
+    await elect(fixture);
+
+    expect(fixture.keeper.remainingMs(lease)).toBeUndefined();
+    await fixture.time.advance(ELECTION_MS);
+    expect(fixture.keeper.remainingMs(lease)).toBeGreaterThan(20_000);
+  });
+
   test("depends on no wall clock while the leader stays, or after a renewal", async () => {
     const fixture = await keeping();
     await fixture.time.advance(3_600_000);

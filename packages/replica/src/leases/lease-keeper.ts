@@ -137,12 +137,21 @@ export class LeaseKeeper implements LeaseObserver {
     if (this.#term === undefined || this.#isTakingOver || this.#ownTerm() !== this.#term) {
       return undefined;
     }
+    if (this.#lacksDate(id)) return undefined;
     const at = this.#deadlines.at(id);
     const datedAt = this.#datedDeadlines.at(id) ?? Number.POSITIVE_INFINITY;
     if (at !== undefined)
       return Math.max(0, Math.min(at - this.#time.now(), datedAt - this.#context.clock.now()));
     // A lease that is about to end has no deadline.
     return this.#state.machine.leases.find(id) === undefined ? -1 : 0;
+  }
+
+  /** Whether the clocks of a majority may soon shorten a lease. Version 0.2.0 sends no clock. */
+  #lacksDate(id: bigint): boolean {
+    const { clock, electionTimeoutMs } = this.#context;
+    const lease = this.#state.machine.leases.find(id);
+    const isSoon = this.#awaitsClocks && clock.now() - this.#elected.at < electionTimeoutMs;
+    return isSoon && lease?.writtenAtMs !== undefined && !this.#datedDeadlines.has(id);
   }
 
   /**
