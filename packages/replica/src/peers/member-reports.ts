@@ -57,8 +57,11 @@ export class MemberReports {
       return ASK_MS;
     });
     parts.requests.handle(MEMBER_REPORT, (_, { from }) => {
-      // The sender did not serve requests yet when it connected.
-      if (!this.#reports.has(from) && !this.#asked.has(from)) this.ask(from);
+      // The sender could not respond yet when it connected. Without its clock, puts get no date.
+      if (!this.#reports.has(from)) {
+        if (this.#asked.has(from)) parts.requests.repeatNow(from, MEMBER_REPORT);
+        else this.ask(from);
+      }
       return { ...parts.ownLimits(), wallMs: Math.max(0, Math.round(parts.wallClock())) };
     });
   }

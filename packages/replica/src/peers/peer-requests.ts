@@ -41,6 +41,7 @@ interface Sender {
 
 interface PendingRequest {
   readonly to: MemberId;
+  readonly request: Omit<RequestMessage, "kind" | "from">;
   resolve(body: unknown): void;
   reject(failure: HoldfastError): void;
 }
@@ -118,11 +119,12 @@ export class PeerRequests {
     }
     // With the boot id, a late response to an earlier process matches no request of this one.
     const id = `${this.#sender.bootId}-${++this.#sequence}`;
+    const request = { id, name, body, timeoutMs };
     const responded = new Promise((resolve, reject) =>
-      this.#pending.set(id, { to, resolve, reject }),
+      this.#pending.set(id, { to, request, resolve, reject }),
     );
     this.#pendingCounts.set(name, count() + 1);
-    const cancel = this.#sendUntilTimeout(to, { id, name, body, timeoutMs }, type.repeatMs);
+    const cancel = this.#sendUntilTimeout(to, request, type.repeatMs);
     try {
       const received = await responded;
       if (this.#isValid(response, received, name, to)) return response.parse(received);
@@ -131,6 +133,14 @@ export class PeerRequests {
       cancel();
       this.#pending.delete(id);
       this.#pendingCounts.set(name, count() - 1);
+    }
+  }
+
+  /** Sends the pending requests of a type to a member again, before their `repeatMs` is over. */
+  repeatNow(member: MemberId, { name }: { readonly name: string }): void {
+    for (const { to, request } of this.#pending.values()) {
+      if (to === member && request.name === name)
+        this.#send(to, (from) => ({ ...request, kind: "request", from }));
     }
   }
 
