@@ -1,14 +1,12 @@
 import {
   backoffMs,
   type Clock,
-  damageIn,
   FIRST_GROUP,
   type Millis,
   messageOf,
   RepeatedTask,
 } from "@holdfast/base";
 import { KeyspaceFiles, type KeyspaceHost, type SurveyedReplica } from "@holdfast/keyspaces";
-import { LastCopyError } from "@holdfast/raft";
 import {
   type ForcedQuorum,
   forceQuorum,
@@ -16,6 +14,7 @@ import {
   type ReplicaOptions,
 } from "@holdfast/replica";
 import type { OpenReplica } from "./open-replica.ts";
+import { nextStoreState, type StoreEvent, type StoreState, USABLE } from "./store-state.ts";
 
 /** The interval at which a node checks a replica that waits for its group, in ms. */
 const CHECK_MS: Millis = 500;
@@ -36,8 +35,7 @@ const RECOVERED_MS = 10_000;
  */
 export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> {
   open: OpenReplica<Network> | undefined;
-  /** Why the current store does not run. */
-  protected failure: { readonly cause: unknown } | undefined;
+  #state: StoreState = USABLE;
   protected isStopped = false;
   protected readonly steps: RepeatedTask;
   readonly #clock: Clock;
@@ -48,8 +46,6 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
   #leavingOut: Promise<void> | undefined;
   /** Set until the next step has forced the replica. */
   #forced: ForcedQuorum | undefined;
-  /** Whether the group has removed the last replica that ran. */
-  #hasLeft = false;
   /** The first of the failures since the replica last worked. */
   #failingSince: Millis | undefined;
   #failedAt: Millis = Number.NEGATIVE_INFINITY;
@@ -110,14 +106,14 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
     if (member !== undefined) return { member };
     const isEmpty =
       open === undefined ? !hasStore : open.log.head(FIRST_GROUP).clusterId === undefined;
-    return isEmpty || this.#hasLeft ? {} : { delay: "it is not open yet" };
+    return isEmpty || this.#state.kind === "removed" ? {} : { delay: "it is not open yet" };
   }
 
   /** Stops the running replica, and opens it again as the only voter of its group. */
   force(forced: ForcedQuorum): void {
     if (this.open?.survey(this.#host.membershipCodec) === undefined) return;
     this.#forced = forced;
-    this.#hasLeft = false;
+    this.transition({ kind: "joined" });
     // `close` reports a failure of this stop.
     this.open.replica.stop("a recovery restarts this replica").catch(() => undefined);
     this.steps.wake();
@@ -149,7 +145,7 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
 
   async #replaceDamaged(): Promise<void> {
     if (!(await this.setAside(this.failure?.cause))) return;
-    this.failure = undefined;
+    this.transition({ kind: "reset" });
     if (!(await this.isLeftOut())) return;
     await this.#leavingOut;
     this.#leavingOut = undefined;
@@ -162,10 +158,17 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
     return now - (this.#failingSince ?? now);
   }
 
-  /** Whether the current store must never run again. */
   protected get isDamaged(): boolean {
-    const cause = this.failure?.cause;
-    return cause instanceof LastCopyError || damageIn(cause) !== undefined;
+    return this.#state.kind === "damaged";
+  }
+
+  /** Why the current store does not run. */
+  protected get failure(): { readonly cause: unknown } | undefined {
+    return "cause" in this.#state ? this.#state : undefined;
+  }
+
+  protected transition(event: StoreEvent): void {
+    this.#state = nextStoreState(this.#state, event);
   }
 
   /** Resolves when the replica has opened its state, or has failed. */
@@ -175,14 +178,12 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
       this.fail(failure);
       this.steps.wake();
     };
-    this.failure = undefined;
+    this.transition({ kind: "reset" });
     open.replica.onFailure(failed);
     open.replica.onChange(({ role, leader }) => {
-      // A removed replica stops again after each start, until its group confirms the removal.
       if (role === "stopped") this.#pauseOpening();
-      if (role === "stopped" || leader !== undefined)
-        this.#hasLeft =
-          role === "stopped" && this.failure === undefined && this.#forced === undefined;
+      if (role === "stopped" && this.#forced === undefined) this.transition({ kind: "stopped" });
+      else if (leader !== undefined) this.transition({ kind: "joined" });
       if (leader === undefined) this.steps.wake();
       this.changed();
     });
@@ -191,8 +192,7 @@ export abstract class HostedKeyspace<Network extends PeerNetwork = PeerNetwork> 
 
   protected fail(cause: unknown): void {
     const isNew = this.failure === undefined || messageOf(this.failure.cause) !== messageOf(cause);
-    // A later error must not hide that the store is damaged.
-    if (!this.isDamaged) this.failure = { cause };
+    this.transition({ kind: "failed", cause });
     // A replica that could not start has not stopped itself. `close` reports a failure of this
     // stop.
     this.open?.replica.stop(`stopped by a failure: ${messageOf(cause)}`).catch(() => undefined);

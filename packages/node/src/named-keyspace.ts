@@ -319,7 +319,7 @@ export class NamedKeyspace extends HostedKeyspace<GroupNetwork> {
   async #release(): Promise<void> {
     await this.close();
     this.#storeId = undefined;
-    this.failure = undefined;
+    this.transition({ kind: "reset" });
     this.#hosting.changed();
   }
 }
