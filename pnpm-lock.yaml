@@ -524,10 +524,10 @@ importers:
       '@grpc/grpc-js':
         specifier: 'catalog:'
         version: 1.14.7
-    devDependencies:
       '@holdfast/base':
         specifier: workspace:*
         version: link:../base
+    devDependencies:
       '@holdfast/certificates':
         specifier: workspace:*
         version: link:../certificates

@@ -14,7 +14,7 @@ const MAY_IMPORT = {
   protocol: ["base"],
   "state-machine": ["base", "protocol"],
   storage: ["base", "raft"],
-  "grpc-server": [],
+  "grpc-server": ["base"],
   replica: ["base", "raft", "protocol", "state-machine", "storage"],
   service: ["base", "protocol", "state-machine", "storage", "replica"],
   keyspaces: ["base", "raft", "storage", "replica"],

@@ -2,6 +2,8 @@ export type { AbortSignalLike } from "./abort.ts";
 export { assert, assertNever, InvariantViolation } from "./assert.ts";
 export { backoffMs } from "./backoff.ts";
 export { BUILD, buildName, ETCD_VERSION } from "./build.ts";
+export { byteCount } from "./byte-count.ts";
+export { BytePool, type Grant, type PoolOwner, type Reservation } from "./byte-pool.ts";
 export {
   type ByteString,
   compareBytes,

@@ -1,9 +1,9 @@
 import { type Metadata, type StatusObject, status } from "@grpc/grpc-js";
+import type { BytePool } from "@holdfast/base";
 import type { CallConnection } from "./calls.ts";
 import { INITIAL_WINDOW_BYTES } from "./http2/frames.ts";
 import type { SharedBudget } from "./limits/connection-budget.ts";
 import type { LargeRequests } from "./limits/large-requests.ts";
-import type { MemoryLimit } from "./limits/memory-limit.ts";
 import type { TransferBudget } from "./limits/transfer-budget.ts";
 import type { ServedMethods } from "./served-methods.ts";
 
@@ -33,9 +33,9 @@ export interface ErrorLog {
 /** The limits for all connections of a server together. */
 export interface SharedLimits extends SharedBudget {
   /** Requests that are incomplete, or that wait until the client has read earlier responses. */
-  readonly requests: MemoryLimit;
+  readonly requests: BytePool;
   /** Responses that the clients have not read. */
-  readonly responses: MemoryLimit;
+  readonly responses: BytePool;
   /** Large requests that are read, and messages that are decompressed. */
   readonly reads: TransferBudget;
   readonly writes: TransferBudget;

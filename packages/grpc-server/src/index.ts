@@ -24,7 +24,6 @@ export { GrpcServer, type GrpcServerOptions } from "./grpc-server.ts";
 export { encodeMessage } from "./grpc-stream.ts";
 export { ConnectionBudget, WORK_BYTES } from "./limits/connection-budget.ts";
 export { LargeRequests } from "./limits/large-requests.ts";
-export { MemoryLimit } from "./limits/memory-limit.ts";
 export { TransferBudget } from "./limits/transfer-budget.ts";
 export { MessageError, MessageReader, PREFIX_BYTES } from "./message-reader.ts";
 export type { CallEvents } from "./outgoing/outgoing-call.ts";

@@ -1,7 +1,7 @@
+import type { Reservation } from "@holdfast/base";
 import type { ClientStream } from "./client-stream.ts";
 import type { FrameOutput } from "./http2/frame-output.ts";
 import { FRAME_BYTES_MAX, INITIAL_WINDOW_BYTES, WINDOW_BYTES_MAX } from "./http2/frames.ts";
-import type { MemoryAccount } from "./limits/memory-limit.ts";
 import type { TransferBudget } from "./limits/transfer-budget.ts";
 
 /** Data that waits for the client's windows. */
@@ -20,7 +20,7 @@ interface Sending {
 
 /** The part of a connection in the limits of its server. */
 interface Shares {
-  readonly memory: MemoryAccount | undefined;
+  readonly memory: Reservation | undefined;
   readonly writes: TransferBudget | undefined;
   /** Called when it is the connection's turn to write again. */
   readonly resume: () => void;
@@ -142,7 +142,7 @@ export class ResponseData {
 
   #count(bytes: number): void {
     this.#waitingBytes += bytes;
-    this.#shares.memory?.set(this.#waitingBytes);
+    this.#shares.memory?.resize(this.#waitingBytes);
   }
 
   #sendParts(sending: Sending): void {

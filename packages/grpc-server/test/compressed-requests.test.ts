@@ -1,10 +1,10 @@
 import { gzipSync } from "node:zlib";
 import { type ServiceDefinition, status, type UntypedServiceImplementation } from "@grpc/grpc-js";
+import { BytePool } from "@holdfast/base";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { expect, onTestFinished, test } from "vitest";
 import type { StreamCall } from "../src/calls.ts";
 import { END_STREAM, type Frame, HEADERS } from "../src/http2/frames.ts";
-import { MemoryLimit } from "../src/limits/memory-limit.ts";
 import { TransferBudget } from "../src/limits/transfer-budget.ts";
 import { KV, openServer, withPrefix } from "./http2-server.ts";
 import { data, decodeHeaders, headers, RawClient } from "./raw-client.ts";
@@ -19,11 +19,11 @@ const NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7];
  */
 async function openRecorder({ memoryBytes = 1e9, isPaused = false } = {}) {
   const shared = {
-    requests: new MemoryLimit(memoryBytes),
-    anonymous: new MemoryLimit(Number.POSITIVE_INFINITY),
-    users: new MemoryLimit(Number.POSITIVE_INFINITY),
+    requests: new BytePool(memoryBytes),
+    anonymous: new BytePool(Number.POSITIVE_INFINITY),
+    users: new BytePool(Number.POSITIVE_INFINITY),
     turns: new TransferBudget(1),
-    responses: new MemoryLimit(1e9),
+    responses: new BytePool(1e9),
     reads: new TransferBudget(TURN_BYTES),
     writes: new TransferBudget(TURN_BYTES),
   };

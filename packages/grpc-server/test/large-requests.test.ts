@@ -1,7 +1,8 @@
+import { BytePool } from "@holdfast/base";
+import { SystemClock } from "@holdfast/base/node";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { encodeNumberFrame, RST_STREAM, WINDOW_UPDATE } from "../src/http2/frames.ts";
 import { LargeRequests } from "../src/limits/large-requests.ts";
-import { MemoryLimit } from "../src/limits/memory-limit.ts";
 import { TransferBudget } from "../src/limits/transfer-budget.ts";
 import { KV, openServer, withPrefix } from "./http2-server.ts";
 import { data, headers, RawClient } from "./raw-client.ts";
@@ -15,7 +16,7 @@ const LARGE = withPrefix(
 
 /** Connects to a server that has the memory for one large request. */
 async function connected() {
-  const [memory, turns] = [() => new MemoryLimit(Infinity), () => new TransferBudget(Infinity)];
+  const [memory, turns] = [() => new BytePool(Infinity), () => new TransferBudget(Infinity)];
   const shared = {
     anonymous: memory(),
     users: memory(),
@@ -24,7 +25,7 @@ async function connected() {
     turns: turns(),
     reads: turns(),
     writes: turns(),
-    large: new LargeRequests(1),
+    large: new LargeRequests(new SystemClock(), 1),
   };
   const client = new RawClient((await openServer({ shared })).port);
   return {
@@ -80,7 +81,11 @@ test("a stream whose handler does not read gets no window for another request", 
 test("connections take turns, and a stalled request loses its turn after two seconds", () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const large = new LargeRequests(1);
+  const timer = (ms: number, fire: () => void) => {
+    const timeout = setTimeout(fire, ms);
+    return () => clearTimeout(timeout);
+  };
+  const large = new LargeRequests({ now: Date.now, timer }, 1);
   const connections = { a: {}, b: {} };
   const order: string[] = [];
   for (const name of ["a", "a", "a", "b"] as const)

@@ -1,6 +1,6 @@
+import type { Reservation } from "@holdfast/base";
 import type { ClientSocket } from "../describe-connection.ts";
 import { ConnectionBudget } from "../limits/connection-budget.ts";
-import type { MemoryAccount } from "../limits/memory-limit.ts";
 import { DATA, FRAME_BYTES_MAX, FRAME_HEADER_BYTES, writeFrameHeader } from "./frames.ts";
 
 /** If the client has not read this many bytes, the server sends no further data. */
@@ -16,7 +16,7 @@ export class FrameOutput {
   readonly #socket: ClientSocket;
   readonly #drained: () => void;
   /** The bytes that the operating system has not taken. */
-  readonly #unsent: MemoryAccount;
+  readonly #unsent: Reservation;
   #frames: Buffer[] = [];
   #bytes = 0;
   /** The last frame, if it is a DATA frame, which can still grow. */
@@ -28,7 +28,7 @@ export class FrameOutput {
     this.#drained = drained;
     this.#unsent = ConnectionBudget.of(socket).open();
     socket.on("drain", () => {
-      this.#unsent.set(0);
+      this.#unsent.resize(0);
       drained();
     });
   }
@@ -88,7 +88,7 @@ export class FrameOutput {
     // Node.js emits no "drain" if the operating system takes all bytes at once, however many they
     // are.
     if (this.#socket.write(bytes) && wasCongested) setImmediate(this.#drained);
-    this.#unsent.set(this.#socket.writableLength);
+    this.#unsent.resize(this.#socket.writableLength);
   }
 
   /** Returns the number of waiting buffers. */

@@ -1,16 +1,16 @@
 import { once } from "node:events";
 import { PassThrough } from "node:stream";
+import { BytePool } from "@holdfast/base";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ConnectionBudget } from "./connection-budget.ts";
-import { MemoryLimit } from "./memory-limit.ts";
 import { TransferBudget } from "./transfer-budget.ts";
 
 const MIB = 1024 * 1024;
 
 function server() {
   const shared = {
-    anonymous: new MemoryLimit(5 * MIB),
-    users: new MemoryLimit(100 * MIB),
+    anonymous: new BytePool(5 * MIB),
+    users: new BytePool(100 * MIB),
     turns: new TransferBudget(MIB),
   };
   return () => {
@@ -49,12 +49,12 @@ test("an anonymous connection is full above its limit, and closed above twice as
 
 test("a closed connection frees its part of a shared limit", async () => {
   const { socket, budget } = server()();
-  const limit = new MemoryLimit(100);
+  const limit = new BytePool(100);
   const evict = vi.fn();
-  budget.open(limit.open(evict)).set(80);
+  budget.open(limit.open(evict)).resize(80);
 
   await once(socket.destroy(), "close");
-  limit.open(evict).set(80);
+  limit.open(evict).resize(80);
 
   expect(evict).not.toHaveBeenCalled();
 });

@@ -1,5 +1,5 @@
 import type { Duplex } from "node:stream";
-import type { MemoryAccount, MemoryLimit } from "./memory-limit.ts";
+import type { BytePool, Reservation } from "@holdfast/base";
 import type { TransferBudget } from "./transfer-budget.ts";
 
 /**
@@ -46,9 +46,9 @@ export const WORK_BYTES = { call: 1_024, message: 256, frame: 128 } as const;
 /** The limits that the budgets of a server share. */
 export interface SharedBudget {
   /** What all anonymous connections hold. */
-  readonly anonymous: MemoryLimit;
+  readonly anonymous: BytePool;
   /** What all other connections hold. */
-  readonly users: MemoryLimit;
+  readonly users: BytePool;
   /** The queue of the anonymous connections that have used up their turn. */
   readonly turns: TransferBudget;
 }
@@ -65,10 +65,10 @@ export class ConnectionBudget {
   readonly #socket: Duplex;
   readonly #isLogInRequired: () => boolean;
   readonly #turns: TransferBudget | undefined;
-  readonly #anonymous: MemoryAccount | undefined;
-  readonly #users: MemoryAccount | undefined;
+  readonly #anonymous: Reservation | undefined;
+  readonly #users: Reservation | undefined;
   readonly #waiting: (() => void)[] = [];
-  readonly #accounts = new Set<MemoryAccount>();
+  readonly #reservations = new Set<Reservation>();
   #hasLoggedIn = false;
   #heldBytes = 0;
   #reportedBytes = 0;
@@ -104,9 +104,9 @@ export class ConnectionBudget {
     this.#anonymous = shared?.anonymous.open(() => socket.destroy());
     this.#users = shared?.users.open(() => socket.destroy());
     socket.once("close", () => {
-      this.#anonymous?.close();
-      this.#users?.close();
-      for (const account of this.#accounts) account.close();
+      this.#anonymous?.release();
+      this.#users?.release();
+      for (const reservation of this.#reservations) reservation.release();
       clearTimeout(this.#timer);
       this.#waiting.length = 0;
     });
@@ -145,28 +145,28 @@ export class ConnectionBudget {
   }
 
   /**
-   * Returns an account for memory whose owner knows only its current size. It also counts in
+   * Returns a reservation for memory whose owner knows only its current size. It also counts in
    * `shared`, until the connection closes.
    */
-  open(shared?: MemoryAccount): MemoryAccount {
+  open(shared?: Reservation): Reservation {
     let held = 0;
     let isClosed = false;
-    const set = (bytes: number): void => {
+    const resize = (bytes: number): void => {
       if (isClosed) return;
       if (bytes !== held) this.hold(bytes - held);
       held = bytes;
-      shared?.set(bytes);
+      shared?.resize(bytes);
     };
-    const close = (): void => {
-      set(0);
+    const release = (): void => {
+      resize(0);
       isClosed = true;
-      shared?.close();
-      this.#accounts.delete(account);
+      shared?.release();
+      this.#reservations.delete(reservation);
     };
-    const account = { set, close };
-    if (this.#socket.destroyed) close();
-    else if (shared !== undefined) this.#accounts.add(account);
-    return account;
+    const reservation = { resize, release };
+    if (this.#socket.destroyed) release();
+    else if (shared !== undefined) this.#reservations.add(reservation);
+    return reservation;
   }
 
   /** Closes the connection. Its memory stops counting at once, so that it evicts no other one. */
@@ -224,8 +224,8 @@ export class ConnectionBudget {
     const bytes = this.#socket.destroyed ? 0 : this.#heldBytes;
     const { isAnonymous } = this;
     this.#reportedBytes = bytes;
-    this.#anonymous?.set(isAnonymous ? bytes : 0);
-    this.#users?.set(isAnonymous ? 0 : bytes);
+    this.#anonymous?.resize(isAnonymous ? bytes : 0);
+    this.#users?.resize(isAnonymous ? 0 : bytes);
   }
 
   #schedule(): void {

@@ -1,3 +1,5 @@
+import { BytePool, type Cancel, type Clock, type Reservation } from "@holdfast/base";
+
 /**
  * After this time a request no longer keeps others waiting, in ms. Its client or its handler may
  * have stalled.
@@ -10,9 +12,11 @@ interface Waiting {
   readonly resume: () => void;
 }
 
-interface Admitted {
-  readonly bytes: number;
-  readonly timer: NodeJS.Timeout;
+interface Call {
+  /** Those of its admitted requests, oldest first. */
+  readonly grants: Set<Reservation>;
+  waiting?: Waiting | undefined;
+  cancelWait?: Cancel;
 }
 
 /**
@@ -21,56 +25,46 @@ interface Admitted {
  * read their socket. Connections take turns.
  */
 export class LargeRequests {
-  readonly #bytesMax: number;
-  /** The requests of each call, oldest first. */
-  readonly #admitted = new Map<object, Admitted[]>();
-  /** By connection and call. */
-  readonly #waiting = new Map<object, Map<object, Waiting>>();
-  #bytes = 0;
+  readonly #clock: Clock;
+  readonly #pool: BytePool;
+  readonly #calls = new WeakMap<object, Call>();
 
-  constructor(bytesMax: number) {
-    this.#bytesMax = bytesMax;
+  constructor(clock: Clock, bytesMax: number) {
+    this.#clock = clock;
+    this.#pool = new BytePool(bytesMax);
   }
 
   /** Resumes the request now, or in its turn. It replaces a waiting request of the same call. */
-  add(connection: object, call: object, request: Waiting): void {
-    if (this.#bytes < this.#bytesMax) return this.#admit(call, request);
-    this.#waiting.set(connection, (this.#waiting.get(connection) ?? new Map()).set(call, request));
+  add(connection: object, key: object, request: Waiting): void {
+    const call = this.#calls.get(key) ?? { grants: new Set() };
+    this.#calls.set(key, call);
+    const isWaiting = call.waiting !== undefined;
+    call.waiting = request;
+    if (isWaiting) return;
+    call.cancelWait = this.#pool.wait(connection, {
+      bytes: request.bytes,
+      granted: (grant) => {
+        const { waiting } = call;
+        call.waiting = undefined;
+        call.grants.add(grant);
+        grant.evictAfter(this.#clock, ADMITTED_MS_MAX, () => call.grants.delete(grant));
+        waiting?.resume();
+      },
+    });
   }
 
   /** Releases the oldest request of a call. */
-  answered(call: object): void {
-    const requests = this.#admitted.get(call);
-    if (requests === undefined) return;
-    const { bytes, timer } = requests.shift() as Admitted;
-    if (requests.length === 0) this.#admitted.delete(call);
-    clearTimeout(timer);
-    this.#bytes -= bytes;
-    this.#admitWaiting();
+  answered(key: object): void {
+    const grants = this.#calls.get(key)?.grants;
+    const [oldest] = grants ?? [];
+    if (oldest !== undefined && grants?.delete(oldest)) oldest.release();
   }
 
-  ended(connection: object, call: object): void {
-    const calls = this.#waiting.get(connection);
-    if (calls?.delete(call) && calls.size === 0) this.#waiting.delete(connection);
-    while (this.#admitted.has(call)) this.answered(call);
-  }
-
-  #admit(call: object, { bytes, resume }: Waiting): void {
-    const timer = setTimeout(() => this.answered(call), ADMITTED_MS_MAX).unref();
-    this.#admitted.set(call, [...(this.#admitted.get(call) ?? []), { bytes, timer }]);
-    this.#bytes += bytes;
-    resume();
-  }
-
-  #admitWaiting(): void {
-    for (const [connection, calls] of this.#waiting) {
-      if (this.#bytes >= this.#bytesMax) return;
-      const [call, request] = calls.entries().next().value as [object, Waiting];
-      calls.delete(call);
-      this.#waiting.delete(connection);
-      // The loop visits the connection again after all others.
-      if (calls.size > 0) this.#waiting.set(connection, calls);
-      this.#admit(call, request);
-    }
+  ended(key: object): void {
+    const call = this.#calls.get(key);
+    if (call === undefined) return;
+    this.#calls.delete(key);
+    call.cancelWait?.();
+    for (const grant of call.grants) grant.release();
   }
 }

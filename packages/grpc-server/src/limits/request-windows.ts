@@ -54,7 +54,7 @@ export class RequestWindows {
   }
 
   ended(stream: ClientStream): void {
-    this.#large?.ended(this, stream);
+    this.#large?.ended(stream);
   }
 
   /**

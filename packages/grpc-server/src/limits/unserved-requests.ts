@@ -1,7 +1,7 @@
+import type { Reservation } from "@holdfast/base";
 import type { ClientStream } from "../client-stream.ts";
 import type { ConnectionParts } from "../connection-options.ts";
 import type { ConnectionBudget } from "./connection-budget.ts";
-import type { MemoryAccount } from "./memory-limit.ts";
 
 /**
  * Maximum size of the incomplete requests of a connection, in bytes. The server refuses calls that
@@ -20,7 +20,7 @@ const SMALL_BYTES = 32 * 1024;
 export class UnservedRequests {
   readonly #streams: () => Iterable<ClientStream>;
   readonly #parts: ConnectionParts;
-  readonly #memory: MemoryAccount;
+  readonly #memory: Reservation;
   readonly #budget: ConnectionBudget;
   #bytes = 0;
 
@@ -42,7 +42,7 @@ export class UnservedRequests {
     this.#bytes += bytes - stream.countedBytes;
     stream.countedBytes = bytes;
     if (exceedsBudget || (this.#bytes > UNSERVED_BYTES_MAX && bytes > 0)) this.#refuse(stream);
-    else this.#memory.set(this.#bytes);
+    else this.#memory.resize(this.#bytes);
   }
 
   /**
@@ -67,7 +67,7 @@ export class UnservedRequests {
     // All at once, because a part of them may still exceed the shared limit.
     for (const stream of unserved) stream.countedBytes = 0;
     this.#bytes = 0;
-    this.#memory.set(0);
+    this.#memory.resize(0);
     for (const stream of unserved) this.#refuse(stream);
   }
 }

@@ -1,10 +1,6 @@
-import { MemoryBudget } from "@holdfast/base/node";
-import {
-  LargeRequests,
-  MemoryLimit,
-  type SharedLimits,
-  TransferBudget,
-} from "@holdfast/grpc-server";
+import { BytePool } from "@holdfast/base";
+import { MemoryBudget, SystemClock } from "@holdfast/base/node";
+import { LargeRequests, type SharedLimits, TransferBudget } from "@holdfast/grpc-server";
 
 /**
  * The default size limit of a gRPC message, in bytes: etcd's limit of a request, 1.5 MiB, and 512
@@ -39,13 +35,15 @@ const USERS_BYTES_MAX = 2048 * 1024 * 1024;
 /** Creates the limits that the gRPC connections and the JSON gateway of a node share. */
 export function createSharedLimits(memory: MemoryBudget = new MemoryBudget()): SharedLimits {
   return {
-    anonymous: new MemoryLimit(memory.part(1 / 16, ANONYMOUS_BYTES_MAX)),
-    users: new MemoryLimit(memory.part(1 / 2, USERS_BYTES_MAX)),
+    anonymous: new BytePool(memory.part(1 / 16, ANONYMOUS_BYTES_MAX)),
+    users: new BytePool(memory.part(1 / 2, USERS_BYTES_MAX)),
     turns: new TransferBudget(TRANSFERRED_BYTES_MAX),
-    requests: new MemoryLimit(memory.part(1 / 4, INCOMPLETE_BYTES_MAX)),
-    responses: new MemoryLimit(memory.part(1 / 4, UNREAD_BYTES_MAX)),
+    requests: new BytePool(memory.part(1 / 4, INCOMPLETE_BYTES_MAX)),
+    responses: new BytePool(memory.part(1 / 4, UNREAD_BYTES_MAX)),
     large:
-      memory.scale < 1 ? new LargeRequests(memory.part(1 / 64, INCOMPLETE_BYTES_MAX)) : undefined,
+      memory.scale < 1
+        ? new LargeRequests(new SystemClock(), memory.part(1 / 64, INCOMPLETE_BYTES_MAX))
+        : undefined,
     reads: new TransferBudget(TRANSFERRED_BYTES_MAX),
     writes: new TransferBudget(TRANSFERRED_BYTES_MAX),
   };

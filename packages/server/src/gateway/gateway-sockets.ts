@@ -2,10 +2,10 @@ import { createServer, type IncomingMessage, type Server } from "node:http";
 import type { Duplex } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
 import type { UntypedHandleCall } from "@grpc/grpc-js";
+import type { BytePool } from "@holdfast/base";
 import {
   ConnectionBudget,
   describeConnection,
-  type MemoryLimit,
   type ResponseWriter,
   StreamCall,
   WORK_BYTES,
@@ -121,7 +121,7 @@ export interface SocketCall {
   /** The request for the WebSocket. */
   readonly request: Pick<IncomingMessage, "headers" | "socket">;
   /** Counts the incomplete request. Optional: without it, only `requestBytesMax` applies. */
-  readonly memory?: MemoryLimit;
+  readonly memory?: BytePool;
 }
 
 /**
@@ -135,16 +135,16 @@ export function serveSocket(socket: WebSocket, call: SocketCall): void {
   const stream = new SocketStream(call, writer);
   const reader = new SocketReader(socket, call, stream, writer);
   socket.on("error", () => undefined);
-  const account = budget.open(
+  const reservation = budget.open(
     call.memory?.open(() => {
       writer.end(TOO_MANY_REQUESTS);
       socket.terminate();
     }),
   );
-  reader.onProgress = () => account.set(reader.heldBytes);
+  reader.onProgress = () => reservation.resize(reader.heldBytes);
   call.request.socket.on("data", ({ length }) => reader.arrived(length));
   socket.once("close", () => {
-    account.close();
+    reservation.release();
     stream.close();
   });
   socket.on("message", (data: Buffer) => reader.received(data));

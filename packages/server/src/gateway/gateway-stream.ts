@@ -86,7 +86,7 @@ async function readRequests(
   const decode = (piece: Buffer): string => decoder.decode(piece, { stream: true });
   const { budget } = call.connection;
   const pacer = new RequestPacer(budget);
-  const account = budget.open(
+  const reservation = budget.open(
     shared.requests.open(() => {
       writer.end(TOO_MANY_REQUESTS);
       call.cancel();
@@ -101,7 +101,7 @@ async function readRequests(
         await pacer.step();
         await call.pushRequest(await codec.request(json));
       }
-      account.set(sequence.begunLength);
+      reservation.resize(sequence.begunLength);
     }
     if (call.isOver) return;
     sequence.end();
@@ -111,7 +111,7 @@ async function readRequests(
     writer.end(statusOfUnread(failure));
     call.cancel();
   } finally {
-    account.close();
+    reservation.release();
   }
 }
 

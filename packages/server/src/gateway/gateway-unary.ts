@@ -35,8 +35,8 @@ export async function serveUnary(
   { request, reply, shared }: Exchange,
 ): Promise<FastifyReply> {
   const held = ConnectionBudget.of(request.socket).open();
-  held.set((request.body as Buffer | undefined)?.length ?? 0);
-  reply.raw.once("close", held.close);
+  held.resize((request.body as Buffer | undefined)?.length ?? 0);
+  reply.raw.once("close", held.release);
   let call: UnaryCall;
   try {
     const decoded = await codec.request(await oneObject(request.body as Buffer | undefined));
@@ -53,14 +53,14 @@ export async function serveUnary(
   const unread = call.connection.budget.open(shared.responses.open(abort));
   const ended = new Promise<void>((resolve) => {
     reply.raw.once("close", () => {
-      unread.close();
+      unread.release();
       resolve();
       if (!reply.raw.writableFinished) call.cancel();
     });
   });
   try {
     const answer = await answerOf(handler as unknown as Handler, call, { ended, abort });
-    return await send(reply, codec.response(answer, unread.set));
+    return await send(reply, codec.response(answer, unread.resize));
   } catch (failure) {
     if (failure instanceof CallFailure) return refuse(reply, failure.status);
     return refuse(reply, statusOfError(failure) ?? unexpectedStatus(failure));

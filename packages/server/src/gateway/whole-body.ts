@@ -43,7 +43,7 @@ export function wholeBody(
     let bytes = 0;
     const end = (failure?: Error): void => {
       body.off("data", add).off("end", end).off("error", end);
-      account.close();
+      reservation.release();
       const whole = pieces.splice(0);
       if (failure === undefined) resolve(Buffer.concat(whole));
       else reject(failure);
@@ -54,7 +54,7 @@ export function wholeBody(
         pieces.push(Buffer.concat(pieces.splice(-LOOSE_PIECES_MAX)));
       bytes += piece.length;
       if (bytes > bytesMax) return end(new BodyTooLargeError(bytesMax));
-      account.set(bytes);
+      reservation.resize(bytes);
       const becomesLarge = bytes >= SMALL_BODY_BYTES && bytes - piece.length < SMALL_BODY_BYTES;
       // Clients without a log-in have their own limit, and must not keep users waiting.
       if (!becomesLarge || large === undefined || budget.isAnonymous)
@@ -71,7 +71,7 @@ export function wholeBody(
       body.pause();
       (budget.mustWait ? budget : reads).wait(() => body.resume());
     };
-    const account = budget.open(
+    const reservation = budget.open(
       requests.open(() => end(new OverloadedError("too many requests are incomplete"))),
     );
     body.on("data", add).on("end", end).on("error", end);

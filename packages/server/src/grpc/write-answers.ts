@@ -1,3 +1,4 @@
+import { BytePool } from "@holdfast/base";
 import {
   encodeResults,
   encodeResultsSteps,
@@ -21,10 +22,11 @@ const ONE_STEP_BYTES_MAX = 256 * 1024;
  */
 export class WriteAnswers {
   readonly #bytesMax: number;
-  #bytes = 0;
+  readonly #pool: BytePool;
 
   constructor(bytesMax: number = ENCODING_BYTES_MAX) {
     this.#bytesMax = bytesMax;
+    this.#pool = new BytePool(bytesMax);
   }
 
   /**
@@ -51,11 +53,8 @@ export class WriteAnswers {
 
   /** Returns `undefined` if `bytes` do not fit. */
   #withMemory<Bytes>(bytes: number, encode: () => Promise<Bytes>): Promise<Bytes> | undefined {
-    if (this.#bytes + bytes > this.#bytesMax) return undefined;
-    this.#bytes += bytes;
-    return encode().finally(() => {
-      this.#bytes -= bytes;
-    });
+    const reservation = bytes > this.#bytesMax ? undefined : this.#pool.tryReserve(bytes);
+    return reservation && encode().finally(() => reservation.release());
   }
 }
 

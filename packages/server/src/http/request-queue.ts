@@ -81,15 +81,15 @@ class RequestQueue {
       EXCHANGE_BYTES + (request.url?.length ?? 0),
     );
     const memory = this.#budget.open();
-    memory.set(bytes);
+    memory.resize(bytes);
     if (this.#starts.length > WAITING_MAX) return this.#refuse(response);
     response.once("prefinish", () => {
-      memory.set(bytes + this.#socket.writableLength);
+      memory.resize(bytes + this.#socket.writableLength);
       if (!request.complete) this.#discardBody(request);
     });
     response.once("close", () => {
-      memory.close();
-      this.#large?.ended(this.#socket, request);
+      memory.release();
+      this.#large?.ended(request);
       this.#startNext();
     });
     const start = (): void => {
@@ -101,7 +101,7 @@ class RequestQueue {
     if (this.#starts.push(start) > 1) {
       ARRIVALS.set(request, performance.now());
       // Node.js passes the body on after the headers, and then stops reading.
-      setImmediate(() => memory.set(bytes + request.readableLength));
+      setImmediate(() => memory.resize(bytes + request.readableLength));
     } else if (this.#budget.mustWait) this.#budget.wait(start);
     else start();
   }

@@ -68,11 +68,11 @@ export class ForwardedCall {
     }
     try {
       return await (call instanceof StreamCall
-        ? this.#stream(call, attempt, held.set)
-        : this.#unary(call, attempt, held.set));
+        ? this.#stream(call, attempt, held.resize)
+        : this.#unary(call, attempt, held.resize));
     } finally {
       attempt.close();
-      held.close();
+      held.release();
     }
   }
 
@@ -142,7 +142,7 @@ export class ForwardedCall {
     const unsent = call.connection.budget.open();
     const count = (bytes: number): void => {
       unsentBytes += bytes;
-      unsent.set(unsentBytes + (this.#kept === undefined ? 0 : keptBytes));
+      unsent.resize(unsentBytes + (this.#kept === undefined ? 0 : keptBytes));
       if (unsentBytes > FORWARDING_WINDOW_BYTES) call.pause();
       else if (!isStopped) call.resume();
     };
@@ -159,7 +159,7 @@ export class ForwardedCall {
     if (call.readableEnded) requests.end();
     return () => {
       isStopped = true;
-      unsent.close();
+      unsent.release();
       call.off("data", send).off("end", requests.end).pause();
     };
   }

@@ -1,3 +1,5 @@
+import { BytePool, type PoolOwner } from "@holdfast/base";
+
 /** A link has room for this much in the headers of each of its calls, in bytes. */
 const FREE_HEADER_BYTES = 2 * 1024;
 /** What all calls of a link may have beyond that, in bytes. */
@@ -10,23 +12,14 @@ const CLIENT_EXCESS_BYTES_MAX = 4 * 1024 * 1024;
  * receiver of the link may keep a copy for each call, and refuses all calls when it is full.
  */
 export class LargeHeaders {
-  readonly #ofClients = new WeakMap<object, number>();
-  #bytes = 0;
+  readonly #pool = new BytePool(LINK_EXCESS_BYTES_MAX);
+  readonly #owners = new WeakMap<object, PoolOwner>();
 
   /** Returns the function that releases the bytes; `undefined` if they do not fit. */
   reserve(client: object, headerBytes: number): (() => void) | undefined {
-    const excess = Math.max(0, headerBytes - FREE_HEADER_BYTES);
-    const ofClient = (): number => this.#ofClients.get(client) ?? 0;
-    if (
-      this.#bytes + excess > LINK_EXCESS_BYTES_MAX ||
-      ofClient() + excess > CLIENT_EXCESS_BYTES_MAX
-    )
-      return undefined;
-    const count = (bytes: number): void => {
-      this.#bytes += bytes;
-      this.#ofClients.set(client, ofClient() + bytes);
-    };
-    count(excess);
-    return () => count(-excess);
+    if (headerBytes <= FREE_HEADER_BYTES) return () => undefined;
+    const owner = this.#owners.get(client) ?? { reservedBytesMax: CLIENT_EXCESS_BYTES_MAX };
+    this.#owners.set(client, owner);
+    return this.#pool.tryReserve(headerBytes - FREE_HEADER_BYTES, owner)?.release;
   }
 }

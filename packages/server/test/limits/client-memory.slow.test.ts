@@ -3,7 +3,8 @@ import { type ClientHttp2Stream, connect as connectHttp2 } from "node:http2";
 import { connect, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { type MethodDefinition, type ServiceDefinition, status } from "@grpc/grpc-js";
-import { encodeMessage, MemoryLimit } from "@holdfast/grpc-server";
+import { BytePool } from "@holdfast/base";
+import { encodeMessage } from "@holdfast/grpc-server";
 import { CLIENT_DEFINITION } from "@holdfast/protocol";
 import { encodeQueries, type Operation, pointQuery } from "@holdfast/protocol/commands";
 import { LARGE_ANSWER_LIMITS } from "@holdfast/service";
@@ -148,11 +149,11 @@ test("concurrent large reads of all protocols take turns and are complete", asyn
 test.each(READERS)(
   "a %s client above the limit of unread responses is disconnected",
   async (_, stall) => {
-    const responses = new MemoryLimit(20_000_000);
+    const responses = new BytePool(20_000_000);
     const { target } = await withValues({ shared: { ...createSharedLimits(), responses } });
     const stalled = await stall(target);
 
-    responses.open(() => undefined).set(8_000_000);
+    responses.open(() => undefined).resize(8_000_000);
 
     await untilClosed(stalled);
   },
@@ -202,7 +203,7 @@ const STALLED_SENDERS = {
 test.each(Object.entries(STALLED_SENDERS))(
   "an incomplete %s request above the node's limit is refused, and smaller ones are served",
   async (_, stall) => {
-    const requests = new MemoryLimit(PART.length / 2);
+    const requests = new BytePool(PART.length / 2);
     const { kv, target } = await openEdge({ shared: { ...createSharedLimits(), requests } });
 
     await stall(target);
@@ -213,7 +214,7 @@ test.each(Object.entries(STALLED_SENDERS))(
 );
 
 test("the pings of a WebSocket do not count as an incomplete request", async () => {
-  const requests = new MemoryLimit(1_000);
+  const requests = new BytePool(1_000);
   const { target } = await openEdge({ shared: { ...createSharedLimits(), requests } });
   const client = new RawWebSocket(target, "/v3/watch");
   await client.waitFor("101 Switching Protocols");
@@ -230,7 +231,7 @@ test("the pings of a WebSocket do not count as an incomplete request", async () 
 });
 
 test("a JSON response counts with its own size", async () => {
-  const responses = new MemoryLimit(400_000);
+  const responses = new BytePool(400_000);
   const { kv, url } = await openEdge({ shared: { ...createSharedLimits(), responses } });
   await kv("Put", { key: bytes("a"), value: Buffer.alloc(300_000) });
 

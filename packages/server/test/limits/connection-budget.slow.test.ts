@@ -3,7 +3,8 @@ import { connect as connectHttp2, type IncomingHttpHeaders } from "node:http2";
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { setLogger, status } from "@grpc/grpc-js";
-import { encodeMessage, MemoryLimit } from "@holdfast/grpc-server";
+import { BytePool } from "@holdfast/base";
+import { encodeMessage } from "@holdfast/grpc-server";
 import { freePorts } from "@holdfast/testkit";
 import { expect, onTestFinished, test } from "vitest";
 import { createSharedLimits } from "../../src/client-port/shared-limits.ts";
@@ -63,7 +64,7 @@ test("a user may open thousands of streams with the same long headers", async ()
 
 test("the first requests of a user's connection do not count as anonymous", async () => {
   const { edge, tokens } = await SecuredNode.open();
-  const shared = { ...createSharedLimits(), anonymous: new MemoryLimit(100_000) };
+  const shared = { ...createSharedLimits(), anonymous: new BytePool(100_000) };
   const { kv, url } = await openEdge({ shared }, { replica: edge.replica });
   const metadata = { authorization: tokens.get("root") as string };
   const value = Buffer.alloc(1_000_000);

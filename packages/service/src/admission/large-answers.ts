@@ -1,4 +1,4 @@
-import type { Cancel, Clock, Millis } from "@holdfast/base";
+import { BytePool, type Clock, type Grant, type Millis, type PoolOwner } from "@holdfast/base";
 import { CallAbortedError, OverloadedError } from "@holdfast/replica";
 import { AnswerTooLargeError, REPLY_BYTES_MAX, ResponseBudget } from "@holdfast/state-machine";
 
@@ -65,14 +65,6 @@ export interface AnswerTerms {
 /** One attempt of a read. It must count its answer in `budget`, and end within `timeoutMs`. */
 type Attempt<Answer> = (budget: ResponseBudget, timeoutMs: number) => Promise<Answer>;
 
-interface Waiter {
-  readonly owner: LargeAnswers;
-  readonly bytes: number;
-  readonly receiver: AnswerReceiver | undefined;
-  start(reservation: Reservation): void;
-  refuse(failure: Error): void;
-}
-
 /**
  * Limits the memory of the large answers that a node gathers, encodes and sends.
  *
@@ -84,15 +76,9 @@ interface Waiter {
 export class LargeAnswers {
   readonly #clock: Clock;
   readonly #limits: LargeAnswerLimits;
-  readonly #waiting: Set<Waiter>;
-  /**
-   * The answers that have waited for their clients for longer than `sendMs`, oldest first, each
-   * with its `abort`.
-   */
-  readonly #overdue: Map<Reservation, () => void>;
-  readonly #ofNode: { reservedBytes: number };
+  readonly #pool: BytePool;
+  readonly #owner: PoolOwner;
   readonly #part: number;
-  #ownBytes = 0;
 
   /**
    * @param node The answers of the node, whose memory and queue these share.
@@ -106,10 +92,9 @@ export class LargeAnswers {
   ) {
     this.#clock = clock;
     this.#limits = node ? node.#limits : limits;
-    this.#waiting = node ? node.#waiting : new Set();
-    this.#overdue = node ? node.#overdue : new Map();
-    this.#ofNode = node ? node.#ofNode : { reservedBytes: 0 };
+    this.#pool = node ? node.#pool : new BytePool(limits.reservedBytesMax);
     this.#part = isNamed ? KEYSPACE_PART : Number.POSITIVE_INFINITY;
+    this.#owner = { reservedBytesMax: this.#part * this.#limits.reservedBytesMax };
   }
 
   /**
@@ -121,7 +106,7 @@ export class LargeAnswers {
     const deadline = this.#clock.now() + timeoutMs;
     const budget = new ReservingBudget(bytesMax, this.#limits.smallBytesMax, this.#reserveNow);
     return attempt(budget, timeoutMs).then(
-      (answer) => budget.handOver(answer, terms.receiver),
+      (answer) => this.#handOver(answer, budget, terms.receiver),
       (failure: unknown) => {
         budget.reservation?.release();
         if (!budget.isDenied || !(failure instanceof AnswerTooLargeError)) throw failure;
@@ -135,7 +120,9 @@ export class LargeAnswers {
    * time.
    */
   async reserve(bytes: number, { timeoutMs, receiver }: AnswerTerms): Promise<AnswerReservation> {
-    return this.#reserveLater(bytes, this.#clock.now() + timeoutMs, receiver);
+    return this.#forSending(
+      await this.#reserveLater(bytes, this.#clock.now() + timeoutMs, receiver),
+    );
   }
 
   async #readLater<Answer>(
@@ -147,131 +134,73 @@ export class LargeAnswers {
     try {
       const budget = new ReservingBudget(bytesMax, 0, () => reservation);
       budget.reservation = reservation;
-      return budget.handOver(await attempt(budget, deadline - this.#clock.now()), receiver);
+      return this.#handOver(await attempt(budget, deadline - this.#clock.now()), budget, receiver);
     } catch (failure) {
       reservation.release();
       throw failure;
     }
   }
 
-  readonly #reserveNow = (bytes: number): Reservation | undefined => {
-    for (const { owner, bytes: wanted } of this.#waiting) {
-      if (owner === this || owner.#fitsPart(wanted)) return undefined;
-    }
-    return this.#fitsPart(bytes) && this.#fits(bytes) ? this.#reserve(bytes) : undefined;
-  };
-
-  #isQueueFull(): boolean {
-    const { waitingMax } = this.#limits;
-    const own = [...this.#waiting].filter(({ owner }) => owner === this);
-    return this.#waiting.size >= waitingMax || own.length >= this.#part * waitingMax;
-  }
+  readonly #reserveNow = (bytes: number): Grant | undefined =>
+    this.#pool.tryReserve(bytes, this.#owner);
 
   #reserveLater(
     bytes: number,
     deadline: Millis,
     receiver: AnswerReceiver | undefined,
-  ): Promise<Reservation> {
-    const { waitMs } = this.#limits;
-    if (this.#isQueueFull()) this.#removeCancelled();
-    if (this.#isQueueFull()) throw overloaded();
+  ): Promise<Grant> {
+    const { waitMs, waitingMax } = this.#limits;
+    if (
+      this.#pool.countWaiting() >= waitingMax ||
+      this.#pool.countWaiting(this.#owner) >= this.#part * waitingMax
+    )
+      throw overloaded();
     return new Promise((resolve, reject) => {
-      const waitedMs = Math.min(waitMs, deadline - this.#clock.now());
-      const cancel = this.#clock.timer(waitedMs, () => refuse(overloaded()));
-      const refuse = (failure: Error): void => {
-        cancel();
-        this.#waiting.delete(waiter);
-        reject(failure);
-      };
-      const start = (reservation: Reservation): void => {
-        cancel();
-        resolve(reservation);
-      };
-      const waiter = { owner: this, bytes, receiver, start, refuse };
-      this.#waiting.add(waiter);
-      this.#startWaiting();
+      const cancelTimer = this.#clock.timer(Math.min(waitMs, deadline - this.#clock.now()), () => {
+        cancelWait();
+        reject(overloaded());
+      });
+      const cancelWait = this.#pool.wait(this.#owner, {
+        bytes,
+        isCancelled: () => {
+          if (receiver?.signal.aborted !== true) return false;
+          cancelTimer();
+          reject(new CallAbortedError("the caller gave up before its turn", "not-applied"));
+          return true;
+        },
+        granted: (grant) => {
+          cancelTimer();
+          resolve(grant);
+        },
+      });
     });
   }
 
-  #fits(bytes: number): boolean {
-    const { reservedBytes } = this.#ofNode;
-    return reservedBytes === 0 || reservedBytes + bytes <= this.#limits.reservedBytesMax;
+  /** Passes the reservation on to the receiver of the finished answer. */
+  #handOver<Answer>(
+    answer: Answer,
+    budget: ReservingBudget,
+    receiver: AnswerReceiver | undefined,
+  ): Answer {
+    const { reservation } = budget;
+    if (reservation === undefined) return answer;
+    reservation.resize(budget.usedBytes);
+    if (receiver?.keep === undefined) reservation.release();
+    else receiver.keep(this.#forSending(reservation));
+    return answer;
   }
 
-  #fitsPart(bytes: number): boolean {
-    const bytesMax = this.#part * this.#limits.reservedBytesMax;
-    return this.#ownBytes === 0 || this.#ownBytes + bytes <= bytesMax;
-  }
-
-  #reserve(reserved: number): Reservation {
-    let bytes = reserved;
-    let cancelTimer: Cancel | undefined;
+  #forSending(grant: Grant): AnswerReservation {
     let abortAnswer: (() => void) | undefined;
-    this.#ownBytes += bytes;
-    this.#ofNode.reservedBytes += bytes;
-    const reservation: Reservation = {
-      owner: this,
-      shrink: (to) => {
-        const freed = Math.max(0, bytes - to);
-        bytes -= freed;
-        this.#ownBytes -= freed;
-        this.#ofNode.reservedBytes -= freed;
-        this.#startWaiting();
-      },
-      sending: (abort) => {
-        abortAnswer = abort;
-        cancelTimer = this.#clock.timer(this.#limits.sendMs, () => {
-          this.#overdue.set(reservation, abort);
-          this.#startWaiting();
-        });
-      },
-      progressed: () => {
-        cancelTimer?.();
-        this.#overdue.delete(reservation);
-        if (abortAnswer !== undefined) reservation.sending(abortAnswer);
-      },
-      release: () => {
-        abortAnswer = undefined;
-        cancelTimer?.();
-        this.#overdue.delete(reservation);
-        reservation.shrink(0);
-      },
+    const sending = (abort: () => void): void => {
+      abortAnswer = abort;
+      grant.evictAfter(this.#clock, this.#limits.sendMs, abort);
     };
-    return reservation;
-  }
-
-  #removeCancelled(): void {
-    for (const { receiver, refuse } of this.#waiting) {
-      if (receiver?.signal.aborted !== true) continue;
-      refuse(new CallAbortedError("the caller gave up before its turn", "not-applied"));
-    }
-  }
-
-  #startWaiting(): void {
-    this.#removeCancelled();
-    const full = new Set<LargeAnswers>();
-    for (const waiter of this.#waiting) {
-      const { owner, bytes } = waiter;
-      if (!owner.#fitsPart(bytes)) full.add(owner);
-      if (full.has(owner)) continue;
-      if (!this.#fits(bytes)) return this.#abortOverdue();
-      this.#waiting.delete(waiter);
-      waiter.start(owner.#reserve(bytes));
-    }
-    if (full.size > 0) this.#abortOverdue(full);
-  }
-
-  /**
-   * Aborts the oldest overdue answer of `owners`, or of anyone. Its release starts the waiting
-   * reads, or aborts the next one.
-   */
-  #abortOverdue(owners?: ReadonlySet<LargeAnswers>): void {
-    const oldest = [...this.#overdue].find(([{ owner }]) => owners?.has(owner) ?? true);
-    if (oldest === undefined) return;
-    const [reservation, abort] = oldest;
-    this.#overdue.delete(reservation);
-    abort();
-    reservation.release();
+    return {
+      sending,
+      progressed: () => abortAnswer && sending(abortAnswer),
+      release: grant.release,
+    };
   }
 }
 
@@ -281,23 +210,18 @@ function overloaded(): OverloadedError {
   );
 }
 
-interface Reservation extends AnswerReservation {
-  readonly owner: LargeAnswers;
-  shrink(bytes: number): void;
-}
-
 /** Counts as exceeded also if the answer is no longer small and gets no reservation. */
 class ReservingBudget extends ResponseBudget {
-  reservation: Reservation | undefined;
+  reservation: Grant | undefined;
   /** Stays true, because the read has skipped pairs since. */
   isDenied = false;
   readonly #smallBytesMax: number;
-  readonly #reserve: (bytes: number) => Reservation | undefined;
+  readonly #reserve: (bytes: number) => Grant | undefined;
 
   constructor(
     bytesMax: number,
     smallBytesMax: number,
-    reserve: (bytes: number) => Reservation | undefined,
+    reserve: (bytes: number) => Grant | undefined,
   ) {
     super(bytesMax);
     this.#smallBytesMax = smallBytesMax;
@@ -312,13 +236,7 @@ class ReservingBudget extends ResponseBudget {
     return this.isDenied;
   }
 
-  /** Passes the reservation on to the receiver of the finished answer. */
-  handOver<Answer>(answer: Answer, receiver: AnswerReceiver | undefined): Answer {
-    const { reservation } = this;
-    if (reservation === undefined) return answer;
-    reservation.shrink(this.spent);
-    if (receiver?.keep === undefined) reservation.release();
-    else receiver.keep(reservation);
-    return answer;
+  get usedBytes(): number {
+    return Math.min(this.spent, this.bytesMax);
   }
 }
