@@ -1,4 +1,5 @@
 import { HoldfastError, messageOf } from "@holdfast/base";
+import type { ClusterEvent } from "@holdfast/health";
 
 /** A node refused an HTTP request, or no node responded. */
 export class HttpRequestError extends HoldfastError {
@@ -9,16 +10,6 @@ export class HttpRequestError extends HoldfastError {
     super(message);
     this.code = code;
   }
-}
-
-/** An event, as `/events` returns it. */
-export interface ClusterEvent {
-  readonly time: string;
-  readonly node: string;
-  readonly number: number;
-  readonly severity: string;
-  readonly kind: string;
-  readonly text: string;
 }
 
 /** Returns the events that match the parameters of `/events`. */

@@ -1,7 +1,8 @@
+import { byteCount } from "@holdfast/base";
 import type { ClusterMember, EndpointStatus, KeyspaceDescription, NodeUp } from "@holdfast/client";
 import { clusterTolerance, clusterVerdict, type KnownMembers } from "@holdfast/health";
 import { expect, test } from "vitest";
-import { byteCount, statusRow } from "../src/status/status-row.ts";
+import { statusRow } from "../src/status/status-row.ts";
 
 function up(memberId: number, given: Partial<NodeUp> = {}): NodeUp {
   return {

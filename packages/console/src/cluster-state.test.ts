@@ -107,7 +107,7 @@ test("with one of three nodes down, no more may fail", () => {
     sentence: "Degraded. No other node may fail.",
     detail: "n1 leads. If it fails, writes stop until it is back.",
   });
-  expect(problemsOf(cluster).map(({ title }) => title)).toEqual(["n3 is down"]);
+  expect(problemsOf(cluster).map(({ problem }) => problem)).toEqual(["n3 is down"]);
 });
 
 test("with two of three nodes down, writes wait", () => {
@@ -147,27 +147,43 @@ test("a node that only this browser cannot reach still works", () => {
 
   expect(summaryOf(cluster).sentence).toBe("Healthy. 1 node may fail.");
   expect(problemsOf(cluster)).toMatchObject([
-    { severity: "warning", title: "This browser cannot reach n2" },
+    { severity: "warning", problem: "this browser cannot reach n2" },
   ]);
 });
 
 test("an alarm names its cause and the next step", () => {
   const putsRefused =
     "alarm NOSPACE of n1: the data have reached limits.quotaBytes; delete keys, or raise the quota";
-  const cluster = clusterOf({ reports: { n1: { putsRefused, committed: 10 } } });
+  const cluster = clusterOf({
+    reports: { n1: { putsRefused, errors: ["memberID:1 alarm:NOSPACE"], committed: 10 } },
+  });
 
   expect(summaryOf(cluster)).toMatchObject({
     state: "bad",
     sentence: "The cluster refuses writes.",
   });
-  expect(problemsOf(cluster)).toEqual([
+  expect(problemsOf(cluster)).toMatchObject([
     {
-      severity: "bad",
-      title: "alarm NOSPACE of n1",
-      cause: "the data have reached limits.quotaBytes",
-      next: "delete keys, or raise the quota",
+      code: "alarm-nospace",
+      cause: expect.stringContaining("the quota or the disk of n1"),
+      next: expect.stringContaining("#alarms"),
     },
   ]);
+});
+
+test.each<[string, Partial<NodeReport>]>([
+  ["limit-leases", { limits: [{ keyspace: "default", limit: "leases", share: 1 }] }],
+  ["clock", { clockOffsetSeconds: 3_600 }],
+  [
+    "keyspace-not-restored",
+    { absentKeyspaces: [{ name: "shop", replicas: 3, reason: "not-restored" }] },
+  ],
+  ["node-problem", { isDiskFull: true, errors: ["NOSPACE: the disk is full"] }],
+])("the console degrades as status does, and shows the finding %s of doctor", (code, n2) => {
+  const cluster = clusterOf({ reports: { n2: { ...n2, committed: 10 } } });
+
+  expect(summaryOf(cluster).state).toBe("warning");
+  expect(problemsOf(cluster)).toMatchObject([{ code }]);
 });
 
 test("if no node responds, the state is unknown", () => {
@@ -183,7 +199,7 @@ test("a node that responds only to this browser does not count", () => {
     "follower",
     "cut off",
   ]);
-  expect(problemsOf(cluster)).toMatchObject([{ title: "n3 is cut off" }]);
+  expect(problemsOf(cluster)).toMatchObject([{ problem: "n3 is cut off" }]);
 });
 
 /** The nodes in `slow` have applied nothing for five seconds, while the others have. */
@@ -203,7 +219,9 @@ test("a voter that does not catch up cannot take over", () => {
     sentence: "Degraded. No other node may fail.",
     detail: "n1 leads. If it fails, writes stop until it is back.",
   });
-  expect(problemsOf(withSlowNodes("n3"))).toMatchObject([{ title: "n3 does not catch up" }]);
+  expect(problemsOf(withSlowNodes("n3"))).toMatchObject([
+    { problem: "n3 does not catch up with the other nodes" },
+  ]);
 });
 
 test("a majority that applies slowly is still a quorum", () => {

@@ -4,10 +4,12 @@ import {
   type ClusterView,
   type Condition,
   clusterVerdict,
+  type Finding,
+  findingsOf,
   clusterTolerance as toleranceOf,
 } from "@holdfast/health";
 import { alternatives, countOf, duration } from "./format.ts";
-import { CONDITIONS, conditionOf, keyspacesSummary } from "./keyspace-state.ts";
+import { keyspacesSummary } from "./keyspace-state.ts";
 import type { LoadSample, NodeReport, ReportedKeyspace, ReportedMember } from "./node-report.ts";
 
 /** A node as this browser sees it. */
@@ -67,14 +69,6 @@ export interface Summary {
   readonly detail: string;
 }
 
-/** Something that an operator should know, with what to do about it. */
-export interface Problem {
-  readonly severity: "warning" | "bad";
-  readonly title: string;
-  readonly cause: string;
-  readonly next: string;
-}
-
 /**
  * Returns the report of the responding node that knows most: the one with the latest term and the
  * most committed entries.
@@ -113,10 +107,10 @@ function isCutOff({ isUp, member, report }: SeenNode): boolean {
   return isUp && report?.leaderId === 0 && member?.isConnected === false;
 }
 
-/** Converts the reports to the form in which the command gets them. */
+/** Converts the reports to the form in which the command gets them, with names as addresses. */
 function viewOf(cluster: ClusterState): ClusterView {
   const members = cluster.nodes.flatMap((node) =>
-    node.member ? { ...node.member, isConnected: isWorking(node) } : [],
+    node.member ? { ...node.member, clientAddress: node.name, isConnected: isWorking(node) } : [],
   );
   const keyspaces = keyspacesOf(cluster).map((one) => {
     // Nodes of version 0.1.0 report no quorum.
@@ -126,14 +120,18 @@ function viewOf(cluster: ClusterState): ClusterView {
     nodes: cluster.nodes.map(statusOf),
     known: { members, isConfirmed: false },
     behind: new Set(cluster.nodes.filter(isBehind).flatMap(({ member }) => member?.id ?? [])),
-    placement: { keyspaces, drainedNodes: [] },
+    placement: { keyspaces, drainedNodes: [], absent: bestReport(cluster)?.absentKeyspaces ?? [] },
   };
 }
 
 function statusOf(node: SeenNode): EndpointStatus {
   const { name: endpoint, isUp, report } = node;
   if (!isUp || report === undefined || report.role === "stopped" || isCutOff(node))
-    return { kind: "down", endpoint, reason: "it takes no part" };
+    return {
+      kind: "down",
+      endpoint,
+      reason: (isUp && report?.errors.join("; ")) || "it does not respond",
+    };
   const { role, term, lastIndex, applied, putsRefused } = report;
   return {
     ...report,
@@ -198,8 +196,8 @@ function servingSummary(
   if (isWhole && condition === "DEGRADED")
     return {
       state: "warning",
-      sentence: `Degraded. A replica ${keyspaces.state === "good" ? "catches up" : "is missing"}.`,
-      detail: keyspaces.sentence,
+      sentence: `Degraded. ${reasonOfDegradation(keyspacesOf(cluster))}`,
+      detail: keyspacesOf(cluster).length > 0 ? keyspaces.sentence : `${leader.name} leads.`,
     };
   const spare = Math.min(tolerance.nodes, keyspaces.spareNodes);
   const none = isWhole ? "No node" : "No other node";
@@ -210,6 +208,12 @@ function servingSummary(
     sentence: `${isWhole ? "Healthy" : "Degraded"}. ${may}`,
     detail: `${leader.name} leads. ${whenLeaderFails(cluster, leader, tolerance)}`,
   };
+}
+
+function reasonOfDegradation(keyspaces: readonly ReportedKeyspace[]): string {
+  if (keyspacesSummary(keyspaces).state !== "good") return "A replica is missing.";
+  const isCatchingUp = keyspaces.some(({ members }) => members.some((one) => one.isBehind));
+  return isCatchingUp ? "A replica catches up." : "See the problems below.";
 }
 
 function whenLeaderFails(cluster: ClusterState, leader: SeenNode, tolerance: Tolerance): string {
@@ -239,109 +243,66 @@ export function roleOf(node: SeenNode, leader: SeenNode | undefined): string {
   return role === "leader" ? "former leader" : role;
 }
 
-/** Returns the problems of the cluster, the worst first. */
-export function problemsOf(cluster: ClusterState): readonly Problem[] {
-  const best = bestReport(cluster);
-  const found = cluster.nodes.flatMap((node) => problemsOfNode(node));
-  if (best !== undefined && best.putsRefused !== "") {
-    const [title = "", ...rest] = best.putsRefused.split(": ");
-    const [cause = "", ...next] = rest.join(": ").split("; ");
-    found.push({ severity: "bad", title, cause, next: next.join("; ") });
-  }
-  for (const warning of clusterTolerance(cluster).warnings) {
-    const [cause = "", next = ""] = warning.split(": ");
-    found.push({ severity: "warning", title: "The layout of the cluster is weak", cause, next });
-  }
-  found.push(...problemsOfKeyspaces(keyspacesOf(cluster)));
-  return found.toSorted((a, b) => a.severity.localeCompare(b.severity));
+/** The summary says these, or {@link connectionProblems} does in the words of a browser. */
+const SHOWN_ELSEWHERE = ["no-quorum", "no-leader", "unreachable", "client-address"];
+
+/** Returns the findings of `holdfast doctor` that the reports allow, the worst first. */
+export function problemsOf(cluster: ClusterState): readonly Finding[] {
+  const view = viewOf(cluster);
+  const none = new Map<string, number>();
+  const nodes = view.nodes
+    .filter((status) => status.kind === "up")
+    .map((status) => ({
+      name: status.endpoint,
+      status,
+      before: none,
+      after: none,
+      clockOffsetMs: (status.description?.clockOffsetSeconds ?? 0) * 1000,
+      allowsFaults: false,
+    }));
+  const cutOff = cluster.nodes.filter(isCutOff).map(({ name }) => name);
+  const found = findingsOf({
+    view: { ...view, nodes: view.nodes.filter(({ endpoint }) => !cutOff.includes(endpoint)) },
+    nodes,
+    events: [],
+    healing: [],
+    isOpen: false,
+    now: Date.now(),
+  }).filter(({ code }) => !SHOWN_ELSEWHERE.includes(code));
+  return [...cluster.nodes.flatMap(connectionProblems), ...mergeKeyspaces(found)].toSorted((a, b) =>
+    a.severity.localeCompare(b.severity),
+  );
 }
 
-/** One problem for each condition, because a failed node affects many keyspaces. */
-function problemsOfKeyspaces(keyspaces: readonly ReportedKeyspace[]): readonly Problem[] {
-  return Object.entries(CONDITIONS).flatMap(([condition, { state, words }]) => {
-    const names = keyspaces
-      .filter((each) => conditionOf(each) === condition)
-      .map(({ name }) => name);
-    if (state === "good" || names.length === 0) return [];
-    return {
-      severity: state,
-      title: `${countOf(names.length, "keyspace")} ${words}`,
-      cause: names.join(", "),
-      next: "The page “Keyspaces” shows the replicas and their repair.",
-    };
+/** Keeps one finding of each kind, because a failed node affects many keyspaces. */
+function mergeKeyspaces(findings: readonly Finding[]): readonly Finding[] {
+  return findings.flatMap((finding) => {
+    const [first, ...others] = findings.filter(({ code }) => code === finding.code);
+    if (others.length === 0 || !/^(keyspace-|last-copy)/.test(finding.code)) return finding;
+    const problem = `${finding.problem} (and ${countOf(others.length, "more keyspace")})`;
+    return finding === first ? { ...finding, problem } : [];
   });
 }
 
-function problemsOfNode(node: SeenNode): readonly Problem[] {
-  const { name, isUp, report, member } = node;
-  if (!isUp) {
-    if (isWorking(node)) {
-      return [
-        {
-          severity: "warning",
-          title: `This browser cannot reach ${name}`,
-          cause: `The other nodes are connected to it, but ${member?.clientAddress} does not respond here.`,
-          next: "Open that address in a new tab. The network or its certificate may be the reason.",
-        },
-      ];
-    }
-    return [
-      {
-        severity: "bad",
-        title: `${name} is down`,
-        cause: "It does not respond, and the other nodes have lost the connection to it.",
-        next: "Start its process again. Its log says why it ended.",
-      },
-    ];
-  }
-  if (report === undefined) return [];
+function connectionProblems(node: SeenNode): Finding | readonly Finding[] {
+  const { name, isUp, member } = node;
   if (isCutOff(node)) {
-    return [
-      {
-        severity: "bad",
-        title: `${name} is cut off`,
-        cause: "It responds here, but the other nodes have lost the connection to it.",
-        next: "Check the network between the nodes.",
-      },
-    ];
+    return {
+      code: "peer-unreachable",
+      severity: "error",
+      problem: `${name} is cut off`,
+      cause: "it responds here, but the other nodes have lost the connection to it",
+      next: "check the network between the nodes",
+    };
   }
-  const errors = report.errors
-    .filter((error) => !error.includes("no leader"))
-    .map((error): Problem => {
-      const [cause = "", next = ""] = error
-        .replace(/^NOSPACE: /, "")
-        .split(/(?<=\)\.|writes are refused|deletions continue): ?/);
-      return { severity: "bad", title: `${name} reports a problem`, cause, next };
-    });
-  const warnings = report.warnings.map((warning): Problem => {
-    return { severity: "warning", title: `${name} warns`, cause: warning, next: "" };
-  });
-  return [...errors, ...warnings, ...lagOf(node), ...overloadOf(name, report)];
-}
-
-function lagOf(node: SeenNode): readonly Problem[] {
-  if (!isBehind(node) || !isWorking(node)) return [];
-  return [
-    {
-      severity: "warning",
-      title: `${node.name} does not catch up`,
-      cause: `After ${duration(CATCHES_UP_WITHIN_MS)}, it has not applied the entries that another node had applied.`,
-      next: "Look at its disk, its CPU and its network.",
-    },
-  ];
-}
-
-function overloadOf(name: string, { degradationLevel }: NodeReport): readonly Problem[] {
-  if (degradationLevel !== 1 && degradationLevel !== 2) return [];
-  const refused = degradationLevel === 1 ? "requests with the priority “background”" : "requests";
-  return [
-    {
-      severity: "warning",
-      title: `${name} is overloaded`,
-      cause: `It has refused ${refused} in the last seconds.`,
-      next: "Spread the clients over all nodes, or send fewer requests.",
-    },
-  ];
+  if (isUp || !isWorking(node)) return [];
+  return {
+    code: "client-address",
+    severity: "warning",
+    problem: `this browser cannot reach ${name}`,
+    cause: `the other nodes are connected to it, but ${member?.clientAddress} does not respond here`,
+    next: "open that address in a new tab: the network or its certificate may be the reason",
+  };
 }
 
 function bad(sentence: string, detail: string): Summary {

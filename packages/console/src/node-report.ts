@@ -1,7 +1,8 @@
+import type { NodeDescription, Placement } from "@holdfast/client";
 import type { ClusterMember, KeyspaceDescription } from "@holdfast/client/core";
 
 /** What a node tells the console about itself, as JSON. */
-export interface NodeReport {
+export interface NodeReport extends Pick<NodeDescription, "limits" | "clockOffsetSeconds"> {
   readonly name: string;
   readonly version: string;
   /** 0 until the node has joined a cluster. */
@@ -42,6 +43,8 @@ export interface NodeReport {
   readonly members: readonly ReportedMember[];
   /** The named keyspaces as this node knows them; missing if there are none. */
   readonly keyspaces?: readonly ReportedKeyspace[];
+  /** The keyspaces that were dropped, or that a restore has left out. */
+  readonly absentKeyspaces?: Placement["absent"];
   /** The nodes that must hold no replicas of named keyspaces. */
   readonly drainedNodes?: readonly string[];
   /** The load of this node in the last seconds, the oldest first. */

@@ -212,6 +212,14 @@ function refusalOfPuts(
   return refusing && bad("NO PUTS", `${refusing.description?.putsRefusedReason}; reads still work`);
 }
 
+/**
+ * Whether the statuses describe a named keyspace, which the options, the user or the port have
+ * chosen.
+ */
+export function isOfNamedKeyspace(nodes: readonly EndpointStatus[]): boolean {
+  return nodes.some((node) => node.kind === "up" && node.description?.keyspace !== undefined);
+}
+
 /** Returns whether a node has not joined the cluster yet. */
 export function isUninitialized({ memberId }: NodeUp): boolean {
   return memberId === 0;

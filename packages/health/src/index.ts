@@ -3,12 +3,21 @@ export {
   type Condition,
   clusterTolerance,
   clusterVerdict,
+  isOfNamedKeyspace,
   isUninitialized,
   type KnownMembers,
   lossesOf,
-  notRestored,
   safetyOf,
   type Verdict,
   withKeyspaces,
 } from "./cluster-verdict.ts";
+export { keyspaceTolerance } from "./keyspace-tolerance.ts";
 export { clockProblem, limitWarnings } from "./limit-warnings.ts";
+export type {
+  ClusterEvent,
+  Finding,
+  Metrics,
+  NodeObservation,
+  Observation,
+} from "./observation.ts";
+export { findingsOf } from "./rules.ts";

@@ -1,11 +1,11 @@
 import { countOf } from "@holdfast/base";
-import type { Finding } from "../doctor/observation.ts";
-import { observe } from "../doctor/observe.ts";
-import { findingsOf } from "../doctor/rules.ts";
+import type { Finding } from "@holdfast/health";
+import { findingsOf } from "@holdfast/health";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GivenGlobals, timeoutOf } from "../global-options.ts";
 import { withPathsOfPages } from "../locations.ts";
 import { printable } from "../output/printable.ts";
+import { observe } from "../status/observe.ts";
 import { type Terminal, write } from "../terminal.ts";
 
 export interface DoctorOptions extends GivenGlobals {

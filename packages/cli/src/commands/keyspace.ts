@@ -1,3 +1,4 @@
+import { byteCount } from "@holdfast/base";
 import type { GrpcKeyspaces, KeyspaceDescription, KeyspaceSettings } from "@holdfast/client";
 import { EXIT } from "../exit-codes.ts";
 import { endpointsOf, type GivenGlobals, timeoutOf, wholeNumber } from "../global-options.ts";
@@ -5,7 +6,6 @@ import { printable } from "../output/printable.ts";
 import { table } from "../output/table.ts";
 import { absentLines } from "../status/absent-keyspaces.ts";
 import { healthText, keyspaceLosses, keyspaceTable } from "../status/keyspace-status.ts";
-import { byteCount } from "../status/status-row.ts";
 import { askLine, type Terminal, write } from "../terminal.ts";
 import { UsageError } from "../usage-error.ts";
 import { keyspacesAt } from "../with-client.ts";

@@ -1,6 +1,7 @@
 import { codeOf } from "@holdfast/base";
 import type { EndpointStatus } from "@holdfast/client";
 import type { ClusterView, KnownMembers } from "@holdfast/health";
+import { isOfNamedKeyspace } from "@holdfast/health";
 import { keyspacesAt, throwIfKeyspaceRefused } from "../with-client.ts";
 import { membersBehind } from "./members-behind.ts";
 
@@ -77,14 +78,6 @@ async function askAll(
   const nodes = [...shown, ...members];
   // This machine may reach none of the advertised addresses.
   return { nodes: nodes.some(({ kind }) => kind === "up") ? nodes : given, known };
-}
-
-/**
- * Whether the statuses describe a named keyspace, which the options, the user or the port have
- * chosen.
- */
-export function isOfNamedKeyspace(nodes: readonly EndpointStatus[]): boolean {
-  return nodes.some((node) => node.kind === "up" && node.description?.keyspace !== undefined);
 }
 
 /** Returns the members as a quorum confirms them, or as one node knows them. */

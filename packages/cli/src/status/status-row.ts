@@ -1,4 +1,4 @@
-import { buildName, hexId } from "@holdfast/base";
+import { buildName, byteCount, hexId } from "@holdfast/base";
 import type { ClusterMember, EndpointStatus, NodeUp } from "@holdfast/client";
 import { clockProblem, isUninitialized, type KnownMembers, limitWarnings } from "@holdfast/health";
 
@@ -128,19 +128,6 @@ function versionOf({ description, version }: NodeUp): string {
 
 function zoneOf(member: ClusterMember | undefined): string {
   return [member?.region, member?.zone].filter(Boolean).join("/") || "-";
-}
-
-const UNITS = ["B", "KiB", "MiB", "GiB", "TiB"];
-
-/** Formats a size, such as `20 B` or `1.5 MiB`. */
-export function byteCount(bytes: number): string {
-  let amount = bytes;
-  let unit = 0;
-  while (amount >= 1024 && unit < UNITS.length - 1) {
-    amount /= 1024;
-    unit++;
-  }
-  return `${unit === 0 ? amount : amount.toFixed(1)} ${UNITS[unit]}`;
 }
 
 function firstLine(text: string): string {

@@ -1,10 +1,10 @@
+import type { Finding } from "@holdfast/health";
 import { useMemo, useState } from "preact/hooks";
 import { type ClusterEvent, cluster, events } from "../cluster-poller.ts";
 import {
   bestReport,
   type ClusterState,
   leaderOf,
-  type Problem,
   problemsOf,
   roleOf,
   type SeenNode,
@@ -30,8 +30,8 @@ export function Overview() {
   return (
     <>
       <SummaryLine state={state} />
-      {problemsOf(state).map((problem) => (
-        <ProblemCard key={`${problem.title}${problem.cause}`} problem={problem} />
+      {problemsOf(state).map((finding) => (
+        <ProblemCard key={`${finding.problem}${finding.cause}`} finding={finding} />
       ))}
       <Charts nodes={state.nodes} />
       <NodeTable state={state} />
@@ -53,19 +53,17 @@ function SummaryLine({ state }: { readonly state: ClusterState }) {
   );
 }
 
-function ProblemCard({ problem }: { readonly problem: Problem }) {
-  const { severity, title, cause, next } = problem;
+function ProblemCard({ finding }: { readonly finding: Finding }) {
+  const { severity, problem, cause, next } = finding;
   return (
     <section class="card problem">
-      <StateIcon state={severity} />
+      <StateIcon state={severity === "error" ? "bad" : severity} />
       <div>
-        <h2>{title}</h2>
+        <h2>{problem}</h2>
         <p>{cause}</p>
-        {next !== "" && (
-          <p>
-            <b>Next:</b> {next}
-          </p>
-        )}
+        <p>
+          <b>Next:</b> {next}
+        </p>
       </div>
     </section>
   );

@@ -2,6 +2,7 @@ import { BUILD } from "@holdfast/base";
 import { nameProblems } from "@holdfast/base/node";
 import type { NodeReport } from "@holdfast/console";
 import type { Keyspaces } from "@holdfast/keyspaces";
+import { limitsInUse, WARNING_SHARE } from "@holdfast/node";
 import type { ClientServices } from "../client-services.ts";
 import type { LoadHistory } from "./load-history.ts";
 
@@ -37,6 +38,15 @@ export function nodeReport(
     putsRefused: maintenance.putsRefusedReason() ?? "",
     errors: maintenance.status().errors,
     warnings: [...certificates.warnings(), ...nameProblems()],
+    limits: node.replicas.all
+      .flatMap((open) => limitsInUse(open.services))
+      .filter(({ share }) => share >= WARNING_SHARE),
+    clockOffsetSeconds: (replica.clusterClock?.offsetMs() ?? 0) / 1000,
+    absentKeyspaces: node.keyspaces.absent.map(({ name, reason, replicas }) => ({
+      name,
+      reason,
+      replicas,
+    })),
     isSecured: replica.auth?.isEnabled === true,
     hasFaults: faults !== undefined,
     members: cluster.knownMembers().map(({ jointHalf, clientEndpoints, ...member }) => ({

@@ -1,7 +1,8 @@
+import type { ClusterEvent } from "@holdfast/health";
 import { EXIT } from "../../exit-codes.ts";
 import { endpointsOf, type GivenGlobals, timeoutOf } from "../../global-options.ts";
 import { printable } from "../../output/printable.ts";
-import { type ClusterEvent, requestEvents } from "../../request-events.ts";
+import { requestEvents } from "../../request-events.ts";
 import { listenForStopSignal } from "../../stop-signals.ts";
 import { type Terminal, write } from "../../terminal.ts";
 import { UsageError } from "../../usage-error.ts";

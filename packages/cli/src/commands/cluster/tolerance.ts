@@ -2,6 +2,7 @@ import { countOf } from "@holdfast/base";
 import {
   clusterTolerance,
   clusterVerdict,
+  keyspaceTolerance,
   lossesOf,
   safetyOf,
   withKeyspaces,
@@ -9,11 +10,7 @@ import {
 import { EXIT } from "../../exit-codes.ts";
 import { endpointsOf, type GivenGlobals, timeoutOf } from "../../global-options.ts";
 import { askCluster } from "../../status/ask-cluster.ts";
-import {
-  keyspaceSection,
-  keyspaceTolerance,
-  toleranceTable,
-} from "../../status/keyspace-status.ts";
+import { keyspaceSection, toleranceTable } from "../../status/keyspace-status.ts";
 import { type Terminal, write } from "../../terminal.ts";
 
 /**

@@ -1,4 +1,4 @@
-import { messageOf } from "@holdfast/base";
+import { byteCount, messageOf } from "@holdfast/base";
 import type { AdminEndpoint, FrequentKey, NodeLoad } from "@holdfast/client";
 import { EXIT } from "../../exit-codes.ts";
 import { endpointsOf, type GivenGlobals, timeoutOf, wholeNumber } from "../../global-options.ts";
@@ -10,7 +10,6 @@ import {
   ratesOf,
   sumOfKeys,
 } from "../../status/node-rates.ts";
-import { byteCount } from "../../status/status-row.ts";
 import { listenForStopSignal } from "../../stop-signals.ts";
 import { type Terminal, write } from "../../terminal.ts";
 import { findTunnels } from "../../tunnels.ts";

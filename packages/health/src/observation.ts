@@ -1,6 +1,15 @@
 import type { NodeUp } from "@holdfast/client";
-import type { ClusterView } from "@holdfast/health";
-import type { ClusterEvent } from "../request-events.ts";
+import type { ClusterView } from "./cluster-verdict.ts";
+
+/** An event, as `/events` returns it. */
+export interface ClusterEvent {
+  readonly time: string;
+  readonly node: string;
+  readonly number: number;
+  readonly severity: string;
+  readonly kind: string;
+  readonly text: string;
+}
 
 /** The metrics of a node by name and labels. */
 export type Metrics = ReadonlyMap<string, number>;

@@ -1,4 +1,4 @@
-import { byteCount } from "../status/status-row.ts";
+import { byteCount } from "@holdfast/base";
 import type { Finding, NodeObservation } from "./observation.ts";
 
 /** A durable write to the log should take less than this, in seconds. */
@@ -8,6 +8,9 @@ const LOW_BYTES = 1024 ** 3;
 const CERTIFICATE_DAYS_MIN = 14;
 /** A continuous backup is about a second behind, as long as it works. */
 const BACKUP_SECONDS_MAX = 60;
+/** The beginnings of two warnings of a node. */
+const DNS_WARNING = "DNS ";
+const SHARED_CA_WARNING = "the peer port accepts";
 
 /** Returns the findings about one node by itself. */
 export function nodeFindings(node: NodeObservation): readonly Finding[] {
@@ -59,7 +62,17 @@ function space({ name, after }: NodeObservation): readonly Finding[] {
   ];
 }
 
-function certificates({ name, after }: NodeObservation): readonly Finding[] {
+function certificates({ name, status, after }: NodeObservation): readonly Finding[] {
+  const next = "replace the files; no restart is needed: docs/guides/tls.md#rotate-certificates";
+  // Without metrics, only the warnings of the node tell of its certificates.
+  if (after.size === 0) {
+    const problem = `a certificate of ${name} needs attention`;
+    return (status.description?.warnings ?? [])
+      .filter(
+        (warning) => !warning.startsWith(DNS_WARNING) && !warning.startsWith(SHARED_CA_WARNING),
+      )
+      .map((cause) => ({ code: "certificate", severity: "warning", problem, cause, next }));
+  }
   return ["client", "peer"].flatMap((port): readonly Finding[] => {
     const days = after.get(`holdfast_certificate_expiry_days{port="${port}"}`);
     if (days === undefined || days >= CERTIFICATE_DAYS_MIN) return [];
@@ -72,7 +85,7 @@ function certificates({ name, after }: NodeObservation): readonly Finding[] {
         cause: isOver
           ? "it or its CA has ended, so clients and nodes refuse it"
           : `it or its CA is valid for ${Math.floor(days)} more days`,
-        next: "replace the files; no restart is needed: docs/guides/tls.md#rotate-certificates",
+        next,
       },
     ];
   });
@@ -90,7 +103,7 @@ function restart({ name, status }: NodeObservation): readonly Finding[] {
 
 function names({ name, status }: NodeObservation): readonly Finding[] {
   return (status.description?.warnings ?? [])
-    .filter((warning) => warning.startsWith("DNS "))
+    .filter((warning) => warning.startsWith(DNS_WARNING))
     .map((cause) => ({
       code: "dns",
       severity: "warning",
@@ -102,7 +115,7 @@ function names({ name, status }: NodeObservation): readonly Finding[] {
 
 function sharedCa({ name, status }: NodeObservation): readonly Finding[] {
   return (status.description?.warnings ?? [])
-    .filter((warning) => warning.startsWith("the peer port accepts"))
+    .filter((warning) => warning.startsWith(SHARED_CA_WARNING))
     .map((cause) => ({
       code: "shared-ca",
       severity: "warning",
@@ -136,11 +149,13 @@ function overloadOf(name: string, level: number): readonly Finding[] {
 }
 
 /** Errors that other rules explain. */
-const EXPLAINED = /^(etcdserver: no leader$|NOSPACE: |memberID:\d+ alarm:|the state takes \d+%)/;
+const EXPLAINED = /^(etcdserver: no leader$|memberID:\d+ alarm:)/;
+const EXPLAINED_BY_METRICS = /^(NOSPACE: |the state takes \d+%)/;
 
-function problems({ name, status }: NodeObservation): readonly Finding[] {
+function problems({ name, status, after }: NodeObservation): readonly Finding[] {
   return status.errors
     .filter((error) => !EXPLAINED.test(error))
+    .filter((error) => after.size === 0 || !EXPLAINED_BY_METRICS.test(error))
     .map((error) => ({
       code: "node-problem",
       severity: "error",

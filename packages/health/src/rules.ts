@@ -1,16 +1,15 @@
-import { buildName } from "@holdfast/base";
+import { buildName, byteCount } from "@holdfast/base";
 import type { ClusterMember } from "@holdfast/client";
+import { backupFindings } from "./backup-rules.ts";
 import {
   type Condition,
   clusterTolerance,
   clusterVerdict,
-  limitWarnings,
+  isOfNamedKeyspace,
   safetyOf,
-} from "@holdfast/health";
-import { isOfNamedKeyspace } from "../status/ask-cluster.ts";
-import { byteCount } from "../status/status-row.ts";
-import { backupFindings } from "./backup-rules.ts";
+} from "./cluster-verdict.ts";
 import { keyspaceFindings } from "./keyspace-rules.ts";
+import { limitWarnings } from "./limit-warnings.ts";
 import { nodeFindings } from "./node-rules.ts";
 import type { Finding, NodeObservation, Observation } from "./observation.ts";
 

@@ -1,8 +1,7 @@
-import { clusterSafety, lastCopies, messageOf } from "@holdfast/base";
+import { byteCount, clusterSafety, lastCopies, messageOf } from "@holdfast/base";
 import type { KeyspaceDescription } from "@holdfast/client";
-import type { ClusterView } from "@holdfast/health";
-import { keyspaceTolerance } from "../status/keyspace-status.ts";
-import { byteCount } from "../status/status-row.ts";
+import type { ClusterView } from "./cluster-verdict.ts";
+import { keyspaceTolerance } from "./keyspace-tolerance.ts";
 import type { Finding } from "./observation.ts";
 
 /** A keyspace should use less than this share of its quota. */

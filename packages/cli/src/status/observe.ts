@@ -1,8 +1,13 @@
 import type { EndpointStatus, NodeUp } from "@holdfast/client";
-import type { KnownMembers } from "@holdfast/health";
-import { type ClusterEvent, requestEvents } from "../request-events.ts";
-import { askCluster } from "../status/ask-cluster.ts";
-import type { Metrics, NodeObservation, Observation } from "./observation.ts";
+import type {
+  ClusterEvent,
+  KnownMembers,
+  Metrics,
+  NodeObservation,
+  Observation,
+} from "@holdfast/health";
+import { requestEvents } from "../request-events.ts";
+import { askCluster } from "./ask-cluster.ts";
 
 /** How long the nodes are observed, in ms. */
 const OBSERVED_MS = 3_000;

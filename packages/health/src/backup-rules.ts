@@ -1,4 +1,4 @@
-import { notRestored } from "@holdfast/health";
+import { notRestored } from "./cluster-verdict.ts";
 import type { Finding, Observation } from "./observation.ts";
 
 /** A job may save `default` this much later than another keyspace, in seconds. */
