@@ -1,43 +1,33 @@
 import {
   type Acknowledged,
+  Experiment,
   type FailedWrite,
-  KeyWorkload,
-  recordHistory,
-  UniqueWrites,
+  type UniqueWrites,
 } from "@holdfast/chaos";
-import type { HistoryRecorder } from "@holdfast/checker";
-import { type EndpointHash, EtcdEndpoint, type NodeUp } from "@holdfast/client";
+import type { NodeUp } from "@holdfast/client";
 import { type Cluster, eventually, type NodeProcess } from "@holdfast/testkit";
 import { expect } from "vitest";
 import { expectLinearizable } from "../support/history-checks.ts";
 import { WatchedCounter } from "./watched-counter.ts";
 
 /** Limited, because other tests run on this machine. */
-const LOAD = { perSecond: 100 };
-const HASH_MS = 5000;
+const WRITES_PER_SECOND = 100;
 const WITHIN_MS = 20_000;
 
 /**
- * Clients of several kinds that use a cluster during a fault. {@link check} checks their results
- * afterwards: no acknowledged write is lost, all nodes have the same data, no read returned an
+ * An experiment with clients of several kinds, on a cluster that outlives it. {@link check} checks
+ * it afterwards: no acknowledged write is lost, all nodes have the same data, no read returned an
  * outdated value, and the history is linearizable.
  */
 export class CheckedLoad implements AsyncDisposable {
-  readonly history: HistoryRecorder;
+  readonly experiment: Experiment;
   readonly writes: UniqueWrites;
-  readonly counter: WatchedCounter;
-  readonly #cluster: Cluster;
-  readonly #contended: KeyWorkload;
+  readonly #counter: WatchedCounter;
 
-  private constructor(
-    cluster: Cluster,
-    load: Pick<CheckedLoad, "history" | "writes" | "counter"> & { readonly contended: KeyWorkload },
-  ) {
-    this.#cluster = cluster;
-    this.history = load.history;
-    this.writes = load.writes;
-    this.counter = load.counter;
-    this.#contended = load.contended;
+  private constructor(experiment: Experiment, counter: WatchedCounter) {
+    this.experiment = experiment;
+    this.writes = experiment.writes;
+    this.#counter = counter;
   }
 
   /**
@@ -45,19 +35,13 @@ export class CheckedLoad implements AsyncDisposable {
    * prefix may exist.
    */
   static async begin(prefix: string, cluster: Cluster): Promise<CheckedLoad> {
-    const history = recordHistory();
-    const writes = new UniqueWrites(`${prefix}/written/`, { history, ...LOAD });
-    const contended = new KeyWorkload(`${prefix}/contended/`, history, LOAD);
-    const counter = await WatchedCounter.start(`${prefix}/counter`, history, cluster);
-    const load = new CheckedLoad(cluster, { history, writes, counter, contended });
-    for (const node of cluster.nodes) {
-      await writes.addSdk(cluster, 1);
-      await contended.addSdk(cluster, 1);
-      writes.addEtcd(node, 1);
-      contended.addEtcd(node, 1);
-    }
-    await writes.untilMore(20);
-    return load;
+    const experiment = await Experiment.on(cluster, {
+      prefix: `${prefix}/`,
+      writesPerSecond: WRITES_PER_SECOND,
+      pinnedTo: cluster.nodes,
+    });
+    const counter = await WatchedCounter.start(`${prefix}/counter`, experiment.history, cluster);
+    return new CheckedLoad(experiment, counter);
   }
 
   /**
@@ -96,24 +80,19 @@ export class CheckedLoad implements AsyncDisposable {
    * must have ended.
    */
   async check({ atLeast }: { readonly atLeast: number }): Promise<void> {
-    await this.#stop();
-    await Promise.all(this.#cluster.nodes.map((node) => node.start()));
-    await this.#cluster.leader();
-    for (const node of this.#cluster.nodes) await caughtUp(this.#cluster, node, performance.now());
-    await using client = await this.#cluster.connect();
-    await this.#contended.stopAndReadKeys(client);
-    expect(await this.writes.lost(client)).toEqual([]);
-    expect(this.counter.stale).toEqual([]);
-    await expectSameHash(this.#cluster);
-    expectLinearizable(this.history, { atLeast });
+    const { cluster, history } = this.experiment;
+    await this[Symbol.asyncDispose]();
+    await Promise.all(cluster.nodes.map((node) => node.start()));
+    await cluster.leader();
+    for (const node of cluster.nodes) await caughtUp(cluster, node, performance.now());
+    const { lost, violation } = await this.experiment.finish();
+    // Unlike the experiment, this check refuses a short history, and saves an illegal one.
+    expectLinearizable(history, { atLeast });
+    expect([lost, violation, this.#counter.stale]).toEqual([0, undefined, []]);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.#stop();
-  }
-
-  async #stop(): Promise<void> {
-    await Promise.all([this.writes.stop(), this.#contended.stop(), this.counter.stop()]);
+    await Promise.all([this.experiment.stop(), this.#counter.stop()]);
   }
 }
 
@@ -184,30 +163,4 @@ async function statusOf(node: NodeProcess): Promise<NodeUp> {
   const status = await node.status();
   if (status.kind === "down") throw new Error(`${node.id} is down: ${status.reason}`);
   return status;
-}
-
-/**
- * Checks that all nodes have the same data at the current revision of the first node. Clients may
- * continue to write.
- */
-async function expectSameHash(cluster: Cluster): Promise<void> {
-  const [first, ...others] = cluster.nodes;
-  if (first === undefined) throw new Error("there are no nodes");
-  const { hash, revision } = await hashOf(first, 0);
-  for (const node of others) {
-    const theirs = await eventually(() => hashOf(node, revision), {
-      within: WITHIN_MS,
-      what: `${node.id} has revision ${revision}`,
-    });
-    expect({ node: node.id, ...theirs }).toMatchObject({ hash, revision });
-  }
-}
-
-async function hashOf(node: NodeProcess, revision: number): Promise<EndpointHash> {
-  const endpoint = new EtcdEndpoint(node.client);
-  try {
-    return await endpoint.hashKv(revision, { timeoutMs: HASH_MS });
-  } finally {
-    endpoint.close();
-  }
 }

@@ -61,19 +61,20 @@ async function faultRound(
   const since = performance.now();
   const goal = load.writes.acknowledged.length + WRITES;
 
-  const begun = [];
-  for (const fault of faults) begun.push({ ...fault, end: await fault.begin(setup, all) });
-  await eventually(
-    () => {
-      const pastMs = performance.now() - since;
-      const isDone = load.writes.acknowledged.length >= goal;
-      return pastMs >= LASTS_MS.max || (isDone && pastMs >= LASTS_MS.min);
-    },
-    { within: 2 * LASTS_MS.max + SERVED_WITHIN_MS, what },
-  );
-  const written = load.writes.acknowledged.length + WRITES - goal;
-  // End link faults first: a wiped node can only rejoin if it reaches a majority.
-  for (const { end } of begun.toSorted((a, b) => a.kind.localeCompare(b.kind))) await end();
+  const chosen = faults.map((fault) => ({ ...fault, begin: () => fault.begin(setup, all) }));
+  const written = await load.experiment.run(chosen, async () => {
+    await eventually(
+      () => {
+        const pastMs = performance.now() - since;
+        const isDone = load.writes.acknowledged.length >= goal;
+        return pastMs >= LASTS_MS.max || (isDone && pastMs >= LASTS_MS.min);
+      },
+      { within: 2 * LASTS_MS.max + SERVED_WITHIN_MS, what },
+    );
+    return load.writes.acknowledged.length + WRITES - goal;
+  });
+  // A wiped node can only rejoin after the end of the link faults.
+  for (const { recovered } of faults) await recovered?.(setup, all);
 
   const servedMs = await load.nextWriteMs(performance.now());
   const terms = (await latestTerm(cluster)) - before;

@@ -1,4 +1,5 @@
 import { below, type Random } from "@holdfast/base";
+import { type EndFault, nodeFault } from "@holdfast/chaos";
 import type { NodeProcess } from "@holdfast/testkit";
 import { untilVoter } from "../operations/operator.ts";
 import { CLIENTS, cut, type LinkFault, lossy } from "../support/private-network.ts";
@@ -7,15 +8,14 @@ import type { FaultyCluster } from "./faulty-cluster.ts";
 import type { Roles } from "./networked-cluster.ts";
 import { FOLLOWER_PARTITIONS, LEADER_PARTITIONS, type Partition, ring } from "./partitions.ts";
 
-/** Ends a fault. */
-export type EndFault = () => Promise<void>;
-
-/** A fault for the cluster. */
-export interface Fault {
+/** A fault whose nodes follow from the roles at its beginning. */
+export interface FaultChoice {
   readonly what: string;
   /** Faults of the same kind cannot be combined. */
   readonly kind: "process" | "link" | "clock";
   begin(setup: FaultyCluster, roles: Roles): Promise<EndFault>;
+  /** Resolves when the cluster has repaired what the fault has destroyed. */
+  recovered?(setup: FaultyCluster, roles: Roles): Promise<unknown>;
 }
 
 const FLAP_MS = 300;
@@ -23,27 +23,24 @@ const LOSS = 0.3;
 const JUMPS_S: readonly number[] = [3600, -3600, 86_400, 30, -30];
 
 /** All faults. Their order must not change, because a seed selects them by index. */
-export const FAULTS: readonly Fault[] = [
-  ...(["leader", "follower"] as const).flatMap((who) => [
-    onProcess(`kill -9 of the ${who}`, who, async (_, node) => {
-      await node.kill();
-      return () => node.start();
-    }),
-    onProcess(`SIGSTOP of the ${who}`, who, async (_, node) => {
-      node.pause();
-      return async () => node.resume();
-    }),
-    onProcess(`restart of the ${who}`, who, async (_, node) => {
+export const FAULTS: readonly FaultChoice[] = [
+  ...(["leader", "follower"] as const).flatMap((who): FaultChoice[] => [
+    onProcess(`kill -9 of the ${who}`, who, (node) => nodeFault("kill", node).begin()),
+    onProcess(`SIGSTOP of the ${who}`, who, (node) => nodeFault("pause", node).begin()),
+    onProcess(`restart of the ${who}`, who, async (node) => {
       await node.stop();
       await node.start();
       return async () => undefined;
     }),
-    onProcess(`the ${who} wiped`, who, async ({ cluster }, node) => {
-      await node.kill();
-      await node.wipe();
-      await node.start();
-      return async () => void (await untilVoter(cluster, node));
-    }),
+    {
+      ...onProcess(`the ${who} wiped`, who, async (node) => {
+        await node.kill();
+        await node.wipe();
+        await node.start();
+        return async () => undefined;
+      }),
+      recovered: ({ cluster }, roles) => untilVoter(cluster, roles[who]),
+    },
   ]),
   ...named("the leader", LEADER_PARTITIONS),
   ...named("a follower", FOLLOWER_PARTITIONS),
@@ -62,7 +59,7 @@ export const FAULTS: readonly Fault[] = [
 ];
 
 /** Returns one fault, or two of different kinds. */
-export function drawFaults(random: Random): readonly Fault[] {
+export function drawFaults(random: Random): readonly FaultChoice[] {
   const one = FAULTS[below(random, FAULTS.length)];
   if (one === undefined) throw new Error("there are no faults");
   if (below(random, 2) === 0) return [one];
@@ -74,12 +71,12 @@ export function drawFaults(random: Random): readonly Fault[] {
 function onProcess(
   what: string,
   who: "leader" | "follower",
-  begin: (setup: FaultyCluster, node: NodeProcess) => Promise<EndFault>,
-): Fault {
-  return { what, kind: "process", begin: (setup, roles) => begin(setup, roles[who]) };
+  begin: (node: NodeProcess) => Promise<EndFault>,
+): FaultChoice {
+  return { what, kind: "process", begin: (_, roles) => begin(roles[who]) };
 }
 
-function onLinks(what: string, partition: Partition): Fault {
+function onLinks(what: string, partition: Partition): FaultChoice {
   return {
     what,
     kind: "link",
@@ -90,13 +87,16 @@ function onLinks(what: string, partition: Partition): Fault {
   };
 }
 
-function named(who: string, partitions: Readonly<Record<string, Partition>>): readonly Fault[] {
+function named(
+  who: string,
+  partitions: Readonly<Record<string, Partition>>,
+): readonly FaultChoice[] {
   return Object.entries(partitions).map(([kind, partition]) =>
     onLinks(`${who} ${kind}`, partition),
   );
 }
 
-function flapping(what: string, partition: Partition): Fault {
+function flapping(what: string, partition: Partition): FaultChoice {
   return {
     what,
     kind: "link",
@@ -121,7 +121,7 @@ function flapping(what: string, partition: Partition): Fault {
 }
 
 /** Changes the clock of a node every 300 ms. */
-function jumping(who: "leader" | "follower"): Fault {
+function jumping(who: "leader" | "follower"): FaultChoice {
   return {
     what: `the clock of the ${who} jumps`,
     kind: "clock",

@@ -5,8 +5,10 @@ import {
   type ClusterOptions,
   eventually,
   Cluster as LocalCluster,
+  type NodeProcess,
   startCluster,
 } from "@holdfast/testkit";
+import { type Fault, withFaults } from "./faults/fault.ts";
 import { KeyWorkload } from "./load/key-workload.ts";
 import { recordHistory } from "./load/recorded-clients.ts";
 import { UniqueWrites } from "./load/unique-writes.ts";
@@ -27,6 +29,16 @@ export interface ExperimentOptions extends ClusterOptions {
   readonly outageMs?: number | undefined;
 }
 
+export interface LoadOptions extends Pick<ExperimentOptions, "writesPerSecond" | "outageMs"> {
+  /** No key may have it yet. */
+  readonly prefix: string;
+  /**
+   * For each of these nodes, the load has etcd clients that use only that node, and as many clients
+   * of the SDK. They replace the usual clients, and use the shared keys at the full rate.
+   */
+  readonly pinnedTo?: readonly NodeProcess[];
+}
+
 /** Enough that a single stalled connection does not look like an outage. */
 const CONNECTIONS = 4;
 const LOOPS_PER_CONNECTION = 8;
@@ -37,30 +49,34 @@ const HASH_MS = 10_000;
 const SDK_TIMEOUT_MS = 5_000;
 
 /**
- * A local cluster under load whose clients' calls are all recorded.
+ * Runs faults on a cluster under load, and records all calls of its clients. Scenarios, practices
+ * and the tests' rounds of random faults use it.
  *
  * Some clients write new keys, so that a lost write is found. Others read, write and swap a few
- * shared keys, so that the checker finds an outdated read. All of them use the SDK, which repeats
- * calls during an election.
+ * shared keys, so that the checker finds an outdated read. By default all use the SDK, which
+ * repeats calls during an election.
  */
 export class Experiment<Cluster extends Target = LocalCluster> implements AsyncDisposable {
   readonly cluster: Cluster;
   readonly writes: UniqueWrites;
   readonly startedAt: number;
   readonly #keys: KeyWorkload;
-  readonly #history: HistoryRecorder;
+  readonly history: HistoryRecorder;
   readonly #roles: RoleRecorder;
   readonly #marks: Mark[] = [];
 
-  private constructor(cluster: Cluster, writesPerSecond: number, prefix: string) {
+  private constructor(
+    cluster: Cluster,
+    { writesPerSecond = WRITES_PER_SECOND, prefix, pinnedTo }: LoadOptions,
+  ) {
     this.cluster = cluster;
-    this.#history = recordHistory();
+    this.history = recordHistory();
     this.writes = new UniqueWrites(`${prefix}written/`, {
-      history: this.#history,
+      history: this.history,
       perSecond: writesPerSecond,
     });
-    this.#keys = new KeyWorkload(`${prefix}shared/`, this.#history, {
-      perSecond: writesPerSecond / 2,
+    this.#keys = new KeyWorkload(`${prefix}shared/`, this.history, {
+      perSecond: pinnedTo ? writesPerSecond : writesPerSecond / 2,
     });
     this.startedAt = performance.now();
     this.#roles = new RoleRecorder(cluster, this.startedAt);
@@ -77,19 +93,14 @@ export class Experiment<Cluster extends Target = LocalCluster> implements AsyncD
     }
   }
 
-  /** Starts the load on a cluster. No key may have the prefix yet. */
+  /** Starts the load on a cluster. */
   static async on<Cluster extends Target>(
     cluster: Cluster,
-    load: Pick<ExperimentOptions, "writesPerSecond" | "outageMs"> & { readonly prefix: string },
+    load: LoadOptions,
   ): Promise<Experiment<Cluster>> {
-    const { writesPerSecond = WRITES_PER_SECOND, prefix, outageMs = 0 } = load;
-    // The open circuit breaker lets only calls with their own timeout wait (decision 39).
-    const call = outageMs > SDK_TIMEOUT_MS ? { timeoutMs: outageMs + SDK_TIMEOUT_MS } : undefined;
-    const experiment = new Experiment(cluster, writesPerSecond, prefix);
+    const experiment = new Experiment(cluster, load);
     try {
-      for (let connection = 0; connection < CONNECTIONS; connection++)
-        await experiment.writes.addSdk(cluster, LOOPS_PER_CONNECTION, {}, call);
-      await experiment.#keys.addSdk(cluster, CONNECTIONS);
+      await experiment.#addClients(load);
       await experiment.writes.untilMore(CONNECTIONS * LOOPS_PER_CONNECTION);
       return experiment;
     } catch (failure) {
@@ -112,6 +123,18 @@ export class Experiment<Cluster extends Target = LocalCluster> implements AsyncD
     return () => {
       mark.to = this.now;
     };
+  }
+
+  /** Like {@link withFaults}, but also prints the faults and marks them for the charts. */
+  run<Result>(
+    faults: readonly Fault[],
+    during: () => Promise<Result>,
+    print?: (line: string) => void,
+  ): Promise<Result> {
+    const what = faults.map((fault) => fault.what).join(" and ");
+    print?.(`${(this.now / 1000).toFixed(1).padStart(6)} s  ${what}`);
+    const end = this.mark(what);
+    return withFaults(faults, during).finally(end);
   }
 
   /** Waits until all nodes run, know the leader, and have applied what the others had applied. */
@@ -142,7 +165,7 @@ export class Experiment<Cluster extends Target = LocalCluster> implements AsyncD
     const lost = await this.writes.lost(client);
     const difference = await differingMember(this.cluster);
     const roles = this.#roles.stop();
-    const { history } = this.#history;
+    const { history } = this.history;
     const verdict = checkKeyValueHistory(history);
     const writes = this.#samples();
     const times = writes.filter(({ isFailed }) => !isFailed).map(({ ms }) => ms);
@@ -172,6 +195,21 @@ export class Experiment<Cluster extends Target = LocalCluster> implements AsyncD
     // Kill the nodes first: the clients then need not wait for responses of nodes with a fault.
     const { cluster } = this;
     await Promise.all([cluster instanceof LocalCluster ? cluster.stop() : undefined, this.stop()]);
+  }
+
+  async #addClients({ outageMs = 0, pinnedTo }: LoadOptions): Promise<void> {
+    for (const node of pinnedTo ?? []) {
+      for (const workload of [this.writes, this.#keys]) {
+        await workload.addSdk(this.cluster, 1);
+        workload.addEtcd(node, 1);
+      }
+    }
+    if (pinnedTo !== undefined) return;
+    // The open circuit breaker lets only calls with their own timeout wait (decision 39).
+    const call = outageMs > SDK_TIMEOUT_MS ? { timeoutMs: outageMs + SDK_TIMEOUT_MS } : undefined;
+    for (let connection = 0; connection < CONNECTIONS; connection++)
+      await this.writes.addSdk(this.cluster, LOOPS_PER_CONNECTION, {}, call);
+    await this.#keys.addSdk(this.cluster, CONNECTIONS);
   }
 
   #samples(): readonly WriteSample[] {

@@ -1,6 +1,9 @@
 export { chaosList, chaosRun } from "./chaos-command.ts";
+export { Experiment } from "./experiment.ts";
 export { failoverCommand } from "./failover.ts";
+export type { EndFault } from "./faults/fault.ts";
 export { filesOf, flipBytes, kindOf } from "./faults/flip-bytes.ts";
+export { nodeFault } from "./faults/node-faults.ts";
 export { KeyWorkload } from "./load/key-workload.ts";
 export { RecordedClient, RecordedEndpoint, recordHistory } from "./load/recorded-clients.ts";
 export { Tenants, untilBalanced } from "./load/tenants.ts";

@@ -1,12 +1,9 @@
-import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { below } from "@holdfast/base";
 import { SystemRandom } from "@holdfast/base/node";
-import { requestNode } from "@holdfast/client";
 import { ConfigError } from "@holdfast/config";
-import { NodeProcess } from "@holdfast/testkit";
 import { Experiment } from "./experiment.ts";
-import { filesOf, flipBytes } from "./faults/flip-bytes.ts";
+import { nodeFault } from "./faults/node-faults.ts";
 import type { Outcome } from "./outcome.ts";
 import { describeOutcome, gapBudget, isCorrect, type Shown } from "./practice.ts";
 import { RunningCluster } from "./running-cluster.ts";
@@ -15,7 +12,6 @@ import type { Target, TargetNode } from "./target.ts";
 
 type Print = (line: string) => void;
 
-const FAULTS_MS = 10_000;
 /**
  * How often a run on an existing cluster compares the results of its clients with the budgets, in
  * ms.
@@ -90,62 +86,9 @@ async function runFault(
   wait: () => Promise<void> = () => pause(step.forMs),
 ): Promise<void> {
   const nodes = await targetsOf(experiment.cluster, step.on);
-  const what = `${describe(step)} ${nodes.map(({ id }) => id).join(", ")}`;
-  print(`${(experiment.now / 1000).toFixed(1).padStart(6)} s  ${what}`);
-  const end = experiment.mark(what);
-  try {
-    await Promise.all(nodes.map((node) => cause(node, step)));
-    await wait();
-  } finally {
-    await Promise.all(nodes.map((node) => heal(node, step)));
-    end();
-  }
+  const fault = nodeFault(step.do === "faults" ? step : step.do, ...nodes);
+  await experiment.run([fault], wait, print);
   await experiment.settled(nodes);
-}
-
-async function cause(node: TargetNode, step: FaultStep): Promise<void> {
-  if (step.do === "faults") {
-    await setFaults(node, { ...step.faults, forMs: step.forMs });
-    return;
-  }
-  const local = processOf(node);
-  if (step.do === "pause") local.pause();
-  else if (step.do === "stop") await local.stop();
-  else {
-    await local.kill();
-    if (step.do === "wipe") await local.wipe();
-    if (step.do === "damage") await damage(local);
-  }
-}
-
-async function heal(node: TargetNode, step: FaultStep): Promise<void> {
-  if (step.do === "faults") await setFaults(node, {});
-  else if (step.do === "pause") processOf(node).resume();
-  else await processOf(node).start();
-}
-
-function processOf(node: TargetNode): NodeProcess {
-  if (node instanceof NodeProcess) return node;
-  throw new Error(`${node.id} does not run on this machine`);
-}
-
-/** Replaces the faults inside a node, which must run with `--enable-faults`. */
-async function setFaults(node: TargetNode, faults: object): Promise<void> {
-  const body = JSON.stringify(faults);
-  const request = { method: "PUT", body, timeoutMs: FAULTS_MS } as const;
-  const { status, text } = await requestNode(node.client, "/faults", request);
-  if (status === 404)
-    throw new Error(`${node.id} has no fault service: start it with --enable-faults`);
-  if (status !== 200) throw new Error(`${node.id} refused the faults: ${text}`);
-}
-
-/** Flips bytes in a random file of the log or of the applied state. */
-async function damage(node: NodeProcess): Promise<void> {
-  const random = new SystemRandom();
-  const files = (await filesOf(node)).filter((path) => /\.(wal|ldb)$/.test(path));
-  const path = files[below(random, files.length)];
-  if (path === undefined) throw new Error(`${node.id} has no files to damage`);
-  await flipBytes(join(node.data, path), random);
 }
 
 async function targetsOf(cluster: Target, target: string): Promise<readonly TargetNode[]> {
@@ -212,28 +155,6 @@ async function waitWithinBudgets(
     if (now >= endsAt) return false;
     await pause(Math.min(WATCH_MS, endsAt - now));
   }
-}
-
-const DONE: Readonly<Record<FaultStep["do"], string>> = {
-  kill: "killed",
-  stop: "stopped",
-  pause: "paused",
-  wipe: "killed, with its directory deleted,",
-  damage: "damaged a file of",
-  faults: "faults on",
-};
-
-function describe(step: FaultStep): string {
-  return step.do === "faults" ? `${settingsOf(step.faults).join(", ")} on` : DONE[step.do];
-}
-
-/** Lists nested settings with their paths, such as `disk.delayMs 500`. */
-function settingsOf(faults: object): readonly string[] {
-  return Object.entries(faults).flatMap(([name, value]: [string, unknown]) =>
-    typeof value === "object" && value !== null
-      ? settingsOf(value).map((setting) => `${name}.${setting}`)
-      : `${name}${value === true ? "" : ` ${value}`}`,
-  );
 }
 
 function shownBy({ what, budgets }: Scenario, outcome: Outcome): Shown {

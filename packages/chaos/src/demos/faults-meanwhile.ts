@@ -1,5 +1,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { type Cluster, eventually } from "@holdfast/testkit";
+import { withFaults } from "../faults/fault.ts";
+import { nodeFault } from "../faults/node-faults.ts";
 
 /** So that the work ends on a slow machine, too. */
 const KILLED_MAX = 5;
@@ -27,10 +29,8 @@ export async function killLeadersDuring<Result>(
     if (isOver) break;
     const leader = await cluster.leader({ within: SETTLED_WITHIN_MS });
     print(`${leader.id} leads: kill it`);
-    await leader.kill();
+    await withFaults([nodeFault("kill", leader)], () => pause(DOWN_MS));
     killed += 1;
-    await pause(DOWN_MS);
-    await leader.start();
     // Killing the next leader before this node has caught up would cost the quorum.
     await eventually(async () => (await leader.status()).kind === "up", {
       within: SETTLED_WITHIN_MS,

@@ -1,5 +1,7 @@
 import { RequestError } from "@holdfast/client";
 import { eventually, startCluster } from "@holdfast/testkit";
+import { withFaults } from "../faults/fault.ts";
+import { nodeFault } from "../faults/node-faults.ts";
 import { count, type Shown } from "../practice.ts";
 
 const CALLS = 500;
@@ -18,8 +20,6 @@ export async function showCircuitBreaker(print: (line: string) => void): Promise
   const leader = await cluster.leader();
   const [, second] = cluster.others(leader);
   if (second === undefined) throw new Error("there must be three nodes");
-  print(`kill ${leader.id} and ${second.id}`);
-  await Promise.all([leader.kill(), second.kill()]);
   const write = async (): Promise<RequestError | undefined> => {
     try {
       await client.put("price", "43");
@@ -29,23 +29,25 @@ export async function showCircuitBreaker(print: (line: string) => void): Promise
       throw failure;
     }
   };
-  await eventually(
-    async () => {
-      await write();
-      return client.resilience.cluster.breaker === "open";
-    },
-    { within: WAIT_MS_MAX, what: "the client's circuit breaker opens" },
-  );
-
-  print("the circuit breaker is open");
   let [slowestMs, unclear] = [0, 0];
-  for (let call = 0; call < CALLS; call++) {
-    const startedAt = performance.now();
-    const failure = await write();
-    slowestMs = Math.max(slowestMs, performance.now() - startedAt);
-    if (failure?.outcome !== "not-applied") unclear += 1;
-  }
-  await Promise.all([leader.start(), second.start()]);
+  print(`kill ${leader.id} and ${second.id}`);
+  await withFaults([nodeFault("kill", leader, second)], async () => {
+    await eventually(
+      async () => {
+        await write();
+        return client.resilience.cluster.breaker === "open";
+      },
+      { within: WAIT_MS_MAX, what: "the client's circuit breaker opens" },
+    );
+
+    print("the circuit breaker is open");
+    for (let call = 0; call < CALLS; call++) {
+      const startedAt = performance.now();
+      const failure = await write();
+      slowestMs = Math.max(slowestMs, performance.now() - startedAt);
+      if (failure?.outcome !== "not-applied") unclear += 1;
+    }
+  });
   const startedAt = performance.now();
   await eventually(async () => (await write()) === undefined, {
     within: WAIT_MS_MAX,

@@ -2,6 +2,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { EtcdEndpoint } from "@holdfast/client";
 import { eventually } from "@holdfast/testkit";
 import { Experiment } from "../experiment.ts";
+import { nodeFault } from "../faults/node-faults.ts";
 import { describeOutcome, isCorrect, type Shown } from "../practice.ts";
 
 const KEY = "price";
@@ -24,21 +25,18 @@ export async function showDegradation(print: (line: string) => void): Promise<Sh
   using endpoint = new EtcdEndpoint(survivor.client);
   await endpoint.put(KEY, "42", { timeoutMs: WITHIN_MS });
 
-  print(`kill ${leader.id} and ${second.id}`);
-  const end = experiment.mark(`killed ${leader.id}, ${second.id}: no quorum`);
-  await Promise.all([leader.kill(), second.kill()]);
   const readTimes: number[] = [];
-  for (let read = 0; read < READS; read++) {
-    const startedAt = performance.now();
-    const value = await endpoint.get(KEY, { serializable: true, timeoutMs: WITHIN_MS });
-    if (value === undefined) throw new Error(`${survivor.id} has lost the key ${KEY}`);
-    readTimes.push(performance.now() - startedAt);
-    await pause(OUTAGE_MS / READS);
-  }
-  print("start them again");
-  await Promise.all([leader.start(), second.start()]);
+  const readAlone = async (): Promise<void> => {
+    for (let read = 0; read < READS; read++) {
+      const startedAt = performance.now();
+      const value = await endpoint.get(KEY, { serializable: true, timeoutMs: WITHIN_MS });
+      if (value === undefined) throw new Error(`${survivor.id} has lost the key ${KEY}`);
+      readTimes.push(performance.now() - startedAt);
+      await pause(OUTAGE_MS / READS);
+    }
+  };
+  await experiment.run([nodeFault("kill", leader, second)], readAlone, print);
   const startedAt = performance.now();
-  end();
   await eventually(() => writes.acknowledged.some((write) => write.startedAt > startedAt), {
     within: WITHIN_MS,
     what: "a write after the nodes have started again",

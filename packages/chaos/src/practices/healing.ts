@@ -1,5 +1,6 @@
 import { eventually } from "@holdfast/testkit";
 import { Experiment } from "../experiment.ts";
+import { nodeFault } from "../faults/node-faults.ts";
 import { count, describeOutcome, gapBudget, isCorrect, type Shown } from "../practice.ts";
 import { toleranceOf } from "../target.ts";
 
@@ -21,24 +22,23 @@ export async function showHealing(print: (line: string) => void): Promise<Shown>
   const leader = await cluster.leader();
   const [first] = voters.filter((node) => node !== leader);
   if (first === undefined) throw new Error("there must be three voters");
-  print(`kill ${first.id}`);
-  const endFirst = experiment.mark(`killed ${first.id}`);
   const killedAt = performance.now();
-  await first.kill();
-  // The old voters still count until the change is complete.
-  await eventually(async () => (await toleranceOf(cluster)).nodes === 1, {
-    within: LIMIT_MS,
-    what: "the cluster can lose a node again",
-  });
-  const healedMs = performance.now() - killedAt;
-
-  print(`n4 votes; kill ${leader.id}, too`);
-  const endSecond = experiment.mark(`n4 votes; killed ${leader.id}`);
-  await leader.kill();
-  await experiment.writes.untilMore(100);
-  await Promise.all([first.start(), leader.start()]);
-  endFirst();
-  endSecond();
+  const killSecond = async (): Promise<number> => {
+    // The old voters still count until the change is complete.
+    await eventually(async () => (await toleranceOf(cluster)).nodes === 1, {
+      within: LIMIT_MS,
+      what: "the cluster can lose a node again",
+    });
+    const ms = performance.now() - killedAt;
+    print("n4 votes");
+    await experiment.run(
+      [nodeFault("kill", leader)],
+      () => experiment.writes.untilMore(100),
+      print,
+    );
+    return ms;
+  };
+  const healedMs = await experiment.run([nodeFault("kill", first)], killSecond, print);
   const outcome = await experiment.finish();
   return {
     did: `kill two of three voters, the second one after a standby has replaced the first (deadAfterMs: ${count(DEAD_AFTER_MS)})`,

@@ -1,6 +1,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { eventually } from "@holdfast/testkit";
 import { Experiment } from "../experiment.ts";
+import { nodeFault } from "../faults/node-faults.ts";
 import { describeOutcome, gapBudget, isCorrect, type Shown } from "../practice.ts";
 import { toleranceOf } from "../target.ts";
 
@@ -24,21 +25,20 @@ export async function showRedundancy(print: (line: string) => void): Promise<Sho
   const [victim] = cluster.others(leader);
   if (victim === undefined) throw new Error("there must be three nodes");
 
-  print(`kill ${victim.id}`);
-  const end = experiment.mark(`killed ${victim.id}`);
   const killedAt = performance.now();
-  await victim.kill();
-  const critical = await eventually(
-    async () => {
-      const { nodes, criticalNodes } = await toleranceOf(cluster);
-      return nodes === 0 && criticalNodes.length > 0 ? criticalNodes : undefined;
-    },
-    { within: LIMIT_MS, what: "the cluster says that it can lose no node" },
-  );
-  const seenMs = performance.now() - killedAt;
-  await pause(DOWN_MS);
-  await victim.start();
-  end();
+  const observe = async () => {
+    const critical = await eventually(
+      async () => {
+        const { nodes, criticalNodes } = await toleranceOf(cluster);
+        return nodes === 0 && criticalNodes.length > 0 ? criticalNodes : undefined;
+      },
+      { within: LIMIT_MS, what: "the cluster says that it can lose no node" },
+    );
+    const seenMs = performance.now() - killedAt;
+    await pause(DOWN_MS);
+    return { critical, seenMs };
+  };
+  const { critical, seenMs } = await experiment.run([nodeFault("kill", victim)], observe, print);
   const outcome = await experiment.finish();
   return {
     did: `kill one of three nodes, ${victim.id}`,

@@ -1,6 +1,8 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { connect, type Holdfast, RequestError } from "@holdfast/client";
 import { type Cluster, startCluster } from "@holdfast/testkit";
+import { withFaults } from "../faults/fault.ts";
+import { nodeFault } from "../faults/node-faults.ts";
 import { count, type Shown } from "../practice.ts";
 
 interface Crowd {
@@ -36,9 +38,7 @@ export async function showReturningClients(
   const normal = mean(await perSecond(cluster, NORMAL_MS));
 
   print(`kill all nodes for ${count(outageMs / 1000)} s`);
-  await Promise.all(cluster.nodes.map((node) => node.kill()));
-  await pause(outageMs);
-  await Promise.all(cluster.nodes.map((node) => node.start()));
+  await withFaults([nodeFault("kill", ...cluster.nodes)], () => pause(outageMs));
   const peak = Math.max(...(await perSecond(cluster, RETURN_MS)));
 
   await writers.stop();
