@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { CASES, type Figures, type Measured, rowsOf } from "./cases.ts";
-import { chartPage } from "./chart.ts";
 import { report } from "./report.ts";
 
 const compare = (measured: Measured) => report(rowsOf(measured), "etcd");
@@ -70,12 +69,4 @@ test("without a baseline, the target applies to the median figure", () => {
     "| rate | 900 | ≥ 1000 | MISS |",
   ]);
   expect(misses).toBe(1);
-});
-
-test("the page shows each load of both stores, and needs no other file", () => {
-  const page = chartPage(rounds([figures(1000, 2), figures(2000, 1)]), { notes: ["two cores"] });
-
-  expect(page.match(/etcd, 1024 in flight: 1000\/s, 2.00 ms/g)).toHaveLength(2);
-  expect(page).toContain("Holdfast, 1024 in flight: 2000/s, 1.00 ms");
-  expect(page).not.toMatch(/https?:|src=|href=/);
 });

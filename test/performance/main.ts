@@ -8,6 +8,7 @@ import { checkNumbers, type Given, OPTIONS, parse, UsageError } from "./options.
 import { measureOverload } from "./overload/measure-overload.ts";
 import { measureResumes } from "./pauses/pause-nodes.ts";
 import { measureRequests } from "./pauses/request-pauses.ts";
+import { publish } from "./publish.ts";
 import { type Row, report, show } from "./report.ts";
 import { baselineOf, measureStore, WARM_UP_SECONDS } from "./store.ts";
 
@@ -23,7 +24,7 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
   store: {
     about: "requests of etcd's Go client, against etcd or another checkout; the default case",
     options: [
-      ...(["vs", "only", "rounds", "seconds", "html", "large"] as const),
+      ...(["vs", "only", "rounds", "seconds", "large"] as const),
       ...(["tls", "cold", "rtt", "jitter", "mbits", "nodes", "memory"] as const),
     ],
     baseline: baselineOf,
@@ -34,6 +35,12 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     options: ["vs", "rounds", "seconds"],
     baseline: ({ vs = "etcd" }) => vs,
     run: measureEveryday,
+  },
+  publish: {
+    about: "everyday and store against etcd; writes the figures of the README and of its page",
+    options: ["rounds", "seconds"],
+    baseline: () => "etcd",
+    run: publish,
   },
   data: {
     about: "large values, restarts and disk space, against a checkout of 0.2.0 and etcd",

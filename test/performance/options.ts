@@ -11,7 +11,6 @@ export const OPTIONS = {
   },
   rounds: { type: "string", value: "N", help: "how often each figure is measured" },
   seconds: { type: "string", value: "N", help: "the length of each measurement" },
-  html: { type: "string", value: "FILE", help: "also draws the latency over the throughput" },
   large: { type: "boolean", help: "millions of keys instead of the other rows; needs 20 GB" },
   tls: { type: "boolean", help: "TLS for clients; in store also for peers, and mutual" },
   cold: { type: "boolean", help: "no warm-up" },

@@ -32,8 +32,14 @@ export function report(rows: readonly Row[], baseline: string): Report {
   return { table: lines.join("\n"), misses: body.filter((cells) => cells[5] === "MISS").length };
 }
 
-function cellsOf({ title, measured, against, failed, target }: Row): readonly string[] {
-  const ratios = against?.map((figure, round) => (measured[round] ?? Number.NaN) / figure);
+/** The ratio to the baseline in each round. */
+export function ratiosOf({ measured, against }: Row): readonly number[] | undefined {
+  return against?.map((figure, round) => (measured[round] ?? Number.NaN) / figure);
+}
+
+function cellsOf(row: Row): readonly string[] {
+  const { title, measured, against, failed, target } = row;
+  const ratios = ratiosOf(row);
   const cells = [title, summary(against, failed?.against), summary(measured, failed?.measured)];
   if (target === undefined) return [...cells, summary(ratios), "", ""];
   const judged = median(ratios ?? measured);

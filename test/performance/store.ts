@@ -1,12 +1,10 @@
 // The case `store` of the benchmark: Holdfast against etcd, another checkout or itself.
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { resolve } from "node:path";
 import { buildEtcdTools, etcdTool } from "../etcd/etcd-tools.ts";
 import { CASES, type Case, cpuRows, LARGE_CASES, nameOf, rowsOf } from "./cases.ts";
-import { chartPage } from "./chart.ts";
 import { type DeployedOptions, deployedCases, measureDeployed } from "./deployed-cases.ts";
 import { THIS_CHECKOUT } from "./load-process.ts";
 import { measure, measureLarge } from "./measure.ts";
@@ -44,7 +42,6 @@ async function onLoopback(given: Given): Promise<readonly Row[]> {
   const measured = await (given.large
     ? measureLarge({ ...options, ...LARGE }, cases)
     : measure({ ...options, kills: KILLS }, cases));
-  if (given.html !== undefined) await writeFile(given.html, chartPage(measured, { notes }));
   return rowsOf(measured, checkout === undefined);
 }
 
@@ -117,19 +114,12 @@ function deployedOptions(given: Given): DeployedOptions | undefined {
 }
 
 function whyUnusable(given: Given, isDeployed: boolean): string | undefined {
-  const { vs, memory, large, only, html, rtt, jitter, mbits } = given;
+  const { vs, memory, large, rtt, jitter, mbits } = given;
   const isBuilt = existsSync(resolve(vs ?? "", "node_modules/holdfast/bundle"));
   const problems = [
     [(vs === undefined) === (memory === undefined), "give either --vs or --memory"],
     [(jitter || mbits) && !rtt, "--jitter and --mbits need --rtt"],
-    [
-      isDeployed && (large || html),
-      "--large and --html exclude --tls, --cold, --rtt, --nodes and --memory",
-    ],
-    [
-      html && (large || only || vs !== "etcd"),
-      "--html needs --vs etcd, without --large and --only",
-    ],
+    [isDeployed && large, "--large excludes --tls, --cold, --rtt, --nodes and --memory"],
     [vs !== "etcd" && !isBuilt, `${vs} is no built checkout of Holdfast; run npm run build there`],
   ] as const;
   return problems.find(([applies]) => applies)?.[1];
